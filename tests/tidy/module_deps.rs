@@ -28,7 +28,7 @@ pub const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("cdn", &[]),
     ("claims", &["drops"]),
     ("follows", &["accounts"]),
-    ("waitlist", &["claims", "drops", "orders", "payments"]),
+    ("waitlist", &["accounts", "claims", "drops", "orders", "payments"]),
     ("draws", &["claims", "accounts", "drops", "orders", "waitlist"]),
     ("notifications", &["accounts", "follows", "drops", "orders", "shipping", "waitlist"]),
     ("messaging", &["sellers", "accounts", "follows", "notifications", "draws", "drops", "orders", "shipping"]),

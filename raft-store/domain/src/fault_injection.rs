@@ -81,6 +81,8 @@ bugs! {
     UncheckedClock,
     /// The first line of an order with several is not released.
     LineNotReleased,
+    /// The second waiter is served before the first.
+    Overtaking,
 }
 
 /// Whether the fault is active: never, in this build.

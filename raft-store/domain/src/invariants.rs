@@ -20,6 +20,7 @@ mod sales;
 mod sandbox;
 mod sellers;
 mod shipping;
+mod sources;
 mod waitlist;
 mod webhooks;
 
@@ -144,7 +145,8 @@ pub fn check(view: &dyn View) -> Result<(), Violation> {
         return Err(Violation::Account { account, what });
     }
     creator_indexes::check(view)?;
-    waitlist::check(view)
+    waitlist::check(view)?;
+    sources::check(view)
 }
 
 /// Every unit is counted once, no buyer exceeds the limit, and no order id can be reused unnoticed.

@@ -156,6 +156,12 @@ pub const WAITLIST_ENTRY: u8 = 0x79;
 pub const WAITLIST: u8 = 0x7a;
 /// `drop` whose waitlists are to be processed by the next tick.
 pub const WAITLIST_DUE: u8 = 0x7c;
+/// `drop, item, sequence` → a waiter whose source holds its share.
+pub const PARKED_WAITER: u8 = 0x7d;
+/// `drop, source, item, sequence` of such a waiter.
+pub const PARKED_BY_SOURCE: u8 = 0x7e;
+/// `drop, account` of an entrant who was passed over because of a source.
+pub const PASSED_OVER: u8 = 0x7f;
 
 /// `mail`.
 pub const MAIL: u8 = 0x80;
@@ -226,6 +232,12 @@ pub const DROP_CLAIMS: u8 = 0xc1;
 pub const MAILBOX_PLACE: u8 = 0xc2;
 /// `time, drop`: the next step in the retention of a drop's digests → the progress.
 pub const CLAIMS_DUE: u8 = 0xc3;
+/// `drop, source` → its unpaid, paid and lapsed holds.
+pub const SOURCE: u8 = 0xc4;
+/// `drop, alias` → the sources of an entrant of a draw.
+pub const ENTRANT_SOURCES: u8 = 0xc5;
+/// `buyer, creator` → the drops with a limit in which the buyer has unpaid orders.
+pub const UNPAID_DROPS: u8 = 0xc6;
 
 /// `account` → its unpaid holds and declined payments.
 pub const CONDUCT: u8 = 0xc8;

@@ -139,7 +139,15 @@ mod tests {
         machine.activate_latest_version();
         machine.place(1, 1, 1).expect("there is one");
         let (drop_id, account_id, order_id) = (change_status().drop_id, machine.buyer(2), OrderId::from_u128(2));
-        let join = waitlist::Join { drop_id, account_id, sku: None, quantity: 1, order_id };
+        let join = waitlist::Join {
+            drop_id,
+            account_id,
+            sku: None,
+            quantity: 1,
+            order_id,
+            is_unconfirmed: None,
+            sources: None,
+        };
         machine.run(waitlist::Command::Join(join)).expect("it is sold out");
         restore(&mut machine);
         machine.cancel(1, 1).expect("it is reserved");

@@ -36,7 +36,14 @@ pub fn purchases(numbers: Range<u64>, order_id: impl Fn(u128) -> OrderId) -> Vec
     let mut batch = BatchBuilder::new();
     for n in numbers.map(u128::from) {
         let account = AccountId::from_u128(ULID_TIME + scatter(n % BUYERS));
-        let place = PlaceOrder { order_id: order_id(n), buyer_id: account, drop_id: DROP, sku: None, quantity: 1 };
+        let place = PlaceOrder {
+            order_id: order_id(n),
+            buyer_id: account,
+            drop_id: DROP,
+            sku: None,
+            quantity: 1,
+            sources: None,
+        };
         let idempotency = Idempotency { account, key_hash: scatter(n).to_be_bytes(), body_hash: [7; 16] };
         let request = Request::new(format!("{n:026}"), orders::Command::Place(place));
         batch.push(&codec::encode(&Request { idempotency: Some(idempotency), ..request }));

@@ -62,6 +62,7 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
     tx.may_share_writes = Feature::SharedWrites.is_in(active.version);
     tx.may_have_fences = active.has_fences();
     tx.indexes_creator_stages = Feature::CreatorIndexes.is_in(active.version);
+    tx.has_waiting_rooms = Feature::WaitingRooms.is_in(active.version);
     let mut outcomes = Vec::with_capacity(batch.requests.len());
     for request in batch.requests {
         outcomes.push(apply_request(&mut tx, &entry, codec::decode(request, "a request")?)?);
@@ -304,6 +305,7 @@ mod tests {
                 drop_id: drop(2).drop_id,
                 sku: None,
                 quantity: 1,
+                sources: None,
             };
             let (sold_out, id_taken) = (place(2, 2, 6), place(1, 3, 1));
             let commands = [

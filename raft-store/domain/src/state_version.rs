@@ -211,6 +211,8 @@ features! {
     /// Drops have a title, items with their own product and price, and a shipping rate for further units. Orders have
     /// several lines, which refunds and withdrawal notices name.
     Carts = 5,
+    /// Drops have a waiting room, and entrants several choices. Unpaid holds are limited per source and per buyer.
+    WaitingRooms = 5,
 }
 
 impl Feature {
@@ -274,6 +276,7 @@ pub(crate) fn activate(tx: &mut Tx, version: u32) -> Result<u32, FatalError> {
         let row = StateVersion { version, ..read(tx)? };
         tx.put(state_version_key(), &row);
         tx.indexes_creator_stages = Feature::CreatorIndexes.is_in(version);
+        tx.has_waiting_rooms = Feature::WaitingRooms.is_in(version);
     }
     if !Feature::SalesIndex.is_in(before) && Feature::SalesIndex.is_in(version) {
         crate::sales::skip_backfill_if_empty(tx)?;

@@ -29,6 +29,8 @@ pub struct Tx<'a> {
     pub(crate) drop_cache: drops::DecodedDropCache,
     /// Drops whose waitlists are to be processed after the current operation.
     pub(crate) waitlists_to_serve: Vec<DropId>,
+    /// Sources of those drops that hold fewer units than before the operation.
+    pub(crate) freed_sources: Vec<(DropId, crate::claims::Digest)>,
     /// The greatest order ids, to avoid lookups of new ones.
     pub(crate) newest_order_ids: orders::NewestOrderIds,
     /// The accounts that were disabled lately, once they were read.
@@ -41,6 +43,8 @@ pub struct Tx<'a> {
     pub(crate) may_have_fences: bool,
     /// Whether drops are indexed by creator and stage: since state version 4.
     pub(crate) indexes_creator_stages: bool,
+    /// Whether `Feature::WaitingRooms` is active, which purchases ask.
+    pub(crate) has_waiting_rooms: bool,
     /// The time for the rest of the entry, if the current command has set it back.
     pub(crate) rewound_to: Option<Timestamp>,
     /// What `sales::update` has to index at the end of the entry.
@@ -85,12 +89,14 @@ impl<'a> Tx<'a> {
             pending_writes: pending,
             drop_cache: drops::DecodedDropCache::default(),
             waitlists_to_serve: Vec::new(),
+            freed_sources: Vec::new(),
             newest_order_ids,
             recently_disabled: None,
             savepoint: (start, 0),
             may_share_writes: false,
             may_have_fences: true,
             indexes_creator_stages: false,
+            has_waiting_rooms: false,
             rewound_to: None,
             sale_changes: Vec::new(),
             committed_sale_changes: 0,
@@ -241,6 +247,7 @@ impl<'a> Tx<'a> {
         }
         self.pending_writes.clear();
         self.waitlists_to_serve.clear();
+        self.freed_sources.clear();
         self.writes.arena_mut().truncate(self.savepoint.0);
         self.events.truncate(self.savepoint.1);
         self.sale_changes.truncate(self.committed_sale_changes);

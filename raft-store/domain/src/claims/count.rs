@@ -32,11 +32,20 @@ pub(crate) struct Mailbox {
 impl Mailbox {
     /// The mailbox of a confirmed email address. `None` if the drop does not count mailboxes.
     pub(crate) fn read(view: &dyn View, drop: &Drop, email: Option<&str>) -> Result<Option<Self>, FatalError> {
-        let Some(email) = email.filter(|_| drop.limits_mailboxes()) else { return Ok(None) };
+        Mailbox::of(view, drop, email.filter(|_| drop.limits_mailboxes()))
+    }
+
+    /// [`read`](Self::read) for its [`Place`] among the entrants, which since state version 5 needs no limit.
+    pub(crate) fn of_entrant(tx: &Tx, drop: &Drop, email: Option<&str>) -> Result<Option<Self>, FatalError> {
+        Mailbox::of(tx, drop, email.filter(|_| drop.limits_mailboxes() || tx.has_waiting_rooms))
+    }
+
+    fn of(view: &dyn View, drop: &Drop, email: Option<&str>) -> Result<Option<Self>, FatalError> {
+        let Some(email) = email else { return Ok(None) };
         let limit_drop = drop.limit_drop_id();
         let (key, new_row) = match table::of_drop(view, drop.id)? {
             Some(row) => (row.key, None),
-            None if is_active(view, drop)? => {
+            None if Feature::Claims.is_active(view)? => {
                 let key = Some(new_key(view, limit_drop)?);
                 (key, Some(DropClaims { key, is_partial: has_orders_or_entrants(view, drop.id)?, over_at: None }))
             }
@@ -81,10 +90,15 @@ impl Mailbox {
 
 /// Derives a drop's key from the secret keys that the first leader of a cluster stores. Drops that were scheduled
 /// before state version 4 need a key too, so it cannot come with the command.
-fn new_key(view: &dyn View, limit_drop: DropId) -> Result<Key, FatalError> {
+pub(super) fn new_key(view: &dyn View, limit_drop: DropId) -> Result<Key, FatalError> {
+    derive_key(view, KEY_CONTEXT, limit_drop).map(Key)
+}
+
+/// A secret of a drop for one purpose.
+pub(crate) fn derive_key(view: &dyn View, context: &str, drop: DropId) -> Result<[u8; 32], FatalError> {
     let secret = view.scan(&[keys::MESSAGING_KEYS], &[keys::MESSAGING_KEYS + 1], ScanOrder::Forward, 1)?.pop();
     let secret = secret.map(|(_, bytes)| bytes).unwrap_or_default();
-    Ok(Key(blake3::Hasher::new_derive_key(KEY_CONTEXT).update(&limit_drop.bytes()).update(&secret).finalize().into()))
+    Ok(blake3::Hasher::new_derive_key(context).update(&drop.bytes()).update(&secret).finalize().into())
 }
 
 /// The digest of a card's fingerprint in a drop. `None` if the drop has no key.

@@ -1,4 +1,4 @@
-//! Limits per mailbox and per card.
+//! Limits per mailbox and per card, and the shares of [`Sources`].
 //!
 //! A claim is a row `(drop, kind, digest) → units`. The entry that changes an order also changes its claims, so the
 //! limits are as strict as the stock. The order keeps its digests, so that it releases the claims that it took even if
@@ -19,14 +19,19 @@ mod checks;
 mod count;
 mod mailbox;
 mod retention;
+mod sources;
 mod table;
 mod types;
 
 pub use checks::{Checks, checks};
 pub use count::card_digest;
-pub(crate) use count::{Mailbox, claim_card, claim_more, is_active, release, release_card};
+pub(crate) use count::{Mailbox, claim_card, claim_more, derive_key, is_active, release, release_card};
 pub use mailbox::canonical as canonical_mailbox;
 pub(crate) use retention::{advance, begin_step, delete_places};
+pub(crate) use sources::{
+    HoldChange, count_hold, delete_sources, exceeded_share, has_lapsed_often, has_sources, remaining_share,
+};
+pub use sources::{ORDERS_ALWAYS, SHARE_DIVISOR, SourceUsage, Sources, all_sources};
 pub(crate) use table::{all_claims, all_drops, all_due, all_places, first_due};
 pub use types::{Claims, Digest, DropClaims, Key, Kind, Place, RETENTION_MS};
 

@@ -14,9 +14,12 @@ pub const RETENTION_MS: u64 = 14 * DAY_MS;
 pub enum Kind {
     Mailbox = 0,
     Card = 1,
+    /// Only part of a digest, like the next one: sources have rows of their own.
+    Network = 2,
+    Domain = 3,
 }
 
-/// A keyed hash of a mailbox or of a card's fingerprint.
+/// A keyed hash of a mailbox, a card's fingerprint or a source.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Encode, Decode)]
 #[cbor(transparent)]
 pub struct Digest(#[cbor(n(0), with = "minicbor::bytes")] pub [u8; 16]);

@@ -1,49 +1,55 @@
-//! Entering and leaving a draw.
+//! Entering and leaving a draw or a waiting room.
 
-use super::{ENTRANTS_MAX, Enter, Entrant, EntrantStatus, Leave, Rejection, Reply, table};
-use crate::claims::{Mailbox, Place};
-use crate::drops::{DrawTerms, Phase};
+use super::{CHOICES_MAX, ENTRANTS_MAX, Enter, Entrant, EntrantStatus, Leave, Rejection, Reply, order, table};
+use crate::claims::{Mailbox, Place, Sources};
+use crate::drops::{Drop, Phase};
 use crate::error::ensure;
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
+use crate::waitlist::Waiter;
 use crate::{ApplyError, DropId, Entry, FatalError, accounts, drops, orders, waitlist};
 
-/// Enters a draw. An account that has entered keeps its order id, and may change variant and quantity. This opens the
-/// drop if its time has come, as a purchase does.
+/// Enters a draw or a waiting room. An account that has entered keeps its order id and its rank, and may change its choices
+/// and the quantity. Entering a draw opens the drop if its time has come, as a purchase does.
 ///
-/// Rejects, in this order: `DropNotFound`, `NoDraw`, `NotOpen`, `Paused` or `Ended`, `Closed`, `UnknownSku`,
+/// Rejects, in this order: `DropNotFound`, `NoDraw`, `NotOpen`, `Paused` or `Ended`, `Closed`, `BadChoices`, `UnknownSku`,
 /// `drops::TakenDown`, `BadQuantity`, `EmailNotVerified`, `AccessNeeded`, `LimitReached`,
 /// `orders::ProductLimitReached`, `MailboxEntered`, `Full`, `IdTaken`. Emits nothing of its own.
 pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply, ApplyError> {
-    let Enter { drop_id, alias, account_id, sku, quantity, order_id, is_verified, is_returning } = command;
+    let Enter { drop_id, alias, account_id, sku, quantity, order_id, is_verified, is_returning, choices, sources } =
+        command;
     let drop = drops::get(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
-    let terms = drop.draw.as_deref().ok_or(Rejection::NoDraw)?;
+    ensure(drop.draw.is_some() || drop.has_room(), Rejection::NoDraw)?;
+    let before = table::entrant(tx, drop_id, alias)?;
+    let takes_part = before.as_ref().is_some_and(|before| before.status == EntrantStatus::In);
+    let opens_at = if drop.has_room() { drop.room_opens_at() } else { drop.starts_at };
     match drop.phase {
         _ if drop.ends_at <= entry.now => return Err(Rejection::Ended.into()),
-        Phase::Scheduled if drop.starts_at > entry.now => {
-            return Err(Rejection::NotOpen { opens_at: drop.starts_at }.into());
-        }
+        // The entrants of a drop that was postponed can still change their choices.
+        Phase::Scheduled if opens_at > entry.now && !takes_part => return Err(Rejection::NotOpen { opens_at }.into()),
         Phase::Scheduled | Phase::Live => {}
         Phase::Paused => return Err(Rejection::Paused.into()),
         Phase::Ended | Phase::Cancelled => return Err(Rejection::Ended.into()),
     }
-    if !fault_injection::is_active(Bug::LateEntrant) {
-        ensure_open(entry, terms)?;
+    if drop.has_room() || !fault_injection::is_active(Bug::LateEntrant) {
+        ensure_open(entry, &drop)?;
     }
-    let item = drops::stock(tx, drop_id)?.index_of(sku.as_deref()).ok_or(Rejection::UnknownSku)? as u16;
-    ensure(!drops::is_item_stopped_at(tx, &drop, item.into())?, drops::Rejection::TakenDown)?;
+    let items = chosen_items(tx, &drop, sku.as_deref(), choices.as_deref().filter(|_| tx.has_waiting_rooms))?;
     ensure((1..=waitlist::QUANTITY_MAX).contains(&quantity), Rejection::BadQuantity)?;
+    // Entering costs no payment, so a made-up address would be enough.
+    ensure(!drop.has_room() || !accounts::is_unconfirmed_guest(tx, account_id)?, Rejection::EmailNotVerified)?;
     let email = orders::check_access(tx, &drop, account_id)?.map_err(Rejection::from)?;
-    // Nothing is sold before the draw, so the account has no units yet.
+    // Nothing is sold before a draw or an opening, except in early access.
     let limit = drop.per_customer_limit;
-    ensure(limit == 0 || quantity <= limit, Rejection::LimitReached { limit })?;
-    if let Some(limit) = drop.exceeded_product_limit(tx, item.into(), account_id, quantity)? {
-        return Err(orders::Rejection::ProductLimitReached { limit }.into());
+    let bought = if drop.has_room() { drops::units_of(tx, drop.limit_drop_id(), account_id)? } else { 0 };
+    ensure(limit == 0 || bought.saturating_add(quantity) <= limit, Rejection::LimitReached { limit })?;
+    for item in &items {
+        if let Some(limit) = drop.exceeded_product_limit(tx, usize::from(*item), account_id, quantity)? {
+            return Err(orders::Rejection::ProductLimitReached { limit }.into());
+        }
     }
-    let before = table::entrant(tx, drop_id, alias)?;
-    let takes_part = before.as_ref().is_some_and(|before| before.status == EntrantStatus::In);
     // An entry keeps the mailbox that it was made with.
-    let mailbox = if takes_part { None } else { Mailbox::read(tx, &drop, email.as_deref())? };
+    let mailbox = if takes_part { None } else { Mailbox::of_entrant(tx, &drop, email.as_deref())? };
     if let Some(mailbox) = &mailbox {
         ensure(!has_mailbox_entered(tx, drop_id, mailbox)?, Rejection::MailboxEntered)?;
     }
@@ -54,7 +60,11 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
     let (order_id, index, at) =
         before.as_ref().map_or((order_id, entry.index, entry.now), |before| (before.order_id, before.index, before.at));
     let status = EntrantStatus::In;
-    let entrant = Entrant { account_id, order_id, item, quantity, index, at, status, is_verified, is_returning };
+    let (item, choices) = (items[0], Some(items[1..].to_vec()).filter(|choices| !choices.is_empty()));
+    let price = |item: &u16| drop.product_and_price(usize::from(*item)).1.amount;
+    let prices = drop.has_room().then(|| items.iter().map(price).collect());
+    let entrant =
+        Entrant { account_id, order_id, item, quantity, index, at, status, is_verified, is_returning, choices, prices };
     if before.as_ref() == Some(&entrant) {
         return Ok(Reply::Entered(entrant));
     }
@@ -68,10 +78,35 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
         draw.left_out -= u64::from(before.is_some());
         table::put(tx, drop_id, &draw, draw.due_at);
     }
+    let sources = Sources::counted(tx, &drop, sources.as_deref());
+    if drop.has_room() {
+        let rank = order::place(&order::room_key(tx, drop_id)?, alias);
+        let waiter = Waiter { is_unconfirmed: (!is_verified).then_some(true), ..entrant.waiter(sources) };
+        waitlist::remove_waiter(tx, entry, &drop, account_id)?;
+        waitlist::add_entrants(tx, entry, &drop, [(item, rank, waiter)])?;
+        return Ok(Reply::Entered(entrant));
+    }
+    if let Some(sources) = sources {
+        table::put_sources(tx, drop_id, alias, &sources);
+    }
     if drop.phase == Phase::Scheduled {
         drops::apply_schedule(tx, entry, drop_id)?;
     }
     Ok(Reply::Entered(entrant))
+}
+
+/// The indices of the first choice and the further ones. Rejects: `BadChoices`, `UnknownSku`, `drops::TakenDown`.
+fn chosen_items(tx: &Tx, drop: &Drop, first: Option<&str>, further: Option<&[String]>) -> Result<Vec<u16>, ApplyError> {
+    let (stock, further) = (drops::stock(tx, drop.id)?, further.unwrap_or_default());
+    ensure(further.len() < CHOICES_MAX, Rejection::BadChoices)?;
+    let mut items = Vec::new();
+    for sku in [first].into_iter().chain(further.iter().map(|sku| Some(sku.as_str()))) {
+        let item = stock.index_of(sku).ok_or(Rejection::UnknownSku)?;
+        ensure(!drops::is_item_stopped_at(tx, drop, item)?, drops::Rejection::TakenDown)?;
+        ensure(!items.contains(&(item as u16)), Rejection::BadChoices)?;
+        items.push(item as u16);
+    }
+    Ok(items)
 }
 
 /// Whether the account that took the place of a mailbox still takes part. A closed account is left out when the list is
@@ -82,15 +117,13 @@ fn has_mailbox_entered(tx: &Tx, drop: DropId, mailbox: &Mailbox) -> Result<bool,
     Ok(is_in && accounts::is_open(tx, account_id)?)
 }
 
-/// Leaves a draw. The row stays, so that the list shows that the account left by itself.
+/// Leaves a draw or a waiting room. The row stays, so that the list shows that the account left by itself.
 ///
 /// Rejects, in this order: `DropNotFound`, `Closed`. Emits nothing.
 pub(super) fn leave(tx: &mut Tx, entry: &Entry, command: Leave) -> Result<Reply, ApplyError> {
-    let Leave { drop_id, alias, .. } = command;
+    let Leave { drop_id, alias, account_id } = command;
     let drop = drops::get(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
-    if let Some(terms) = &drop.draw {
-        ensure_open(entry, terms)?;
-    }
+    ensure_open(entry, &drop)?;
     let takes_part = |entrant: &Entrant| entrant.status == EntrantStatus::In;
     let Some(before) = table::entrant(tx, drop_id, alias)?.filter(takes_part) else { return Ok(Reply::Left) };
     // No rejections from here on.
@@ -100,11 +133,24 @@ pub(super) fn leave(tx: &mut Tx, entry: &Entry, command: Leave) -> Result<Reply,
     draw.entrants -= 1;
     draw.left_out += 1;
     table::put(tx, drop_id, &draw, draw.due_at);
+    if drop.has_room() {
+        waitlist::remove_waiter(tx, entry, &drop, account_id)?;
+    }
     Ok(Reply::Left)
 }
 
-/// Whether entrants are taken. Also the time closes a draw: ticks come later.
-fn ensure_open(entry: &Entry, terms: &DrawTerms) -> Result<(), ApplyError> {
-    let closes_at = terms.closes_at;
-    ensure(terms.closed_at.is_none() && closes_at > entry.now, Rejection::Closed { closes_at })
+/// Whether the list of entrants can still change. Also the time closes it: ticks come later. A room stays open for leaving
+/// while its drop is paused in place of opening.
+fn ensure_open(entry: &Entry, drop: &Drop) -> Result<(), ApplyError> {
+    let (closes_at, is_open) = match &drop.draw {
+        Some(terms) => (terms.closes_at, terms.closed_at.is_none() && terms.closes_at > entry.now),
+        None if drop.has_room() => {
+            (drop.starts_at, drop.awaits_room() && (drop.starts_at > entry.now || drop.phase == Phase::Paused))
+        }
+        None => return Ok(()),
+    };
+    ensure(is_open, Rejection::Closed { closes_at })
 }
+
+#[cfg(test)]
+mod tests;

@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Entrant, Stage};
+use crate::claims::Sources;
 use crate::typed::replies;
 use crate::{AccountId, AliasId, DropId, OrderId, Timestamp, orders};
 
@@ -17,7 +18,7 @@ pub enum Command {
     HandIn(#[n(0)] HandIn),
 }
 
-/// Enters a draw, or changes what the account has entered for.
+/// Enters a draw or a waiting room, or changes what the account has entered for.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Enter {
     #[n(0)]
@@ -39,6 +40,12 @@ pub struct Enter {
     pub is_verified: bool,
     #[n(7)]
     pub is_returning: bool,
+    /// The variants to take if `sku` is gone, in order. Since state version 5, like the next one.
+    #[n(8)]
+    pub choices: Option<Vec<String>>,
+    /// Present if the drop counts them for this account.
+    #[n(9)]
+    pub sources: Option<Box<Sources>>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -85,7 +92,7 @@ replies! {
 pub enum Rejection {
     #[n(0)]
     DropNotFound,
-    /// The units are not drawn.
+    /// The drop has no draw; for entering, no waiting room either.
     #[n(1)]
     NoDraw,
     #[n(2)]
@@ -134,6 +141,9 @@ pub enum Rejection {
     /// Another account with this mailbox has entered. Since state version 4.
     #[n(14)]
     MailboxEntered,
+    /// There are more than [`super::CHOICES_MAX`] choices, or one is named twice. Since state version 5.
+    #[n(15)]
+    BadChoices,
 }
 
 impl From<orders::AccessError> for Rejection {

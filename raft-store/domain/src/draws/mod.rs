@@ -18,6 +18,9 @@
 //! Once every unit is offered, ticks notify the entrants who are still waiting (since state version 4).
 //!
 //! An entrant is called by an alias there, a keyed hash of drop and account, which also sorts the list.
+//!
+//! A waiting room has the same entrants, but its number is a secret key that exists from the beginning. So each entrant is
+//! put into the waitlists at once, and the room's [`Draw`] only counts them.
 
 mod enter;
 mod messages;
@@ -28,11 +31,11 @@ mod table;
 mod types;
 
 pub use messages::{Command, Enter, Event, HandIn, Leave, Rejection, Reply};
-pub use order::{place, randomness, seed};
+pub use order::{place, randomness, room_key, room_key_hash, seed};
 pub(crate) use steps::{advance, close};
 pub(crate) use table::{all, all_due, all_entrants, due, rewind};
 pub use table::{awaiting_beacon, entrant, entrants, get};
-pub use types::{Draw, ENTRANTS_MAX, Entrant, EntrantStatus, PATIENCE_MS, Stage};
+pub use types::{CHOICES_MAX, Draw, ENTRANTS_MAX, Entrant, EntrantStatus, PATIENCE_MS, Stage};
 
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry};
@@ -46,6 +49,6 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
 }
 
 #[cfg(test)]
-mod testing;
+pub(crate) mod testing;
 #[cfg(test)]
 mod tests;

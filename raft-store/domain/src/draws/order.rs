@@ -2,7 +2,20 @@
 
 use crate::merkle::sha256;
 use crate::waitlist::Sequence;
-use crate::{AliasId, DropId};
+use crate::{AliasId, DropId, FatalError, View, claims};
+
+/// Separates the keys of waiting rooms from everything else that is derived from the cluster's secret.
+const ROOM_KEY_CONTEXT: &str = "livedrop 2026-12-28 waiting room";
+
+/// What decides the places in a waiting room, as the [`seed`] does in a draw. It is secret until the drop opens.
+pub fn room_key(view: &dyn View, drop: DropId) -> Result<[u8; 32], FatalError> {
+    claims::derive_key(view, ROOM_KEY_CONTEXT, drop)
+}
+
+/// The SHA-256 of [`room_key`], which is public from the beginning.
+pub fn room_key_hash(view: &dyn View, drop: DropId) -> Result<[u8; 32], FatalError> {
+    Ok(sha256(&[&room_key(view, drop)?]))
+}
 
 /// The random number of a round: the SHA-256 of its signature, as the network defines it.
 pub fn randomness(signature: &[u8; 48]) -> [u8; 32] {

@@ -1,12 +1,11 @@
 //! What happens after the last entrant: the list is fixed, the beacon comes, and each entrant gets a place.
 
-use super::{Draw, Entrant, EntrantStatus, Event, HandIn, PATIENCE_MS, Rejection, Reply, Stage, order, results, table};
+use super::{Draw, EntrantStatus, Event, HandIn, PATIENCE_MS, Rejection, Reply, Stage, order, results, table};
 use crate::drops::{DrawTerms, Drop, Phase};
 use crate::error::ensure;
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
-use crate::waitlist::{self, Waiter};
-use crate::{ApplyError, DropId, Entry, FatalError, Feature, accounts, drops};
+use crate::{ApplyError, DropId, Entry, FatalError, Feature, accounts, drops, waitlist};
 
 /// Closes the draw of a live or paused drop if its time has come. Does nothing otherwise. Emits `Failed` if the beacon
 /// may be known already.
@@ -158,11 +157,12 @@ fn place_entrants(tx: &mut Tx, entry: &Entry, drop: &Drop, mut draw: Draw, limit
     let page = table::entrants(tx, drop.id, draw.after, limit)?;
     let (read, due_before) = (page.len(), draw.due_at);
     draw.after = page.last().map_or(draw.after, |(alias, _)| Some(*alias));
-    let placed = page.into_iter().filter(|(_, entrant)| entrant.status == EntrantStatus::In).map(|(alias, entrant)| {
-        let Entrant { account_id, order_id, item, quantity, at, .. } = entrant;
-        (item, order::place(&seed, alias), Waiter { account_id, order_id, quantity, joined_at: at })
-    });
-    waitlist::add_drawn(tx, entry, drop.id, placed)?;
+    let mut placed = Vec::with_capacity(read);
+    for (alias, entrant) in page.into_iter().filter(|(_, entrant)| entrant.status == EntrantStatus::In) {
+        let sources = if drop.may_have_sources() { table::sources(tx, drop.id, alias)? } else { None };
+        placed.push((entrant.item, order::place(&seed, alias), entrant.waiter(sources)));
+    }
+    waitlist::add_entrants(tx, entry, drop, placed)?;
     if read < limit {
         let due_at = Feature::DrawResults.is_active(tx)?.then_some(entry.now);
         draw = Draw { stage: Stage::Drawn, due_at, after: None, ..draw };

@@ -1,6 +1,7 @@
 //! Row keys and typed reads.
 
 use super::{Draw, Entrant, Stage};
+use crate::claims::Sources;
 use crate::keys::{self, key};
 use crate::time::Rewind;
 use crate::transaction::Tx;
@@ -34,6 +35,19 @@ pub(super) fn put(tx: &mut Tx, drop: DropId, draw: &Draw, due_before: Option<Tim
 
 pub(super) fn put_entrant(tx: &mut Tx, drop: DropId, alias: AliasId, entrant: &Entrant) {
     tx.put(entrant_key(drop, alias), entrant);
+}
+
+fn sources_key(drop: DropId, alias: AliasId) -> [u8; 33] {
+    keys::of_ids(keys::ENTRANT_SOURCES, drop.bytes(), alias.bytes())
+}
+
+/// They have a row of their own, because entrants are kept for ever.
+pub(super) fn put_sources(tx: &mut Tx, drop: DropId, alias: AliasId, sources: &Sources) {
+    tx.put(sources_key(drop, alias), sources);
+}
+
+pub(super) fn sources(view: &dyn View, drop: DropId, alias: AliasId) -> Result<Option<Sources>, FatalError> {
+    transaction::read_row(view, &sources_key(drop, alias), "the sources of an entrant")
 }
 
 /// Only for an injected fault: entrants stay.

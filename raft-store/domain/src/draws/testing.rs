@@ -1,11 +1,12 @@
-//! Test helpers for draws. All of them are about drop 1.
+//! Test helpers for draws and waiting rooms. All of them are about drop 1.
 
 use super::{Command, Draw, Enter, Entrant, HandIn, Leave, Reply, Stage, get, place, randomness, seed};
+use crate::claims::{Digest, Sources};
 use crate::drops::{self, DrawTerms, NewItem, Schedule};
 use crate::messages::{self, Rejection};
 use crate::scheduler::is_due;
 use crate::state_machine::testing::{Machine, draw_terms, drop};
-use crate::{AliasId, OrderId};
+use crate::{AliasId, MINUTE_MS, OrderId, orders};
 
 pub(super) const SIGNATURE: [u8; 48] = [9; 48];
 
@@ -43,6 +44,8 @@ impl Machine {
             order_id: OrderId::from_u128(100 + buyer),
             is_verified: buyer == 1,
             is_returning: buyer == 2,
+            choices: None,
+            sources: None,
         };
         self.run(Command::Enter(enter)).map(|reply| match reply {
             messages::Reply::Draws(Reply::Entered(entrant)) => entrant,
@@ -100,5 +103,67 @@ impl Machine {
         let mut buyers: Vec<_> = buyers.into_iter().collect();
         buyers.sort_by_key(|buyer| place(&seed, alias(*buyer)));
         buyers
+    }
+}
+
+/// The sources of a buyer with a public mail provider.
+pub fn network(n: u8) -> Sources {
+    Sources { network: Some(Digest([n; 16])), domain: None }
+}
+
+impl Machine {
+    /// A drop with an open waiting room, which starts in ten minutes.
+    pub fn with_room(items: &[(&str, u64)]) -> Self {
+        let mut machine = Machine::with_product();
+        machine.activate_latest_version();
+        let items = items.iter().map(|(sku, stock)| NewItem { sku: (*sku).into(), stock: *stock }).collect();
+        let options = drops::DropOptions::default().waiting_room(Some(true)).cart(Some(true));
+        let starts_at = Some(machine.now.after_ms(10 * MINUTE_MS));
+        machine.run(Schedule { items, options, starts_at, ..drop(1) }).expect("the creator is allowed");
+        machine
+    }
+
+    /// Enters for one unit. The order that may be offered has the id of the buyer and 100.
+    pub fn choice_command(&self, buyer: u128, skus: &[&str], sources: Option<Sources>) -> Enter {
+        Enter {
+            drop_id: drop(1).drop_id,
+            alias: alias(buyer),
+            account_id: self.buyer(buyer),
+            sku: Some(skus[0].into()),
+            quantity: 1,
+            order_id: OrderId::from_u128(100 + buyer),
+            is_verified: true,
+            is_returning: false,
+            choices: Some(skus[1..].iter().map(|sku| (*sku).into()).collect()),
+            sources: sources.map(Box::new),
+        }
+    }
+
+    pub fn choose(&mut self, buyer: u128, skus: &[&str], sources: Option<Sources>) -> Result<(), Rejection> {
+        self.run(self.choice_command(buyer, skus, sources)).map(|_| ())
+    }
+
+    pub fn stored_drop(&self) -> drops::Drop {
+        drops::get(&self.view, drop(1).drop_id).expect("in-memory reads do not fail").expect("it exists")
+    }
+
+    /// Goes to the start, and makes ticks of this budget.
+    pub fn open_room(&mut self, budget: u32) {
+        self.now = self.stored_drop().starts_at;
+        self.settle(budget);
+    }
+
+    /// Buyers 1 to `count` in the order that the waiting room gives them.
+    pub fn by_rank(&self, count: u128) -> Vec<u128> {
+        let key = super::room_key(&self.view, drop(1).drop_id).expect("in-memory reads do not fail");
+        let mut buyers: Vec<_> = (1..=count).collect();
+        buyers.sort_by_key(|buyer| place(&key, alias(*buyer)));
+        buyers
+    }
+
+    /// The sku that was offered to a buyer who entered.
+    pub fn won(&self, buyer: u128) -> Option<String> {
+        let order = orders::get(&self.view, OrderId::from_u128(100 + buyer)).expect("in-memory reads do not fail");
+        order.map(|order| order.sku)
     }
 }

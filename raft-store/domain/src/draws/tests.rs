@@ -216,14 +216,32 @@ fn full_draw_and_taken_order_id_are_rejected() {
     let other = Schedule { drop_id: crate::DropId::from_u128(2), ..drop(1) };
     machine.run(drops::Command::Schedule(other)).expect("the creator is allowed");
     let (order_id, buyer_id) = (OrderId::from_u128(102), machine.buyer(9));
-    let place = orders::PlaceOrder { order_id, buyer_id, drop_id: crate::DropId::from_u128(2), sku: None, quantity: 1 };
+    let place = orders::PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id: crate::DropId::from_u128(2),
+        sku: None,
+        quantity: 1,
+        sources: None,
+    };
     machine.run(orders::Command::Place(place)).expect("there are five");
     assert_eq!(machine.enter(2, 1), Err(Rejection::IdTaken.into()));
     let full = codec::encode(&Draw { entrants: ENTRANTS_MAX, ..machine.draw() });
     machine.view.0.insert(keys::of_id(keys::DRAW, drop(1).drop_id.bytes()).to_vec(), full);
     let (drop_id, account_id, order_id) = (drop(1).drop_id, machine.buyer(3), OrderId::from_u128(103));
     let (sku, quantity, is_verified, is_returning) = (None, 1, false, false);
-    let enter = Enter { drop_id, alias: alias(3), account_id, sku, quantity, order_id, is_verified, is_returning };
+    let enter = Enter {
+        drop_id,
+        alias: alias(3),
+        account_id,
+        sku,
+        quantity,
+        order_id,
+        is_verified,
+        is_returning,
+        choices: None,
+        sources: None,
+    };
     assert_eq!(machine.run_unchecked(Command::Enter(enter)), Err(Rejection::Full.into()));
 }
 

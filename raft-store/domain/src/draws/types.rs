@@ -2,11 +2,16 @@
 
 use minicbor::{Decode, Encode};
 
+use crate::claims::Sources;
+use crate::drops::Drop;
 use crate::merkle::Tree;
+use crate::waitlist::Waiter;
 use crate::{AccountId, AliasId, DAY_MS, OrderId, Timestamp};
 
 /// The maximum number of entrants of a drop: its waitlist takes no more.
 pub const ENTRANTS_MAX: u64 = 1_000_000;
+/// The maximum number of variants that an entrant names.
+pub const CHOICES_MAX: usize = 5;
 /// How long a sealed draw waits for its beacon.
 pub const PATIENCE_MS: u64 = DAY_MS;
 
@@ -105,6 +110,12 @@ pub struct Entrant {
     /// Whether the account has bought before.
     #[n(8)]
     pub is_returning: bool,
+    /// The variants that they take if `item` is gone, in order; absent without any. Since state version 5, like the next one.
+    #[n(9)]
+    pub choices: Option<Vec<u16>>,
+    /// In a waiting room: the prices of [`items`](Self::items) when they last entered, in minor units.
+    #[n(10)]
+    pub prices: Option<Vec<u64>>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
@@ -120,8 +131,25 @@ pub enum EntrantStatus {
 }
 
 impl Entrant {
+    /// All variants that they want, in order.
+    pub fn items(&self) -> impl Iterator<Item = u16> {
+        std::iter::once(self.item).chain(self.choices.iter().flatten().copied())
+    }
+
+    pub(super) fn waiter(&self, sources: Option<Sources>) -> Waiter {
+        let Entrant { account_id, order_id, quantity, at, .. } = *self;
+        let choices = self.choices.is_some().then(|| self.items().collect());
+        Waiter { account_id, order_id, quantity, joined_at: at, choices, sources, is_unconfirmed: None }
+    }
+
+    /// Whether one of their choices costs more than when they last entered.
+    pub fn has_price_risen(&self, drop: &Drop) -> bool {
+        let mut then = self.items().zip(self.prices.iter().flatten());
+        then.any(|(item, price)| drop.product_and_price(item.into()).1.amount > *price)
+    }
+
     /// The line in the published list: `als_… ITEM QUANTITY STANDING`, then `mail` for a confirmed address and `bought`
-    /// for an earlier purchase.
+    /// for an earlier purchase, and `choices=ITEM,ITEM` for further choices.
     pub fn line(&self, alias: AliasId) -> String {
         let status = match self.status {
             EntrantStatus::In => "in",
@@ -130,7 +158,10 @@ impl Entrant {
         };
         let (mail, bought) =
             (if self.is_verified { " mail" } else { "" }, if self.is_returning { " bought" } else { "" });
-        format!("{alias} {} {} {status}{mail}{bought}", self.item, self.quantity)
+        let choices = self.choices.as_ref().map_or(String::new(), |choices| {
+            format!(" choices={}", choices.iter().map(u16::to_string).collect::<Vec<_>>().join(","))
+        });
+        format!("{alias} {} {} {status}{mail}{bought}{choices}", self.item, self.quantity)
     }
 }
 
@@ -150,6 +181,8 @@ mod tests {
             status: EntrantStatus::In,
             is_verified: true,
             is_returning: false,
+            choices: None,
+            prices: None,
         };
         let alias = "als_6EME3RMCTB4G26KMASZY20PS1M".parse().expect("it is an id");
         assert_eq!(entrant.line(alias), "als_6EME3RMCTB4G26KMASZY20PS1M 0 1 in mail");

@@ -79,7 +79,7 @@ fn fits(early: &Drop, main: &Drop) -> bool {
 /// and the end of early access follow the main drop, and cannot be changed on their own. So does its price, unless it has
 /// its own.
 ///
-/// Rejects: `BadEarlyAccess`, `PickupFixed`, `SkuTaken`, `LimitNotRaised`. Emits `Edited` for the linked drop if it
+/// Rejects: `BadEarlyAccess`, `PickupFixed`, `SkuTaken`, `LimitNotRaised`, `HasEntrants`. Emits `Edited` for the linked drop if it
 /// changes.
 pub(super) fn follow_edit(
     tx: &mut Tx,
@@ -116,6 +116,7 @@ pub(super) fn follow_edit(
         ensure(new_limit == limit || limit != 0 && new_limit > limit, Rejection::LimitNotRaised { limit })?;
         ensure(early.protection() == before.protection(), Rejection::BadEarlyAccess)?;
     }
+    super::room::ensure_entrants_stay(tx, &before, &early, &early_stock)?;
     if early != before {
         early.version = entry.index;
         table::put(tx, &early, Some(&before));

@@ -14,7 +14,7 @@ use crate::{ApplyError, Entry, FatalError, Feature, View, seller_details, state_
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `WrongCurrency`, those of
 /// [`item_terms::check`], `BadTerms`, `PickupFixed`, `BadPickup`, `LimitNotRaised`, `EndsTooEarly`, `BadDraw`, `BadEdition`,
-/// `BadEarlyAccess`, `SkuTaken`.
+/// `BadEarlyAccess`, `SkuTaken`, `HasEntrants`.
 ///
 /// Emits `Edited`. A drop whose new start is not in the future opens with the next tick.
 pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, ApplyError> {
@@ -96,6 +96,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
     let draw_fits = awaited_draw.is_none_or(|draw| draw.fits(drop.starts_at, drop.ends_at));
     ensure(draw_fits, Rejection::BadDraw)?;
     edition::ensure_well_formed(&drop)?;
+    super::room::ensure_well_formed(&drop)?;
     let changes_kind = drop.is_timed_edition() != before.is_timed_edition();
     let has_new_stock = command.items.is_some() || changes_kind;
     let mut stock = match command.items {
@@ -108,6 +109,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
         None => table::stock(tx, drop.id)?,
     };
     super::early::follow_edit(tx, entry, &before, &mut drop, &mut stock)?;
+    super::room::ensure_entrants_stay(tx, &before, &drop, &stock)?;
     // No rejections from here on.
     item_terms::publish(tx, entry, &drafts)?;
     drop.low_stock_notified &= drop.for_sale(&stock) <= drop.low_stock_threshold;

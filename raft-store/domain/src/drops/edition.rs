@@ -64,7 +64,15 @@ mod tests {
         assert_eq!(machine.run(Restock { drop_id, creator_id, sku: sku.clone(), quantity: 1 }), refused);
         assert_eq!(machine.run(Withdraw { drop_id, creator_id, sku, quantity: 1 }), refused);
         let (account_id, order_id) = (machine.buyer(2), OrderId::from_u128(2));
-        let join = waitlist::Join { drop_id, account_id, sku: None, quantity: 1, order_id };
+        let join = waitlist::Join {
+            drop_id,
+            account_id,
+            sku: None,
+            quantity: 1,
+            order_id,
+            is_unconfirmed: None,
+            sources: None,
+        };
         assert_eq!(machine.run(join), Err(waitlist::Rejection::UnitsAvailable.into()));
         machine.now = ENDS_AT;
         assert_eq!(machine.place(3, 3, 1), Err(orders::Rejection::Ended.into()));

@@ -68,7 +68,10 @@ pub(crate) fn check_hold(
     match before.phase {
         _ if before.ends_at <= entry.now => return Ok(Err(HoldError::Ended)),
         Phase::Scheduled | Phase::Live if super::is_stopped(tx, &before)? => return Ok(Err(HoldError::Paused)),
-        Phase::Scheduled if !opens_now => return Ok(Err(HoldError::NotOpen { opens_at: before.starts_at })),
+        // Only a tick opens a waiting room, so that its entrants are served first.
+        Phase::Scheduled if !opens_now || before.has_room() => {
+            return Ok(Err(HoldError::NotOpen { opens_at: before.starts_at }));
+        }
         Phase::Scheduled if !super::direct::is_payable(tx, &before)? => return Ok(Err(HoldError::Paused)),
         Phase::Scheduled | Phase::Live => {}
         Phase::Paused => return Ok(Err(HoldError::Paused)),
@@ -174,6 +177,22 @@ fn raise_stock_alerts(tx: &mut Tx, entry: &Entry, before: &Drop, opens_now: bool
         }
     }
     table::put(tx, &drop, Some(before));
+}
+
+/// Emits `LowStock` and `SoldOut` once all free units are offered. Entrants and parked waiters get units that were for
+/// sale until then.
+pub(crate) fn raise_alerts_after_offers(tx: &mut Tx, entry: &Entry, id: DropId) -> Result<(), FatalError> {
+    let drop = waitlist_link::get_existing(tx, id)?;
+    if waitlist_link::free_waitlisted_units(tx, &drop)?.is_empty() {
+        let left = drop.for_sale(cache::stock(tx, id)?);
+        raise_stock_alerts(tx, entry, &drop, false, left);
+    }
+    Ok(())
+}
+
+/// The units of all variants of a drop, whether available, held or sold.
+pub(crate) fn total_units(tx: &mut Tx, id: DropId) -> Result<u64, FatalError> {
+    Ok(cache::stock(tx, id)?.0.iter().map(|item| item.stock).sum())
 }
 
 /// A live drop and the index of its variant, if that variant has no units for sale.

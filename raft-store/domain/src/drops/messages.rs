@@ -382,6 +382,9 @@ pub enum Rejection {
     /// The drop would have more than [`ITEMS_MAX`](super::ITEMS_MAX) items.
     #[n(30)]
     TooManyItems,
+    /// People are in the waiting room, and the edit would cost them their place or their choices.
+    #[n(31)]
+    HasEntrants,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -45,6 +45,7 @@ mod pickup;
 mod price;
 mod product_limit;
 mod restore;
+mod room;
 mod schedule;
 mod table;
 mod takedown;
@@ -63,8 +64,8 @@ pub(crate) use direct::pause_on_account;
 pub(crate) use draw_link::{close_draw, fail_draw, finish_draw};
 pub(crate) use early::incoming_units;
 pub(crate) use hold::{
-    AllowedHold, HeldUnits, HoldError, check_hold, hold, hold_more, note_wait, release, return_sold, sell_held,
-    sold_out_variant,
+    AllowedHold, HeldUnits, HoldError, check_hold, hold, hold_more, note_wait, raise_alerts_after_offers, release,
+    return_sold, sell_held, sold_out_variant, total_units,
 };
 pub use item_takedown::is_item_taken_down;
 pub(crate) use item_takedown::{is_item_stopped, is_item_stopped_at, set_items_taken_down};
@@ -80,6 +81,7 @@ pub use pickup::{PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
 pub use product_limit::product_units_of;
 pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
+pub use room::{ROOM_MS, ShareRule, Shares};
 pub(crate) use schedule::{storable_destinations, terms_are_well_formed};
 pub use table::{Filter, get, list, of_product, starting, stock, units_of};
 pub(crate) use table::{all, due, ensure_product_index, list_after, was_in_drop};
@@ -94,7 +96,7 @@ pub use types::{
     TakedownMark,
 };
 pub(crate) use waitlist_link::{
-    free_waitlisted_units, hold_for_waitlist, queue_waitlists, refresh_reply, set_waitlist_demand,
+    free_units, free_waitlisted_units, hold_for_waitlist, queue_waitlists, refresh_reply, set_waitlist_demand,
     take_queued_waitlists,
 };
 

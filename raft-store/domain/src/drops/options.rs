@@ -8,7 +8,7 @@ use std::ops::RangeInclusive;
 
 use minicbor::{Decode, Encode};
 
-use super::{ItemTerms, PickupTerms, TITLE_MAX};
+use super::{ItemTerms, PickupTerms, Shares, TITLE_MAX};
 use crate::{DAY_MS, Feature, MINUTE_MS, Money, PRICE_MAX};
 
 /// The allowed range of `offer_ms`.
@@ -43,6 +43,12 @@ impl Value for String {
 
 impl Value for Money {
     /// Zero is the price of a free drop.
+    fn removes(&self) -> bool {
+        false
+    }
+}
+
+impl Value for Shares {
     fn removes(&self) -> bool {
         false
     }
@@ -175,6 +181,20 @@ drop_options! {
         feature: Feature::Carts,
         changes_while_selling: false,
         is_valid: |items| items.iter().all(ItemTerms::is_valid),
+    }
+    /// Whether those who enter before the start get its units in a shuffled order.
+    #[n(8)]
+    waiting_room: bool {
+        feature: Feature::WaitingRooms,
+        changes_while_selling: false,
+        is_valid: |_| true,
+    }
+    /// Read it through [`Drop::share_rule`](super::Drop::share_rule).
+    #[n(9)]
+    shares: Shares {
+        feature: Feature::WaitingRooms,
+        changes_while_selling: true,
+        is_valid: |_| true,
     }
 }
 

@@ -71,6 +71,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         main_drop_id,
         early_drop_id: None,
         moved_units: None,
+        room_closed_at: None,
         settlement: None,
         draw,
     };
@@ -81,6 +82,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     super::pickup::fit_end(&mut drop, None)?;
     ensure(drop.draw.as_ref().is_none_or(|draw| draw.fits(starts_at, drop.ends_at)), Rejection::BadDraw)?;
     super::edition::ensure_well_formed(&drop)?;
+    super::room::ensure_well_formed(&drop)?;
     let stock = drop.new_stock(command.items.into_iter().map(|item| (item.sku, item.stock)));
     super::early::link(tx, entry, &mut drop, &stock)?;
     // No rejections from here on.

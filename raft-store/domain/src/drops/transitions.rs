@@ -28,6 +28,10 @@ pub(crate) fn apply_schedule(tx: &mut Tx, entry: &Entry, id: DropId) -> Result<(
 pub(super) fn open(tx: &mut Tx, entry: &Entry, drop: &mut Drop) {
     drop.phase = Phase::Live;
     drop.version = entry.index;
+    if drop.awaits_room() {
+        drop.room_closed_at = Some(entry.now);
+        waitlist_link::queue_waitlists(tx, drop.id);
+    }
     tx.emit(Event::Live { drop_id: drop.id, creator_id: drop.creator_id });
 }
 

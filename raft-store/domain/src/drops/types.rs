@@ -151,6 +151,9 @@ pub struct Drop {
     /// Units that have moved from this drop to its main drop.
     #[n(27)]
     pub moved_units: Option<u64>,
+    /// When it was first live, if it has a waiting room. Since state version 5.
+    #[n(28)]
+    pub room_closed_at: Option<Timestamp>,
 }
 
 /// Marks a drop that is taken down. Such a drop is never live.

@@ -16,7 +16,7 @@ pub(super) fn notify_units_freed(tx: &mut Tx, drop: &Drop) {
 
 /// Queues the waitlists of a drop that is over, to be closed.
 pub(super) fn notify_drop_over(tx: &mut Tx, drop: &Drop) {
-    if drop.waitlisted_items.is_some() {
+    if drop.waitlisted_items.is_some() || tx.has_waiting_rooms && drop.may_have_sources() {
         queue_waitlists(tx, drop.id);
     }
 }
@@ -33,22 +33,22 @@ pub(crate) fn take_queued_waitlists(tx: &mut Tx) -> Vec<DropId> {
     std::mem::take(&mut tx.waitlists_to_serve)
 }
 
-/// Sets whether the variant at `item` has waiters. Without waiters its available units are for sale again. Emits
+/// Sets for some variants whether they have waiters. Without waiters available units are for sale again. Emits
 /// `Restocked` if that makes units of a live drop available.
 pub(crate) fn set_waitlist_demand(
     tx: &mut Tx,
     entry: &Entry,
     id: DropId,
-    item: u16,
-    has_waiters: bool,
+    changes: &[(u16, bool)],
 ) -> Result<(), FatalError> {
+    if changes.is_empty() {
+        return Ok(());
+    }
     let before = get_existing(tx, id)?;
     let mut items = before.waitlisted_items.clone().unwrap_or_default();
-    items.retain(|other| *other != item);
-    if has_waiters {
-        items.push(item);
-        items.sort_unstable();
-    }
+    items.retain(|item| changes.iter().all(|(changed, _)| changed != item));
+    items.extend(changes.iter().filter(|(_, has_waiters)| *has_waiters).map(|(item, _)| *item));
+    items.sort_unstable();
     let waitlisted_items = Some(items).filter(|items| !items.is_empty());
     let drop = Drop { waitlisted_items, ..(*before).clone() };
     table::put(tx, &drop, Some(&before));
@@ -69,6 +69,13 @@ pub(crate) fn free_waitlisted_units(tx: &mut Tx, drop: &Drop) -> Result<Vec<(u16
     let available = |item: u16| stock.0.get(usize::from(item)).map_or(0, |counts| counts.available);
     let items = items.iter().filter(|item| !drop.is_item_marked(usize::from(**item)));
     Ok(items.map(|item| (*item, available(*item))).filter(|(_, available)| *available > 0).collect())
+}
+
+/// The units of a variant that can be offered: see [`free_waitlisted_units`].
+pub(crate) fn free_units(tx: &mut Tx, drop: &Drop, item: u16) -> Result<u64, FatalError> {
+    let counts = cache::stock(tx, drop.id)?.0.get(usize::from(item));
+    let is_kept = drop.awaits_draw() || drop.is_item_marked(usize::from(item));
+    Ok(counts.filter(|_| !is_kept).map_or(0, |counts| counts.available))
 }
 
 /// Holds up to `max_quantity` units of the variant at `item` for the next waiter, limited by the available units and

@@ -23,7 +23,8 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
         let payment = payments.get(&order.id);
         let units = counted_units(&order, payment);
         let Some(order_claims) = &order.claims else {
-            if units > 0 && rows.get(&drop.id).is_some_and(|row| row.key.is_some() && !row.is_partial) {
+            let is_complete = rows.get(&drop.id).is_some_and(|row| row.key.is_some() && !row.is_partial);
+            if units > 0 && drop.limits_mailboxes() && is_complete {
                 return violation("an order with units has no claim");
             }
             continue;

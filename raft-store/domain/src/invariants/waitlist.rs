@@ -1,10 +1,11 @@
-//! Waiters and waitlist entries match one to one, drops know which variants have waiters, and free units of those
-//! variants are about to be offered, unless the drop awaits its draw.
+//! Waiters and waitlist entries match, drops know which variants have waiters, and free units of those variants are about
+//! to be offered, unless the drop awaits its draw or its opening.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Violation;
-use crate::drops::Phase;
+use crate::drops::{Phase, Stage};
+use crate::waitlist::FIRST_BEHIND;
 use crate::{DropId, View, drops, orders, waitlist};
 
 pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
@@ -14,12 +15,15 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     for (drop, stock) in drops::all(view)? {
         let waitlisted = drop.waitlisted_items.clone().unwrap_or_default();
         let of_drop = waitlists.range((drop.id, 0)..=(drop.id, u16::MAX)).map(|(_, item)| *item);
-        if !of_drop.eq(waitlisted.iter().copied()) || drop.waitlisted_items.as_ref().is_some_and(Vec::is_empty) {
+        // A drop that ends in the entry that opens it never learns of its entrants.
+        let may_not_know = drop.has_room() && drop.stage() == Stage::Ended;
+        let is_known = may_not_know || of_drop.filter(|_| !drop.awaits_room()).eq(waitlisted.iter().copied());
+        if !is_known || drop.waitlisted_items.as_ref().is_some_and(Vec::is_empty) {
             let item = waitlisted.first().copied().unwrap_or_default();
             return Err(Violation::Waitlist { drop: drop.id, item, what: "is not known to the drop" });
         }
+        let is_due = due.contains(&drop.id);
         for item in waitlisted {
-            let is_due = due.contains(&drop.id);
             let free = stock.0.get(usize::from(item)).is_none_or(|item| item.available > 0);
             let free = free && !drop.is_item_marked(usize::from(item));
             let what = match drop.phase {
@@ -30,50 +34,69 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
             };
             return Err(Violation::Waitlist { drop: drop.id, item, what });
         }
-        if due.contains(&drop.id) && drop.waitlisted_items.is_none() {
-            return Err(Violation::Waitlist { drop: drop.id, item: 0, what: "is due but empty" });
-        }
+        let needs_closing = drop.stage() == Stage::Ended && waitlist::needs_closing(view, drop.id)?;
+        let what = match is_due {
+            true if drop.waitlisted_items.is_none() && !needs_closing => "is due but empty",
+            false if needs_closing => "is of a drop that is over, and not closed",
+            _ => continue,
+        };
+        return Err(Violation::Waitlist { drop: drop.id, item: 0, what });
     }
     Ok(())
 }
 
-/// The waitlists; each has as many waiters as it counts, at sequence numbers that it assigned.
+/// The waitlists with waiters that are not parked. Each has as many as it counts, at sequence numbers that it assigned.
 fn check_waitlists(view: &dyn View) -> Result<BTreeSet<(DropId, u16)>, Violation> {
-    let mut waiting: BTreeMap<(DropId, u16), Vec<u64>> = BTreeMap::new();
+    let mut found: BTreeMap<(DropId, u16), (Vec<u64>, u64)> = BTreeMap::new();
     for (drop, item, sequence, _) in waitlist::all_waiters(view)? {
-        waiting.entry((drop, item)).or_default().push(sequence);
+        found.entry((drop, item)).or_default().0.push(sequence);
+    }
+    for (drop, item, ..) in waitlist::all_parked(view)? {
+        found.entry((drop, item)).or_default().1 += 1;
     }
     let mut waitlists = BTreeSet::new();
     for (drop, item, waitlist) in waitlist::all_waitlists(view)? {
-        let sequences = waiting.remove(&(drop, item)).unwrap_or_default();
+        let (sequences, parked) = found.remove(&(drop, item)).unwrap_or_default();
+        let is_assigned = |sequence: &u64| *sequence < waitlist.next || *sequence >= FIRST_BEHIND;
         let what = match () {
-            () if sequences.len() as u64 != waitlist.waiting => "has the wrong count",
-            () if sequences.is_empty() => "is empty",
-            () if sequences.iter().any(|sequence| !(waitlist.first..waitlist.next).contains(sequence)) => {
+            () if sequences.len() as u64 != waitlist.waiting || parked != waitlist.parked.unwrap_or_default() => {
+                "has the wrong count"
+            }
+            () if waitlist.total() == 0 => "is empty",
+            () if sequences.iter().any(|sequence| *sequence < waitlist.first || !is_assigned(sequence)) => {
                 "has a waiter out of range"
             }
             () => {
-                waitlists.insert((drop, item));
+                waitlists.extend((waitlist.waiting > 0).then_some((drop, item)));
                 continue;
             }
         };
         return Err(Violation::Waitlist { drop, item, what });
     }
-    match waiting.first_key_value() {
+    match found.first_key_value() {
         Some(((drop, item), _)) => Err(Violation::Waitlist { drop: *drop, item: *item, what: "does not exist" }),
         None => Ok(waitlists),
     }
 }
 
-/// Every waiter has exactly one entry, and every offer has an order.
+/// Every waiter has exactly one entry and is in the waitlist of each choice, and every offer has an order.
 fn check_entries(view: &dyn View) -> Result<(), Violation> {
-    let waiters = waitlist::all_waiters(view)?.into_iter();
+    let parked =
+        waitlist::all_parked(view)?.into_iter().map(|(drop, item, sequence, it)| (drop, item, sequence, it.waiter));
+    let waiters = waitlist::all_waiters(view)?.into_iter().chain(parked);
     let mut at: BTreeMap<_, _> =
-        waiters.map(|(drop, item, sequence, waiter)| ((drop, item, sequence), waiter.account_id)).collect();
+        waiters.map(|(drop, item, sequence, waiter)| ((drop, item, sequence), waiter)).collect();
     for (drop, account, entry) in waitlist::all_entries(view)? {
         let what = match entry.offered {
-            None if at.remove(&(drop, entry.item, entry.sequence)) == Some(account) => continue,
-            None => "has no matching waiter",
+            None => {
+                let waiter = at.get(&(drop, entry.item, entry.sequence)).filter(|it| it.account_id == account).cloned();
+                let items = waiter.as_ref().map(|waiter| waiter.items(entry.item)).unwrap_or_default();
+                let is_first = items.first() == Some(&entry.item);
+                if is_first && items.iter().all(|item| at.remove(&(drop, *item, entry.sequence)) == waiter) {
+                    continue;
+                }
+                "has no matching waiter"
+            }
             Some(order) => match orders::get(view, order)? {
                 Some(order) if (order.drop_id, order.buyer_id) == (drop, account) => continue,
                 _ => "has an offer that is not an order of the account",
@@ -82,8 +105,8 @@ fn check_entries(view: &dyn View) -> Result<(), Violation> {
         return Err(Violation::WaitlistEntry { drop, account, what });
     }
     match at.first_key_value() {
-        Some(((drop, ..), account)) => {
-            Err(Violation::WaitlistEntry { drop: *drop, account: *account, what: "does not exist" })
+        Some(((drop, ..), waiter)) => {
+            Err(Violation::WaitlistEntry { drop: *drop, account: waiter.account_id, what: "does not exist" })
         }
         None => Ok(()),
     }

@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Order, Status};
+use crate::claims::Sources;
 use crate::typed::replies;
 use crate::{AccountId, DropId, Money, OrderId, Timestamp, drops};
 
@@ -35,6 +36,9 @@ pub struct PlaceOrder {
     pub sku: Option<String>,
     #[n(4)]
     pub quantity: u32,
+    /// Present if the drop counts them for this buyer. Since state version 5.
+    #[n(5)]
+    pub sources: Option<Box<Sources>>,
 }
 
 /// Sets the units of one item in a reserved order of a drop with a cart.
@@ -185,6 +189,15 @@ pub enum Rejection {
     /// The parcel that the order joins was shipped or refunded, so the order costs more than it says.
     #[n(30)]
     ParcelClosed,
+    /// The buyer's network or email domain holds its share of the drop unpaid.
+    #[n(31)]
+    ShareReached,
+    /// The buyer has unpaid orders in this many other drops of the creator that have a limit.
+    #[n(32)]
+    TooManyUnpaid {
+        #[n(0)]
+        limit: u32,
+    },
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

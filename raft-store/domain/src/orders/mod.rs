@@ -36,6 +36,7 @@ mod table;
 mod testing;
 mod transitions;
 mod types;
+mod unpaid;
 
 pub(crate) use access::{AccessError, check_access};
 pub use conduct::{DECLINES_PER_HOUR, wait_after_declines};
@@ -59,6 +60,8 @@ pub(crate) use transitions::{
     revert_refund, set_collected, set_slot, set_withdrawn,
 };
 pub use types::{Order, Pickup, QUANTITY_MAX, Shipping, Status};
+pub(crate) use unpaid::all_unpaid;
+pub use unpaid::{UNPAID_DROPS_MAX, Unpaid};
 
 use crate::claims::{Claims, Mailbox};
 use crate::drops::{self, HeldUnits};
@@ -69,7 +72,9 @@ use crate::{AccountId, ApplyError, DropId, Entry, OrderId};
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     match command {
         // A repeated request restores this reply from the order's row, whose claims may have changed by then.
-        Command::Place(command) => Ok(Reply::Placed(Order { claims: None, ..place(tx, entry, command)? })),
+        Command::Place(command) => {
+            Ok(Reply::Placed(Order { claims: None, unpaid: None, ..place(tx, entry, command)? }))
+        }
         Command::Unlock(command) => access::unlock(tx, command),
         Command::SetLine(command) => Ok(Reply::Changed(set_line::set_line(tx, entry, command)?)),
         Command::LeaveParcel(command) => Ok(Reply::Changed(parcel::leave_closed(tx, entry, command)?)),
@@ -80,12 +85,12 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
 ///
 /// Rejects, in this order: `BadQuantity`, `DropNotFound`, `NotOpen`, `Paused` or `Ended`, `DrawOnly`, `UnknownSku`,
 /// `ItemUnavailable`, `LimitReached`, `ProductLimitReached`, `SoldOut`, `IdTaken`, `MustWait`, `EmailNotVerified`,
-/// `AccessNeeded`, `MailboxLimitReached`. Emits `Reserved`, after the events of the drop.
+/// `AccessNeeded`, `MailboxLimitReached`, `TooManyUnpaid`, `ShareReached`. Emits `Reserved`, after the events of the drop.
 ///
 /// The buyer is only looked up if not every account may order: the request had a valid token of that account, and
 /// commands of disabled accounts are rejected before.
 pub(crate) fn place(tx: &mut Tx, entry: &Entry, command: PlaceOrder) -> Result<Order, ApplyError> {
-    let PlaceOrder { order_id, buyer_id, drop_id, sku, quantity } = command;
+    let PlaceOrder { order_id, buyer_id, drop_id, sku, quantity, sources } = command;
     ensure((1..=QUANTITY_MAX).contains(&quantity), Rejection::BadQuantity)?;
     let allowed = drops::check_hold(tx, entry, drop_id, buyer_id, sku.as_deref(), quantity)?;
     let allowed = allowed.map_err(Rejection::from)?;
@@ -96,10 +101,12 @@ pub(crate) fn place(tx: &mut Tx, entry: &Entry, command: PlaceOrder) -> Result<O
     let mailbox = Mailbox::read(tx, &allowed.drop, email.as_deref())?;
     let fits_mailbox = mailbox.as_ref().is_none_or(|mailbox| quantity <= mailbox.remaining());
     ensure(fits_mailbox, Rejection::MailboxLimitReached { limit: allowed.drop.per_customer_limit })?;
+    let allowance = unpaid::Allowance::check(tx, &allowed.drop, buyer_id, sources.as_deref(), quantity)??;
     // No rejections from here on: what purchases write together cannot be rolled back.
     let held = drops::hold(tx, entry, allowed)?;
     let claims = mailbox.map(|mailbox| mailbox.claim(tx, entry, quantity));
-    Ok(reserve(tx, entry, (order_id, buyer_id, drop_id), held, quantity, claims))
+    let unpaid = allowance.take(tx, quantity)?;
+    Ok(reserve(tx, entry, (order_id, buyer_id, drop_id), held, quantity, (claims, unpaid)))
 }
 
 /// Creates an order for held units. Emits `Reserved`.
@@ -109,7 +116,7 @@ fn reserve(
     (id, buyer_id, drop_id): (OrderId, AccountId, DropId),
     held: HeldUnits,
     quantity: u32,
-    claims: Option<Box<Claims>>,
+    (claims, unpaid): (Option<Box<Claims>>, Option<Box<Unpaid>>),
 ) -> Order {
     let order = Order {
         id,
@@ -134,6 +141,7 @@ fn reserve(
         more_lines: None,
         withdrawn_units: None,
         placed_line: None,
+        unpaid,
     };
     table::insert(tx, entry, &order);
     tx.emit(Event::Reserved(summary(&order)));

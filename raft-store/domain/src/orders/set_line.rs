@@ -4,8 +4,9 @@ use std::cmp::Ordering;
 
 use super::{
     Event, LINES_MAX, Order, QUANTITY_MAX, Rejection, SetLine, Status, StoredLine, access, conduct, parcel,
-    release_units, summary, table,
+    release_units, summary, table, unpaid,
 };
+use crate::claims::HoldChange;
 use crate::drops::{self, Drop};
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -75,10 +76,12 @@ fn hold_more(
     let allowed = allowed.map_err(Rejection::from)?;
     conduct::ensure_may_add(tx, entry, drop, order)?;
     access::check_hold(tx, &allowed, order.buyer_id)?.map_err(Rejection::from)?;
+    ensure(claims::exceeded_share(tx, drop, order.sources(), quantity, true)?.is_none(), Rejection::ShareReached)?;
     let fits_mailbox = claims::claim_more(tx, order.drop_id, &mut order.claims, quantity)?;
     ensure(fits_mailbox, Rejection::MailboxLimitReached { limit: drop.per_customer_limit })?;
     // No rejections from here on.
     let held = drops::hold_more(tx, entry, allowed)?;
+    unpaid::change(tx, order, HoldChange::Added(quantity))?;
     Ok(StoredLine {
         product_id: held.product_id,
         sku: held.sku,
@@ -94,6 +97,7 @@ fn hold_more(
 fn release_some(tx: &mut Tx, entry: &Entry, order: &mut Order, sku: &str, units: u32) -> Result<(), FatalError> {
     conduct::record_lapse(tx, entry, order, [sku])?;
     drops::release(tx, entry, order.drop_id, order.buyer_id, sku, units)?;
+    unpaid::change(tx, order, HoldChange::Removed(units))?;
     claims::release(tx, order.drop_id, &mut order.claims, units)
 }
 

@@ -63,6 +63,7 @@ pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalErro
         restocked_units: None,
         withdrawn_at: None,
         claims: None,
+        unpaid: None,
         more_lines: None,
         withdrawn_units: None,
         ..order

@@ -3,29 +3,37 @@
 use super::limits::{OfferLimit, offer_limit};
 use super::{
     Event, LineUnits, Order, OrderSummary, Pickup, Status, conduct, id_filter, parcel, reserve, stats, summary, table,
+    unpaid,
 };
+use crate::claims::{HoldChange, Sources};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
-use crate::{AccountId, DropId, Entry, FatalError, Money, OrderId, Timestamp, accounts, claims, drops};
+use crate::{AccountId, Entry, FatalError, Money, OrderId, Timestamp, accounts, claims, drops};
 
 /// Units for the next waiter.
 pub(crate) struct WaitlistOffer {
     pub order_id: OrderId,
     pub buyer_id: AccountId,
-    pub drop_id: DropId,
     /// The index of the variant in the stock of the drop.
     pub item: u16,
     /// The requested number of units.
     pub max_quantity: u32,
     /// When the offer expires.
     pub expires_at: Timestamp,
+    pub sources: Option<Sources>,
 }
 
 /// Reserves units for a waiter: the requested quantity, limited by the available units and the limit of the
-/// account and its mailbox. Returns `None` if that is zero, if the account is disabled or its mailbox unknown, or if the
-/// order id is taken. Emits `Reserved`.
-pub(crate) fn reserve_offer(tx: &mut Tx, entry: &Entry, offer: WaitlistOffer) -> Result<Option<Order>, FatalError> {
-    let WaitlistOffer { order_id, buyer_id, drop_id, item, max_quantity, expires_at } = offer;
+/// account and its mailbox, and the shares of its sources. Returns `None` if that is zero, if the account is disabled, has
+/// too many unpaid orders or an unknown mailbox, or if the order id is taken. Emits `Reserved`.
+pub(crate) fn reserve_offer(
+    tx: &mut Tx,
+    entry: &Entry,
+    drop: &drops::Drop,
+    offer: WaitlistOffer,
+) -> Result<Option<Order>, FatalError> {
+    let WaitlistOffer { order_id, buyer_id, item, mut max_quantity, expires_at, sources } = offer;
+    let drop_id = drop.id;
     if id_filter::is_taken(tx, order_id)? || accounts::is_disabled(tx, buyer_id)? {
         return Ok(None);
     }
@@ -34,11 +42,16 @@ pub(crate) fn reserve_offer(tx: &mut Tx, entry: &Entry, offer: WaitlistOffer) ->
         OfferLimit::Mailbox(mailbox) => Some(mailbox),
         OfferLimit::Unconfirmed => return Ok(None),
     };
+    let Ok(allowance) = unpaid::Allowance::check(tx, drop, buyer_id, sources.as_ref(), 1)? else { return Ok(None) };
+    for source in sources.unwrap_or_default().digests() {
+        max_quantity = max_quantity.min(claims::remaining_share(tx, drop, source, false)?);
+    }
     let max_quantity = mailbox.as_ref().map_or(max_quantity, |mailbox| mailbox.remaining().min(max_quantity));
     let held = drops::hold_for_waitlist(tx, entry, drop_id, item, buyer_id, max_quantity, expires_at)?;
     let Some((held, quantity)) = held else { return Ok(None) };
     let claims = mailbox.map(|mailbox| mailbox.claim(tx, entry, quantity));
-    Ok(Some(reserve(tx, entry, (order_id, buyer_id, drop_id), held, quantity, claims)))
+    let unpaid = allowance.take(tx, quantity)?;
+    Ok(Some(reserve(tx, entry, (order_id, buyer_id, drop_id), held, quantity, (claims, unpaid))))
 }
 
 /// Sets when a reserved order is picked up. It is not shipped then.
@@ -120,7 +133,8 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
     for line in order.lines() {
         drops::sell_held(tx, order.drop_id, line.sku, line.quantity)?;
     }
-    let order = Order { status: Status::Confirmed, version: entry.index, ..order };
+    let mut order = Order { status: Status::Confirmed, version: entry.index, ..order };
+    unpaid::end(tx, &mut order, HoldChange::Paid)?;
     table::put(tx, &order);
     stats::record_sale(tx, entry, &order)?;
     tx.emit(Event::Confirmed(summary(&order)));
@@ -137,6 +151,7 @@ pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, order: Order, status: St
     let units = order.units();
     let mut order = Order { status, version: entry.index, ..order };
     claims::release(tx, order.drop_id, &mut order.claims, units)?;
+    unpaid::end(tx, &mut order, HoldChange::Lapsed)?;
     parcel::leave(tx, entry, &mut order)?;
     table::put(tx, &order);
     stats::record_unsold(tx, &order)?;

@@ -107,6 +107,9 @@ pub struct Order {
     /// The line that it was placed with, once the first line has changed: see [`Order::as_first_held`].
     #[n(21)]
     pub placed_line: Option<Box<StoredLine>>,
+    /// What it counts against until its hold ends. Never sent to clients.
+    #[n(22)]
+    pub unpaid: Option<Box<super::Unpaid>>,
 }
 
 /// The pickup of an order. The buyer's name is stored in place of an address.

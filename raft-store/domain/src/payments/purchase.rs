@@ -53,6 +53,7 @@ mod tests {
             drop_id: drop(1).drop_id,
             sku: None,
             quantity: 1,
+            sources: None,
         };
         let terms = pays.then(|| PaymentTerms {
             gateway: Gateway::Sandbox,

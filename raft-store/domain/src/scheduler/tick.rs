@@ -548,8 +548,14 @@ mod tests {
         let other = drops::Schedule { drop_id: crate::DropId::from_u128(2), hold_ms: 120_000, ..drop(1) };
         machine.run(drops::Command::Schedule(other)).expect("the creator is allowed");
         let (order_id, buyer_id) = (OrderId::from_u128(2), machine.buyer(9));
-        let place =
-            orders::PlaceOrder { order_id, buyer_id, drop_id: crate::DropId::from_u128(2), sku: None, quantity: 1 };
+        let place = orders::PlaceOrder {
+            order_id,
+            buyer_id,
+            drop_id: crate::DropId::from_u128(2),
+            sku: None,
+            quantity: 1,
+            sources: None,
+        };
         machine.run(orders::Command::Place(place)).expect("there are five");
         (machine, order_id)
     }
@@ -604,12 +610,27 @@ mod tests {
         machine.run(drops::Command::Schedule(other)).expect("the creator is allowed");
         let place = |n, quantity| {
             let (order_id, buyer_id) = (OrderId::from_u128(n), crate::AccountId::from_u128(1_009));
-            orders::Command::Place(orders::PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity })
+            orders::Command::Place(orders::PlaceOrder {
+                order_id,
+                buyer_id,
+                drop_id,
+                sku: None,
+                quantity,
+                sources: None,
+            })
         };
         machine.run(place(2, 300)).expect("there are so many");
         for n in 1..=300 {
             let (account_id, order_id) = (machine.buyer(n), OrderId::from_u128(20_000 + n));
-            let join = waitlist::Join { drop_id, account_id, sku: None, quantity: 1, order_id };
+            let join = waitlist::Join {
+                drop_id,
+                account_id,
+                sku: None,
+                quantity: 1,
+                order_id,
+                is_unconfirmed: None,
+                sources: None,
+            };
             machine.run_unchecked(waitlist::Command::Join(join)).expect("it is sold out");
         }
         machine.cancel(2, 9).expect("it is reserved");

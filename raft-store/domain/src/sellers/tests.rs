@@ -96,7 +96,17 @@ fn drops_that_ticks_have_not_reached_neither_sell_nor_make_offers() {
         add_drops(&mut machine, 2 * DROPS_AT_ONCE);
         machine.place(1, 11, 1).expect("it is live");
         let (account_id, order_id) = (machine.buyer(12), OrderId::from_u128(2));
-        machine.run(waitlist::Join { drop_id: DROP, account_id, sku: None, quantity: 1, order_id }).expect("sold out");
+        machine
+            .run(waitlist::Join {
+                drop_id: DROP,
+                account_id,
+                sku: None,
+                quantity: 1,
+                order_id,
+                is_unconfirmed: None,
+                sources: None,
+            })
+            .expect("sold out");
         take(&mut machine, subject);
         assert_eq!(phase(&machine), Phase::Live, "the oldest drop waits for a tick");
         assert_eq!(machine.place(3, 13, 1), Err(orders::Rejection::Paused.into()));

@@ -264,6 +264,7 @@ impl Machine {
             drop_id: drop(1).drop_id,
             sku: sku.map(str::to_owned),
             quantity,
+            sources: None,
         };
         orders::Command::Place(place).into()
     }

@@ -1,42 +1,43 @@
-use super::table;
-use crate::drops::{self, Drop};
+use super::lists::Lists;
+use super::{parked_waiters, table};
+use crate::drops::Drop;
 use crate::transaction::Tx;
-use crate::{Entry, FatalError};
+use crate::{Entry, FatalError, claims};
 
 /// The number of waiters read at a time.
 const PAGE_SIZE: usize = 256;
 
-/// Removes at most `limit` waiters of a drop that is over, and returns how many. Open offers stay valid.
+/// Removes at most `limit` waiters and sources of a drop that is over, and returns how many. Open offers stay valid.
 pub(super) fn close(tx: &mut Tx, entry: &Entry, drop: &Drop, limit: usize) -> Result<usize, FatalError> {
     let mut done = 0;
-    for item in drop.waitlisted_items.clone().unwrap_or_default() {
-        if done == limit {
-            break;
-        }
-        let mut waitlist = table::get(tx, drop.id, item)?;
-        while done < limit && waitlist.waiting > 0 {
-            let next = table::waiters(tx, drop.id, item, waitlist.first, PAGE_SIZE.min(limit - done))?;
+    while done < limit
+        && let Some((item, _)) = table::waitlists(tx, drop.id, 1)?.pop()
+    {
+        // Closing the waitlist before may have changed it.
+        let drop = table::existing_drop(tx, drop.id)?;
+        let mut lists = Lists::new(&drop);
+        while done < limit && lists.read(tx, item)?.total() > 0 {
+            let page_size = PAGE_SIZE.min(limit - done);
+            let next = match lists.first(tx, item, page_size)? {
+                Some(first) => vec![first.clone()],
+                None => {
+                    let parked = parked_waiters(tx, drop.id, item, page_size)?.into_iter();
+                    parked.map(|(sequence, parked)| (sequence, parked.waiter)).collect()
+                }
+            };
             if next.is_empty() {
-                return Err(FatalError::new(
-                    "closing a waitlist",
-                    format!("{} waiters of {} do not exist", waitlist.waiting, drop.id),
-                ));
+                return Err(FatalError::new("closing a waitlist", format!("waiters of {} do not exist", drop.id)));
             }
             for (sequence, waiter) in next {
-                table::delete_waiter(tx, drop.id, (item, sequence));
+                lists.remove(tx, (item, sequence), &waiter)?;
                 table::delete_entry(tx, drop.id, waiter.account_id);
-                waitlist.first = sequence + 1;
-                waitlist.waiting -= 1;
                 done += 1;
+                tx.flush();
             }
-            tx.flush();
         }
-        table::put_waitlist(tx, drop.id, item, &waitlist);
-        if waitlist.waiting == 0 {
-            drops::set_waitlist_demand(tx, entry, drop.id, item, false)?;
-        }
+        lists.store(tx, entry)?;
     }
-    Ok(done)
+    Ok(done + claims::delete_sources(tx, drop.id, limit - done)?)
 }
 
 #[cfg(test)]

@@ -1,14 +1,16 @@
 //! Joining and leaving a waitlist.
 
-use super::{Join, Leave, QUANTITY_MAX, Rejection, Reply, WAITLIST_MAX, Waiter, Waitlist, WaitlistEntry, table};
-use crate::claims::{Mailbox, Place};
-use crate::drops::Phase;
+use super::lists::Lists;
+use super::parked::Parked;
+use super::{Join, Leave, QUANTITY_MAX, Rejection, Reply, WAITLIST_MAX, Waiter, WaitlistEntry, table};
+use crate::claims::{self, Mailbox, Place, Sources};
+use crate::drops::{Drop, Phase};
 use crate::error::ensure;
 use crate::orders::{Order, Status};
 use crate::transaction::Tx;
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, drops, orders};
 
-/// Joins the waitlist of a variant without units for sale.
+/// Joins the waitlist of a variant without units for sale, or of any variant while a source of the buyer holds its share.
 ///
 /// An account that waits already keeps its position and order id, and may lower the quantity. An account with an open
 /// offer of the variant gets it as the reply, so that a repeated request does not join again behind its own offer.
@@ -17,13 +19,14 @@ use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, drops, or
 /// `BadQuantity`, `EmailNotVerified`, `AccessNeeded`, `AlreadyWaiting`, `orders::MustWait`, `LimitReached`,
 /// `orders::ProductLimitReached`, `MailboxLimitReached`, `MailboxWaiting`, `UnitsAvailable`, `LineFull`, `IdTaken`. Emits nothing of its own.
 pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, ApplyError> {
-    let Join { drop_id, account_id, sku, quantity, order_id } = command;
+    let Join { drop_id, account_id, sku, quantity, order_id, sources, is_unconfirmed } = command;
     let drop = drops::get(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
     match drop.phase {
         _ if drop.ends_at <= entry.now => return Err(Rejection::Ended.into()),
-        Phase::Scheduled if drop.starts_at > entry.now => {
+        Phase::Scheduled if drop.starts_at > entry.now || drop.has_room() => {
             return Err(Rejection::NotOpen { opens_at: drop.starts_at }.into());
         }
+        Phase::Paused if drop.awaits_room() => return Err(orders::Rejection::Paused.into()),
         Phase::Scheduled | Phase::Live | Phase::Paused => {}
         Phase::Ended | Phase::Cancelled => return Err(Rejection::Ended.into()),
     }
@@ -63,9 +66,12 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, A
     }
     let has_waiters = drop.is_waitlisted(index);
     let available = stock.0[index].available + drops::incoming_units(tx, &drop, &stock.0[index])?;
-    ensure(has_waiters || available == 0, Rejection::UnitsAvailable)?;
-    let mut waitlist = table::get(tx, drop_id, item)?;
-    ensure(waitlist.waiting < WAITLIST_MAX, Rejection::LineFull)?;
+    let sources = Sources::counted(tx, &drop, sources.as_deref());
+    let is_for_sale = !has_waiters && available > 0;
+    let full_source = if is_for_sale { claims::exceeded_share(tx, &drop, sources, quantity, false)? } else { None };
+    ensure(!is_for_sale || full_source.is_some(), Rejection::UnitsAvailable)?;
+    let mut lists = Lists::new(&drop);
+    ensure(lists.read(tx, item)?.total() < WAITLIST_MAX, Rejection::LineFull)?;
     ensure(!orders::is_taken(tx, order_id)?, Rejection::IdTaken)?;
     // No rejections from here on.
     if drop.phase == Phase::Scheduled {
@@ -76,15 +82,18 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, A
     if let Some(mailbox) = mailbox {
         mailbox.take_place(tx, entry, Place { account_id, alias: None });
     }
+    let is_unconfirmed = is_unconfirmed.filter(|is_unconfirmed| *is_unconfirmed && tx.has_waiting_rooms);
+    let waiter =
+        Waiter { account_id, order_id, quantity, joined_at: entry.now, choices: None, sources, is_unconfirmed };
+    let waitlist = lists.change(tx, item)?;
     let sequence = waitlist.next;
-    waitlist.waiting += 1;
     waitlist.next += 1;
-    table::put_waiter(tx, drop_id, (item, sequence), &Waiter { account_id, order_id, quantity, joined_at: entry.now });
-    table::put_entry(tx, drop_id, account_id, &WaitlistEntry { item, sequence, offered: None });
-    table::put_waitlist(tx, drop_id, item, &waitlist);
-    if !has_waiters {
-        drops::set_waitlist_demand(tx, entry, drop_id, item, true)?;
+    match full_source {
+        Some(source) => lists.insert_parked(tx, (item, sequence), &Parked { source, waiter })?,
+        None => lists.insert(tx, (item, sequence), &waiter)?,
     }
+    table::put_entry(tx, drop_id, account_id, &WaitlistEntry { item, sequence, offered: None });
+    lists.store(tx, entry)?;
     Ok(Reply::Waiting { item, sequence, quantity })
 }
 
@@ -115,18 +124,21 @@ fn rejoin(
     quantity: u32,
 ) -> Result<Reply, ApplyError> {
     let sequence = waitlist_entry.sequence;
-    let waiter = table::waiter(tx, drop, waitlist_entry.item, sequence)?;
+    let (waiter, _) = table::waiter(tx, drop, (waitlist_entry.item, sequence))?;
     ensure(waitlist_entry.item == item && quantity <= waiter.quantity, Rejection::AlreadyWaiting)?;
     // No rejections from here on.
     if quantity < waiter.quantity {
-        table::put_waiter(tx, drop, (item, sequence), &Waiter { quantity, ..waiter });
+        table::replace_waiter(tx, drop, (item, sequence), &Waiter { quantity, ..waiter })?;
     }
     Ok(Reply::Waiting { item, sequence, quantity })
 }
 
-/// Leaves a waitlist. Changes nothing for accounts that do not wait or have an offer. Never rejected.
+/// Leaves a waitlist. Changes nothing for accounts that do not wait, have an offer, or are still in a waiting room. Never
+/// rejected.
 pub(super) fn leave(tx: &mut Tx, entry: &Entry, command: Leave) -> Result<Reply, ApplyError> {
-    remove_waiter(tx, entry, command.drop_id, command.account_id)?;
+    if let Some(drop) = drops::get_cached(tx, command.drop_id)?.filter(|drop| !drop.awaits_room()) {
+        remove_waiter(tx, entry, &drop, command.account_id)?;
+    }
     Ok(Reply::Left)
 }
 
@@ -139,23 +151,21 @@ pub(crate) fn leave_next(
     after: Option<DropId>,
 ) -> Result<Option<DropId>, FatalError> {
     let Some(drop_id) = table::next_drop(tx, after)? else { return Ok(None) };
-    remove_waiter(tx, entry, drop_id, account_id)?;
+    let drop = table::existing_drop(tx, drop_id)?;
+    remove_waiter(tx, entry, &drop, account_id)?;
     Ok(Some(drop_id))
 }
 
-fn remove_waiter(tx: &mut Tx, entry: &Entry, drop_id: DropId, account_id: AccountId) -> Result<(), FatalError> {
-    let waitlist_entry = table::account_entry(tx, drop_id, account_id)?;
-    let Some(WaitlistEntry { item, sequence, offered: None }) = waitlist_entry else { return Ok(()) };
-    let waitlist = table::get(tx, drop_id, item)?;
-    let waitlist =
-        Waitlist { waiting: waitlist.waiting.checked_sub(1).expect("no count is ever negative"), ..waitlist };
-    table::delete_waiter(tx, drop_id, (item, sequence));
-    table::delete_entry(tx, drop_id, account_id);
-    table::put_waitlist(tx, drop_id, item, &waitlist);
-    if waitlist.waiting == 0 {
-        drops::set_waitlist_demand(tx, entry, drop_id, item, false)?;
-        // The waitlist may be marked as due.
-        drops::queue_waitlists(tx, drop_id);
+/// Removes an account from the waitlists of a drop, if it waits.
+pub(crate) fn remove_waiter(tx: &mut Tx, entry: &Entry, drop: &Drop, account: AccountId) -> Result<(), FatalError> {
+    let waiting = table::account_entry(tx, drop.id, account)?.filter(|entry| entry.offered.is_none());
+    let Some(spot) = waiting.map(|entry| (entry.item, entry.sequence)) else { return Ok(()) };
+    let (mut lists, (waiter, _)) = (Lists::new(drop), table::waiter(tx, drop.id, spot)?);
+    lists.remove(tx, spot, &waiter)?;
+    table::delete_entry(tx, drop.id, account);
+    // The drop may be marked as due, or have to be.
+    if lists.store(tx, entry)? || waiter.sources.is_some() || waiter.choices.is_some() || drop.awaits_room() {
+        drops::queue_waitlists(tx, drop.id);
     }
     Ok(())
 }
@@ -188,7 +198,10 @@ mod tests {
         machine.join(105, 1, 2).expect("it is less");
         assert_eq!(machine.waiting(), [1, 2]);
         let status = status(&machine.view, drop(1).drop_id, machine.buyer(1)).expect("in-memory reads do not fail");
-        assert_eq!(status, Some(WaitlistStatus::Waiting { item: 0, quantity: 2, position: Position::Exact(1) }));
+        assert_eq!(
+            status,
+            Some(WaitlistStatus::Waiting { item: 0, quantity: 2, position: Position::Exact(1), is_passed_over: false })
+        );
         machine.cancel(1, 9).expect("it is reserved");
         assert_eq!(machine.order(101).buyer_id, machine.buyer(1), "the first order id counts");
     }

@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::Sequence;
+use crate::claims::Sources;
 use crate::typed::replies;
 use crate::{AccountId, DropId, OrderId, Timestamp, orders};
 
@@ -30,6 +31,12 @@ pub struct Join {
     /// The id of the order that will be offered.
     #[n(4)]
     pub order_id: OrderId,
+    /// Present if the drop counts them for this account. Since state version 5, like the next one.
+    #[n(5)]
+    pub sources: Option<Box<Sources>>,
+    /// `Some(true)` if the account could confirm its email address, and has not. Its offer is then short.
+    #[n(6)]
+    pub is_unconfirmed: Option<bool>,
 }
 
 /// Leaves the waitlist.

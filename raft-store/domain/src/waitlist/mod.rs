@@ -12,7 +12,9 @@
 //! other buyer gets units of the variant: `drops::check_hold` fails with `SoldOut`. So polling for released units is
 //! useless.
 //!
-//! The entrants of a draw are put into the waitlists at the places that it gives them, before anything is offered.
+//! The entrants of a draw are put into the waitlists at the places that it gives them, before anything is offered. Those
+//! of a waiting room are put there when they enter, and the drop learns of them when it opens. An entrant with several
+//! choices is in the waitlist of each. Waiters whose source holds its share are passed over: see `parked`.
 //!
 //! **Freed units are offered by the log entry that frees them.** The state machine calls [`offer_freed_units`] after
 //! each command, and ticks after each operation. An offer is a normal order: it is paid, cancelled or expires, and then
@@ -22,18 +24,22 @@
 mod close;
 mod draw;
 mod join;
+mod lists;
 mod messages;
 mod offer;
+mod parked;
 mod table;
 mod types;
 
-pub use draw::FIRST_AFTER_DRAW;
-pub(crate) use draw::add_drawn;
-pub(crate) use join::leave_next;
+pub(crate) use draw::add_entrants;
+pub use draw::{FIRST_AFTER_DRAW, FIRST_BEHIND};
+pub(crate) use join::{leave_next, remove_waiter};
 pub use messages::{Command, Event, Join, Leave, Rejection, Reply};
-pub(crate) use offer::{offer_freed_units, process_due};
-pub(crate) use table::{all_entries, all_waiters, all_waitlists, due, is_waiting};
-pub use table::{confirmed_offer, get, status, waiters};
+pub(crate) use offer::{needs_closing, offer_freed_units, process_due};
+pub(crate) use parked::all_parked;
+pub use parked::{Parked, parked_waiters, was_passed_over};
+pub(crate) use table::{all_entries, all_waiters, all_waitlists, due};
+pub use table::{confirmed_offer, get, is_offering, is_waiting, offer_of, status, waiters, waitlists};
 pub use types::{
     COUNTED_MAX, OFFER_MIN_MS, OFFERS_PER_COMMAND, Position, QUANTITY_MAX, Sequence, WAITLIST_MAX, Waiter, Waitlist,
     WaitlistEntry, WaitlistStatus,

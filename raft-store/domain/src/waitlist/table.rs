@@ -1,11 +1,12 @@
 //! Row keys and typed reads.
 
+use super::parked::{self, Parked};
 use super::{COUNTED_MAX, Position, Sequence, Waiter, Waitlist, WaitlistEntry, WaitlistStatus};
 use crate::keys::{self, key};
 use crate::orders::{self, Status};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, FatalError, View, codec, drops, transaction};
+use crate::{AccountId, DropId, FatalError, OrderId, View, codec, drops, transaction};
 
 fn waiter_key(drop: DropId, item: u16, sequence: Sequence) -> Vec<u8> {
     key(keys::WAITLIST_WAITER, &[&drop.bytes(), &item.to_be_bytes(), &sequence.to_be_bytes()])
@@ -41,7 +42,7 @@ pub(super) fn delete_entry(tx: &mut Tx, drop: DropId, account: AccountId) {
 
 /// Stores a waitlist, or deletes it if it has no waiters.
 pub(super) fn put_waitlist(tx: &mut Tx, drop: DropId, item: u16, waitlist: &Waitlist) {
-    match waitlist.waiting {
+    match waitlist.total() {
         0 => tx.delete(waitlist_key(drop, item)),
         _ => tx.put(waitlist_key(drop, item), waitlist),
     }
@@ -58,10 +59,31 @@ pub(super) fn set_due(tx: &mut Tx, drop: DropId, is_due: bool) -> Result<(), Fat
     Ok(())
 }
 
-pub(super) fn waiter(view: &dyn View, drop: DropId, item: u16, sequence: Sequence) -> Result<Waiter, FatalError> {
-    transaction::read_row(view, &waiter_key(drop, item, sequence), "a waiter")?.ok_or_else(|| {
+/// A waiter, and whether it is parked.
+pub(super) fn waiter(view: &dyn View, drop: DropId, spot: (u16, Sequence)) -> Result<(Waiter, bool), FatalError> {
+    let (item, sequence) = spot;
+    if let Some(waiter) = transaction::read_row(view, &waiter_key(drop, item, sequence), "a waiter")? {
+        return Ok((waiter, false));
+    }
+    parked::get(view, drop, spot)?.map(|parked| (parked.waiter, true)).ok_or_else(|| {
         FatalError::new("reading a waitlist", format!("there is no waiter {sequence} in waitlist {item} of {drop}"))
     })
+}
+
+/// Changes a waiter in the waitlists of all its choices.
+pub(super) fn replace_waiter(
+    tx: &mut Tx,
+    drop: DropId,
+    (item, sequence): (u16, Sequence),
+    waiter: &Waiter,
+) -> Result<(), FatalError> {
+    for spot in waiter.items(item).into_iter().map(|item| (item, sequence)) {
+        match parked::get(tx, drop, spot)? {
+            Some(before) => parked::put(tx, drop, spot, &Parked { waiter: waiter.clone(), ..before }),
+            None => put_waiter(tx, drop, spot, waiter),
+        }
+    }
+    Ok(())
 }
 
 /// Whether there is a waiter with this sequence number.
@@ -80,6 +102,13 @@ pub(super) fn account_entry(
 /// The waitlist of the variant at this index in the stock; empty if there is none.
 pub fn get(view: &dyn View, drop: DropId, item: u16) -> Result<Waitlist, FatalError> {
     Ok(transaction::read_row(view, &waitlist_key(drop, item), "a waitlist")?.unwrap_or_default())
+}
+
+/// At most `limit` waitlists of a drop, with their variants.
+pub fn waitlists(view: &dyn View, drop: DropId, limit: usize) -> Result<Vec<(u16, Waitlist)>, FatalError> {
+    let prefix = keys::of_id(keys::WAITLIST, drop.bytes());
+    let rows = view.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, limit)?;
+    rows.iter().map(|(row, bytes)| Ok((item_of(row)?, codec::decode(bytes, "a waitlist")?))).collect()
 }
 
 /// At most `limit` waiters of a variant, in order, starting at the sequence number `from`.
@@ -128,14 +157,28 @@ pub fn status(view: &dyn View, drop: DropId, account: AccountId) -> Result<Optio
         let open = |order: &orders::Order| matches!(order.status, Status::Reserved | Status::Paying);
         return Ok(orders::get(view, id)?.filter(open).map(WaitlistStatus::Offered));
     }
-    let quantity = waiter(view, drop, item, sequence)?.quantity;
+    // A position would reveal the rank.
+    if existing_drop(view, drop)?.awaits_room() {
+        return Ok(None);
+    }
+    let (Waiter { quantity, .. }, is_passed_over) = waiter(view, drop, (item, sequence))?;
     let position = position(view, drop, item, sequence)?;
-    Ok(Some(WaitlistStatus::Waiting { item, quantity, position }))
+    Ok(Some(WaitlistStatus::Waiting { item, quantity, position, is_passed_over }))
 }
 
 /// Whether an account waits, without counting its position.
-pub(crate) fn is_waiting(view: &dyn View, drop: DropId, account: AccountId) -> Result<bool, FatalError> {
+pub fn is_waiting(view: &dyn View, drop: DropId, account: AccountId) -> Result<bool, FatalError> {
     Ok(account_entry(view, drop, account)?.is_some_and(|entry| entry.offered.is_none()))
+}
+
+/// The order that an account was offered last, unless it has joined again.
+pub fn offer_of(view: &dyn View, drop: DropId, account: AccountId) -> Result<Option<OrderId>, FatalError> {
+    Ok(account_entry(view, drop, account)?.and_then(|entry| entry.offered))
+}
+
+/// Whether the next tick will make more offers.
+pub fn is_offering(view: &dyn View, drop: &drops::Drop) -> Result<bool, FatalError> {
+    Ok(drop.phase == drops::Phase::Live && view.get(&due_key(drop.id))?.is_some())
 }
 
 /// The last offer to an account, if it is confirmed.
@@ -147,7 +190,19 @@ pub fn confirmed_offer(view: &dyn View, drop: DropId, account: AccountId) -> Res
 /// The position of a waiter. Reads no other waiter if no waiter has left the waitlist, and otherwise at most
 /// [`COUNTED_MAX`] on either side.
 fn position(view: &dyn View, drop: DropId, item: u16, sequence: Sequence) -> Result<Position, FatalError> {
-    let Waitlist { waiting, first, next } = get(view, drop, item)?;
+    let Waitlist { waiting, first, next, is_irregular, .. } = get(view, drop, item)?;
+    let count = |from, to| {
+        let (from, to) = (waiter_key(drop, item, from), waiter_key(drop, item, to));
+        Ok::<_, FatalError>(view.scan(&from, &to, ScanOrder::Forward, COUNTED_MAX)?.len() as u64)
+    };
+    if is_irregular.is_some() {
+        let before = count(first.min(sequence), sequence)?;
+        return Ok(if before < COUNTED_MAX as u64 {
+            Position::Exact(before + 1)
+        } else {
+            Position::AtLeast(before + 1)
+        });
+    }
     let error = || FatalError::new("reading a waitlist", format!("{sequence} is not in waitlist {item} of {drop}"));
     let before = sequence.checked_sub(first).ok_or_else(error)?;
     let behind = next.checked_sub(sequence + 1).ok_or_else(error)?;
@@ -155,10 +210,6 @@ fn position(view: &dyn View, drop: DropId, item: u16, sequence: Sequence) -> Res
     if left == 0 {
         return Ok(Position::Exact(before + 1));
     }
-    let count = |from, to| {
-        let (from, to) = (waiter_key(drop, item, from), waiter_key(drop, item, to));
-        Ok::<_, FatalError>(view.scan(&from, &to, ScanOrder::Forward, COUNTED_MAX)?.len() as u64)
-    };
     if behind <= COUNTED_MAX as u64 {
         return Ok(Position::Exact(waiting - count(sequence + 1, next)?));
     }
@@ -251,13 +302,23 @@ mod tests {
         for sequence in (0..next).filter(|sequence| !left(*sequence)) {
             let account_id = machine.buyer(sequence.into());
             let order_id = OrderId::from_u128(1_000_000 + u128::from(sequence));
-            let waiter = Waiter { account_id, order_id, quantity: 1, joined_at: machine.now };
+            let waiter = Waiter {
+                account_id,
+                order_id,
+                quantity: 1,
+                joined_at: machine.now,
+                choices: None,
+                is_unconfirmed: None,
+                sources: None,
+            };
             let waitlist_entry = WaitlistEntry { item: 0, sequence, offered: None };
             machine.view.0.insert(waiter_key(id, 0, sequence), codec::encode(&waiter));
             machine.view.0.insert(entry_key(id, account_id).to_vec(), codec::encode(&waitlist_entry));
             waiters += 1;
         }
-        machine.change_waitlist(|waitlist| *waitlist = Waitlist { waiting: waiters, first: 0, next });
+        machine.change_waitlist(|waitlist| {
+            *waitlist = Waitlist { waiting: waiters, first: 0, next, is_irregular: None, parked: None }
+        });
         machine
     }
 

@@ -16,7 +16,16 @@ impl Machine {
 
     pub fn join_command(&self, order: u128, buyer: u128, sku: Option<&str>, quantity: u32) -> Command {
         let (drop_id, account_id, sku) = (drop(1).drop_id, self.buyer(buyer), sku.map(str::to_owned));
-        super::Command::Join(Join { drop_id, account_id, sku, quantity, order_id: OrderId::from_u128(order) }).into()
+        super::Command::Join(Join {
+            drop_id,
+            account_id,
+            sku,
+            quantity,
+            order_id: OrderId::from_u128(order),
+            is_unconfirmed: None,
+            sources: None,
+        })
+        .into()
     }
 
     pub fn join(&mut self, order: u128, buyer: u128, quantity: u32) -> Result<Reply, Rejection> {

@@ -2,6 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
+use crate::claims::Sources;
 use crate::orders::Order;
 use crate::{AccountId, OrderId, Timestamp};
 
@@ -22,7 +23,7 @@ pub type Sequence = u64;
 /// The waitlist of a variant. Deleted when it is empty.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
 pub struct Waitlist {
-    /// The number of waiters.
+    /// The number of waiters, without parked ones.
     #[n(0)]
     pub waiting: u64,
     /// No waiter has a smaller sequence number.
@@ -31,6 +32,19 @@ pub struct Waitlist {
     /// The next sequence number.
     #[n(2)]
     pub next: Sequence,
+    /// The number of waiters whose source holds its share; absent without any. Since state version 5, like the next one.
+    #[n(3)]
+    pub parked: Option<u64>,
+    /// Whether a waiter was parked or moved behind the others, so that positions cannot be computed from the numbers above.
+    #[n(4)]
+    pub is_irregular: Option<bool>,
+}
+
+impl Waitlist {
+    /// The number of waiters, parked or not.
+    pub fn total(&self) -> u64 {
+        self.waiting + self.parked.unwrap_or_default()
+    }
 }
 
 /// A waiter.
@@ -46,6 +60,22 @@ pub struct Waiter {
     pub quantity: u32,
     #[n(3)]
     pub joined_at: Timestamp,
+    /// All variants that they want, in order, if there are several. They are in each waitlist, with the same sequence
+    /// number. Since state version 5, like the next ones.
+    #[n(4)]
+    pub choices: Option<Vec<u16>>,
+    #[n(5)]
+    pub sources: Option<Sources>,
+    /// Present if their email address was not confirmed when they joined.
+    #[n(6)]
+    pub is_unconfirmed: Option<bool>,
+}
+
+impl Waiter {
+    /// The variants of a waiter who was found in the waitlist of `item`.
+    pub fn items(&self, item: u16) -> Vec<u16> {
+        self.choices.clone().unwrap_or_else(|| vec![item])
+    }
 }
 
 /// The waitlist entry of an account: its position, or the order that it was offered. It stays until the account joins
@@ -70,6 +100,8 @@ pub enum WaitlistStatus {
         item: u16,
         quantity: u32,
         position: Position,
+        /// Whether they get no offer until a hold of their source ends.
+        is_passed_over: bool,
     },
     /// The offered order is reserved or being paid.
     Offered(Order),

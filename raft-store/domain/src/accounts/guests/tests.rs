@@ -58,6 +58,7 @@ fn place(machine: &mut Machine) -> Result<AnyReply, AnyRejection> {
         drop_id,
         sku: None,
         quantity: 1,
+        sources: None,
     }))
 }
 
@@ -186,6 +187,8 @@ fn free_drops_and_draws_need_a_confirmed_address() {
         quantity: 1,
         is_verified: false,
         is_returning: false,
+        choices: None,
+        sources: None,
     });
     assert_eq!(drawn.run(enter.clone()), Err(draws::Rejection::EmailNotVerified.into()));
     confirm(&mut drawn, EMAIL).unwrap();
@@ -325,7 +328,7 @@ fn no_address_that_a_stranger_may_have_typed_is_offered_to_the_owner() {
         assert_eq!(offered(&machine).is_some(), is_kept, "paid: {is_paid}, confirmed: {is_confirmed}, {session:?}");
 
         let (order_id, drop_id) = (OrderId::from_u128(2), drop(1).drop_id);
-        let own = orders::PlaceOrder { order_id, buyer_id: guest(), drop_id, sku: None, quantity: 1 };
+        let own = orders::PlaceOrder { order_id, buyer_id: guest(), drop_id, sku: None, quantity: 1, sources: None };
         machine.run(orders::Command::Place(own)).expect("there are units");
         set_address(&mut machine, 2);
         assert_eq!(offered(&machine), Some(order_id));
@@ -337,7 +340,7 @@ fn the_owner_does_not_wait_for_the_unpaid_holds_of_a_stranger() {
     let mut machine = with_guest(Machine::with_drop(1));
     let hold = |machine: &mut Machine, order| {
         let (order_id, drop_id) = (OrderId::from_u128(order), drop(1).drop_id);
-        let place = orders::PlaceOrder { order_id, buyer_id: guest(), drop_id, sku: None, quantity: 1 };
+        let place = orders::PlaceOrder { order_id, buyer_id: guest(), drop_id, sku: None, quantity: 1, sources: None };
         machine.run(orders::Command::Place(place)).is_ok()
     };
     for order in [1, 2] {

@@ -64,6 +64,19 @@ fn a_mailbox_enters_a_draw_once() {
 }
 
 #[test]
+fn a_mailbox_enters_once_without_a_limit_since_version_5() {
+    for version in [4, 5] {
+        let draw = Some(Box::new(draw_terms(Machine::default().now)));
+        let mut machine = shop(version, Schedule { draw, ..protected(2, 0) });
+        machine.enter(1, 1).expect("it is open");
+        assert_eq!(machine.enter(2, 1).err(), (version == 5).then_some(draws::Rejection::MailboxEntered.into()));
+        machine.close_draw();
+        machine.finish_draw();
+        assert!(has_order(&machine, 101));
+    }
+}
+
+#[test]
 fn the_unit_of_a_winner_without_another_card_moves_on() {
     let mut machine = draw(2);
     for buyer in 4..=6 {

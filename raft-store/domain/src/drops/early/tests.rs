@@ -68,7 +68,14 @@ fn linked() -> Machine {
 
 fn buy_early(machine: &mut Machine, order: u128, buyer: u128, quantity: u32) -> Outcome {
     let (order_id, buyer_id) = (OrderId::from_u128(order), machine.buyer(buyer));
-    machine.run(orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id: EARLY, sku: None, quantity }))
+    machine.run(orders::Command::Place(PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id: EARLY,
+        sku: None,
+        quantity,
+        sources: None,
+    }))
 }
 
 fn pay(machine: &mut Machine, order: u128, buyer: u128, card: u8) -> Status {

@@ -298,7 +298,7 @@ fn early_access_follows_corrected_prices_and_shares_the_limit() {
     let (drop_id, buyer_id) = (drop(2).drop_id, machine.buyer(1));
     machine.run(orders::Unlock { drop_id, account_id: buyer_id, code: [7; 16] }).unwrap();
     let (order_id, sku) = (OrderId::from_u128(1), Some("mug".into()));
-    machine.run(PlaceOrder { order_id, buyer_id, drop_id, sku, quantity: 1 }).unwrap();
+    machine.run(PlaceOrder { order_id, buyer_id, drop_id, sku, quantity: 1, sources: None }).unwrap();
     machine.now = OPENS_AT;
     assert_eq!(
         machine.place_sku(2, 1, Some("mug"), 1),
