@@ -282,6 +282,7 @@ mod tests {
             more_lines: None,
             withdrawn_units: None,
             placed_line: None,
+            unpaid: None,
         }
     }
 

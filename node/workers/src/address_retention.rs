@@ -169,6 +169,7 @@ mod tests {
             more_lines: None,
             withdrawn_units: None,
             placed_line: None,
+            unpaid: None,
         }
     }
 
@@ -223,7 +224,7 @@ mod tests {
         let terms = Some(NewTerms { ships_to, ..NewTerms::default() });
         backend.execute(drops::Command::Schedule(Schedule { terms, ..livedrop_testing::drop(1) }));
         for order_id in [PAID, UNPAID] {
-            let place = PlaceOrder { order_id, buyer_id: BUYER, drop_id: DROP, sku: None, quantity: 1 };
+            let place = PlaceOrder { order_id, buyer_id: BUYER, drop_id: DROP, sku: None, quantity: 1, sources: None };
             backend.execute(orders::Command::Place(place));
             let address = keys.seal(order_id.bytes(), backend.now().day() + keys.keep_days(), b"Ada");
             let address = address.await.unwrap();

@@ -17,7 +17,14 @@ const DROP: DropId = DropId::from_u128(1);
 const BUYER: AccountId = AccountId::from_u128(2);
 
 fn buy(backend: &FakeBackend, n: u128) {
-    let place = PlaceOrder { order_id: OrderId::from_u128(n), buyer_id: BUYER, drop_id: DROP, sku: None, quantity: 1 };
+    let place = PlaceOrder {
+        order_id: OrderId::from_u128(n),
+        buyer_id: BUYER,
+        drop_id: DROP,
+        sku: None,
+        quantity: 1,
+        sources: None,
+    };
     let (gateway, method) = (payments::Gateway::Stripe, "pm_card".to_owned());
     let terms = PaymentTerms { gateway, method, hold_ms: 300_000, give_up_ms: 900_000, hold_on_decline: None };
     backend.execute(Command::PlaceAndPay(PlaceAndPay { place, terms }));

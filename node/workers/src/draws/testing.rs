@@ -28,7 +28,12 @@ pub fn alias(backend: &dyn Backend, drop: DropId, account: AccountId) -> AliasId
 }
 
 pub fn enter(backend: &FakeBackend, drop_id: DropId, account_id: AccountId) {
-    backend.execute(Command::Enter(Enter {
+    backend.execute(Command::Enter(entry(backend, drop_id, account_id)));
+}
+
+/// For one unit of the only item.
+pub fn entry(backend: &FakeBackend, drop_id: DropId, account_id: AccountId) -> Enter {
+    Enter {
         drop_id,
         alias: alias(backend, drop_id, account_id),
         account_id,
@@ -37,7 +42,9 @@ pub fn enter(backend: &FakeBackend, drop_id: DropId, account_id: AccountId) {
         order_id: OrderId::from_bytes(account_id.bytes()),
         is_verified: true,
         is_returning: false,
-    }));
+        choices: None,
+        sources: None,
+    }
 }
 
 pub fn get(backend: &dyn Backend, drop_id: DropId) -> Draw {
@@ -54,4 +61,16 @@ pub fn advance_to(backend: &FakeBackend, drop_id: DropId, ms: u64, stage: Stage)
         backend.advance(1);
     }
     panic!("it is {:?} and not {stage:?}", get(backend, drop_id).stage);
+}
+
+/// Drop `n` with one unit and a waiting room.
+pub fn room(n: u128, starts_at: Timestamp) -> livedrop_domain::drops::Schedule {
+    use livedrop_domain::drops::{DropOptions, NewItem, Schedule};
+    Schedule {
+        starts_at: Some(starts_at),
+        items: vec![NewItem { sku: "default".into(), stock: 1 }],
+        hold_ms: 600_000,
+        options: DropOptions { waiting_room: Some(true), ..DropOptions::default() },
+        ..livedrop_testing::drop(n)
+    }
 }

@@ -248,7 +248,7 @@ mod tests {
         }));
         for n in 1..=50 {
             let (order_id, buyer_id) = (OrderId::from_u128(n), AccountId::from_u128(2));
-            let place = PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1 };
+            let place = PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None };
             backend.execute(orders::Command::Place(place));
         }
         backend.execute(drops::Command::Cancel(ChangeStatus { drop_id, creator_id: CREATOR }));
