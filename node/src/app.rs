@@ -239,10 +239,11 @@ async fn serve(
     }
     let mailer = Mailer::open(&config.mail, identity, settings::outbox(config)).context("preparing mail")?;
     let mail_worker = MailWorker::new(backend.clone(), mailer.clone(), address_keys.clone(), config.node.id);
+    let push = settings::push_sender(config)?;
+    mail_worker.push_offers_with(push.clone());
     tokio::spawn(mail_worker.run(consensus.leadership(), stop.clone()));
     let beacon = Beacon::open(&config.draws, settings::is_demo(config)).context("preparing draws")?;
     tokio::spawn(draws::run(backend.clone(), beacon.clone(), consensus.leadership(), stop.clone()));
-    let push = settings::push_sender(config)?;
     let push_worker = PushWorker::new(backend.clone(), config.node.id, push.clone());
     tokio::spawn(push_worker.run(consensus.leadership(), stop.clone()));
     // Subscribed before the hub reads its start position, so that no event is missed.

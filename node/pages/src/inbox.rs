@@ -53,7 +53,11 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
         if let Some(order_id) = &notification.order_id {
             product.name = names.product(order_id, &product.name);
         }
-        let sentence = draw_result.unwrap_or_else(|| text(describe(&notification.kind)));
+        let sentence = match notification.kind.as_str() {
+            // Nothing was drawn, and the item may never have been sold out.
+            "waitlist.offered" if product.has_room => text("inbox-room-turn"),
+            kind => draw_result.unwrap_or_else(|| text(describe(kind))),
+        };
         NotificationView {
             text: sentence.with("product", name_of(&product)).html(),
             product,

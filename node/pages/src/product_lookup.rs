@@ -18,6 +18,8 @@ pub struct ProductSummary {
     pub picture: String,
     /// Whether only some can buy in the drop.
     pub is_early_access: bool,
+    /// Whether the drop has a waiting room.
+    pub has_room: bool,
 }
 
 /// By the ids of the drops.
@@ -31,7 +33,8 @@ impl ProductLookup {
             let read = op::ReadDrop::new(id).with_query(ReadDrop::new(Some(Consistency::Local)));
             let drop = context.api().get(read).await.ok()?;
             let (name, picture) = (drop.name().to_owned(), ProductImage::of_drop(&drop).url(160));
-            Some((id.to_owned(), ProductSummary { name, picture, is_early_access: drop.access.is_some() }))
+            let has_room = drop.waiting_room.is_some();
+            Some((id.to_owned(), ProductSummary { name, picture, is_early_access: drop.access.is_some(), has_room }))
         };
         ProductLookup(join_all(ids.into_iter().map(find)).await.into_iter().flatten().collect())
     }
@@ -42,6 +45,7 @@ impl ProductLookup {
             name: t("product-unknown").to_owned(),
             picture: ProductImage::unknown(id).url(160),
             is_early_access: false,
+            has_room: false,
         };
         self.0.get(id).cloned().unwrap_or_else(unknown)
     }

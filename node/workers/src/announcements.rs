@@ -3,11 +3,13 @@
 
 use std::collections::BTreeSet;
 
+use livedrop_domain::draws::{self, Entrant, EntrantStatus};
 use livedrop_domain::drops::{self, Drop, Phase, Stage};
 use livedrop_domain::messaging::{self, Broadcast, Kind, NewBroadcast, Progress};
-use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
+use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View, waitlist};
 use quick_cache::sync::Cache;
 
+use crate::mail::links;
 use crate::push::{Relevance, relevance};
 
 /// Drops open together if their starts are at most so far apart.
@@ -17,11 +19,12 @@ const EXAMINED_MAX: usize = 50;
 /// The number of leads that are remembered.
 const LEADS_MAX: usize = 10_000;
 
-/// What drops must have in common to share a text: the creator, and whether they are for early access and have a draw.
-type Family = (AccountId, bool, bool);
+/// What drops must have in common to share a text: the creator, and whether they are for early access, have a draw, and
+/// have a waiting room.
+type Family = (AccountId, bool, bool, bool);
 
 fn family(drop: &Drop) -> Family {
-    (drop.creator_id, drop.is_early_access(), drop.draw.is_some())
+    (drop.creator_id, drop.is_early_access(), drop.draw.is_some(), drop.has_room())
 }
 
 fn open_together(one: &Drop, other: &Drop) -> bool {
@@ -45,6 +48,21 @@ fn neighbours(view: &dyn View, drop: &Drop, kind: Kind) -> Result<Vec<Drop>, Fat
     Ok(found)
 }
 
+/// An account's entry in the draw or the waiting room of a drop, also after leaving it.
+pub(crate) fn entrant(view: &dyn View, drop: DropId, account: AccountId) -> Result<Option<Entrant>, FatalError> {
+    let Some(keys) = messaging::keys(view)? else { return Ok(None) };
+    draws::entrant(view, drop, links::alias(&keys, drop, account))
+}
+
+/// Whether a follower needs no news of this kind, because they have joined the drop's waiting room. They hear of their turn
+/// instead.
+pub(crate) fn is_in_room(view: &dyn View, drop: &Drop, kind: Kind, follower: AccountId) -> Result<bool, FatalError> {
+    if !drop.has_room() || !matches!(kind, Kind::Reminder | Kind::Opening | Kind::SoldOut) {
+        return Ok(false);
+    }
+    Ok(entrant(view, drop.id, follower)?.is_some_and(|entrant| entrant.status == EntrantStatus::In))
+}
+
 /// What a broadcast is about at one moment.
 pub(crate) struct Subject {
     /// The lead, or a companion with another product while the news is only true of that.
@@ -58,6 +76,11 @@ impl Subject {
         let Some(lead) = drops::get(view, broadcast.drop_id)? else { return Ok(None) };
         let mut subject = Subject { relevance: relevance(&lead, broadcast, now), drop: lead };
         if matches!(subject.relevance, Relevance::Until(_)) {
+            // What is left for followers is known once the waiting room has been served.
+            let is_room_opening = broadcast.kind == Kind::Opening && subject.drop.has_room();
+            if is_room_opening && waitlist::is_offering(view, &subject.drop)? {
+                subject.relevance = Relevance::NotNow;
+            }
             return Ok(Some(subject));
         }
         for drop in neighbours(view, &subject.drop, broadcast.kind)?.into_iter().rev() {

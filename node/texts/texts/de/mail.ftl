@@ -59,6 +59,10 @@ mail-offer-text =
 mail-offer-next = Danach ist die nächste Person auf der Warteliste dran.
 mail-offer-button = Zur Kasse
 mail-offer-reason = Du erhältst diese E-Mail, weil du auf der Warteliste stehst.
+mail-room-turn = Du bist dem Warteraum beigetreten und jetzt dran.
+mail-room-other-choice = Deine erste Wahl war nicht verfügbar, deshalb bekommst du eine deiner weiteren.
+mail-room-price = Seit deinem Beitritt ist ein Preis gestiegen. Prüfe ihn, bevor du bezahlst.
+mail-room-reason = Du erhältst diese E-Mail, weil du dem Warteraum beigetreten bist.
 mail-order-button = Bestellung ansehen
 mail-order-reason = Du erhältst diese E-Mail, weil du in diesem Shop bestellt hast.
 mail-receipt-subject = Dein Beleg: { $product } (Bestellung { $reference })
@@ -100,6 +104,9 @@ mail-invitation-reason = Du erhältst diese E-Mail nur einmal, weil { $creator }
 ## Neuigkeiten von Drops: Titel von Mails und Benachrichtigungen, und was in den Mails steht
 
 news-soon = { $product } startet bald
+news-room = Der Warteraum für { $product } ist offen
+mail-room-open = Tritt vorher dem Warteraum bei. Alle darin kommen zuerst dran, in zufälliger Reihenfolge. Früh beizutreten bringt also keinen Vorteil.
+mail-room-later = Der Warteraum öffnet am { $time }. Alle darin kommen zuerst dran, in zufälliger Reihenfolge.
 news-live = { $product } ist im Verkauf
 news-with-more = { $news } – und mehr von { $creator }
 news-early = Der Vorabzugang zu { $product } läuft
@@ -152,6 +159,10 @@ push-left = noch { $count } · { $price }
 push-enter = Verlosung von { $product }: jetzt teilnehmen
 push-price-from = ab { $price }
 push-until = bis { $time } · { $price }
+push-join-until = Beitreten bis { $time } · { $price }
+push-reserved = Für dich reserviert bis { $time }
+push-confirmed = Deine Bestellung ist bestätigt.
+inbox-room-turn = Du bist dran: <b dir="auto">{ $product }</b>
 push-sold-out = { $product } ist ausverkauft
 push-sold-out-text = Du kannst dich auf die Warteliste setzen.
 

@@ -58,6 +58,10 @@ mail-offer-text =
 mail-offer-next = After that, the offer goes to the next person in line.
 mail-offer-button = Go to checkout
 mail-offer-reason = You are receiving this email because you joined the waitlist.
+mail-room-turn = You joined the waiting room, and it's your turn.
+mail-room-other-choice = Your first choice wasn't available, so this is another of your choices.
+mail-room-price = A price has risen since you joined. Check it before you pay.
+mail-room-reason = You are receiving this email because you joined the waiting room.
 mail-order-button = View your order
 mail-order-reason = You are receiving this email because you ordered from this shop.
 mail-receipt-subject = Your receipt: { $product } (order { $reference })
@@ -99,6 +103,9 @@ mail-invitation-reason = You are receiving this one-time email because { $creato
 ## News of drops: titles of mails and alerts, and what mails say
 
 news-soon = { $product } opens soon
+news-room = The waiting room for { $product } is open
+mail-room-open = Join the waiting room before then. Those in it get their turn first, in random order, so joining early gives no advantage.
+mail-room-later = Its waiting room opens on { $time }. Those in it get their turn first, in random order.
 news-live = { $product } is live
 news-with-more = { $news }, with more from { $creator }
 news-early = Early access to { $product } is open
@@ -151,6 +158,10 @@ push-left = { $count } left · { $price }
 push-enter = The draw for { $product } is open
 push-price-from = from { $price }
 push-until = until { $time } · { $price }
+push-join-until = Join before { $time } · { $price }
+push-reserved = Reserved for you until { $time }
+push-confirmed = Your order is confirmed.
+inbox-room-turn = It's your turn: <b dir="auto">{ $product }</b>
 push-sold-out = { $product } is sold out
 push-sold-out-text = You can join the waitlist.
 

@@ -59,6 +59,10 @@ mail-offer-text =
 mail-offer-next = Después le toca a la siguiente persona de la lista.
 mail-offer-button = Ir al pago
 mail-offer-reason = Recibes este correo porque estás en la lista de espera.
+mail-room-turn = Entraste en la sala de espera y es tu turno.
+mail-room-other-choice = Tu primera opción no estaba disponible, así que esta es otra de las que elegiste.
+mail-room-price = Un precio ha subido desde que entraste. Revísalo antes de pagar.
+mail-room-reason = Recibes este correo porque entraste en la sala de espera.
 mail-order-button = Ver tu pedido
 mail-order-reason = Recibes este correo porque has hecho un pedido en esta tienda.
 mail-receipt-subject = Tu recibo: { $product } (pedido { $reference })
@@ -101,6 +105,9 @@ mail-invitation-reason = Recibes este correo una sola vez, porque { $creator } t
 ## Novedades de drops: títulos de correos y notificaciones, y lo que dicen los correos
 
 news-soon = Pronto empieza el drop de { $product }
+news-room = La sala de espera de { $product } está abierta
+mail-room-open = Entra antes en la sala de espera. Se atiende primero a quienes estén en ella, en orden aleatorio, así que entrar pronto no da ventaja.
+mail-room-later = La sala de espera abre el { $time }. Se atiende primero a quienes estén en ella, en orden aleatorio.
 news-live = { $product } ya está a la venta
 news-with-more = { $news }, y hay más de { $creator }
 news-early = Ya hay acceso anticipado a { $product }
@@ -160,6 +167,10 @@ push-left =
 push-enter = Ya puedes participar en el sorteo de { $product }
 push-price-from = desde { $price }
 push-until = hasta el { $time } · { $price }
+push-join-until = Entra antes del { $time } · { $price }
+push-reserved = Reservado para ti hasta el { $time }
+push-confirmed = Tu pedido está confirmado.
+inbox-room-turn = Es tu turno: <b dir="auto">{ $product }</b>
 push-sold-out = Agotado: { $product }
 push-sold-out-text = Puedes entrar en la lista de espera.
 

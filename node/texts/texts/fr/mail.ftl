@@ -58,6 +58,10 @@ mail-offer-text =
 mail-offer-next = Ensuite, ce sera le tour de la personne suivante.
 mail-offer-button = Passer au paiement
 mail-offer-reason = Vous recevez cet e-mail parce que vous êtes sur la liste d'attente.
+mail-room-turn = Vous avez rejoint la salle d’attente, et c’est votre tour.
+mail-room-other-choice = Votre premier choix n’était pas disponible : voici un autre de vos choix.
+mail-room-price = Un prix a augmenté depuis votre arrivée. Vérifiez-le avant de payer.
+mail-room-reason = Vous recevez cet e-mail parce que vous avez rejoint la salle d’attente.
 mail-order-button = Voir votre commande
 mail-order-reason = Vous recevez cet e-mail parce que vous avez commandé dans cette boutique.
 mail-receipt-subject = Votre reçu : { $product } (commande { $reference })
@@ -100,6 +104,9 @@ mail-invitation-reason = Vous recevez cet e-mail une seule fois : { $creator } 
 ## Actualités des drops : titres des e-mails et des alertes, et texte des e-mails
 
 news-soon = Le drop { $product } ouvre bientôt
+news-room = La salle d’attente pour { $product } est ouverte
+mail-room-open = Rejoignez la salle d’attente d’ici là. Les personnes présentes passent d’abord, dans un ordre aléatoire : arriver tôt ne donne aucun avantage.
+mail-room-later = La salle d’attente ouvre le { $time }. Les personnes présentes passent d’abord, dans un ordre aléatoire.
 news-live = { $product } est en vente
 news-with-more = { $news }, avec d’autres nouveautés de { $creator }
 news-early = L'accès anticipé à { $product } est ouvert
@@ -155,6 +162,10 @@ push-left = encore { $count } · { $price }
 push-enter = Vous pouvez participer au tirage au sort pour { $product }
 push-price-from = dès { $price }
 push-until = jusqu'au { $time } · { $price }
+push-join-until = À rejoindre avant le { $time } · { $price }
+push-reserved = Réservé pour vous jusqu’au { $time }
+push-confirmed = Votre commande est confirmée.
+inbox-room-turn = C’est votre tour : <b dir="auto">{ $product }</b>
 push-sold-out = Épuisé : { $product }
 push-sold-out-text = Vous pouvez rejoindre la liste d'attente.
 

@@ -6,6 +6,7 @@ mod delay;
 mod draw_results;
 mod guests;
 mod order_mails;
+mod room_turns;
 mod sellers;
 
 use askama::Template;
@@ -23,7 +24,7 @@ use livedrop_texts::{Language, Text, TimeStyle, t, text};
 use self::order_mails::about_order;
 use super::ShopIdentity;
 use super::links::{self, Purpose};
-use crate::announcements::Subject;
+use crate::announcements::{Subject, is_in_room};
 use crate::push::Relevance;
 use crate::wording::{self, Prices, drop_name, instant, language_of};
 use livedrop_schema::format;
@@ -364,6 +365,9 @@ fn write_news(
 ) -> Result<Option<(String, MailContent)>, FatalError> {
     let is_true = |about: &Subject| matches!(about.relevance, Relevance::Until(_));
     let Some(about) = Subject::read(view, broadcast, now)?.filter(is_true) else { return Ok(None) };
+    if is_in_room(view, &about.drop, broadcast.kind, account.id)? {
+        return Ok(None);
+    }
     let others = about.others(view, broadcast, now, OTHERS_MAX)?;
     let shared_page = about.shared_page().filter(|_| !others.is_empty());
     let drop = about.drop;
@@ -383,7 +387,16 @@ fn write_news(
         },
         (Kind::Reminder, _) => {
             let opens = moment(drop.starts_at, &drop);
-            (say("news-soon"), with_items(announce("mail-soon-text", "mail-soon-items").with("time", opens)))
+            let mut paragraphs = with_items(announce("mail-soon-text", "mail-soon-items").with("time", opens));
+            let can_join = drop.has_room() && drop.room_opens_at() <= now;
+            if can_join {
+                paragraphs.push(say("mail-room-open"));
+                paragraphs.extend(drop.is_early_access().then(|| say("mail-early-who")));
+            } else if drop.has_room() {
+                // The drop was postponed, or got its room, after this reminder began.
+                paragraphs.push(say("mail-room-later").with("time", moment(drop.room_opens_at(), &drop)));
+            }
+            (say(if can_join { "news-room" } else { "news-soon" }), paragraphs)
         }
         (_, Some(draw)) => {
             let closes = moment(draw.closes_at, &drop);

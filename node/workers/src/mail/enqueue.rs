@@ -37,6 +37,8 @@ struct MessageBatch {
     more: bool,
     /// Whether a sale has begun or resumed, or there is another new broadcast.
     has_news: bool,
+    /// The orders that were offered to waiters.
+    offers: Vec<OrderId>,
     /// The number of entries that were deleted from the event log before.
     missed: u64,
 }
@@ -72,6 +74,9 @@ impl MailWorker {
                     // Only now: until the mails are accepted, the same events are read again and again.
                     for account in changed {
                         self.count_mail(account, Kind::SignInChanged);
+                    }
+                    if let Some(sender) = self.push.get().filter(|_| !batch.offers.is_empty()) {
+                        tokio::spawn(push::send_offers(self.backend.clone(), sender.clone(), batch.offers));
                     }
                     if batch.has_news {
                         news.notify_one();
@@ -164,6 +169,7 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
     let EventLogPage { floor, records, .. } = read_event_log(backend, start, ENTRIES_PER_READ)?.value;
     let (mut mails, mut broadcasts, mut sells_again) = (Vec::<NewMail>::new(), Vec::new(), false);
     let mut sold = BTreeMap::new();
+    let mut offers = Vec::new();
     for (index, entry) in &records {
         for (ordinal, event) in (0..).zip(&entry.events) {
             if let Some((drop_id, creator_id, kind)) = broadcast_of(backend, event)? {
@@ -181,6 +187,9 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
                 && backend.is_active(Feature::DelayMails)
             {
                 mails.extend(delays::mails(backend, *drop_id, entry.at, (*index, ordinal))?);
+            }
+            if let Event::Waitlist(waitlist::Event::Offered { order_id, .. }) = event {
+                offers.push(*order_id);
             }
             sells_again |= matches!(event, Event::Drops(drops::Event::Restocked { .. }));
             let Some((kind, account_id, order_id)) = mail_of(event).filter(|_| by_mail) else { continue };
@@ -213,6 +222,7 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
         through,
         more: records.len() == ENTRIES_PER_READ,
         has_news,
+        offers,
         missed: floor.saturating_sub(start + 1),
     })
 }
@@ -315,9 +325,9 @@ fn has_failed_draw(view: &dyn View, drop: DropId) -> Result<bool, FatalError> {
     Ok(awaits_draw && draws::get(view, drop)?.is_some_and(|draw| draw.entrants > 0))
 }
 
-/// Reminders of drops that open within a day, and were scheduled earlier. People are reminded again of a drop that was
-/// moved to another day. Also returns the start after which the next search goes on, so that the many drops of one creator
-/// hide no others.
+/// Reminders of drops that open within a day and were scheduled earlier, and of waiting rooms that have opened. People are
+/// reminded again of a drop that was moved to another day. Also returns the start after which the next search goes on, so
+/// that the many drops of one creator hide no others.
 fn due_reminders(
     view: &dyn View,
     leads: &Leads,
@@ -334,13 +344,16 @@ fn due_reminders(
     }
     let mut reminders = Vec::new();
     for drop in starting {
-        let is_early = drop.starts_at.since_ms(drop.created_at) > DAY_MS;
+        let is_due = match drop.has_room() {
+            true => drop.room_opens_at() <= now,
+            false => drop.starts_at.since_ms(drop.created_at) > DAY_MS,
+        };
         let last = messaging::broadcast(view, drop.id, Kind::Reminder)?;
         if last.is_some_and(|last| !last.is_of_earlier_start(drop.starts_at)) {
             leads.remember(&drop, Kind::Reminder);
             continue;
         }
-        if !is_early {
+        if !is_due {
             continue;
         }
         // Without this, the drop of a disabled creator would cause a command at every search.
@@ -466,6 +479,24 @@ mod tests {
         assert_eq!(due(&backend, None, now).0, [], "also under a new leader");
         let (broadcasts, next) = due(&backend, next, now);
         assert_eq!((broadcasts[0].drop_id, next), (DropId::from_u128(later), None));
+    }
+
+    #[test]
+    fn the_reminder_of_a_waiting_room_comes_when_it_opens() {
+        let now = Timestamp(1_800_000_000_000);
+        let backend = FakeBackend::at(now);
+        backend.activate_version(5);
+        backend.add_product();
+        let (minutes, later) = (|count: u64| count * 60_000, 3 * DAY_MS);
+        for (id, start_ms) in [(1, minutes(5)), (2, later)] {
+            backend.execute(crate::draws::testing::room(id, now.after_ms(start_ms)));
+        }
+        let reminded = |after_ms| -> Vec<DropId> {
+            due(&backend, None, now.after_ms(after_ms)).0.into_iter().map(|reminder| reminder.drop_id).collect()
+        };
+        assert_eq!(reminded(0), [DropId::from_u128(1)], "at its opening it would be too late");
+        assert_eq!(reminded(later - minutes(30) - 1), []);
+        assert_eq!(reminded(later - minutes(30)), [DropId::from_u128(2)]);
     }
 
     #[test]

@@ -73,6 +73,8 @@ pub struct MailWorker {
     /// The same for the news of each creator: follower, creator and kind.
     news_counts: Cache<(AccountId, AccountId, Kind), (u32, u32)>,
     pub(super) leads: Leads,
+    /// For the offers in drops with a waiting room.
+    pub(super) push: std::sync::OnceLock<crate::push::PushSender>,
     unproven: UnprovenMailboxes,
     /// Held by the sender of news. One of an earlier term finishes first: both would take the same range.
     news_sender: Arc<Mutex<()>>,
@@ -99,9 +101,15 @@ impl MailWorker {
             counts,
             news_counts: Cache::new(COUNTED_ACCOUNTS),
             leads: Leads::default(),
+            push: Default::default(),
             unproven,
             news_sender,
         })
+    }
+
+    /// Lets it push the offers in drops with a waiting room, which it finds among the events that it reads anyway.
+    pub fn push_offers_with(&self, sender: crate::push::PushSender) {
+        self.push.get_or_init(|| sender);
     }
 
     /// Runs whenever this node leads, until stopped.

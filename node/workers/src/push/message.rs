@@ -4,7 +4,8 @@ use http::header::{CONTENT_ENCODING, CONTENT_TYPE};
 use http::{HeaderMap, HeaderName, HeaderValue};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{Broadcast, Kind};
-use livedrop_domain::{FatalError, HOUR_MS, Timestamp, View, accounts};
+use livedrop_domain::orders::{Order, Status};
+use livedrop_domain::{FatalError, HOUR_MS, Timestamp, View, accounts, names};
 use livedrop_proto::input::single_line;
 use livedrop_texts::{Language, TimeStyle, t, text};
 use serde_json::{Value, json};
@@ -50,6 +51,9 @@ impl Message {
         let moment = |at| moment(at, &drop, TimeStyle::Short);
         let say = |id: &'static str| text(id).with("product", &name).with("price", &price);
         let (title, body, urgency) = match broadcast.kind {
+            Kind::Reminder if drop.has_room() && drop.room_opens_at() <= now => {
+                (say("news-room"), say("push-join-until").with("time", moment(drop.starts_at)), "high")
+            }
             Kind::Reminder => (say("news-soon"), format!("{} · {price}", moment(drop.starts_at)).into(), "normal"),
             Kind::SoldOut => (say("push-sold-out"), t("push-sold-out-text").into(), "low"),
             _ if drop.awaits_draw() => {
@@ -80,6 +84,25 @@ impl Message {
         let topic = id.rsplit('_').next().unwrap_or_default();
         message.headers.insert(HeaderName::from_static("topic"), topic.parse().expect("an id is ASCII"));
         Ok(Some(message))
+    }
+
+    /// For the buyer who was offered an order, in the current language; `None` once they have answered or it has expired.
+    pub fn of_offer(view: &dyn View, order: &Order, drop: &Drop, now: Timestamp) -> Result<Option<Self>, FatalError> {
+        let until = order.held_until();
+        let body = match order.status {
+            _ if until <= now => return Ok(None),
+            Status::Reserved => text("push-reserved").with("time", moment(until, drop, TimeStyle::Short)),
+            // A free order needs no answer.
+            Status::Confirmed if order.amount().amount == 0 => text("push-confirmed"),
+            _ => return Ok(None),
+        };
+        let product = single_line(&names::product(view, order, order.product_id)?);
+        let title = text("mail-offer-subject").with("product", product).to_string();
+        // With the tag of the drop, later news of it would replace this on the screen.
+        let id = order.id.to_string();
+        let url = format!("/orders/{id}");
+        let content = json!({ "title": title, "body": body.to_string(), "url": url, "tag": id, "silent": false });
+        Ok(Some(Message::new(&content, until.since_ms(now).div_ceil(1_000), "high")))
     }
 
     /// For the owner of a device who tries it out, by the command line and so in English.

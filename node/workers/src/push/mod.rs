@@ -9,13 +9,17 @@
 mod connections;
 mod encryption;
 mod message;
+mod offers;
 mod sender;
 #[cfg(test)]
-mod testing;
+pub(crate) mod testing;
 mod vapid;
 mod worker;
 
+#[cfg(test)]
+pub(crate) use message::Message;
 pub(crate) use message::{Relevance, read_relevance, relevance};
+pub(crate) use offers::send_offers;
 pub use sender::PushSender;
 pub use vapid::{generate_keys, public_key};
 pub use worker::PushWorker;

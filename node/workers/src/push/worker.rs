@@ -31,6 +31,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::message::{Message, Relevance, read_relevance};
 use super::sender::{PushSender, Report, Sending};
+use crate::announcements::{Subject, is_in_room};
 use crate::wording::language_of;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -277,9 +278,11 @@ impl PushWorker {
             Work::NextFollowers => (broadcast.push.after, None),
             Work::Abandoned(range) => (range.after, range.through),
         };
+        let subject = read_state(&*self.backend, |view| Subject::read(view, broadcast, now))?.value;
+        let drop = subject.map(|subject| subject.drop);
         let (mut after, mut devices, mut followers) = (first, Vec::new(), 0);
         while content.is_some() {
-            let (found, next) = self.read_devices(broadcast, after, last)?;
+            let (found, next) = self.read_devices(broadcast, drop.as_ref(), after, last)?;
             devices.extend(found);
             (after, followers) = (next, followers + FOLLOWERS_PER_READ);
             let is_full = devices.len() >= RANGE_DEVICES || followers >= RANGE_FOLLOWERS;
@@ -303,10 +306,11 @@ impl PushWorker {
     }
 
     /// The devices of the next followers, up to `last` if it is given, and the follower to go on after if there may be
-    /// more.
+    /// more. `drop` is what the broadcast is about.
     fn read_devices(
         &self,
         broadcast: &Broadcast,
+        drop: Option<&Drop>,
         after: Option<AccountId>,
         last: Option<AccountId>,
     ) -> Result<(Devices, Option<AccountId>), FatalError> {
@@ -322,7 +326,9 @@ impl PushWorker {
             }
             let mut devices = Vec::new();
             for follower in &followers {
-                if let Some((account, of_account)) = messaging::push_recipient(view, *follower, broadcast)? {
+                if let Some((account, of_account)) = messaging::push_recipient(view, *follower, broadcast)?
+                    && !drop.map_or(Ok(false), |drop| is_in_room(view, drop, broadcast.kind, *follower))?
+                {
                     let language = language_of(&account);
                     devices.extend(of_account.into_iter().map(|device| (account.id, device, language)));
                 }

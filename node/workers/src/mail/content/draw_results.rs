@@ -1,16 +1,16 @@
 //! The result of a draw: an offer for those who won, and one broadcast for the others.
 
-use livedrop_domain::draws::{self, Draw};
-use livedrop_domain::messaging::{self, Broadcast, Kind};
+use livedrop_domain::draws::Draw;
+use livedrop_domain::messaging::{Broadcast, Kind};
 use livedrop_domain::orders::Order;
 use livedrop_domain::waitlist::{self, Position, WaitlistStatus};
-use livedrop_domain::{AccountId, FatalError, Feature, View, names};
+use livedrop_domain::{AccountId, FatalError, Feature, View, drops, names};
 use livedrop_texts::{Text, t, text};
 
-use super::{MailContent, name};
-use crate::mail::links;
+use super::{MailContent, name, room_turns};
+use crate::announcements::entrant;
 
-/// Rewords the mail about an offer if the buyer has won it in a draw. Other mails stay as they are.
+/// Rewords the mail about an offer if it is for an entry in a draw or a waiting room. Other mails stay as they are.
 pub(super) fn with_win(
     view: &dyn View,
     kind: Kind,
@@ -18,19 +18,17 @@ pub(super) fn with_win(
     content: Option<MailContent>,
 ) -> Result<Option<MailContent>, FatalError> {
     let Some(mut content) = content else { return Ok(None) };
-    if kind == Kind::WaitlistOffer && is_won(view, order)? {
+    let entry = if kind == Kind::WaitlistOffer { entrant(view, order.drop_id, order.buyer_id)? } else { None };
+    let Some(entry) = entry.filter(|entry| entry.order_id == order.id) else { return Ok(Some(content)) };
+    if let Some(drop) = drops::get(view, order.drop_id)?.filter(|drop| drop.has_room()) {
+        room_turns::reword(view, &mut content, (&drop, &entry), order)?;
+    } else {
         let product = name(&names::product(view, order, order.product_id)?);
         content.subject = text("mail-won-subject").with("product", &product).to_string();
         content.paragraphs.insert(0, text("mail-won-text").with("product", product).to_string());
         content.reason = t("mail-draw-reason").to_owned();
     }
     Ok(Some(content))
-}
-
-fn is_won(view: &dyn View, order: &Order) -> Result<bool, FatalError> {
-    let Some(keys) = messaging::keys(view)? else { return Ok(false) };
-    let entrant = draws::entrant(view, order.drop_id, links::alias(&keys, order.drop_id, order.buyer_id))?;
-    Ok(entrant.is_some_and(|entrant| entrant.order_id == order.id))
 }
 
 /// Subject and paragraphs for an entrant after the draw. `None` for a winner, and in a broadcast that began before the

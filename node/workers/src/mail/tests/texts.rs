@@ -41,7 +41,7 @@ fn shop() -> FakeBackend {
 /// Order `n` of two lamps, which is reserved and has an address.
 fn reserve(backend: &FakeBackend, n: u128) -> OrderId {
     let (order_id, buyer_id) = (OrderId::from_u128(n), buyer(n));
-    backend.execute(orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id: LAMP, sku: None, quantity: 2 }));
+    backend.execute(orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id: LAMP, sku: None, quantity: 2, sources: None }));
     let address = SealedAddress { day: NOW.day() + 90, key_id: [1; 8], sealed: vec![1] };
     let country = "DE".parse().unwrap();
     backend.execute(shipping::Command::SetAddress(SetAddress {
@@ -54,7 +54,7 @@ fn reserve(backend: &FakeBackend, n: u128) -> OrderId {
     order_id
 }
 
-fn mail(kind: Kind, account_id: AccountId, order_id: Option<OrderId>) -> Mail {
+pub(super) fn mail(kind: Kind, account_id: AccountId, order_id: Option<OrderId>) -> Mail {
     Mail {
         id: MailId::from_u128(1),
         kind,
@@ -273,7 +273,7 @@ fn a_refund_by_the_bank_or_of_a_free_order_is_called_what_it_is() {
     }));
     backend.execute(drops::Command::Schedule(Schedule { drop_id, product_id, ..livedrop_testing::drop(5) }));
     let free = OrderId::from_u128(2);
-    let place = PlaceOrder { order_id: free, buyer_id: buyer(2), drop_id, sku: None, quantity: 1 };
+    let place = PlaceOrder { order_id: free, buyer_id: buyer(2), drop_id, sku: None, quantity: 1, sources: None };
     backend.execute(orders::Command::Place(place));
     let (gateway, method) = (Gateway::Sandbox, "free".to_owned());
     let terms = PaymentTerms { gateway, method, hold_ms: 60_000, give_up_ms: 60_000, hold_on_decline: None };
@@ -294,7 +294,7 @@ fn a_receipt_has_the_day_of_the_seller() {
     backend.advance(302 * DAY_MS + 23_400_000);
     for (n, drop_id, day) in [(1, LAMP, "1 January 2028 (Europe/Berlin)"), (2, DROP, "31 December 2027 (UTC)")] {
         let (order_id, buyer_id) = (OrderId::from_u128(n), buyer(n));
-        backend.execute(orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1 }));
+        backend.execute(orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None }));
         pay(&backend, n);
         let receipt = text(&backend, &mail(Kind::Receipt, buyer_id, Some(order_id))).unwrap();
         assert!(receipt.contains(&format!("your order of {day}.")), "{receipt}");
@@ -654,7 +654,7 @@ fn a_drop_of_many_items_is_announced_by_its_title_and_lowest_price() {
 fn receipt_and_refund_list_their_lines() {
     let backend = shop();
     let (drop_id, order_id, buyer_id) = (add_collection(&backend), OrderId::from_u128(1), buyer(1));
-    backend.execute(PlaceOrder { order_id, buyer_id, drop_id, sku: Some("lamp".into()), quantity: 1 });
+    backend.execute(PlaceOrder { order_id, buyer_id, drop_id, sku: Some("lamp".into()), quantity: 1, sources: None });
     backend.execute(orders::SetLine { order_id, buyer_id, sku: "shade".into(), quantity: 3 });
     pay(&backend, 1);
     let about = |kind| text(&backend, &mail(kind, buyer_id, Some(order_id))).unwrap();
@@ -671,7 +671,7 @@ fn receipt_and_refund_list_their_lines() {
     let result = RefundOutcome::Done { refund_id: "re_1".into() };
     backend.execute(ReportRefund { order_id, number: 1, attempt: 1, result });
     let refund = about(Kind::Refunded);
-    assert!(refund.contains("Item: 2 × Lamp, Shade\nPaid: €87.49\nRefunded: €25.00\n"), "{refund}");
+    assert!(refund.contains("Item: 2 × Lamp, Shade\nPaid: €87.49\nRefunded: €25\n"), "{refund}");
 }
 
 #[test]

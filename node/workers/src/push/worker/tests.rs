@@ -144,6 +144,22 @@ async fn a_range_from_before_a_restart_is_sent_again() {
 }
 
 #[tokio::test]
+async fn followers_in_the_waiting_room_are_not_told_of_its_opening() {
+    let service = PushService::start().await;
+    let backend = shop(&service, 3);
+    finish(&backend).await;
+    backend.activate_version(5);
+    let room = testing::room(8, NOW.after_ms(1_000));
+    let drop_id = room.drop_id;
+    backend.execute(Schedule { items: vec![drops::NewItem { sku: "default".into(), stock: 5 }], ..room });
+    testing::enter(&backend, drop_id, AccountId::from_u128(100));
+    backend.advance(1_000);
+    announce(&backend, drop_id);
+    let push = run_until(&backend, || Some(opening_of(&backend, drop_id).push).filter(|push| push.sent > 0)).await;
+    assert_eq!(push.sent, 2);
+}
+
+#[tokio::test]
 async fn old_news_is_not_sent() {
     let service = PushService::start().await;
     let backend = shop(&service, 3);
@@ -171,7 +187,7 @@ async fn interrupt_opening(stop: impl FnOnce(&FakeBackend), go_on: impl FnOnce(&
 async fn an_opening_waits_until_units_that_are_held_are_for_sale_again() {
     let reserve = |backend: &FakeBackend| {
         let (order_id, buyer_id) = (OrderId::from_u128(1), AccountId::from_u128(100));
-        let place = PlaceOrder { order_id, buyer_id, drop_id: DROP, sku: None, quantity: 40 };
+        let place = PlaceOrder { order_id, buyer_id, drop_id: DROP, sku: None, quantity: 40, sources: None };
         backend.execute(orders::Command::Place(place));
     };
     interrupt_opening(reserve, |backend| backend.advance(60_000)).await;
