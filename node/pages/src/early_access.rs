@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use jiff::Timestamp;
 use livedrop_proto::rest::drops::{DropStats, DropStatus, ReadDrop};
+use livedrop_proto::rest::entries::DetailedStats;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::{Consistency, Money};
@@ -28,12 +29,21 @@ pub async fn load_stats(
     drop: &Drop,
     consistency: Option<Consistency>,
 ) -> Result<DropStats, PageError> {
-    let read = |id: &str| op::ReadDropStats::new(id).with_query(ReadDrop::new(consistency));
-    let mut stats = context.api().get(read(&drop.id)).await?;
+    Ok(load_detailed_stats(context, drop, consistency).await?.stats)
+}
+
+/// As [`load_stats`], with how many wait for each item of the drop itself.
+pub async fn load_detailed_stats(
+    context: &RequestContext,
+    drop: &Drop,
+    consistency: Option<Consistency>,
+) -> Result<DetailedStats, PageError> {
+    let read = |id: &str| op::ReadDetailedStats::new(id).with_query(ReadDrop::new(consistency));
+    let mut detailed = context.api().get(read(&drop.id)).await?;
     if let Some(early_id) = &drop.early_drop_id {
-        add(&mut stats, context.api().get(read(early_id)).await?);
+        add(&mut detailed.stats, context.api().get(read(early_id)).await?.stats);
     }
-    Ok(stats)
+    Ok(detailed)
 }
 
 /// The main drop has every variant of its early access, and the same currency.

@@ -76,14 +76,32 @@
   if (zone && "detect" in zone.dataset) zone.value = Intl.DateTimeFormat().resolvedOptions().timeZone || zone.value;
   showZone();
 
+  const [room, first] = ["room", "first"].map(
+    (value) => /** @type {HTMLInputElement | null} */ (form.querySelector(`[name=mode][value=${value}]`)),
+  );
+  // An edited drop keeps its waiting room if it opens now.
+  const keepsRoom = field("version") && room?.checked;
+  // Where there can be no waiting room, the next choice stands in for it and sends its value, which the server reads the
+  // same way. So the room comes back with a later start, also in a form that was restored.
+  const showRoom = () => {
+    if (!room || !first) return;
+    const wantsRoom = field("mode")?.value === "room";
+    room.disabled = !!form.querySelector(
+      `[name=edition]:checked${keepsRoom ? "" : ",[name=start][value=now]:checked"}`,
+    );
+    first.value = wantsRoom && room.disabled ? "room" : "first";
+    if (wantsRoom) (room.disabled ? first : room).checked = true;
+  };
+  showRoom();
+
   form.addEventListener("input", ({ target }) => {
-    const [starts, draws, mode] = ["starts", "draws", "mode"].map(field);
+    const [starts, draws] = ["starts", "draws"].map(field);
     if (target instanceof HTMLInputElement) {
       // A time that its choice no longer needs would be refused.
       if (starts && target.name === "start") starts.disabled = target.value === "now";
-      if (mode && target === draws) mode.checked = draws.value !== "";
-      if (draws && target === mode && !mode.checked) draws.value = "";
+      if (draws && target.name === "mode" && target.value !== "draw") draws.value = "";
     }
+    showRoom();
     showZone();
     clearTimeout(timer);
     if (document.getElementById("summary")) timer = setTimeout(loadSummary, SUMMARY_DELAY_MS);

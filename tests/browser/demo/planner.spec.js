@@ -118,7 +118,9 @@ test("the planner adds and removes rows in place and uses the local time zone", 
   await expect(field("Size 5")).toBeFocused();
   await field("Size 5").fill("Kids");
   await page.getByRole("radio", { name: /^No, / }).check();
+  await expect(page.getByRole("radio", { name: /^First come/ })).toBeChecked();
   await page.getByRole("radio", { name: /^Later/ }).check();
+  await expect(page.getByRole("radio", { name: /^Waiting room/ })).toBeChecked();
   const year = new Date().getFullYear() + 1;
   await field("Start date and time").fill(`${year}-06-15T18:00`);
   await expect(page.locator("#summary")).toContainText("18:00 in Asia/Tokyo");
@@ -131,6 +133,7 @@ test("the planner adds and removes rows in place and uses the local time zone", 
   await page.waitForURL(CREATED);
   expect(await readDrop(page, idInUrl(page))).toMatchObject({
     starts_at: `${year}-06-15T09:00:00.000Z`,
+    waiting_room: { entrants: 0 },
     items: [
       { sku: "M", stock: 6 },
       { sku: "Kids", stock: 7 },

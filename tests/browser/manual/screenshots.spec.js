@@ -64,6 +64,7 @@ async function planPaperMoon(page) {
   await page.getByLabel("Rate 1", { exact: true }).fill("4.90");
   await page.getByLabel("Later, with a countdown").check();
   await page.getByLabel("Start date and time").fill(fromNow(120_000).slice(0, 16));
+  await page.getByRole("radio", { name: /^First come/ }).check();
   await page.locator("summary", { hasText: "Reseller protection" }).click();
   await page.getByRole("radio", { name: /^Open/ }).check();
   await expect(page.locator("#summary")).toContainText("Ships to 1 country");

@@ -1,6 +1,7 @@
 //! The page on which a creator watches a drop. Its forms are pages of their own, which keeps it small.
 
 pub mod delay;
+mod demand;
 mod heading;
 pub mod items;
 pub mod live;
@@ -151,8 +152,10 @@ fn facts(context: &RequestContext, drop: &Drop, alerts: &[AlertCounts]) -> Vec<(
         0 => t("watch-no-limit").to_owned(),
         limit => format::number(u64::from(limit)),
     };
+    let awaited_room = drop.waiting_room.as_ref().filter(|_| drop.status == DropStatus::Upcoming);
     let facts = [
         ("watch-price", Some(drop_price(drop))),
+        ("watch-room-opens", awaited_room.and_then(|room| time(&room.opens_at))),
         (if drop.status == DropStatus::Upcoming { "watch-opens" } else { "watch-opened" }, time(&drop.starts_at)),
         ("watch-entries-close", drop.draw.as_ref().and_then(|draw| time(&draw.draw_at))),
         ("watch-ends", drop.ends_at.as_deref().and_then(time)),

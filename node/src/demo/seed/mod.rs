@@ -134,13 +134,14 @@ async fn seed_creator(
 
 fn drop_request(planned: &DemoDrop, product: &Product) -> anyhow::Result<NewDrop> {
     let starts_at = match planned.opening {
-        Opening::InMinutes(minutes) => Some(in_minutes(minutes)?),
+        Opening::InMinutes(minutes) | Opening::FromRoomInMinutes(minutes) => Some(in_minutes(minutes)?),
         Opening::Now | Opening::Ended => None,
     };
     let items = planned.items.iter().map(|(sku, stock)| NewItem { sku: (*sku).to_owned(), stock: *stock }).collect();
     Ok(NewDrop::builder()
         .product_id(product.id.clone())
         .maybe_starts_at(starts_at)
+        .maybe_waiting_room(matches!(planned.opening, Opening::FromRoomInMinutes(_)).then_some(true))
         .items(items)
         .per_customer_limit(planned.per_customer_limit)
         .low_stock_threshold(planned.low_stock_threshold)

@@ -6,6 +6,8 @@ pub(super) enum Opening {
     Now,
     /// Minutes after the sample data was created.
     InMinutes(u32),
+    /// The same, with a waiting room. That is open at once if these are at most 30.
+    FromRoomInMinutes(u32),
     /// It has ended already.
     Ended,
 }
@@ -76,7 +78,7 @@ pub(super) const DROPS: [DemoDrop; 7] = [
         items: &[("default", 100)],
         per_customer_limit: 2,
         low_stock_threshold: 10,
-        opening: Opening::InMinutes(10),
+        opening: Opening::FromRoomInMinutes(10),
         remaining: 100,
     },
     DemoDrop {
@@ -222,7 +224,11 @@ mod tests {
         for drop in &DROPS {
             let stock: u64 = drop.items.iter().map(|(_, units)| units).sum();
             assert!(drop.remaining <= stock, "{}", drop.product);
-            assert!(drop.remaining == stock || !matches!(drop.opening, Opening::InMinutes(_)), "{}", drop.product);
+            assert!(
+                drop.remaining == stock || matches!(drop.opening, Opening::Now | Opening::Ended),
+                "{}",
+                drop.product
+            );
         }
     }
 }

@@ -73,7 +73,7 @@ async fn a_refused_form_keeps_its_input_and_has_the_error_at_its_field() {
         ),
         (&[("zone", "Mars/Olympus")], "zone", "Enter a time zone"),
         (&[("mode", "draw")], "draws", "Enter a date and time"),
-        (&[("draws", "2027-06-15T18:00")], "draws", "Turn on the draw"),
+        (&[("draws", "2027-06-15T18:00")], "draws", "Choose the draw"),
         (&[("mode", "draw"), ("draws", "2027-06-15T18:00"), ("ends", "2027-06-14T18:00")], "ends", "after the draw"),
         (&[("access", "early"), ("early", "6"), ("code", "LANTERN")], "early", "from 0 to 5"),
         (&[("access", "only"), ("code", "abc")], "code", "6 to 64"),

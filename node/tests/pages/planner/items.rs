@@ -100,7 +100,7 @@ async fn photos_become_one_drop_however_often_it_is_published() {
     assert_eq!(shop.get("mira", "/v1/me/drop_defaults").await["additional_postage"], drop["additional_postage"]);
 
     let again = fill(&mut mira, &page, PLANNER, &[("press", "a-restored-form")]).await;
-    assert_eq!(again.location(), format!("/studio/drops/{}?published=1", drop["id"].as_str().unwrap()));
+    assert_eq!(shop.with_ids(again.location()), format!("/studio/drops/{}?published=1", drop["id"].as_str().unwrap()));
     assert_eq!([count_products(&shop, "").await, count_products(&shop, "&status=draft").await], [before + 2, 0]);
 }
 
@@ -121,7 +121,10 @@ async fn the_script_creates_joins_and_discards_only_drafts() {
     assert_eq!(send(&[("pictures", "pic_front"), ("press", "one")]).await, front);
     let back = send(&[("pictures", "pic_back"), ("press", "two")]).await;
     send(&[("discard", &back), ("pictures", "pic_back"), ("into", &front)]).await;
-    assert_eq!(shop.get("mira", &format!("/v1/products/{front}")).await["pictures"], json!(["pic_front", "pic_back"]));
+    assert_eq!(
+        shop.get("mira", &format!("/v1/products/{front}")).await["pictures"],
+        json!(["pic_front", "pic_back"].map(|name| shop.with_ids(name)))
+    );
     assert_eq!(count_products(&shop, "&status=draft").await, 1);
     send(&[("discard", "prd_live")]).await;
     assert_eq!(shop.get("", "/v1/products/prd_live").await["retired"], false);

@@ -7,6 +7,7 @@ mod items;
 mod offers;
 mod pickup;
 mod products;
+mod rooms;
 
 use http::StatusCode;
 use livedrop_test_shop::Shop;

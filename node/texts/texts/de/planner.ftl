@@ -57,6 +57,12 @@ planner-zone = Zeitzone
 planner-zone-hint = Zum Beispiel Europe/Berlin
 
 planner-options = Weitere Optionen
+planner-mode = Wie kommen Käufer an die Reihe?
+planner-room = Warteraum
+planner-room-hint = Käufer treten in den letzten 30 Minuten bei und kommen in zufälliger Reihenfolge dran. Nicht bei sofortigem Start oder einer zeitlich limitierten Edition.
+planner-first = Wer zuerst kommt, kauft zuerst
+planner-venue = Verkauf vor Ort, wo sich Käufer ein Netzwerk teilen
+planner-venue-hint = Sonst hält mit Limit oder Warteraum ein Netzwerk oder eine E-Mail-Domain höchstens ein Zehntel der Stücke unbezahlt.
 planner-draw = Verlosung
 planner-use-draw = Käufer unter allen Teilnehmenden auslosen
 planner-draws = Teilnahmeschluss
@@ -106,6 +112,7 @@ planner-summary-countries = { $count ->
    *[other] Versand in { $count } Länder
 }
 planner-summary-now = Startet sofort
+planner-summary-room = Warteraum, in zufälliger Reihenfolge
 planner-summary-opens = Start: { $time }
 planner-summary-draw = Teilnahmeschluss: { $time }
 planner-summary-ends = Ende: { $time }
@@ -127,7 +134,7 @@ planner-error-past = { $time } liegt in der Vergangenheit.
 planner-error-no-start = Wähle, wann der Drop startet.
 planner-error-no-time = Gib Datum und Uhrzeit ein.
 planner-error-now-and-time = Du hast „Sofort“ gewählt. Wähle „Später“ oder leere dieses Feld.
-planner-error-time-without-draw = Schalte die Verlosung ein oder leere dieses Feld.
+planner-error-time-without-draw = Wähle die Verlosung oder leere dieses Feld.
 planner-error-before-start = Wähle einen Zeitpunkt nach dem Start.
 planner-error-before-draw = Wähle einen Zeitpunkt nach der Verlosung.
 planner-error-early-needs-later = Der Vorabzugang liegt vor dem Hauptverkauf. Wähle daher „Später“.
@@ -139,6 +146,7 @@ planner-error-no-access = Gib einen Zugangscode oder ein Datum für Follower ein
 planner-error-sent-before = Dieses Formular wurde schon mit anderen Angaben gesendet. Prüfe deine Drops und veröffentliche erneut, wenn du einen weiteren willst.
 planner-error-changed = Dieser Drop wurde inzwischen geändert. Speichere erneut, um seine Angaben durch diese zu ersetzen.
 planner-error-opened = Es wurde nichts gespeichert: Dieser Drop ist inzwischen gestartet, daher lassen sich nur diese Regeln ändern.
+planner-error-entrants = Nichts wurde gespeichert: Im Warteraum warten schon Leute. Behalte den Warteraum, den Schutz, ob es ein Limit gibt, und alle Artikel in ihrer Reihenfolge, jeden mit einer Menge. Preise und Termine kannst du ändern, Bestand und Artikel auf der Seite des Drops ergänzen.
 
 ## Defaults
 
@@ -227,7 +235,7 @@ planner-message-early = Ist sie leer, gilt die Nachricht des Haupt-Drops.
 planner-message-change = Bisherige Käufer sehen Änderungen bei ihrer Bestellung, werden aber nicht benachrichtigt.
 planner-error-price = Gib einen Preis ein, oder 0 für einen kostenlosen Drop.
 planner-error-edition-end = Eine zeitlich limitierte Edition braucht ein Enddatum.
-planner-error-edition-draw = Eine zeitlich limitierte Edition können alle kaufen. Schalte die Verlosung aus.
+planner-error-edition-draw = Eine zeitlich limitierte Edition können alle kaufen, deshalb hat sie keine Verlosung.
 planner-error-edition-sizes = Gib mindestens eine Größe ein.
 planner-error-ended = Nichts wurde gespeichert: Dieser Drop ist inzwischen beendet, daher lässt sich nur seine Nachricht ändern.
 field-edition = braucht ein Ende und darf weder Verlosung noch Schwelle für knappen Bestand haben. Gib zum Ausschalten die Varianten mit Stückzahlen an

@@ -57,6 +57,12 @@ planner-zone = Time zone
 planner-zone-hint = For example Europe/London
 
 planner-options = More options
+planner-mode = How do buyers get their turn?
+planner-room = Waiting room
+planner-room-hint = Buyers join in the last 30 minutes and are served in random order. Not if it opens now or is a timed edition.
+planner-first = First come, first served
+planner-venue = Sale at a venue, where buyers share one network
+planner-venue-hint = Otherwise, with a limit or a waiting room, one network or email domain holds at most a tenth of the units unpaid.
 planner-draw = Draw
 planner-use-draw = Pick buyers at random from all who enter
 planner-draws = Entries close
@@ -109,6 +115,7 @@ planner-summary-countries = { $count ->
    *[other] Ships to { $count } countries
 }
 planner-summary-now = Opens immediately
+planner-summary-room = Waiting room, in random order
 planner-summary-opens = Opens { $time }
 planner-summary-draw = Entries close { $time }
 planner-summary-ends = Ends { $time }
@@ -130,7 +137,7 @@ planner-error-past = { $time } is in the past.
 planner-error-no-start = Choose when the drop opens.
 planner-error-no-time = Enter a date and time.
 planner-error-now-and-time = You chose to open now. Choose “Later”, or clear this time.
-planner-error-time-without-draw = Turn on the draw, or clear this time.
+planner-error-time-without-draw = Choose the draw, or clear this time.
 planner-error-before-start = Choose a time after the start.
 planner-error-before-draw = Choose a time after the draw.
 planner-error-early-needs-later = Early access comes before the main sale, so choose “Later”.
@@ -142,6 +149,7 @@ planner-error-no-access = Enter an access code or a follow date.
 planner-error-sent-before = This form was submitted before with other values. Check your drops, then publish again if you want another one.
 planner-error-changed = This drop changed while you were editing. Save again to replace its values with these.
 planner-error-opened = Nothing was saved: this drop has opened in the meantime, so only these rules can change.
+planner-error-entrants = Nothing was saved: people have joined the waiting room. Keep the room, the protection, whether there is a limit, and all items in their order, each with a quantity. Prices and dates can change, and the drop's page adds stock and items.
 
 ## Defaults
 
@@ -227,7 +235,7 @@ planner-message-early = If it is empty, buyers get the main drop's message.
 planner-message-change = Earlier buyers see changes on their order page, but aren't notified.
 planner-error-price = Enter a price, or 0 for a free drop.
 planner-error-edition-end = A timed edition needs an end date.
-planner-error-edition-draw = Everyone can buy a timed edition, so turn off the draw.
+planner-error-edition-draw = Everyone can buy a timed edition, so it has no draw.
 planner-error-edition-sizes = Enter at least one size.
 planner-error-ended = Nothing was saved: this drop has ended in the meantime, so only its message can change.
 field-edition = needs an end, and cannot have a draw or a low-stock threshold. To turn it off, give the variants with their quantities

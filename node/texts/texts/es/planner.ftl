@@ -57,6 +57,12 @@ planner-zone = Zona horaria
 planner-zone-hint = Por ejemplo, Europe/Madrid
 
 planner-options = Más opciones
+planner-mode = ¿Cómo les llega el turno a los compradores?
+planner-room = Sala de espera
+planner-room-hint = Entran en los últimos 30 minutos y se les atiende en orden aleatorio. No vale si empieza ahora o es una edición por tiempo limitado.
+planner-first = Por orden de llegada
+planner-venue = Venta en un local, donde los compradores comparten una red
+planner-venue-hint = Si no, con límite o sala de espera, una red o un dominio de correo reserva sin pagar como máximo una décima parte de las unidades.
 planner-draw = Sorteo
 planner-use-draw = Sortear entre todos los que participen
 planner-draws = Cierre de inscripciones
@@ -109,6 +115,7 @@ planner-summary-countries = { $count ->
    *[other] Envío a { $count } países
 }
 planner-summary-now = Empieza de inmediato
+planner-summary-room = Sala de espera, en orden aleatorio
 planner-summary-opens = Empieza: { $time }
 planner-summary-draw = Cierre de inscripciones: { $time }
 planner-summary-ends = Termina: { $time }
@@ -130,7 +137,7 @@ planner-error-past = { $time } ya pasó.
 planner-error-no-start = Elige cuándo empieza el drop.
 planner-error-no-time = Escribe una fecha y una hora.
 planner-error-now-and-time = Elegiste empezar ahora. Elige «Más tarde» o borra esta hora.
-planner-error-time-without-draw = Activa el sorteo o borra esta hora.
+planner-error-time-without-draw = Elige el sorteo o borra esta hora.
 planner-error-before-start = Elige una hora posterior al inicio.
 planner-error-before-draw = Elige una hora posterior al sorteo.
 planner-error-early-needs-later = El acceso anticipado va antes de la venta general, así que elige «Más tarde».
@@ -142,6 +149,7 @@ planner-error-no-access = Escribe un código de acceso o una fecha para seguidor
 planner-error-sent-before = Este formulario ya se envió con otros datos. Revisa tus drops y publica de nuevo si quieres otro.
 planner-error-changed = Este drop cambió mientras lo editabas. Guarda de nuevo para sustituir sus datos por estos.
 planner-error-opened = No se guardó nada: este drop ya empezó, así que solo se pueden cambiar estas reglas.
+planner-error-entrants = No se ha guardado nada: ya hay gente en la sala de espera. Mantén la sala, la protección, si hay o no límite y todos los artículos en su orden, cada uno con una cantidad. Puedes cambiar precios y fechas, y añadir existencias y artículos en la página del drop.
 
 ## Defaults
 
@@ -227,7 +235,7 @@ planner-message-early = Si está vacío, se muestra el mensaje del drop principa
 planner-message-change = Quienes ya compraron ven los cambios en su pedido, pero no reciben un aviso.
 planner-error-price = Escribe un precio, o 0 para un drop gratis.
 planner-error-edition-end = Una edición por tiempo limitado necesita una fecha de fin.
-planner-error-edition-draw = Todos pueden comprar una edición por tiempo limitado, así que desactiva el sorteo.
+planner-error-edition-draw = Todos pueden comprar una edición por tiempo limitado, así que no tiene sorteo.
 planner-error-edition-sizes = Escribe al menos una talla.
 planner-error-ended = No se ha guardado nada: este drop ya ha terminado, así que solo se puede cambiar su mensaje.
 field-edition = necesita un fin y no admite sorteo ni umbral de pocas existencias. Para desactivarla, indica las variantes con sus cantidades

@@ -57,6 +57,12 @@ planner-zone = Fuseau horaire
 planner-zone-hint = Par exemple Europe/Paris
 
 planner-options = Plus d'options
+planner-mode = Comment les acheteurs passent-ils ?
+planner-room = Salle d’attente
+planner-room-hint = Les acheteurs entrent dans les 30 dernières minutes et passent dans un ordre aléatoire. Sauf ouverture immédiate ou édition limitée dans le temps.
+planner-first = Premier arrivé, premier servi
+planner-venue = Vente sur place, où les acheteurs partagent un réseau
+planner-venue-hint = Sinon, avec une limite ou une salle d’attente, un réseau ou un domaine d’e-mail réserve sans payer au plus un dixième des exemplaires.
 planner-draw = Tirage au sort
 planner-use-draw = Tirer les acheteurs au sort parmi les inscrits
 planner-draws = Clôture des inscriptions
@@ -106,6 +112,7 @@ planner-summary-no-shipping = Sans livraison
 planner-summary-worldwide = Livraison dans le monde entier
 planner-summary-countries = Livraison dans { $count } pays
 planner-summary-now = Ouvre immédiatement
+planner-summary-room = Salle d’attente, dans un ordre aléatoire
 planner-summary-opens = Ouverture : { $time }
 planner-summary-draw = Clôture des inscriptions : { $time }
 planner-summary-ends = Fin : { $time }
@@ -127,7 +134,7 @@ planner-error-past = { $time } est dans le passé.
 planner-error-no-start = Indiquez quand le drop ouvre.
 planner-error-no-time = Saisissez une date et une heure.
 planner-error-now-and-time = Vous avez choisi d'ouvrir maintenant. Choisissez « Plus tard » ou effacez cette heure.
-planner-error-time-without-draw = Activez le tirage au sort ou effacez cette heure.
+planner-error-time-without-draw = Choisissez le tirage au sort ou effacez cette heure.
 planner-error-before-start = Choisissez une heure après le début.
 planner-error-before-draw = Choisissez une heure après le tirage.
 planner-error-early-needs-later = L'accès anticipé précède la vente principale : choisissez « Plus tard ».
@@ -139,6 +146,7 @@ planner-error-no-access = Saisissez un code d'accès ou une date d'abonnement.
 planner-error-sent-before = Ce formulaire a déjà été envoyé avec d'autres valeurs. Vérifiez vos drops, puis publiez à nouveau si vous en voulez un autre.
 planner-error-changed = Ce drop a changé entre-temps. Enregistrez à nouveau pour remplacer ses valeurs par celles-ci.
 planner-error-opened = Rien n'a été enregistré : ce drop a ouvert entre-temps, seules ces règles sont donc modifiables.
+planner-error-entrants = Rien n’a été enregistré : des personnes sont déjà dans la salle d’attente. Gardez la salle, la protection, la présence ou non d’une limite et tous les articles dans leur ordre, chacun avec une quantité. Les prix et les dates peuvent changer, et la page du drop permet d’ajouter du stock et des articles.
 
 ## Defaults
 
@@ -227,7 +235,7 @@ planner-message-early = S’il est vide, le message du drop principal s’appliq
 planner-message-change = Les acheteurs voient les modifications sur leur commande, mais n’en sont pas avertis.
 planner-error-price = Saisissez un prix, ou 0 pour un drop gratuit.
 planner-error-edition-end = Une édition limitée dans le temps a besoin d’une date de fin.
-planner-error-edition-draw = Tout le monde peut acheter une édition limitée dans le temps : désactivez le tirage au sort.
+planner-error-edition-draw = Tout le monde peut acheter une édition limitée dans le temps : elle n’a pas de tirage au sort.
 planner-error-edition-sizes = Saisissez au moins une taille.
 planner-error-ended = Rien n’a été enregistré : ce drop s’est terminé entre-temps, seul son message peut changer.
 field-edition = a besoin d’une fin et n’admet ni tirage au sort ni seuil de stock bas. Pour la désactiver, indiquez les variantes et leurs quantités

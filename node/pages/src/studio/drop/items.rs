@@ -4,6 +4,7 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 use axum::extract::{Path, Query};
 use livedrop_proto::rest::drops::{DropStatus, Item};
+use livedrop_proto::rest::entries::DetailedStats;
 use livedrop_proto::rest::models::Drop;
 use serde::Deserialize;
 
@@ -53,6 +54,8 @@ struct Row {
     url: String,
     thumbnail: String,
     price: String,
+    /// The people who wait for it.
+    waiting: u64,
     is_taken_down: bool,
     restock_url: Option<String>,
 }
@@ -89,7 +92,8 @@ impl ItemTable {
         ItemParams { q, skip }: ItemParams,
         reader: Reader,
     ) -> Result<Self, PageError> {
-        let stats = early_access::load_stats(context, drop, None).await?;
+        let DetailedStats { stats, waiting_per_item, .. } =
+            early_access::load_detailed_stats(context, drop, None).await?;
         let (area, products) = match reader {
             Reader::Creator => ("studio", "/studio/products"),
             Reader::Operator => ("ops", "/ops/takedowns"),
@@ -98,11 +102,11 @@ impl ItemTable {
         let can_restock = reader == Reader::Creator && is_open(drop) && !drop.is_timed_edition();
         let details = item_details(drop);
         let named = stats.items.into_iter().zip(details.iter()).enumerate();
-        let named = named.map(|(index, (item, details))| (item_name(drop, index), item, details));
+        let named = named.map(|(index, (item, details))| (item_name(drop, index), item, details, index));
         let mut found = named
-            .filter(|(name, item, _)| [name, &item.sku].iter().any(|text| text.to_lowercase().contains(&wanted)))
+            .filter(|(name, item, ..)| [name, &item.sku].iter().any(|text| text.to_lowercase().contains(&wanted)))
             .skip(skip);
-        let rows = found.by_ref().take(PAGE_SIZE).map(|(name, item, details)| {
+        let rows = found.by_ref().take(PAGE_SIZE).map(|(name, item, details, index)| {
             let image = ProductImage {
                 name: &details.name,
                 image_url: details.image_url.as_deref().filter(|url| url.len() <= THUMBNAIL_URL_MAX),
@@ -115,6 +119,7 @@ impl ItemTable {
                 url: format!("{products}/{}", details.product_id),
                 thumbnail: image.url(160),
                 price: format::money(&details.price),
+                waiting: waiting_per_item.get(index).copied().filter(|_| is_open(drop)).unwrap_or_default(),
                 is_taken_down: details.taken_down,
                 restock_url: can_restock
                     .then(|| format!("/studio/drops/{}/restock?sku={}", drop.id, format::percent_encode(&item.sku))),

@@ -6,7 +6,7 @@ use askama::Template;
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt};
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::drops::{DropStats, ReadDrop};
+use livedrop_proto::rest::drops::{DropStats, DropStatus, ReadDrop};
 use livedrop_proto::rest::operations as op;
 use tokio::sync::watch;
 use tokio::time::Instant;
@@ -20,6 +20,8 @@ use crate::studio::orders::recent::RecentOrders;
 /// The least time between two reads of the newest orders for one page. While a drop sells, it changes five times a
 /// second.
 const ORDERS_INTERVAL: Duration = Duration::from_secs(1);
+/// The time between two reads while a drop's waiting room fills, which causes no events.
+const ROOM_INTERVAL: Duration = Duration::from_secs(5);
 
 /// A part is `None` if the page has it, or gets it later.
 #[derive(Template)]
@@ -40,6 +42,8 @@ struct OpenPage {
     last_read: Option<(Instant, DropStats)>,
     /// When they are read again, if an order has changed since.
     next_read: Option<Instant>,
+    /// Whether the drop has a waiting room and has yet to open.
+    awaits_room: bool,
 }
 
 /// An update whenever the drop changes. Ends when the API does not respond: the page reconnects, and names the version
@@ -54,7 +58,7 @@ pub fn follow(
     if !changes.borrow().is_empty() {
         changes.mark_changed();
     }
-    let page = OpenPage { context, drop_id, changes, heading, last_read: None, next_read: None };
+    let page = OpenPage { context, drop_id, changes, heading, last_read: None, next_read: None, awaits_room: false };
     stream::unfold(Some(page), |page| async move {
         let mut page = page?;
         match page.next().await {
@@ -71,9 +75,11 @@ impl OpenPage {
         tokio::select! {
             changed = self.changes.changed() => changed.ok()?,
             () = tokio::time::sleep_until(next_read), if self.next_read.is_some() => {}
+            () = tokio::time::sleep(ROOM_INTERVAL), if self.awaits_room => {}
         }
         let read = op::ReadDrop::new(&self.drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
         let drop = self.context.api().get(read).await.ok()?;
+        self.awaits_room = drop.waiting_room.is_some() && drop.status == DropStatus::Upcoming;
         let numbers = Numbers::load(&self.context, &drop).await.ok()?;
         // Read before the orders, so one that changes in between is noticed next time.
         let figures = DropStats { waiting: 0, per_minute: Vec::new(), ..numbers.stats.clone() };

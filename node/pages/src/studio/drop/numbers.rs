@@ -4,10 +4,12 @@ use askama::Template;
 use jiff::Timestamp;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStats, Item, SalesMinute};
+use livedrop_proto::rest::entries::DetailedStats;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::sales::SalesSummary;
 use livedrop_texts::{t, text};
 
+use super::demand::Demand;
 use crate::drop_view::DropView;
 use crate::error_page::PageError;
 use crate::request_context::RequestContext;
@@ -20,8 +22,8 @@ use crate::{early_access, format};
 /// The last hour and the current minute.
 const MINUTES: usize = 61;
 /// More variants than these would make the page too large. Another page has all.
-const VARIANTS_MAX: usize = 8;
-const NAME_MAX: usize = 80;
+pub(super) const VARIANTS_MAX: usize = 8;
+pub(super) const NAME_MAX: usize = 80;
 
 #[derive(Template)]
 #[template(path = "studio/drop/numbers.html")]
@@ -30,6 +32,8 @@ pub struct Numbers {
     /// The names of the first items. Empty if it sells one product without variants.
     names: Vec<String>,
     has_products: bool,
+    /// Takes the place of sales until a drop with a waiting room opens.
+    demand: Option<Demand>,
     pub stats: DropStats,
     pub to_ship: u64,
     /// Its label, amount and note.
@@ -44,20 +48,24 @@ impl askama::filters::HtmlSafe for Numbers {}
 
 impl Numbers {
     pub async fn load(context: &RequestContext, drop: &Drop) -> Result<Self, PageError> {
-        let (stats, summary) =
-            tokio::try_join!(early_access::load_stats(context, drop, None), revenue::of_drop(context, &drop.id))?;
+        let (DetailedStats { stats, waiting_per_item, .. }, summary) = tokio::try_join!(
+            early_access::load_detailed_stats(context, drop, None),
+            revenue::of_drop(context, &drop.id)
+        )?;
         let (now, currency) = (context.current_time(), &drop.product.price.currency);
         let revenue = match &summary {
             Some(summary) => (t("figure-revenue"), revenue::total_of_drop(summary, currency), t("watch-revenue-note")),
             None => (t("watch-charged"), format::money(&charged(&stats, currency)), t("watch-charged-note")),
         };
         let is_plain = drop.item_details.is_empty() && matches!(&drop.items[..], [only] if only.sku == DEFAULT_SKU);
-        let named = if is_plain { 0 } else { drop.items.len().min(VARIANTS_MAX) };
+        let demand = Demand::of(drop, &waiting_per_item, is_plain);
+        let named = if is_plain || demand.is_some() { 0 } else { drop.items.len().min(VARIANTS_MAX) };
         Ok(Numbers {
             names: (0..named).map(|index| format::shorten(&item_name(drop, index), NAME_MAX)).collect(),
             has_products: !drop.item_details.is_empty(),
             drop: early_access::view(drop, Some(&stats), now),
             to_ship: summary.as_ref().map_or(0, |summary| summary.counts.to_ship),
+            demand,
             revenue,
             conversion: stats.hold_conversion.map(|share| (share * 100.0).round() as u32),
             chart: chart_by_minute(&stats.per_minute, now).or_else(|| summary.as_ref().and_then(chart_by_day)),

@@ -116,6 +116,7 @@ async fn show_new(
     if !context.sends_mail() {
         form.set(Field::Protection, "");
     }
+    form.offer_room(context.api().has_waiting_rooms());
     page::render(context, purpose(defaults), product, &form, errors, None).await
 }
 
@@ -130,6 +131,7 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
     let mut form = PlanForm::empty();
     form.receive(&fields, currency, &[]);
     form.set(Field::Currency, currency);
+    form.offer_room(context.api().has_waiting_rooms());
     if let Some(product) = &product {
         variants::make_optional(&mut form, product);
         if form.is(Field::Intent, Field::Items.name()) {
@@ -149,7 +151,7 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
     let mut checker = Checker { errors, ..Checker::new(&form, currency, context.now()) };
     let mut preview = None;
     if form.is(Field::Intent, "preview") && !has_new_rows {
-        let Plan { stock, .. } = plan(&mut checker, product.as_ref());
+        let Plan { stock, .. } = plan(&context, &mut checker, product.as_ref());
         preview = checker.errors.is_empty().then(|| Preview::of(&form, &stock));
     } else if !is_unfinished && let Some(drop) = publish(&context, &mut checker, product.as_ref()).await? {
         return Ok(Page::redirect(&format!("/studio/drops/{}?created=1", drop.id)));
@@ -204,7 +206,7 @@ struct Plan {
 }
 
 /// Without a `product`, the first item stands for the drop.
-fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
+fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Product>) -> Plan {
     let form = checker.form;
     if form.has(Field::Edition) {
         checker.check_edition();
@@ -219,6 +221,7 @@ fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
         None => options.price.filter(|price| product.is_none_or(|product| *price != product.price)),
     };
     options.pickup = checker.pickup(&[]);
+    options.share_per_source = form.shares(limit).filter(|_| context.api().has_waiting_rooms());
     let terms = NewDrop::builder()
         .product_id(cover.and_then(|cover| cover.product_id.as_deref()).unwrap_or(form.get(Field::Product)))
         .maybe_timed_edition(form.has(Field::Edition).then_some(true))
@@ -241,6 +244,7 @@ fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
     let needs_zone = [times.starts, times.draws, times.ends].iter().all(Option::is_none) && form.zone() != "UTC";
     main.starts_at = checker.with_zone(times.starts.or(needs_zone.then_some(Timestamp::UNIX_EPOCH)));
     main.ends_at = checker.with_zone(times.ends);
+    main.waiting_room = form.has_room().then_some(true);
     main.mode = times.draws.map(|_| DropMode::Draw);
     main.draw_at = checker.with_zone(times.draws);
     let mut early = form.is(Field::Access, "early").then(|| selling(stock.early.clone()));
@@ -266,7 +270,7 @@ async fn publish(
     checker: &mut Checker<'_>,
     product: Option<&Product>,
 ) -> Result<Option<Drop>, PageError> {
-    let plan = plan(checker, product);
+    let plan = plan(context, checker, product);
     if checker.errors.is_empty() && checker.form.has(Field::Items) {
         drafts::complete(context, checker, &plan.stock).await?;
     }

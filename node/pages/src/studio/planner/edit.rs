@@ -19,7 +19,7 @@ use super::page::{self, Purpose};
 use super::rates::Rates;
 use super::sources::{self, Units};
 use super::stock::{Stock, units, variant};
-use super::{drafts, variants};
+use super::{drafts, turns, variants};
 use crate::error_page::PageError;
 use crate::form::UploadForm;
 use crate::layout::Page;
@@ -64,6 +64,9 @@ pub async fn save(
     }
     let mut checker = Checker::new(&form, currency, context.now());
     let (mut change, stock, rates) = changes(&mut checker, &current, &drop, context.sends_mail());
+    if context.api().has_waiting_rooms() {
+        turns::change(&mut change, &form, &current, &drop);
+    }
     // Another time zone must not move an end that the form did not show.
     if submitted(&fields, Field::Ends.name()).is_some() {
         change.ends_at = new_end(&mut checker, &current);
@@ -96,6 +99,7 @@ pub async fn save(
     let result = if has_stale_stock { None } else { Some(call.execute().await) };
     match result {
         Some(Ok(())) => return Ok(saved),
+        Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS) => errors.add_general(t("planner-error-entrants")),
         Some(Err(error)) if error.code() != Some(code::CHANGED_SINCE) => {
             // The editor has no field for the time of a draw.
             let field = |pointer: &[&str]| {
@@ -232,7 +236,8 @@ fn change_items(checker: &mut Checker, change: &mut ChangeDrop, current: &PlanFo
         change.skus = Some(checker.edition()).filter(|skus| !skus.iter().eq(drop.items.iter().map(|item| &item.sku)));
         return Stock::default();
     }
-    let stock = checker.stock();
+    let mut stock = checker.stock();
+    turns::append_new_items(&mut stock.main, drop);
     let before: Vec<NewDropItem> = if current.has(Field::Items) {
         Checker::new(current, checker.currency, checker.now).stock().main
     } else {

@@ -145,8 +145,13 @@ fields! {
     }
     /// An IANA name.
     Zone = "zone" { stored: |drop| Some(zone_of(drop).to_owned()) }
-    /// `draw`, or empty.
-    Mode = "mode" {}
+    /// `room`, `first` or `draw`. Empty in the released form, where it means `first`, and when a draw is edited.
+    Mode = "mode" {
+        initial: "room",
+        stored: |drop| drop.draw.is_none().then(|| if drop.waiting_room.is_some() { "room" } else { "first" }.to_owned()),
+    }
+    /// `on` if one source may hold any number of units.
+    Venue = "venue" { stored: |drop| (drop.share_per_source == Some(false)).then(|| "on".to_owned()) }
     /// When the entries of a draw close.
     Draws = "draws" { api_name: Some("draw_at") }
     /// `all`, `early`, or `only` for a drop that needs the code or a follow date.

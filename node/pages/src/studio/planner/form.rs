@@ -71,8 +71,11 @@ impl PlanForm {
         }
         form.set(Field::From, &drop.id);
         form.set(Field::Zone, drop.time_zone.as_deref().unwrap_or_default());
-        form.set(Field::Start, if early.is_some() && drop.draw.is_none() { "later" } else { "now" });
-        form.set(Field::Mode, if drop.draw.is_some() { "draw" } else { "" });
+        let needs_start = drop.waiting_room.is_some() || early.is_some() && drop.draw.is_none();
+        form.set(Field::Start, if needs_start { "later" } else { "now" });
+        if drop.draw.is_some() {
+            form.set(Field::Mode, "draw");
+        }
         if let Some(early) = early {
             form.set_stock(&drop.items, &early.items);
             form.set(Field::Access, "early");

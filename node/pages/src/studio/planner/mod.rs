@@ -27,4 +27,5 @@ mod sources;
 mod stock;
 mod summary;
 mod times;
+mod turns;
 mod variants;

@@ -66,6 +66,12 @@ struct PlannerPage<'a> {
     /// Only a new drop has one.
     summary: Option<Summary>,
     offers_defaults: bool,
+    /// Whether the shop has waiting rooms and shares per source.
+    has_rooms: bool,
+    /// Whether shares per source can apply to the drop, so that they can be switched off.
+    offers_venue: bool,
+    /// Whether buyers' turns can be chosen. The time of a draw stays, and early access has no waiting room.
+    offers_modes: bool,
     is_new: bool,
     /// It has opened, so only its rules can change.
     is_selling: bool,
@@ -113,6 +119,8 @@ pub async fn render(
     let extensible = drop.filter(|drop| is_selling && drop.ships_to.iter().all(|to| to.country != OTHER));
     let fixed = extensible.map(|drop| rows_of(&drop.shipping_rates(), currency)).unwrap_or_default();
     let back_url = drop.map_or_else(|| "/studio/drops".to_owned(), |drop| format!("/studio/drops/{}", drop.id));
+    let has_rooms = context.api().has_waiting_rooms();
+    let has_shares = |drop: &Drop| drop.per_customer_limit > 0 || drop.share_per_source.is_some();
     let page = PlannerPage {
         frame: context.frame().with_linked_styles().without_live_updates(),
         action: format!("{back_url}/{}", if drop.is_some() { "edit" } else { "new" }),
@@ -137,6 +145,9 @@ pub async fn render(
         draw_delay: duration(context.draw_delay_s()),
         summary: drop.is_none().then(|| Summary::of(form, currency, context.now())),
         offers_defaults: matches!(purpose, Purpose::Create { has_defaults: false }),
+        has_rooms,
+        offers_venue: has_rooms && (!is_selling || drop.is_some_and(has_shares)),
+        offers_modes: drop.is_none_or(|drop| has_rooms && drop.draw.is_none() && drop.main_drop_id.is_none()),
         is_new: drop.is_none(),
         is_selling,
         has_ended: drop.is_some_and(|drop| drop.status == DropStatus::Ended),

@@ -48,6 +48,8 @@ impl Summary {
             counted("planner-summary-slots", slots as u64),
             when(form.is(Field::Start, "now"), "planner-summary-now"),
             at("planner-summary-opens", times.starts),
+            when(form.has_room(), "planner-summary-room"),
+            when(!form.has_room() && !form.is(Field::Mode, "draw") && !is_edition, "planner-first"),
             at("planner-summary-draw", times.draws),
             at("planner-summary-ends", times.ends),
         ];
