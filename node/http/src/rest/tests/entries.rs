@@ -309,7 +309,7 @@ async fn entrants_of_one_network_get_its_share_and_are_told_so() {
     let mut tokens = Vec::new();
     for name in ["bo", "cleo", "eve"] {
         let token = shop.buyer(name).await;
-        shop.entry("PUT", &drop, &token).with_peer("192.0.2.7:4000").json(json!({})).send().await.expect(200);
+        shop.entry("PUT", &drop, &token).with_peer("192.0.2.7").json(json!({})).send().await.expect(200);
         tokens.push(token);
     }
     shop.open();
@@ -321,4 +321,37 @@ async fn entrants_of_one_network_get_its_share_and_are_told_so() {
         }
     }
     assert_eq!(passed_over, [json!(true)]);
+}
+
+#[tokio::test]
+async fn a_cart_over_the_share_is_not_sent_to_the_waitlist() {
+    let shop = Shop::new().await;
+    let drop = shop.drop(json!({"stock": 30, "cart": true, "share_per_source": true})).await;
+    let bo = shop.buyer("bo").await;
+    let buy = |key| shop.node.buy(&bo, &drop, 1, key).with_peer("192.0.2.7").send();
+    let order = buy("first").await.expect(201).text_at("id");
+    buy("second").await.expect(201);
+    buy("third").await.expect(201);
+    let names_waitlist = |problem: Value| problem["detail"].to_string().contains("waitlist");
+    assert!(names_waitlist(buy("fourth").await.expect_problem(409, "share_reached")));
+    let line = shop.node.call("PUT", &format!("/v1/orders/{order}/lines/default")).token(&bo);
+    assert!(!names_waitlist(line.json(json!({"quantity": 2})).send().await.expect_problem(409, "share_reached")));
+}
+
+#[tokio::test]
+async fn a_buyer_has_unpaid_orders_in_at_most_five_drops_of_a_creator() {
+    let shop = Shop::new().await;
+    let bo = shop.buyer("bo").await;
+    let buy_in_new_drop = async || {
+        let drop = shop.drop(json!({"stock": 1, "per_customer_limit": 1})).await;
+        shop.node.buy(&bo, &drop, 1, &drop).send().await
+    };
+    for _ in 0..5 {
+        buy_in_new_drop().await.expect(201);
+    }
+    let refused = buy_in_new_drop().await.expect_problem(409, "too_many_unpaid");
+    assert_eq!(
+        refused["detail"],
+        "You have unpaid orders in 5 other drops of this creator. Pay or cancel one of them first."
+    );
 }
