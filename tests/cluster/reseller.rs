@@ -1,8 +1,9 @@
-//! One share per mailbox and card, on three nodes with the leader killed.
+//! One share per mailbox, card and source, on three nodes with the leader killed.
 
 use livedrop_harness::beacon::Beacon;
 use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::gateway::{self, Gateway};
+use livedrop_scenarios::reseller::room::{self, Common};
 use livedrop_scenarios::reseller::{self, Parameters};
 
 use crate::seed;
@@ -25,6 +26,25 @@ async fn a_reseller_gets_one_unit_per_card_in_a_sale() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_reseller_gets_one_unit_per_card_in_a_draw() {
     run_small("a_reseller_gets_one_unit_per_card_in_a_draw", true).await;
+}
+
+async fn run_small_room(test: &str, common: Common) {
+    let mut seed = seed(test);
+    let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
+    let options = room::options(Options::three(), &gateway, folder.path()).unwrap();
+    let size = room::Parameters { units: 100, ordinary_buyers: 200, reseller_accounts: 100, common };
+    let run = async |cluster: &mut Cluster| room::run(cluster, &gateway, &mut seed, size).await;
+    Cluster::with(options, run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_reseller_on_one_network_holds_a_tenth_of_a_waiting_room() {
+    run_small_room("a_reseller_on_one_network_holds_a_tenth_of_a_waiting_room", Common::Network).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_reseller_with_one_domain_holds_a_tenth_of_a_waiting_room() {
+    run_small_room("a_reseller_with_one_domain_holds_a_tenth_of_a_waiting_room", Common::Domain).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

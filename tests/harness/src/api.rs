@@ -19,6 +19,11 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// The password of every test account. It meets the server's rules.
 pub const PASSWORD: &str = "seven-copper-lanterns-drift-64";
 
+/// The email address of a test account. A name with an `@` is its own address.
+pub fn email_of(name: &str) -> String {
+    if name.contains('@') { name.to_owned() } else { format!("{name}@example.com") }
+}
+
 /// A client for any node. Clones share their connections.
 #[derive(Clone)]
 pub struct Api {
@@ -91,7 +96,7 @@ impl Api {
 
     /// Registers an account. `role` is `buyer` or `creator`.
     pub async fn register(&self, node: &str, name: &str, role: &str) -> Result<()> {
-        let email = format!("{name}@example.com");
+        let email = email_of(name);
         let new = json!({ "email": email, "password": PASSWORD, "display_name": name, "role": role });
         // A node's first password costs ten times as much as later ones, at a low priority: seconds on a busy machine.
         let request = self.request(Method::POST, &format!("{node}/v1/accounts"), None);
@@ -119,13 +124,13 @@ impl Api {
 
     /// Attempts to sign in with any password.
     pub async fn try_sign_in(&self, node: &str, name: &str, password: &str) -> Result<ApiResponse> {
-        let who = json!({ "email": format!("{name}@example.com"), "password": password });
+        let who = json!({ "email": email_of(name), "password": password });
         self.post(&format!("{node}/v1/sessions"), None, who).await
     }
 
     /// Attempts to sign in with the common password, and waits in line for ten minutes.
     pub async fn wait_to_sign_in(&self, node: &str, name: &str) -> Result<ApiResponse> {
-        let who = json!({ "email": format!("{name}@example.com"), "password": PASSWORD });
+        let who = json!({ "email": email_of(name), "password": PASSWORD });
         let request = self.request(Method::POST, &format!("{node}/v1/sessions"), None);
         Ok(send(request.header("Prefer", "wait=600").json(&who)).await?)
     }

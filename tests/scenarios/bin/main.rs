@@ -374,6 +374,17 @@ enum Scenario {
         #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(5..))]
         accounts: u32,
     },
+    /// A reseller in a waiting room, with a leader crash: from one network, with one email domain, and with neither.
+    ResellerInRoom {
+        #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(16..))]
+        units: u32,
+        /// Ordinary buyers, a fifth of them behind one IP address; at least twice as many as there are units.
+        #[arg(long, default_value_t = 300)]
+        buyers: usize,
+        /// The reseller's accounts, each with its own mailbox. They share three cards.
+        #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(5..))]
+        accounts: u32,
+    },
     /// Event streams, read while nodes are killed, with changing follows and absences longer than the retention.
     Streams {
         #[arg(long, default_value_t = 500)]
@@ -537,6 +548,7 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::Pictures { pictures: 10_000, reads: 1_000, rounds: 5 },
         Scenario::Draw { entrants: 1_000_000, rounds: 5 },
         Scenario::Reseller { units: 100, buyers: 300, accounts: 1_000 },
+        Scenario::ResellerInRoom { units: 100, buyers: 300, accounts: 1_000 },
         Scenario::Waitlist { units: 10, waiting_buyers: 30, rate: 1_000 },
         Scenario::Membership { transfers: 50 },
         Scenario::InterruptedChanges,

@@ -15,6 +15,7 @@ use livedrop_harness::rng::SeededRng;
 use livedrop_scenarios::earnings::{Mode, carts};
 use livedrop_scenarios::load_balancer::Balancer;
 use livedrop_scenarios::membership_change::Victim;
+use livedrop_scenarios::reseller::room::Common;
 use livedrop_scenarios::{
     Report, addresses, blackout, catch_up, closing, come_back, cpu_starvation, crash_matrix, disk_corruption, draw,
     draw_load, earnings, failover, http_cache, interrupted_changes, kubernetes, large_studio, load_balancer,
@@ -311,6 +312,16 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
                 let size =
                     reseller::Parameters { units, ordinary_buyers: buyers, reseller_accounts, is_draw, is_protected };
                 let run = async |cluster: &mut Cluster| reseller::run(cluster, (&gateway, &beacon), seed, size).await;
+                reports.push(Cluster::with(options, run).await?);
+            }
+        }
+        Scenario::ResellerInRoom { units, buyers, accounts } => {
+            for common in [Common::Network, Common::Domain, Common::Nothing] {
+                let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
+                let options = reseller::room::options(options.clone(), &gateway, folder.path())?;
+                let (units, reseller_accounts) = (units as usize, accounts as usize);
+                let size = reseller::room::Parameters { units, ordinary_buyers: buyers, reseller_accounts, common };
+                let run = async |cluster: &mut Cluster| reseller::room::run(cluster, &gateway, seed, size).await;
                 reports.push(Cluster::with(options, run).await?);
             }
         }

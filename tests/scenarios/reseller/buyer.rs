@@ -44,6 +44,11 @@ impl Buyer {
         }
         self.turns += 1;
         let Some(order) = self.get_hold(sale).await? else { return Ok(()) };
+        self.try_cards(sale, order).await
+    }
+
+    /// Pays for a hold with one card after another, until one is charged.
+    pub async fn try_cards(&mut self, sale: &Sale<'_>, order: String) -> Result<()> {
         for card in self.cards.clone() {
             let seen = self.pay(sale, &order, &card).await?;
             if seen["status"] == "confirmed" {

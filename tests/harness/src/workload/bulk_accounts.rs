@@ -6,6 +6,7 @@ use std::io::{BufWriter, Write};
 use anyhow::{Result, ensure};
 use serde_json::{Value, json};
 
+use crate::api::email_of;
 use crate::cluster::Cluster;
 use crate::rng::SeededRng;
 
@@ -64,7 +65,7 @@ pub async fn import_accounts(cluster: &Cluster, people: &[ImportedAccount], know
     let path = cluster.folder().join("accounts.jsonl");
     let mut file = BufWriter::new(File::create(&path)?);
     for ImportedAccount { id, name } in people {
-        let email = format!("{name}@example.com");
+        let email = email_of(name);
         let mut account = json!({ "id": id, "email": email, "display_name": name, "role": "buyer" });
         match known {
             Known::Password | Known::PasswordAndVerified => account["password_hash"] = json!(PASSWORD_HASH),
