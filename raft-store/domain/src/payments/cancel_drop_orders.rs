@@ -19,6 +19,8 @@ pub(crate) fn cancel_drop_order(tx: &mut Tx, entry: &Entry, order: Order) -> Res
         Status::Confirmed => {
             // Orders that were confirmed before payments existed have none, and nothing is refunded.
             let Some(before) = table::get(tx, order.id)? else { return Ok(()) };
+            // Ticks read many orders at once, and those that were cancelled since have left its parcel.
+            let order = if order.joined_by().is_empty() { order } else { orders::get(tx, order.id)?.unwrap_or(order) };
             let (_, payment) = refund::refund_remaining(tx, entry, order, before.clone(), true)?;
             table::put(tx, entry, payment, Some(&before));
         }

@@ -114,3 +114,13 @@ fn order_whose_parcel_has_left_is_not_charged_before_it_shows_the_full_rate() {
     machine.run(leave).expect("it exists");
     assert_eq!(charge(&mut machine, 2, 1).amount().amount, 2_000 + 900);
 }
+
+#[test]
+fn cancelling_the_drop_removes_an_unpaid_order_from_its_parcel() {
+    let mut machine = with_paid_order(true);
+    fill(&mut machine, 2, 1, &["b"]);
+    assert_eq!(try_to_join(&mut machine, 2, "DE", 1).1, Some(FIRST));
+    machine.run(drops::Command::Cancel(crate::state_machine::testing::change_status())).expect("it is live");
+    machine.tick();
+    assert!(machine.order(1).joined_by().is_empty());
+}
