@@ -119,6 +119,11 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
     if has_new_stock {
         ledger::record_stock(tx, entry, &drop, &stock);
     }
+    if drop.share_rule() != before.share_rule() {
+        for id in [Some(drop.id), drop.main_drop_id, drop.early_drop_id].into_iter().flatten() {
+            crate::claims::reconsider_shares(tx, id)?;
+        }
+    }
     tx.emit(Event::Edited {
         drop_id: drop.id,
         creator_id: drop.creator_id,

@@ -181,6 +181,24 @@ fn creator_switches_shares_off() {
 }
 
 #[test]
+fn parked_waiters_are_served_when_the_share_grows() {
+    let (drop_id, creator_id) = (change_status().drop_id, change_status().creator_id);
+    let restock = drops::Restock { drop_id, creator_id, sku: "default".into(), quantity: 30 };
+    let switch_off = Edit { options: DropOptions::default().shares(Some(Shares::Nobody)), ..empty_edit() };
+    for (change, served) in [(crate::Command::from(restock), vec![3, 4]), (switch_off.into(), vec![3, 4, 5])] {
+        let mut machine = shop(10);
+        for buyer in 1..=2 {
+            buy(&mut machine, buyer, network(1)).expect("two orders are always allowed");
+        }
+        for buyer in 3..=5 {
+            machine.run(join(&machine, buyer, network(1))).expect("the source holds its share");
+        }
+        machine.run(change).expect("it is live");
+        assert_eq!(holders(&machine, &[3, 4, 5]), served);
+    }
+}
+
+#[test]
 fn sources_and_parked_waiters_are_deleted_when_the_drop_is_over() {
     let (mut machine, reseller, _) = opened(8);
     machine.run(drops::Command::End(change_status())).expect("it is live");
