@@ -58,7 +58,14 @@ fn drops_in_one_entry_have_separate_limits_and_counts() {
     shop.entry([request(drops::Command::Schedule(Schedule { drop_id: limited, per_customer_limit: 1, ..sale(5) }))]);
     let place_limited = |order, quantity| {
         let (order_id, buyer_id) = (OrderId::from_u128(order), buyer_id(order));
-        request(orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id: limited, sku: None, quantity }))
+        request(orders::Command::Place(PlaceOrder {
+            order_id,
+            buyer_id,
+            drop_id: limited,
+            sku: None,
+            quantity,
+            sources: None,
+        }))
     };
     let results = shop.entry([buy(1, 1, 2), place_limited(2, 2), buy(3, 3, 2), place_limited(4, 1)]);
 
@@ -208,6 +215,7 @@ fn buy(order: u128, buyer: u128, quantity: u32) -> Request {
         drop_id: SALE,
         sku: None,
         quantity,
+        sources: None,
     }))
 }
 

@@ -35,7 +35,7 @@ impl Shop {
     pub fn place(&mut self, order_id: OrderId) {
         // Every other order has two units.
         let quantity = 1 + u32::from(order_id.bytes()[15] % 2);
-        let place = PlaceOrder { order_id, buyer_id: BUYER, drop_id: DROP, sku: None, quantity };
+        let place = PlaceOrder { order_id, buyer_id: BUYER, drop_id: DROP, sku: None, quantity, sources: None };
         self.machine.run(orders::Command::Place(place)).ok();
     }
 

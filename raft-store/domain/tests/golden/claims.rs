@@ -47,9 +47,13 @@ pub fn shop() -> MemView {
         commands.push(accounts::Command::VerifyEmail(VerifyEmail { account_id: AccountId::from_u128(n) }).into());
     }
     let (order_id, buyer_id) = (OrderId::from_u128(1), AccountId::from_u128(2));
-    commands.push(orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 5 }).into());
+    commands.push(
+        orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 5, sources: None })
+            .into(),
+    );
     let (order_id, account_id) = (OrderId::from_u128(2), AccountId::from_u128(3));
-    let join = waitlist::Join { drop_id, account_id, sku: None, quantity: 1, order_id };
+    let join =
+        waitlist::Join { drop_id, account_id, sku: None, quantity: 1, order_id, is_unconfirmed: None, sources: None };
     commands.push(waitlist::Command::Join(join).into());
     let mut entry = BatchBuilder::new();
     for command in commands {

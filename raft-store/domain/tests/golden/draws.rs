@@ -73,7 +73,7 @@ pub fn change_kinds() -> Vec<ChangeKind> {
     vec![Stocked, Restocked, SetAside, GivenBack, Offered, Held]
 }
 
-fn enter() -> Enter {
+pub fn enter() -> Enter {
     Enter {
         drop_id: DROP,
         alias: ALIAS,
@@ -83,6 +83,8 @@ fn enter() -> Enter {
         order_id: ORDER,
         is_verified: true,
         is_returning: false,
+        choices: None,
+        sources: None,
     }
 }
 
@@ -97,6 +99,8 @@ pub fn entrant() -> Entrant {
         status: EntrantStatus::In,
         is_verified: true,
         is_returning: false,
+        choices: None,
+        prices: None,
     }
 }
 

@@ -51,7 +51,14 @@ fn payout() -> Payout {
 /// A shop in live mode with an order that was charged after midnight, and a payout.
 pub fn shop() -> MemView {
     let (order_id, creator_id) = (OrderId::from_u128(1), AccountId::from_u128(1));
-    let place = PlaceOrder { order_id, buyer_id: BUYER, drop_id: sample_shop::drop(1).drop_id, sku: None, quantity: 1 };
+    let place = PlaceOrder {
+        order_id,
+        buyer_id: BUYER,
+        drop_id: sample_shop::drop(1).drop_id,
+        sku: None,
+        quantity: 1,
+        sources: None,
+    };
     let report = |attempt, result| payments::Report { order_id, attempt, result }.into();
     let Payout { amount, livemode, reference, .. } = payout();
     let before_midnight: Vec<domain::Command> = vec![

@@ -26,6 +26,7 @@ mod money;
 mod notices;
 mod pictures;
 mod planning;
+mod rooms;
 mod sales;
 mod sandbox;
 mod seller_details;
@@ -128,6 +129,7 @@ fn rejections_keep_their_bytes() {
         sales::rejections(),
         backups::rejections(),
         carts::rejections(),
+        rooms::rejections(),
     ];
     let all = [values::rejections(), modules.concat()].concat();
     check("rejections.txt", variants::rejections(all));

@@ -78,7 +78,14 @@ pub fn mail() -> Mail {
 
 /// An open report, and a withdrawal notice.
 pub fn shop() -> MemView {
-    let place = PlaceOrder { order_id: ORDER, buyer_id: BUYER, drop_id: drop(1).drop_id, sku: None, quantity: 1 };
+    let place = PlaceOrder {
+        order_id: ORDER,
+        buyer_id: BUYER,
+        drop_id: drop(1).drop_id,
+        sku: None,
+        quantity: 1,
+        sources: None,
+    };
     let commands: [domain::Command; 7] = [
         members::Command::ActivateVersion(members::ActivateVersion { version: 4 }).into(),
         accounts::Command::Register(account(1, Role::Creator)).into(),

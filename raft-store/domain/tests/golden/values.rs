@@ -442,7 +442,14 @@ pub fn change_status() -> ChangeStatus {
 }
 
 pub fn place() -> PlaceOrder {
-    PlaceOrder { order_id: ORDER, buyer_id: BUYER, drop_id: DROP, sku: Some("small".into()), quantity: 2 }
+    PlaceOrder {
+        order_id: ORDER,
+        buyer_id: BUYER,
+        drop_id: DROP,
+        sku: Some("small".into()),
+        quantity: 2,
+        sources: None,
+    }
 }
 
 fn unlock() -> Unlock {
@@ -606,6 +613,7 @@ pub fn drop() -> Drop {
         moved_units: None,
         draw: None,
         settlement: None,
+        room_closed_at: None,
     }
 }
 
@@ -698,6 +706,7 @@ pub fn order() -> Order {
         more_lines: None,
         withdrawn_units: None,
         placed_line: None,
+        unpaid: None,
     }
 }
 

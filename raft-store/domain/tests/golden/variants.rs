@@ -476,6 +476,10 @@ variants! { rejections of Rejection:
     Rejection::Payments(payments::Rejection::BadLine(_)) => "payments::BadLine",
     Rejection::Payments(payments::Rejection::FreeUnits) => "payments::FreeUnits",
     Rejection::Withdrawals(withdrawals::Rejection::BadLine(_)) => "withdrawals::BadLine",
+    Rejection::Drops(drops::Rejection::HasEntrants) => "drops::HasEntrants",
+    Rejection::Draws(draws::Rejection::BadChoices) => "draws::BadChoices",
+    Rejection::Orders(orders::Rejection::ShareReached) => "orders::ShareReached",
+    Rejection::Orders(orders::Rejection::TooManyUnpaid { .. }) => "orders::TooManyUnpaid",
 }
 
 variants! { events of Event:

@@ -52,7 +52,15 @@ pub fn events() -> Vec<domain::Event> {
 }
 
 fn join() -> Join {
-    Join { drop_id: DROP, account_id: BUYER, sku: Some("small".into()), quantity: 2, order_id: ORDER }
+    Join {
+        drop_id: DROP,
+        account_id: BUYER,
+        sku: Some("small".into()),
+        quantity: 2,
+        order_id: ORDER,
+        is_unconfirmed: None,
+        sources: None,
+    }
 }
 
 fn leave() -> Leave {
@@ -64,7 +72,15 @@ pub fn waitlisted_drop() -> Drop {
 }
 
 pub fn waiter() -> Waiter {
-    Waiter { account_id: BUYER, order_id: ORDER, quantity: 2, joined_at: NOW }
+    Waiter {
+        account_id: BUYER,
+        order_id: ORDER,
+        quantity: 2,
+        joined_at: NOW,
+        choices: None,
+        is_unconfirmed: None,
+        sources: None,
+    }
 }
 
 pub fn waitlist_entry() -> WaitlistEntry {
@@ -76,7 +92,7 @@ pub fn offered_entry() -> WaitlistEntry {
 }
 
 pub fn waitlist() -> Waitlist {
-    Waitlist { waiting: 3, first: 41, next: 45 }
+    Waitlist { waiting: 3, first: 41, next: 45, is_irregular: None, parked: None }
 }
 
 /// A drop of one unit with three waiters: the first was offered it; the drop has ended, and the next tick will remove
@@ -88,12 +104,22 @@ pub fn log_entry() -> Vec<u8> {
     let (order_id, buyer_id) = (OrderId::from_u128(0x04d7), CREATOR);
     let join = |n: u128| {
         let (account_id, order_id) = (AccountId::from_u128(0x01a2 + n), OrderId::from_u128(0x04d8 + n));
-        Command::Join(Join { drop_id, account_id, sku: None, quantity: 1, order_id }).into()
+        Command::Join(Join {
+            drop_id,
+            account_id,
+            sku: None,
+            quantity: 1,
+            order_id,
+            is_unconfirmed: None,
+            sources: None,
+        })
+        .into()
     };
     let mut log_entry = BatchBuilder::new();
     for command in [
         drops::Command::Schedule(Schedule { drop_id, starts_at, ends_at, items, ..values::schedule() }).into(),
-        orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1 }).into(),
+        orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None })
+            .into(),
         join(0),
         join(1),
         join(2),

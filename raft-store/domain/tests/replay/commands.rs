@@ -18,6 +18,7 @@ mod members;
 mod messaging;
 mod notices;
 mod pictures;
+mod rooms;
 mod sales;
 mod sandbox;
 mod seller_details;
@@ -38,6 +39,7 @@ use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 use proptest::strategy::Union;
+pub use rooms::{room_commands, room_setup};
 pub use sandbox::intent;
 pub use shipping::paid_order;
 pub use webhooks::endpoint;
@@ -114,13 +116,14 @@ fn sale_commands() -> BoxedStrategy<Command> {
 pub fn any_place_order() -> BoxedStrategy<orders::PlaceOrder> {
     let sku = prop_oneof![4 => Just(None), 4 => Just(Some("s".to_string())), 1 => sku().prop_map(Some)];
     let quantity = prop_oneof![40 => 1..4_u32, 1 => Just(0), 1 => Just(orders::QUANTITY_MAX + 1)];
-    (order_id(), buyer(), drop_id(), sku, quantity)
-        .prop_map(|(order_id, buyer_id, drop_id, sku, quantity)| orders::PlaceOrder {
+    (order_id(), buyer(), drop_id(), sku, quantity, rooms::sources())
+        .prop_map(|(order_id, buyer_id, drop_id, sku, quantity, sources)| orders::PlaceOrder {
             order_id,
             buyer_id,
             drop_id,
             sku,
             quantity,
+            sources,
         })
         .boxed()
 }
@@ -172,6 +175,9 @@ fn any_schedule() -> impl Strategy<Value = drops::Schedule> {
             6 | 7 => (drop.options.timed_edition, drop.low_stock_threshold) = (Some(flaw == 6), 0),
             8..=11 => drop.options.pickup = Some(Box::new(sales::pickup(if flaw == 8 { 1 } else { 2 }))),
             12..=14 => drop = carts::with_cart(drop),
+            15 | 16 => drop.options.waiting_room = Some(flaw == 15),
+            17 => drop.options.shares = Some(drops::Shares::Everybody),
+            18 => drop.options.shares = Some(drops::Shares::Nobody),
             _ => {}
         }
         drops::Schedule { draw: draw.map(Box::new), ..drop }

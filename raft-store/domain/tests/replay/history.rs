@@ -41,10 +41,14 @@ impl fmt::Debug for Proposal {
     }
 }
 
-/// A shop that is set up, followed by random proposals.
+/// A shop that is set up, followed by random proposals. One in five is about a waiting room.
 pub fn history() -> impl Strategy<Value = Vec<Proposal>> {
     let later = commands().into_iter().map(|(weight, command)| (weight, vec(proposal(command), 1..60).boxed()));
-    (setup_requests(), Union::new_weighted(later.collect())).prop_map(|(opening, later)| {
+    let shop = (setup_requests(), Union::new_weighted(later.collect()));
+    let room_setup = commands::room_setup()
+        .prop_map(|commands| commands.into_iter().map(|command| TestRequest { idempotency: None, command }).collect());
+    let room = (room_setup, vec(proposal(commands::room_commands()), 1..60));
+    prop_oneof![4 => shop, 1 => room].prop_map(|(opening, later)| {
         let mut history = vec![Proposal { later_ms: 0, blank_entries: 0, requests: opening }];
         history.extend(later);
         history

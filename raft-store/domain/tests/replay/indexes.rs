@@ -92,7 +92,14 @@ fn drops(view: &MemView) -> CheckResult {
     assert_same_entries("drops that are due", due, index_entries(view, keys::DROP_DUE))?;
     // What is left is known after the draw.
     for drop in drops.iter().filter(|drop| !drop.awaits_draw()) {
-        let left = drop.for_sale(&drops::stock(view, drop.id).expect("the drop has stock"));
+        let stock = drops::stock(view, drop.id).expect("the drop has stock");
+        let left = drop.for_sale(&stock);
+        // Entrants and parked waiters get units that were for sale, and may leave some.
+        let is_kept = |item: &u16| stock.0[usize::from(*item)].available > 0;
+        let has_shares = drop.options.shares.is_some() || drop.has_room() || drop.per_customer_limit > 0;
+        if has_shares && !drop.sold_out && drop.waitlisted_items.iter().flatten().any(is_kept) {
+            continue;
+        }
         prop_assert_eq!(drop.sold_out, left == 0, "{} has {} units for sale", drop.id, left);
     }
     Ok(())

@@ -21,6 +21,7 @@ use expect_test::expect_file;
 use livedrop_domain::orders::Order;
 use livedrop_domain::payments::{self, Payment};
 use livedrop_domain::scheduler::Tick;
+use livedrop_domain::waitlist::FIRST_BEHIND;
 use livedrop_domain::{Applied, Command, DAY_MS, Outcome, Rejection, Reply, Timestamp, invariants, keys, scheduler};
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -163,7 +164,7 @@ proptest! {
 fn generated_histories_cover_every_command_reply_rejection_event_and_stage() {
     let (histories, mut runner) = (history(), TestRunner::deterministic());
     let mut covered = BTreeSet::new();
-    for _ in 0..2_000 {
+    for _ in 0..4_000 {
         let mut leader = Leader::default();
         for proposal in histories.new_tree(&mut runner).expect("no history is rejected").current() {
             let entry = leader.propose(proposal);
@@ -171,6 +172,7 @@ fn generated_histories_cover_every_command_reply_rejection_event_and_stage() {
                 command.check_reply(reply.clone()).unwrap_or_else(|error| panic!("{command:?}: {error}"));
                 covered.insert(format!("command {}", variant_name(command)));
             }
+            covered.extend(uses_of_shares(&leader.replica).map(|what| format!("share {what}")));
             for (payment, order) in payments_of(&leader.replica) {
                 covered.insert(format!("payment {:?} {:?}", payment.stage, order.status));
                 covered.extend(uses_of_carts(&order, &payment).map(|what| format!("cart {what} {:?}", order.status)));
@@ -185,6 +187,19 @@ fn generated_histories_cover_every_command_reply_rejection_event_and_stage() {
         }
     }
     expect_file!["coverage.txt"].assert_eq(&covered.into_iter().map(|line| line + "\n").collect::<String>());
+}
+
+fn uses_of_shares(replica: &Replica) -> impl Iterator<Item = &'static str> {
+    let rows = |table: u8| replica.view.0.range(vec![table]..vec![table + 1]).map(|(key, _)| key);
+    let uses = [
+        ("with a parked waiter", rows(keys::PARKED_WAITER).next().is_some()),
+        ("with an entrant who was passed over", rows(keys::PASSED_OVER).next().is_some()),
+        (
+            "with a waiter behind all others",
+            rows(keys::WAITLIST_WAITER).any(|key| keys::u64_at(key, 19) >= Some(FIRST_BEHIND)),
+        ),
+    ];
+    uses.into_iter().filter_map(|(what, is_used)| is_used.then_some(what))
 }
 
 fn uses_of_carts(order: &Order, payment: &Payment) -> impl Iterator<Item = &'static str> {

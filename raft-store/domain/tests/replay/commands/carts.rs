@@ -51,7 +51,8 @@ pub fn rates(countries: usize) -> Vec<Destination> {
 /// [`paid_order`] with a second line, and a reserved order that joins its parcel.
 pub fn paid_cart() -> Vec<Command> {
     let (buyer_id, drop_id, later) = (AccountId::from_u128(0), DropId::from_u128(1), OrderId::from_u128(2));
-    let place = |order_id, quantity| PlaceOrder { order_id, buyer_id, drop_id, sku: Some("s".into()), quantity };
+    let place =
+        |order_id, quantity| PlaceOrder { order_id, buyer_id, drop_id, sku: Some("s".into()), quantity, sources: None };
     let line = SetLine { order_id: PAID, buyer_id, sku: "m".into(), quantity: 2 };
     let address = SealedAddress { day: 30, key_id: [30; 8], sealed: vec![9; 9] };
     let join = SetAddress { order_id: later, buyer_id, country: rates(1)[0].country, address, ships_with: Some(PAID) };

@@ -4,10 +4,11 @@ use livedrop_domain::draws::{Command, Enter, HandIn, Leave};
 use livedrop_domain::drops::{self, ChangeStatus, DrawTerms, NewItem, NewTerms, Schedule};
 use livedrop_domain::orders::{self, Unlock};
 use livedrop_domain::waitlist::QUANTITY_MAX;
-use livedrop_domain::{AccountId, AliasId, Command as AnyCommand, DropId, ProductId, Timestamp};
+use livedrop_domain::{AccountId, Command as AnyCommand, DropId, ProductId, Timestamp};
 use proptest::option;
 use proptest::prelude::*;
 
+use super::rooms::{alias, sources};
 use super::{buyer, offered_id, sku};
 
 const DRAWN: u128 = 6;
@@ -16,18 +17,30 @@ const ROUND: u64 = 7;
 pub fn draw_commands() -> BoxedStrategy<AnyCommand> {
     let quantity = prop_oneof![40 => 1..4_u32, 1 => Just(0), 1 => Just(QUANTITY_MAX + 1)];
     let order = (option::weighted(0.9, sku()), quantity, offered_id());
-    let enter =
-        (drop_id(), 0..6_u128, order, any::<bool>()).prop_map(|(drop_id, n, (sku, quantity, order_id), is_known)| {
-            let (alias, account_id) = (alias(n), AccountId::from_u128(n));
-            let (is_verified, is_returning) = (is_known, !is_known);
-            let enter = Enter { drop_id, alias, account_id, sku, quantity, order_id, is_verified, is_returning };
+    let choices = option::weighted(0.3, sku().prop_map(|sku| vec![sku]));
+    let enter = (drop_id(), entrant(), order, any::<bool>(), choices, sources()).prop_map(
+        |(drop_id, account_id, (sku, quantity, order_id), is_known, choices, sources)| {
+            let (alias, is_verified, is_returning) = (alias(account_id), is_known, !is_known);
+            let enter = Enter {
+                drop_id,
+                alias,
+                account_id,
+                sku,
+                quantity,
+                order_id,
+                is_verified,
+                is_returning,
+                choices,
+                sources,
+            };
             AnyCommand::from(Command::Enter(enter))
-        });
+        },
+    );
     let round = prop_oneof![12 => Just(ROUND), 1 => Just(ROUND + 1)];
     prop_oneof![
         8 => enter,
-        1 => (drop_id(), 0..6_u128).prop_map(|(drop_id, n)| {
-            AnyCommand::from(Command::Leave(Leave { drop_id, alias: alias(n), account_id: AccountId::from_u128(n) }))
+        1 => (drop_id(), entrant()).prop_map(|(drop_id, account_id)| {
+            AnyCommand::from(Command::Leave(Leave { drop_id, alias: alias(account_id), account_id }))
         }),
         1 => (drop_id(), round).prop_map(|(drop_id, round)| {
             AnyCommand::from(Command::HandIn(HandIn { drop_id, round, signature: [9; 48] }))
@@ -43,9 +56,8 @@ pub fn draw_commands() -> BoxedStrategy<AnyCommand> {
     .boxed()
 }
 
-/// In another order than the accounts.
-fn alias(n: u128) -> AliasId {
-    AliasId::from_u128(9 - n)
+fn entrant() -> impl Strategy<Value = AccountId> {
+    (0..6_u128).prop_map(AccountId::from_u128)
 }
 
 fn drop_id() -> impl Strategy<Value = DropId> {

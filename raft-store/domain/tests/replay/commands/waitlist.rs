@@ -5,14 +5,14 @@ use livedrop_domain::{AccountId, Command as AnyCommand};
 use proptest::option;
 use proptest::prelude::*;
 
-use super::{drop_id, offered_id, sku};
+use super::{drop_id, offered_id, rooms, sku};
 
 pub fn waitlist_commands() -> BoxedStrategy<AnyCommand> {
     let quantity = prop_oneof![40 => 1..4_u32, 1 => Just(0), 1 => Just(QUANTITY_MAX + 1)];
     prop_oneof![
-        9 => (drop_id(), waiter(), option::weighted(0.3, sku()), quantity, offered_id()).prop_map(
-            |(drop_id, account_id, sku, quantity, order_id)| {
-                Command::Join(Join { drop_id, account_id, sku, quantity, order_id }).into()
+        9 => (drop_id(), waiter(), option::weighted(0.3, sku()), quantity, offered_id(), rooms::sources()).prop_map(
+            |(drop_id, account_id, sku, quantity, order_id, sources)| {
+                Command::Join(Join { drop_id, account_id, sku, quantity, order_id, is_unconfirmed: None, sources }).into()
             }
         ),
         2 => (drop_id(), waiter()).prop_map(|(drop_id, account_id)| Command::Leave(Leave { drop_id, account_id }).into()),
