@@ -15,6 +15,9 @@
   };
   document.addEventListener("result", showResult, true);
 
+  // On a phone it is below the photo.
+  if (!location.hash) find("#room .standing")?.scrollIntoView({ block: "nearest" });
+
   // A stranger has joined from the grid. Their page and its stream are still everybody's.
   const bar = find("#cart");
   const loadOwnPage = () =>

@@ -107,14 +107,14 @@ pub async fn render(
     Page::render_with_status(status, &page)
 }
 
-/// The URL of a form is no page to reload, but an entrant must get their result from there too.
+/// The URL of a form is no page to reload, and one with an anchor may only scroll. An entrant gets their result from both.
 fn refresh(context: &RequestContext, shared: &SharedDrop, visitor: &Visitor) -> Option<String> {
     let drop = &shared.listing.drop;
     let awaits_result = visitor.room_standing(drop).awaits_result();
     let seconds = shared.public.reload_after_s.or(awaits_result.then_some(RELOAD_MIN_S))?;
-    match context.is_form() {
-        true => awaits_result.then(|| format!("{seconds}; url=/drops/{}", drop.id)),
-        false => Some(seconds.to_string()),
+    match awaits_result {
+        true => Some(format!("{seconds}; url=/drops/{}", drop.id)),
+        false => (!context.is_form()).then(|| seconds.to_string()),
     }
 }
 
