@@ -109,8 +109,13 @@ impl FakeBackend {
 
     /// Advances the time and runs due tasks.
     pub fn advance(&self, ms: u64) {
+        self.advance_with_budget(ms, 1_000);
+    }
+
+    /// Advances the time and runs one tick, which leaves the work beyond its budget to the next.
+    pub fn advance_with_budget(&self, ms: u64, budget: u32) {
         self.state().now.0 += ms;
-        self.execute(Command::Scheduler(scheduler::Tick::new(1_000)));
+        self.execute(Command::Scheduler(scheduler::Tick::new(budget)));
     }
 
     /// Adds three thousand entries and truncates the event log to a thousand.

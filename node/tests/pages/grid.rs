@@ -168,6 +168,8 @@ async fn a_limit_a_second_tab_and_a_payment_leave_the_cart_as_it_is() {
     let url = format!("/orders/{order}");
     ada.submit_form(&url, &format!("{url}/pay"), &[("payment_method", "pm_card_ok")]).await;
     assert_has(&set_line(&mut tab, &format!("{order}:0:mug")).await.text, &["This order is being paid"]);
+    // The newest order is found by its id, which is random within a millisecond.
+    shop.advance(1);
     let second = add(&mut tab, "tee-m").await;
     assert_has(&second.text, &["in a new cart"]);
     assert_ne!(order_id(&second), order);

@@ -13,7 +13,7 @@ const BUY: &str = "/drops/drp_live/buy";
 const KIM: (&str, &str) = ("email", "kim@demo.example");
 const ADA: (&str, &str) = ("email", "ada@demo.example");
 
-fn stranger(shop: &Shop) -> Browser {
+pub fn stranger(shop: &Shop) -> Browser {
     let mut browser = Browser::new(shop);
     browser.offers_guests = true;
     browser
@@ -26,7 +26,7 @@ async fn post_from(browser: &mut Browser, site: &str, url: &str, fields: &[(&str
 }
 
 /// Sends a form of a cached page, as a browser without JavaScript does.
-async fn press(browser: &mut Browser, url: &str, fields: &[(&str, &str)]) -> PageResponse {
+pub async fn press(browser: &mut Browser, url: &str, fields: &[(&str, &str)]) -> PageResponse {
     let response = post_from(browser, "same-origin", url, fields).await;
     match response.status {
         StatusCode::TEMPORARY_REDIRECT => post_from(browser, "same-origin", response.location(), fields).await,
@@ -35,7 +35,7 @@ async fn press(browser: &mut Browser, url: &str, fields: &[(&str, &str)]) -> Pag
 }
 
 /// Sends the form of a response with more fields.
-async fn go_on(browser: &mut Browser, page: &PageResponse, url: &str, fields: &[(&str, &str)]) -> PageResponse {
+pub async fn go_on(browser: &mut Browser, page: &PageResponse, url: &str, fields: &[(&str, &str)]) -> PageResponse {
     let hidden = page.form(url);
     let hidden = hidden.iter().filter(|(name, _)| fields.iter().all(|(given, _)| given != name));
     let all: Vec<_> =

@@ -12,7 +12,7 @@ use super::browser::Browser;
 use super::sample_shop::{add_drop, add_drop_of, add_links, add_product, change_status, sample_shop, shop_with_terms};
 
 /// Limits for one page, in bytes.
-const HTML_MAX: usize = 30 << 10;
+pub const HTML_MAX: usize = 30 << 10;
 const CSS_MAX: usize = 15 << 10;
 const SCRIPTS_MAX: usize = 60 << 10;
 

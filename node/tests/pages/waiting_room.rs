@@ -1,0 +1,304 @@
+//! The waiting room on a drop's page: joining, choices, and the result on the page and in its stream.
+
+use http::header;
+use livedrop_test_shop::{Shop, euros};
+use serde_json::{Value, json};
+
+use super::browser::{Browser, Updates};
+use super::guests::{go_on, press, stranger};
+use super::rendering::{HTML_MAX, assert_is_small};
+use super::sample_shop::{add_drop_of, add_product, change_status, sample_shop};
+
+const PAGE: &str = "/drops/drp_room";
+const ENTER: &str = "/drops/drp_room/enter";
+const CART: &str = "/drops/drp_room/cart";
+const ENTRY: &str = "/v1/drops/drp_room/entry";
+const OPENING: &str = "2026-11-23T13:40:00Z";
+const WAITING: &str = "Not yet. You're on the waitlist.";
+const TO_CHECKOUT: &str = "event: result\ndata: /orders/ord_";
+
+/// A shop with `drp_room`, whose room is open. It sells one unit, unless `terms` say otherwise.
+async fn shop_with_room(terms: Value) -> Shop {
+    let shop = sample_shop().await;
+    add_product(&shop, "room", "Heron Tee").await;
+    let mut all = json!({"stock": 1, "waiting_room": true, "starts_at": OPENING, "ends_at": "2026-11-23T18:00:00Z"});
+    all.as_object_mut().unwrap().extend(terms.as_object().unwrap().clone());
+    add_drop_of(&shop, "room", "prd_room", all).await;
+    shop
+}
+
+fn sizes() -> Value {
+    json!({"stock": null, "items": [{"sku": "S", "stock": 1}, {"sku": "M", "stock": 1}]})
+}
+
+/// Six one-off pieces, `a` to `f`, with a cart.
+async fn shop_with_grid() -> Shop {
+    let shop = sample_shop().await;
+    let mut items = Vec::new();
+    for sku in ["a", "b", "c", "d", "e", "f"] {
+        add_product(&shop, &format!("piece{sku}"), &format!("Piece {sku}")).await;
+        items.push(json!({"sku": sku, "stock": 1, "product_id": format!("prd_piece{sku}")}));
+    }
+    let terms = json!({
+        "title": "Kiln", "cart": true, "stock": null, "items": items, "per_customer_limit": 0, "low_stock_threshold": 0,
+        "waiting_room": true, "starts_at": OPENING,
+    });
+    add_drop_of(&shop, "room", "prd_piecea", terms).await;
+    shop
+}
+
+async fn entrant(shop: &Shop, name: &str) -> Browser {
+    shop.call(name, &format!("PUT {ENTRY}"), json!({})).await;
+    Browser::signed_in(shop, name).await
+}
+
+/// Opens the page and its stream.
+async fn watch(browser: &mut Browser) -> Updates {
+    let page = browser.get(PAGE).await.text;
+    let (_, address) = page.split_once("hx-sse:connect=\"").expect("the page is live");
+    browser.connect(&address.split('"').next().unwrap().replace("&#38;", "&").replace("&amp;", "&")).await
+}
+
+/// An entrant's place after the opening. The session is new, since much time may have passed.
+async fn place(shop: &Shop, name: &str) -> u64 {
+    shop.sign_in(name).await;
+    shop.get(name, ENTRY).await["place"].as_u64().expect("the drop has opened")
+}
+
+#[track_caller]
+pub fn assert_has(text: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(text.contains(part), "{part} in\n{text}");
+    }
+}
+
+#[tokio::test]
+async fn the_page_says_when_the_room_opens_and_its_stream_opens_it() {
+    let shop = shop_with_room(json!({"starts_at": "2026-11-23T13:48:02Z"})).await;
+    let mut kim = stranger(&shop);
+    let page = kim.get(PAGE).await;
+    assert_has(&page.text, &["class=\"state upcoming\"", "The waiting room opens <time", "13:18:02", "no advantage"]);
+    assert_has(&page.text, &["Confirm email address", "http-equiv=\"refresh\" content=\"3\""]);
+    assert!(!page.text.contains("First come"), "{}", page.text);
+
+    let mut updates = watch(&mut kim).await;
+    updates.read_until("The waiting room opens").await;
+    shop.advance(2_000);
+    assert_has(&updates.read_until("class=\"state upcoming entering\"").await, &["The waiting room is open."]);
+    assert_eq!(kim.get("/drops/drp_room/express").await.location(), PAGE);
+}
+
+#[tokio::test]
+async fn a_stranger_joins_with_a_code_and_the_public_page_stays_shared() {
+    let shop = shop_with_room(sizes()).await;
+    let mut kim = stranger(&shop);
+    let page = kim.get(PAGE).await;
+    assert_has(&page.text, &["class=\"state upcoming entering\"", "Join the waiting room"]);
+    assert!(page.header(header::CACHE_CONTROL).starts_with("public") && !page.text.contains("id=\"room\""));
+
+    let asked = press(&mut kim, ENTER, &[("sku", "M"), ("email", "kim@demo.example")]).await;
+    assert_has(&asked.text, &["Enter the 6-digit code"]);
+    shop.send_mails().await;
+    let joined = go_on(&mut kim, &asked, ENTER, &[("sku", "M"), ("email_code", &shop.mailed_code("kim"))]).await;
+    assert_eq!(joined.location(), PAGE);
+    let page = kim.get(PAGE).await.text;
+    assert_has(&page, &["You're in the waiting room.", "Your choice: <bdi>M</bdi>", "value=\"M\" required checked"]);
+    assert!(!page.contains("Join the waitlist"), "{page}");
+    assert_is_small(&mut kim, PAGE).await;
+    assert_has(&stranger(&shop).get(PAGE).await.text, &["1 waiting."]);
+}
+
+#[tokio::test]
+async fn an_entrant_hears_of_a_higher_price_and_a_later_start_and_can_change_or_leave() {
+    let shop = shop_with_room(sizes()).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let mut second_device = watch(&mut ada).await;
+    assert_eq!(press(&mut ada, ENTER, &[("sku", "S")]).await.location(), PAGE);
+    second_device.read_until("Your choice: <bdi>S</bdi>").await;
+
+    shop.call("mira", "PATCH /v1/drops/drp_room", json!({"price": euros(5_500)})).await;
+    second_device.read_until("has risen from €49 to €55.").await;
+    shop.call("mira", "PATCH /v1/drops/drp_room", json!({"starts_at": "2026-11-23T16:00:00Z"})).await;
+    assert_has(
+        &ada.get(PAGE).await.text,
+        &["The waiting room opens", "You're in the waiting room.", "Change my choice"],
+    );
+    assert_eq!(press(&mut ada, ENTER, &[("sku", "M")]).await.location(), PAGE);
+    assert_eq!(shop.get("ada", ENTRY).await["choices"], json!(["M"]));
+    let refused = press(&mut Browser::signed_in(&shop, "ben").await, ENTER, &[("sku", "M")]).await;
+    assert_has(&refused.text, &["open yet."]);
+
+    assert_eq!(ada.submit_form(PAGE, "/drops/drp_room/quit", &[]).await.location(), PAGE);
+    assert!(!ada.get(PAGE).await.text.contains("You're in the waiting room."));
+}
+
+#[tokio::test]
+async fn open_streams_get_the_result_without_a_request_and_so_do_later_ones() {
+    let shop = shop_with_room(json!({})).await;
+    let mut visitors = Vec::new();
+    for name in ["ada", "ben"] {
+        let mut browser = entrant(&shop, name).await;
+        let mut updates = watch(&mut browser).await;
+        assert!(!updates.read_until("You're in the waiting room.").await.contains("event: result"));
+        visitors.push((name, browser, updates));
+    }
+    let count_requests = || shop.count_requests("GET /v1/me") + shop.count_requests("POST ");
+    let requests = count_requests();
+    shop.advance_to(OPENING);
+    let mut results = Vec::new();
+    for (_, _, updates) in &mut visitors {
+        results.push(updates.read_until("event: result").await);
+    }
+    assert_eq!(count_requests(), requests);
+    if place(&shop, "ada").await == 2 {
+        visitors.reverse();
+        results.reverse();
+    }
+    assert_has(&results[0], &[TO_CHECKOUT, "It's your turn."]);
+    assert_has(&results[1], &["event: result\ndata:\n", WAITING, "you came 2nd", "goes to the next in line"]);
+
+    let [(_, winner, won), (_, loser, lost)] = &mut visitors[..] else { unreachable!() };
+    let page = winner.get(PAGE).await.text;
+    assert_eq!(page.matches("Go to checkout").count(), 1, "{page}");
+    watch(winner).await.read_until(TO_CHECKOUT).await;
+    let page = loser.get(PAGE).await.text;
+    assert_has(&page, &[WAITING, "you came 2nd", "href=\"/drops/drp_room/draw\">Check the order"]);
+    assert!(!page.contains("http-equiv=\"refresh\""), "{page}");
+    watch(loser).await.read_until(WAITING).await;
+    let late = press(loser, ENTER, &[]).await;
+    assert_has(&late.text, &["The waiting room has closed", WAITING]);
+
+    // The offer moves on, which changes no count.
+    let hold_seconds = shop.get("", "/v1/drops/drp_room").await["hold_seconds"].as_u64().unwrap();
+    shop.advance(hold_seconds * 1_000 + 1);
+    lost.read_until(TO_CHECKOUT).await;
+    won.read_until("that reservation has ended").await;
+}
+
+#[tokio::test]
+async fn nobody_loses_while_offers_are_still_made() {
+    const ENTRANTS: u64 = 30;
+    let shop = shop_with_room(json!({"stock": ENTRANTS - 1, "share_per_source": false})).await;
+    let names: Vec<String> = (0..ENTRANTS).map(|number| format!("buyer{number}x")).collect();
+    for name in &names {
+        shop.add_account(name, "buyer").await;
+        shop.call(name, &format!("PUT {ENTRY}"), json!({})).await;
+    }
+    shop.advance_to("2026-11-23T13:39:59Z");
+    shop.backend().advance_with_budget(1_000, 10);
+    let mut last = Vec::new();
+    for name in &names {
+        let place = place(&shop, name).await;
+        if place >= ENTRANTS - 1 {
+            last.push((place, Browser::signed_in(&shop, name).await));
+        }
+    }
+    last.sort_by_key(|(place, _)| *place);
+    let mut streams = Vec::new();
+    for (_, browser) in &mut last {
+        let page = browser.get(PAGE).await.text;
+        assert_has(&page, &["Your result follows", "http-equiv=\"refresh\" content=\"5; url=/drops/drp_room\""]);
+        let mut updates = watch(browser).await;
+        let first = updates.read_until("Your result follows").await;
+        assert!(!page.contains(WAITING) && !first.contains("event: result"), "{first}");
+        streams.push(updates);
+    }
+    shop.advance(1);
+    assert!(!streams[0].read_until(TO_CHECKOUT).await.contains(WAITING));
+    streams[1].read_until(WAITING).await;
+}
+
+#[tokio::test]
+async fn entrants_are_told_of_a_takedown_and_a_cancellation() {
+    let shop = shop_with_room(json!({})).await;
+    let mut ada = entrant(&shop, "ada").await;
+    let mut updates = watch(&mut ada).await;
+    updates.read_until("You're in the waiting room.").await;
+    shop.call("ops", "PUT /v1/admin/takedowns/prd_room", json!({"ground": "illegal", "reason": "A copy."})).await;
+    updates.read_until("This drop has been taken down.").await;
+
+    let shop = shop_with_room(json!({})).await;
+    let mut ada = entrant(&shop, "ada").await;
+    let mut updates = watch(&mut ada).await;
+    change_status(&shop, "drp_room", "cancel").await;
+    updates.read_until("The drop was cancelled.").await;
+    let page = ada.get(PAGE).await.text;
+    assert!(page.contains("The drop was cancelled.") && !page.contains("Check the order"), "{page}");
+}
+
+#[tokio::test]
+async fn a_waiter_keeps_their_place_in_a_pause_and_is_told_of_the_end() {
+    let shop = shop_with_room(json!({})).await;
+    entrant(&shop, "ada").await;
+    entrant(&shop, "ben").await;
+    shop.advance_to(OPENING);
+    shop.sign_in("mira").await;
+    let mut loser = Browser::signed_in(&shop, if place(&shop, "ada").await == 2 { "ada" } else { "ben" }).await;
+    let mut updates = watch(&mut loser).await;
+    for (change, result) in [("pause", "You keep your place"), ("resume", WAITING), ("end", "The drop has ended. You")]
+    {
+        change_status(&shop, "drp_room", change).await;
+        updates.read_until(result).await;
+        assert_has(&loser.get(PAGE).await.text, &[result]);
+    }
+}
+
+#[tokio::test]
+async fn each_press_on_the_grid_changes_one_choice() {
+    let shop = shop_with_grid().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    assert_has(&ada.get(PAGE).await.text, &["Choose up to 5 items", "aria-label=\"Choose: Piece f\""]);
+    let choices = || async { shop.get("ada", ENTRY).await["choices"].take() };
+    for sku in ["c", "a", "c", "e", "b"] {
+        assert_eq!(press(&mut ada, CART, &[("choose", sku)]).await.location(), PAGE);
+    }
+    // The view of an item adds too.
+    assert_has(&ada.get("/drops/drp_room?sku=d").await.text, &["Add to my choices"]);
+    assert_eq!(press(&mut ada, ENTER, &[("sku", "d")]).await.location(), PAGE);
+    assert_has(&press(&mut ada, CART, &[("choose", "f")]).await.text, &["Remove one first.", "Your choices: 5 of 5"]);
+    assert_eq!(choices().await, json!(["c", "a", "e", "b", "d"]));
+    assert_is_small(&mut ada, "/drops/drp_room?sku=d").await;
+
+    press(&mut ada, CART, &[("prefer", "e")]).await;
+    for sku in ["a", "b", "d"] {
+        press(&mut ada, CART, &[("unchoose", sku)]).await;
+    }
+    assert_eq!(choices().await, json!(["e", "c"]));
+    assert_has(&ada.get(PAGE).await.text, &["1. <bdi>Piece e</bdi>", "Choice 2", "Make first choice: Piece c"]);
+    let size = ada.get(PAGE).await.size;
+    assert!(size <= HTML_MAX + 6 * 1_024, "{size} bytes");
+    for sku in ["e", "c"] {
+        press(&mut ada, CART, &[("unchoose", sku)]).await;
+    }
+    assert_eq!(shop.get("ada", ENTRY).await["standing"], "left");
+}
+
+#[tokio::test]
+async fn the_grid_remembers_a_strangers_choice_while_it_asks_for_the_code() {
+    let shop = shop_with_grid().await;
+    let mut kim = stranger(&shop);
+    let asked = press(&mut kim, CART, &[("choose", "b"), ("email", "kim@demo.example")]).await;
+    shop.send_mails().await;
+    assert_eq!(go_on(&mut kim, &asked, CART, &[("email_code", &shop.mailed_code("kim"))]).await.location(), PAGE);
+    assert_has(&kim.get(PAGE).await.text, &["Your choice: <bdi>Piece b</bdi>"]);
+
+    shop.advance_to(OPENING);
+    let page = kim.get(PAGE).await.text;
+    assert_has(&page, &["It's your turn.", "For <bdi>Piece b</bdi>", "In your cart"]);
+    assert!(!page.contains("name=\"choose\""), "{page}");
+    assert_has(&press(&mut kim, CART, &[("choose", "a")]).await.text, &["The waiting room has closed"]);
+}
+
+#[tokio::test]
+async fn an_entrant_who_was_passed_over_is_told_so() {
+    let shop = shop_with_room(json!({"stock": 3})).await;
+    let names = ["ada", "ben", "fan"];
+    for name in names {
+        entrant(&shop, name).await;
+    }
+    shop.advance_to(OPENING);
+    for name in names {
+        let page = Browser::signed_in(&shop, name).await.get(PAGE).await.text;
+        assert_eq!(page.contains("Others were served before you"), place(&shop, name).await == 3, "{page}");
+    }
+}
