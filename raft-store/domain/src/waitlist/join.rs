@@ -1,7 +1,7 @@
 //! Joining and leaving a waitlist.
 
 use super::lists::Lists;
-use super::parked::Parked;
+use super::parked::{Parked, note_dropped_out};
 use super::{Join, Leave, QUANTITY_MAX, Rejection, Reply, WAITLIST_MAX, Waiter, WaitlistEntry, table};
 use crate::claims::{self, Mailbox, Place, Sources};
 use crate::drops::{Drop, Phase};
@@ -138,7 +138,7 @@ fn rejoin(
 /// rejected.
 pub(super) fn leave(tx: &mut Tx, entry: &Entry, command: Leave) -> Result<Reply, ApplyError> {
     if let Some(drop) = drops::get_cached(tx, command.drop_id)?.filter(|drop| !drop.awaits_room()) {
-        remove_waiter(tx, entry, &drop, command.account_id)?;
+        drop_out(tx, entry, &drop, command.account_id)?;
     }
     Ok(Reply::Left)
 }
@@ -153,8 +153,16 @@ pub(crate) fn leave_next(
 ) -> Result<Option<DropId>, FatalError> {
     let Some(drop_id) = table::next_drop(tx, after)? else { return Ok(None) };
     let drop = table::existing_drop(tx, drop_id)?;
-    remove_waiter(tx, entry, &drop, account_id)?;
+    drop_out(tx, entry, &drop, account_id)?;
     Ok(Some(drop_id))
+}
+
+/// Removes a waiter for good. An entrant stays in the published list.
+fn drop_out(tx: &mut Tx, entry: &Entry, drop: &Drop, account: AccountId) -> Result<(), FatalError> {
+    if let Some(WaitlistEntry { sequence, offered: None, .. }) = table::account_entry(tx, drop.id, account)? {
+        note_dropped_out(tx, drop, sequence, account);
+    }
+    remove_waiter(tx, entry, drop, account)
 }
 
 /// Removes an account from the waitlists of a drop, if it waits.

@@ -2,7 +2,7 @@
 
 use super::close::close;
 use super::lists::Lists;
-use super::parked::Parked;
+use super::parked::{Parked, note_dropped_out};
 use super::{Event, FIRST_BEHIND, OFFER_MIN_MS, Sequence, Waiter, WaitlistEntry, table};
 use crate::drops::{self, Drop, Phase, Stage};
 use crate::fault_injection::{self, Bug};
@@ -176,6 +176,7 @@ fn offer_to_waiter(
     let order = if is_passed_over { None } else { orders::reserve_offer(tx, entry, drop, offer)? };
     lists.remove(tx, (item, sequence), waiter)?;
     let Some(order) = order else {
+        note_dropped_out(tx, drop, sequence, account_id);
         table::delete_entry(tx, drop_id, account_id);
         return Ok(());
     };

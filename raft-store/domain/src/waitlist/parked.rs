@@ -5,8 +5,9 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Sequence, Waiter};
+use super::{FIRST_AFTER_DRAW, Sequence, Waiter};
 use crate::claims::Digest;
+use crate::drops::Drop;
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
@@ -82,7 +83,15 @@ pub(super) fn note_passed_over(tx: &mut Tx, drop: DropId, account: AccountId) {
     tx.put_empty(passed_over_key(drop, account));
 }
 
-/// Whether an entrant of a draw or a waiting room was ever passed over because of their source.
+/// Marks an entrant of a waiting room who stops waiting without an offer, so that verifiers let later ones pass them.
+pub(super) fn note_dropped_out(tx: &mut Tx, drop: &Drop, sequence: Sequence, account: AccountId) {
+    if drop.has_room() && sequence < FIRST_AFTER_DRAW {
+        note_passed_over(tx, drop.id, account);
+    }
+}
+
+/// Whether an entrant of a draw or a waiting room was ever passed over because of their source. In a waiting room also
+/// whether they stopped waiting without an offer, before the drop was over.
 pub fn was_passed_over(view: &dyn View, drop: DropId, account: AccountId) -> Result<bool, FatalError> {
     Ok(view.get(&passed_over_key(drop, account))?.is_some())
 }

@@ -159,3 +159,30 @@ async fn a_large_room_with_a_full_source_and_lapsing_holds_is_verified() {
     silent.passed_over_root = format::hex(&livedrop_domain::merkle::Tree::default().root());
     assert!(matches!(proof::check_offers(&silent, &ledger), Err(RoomError::Overtaken { .. })));
 }
+
+#[tokio::test]
+async fn entrants_who_leave_the_waitlist_or_reach_the_limit_are_listed_as_passed_over() {
+    let room = Room::new(1, false).await;
+    let limit = room.node.call("PATCH", &room.path("")).json(json!({"per_customer_limit": 1}));
+    limit.token(&room.creator).send().await.expect(200);
+    let mut people = Vec::new();
+    for name in ["bo", "cleo", "eve", "finn"] {
+        people.push(room.enter(name, &["S"]).await);
+    }
+    room.pass(START_MS);
+    let file = room.file().await;
+    let order = proof::check_room(&file).expect("key and roots fit");
+    let alias = |entry: &Value| entry["alias"].as_str().expect("it is text").to_owned();
+    let rank = |entry: &Value| order.iter().position(|line| line.starts_with(&alias(entry)));
+    people.sort_by_key(|(_, entry)| rank(entry));
+
+    room.node.call("DELETE", &room.path("/waitlist")).token(&people[1].0).send().await.expect(204);
+    room.pass(MINUTE_MS / 2);
+    let other_item = room.node.post("/v1/orders", json!({"drop_id": room.drop, "sku": "M", "quantity": 1}));
+    other_item.token(&people[2].0).header("idempotency-key", "key").send().await.expect(201);
+    // The first offer lapses.
+    room.pass(MINUTE_MS / 2);
+    let ledger = room.end().await;
+    let checked = proof::check_offers(&room.file().await, &ledger);
+    assert_eq!(checked.map(|checked| (checked.served, checked.passed_over)), Ok((2, 2)));
+}
