@@ -63,7 +63,8 @@ async fn a_drop_is_shown_behind_a_hundred_newer_ones_that_are_sold_out_or_open_l
     for number in 0..100 {
         let terms = json!({"starts_at": "2026-12-24T18:00:00Z", "ends_at": null});
         add_drop_of(&shop, &format!("later{number}"), "prd_boat", terms).await;
-        add_drop_of(&shop, &format!("gone{number}"), "prd_boat", json!({"stock": 1})).await;
+        let terms = json!({"stock": 1, "per_customer_limit": 0});
+        add_drop_of(&shop, &format!("gone{number}"), "prd_boat", terms).await;
         shop.reserve("fan", &format!("ord_gone{number}"), &format!("drp_gone{number}"), 1).await;
     }
     assert_eq!(cards(&Browser::new(&shop).get("/").await.text)[..3], ["live", "low", "soon"]);
