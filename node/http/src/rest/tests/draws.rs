@@ -158,6 +158,8 @@ async fn a_large_draw_is_read_in_parts() {
             order_id: OrderId::from_u128(n),
             is_verified: false,
             is_returning: false,
+            choices: None,
+            sources: None,
         }));
     }
     enter(&node, &drop, &bo).await;
