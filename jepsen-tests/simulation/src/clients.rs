@@ -1,5 +1,6 @@
 //! Simulated clients: a creator with a few drops, of which one is a [draw], and buyers who order, pay, cancel or abandon
-//! their orders. Some of them open accounts and close them again. Some runs are a [marketplace] of several creators.
+//! their orders. Some of them open accounts and close them again. Some runs are a [marketplace] of several creators,
+//! and some have a waiting [room].
 
 use livedrop_domain::accounts::{self, AddApiKey, AddPasskey, ChangeEmail, Close, Register, Right, Role, SignIn};
 use livedrop_domain::audit::{self, Action};
@@ -17,6 +18,7 @@ use crate::marketplace;
 use crate::node::Node;
 use crate::request::{DecidedRequest, PendingRead, PendingRequest, RequestResult};
 use crate::rng::SeededRng;
+use crate::room::{self, ROOM};
 
 const MS: u64 = 1_000_000;
 pub const CREATOR: AccountId = AccountId::from_u128(1);
@@ -41,6 +43,8 @@ pub struct Clients {
     /// Number of buyers' ids in use. A buyer who closes an account goes on with the next one.
     buyer_ids: u64,
     pub is_marketplace: bool,
+    /// Whether a waiting room is still to be scheduled.
+    needs_room: bool,
     shop_is_open: bool,
     /// What was announced of the draw, once it is scheduled.
     draw: Option<Box<DrawTerms>>,
@@ -61,7 +65,7 @@ struct Client {
 }
 
 impl Clients {
-    pub fn new(buyers: u64, is_marketplace: bool, mut random: SeededRng) -> Self {
+    pub fn new(buyers: u64, is_marketplace: bool, has_room: bool, mut random: SeededRng) -> Self {
         let drops = if is_marketplace { marketplace::DROPS } else { random.in_range(2..5) };
         let person = |id| Client { id, has_account: false, pending: None, planned: Vec::new(), idle_until: 0 };
         let mut people = vec![person(CREATOR)];
@@ -71,6 +75,7 @@ impl Clients {
             people[0].planned.extend(marketplace::setup_commands(staying, &mut random));
         }
         people.extend((0..buyers).map(|number| person(buyer_id(number))));
+        people.extend(room::crowd().filter(|_| has_room).map(person));
         Clients {
             people,
             decided: Vec::new(),
@@ -83,6 +88,7 @@ impl Clients {
             drop_count: drops,
             buyer_ids: buyers,
             is_marketplace,
+            needs_room: has_room,
             shop_is_open: false,
             draw: None,
             has_beacon: false,
@@ -151,6 +157,10 @@ impl Clients {
                 // Last, so that there is time to enter.
                 false if opens_shop => draw::schedule(now, CREATOR, PRODUCT, &mut self.random).into(),
                 false => return,
+                true if at == 0 && self.needs_room => {
+                    self.needs_room = false;
+                    room::schedule(now, &mut self.random)
+                }
                 true => match self.pending_duty(at, now, nodes) {
                     Some(duty) => duty,
                     None if self.closing => {
@@ -170,13 +180,17 @@ impl Clients {
         self.shop_is_open |= opens_shop;
     }
 
-    /// What the draw waits for, also after the faults: its beacon, and an answer to each offer.
+    /// What the draw and the room wait for, also after the faults: the beacon, and answers to offers.
     fn pending_duty(&mut self, at: usize, now: u64, nodes: &[Node]) -> Option<Command> {
+        let buyer_id = self.people[at].id;
+        if room::is_in_crowd(buyer_id) {
+            let order_id = room::offer_to(self.random.choose(nodes), buyer_id)?;
+            return self.pay_or_cancel(order_id, buyer_id);
+        }
         let terms = self.draw.as_ref()?;
         if !self.has_beacon && draw::is_beacon_out(terms, now) {
             return Some(draw::hand_in(terms.round).into());
         }
-        let buyer_id = self.people[at].id;
         let order_id = draw::offer_to(self.random.choose(nodes), buyer_id)?;
         self.pay_or_cancel(order_id, buyer_id)
     }
@@ -188,6 +202,10 @@ impl Clients {
             let restock = drops::Restock { drop_id, creator_id: self.creator_of(drop_id), sku: "one".into(), quantity };
             return drops::Command::Restock(restock).into();
         }
+        if room::is_in_crowd(self.people[at].id) {
+            let order_id = self.new_order_id(now);
+            return room::next_command(self.people[at].id, order_id, &mut self.random);
+        }
         if comes_and_goes(at) && self.random.chance(200) {
             let Client { id, has_account, .. } = self.people[at];
             return match has_account {
@@ -195,8 +213,7 @@ impl Clients {
                 false => open_account(id, at),
             };
         }
-        // A ULID, as nodes generate them.
-        let order_id = OrderId::from_u128(u128::from(now / MS) << 80 | u128::from(self.random.next_u64()));
+        let order_id = self.new_order_id(now);
         if let Some(terms) = &self.draw
             && !comes_and_goes(at)
             && self.random.chance(400)
@@ -205,11 +222,16 @@ impl Clients {
         }
         let quantity = self.random.in_range(1..3) as u32;
         let sku = self.has_cart(drop_id).then(|| carts::any_sku(&mut self.random));
-        let place = PlaceOrder { order_id, buyer_id: self.people[at].id, drop_id, sku, quantity };
+        let place = PlaceOrder { order_id, buyer_id: self.people[at].id, drop_id, sku, quantity, sources: None };
         match self.random.in_range(0..4) {
             0 => payments::Command::PlaceAndPay(payments::PlaceAndPay { place, terms: self.payment_terms() }).into(),
             _ => orders::Command::Place(place).into(),
         }
+    }
+
+    /// A ULID, as nodes generate them.
+    fn new_order_id(&mut self, now: u64) -> OrderId {
+        OrderId::from_u128(u128::from(now / MS) << 80 | u128::from(self.random.next_u64()))
     }
 
     /// Notes the draw and who has an account, and chooses what a buyer does after placing an order.
@@ -245,7 +267,7 @@ impl Clients {
             self.people[at].planned.push(carts::change_line(order, &mut self.random));
             self.people[at].planned.push(carts::refund_line(order, seller, &mut self.random));
         }
-        if self.random.chance(if self.is_marketplace { 400 } else { 100 }) {
+        if order.drop_id != ROOM && self.random.chance(if self.is_marketplace { 400 } else { 100 }) {
             let amount = (self.is_marketplace && self.random.chance(500)).then(|| self.random.in_range(1..4_999));
             let refund = RequestRefund {
                 order_id,

@@ -17,6 +17,7 @@ use crate::invariants::{Violation, violation};
 use crate::node::{self, Node};
 use crate::request::DecidedRequest;
 use crate::rng::SeededRng;
+use crate::room;
 
 /// The secret of the simulated beacon.
 const SECRET: u64 = 7;
@@ -72,6 +73,8 @@ pub fn enter(account_id: AccountId, order_id: OrderId, quantity: u32) -> draws::
         order_id,
         is_verified: quantity == 1,
         is_returning: false,
+        choices: None,
+        sources: None,
     })
 }
 
@@ -120,7 +123,7 @@ pub fn check(view: &dyn View, decided: &[DecidedRequest]) -> Result<(), Violatio
     let terms = drops::get(view, DRAW).map_err(fault)?.and_then(|drop| drop.draw);
     let Some(terms) = terms else { return violation("a draw has been announced", DRAW) };
     let entrants = draws::entrants(view, DRAW, None, ENTRANTS_MAX).map_err(fault)?;
-    check_acknowledged(&entrants, decided)?;
+    check_acknowledged(&entrants, decided.iter().filter(|one| !room::is_in_crowd(one.idempotency.account)))?;
 
     let events = events(view).map_err(fault)?;
     let closed = events.iter().find_map(|event| match event {
@@ -152,7 +155,10 @@ pub fn check(view: &dyn View, decided: &[DecidedRequest]) -> Result<(), Violatio
 }
 
 /// The list of entrants must agree with all acknowledged entries and withdrawals.
-fn check_acknowledged(entrants: &[(AliasId, Entrant)], decided: &[DecidedRequest]) -> Result<(), Violation> {
+pub fn check_acknowledged<'a>(
+    entrants: &[(AliasId, Entrant)],
+    decided: impl Iterator<Item = &'a DecidedRequest>,
+) -> Result<(), Violation> {
     let mut last = BTreeMap::new();
     for DecidedRequest { idempotency, outcome, .. } in decided {
         match &outcome.result {
@@ -193,7 +199,7 @@ fn proof_of(draw: &Draw, terms: &DrawTerms, entrants: &[(AliasId, Entrant)]) -> 
 }
 
 /// All events of the run, in order.
-fn events(view: &dyn View) -> Result<Vec<Event>, FatalError> {
+pub fn events(view: &dyn View) -> Result<Vec<Event>, FatalError> {
     let mut events = Vec::new();
     for (_, record) in event_log::list_encoded_after(view, 0, usize::MAX)? {
         events.extend(event_log::decode(&record)?.events);

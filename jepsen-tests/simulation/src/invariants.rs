@@ -15,6 +15,7 @@ use crate::faulty_gateway::GatewayLedger;
 use crate::marketplace;
 use crate::node::{Node, wall_clock_ms};
 use crate::request::DecidedRequest;
+use crate::room;
 
 /// A violated invariant with details.
 #[derive(Debug, Clone)]
@@ -140,6 +141,7 @@ pub fn check_final_state(node: &Node, clients: &Clients, ledger: &GatewayLedger)
             }
         }
         draw::check(view, &clients.decided)?;
+        room::check(view, &clients.decided)?;
         check_payments(view, ledger)?;
         if clients.is_marketplace { marketplace::check(view, ledger) } else { Ok(()) }
     });
@@ -159,7 +161,7 @@ fn check_decided(view: &ReadView<'_>, decided: &[DecidedRequest]) -> Result<(), 
                 return violation("one outcome for each key", details);
             }
             // The only response without a decision.
-            None if matches!(one.outcome.result, Err(Rejection::Orders(orders::Rejection::NotOpen { .. }))) => {}
+            None if one.outcome.result.as_ref().is_err_and(Rejection::is_too_early) => {}
             None => return violation("nothing acknowledged is lost", format_args!("{:?}", one.outcome)),
         }
     }

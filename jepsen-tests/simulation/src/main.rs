@@ -2,7 +2,7 @@
 //! are simulated; the domain, the store, consensus, the write path and the payment worker are the server's own code.
 //!
 //! In reading order: [`simulation`] (one run), [`node`], [`network`], [`faults`], [`clients`], [`draw`],
-//! [`marketplace`], [`carts`], [`invariants`], [`campaign`] (many runs).
+//! [`marketplace`], [`carts`], [`room`], [`invariants`], [`campaign`] (many runs).
 
 mod campaign;
 mod carts;
@@ -20,6 +20,7 @@ mod node;
 mod regressions;
 mod request;
 mod rng;
+mod room;
 mod simulation;
 
 use clap::{Parser, Subcommand};

@@ -14,6 +14,7 @@ use crate::marketplace;
 use crate::network::Network;
 use crate::node::{self, CrashPoint, Node, NodeOptions};
 use crate::rng::SeededRng;
+use crate::room;
 
 const MS: u64 = 1_000_000;
 /// The duration of the fault phase.
@@ -91,7 +92,12 @@ pub fn run(seed: u64, root: &Path, verbose: bool) -> anyhow::Result<Report> {
         nodes: (1..=size).map(|id| Node::new(id, plan.clone())).collect(),
         crash_points: (0..size).map(|_| CrashPoint::default()).collect(),
         network,
-        clients: Clients::new(random.in_range(3..14), marketplace::is_chosen(seed), random.fork()),
+        clients: Clients::new(
+            random.in_range(3..14),
+            marketplace::is_chosen(seed),
+            room::is_chosen(seed),
+            random.fork(),
+        ),
         faults: Faults::new(random.fork()),
         gateway,
         invariants: Invariants::default(),
@@ -181,8 +187,8 @@ impl Simulation {
         self.invariants.check_responses(&self.clients)
     }
 
-    /// No pending requests or reserved units, all payments in a final state, the draw over, closed accounts forgotten, and
-    /// equal state on all nodes.
+    /// No pending requests or reserved units, all payments in a final state, the draw and the room over, closed accounts
+    /// forgotten, and equal state on all nodes.
     fn is_quiescent(&self) -> anyhow::Result<bool> {
         if !self.clients.is_done() || self.nodes.iter().any(|node| node.services().is_none()) {
             return Ok(false);
@@ -197,6 +203,7 @@ impl Simulation {
         let open = reader.try_read(|view| livedrop_domain::payments::open(view, None, 1))?;
         let held = reader.try_read(|view| self.clients.held_units(view))?;
         let is_settled = open.is_empty() && held == 0 && reader.try_read(|view| draw::is_over(view))?;
+        let is_settled = is_settled && reader.try_read(|view| room::is_over(view))?;
         Ok(is_settled && reader.try_read(|view| clients::closed_are_forgotten(view))?)
     }
 
