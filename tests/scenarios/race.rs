@@ -14,6 +14,8 @@ use super::{Report, conclude};
 
 /// Tokens are valid for fifteen minutes.
 const ROUNDS_PER_SIGN_IN: usize = 200;
+/// A buyer may have unpaid orders in this many drops of a creator that have a limit.
+const ROUNDS_PER_BUYER: usize = 5;
 
 /// The kind of race.
 #[derive(Debug, Clone, Copy)]
@@ -33,7 +35,7 @@ pub async fn run(
     rivals: usize,
 ) -> Result<Report> {
     let mut report = Report::new(&format!("{rounds} rounds of {rivals} parallel requests: {kind:?}"));
-    let mut shop = Shop::open(cluster, seed.seed(), rivals).await?;
+    let mut shop = Shop::open(cluster, seed.seed(), rivals.max(rounds.div_ceil(ROUNDS_PER_BUYER))).await?;
     let (stock, limit, orders, code) = match kind {
         RaceKind::OneUnit => (1, 0, 1, "409 sold_out"),
         RaceKind::OneBuyer => (u64::try_from(rivals)?, 2, 2, "409 limit_reached"),
@@ -47,9 +49,9 @@ pub async fn run(
             shop.sign_in_again().await?;
         }
         let drop_id = shop.open_drop(stock, limit).await?;
+        let one_buyer = matches!(kind, RaceKind::OneBuyer).then_some(round / ROUNDS_PER_BUYER);
         let began = Instant::now();
-        let counts =
-            race::run(&shop, &drop_id, &format!("{round}"), rivals, matches!(kind, RaceKind::OneBuyer)).await?;
+        let counts = race::run(&shop, &drop_id, &format!("{round}"), rivals, one_buyer).await?;
         took.push(began.elapsed());
         ensure!(counts == expected, "round {round}: expected {expected:?}, got {counts:?}");
     }

@@ -22,16 +22,22 @@ pub struct OutcomeCounts {
     pub undecided: u64,
 }
 
-/// Sends `rivals` concurrent requests with different keys. With `one_buyer` they are all of the same account, otherwise
+/// Sends `rivals` concurrent requests with different keys. With `one_buyer` they are all of that account, otherwise
 /// of one each.
-pub async fn run(shop: &Shop, drop_id: &str, mark: &str, rivals: usize, one_buyer: bool) -> Result<OutcomeCounts> {
+pub async fn run(
+    shop: &Shop,
+    drop_id: &str,
+    mark: &str,
+    rivals: usize,
+    one_buyer: Option<usize>,
+) -> Result<OutcomeCounts> {
     let start = Arc::new(Barrier::new(rivals));
     let mut tasks = JoinSet::new();
     for number in 0..rivals {
         let (shop, start) = (shop.clone(), start.clone());
         let purchase = Purchase {
             drop_id: drop_id.to_owned(),
-            buyer: if one_buyer { 0 } else { number % shop.buyers.len() },
+            buyer: one_buyer.unwrap_or(number % shop.buyers.len()),
             key: format!("{mark}-{number}"),
             quantity: 1,
         };

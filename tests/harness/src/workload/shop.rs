@@ -48,8 +48,13 @@ impl Shop {
 
     /// The same shop and buyers, with a new creator and a new product.
     pub async fn with_new_creator(&self, name: &str) -> Result<Self> {
-        let creator = self.api.open_account(&self.urls[0], name, "creator").await?;
-        let product = self.api.create_product(&self.urls[0], &creator).await?;
+        self.with_new_creator_at(&self.urls[0], name).await
+    }
+
+    /// The same through the node with this URL.
+    pub(super) async fn with_new_creator_at(&self, node: &str, name: &str) -> Result<Self> {
+        let creator = self.api.open_account(node, name, "creator").await?;
+        let product = self.api.create_product(node, &creator).await?;
         Ok(Self { creator, product, ..self.clone() })
     }
 

@@ -18,6 +18,8 @@ const LIMIT: u64 = 2;
 /// Buyers per drop, and steps of each buyer.
 const BUYERS_PER_DROP: usize = 5;
 const STEPS_PER_BUYER: usize = 6;
+/// Nobody pays, and a buyer may have unpaid orders in this many drops of a creator that have a limit.
+const DROPS_PER_CREATOR: usize = 5;
 
 /// A running load of several concurrent drops, each replaced by a new one when it is done.
 pub struct SmallDropLoad {
@@ -30,10 +32,17 @@ impl SmallDropLoad {
     pub fn start(shop: &Shop, counters: usize, between: Duration, mark: &str, mut rng: SeededRng) -> Self {
         let (stop, mut at_work) = (Arc::new(AtomicBool::new(false)), JoinSet::new());
         for counter in 0..counters {
-            let (shop, stop, mut rng) = (shop.clone(), stop.clone(), SeededRng::new(rng.next_u64()));
+            let (mut shop, stop, mut rng) = (shop.clone(), stop.clone(), SeededRng::new(rng.next_u64()));
             let mark = format!("{mark}-{counter}");
             at_work.spawn(async move {
-                for round in 0.. {
+                let name = format!("{}-{mark}", shop.creator.name);
+                for round in 0_usize.. {
+                    if round > 0 && round.is_multiple_of(DROPS_PER_CREATOR) {
+                        let Some(next) = next_creator(&shop, &format!("{name}-{round}"), between, &stop).await else {
+                            return;
+                        };
+                        shop = next;
+                    }
                     let Some(drop_id) = shop.open_drop_anywhere(STOCK, LIMIT, &stop).await else { return };
                     let mut buyers = JoinSet::new();
                     for place in 0..BUYERS_PER_DROP {
@@ -63,6 +72,21 @@ impl SmallDropLoad {
         self.stop.store(true, Ordering::Relaxed);
         self.tasks.join_all().await;
     }
+}
+
+/// The shop with a new creator, made on any available node. None if `stop` is set first.
+async fn next_creator(shop: &Shop, name: &str, between: Duration, stop: &AtomicBool) -> Option<Shop> {
+    for (attempt, url) in shop.urls.iter().cycle().enumerate() {
+        // An attempt without an acknowledgement may have taken its name.
+        if let Ok(next) = shop.with_new_creator_at(url, &format!("{name}-{attempt}")).await {
+            return Some(next);
+        }
+        if stop.load(Ordering::Relaxed) {
+            break;
+        }
+        wait::delay(between).await;
+    }
+    None
 }
 
 async fn buy_and_read(shop: Shop, drop_id: String, buyer: usize, key: String, between: Duration, mut rng: SeededRng) {
