@@ -85,7 +85,14 @@ pub(super) fn announce(backend: &FakeBackend, news: &[(DropId, AccountId, Kind)]
 /// Order `n` of buyer `n`, which is reserved.
 fn place(backend: &FakeBackend, n: u128, quantity: u32) {
     let (order_id, buyer_id) = (OrderId::from_u128(n), buyer(n));
-    backend.execute(orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id: DROP, sku: None, quantity, sources: None }));
+    backend.execute(orders::Command::Place(PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id: DROP,
+        sku: None,
+        quantity,
+        sources: None,
+    }));
 }
 
 fn pay(backend: &FakeBackend, n: u128) {

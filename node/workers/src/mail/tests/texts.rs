@@ -41,7 +41,14 @@ fn shop() -> FakeBackend {
 /// Order `n` of two lamps, which is reserved and has an address.
 fn reserve(backend: &FakeBackend, n: u128) -> OrderId {
     let (order_id, buyer_id) = (OrderId::from_u128(n), buyer(n));
-    backend.execute(orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id: LAMP, sku: None, quantity: 2, sources: None }));
+    backend.execute(orders::Command::Place(PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id: LAMP,
+        sku: None,
+        quantity: 2,
+        sources: None,
+    }));
     let address = SealedAddress { day: NOW.day() + 90, key_id: [1; 8], sealed: vec![1] };
     let country = "DE".parse().unwrap();
     backend.execute(shipping::Command::SetAddress(SetAddress {
@@ -294,7 +301,14 @@ fn a_receipt_has_the_day_of_the_seller() {
     backend.advance(302 * DAY_MS + 23_400_000);
     for (n, drop_id, day) in [(1, LAMP, "1 January 2028 (Europe/Berlin)"), (2, DROP, "31 December 2027 (UTC)")] {
         let (order_id, buyer_id) = (OrderId::from_u128(n), buyer(n));
-        backend.execute(orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None }));
+        backend.execute(orders::Command::Place(PlaceOrder {
+            order_id,
+            buyer_id,
+            drop_id,
+            sku: None,
+            quantity: 1,
+            sources: None,
+        }));
         pay(&backend, n);
         let receipt = text(&backend, &mail(Kind::Receipt, buyer_id, Some(order_id))).unwrap();
         assert!(receipt.contains(&format!("your order of {day}.")), "{receipt}");
