@@ -51,7 +51,7 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) 
     let mut report = Report::new(&format!("{count} streams for at least {} s while nodes are killed", lasts.as_secs()));
     let shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let drops = [shop.open_drop(1_000_000, 0).await?, shop.open_drop(1_000_000, 0).await?];
-    let event_recorder = EventRecorder::start(cluster, &shop.api)?;
+    let event_recorder = EventRecorder::start(cluster, &shop)?;
     let following = Followers::start(&shop).await?;
     let about = (0..count).map(|number| match number % 2 {
         0 => Subscription::Drop(drops[number / 2 % drops.len()].clone()),

@@ -54,7 +54,7 @@ impl BackgroundLoad {
         shop.buyers = Arc::new(buyers);
         let open = async || shop.api.open_drop(&shop.urls[0], &shop.creator, shop.product(), 1_000_000, 0).await;
         let drops = [open().await?, open().await?];
-        let event_recorder = EventRecorder::start(cluster, &shop.api)?;
+        let event_recorder = EventRecorder::start(cluster, &shop)?;
         let following = Followers::start(&shop).await?;
         let about = (0..READERS).map(|number| match number % 2 {
             0 => Subscription::Drop(drops[number / 2 % drops.len()].clone()),

@@ -13,6 +13,7 @@ use crate::cluster::{Cluster, STATE_TIMEOUT};
 use crate::wait;
 use crate::workload::event_stream::{Position, parse_position};
 use crate::workload::followers::{FollowPeriod, FollowPeriods};
+use crate::workload::shop::Shop;
 use crate::workload::stream_readers::{ReaderHistory, ReaderLog, Subscription};
 
 /// The polling interval.
@@ -24,6 +25,8 @@ pub struct RecordedEvents {
     pub events: Vec<RecordedEvent>,
     /// When each account followed the creator.
     pub spans: FollowPeriods,
+    /// The creator whom they follow.
+    followed: String,
     /// The cursor of the next page.
     cursor: String,
     /// The log index that the recording reflects.
@@ -38,6 +41,8 @@ pub struct RecordedEvent {
     pub position: Position,
     /// The drop whose public stream has it.
     pub drop: Option<String>,
+    /// The creator of that drop.
+    pub creator: Option<String>,
     /// The account whose own stream has it.
     pub account: Option<String>,
 }
@@ -57,10 +62,11 @@ impl Drop for EventRecorder {
 }
 
 impl EventRecorder {
-    pub fn start(cluster: &Cluster, api: &Api) -> Result<Self> {
+    pub fn start(cluster: &Cluster, shop: &Shop) -> Result<Self> {
         let nodes = cluster.ids().into_iter().map(|id| Ok((cluster.url(id).to_owned(), cluster.operator(id)?)));
-        let (nodes, api) = (nodes.collect::<Result<Vec<_>>>()?, api.clone());
-        let (feed, floor) = (Arc::<Mutex<RecordedEvents>>::default(), Arc::<AtomicU64>::default());
+        let (nodes, api) = (nodes.collect::<Result<Vec<_>>>()?, shop.api.clone());
+        let feed = RecordedEvents { followed: shop.creator.id.clone(), ..RecordedEvents::default() };
+        let (feed, floor) = (Arc::new(Mutex::new(feed)), Arc::<AtomicU64>::default());
         let (written, known) = (feed.clone(), floor.clone());
         let task = tokio::spawn(async move {
             for (url, operator) in nodes.iter().cycle() {
@@ -126,7 +132,8 @@ fn parse_event(item: &Value) -> Result<RecordedEvent> {
     let text = |name: &str| item[name].as_str().map(str::to_owned);
     let account = text("account_id");
     let drop = text("drop_id").filter(|_| account.is_none());
-    Ok(RecordedEvent { position: parse_position(&text("id").context("an event has an id")?)?, drop, account })
+    let position = parse_position(&text("id").context("an event has an id")?)?;
+    Ok(RecordedEvent { position, drop, creator: text("creator_id"), account })
 }
 
 impl RecordedEvents {
@@ -181,6 +188,9 @@ impl RecordedEvents {
         };
         if event.drop.is_none() {
             return Relevance::of(event.account.as_ref() == Some(own));
+        }
+        if event.creator.as_ref().is_some_and(|creator| *creator != self.followed) {
+            return Relevance::No;
         }
         let spans = self.spans.get(own).map(Vec::as_slice).unwrap_or_default();
         let each = spans.iter().map(|span| span.relevance(event.position, received));
