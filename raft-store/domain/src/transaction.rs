@@ -29,8 +29,8 @@ pub struct Tx<'a> {
     pub(crate) drop_cache: drops::DecodedDropCache,
     /// Drops whose waitlists are to be processed after the current operation.
     pub(crate) waitlists_to_serve: Vec<DropId>,
-    /// Sources of those drops that hold fewer units than before the operation.
-    pub(crate) freed_sources: Vec<(DropId, crate::claims::Digest)>,
+    /// The digests of sources in those drops that may hold more than before the operation.
+    pub(crate) freed_sources: Vec<(DropId, [u8; 16])>,
     /// The greatest order ids, to avoid lookups of new ones.
     pub(crate) newest_order_ids: orders::NewestOrderIds,
     /// The accounts that were disabled lately, once they were read.

@@ -205,7 +205,7 @@ async fn fill_room(
         ensure!(person.buyer.refusals.is_empty(), "{} cannot join: {:?}", person.account.name, person.buyer.refusals);
         Ok(())
     };
-    stream::iter(people).map(|person| join(person)).buffer_unordered(CONCURRENCY).try_collect::<()>().await?;
+    stream::iter(people).map(join).buffer_unordered(CONCURRENCY).try_collect::<()>().await?;
     cluster.set_clocks(since_epoch() + ROUND)?;
     Ok((shop, drop_id))
 }

@@ -146,25 +146,9 @@ pub(crate) fn count_hold(tx: &mut Tx, drop: DropId, sources: Sources, change: Ho
         tx.put(key(drop, source), &usage);
         // A purchase that shares writes frees only what it has just taken, by confirming a free order.
         if usage.units < before.units && !tx.shares_writes() {
-            tx.freed_sources.push((drop, source));
+            tx.freed_sources.push((drop, source.0));
             drops::queue_waitlists(tx, drop);
         }
-    }
-    Ok(())
-}
-
-/// Queues the parked waiters of a drop whose share may have grown, as if a hold of each of their sources had ended.
-pub(crate) fn reconsider_shares(tx: &mut Tx, drop: DropId) -> Result<(), FatalError> {
-    let prefix = keys::of_id(keys::PARKED_BY_SOURCE, drop.bytes());
-    let (mut from, end) = (prefix.to_vec(), keys::prefix_end(&prefix));
-    while tx.has_waiting_rooms
-        && let Some((row, _)) = tx.scan(&from, &end, ScanOrder::Forward, 1)?.pop()
-    {
-        let source =
-            keys::id_at(&row, prefix.len()).ok_or_else(|| FatalError::new("reading sources", "a short key"))?;
-        from = keys::prefix_end(&keys::of_ids(keys::PARKED_BY_SOURCE, drop.bytes(), source));
-        tx.freed_sources.push((drop, Digest(source)));
-        drops::queue_waitlists(tx, drop);
     }
     Ok(())
 }

@@ -52,7 +52,7 @@ pub(super) fn add_items(tx: &mut Tx, entry: &Entry, command: AddItems) -> Result
     let (starts_at, ends_at, per_customer_limit, hold_ms) = (None, None, None, None);
     let items = Some(stock.0[first..].to_vec());
     tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });
-    crate::claims::reconsider_shares(tx, drop_id)?;
+    super::reconsider_shares(tx, drop_id)?;
     reset_stock_alerts(tx, entry, &drop, drop.for_sale(&stock))?;
     Ok(Reply::Changed(table::get(tx, drop_id)?.unwrap_or(drop), stock))
 }

@@ -294,7 +294,7 @@ fn move_units(tx: &mut Tx, entry: &Entry, early: &mut Drop, main: &Drop) -> Resu
     emit_edited(tx, early, Some(emptied));
     emit_edited(tx, main, Some(filled));
     waitlist_link::notify_units_freed(tx, main);
-    crate::claims::reconsider_shares(tx, main.id)?;
+    super::reconsider_shares(tx, main.id)?;
     reset_stock_alerts(tx, entry, main, main.for_sale(&target))
 }
 

@@ -121,7 +121,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
     }
     if drop.share_rule() != before.share_rule() {
         for id in [Some(drop.id), drop.main_drop_id, drop.early_drop_id].into_iter().flatten() {
-            crate::claims::reconsider_shares(tx, id)?;
+            super::reconsider_shares(tx, id)?;
         }
     }
     tx.emit(Event::Edited {

@@ -348,7 +348,7 @@ pub(super) fn restock(tx: &mut Tx, entry: &Entry, command: Restock) -> Result<Re
         tx.emit(Event::Restocked { drop_id: drop.id, creator_id: drop.creator_id, items: stock.0.clone() });
     }
     waitlist_link::notify_units_freed(tx, &drop);
-    crate::claims::reconsider_shares(tx, drop.id)?;
+    super::reconsider_shares(tx, drop.id)?;
     reset_stock_alerts(tx, entry, &drop, drop.for_sale(&stock))?;
     let drop = table::get(tx, drop.id)?.unwrap_or(drop);
     Ok(Reply::Changed(drop, stock))

@@ -96,8 +96,8 @@ pub use types::{
     TakedownMark,
 };
 pub(crate) use waitlist_link::{
-    free_units, free_waitlisted_units, hold_for_waitlist, queue_waitlists, refresh_reply, set_waitlist_demand,
-    take_queued_waitlists,
+    free_units, free_waitlisted_units, hold_for_waitlist, queue_waitlists, reconsider_shares, refresh_reply,
+    set_waitlist_demand, take_queued_waitlists,
 };
 
 pub use crate::connect::Settlement;

@@ -5,7 +5,8 @@ use std::rc::Rc;
 use super::hold::{HeldUnits, hold_units, reset_stock_alerts};
 use super::{ChangeKind, Drop, Event, Phase, Reply, cache, ledger, product_limit, table};
 use crate::transaction::Tx;
-use crate::{AccountId, DropId, Entry, FatalError, Timestamp};
+use crate::view::ScanOrder;
+use crate::{AccountId, DropId, Entry, FatalError, Timestamp, View, keys};
 
 /// Queues the waitlists of a live drop after units may have been freed.
 pub(super) fn notify_units_freed(tx: &mut Tx, drop: &Drop) {
@@ -26,6 +27,22 @@ pub(crate) fn queue_waitlists(tx: &mut Tx, id: DropId) {
     if !tx.waitlists_to_serve.contains(&id) {
         tx.waitlists_to_serve.push(id);
     }
+}
+
+/// Queues the parked waiters of a drop whose share may have grown, as if a hold of each of their sources had ended.
+pub(crate) fn reconsider_shares(tx: &mut Tx, drop: DropId) -> Result<(), FatalError> {
+    let prefix = keys::of_id(keys::PARKED_BY_SOURCE, drop.bytes());
+    let (mut from, end) = (prefix.to_vec(), keys::prefix_end(&prefix));
+    while tx.has_waiting_rooms
+        && let Some((row, _)) = tx.scan(&from, &end, ScanOrder::Forward, 1)?.pop()
+    {
+        let source =
+            keys::id_at(&row, prefix.len()).ok_or_else(|| FatalError::new("reading sources", "a short key"))?;
+        from = keys::prefix_end(&keys::of_ids(keys::PARKED_BY_SOURCE, drop.bytes(), source));
+        tx.freed_sources.push((drop, source));
+        queue_waitlists(tx, drop);
+    }
+    Ok(())
 }
 
 /// Takes the drops with queued waitlists.

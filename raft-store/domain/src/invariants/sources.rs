@@ -41,7 +41,7 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
         }
     }
     let mut per_creator = BTreeMap::<_, u32>::new();
-    for ((buyer, drop), orders) in orders::all_unpaid(view)? {
+    for (buyer, drop, orders) in orders::all_unpaid(view)? {
         let count = per_creator.entry((buyer, drops.get(&drop).map(|drop| drop.creator_id))).or_default();
         *count += 1;
         if unpaid.remove(&(buyer, drop)) != Some(orders) || *count > UNPAID_DROPS_MAX {

@@ -198,6 +198,11 @@ pub fn wait_after_declines(view: &dyn View, account: AccountId, now: Timestamp) 
     Ok(end.filter(|end| *end > now).map(|end| end.since_ms(now)))
 }
 
+/// Whether a payment of the account was declined within the last hour.
+pub fn had_recent_decline(view: &dyn View, account: AccountId, now: Timestamp) -> Result<bool, FatalError> {
+    Ok(get(view, account)?.declines.last().is_some_and(|last| last.after_ms(HOUR_MS) > now))
+}
+
 /// Lets waits end when they would have, although the time is set back.
 pub(crate) fn rewind_conduct(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
     transaction::visit_rows(tx, keys::CONDUCT, "the conduct of an account", |tx, row, mut conduct: Conduct| {

@@ -39,7 +39,7 @@ mod types;
 mod unpaid;
 
 pub(crate) use access::{AccessError, check_access};
-pub use conduct::{DECLINES_PER_HOUR, wait_after_declines};
+pub use conduct::{DECLINES_PER_HOUR, had_recent_decline, wait_after_declines};
 pub(crate) use conduct::{
     ensure_no_wait, forget, is_passed_over, may_be_of_stranger, record_decline, record_hand_over, rewind_conduct,
 };

@@ -114,12 +114,12 @@ pub(super) fn end(tx: &mut Tx, order: &mut Order, how: fn(u32) -> HoldChange) ->
 }
 
 /// The counted orders of every buyer and drop, for invariant checks.
-pub(crate) fn all_unpaid(view: &dyn View) -> Result<Vec<((AccountId, DropId), u32)>, FatalError> {
+pub(crate) fn all_unpaid(view: &dyn View) -> Result<Vec<(AccountId, DropId, u32)>, FatalError> {
     let mut all = Vec::new();
     for (row, bytes) in view.scan(&[keys::UNPAID_DROPS], &[keys::UNPAID_DROPS + 1], ScanOrder::Forward, usize::MAX)? {
         let buyer = keys::id_at(&row, 1).ok_or_else(|| FatalError::new("reading unpaid orders", "a short key"))?;
         let drops: UnpaidDrops = codec::decode(&bytes, "the drops with unpaid orders")?;
-        all.extend(drops.into_iter().map(|(drop, orders)| ((AccountId::from_bytes(buyer), drop), orders)));
+        all.extend(drops.into_iter().map(|(drop, orders)| (AccountId::from_bytes(buyer), drop, orders)));
     }
     Ok(all)
 }

@@ -129,7 +129,7 @@ fn rejoin(
     // No rejections from here on.
     if quantity < waiter.quantity {
         table::replace_waiter(tx, drop, (item, sequence), &Waiter { quantity, ..waiter })?;
-        claims::reconsider_shares(tx, drop)?;
+        drops::reconsider_shares(tx, drop)?;
     }
     Ok(Reply::Waiting { item, sequence, quantity })
 }

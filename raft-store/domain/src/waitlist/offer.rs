@@ -103,7 +103,7 @@ fn add_new_waiters(tx: &mut Tx, drop: &Drop, lists: &mut Lists) -> Result<(), Fa
         }
     }
     for (_, source) in tx.freed_sources.clone().into_iter().filter(|(id, _)| *id == drop.id) {
-        lists.bring_back(tx, source)?;
+        lists.bring_back(tx, claims::Digest(source))?;
     }
     Ok(())
 }

@@ -5,8 +5,7 @@ use std::net::IpAddr;
 use std::time::Instant;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::{AccountId, FatalError, HOUR_MS, Timestamp, View, payments};
+use livedrop_domain::{AccountId, View, orders};
 use livedrop_texts::text;
 
 use crate::limits::{Policy, Subject};
@@ -14,17 +13,15 @@ use crate::rest::problem::{Problem, must_wait};
 use crate::rest::sources::network_of;
 use crate::rest::{AppState, error_codes};
 
-/// A decline is looked for among this many of the buyer's newest orders.
-const ORDERS_SEARCHED: usize = 10;
-
 /// Rejects a payment with 409 `too_many_declines` while the account or its network has to wait.
 ///
 /// The network pays only for accounts that have had a decline, so card testers cannot stop their neighbours' first try.
 pub async fn admit_payment(state: &AppState, buyer_id: AccountId, client: IpAddr) -> Result<(), Problem> {
     let Some(limits) = &state.limits else { return Ok(()) };
     let now = state.now();
-    let read = |view: &dyn View| {
-        Ok((orders::wait_after_declines(view, buyer_id, now)?, had_recent_decline(view, buyer_id, now)?))
+    let read = |view: &dyn View| match orders::had_recent_decline(view, buyer_id, now)? {
+        true => Ok((orders::wait_after_declines(view, buyer_id, now)?, true)),
+        false => Ok((None, false)),
     };
     let (wait_ms, had_decline) = read_state(&*state.backend, read)?.value;
     if let Some(wait_ms) = wait_ms {
@@ -38,17 +35,4 @@ pub async fn admit_payment(state: &AppState, buyer_id: AccountId, client: IpAddr
     let Some(wait_ns) = Box::pin(limits.check(network, Instant::now())).await.wait_ns else { return Ok(()) };
     metrics::counter!("livedrop_limits_refused_total", "policy" => "declines").increment(1);
     Err(must_wait(&error_codes::TOO_MANY_DECLINES, text("detail-network-declines"), wait_ns.div_ceil(1_000_000)))
-}
-
-/// Whether the buyer has tried to pay within the last hour for an order that was declined and is still not paid.
-fn had_recent_decline(view: &dyn View, buyer_id: AccountId, now: Timestamp) -> Result<bool, FatalError> {
-    let is_declined = |order: &Order| {
-        let is_recent = |payment: payments::Payment| {
-            payment.declines.is_some_and(|declines| declines > 0) && now.since_ms(payment.started_at) < HOUR_MS
-        };
-        // A payment that cannot be read counts, so that the limit does not fail open.
-        order.status != Status::Confirmed
-            && payments::get(view, order.id).map_or(true, |payment| payment.is_some_and(is_recent))
-    };
-    Ok(orders::find_recent(view, buyer_id, ORDERS_SEARCHED, is_declined)?.is_some())
 }
