@@ -176,6 +176,21 @@ async fn open_streams_get_the_result_without_a_request_and_so_do_later_ones() {
 }
 
 #[tokio::test]
+async fn an_entrant_who_leaves_and_joins_again_is_an_ordinary_waiter() {
+    let shop = shop_with_room(json!({})).await;
+    for name in ["ada", "ben"] {
+        entrant(&shop, name).await;
+    }
+    shop.advance_to(OPENING);
+    let loser = if place(&shop, "ada").await == 2 { "ada" } else { "ben" };
+    shop.sign_in(loser).await;
+    shop.call(loser, "DELETE /v1/drops/drp_room/waitlist", Value::Null).await;
+    shop.call(loser, "PUT /v1/drops/drp_room/waitlist", json!({})).await;
+    let page = Browser::signed_in(&shop, loser).await.get(PAGE).await.text;
+    assert!(page.contains("1st in line") && !page.contains("you came") && !page.contains("your network"), "{page}");
+}
+
+#[tokio::test]
 async fn nobody_loses_while_offers_are_still_made() {
     const ENTRANTS: u64 = 30;
     let shop = shop_with_room(json!({"stock": ENTRANTS - 1, "share_per_source": false})).await;

@@ -39,6 +39,7 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
     // Entering costs no payment, so a made-up address would be enough.
     ensure(!drop.has_room() || !accounts::is_unconfirmed_guest(tx, account_id)?, Rejection::EmailNotVerified)?;
     let email = orders::check_access(tx, &drop, account_id)?.map_err(Rejection::from)?;
+    let email = if drop.has_room() { accounts::confirmed_email(tx, account_id)? } else { email };
     // Nothing is sold before a draw or an opening, except in early access.
     let limit = drop.per_customer_limit;
     let bought = if drop.has_room() { drops::units_of(tx, drop.limit_drop_id(), account_id)? } else { 0 };

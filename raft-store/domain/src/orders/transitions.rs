@@ -24,8 +24,8 @@ pub(crate) struct WaitlistOffer {
 }
 
 /// Reserves units for a waiter: the requested quantity, limited by the available units and the limit of the
-/// account and its mailbox, and the shares of its sources. Returns `None` if that is zero, if the account is disabled, has
-/// too many unpaid orders or an unknown mailbox, or if the order id is taken. Emits `Reserved`.
+/// account and its mailbox, and the shares of its sources. Returns `None` if that is zero, if the account is disabled or its
+/// mailbox unknown, or if the order id is taken. Emits `Reserved`.
 pub(crate) fn reserve_offer(
     tx: &mut Tx,
     entry: &Entry,
@@ -42,7 +42,7 @@ pub(crate) fn reserve_offer(
         OfferLimit::Mailbox(mailbox) => Some(mailbox),
         OfferLimit::Unconfirmed => return Ok(None),
     };
-    let Ok(allowance) = unpaid::Allowance::check(tx, drop, buyer_id, sources.as_ref(), 1)? else { return Ok(None) };
+    let allowance = unpaid::Allowance::of_offer(tx, drop, buyer_id, sources.as_ref())?;
     for source in sources.unwrap_or_default().digests() {
         max_quantity = max_quantity.min(claims::remaining_share(tx, drop, source, false)?);
     }

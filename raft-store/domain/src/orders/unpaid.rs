@@ -35,16 +35,20 @@ fn unpaid_drops(view: &dyn View, key: &[u8]) -> Result<UnpaidDrops, FatalError> 
     Ok(transaction::read_row(view, key, "the drops with unpaid orders")?.unwrap_or_default())
 }
 
+fn counts_buyers(tx: &Tx, drop: &Drop) -> bool {
+    tx.has_waiting_rooms && drop.per_customer_limit != 0
+}
+
 /// What a new order may count against. Nothing is changed yet.
 pub(super) struct Allowance {
     drop: DropId,
     sources: Option<Sources>,
-    /// The buyer's row with the new order, if the drop has a limit.
+    /// The buyer's row with the new order, if that counts there.
     row: Option<([u8; 33], UnpaidDrops)>,
 }
 
 impl Allowance {
-    /// Errors, in this order: `TooManyUnpaid`, `ShareReached`.
+    /// For a purchase. Errors, in this order: `TooManyUnpaid`, `ShareReached`.
     pub(super) fn check(
         tx: &mut Tx,
         drop: &Drop,
@@ -52,22 +56,35 @@ impl Allowance {
         sources: Option<&Sources>,
         units: u32,
     ) -> Result<Result<Self, Rejection>, FatalError> {
-        let mut row = None;
-        if tx.has_waiting_rooms && drop.per_customer_limit != 0 {
+        let allowance = Allowance::of_offer(tx, drop, buyer, sources)?;
+        if counts_buyers(tx, drop) && allowance.row.is_none() {
+            return Ok(Err(Rejection::TooManyUnpaid { limit: UNPAID_DROPS_MAX }));
+        }
+        if claims::exceeded_share(tx, drop, allowance.sources, units, false)?.is_some() {
+            return Ok(Err(Rejection::ShareReached));
+        }
+        Ok(Ok(allowance))
+    }
+
+    /// An offer in one drop too many is not counted. Refusing it would cost the waiter their place.
+    pub(super) fn of_offer(
+        tx: &Tx,
+        drop: &Drop,
+        buyer: AccountId,
+        sources: Option<&Sources>,
+    ) -> Result<Self, FatalError> {
+        let mut allowance = Allowance { drop: drop.id, sources: Sources::counted(tx, drop, sources), row: None };
+        if counts_buyers(tx, drop) {
             let key = key(buyer, drop.creator_id);
             let mut drops = unpaid_drops(tx, &key)?;
             match drops.iter().position(|(id, _)| *id == drop.id) {
                 Some(index) => drops[index].1 += 1,
                 None if drops.len() < UNPAID_DROPS_MAX as usize => drops.push((drop.id, 1)),
-                None => return Ok(Err(Rejection::TooManyUnpaid { limit: UNPAID_DROPS_MAX })),
+                None => return Ok(allowance),
             }
-            row = Some((key, drops));
+            allowance.row = Some((key, drops));
         }
-        let sources = Sources::counted(tx, drop, sources);
-        if claims::exceeded_share(tx, drop, sources, units, false)?.is_some() {
-            return Ok(Err(Rejection::ShareReached));
-        }
-        Ok(Ok(Allowance { drop: drop.id, sources, row }))
+        Ok(allowance)
     }
 
     /// Counts the order, and returns what it keeps.

@@ -176,6 +176,16 @@ pub fn offer_of(view: &dyn View, drop: DropId, account: AccountId) -> Result<Opt
     Ok(account_entry(view, drop, account)?.and_then(|entry| entry.offered))
 }
 
+/// The id of the order that an account waits for, or was offered last. Joining again gives another one.
+pub fn awaited_order(view: &dyn View, drop: DropId, account: AccountId) -> Result<Option<OrderId>, FatalError> {
+    match account_entry(view, drop, account)? {
+        Some(WaitlistEntry { item, sequence, offered: None }) => {
+            Ok(Some(waiter(view, drop, (item, sequence))?.0.order_id))
+        }
+        entry => Ok(entry.and_then(|entry| entry.offered)),
+    }
+}
+
 /// Whether the next tick will make more offers.
 pub fn is_offering(view: &dyn View, drop: &drops::Drop) -> Result<bool, FatalError> {
     Ok(drop.phase == drops::Phase::Live && view.get(&due_key(drop.id))?.is_some())

@@ -26,15 +26,17 @@ pub fn is_settled(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
     Ok(drop.phase == Phase::Live && !waitlist::is_offering(view, drop)?)
 }
 
-/// `None` also for an entrant who has had their turn and joined the waitlist again: they are an ordinary waiter.
+/// `None` also for an entrant who has joined the waitlist again: they are an ordinary waiter.
 pub fn load(view: &dyn View, drop_id: DropId, alias: AliasId) -> Result<Option<FoundRoomEntry>, FatalError> {
     let entrant = draws::entrant(view, drop_id, alias)?.filter(|entrant| entrant.status == EntrantStatus::In);
     let Some(entrant) = entrant else { return Ok(None) };
     let account = entrant.account_id;
+    if waitlist::awaited_order(view, drop_id, account)?.is_some_and(|order| order != entrant.order_id) {
+        return Ok(None);
+    }
     let offer = orders::get(view, entrant.order_id)?;
     let progress = match (offer, waitlist::is_waiting(view, drop_id, account)?) {
-        (Some(_), true) => return Ok(None),
-        (Some(order), false) => Progress::Other(outcome_of(order)),
+        (Some(order), _) => Progress::Other(outcome_of(order)),
         (None, _) if drops::get(view, drop_id)?.is_some_and(|drop| drop.awaits_room()) => {
             Progress::Other(RoomOutcome::Pending)
         }

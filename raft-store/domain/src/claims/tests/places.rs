@@ -77,6 +77,17 @@ fn a_mailbox_enters_once_without_a_limit_since_version_5() {
 }
 
 #[test]
+fn a_confirmed_mailbox_enters_any_waiting_room_once() {
+    let options = crate::drops::DropOptions::default().waiting_room(Some(true));
+    let starts_at = Some(Machine::default().now.after_ms(60_000));
+    let mut machine = shop(5, Schedule { options, starts_at, terms: None, ..protected(2, 1) });
+    machine.enter(1, 1).expect("it is open");
+    assert_eq!(machine.enter(2, 1), Err(draws::Rejection::MailboxEntered.into()));
+    machine.open_room(1_000);
+    assert!(has_order(&machine, 101));
+}
+
+#[test]
 fn the_unit_of_a_winner_without_another_card_moves_on() {
     let mut machine = draw(2);
     for buyer in 4..=6 {

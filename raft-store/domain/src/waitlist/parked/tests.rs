@@ -241,3 +241,19 @@ fn buyer_holds_in_five_drops_of_a_creator_since_version_5() {
         place(&mut machine, 8, 6).expect("a drop has no unpaid order any more");
     }
 }
+
+#[test]
+fn waiter_with_unpaid_orders_in_five_drops_still_gets_an_offer() {
+    let mut machine = Machine::with_product();
+    machine.activate_latest_version();
+    for number in 1..=6 {
+        let items = vec![NewItem { sku: "default".into(), stock: 1 }];
+        machine.run(Schedule { per_customer_limit: 1, items, ..drop(number) }).expect("the creator is allowed");
+        let place = place_in(&machine, number, if number == 1 { 2 } else { 1 });
+        machine.run(PlaceOrder { order_id: OrderId::from_u128(number), ..place }).expect("there is one");
+    }
+    machine.run(join(&machine, 1, network(1))).expect("it is sold out");
+    machine.cancel(1, 2).expect("it is reserved");
+    assert_eq!(holders(&machine, &[1]), [1]);
+    machine.cancel(101, 1).expect("it is reserved");
+}
