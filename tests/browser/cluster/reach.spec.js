@@ -32,7 +32,11 @@ async function signUpAndConfirm(page) {
   await page.goto("/sign-up");
   await submitSignUp(page, FIRST, PASSWORD);
   await expectSignedIn(page);
-  await followEmailLink(page, FIRST, "/confirm/");
+  await confirmEmail(page, FIRST);
+}
+
+async function confirmEmail(page, recipient) {
+  await followEmailLink(page, recipient, "/confirm/");
   await page.getByRole("button", { name: "Confirm email address" }).click();
   await expect(page.getByRole("heading", { name: "Email address confirmed" })).toBeVisible();
 }
@@ -134,6 +138,9 @@ test("another buyer joins the waitlist and the first one cancels", async ({ page
   await signUpFromDrop(page, SECOND, PASSWORD);
   await page.getByRole("button", { name: "Join the waitlist" }).click();
   await expect(page.getByText("You're on the waitlist")).toBeVisible();
+  // Only an offer to a confirmed address lasts a day.
+  await expect(page.getByText("Confirm your email address now.")).toBeVisible();
+  await confirmEmail(page, SECOND);
 
   const api = await apiClient(FIRST, NEW_PASSWORD);
   const unpaid = (await api("GET", "/v1/me/orders")).items.find((order) => order.status === "reserved");
