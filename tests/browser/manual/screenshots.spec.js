@@ -9,6 +9,8 @@ import { idInUrl, pay, payButton, reserve, reserveButton, signIn, signInAs } fro
 test.use({ viewport: { width: 1120, height: 630 }, locale: "en-GB", timezoneId: "UTC", colorScheme: "light" });
 
 async function capture(page, path, file) {
+  // High enough for the prices above the cart bar.
+  await page.setViewportSize({ width: 1120, height: 780 });
   await page.goto(path);
   await expect(page.getByRole("heading", { name: "Winter Kiln" }).first()).toBeVisible();
   await page.screenshot({ path: join(process.env.SCREENSHOTS, file) });
