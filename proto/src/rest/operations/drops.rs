@@ -298,7 +298,8 @@ operations! {
 
     /// Join the waitlist of a sold-out drop.
     ///
-    /// Units that become available are offered in the order of joining, as orders that are held for at least ten minutes;
+    /// Units that become available are offered to entrants first, and then in the order of joining. An offer is an order
+    /// that is held for at least ten minutes, or for `hold_seconds` in the first hour after a waiting room. Meanwhile
     /// other buyers cannot buy them. Repeating the request keeps the position, and returns an open offer of the variant.
     EnterWaitlist(id: "`drp_…`") {
         PUT "/v1/drops/{id}/waitlist",

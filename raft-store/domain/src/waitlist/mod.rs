@@ -8,7 +8,7 @@
 //!              └──the drop is over──► removed
 //! ```
 //!
-//! Each variant of a drop has its own waitlist, served strictly in the order of joining. While it has waiters, no
+//! Each variant of a drop has its own waitlist, served in the order of joining. While it has waiters who are not parked, no
 //! other buyer gets units of the variant: `drops::check_hold` fails with `SoldOut`. So polling for released units is
 //! useless.
 //!

@@ -17,7 +17,8 @@ pub const OFFER_MIN_MS: u64 = 600_000;
 /// The maximum number of waiters counted to determine a position.
 pub const COUNTED_MAX: usize = 1_000;
 
-/// A sequence number in a waitlist, in the order of joining. Not reused while the waitlist exists.
+/// The order in a waitlist: the rank of an entrant, or else the order of joining. Not reused for another account while the
+/// waitlist exists.
 pub type Sequence = u64;
 
 /// The waitlist of a variant. Deleted when it is empty.

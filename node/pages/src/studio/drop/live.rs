@@ -6,7 +6,7 @@ use askama::Template;
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt};
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::drops::{DropStats, DropStatus, ReadDrop};
+use livedrop_proto::rest::drops::{DropStats, ReadDrop};
 use livedrop_proto::rest::operations as op;
 use tokio::sync::watch;
 use tokio::time::Instant;
@@ -79,7 +79,7 @@ impl OpenPage {
         }
         let read = op::ReadDrop::new(&self.drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
         let drop = self.context.api().get(read).await.ok()?;
-        self.awaits_room = drop.waiting_room.is_some() && drop.status == DropStatus::Upcoming;
+        self.awaits_room = crate::drop_view::awaits_room(&drop);
         let numbers = Numbers::load(&self.context, &drop).await.ok()?;
         // Read before the orders, so one that changes in between is noticed next time.
         let figures = DropStats { waiting: 0, per_minute: Vec::new(), ..numbers.stats.clone() };
