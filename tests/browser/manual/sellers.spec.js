@@ -145,7 +145,7 @@ test("an artist sells a print in three sizes for 48 hours", async ({ page, newVi
     ["print"],
     [[{ Name: "Dunes", ...prints[0] }, ...prints.slice(1)]],
   );
-  await page.getByLabel(/^Timed edition/).check();
+  await page.getByRole("checkbox", { name: "Timed edition" }).check();
   const ends = page.getByLabel("End date and time");
   if (!(await ends.isVisible())) await page.locator("summary", { hasText: "Set an end date" }).click();
   await ends.fill(fromNow(2 * DAY_MS).slice(0, 16));
