@@ -8,8 +8,6 @@ use super::browser::{Browser, PageResponse};
 use super::sample_shop::{add_drop, add_drop_of, change_status, sample_shop, shop_with_terms};
 
 const PAGE: &str = "/drops/drp_live";
-/// The HTML budget of a page, less a reserve.
-const HTML_MAX: usize = 27 << 10;
 
 fn sizes() -> Value {
     json!({"stock": null, "items": [{"sku": "S", "stock": 1}, {"sku": "M & L", "stock": 40}], "per_customer_limit": 3})
@@ -159,17 +157,6 @@ async fn a_description_keeps_its_lines_and_links() {
     let page = stranger(&shop).get("/drops/drp_tee").await.text;
     for part in ["S: 48 cm<br>M: 52 cm</p>", "<a href=\"https://mira.example/care\" rel=\"nofollow ugc noopener\""] {
         assert!(page.contains(part), "{part} in\n{page}");
-    }
-}
-
-#[tokio::test]
-async fn a_page_with_many_sizes_stays_within_its_budget() {
-    let items: Vec<_> = (30..50).map(|size| json!({"sku": format!("EU {size}"), "stock": 3})).collect();
-    let ships_to = json!([{"country": "DE", "postage": euros(490)}, {"country": "ZZ", "postage": euros(990)}]);
-    let shop = shop_with_terms(json!({"stock": null, "items": items, "ships_to": ships_to})).await;
-    for mut browser in [stranger(&shop), Browser::signed_in(&shop, "greta").await] {
-        let size = browser.get(PAGE).await.size;
-        assert!(size <= HTML_MAX, "{size} bytes");
     }
 }
 

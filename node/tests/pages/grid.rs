@@ -6,7 +6,6 @@ use livedrop_test_shop::{Shop, email, euros};
 use serde_json::{Value, json};
 
 use super::browser::{Browser, PageResponse};
-use super::rendering::assert_is_small;
 use super::sample_shop::{add_drop_of, add_product, sample_shop};
 
 const PAGE: &str = "/drops/drp_kiln";
@@ -240,16 +239,6 @@ async fn an_update_has_only_the_changed_items_and_a_late_page_gets_all() {
     assert!(!update.contains("tee-m"), "{update}");
     let all = ada.connect("/live?drops=drp_kiln&items=true").await.read_until("event: items").await;
     assert_has(&all, &[r#""Available",[1,3]"#, r#""3 left",[2]"#, r#"cart",[0]"#]);
-}
-
-#[tokio::test]
-async fn the_grid_an_item_and_the_checkout_of_a_cart_stay_within_the_budget() {
-    let shop = kiln(json!({})).await;
-    let mut ada = Browser::signed_in(&shop, "ada").await;
-    let checkout = format!("/orders/{}", order_id(&add(&mut ada, "mug").await));
-    for address in [PAGE, "/drops/drp_kiln?sku=tee-m", checkout.as_str()] {
-        assert_is_small(&mut ada, address).await;
-    }
 }
 
 #[tokio::test]

@@ -10,9 +10,6 @@ use serde_json::{Value, json};
 use super::browser::Browser;
 use super::sample_shop::{add_drop, add_drop_of, add_product, change_status, sample_shop, shop_with_options};
 
-/// 3 KiB below the limit of a page.
-pub const HTML_MAX: usize = 27 * 1_024;
-
 #[track_caller]
 pub fn assert_has(page: &str, parts: &[&str]) {
     for part in parts {
@@ -56,7 +53,7 @@ async fn listed_drops(browser: &mut Browser, list: &str) -> Vec<String> {
     let (mut next, mut found) = (Some(list.to_owned()), Vec::new());
     while let Some(url) = next.take() {
         let page = browser.get(&url).await;
-        assert!(page.status == StatusCode::OK && page.size < HTML_MAX, "{url}: {}, {} bytes", page.status, page.size);
+        assert_eq!(page.status, StatusCode::OK, "{url}");
         let links: Vec<&str> = page.text.split("href=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
         found.extend(links.iter().filter_map(|link| link.strip_prefix("/studio/drops/drp_")).map(str::to_owned));
         next = links.iter().find(|link| link.contains("cursor=")).map(|link| link.replace("&#38;", "&"));

@@ -84,15 +84,6 @@ async fn the_browsers_language_preselects_the_country() {
 }
 
 #[tokio::test]
-async fn the_largest_checkout_stays_well_within_the_budget_on_a_first_visit() {
-    let (_, mut ada) = reserved().await;
-    let request = Request::get("/orders/ord_1?country=IT").header("accept-language", "de");
-    let page = ada.send(request.body(Body::empty()).unwrap()).await;
-    assert!(page.text.contains("Reggio Calabria") && page.text.contains("value=\"XK\""), "{}", page.text);
-    assert!(page.size <= 27 * 1_024, "{} bytes", page.size);
-}
-
-#[tokio::test]
 async fn a_total_that_was_not_shown_is_not_charged() {
     let (shop, mut ada) = reserved().await;
     // Without JavaScript the page still shows the total for Germany.

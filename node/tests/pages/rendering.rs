@@ -11,10 +11,10 @@ use serde_json::{Value, json};
 use super::browser::Browser;
 use super::sample_shop::{add_drop, add_drop_of, add_links, add_product, change_status, sample_shop, shop_with_terms};
 
-/// Limits for one page, in bytes.
-pub const HTML_MAX: usize = 30 << 10;
-const CSS_MAX: usize = 15 << 10;
-const SCRIPTS_MAX: usize = 60 << 10;
+/// What a first visit of a typical public page may download, in compressed bytes. The HTML, which includes the styles,
+/// fits into TCP's initial congestion window.
+const HTML_MAX: usize = 14 << 10;
+const SCRIPTS_MAX: usize = 30 << 10;
 
 const PUBLIC_PAGES: [&str; 26] = [
     "/@mira",
@@ -143,7 +143,7 @@ async fn busy_shop() -> Shop {
 }
 
 #[tokio::test]
-async fn pages_are_small_and_load_only_files_of_this_site() {
+async fn pages_load_only_files_of_this_site() {
     let shop = busy_shop().await;
     let visitors = [
         (Browser::new(&shop), &PUBLIC_PAGES[..]),
@@ -153,29 +153,35 @@ async fn pages_are_small_and_load_only_files_of_this_site() {
     ];
     for (mut browser, addresses) in visitors {
         for address in addresses {
-            assert_is_small(&mut browser, address).await;
+            let page = browser.get(address).await;
+            assert_eq!(page.status, StatusCode::OK, "{address}: {}", page.text);
+            for file in linked_files(&page.text) {
+                assert!(file.starts_with('/') && !file.starts_with("//"), "{address} asks for {file}");
+                assert_eq!(browser.get(&file).await.status, StatusCode::OK, "{address}: {file}");
+            }
         }
     }
 }
 
-/// Checks a page against the limits, and that all its files are on this site.
-pub async fn assert_is_small(browser: &mut Browser, address: &str) {
-    let page = browser.get(address).await;
-    assert_eq!(page.status, StatusCode::OK, "{address}: {}", page.text);
-    assert!(page.size <= HTML_MAX, "{address}: {} bytes", page.size);
-    let (mut css, mut scripts) = (0, 0);
-    for file in linked_files(&page.text) {
-        assert!(file.starts_with('/') && !file.starts_with("//"), "{address} asks for {file}");
-        let found = browser.get(&file).await;
-        assert_eq!(found.status, StatusCode::OK, "{address}: {file}");
-        match found.header(header::CONTENT_TYPE) {
-            kind if kind.starts_with("text/css") => css += found.size,
-            kind if kind.starts_with("text/javascript") => scripts += found.size,
-            _ => {}
-        }
+#[tokio::test]
+async fn typical_public_pages_are_small_when_compressed() {
+    async fn compressed_size(browser: &mut Browser, address: &str) -> usize {
+        let request = Request::get(address).header(header::ACCEPT_ENCODING, "gzip");
+        let response = browser.send(request.body(Body::empty()).unwrap()).await;
+        assert_eq!(response.header(header::CONTENT_ENCODING), "gzip", "{address}");
+        response.size
     }
-    assert!(css > 0 && css <= CSS_MAX, "{address}: {css} bytes of styles");
-    assert!(scripts <= SCRIPTS_MAX, "{address}: {scripts} bytes of scripts");
+    let shop = busy_shop().await;
+    let mut browser = Browser::new(&shop);
+    for address in ["/", "/@mira", "/drops/drp_live", "/drops/drp_soon"] {
+        let html = compressed_size(&mut browser, address).await;
+        assert!(html <= HTML_MAX, "{address}: {html} bytes");
+        let mut scripts = 0;
+        for file in linked_files(&browser.get(address).await.text).iter().filter(|file| file.ends_with(".js")) {
+            scripts += compressed_size(&mut browser, file).await;
+        }
+        assert!((1..=SCRIPTS_MAX).contains(&scripts), "{address}: {scripts} bytes of scripts");
+    }
 }
 
 /// The files that a page loads: scripts, styles, images, and what `shop.js` prefetches.

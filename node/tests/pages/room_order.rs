@@ -4,7 +4,6 @@ use livedrop_test_shop::text_at;
 use serde_json::json;
 
 use super::browser::Browser;
-use super::rendering::assert_is_small;
 use super::sample_shop::{add_drop, sample_shop};
 
 const PAGE: &str = "/drops/drp_room/draw";
@@ -33,5 +32,4 @@ async fn the_page_of_a_room_has_the_hash_at_once_and_the_check_after_the_opening
         assert!(after.contains(text), "{text} in\n{after}");
     }
     assert!(!Browser::new(&shop).get(PAGE).await.text.contains("data-alias"));
-    assert_is_small(&mut ada, PAGE).await;
 }

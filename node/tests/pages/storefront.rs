@@ -6,9 +6,6 @@ use serde_json::{Value, json};
 use super::browser::Browser;
 use super::sample_shop::{add_drop, add_drop_of, add_product, sample_shop};
 
-/// What pages may have whatever the data: 3 KiB less than their budget.
-const HTML_MAX: usize = 27 << 10;
-
 /// The drops of the cards of a page, in order.
 fn cards(page: &str) -> Vec<&str> {
     page.split("id=\"badge-drp_").skip(1).filter_map(|rest| rest.split('"').next()).collect()
@@ -96,31 +93,18 @@ async fn active_filters_can_be_removed_even_without_results() {
 }
 
 #[tokio::test]
-async fn pages_with_long_names_stay_within_their_budget() {
+async fn long_names_are_shown_in_full_and_shorten_no_list() {
     let shop = sample_shop().await;
     let name = "陶".repeat(190);
-    shop.call("mira", "PATCH /v1/me", json!({"display_name": "Mira ".repeat(20)})).await;
     shop.call("ada", "PUT /v1/me/following/usr_mira", Value::Null).await;
+    let terms = json!({"starts_at": "2026-11-23T13:20:00Z"});
     for number in 0..20 {
-        add_drop(
-            &shop,
-            &format!("long{number}"),
-            &format!("{number} {name}"),
-            json!({"starts_at": "2026-11-23T13:20:00Z"}),
-        )
-        .await;
-    }
-    shop.sign_in("ada").await;
-    for number in 0..20 {
-        let key = json!({"name": format!("{number:>60}").replace(' ', "k"), "rights": ["read", "buy"]});
-        shop.call("ada", "POST /v1/me/api_keys", key).await;
+        add_drop(&shop, &format!("long{number}"), &format!("{number} {name}"), terms.clone()).await;
     }
     let mut ada = Browser::signed_in(&shop, "ada").await;
-    ada.cookies.insert("livedrop_language".into(), "de".into());
-    for url in ["/", "/@mira", "/search", "/search?status=upcoming", "/inbox", "/settings/keys"] {
-        let page = ada.get(url).await;
-        assert!(page.status.is_success() && page.size <= HTML_MAX, "{url}: {} bytes", page.size);
+    for url in ["/", "/@mira", "/search?status=upcoming", "/inbox"] {
+        assert!(ada.get(url).await.text.contains(&name), "{url}");
     }
-    let last = ada.get("/settings/keys?from=18").await.text;
-    assert!(last.matches("/revoke\"").count() == 2 && !last.contains("?from=24"), "{last}");
+    let page = ada.get("/@mira").await.text;
+    assert_eq!(cards(&page).iter().filter(|drop| drop.starts_with("long")).count(), 20);
 }

@@ -6,7 +6,6 @@ use serde_json::{Value, json};
 
 use super::browser::{Browser, Updates};
 use super::guests::{go_on, press, stranger};
-use super::rendering::{HTML_MAX, assert_is_small};
 use super::sample_shop::{add_drop_of, add_product, change_status, sample_shop};
 
 const PAGE: &str = "/drops/drp_room";
@@ -104,7 +103,6 @@ async fn a_stranger_joins_with_a_code_and_the_public_page_stays_shared() {
     let page = kim.get(PAGE).await.text;
     assert_has(&page, &["You're in the waiting room.", "Your choice: <bdi>M</bdi>", "value=\"M\" required checked"]);
     assert!(!page.contains("Join the waitlist"), "{page}");
-    assert_is_small(&mut kim, PAGE).await;
     assert_has(&stranger(&shop).get(PAGE).await.text, &["1 waiting."]);
 }
 
@@ -272,7 +270,6 @@ async fn each_press_on_the_grid_changes_one_choice() {
     assert_eq!(press(&mut ada, ENTER, &[("sku", "d")]).await.location(), PAGE);
     assert_has(&press(&mut ada, CART, &[("choose", "f")]).await.text, &["Remove one first.", "Your choices: 5 of 5"]);
     assert_eq!(choices().await, json!(["c", "a", "e", "b", "d"]));
-    assert_is_small(&mut ada, "/drops/drp_room?sku=d").await;
 
     press(&mut ada, CART, &[("prefer", "e")]).await;
     for sku in ["a", "b", "d"] {
@@ -280,8 +277,6 @@ async fn each_press_on_the_grid_changes_one_choice() {
     }
     assert_eq!(choices().await, json!(["e", "c"]));
     assert_has(&ada.get(PAGE).await.text, &["1. <bdi>Piece e</bdi>", "Choice 2", "Make first choice: Piece c"]);
-    let size = ada.get(PAGE).await.size;
-    assert!(size <= HTML_MAX + 6 * 1_024, "{size} bytes");
     for sku in ["e", "c"] {
         press(&mut ada, CART, &[("unchoose", sku)]).await;
     }

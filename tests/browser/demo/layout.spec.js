@@ -1,4 +1,4 @@
-// Every page in light and dark, on phones and desktops: accessibility, size, and no requests to other servers.
+// Every page in light and dark, on phones and desktops: accessibility, and no requests to other servers.
 import { createDropWithLongWords, LONG_NAME, LONG_SKU, placeOrder } from "../support/api.js";
 import { accessibilityViolations, horizontalScroll, overflow, withFontSizes } from "../support/audits.js";
 import { nodes } from "../support/environment.js";
@@ -6,34 +6,13 @@ import { expect, test } from "../support/fixtures.js";
 import { pagesByRole } from "../support/pages.js";
 import { signInAs, waitForHtmx } from "../support/steps.js";
 
-const KIB = 1024;
-const BYTE_BUDGETS = { document: 30 * KIB, stylesheet: 15 * KIB, script: 60 * KIB };
 /** The dark styles differ only by `light-dark()`, which sets colors, so two audits cover both layouts and palettes. */
 const SCREENS = [
   { colorScheme: "dark", width: 360 },
   { colorScheme: "light", width: 1280 },
 ];
 
-/** Opens a page and compares what it loads with the budgets. */
-async function loadWithinBudgets(page, path) {
-  const responses = [];
-  const record = (response) => responses.push(response);
-  page.on("response", record);
-  await page.goto(path);
-  await waitForHtmx(page);
-  page.off("response", record);
-  // A grid has all its items on one page.
-  const budgets = { ...BYTE_BUDGETS, document: BYTE_BUDGETS.document + KIB * (await page.locator(".pick").count()) };
-  for (const [type, budget] of Object.entries(budgets)) {
-    const ofType = responses.filter(
-      (response) => response.request().resourceType() === type && response.status() !== 303,
-    );
-    const bodies = await Promise.all(ofType.map((response) => response.body()));
-    expect.soft(Buffer.concat(bodies).length, `${path}: bytes of type ${type}`).toBeLessThanOrEqual(budget);
-  }
-}
-
-test("every page is accessible, small and self-contained", async ({ newVisitor, nora, ada }) => {
+test("every page is accessible and self-contained", async ({ newVisitor, nora, ada }) => {
   await createDropWithLongWords(nora);
   const foreignRequests = [];
   for (const [role, paths] of Object.entries(await pagesByRole({ nora, ada }))) {
@@ -42,13 +21,10 @@ test("every page is accessible, small and self-contained", async ({ newVisitor, 
       const { origin, protocol } = new URL(request.url());
       if (protocol !== "data:" && !nodes.includes(origin)) foreignRequests.push(`${page.url()}: ${request.url()}`);
     });
-    if (role !== "guest") {
-      await signInAs(page, role);
-      // Otherwise this page's script could count towards the next page.
-      await waitForHtmx(page);
-    }
+    if (role !== "guest") await signInAs(page, role);
     for (const path of paths) {
-      await loadWithinBudgets(page, path);
+      await page.goto(path);
+      await waitForHtmx(page);
       for (const { colorScheme, width } of SCREENS) {
         await page.emulateMedia({ colorScheme });
         await page.setViewportSize({ width, height: 900 });

@@ -12,9 +12,6 @@ use serde_json::{Value, json};
 use super::browser::{Browser, PageResponse};
 use super::sample_shop::{add_drop, add_drop_of, shop_with_options};
 
-/// The HTML budget of a page, less what is kept in reserve.
-const PAGE_BYTES: usize = 27 << 10;
-
 /// The sample shop with `drp_mug` and `drp_tee`, which cost €49 and ship to Germany and Puerto Rico for €4.90.
 async fn shop_that_ships(state_version: u32) -> (Shop, Browser) {
     let shop = shop_with_options(Options { state_version, ..Options::default() }).await;

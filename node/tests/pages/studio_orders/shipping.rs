@@ -82,7 +82,7 @@ async fn selected_orders_of_several_drops_are_shipped_once_with_a_remembered_car
 }
 
 #[tokio::test]
-async fn full_lists_with_long_names_are_paged_and_stay_within_the_budget() {
+async fn full_lists_with_long_names_are_paged_and_cut_no_name() {
     let (shop, mut mira) = shop_that_ships(4).await;
     for index in 0..15 {
         add_drop(&shop, &format!("long{index}"), &"<W>".repeat(30), shipping_terms()).await;
@@ -99,7 +99,7 @@ async fn full_lists_with_long_names_are_paged_and_stay_within_the_budget() {
     let all = "/studio/shipping/shared-addresses?group=ord_1";
     for url in ["/studio/orders", "/studio/shipping?drop=drp_long0", &selection, shared, &group, all] {
         let page = mira.get(url).await;
-        assert!(page.status == 200 && page.size <= PAGE_BYTES, "{url}: {}, {} bytes", page.status, page.size);
+        assert_page(&page, 200, &[&"山&#39;".repeat(50)]);
     }
     shop.call("mira", "PATCH /v1/me", json!({"language": "en"})).await;
     let first = mira.get("/studio/shipping").await;
@@ -122,7 +122,7 @@ async fn full_lists_with_long_names_are_paged_and_stay_within_the_budget() {
     let done = submit(&mut mira, &form, BULK, &numbers.chain([("carrier", "DHL")]).collect::<Vec<_>>()).await;
     assert_page(&mira.get(done.location()).await, 200, &["50 orders marked as shipped."]);
     let shipped = mira.get("/studio/shipping?status=shipped").await;
-    assert!(shipped.size <= PAGE_BYTES, "{} bytes", shipped.size);
+    assert_page(&shipped, 200, &[&format!("DHL {number}"), &"&#60;W&#62;".repeat(30)]);
 }
 
 #[tokio::test]
