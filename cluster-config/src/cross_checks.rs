@@ -17,6 +17,7 @@ pub(crate) fn check(config: &NodeConfig) -> Vec<Finding> {
     mistakes.extend(pictures(config));
     mistakes.extend(streams(config));
     mistakes.extend(caches(config));
+    mistakes.extend(https(config));
     mistakes.extend(certificates("peer.tls", &config.peer.tls.configured_files()));
     mistakes.extend(certificates("http.tls", &config.http.tls.configured_files()));
     mistakes
@@ -60,6 +61,7 @@ pub(crate) fn listeners(config: &NodeConfig) -> Vec<Finding> {
             &["peer.listen", "cluster.members", "cluster.join"],
         ));
     }
+    mistakes.extend(public_listeners(config));
     // An incomplete TLS section has an error of its own.
     let open = |listen: SocketAddr, files: &[(&str, bool)], allowed: bool| {
         !listen.ip().is_loopback() && !files.iter().any(|(_, given)| *given) && !allowed
@@ -97,6 +99,36 @@ pub(crate) fn listeners(config: &NodeConfig) -> Vec<Finding> {
         ));
     }
     mistakes
+}
+
+/// Public ports that another listener has.
+fn public_listeners(config: &NodeConfig) -> Vec<Finding> {
+    let Some(secure) = config.https.listen else { return Vec::new() };
+    let listeners = [
+        ("http.listen", config.http.listen),
+        ("peer.listen", config.peer.listen),
+        ("https.listen", secure),
+        ("https.redirect_listen", config.https.redirect_listen),
+    ];
+    let conflict = |position: usize| {
+        let (path, address) = listeners[position];
+        let (other, _) = *listeners[..position].iter().find(|(_, other)| collide(address, *other))?;
+        let problem = format!("{address} is also {other}");
+        Some(option_error(path, problem, "Give each its own port.", &[other, "cluster.members", "cluster.join"]))
+    };
+    (2..listeners.len()).filter_map(conflict).collect()
+}
+
+fn https(config: &NodeConfig) -> Option<Finding> {
+    let url = &config.http.public_url;
+    (config.https.is_on() && config.https_domain().is_none()).then(|| {
+        let problem = match url.is_empty() {
+            true => "https.listen is set, but this is not".to_owned(),
+            false => format!("https.listen is set, but no certificate can be ordered for {url}"),
+        };
+        let advice = "Write https:// and the shop's domain name, in its xn-- form if it has other than ASCII letters.";
+        option_error("http.public_url", problem, advice, &["https.listen"])
+    })
 }
 
 fn collide(one: SocketAddr, other: SocketAddr) -> bool {

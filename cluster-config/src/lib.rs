@@ -29,6 +29,7 @@ pub use ip_network::IpNetwork;
 pub use layers::Flags;
 pub use sections::clock::Clock;
 pub use sections::cluster::{Cluster, Member};
+pub use sections::https::{Https, LETS_ENCRYPT};
 pub use sections::node::Node;
 pub use sections::sellers::{SellerApproval, SellerPayment, Sellers};
 pub use sections::tls::{HttpTls, PeerTls};
@@ -47,6 +48,7 @@ pub struct NodeConfig {
     pub node: Node,
     pub cluster: Cluster,
     pub http: Http,
+    pub https: Https,
     pub peer: Peer,
     pub raft: Raft,
     pub clock: Clock,
@@ -193,6 +195,11 @@ impl NodeConfig {
         if mistakes.is_empty() { Ok(config) } else { Err(ConfigErrors(mistakes)) }
     }
 
+    /// The name for which the cluster orders a certificate; `None` if `[https]` is off.
+    pub fn https_domain(&self) -> Option<String> {
+        self.https.listen.and_then(|_| sections::https::domain_of(&self.http.public_url))
+    }
+
     /// The buyer's list of orders, if `http.public_url` is set.
     fn orders_url(&self) -> Option<String> {
         (!self.http.public_url.is_empty()).then(|| format!("{}/orders", self.http.public_url))
@@ -210,6 +217,7 @@ impl NodeConfig {
             node,
             cluster,
             http: Http::read(reader, &own),
+            https: Https::read(reader, &own),
             peer: Peer::read(reader, &own),
             raft: Raft::read(reader, &own),
             clock: Clock::read(reader, &own),

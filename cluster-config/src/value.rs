@@ -135,6 +135,29 @@ impl ValueKind for SocketAddress {
     }
 }
 
+/// An address to listen on, or an empty string for none.
+pub(crate) struct OptionalSocketAddress;
+
+impl ValueKind for OptionalSocketAddress {
+    type Value = Option<SocketAddr>;
+
+    fn parse(&self, written: &RawValue) -> Result<Option<SocketAddr>, String> {
+        if as_text(written)?.is_empty() { Ok(None) } else { SocketAddress.parse(written).map(Some) }
+    }
+
+    fn advice(&self) -> String {
+        "Write an IP address and a port, for example [::]:443, or nothing; a name is not resolved here.".to_owned()
+    }
+
+    fn format(&self, value: &Option<SocketAddr>) -> String {
+        value.map_or_else(|| "\"\"".to_owned(), |address| SocketAddress.format(&address))
+    }
+
+    fn describe(&self) -> String {
+        "IP address and port, or nothing".to_owned()
+    }
+}
+
 /// A validated string.
 pub(crate) struct Text {
     /// A description of what is allowed.

@@ -5,7 +5,7 @@ use std::net::IpAddr;
 
 use crate::error::{ConfigError, Origin};
 use crate::sections::cluster::without_scheme;
-use crate::{CdnProvider, NodeConfig, PaymentGateway};
+use crate::{CdnProvider, LETS_ENCRYPT, NodeConfig, PaymentGateway};
 
 pub(crate) fn warnings(config: &NodeConfig) -> Vec<ConfigError> {
     let mut warnings = limits(config);
@@ -14,6 +14,7 @@ pub(crate) fn warnings(config: &NodeConfig) -> Vec<ConfigError> {
             .into_iter()
             .flatten(),
     );
+    warnings.extend(https(config));
     warnings
 }
 
@@ -32,7 +33,7 @@ fn proxy(config: &NodeConfig) -> Option<ConfigError> {
     if !http.trusted_proxies.is_empty() || !config.limits.enabled {
         return None;
     }
-    let is_plain = !http.tls.is_on();
+    let is_plain = !http.tls.is_on() && !config.https.is_on();
     let sign = if is_plain && http.public_url.starts_with("https://") {
         "http.public_url has https and this node has no certificate, so a proxy is in front of it"
     } else if config.cdn.provider != CdnProvider::None {
@@ -76,6 +77,36 @@ fn public_url(config: &NodeConfig) -> Option<ConfigError> {
             "Links and passkeys use the address of each node: write the URL at which people open the shop.",
         )
     })
+}
+
+fn https(config: &NodeConfig) -> Option<ConfigError> {
+    let https = &config.https;
+    let is_lets_encrypt = https.acme_directory == LETS_ENCRYPT;
+    let Some(domain) = config.https_domain() else {
+        let set = first_set(&[("acme_contact", &https.acme_contact), ("acme_authority", &https.acme_authority)]);
+        let set = set.or((!is_lets_encrypt).then_some("acme_directory"))?;
+        let problem = format!("https.{set} is set, but this is not, so no certificate is ordered");
+        return Some(warning("https.listen", problem, "Write \"[::]:443\"."));
+    };
+    let ending = domain.rsplit_once('.').map(|(_, ending)| ending);
+    let is_private =
+        ending.is_none_or(|it| ["example", "internal", "invalid", "local", "localhost", "test"].contains(&it));
+    if is_lets_encrypt && is_private {
+        let problem = format!("Let's Encrypt issues no certificate for {domain}, which is not a public name");
+        Some(warning(
+            "http.public_url",
+            problem,
+            "Write the shop's domain, or name a private CA in https.acme_directory.",
+        ))
+    } else if is_lets_encrypt && https.redirect_listen.port() != 80 {
+        let problem = format!("this is {}, but Let's Encrypt connects to port 80", https.redirect_listen);
+        Some(warning("https.redirect_listen", problem, "Write \"[::]:80\", unless port 80 is forwarded to this one."))
+    } else if https.acme_directory.starts_with("https://acme-staging-v02.api.letsencrypt.org/") {
+        let problem = "browsers do not trust the certificates of Let's Encrypt's staging service".to_owned();
+        Some(warning("https.acme_directory", problem, "Delete this setting before the shop opens."))
+    } else {
+        None
+    }
 }
 
 fn payments(config: &NodeConfig) -> Option<ConfigError> {

@@ -394,3 +394,28 @@ fn a_file_in_another_encoding_is_named_as_one() {
     let errors = NodeConfig::load(Some(file.path()), std::iter::empty(), Flags::default()).expect_err("it is no TOML");
     assert!(errors.to_string().contains("not in UTF-8, as TOML requires. Save it as UTF-8."), "{errors}");
 }
+
+#[test]
+fn public_ports_need_a_domain_and_ports_of_their_own() {
+    let domain = |url: &str, https: &str| {
+        let text = format!("{ONE_MEMBER}[http]\npublic_url = \"{url}\"\n[https]\n{https}");
+        let paths = |errors: livedrop_config::ConfigErrors| errors.0.into_iter().map(|error| error.path).collect();
+        load(&text, &[], Flags::default()).map(|config| config.https_domain()).map_err(paths)
+    };
+    let on = "listen = \"[::]:443\"\n";
+    assert_eq!(domain("https://Shop.example:8443", on), Ok(Some("shop.example".to_owned())));
+    assert_eq!(domain("https://shop.example", "listen = \"\""), Ok(None));
+    for url in
+        ["", "http://shop.example", "https://10.0.0.1", "https://[::1]", "https://*.a.example", "https://ü.example"]
+    {
+        assert_eq!(domain(url, on), Err(vec!["http.public_url".to_owned()]), "{url}");
+    }
+    for (https, path) in [
+        ("listen = \"[::]:8080\"".to_owned(), "https.listen"),
+        (format!("{on}redirect_listen = \"0.0.0.0:443\""), "https.redirect_listen"),
+        (format!("{on}acme_directory = \"http://ca.example/directory\""), "https.acme_directory"),
+        (format!("{on}acme_contact = \"mailto:ops@shop.example\""), "https.acme_contact"),
+    ] {
+        assert_eq!(domain("https://shop.example", &https), Err(vec![path.to_owned()]), "{https}");
+    }
+}

@@ -67,3 +67,22 @@ fn the_return_url_follows_the_public_url_or_is_named() {
         assert_eq!(warnings("127.0.0.1", &format!("{shop} payments.stripe_return_url={url}")), expected, "{url}");
     }
 }
+
+#[test]
+fn public_ports_that_would_get_no_trusted_certificate_are_named() {
+    let on = "https.listen=[::]:443 http.public_url=https://shop.example.com";
+    let private_ca = "https.acme_directory=https://ca.internal/directory";
+    let staging = "https.acme_directory=https://acme-staging-v02.api.letsencrypt.org/directory";
+    for (settings, expected) in [
+        (on.to_owned(), &[][..]),
+        (format!("{on} https.redirect_listen=[::]:8000"), &["https.redirect_listen"]),
+        (format!("{on} https.redirect_listen=[::]:8000 {private_ca}"), &[]),
+        (format!("{on} {staging}"), &["https.acme_directory"]),
+        ("https.listen=[::]:443 http.public_url=https://shop.test".to_owned(), &["http.public_url"]),
+        (format!("https.listen=[::]:443 http.public_url=https://localhost {private_ca}"), &[]),
+        (private_ca.to_owned(), &["https.listen"]),
+        ("https.acme_contact=ops@shop.example".to_owned(), &["https.listen"]),
+    ] {
+        assert_eq!(warnings("127.0.0.1", &settings), expected, "{settings}");
+    }
+}

@@ -2,6 +2,7 @@
 
 pub mod clock;
 pub mod cluster;
+pub mod https;
 pub mod node;
 pub mod sellers;
 pub mod tls;
