@@ -13,7 +13,7 @@
 #   ExecStart=
 #   ExecStart=/usr/sbin/varnishd -j unix,user=vcache -F -a :80 -f /etc/varnish/livedrop.vcl -s malloc,256m -p pipe_sess_max=5000
 #
-# By default it serves the cluster that `make demo` starts. Set your nodes in the three backends, and in the list `shop`
+# By default it serves the cluster that `make demo` starts. Set your nodes in the backends, and in the list `shop`
 # the addresses from which the nodes send requests: the leader purges this cache after changes. Configure the nodes with
 #
 #   [cdn]
@@ -38,9 +38,22 @@ probe ready {
     .initial = 2;
 }
 
+# Without a majority no node is ready, but the remaining ones serve the catalogue.
+probe readable {
+    .url = "/readyz?exclude=leader&exclude=quorum";
+    .interval = 500ms;
+    .timeout = 1s;
+    .window = 4;
+    .threshold = 3;
+    .initial = 2;
+}
+
 backend node_1 { .host = "127.0.0.1"; .port = "8081"; .probe = ready; .connect_timeout = 500ms; }
 backend node_2 { .host = "127.0.0.1"; .port = "8082"; .probe = ready; .connect_timeout = 500ms; }
 backend node_3 { .host = "127.0.0.1"; .port = "8083"; .probe = ready; .connect_timeout = 500ms; }
+backend reader_1 { .host = "127.0.0.1"; .port = "8081"; .probe = readable; .connect_timeout = 500ms; }
+backend reader_2 { .host = "127.0.0.1"; .port = "8082"; .probe = readable; .connect_timeout = 500ms; }
+backend reader_3 { .host = "127.0.0.1"; .port = "8083"; .probe = readable; .connect_timeout = 500ms; }
 
 # Addresses that may purge.
 acl shop {
@@ -48,10 +61,17 @@ acl shop {
 }
 
 sub vcl_init {
-    new nodes = directors.round_robin();
-    nodes.add_backend(node_1);
-    nodes.add_backend(node_2);
-    nodes.add_backend(node_3);
+    new ready_nodes = directors.round_robin();
+    ready_nodes.add_backend(node_1);
+    ready_nodes.add_backend(node_2);
+    ready_nodes.add_backend(node_3);
+    new readers = directors.round_robin();
+    readers.add_backend(reader_1);
+    readers.add_backend(reader_2);
+    readers.add_backend(reader_3);
+    new nodes = directors.fallback();
+    nodes.add_backend(ready_nodes.backend());
+    nodes.add_backend(readers.backend());
 }
 
 sub vcl_recv {

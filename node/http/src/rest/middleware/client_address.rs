@@ -39,10 +39,10 @@ impl TrustedProxies {
         }
         let (name, address) = syntax(self.header);
         for value in headers.get_all(name).iter().rev() {
-            let Ok(hops) = value.to_str() else { return nearest };
-            for hop in hops.rsplit(',') {
+            // Split before decoding: a client's own entries must not make those of the proxies unreadable.
+            for hop in value.as_bytes().rsplit(|byte| *byte == b',') {
                 // The address is missing or obfuscated, so nothing is known beyond this hop.
-                let Some(before) = address(hop) else { return nearest };
+                let Some(before) = std::str::from_utf8(hop).ok().and_then(address) else { return nearest };
                 nearest = before;
                 if !self.trusts(nearest) {
                     return nearest;
@@ -76,7 +76,7 @@ impl TrustedProxies {
         }
     }
 
-    fn trusts(&self, address: IpAddr) -> bool {
+    pub fn trusts(&self, address: IpAddr) -> bool {
         self.trusted.iter().any(|network| network.contains(address))
     }
 }
@@ -145,6 +145,7 @@ mod tests {
         assert_eq!(through(&["198.51.100.9"]), "198.51.100.9");
         assert_eq!(through(&["1.1.1.1, 198.51.100.9, 10.2.2.2"]), "198.51.100.9");
         assert_eq!(through(&["1.1.1.1", "198.51.100.9:4711", "[fd00::1]:80"]), "198.51.100.9");
+        assert_eq!(through(&["größe, 198.51.100.9"]), "198.51.100.9", "the client's own entry is not read");
         assert_eq!(through(&["2001:db8::7"]), "2001:db8::7");
         assert_eq!(through(&["10.9.9.9, 10.2.2.2"]), "10.9.9.9", "all trusted, so the farthest one");
     }
