@@ -12,21 +12,34 @@ use livedrop_scenarios::{
 
 use crate::seed;
 
-async fn run_opening(test: &str, kill_leader: bool) {
+const RACE: opening::Sale = opening::Sale::Race { within: Duration::from_secs(3) };
+
+async fn run_opening(test: &str, sale: opening::Sale, kill_leader: bool) {
     let (mut seed, program) = (seed(test), env!("CARGO_BIN_EXE_scenarios").into());
-    let size = opening::Parameters { visitors: 200, units: 20, within: Duration::from_secs(3), kill_leader, program };
+    let size = opening::Parameters { visitors: 200, units: 20, sale, kill_leader, program };
     let options = if kill_leader { Options::three() } else { Options::three().with_slow_elections() };
     opening::run(options, &mut seed, size).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_visitor_of_an_opening_gets_a_true_result() {
-    run_opening("every_visitor_of_an_opening_gets_a_true_result", false).await;
+    run_opening("every_visitor_of_an_opening_gets_a_true_result", RACE, false).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_results_of_an_opening_are_true_though_the_leader_dies() {
-    run_opening("the_results_of_an_opening_are_true_though_the_leader_dies", true).await;
+    run_opening("the_results_of_an_opening_are_true_though_the_leader_dies", RACE, true).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_entrant_of_a_waiting_room_gets_a_true_result() {
+    run_opening("every_entrant_of_a_waiting_room_gets_a_true_result", opening::Sale::Room, false).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_results_of_a_room_with_choices_are_true_though_the_leader_dies() {
+    run_opening("the_results_of_a_room_with_choices_are_true_though_the_leader_dies", opening::Sale::Pieces, true)
+        .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

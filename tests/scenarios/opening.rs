@@ -1,5 +1,6 @@
 //! A whole opening as buyers meet it: through pages and over TLS, with the default rate limits. Visitors have the drop's
-//! page and its live stream open, every other one is signed in, and all press within seconds. The winners pay.
+//! page and its live stream open, and every other one is signed in. They join a waiting room, or all press within
+//! seconds. The winners pay.
 
 mod group;
 mod verdict;
@@ -11,24 +12,54 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, ensure};
 use futures_util::future::try_join_all;
 use livedrop_harness::api::Account;
+use livedrop_harness::browser::html::pattern;
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
-use livedrop_harness::relay::{Relay, Upstream};
+use livedrop_harness::relay::{Relay, StoredMessage, Upstream};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::workload::bulk_accounts::{self, Known};
 use livedrop_harness::{cpu_time, wait};
 use serde_json::{Value, json};
 
 use super::Report;
+pub(crate) use group::now;
 pub use group::serve as serve_group;
-use group::{Group, Plan, Start, now};
+use group::{Codes, Group, Plan, Start};
 use visitor::{Outcome, Person};
 
 /// Each visitor has two connections, and a process has a limited number of open files.
 const GROUP_MAX: usize = 5_000;
 /// From moving the drop's start to the opening. The streams report the new time meanwhile.
 const COUNTDOWN: Duration = Duration::from_secs(4);
+const COUNTDOWN_PER_VISITOR: Duration = Duration::from_micros(250);
 /// From the opening to the first press.
 const REACTION: Duration = Duration::from_millis(250);
+
+/// How long before the opening of a waiting room the leader is killed.
+const KILLED_BEFORE: Duration = Duration::from_millis(200);
+/// A drop that starts this much later has an open waiting room.
+pub(crate) const ROOM_OPEN_FOR: Duration = Duration::from_secs(29 * 60);
+/// The most pieces that an entrant chooses.
+const CHOICES: u64 = 3;
+/// A race may not take less than this many times as long as a waiting room.
+const SPEED_UP_MIN: f64 = 5.0;
+
+/// How the units are sold.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Sale {
+    /// First come, first served. All press within this time.
+    Race {
+        within: Duration,
+    },
+    Room,
+    /// A waiting room for one-off pieces, with choices.
+    Pieces,
+}
+
+impl Sale {
+    fn has_room(self) -> bool {
+        !matches!(self, Sale::Race { .. })
+    }
+}
 
 /// The parameters.
 #[derive(Debug, Clone)]
@@ -36,41 +67,73 @@ pub struct Parameters {
     pub visitors: usize,
     /// At most half as many as visitors.
     pub units: usize,
-    /// The time in which all of them press.
-    pub within: Duration,
-    /// Kills the leader when half of the units have been asked for.
+    pub sale: Sale,
+    /// Kills the leader just before a waiting room ends, or when half of the units have been asked for.
     pub kill_leader: bool,
     /// The `scenarios` binary, which runs the visitors.
     pub program: PathBuf,
 }
 
-/// Starts a cluster with TLS and the default rate limits. It has a mail relay, without which strangers cannot buy.
 pub async fn run(options: Options, seed: &mut SeededRng, size: Parameters) -> Result<Report> {
-    let relay = Relay::start(Upstream::Store)?;
-    let options = options.set_text("mail", "server", relay.url()).set_text("mail", "from", "orders@shop.example");
-    let options = options.with_client_tls().set("limits", "enabled", true);
-    Cluster::with(options, async |cluster: &mut Cluster| run_on(cluster, seed, size).await).await
+    Ok(measure(options, seed, size).await?.0)
 }
 
-async fn run_on(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) -> Result<Report> {
-    let Parameters { visitors, units, within, kill_leader, .. } = size;
+/// Runs a race in which all press `within` this time, and then the waiting room of `size`.
+pub async fn compare(
+    options: Options,
+    seed: &mut SeededRng,
+    size: Parameters,
+    within: Duration,
+) -> Result<[Report; 2]> {
+    let race = Parameters { sale: Sale::Race { within }, ..size.clone() };
+    let (mut race, race_p99) = measure(options.clone(), seed, race).await?;
+    // It is only the baseline.
+    race.missed_targets.clear();
+    let (mut room, room_p99) = measure(options, seed, size).await?;
+    let speed_up = race_p99.div_duration_f64(room_p99);
+    room.add_line(format!("the race took {speed_up:.1} times as long (p99)"));
+    room.check_target(speed_up >= SPEED_UP_MIN, format!("the race took less than {SPEED_UP_MIN} times as long"));
+    Ok([race, room])
+}
+
+/// Starts a cluster with TLS and the default rate limits, and returns the 99th percentile too. It has a mail relay, without
+/// which strangers cannot buy.
+async fn measure(options: Options, seed: &mut SeededRng, size: Parameters) -> Result<(Report, Duration)> {
+    let relay = Relay::start(Upstream::Store)?;
+    let options = options.set_text("mail", "server", relay.url()).set_text("mail", "from", "orders@shop.example");
+    let options = options.with_client_tls().set("limits", "enabled", true).set("mail", "per_second", 1_000);
+    Cluster::with(options, async |cluster: &mut Cluster| run_on(cluster, &relay, seed, size).await).await
+}
+
+async fn run_on(
+    cluster: &mut Cluster,
+    relay: &Relay,
+    seed: &mut SeededRng,
+    size: Parameters,
+) -> Result<(Report, Duration)> {
+    let Parameters { visitors, units, sale, kill_leader, .. } = size;
     ensure!((1..=visitors / 2).contains(&units), "{units} units need at least twice as many visitors, and one unit");
     ensure!(!kill_leader || cluster.ids().len() >= 3, "killing the leader needs at least three nodes");
     let fault = if kill_leader { ", and the leader is killed" } else { "" };
-    let mut report = Report::new(&format!("{visitors} visitors press within {within:?} for {units} units{fault}"));
+    let what = match sale {
+        Sale::Race { within } => format!("press within {within:?} for {units} units"),
+        Sale::Room => format!("are in a waiting room for {units} units"),
+        Sale::Pieces => format!("are in a waiting room for {units} one-off pieces"),
+    };
+    let mut report = Report::new(&format!("{visitors} visitors {what}{fault}"));
     report.add_line(cluster.version()?.lines().next().unwrap_or_default());
 
     let began = Instant::now();
     cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
-    let (creator, drop_id) = schedule_drop(cluster, units).await?;
-    let people = import_people(cluster, seed, visitors, within).await?;
-    let mut groups = start_groups(cluster, &size, &people, &drop_id).await?;
+    let (creator, drop_id) = schedule_drop(cluster, &size).await?;
+    let people = import_people(cluster, seed, &size).await?;
+    let mut groups = start_groups(cluster, relay, &size, &people, &drop_id).await?;
     report.add_line(format!("all have the page and its stream open after {:.0?}", began.elapsed()));
 
     press(cluster, &mut groups, &size, &creator, &drop_id, &mut report).await?;
     let outcomes = try_join_all(groups.iter_mut().map(|group| group.ask::<Vec<Outcome>>(&()))).await?;
     let outcomes: Vec<Outcome> = outcomes.into_iter().flatten().collect();
-    verdict::report_figures(&people, &outcomes, kill_leader, &mut report);
+    let p99 = verdict::report_figures(&people, &outcomes, &size, &mut report)?;
 
     let orders = paid_orders(cluster, &creator, &drop_id).await?;
     let url = format!("{}/v1/drops/{drop_id}", cluster.url(cluster.running()[0]));
@@ -79,25 +142,38 @@ async fn run_on(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) -
     verdict::check(&people, &outcomes, &orders, &size)?;
     report.add_line(format!("exactly {units} are sold and paid, and every page agrees with the orders"));
     (report.operations, report.faults) = (visitors as u64, kill_leader.into());
-    Ok(report)
+    Ok((report, p99))
 }
 
-/// The drop starts in a day, since nobody knows yet how long the visitors take to arrive.
-async fn schedule_drop(cluster: &Cluster, units: usize) -> Result<(Account, String)> {
+/// The drop starts much later, since nobody knows yet how long the visitors take to arrive.
+async fn schedule_drop(cluster: &Cluster, size: &Parameters) -> Result<(Account, String)> {
     let (api, node) = (cluster.api(), cluster.url(1));
     let creator = api.open_account(node, "creator", "creator").await?;
-    let drop = json!({
-        "product_id": api.create_product(node, &creator).await?, "stock": units, "per_customer_limit": 1,
-        "starts_at": (now() + Duration::from_secs(86_400)).to_string(), "hold_seconds": 900,
+    let mut drop = json!({
+        "product_id": api.create_product(node, &creator).await?, "per_customer_limit": 1,
+        "starts_at": (now() + ROOM_OPEN_FOR).to_string(), "hold_seconds": 900,
     });
+    if size.sale.has_room() {
+        drop["waiting_room"] = json!(true);
+    }
+    if size.sale == Sale::Pieces {
+        let mut items = Vec::new();
+        for sku in (0..size.units).map(visitor::piece) {
+            items.push(json!({ "sku": sku, "stock": 1, "product_id": api.create_product(node, &creator).await? }));
+        }
+        (drop["product_id"], drop["cart"]) = (items[0]["product_id"].clone(), json!(true));
+        drop["items"] = items.into();
+    } else {
+        drop["stock"] = json!(size.units);
+    }
     let drop = api.post(&format!("{node}/v1/drops"), Some(&creator), drop).await?;
     let drop = drop.expect_status(201, "scheduling the drop")?.body;
     Ok((creator, drop["id"].as_str().context("a drop has an id")?.to_owned()))
 }
 
-/// Every other visitor gets an account. Each presses at a random moment.
-async fn import_people(cluster: &Cluster, seed: &mut SeededRng, count: usize, within: Duration) -> Result<Vec<Person>> {
-    let mut accounts = bulk_accounts::generate(seed, count.div_ceil(2));
+/// Every other visitor gets an account. In a race each presses at a random moment.
+async fn import_people(cluster: &Cluster, seed: &mut SeededRng, size: &Parameters) -> Result<Vec<Person>> {
+    let mut accounts = bulk_accounts::generate(seed, size.visitors.div_ceil(2));
     for (index, account) in accounts.iter_mut().enumerate() {
         account.name = visitor::name(2 * index);
     }
@@ -105,25 +181,67 @@ async fn import_people(cluster: &Cluster, seed: &mut SeededRng, count: usize, wi
     let person = |number: usize| Person {
         number,
         account_id: number.is_multiple_of(2).then(|| accounts[number / 2].id.clone()),
-        presses_at: Duration::from_micros(seed.below(within.as_micros() as u64 + 1)),
+        presses_at: match size.sale {
+            Sale::Race { within } => Duration::from_micros(seed.below(within.as_micros() as u64 + 1)),
+            Sale::Room | Sale::Pieces => Duration::ZERO,
+        },
+        choices: if size.sale == Sale::Pieces { choose(seed, number, size.units) } else { Vec::new() },
     };
-    Ok((0..count).map(person).collect())
+    Ok((0..size.visitors).map(person).collect())
+}
+
+/// First choices are spread evenly, so that every piece sells.
+fn choose(seed: &mut SeededRng, number: usize, pieces: usize) -> Vec<usize> {
+    let mut choices = vec![number / 2 % pieces];
+    for _ in 0..seed.below(CHOICES) {
+        let piece = seed.below(pieces as u64) as usize;
+        if !choices.contains(&piece) {
+            choices.push(piece);
+        }
+    }
+    choices
+}
+
+/// Waits until each of so many strangers was mailed a code.
+async fn mailed_codes(relay: &Relay, strangers: usize) -> Result<Codes> {
+    let code = pattern(r"(?m)(?:^|\s)([0-9]{6})(?:\s|$)");
+    wait::until_every(wait::PROGRAM_INTERVAL, "the codes", 5 * STATE_TIMEOUT, async || {
+        ensure!(relay.message_count() >= strangers, "{} emails have arrived", relay.message_count());
+        let read = |mail: StoredMessage| Some((mail.to, code.captures(&mail.text)?[1].to_owned()));
+        let codes: Codes = relay.messages().into_iter().filter_map(read).collect();
+        ensure!(codes.len() >= strangers, "{} codes have arrived", codes.len());
+        Ok(codes)
+    })
+    .await
 }
 
 /// Returns when all visitors wait for the opening.
-async fn start_groups(cluster: &Cluster, size: &Parameters, people: &[Person], drop_id: &str) -> Result<Vec<Group>> {
+async fn start_groups(
+    cluster: &Cluster,
+    relay: &Relay,
+    size: &Parameters,
+    people: &[Person],
+    drop_id: &str,
+) -> Result<Vec<Group>> {
     // At least two, so that small runs work like large ones.
     let parts = people.chunks(people.len().div_ceil(people.len().div_ceil(GROUP_MAX).max(2)));
     let groups = parts.map(async |people| {
         let (authority, nodes) = (cluster.authority(), cluster.http_addresses());
-        let plan = Plan { authority, nodes, drop_id: drop_id.to_owned(), people: people.to_vec() };
+        let plan = Plan {
+            authority,
+            nodes,
+            drop_id: drop_id.to_owned(),
+            has_room: size.sale.has_room(),
+            people: people.to_vec(),
+        };
         let mut group = Group::start(&size.program)?;
         group.ask::<()>(&plan).await?;
         anyhow::Ok(group)
     });
     let mut groups = try_join_all(groups).await?;
-    // A step of its own, so that no connection is idle for long enough to be closed.
-    try_join_all(groups.iter_mut().map(|group| group.ask::<()>(&()))).await?;
+    let codes = if size.sale.has_room() { mailed_codes(relay, people.len() / 2).await? } else { Codes::new() };
+    // A step of its own also in a race, so that no connection is idle for long enough to be closed.
+    try_join_all(groups.iter_mut().map(|group| group.ask::<()>(&codes))).await?;
     Ok(groups)
 }
 
@@ -138,24 +256,30 @@ async fn press(
 ) -> Result<()> {
     let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
     let memory_before = cluster.resident_mib()?;
-    let (opening, starts_at) = (tokio::time::Instant::now() + COUNTDOWN, now() + COUNTDOWN);
+    let countdown = COUNTDOWN + COUNTDOWN_PER_VISITOR * u32::try_from(size.visitors)?;
+    let (opening, starts_at) = (tokio::time::Instant::now() + countdown, now() + countdown);
     let (url, change) =
         (format!("{}/v1/drops/{drop_id}", cluster.url(leader)), json!({ "starts_at": starts_at.to_string() }));
     cluster.api().patch(&url, creator, change).await?.expect_status(200, "moving the start")?;
     let killed = size.kill_leader.then_some(leader);
-    let start = Start { first_press: starts_at + REACTION, killed_node: killed.map(|id| id - 1) };
+    let first_press = if size.sale.has_room() { starts_at } else { starts_at + REACTION };
+    let start = Start { first_press, killed_node: killed.map(|id| id - 1) };
     for group in groups.iter_mut() {
         group.send(&start).await?;
     }
 
+    if let Some(leader) = killed.filter(|_| size.sale.has_room()) {
+        tokio::time::sleep_until(opening - KILLED_BEFORE).await;
+        cluster.kill(leader)?;
+    }
     tokio::time::sleep_until(opening).await;
     let nodes: Vec<usize> = cluster.ids().into_iter().filter(|id| Some(*id) != killed).collect();
     let nodes_before = nodes.iter().map(|id| cluster.cpu_time(*id)).collect::<Result<Vec<_>>>()?;
     let load_time =
         |groups: &[Group]| groups.iter().map(|group| cpu_time::of_process(group.id)).sum::<Result<Duration>>();
     let load_before = load_time(groups)?;
-    if let Some(leader) = killed {
-        let half_sold = size.within.mul_f64(size.units as f64 / 2.0 / size.visitors as f64);
+    if let (Some(leader), Sale::Race { within }) = (killed, size.sale) {
+        let half_sold = within.mul_f64(size.units as f64 / 2.0 / size.visitors as f64);
         tokio::time::sleep_until(opening + REACTION + half_sold).await;
         cluster.kill(leader)?;
     }

@@ -293,7 +293,7 @@ enum Scenario {
         within: u64,
     },
     /// A whole opening through pages and over TLS: visitors with the drop's page and its live stream open press within
-    /// seconds, and the winners pay. LIVEDROPD in the environment names another binary to measure.
+    /// seconds or join a waiting room, and the winners pay. LIVEDROPD in the environment names another binary to measure.
     Opening {
         /// Every other one is signed in.
         #[arg(long, default_value_t = 20_000, value_parser = clap::value_parser!(u32).range(2..=1_000_000))]
@@ -304,9 +304,25 @@ enum Scenario {
         /// The time in which they press, in seconds.
         #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u64).range(0..=30))]
         seconds: u64,
-        /// Kills the leader while the units are being sold.
+        /// They join during the countdown, strangers with a mailed code.
+        #[arg(long)]
+        waiting_room: bool,
+        /// Each unit is a product of its own, and entrants choose up to three.
+        #[arg(long, requires = "waiting_room")]
+        pieces: bool,
+        /// Runs the opening without a waiting room first, and compares the times.
+        #[arg(long, requires = "waiting_room")]
+        beside_race: bool,
+        /// Kills the leader at the opening.
         #[arg(long)]
         kill_leader: bool,
+    },
+    /// Waiting rooms with a tenth of the entrants and with all: the time to the last hold, and memory.
+    LargeRoom {
+        #[arg(long, default_value_t = 200_000)]
+        entrants: usize,
+        #[arg(long, default_value_t = 500)]
+        units: usize,
     },
     /// Some of the visitors of `opening`, which starts it.
     #[command(hide = true)]
@@ -508,6 +524,15 @@ fn ledger_entry(report: &Report, seed: &SeededRng, parameters: &Value) -> Ledger
 }
 
 fn all_scenarios() -> Vec<Scenario> {
+    let room = |units, pieces, kill_leader| Scenario::Opening {
+        visitors: 20_000,
+        units,
+        seconds: 4,
+        waiting_room: true,
+        pieces,
+        beside_race: !pieces,
+        kill_leader,
+    };
     vec![
         Scenario::Race { rounds: 1_000, rivals: 200 },
         Scenario::SellOut { units: 100_000, buyers: 2_000, at_once: 128, kills: 3 },
@@ -541,8 +566,11 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::RateLimits { rounds: 5, seconds: 5, times: 1.2 },
         Scenario::SignInRush { people: 10_000, passwords: 1_000, seconds: 10, rate: 200, within: 250 },
         Scenario::ComeBack { people: 10_000, rounds: 5 },
-        Scenario::Opening { visitors: 20_000, units: 500, seconds: 4, kill_leader: false },
-        Scenario::Opening { visitors: 20_000, units: 500, seconds: 4, kill_leader: true },
+        room(500, false, false),
+        room(500, false, true),
+        room(60, true, false),
+        room(60, true, true),
+        Scenario::LargeRoom { entrants: 200_000, units: 500 },
         Scenario::ManyPages { drops: 10_000, rounds: 3, seconds: 10 },
         Scenario::Search { products: 100_000, rate: 500, seconds: 30, rounds: 5 },
         Scenario::Pictures { pictures: 10_000, reads: 1_000, rounds: 5 },

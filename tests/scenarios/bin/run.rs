@@ -18,9 +18,9 @@ use livedrop_scenarios::membership_change::Victim;
 use livedrop_scenarios::reseller::room::Common;
 use livedrop_scenarios::{
     Report, addresses, blackout, catch_up, closing, come_back, cpu_starvation, crash_matrix, disk_corruption, draw,
-    draw_load, earnings, failover, http_cache, interrupted_changes, kubernetes, large_studio, load_balancer,
-    lost_entries, mail, mail_quota, many_followers, many_items, many_pages, membership, memory_plateau, opening,
-    payment_rush, payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds, reseller,
+    draw_load, earnings, failover, http_cache, interrupted_changes, kubernetes, large_room, large_studio,
+    load_balancer, lost_entries, mail, mail_quota, many_followers, many_items, many_pages, membership, memory_plateau,
+    opening, payment_rush, payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds, reseller,
     restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load, sell_out, sign_in_load,
     sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
 };
@@ -270,10 +270,19 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let run = async |cluster: &mut Cluster| come_back::measure(cluster, seed, size).await;
             reports.push(Cluster::with(come_back::options(options), run).await?);
         }
-        Scenario::Opening { visitors, units, seconds, kill_leader } => {
+        Scenario::LargeRoom { entrants, units } => reports.push(large_room::run(options, seed, entrants, units).await?),
+        Scenario::Opening { visitors, units, seconds, waiting_room, pieces, beside_race, kill_leader } => {
             let (within, program) = (Duration::from_secs(seconds), binary::find("scenarios")?);
-            let size = opening::Parameters { visitors: visitors as usize, units, within, kill_leader, program };
-            reports.push(opening::run(options, seed, size).await?);
+            let sale = match (waiting_room, pieces) {
+                (false, _) => opening::Sale::Race { within },
+                (true, false) => opening::Sale::Room,
+                (true, true) => opening::Sale::Pieces,
+            };
+            let size = opening::Parameters { visitors: visitors as usize, units, sale, kill_leader, program };
+            match beside_race {
+                true => reports.extend(opening::compare(options, seed, size, within).await?),
+                false => reports.push(opening::run(options, seed, size).await?),
+            }
         }
         Scenario::ManyPages { drops, rounds, seconds } => {
             let round = Duration::from_secs(seconds);

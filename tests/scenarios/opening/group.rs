@@ -1,5 +1,6 @@
 //! A process that runs some of the visitors. It is told each step by a line of JSON, and replies when the step is done.
 
+use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
@@ -16,10 +17,10 @@ use tokio::process::{Child, ChildStdin, ChildStdout, Command};
 use tokio::runtime::Runtime;
 use tokio::time::Instant;
 
-use super::visitor::{Outcome, Person, Visitor};
+use super::visitor::{Outcome, Person, Visitor, email};
 
 /// How many visitors of a group arrive or pay at the same time.
-const CONCURRENCY: usize = 16;
+const CONCURRENCY: usize = 64;
 
 /// The first step.
 #[derive(Serialize, Deserialize)]
@@ -27,8 +28,12 @@ pub struct Plan {
     pub authority: PathBuf,
     pub nodes: Vec<SocketAddr>,
     pub drop_id: String,
+    pub has_room: bool,
     pub people: Vec<Person>,
 }
+
+/// The second step: the codes that strangers were mailed, by address.
+pub type Codes = BTreeMap<String, String>;
 
 /// The step in which the visitors press.
 #[derive(Serialize, Deserialize)]
@@ -80,12 +85,19 @@ pub fn serve() -> Result<()> {
     let plan: Plan = next_step()?;
     open_files::raise_limit(2 * plan.people.len() as u64 + 100)?;
     let tls = Tls::trusting(&plan.authority)?;
-    let arrivals = plan.people.iter().map(|person| Visitor::arrive(person.clone(), &tls, &plan.nodes, &plan.drop_id));
+    let arrivals = plan.people.iter().cloned().map(async |person| match plan.has_room {
+        true => Visitor::enter(person, &tls, &plan.nodes, &plan.drop_id).await,
+        false => Visitor::arrive(person, &tls, &plan.nodes, &plan.drop_id).await,
+    });
     let mut visitors = run_all(&runtime, arrivals)?;
     reply(&())?;
 
-    next_step::<()>()?;
-    run_all(&runtime, visitors.iter_mut().map(Visitor::connect))?;
+    let codes: Codes = next_step()?;
+    let prepared = visitors.iter_mut().zip(&plan.people).map(async |(visitor, person)| match plan.has_room {
+        true => visitor.take_place(codes.get(&email(person.number)).map(String::as_str)).await,
+        false => visitor.connect().await,
+    });
+    run_all(&runtime, prepared)?;
     reply(&())?;
 
     let Start { first_press, killed_node } = next_step()?;
@@ -94,7 +106,11 @@ pub fn serve() -> Result<()> {
         true => instant - countdown.unsigned_abs(),
         false => instant + countdown.unsigned_abs(),
     };
-    let presses: Vec<_> = visitors.into_iter().map(|one| runtime.spawn(one.press(first_press, killed_node))).collect();
+    let press = |one: Visitor| match plan.has_room {
+        true => runtime.spawn(one.await_result(first_press)),
+        false => runtime.spawn(one.press(first_press, killed_node)),
+    };
+    let presses: Vec<_> = visitors.into_iter().map(press).collect();
     let pressed = run_all(&runtime, presses.into_iter().map(async |press| Ok(press.await?)))?;
     reply(&())?;
 

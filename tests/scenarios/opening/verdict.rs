@@ -7,27 +7,45 @@ use anyhow::{Context, Result, bail, ensure};
 use livedrop_harness::workload::response_times::p99;
 use serde_json::Value;
 
-use super::Parameters;
 use super::visitor::{Outcome, Person, Told, email};
+use super::{Parameters, Sale};
 use crate::Report;
 
-/// The target for the 99th percentile, unless the leader is killed.
-const RESULT_WITHIN: Duration = Duration::from_secs(1);
+/// By how many standard deviations the strangers' wins in a waiting room may differ from their proportion.
+const DEVIATIONS_MAX: f64 = 4.0;
 /// The groups derive their times from the system's clock, each at another moment.
 const CLOCK_SLACK: Duration = Duration::from_millis(20);
 
-/// `outcomes` are in the order of `people`.
-pub fn report_figures(people: &[Person], outcomes: &[Outcome], kill_leader: bool, report: &mut Report) {
+/// The target for the 99th percentile.
+fn target(size: &Parameters) -> Option<Duration> {
+    let seconds = match (size.sale.has_room(), size.kill_leader) {
+        (false, false) => 1,
+        (false, true) => return None,
+        (true, false) => 2,
+        (true, true) => 5,
+    };
+    Some(Duration::from_secs(seconds))
+}
+
+/// `outcomes` are in the order of `people`. Returns the 99th percentile.
+pub fn report_figures(
+    people: &[Person],
+    outcomes: &[Outcome],
+    size: &Parameters,
+    report: &mut Report,
+) -> Result<Duration> {
     let visits = || people.iter().zip(outcomes);
     let wait = |(person, outcome): (&Person, &Outcome)| outcome.result_at.saturating_sub(person.presses_at);
     let waits: Vec<Duration> = visits().map(wait).collect();
-    report.add_percentiles("from the scheduled press to the result", &waits);
+    let start = if size.sale.has_room() { "opening" } else { "scheduled press" };
+    report.add_percentiles(&format!("from the {start} to the result"), &waits);
     let mut by_result = BTreeMap::<_, Vec<Duration>>::new();
     for visit @ (person, outcome) in visits() {
         let who = if person.account_id.is_some() { "signed in" } else { "strangers" };
         let result = match outcome.told {
             Told::Order(_) => "an order",
             Told::SoldOut => "sold out",
+            Told::Waiting => "a place on the waitlist",
             Told::SignIn => "only sent to sign in",
             Told::Wrong(_) => "a wrong result",
         };
@@ -36,12 +54,19 @@ pub fn report_figures(people: &[Person], outcomes: &[Outcome], kill_leader: bool
     for ((who, result), waits) in by_result {
         report.add_percentiles(&format!("  {who}, {result}"), &waits);
     }
-    let delays: Vec<_> = visits().map(|(person, outcome)| outcome.sent_at.saturating_sub(person.presses_at)).collect();
-    report.add_percentiles("  of which the load was late in sending", &delays);
-    let in_time = waits.iter().filter(|wait| **wait <= RESULT_WITHIN).count();
-    report.add_line(format!("{in_time} of {} had their result within {RESULT_WITHIN:?}", waits.len()));
-    let informed = outcomes.iter().filter(|outcome| outcome.saw_opening).count();
-    report.add_line(format!("{informed} streams had reported the opening by the time of the result"));
+    let has_won =
+        |(person, outcome): &(&Person, &Outcome)| person.account_id.is_none() && matches!(outcome.told, Told::Order(_));
+    let (won, units) = (visits().filter(has_won).count() as f64, size.units as f64);
+    report.add_line(format!("strangers got {won} of {units} units"));
+    if let Sale::Race { .. } = size.sale {
+        let delays: Vec<_> = visits().map(|(person, one)| one.sent_at.saturating_sub(person.presses_at)).collect();
+        report.add_percentiles("the load was late in sending", &delays);
+        let informed = outcomes.iter().filter(|outcome| outcome.saw_opening).count();
+        report.add_line(format!("{informed} streams had reported the opening by the time of the result"));
+    } else {
+        let is_fair = (won - units / 2.0).abs() <= DEVIATIONS_MAX * units.sqrt() / 2.0;
+        report.check_target(is_fair, "strangers have not won in proportion".to_owned());
+    }
 
     let count = |is_meant: fn(Option<u16>) -> bool| failures(outcomes).filter(|failure| is_meant(*failure)).count();
     report.add_line(format!(
@@ -52,11 +77,12 @@ pub fn report_figures(people: &[Person], outcomes: &[Outcome], kill_leader: bool
     ));
     // A node sends 503 when it misses its deadline, which depends on the machine.
     let unavailable = count(|status| status == Some(503));
-    report.check_target(kill_leader || unavailable == 0, format!("{unavailable} responses had status 503"));
-    if let Ok(p99) = p99(waits) {
-        let miss = format!("results took {p99:.0?} (p99); the limit is {RESULT_WITHIN:?}");
-        report.check_target(kill_leader || p99 <= RESULT_WITHIN, miss);
+    report.check_target(size.kill_leader || unavailable == 0, format!("{unavailable} responses had status 503"));
+    let p99 = p99(waits)?;
+    if let Some(limit) = target(size) {
+        report.check_target(p99 <= limit, format!("results took {p99:.0?} (p99); the limit is {limit:?}"));
     }
+    Ok(p99)
 }
 
 fn failures(outcomes: &[Outcome]) -> impl Iterator<Item = Option<u16>> {
@@ -71,7 +97,7 @@ pub fn check(people: &[Person], outcomes: &[Outcome], orders: &[Value], size: &P
     for (Person { number, account_id, .. }, outcome) in people.iter().zip(outcomes) {
         let id = match &outcome.told {
             Told::Order(id) => id,
-            Told::SoldOut | Told::SignIn => continue,
+            Told::SoldOut | Told::Waiting | Told::SignIn => continue,
             Told::Wrong(error) => bail!("visitor {number}: {error}"),
         };
         let order = unclaimed.remove(&Some(id.as_str()));
@@ -109,8 +135,15 @@ mod tests {
     #[test]
     fn untrue_results_and_failed_requests_are_found() {
         let second = Duration::from_secs(1);
-        let people = [0, 1].map(|number| Person { number, account_id: None, presses_at: Duration::ZERO });
-        let size = Parameters { visitors: 2, units: 1, within: second, kill_leader: false, program: "".into() };
+        let people =
+            [0, 1].map(|number| Person { number, account_id: None, presses_at: Duration::ZERO, choices: Vec::new() });
+        let size = Parameters {
+            visitors: 2,
+            units: 1,
+            sale: Sale::Race { within: second },
+            kill_leader: false,
+            program: "".into(),
+        };
         let orders = [json!({ "id": "ord_1", "buyer_email": email(0), "status": "confirmed", "quantity": 1 })];
         let error = |change: fn(&mut [Outcome; 2])| {
             let mut outcomes = [Told::Order("ord_1".to_owned()), Told::SoldOut].map(|told| Outcome {

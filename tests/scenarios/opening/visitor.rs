@@ -1,5 +1,7 @@
 //! One visitor of an opening: arrives, presses, reads the result, and pays.
 
+mod entrant;
+
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::LazyLock;
 use std::time::Duration;
@@ -12,6 +14,8 @@ use livedrop_harness::wait::{self, GiveUp};
 use regex::Regex;
 use serde::{Deserialize, Serialize};
 use tokio::time::{Instant, sleep_until, timeout, timeout_at};
+
+pub use entrant::piece;
 
 /// Each visitor has an address of their own, counted from this one.
 const FIRST_ADDRESS: Ipv4Addr = Ipv4Addr::new(127, 1, 0, 0);
@@ -31,8 +35,12 @@ pub fn name(number: usize) -> String {
     format!("visitor.{number}")
 }
 
+/// A stranger's domain stands for a public mail provider: neither has a share.
 pub fn email(number: usize) -> String {
-    format!("{}@example.com", name(number))
+    match number.is_multiple_of(2) {
+        true => format!("{}@example.com", name(number)),
+        false => format!("{}@home-{number}.example", name(number)),
+    }
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -40,8 +48,10 @@ pub struct Person {
     pub number: usize,
     /// Strangers have none.
     pub account_id: Option<String>,
-    /// Counted from the first press, like all times here.
+    /// Counted from the first press, like all times here. With a waiting room, that is the opening.
     pub presses_at: Duration,
+    /// The pieces that they want, if there is a choice.
+    pub choices: Vec<usize>,
 }
 
 /// What the last page has told a visitor.
@@ -49,6 +59,8 @@ pub struct Person {
 pub enum Told {
     Order(String),
     SoldOut,
+    /// A place on the waitlist, after a waiting room.
+    Waiting,
     /// Before 0.3.0, the button of strangers is a link to the sign-in page.
     SignIn,
     /// Anything else, or nothing.
@@ -72,6 +84,8 @@ pub struct Visitor {
     node: usize,
     /// Where the button leads, and its encoded form unless it is a link.
     button: (String, Option<String>),
+    /// The form of an entrant's last page.
+    form: Option<Form>,
     live_path: String,
     stream: Option<LiveStream>,
     failures: Vec<Option<u16>>,
@@ -80,15 +94,16 @@ pub struct Visitor {
 /// A visitor whose result has not been read yet.
 pub struct Pressed {
     visitor: Visitor,
-    page: Result<Page>,
+    /// Absent for an entrant without a hold.
+    page: Result<Option<Page>>,
     old_stream: Option<ClosedStream>,
     sent_at: Duration,
     result_at: Duration,
 }
 
 impl Visitor {
-    /// Signs in unless it is a stranger, loads the drop's page, fills in its form, and opens its stream.
-    pub async fn arrive(person: Person, tls: &Tls, nodes: &[SocketAddr], drop_id: &str) -> Result<Self> {
+    /// Signs in unless it is a stranger, and returns the drop's page.
+    async fn open_page(person: Person, tls: &Tls, nodes: &[SocketAddr], drop_id: &str) -> Result<(Self, String)> {
         let number = person.number;
         // Both kinds of visitors are spread over all nodes, and those of a dead node over the others.
         let (node, mut nodes) = (number / 2 % nodes.len(), nodes.to_vec());
@@ -99,29 +114,40 @@ impl Visitor {
         let mut browser = Browser::new(tls.clone(), address.into(), nodes);
 
         let path = format!("/drops/{drop_id}");
-        let sign_in_path = format!("/sign-in?next={path}");
         let page = match person.account_id {
-            Some(_) => sign_in(&mut browser, &sign_in_path, number).await?,
+            Some(_) => sign_in(&mut browser, &format!("/sign-in?next={path}"), number).await?,
             None => load(&mut browser, &path, None).await?,
         };
         let html = page.expect_ok()?;
         ensure!(page.path == path, "visitor {number} has arrived at {}", page.path);
         check_names(&html, &person)?;
-        let button = match Form::find(&html, &format!("{path}/buy")) {
+        let live_path = html::live_path(&html).context("the drop's page has no live stream")?;
+        let (button, failures) = Default::default();
+        Ok((Visitor { person, browser, node, button, form: None, live_path, stream: None, failures }, html))
+    }
+
+    /// Loads the drop's page, fills in its form, and opens its stream.
+    pub async fn arrive(person: Person, tls: &Tls, nodes: &[SocketAddr], drop_id: &str) -> Result<Self> {
+        let (number, is_stranger) = (person.number, person.account_id.is_none());
+        let (mut visitor, html) = Visitor::open_page(person, tls, nodes, drop_id).await?;
+        let sign_in_path = format!("/sign-in?next=/drops/{drop_id}");
+        visitor.button = match Form::find(&html, &format!("/drops/{drop_id}/buy")) {
             Some(form) => {
                 // The page's script makes the key of a stranger.
                 let form = form.fill("email", &email(number)).fill("key", &format!("key-{number}"));
                 (form.action.clone(), Some(form.encode()?))
             }
-            None if person.account_id.is_none() && html.contains(&sign_in_path) => (sign_in_path, None),
+            None if is_stranger && html.contains(&sign_in_path) => (sign_in_path, None),
             None => bail!("the page of visitor {number} has no button"),
         };
+        visitor.start_stream().await?;
+        Ok(visitor)
+    }
 
-        let live_path = html::live_path(&html).context("the drop's page has no live stream")?;
-        let mut stream = browser.open_stream(&live_path).await?;
-        let status = stream.status().await?;
-        ensure!(status == 200, "the stream of visitor {number} has status {status}");
-        Ok(Visitor { person, browser, node, button, live_path, stream: Some(stream), failures: Vec::new() })
+    async fn start_stream(&mut self) -> Result<()> {
+        let status = self.stream.insert(self.browser.open_stream(&self.live_path).await?).status().await?;
+        ensure!(status == 200, "the stream of visitor {} has status {status}", self.person.number);
+        Ok(())
     }
 
     /// Opens the second connection, which a browser has left from loading the page's files.
@@ -147,7 +173,7 @@ impl Visitor {
         if page.as_ref().is_ok_and(|page| page.status == 409) {
             self.open_stream().await;
         }
-        Pressed { visitor: self, page, old_stream, sent_at, result_at }
+        Pressed { visitor: self, page: page.map(Some), old_stream, sent_at, result_at }
     }
 
     async fn replace_stream(&mut self) {
@@ -164,6 +190,16 @@ impl Visitor {
         match self.browser.open_stream(&self.live_path).await {
             Ok(stream) => self.stream = Some(stream),
             Err(_) => self.failures.push(None),
+        }
+    }
+
+    /// Reads the status of a stream that was opened again, and closes one that has failed.
+    async fn check_stream(&mut self) {
+        let Some(stream) = &mut self.stream else { return };
+        let status = timeout(PATIENCE, stream.status()).await.ok().and_then(Result::ok);
+        if status != Some(200) {
+            self.failures.push(status);
+            self.stream = None;
         }
     }
 
@@ -209,13 +245,13 @@ impl Pressed {
     pub async fn finish(self, drop_id: &str) -> Result<Outcome> {
         let Pressed { mut visitor, page, old_stream, sent_at, result_at } = self;
         let saw_opening = old_stream.map(ClosedStream::text).transpose()?.is_some_and(|text| OPENED.is_match(&text));
-        if let Some(mut stream) = visitor.stream.take() {
-            match timeout(PATIENCE, stream.status()).await.ok().and_then(Result::ok) {
-                Some(200) => {}
-                failure => visitor.failures.push(failure),
+        let told = match page {
+            Ok(Some(page)) => {
+                visitor.check_stream().await;
+                visitor.act_on(page, drop_id).await
             }
-        }
-        let told = async { visitor.act_on(page?, drop_id).await }.await;
+            other => other.map(|_| Told::Waiting),
+        };
         let told = told.unwrap_or_else(|error| Told::Wrong(format!("{error:#}")));
         Ok(Outcome { told, sent_at, result_at, failures: visitor.failures, saw_opening })
     }

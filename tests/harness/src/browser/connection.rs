@@ -1,4 +1,4 @@
-//! HTTP/1.1 over TLS, the only protocol that nodes offer to browsers.
+//! HTTP/1.1 over TLS, with which a visitor takes the most connections.
 
 use std::io::Read;
 use std::net::{IpAddr, SocketAddr};
@@ -145,6 +145,25 @@ impl LiveStream {
     /// Waits for the status of the response. Call it once.
     pub async fn status(&mut self) -> Result<u16> {
         Ok(self.0.read_head().await?.status)
+    }
+
+    /// Waits for an event of this name, and returns its data and the update that is sent with it.
+    pub async fn event_and_update(&mut self, name: &str) -> Result<(String, String)> {
+        let start = format!("event: {name}\ndata:");
+        loop {
+            let text = String::from_utf8_lossy(&self.0.buffer);
+            if let Some((_, rest)) = text.split_once(&start) {
+                let messages =
+                    rest.split_once("\n\n").and_then(|(data, rest)| Some((data, rest.split_once("\n\n")?.0)));
+                if let Some((data, update)) = messages {
+                    return Ok((data.trim().to_owned(), update.to_owned()));
+                }
+            } else {
+                let searched = self.0.buffer.len().saturating_sub(start.len());
+                self.0.buffer.drain(..searched);
+            }
+            self.0.receive().await?;
+        }
     }
 
     /// Discards updates until the connection ends.

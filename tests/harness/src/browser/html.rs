@@ -44,6 +44,12 @@ impl Form {
         self
     }
 
+    /// Adds the name and value of the button that is pressed.
+    pub fn with(mut self, name: &str, value: &str) -> Self {
+        self.fields.push((name.to_owned(), value.to_owned()));
+        self
+    }
+
     /// The body of its request.
     pub fn encode(&self) -> Result<String> {
         Ok(serde_urlencoded::to_string(&self.fields)?)
