@@ -43,6 +43,10 @@ impl Cluster {
         &self.ports
     }
 
+    pub fn operator_token_file(&self) -> String {
+        self.nodes.join("node-1/operator.token").display().to_string()
+    }
+
     /// The nodes' processes.
     pub fn parts(&self) -> anyhow::Result<Vec<Part>> {
         let part = |id: u16| {

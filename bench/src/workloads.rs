@@ -53,9 +53,15 @@ const fn workload(
     Workload { name, to, arguments, half_of: None, beside: None, figures }
 }
 
-const WORKLOADS: [Workload; 13] = [
+const WORKLOADS: [Workload; 14] = [
     workload(PEAK, Nodes::Leader, "purchase --connections 64", BUYING),
     workload("to the leader, 256 connections", Nodes::Leader, "purchase --connections 256", BUYING),
+    workload(
+        "a drop from the studio, 256 connections",
+        Nodes::Leader,
+        "purchase -c 256 --protected --shipping",
+        BUYING,
+    ),
     workload("through 3 nodes, 64 connections", Nodes::All, "purchase --connections 64", BUYING),
     workload("through 3 nodes, 256 connections", Nodes::All, "purchase --connections 256", BUYING),
     Workload {
@@ -127,6 +133,11 @@ fn measure(
     // The duration depends on the number of events.
     if !workload.arguments.starts_with("events") {
         arguments.extend(["--duration", &seconds]);
+    }
+    // Only an operator can create accounts with confirmed addresses.
+    let token_file = cluster.operator_token_file();
+    if workload.arguments.contains("--protected") {
+        arguments.extend(["--token-file", &token_file]);
     }
     let on = folder.path().to_str().context("the path of the temporary folder is not UTF-8")?;
     arguments.extend((workload.arguments == DISK).then_some(on));

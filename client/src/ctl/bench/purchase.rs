@@ -51,6 +51,9 @@ pub struct BenchPurchaseArgs {
     /// --per-customer-limit, the limit is more than can be sold
     #[arg(long)]
     protected: bool,
+    /// Sell from a drop with a shipping rate. With --protected it is like one from the studio
+    #[arg(long, conflicts_with = "pay")]
+    shipping: bool,
     /// Seconds at the start that are not measured [default: 2; 0 with --units and no --duration]
     #[arg(long, value_name = "SECONDS", value_parser = zero_or_seconds)]
     warm_up: Option<Duration>,

@@ -5,6 +5,8 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 
 use futures_util::stream::{self, StreamExt, TryStreamExt};
+use livedrop_proto::rest::Money;
+use livedrop_proto::rest::delivery::Destination;
 use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models::NewDrop;
 
@@ -52,6 +54,10 @@ async fn make_drop(client: &Client, args: &BenchPurchaseArgs) -> Result<String, 
         .maybe_protected(args.protected.then_some(true))
         .hold_seconds(HOLD_SECONDS)
         .build();
+    if args.shipping {
+        let postage = Money { amount: 499, currency: "EUR".to_owned() };
+        drop.ships_to = Some(vec![Destination { country: "DE".to_owned(), postage, tax_percent: None }]);
+    }
     let (creator, _) = create_creator(client).await?;
     if let Some(count) = args.items {
         let item = async |number: u16| {
