@@ -229,6 +229,12 @@ struct OptionFlags {
     /// Let one network or email domain hold any number of units, as for a sale at a venue
     #[arg(long, conflicts_with = "share_per_source")]
     no_share_per_source: bool,
+    /// Apply the limit per card too, without --protected; fixed once the drop opens
+    #[arg(long)]
+    limit_per_card: bool,
+    /// Undo --limit-per-card
+    #[arg(long, conflicts_with = "limit_per_card")]
+    no_limit_per_card: bool,
     /// How long units are held for each new unpaid order
     #[arg(long, value_name = "SECONDS")]
     hold_seconds: Option<u32>,
@@ -252,6 +258,8 @@ impl OptionFlags {
             cart,
             share_per_source,
             no_share_per_source,
+            limit_per_card,
+            no_limit_per_card,
             hold_seconds,
             offer_hours,
             price,
@@ -265,6 +273,7 @@ impl OptionFlags {
             title,
             cart: cart.then_some(true),
             share_per_source: (share_per_source || no_share_per_source).then_some(share_per_source),
+            limit_per_card: (limit_per_card || no_limit_per_card).then_some(limit_per_card),
             message_after_payment,
             pickup: pickup.into_pickup(zone)?,
             hold_seconds,
@@ -530,8 +539,6 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
         drop.share_per_source.map(|applies| ("share per source", if applies { "on" } else { "off" }.to_owned())),
     );
     fields.extend(drop.time_zone.iter().map(|zone| ("time zone", zone.clone())));
-    let edition_field =
-        |item: &Item| ("stock", format!("{}: {UNLIMITED}, {} held, {} sold", item.sku, item.held, item.sold));
     for (index, item) in drop.items.iter().enumerate() {
         let (name, counts) = if drop.is_timed_edition() { edition_field(item) } else { stock_field(item) };
         fields.push((name, counts + &drop.item_details.get(index).map(drop_items::describe).unwrap_or_default()));
@@ -559,11 +566,15 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
 pub fn show_ledger(context: &Context, file: &LedgerFile) -> Result<(), CommandError> {
     let ledger = &file.ledger;
     let mut fields = vec![("drop", ledger.drop_id.clone()), ("up to log entry", ledger.through.to_string())];
-    fields.extend(ledger.items.iter().map(stock_field));
+    fields.extend(ledger.items.iter().map(if file.timed_edition == Some(true) { edition_field } else { stock_field }));
     fields.push(("set aside", ledger.set_aside.to_string()));
     fields.push(("changes", ledger.lines.len().to_string()));
     fields.extend(file.checks.map(|stated| ("checks", checks::describe(stated))));
     Ok(context.output.record(file, fields)?)
+}
+
+fn edition_field(item: &Item) -> (&'static str, String) {
+    ("stock", format!("{}: {UNLIMITED}, {} held, {} sold", item.sku, item.held, item.sold))
 }
 
 fn stock_field(item: &Item) -> (&'static str, String) {

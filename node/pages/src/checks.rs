@@ -10,7 +10,11 @@ pub fn describe(drop: &Drop) -> Option<String> {
     let Some(checks) = drop.checks else {
         return (drop.per_customer_limit > 0).then(|| t("checks-account").to_owned());
     };
-    let counted = if checks.card { t("checks-card") } else { t("checks-mailbox") };
+    let counted = match (checks.mailbox, checks.card) {
+        (true, true) => t("checks-card"),
+        (true, false) => t("checks-mailbox"),
+        (false, _) => t("checks-card-only"),
+    };
     Some(with_notes(checks, &[counted]))
 }
 
@@ -24,8 +28,8 @@ pub fn describe_for_ledger(drop: &Drop) -> Option<String> {
 pub fn describe_for_draw(drop: &Drop) -> String {
     let Some(checks) = drop.checks else { return t("checks-draw-account").to_owned() };
     let card = checks.card.then(|| t("checks-draw-card"));
-    let sentences: Vec<_> =
-        [Some(t("checks-draw-mailbox")), card, Some(t("checks-unverifiable"))].into_iter().flatten().collect();
+    let entries = if checks.mailbox { t("checks-draw-mailbox") } else { t("checks-draw-card-only") };
+    let sentences: Vec<_> = [Some(entries), card, Some(t("checks-unverifiable"))].into_iter().flatten().collect();
     with_notes(checks, &sentences)
 }
 

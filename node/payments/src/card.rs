@@ -1,4 +1,4 @@
-//! Creates a payment of a protected drop. The card's fingerprint is read first and reported as a keyed digest, so the
+//! Creates a payment whose card is limited. The card's fingerprint is read first and reported as a keyed digest, so the
 //! state machine can refuse the card before the payment is confirmed. The fingerprint itself is never stored.
 
 use livedrop_consensus::backend::{Backend, read_state};

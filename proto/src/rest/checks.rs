@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 
 use super::draws::{DrawProof, StockLedger};
 
-/// The `declined` code of a payment whose card has reached the limit of a protected drop.
+/// The `declined` code of a payment whose card has reached the limit of its drop.
 pub const CARD_LIMIT_REACHED: &str = "card_limit_reached";
 
 /// What `per_customer_limit` applies to besides the account. This is the shop's own statement: outsiders cannot verify
@@ -45,6 +45,10 @@ pub struct LedgerFile {
     /// Absent if only accounts were counted. Neither the root nor the statement covers it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checks: Option<DropChecks>,
+    /// `true` if any number of units could be sold; absent otherwise. The lines then count down from 1,000,000,000 for each
+    /// variant: show `sold`, and not `stock` or `available`. Neither the root nor the statement covers it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub timed_edition: Option<bool>,
     #[serde(flatten)]
     pub ledger: StockLedger,
 }

@@ -192,10 +192,14 @@ features! {
     ClockJumps = 5,
     /// A sign-in code that has ended is replaced without a pause.
     CodeReplacement = 5,
+    /// A buyer is told of a withdrawal notice that has their email address and names no purchase.
+    UnmatchedWithdrawals = 5,
     /// The owner of an address inherits no stranger's shipping address, declines or unpaid holds, and stays unsubscribed.
     HandOver = 5,
     /// A creator who is not approved can create a limited number of products.
     ApplicantQuota = 5,
+    /// The limit of a drop that is not protected can apply per card.
+    OpenCardLimits = 5,
     /// An operator can set the time back after the cluster has followed a wrong clock.
     TimeRepair = 5,
     /// Products remember their variants, with prices.
@@ -213,6 +217,14 @@ features! {
     Carts = 5,
     /// Drops have a waiting room, and entrants several choices. Unpaid holds are limited per source and per buyer.
     WaitingRooms = 5,
+    /// Creators get an email about each dispute and each payout.
+    MoneyMails = 5,
+    /// A product takes over the slug of a deleted one, or the former slug of a draft, if that never had a drop.
+    SlugReuse = 5,
+    /// Waiters get an email when what they wait for is scheduled again.
+    RerunMails = 5,
+    /// The cluster orders and keeps the certificate of its public ports.
+    Https = 5,
 }
 
 impl Feature {

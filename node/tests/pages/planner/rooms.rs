@@ -60,6 +60,21 @@ async fn a_scheduled_drop_has_a_waiting_room_and_shares_by_default() {
 }
 
 #[tokio::test]
+async fn the_limit_of_an_open_drop_and_of_its_early_access_applies_per_card() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let early: Fields = &[("access", "early"), ("early", "2"), ("code", "LANTERN")];
+    let typed = [&SIMPLE[..], LATER, early, &[("protection", "open")]].concat();
+    let main = created_drop(&shop, &submit(&mut mira, NEW_DROP, &typed).await).await;
+    let early = shop.get("mira", &format!("/v1/drops/{}", main["early_drop_id"].as_str().unwrap())).await;
+    for drop in [&main, &early] {
+        assert_eq!((&drop["checks"], drop.get("protected")), (&json!({"mailbox": false, "card": true}), None));
+    }
+    let page = Browser::new(&shop).get(&format!("/drops/{}", main["id"].as_str().unwrap())).await.text;
+    assert!(page.contains("The limit applies per account and per payment card."), "{page}");
+}
+
+#[tokio::test]
 async fn early_access_has_shares_but_no_room_and_a_duplicate_keeps_the_choice() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
@@ -140,4 +155,17 @@ async fn the_creator_sees_who_waits_for_each_item_and_adds_stock() {
     let added = submit(&mut mira, &restock, &[("sku", "M"), ("quantity", "4")]).await;
     assert_eq!(added.status, StatusCode::SEE_OTHER, "{}", added.text);
     assert!(mira.get(PAGE).await.text.contains("2 waiting · 5 available"));
+}
+
+#[tokio::test]
+async fn a_variant_can_be_added_after_all_entrants_have_left() {
+    let shop = shop_with_entrants().await;
+    for buyer in ["ada", "ben"] {
+        shop.call(buyer, "DELETE /v1/drops/drp_room/entry", Value::Null).await;
+    }
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let sizes = [("size0", "XS"), ("size1", "S"), ("units1", "3"), ("size2", "M"), ("units2", "4")];
+    let saved = submit(&mut mira, EDITOR, &sizes).await;
+    assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
+    assert_eq!(skus_of(&shop.get("", "/v1/drops/drp_room").await), ["S", "M", "XS"]);
 }

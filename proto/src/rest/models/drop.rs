@@ -104,6 +104,9 @@ pub struct NewDrop {
     /// `true`: `per_customer_limit`, which must be set, also applies per mailbox and per card. This includes
     /// `verified_email`, which alone makes the limit apply per mailbox.
     pub protected: Option<bool>,
+    /// `true`: `per_customer_limit` applies per card although the drop is not protected. Early access takes this from its
+    /// main drop.
+    pub limit_per_card: Option<bool>,
     /// Who gets the units; `first_come` when absent.
     pub mode: Option<DropMode>,
     /// With `mode` `draw`: when entries close, after `starts_at`. The draw comes ten minutes later, before `ends_at`.
@@ -202,6 +205,8 @@ pub struct ChangeDrop {
     pub verified_email: Option<bool>,
     /// `false` also removes `verified_email`, unless the request sets that.
     pub protected: Option<bool>,
+    /// Whether the limit applies per card although the drop is not protected.
+    pub limit_per_card: Option<bool>,
     /// Cannot be removed once somebody has entered.
     pub waiting_room: Option<bool>,
     /// Whether one network or email domain holds at most a tenth of the units unpaid.
@@ -420,6 +425,7 @@ drop_options! {
         cart: bool,
         waiting_room: bool,
         share_per_source: bool,
+        limit_per_card: bool,
     }
     NewDrop also has {
         product_id, starts_at, ends_at, items, stock, per_customer_limit, low_stock_threshold, mode, draw_at,

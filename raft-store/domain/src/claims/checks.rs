@@ -5,9 +5,11 @@ use crate::drops::{Drop, Stage};
 use crate::view::ScanOrder;
 use crate::{DropId, FatalError, View, keys};
 
-/// The checks of a drop that counts its limit per mailbox.
+/// The checks of a drop that counts its limit per mailbox or per card.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Checks {
+    /// Whether the limit also applies per mailbox.
+    pub mailbox: bool,
     /// Whether the limit also applies per card.
     pub card: bool,
     /// Whether the drop has orders or entrants from before the checks began.
@@ -16,8 +18,9 @@ pub struct Checks {
 
 /// The checks that a drop runs or ran. `None` if its limit applies per account only.
 pub fn checks(view: &dyn View, drop: &Drop) -> Result<Option<Checks>, FatalError> {
+    let card = drop.limits_cards() && can_cost_money(drop);
     if !is_active(view, drop)? {
-        return Ok(None);
+        return Ok((card && !drop.limits_mailboxes()).then_some(Checks { mailbox: false, card, is_partial: false }));
     }
     let is_partial = match table::of_drop(view, drop.id)? {
         Some(row) => row.is_partial,
@@ -27,7 +30,7 @@ pub fn checks(view: &dyn View, drop: &Drop) -> Result<Option<Checks>, FatalError
             is_partial => is_partial,
         },
     };
-    Ok(Some(Checks { card: drop.limits_cards() && can_cost_money(drop), is_partial }))
+    Ok(Some(Checks { mailbox: true, card, is_partial }))
 }
 
 fn can_cost_money(drop: &Drop) -> bool {

@@ -6,7 +6,6 @@ use super::{Claims, Digest, DropClaims, Key, Kind, Place, mailbox, retention};
 use crate::drops::{self, Drop};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
-use crate::view::ScanOrder;
 use crate::{DropId, Entry, FatalError, Feature, View, keys};
 
 /// Separates the keys of drops from everything else that is derived from the cluster's secret.
@@ -66,7 +65,7 @@ impl Mailbox {
     pub(crate) fn claim(self, tx: &mut Tx, entry: &Entry, units: u32) -> Box<Claims> {
         self.store_new_row(tx, entry);
         table::put_units(tx, (self.limit_drop, Kind::Mailbox, self.digest), self.units + units);
-        Box::new(Claims { units, mailbox: self.digest, card: None })
+        Box::new(Claims { units, mailbox: Some(self.digest), card: None })
     }
 
     /// The account that last took its place in the draw or the waitlists.
@@ -96,9 +95,27 @@ pub(super) fn new_key(view: &dyn View, limit_drop: DropId) -> Result<Key, FatalE
 
 /// A secret of a drop for one purpose.
 pub(crate) fn derive_key(view: &dyn View, context: &str, drop: DropId) -> Result<[u8; 32], FatalError> {
-    let secret = view.scan(&[keys::MESSAGING_KEYS], &[keys::MESSAGING_KEYS + 1], ScanOrder::Forward, 1)?.pop();
-    let secret = secret.map(|(_, bytes)| bytes).unwrap_or_default();
-    Ok(blake3::Hasher::new_derive_key(context).update(&drop.bytes()).update(&secret).finalize().into())
+    let mut hasher = blake3::Hasher::new_derive_key(context);
+    hasher.update(&drop.bytes());
+    view.read(&[keys::MESSAGING_KEYS], &mut |secret| _ = hasher.update(secret))?;
+    Ok(hasher.finalize().into())
+}
+
+/// Stores the key of a drop that counts only cards, before its first payment.
+pub(crate) fn prepare_cards(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), FatalError> {
+    if table::of_drop(tx, drop.id)?.is_none() {
+        let key = Some(new_key(tx, drop.limit_drop_id())?);
+        table::put_drop(tx, drop.id, &DropClaims { key, is_partial: false, over_at: None });
+        retention::schedule_check(tx, entry, drop.id);
+    }
+    Ok(())
+}
+
+/// What an order with so many units counts against before it has a card, in a drop that counts only cards. `None` once
+/// the drop's digests are being deleted.
+pub(crate) fn without_mailbox(view: &dyn View, drop: DropId, units: u32) -> Result<Option<Box<Claims>>, FatalError> {
+    let has_key = table::of_drop(view, drop)?.is_some_and(|row| row.key.is_some());
+    Ok(has_key.then(|| Box::new(Claims { units, mailbox: None, card: None })))
 }
 
 /// The digest of a card's fingerprint in a drop. `None` if the drop has no key.
@@ -131,7 +148,7 @@ pub(crate) fn claim_more(
     let Some(claims) = claims else { return Ok(true) };
     debug_assert!(claims.card.is_none(), "the card of a declined payment was released");
     let (limit_drop, limit) = limit_of(tx, drop)?;
-    let claim = (limit_drop, Kind::Mailbox, claims.mailbox);
+    let claim = (limit_drop, Kind::Mailbox, claims.mailbox.expect("claims have a mailbox or a card"));
     let units = table::units(tx, claim)?.saturating_add(more);
     if units > limit {
         return Ok(false);
@@ -142,11 +159,17 @@ pub(crate) fn claim_more(
 }
 
 /// Releases the card of an order whose payment was declined.
-pub(crate) fn release_card(tx: &mut Tx, drop: DropId, claims: &mut Option<Box<Claims>>) -> Result<(), FatalError> {
-    let Some(claims) = claims else { return Ok(()) };
+pub(crate) fn release_card(
+    tx: &mut Tx,
+    drop: DropId,
+    order_claims: &mut Option<Box<Claims>>,
+) -> Result<(), FatalError> {
+    let Some(claims) = order_claims else { return Ok(()) };
     let Some(card) = claims.card.take() else { return Ok(()) };
     let (limit_drop, _) = limit_of(tx, drop)?;
-    subtract(tx, (limit_drop, Kind::Card, card), claims.units)
+    subtract(tx, (limit_drop, Kind::Card, card), claims.units)?;
+    order_claims.take_if(|claims| claims.mailbox.is_none());
+    Ok(())
 }
 
 /// Releases `units` of an order from its mailbox and its card, and removes the digests with the last unit.
@@ -158,8 +181,8 @@ pub(crate) fn release(
 ) -> Result<(), FatalError> {
     let Some(claims) = order_claims else { return Ok(()) };
     let (limit_drop, _) = limit_of(tx, drop)?;
-    if !fault_injection::is_active(Bug::ClaimKept) {
-        subtract(tx, (limit_drop, Kind::Mailbox, claims.mailbox), units)?;
+    if let Some(mailbox) = claims.mailbox.filter(|_| !fault_injection::is_active(Bug::ClaimKept)) {
+        subtract(tx, (limit_drop, Kind::Mailbox, mailbox), units)?;
     }
     if let Some(card) = claims.card {
         subtract(tx, (limit_drop, Kind::Card, card), units)?;

@@ -59,7 +59,7 @@ fn accounts_of_one_mailbox_share_the_limit() {
     machine.place(2, 2, 1).expect("one unit is left for the mailbox");
     assert_eq!(machine.place(3, 3, 1), mailbox_limit(3));
     machine.place(3, 4, 3).expect("it is another mailbox");
-    assert_eq!(checks_of(&machine), Some(Checks { card: true, is_partial: false }));
+    assert_eq!(checks_of(&machine), Some(Checks { mailbox: true, card: true, is_partial: false }));
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn a_drop_that_is_live_during_the_upgrade_counts_mailboxes_from_then_on() {
     machine.place(1, 1, 1).expect("it is within the limit");
     assert_eq!((claim_count(&machine), checks_of(&machine)), (0, None));
     machine.activate_latest_version();
-    let partial = Some(Checks { card: false, is_partial: true });
+    let partial = Some(Checks { mailbox: true, card: false, is_partial: true });
     assert_eq!(checks_of(&machine), partial);
     machine.place(2, 2, 1).expect("the earlier order has no claim");
     machine.cancel(1, 1).expect("it is reserved");

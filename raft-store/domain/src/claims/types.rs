@@ -55,8 +55,9 @@ impl fmt::Debug for Key {
 pub struct Claims {
     #[n(0)]
     pub units: u32,
+    /// Absent if the drop counts only cards. The order then has claims only while it has a card. Since state version 5.
     #[n(1)]
-    pub mailbox: Digest,
+    pub mailbox: Option<Digest>,
     /// Absent until a payment is created, and after it was declined.
     #[n(2)]
     pub card: Option<Digest>,

@@ -57,6 +57,7 @@ pub(super) fn link(tx: &mut Tx, entry: &Entry, early: &mut Drop, stock: &Stock) 
     ensure(!super::is_stopped(tx, &before)?, Rejection::TakenDown)?;
     ensure(early.pickup().is_none() || early.pickup() == before.pickup(), Rejection::PickupFixed)?;
     early.options.pickup.clone_from(&before.options.pickup);
+    early.options.limit_per_card = before.options.limit_per_card;
     let mut main = Drop { early_drop_id: Some(early.id), version: entry.index, ..before.clone() };
     extend_main_stock(tx, entry, &mut main, (early, stock), 0)?;
     table::put(tx, &main, Some(&before));
@@ -93,6 +94,7 @@ pub(super) fn follow_edit(
     if edited.main_drop_id.is_some() {
         ensure(fits(edited, &before), Rejection::BadEarlyAccess)?;
         ensure(edited.pickup() == before.pickup(), Rejection::PickupFixed)?;
+        ensure(edited.options.limit_per_card == before.options.limit_per_card, Rejection::BadEarlyAccess)?;
         return extend_main(tx, entry, &before, (edited, stock), 0);
     }
     ensure(edited.is_timed_edition() == before.is_timed_edition(), Rejection::BadEarlyAccess)?;
@@ -102,6 +104,7 @@ pub(super) fn follow_edit(
     let mut early = Drop { per_customer_limit: edited.per_customer_limit, ..before.clone() };
     early.follow_price(unedited, edited);
     early.options.pickup.clone_from(&edited.options.pickup);
+    early.options.limit_per_card = edited.options.limit_per_card;
     super::pickup::ensure_same_place(&early, &before)?;
     if let Some(terms) = &mut early.terms {
         (terms.verified_email, terms.per_card) = edited.protection();
@@ -114,7 +117,8 @@ pub(super) fn follow_edit(
         ensure(early.starts_at < early.ends_at, Rejection::BadEarlyAccess)?;
     } else {
         ensure(new_limit == limit || limit != 0 && new_limit > limit, Rejection::LimitNotRaised { limit })?;
-        ensure(early.protection() == before.protection(), Rejection::BadEarlyAccess)?;
+        let keeps_checks = early.protection() == before.protection() && early.limits_cards() == before.limits_cards();
+        ensure(keeps_checks, Rejection::BadEarlyAccess)?;
     }
     super::room::ensure_entrants_stay(tx, &before, &early, &early_stock)?;
     if early != before {

@@ -196,6 +196,13 @@ drop_options! {
         changes_while_selling: true,
         is_valid: |_| true,
     }
+    /// Whether the limit applies per card although the drop is not protected. Early access has that of its main drop.
+    #[n(10)]
+    limit_per_card: bool {
+        feature: Feature::OpenCardLimits,
+        changes_while_selling: false,
+        is_valid: |_| true,
+    }
 }
 
 /// When an option can be set.

@@ -222,7 +222,7 @@ pub struct SaleTerms {
     /// Who has followed the creator since then may order, too.
     #[n(7)]
     pub followers_since: Option<Timestamp>,
-    /// Whether the limit also applies per card: see [`Drop::limits_cards`]. Absent for `false`. Since state version 4.
+    /// Whether the limit also applies per card: see [`Drop::is_protected`]. Absent for `false`. Since state version 4.
     #[n(8)]
     pub per_card: Option<bool>,
 }
@@ -278,9 +278,14 @@ impl Drop {
         self.per_customer_limit != 0 && self.needs_verified_email()
     }
 
-    /// Whether the limit applies per mailbox and per card. The API calls such a drop protected.
-    pub fn limits_cards(&self) -> bool {
+    /// Whether its terms make the limit apply per mailbox and per card.
+    pub fn is_protected(&self) -> bool {
         self.limits_mailboxes() && self.terms.as_ref().is_some_and(|terms| terms.per_card == Some(true))
+    }
+
+    /// Whether the limit also applies per card.
+    pub fn limits_cards(&self) -> bool {
+        self.is_protected() || self.per_customer_limit != 0 && self.options.limit_per_card.is_some()
     }
 
     /// Whether consecutive purchases write its stock once. Other drops with terms do not, since that would change the

@@ -37,11 +37,11 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
         }
         let has_card = payment
             .is_some_and(|payment| payment.card_check == Some(CardCheck::Passed) && payment.stage != Stage::Declined);
-        if order_claims.card.is_some() != has_card {
+        if order_claims.card.is_some() != has_card || !has_card && order_claims.mailbox.is_none() {
             return violation("the card of an order does not match its payment");
         }
         let card = order_claims.card.map(|card| (Kind::Card, card));
-        for (kind, digest) in card.into_iter().chain([(Kind::Mailbox, order_claims.mailbox)]) {
+        for (kind, digest) in card.into_iter().chain(order_claims.mailbox.map(|mailbox| (Kind::Mailbox, mailbox))) {
             let sum = summed.entry((drop.limit_drop_id(), kind, digest)).or_insert(0);
             *sum += units;
             if *sum > drop.per_customer_limit {

@@ -26,9 +26,14 @@ pub(super) fn offer_limit(tx: &mut Tx, drop: DropId, buyer: AccountId) -> Result
 /// Counts the units of an order against the card that it is being paid with. Returns `false`, and changes nothing, if
 /// that would exceed the limit.
 pub(crate) fn claim_card(tx: &mut Tx, order: &mut Order, card: Digest) -> Result<bool, FatalError> {
-    let Some(order_claims) = &mut order.claims else { return Ok(true) };
-    let is_allowed = claims::claim_card(tx, order.drop_id, order_claims, card)?;
+    let order_claims = match &order.claims {
+        None => claims::without_mailbox(tx, order.drop_id, order.units())?,
+        known => known.clone(),
+    };
+    let Some(mut order_claims) = order_claims else { return Ok(true) };
+    let is_allowed = claims::claim_card(tx, order.drop_id, &mut order_claims, card)?;
     if is_allowed {
+        order.claims = Some(order_claims);
         table::put(tx, order);
     }
     Ok(is_allowed)

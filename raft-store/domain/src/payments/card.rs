@@ -3,17 +3,21 @@
 use super::{CardCheck, Outcome, Payment, Stage, table};
 use crate::orders::Order;
 use crate::transaction::Tx;
-use crate::{Entry, FatalError, drops, orders};
+use crate::{Entry, FatalError, claims, drops, orders};
 
 /// The decline code of a card that has reached the drop's limit.
 pub const CARD_LIMIT_REACHED: &str = "card_limit_reached";
 
 /// The check of a new payment, if its drop has a limit per card.
-pub(super) fn initial_check(tx: &mut Tx, order: &Order) -> Result<Option<CardCheck>, FatalError> {
-    if order.claims.is_none() || order.amount().amount == 0 {
-        return Ok(None);
+pub(super) fn initial_check(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<Option<CardCheck>, FatalError> {
+    let drop = drops::get_cached(tx, order.drop_id)?.filter(|drop| drop.limits_cards() && order.amount().amount > 0);
+    let Some(drop) = drop else { return Ok(None) };
+    if drop.limits_mailboxes() {
+        // An order from before state version 4 has no claims.
+        return Ok(order.claims.is_some().then_some(CardCheck::Pending));
     }
-    Ok(drops::get_cached(tx, order.drop_id)?.filter(|drop| drop.limits_cards()).map(|_| CardCheck::Pending))
+    claims::prepare_cards(tx, entry, &drop)?;
+    Ok(Some(CardCheck::Pending))
 }
 
 /// Claims the card of a payment that was just created, and returns the result to continue with: `Created`, or `Refused`

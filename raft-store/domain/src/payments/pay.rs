@@ -100,7 +100,7 @@ pub(super) fn begin_payment(
         version: entry.index,
         dispute: None,
         units_restocked: None,
-        card_check: card::initial_check(tx, &order)?,
+        card_check: card::initial_check(tx, entry, &order)?,
         declines: before.as_ref().and_then(|before| before.declines),
         settlement,
         hold_on_decline: hold_on_decline.then_some(true),

@@ -16,7 +16,7 @@ use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::{self, money, shipping, values};
 
 pub fn order() -> Order {
-    let claims = Claims { units: 2, mailbox: Digest([0xc1; 16]), card: Some(Digest([0xca; 16])) };
+    let claims = Claims { units: 2, mailbox: Some(Digest([0xc1; 16])), card: Some(Digest([0xca; 16])) };
     Order { claims: Some(Box::new(claims)), ..shipping::sent_order() }
 }
 

@@ -30,6 +30,7 @@ fn waiting_rooms_keep_their_bytes() {
         "drops-with-a-waiting-room.txt",
         vec![("opened", Drop { options, room_closed_at: Some(NOW), ..values::drop() })],
     );
+    check("drop-options-with-a-limit-per-card.txt", vec![("on", DropOptions::default().limit_per_card(Some(true)))]);
     check("shares.txt", vec![("everybody", Shares::Everybody), ("nobody", Shares::Nobody)]);
     let entrant = Entrant { choices: Some(vec![0, 2]), prices: Some(vec![4_999, 900, 0]), ..golden::draws::entrant() };
     check("entrants-with-choices.txt", vec![("in a waiting room", entrant)]);

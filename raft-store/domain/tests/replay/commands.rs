@@ -14,6 +14,7 @@ mod earnings;
 mod follows;
 mod guests;
 mod handles;
+mod https;
 mod members;
 mod messaging;
 mod notices;
@@ -87,6 +88,7 @@ fn modules() -> Vec<(u32, BoxedStrategy<Command>)> {
         (3, drop_defaults::drop_defaults_commands()),
         (3, handles::handle_commands()),
         (2, backups::backup_commands()),
+        (3, https::https_commands()),
         (20, draws::draw_commands()),
         (5, earnings::payout_commands()),
         (8, notices::notice_commands()),
@@ -176,7 +178,7 @@ fn any_schedule() -> impl Strategy<Value = drops::Schedule> {
             8..=11 => drop.options.pickup = Some(Box::new(sales::pickup(if flaw == 8 { 1 } else { 2 }))),
             12..=14 => drop = carts::with_cart(drop),
             15 | 16 => drop.options.waiting_room = Some(flaw == 15),
-            17 => drop.options.shares = Some(drops::Shares::Everybody),
+            17 => drop.options = drop.options.shares(Some(drops::Shares::Everybody)).limit_per_card(Some(true)),
             18 => drop.options.shares = Some(drops::Shares::Nobody),
             _ => {}
         }

@@ -144,7 +144,7 @@ pub async fn proof(
     let get = |view: &dyn View| {
         let Some(drop) = drops::get(view, id)? else { return Ok(None) };
         // A file that was published before the checks began must not change.
-        let checks = checks::load(view, &drop)?.filter(|checks| !checks.partial);
+        let checks = checks::load(view, &drop)?.filter(|checks| checks.mailbox && !checks.partial);
         let Some(terms) = drop.draw else { return Ok(None) };
         Ok(Some((terms, draws::get(view, id)?, drops::stock(view, id)?, checks)))
     };

@@ -72,7 +72,7 @@ async fn no_response_or_export_has_the_digest_of_a_mailbox_or_card() {
     let stored = read_state(&*shop.node.backend, |view| orders::get(view, order.parse().unwrap()));
     let stored = stored.unwrap().value.unwrap();
     let claims = stored.claims.as_ref().unwrap();
-    let spellings = [claims.mailbox.0, claims.card.unwrap().0].map(|digest| {
+    let spellings = [claims.mailbox.unwrap().0, claims.card.unwrap().0].map(|digest| {
         let hex: String = digest.iter().map(|byte| format!("{byte:02x}")).collect();
         [hex, STANDARD_NO_PAD.encode(digest), URL_SAFE_NO_PAD.encode(digest), json!(digest).to_string()]
     });

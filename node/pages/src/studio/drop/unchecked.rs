@@ -16,7 +16,7 @@ use crate::request_context::RequestContext;
 /// How many orders the drop's page looks at, the newest.
 const NEWEST: u32 = 25;
 /// A page of the list ends after this many orders were found, or after this many reads of the API.
-const FOUND_MAX: usize = 10;
+const FOUND_MAX: usize = 50;
 const READS_MAX: usize = 40;
 
 #[derive(Template)]
@@ -34,9 +34,9 @@ fn is_unchecked(order: &Order) -> bool {
     order.card_unchecked == Some(true) && order.status == OrderStatus::Confirmed
 }
 
-/// How many of a protected drop's newest orders are unchecked. `None` for other drops.
+/// How many of a drop's newest orders are unchecked. `None` if it has no limit per card.
 pub(super) async fn count_newest(context: &RequestContext, drop: &Drop) -> Result<Option<usize>, PageError> {
-    if drop.protected != Some(true) {
+    if !drop.checks.is_some_and(|checks| checks.card) {
         return Ok(None);
     }
     let newest = op::ListDropOrders::new(&drop.id).with_query(list::Page::first(NEWEST));

@@ -222,6 +222,7 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
     };
     options.pickup = checker.pickup(&[]);
     options.share_per_source = form.shares(limit).filter(|_| context.api().has_waiting_rooms());
+    options.limit_per_card = (limit > 0 && form.limits_cards() && context.api().has_waiting_rooms()).then_some(true);
     let terms = NewDrop::builder()
         .product_id(cover.and_then(|cover| cover.product_id.as_deref()).unwrap_or(form.get(Field::Product)))
         .maybe_timed_edition(form.has(Field::Edition).then_some(true))

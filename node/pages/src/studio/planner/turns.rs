@@ -24,6 +24,11 @@ impl PlanForm {
         }
     }
 
+    /// Whether a limit applies per card, which costs buyers no step. Only one level of protection says otherwise.
+    pub fn limits_cards(&self) -> bool {
+        !self.is(Field::Protection, "email")
+    }
+
     /// The `share_per_source` of a new drop with this limit.
     pub fn shares(&self, limit: u32) -> Option<bool> {
         if self.has(Field::Venue) { Some(false) } else { (limit > 0 || self.has_room()).then_some(true) }
@@ -38,15 +43,18 @@ pub fn change(change: &mut ChangeDrop, form: &PlanForm, current: &PlanForm, drop
     let has_room = keeps_room || form.has_room();
     change.waiting_room = (has_room != had_room).then_some(has_room);
     let gains_limit = drop.per_customer_limit == 0 && change.per_customer_limit.is_some_and(|limit| limit > 0);
+    let changes_checks = (gains_limit || change.protected.is_some()) && drop.main_drop_id.is_none();
+    change.limit_per_card = changes_checks.then_some(form.limits_cards());
     let needs_shares = (gains_limit || has_room && !had_room) && drop.share_per_source.is_none();
     let is_venue = form.has(Field::Venue);
     change.share_per_source = (needs_shares || is_venue != current.has(Field::Venue)).then_some(!is_venue);
 }
 
 /// Moves new items behind those of a drop with entrants, whose choices are positions. A new variant's row is next to its
-/// product's.
-pub fn append_new_items(items: &mut [NewDropItem], drop: &Drop) {
-    if drop.waiting_room.as_ref().is_some_and(|room| room.entrants > 0) {
-        items.sort_by_cached_key(|item| drop.items.iter().all(|known| known.sku != item.sku));
-    }
+/// product's. Returns whether any has moved.
+pub fn append_new_items(items: &mut [NewDropItem], drop: &Drop) -> bool {
+    let is_new = |item: &NewDropItem| drop.items.iter().all(|known| known.sku != item.sku);
+    let has_moved = !items.is_sorted_by_key(is_new);
+    items.sort_by_cached_key(is_new);
+    has_moved
 }

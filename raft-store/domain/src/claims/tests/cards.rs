@@ -1,10 +1,10 @@
-use super::{claim_count, mailbox_limit, protected, shop};
-use crate::claims::card_digest;
+use super::{checks_of, claim_count, mailbox_limit, protected, shop};
+use crate::claims::{Checks, RETENTION_MS, card_digest};
 use crate::drops::{self, Schedule};
 use crate::orders::{Order, Status};
 use crate::payments::{self, CARD_LIMIT_REACHED, CardCheck, Outcome, Payment, PaymentTerms, Stage};
-use crate::state_machine::testing::{Machine, drop, payment_terms};
-use crate::{DropId, OrderId, orders};
+use crate::state_machine::testing::{Machine, change_status, drop, payment_terms};
+use crate::{DAY_MS, DropId, OrderId, orders};
 
 /// Starts a payment that keeps the hold after a decline, and reports its card.
 pub(super) fn pay_with(machine: &mut Machine, order: u128, card: &str) -> (Order, Payment) {
@@ -52,6 +52,35 @@ fn a_declined_card_is_released_once_it_can_no_longer_be_charged() {
 }
 
 #[test]
+fn an_open_drop_can_count_cards_without_mailboxes() {
+    let options = drops::DropOptions::default().limit_per_card(Some(true));
+    let mut machine = shop(5, Schedule { terms: None, options, ..protected(9, 1) });
+    assert_eq!(checks_of(&machine), Some(Checks { mailbox: false, card: true, is_partial: false }));
+    for buyer in 1..=3 {
+        assert_eq!(machine.place(buyer, buyer, 1).map(|_| claim_count(&machine)), Ok(0), "one mailbox has all three");
+    }
+    assert_eq!(pay_with(&mut machine, 1, "visa").1.stage, Stage::Confirming);
+    let (order, payment) = pay_with(&mut machine, 2, "visa");
+    assert_eq!((order.claims, payment.decline_code.as_deref()), (None, Some(CARD_LIMIT_REACHED)));
+
+    machine.report(1, Outcome::Declined { code: "card_declined".into() }).expect("the attempt is current");
+    machine.report(1, Outcome::Canceled).expect("the attempt is current");
+    assert_eq!((machine.order(1).claims, claim_count(&machine)), (None, 0));
+    pay_with(&mut machine, 2, "visa");
+    machine.report(2, Outcome::Succeeded).expect("the attempt is current");
+    refund(&mut machine, 2, None, true);
+    assert_eq!(pay_with(&mut machine, 3, "visa").1.stage, Stage::Confirming);
+    machine.report(3, Outcome::Succeeded).expect("the attempt is current");
+
+    machine.run(drops::Command::End(change_status())).expect("it is live");
+    for wait in [DAY_MS, RETENTION_MS] {
+        machine.now = machine.now.after_ms(wait);
+        machine.settle(1_000);
+    }
+    assert_eq!((machine.order(3).claims, claim_count(&machine)), (None, 0));
+}
+
+#[test]
 fn a_card_without_a_fingerprint_passes_marked() {
     let mut machine = shop(4, protected(9, 1));
     let (order, payment) = machine.paid(1, 4, 1);
@@ -89,5 +118,5 @@ fn digests_differ_between_drops_and_are_not_printed() {
         card_digest(&machine.view, drop(1).drop_id, "visa").ok()
     );
     let printed = format!("{:?}", machine.order(1).claims);
-    assert_eq!(printed, "Some(Claims { units: 1, mailbox: Digest(..), card: None })");
+    assert_eq!(printed, "Some(Claims { units: 1, mailbox: Some(Digest(..)), card: None })");
 }

@@ -42,5 +42,5 @@ fn no_digest_outlives_the_retention_of_its_drop() {
     }
     assert!(all_due(&machine.view).expect("in-memory reads do not fail").is_empty());
     assert_eq!(machine.order(1).version, version);
-    assert_eq!(checks_of(&machine), Some(Checks { card: true, is_partial: false }));
+    assert_eq!(checks_of(&machine), Some(Checks { mailbox: true, card: true, is_partial: false }));
 }

@@ -10,7 +10,9 @@ use crate::rest::problem::Problem;
 /// The checks of a drop. Reads nothing unless it has a limit and needs a confirmed email address.
 pub fn load(view: &dyn View, drop: &Drop) -> Result<Option<DropChecks>, FatalError> {
     let checks = claims::checks(view, drop)?;
-    Ok(checks.map(|checks| DropChecks::builder().mailbox(true).card(checks.card).partial(checks.is_partial).build()))
+    Ok(checks.map(|checks| {
+        DropChecks::builder().mailbox(checks.mailbox).card(checks.card).partial(checks.is_partial).build()
+    }))
 }
 
 /// Rejects a request to protect a drop that will have no limit.

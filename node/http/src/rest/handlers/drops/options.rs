@@ -46,6 +46,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         cart,
         waiting_room,
         share_per_source,
+        limit_per_card,
     } = given;
     let hold_ms = checked_ms(validator, hold_seconds, ApiOptions::HOLD_SECONDS, "/hold_seconds");
     let offer_ms = checked_ms(validator, offer_seconds, ApiOptions::OFFER_SECONDS, "/offer_seconds");
@@ -62,6 +63,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         item_terms: None,
         waiting_room,
         shares: share_per_source.map(|applies| if applies { Shares::Everybody } else { Shares::Nobody }),
+        limit_per_card,
     };
     // Older nodes could not decode the command.
     for rule in options.rules() {
@@ -93,6 +95,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         item_terms: _,
         waiting_room,
         shares,
+        limit_per_card,
     } = &drop.options;
     let terms = drop.terms.as_deref();
     ApiOptions {
@@ -103,7 +106,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         tax_percent: terms.and_then(|terms| terms.tax_rate).map(format_percent),
         seller: terms.and_then(|terms| terms.seller.clone()),
         verified_email: drop.needs_verified_email().then_some(true),
-        protected: drop.limits_cards().then_some(true),
+        protected: drop.is_protected().then_some(true),
         // Only its digest is stored.
         access_code: None,
         followers_since: terms.and_then(|terms| terms.followers_since).map(format::time),
@@ -115,6 +118,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         cart: *cart,
         waiting_room: *waiting_room,
         share_per_source: shares.map(|shares| shares == Shares::Everybody),
+        limit_per_card: *limit_per_card,
     }
 }
 
@@ -151,6 +155,8 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
         // Needs the entrants: see `waiting_room::shape`.
         waiting_room: _,
         share_per_source,
+        // The response has `checks`.
+        limit_per_card: _,
     } = to_api(drop);
     response.share_per_source = share_per_source.or((drop.share_rule() == ShareRule::Everybody).then_some(true));
     response.title = title;
