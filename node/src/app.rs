@@ -5,6 +5,8 @@
 
 mod access;
 mod background;
+pub(crate) mod members_file;
+mod public_ports;
 mod runtimes;
 pub(crate) mod secrets;
 pub(crate) mod settings;
@@ -35,12 +37,14 @@ use livedrop_consensus::propose::Proposer;
 use livedrop_consensus::raft::{self, Consensus, JoinError, StartError, StartParams};
 use livedrop_consensus::readiness::{Check, Readiness};
 use livedrop_consensus::telemetry::{Telemetry, otlp, statsd};
+use livedrop_consensus::tls::PublicTls;
 use livedrop_http::auth::RelyingParty;
 use livedrop_http::event_streams::{self, Hub};
 use livedrop_http::limits::ClusterLimiter;
 use livedrop_http::rest::{self, AppState};
 use livedrop_payments::worker::PaymentWorker;
 use livedrop_payments::{GatewaySetting, Gateways, StripeWebhooks};
+use livedrop_workers::acme::CertificateWorker;
 use livedrop_workers::doctor::{self, Doctor};
 use livedrop_workers::draws::{self, Beacon};
 use livedrop_workers::mail::{MailWorker, Mailer};
@@ -125,6 +129,7 @@ async fn serve(
     // The peer listener comes first: a starting node must be able to answer the hello of other nodes.
     let peer_listener = listen(config.peer.listen)?;
     let http_listener = listen(config.http.listen)?;
+    let public_ports = public_ports::PublicPorts::bind(config)?;
     let (peer_tls, http_tls) = access::certificates(config)?;
     if let Some(tls) = peer_tls.clone() {
         consensus_runtime.spawn(tls.run(stop.clone()));
@@ -228,6 +233,10 @@ async fn serve(
     tokio::spawn(payment_worker.run(consensus.leadership(), reader.clone(), stop.clone()));
     let retention = address_retention::run(address_keys.clone(), backend.clone(), consensus.leadership(), stop.clone());
     tokio::spawn(retention);
+    let public_tls = PublicTls::default();
+    if let Some(worker) = CertificateWorker::open(config, backend.clone(), address_keys.clone(), public_tls.clone())? {
+        tokio::spawn(worker.run(consensus.leadership(), stop.clone()));
+    }
     let picture_worker = PictureWorker::new(backend.clone(), pictures.clone());
     tokio::spawn(picture_worker.run(consensus.leadership(), stop.clone()));
     let sender = settings::webhook_sender(config)?;
@@ -266,6 +275,7 @@ async fn serve(
         mailer: mailer.clone(),
         peer_tls,
         http_tls: http_tls.clone(),
+        public_tls: public_tls.clone(),
         public_url: public_url.clone(),
         legal_pages: branding.pages(),
     };
@@ -318,13 +328,21 @@ async fn serve(
     }
     let http_stop = CancellationToken::new();
     let http_service = Arc::new(state.service(settings::http_limits(config)));
-    let mut http_served = tokio::spawn(rest::server::serve(
-        http_listener,
-        http_tls,
-        http_service,
-        settings::http_timeouts(config),
-        http_stop.clone(),
-    ));
+    let timeouts = settings::http_timeouts(config);
+    let private =
+        rest::server::serve(http_listener, http_tls, http_service.clone(), timeouts.clone(), http_stop.clone());
+    let public_stop = http_stop.clone();
+    let public = async move {
+        let Some(ports) = public_ports else { return Ok(()) };
+        ports.serve(public_tls, &http_service, &timeouts, &public_stop).await
+    };
+    let mut http_served = tokio::spawn(async move {
+        let private = async {
+            private.await;
+            Ok(())
+        };
+        tokio::try_join!(private, public).map(drop)
+    });
     tracing::info!(node = config.node.id, http = %config.http.listen, peer = %config.peer.listen, "serving");
     tokio::spawn(systemd::run_watchdog([Handle::current(), consensus_runtime.handle().clone()]));
     let ready = state.clone();
@@ -333,7 +351,7 @@ async fn serve(
     }));
 
     let removed = tokio::select! {
-        served = &mut http_served => return served.context("serving HTTP"),
+        served = &mut http_served => return served.context("serving HTTP")?,
         served = &mut peers_served => {
             served.context("serving the other nodes")?.context("serving the other nodes")?;
             anyhow::bail!("the listener for the other nodes has ended");

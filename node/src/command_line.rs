@@ -18,7 +18,7 @@ use crate::app::secrets::{self, Problems};
 use crate::app::settings;
 use crate::service_user::{self, ServiceUser};
 use crate::supervise::{EXIT_CONFIGURATION, EXIT_DATA_REFUSED, EXIT_REMOVED};
-use crate::{app, completions, demo, init, offline, supervise};
+use crate::{app, completions, demo, grow, init, offline, supervise};
 use livedrop_consensus::join::JoinSetupError;
 use livedrop_consensus::members::NodeRemoved;
 use livedrop_consensus::raft::{JoinError, StartError};
@@ -56,9 +56,15 @@ struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Set up a public shop with one node: configuration, secrets, certificates and a Caddyfile. Asks for the values
-    /// that no flag gives, and overwrites nothing
+    /// Set up a public shop with one node: configuration, secrets, certificates and, without --https, a Caddyfile.
+    /// Asks for the values that no flag gives, and overwrites nothing
     Init(Box<init::Options>),
+    /// Add this machine to a shop with an invitation from `livedropctl member invite`: fetch the configuration and the
+    /// secrets, start the node, and wait until it votes
+    Join(grow::join::Options),
+    /// The work of `livedropctl member invite`
+    #[command(hide = true)]
+    Invite(grow::invite::Options),
     /// Check a configuration: print all errors at once (exit code 2), or the configuration with all defaults
     Check(NodeArguments),
     /// Create the data directory of a node of a new cluster from a backup; the node must be stopped
@@ -224,6 +230,8 @@ pub fn main() -> ExitCode {
     match arguments.command {
         None => serve(&arguments.node),
         Some(Command::Init(options)) => exit_code(init::run(&options)),
+        Some(Command::Join(options)) => exit_code(grow::join::run(&options)),
+        Some(Command::Invite(options)) => exit_code(grow::invite::run(&options)),
         Some(Command::Check(node)) => check(&node),
         Some(Command::Restore { restore, node }) => {
             run_offline(node.load(), |config| offline::restore(config, &restore, &mut std::io::stdout()).map(|()| true))

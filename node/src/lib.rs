@@ -1,12 +1,13 @@
 //! The server: one node of a cluster.
 //!
 //! This crate wires a node together ([`app`]) from `livedrop-consensus`, `livedrop-workers` and `livedrop-http`, and
-//! contains the program's other commands: `init`, the demo cluster and the offline tools for a data directory.
+//! contains the program's other commands: `init`, `join`, the demo cluster and the offline tools for a data directory.
 
 pub mod app;
 pub mod command_line;
 pub mod completions;
 pub mod demo;
+pub mod grow;
 pub mod init;
 pub mod offline;
 mod service_user;

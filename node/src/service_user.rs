@@ -1,6 +1,6 @@
 //! The user of the package's service. `check` becomes that user, because root can read files that the node cannot.
 
-use std::os::unix::fs::MetadataExt;
+use std::os::unix::fs::{MetadataExt, chown};
 use std::path::Path;
 use std::{fs, io};
 
@@ -37,6 +37,11 @@ impl ServiceUser {
         Some(ServiceUser { user: ids.next()?.parse().ok()?, group: ids.next()?.parse().ok()?, other_groups })
     }
 
+    /// Makes this user the owner of a file or directory.
+    pub fn take(&self, path: &Path) -> io::Result<()> {
+        chown(path, Some(self.user), Some(self.group))
+    }
+
     /// Makes the calling thread this user, permanently.
     pub fn assume(&self) -> io::Result<()> {
         let groups: Vec<Gid> = self.other_groups.iter().copied().map(Gid::from_raw).collect();
@@ -48,7 +53,7 @@ impl ServiceUser {
 
 #[cfg(test)]
 mod tests {
-    use std::os::unix::fs::{PermissionsExt, chown};
+    use std::os::unix::fs::PermissionsExt;
 
     use super::*;
 

@@ -11,6 +11,7 @@ mod crowds;
 mod demo;
 mod doctor;
 mod draws;
+mod growing;
 mod health;
 mod load;
 mod membership;

@@ -9,7 +9,7 @@ use super::error::{CommandError, ErrorContext, Exit};
 use super::options::GlobalArgs;
 use super::output::Output;
 use super::session::{self, StoredSession};
-use super::text_file;
+use super::{local_node, text_file};
 use crate::peer_client::Certificates;
 use crate::{Client, Endpoint, Error};
 
@@ -24,6 +24,8 @@ pub struct Context {
     pub certificates: Option<Certificates>,
     /// The folder of the certificate authority, when the user has an own certificate.
     pub certificates_folder: Option<PathBuf>,
+    /// Without the other members, which may have joined after `login`.
+    named_endpoints: Vec<Endpoint>,
     /// From the flags, in the order in which they are tried.
     tokens: Vec<String>,
     session_file: Option<PathBuf>,
@@ -37,7 +39,9 @@ impl Context {
             tokens.push(read_token(file)?);
         }
         let agent = concat!("livedropctl/", env!("CARGO_PKG_VERSION"));
-        let mut client = Client::with_timeout(global.endpoints, global.timeout).with_agent(agent);
+        let named_endpoints = global.endpoints.all().to_vec();
+        let endpoints = local_node::with_other_members(global.endpoints, global.members_file.as_deref());
+        let mut client = Client::with_timeout(endpoints, global.timeout).with_agent(agent);
         let authority = global.authority.as_deref().map(read_authority).transpose()?;
         if let Some((pem, file)) = authority.as_deref().zip(global.authority.as_deref()) {
             client = client.believing(pem).map_err(|error| not_certificates(file, error.to_string()))?;
@@ -55,6 +59,7 @@ impl Context {
             output: Output(global.output),
             yes: global.yes,
             timeout: global.timeout,
+            named_endpoints,
             tokens,
             session_file: global.session_file.or_else(session::default_path),
             refreshing: tokio::sync::Mutex::new(()),
@@ -189,7 +194,7 @@ impl Context {
     pub fn stored_session(&self) -> Result<Option<StoredSession>, CommandError> {
         let Some(path) = &self.session_file else { return Ok(None) };
         let ours = |session: &StoredSession| {
-            self.client.endpoints().iter().all(|one| session.endpoints.contains(&one.to_string()))
+            self.named_endpoints.iter().all(|one| session.endpoints.contains(&one.to_string()))
         };
         Ok(session::load(path)?.filter(ours))
     }

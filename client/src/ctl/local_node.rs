@@ -1,10 +1,11 @@
 //! Defaults for the global flags on a machine that `livedropd init` has set up, so that `sudo livedropctl` needs none.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use super::error::{CommandError, Exit};
 use super::options::GlobalArgs;
 use super::session;
+use crate::{Endpoint, Endpoints};
 
 const FILE: &str = "/etc/livedrop/livedropctl.env";
 
@@ -24,6 +25,7 @@ fn apply(text: &str, global: &mut GlobalArgs) -> Result<(), CommandError> {
         let advice = "correct LIVEDROPCTL_ENDPOINTS there, or use --endpoints";
         CommandError::new(Exit::Usage, format!("{FILE} cannot be used"), format!("{error}"), advice)
     })?;
+    global.members_file = global.members_file.take().or_else(|| value("LIVEDROPCTL_MEMBERS_FILE").map(PathBuf::from));
     if global.authority.is_none() {
         global.authority = value("LIVEDROPCTL_AUTHORITY").map(PathBuf::from);
         global.certificate = value("LIVEDROPCTL_CERTIFICATE").map(PathBuf::from);
@@ -41,4 +43,35 @@ fn has_session(global: &GlobalArgs, endpoints: &str) -> bool {
     let path = global.session_file.clone().or_else(session::default_path);
     let session = path.and_then(|path| session::load(&path).ok().flatten());
     session.is_some_and(|session| endpoints.split(',').all(|one| session.endpoints.iter().any(|known| known == one)))
+}
+
+/// The endpoints, followed by the other nodes in a node's list of members. The list is ignored if it is missing, as before
+/// the node's first start, or if the endpoints are of another cluster.
+pub fn with_other_members(endpoints: Endpoints, file: Option<&Path>) -> Endpoints {
+    let text = file.and_then(|file| std::fs::read_to_string(file).ok()).unwrap_or_default();
+    let members: Vec<Endpoint> = text.lines().filter_map(|line| line.parse().ok()).collect();
+    let given = endpoints.all();
+    if !given.iter().all(|endpoint| members.contains(endpoint)) {
+        return endpoints;
+    }
+    let others = members.into_iter().filter(|member| !given.contains(member) && !member.is_plain());
+    Endpoints::new(given.iter().cloned().chain(others).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn other_members_are_added_only_for_the_same_cluster_and_with_tls() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&file, "https://10.0.0.1:8080\nhttps://10.0.0.2:8080\nhttp://10.0.0.3:8080\n").unwrap();
+        let tried = |given: &str, file: &Path| {
+            let endpoints = with_other_members(given.parse().unwrap(), Some(file));
+            endpoints.all().iter().map(ToString::to_string).collect::<Vec<_>>().join(" ")
+        };
+        assert_eq!(tried("https://10.0.0.2:8080", file.path()), "https://10.0.0.2:8080 https://10.0.0.1:8080");
+        assert_eq!(tried("https://other.example", file.path()), "https://other.example");
+        assert_eq!(tried("https://10.0.0.2:8080", &file.path().join("missing")), "https://10.0.0.2:8080");
+    }
 }

@@ -84,7 +84,7 @@ pub fn set_version(version: &'static str) {
 
 /// Parses the arguments and runs the command.
 pub fn main() -> ExitCode {
-    let (cli, matches) =
+    let (mut cli, matches) =
         match tree().try_get_matches().and_then(|matches| Ok((Cli::from_arg_matches(&matches)?, matches))) {
             Ok(parsed) => parsed,
             Err(error) => {
@@ -94,6 +94,11 @@ pub fn main() -> ExitCode {
             }
         };
     let has_endpoints = matches.value_source("endpoints") != Some(ValueSource::DefaultValue);
+    // The environment's list must not redirect a command that names its nodes.
+    let is_flag = |name| matches.value_source(name) == Some(ValueSource::CommandLine);
+    if is_flag("endpoints") && !is_flag("members_file") {
+        cli.global.members_file = None;
+    }
     let runtime =
         tokio::runtime::Builder::new_current_thread().enable_all().build().expect("the runtime can be started");
     // Boxed, so that the runtime's code is compiled for one future type only.
@@ -153,7 +158,7 @@ async fn run(mut cli: Cli, has_endpoints: bool) -> Result<Exit, CommandError> {
         Command::Earnings(command) => earnings::run(&context, command).await,
         Command::Clock(command) => clock::run(&context, command).await,
         Command::Key(command) => key::run(&context, command).await,
-        Command::Cert(command) => cert::run(&context, command),
+        Command::Cert(command) => cert::run(&context, command).await,
         Command::Member(args) => member::run(&context, args).await,
         Command::Leader(args) => member::run_leader(&context, args).await,
         Command::Backup(args) => backup::run(&context, args).await,

@@ -45,6 +45,9 @@ pub struct GlobalArgs {
         default_value = "http://127.0.0.1:8081,http://127.0.0.1:8082,http://127.0.0.1:8083"
     )]
     pub endpoints: Endpoints,
+    /// The file `members` in a node's data directory; if --endpoints names only nodes in it, the others are tried too
+    #[arg(long, env = "LIVEDROPCTL_MEMBERS_FILE", global = true, value_name = "FILE")]
+    pub members_file: Option<PathBuf>,
     /// The format of standard output: a table, or the JSON of the REST API
     #[arg(short, long, env = "LIVEDROPCTL_OUTPUT", global = true, value_name = "FORMAT", default_value = "table")]
     pub output: Format,
@@ -209,7 +212,7 @@ pub enum Command {
     Snapshot(snapshot::SnapshotArgs),
     /// List the audit log or verify its integrity (operators)
     Audit(audit::AuditArgs),
-    /// Create and show the certificates of nodes and operators
+    /// Create and show the certificates of nodes and operators, or renew the public one
     #[command(subcommand)]
     Cert(cert::Command),
     /// Benchmark a cluster
@@ -231,6 +234,7 @@ pub enum Command {
 impl Command {
     pub fn contacts_nodes(&self) -> bool {
         match self {
+            Command::Cert(cert::Command::Renew) => true,
             Command::Cert(_)
             | Command::Completions { .. }
             | Command::Man { .. }

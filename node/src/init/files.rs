@@ -4,19 +4,21 @@ use std::path::Path;
 
 use anyhow::Context;
 use livedrop_certificates::{CertificateAuthority, CertificateFiles, Role, Validity};
+use livedrop_config::LETS_ENCRYPT;
 use livedrop_consensus::clock;
 use livedrop_http::rest::OPERATOR_TOKEN_FILE;
 
 use super::answers::Answers;
+use super::https::Https;
 use super::layout::Layout;
 use super::new_files::{NewFiles, Readers};
 use crate::app::settings;
 
 const CADDYFILE: &str = include_str!("../../../cluster-config/edge/Caddyfile");
 /// Nothing renews these certificates automatically, and a shop must not stop because one was forgotten.
-const CERTIFICATE_DAYS: u32 = 3650;
+pub(crate) const CERTIFICATE_DAYS: u32 = 3650;
 /// The name in the certificate with which `livedropctl` operates the cluster from this machine.
-const OPERATOR: &str = "local";
+pub(crate) const OPERATOR: &str = "local";
 
 pub(super) fn write_all(files: &mut NewFiles, layout: &Layout, answers: &Answers) -> anyhow::Result<()> {
     write_certificates(files, layout, answers)?;
@@ -24,10 +26,16 @@ pub(super) fn write_all(files: &mut NewFiles, layout: &Layout, answers: &Answers
     if let Some(source) = &answers.pages {
         copy_pages(files, source, &layout.pages())?;
     }
-    files.create(&layout.client_settings(), &client_settings(layout, answers), Readers::Service)?;
-    files.create(&layout.caddyfile(), &caddyfile(layout, answers), Readers::Everybody)?;
-    if let Some(path) = layout.caddy_drop_in() {
-        files.create(&path, &caddy_drop_in(layout), Readers::Everybody)?;
+    files.create(&layout.client_settings(), &client_settings(layout, &answers.node_url()), Readers::Service)?;
+    if let Some(https) = &answers.https {
+        if let Some(roots) = &https.authority {
+            files.create(&layout.acme_authority(), roots, Readers::Service)?;
+        }
+    } else {
+        files.create(&layout.caddyfile(), &caddyfile(layout, answers), Readers::Everybody)?;
+        if let Some(path) = layout.caddy_drop_in() {
+            files.create(&path, &caddy_drop_in(layout), Readers::Everybody)?;
+        }
     }
     // Last, so that no node starts with a part of the files after a power failure.
     files.create(&layout.config(), &config(layout, answers), Readers::Service)
@@ -90,11 +98,16 @@ fn quoted_path(path: &Path) -> String {
 }
 
 fn config(layout: &Layout, answers: &Answers) -> String {
-    let Answers { domain, http, peer, .. } = answers;
+    let Answers { domain, peer, .. } = answers;
     let certificate = |name: &str| quoted_path(&layout.certificates().join(name));
-    // The proxy connects from the address that it connects to, or from 127.0.0.1.
-    let mut proxies = vec![quoted("127.0.0.1"), quoted(&http.ip().to_string())];
-    proxies.dedup();
+    let node_pair = format!("certificate = {}\nkey = {}\n", certificate("node-{id}.pem"), certificate("node-{id}.key"));
+    let front = match &answers.https {
+        Some(https) if answers.has_private_tls() => {
+            format!("\n[http.tls]\n{node_pair}{}", https_section(layout, https))
+        }
+        Some(https) => https_section(layout, https),
+        None => proxy_options(answers),
+    };
     let pages = match answers.pages {
         Some(_) => format!("pages = {}", quoted_path(&layout.pages())),
         None => format!("#pages = {}", quoted_path(&layout.pages())),
@@ -106,24 +119,18 @@ fn config(layout: &Layout, answers: &Answers) -> String {
 [cluster]
 # The id is recorded in the data directory at the first start and cannot change afterwards.
 id = "{cluster}"
-# Add further nodes with `livedropctl member add`, not here.
-members = [{{ id = 1, peer = "{peer}", http = "http://{http}" }}]
+# Add further nodes with `livedropctl member invite`, not here.
+members = [{{ id = 1, peer = "{peer}", http = "{node_url}" }}]
 
 [node]
 data_dir = {data}
 
 [http]
 public_url = "https://{domain}"
-# Only these proxies may report a client's IP address.
-trusted_proxies = [{proxies}]
-# Allows plain HTTP between the proxy and the nodes in a private network.
-insecure_beyond_loopback = {is_shared}
-
+{front}
 [peer.tls]
 authority = {authority}
-certificate = {node_certificate}
-key = {node_key}
-
+{node_pair}
 [shop]
 name = {name}
 contact = {contact}
@@ -141,16 +148,41 @@ public_followers = false
 {mail}"#,
         cluster = answers.cluster_id,
         data = quoted_path(&layout.data()),
-        proxies = proxies.join(", "),
-        is_shared = !http.ip().is_loopback(),
+        node_url = answers.node_url(),
         authority = certificate("authority.pem"),
-        node_certificate = certificate("node-{id}.pem"),
-        node_key = certificate("node-{id}.key"),
         name = quoted(&answers.name),
         contact = quoted(&answers.contact),
         payments = payments_section(layout, answers),
         mail = mail_section(layout, answers),
     )
+}
+
+fn proxy_options(answers: &Answers) -> String {
+    let address = answers.http.ip();
+    // The proxy connects from the address that it connects to, or from 127.0.0.1.
+    let mut proxies = vec![quoted("127.0.0.1"), quoted(&address.to_string())];
+    proxies.dedup();
+    format!(
+        "# Only these proxies may report a client's IP address.\ntrusted_proxies = [{}]\n\
+         # Allows plain HTTP between the proxy and the nodes in a private network.\ninsecure_beyond_loopback = {}\n",
+        proxies.join(", "),
+        !address.is_loopback(),
+    )
+}
+
+fn https_section(layout: &Layout, https: &Https) -> String {
+    let mut section = format!(
+        "\n[https]\n# The public ports. The cluster orders and renews their certificate, under the terms of the CA.\n\
+         listen = \"{}\"\nredirect_listen = \"{}\"\n",
+        https.listen, https.redirect_listen
+    );
+    if https.directory != LETS_ENCRYPT {
+        section += &format!("acme_directory = {}\n", quoted(&https.directory));
+    }
+    if https.authority.is_some() {
+        section += &format!("acme_authority = {}\n", quoted_path(&layout.acme_authority()));
+    }
+    section
 }
 
 fn payments_section(layout: &Layout, answers: &Answers) -> String {
@@ -182,11 +214,10 @@ fn mail_section(layout: &Layout, answers: &Answers) -> String {
 }
 
 /// Shells, systemd and `livedropctl` all read this format.
-fn client_settings(layout: &Layout, answers: &Answers) -> String {
+pub(crate) fn client_settings(layout: &Layout, url: &str) -> String {
     format!(
-        "# How livedropctl reaches this machine's node as an operator.\nLIVEDROPCTL_ENDPOINTS='http://{}'\n\
+        "# How livedropctl reaches this machine's node as an operator.\nLIVEDROPCTL_ENDPOINTS='{url}'\n\
          LIVEDROPCTL_AUTHORITY='{}'\nLIVEDROPCTL_CERTIFICATE='{}'\nLIVEDROPCTL_TOKEN_FILE='{}'\n",
-        answers.http,
         layout.certificates().join("authority.pem").display(),
         layout.certificates().join(format!("operator-{OPERATOR}.pem")).display(),
         layout.data().join(OPERATOR_TOKEN_FILE).display(),
@@ -202,7 +233,7 @@ fn caddyfile(layout: &Layout, answers: &Answers) -> String {
     }
 }
 
-fn caddy_drop_in(layout: &Layout) -> String {
+pub(crate) fn caddy_drop_in(layout: &Layout) -> String {
     let config = format!("--config {} --adapter caddyfile", layout.caddyfile().display());
     format!(
         "# Written by `livedropd init`: Caddy loads the shop's site, which imports /etc/caddy/Caddyfile.\n[Service]\n\

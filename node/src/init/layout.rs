@@ -7,14 +7,14 @@ use anyhow::Context;
 
 use super::UsageError;
 
-const PACKAGE_CONFIG_DIR: &str = "/etc/livedrop";
+pub(crate) const PACKAGE_CONFIG_DIR: &str = "/etc/livedrop";
 const PACKAGE_DATA_DIR: &str = "/var/lib/livedrop";
 /// Caddy's user cannot read `/etc/livedrop`, and Debian's own Caddyfile must stay as it is.
 const PACKAGE_CADDYFILE: &str = "/etc/caddy/livedrop.caddyfile";
 const CADDY_DROP_IN: &str = "/etc/systemd/system/caddy.service.d/livedrop.conf";
 
 /// All paths are absolute and valid UTF-8.
-pub(super) struct Layout {
+pub(crate) struct Layout {
     directory: PathBuf,
     /// The group through which the package's service reads files of root. `None` outside the package.
     pub service_group: Option<u32>,
@@ -58,6 +58,7 @@ impl Layout {
             self.stripe_key(),
             self.webhook_secrets(),
             self.mail_password(),
+            self.acme_authority(),
             self.caddyfile(),
         ];
         let existing = paths.into_iter().chain(self.caddy_drop_in()).filter(|path| path.symlink_metadata().is_ok());
@@ -103,6 +104,10 @@ impl Layout {
 
     pub fn mail_password(&self) -> PathBuf {
         self.directory.join("mail-password")
+    }
+
+    pub fn acme_authority(&self) -> PathBuf {
+        self.directory.join("acme-authority.pem")
     }
 
     pub fn data(&self) -> PathBuf {

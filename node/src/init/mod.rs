@@ -1,10 +1,13 @@
 //! `livedropd init`: writes the configuration of a public shop with one node.
 
 mod answers;
+mod dns;
 mod domain;
-mod files;
-mod layout;
-mod new_files;
+pub(crate) mod files;
+mod https;
+pub(crate) mod layout;
+pub(crate) mod new_files;
+mod ports;
 mod terminal;
 
 use std::io::Write;
@@ -16,6 +19,7 @@ use livedrop_config::{ConfigErrors, Flags, NodeConfig};
 
 use crate::app::{secrets, settings};
 use answers::Answers;
+use https::HttpsOptions;
 use layout::Layout;
 use new_files::NewFiles;
 use terminal::Terminal;
@@ -26,6 +30,8 @@ pub struct Options {
     /// The shop's domain, such as shop.example
     #[arg(value_parser = domain::parse)]
     domain: String,
+    #[command(flatten)]
+    https: HttpsOptions,
     /// The shop's name [default: the domain]
     #[arg(long)]
     name: Option<String>,
@@ -59,10 +65,11 @@ pub struct Options {
     /// A file with the password for the relay, which is copied
     #[arg(long, value_name = "FILE", requires = "mail_user")]
     mail_password_file: Option<PathBuf>,
-    /// The IP address to listen on. With an address in a private network, other nodes can join without a restart
-    #[arg(long, value_name = "IP", default_value = "127.0.0.1", value_parser = parse_private_address)]
+    /// The IP address for livedropctl, a proxy and other nodes. With --https and an address in a private network,
+    /// other nodes can join without a restart
+    #[arg(long, value_name = "IP", default_value = "127.0.0.1", value_parser = crate::grow::address::parse_private)]
     address: IpAddr,
-    /// The port for the proxy and livedropctl
+    /// The port for livedropctl, metrics and a proxy
     #[arg(long, value_name = "PORT", default_value_t = 8080, value_parser = clap::value_parser!(u16).range(1..))]
     http_port: u16,
     /// The port for other nodes
@@ -83,53 +90,48 @@ pub struct Options {
 /// An error that the user corrects by running the command differently (exit code 2).
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
-pub struct UsageError(String);
-
-/// The proxy reaches the node without TLS, so the node must not listen on a public address.
-fn parse_private_address(text: &str) -> Result<IpAddr, String> {
-    let address: IpAddr = text.parse().map_err(|_| "this is not an IP address")?;
-    let is_private = match address {
-        // 100.64.0.0/10 is the shared address space, which overlay networks use.
-        IpAddr::V4(address) => address.is_private() || matches!(address.octets(), [100, 64..=127, ..]),
-        IpAddr::V6(address) => address.is_unique_local(),
-    };
-    if is_private || address.is_loopback() {
-        Ok(address)
-    } else {
-        Err("use an address in a private network, such as 10.0.0.1: the proxy reaches the node without TLS".to_owned())
-    }
-}
+pub struct UsageError(pub(crate) String);
 
 /// Asks for what is missing, writes and checks the files, and prints the next steps. After an error no file is left.
 pub fn run(options: &Options) -> anyhow::Result<()> {
-    let (layout, answers, paths) = create(options).context("no files were created")?;
+    let (paths, next_steps) = create(options).context("no files were created")?;
     let mut out = std::io::stdout();
     // The files are complete, so a closed pipe is no error.
     let _ = writeln!(out, "Created:");
     for path in paths {
         let _ = writeln!(out, "  {}", path.display());
     }
-    let _ = write!(out, "\n{}", next_steps(&layout, &answers));
+    let _ = write!(out, "\n{next_steps}");
     Ok(())
 }
 
-fn create(options: &Options) -> anyhow::Result<(Layout, Answers, Vec<PathBuf>)> {
+/// Returns the new files and what to do next.
+fn create(options: &Options) -> anyhow::Result<(Vec<PathBuf>, String)> {
     if options.http_port == options.peer_port {
         return Err(UsageError("--http-port and --peer-port must differ".to_owned()).into());
     }
     let layout = Layout::choose(options.dir.as_deref(), &options.domain)?;
     layout.require_unused()?;
+    let https = options.https.validate()?;
+    let may_listen = https.as_ref().map_or(Ok(true), |https| ports::require_free(options, https))?;
+    let dns_note = https.as_ref().and_then(|_| dns::note(&options.domain));
     let terminal = Terminal::open().filter(|_| !options.no_input);
-    let answers = Answers::collect(options, terminal.as_ref())?;
+    let answers = Answers::collect(options, https, terminal.as_ref())?;
 
     let mut created = NewFiles::new(layout.service_group);
     files::write_all(&mut created, &layout, &answers)?;
     check(&layout)?;
-    Ok((layout, answers, created.keep()))
+    let permission_note = (!may_listen).then_some(
+        "This user may not listen on ports 80 and 443. Allow it with `sudo setcap cap_net_bind_service=+ep` and the \
+         path of livedropd.",
+    );
+    let notes = shop_notes(&answers).into_iter().chain(permission_note).map(str::to_owned).chain(dns_note);
+    let notes: String = notes.map(|note| format!("Note: {note}\n")).collect();
+    Ok((created.keep(), next_steps(&layout, &answers) + &notes))
 }
 
 /// Loads the files as a starting node does.
-fn check(layout: &Layout) -> Result<(), ConfigErrors> {
+pub(crate) fn check(layout: &Layout) -> Result<(), ConfigErrors> {
     let config = NodeConfig::load(Some(&layout.config()), std::iter::empty(), Flags::default())?;
     livedrop_consensus::tls::check(&config)?;
     secrets::check(&config)?;
@@ -138,18 +140,34 @@ fn check(layout: &Layout) -> Result<(), ConfigErrors> {
 }
 
 fn next_steps(layout: &Layout, answers: &Answers) -> String {
+    let needs_caddy = answers.https.is_none();
     let account = "livedropctl account create --role operator --email you@example.com";
     let steps = if layout.is_package() {
-        let install = if layout::is_caddy_installed() { "" } else { "  sudo apt install caddy\n" };
-        format!("{install}  sudo systemctl enable --now livedropd\n  sudo systemctl restart caddy\n  sudo {account}\n")
+        vec![
+            (needs_caddy && !layout::is_caddy_installed(), "sudo apt install caddy".to_owned()),
+            (true, "sudo systemctl enable --now livedropd".to_owned()),
+            (needs_caddy, "sudo systemctl restart caddy".to_owned()),
+            (true, format!("sudo {account}")),
+        ]
     } else {
-        format!(
-            "  livedropd --config '{}' &\n  caddy start --config '{}'\n  set -a; . '{}'; set +a\n  {account}\n",
-            layout.config().display(),
-            layout.caddyfile().display(),
-            layout.client_settings().display(),
-        )
+        vec![
+            (true, format!("livedropd --config '{}' &", layout.config().display())),
+            (needs_caddy, format!("caddy start --config '{}'", layout.caddyfile().display())),
+            (true, format!("set -a; . '{}'; set +a", layout.client_settings().display())),
+            (true, account.to_owned()),
+        ]
     };
+    let steps: String = steps.iter().filter(|(applies, _)| *applies).map(|(_, step)| format!("  {step}\n")).collect();
+    let terms = answers.https.as_ref().map(|https| https.terms() + "\n").unwrap_or_default();
+    format!(
+        "{terms}Start the shop and create the first operator account:\n{steps}\nThen sign in at https://{}/ops. \
+         Schedule backups before you sell, and run `livedropctl doctor`.\n",
+        answers.domain
+    )
+}
+
+/// What keeps the shop from selling for real.
+fn shop_notes(answers: &Answers) -> Vec<&'static str> {
     let stripe = answers.stripe.as_ref();
     let notes = [
         (stripe.is_none(), "Payments are simulated: anybody can order without paying."),
@@ -161,11 +179,5 @@ fn next_steps(layout: &Layout, answers: &Answers) -> String {
         (answers.mail.is_none(), "Without a relay, the shop sends no receipts or sign-in codes."),
         (answers.pages.is_none(), "The shop has no terms, privacy policy or legal notice yet (shop.pages)."),
     ];
-    let notes: String =
-        notes.iter().filter(|(applies, _)| *applies).map(|(_, note)| format!("Note: {note}\n")).collect();
-    format!(
-        "Start the shop and create the first operator account:\n{steps}\nThen sign in at https://{}/ops. Schedule \
-         backups before you sell, and run `livedropctl doctor`.\n{notes}",
-        answers.domain
-    )
+    notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note).collect()
 }

@@ -9,7 +9,7 @@ use anyhow::Context;
 
 /// Who may read a file, besides its owner.
 #[derive(Clone, Copy)]
-pub(super) enum Readers {
+pub(crate) enum Readers {
     Owner,
     /// The node's user, through the service's group.
     Service,
@@ -17,7 +17,7 @@ pub(super) enum Readers {
 }
 
 /// Removes what it has created when it is dropped, unless [`NewFiles::keep`] was called.
-pub(super) struct NewFiles {
+pub(crate) struct NewFiles {
     service_group: Option<u32>,
     files: Vec<PathBuf>,
     directories: Vec<PathBuf>,
@@ -30,8 +30,13 @@ impl NewFiles {
     }
 
     /// Creates a file durably, with its missing parent directories. Fails if it exists, even as a symbolic link.
-    pub fn create(&mut self, path: &Path, content: &str, readers: Readers) -> anyhow::Result<()> {
-        self.try_create(path, content, readers).with_context(|| format!("creating {}", path.display()))
+    pub fn create<T: AsRef<[u8]> + ?Sized>(
+        &mut self,
+        path: &Path,
+        content: &T,
+        readers: Readers,
+    ) -> anyhow::Result<()> {
+        self.try_create(path, content.as_ref(), readers).with_context(|| format!("creating {}", path.display()))
     }
 
     /// The paths of the files.
@@ -40,12 +45,12 @@ impl NewFiles {
         std::mem::take(&mut self.files)
     }
 
-    fn try_create(&mut self, path: &Path, content: &str, readers: Readers) -> io::Result<()> {
+    fn try_create(&mut self, path: &Path, content: &[u8], readers: Readers) -> io::Result<()> {
         self.create_parents(path, readers)?;
         let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(path)?;
         self.files.push(path.to_owned());
         self.set_access(&file, readers, 0o644)?;
-        file.write_all(content.as_bytes())?;
+        file.write_all(content)?;
         file.sync_all()?;
         sync_parent(path)
     }

@@ -2,6 +2,7 @@
 
 mod change;
 mod health;
+mod invite;
 mod operation;
 mod start_command;
 
@@ -31,6 +32,11 @@ pub struct MemberArgs {
 enum Command {
     /// List the members as seen by the leader, and pending invitations
     List,
+    /// Invite a machine to a shop that `livedropd init` has set up (as root, on any of its machines)
+    ///
+    /// Prints a command for the new machine, and waits until its node votes. The invitation works once. A single node
+    /// first moves to the machine's private address, with TLS, and restarts if that changes anything.
+    Invite(invite::InviteArgs),
     /// Add a node: invite it, wait until it has started and caught up, then make it a voter
     Add(change::AddArgs),
     /// Make a learner a voter
@@ -66,6 +72,7 @@ pub async fn run(context: &Context, args: MemberArgs) -> Result<Exit, CommandErr
     let MemberArgs { reach, command } = args;
     match command {
         Command::List => list(context, &reach).await,
+        Command::Invite(args) => invite::run(context, args),
         Command::Add(args) => change::add(context, &reach, args).await,
         Command::Promote(args) => change::promote(context, &reach, args).await,
         Command::Remove(args) => change::remove(context, &reach, args).await,
