@@ -181,7 +181,9 @@ fn initialize(
     create_databases: impl FnOnce(&Path, &Path) -> Result<(), StoreError>,
 ) -> Result<[u8; 16], StoreError> {
     let making = path.join("MAKING");
-    let is_known = |name: &str| matches!(name, "LOCK" | "BALLAST" | "lost+found") || name.ends_with(".tmp");
+    // A machine that joins a shop gets its operator token before the node's first start.
+    let is_known =
+        |name: &str| matches!(name, "LOCK" | "BALLAST" | "lost+found" | "operator.token") || name.ends_with(".tmp");
     if making.exists() {
         // Without an identity this node has never answered a request.
         for name in file_names(path)?.iter().filter(|name| matches!(name.as_str(), "log" | "state-1" | "snapshots")) {
