@@ -97,9 +97,9 @@ impl Cluster {
     /// Removes a node or revokes its token, unless it votes.
     pub async fn discard(&self, node: u64) -> Result<Discarded, OperateError> {
         retry(async || match self.members_now().await?.iter().find(|member| member.id == node) {
-            None => Ok(Discarded::Gone),
             Some(member) if votes(member) => Ok(Discarded::Votes),
-            Some(_) => match self.try_change(&Change::Remove(node), &mut Progress(None)).await {
+            // A node that has just used its token is not listed until it is a learner.
+            _ => match self.try_change(&Change::Remove(node), &mut Progress(None)).await {
                 // The other command has revoked the token meanwhile.
                 Err(error) if error.code() == Code::NotFound => Ok(Discarded::Gone),
                 removed => removed.map(|()| Discarded::Gone),

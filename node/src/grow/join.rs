@@ -239,12 +239,9 @@ impl Joining<'_> {
     async fn catch_up(&mut self) -> anyhow::Result<pb::Member> {
         let (node, began) = (self.received.shop.node, Instant::now());
         let member = loop {
-            if let Ok(members) = self.cluster.members_now().await {
-                match members.into_iter().find(|member| member.id == node) {
-                    Some(member) if has_joined(&member) => break member,
-                    Some(_) => {}
-                    None => bail!("node {node} was removed from the cluster"),
-                }
+            let members = self.cluster.members_now().await.unwrap_or_default();
+            if let Some(member) = members.into_iter().find(|member| member.id == node && has_joined(member)) {
+                break member;
             }
             self.service.require_running().await?;
             ensure!(began.elapsed() < REGISTER_TIMEOUT, "the node has not reached the cluster. {}", self.service.log());
