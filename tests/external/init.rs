@@ -1,7 +1,8 @@
-//! `livedropd init`: its files and errors, its Caddyfile in a real Caddy, and its node growing to three.
+//! `livedropd init`: its files and errors, its own HTTPS, its Caddyfile in a real Caddy, and its node growing to three.
 
 use std::fs::{self, File};
 use std::io::{BufRead, BufReader, Write};
+use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -29,6 +30,8 @@ pub fn tests() -> Vec<Trial> {
     vec![
         external_test("init_writes_a_safe_configuration_and_overwrites_nothing", None, writes_a_safe_configuration),
         external_test("init_names_bad_input_and_leaves_no_files", None, names_bad_input),
+        external_test("init_with_https_writes_no_caddyfile_and_names_the_terms", None, configures_https),
+        external_test("init_with_https_finds_used_ports_and_bad_input_before_it_writes", None, checks_https_input),
         external_test("init_asks_on_a_terminal_until_an_answer_is_valid", script, asks_on_a_terminal),
         external_test("init_serves_https_with_hsts_and_event_streams_through_caddy", caddy(), serves_through_caddy),
         external_test("init_keeps_metrics_inside_with_caddy", caddy(), caddy_hides_metrics),
@@ -75,6 +78,15 @@ impl Workspace {
     fn init(&self, arguments: &str) -> Command {
         let (http, peer) = (self.ports.port(0), self.ports.port(1));
         self.livedropd(&format!("init --dir shop --http-port {http} --peer-port {peer} {arguments}"))
+    }
+
+    /// The name is never looked up in DNS.
+    fn init_with_https(&self, arguments: &str) -> Command {
+        let (secure, plain) = (self.ports.port(2), self.ports.port(3));
+        self.init(&format!(
+            "shop.localhost --contact help@shop.example --sandbox --https --https-listen 127.0.0.1:{secure} \
+             --redirect-listen 127.0.0.1:{plain} {arguments}"
+        ))
     }
 
     /// With the settings that `init` wrote for it.
@@ -198,6 +210,63 @@ async fn names_bad_input() {
     assert_eq!(fs::read_dir(shop.path("")).unwrap().count(), 1);
     assert_eq!(shop.read("pages/10-terms.md"), "# Other terms\n");
     successful_output(shop.init(&format!("{SANDBOX} --pages shop/pages")).output());
+}
+
+async fn configures_https() {
+    let shop = Workspace::new();
+    let printed = successful_output(shop.init_with_https("").output());
+    assert!(printed.contains("you accept that CA's terms: https://letsencrypt.org/"), "{printed}");
+    assert!(printed.contains("shop.localhost resolves to loopback"), "{printed}");
+    assert!(!printed.to_lowercase().contains("caddy") && !shop.path("Caddyfile").exists(), "{printed}");
+    let checked = shop.livedropd("check --config shop/livedrop.toml").output();
+    assert_eq!(String::from_utf8_lossy(&checked.as_ref().unwrap().stderr), "", "there are no warnings");
+    let effective = successful_output(checked);
+    let listen = format!(r#"listen = "127.0.0.1:{}""#, shop.ports.port(2));
+    assert!(effective.contains(&listen) && effective.contains("trusted_proxies = []"), "{effective}");
+
+    let private = Workspace::new();
+    let roots = shop.path("certificates/authority.pem");
+    let mut init = private.init_with_https("--acme-directory https://ca.localhost/dir --acme-authority");
+    assert!(successful_output(init.arg(&roots).output()).contains("from https://ca.localhost/dir"));
+    assert_eq!(private.read("acme-authority.pem"), shop.read("certificates/authority.pem"));
+    let config = private.read("livedrop.toml");
+    assert!(config.contains("https://ca.localhost/dir") && config.contains("shop/acme-authority.pem"), "{config}");
+}
+
+async fn checks_https_input() {
+    let shop = Workspace::new();
+    let refusal = |command: &mut Command| {
+        let message = failure(command, 2);
+        assert!(!shop.path("").exists(), "{command:?}");
+        message
+    };
+    for port in (0..4).map(|index| shop.ports.port(index)) {
+        let _other_program = TcpListener::bind(("127.0.0.1", port)).unwrap();
+        let message = refusal(&mut shop.init_with_https(""));
+        assert!(message.contains(&format!("port {port} is in use")), "{message}");
+    }
+    fs::write(shop.folder.path().join("ca.key"), "-----BEGIN PRIVATE KEY-----\n").unwrap();
+    let private = "--acme-directory https://ca.localhost/dir --acme-authority";
+    for (arguments, expected) in [
+        ("--acme-directory http://ca.localhost/dir".to_owned(), "--acme-directory: "),
+        ("--acme-authority ca.key".to_owned(), "--acme-directory"),
+        (format!("{private} missing.pem"), "cannot be read"),
+        (format!("{private} webhook"), "no certificate"),
+        (format!("{private} ca.key"), "private key"),
+        (format!("{private} /dev/zero"), "too long"),
+    ] {
+        let message = refusal(&mut shop.init_with_https(&arguments));
+        assert!(message.contains(expected), "{arguments}: {message}");
+    }
+    let local = "shop.localhost --contact help@shop.example --sandbox";
+    for (arguments, expected) in [
+        ("--acme-directory https://ca.localhost/dir".to_owned(), "--https"),
+        ("--https --https-listen 443".to_owned(), "an IP address and a port"),
+        (format!("--https --https-listen 127.0.0.1:{}", shop.ports.port(0)), "must differ"),
+    ] {
+        let message = refusal(&mut shop.init(&format!("{local} {arguments}")));
+        assert!(message.contains(expected), "{arguments}: {message}");
+    }
 }
 
 async fn asks_on_a_terminal() {

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use livedrop_config::{Flags, NodeConfig};
 
+use super::https::Https;
 use super::terminal::Terminal;
 use super::{Options, UsageError};
 use crate::app::{secrets, settings};
@@ -19,6 +20,8 @@ pub(super) struct Answers {
     pub cluster_id: String,
     pub http: SocketAddr,
     pub peer: SocketAddr,
+    /// `None` for a shop behind Caddy.
+    pub https: Option<Https>,
     pub name: String,
     pub contact: String,
     /// The directory with the legal pages.
@@ -48,7 +51,7 @@ impl Stripe {
 }
 
 impl Answers {
-    pub fn collect(options: &Options, terminal: Option<&Terminal>) -> anyhow::Result<Self> {
+    pub fn collect(options: &Options, https: Option<Https>, terminal: Option<&Terminal>) -> anyhow::Result<Self> {
         let domain = &options.domain;
         let name = Question::new("--name", "Shop name", options.name.clone())
             .or_default(domain)
@@ -65,9 +68,20 @@ impl Answers {
             pages: pages.map(PathBuf::from),
             stripe: if options.sandbox { None } else { Some(collect_stripe(options, terminal)?) },
             mail: collect_mail(options, terminal, &name)?,
+            https,
             name,
             contact,
         })
+    }
+
+    /// Whether the private port uses the node's certificate, as it does on all nodes of a shop that has grown.
+    pub fn has_private_tls(&self) -> bool {
+        self.https.is_some() && !self.http.ip().is_loopback()
+    }
+
+    /// The URL of the private port.
+    pub fn node_url(&self) -> String {
+        format!("{}://{}", if self.has_private_tls() { "https" } else { "http" }, self.http)
     }
 }
 
@@ -204,7 +218,7 @@ fn read_secret(file: &Path) -> Result<String, String> {
 }
 
 /// Validates one option as a node does.
-fn check_option(path: &str, value: &str) -> Result<(), String> {
+pub(super) fn check_option(path: &str, value: &str) -> Result<(), String> {
     const OTHER_OPTIONS: &str = r#"
         cluster = { id = "shop", members = [{ id = 1, peer = "127.0.0.1:9090", http = "http://127.0.0.1:8080" }] }
         mail = { server = "smtp://127.0.0.1:25", from = "orders@shop.example" }
