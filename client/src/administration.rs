@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use livedrop_proto::rest::List;
-use livedrop_proto::rest::accounts::{Account, Role};
+use livedrop_proto::rest::accounts::{Account, NewEmail, Role};
 use livedrop_proto::rest::admin::{
     AdminAccount, AdminCreateAccount, ConfirmTime, Happened, NodeStatus, ReadHash, SetPassword, SetRole, SigningKey,
     SigningKeys, StateHash, TimeConfirmed,
@@ -39,6 +39,12 @@ impl Client {
     pub async fn set_password(&self, id: &str, password: &str) -> Result<(), Error> {
         let body = SetPassword { password: password.to_owned() };
         self.execute_no_content(Call::new(op::SetPassword::new(id, body))).await
+    }
+
+    /// Replaces an account's unconfirmed email address, ends its sessions and sends its receipts again.
+    pub async fn correct_email_of(&self, id: &str, email: &str) -> Result<AdminAccount, Error> {
+        let body = NewEmail { email: email.to_owned() };
+        Ok(self.execute(Call::new(op::CorrectAnyEmail::new(id, body))).await?.body)
     }
 
     /// Ends all sessions of an account.
@@ -85,6 +91,11 @@ impl Client {
     /// if they differ.
     pub async fn confirm_time(&self, time: &str) -> Result<TimeConfirmed, Error> {
         Ok(self.execute(Call::new(op::ConfirmTime::new(ConfirmTime::new(time)))).await?.body)
+    }
+
+    /// Has the leader order a new certificate for the public ports. [`doctor`](Self::doctor) shows the outcome.
+    pub async fn renew_certificate(&self) -> Result<(), Error> {
+        self.execute_no_content(Call::new(op::RenewCertificate::new())).await
     }
 
     /// Starts or stops draining the node that answers: a draining node reports that it is not ready.

@@ -175,7 +175,14 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "The {{ $labels.certificate }} certificate of {{ $labels.instance }} ({{ $labels.port }}) expires in {{ $value | humanizeDuration }}"
-          action: "`livedropctl cert` creates a new one; the node loads it without a restart"
+          action: "for the port https, `livedropctl doctor` shows the renewal; otherwise `livedropctl cert` creates a new one, which needs no restart"
+      - alert: LivedropRenewalFails
+        expr: max(livedrop_https_renewal_failures) > 0
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The cluster gets no new certificate for its public ports"
+          action: "`livedropctl doctor` says why; after the fix, `livedropctl cert renew` tries again"
       - alert: LivedropBackupFailed
         expr: max(livedrop_backup_failed) == 1
         for: 5m

@@ -166,3 +166,18 @@ tests:
               action: "schedule backups: docs/operators/backups.md"
       - {eval_time: 65m, alertname: LivedropBackupOverdue, exp_alerts: []}
       - {eval_time: 75m, alertname: LivedropBackupMissing, exp_alerts: []}
+  - name: a renewal alerts when its first retries have failed too
+    interval: 1m
+    input_series:
+      - series: 'livedrop_https_renewal_failures{instance="a"}'
+        values: 1 2x3 3x15 4x19 0x9
+    alert_rule_test:
+      - {eval_time: 25m, alertname: LivedropRenewalFails, exp_alerts: []}
+      - eval_time: 35m
+        alertname: LivedropRenewalFails
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: "The cluster gets no new certificate for its public ports"
+              action: "`livedropctl doctor` says why; after the fix, `livedropctl cert renew` tries again"
+      - {eval_time: 45m, alertname: LivedropRenewalFails, exp_alerts: []}

@@ -397,10 +397,11 @@ fn a_file_in_another_encoding_is_named_as_one() {
 
 #[test]
 fn public_ports_need_a_domain_and_ports_of_their_own() {
-    let domain = |url: &str, https: &str| {
+    let domain = |url: &str, https: &str| -> Result<Option<String>, Vec<String>> {
         let text = format!("{ONE_MEMBER}[http]\npublic_url = \"{url}\"\n[https]\n{https}");
-        let paths = |errors: livedrop_config::ConfigErrors| errors.0.into_iter().map(|error| error.path).collect();
-        load(&text, &[], Flags::default()).map(|config| config.https_domain()).map_err(paths)
+        let config = NodeConfig::parse(Some(("shop.toml", &text)), std::iter::empty(), Flags::default());
+        let paths = config.as_ref().map_err(|errors| errors.0.iter().map(|error| error.path.clone()).collect());
+        paths.map(NodeConfig::https_domain)
     };
     let on = "listen = \"[::]:443\"\n";
     assert_eq!(domain("https://Shop.example:8443", on), Ok(Some("shop.example".to_owned())));

@@ -5,6 +5,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a panic fails the test")]
 
+mod acme;
 mod autoscale;
 mod browser;
 mod clients;
@@ -32,6 +33,7 @@ use livedrop_harness::rng::SeededRng;
 
 fn main() -> ExitCode {
     let tests = [
+        acme::tests(),
         autoscale::tests(),
         browser::tests(),
         clients::tests(),

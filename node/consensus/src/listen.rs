@@ -7,7 +7,7 @@ use tokio::net::{TcpListener, TcpSocket};
 
 /// Listen backlog; the system may limit it (`net.core.somaxconn`). When a drop opens, thousands of connections arrive
 /// at once, and one that does not fit is retried a second later.
-const BACKLOG: u32 = 4_096;
+pub const BACKLOG: u32 = 4_096;
 
 /// Listens on an address. Must be called within a runtime.
 pub fn listen(address: SocketAddr) -> anyhow::Result<TcpListener> {

@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use hyper_rustls::ConfigBuilderExt;
 use reqwest::redirect::Policy;
-use reqwest::{Client, ClientBuilder};
+use reqwest::{Certificate, Client, ClientBuilder};
 use rustls::ClientConfig;
 
 /// TLS that trusts the system's certificate authorities. These are read once for all clients, because it takes several
@@ -20,12 +20,26 @@ pub fn tls() -> Result<ClientConfig, rustls::Error> {
 
 /// A client that follows no redirects, because requests carry secrets, and uses no proxy.
 pub fn builder() -> ClientBuilder {
-    let client = Client::builder().redirect(Policy::none()).no_proxy();
+    let client = direct();
     match tls() {
         Ok(config) => client.tls_backend_preconfigured(config),
         // `build` reads the certificates itself, and returns the error.
         Err(_) => client,
     }
+}
+
+/// As [`builder`], but if there are `roots`, it trusts these in place of the system's.
+pub fn builder_trusting(roots: Vec<Certificate>) -> ClientBuilder {
+    if roots.is_empty() { builder() } else { direct().tls_certs_only(roots) }
+}
+
+/// As [`builder`], and it also trusts `roots`.
+pub fn builder_also_trusting(roots: Vec<Certificate>) -> ClientBuilder {
+    if roots.is_empty() { builder() } else { direct().tls_certs_merge(roots) }
+}
+
+fn direct() -> ClientBuilder {
+    Client::builder().redirect(Policy::none()).no_proxy()
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@
 use std::io;
 
 use livedrop_config::{ConfigError, ConfigErrors, NodeConfig, Origin};
-use livedrop_workers::{cdn, mail, pictures};
+use livedrop_workers::{acme, cdn, mail, pictures};
 
 /// Errors: each option whose file cannot be used.
 pub(crate) fn check(config: &NodeConfig) -> Result<(), ConfigErrors> {
@@ -31,6 +31,7 @@ pub(crate) fn problems(config: &NodeConfig) -> Problems {
         ("mail.password_file", mail::Mailer::check(&config.mail)),
         ("pictures.s3_keys_file", pictures::read_keys(&config.pictures).map(drop)),
         ("cdn.token_file", cdn::open(&config.cdn).map(drop)),
+        ("https.acme_authority", acme::read_authority(&config.https).map(drop)),
     ];
     let mut found = Problems { unreadable: Vec::new(), wrong: Vec::new() };
     for (path, checked) in files {

@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::settings;
 
 /// Whole sections, and single options.
-const SHARED: [&str; 13] = [
+const SHARED: [&str; 16] = [
     "payments",
     "delivery",
     "mail",
@@ -21,6 +21,9 @@ const SHARED: [&str; 13] = [
     "pictures",
     "cdn",
     "http.public_url",
+    "https.listen",
+    "https.acme_directory",
+    "https.hsts_seconds",
     "audit.keep_days",
     "clock.deletion_delay_ms",
     "events.keep_entries",
@@ -49,6 +52,10 @@ pub(super) fn meanings(config: &NodeConfig) -> BTreeMap<String, Vec<u8>> {
 
 /// A file that cannot be read counts as empty: the node does not start if it needs the file.
 fn meaning(config: &NodeConfig, path: &str, value: &Value) -> Vec<u8> {
+    // The address is the machine's, but a leader without one would renew no certificate.
+    if path == "https.listen" {
+        return vec![config.https.is_on().into()];
+    }
     let Some(text) = value.as_str() else { return value.to_string().into_bytes() };
     let meaning = match path {
         "shop.logo" => return fs::read(text).unwrap_or_default(),

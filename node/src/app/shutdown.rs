@@ -20,7 +20,7 @@ pub(super) struct RunningNode {
     pub state: AppState,
     pub consensus: Consensus,
     pub feed: Arc<Hub>,
-    pub http_served: JoinHandle<()>,
+    pub http_served: JoinHandle<anyhow::Result<()>>,
     pub http_stop: CancellationToken,
     pub peers_served: JoinHandle<Result<(), tonic::transport::Error>>,
     pub stop: CancellationToken,

@@ -2,6 +2,7 @@
 //! purging, pictures, the beacon of draws and the search index. Each follows the event log or polls for due work; none is
 //! part of the latency of a purchase.
 
+pub mod acme;
 pub mod address_retention;
 mod announcements;
 pub mod cdn;

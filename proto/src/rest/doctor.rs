@@ -78,7 +78,7 @@ pub struct SelfTestReport {
 pub struct Finding {
     /// One of `lost_sales`, `gateway`, `keys`, `webhook`, `wallets`, `sellers`, `relay`, `public_url`, `proxy`,
     /// `public_certificate`, `http_certificate`, `peer_certificate`, `clock`, `disk`, `legal_pages`, `backup` and
-    /// `cluster`, or a step of the self-test. More may be added.
+    /// `cluster`; with `[https]` also `dns`, `ports` and `renewal`; or a step of the self-test. More may be added.
     #[schema(example = "public_url")]
     pub check: String,
     /// The name of the check for people.

@@ -349,6 +349,8 @@ pub const LAST_INVITER: u8 = 0xf2;
 
 /// The results of scheduled backups: one row.
 pub const BACKUP_STATUS: u8 = 0xf8;
+/// The certificate of the public ports, and the order of the next one: one row.
+pub const HTTPS: u8 = 0xfa;
 
 /// Rows that end with their account: their keys begin with its id.
 pub const OF_ACCOUNT: [u8; 17] = [

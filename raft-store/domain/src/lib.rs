@@ -27,6 +27,7 @@ pub mod event_log;
 pub mod fault_injection;
 pub mod follows;
 pub mod handles;
+pub mod https;
 mod id;
 mod idempotency;
 mod index_progress;

@@ -4,8 +4,8 @@
 use minicbor::{Decode, Encode};
 
 use crate::{
-    AccountId, accounts, backups, cdn, connect, draws, drop_defaults, drops, earnings, follows, handles, members,
-    messaging, notifications, orders, payments, pictures, products, profiles, reports, sandbox, scheduler,
+    AccountId, accounts, backups, cdn, connect, draws, drop_defaults, drops, earnings, follows, handles, https,
+    members, messaging, notifications, orders, payments, pictures, products, profiles, reports, sandbox, scheduler,
     seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
 };
 
@@ -164,6 +164,9 @@ pub enum Command {
     /// Since state version 4.
     #[n(51)]
     Backups(#[n(0)] backups::Command),
+    /// Since state version 5.
+    #[n(60)]
+    Https(#[n(0)] https::Command),
 }
 
 /// The reply to a successful command.
@@ -231,6 +234,9 @@ pub enum Reply {
     /// Since state version 4.
     #[n(51)]
     Backups(#[n(0)] backups::Reply),
+    /// Since state version 5.
+    #[n(60)]
+    Https(#[n(0)] https::Reply),
 }
 
 /// The reason why a command was rejected. It wrote nothing.
@@ -299,6 +305,9 @@ pub enum Rejection {
     /// Since state version 4.
     #[n(51)]
     Backups(#[n(0)] backups::Rejection),
+    /// Since state version 5.
+    #[n(60)]
+    Https(#[n(0)] https::Rejection),
 }
 
 impl Rejection {
@@ -391,6 +400,7 @@ impl_from!(
     withdrawals => Withdrawals: Command Reply Rejection,
     drop_defaults => DropDefaults: Command Reply Rejection,
     backups => Backups: Command Reply Rejection,
+    https => Https: Command Reply Rejection,
 );
 
 /// The encoding of a result: CBOR has no `Result`.

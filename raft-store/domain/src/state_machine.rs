@@ -188,6 +188,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::SellerDetails(command) => seller_details::apply(tx, command)?.into(),
         Command::DropDefaults(command) => crate::drop_defaults::apply(tx, command)?.into(),
         Command::Backups(command) => crate::backups::apply(tx, entry, command)?.into(),
+        Command::Https(command) => crate::https::apply(tx, entry, command)?.into(),
         Command::Handles(command) => handles::apply(tx, command)?.into(),
         Command::Reports(command) => reports::apply(tx, entry, command)?.into(),
         Command::Withdrawals(command) => withdrawals::apply(tx, entry, command)?.into(),

@@ -125,6 +125,7 @@ impl Command {
             Command::SellerDetails(command) => command.check_reply(reply),
             Command::DropDefaults(command) => command.check_reply(reply),
             Command::Backups(command) => command.check_reply(reply),
+            Command::Https(command) => command.check_reply(reply),
             Command::Draws(command) => command.check_reply(reply),
             Command::Earnings(command) => command.check_reply(reply),
             Command::Sellers(command) => command.check_reply(reply),

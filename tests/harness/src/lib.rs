@@ -17,6 +17,7 @@ pub mod history;
 pub mod kubernetes;
 pub mod open_files;
 pub mod outcome;
+pub mod pebble;
 pub mod photos;
 pub mod prometheus;
 pub mod push_service;

@@ -1,4 +1,5 @@
-//! `cert`: creates and shows the certificates of a cluster's nodes and operators. It contacts no node.
+//! `cert`: creates and shows the certificates of a cluster's nodes and operators, without contacting a node, and
+//! has the public one renewed.
 
 pub mod clock;
 
@@ -32,6 +33,11 @@ pub enum Command {
     Client(ClientArgs),
     /// Show what certificates are for and when they expire; exit code 1 when one has expired
     Show(ShowArgs),
+    /// Have the cluster order a new certificate for [https] now, such as after DNS was fixed (operators)
+    ///
+    /// Renewals need no command. Let's Encrypt allows five failed validations an hour, and may refuse more than five
+    /// certificates a week.
+    Renew,
 }
 
 #[derive(Debug, Args)]
@@ -107,13 +113,22 @@ pub struct SignerArgs {
     cluster: Option<String>,
 }
 
-pub fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
+pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     match command {
         Command::Authority(args) => create_authority(context, args),
         Command::Node(args) => create_node(context, args),
         Command::Client(args) => create_client(context, args),
         Command::Show(args) => show(context, args),
+        Command::Renew => renew(context).await,
     }
+}
+
+async fn renew(context: &Context) -> Result<Exit, CommandError> {
+    context.signed_in("no certificate can be ordered", async |client| client.renew_certificate().await).await?;
+    super::output::print_note(
+        "the leader orders a certificate now, unless the CA has asked for a pause; `livedropctl doctor` shows the outcome",
+    );
+    Ok(Exit::Ok)
 }
 
 /// Creates a certificate authority, unless there already is one.

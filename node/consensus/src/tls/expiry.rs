@@ -44,8 +44,7 @@ impl Expiry {
         let authority = self.authority.as_ref().map(|info| info.not_after);
         for (certificate, until) in [("own", Some(self.own.not_after)), ("authority", authority)] {
             let Some(until) = until else { continue };
-            let labels = [("port", port), ("certificate", certificate)];
-            metrics::gauge!("livedrop_tls_certificate_expiry_seconds", &labels).set(until as f64);
+            set_metric(port, certificate, until);
             if until > now + WARN_BEFORE_SECONDS {
                 continue;
             }
@@ -65,6 +64,11 @@ impl Expiry {
             warned.0 = Some(Instant::now());
         }
     }
+}
+
+pub(super) fn set_metric(port: &'static str, certificate: &'static str, until: u64) {
+    let labels = [("port", port), ("certificate", certificate)];
+    metrics::gauge!("livedrop_tls_certificate_expiry_seconds", &labels).set(until as f64);
 }
 
 pub(super) fn describe() {

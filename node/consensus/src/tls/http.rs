@@ -1,25 +1,31 @@
-//! TLS for clients of the HTTP port, without client certificates.
+//! TLS for clients of the HTTP ports, without client certificates.
 
 use std::sync::Arc;
 
 use livedrop_certificates::CertificateInfo;
 use livedrop_config::{ConfigError, NodeConfig};
 use rustls::ServerConfig;
-use rustls::sign::SingleCertAndKey;
+use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use rustls::version::{TLS12, TLS13};
 use tokio_rustls::TlsAcceptor;
 use tokio_util::sync::CancellationToken;
 
 use super::files::{Certificates, Files};
 use super::peer::certified_key;
-use super::provider;
 use super::reload::{ReloadOutcome, Reloading};
+use super::{PublicTls, provider};
 
 const SECTION: &str = "http.tls";
 
 /// The current server certificate.
 #[derive(Clone)]
-pub struct HttpTls(Arc<Reloading<Arc<ServerConfig>>>);
+pub struct HttpTls(Source);
+
+#[derive(Clone)]
+enum Source {
+    Files(Arc<Reloading<Arc<ServerConfig>>>),
+    Issued(PublicTls),
+}
 
 impl HttpTls {
     /// From the configuration; `None` if TLS is not configured.
@@ -41,27 +47,42 @@ impl HttpTls {
     /// Errors: a file cannot be read or parsed; others may read the key, or it does not match the certificate; the
     /// certificate has expired.
     pub fn open(files: Files) -> Result<Self, ConfigError> {
-        Reloading::open("http", files, build).map(HttpTls)
+        Reloading::open("http", files, build).map(|files| HttpTls(Source::Files(files)))
+    }
+
+    pub(super) fn issued(public: PublicTls) -> Self {
+        HttpTls(Source::Issued(public))
     }
 
     /// Reloads changed files until `stop`.
     pub async fn run(self, stop: CancellationToken) {
-        self.0.run(stop).await;
+        if let Source::Files(files) = self.0 {
+            files.run(stop).await;
+        }
     }
 
     /// The certificate in use.
     pub fn certificate(&self) -> CertificateInfo {
-        self.0.certificate()
+        match &self.0 {
+            Source::Files(files) => files.certificate(),
+            Source::Issued(public) => public.in_use().info.clone(),
+        }
     }
 
     /// Reloads the files now, like SIGHUP.
     pub fn reload(&self) -> ReloadOutcome {
-        self.0.reload(true)
+        match &self.0 {
+            Source::Files(files) => files.reload(true),
+            Source::Issued(_) => ReloadOutcome::Unchanged,
+        }
     }
 
     /// The acceptor for a new connection.
     pub fn acceptor(&self) -> TlsAcceptor {
-        self.0.current().as_ref().clone().into()
+        match &self.0 {
+            Source::Files(files) => files.current().as_ref().clone().into(),
+            Source::Issued(public) => public.in_use().server.clone().into(),
+        }
     }
 }
 
@@ -71,9 +92,12 @@ fn build(files: &Files, contents: &Certificates) -> Result<Arc<ServerConfig>, Co
         let problem = format!("{} expired at {}", files.certificate.display(), contents.own.not_after_text());
         return Err(files.mistake("certificate", problem, "Replace it with a new one."));
     }
-    let config = ServerConfig::builder_with_provider(provider()).with_protocol_versions(&[&TLS13, &TLS12]);
-    let config = config.map_err(|error| files.unusable(&error))?;
+    server_config(own).map_err(|error| files.unusable(&error))
+}
+
+pub(super) fn server_config(own: Arc<CertifiedKey>) -> Result<Arc<ServerConfig>, rustls::Error> {
+    let config = ServerConfig::builder_with_provider(provider()).with_protocol_versions(&[&TLS13, &TLS12])?;
     let mut server = config.with_no_client_auth().with_cert_resolver(Arc::new(SingleCertAndKey::from(own)));
-    server.alpn_protocols = vec![b"http/1.1".to_vec()];
+    server.alpn_protocols = vec![super::ALPN_HTTP2.to_vec(), b"http/1.1".to_vec()];
     Ok(Arc::new(server))
 }

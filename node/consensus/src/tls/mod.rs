@@ -16,6 +16,7 @@ mod files;
 mod handshake_errors;
 mod http;
 mod peer;
+mod public;
 mod reload;
 mod verify;
 
@@ -25,8 +26,12 @@ pub use files::Files;
 pub use handshake_errors::{RejectReason, TlsEndpoint, report};
 pub use http::HttpTls;
 pub use peer::PeerTls;
+pub use public::{IssuedCertificate, PublicTls};
 pub use reload::ReloadOutcome;
 pub use verify::reject_reason;
+
+/// The name of HTTP/2 in a TLS handshake.
+pub const ALPN_HTTP2: &[u8] = b"h2";
 
 /// Handshake timeout, for both sides.
 pub const HANDSHAKE_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(5);

@@ -371,7 +371,7 @@ impl From<Rejection> for Problem {
             Rejection::Sandbox(_) => {
                 Problem::new(&error_codes::INTERNAL, "The node proposed a command of the payment gateway.")
             }
-            Rejection::Members(_) | Rejection::Cdn(_) | Rejection::Backups(_) => {
+            Rejection::Members(_) | Rejection::Cdn(_) | Rejection::Backups(_) | Rejection::Https(_) => {
                 Problem::new(&error_codes::INTERNAL, "The node proposed an internal command.")
             }
         }

@@ -11,6 +11,9 @@ pub(super) enum Check {
     Wallets,
     Sellers,
     Relay,
+    Dns,
+    Ports,
+    Renewal,
     PublicUrl,
     Proxy,
     PublicCertificate,
@@ -24,7 +27,7 @@ pub(super) enum Check {
 }
 
 /// Name and title of each check, in the order of the report.
-const NAMES: [(Check, &str, &str); 17] = [
+const NAMES: [(Check, &str, &str); 20] = [
     (Check::LostSales, "lost_sales", "Lost sales"),
     (Check::Gateway, "gateway", "Gateway"),
     (Check::Keys, "keys", "Stripe keys"),
@@ -32,6 +35,9 @@ const NAMES: [(Check, &str, &str); 17] = [
     (Check::Wallets, "wallets", "Wallets"),
     (Check::Sellers, "sellers", "Sellers"),
     (Check::Relay, "relay", "Mail relay"),
+    (Check::Dns, "dns", "DNS"),
+    (Check::Ports, "ports", "Ports"),
+    (Check::Renewal, "renewal", "Certificate renewal"),
     (Check::PublicUrl, "public_url", "Public URL"),
     (Check::Proxy, "proxy", "Proxy"),
     (Check::PublicCertificate, "public_certificate", "Public certificate"),
@@ -77,7 +83,7 @@ impl Check {
             Check::LostSales | Check::HttpCertificate | Check::PeerCertificate | Check::Clock | Check::Disk => {
                 Scope::Node
             }
-            Check::Sellers | Check::LegalPages | Check::Backup | Check::Cluster => Scope::Shop,
+            Check::Sellers | Check::Renewal | Check::LegalPages | Check::Backup | Check::Cluster => Scope::Shop,
             _ => Scope::Leader,
         }
     }

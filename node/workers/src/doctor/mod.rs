@@ -11,7 +11,9 @@ mod legal_pages;
 mod lost_sales;
 mod node;
 mod note_file;
+mod public_ports;
 mod public_url;
+mod renewal;
 mod self_test;
 mod sellers;
 mod stripe;
@@ -41,7 +43,7 @@ use self::stripe::StripeSetup;
 use self::waiting::Waiting;
 use crate::mail::Mailer;
 use livedrop_consensus::backend::Backend;
-use livedrop_consensus::tls::{HttpTls, PeerTls};
+use livedrop_consensus::tls::{HttpTls, PeerTls, PublicTls};
 use livedrop_schema::format;
 
 /// The time limit of a group of checks.
@@ -61,6 +63,7 @@ pub struct Parts {
     pub mailer: Option<Arc<Mailer>>,
     pub peer_tls: Option<PeerTls>,
     pub http_tls: Option<HttpTls>,
+    pub public_tls: PublicTls,
     /// Without a final slash.
     pub public_url: String,
     /// Path and title of each legal page.
@@ -95,7 +98,7 @@ struct Group {
 }
 
 /// The periods keep a node below a thousand reads a month, of the 10,000 that Stripe allows a quiet account.
-const GROUPS: [Group; 6] = [
+const GROUPS: [Group; 7] = [
     Group { checks: &[Check::Gateway, Check::Clock], period: minutes(60), run: |doctor| stripe::check(doctor).boxed() },
     Group {
         checks: &[Check::Keys, Check::Wallets],
@@ -109,6 +112,8 @@ const GROUPS: [Group; 6] = [
         period: minutes(10),
         run: |doctor| public_url::check(doctor).boxed(),
     },
+    // Only shops with `[https]` have these findings, so none is announced as pending.
+    Group { checks: &[], period: minutes(10), run: |doctor| public_ports::check(doctor).boxed() },
     Group {
         checks: &[Check::PeerCertificate, Check::Disk, Check::LegalPages, Check::Backup, Check::Cluster],
         period: LOCAL_PERIOD,
@@ -123,7 +128,8 @@ const fn minutes(count: u64) -> Duration {
 impl Doctor {
     /// Errors: a file with secrets cannot be read, or no HTTP client can be created.
     pub fn new(config: &NodeConfig, parts: Parts) -> anyhow::Result<Arc<Self>> {
-        let public_url = PublicUrl::new(&parts.public_url).context("preparing the check of the public URL")?;
+        let roots = if config.https.is_on() { crate::acme::read_authority(&config.https)? } else { Vec::new() };
+        let public_url = PublicUrl::new(&parts.public_url, roots).context("preparing the check of the public URL")?;
         let stripe = StripeSetup::new(&config.payments).context("preparing the check of Stripe")?;
         Ok(Arc::new(Doctor {
             config: config.clone(),

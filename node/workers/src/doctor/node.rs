@@ -4,7 +4,7 @@ use livedrop_domain::{Feature, View, backups};
 use livedrop_proto::rest::doctor::Finding;
 
 use super::finding::{Check, duration, problems_or};
-use super::{Doctor, REQUEST_TIMEOUT, certificates, legal_pages, lost_sales, sellers};
+use super::{Doctor, REQUEST_TIMEOUT, certificates, legal_pages, lost_sales, renewal, sellers};
 use livedrop_consensus::backend::read_state;
 
 /// With less free space there is a warning, even if the reserve is small.
@@ -12,6 +12,7 @@ const FREE_BYTES_MIN: u64 = 1 << 30;
 
 pub(super) async fn check(doctor: &Doctor) -> Vec<Finding> {
     let mut findings = certificates::of_node(doctor);
+    findings.extend(renewal::check(doctor));
     findings.extend(disk(doctor));
     findings.push(legal_pages::check(&doctor.parts.legal_pages));
     findings.extend(lost_sales::check(doctor));

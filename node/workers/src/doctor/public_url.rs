@@ -6,7 +6,7 @@ use livedrop_proto::rest::NODE_HEADER;
 use livedrop_proto::rest::doctor::{Echo, Finding, Forwarding};
 use livedrop_proto::rest::operations::{self as op, Operation};
 use reqwest::tls::TlsInfo;
-use reqwest::{Client, Response, Url};
+use reqwest::{Certificate, Client, Response, Url};
 use url::Host;
 
 use super::finding::{Check, problems_or};
@@ -24,10 +24,11 @@ pub(super) struct PublicUrl {
 }
 
 impl PublicUrl {
-    pub fn new(url: &str) -> reqwest::Result<Self> {
+    /// `roots` are those of a private ACME CA.
+    pub fn new(url: &str, roots: Vec<Certificate>) -> reqwest::Result<Self> {
         // A connection that is kept would show the certificate of an earlier run.
-        let client =
-            http_client::builder().timeout(REQUEST_TIMEOUT).pool_max_idle_per_host(0).tls_info(true).build()?;
+        let client = http_client::builder_also_trusting(roots).timeout(REQUEST_TIMEOUT);
+        let client = client.pool_max_idle_per_host(0).tls_info(true).build()?;
         Ok(PublicUrl { client, url: url.to_owned() })
     }
 
@@ -97,6 +98,9 @@ async fn read_echo(doctor: &Doctor, response: Result<Response, String>) -> Resul
     let response = response.map_err(|error| {
         let advice = match is_certificate_error(&error) {
             true => "Fix the public certificate first.",
+            false if doctor.config.https.is_on() => {
+                "See the checks of DNS, ports and renewal. If the URL opens elsewhere, let this node reach it too."
+            }
             false => {
                 "Check the DNS record, the firewall, and that the proxy runs. If the URL opens elsewhere, let this \
                  node reach it too."
@@ -167,8 +171,14 @@ fn certificate(doctor: &Doctor, response: &Result<Response, String>) -> Finding 
         return check.skipped("The public URL is not HTTPS.");
     }
     let der = response.as_ref().ok().and_then(|response| response.extensions().get::<TlsInfo>()?.peer_certificate());
+    let is_automatic = doctor.config.https.is_on();
+    let renew = if is_automatic { "See the check of its renewal." } else { RENEW };
     match (der.and_then(|der| CertificateInfo::from_der(der).ok()), response) {
-        (Some(info), _) => certificates::expiry(check, "The certificate", &info, doctor.parts.backend.now(), RENEW),
+        (Some(info), _) => certificates::expiry(check, "The certificate", &info, doctor.parts.backend.now(), renew),
+        (None, Err(error)) if is_automatic && is_certificate_error(error) => check.error(
+            format!("This node does not accept the certificate: {error}."),
+            "See the checks of DNS and renewal. Add the root of a private CA to the file of https.acme_authority.",
+        ),
         (None, Err(error)) if is_certificate_error(error) => check.error(
             format!("This node does not accept the certificate: {error}."),
             "Install a current certificate for this name, with its chain. Add a private CA to the system's trust \

@@ -105,6 +105,18 @@ operations! {
         204: "Changed.",
     }
 
+    /// Correct the mistyped email address of an account.
+    ///
+    /// For a guest who got no receipt and has lost the session. The address must not be confirmed yet. All sessions are
+    /// closed, and the newest receipts are sent to the new address, whose owner can then sign in.
+    CorrectAnyEmail(id: "`usr_…`") {
+        PUT "/v1/admin/accounts/{id}/unconfirmed_email",
+        tag: "operations",
+        body: accounts::NewEmail,
+        response: admin::AdminAccount,
+        200: "The changed account.",
+    }
+
     /// Turn off two-factor authentication for an account.
     ///
     /// For owners who have lost their second factor. The authenticator app is removed, and passkeys stay. The owner is
@@ -287,6 +299,17 @@ operations! {
         body: admin::ConfirmTime,
         response: admin::TimeConfirmed,
         200: "The confirmation is recorded.",
+    }
+
+    /// Order a new certificate for the public ports.
+    ///
+    /// The leader begins at once, unless the CA has asked for a pause. The check `renewal` of `GET /v1/admin/doctor` shows
+    /// the outcome. The current certificate stays in use until there is a new one.
+    RenewCertificate {
+        POST "/v1/admin/certificate/renew",
+        tag: "operations",
+        response: (),
+        204: "The request is recorded.",
     }
 
     /// List the members of the cluster.

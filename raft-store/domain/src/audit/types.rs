@@ -133,6 +133,7 @@ actions! {
     110 BouncesReported "mail.bounces_reported",
     111 InvitationsResumed "creator.invitations_resumed",
     120 TimeConfirmed "clock.confirmed",
+    125 RenewalRequested "certificate.renewal_requested",
 }
 
 /// An audit record to be written if the command takes effect.

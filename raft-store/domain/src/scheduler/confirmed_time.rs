@@ -46,6 +46,7 @@ fn set_back(tx: &mut Tx, entry: &Entry, rewind: Rewind) -> Result<(), FatalError
     webhooks::rewind(tx, rewind)?;
     draws::rewind(tx, rewind)?;
     backups::rewind(tx, rewind)?;
+    crate::https::rewind(tx, rewind)?;
     let floor = |at: Timestamp| at.min(rewind.to);
     let progress = SweepProgress {
         holds: floor(before.holds),

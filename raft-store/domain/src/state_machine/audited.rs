@@ -10,7 +10,7 @@ use crate::accounts::{self, Right, Role};
 use crate::audit::{Action, Actor, AuditEvent};
 use crate::messages::OperatorIdentity;
 use crate::{
-    AccountId, Command, FatalError, Feature, Reply, View, connect, drops, earnings, follows, members, messaging,
+    AccountId, Command, FatalError, Feature, Reply, View, connect, drops, earnings, follows, https, members, messaging,
     payments, products, reports, sellers, shipping, state_version, webhooks, withdrawals,
 };
 
@@ -36,6 +36,7 @@ pub(super) fn event_for(
         | Command::Sandbox(_)
         | Command::Cdn(_)
         | Command::Backups(_)
+        | Command::Https(https::Command::Record(_))
         | Command::Notifications(_)
         | Command::Pictures(_)
         | Command::Profiles(_)
@@ -43,6 +44,9 @@ pub(super) fn event_for(
         | Command::SellerDetails(_)
         | Command::DropDefaults(_)
         | Command::Draws(_) => None,
+        Command::Https(https::Command::Renew(_)) => {
+            Some(event(operator_actor(operator), Action::RenewalRequested, "", ""))
+        }
         Command::Payments(command) => payment_event(view, command, operator)?,
         Command::Accounts(accounts::Command::SignOut(command)) => {
             let session = accounts::session(view, command.session_id)?;

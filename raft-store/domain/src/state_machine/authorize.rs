@@ -97,6 +97,7 @@ fn actor(command: &Command) -> Option<AccountId> {
         | Command::Sandbox(_)
         | Command::Cdn(_)
         | Command::Backups(_)
+        | Command::Https(_)
         | Command::Earnings(_)
         | Command::Connect(_)
         | Command::Pictures(_)

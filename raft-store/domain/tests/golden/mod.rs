@@ -20,6 +20,7 @@ mod file;
 mod follows;
 mod guests;
 mod handles;
+mod https;
 mod members;
 mod messaging;
 mod money;
@@ -70,6 +71,7 @@ fn commands_keep_their_bytes() {
         backups::commands(),
         clock::commands(),
         carts::commands(),
+        https::commands(),
     ];
     let all = [values::commands(), modules.concat()].concat();
     check("commands.txt", variants::commands(all));
@@ -99,6 +101,7 @@ fn replies_keep_their_bytes() {
         backups::replies(),
         clock::replies(),
         carts::replies(),
+        https::replies(),
     ];
     let all = [values::replies(), modules.concat()].concat();
     check("replies.txt", variants::replies(all));
@@ -130,6 +133,7 @@ fn rejections_keep_their_bytes() {
         backups::rejections(),
         carts::rejections(),
         rooms::rejections(),
+        https::rejections(),
     ];
     let all = [values::rejections(), modules.concat()].concat();
     check("rejections.txt", variants::rejections(all));

@@ -2,7 +2,7 @@
 
 use livedrop_domain::accounts::Role;
 use livedrop_domain::{
-    Command, Event, Rejection, Reply, accounts, cdn, connect, draws, drops, earnings, follows, handles, members,
+    Command, Event, Rejection, Reply, accounts, cdn, connect, draws, drops, earnings, follows, handles, https, members,
     messaging, notifications, orders, payments, pictures, products, profiles, reports, sandbox, seller_details,
     sellers, shipping, waitlist, webhooks, withdrawals,
 };
@@ -163,6 +163,8 @@ variants! { commands of Command:
     Command::Orders(orders::Command::SetLine(_)) => "orders::SetLine",
     Command::Orders(orders::Command::LeaveParcel(_)) => "orders::LeaveParcel",
     Command::Payments(payments::Command::PlaceAndPayAmount(_)) => "payments::PlaceAndPayAmount",
+    Command::Https(https::Command::Record(_)) => "https::Record",
+    Command::Https(https::Command::Renew(_)) => "https::Renew",
 }
 
 variants! { replies of Reply:
@@ -252,6 +254,7 @@ variants! { replies of Reply:
     Reply::Backups(livedrop_domain::backups::Reply::Recorded) => "backups::Recorded",
     Reply::Members(members::Reply::TimeConfirmed(_)) => "members::TimeConfirmed",
     Reply::Orders(orders::Reply::Changed(_)) => "orders::Changed",
+    Reply::Https(https::Reply::Recorded) => "https::Recorded",
 }
 
 variants! { rejections of Rejection:
@@ -480,6 +483,8 @@ variants! { rejections of Rejection:
     Rejection::Draws(draws::Rejection::BadChoices) => "draws::BadChoices",
     Rejection::Orders(orders::Rejection::ShareReached) => "orders::ShareReached",
     Rejection::Orders(orders::Rejection::TooManyUnpaid { .. }) => "orders::TooManyUnpaid",
+    Rejection::Https(https::Rejection::BadField) => "https::BadField",
+    Rejection::Https(https::Rejection::OutOfOrder) => "https::OutOfOrder",
 }
 
 variants! { events of Event:
@@ -536,6 +541,8 @@ variants! { events of Event:
     Event::Orders(orders::Event::ShipmentUndone(_)) => "orders::ShipmentUndone",
     Event::Orders(orders::Event::AddressCorrected(_)) => "orders::AddressCorrected",
     Event::Payments(payments::Event::RefundUndeliverable { .. }) => "payments::RefundUndeliverable",
+    Event::Payments(payments::Event::DisputeChanged { .. }) => "payments::DisputeChanged",
+    Event::Payments(payments::Event::PaidOut { .. }) => "payments::PaidOut",
     Event::Orders(orders::Event::Changed(_)) => "orders::Changed",
 }
 

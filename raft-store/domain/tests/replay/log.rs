@@ -2,7 +2,7 @@
 
 use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::{
-    Command, Request, Timestamp, accounts, cdn, codec, drops, products, reports, webhooks, withdrawals,
+    Command, Request, Timestamp, accounts, cdn, codec, drops, https, products, reports, webhooks, withdrawals,
 };
 
 use crate::replay::commands::CURRENT_VERSION;
@@ -118,6 +118,9 @@ fn resolve_placeholders(replica: &Replica, now: Timestamp, command: &mut Command
         Command::Shipping(command) => resolve_shipping_target(replica, command),
         Command::Messaging(command) => resolve_messaging_target(replica, command),
         Command::Webhooks(command) => resolve_webhook_placeholders(replica, command),
+        Command::Https(https::Command::Record(record)) if record.revision == CURRENT_VERSION => {
+            record.revision = https::state(&replica.view).expect("in-memory reads do not fail").revision;
+        }
         Command::Cdn(cdn::Command::AdvanceCursor(advance)) if advance.from == CURRENT_VERSION => {
             advance.from = cdn::cursor(&replica.view).expect("in-memory reads do not fail").through;
             advance.through += advance.from;

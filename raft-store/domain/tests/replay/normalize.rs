@@ -264,6 +264,6 @@ fn reply(reply: Reply) -> Reply {
         }
         Reply::Sellers(_) | Reply::Handles(_) => reply,
         Reply::Connect(_) => reply,
-        Reply::DropDefaults(_) | Reply::Backups(_) => reply,
+        Reply::DropDefaults(_) | Reply::Backups(_) | Reply::Https(_) => reply,
     }
 }

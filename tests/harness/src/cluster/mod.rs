@@ -61,6 +61,7 @@ pub struct Cluster {
     removed: BTreeSet<usize>,
     slow_sync: Option<SlowSync>,
     trusted_cas: Option<PathBuf>,
+    own_settings: options::OwnSettings,
 }
 
 impl Cluster {
@@ -113,6 +114,7 @@ impl Cluster {
             data,
             slow_sync,
             trusted_cas: options.trusted_cas.clone(),
+            own_settings: options.own_settings.clone(),
         })
     }
 
@@ -167,12 +169,20 @@ impl Cluster {
         self.binary = program.to_owned();
     }
 
+    /// As [`Options::set_for`], for later starts of a node.
+    pub fn set_for(&mut self, id: usize, path: &str, value: impl std::fmt::Display) {
+        self.own_settings.insert((id, path.to_owned()), value.to_string());
+    }
+
     /// Starts a stopped node, without waiting for it.
     pub fn start(&mut self, id: usize) -> Result<()> {
         if self.nodes[id - 1].is_some() {
             bail!("node {id} runs already");
         }
-        let named = ["--node-id".to_owned(), id.to_string()];
+        let mut named = vec!["--node-id".to_owned(), id.to_string()];
+        for ((_, path), value) in self.own_settings.iter().filter(|((of, _), _)| *of == id) {
+            named.extend(["--set".to_owned(), format!("{path}={value}")]);
+        }
         let (config, own) = match self.joined_flags.get(&id) {
             Some(own) => (&self.joining_config, own.as_slice()),
             None => (&self.config, named.as_slice()),

@@ -23,6 +23,9 @@ pub fn conversion_timeout() -> Duration {
     Duration::from_secs(if wait::is_machine_shared() { 600 } else { 30 })
 }
 
+/// The values of single nodes, by node and option.
+pub(super) type OwnSettings = BTreeMap<(usize, String), String>;
+
 /// The number of nodes, and settings that differ from the defaults.
 #[derive(Debug, Clone)]
 pub struct Options {
@@ -45,6 +48,7 @@ pub struct Options {
     /// Whether clients connect with TLS.
     pub(super) client_tls: bool,
     settings: BTreeMap<(String, String), String>,
+    pub(super) own_settings: OwnSettings,
 }
 
 impl Options {
@@ -67,6 +71,7 @@ impl Options {
             client_tls: false,
             trusted_cas: None,
             settings: BTreeMap::new(),
+            own_settings: OwnSettings::new(),
         }
         .set("auth", "password_memory_kib", 64)
         .set("auth", "password_passes", 1)
@@ -104,6 +109,12 @@ impl Options {
     /// Sets an option of livedropd to a text.
     pub fn set_text(self, section: &str, key: &str, value: impl Display) -> Self {
         self.set(section, key, format!("\"{value}\""))
+    }
+
+    /// Sets an option, such as `https.listen`, for one of the initial nodes.
+    pub fn set_for(mut self, id: usize, path: &str, value: impl Display) -> Self {
+        self.own_settings.insert((id, path.to_owned()), value.to_string());
+        self
     }
 
     /// Reserves addresses for nodes that join later.

@@ -16,6 +16,7 @@ pub mod abuse_reports;
 pub mod accounts;
 pub mod audit;
 pub mod bounces;
+pub mod certificate;
 pub mod clock;
 pub mod import;
 pub mod keys;

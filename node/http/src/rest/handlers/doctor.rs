@@ -43,7 +43,7 @@ pub async fn echo(
         .node_id(state.node_id.to_string())
         .client_ip(context.client.to_string())
         .forwarding(proxies.forwarding(context.client, config.http.listen.ip(), &headers))
-        .tls(config.http.tls.is_on());
+        .tls(config.http.tls.is_on() || config.https.is_on());
     Ok(ApiResponse::ok(&echo.build()))
 }
 

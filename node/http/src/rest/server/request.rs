@@ -3,6 +3,7 @@
 //! The service is one function instead of a stack of layers, because each layer costs a future and a clone per request.
 
 use std::net::IpAddr;
+use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
@@ -24,12 +25,13 @@ use tower::Service;
 
 use super::head::{has_valid_host, normalize_path};
 use super::large_bodies::{LargeBodies, Reservation, small_bytes};
+use super::port::{Port, redirect_or_answer};
 use super::timeouts::{Connection, ConnectionTimer};
 use super::uploader::Uploader;
 use crate::auth::TokenHash;
 use crate::rest::context::{Context, RequestId, TRACEPARENT, Traceparent};
 use crate::rest::handlers::{drops, events, orders};
-use crate::rest::middleware::client_address::TrustedProxies;
+use crate::rest::middleware::client_address::{TrustedProxies, subnet};
 use crate::rest::middleware::cors::CrossOrigin;
 use crate::rest::middleware::identity::bearer;
 use crate::rest::middleware::metrics::HttpMetrics;
@@ -68,6 +70,9 @@ impl Default for RequestLimits {
 
 /// Hyper's limit for header fields without an allocation per request.
 const HEADERS_MAX: usize = 100;
+/// How much of a request head is read beyond our own limit, so that oversized heads are rejected by us and not by the
+/// parser.
+const SPARE_HEAD_BYTES: usize = 64 << 10;
 
 /// Requests that open or renew a session at once. When thousands come back for an opening, the others wait in line, and
 /// purchases need not wait behind all of them.
@@ -97,8 +102,22 @@ enum Dispatch<'a> {
     Router,
 }
 
-/// The HTTP service of a node.
+/// The HTTP service of a node, at one of its ports.
 pub struct HttpService {
+    shared: Arc<Shared>,
+    port: Port,
+}
+
+impl Deref for HttpService {
+    type Target = Shared;
+
+    fn deref(&self) -> &Shared {
+        &self.shared
+    }
+}
+
+/// What all ports have in common, so that limits hold for the node as a whole.
+pub struct Shared {
     state: AppState,
     router: Router,
     pages: Pages,
@@ -126,7 +145,7 @@ impl HttpService {
         limits: RequestLimits,
     ) -> Self {
         let rate_limiter = state.limits.clone().map(RateLimiter::new);
-        HttpService {
+        let shared = Shared {
             node: state.node_id.into(),
             purchase_route: routes.find(&Method::POST, orders::PATH),
             drop_route: routes.find(&Method::GET, "/v1/drops/id"),
@@ -140,7 +159,13 @@ impl HttpService {
             large_bodies: LargeBodies::new(),
             session_slots: Semaphore::new(SESSIONS_AT_ONCE),
             waiting_for_session: AtomicUsize::new(0),
-        }
+        };
+        HttpService { shared: Arc::new(shared), port: Port::Private }
+    }
+
+    /// The same service at another port.
+    pub fn at(&self, port: Port) -> Self {
+        HttpService { shared: self.shared.clone(), port }
     }
 
     /// Handles one request from `peer`.
@@ -151,6 +176,9 @@ impl HttpService {
         // Looking at the clocks takes time. What follows uses these two, and one at the end.
         let (started, arrived_at) = (Instant::now(), self.state.now());
         let (mut parts, body) = request.into_parts();
+        if matches!(self.port, Port::Redirect) {
+            return Box::pin(redirect_or_answer(&self.state, &parts)).await;
+        }
         let readable = normalize_path(&mut parts.uri);
         let mut request_id = RequestId::from_headers(&parts.headers);
         let (trace, traced) = Traceparent::start(&parts.headers, &self.state.telemetry);
@@ -295,8 +323,14 @@ impl HttpService {
         if header_bytes > limits.header_bytes {
             return Err(Problem::new(&error_codes::HEADER_TOO_LARGE, at_most_bytes(limits.header_bytes)));
         }
+        if headers.len() > HEADERS_MAX {
+            return Err(self.too_many_fields());
+        }
         if !policy.skips_host_check && !has_valid_host(parts.version, headers) {
             return Err(Problem::new(&error_codes::BAD_REQUEST, text("detail-host")));
+        }
+        if self.port.hides(uri.path()) {
+            return Err(Problem::new(&error_codes::NOT_FOUND, text("detail-nothing-here")));
         }
         let body_bytes = policy.body_limit.bytes(limits.body_bytes);
         let is_read_on = policy.body_limit == BodyLimit::Pictures || is_form(parts);
@@ -415,6 +449,9 @@ impl HttpService {
         headers.insert(REQUEST_ID, request_id.header());
         headers.insert(NODE, self.node.clone());
         headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
+        if let Port::Secure(hsts) = &self.port {
+            headers.insert(header::STRICT_TRANSPORT_SECURITY, hsts.clone());
+        }
         if let Some(leader) = self.state.backend.leader() {
             headers.insert(LEADER, leader.into());
         }
@@ -460,9 +497,19 @@ impl HttpService {
         });
     }
 
-    /// Maximum size of a request head.
-    pub(super) fn head_bytes(&self) -> usize {
-        self.limits.uri_bytes + self.limits.header_bytes
+    /// The most that is read of a request head.
+    pub(super) fn readable_head_bytes(&self) -> usize {
+        self.limits.uri_bytes + self.limits.header_bytes + SPARE_HEAD_BYTES
+    }
+
+    /// The address towards which a connection from `peer` counts; `None` for a proxy, and without rate limits.
+    pub(super) fn limited_address(&self, peer: IpAddr) -> Option<IpAddr> {
+        (self.rate_limiter.is_some() && !self.limits.proxies.trusts(peer.to_canonical())).then(|| subnet(peer))
+    }
+
+    fn too_many_fields(&self) -> Problem {
+        let detail = format!("At most {} bytes, in at most {HEADERS_MAX} fields.", self.limits.header_bytes);
+        Problem::new(&error_codes::HEADER_TOO_LARGE, detail)
     }
 
     /// The response to a request whose head could not be parsed. `status` is hyper's.
@@ -470,10 +517,7 @@ impl HttpService {
         let (request_id, limits) = (RequestId::from_headers(&HeaderMap::new()), &self.limits);
         let problem = match status {
             414 => Problem::new(&error_codes::URI_TOO_LONG, at_most_bytes(limits.uri_bytes)),
-            431 => Problem::new(
-                &error_codes::HEADER_TOO_LARGE,
-                format!("At most {} bytes, in at most {HEADERS_MAX} fields.", limits.header_bytes),
-            ),
+            431 => self.too_many_fields(),
             _ => Problem::new(&error_codes::BAD_REQUEST, "This is not an HTTP/1.1 request (RFC 9112)."),
         };
         tracing::debug!(%request_id, status, "could not parse a request");

@@ -51,6 +51,12 @@ pub fn register(routes: &mut Registry) {
         &WEAK_PASSWORD,
     ]);
     routes
+        .add::<op::CorrectAnyEmail, _>(admin::accounts::correct_email)
+        .needs(Feature::Guests)
+        .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
+        .rejects_if(&EMAIL_TAKEN, "orders cannot be moved to another account.")
+        .rejects_if(&WRONG_STATUS, "the address is confirmed or was corrected too often, or the shop sends no email.");
+    routes
         .add::<op::RemoveAnySecondFactor, _>(admin::accounts::remove_second_factor)
         .needs(Feature::SecondFactor)
         .rejects(&[&NOT_FOUND]);
@@ -64,6 +70,10 @@ pub fn register(routes: &mut Registry) {
         .add::<op::ConfirmTime, _>(admin::clock::confirm)
         .needs(Feature::TimeRepair)
         .rejects(&[&INVALID_REQUEST, &TOO_MANY_KEYS]);
+    routes
+        .add::<op::RenewCertificate, _>(admin::certificate::renew)
+        .needs(Feature::Https)
+        .rejects_if(&WRONG_STATUS, "`https.listen` is not set.");
     routes.add::<op::ListAuditRecords, _>(admin::audit::list);
     routes.add::<op::ListMail, _>(admin::mail::list).needs(Feature::Mail);
     routes

@@ -175,6 +175,7 @@ pub const TABLE: &[Row] = &[
     // These nodes have no configuration to check; the cluster tests have.
     row("GET /v1/cluster/echo", "404 404 404 404 404", ""),
     row("GET /v1/admin/doctor", "401 403 403 403 404", ""),
+    row("POST /v1/admin/certificate/renew", "401 403 403 403 409", ""),
     row("POST /v1/admin/clock", "401 403 403 403 422", ""),
     row("POST /v1/admin/payments/self_test", "401 403 403 403 404", ""),
     row("GET /v1/admin/status", "401 403 403 403 200", ""),
@@ -193,6 +194,7 @@ pub const TABLE: &[Row] = &[
     row("DELETE /v1/admin/accounts/{id}", "401 403 403 403 204", "401 403 403 403 404"),
     row("PUT /v1/admin/accounts/{id}/role", "401 403 403 403 200", "401 403 403 403 404"),
     row("PUT /v1/admin/accounts/{id}/password", "401 403 403 403 204", "401 403 403 403 404"),
+    row("PUT /v1/admin/accounts/{id}/unconfirmed_email", "401 403 403 403 200", "401 403 403 403 404"),
     row("DELETE /v1/admin/accounts/{id}/second_factor", "401 403 403 403 204", "401 403 403 403 404"),
     row("DELETE /v1/admin/accounts/{id}/sessions", "401 403 403 403 204", "401 403 403 403 404"),
     row("POST /v1/admin/accounts/{id}/disable", "401 403 403 403 200", "401 403 403 403 404"),

@@ -1,0 +1,103 @@
+//! The certificate of the public ports, and the progress of ordering the next one from a CA. Since state version 5.
+//!
+//! The leader records each step, so that any node can answer the CA's challenge and the next leader can go on:
+//!
+//! ```text
+//!  Begin ──► Ordered ──► Issued
+//!    ▲  └───────┴──────► Failed ──┐
+//!    └──────── after a pause ─────┘
+//! ```
+//!
+//! Private keys are here as ciphertext only, like addresses.
+
+mod messages;
+#[cfg(test)]
+mod tests;
+mod types;
+
+pub use messages::{Command, Record, Rejection, Renew, Reply, Step};
+pub use types::{Account, Cause, Certificate, Failure, Order, SealedKey, State, TEXT_MAX, Target};
+
+use crate::error::ensure;
+use crate::keys::{self, key};
+use crate::time::Rewind;
+use crate::transaction::{self, Tx};
+use crate::{ApplyError, Entry, FatalError, Feature, Timestamp, View};
+
+fn row_key() -> Vec<u8> {
+    key(keys::HTTPS, &[])
+}
+
+/// The state; empty if no certificate was ever ordered.
+pub fn state(view: &dyn View) -> Result<State, FatalError> {
+    Ok(transaction::read_row(view, &row_key(), "the state of the public certificate")?.unwrap_or_default())
+}
+
+/// Rejects, in this order: `BadField`, `OutOfOrder`.
+pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
+    ensure(Feature::Https.is_active(tx)?, Rejection::BadField)?;
+    let mut state = state(tx)?;
+    match command {
+        Command::Renew(Renew {}) => state.is_requested = true,
+        Command::Record(Record { revision, step }) => {
+            ensure(step.is_within_limits(), Rejection::BadField)?;
+            ensure(revision == state.revision, Rejection::OutOfOrder)?;
+            state = take_step(state, step, entry.now).ok_or(Rejection::OutOfOrder)?;
+            state.revision += 1;
+        }
+    }
+    tx.put(row_key(), &state);
+    Ok(Reply::Recorded)
+}
+
+/// `None` if the step cannot follow the last one.
+fn take_step(mut state: State, step: Step, now: Timestamp) -> Option<State> {
+    match step {
+        Step::Begin { target, account_key, key } => {
+            state.account = Some(Account { directory: target.directory.clone(), key: account_key });
+            // The CA may have issued a certificate for the key of an unfinished order.
+            let unfinished = state.order.take().filter(|order| order.target == target && order.key == key);
+            let order = unfinished.unwrap_or(Order { target, key, url: None, answer: None, is_running: true });
+            state.order = Some(Order { is_running: true, ..order });
+            state.is_requested = false;
+        }
+        Step::Ordered { url, answer } => {
+            let order = state.order.take().filter(|order| order.is_running)?;
+            state.order = Some(Order { url: Some(url), answer, ..order });
+        }
+        Step::Issued { chain, key, not_before, not_after } => {
+            let target = state.order.take().filter(|order| order.is_running)?.target;
+            let certificate = Certificate { target, chain, key, not_before, not_after, issued_at: now, advised: None };
+            state = State { certificate: Some(certificate), failure: None, is_requested: false, ..state };
+        }
+        Step::Failed { cause, detail, retry_after_ms } => {
+            let order = state.order.take().filter(|order| order.is_running)?;
+            let earlier = state.failure_of(&order.target).map_or(0, |failure| failure.count);
+            let (target, count) = (order.target.clone(), earlier.saturating_add(1));
+            state.failure = Some(Failure { target, at: now, count, cause, detail, retry_after_ms });
+            if matches!(cause, Cause::Unavailable | Cause::RateLimit) {
+                state.order = Some(Order { is_running: false, ..order });
+            } else if cause == Cause::Account {
+                state.account = None;
+            }
+        }
+        Step::Advised { renew_at } => state.certificate.as_mut()?.advised = Some(renew_at),
+    }
+    Some(state)
+}
+
+/// Keeps the next order from waiting until the time that was wrong has come.
+pub(crate) fn rewind(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
+    let before = state(tx)?;
+    let mut state = before.clone();
+    if let Some(certificate) = &mut state.certificate {
+        certificate.issued_at = rewind.past(certificate.issued_at);
+    }
+    if let Some(failure) = &mut state.failure {
+        failure.at = rewind.past(failure.at);
+    }
+    if state != before {
+        tx.put(row_key(), &state);
+    }
+    Ok(())
+}

@@ -1,0 +1,155 @@
+//! The stored row.
+
+use minicbor::{Decode, Encode};
+
+use crate::Timestamp;
+
+/// A private key in PKCS #8, encrypted with an address key.
+pub type SealedKey = crate::shipping::SealedAddress;
+
+/// The longest URL, answer to a challenge or detail of a failure, in bytes.
+pub const TEXT_MAX: usize = 1_000;
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+pub struct State {
+    /// The number of recorded steps.
+    #[n(0)]
+    pub revision: u64,
+    #[n(1)]
+    pub account: Option<Account>,
+    /// The newest certificate, also if the nodes have another target by now.
+    #[n(2)]
+    pub certificate: Option<Certificate>,
+    #[n(3)]
+    pub order: Option<Order>,
+    /// The last failure since a certificate was issued.
+    #[n(4)]
+    pub failure: Option<Failure>,
+    /// Whether an operator wants an order now.
+    #[n(5)]
+    pub is_requested: bool,
+}
+
+impl State {
+    pub fn certificate_of(&self, target: &Target) -> Option<&Certificate> {
+        self.certificate.as_ref().filter(|certificate| certificate.target == *target)
+    }
+
+    pub fn order_of(&self, target: &Target) -> Option<&Order> {
+        self.order.as_ref().filter(|order| order.target == *target)
+    }
+
+    pub fn failure_of(&self, target: &Target) -> Option<&Failure> {
+        self.failure.as_ref().filter(|failure| failure.target == *target)
+    }
+
+    /// The answer to the challenge with this token, if it is that of the current order.
+    pub fn answer(&self, token: &str) -> Option<&str> {
+        let answer = self.order.as_ref()?.answer.as_deref()?;
+        answer.split_once('.').is_some_and(|(own, _)| own == token).then_some(answer)
+    }
+}
+
+/// What is ordered from whom.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Target {
+    #[n(0)]
+    pub domain: String,
+    /// The URL of the CA's directory.
+    #[n(1)]
+    pub directory: String,
+}
+
+/// The shop's account at a CA, which finds it by its key.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Account {
+    #[n(0)]
+    pub directory: String,
+    #[n(1)]
+    pub key: SealedKey,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Certificate {
+    #[n(0)]
+    pub target: Target,
+    /// The certificate and its intermediate certificates, in PEM format.
+    #[n(1)]
+    pub chain: String,
+    #[n(2)]
+    pub key: SealedKey,
+    #[n(3)]
+    pub not_before: Timestamp,
+    #[n(4)]
+    pub not_after: Timestamp,
+    /// When it was recorded.
+    #[n(5)]
+    pub issued_at: Timestamp,
+    /// When the CA wants it renewed (RFC 9773).
+    #[n(6)]
+    pub advised: Option<Timestamp>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Order {
+    #[n(0)]
+    pub target: Target,
+    /// The key of the future certificate.
+    #[n(1)]
+    pub key: SealedKey,
+    /// Known once the CA has created the order.
+    #[n(2)]
+    pub url: Option<String>,
+    /// The key authorization (RFC 8555, section 8.1), which is public; `None` if the CA has set no challenge.
+    #[n(3)]
+    pub answer: Option<String>,
+    /// `false` while it waits for the next attempt.
+    #[n(4)]
+    pub is_running: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Failure {
+    #[n(0)]
+    pub target: Target,
+    #[n(1)]
+    pub at: Timestamp,
+    /// How many attempts in a row have failed.
+    #[n(2)]
+    pub count: u32,
+    #[n(3)]
+    pub cause: Cause,
+    /// The CA's words, or the error of the connection.
+    #[n(4)]
+    pub detail: String,
+    /// The pause that the CA has asked for; 0 for none.
+    #[n(5)]
+    pub retry_after_ms: u64,
+}
+
+/// Why an attempt has failed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[cbor(index_only)]
+pub enum Cause {
+    /// The CA gave no usable response. The order is kept.
+    #[n(0)]
+    Unavailable,
+    /// The order is kept.
+    #[n(1)]
+    RateLimit,
+    /// The CA could not resolve the domain.
+    #[n(2)]
+    Dns,
+    /// The CA could not connect to port 80.
+    #[n(3)]
+    Connection,
+    /// The CA got a wrong answer to its challenge.
+    #[n(4)]
+    WrongAnswer,
+    /// The CA does not accept the account, which is forgotten.
+    #[n(5)]
+    Account,
+    /// The CA has another objection, or has sent an unusable certificate.
+    #[n(6)]
+    Refused,
+}
