@@ -10,39 +10,25 @@
 //!                                   │
 //!                                   └──► streaming, as long as the peer reads: 30 s
 //! ```
+//!
+//! Over HTTP/2, each request has a timer as well.
 
-use std::convert::Infallible;
-use std::future::poll_fn;
 use std::io;
-use std::net::{IpAddr, SocketAddr};
-use std::pin::Pin;
+use std::net::SocketAddr;
 use std::sync::Arc;
-use std::task::Poll;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use http::Request;
-use http::header::{self, HeaderValue};
-use hyper::body::Incoming;
-use hyper::server::conn::http1;
-use hyper::service::service_fn;
-use hyper_util::rt::{TokioIo, TokioTimer};
 use livedrop_consensus::tls::{self, HttpTls, TlsEndpoint, reject_reason};
-use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinSet;
 use tokio_rustls::server::TlsStream;
 use tokio_util::sync::CancellationToken;
 
-use super::HttpService;
-use super::error_rewriter::{HTTP2, ProblemRewriter, refuse_http2};
-use super::timeouts::{CoarseClock, ConnectionTimer, Streaming, TimedOut, TimedStream, Watchdog};
-use crate::event_streams;
+use super::timeouts::{CoarseClock, ConnectionTimer, TimedStream, Watchdog};
+use super::{HttpService, http1, http2};
 
-/// Read buffer of hyper beyond our own limit for a request head, so that oversized heads are rejected by us and not by
-/// hyper.
-const SPARE_BYTES: usize = 64 << 10;
 /// Delay after a failed accept, such as when the process is out of file descriptors.
 const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 
@@ -60,7 +46,20 @@ pub struct Timeouts {
     pub stalled: Duration,
     /// For requests in flight when the node stops.
     pub drain: Duration,
-    pub connections: usize,
+    pub connections: ConnectionLimit,
+}
+
+/// The maximum number of connections. Its clones share one count, so it holds for all ports together.
+#[derive(Debug, Clone)]
+pub struct ConnectionLimit {
+    permits: Arc<Semaphore>,
+    pub(super) streams: Arc<http2::Slots>,
+}
+
+impl ConnectionLimit {
+    pub fn new(max: usize) -> Self {
+        ConnectionLimit { permits: Arc::new(Semaphore::new(max)), streams: Arc::new(http2::Slots::new(max)) }
+    }
 }
 
 impl Default for Timeouts {
@@ -71,44 +70,72 @@ impl Default for Timeouts {
             idle: Duration::from_secs(75),
             stalled: Duration::from_secs(30),
             drain: Duration::from_secs(10),
-            connections: 10_000,
+            connections: ConnectionLimit::new(10_000),
         }
     }
 }
 
-/// Serves connections until `stop`, then waits for requests in flight. With `tls`, plain connections are refused.
+/// What the connections of a port share.
+pub(super) struct Server {
+    pub service: Arc<HttpService>,
+    pub timeouts: Arc<Timeouts>,
+    pub stop: CancellationToken,
+    tls: Option<HttpTls>,
+    clock: CoarseClock,
+    watchdog: Watchdog,
+}
+
+impl Server {
+    /// A new timer, which is checked for as long as it exists.
+    pub fn timer(&self) -> Arc<ConnectionTimer> {
+        let timer = Arc::new(ConnectionTimer::new(self.clock.clone()));
+        self.watchdog.watch(&timer);
+        timer
+    }
+}
+
+/// A connection, without its socket.
+pub(super) struct Accepted {
+    pub server: Arc<Server>,
+    pub peer: SocketAddr,
+    /// Sees the reads and writes of the socket.
+    pub timer: Arc<ConnectionTimer>,
+}
+
+/// Serves connections until `stop`, then waits for requests in flight. With `tls`, plain connections are refused,
+/// and HTTP/2 is offered.
 pub fn serve(
     listener: TcpListener,
     tls: Option<HttpTls>,
-    http_service: Arc<HttpService>,
+    service: Arc<HttpService>,
     timeouts: Timeouts,
     stop: CancellationToken,
 ) -> BoxFuture<'static, ()> {
     Box::pin(async move {
-        let slots = Arc::new(Semaphore::new(timeouts.connections));
+        let permits = timeouts.connections.permits.clone();
         let open = metrics::gauge!("livedrop_http_connections");
-        let (clock, timeouts) = (CoarseClock::start(), Arc::new(timeouts));
-        let watchdog = Watchdog::start(timeouts.clone(), stop.clone());
+        let timeouts = Arc::new(timeouts);
+        let server = Arc::new(Server {
+            service,
+            tls,
+            clock: CoarseClock::start(),
+            watchdog: Watchdog::start(timeouts.clone(), stop.clone()),
+            timeouts,
+            stop,
+        });
         let mut connections = JoinSet::new();
-        while let Some(accepted) = stop.run_until_cancelled(accept(&listener, &slots)).await {
-            // Connections beyond the limit are not accepted. They wait in the kernel's backlog until one closes.
+        while let Some(accepted) = server.stop.run_until_cancelled(accept(&listener, &permits)).await {
+            // Connections beyond the limit wait until one closes: the next one here, the others in the backlog.
             match accepted {
                 Ok((stream, peer, permit)) => {
-                    let (http_service, clock, timeouts, stop) =
-                        (http_service.clone(), clock.clone(), timeouts.clone(), stop.clone());
-                    let (open, tls) = (open.clone(), tls.clone());
-                    let timer = Arc::new(ConnectionTimer::new(clock));
-                    watchdog.watch(&timer);
+                    let accepted = Accepted { server: server.clone(), peer, timer: server.timer() };
+                    let open = open.clone();
                     connections.spawn(async move {
                         open.increment(1.0);
-                        let stream = TimedStream::new(stream, timer.clone());
-                        match tls {
-                            None => serve_connection(stream, peer.ip(), &http_service, timer, &timeouts, stop).await,
-                            Some(tls) => {
-                                if let Some(stream) = tls_handshake(&tls, stream, peer).await {
-                                    serve_connection(stream, peer.ip(), &http_service, timer, &timeouts, stop).await;
-                                }
-                            }
+                        // The futures are boxed, so that a connection has the memory of its own protocol only.
+                        let serving = Box::pin(choose_protocol(stream, &accepted)).await;
+                        if let Some(serving) = serving {
+                            serving.await;
                         }
                         open.decrement(1.0);
                         drop(permit);
@@ -123,22 +150,36 @@ pub fn serve(
         }
         drop(listener);
         let drained = async { while connections.join_next().await.is_some() {} };
-        if tokio::time::timeout(timeouts.drain, drained).await.is_err() {
+        if tokio::time::timeout(server.timeouts.drain, drained).await.is_err() {
             tracing::warn!(open = connections.len(), "closed connections with unfinished requests");
         }
         connections.shutdown().await;
-        http_service.large_bodies.wait_until_idle().await;
+        server.service.large_bodies.wait_until_idle().await;
     })
 }
 
 async fn accept(
     listener: &TcpListener,
-    slots: &Arc<Semaphore>,
+    permits: &Arc<Semaphore>,
 ) -> io::Result<(TcpStream, SocketAddr, OwnedSemaphorePermit)> {
-    let permit = slots.clone().acquire_owned().await.expect("the semaphore is never closed");
+    // In this order, a port without visitors takes no permit from the others.
     let (stream, peer) = listener.accept().await?;
+    let permit = permits.clone().acquire_owned().await.expect("the semaphore is never closed");
     stream.set_nodelay(true)?;
     Ok((stream, peer, permit))
+}
+
+/// The future that serves a connection until it closes; `None` if its handshake fails.
+async fn choose_protocol(stream: TcpStream, accepted: &Accepted) -> Option<BoxFuture<'_, ()>> {
+    let stream = TimedStream::new(stream, accepted.timer.clone());
+    let Some(tls) = &accepted.server.tls else { return Some(Box::pin(http1::serve(stream, accepted))) };
+    // A TLS stream has more than a kilobyte, and each future that it passes through would keep room for it.
+    let stream = Box::new(tls_handshake(tls, stream, accepted.peer).await?);
+    if stream.get_ref().1.alpn_protocol() == Some(tls::ALPN_HTTP2) {
+        Some(Box::pin(http2::serve(stream, accepted)))
+    } else {
+        Some(Box::pin(http1::serve(stream, accepted)))
+    }
 }
 
 /// The TLS handshake. Failures are counted and return `None`.
@@ -150,67 +191,6 @@ async fn tls_handshake(tls: &HttpTls, stream: TimedStream, peer: SocketAddr) -> 
             let (reason, message) = reject_reason(&error);
             tls::report(TlsEndpoint::HttpListener, reason, &peer, &message);
             None
-        }
-    }
-}
-
-/// Serves one connection until it closes.
-async fn serve_connection(
-    stream: impl AsyncRead + AsyncWrite + Unpin,
-    peer: IpAddr,
-    http_service: &HttpService,
-    timer: Arc<ConnectionTimer>,
-    timeouts: &Timeouts,
-    stop: CancellationToken,
-) {
-    let service = service_fn(|request: Request<Incoming>| {
-        let (watch, stop) = (timer.clone(), &stop);
-        async move {
-            watch.work_begins();
-            let mut response = http_service.serve(request, &watch, peer).await;
-            match response.extensions().get::<Streaming>() {
-                Some(Streaming) => watch.stream_begins(),
-                None => watch.work_ends(),
-            }
-            if stop.is_cancelled() {
-                let close = HeaderValue::from_static("close");
-                response.headers_mut().insert(header::CONNECTION, close);
-            }
-            Ok::<_, Infallible>(response)
-        }
-    });
-    let mut connection = http1::Builder::new()
-        .timer(TokioTimer::new())
-        .header_read_timeout(None)
-        // Responses are small: writing head and body as one buffer is cheaper than a vectored write.
-        .writev(false)
-        .max_buf_size(http_service.head_bytes() + SPARE_BYTES)
-        .serve_connection(TokioIo::new(ProblemRewriter::new(stream, http_service, timer.clone())), service);
-    let mut closing = false;
-    loop {
-        let ended_or_woken = poll_fn(|context| match Pin::new(&mut connection).poll(context) {
-            Poll::Ready(ended) => Poll::Ready(Some(ended)),
-            Poll::Pending => timer.poll_needs_check(context).map(|()| None),
-        });
-        if let Some(ended) = ended_or_woken.await {
-            if let Err(error) = ended {
-                tracing::debug!(%error, "a connection failed");
-                let parts = connection.into_parts();
-                if parts.read_buf.starts_with(HTTP2) {
-                    refuse_http2(parts.io.into_inner()).await;
-                }
-            }
-            return;
-        }
-        if stop.is_cancelled() && !closing {
-            closing = true;
-            Pin::new(&mut connection).graceful_shutdown();
-        }
-        // The task that reads the body handles its timeout and sends a response.
-        match timer.check(timeouts) {
-            Some(TimedOut::Head | TimedOut::Idle | TimedOut::Disconnected) => return,
-            Some(TimedOut::Stalled) => return event_streams::count_cut("stalled"),
-            Some(TimedOut::Body) | None => {}
         }
     }
 }

@@ -105,7 +105,7 @@ const STREAMING: u64 = 5;
 const PHASE_BITS: u32 = 3;
 const PHASE_MASK: u64 = (1 << PHASE_BITS) - 1;
 
-/// The phase of one connection. Written only by the connection's own task.
+/// The phase of one connection, or of one request over HTTP/2. Written only by the connection's own task.
 pub struct ConnectionTimer {
     clock: CoarseClock,
     state: AtomicU64,
@@ -116,7 +116,7 @@ pub struct ConnectionTimer {
     task: AtomicWaker,
 }
 
-/// The connection of a request, for streams, which outlive the request.
+/// The timer of a request, for event streams, which outlive its handler.
 #[derive(Clone)]
 pub struct Connection(pub Arc<ConnectionTimer>);
 
@@ -228,7 +228,7 @@ impl ConnectionTimer {
         }
     }
 
-    fn on_write(&self) {
+    pub(super) fn on_write(&self) {
         if let phase @ (IDLE | STREAMING) = self.phase() {
             self.enter(phase);
         }

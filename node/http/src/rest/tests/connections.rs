@@ -10,7 +10,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
-use super::super::server::{Timeouts, serve};
+use super::super::server::{ConnectionLimit, Timeouts, serve};
 use super::{HttpService, NOW, Node, RequestLimits};
 use crate::event_streams;
 use livedrop_testing::FakeBackend;
@@ -235,7 +235,7 @@ async fn http_2_prior_knowledge_is_rejected_with_goaway() {
 
 #[tokio::test]
 async fn connections_beyond_the_limit_wait() {
-    let server = start_server(short(|timeouts| timeouts.connections = 1)).await;
+    let server = start_server(short(|timeouts| timeouts.connections = ConnectionLimit::new(1))).await;
     let mut first = server.connect().await;
     first.write_all(LIVEZ_REQUEST.as_bytes()).await.expect("the node reads");
     read_answer(&mut first).await;

@@ -1,24 +1,32 @@
 //! Tests of the HTTP port with TLS.
 
 use std::path::Path;
+use std::sync::Arc;
 use std::time::Duration;
 
 use livedrop_certificates::{CertificateAuthority, CertificateFiles, Validity, write_pair};
 use tempfile::TempDir;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
+use tokio::task::JoinHandle;
+use tokio_rustls::TlsConnector;
+use tokio_rustls::client::TlsStream;
+use tokio_rustls::rustls::pki_types::CertificateDer;
+use tokio_rustls::rustls::pki_types::pem::PemObject;
+use tokio_rustls::rustls::{ClientConfig, RootCertStore, crypto};
 use tokio_util::sync::CancellationToken;
 
 use super::super::server::{Timeouts, serve};
 use super::Node;
 use livedrop_consensus::tls::{Files, HttpTls, ReloadOutcome};
 
-struct TlsServer {
+pub(super) struct TlsServer {
     address: std::net::SocketAddr,
     authority: (CertificateAuthority, String),
     folder: TempDir,
     tls: HttpTls,
-    _stop: tokio_util::sync::DropGuard,
+    stop: tokio_util::sync::DropGuard,
+    serving: JoinHandle<()>,
 }
 
 fn today() -> Validity {
@@ -37,15 +45,40 @@ fn write_files(folder: &Path, authority: &CertificateAuthority) -> Files {
 
 impl TlsServer {
     async fn start() -> Self {
+        TlsServer::start_with(&Node::new(), Timeouts::default()).await
+    }
+
+    pub async fn start_with(node: &Node, timeouts: Timeouts) -> Self {
         let folder = tempfile::tempdir().expect("a directory");
         let (authority, pair) = CertificateAuthority::create("shop", today()).expect("an authority");
         let tls = HttpTls::open(write_files(folder.path(), &authority)).expect("good files");
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
         let address = listener.local_addr().expect("it is bound");
         let stop = CancellationToken::new();
-        let service = Node::new().service.clone();
-        tokio::spawn(serve(listener, Some(tls.clone()), service, Timeouts::default(), stop.clone()));
-        TlsServer { address, authority: (authority, pair.certificate), folder, tls, _stop: stop.drop_guard() }
+        let serving = tokio::spawn(serve(listener, Some(tls.clone()), node.service.clone(), timeouts, stop.clone()));
+        TlsServer { address, authority: (authority, pair.certificate), folder, tls, stop: stop.drop_guard(), serving }
+    }
+
+    /// Waits until it has drained.
+    pub async fn stop(self) {
+        drop(self.stop);
+        self.serving.await.expect("it ends by itself");
+    }
+
+    /// Offers both protocols, as a browser does.
+    pub async fn connect_http2(&self) -> TlsStream<TcpStream> {
+        let mut roots = RootCertStore::empty();
+        roots.add(CertificateDer::from_pem_slice(self.authority.1.as_bytes()).expect("PEM")).expect("a certificate");
+        let config = ClientConfig::builder_with_provider(Arc::new(crypto::aws_lc_rs::default_provider()));
+        let config = config.with_safe_default_protocol_versions().expect("there are ciphers");
+        let mut config = config.with_root_certificates(roots).with_no_client_auth();
+        config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
+        let socket = TcpStream::connect(self.address).await.expect("it listens");
+        socket.set_nodelay(true).expect("it is open");
+        let connecting = TlsConnector::from(Arc::new(config)).connect(self.address.ip().into(), socket);
+        let stream = connecting.await.expect("a handshake");
+        assert_eq!(stream.get_ref().1.alpn_protocol(), Some(&b"h2"[..]));
+        stream
     }
 
     /// A client without connection reuse, so that each request has its own handshake.

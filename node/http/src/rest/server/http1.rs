@@ -1,0 +1,72 @@
+//! A connection that speaks HTTP/1.1: one request at a time, so its timer is also that of the request.
+
+use std::convert::Infallible;
+use std::future::poll_fn;
+use std::pin::Pin;
+use std::task::Poll;
+
+use http::Request;
+use http::header::{self, HeaderValue};
+use hyper::body::Incoming;
+use hyper::server::conn::http1;
+use hyper::service::service_fn;
+use hyper_util::rt::{TokioIo, TokioTimer};
+use tokio::io::{AsyncRead, AsyncWrite};
+
+use super::connection::{Accepted, Server};
+use super::error_rewriter::{HTTP2, ProblemRewriter, refuse_http2};
+use super::timeouts::{Streaming, TimedOut};
+use crate::event_streams;
+
+/// Serves one connection until it closes.
+pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted: &Accepted) {
+    let (timer, peer) = (&accepted.timer, accepted.peer.ip());
+    let Server { service: http_service, timeouts, stop, .. } = &*accepted.server;
+    let service = service_fn(|request: Request<Incoming>| async move {
+        timer.work_begins();
+        let mut response = http_service.serve(request, timer, peer).await;
+        match response.extensions().get::<Streaming>() {
+            Some(Streaming) => timer.stream_begins(),
+            None => timer.work_ends(),
+        }
+        if stop.is_cancelled() {
+            let close = HeaderValue::from_static("close");
+            response.headers_mut().insert(header::CONNECTION, close);
+        }
+        Ok::<_, Infallible>(response)
+    });
+    let mut connection = http1::Builder::new()
+        .timer(TokioTimer::new())
+        .header_read_timeout(None)
+        // Responses are small: writing head and body as one buffer is cheaper than a vectored write.
+        .writev(false)
+        .max_buf_size(http_service.readable_head_bytes())
+        .serve_connection(TokioIo::new(ProblemRewriter::new(stream, http_service, timer.clone())), service);
+    let mut closing = false;
+    loop {
+        let ended_or_woken = poll_fn(|context| match Pin::new(&mut connection).poll(context) {
+            Poll::Ready(ended) => Poll::Ready(Some(ended)),
+            Poll::Pending => timer.poll_needs_check(context).map(|()| None),
+        });
+        if let Some(ended) = ended_or_woken.await {
+            if let Err(error) = ended {
+                tracing::debug!(%error, "a connection failed");
+                let parts = connection.into_parts();
+                if parts.read_buf.starts_with(HTTP2) {
+                    refuse_http2(parts.io.into_inner()).await;
+                }
+            }
+            return;
+        }
+        if stop.is_cancelled() && !closing {
+            closing = true;
+            Pin::new(&mut connection).graceful_shutdown();
+        }
+        // The task that reads the body handles its timeout and sends a response.
+        match timer.check(timeouts) {
+            Some(TimedOut::Head | TimedOut::Idle | TimedOut::Disconnected) => return,
+            Some(TimedOut::Stalled) => return event_streams::count_cut("stalled"),
+            Some(TimedOut::Body) | None => {}
+        }
+    }
+}

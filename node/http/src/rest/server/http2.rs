@@ -1,0 +1,143 @@
+//! A connection that speaks HTTP/2.
+//!
+//! It uses `h2`, the library inside hyper, directly: hyper neither tells when a response has left the node, nor can it
+//! end one stream whose reader has stopped. All requests run in the connection's task, so they end with it.
+//!
+//! | What | Limit | Then |
+//! |---|---|---|
+//! | a request | the timeouts of HTTP/1.1, on a timer of its own | 408, or its stream is reset |
+//! | requests at once | [`STREAMS_MAX`], and [`slots`] for all connections | `REFUSED_STREAM`, which clients may retry |
+//! | no open request | `head` before the first, then `idle`; pings do not count | `GOAWAY` |
+//! | a socket that takes no data | `stalled`, and [`backpressure`] | the connection is reset |
+
+mod backpressure;
+mod exchange;
+mod message;
+mod settle;
+mod slots;
+
+use std::future::poll_fn;
+use std::task::{Context, Poll};
+use std::time::Duration;
+
+use futures_util::StreamExt;
+use futures_util::stream::FuturesUnordered;
+use h2::Reason;
+use h2::server::{Builder, Connection};
+use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt};
+use tokio::time::timeout;
+
+use super::connection::Accepted;
+use backpressure::Backpressure;
+use exchange::Chunk;
+use settle::Settle;
+pub(super) use slots::Slots;
+
+/// Requests at once on a connection. Clients assume this many until they have read the server's settings.
+pub(in crate::rest) const STREAMS_MAX: usize = 100;
+/// How much a client may send ahead: 10 MB per second at a round trip of 100 ms. Bodies are read as they arrive, so this
+/// is not memory that a connection keeps.
+const WINDOW_BYTES: u32 = 1 << 20;
+/// How long input is read after the node has closed its side.
+const LINGER: Duration = Duration::from_secs(1);
+
+/// Who ended a connection.
+#[derive(PartialEq, Eq)]
+enum Ended {
+    /// The peer is gone, or does not read.
+    ByPeer,
+    ByGoAway,
+}
+
+/// Serves one connection until it closes.
+pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted: &Accepted) {
+    let server = &*accepted.server;
+    let mut stream = Backpressure::new(stream, &accepted.timer);
+    let ended = {
+        let handshake = Builder::new()
+            .max_concurrent_streams(STREAMS_MAX as u32)
+            // A browser that leaves a page cancels all its requests, perhaps before a busy node has seen them.
+            .max_pending_accept_reset_streams(STREAMS_MAX)
+            .max_header_list_size(u32::try_from(server.service.readable_head_bytes()).unwrap_or(u32::MAX))
+            .initial_window_size(WINDOW_BYTES)
+            .initial_connection_window_size(WINDOW_BYTES)
+            .handshake(&mut stream);
+        // Boxed, since it is as large as the connection and would stay in this future.
+        let handshake = Box::pin(server.stop.run_until_cancelled(timeout(server.timeouts.head, handshake)));
+        let Some(Ok(Ok(mut connection))) = handshake.await else { return };
+        serve_requests(&mut connection, accepted).await
+    };
+    if ended == Ended::ByGoAway {
+        // A reader sends window updates. If they found the socket closed, the kernel would discard the unsent data.
+        let linger = async {
+            stream.shutdown().await?;
+            tokio::io::copy(&mut stream, &mut tokio::io::sink()).await
+        };
+        let _gone_or_silent = timeout(LINGER, linger).await;
+    }
+}
+
+async fn serve_requests<S>(connection: &mut Connection<S, Chunk>, accepted: &Accepted) -> Ended
+where
+    S: AsyncRead + AsyncWrite + Unpin,
+{
+    let server = &*accepted.server;
+    let (activity, settle) = (server.timer(), Settle::new());
+    let mut slots = server.timeouts.connections.streams.of(server.service.limited_address(accepted.peer.ip()));
+    let (mut requests, mut closing) = (FuturesUnordered::new(), false);
+    let mut advance = |context: &mut Context<'_>| {
+        // A client that keeps resetting and opening streams must not keep the others from running.
+        for taken in 1..=STREAMS_MAX {
+            let (request, mut reply) = match connection.poll_accept(context) {
+                Poll::Ready(Some(Ok(opened))) => opened,
+                Poll::Ready(Some(Err(error))) => {
+                    tracing::debug!(%error, "a connection failed");
+                    return Poll::Ready(if error.is_library() { Ended::ByGoAway } else { Ended::ByPeer });
+                }
+                Poll::Ready(None) => return Poll::Ready(if closing { Ended::ByGoAway } else { Ended::ByPeer }),
+                Poll::Pending => break,
+            };
+            // The first request uses the slot of the connection.
+            if !slots.hold(requests.len()) {
+                // Requests that were reset just before this one make room for it.
+                while let Poll::Ready(Some(())) = requests.poll_next_unpin(context) {}
+            }
+            if slots.hold(requests.len()) {
+                activity.work_begins();
+                requests.push(exchange::run(request, reply, accepted));
+            } else {
+                reply.send_reset(Reason::REFUSED_STREAM);
+            }
+            if taken == STREAMS_MAX {
+                context.waker().wake_by_ref();
+            }
+        }
+        let were_open = requests.len();
+        while let Poll::Ready(Some(())) = requests.poll_next_unpin(context) {}
+        if requests.len() < were_open {
+            slots.hold(requests.len().saturating_sub(1));
+            if requests.is_empty() {
+                activity.work_ends();
+            }
+        }
+        if accepted.timer.poll_needs_check(context).is_ready() && accepted.timer.check(&server.timeouts).is_some() {
+            return Poll::Ready(Ended::ByPeer);
+        }
+        if activity.poll_needs_check(context).is_ready()
+            && (server.stop.is_cancelled() || activity.check(&server.timeouts).is_some())
+        {
+            if !closing {
+                closing = true;
+                connection.graceful_shutdown();
+                context.waker().wake_by_ref();
+            } else if requests.is_empty() {
+                // That waits for the answer to a ping, which a sleeping phone does not send.
+                connection.abrupt_shutdown(Reason::NO_ERROR);
+                let _written = connection.poll_closed(context);
+                return Poll::Ready(Ended::ByGoAway);
+            }
+        }
+        Poll::Pending
+    };
+    poll_fn(|context| settle.poll(context, &mut advance)).await
+}

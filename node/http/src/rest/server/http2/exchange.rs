@@ -1,0 +1,149 @@
+//! One request, from its head until the last byte of its response has been written to the socket.
+
+use std::future::poll_fn;
+use std::pin::{Pin, pin};
+use std::sync::Arc;
+use std::task::{Context, Poll};
+
+use axum::body::{Body, HttpBody};
+use bytes::{Buf, Bytes, BytesMut};
+use h2::server::SendResponse;
+use h2::{Reason, RecvStream, SendStream};
+use http::header::EXPECT;
+use http::{Method, Request, Response, StatusCode};
+use tokio::sync::oneshot;
+
+use super::message;
+use crate::event_streams;
+use crate::rest::server::connection::Accepted;
+use crate::rest::server::{ConnectionTimer, Streaming, TimedOut};
+
+/// Parts of a body that are ready at once are joined up to this size, so that they take one write.
+const JOINED_BYTES: usize = 16 << 10;
+
+/// A part of a response that `h2` holds until it is written. A request has one at a time.
+pub(super) struct Chunk {
+    bytes: Bytes,
+    timer: Arc<ConnectionTimer>,
+    /// Wakes the request by being dropped.
+    _held: oneshot::Sender<()>,
+}
+
+impl Buf for Chunk {
+    fn remaining(&self) -> usize {
+        self.bytes.len()
+    }
+
+    fn chunk(&self) -> &[u8] {
+        &self.bytes
+    }
+
+    fn advance(&mut self, count: usize) {
+        self.bytes.advance(count);
+        if count > 0 {
+            self.timer.on_write();
+        }
+    }
+}
+
+/// Answers a request, or resets its stream. That frees what `h2` still holds of the response.
+pub(super) async fn run(request: Request<RecvStream>, mut reply: SendResponse<Chunk>, accepted: &Accepted) {
+    let timer = accepted.server.timer();
+    timer.work_begins();
+    let answered = {
+        let mut answering = pin!(answer(request, &mut reply, &timer, accepted));
+        poll_fn(|context| {
+            if timer.poll_needs_check(context).is_ready() {
+                match timer.check(&accepted.server.timeouts) {
+                    Some(TimedOut::Head | TimedOut::Idle | TimedOut::Disconnected) => {
+                        return Poll::Ready(Err(Reason::CANCEL));
+                    }
+                    Some(TimedOut::Stalled) => {
+                        event_streams::count_cut("stalled");
+                        return Poll::Ready(Err(Reason::CANCEL));
+                    }
+                    // The service handles the timeout of a body, and sends a response.
+                    Some(TimedOut::Body) | None => {}
+                }
+            }
+            answering.as_mut().poll(context)
+        })
+        .await
+    };
+    if let Err(reason) = answered {
+        reply.send_reset(reason);
+    }
+}
+
+async fn answer(
+    request: Request<RecvStream>,
+    reply: &mut SendResponse<Chunk>,
+    timer: &Arc<ConnectionTimer>,
+    accepted: &Accepted,
+) -> Result<(), Reason> {
+    let is_head = request.method() == Method::HEAD;
+    if request.headers().get(EXPECT).is_some_and(|expected| expected.as_bytes().eq_ignore_ascii_case(b"100-continue")) {
+        let mut go_on = Response::new(());
+        *go_on.status_mut() = StatusCode::CONTINUE;
+        reply.send_informational(go_on).map_err(failed)?;
+    }
+    let (sending, body) = {
+        // Boxed, so that an event stream does not keep its memory.
+        let mut serving = Box::pin(accepted.server.service.serve(message::request(request), timer, accepted.peer.ip()));
+        let response = poll_fn(|context| match reply.poll_reset(context) {
+            Poll::Ready(_) => Poll::Ready(Err(Reason::CANCEL)),
+            Poll::Pending => serving.as_mut().poll(context).map(Ok),
+        })
+        .await?;
+        match response.extensions().get::<Streaming>() {
+            Some(Streaming) => timer.stream_begins(),
+            None => timer.work_ends(),
+        }
+        let (head, body) = message::response(response, is_head);
+        (reply.send_response(head, body.is_none()).map_err(failed)?, body)
+    };
+    let Some(body) = body else { return Ok(()) };
+    send_body(body, sending, timer).await
+}
+
+async fn send_body(mut body: Body, mut sending: SendStream<Chunk>, timer: &Arc<ConnectionTimer>) -> Result<(), Reason> {
+    loop {
+        let (bytes, is_last) = poll_fn(|context| match sending.poll_reset(context) {
+            Poll::Ready(_) => Poll::Ready(Err(Reason::CANCEL)),
+            Poll::Pending => poll_parts(&mut body, context).map_err(failed),
+        })
+        .await?;
+        let (held, released) = oneshot::channel();
+        sending.send_data(Chunk { bytes, timer: timer.clone(), _held: held }, is_last).map_err(failed)?;
+        let _written_or_reset = released.await;
+        if is_last {
+            return Ok(());
+        }
+    }
+}
+
+/// The parts of `body` that are ready, and whether they are the last.
+fn poll_parts(body: &mut Body, context: &mut Context<'_>) -> Poll<Result<(Bytes, bool), axum::Error>> {
+    let mut bytes = Bytes::new();
+    while !body.is_end_stream() && bytes.len() < JOINED_BYTES {
+        let part = match Pin::new(&mut *body).poll_frame(context)? {
+            Poll::Ready(Some(frame)) => frame.into_data().unwrap_or_default(),
+            Poll::Ready(None) => return Poll::Ready(Ok((bytes, true))),
+            Poll::Pending if bytes.is_empty() => return Poll::Pending,
+            Poll::Pending => break,
+        };
+        bytes = if bytes.is_empty() {
+            part
+        } else {
+            let mut joined = BytesMut::from(bytes);
+            joined.extend_from_slice(&part);
+            joined.freeze()
+        };
+    }
+    Poll::Ready(Ok((bytes, body.is_end_stream())))
+}
+
+fn failed(error: impl std::fmt::Display) -> Reason {
+    tracing::debug!(%error, "could not send a response");
+    Reason::INTERNAL_ERROR
+}
