@@ -1,10 +1,12 @@
 //! The proxies in front of a cluster, with the configuration files of this repository.
 
 use livedrop_harness::cluster::{Cluster, Options};
-use livedrop_harness::edge::{Haproxy, Nginx, NotInstalled, StubBackends, StubResponse, Varnish};
+use livedrop_harness::edge::{Caddy, Haproxy, Nginx, NotInstalled, StubBackends, StubResponse, Varnish};
 use livedrop_harness::external::{Trial, external_test};
 use livedrop_scenarios::load_balancer::Balancer;
-use livedrop_scenarios::{http_cache, load_balancer, private_metrics, proxy_retries, streams_through_cache, takedown};
+use livedrop_scenarios::{
+    http_cache, load_balancer, private_metrics, proxy_retries, proxy_routing, streams_through_cache, takedown,
+};
 
 use super::seed;
 
@@ -46,6 +48,22 @@ pub fn tests() -> Vec<Trial> {
         external_test("haproxy_keeps_metrics_inside", missing_requirement(Haproxy::require()), haproxy_hides_metrics),
         external_test("nginx_keeps_metrics_inside", missing_requirement(Nginx::require()), nginx_hides_metrics),
         external_test("varnish_keeps_metrics_inside", missing_requirement(Varnish::require()), varnish_hides_metrics),
+        external_test(
+            "caddy_keeps_addresses_and_serves_without_a_majority",
+            missing_requirement(Caddy::require()),
+            caddy_routes,
+        ),
+        external_test(
+            "haproxy_keeps_addresses_and_serves_without_a_majority",
+            missing_requirement(Haproxy::require()),
+            haproxy_routes,
+        ),
+        external_test(
+            "varnish_keeps_addresses_and_serves_without_a_majority",
+            missing_requirement(Varnish::require()),
+            varnish_routes,
+        ),
+        external_test("nginx_keeps_addresses", missing_requirement(Nginx::require()), nginx_keeps_addresses),
     ]
 }
 
@@ -103,6 +121,36 @@ async fn varnish_hides_metrics() {
     let mut varnish = Varnish::prepare().unwrap();
     varnish.start(&nodes.urls).await.unwrap();
     private_metrics::run(&varnish.url(), &nodes).await.unwrap();
+}
+
+async fn caddy_routes() {
+    let nodes = StubBackends::start(|_| StubResponse::Respond).await.unwrap();
+    let site = include_str!("../../cluster-config/edge/Caddyfile").replace("shop.example {", "http://127.0.0.1 {");
+    let site = site.replace("127.0.0.1:8080", &nodes.urls.join(" ")).replace("#health_", "health_");
+    let caddy = Caddy::start(&site).await.unwrap();
+    proxy_routing::prefers_the_majority(&caddy.http_url(), &nodes).await.unwrap();
+    proxy_routing::keeps_addresses(&caddy.http_url(), &nodes).await.unwrap();
+}
+
+async fn haproxy_routes() {
+    let nodes = StubBackends::start(|_| StubResponse::Respond).await.unwrap();
+    let haproxy = Haproxy::start(&nodes.urls).await.unwrap();
+    proxy_routing::keeps_addresses(&haproxy.url(), &nodes).await.unwrap();
+    proxy_routing::prefers_the_majority(&haproxy.url(), &nodes).await.unwrap();
+}
+
+async fn varnish_routes() {
+    let nodes = StubBackends::start(|_| StubResponse::Respond).await.unwrap();
+    let mut varnish = Varnish::prepare().unwrap();
+    varnish.start(&nodes.urls).await.unwrap();
+    proxy_routing::keeps_addresses(&varnish.url(), &nodes).await.unwrap();
+    proxy_routing::prefers_the_majority(&varnish.url(), &nodes).await.unwrap();
+}
+
+async fn nginx_keeps_addresses() {
+    let nodes = StubBackends::start(|_| StubResponse::Respond).await.unwrap();
+    let nginx = Nginx::start(&nodes.urls).await.unwrap();
+    proxy_routing::keeps_addresses(&nginx.url(), &nodes).await.unwrap();
 }
 
 async fn nginx_retries_reads_and_never_writes() {
