@@ -44,7 +44,7 @@ async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Res
         |country: &str, amount: u64| json!({ "country": country, "postage": { "amount": amount, "currency": "EUR" } });
     let new = json!({
         "product_id": product, "stock": 3, "tax_percent": "19", "seller": "Lanterns Ltd, 2 Harbour Street",
-        "ships_to": [to("DE", 490), to("US", 1_490), to("CA", 1_990)],
+        "ships_to": [to("DE", 490), to("US", 1_490), to("CA", 1_990), to("FR", 490), to("RE", 1_990), to("PF", 1_990)],
     });
     let drop_id = shop.open_drop_with(new).await?;
     let strangers = ["with", "without", "wallet"].map(|scripts| format!("{scripts}-{}", seed.seed()));

@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 
 pub use check::parse;
 pub use form::AddressForm;
+use livedrop_proto::input::address::territory;
 use livedrop_proto::rest::Problem;
 use livedrop_proto::rest::delivery::Address;
 
@@ -16,6 +17,12 @@ use crate::orders::countries;
 
 /// The fields of a form as they were typed, by name. The names are those of the API.
 pub type TypedAddress = BTreeMap<String, String>;
+
+/// The territory that the postal code is in, if the form names another country. The API stores the address there.
+pub fn other_territory(typed: &TypedAddress) -> Option<&'static str> {
+    let country = typed.get("country")?.trim();
+    territory(country, typed.get("postal_code")?).filter(|territory| *territory != country)
+}
 
 /// The names of the form's fields that the API refuses.
 pub fn refused_fields(problem: &Problem) -> Vec<String> {

@@ -41,6 +41,22 @@
   /** The checkout as it is for a country. @param {string} country */
   const loadCountry = async (country) => readPage(await fetch(`${orderUrl()}?${new URLSearchParams({ country })}`));
 
+  /** The checkout as it is with these fields, whose postal code may change the country. @param {object} fields */
+  const loadAddress = async (fields) => {
+    const body = formBody();
+    for (const [name, value] of Object.entries({ ...fields, update: "" })) body.set(name, value ?? "");
+    return readPage(await fetch(`${orderUrl()}/address`, { method: "POST", body }));
+  };
+
+  /** @param {StripeObject} address */
+  const loadWalletAddress = ({ country, postal_code, state }) => loadAddress({ country, postal_code, region: state });
+
+  /** Why the order cannot be shipped to the postal code of a page. @param {Document} page */
+  const refusalOf = (page) => part("field-postal_code-error", page)?.textContent;
+
+  /** The lists of the address have what the server has selected. @returns {NodeListOf<HTMLInputElement>} */
+  const textFields = () => part("address").querySelectorAll("input:not([type=hidden])");
+
   /** Shows the lines and the total of another version of the page. @param {Document} page */
   const showTotals = (page) => {
     // Shipping or a line makes a free order cost something, or the reverse.
@@ -64,7 +80,7 @@
     for (const fallback of page.querySelectorAll("noscript")) fallback.remove();
     if (part("address") && part("address", page)) {
       part("address").replaceWith(part("address", page));
-      for (const input of part("address").querySelectorAll("input")) input.value = String(typed.get(input.name) ?? "");
+      for (const input of textFields()) input.value = String(typed.get(input.name) ?? "");
       part("address").closest("details")?.setAttribute("open", "");
     }
     showTotals(page);
@@ -75,6 +91,15 @@
   const changeCountry = async (country) => {
     const page = await loadCountry(country);
     if (field("country")?.value === country) show(page);
+  };
+
+  /** @param {string} postalCode */
+  const changePostalCode = async (postalCode) => {
+    const country = field("country")?.value;
+    const page = await loadAddress({});
+    if (field("postal_code")?.value !== postalCode || field("country")?.value !== country || isBusy) return;
+    const isMoved = /** @type {HTMLSelectElement} */ (part("field-country", page)).value !== country;
+    if (isMoved || refusalOf(page) || refusalOf(document)) show(page);
   };
 
   /** Changes a line without a new page, which would empty the card field. @param {HTMLButtonElement} button */
@@ -194,7 +219,7 @@
     // Where addresses have no city, as in the Emirates, wallets put the region there.
     const region = address.state || (field("city") ? "" : address.city);
     const values = { name, region, phone: billingDetails?.phone, line2: "", ...address };
-    for (const input of part("address").querySelectorAll("input")) input.value = values[input.name] ?? "";
+    for (const input of textFields()) input.value = values[input.name] ?? "";
   };
 
   /**
@@ -243,8 +268,10 @@
     wallets.on("cancel", () => setTotal(amountOf()));
     wallets.on("shippingaddresschange", async (/** @type {StripeObject} */ event) => {
       const { country } = event.address;
-      const page = countries.includes(country) && (await loadCountry(country).catch(() => undefined));
+      const page = countries.includes(country) && (await loadWalletAddress(event.address).catch(() => undefined));
       if (!page || !amountOf(page)) return event.reject();
+      say(refusalOf(page) ?? "");
+      if (refusalOf(page)) return event.reject();
       if (cartOf(page) !== cart) {
         say(data.changed ?? "");
         show(page);
@@ -262,12 +289,11 @@
         const { error } = await elements.submit();
         if (error) throw error;
         if (ships) {
-          const { country } = event.shippingAddress.address;
-          show(await loadCountry(country));
+          show(await loadWalletAddress(event.shippingAddress.address));
           fillAddress(event);
         }
         if (cartOf() !== cart) throw new Error(data.changed);
-        const isServed = !ships || field("country")?.value === event.shippingAddress.address.country;
+        const isServed = !ships || countries.includes(event.shippingAddress.address.country);
         if (!isServed || amountOf() !== confirmed || !(await checkForm())) {
           return event.paymentFailed({ reason: ships ? "invalid_shipping_address" : "fail" });
         }
@@ -319,6 +345,9 @@
     // If this fails, the server asks again with the right fields and total.
     if (target instanceof HTMLSelectElement && target.matches("#checkout [name=country]")) {
       changeCountry(target.value).catch(() => {});
+    }
+    if (target instanceof HTMLInputElement && target.matches("#checkout [data-decides-country]")) {
+      changePostalCode(target.value).catch(() => {});
     }
   });
 

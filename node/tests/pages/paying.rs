@@ -101,6 +101,32 @@ async fn a_total_that_was_not_shown_is_not_charged() {
 }
 
 #[tokio::test]
+async fn a_postal_code_overseas_shows_its_own_total_before_anything_is_charged() {
+    let ships_to = json!([{"country": "FR", "postage": euros(500)}, {"country": "ZZ", "postage": euros(2_500)}]);
+    let shop = shop_with_terms(json!({"ships_to": ships_to})).await;
+    shop.reserve("ada", "ord_1", "drp_live", 1).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let typed = [
+        ("country", "FR"),
+        ("name", "Zoé"),
+        ("line1", "4 rue Cler"),
+        ("postal_code", "97400"),
+        ("city", "Saint-Denis"),
+    ];
+    let shown = ada.get(PAGE).await;
+    let checked = submit(&mut ada, &shown, "address", &[&typed[..], &[("check", "")]].concat()).await;
+    assert_eq!(checked.status, StatusCode::CONFLICT);
+    let again = submit(&mut ada, &shown, "pay", &typed).await;
+    for text in ["This postal code is in Réunion", "value=\"RE\" selected", "Pay €74"] {
+        assert!(again.text.contains(text), "{text} in {}", again.text);
+    }
+    assert_eq!(order(&shop).await["status"], "reserved");
+    submit(&mut ada, &again, "pay", &typed).await;
+    let paid = order(&shop).await;
+    assert_eq!((&paid["status"], &paid["amount"]), (&json!("confirmed"), &euros(7_400)));
+}
+
+#[tokio::test]
 async fn another_country_updates_fields_and_total_without_saving_anything() {
     let (shop, mut ada) = reserved().await;
     let shown = ada.get(PAGE).await;

@@ -2,9 +2,12 @@
 
 mod data;
 mod label;
+mod spellings;
+mod territory;
 
 use icu_normalizer::DecomposingNormalizerBorrowed;
 pub use label::{lines, place};
+pub use territory::{shares_postal_codes, territory};
 
 use super::{country, is_invisible, normalize_char};
 
@@ -90,8 +93,16 @@ impl Region {
         data::REGIONS.iter().filter(move |region| region.country == country)
     }
 
-    /// Finds a region by a code or name, whatever its case, accents and punctuation.
+    /// Finds a region by a code, a name or a common spelling, whatever its case, accents and punctuation.
     pub fn find(country: &str, typed: &str) -> Option<&'static Region> {
+        let by_spelling = || {
+            let folded = fold(typed);
+            spellings::readings(country, &folded).into_iter().find_map(|name| Region::named(country, name))
+        };
+        Region::named(country, typed).or_else(by_spelling)
+    }
+
+    fn named(country: &str, typed: &str) -> Option<&'static Region> {
         let typed = fold(typed);
         let is_named = |region: &&Region| {
             // In Japan the last character says "prefecture", and is often left out.
@@ -155,6 +166,11 @@ mod tests {
         assert_eq!(written("BR", "sao paulo"), Some("SP"));
         assert_eq!(written("JP", "京都"), Some("京都府"));
         assert_eq!(written("JP", "Tōkyō"), Some("東京都"));
+        assert_eq!(written("JP", "Tokyo-to"), Some("東京都"));
+        assert_eq!(written("JP", "Kyoto"), Some("京都府"));
+        assert_eq!(written("US", "Washington, D.C."), Some("DC"));
+        assert_eq!(written("US", "Washington State"), Some("WA"));
+        assert_eq!(written("IT", "Toto"), None);
         assert_eq!((written("US", "Bavaria"), written("US", "-"), written("DE", "NY")), (None, None, None));
     }
 

@@ -110,7 +110,7 @@ test("without JavaScript a buyer reads how to pay", async ({ newVisitor }) => {
 test("a wallet supplies address and payment", async ({ newVisitor }) => {
   const page = await newVisitor();
   await page.addInitScript(() => {
-    const address = { line1: "7 rue Peel", line2: null, city: "Montréal", state: "QC", country: "CA" };
+    const address = { line1: "rue Peel", line2: null, city: "Montréal", state: "QC", country: "CA" };
     window.testWallet = { number: "4242424242424242", name: "Luc Roy", address: { ...address, postal_code: "H3Z" } };
   });
   await checkOut(page);
@@ -122,10 +122,23 @@ test("a wallet supplies address and payment", async ({ newVisitor }) => {
   await payByWallet();
   await expect(page.getByText("The wallet shows invalid_shipping_address.")).toBeVisible();
   await expect(page.getByLabel("Postal code")).toHaveAttribute("aria-invalid", "true");
+  await expect(page.getByLabel("Province")).toHaveValue("QC");
+  await expect(page.getByText("Is the house number missing?")).toBeVisible();
 
-  await page.evaluate(() => Object.assign(window.testWallet.address, { postal_code: "h3z2y7" }));
+  // A postal code in a territory decides the country, whether it is typed or in the wallet.
+  const moveTo = (place) => page.evaluate((place) => Object.assign(window.testWallet.address, place), place);
+  await moveTo({ country: "US", state: "PR", postal_code: "00901" });
+  await page.getByRole("button", { name: "Buy with wallet" }).click();
+  await expect(page.locator("#card-message")).toContainText("This postal code is in Puerto Rico");
+  await page.getByLabel("Country").selectOption("FR");
+  await page.locator("[data-decides-country]").fill("97400");
+  await page.keyboard.press("Tab");
+  await expect(page.getByLabel("Country")).toHaveValue("RE");
+  await expect(payButton(page)).toHaveText("Pay €44.40");
+
+  await moveTo({ country: "FR", state: "", postal_code: "98 714", city: "Papeete", line1: "7 rue Colette" });
   await payByWallet();
-  await expect(paidOrder(page)).toContainText("Montréal QC H3Z 2Y7");
+  await expect(paidOrder(page)).toContainText("FRENCH POLYNESIA");
   await expect(page.locator("#item")).toContainText("€44.40");
 });
 

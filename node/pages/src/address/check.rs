@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, OnceLock};
 
-use livedrop_proto::input::address::{Format, Region, is_latin, parse_phone, to_ascii_forms};
+use livedrop_proto::input::address::{Format, Region, is_latin, parse_phone, territory, to_ascii_forms};
 use livedrop_proto::input::country::{self, EU};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::models::ShippingAddress;
@@ -11,8 +11,11 @@ use regex::Regex;
 
 use super::TypedAddress;
 
+/// The hidden field with the street whose missing number the form has already asked about.
+pub const ASKED_STREET: &str = "asked_street";
+
 /// Countries whose list of regions is stable enough to reject other names.
-const WITH_FIXED_REGIONS: [&str; 6] = ["AU", "BR", "CA", "IT", "JP", "US"];
+pub const WITH_FIXED_REGIONS: [&str; 6] = ["AU", "BR", "CA", "IT", "JP", "US"];
 
 /// The fields that an address of a country has, in the order of the form, and whether each is required.
 pub fn fields(code: &str) -> Vec<(&'static str, bool)> {
@@ -27,7 +30,8 @@ pub fn fields(code: &str) -> Vec<(&'static str, bool)> {
                 fields.extend([("line1", true), ("line2", false)]);
             }
             'C' => fields.push(("city", true)),
-            'S' => fields.push(("region", requires('S'))),
+            // Addresses that were given as French have no island, and the postal code implies it.
+            'S' => fields.push(("region", requires('S') && code != "PF")),
             // Carriers need one everywhere in the EU but Ireland.
             'Z' => fields.push(("postal_code", requires('Z') || EU.contains(&code) && code != "IE")),
             _ => {}
@@ -62,7 +66,8 @@ pub fn parse(typed: &TypedAddress) -> Result<ShippingAddress, Vec<String>> {
         let part = match name {
             _ if text.is_empty() => None,
             "postal_code" => postal_code(&code, &text),
-            "region" => region(&code, text),
+            "line1" if lacks_number(&text, &value("line2")) && text != value(ASKED_STREET) => None,
+            "region" => region(&code, text, &value("line1")),
             "phone" => parse_phone(&text),
             _ => Some(text),
         };
@@ -89,11 +94,30 @@ pub fn parse(typed: &TypedAddress) -> Result<ShippingAddress, Vec<String>> {
         .build())
 }
 
-fn region(code: &str, typed: String) -> Option<String> {
+/// Whether neither line has a house number. Some houses have none, so this is only a reason to ask.
+pub fn lacks_number(line1: &str, line2: &str) -> bool {
+    let is_number = |word: &str| {
+        let has_digit = word.chars().any(|letter| letter.is_numeric() || "一二三四五六七八九十".contains(letter));
+        // Spanish and Portuguese for "without a number".
+        has_digit || word.trim_matches([',', '.']).eq_ignore_ascii_case("s/n")
+    };
+    // Part of the street's name, as in `5th Avenue` or `Straße des 17. Juni`.
+    let is_ordinal = |word: &str| {
+        let ending = word.trim_start_matches(|letter: char| letter.is_ascii_digit()).to_ascii_lowercase();
+        ["st", "nd", "rd", "th", "."].contains(&ending.as_str())
+    };
+    let mut words = line1.split_whitespace().rev();
+    let has_number = words.next().is_some_and(is_number) || words.any(|word| is_number(word) && !is_ordinal(word));
+    !has_number && !line2.split_whitespace().any(is_number)
+}
+
+fn region(code: &str, typed: String, street: &str) -> Option<String> {
+    let is_from_list = WITH_FIXED_REGIONS.contains(&code);
+    let is_latin = is_latin(if is_from_list { street } else { &typed });
     match Region::find(code, &typed) {
-        Some(known) if is_latin(&typed) && !known.latin_name.is_empty() => Some(known.latin_name.to_owned()),
+        Some(known) if is_latin && !known.latin_name.is_empty() => Some(known.latin_name.to_owned()),
         Some(known) => Some(known.written.to_owned()),
-        None if WITH_FIXED_REGIONS.contains(&code) => None,
+        None if is_from_list => None,
         None => Some(typed),
     }
 }
@@ -116,7 +140,10 @@ fn postal_code(code: &str, typed: &str) -> Option<String> {
         shaped.into_iter().chain(rest)
     };
     let texts = [Some(typed.as_str()), Some(bare), prefixed.as_deref()];
-    texts.into_iter().flatten().flat_map(spellings).find(|spelling| pattern.is_match(spelling))
+    let spelling = texts.into_iter().flatten().flat_map(spellings).find(|spelling| pattern.is_match(spelling));
+    // The patterns of French territories lack some of their codes for businesses.
+    let is_french = || bare.len() == 5 && bare.parse::<u32>().is_ok() && territory("FR", bare) == Some(code);
+    spelling.or_else(|| is_french().then(|| bare.to_owned()))
 }
 
 /// Removes what people write before a postal code: `D-01067`, `SE 114 55`, `CEP 01310-100`.

@@ -1,10 +1,10 @@
 //! The fields of an address form, with the labels and the order of the chosen country.
 
 use askama::Template;
-use livedrop_proto::input::address::{Format, Region};
+use livedrop_proto::input::address::{Format, Region, shares_postal_codes};
 use livedrop_proto::rest::models::ShippingAddress;
 
-use super::{TypedAddress, check};
+use super::{TypedAddress, check, other_territory};
 use crate::orders::countries;
 use crate::{t, text};
 
@@ -18,6 +18,8 @@ pub struct AddressForm {
     /// The countries to choose from: code and name.
     countries: Vec<(&'static str, &'static str)>,
     has_phone: bool,
+    /// Whether the postal code has changed the country.
+    is_moved: bool,
 }
 
 impl askama::filters::HtmlSafe for AddressForm {}
@@ -40,6 +42,8 @@ impl AddressForm {
         let typed =
             known.map(|ShippingAddress { name, line1, line2, postal_code, city, region, country, phone, .. }| {
                 let required = [
+                    // It was accepted before.
+                    (check::ASKED_STREET, line1.clone()),
                     ("name", name),
                     ("line1", line1),
                     ("postal_code", postal_code),
@@ -50,7 +54,7 @@ impl AddressForm {
                 let optional = optional.into_iter().filter_map(|(name, value)| Some((name, value?)));
                 required.into_iter().chain(optional).map(|(name, value)| (name.to_owned(), value)).collect()
             });
-        AddressForm { typed: typed.unwrap_or_default(), wrong: Vec::new(), countries, has_phone: true }
+        AddressForm { typed: typed.unwrap_or_default(), wrong: Vec::new(), countries, has_phone: true, is_moved: false }
     }
 
     /// A form for correcting an address, whose country cannot change.
@@ -64,9 +68,17 @@ impl AddressForm {
         self.has_phone = false;
     }
 
-    /// Shows input that was refused, with errors at the `wrong` fields.
+    /// Shows input that was refused, with errors at the `wrong` fields. The country follows the postal code.
     pub fn refuse(&mut self, typed: TypedAddress, wrong: Vec<String>) {
         (self.typed, self.wrong) = (typed, wrong);
+        match other_territory(&self.typed) {
+            Some(territory) if self.offers(territory) => {
+                self.select(territory);
+                self.is_moved = true;
+            }
+            Some(_) if !self.is_wrong("postal_code") => self.wrong.push("postal_code".to_owned()),
+            _ => {}
+        }
     }
 
     /// Fills in a field, unless it has a value.
@@ -119,7 +131,32 @@ impl AddressForm {
         rows.map(|row| row.iter().map(|(name, is_required)| self.field(name, *is_required)).collect()).collect()
     }
 
-    /// Suggestions for the region.
+    fn move_notice(&self) -> Option<String> {
+        let country = countries::name(self.country()).filter(|_| self.is_moved)?;
+        Some(text("address-territory").with("country", country).to_string())
+    }
+
+    fn shares_postal_codes(&self) -> bool {
+        shares_postal_codes(self.country())
+    }
+
+    /// The street that passes without a house number: the one that this page asks about, or an earlier one did.
+    fn asked_street(&self) -> &str {
+        self.value(if self.is_wrong("line1") { "line1" } else { check::ASKED_STREET })
+    }
+
+    /// Each region's value and name, and whether it is selected. Empty if the region is free text.
+    fn region_options(&self) -> Vec<(&'static str, &'static str, bool)> {
+        let country = self.country();
+        if !check::WITH_FIXED_REGIONS.contains(&country) {
+            return Vec::new();
+        }
+        let selected = Region::find(country, self.value("region")).map(|region| region.written);
+        let values = Region::all(country).map(|region| region.written);
+        values.zip(self.regions()).map(|(value, name)| (value, name, Some(value) == selected)).collect()
+    }
+
+    /// The names of the country's regions.
     fn regions(&self) -> Vec<&'static str> {
         let name = |region: &Region| if region.latin_name.is_empty() { region.name } else { region.latin_name };
         Region::all(self.country()).map(name).collect()
@@ -155,6 +192,11 @@ impl AddressForm {
     fn error(&self, name: &str, label: &str) -> String {
         let (value, country) = (self.value(name), self.country());
         let example = Format::of(country).postal_code_examples.split(',').next().unwrap_or_default();
+        if name == "postal_code"
+            && let Some(territory) = other_territory(&self.typed).and_then(countries::name)
+        {
+            return text("address-territory-error").with("country", territory).to_string();
+        }
         let error = match name {
             _ if value.is_empty() => text("address-missing").with("label", label),
             "phone" => text("address-phone-error"),
@@ -162,7 +204,8 @@ impl AddressForm {
             _ if value.chars().count() > check::max_length(name) => {
                 text("address-too-long").with("most", check::max_length(name))
             }
-            "region" if !self.regions().is_empty() => text("address-region-error").with("example", self.regions()[0]),
+            "line1" if check::lacks_number(value, self.value("line2")) => text("address-no-number"),
+            "region" if !self.regions().is_empty() => text("address-region-error"),
             _ => text("address-invalid"),
         };
         error.to_string()

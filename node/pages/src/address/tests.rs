@@ -124,3 +124,41 @@ fn the_country_is_in_the_language_of_the_page() {
     let address = parse(&typed(ADDRESSES[0].0)).expect("it is complete").postal();
     assert_eq!(livedrop_texts::Language::Spanish.within(|| lines(&address))[3], "ALEMANIA");
 }
+
+#[test]
+fn a_street_without_a_number_is_asked_about_once() {
+    for street in ["Lindenweg", "5th Avenue", "Straße des 17. Juni"] {
+        let mut typed = typed(&format!("DE|Kim|{street}||04109|Leipzig|"));
+        let html = refused_form(typed.clone());
+        assert!(html.contains("Is the house number missing?"), "{html}");
+        assert!(html.contains(&format!("name=\"asked_street\" value=\"{street}\"")), "{html}");
+        typed.insert(check::ASKED_STREET.to_owned(), "Another street".to_owned());
+        assert_eq!(parse(&typed), Err(vec!["line1".to_owned()]));
+        typed.insert(check::ASKED_STREET.to_owned(), street.to_owned());
+        let address = parse(&typed).expect("it was asked about");
+        assert_eq!(AddressForm::fixed(address.clone()).complete(), Some(address));
+    }
+    for lines in ["Lindenweg|4", "Lindenweg 4.|", "12 5th Avenue|", "Calle Mayor, s/n|", "丸の内一丁目|"] {
+        assert!(parse(&typed(&format!("DE|Kim|{lines}|04109|Leipzig|"))).is_ok(), "{lines}");
+    }
+}
+
+#[test]
+fn a_state_is_chosen_from_a_list_and_found_by_its_usual_spellings() {
+    let html = refused_form(typed("US||1 Elm St||20001|Washington|Washington DC"));
+    assert!(html.contains("<option value=\"DC\" selected>District of Columbia"), "{html}");
+    assert!(refused_form(typed("ES||||||")).contains("<datalist"));
+}
+
+#[test]
+fn the_form_follows_a_postal_code_to_its_territory_or_says_that_it_is_not_served() {
+    let mut form = AddressForm::new(None, countries::all());
+    for (postal_code, country) in [("97400", "RE"), ("97705", "RE"), ("98714", "PF")] {
+        form.refuse(typed(&format!("FR|Zoé|4 rue Cler||{postal_code}|Ville|")), Vec::new());
+        assert_eq!(form.complete().map(|address| address.country).as_deref(), Some(country));
+    }
+    let mut form = AddressForm::new(None, vec![("GB", "United Kingdom")]);
+    form.refuse(typed("GB|Sue|2 King St||JE2 4WE|St Helier|"), Vec::new());
+    let html = form.render().expect("it can be rendered");
+    assert!(html.contains("This postal code is in Jersey. This order cannot be shipped there."), "{html}");
+}

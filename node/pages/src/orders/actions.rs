@@ -32,8 +32,9 @@ pub async fn set_address(
     if typed.contains_key("update") {
         return show_again(&context, &id, typed, None).await;
     }
-    // The total of a cart depends on its lines, and on whether the address is that of an earlier order.
-    if typed.contains_key("check") && typed.contains_key(CART) {
+    // The total of a cart depends on its lines, and on whether the address is that of an earlier order. That of any
+    // order depends on a postal code that is in another country.
+    if typed.contains_key("check") && (typed.contains_key(CART) || address::other_territory(&typed).is_some()) {
         if let Some(page) = prepare(&context, &id, &typed).await? {
             return Ok(page);
         }

@@ -10,6 +10,8 @@ operations! {
     /// shipment; once the payment has started, only within the same country. Only the buyer, operators and, once the order
     /// is paid, the creator of the drop can read it. It is deleted when the shop's retention period after shipping ends.
     ///
+    /// The postal code of a territory decides over `country`: 97400 in `FR` is stored and charged as `RE`.
+    ///
     /// In a drop with a `cart`, a reserved order joins the parcel of the buyer's confirmed, unshipped order to the same
     /// address, and pays only the rate for further units: see `ships_with`.
     SetOrderAddress(id: "`ord_…`") {

@@ -3,6 +3,7 @@
 pub mod address;
 pub mod pickup;
 pub mod recipient;
+pub mod territory;
 
 pub use address::{checked_address, decrypt, decrypt_with_phone, seal_address};
 use axum::extract::{Path, State};
@@ -48,8 +49,9 @@ pub async fn ship(
             return Err(Problem::new(&error_codes::WRONG_STATUS, detail).at(index));
         }
     }
-    let sent = consistency::read_own_change(&state, index, |view| shipping::shipments(view, order_id)).await?;
-    Ok(shipments_response(sent.value).at(index))
+    let get = |view: &dyn View| Ok((orders::get(view, order_id)?, shipping::shipments(view, order_id)?));
+    let (order, sent) = consistency::read_own_change(&state, index, get).await?.value;
+    Ok(shipments_response(&order.ok_or_else(|| Problem::not_found("order"))?, sent).at(index))
 }
 
 /// List the shipments of an order, oldest first.
@@ -60,8 +62,8 @@ pub async fn shipments(
     headers: HeaderMap,
 ) -> Result<ApiResponse<List<api::Shipment>>, Problem> {
     let get = |view: &dyn View, order: &Order| shipping::shipments(view, order.id);
-    let (_, sent, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
-    Ok(shipments_response(sent).at(index))
+    let (order, sent, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
+    Ok(shipments_response(&order, sent).at(index))
 }
 
 /// Read the receipt of an order.
@@ -160,9 +162,9 @@ pub fn refused_parcel(detail: &'static str, result: ShipResult) -> Text {
     text(detail).with("why", why).with("most", shipping::SHIPMENTS_MAX)
 }
 
-fn shipments_response(sent: Vec<shipping::Shipment>) -> ApiResponse<List<api::Shipment>> {
+fn shipments_response(order: &Order, sent: Vec<shipping::Shipment>) -> ApiResponse<List<api::Shipment>> {
     let shipment = |sent: shipping::Shipment| api::Shipment {
-        link: tracking_link(&sent),
+        link: tracking_link(order, &sent),
         carrier: sent.carrier,
         number: sent.number,
         sent_at: format::time(sent.sent_at),

@@ -381,3 +381,27 @@ async fn only_the_expected_amount_is_paid_in_versions_3_and_4() {
         }
     }
 }
+
+#[tokio::test]
+async fn the_postal_code_of_a_territory_decides_the_country() {
+    let node = Node::new();
+    node.backend.activate_version(4);
+    let ships_to = json!([{"country": "FR", "postage": euros(500)}, {"country": "RE", "postage": euros(2_500)}]);
+    let shop = Fixture::selling(node, json!({"stock": 9, "ships_to": ships_to})).await;
+    let french =
+        |code| json!({"name": "Zoé", "line1": "4 rue Cler", "postal_code": code, "city": "X", "country": "FR"});
+    let id = shop.buy("key", None).await.expect(201).text_at("id");
+    shop.set_address(&id, french("98714")).await.expect_invalid_fields(&["/postal_code"]);
+    let order = shop.set_address(&id, french("97400")).await.expect(200).json();
+    assert_eq!((&order["shipping"]["country"], &order["shipping"]["postage"]), (&json!("RE"), &euros(2_500)));
+    assert_eq!(shop.get(&format!("/v1/orders/{id}/address"), &shop.buyer).await.expect(200).text_at("country"), "RE");
+
+    // Neither buyer nor seller can move a parcel there that was paid for the mainland.
+    shop.set_address(&id, french("69003")).await.expect(200);
+    let card = json!({"payment_method": "pm_card_ok"});
+    shop.post_with_key(&format!("/v1/orders/{id}/pay"), &shop.buyer, "pay", card).await.expect(202);
+    shop.process_payment(&id).await;
+    shop.set_address(&id, french("97400")).await.expect_invalid_fields(&["/postal_code"]);
+    let correction = shop.node.call("PUT", &format!("/v1/me/sales/{id}/address")).json(french("97400"));
+    correction.token(&shop.creator).send().await.expect_invalid_fields(&["/postal_code"]);
+}

@@ -17,6 +17,7 @@ use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_texts::text;
 
 use super::recipient::Recipient;
+use super::territory::locate;
 use super::{is_paid, parse_id, read_order};
 use crate::rest::body::{Json, Params};
 use crate::rest::context::Context;
@@ -37,7 +38,7 @@ pub async fn set_address(
     Json(body): Json<ShippingAddress>,
 ) -> Result<ApiResponse<rest::models::Order>, Problem> {
     let (order_id, buyer_id) = (parse_id(&id)?, caller.account_id());
-    let (address, country) = checked_address(&state, body)?;
+    let (address, country) = locate(&state, order_id, Some(buyer_id), checked_address(&state, body)?).await?;
     let mut outcome = propose_address(&state, &context, (order_id, buyer_id), country, &address).await?;
     if outcome.result == Err(Rejection::Shipping(shipping::Rejection::KeyDestroyed)) {
         outcome = propose_address(&state, &context, (order_id, buyer_id), country, &address).await?;

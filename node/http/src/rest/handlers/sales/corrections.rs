@@ -13,6 +13,7 @@ use livedrop_proto::rest::sales as api;
 use super::{Reader, catch_up, parse_id, read_one};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
+use crate::rest::handlers::delivery::territory::locate;
 use crate::rest::handlers::delivery::{checked_address, checked_parcel, decrypt_with_phone, seal_address};
 use crate::rest::middleware::identity::{Caller, Seller};
 use crate::rest::problem::Problem;
@@ -60,9 +61,10 @@ pub async fn correct_address(
     Json(body): Json<ShippingAddress>,
 ) -> Result<ApiResponse<api::Sale>, Problem> {
     let (reader, order_id) = (Reader::new(seller, &caller), parse_id(&id)?);
-    let (address, country) = checked_address(&state, body)?;
+    let checked = checked_address(&state, body)?;
     let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
     read_one(&state, reader, order_id).await?;
+    let (address, country) = locate(&state, order_id, None, checked).await?;
     let destination = (&address, country);
     let mut index = replace_address(&state, &context, reader.creator_id, order_id, destination, index).await?;
     // A parcel has one address. If this fails halfway, the same request corrects the rest.
