@@ -53,7 +53,12 @@ pub enum Command {
     /// Change your display name
     Name { name: String },
     /// Change your email address; if the shop sends email, the change needs the link in a confirmation email
-    Email { address: String },
+    Email {
+        address: String,
+        /// Correct the unconfirmed address of this account instead, and send its receipts again (operators)
+        #[arg(long, value_name = "ID")]
+        of: Option<String>,
+    },
     /// List your open sessions, newest first, or end one
     Sessions {
         /// End this session
@@ -169,7 +174,12 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 ("your name cannot be changed", EditAccount { display_name: Some(name), language: None });
             show(context, &context.signed_in(what, async |client| client.edit_me(&edit).await).await?)?;
         }
-        Command::Email { address } => {
+        Command::Email { address, of: Some(id) } => {
+            let what = format!("the email address of {id} cannot be corrected");
+            let account = context.signed_in(&what, async |client| client.correct_email_of(&id, &address).await).await?;
+            show_admin_account(context, &account)?;
+        }
+        Command::Email { address, of: None } => {
             let what = "your email address cannot be changed";
             match context.signed_in(what, async |client| client.change_email(&address).await).await? {
                 true => print_note("your address is changed"),

@@ -26,6 +26,7 @@ mod drop_page;
 mod drop_view;
 mod early_access;
 mod earnings;
+mod email_typos;
 pub mod engine;
 mod error_page;
 mod following;
@@ -40,6 +41,7 @@ mod layout;
 mod link_preview;
 mod links;
 mod live;
+mod masthead;
 mod ops;
 mod orders;
 mod page_cache;
@@ -317,6 +319,7 @@ fn routes() -> Router<Pages> {
         .route("/ops/sellers/{id}", post(ops::applications::decide))
         .route("/ops/find", get(ops::find::show))
         .route("/ops/accounts/{id}", get(ops::accounts::show))
+        .route("/ops/accounts/{id}/email", post(ops::accounts::correct_email))
         .route("/ops/accounts/{id}/{what}", post(ops::accounts::change))
         .route("/ops/orders/{id}", get(ops::orders::show))
         .route("/ops/orders/{id}/refund", post(ops::orders::refund))

@@ -330,3 +330,35 @@ async fn a_mistyped_address_is_corrected_on_the_order() {
     let mails = mails_to(&shop, "kim").await;
     assert!(mails.len() == 1 && mails[0]["text"].as_str().unwrap().contains("€49"), "{mails:?}");
 }
+
+#[tokio::test]
+async fn a_mistyped_provider_is_asked_about_once_and_an_address_without_an_ending_never_passes() {
+    let shop = sample_shop().await;
+    for (url, typo) in [(BUY, "kim@gmial.com"), ("/creators/usr_mira/follow", "lou@gmail.con")] {
+        let (mut browser, incomplete) = (stranger(&shop), [("email", "kim@gmail")]);
+        let page = press(&mut browser, url, &incomplete).await;
+        let page = go_on(&mut browser, &page, url, &incomplete).await;
+        assert!(page.text.contains("This address is incomplete"), "{}", page.text);
+        let page = go_on(&mut browser, &page, url, &[("email", typo)]).await;
+        assert!(page.text.contains("@gmail.com") && page.text.contains("or continue if it is right"), "{}", page.text);
+        assert!(!is_signed_in(&mut browser).await);
+        go_on(&mut browser, &page, url, &[("email", typo)]).await;
+        assert!(is_signed_in(&mut browser).await, "{url}");
+    }
+}
+
+#[tokio::test]
+async fn an_operator_sends_the_receipt_of_a_guest_to_the_right_address() {
+    let shop = sample_shop().await;
+    let _worker = shop.run_mail_worker().await;
+    let mut kim = stranger(&shop);
+    let order_url = press(&mut kim, BUY, &[("email", "kmi@demo.example")]).await.location().to_owned();
+    pay(&shop, &mut kim, &order_url).await;
+    let mut ops = Browser::signed_in(&shop, "ops").await;
+    ops.offers_guests = true;
+    let account = ops.get("/ops/find?q=kmi@demo.example").await.location().to_owned();
+    let form = format!("{account}/email");
+    assert_eq!(ops.submit_form(&account, &form, &[ADA]).await.status, StatusCode::UNPROCESSABLE_ENTITY);
+    assert_eq!(ops.submit_form(&account, &form, &[KIM]).await.location(), account);
+    shop.expect_mail(&["kim@demo.example", "€49"]).await;
+}

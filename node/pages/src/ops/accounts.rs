@@ -2,7 +2,8 @@
 
 use askama::Template;
 use axum::extract::{Path, Query};
-use livedrop_proto::rest::accounts::Role;
+use http::StatusCode;
+use livedrop_proto::rest::accounts::{NewEmail, Role};
 use livedrop_proto::rest::admin::AdminAccount;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
@@ -24,6 +25,7 @@ struct AccountPage {
     application: Application,
     orders: Vec<Order>,
     more: Option<String>,
+    email_error: Option<String>,
 }
 
 impl AccountPage {
@@ -38,12 +40,39 @@ pub async fn show(
     Path(id): Path<String>,
     Query(from): Query<PageParams>,
 ) -> Result<Page, PageError> {
+    Page::render(&load(&context, &id, from).await?)
+}
+
+async fn load(context: &RequestContext, id: &str, from: PageParams) -> Result<AccountPage, PageError> {
+    require_operator(context)?;
+    let account = context.api().get(op::ReadAnyAccount::new(id)).await?;
+    let application = context.api().get(op::ReadApplication::new(id)).await?;
+    let list = |page| op::ListAccountOrders::new(id).with_query(page);
+    let ListPage { items: orders, more } = from.fetch(context, list, 30, &format!("/ops/accounts/{id}")).await?;
+    let frame = context.frame();
+    Ok(AccountPage { frame, section: "/ops/find", account, application, orders, more, email_error: None })
+}
+
+#[derive(serde::Deserialize)]
+pub struct EmailForm {
+    email: String,
+}
+
+pub async fn correct_email(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Query(from): Query<PageParams>,
+    Form(EmailForm { email }): Form<EmailForm>,
+) -> Result<Page, PageError> {
     require_operator(&context)?;
-    let account = context.api().get(op::ReadAnyAccount::new(&id)).await?;
-    let application = context.api().get(op::ReadApplication::new(&id)).await?;
-    let list = |page| op::ListAccountOrders::new(&id).with_query(page);
-    let ListPage { items: orders, more } = from.fetch(&context, list, 30, &format!("/ops/accounts/{id}")).await?;
-    Page::render(&AccountPage { frame: context.frame(), section: "/ops/find", account, application, orders, more })
+    match context.api().request(op::CorrectAnyEmail::new(&id, NewEmail { email })).execute().await {
+        Ok(()) => Ok(Page::redirect(&format!("/ops/accounts/{id}"))),
+        Err(PageError::Refused(problem)) if matches!(problem.status, 409 | 422) => {
+            let page = AccountPage { email_error: Some(problem.detail), ..load(&context, &id, from).await? };
+            Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)
+        }
+        Err(error) => Err(error),
+    }
 }
 
 /// `disable` or `enable`.

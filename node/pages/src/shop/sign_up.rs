@@ -41,7 +41,7 @@ struct SignUpPage<'a> {
 #[derive(Default)]
 struct FieldErrors {
     name: Option<String>,
-    email: Option<&'static str>,
+    email: Option<String>,
     password: Option<&'static str>,
     code: Option<String>,
 }
@@ -54,6 +54,7 @@ pub struct SignUpForm {
     sells: Option<String>,
     #[serde(default)]
     email_code: String,
+    asked_email: Option<String>,
     next: Option<String>,
 }
 
@@ -92,6 +93,11 @@ pub async fn submit(
         "/" if sells => "/studio",
         next => next,
     };
+    if let Some(question) = crate::email_typos::question(email, form.asked_email.as_deref()) {
+        let wrong = FieldErrors { email: Some(question), ..FieldErrors::default() };
+        let page = SignUpPage { frame: context.frame(), next, name, email, sells, awaits_code: false, wrong };
+        return Ok(Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)?.into_response());
+    }
     match sign_in_queue::open_session(&context, SessionRequest::SignUp(account.clone())).await {
         Ok(SessionOutcome::Session(session)) => {
             Ok(start_session(&pages, &context, &headers, &session, next).await.into_response())
@@ -143,12 +149,12 @@ fn field_errors(error: PageError) -> Result<FieldErrors, PageError> {
     let PageError::Refused(problem) = &error else { return Err(error) };
     let mut wrong = FieldErrors::default();
     match problem.code.as_str() {
-        code::EMAIL_TAKEN => wrong.email = Some(t("sign-up-email-taken")),
+        code::EMAIL_TAKEN => wrong.email = Some(t("sign-up-email-taken").to_owned()),
         code::WEAK_PASSWORD => wrong.password = Some(t(PASSWORD_TOO_WEAK)),
         code::INVALID_REQUEST => {
             for field in &problem.errors {
                 match field.pointer.as_str() {
-                    "/email" => wrong.email = Some(t("sign-up-wrong-email")),
+                    "/email" => wrong.email = Some(t("sign-up-wrong-email").to_owned()),
                     "/password" => wrong.password = Some(t(PASSWORD_TOO_SHORT)),
                     _ => {
                         wrong.name =

@@ -103,7 +103,7 @@ pub fn explain_taken_email(state: &AppState, email: &str, problem: Problem) -> P
     }
 }
 
-fn checked_email(email: &str) -> Result<String, Problem> {
+pub fn checked_email(email: &str) -> Result<String, Problem> {
     let mut validator = Validator::default();
     let email = validate_email(&mut validator, email, "/email");
     validator.finish()?;

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use super::messaging::{newest_mails, with_mail};
-use super::{CallerOptions, Node, PASSWORD, Rate, TestResponse, caller_limits};
+use super::{CallerOptions, Node, OPERATOR_TOKEN, PASSWORD, Rate, TestResponse, caller_limits};
 
 const KEY: &str = "0b9c7f0e-5d1a-4c52-9a63-2f1de0c4a7b8";
 
@@ -87,4 +87,22 @@ async fn a_code_is_sent_before_earlier_mails() {
     let kinds: Vec<_> = due.unwrap().value.iter().map(|mail| mail.kind).collect();
     assert_eq!(kinds, [Kind::SignInCode, Kind::VerifyEmail]);
     assert!(Kind::VerifyEmail.urgency() < Kind::Receipt.urgency());
+}
+
+#[tokio::test]
+async fn an_operator_corrects_an_address_until_it_is_confirmed() {
+    let (node, _outbox) = shop(caller_limits());
+    let guest = create(&node, "kmi", KEY).await.expect(201).json();
+    create(&node, "lou", KEY).await.expect(201);
+    let path = format!("/v1/admin/accounts/{}/unconfirmed_email", guest["account"]["id"].as_str().unwrap());
+    let correct = |email: &str| node.call("PUT", &path).json(json!({"email": email})).token(OPERATOR_TOKEN).send();
+    correct("kim").await.expect_invalid_fields(&["/email"]);
+    correct("lou@example.com").await.expect_problem(409, "email_taken");
+    assert_eq!(correct("kim@example.com").await.expect(200).text_at("email"), "kim@example.com");
+    node.get("/v1/me").token(token(&guest)).send().await.expect(401);
+
+    node.post("/v1/sign_in_codes", json!({"email": "kim@example.com"})).send().await.expect(202);
+    let owner = node.sign_in_by_code("kim", &node.code("kim")).await.expect(201).json();
+    assert_eq!(owner["account"]["id"], guest["account"]["id"]);
+    correct("other@example.com").await.expect_problem(409, "wrong_status");
 }

@@ -28,6 +28,7 @@ struct CorrectEmailPage<'a> {
 #[derive(Deserialize)]
 pub struct EmailForm {
     email: String,
+    asked_email: Option<String>,
     next: Option<String>,
 }
 
@@ -40,7 +41,7 @@ pub async fn show(context: RequestContext, Query(params): Query<NextParams>) -> 
 }
 
 pub async fn submit(context: RequestContext, Form(form): Form<EmailForm>) -> Result<Page, PageError> {
-    correct(&context, &form.email, local_redirect(form.next.as_deref())).await
+    correct(&context, &form.email, form.asked_email.as_deref(), local_redirect(form.next.as_deref())).await
 }
 
 /// The URL of an order's form, opened as a page.
@@ -53,13 +54,25 @@ pub async fn submit_for_order(
     Path(id): Path<String>,
     Form(form): Form<EmailForm>,
 ) -> Result<Page, PageError> {
-    correct(&context, &form.email, &format!("/orders/{id}")).await
+    correct(&context, &form.email, form.asked_email.as_deref(), &format!("/orders/{id}")).await
 }
 
 /// Redirects to `next`, or shows the form with the reason why the address was refused.
-pub async fn correct(context: &RequestContext, email: &str, next: &str) -> Result<Page, PageError> {
+pub async fn correct(
+    context: &RequestContext,
+    email: &str,
+    asked: Option<&str>,
+    next: &str,
+) -> Result<Page, PageError> {
     context.require_account()?;
     let email = email.trim();
+    let ask_again = |error| {
+        let page = CorrectEmailPage { frame: context.frame(), next, email, error: Some(error) };
+        Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)
+    };
+    if let Some(question) = crate::email_typos::question(email, asked) {
+        return ask_again(question);
+    }
     let correction = context.api().request(op::CorrectEmail::new(NewEmail { email: email.to_owned() }));
     let Err(error) = correction.execute().await else { return Ok(Page::redirect(next)) };
     let error = match (error.code(), &error) {
@@ -68,6 +81,5 @@ pub async fn correct(context: &RequestContext, email: &str, next: &str) -> Resul
         (Some(code::WRONG_STATUS | code::TOO_MANY_REQUESTS), PageError::Refused(problem)) => problem.detail.clone(),
         _ => return Err(error),
     };
-    let page = CorrectEmailPage { frame: context.frame(), next, email, error: Some(error) };
-    Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)
+    ask_again(error)
 }

@@ -16,6 +16,7 @@ use super::reserve::reserve;
 use super::room::{self, ChoiceEdit};
 use crate::drop_page::SharedDrop;
 use crate::drop_view::awaits_room;
+use crate::email_typos::ASKED_EMAIL;
 use crate::error_page::PageError;
 use crate::form::{EmptyForm, Form};
 use crate::layout::Page;
@@ -45,6 +46,11 @@ pub struct Press {
 }
 
 impl Press {
+    /// The access code as a hidden field, if one was typed.
+    pub fn access_code_field(&self) -> Vec<(&'static str, String)> {
+        if self.access_code.is_empty() { Vec::new() } else { vec![("code", self.access_code.clone())] }
+    }
+
     /// The drop's page, with the same choice.
     pub fn page_url(&self) -> String {
         match self.action {
@@ -105,7 +111,12 @@ async fn submit(
         Some((edit, sku)) => (Some(edit), Choice { sku: Some(sku), quantity: None }),
         None => (None, choice),
     };
-    let credentials = Credentials { email: field("email"), email_code: field("email_code"), resend: field("resend") };
+    let credentials = Credentials {
+        email: field("email"),
+        email_code: field("email_code"),
+        resend: field("resend"),
+        asked_email: field(ASKED_EMAIL),
+    };
     let key = match form.is_personal && !key.is_empty() {
         true => key,
         // A shared page has no key without JavaScript, and an embed's key is known to its site.
@@ -146,6 +157,13 @@ async fn submit(
 
 /// Does what was pressed, for a visitor who is signed in.
 pub async fn carry_out(context: &RequestContext, press: &Press) -> Result<Page, PageError> {
+    // The access code is a field of the purchase form, so it may come with any of its buttons.
+    if !press.access_code.trim().is_empty() {
+        let unlock = op::UnlockDrop::new(&press.drop_id, Unlock { code: press.access_code.clone() });
+        if let Err(error) = context.api().request(unlock).execute().await {
+            return Box::pin(render_refusal(context, &Press { action: Action::Unlock, ..press.clone() }, error)).await;
+        }
+    }
     if press.action == Action::Cart {
         return Box::pin(cart::carry_out(context, press)).await;
     }
@@ -179,10 +197,7 @@ async fn next_url(context: &RequestContext, press: &Press) -> Result<String, Pag
     let (api, id, Choice { sku, quantity }) = (context.api(), &press.drop_id, press.choice.clone());
     match press.action {
         Action::Buy => return Ok(format!("/orders/{}", reserve(context, press).await?)),
-        Action::Verify | Action::Cart | Action::Enter => return Ok(press.page_url()),
-        Action::Unlock => {
-            api.request(op::UnlockDrop::new(id, Unlock { code: press.access_code.clone() })).execute().await?;
-        }
+        Action::Verify | Action::Unlock | Action::Cart | Action::Enter => return Ok(press.page_url()),
         Action::Wait => {
             let place = api.request(op::JoinWaitlist::new(id, JoinWaitlist { sku, quantity })).send().await?;
             // Units became available at that moment.

@@ -23,6 +23,7 @@ pub struct Credentials {
     pub email: Option<String>,
     pub email_code: Option<String>,
     pub resend: Option<String>,
+    pub asked_email: Option<String>,
 }
 
 impl Credentials {
@@ -73,7 +74,7 @@ pub async fn identify(
 ) -> Result<Identity, PageError> {
     context.ensure_known()?;
     let wants_code = credentials.wants_code(needs_proof);
-    let Credentials { email, email_code, resend } = credentials;
+    let Credentials { email, email_code, resend, asked_email } = credentials;
     let email = match (context.account(), &email) {
         (Some(account), _) if account.email_verified_at.is_none() && wants_code && context.offers_guests() => {
             account.email.as_str()
@@ -86,6 +87,9 @@ pub async fn identify(
         return check_code(context, email, &code, intent).await;
     }
     if context.account().is_none() && resend.is_none() {
+        if let Some(question) = crate::email_typos::question(email, asked_email.as_deref()) {
+            return Ok(Identity::Incomplete(Prompt::for_email(email, question)));
+        }
         let guest = context.api().request(op::CreateGuest::new(NewGuest::new(email)));
         match guest.idempotency_key(&browser_key(context, &["guest"])).send().await {
             // The session is left unused, so that the visitor can still choose another address.

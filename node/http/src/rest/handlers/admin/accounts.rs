@@ -3,7 +3,7 @@
 use axum::extract::{OriginalUri, Path, State};
 use http::HeaderMap;
 use livedrop_domain::accounts::{
-    self, Account, ChangePassword, Disable, Enable, Role, SetRole, SetSecondFactor, SignOutEverywhere,
+    self, Account, ChangePassword, CorrectEmail, Disable, Enable, Role, SetRole, SetSecondFactor, SignOutEverywhere,
 };
 use livedrop_domain::{AccountId, OrderId, TypedCommand, View};
 use livedrop_proto::rest;
@@ -13,11 +13,11 @@ use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::sellers::WithEmail;
 
 use crate::auth::PASSWORD_LENGTH;
-use crate::rest::AppState;
 use crate::rest::body::{Json, split_params};
 use crate::rest::consistency;
 use crate::rest::context::Context;
-use crate::rest::handlers::accounts::{NewAccount, hash_password, register};
+use crate::rest::handlers::accounts::{NewAccount, ensure_no_legacy_spelling, hash_password, register};
+use crate::rest::handlers::guests::checked_email;
 use crate::rest::handlers::own_account::close_account;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::Operator;
@@ -25,6 +25,7 @@ use crate::rest::pagination::{PageRequest, Paged};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
+use crate::rest::{AppState, ids};
 use livedrop_schema::format;
 use livedrop_schema::order_json::embedded_order;
 
@@ -116,6 +117,24 @@ pub async fn set_password(
     // Earlier failures say nothing about the new password, and its owner should not have to wait.
     state.reset_login_failures(&account.email).await;
     Ok(ApiResponse::no_content().at(index))
+}
+
+/// Correct the mistyped email address of an account.
+pub async fn correct_email(
+    State(state): State<AppState>,
+    operator: Operator,
+    context: Context,
+    Path(id): Path<String>,
+    Json(body): Json<accounts_shape::NewEmail>,
+) -> Result<ApiResponse<api::AdminAccount>, Problem> {
+    state.ensure_mail()?;
+    let email = checked_email(&body.email)?;
+    let account_id = find_open_account(&state, &id).await?.id;
+    ensure_no_legacy_spelling(&state, &email).await?;
+    // No session has this id, so none stays open: the owner of the mistyped address may have one.
+    let keep = ids::session(state.now());
+    let command = CorrectEmail { account_id, email, keep, mail_id: ids::mail(state.now()) };
+    change_response(&state, &context, &operator, command).await
 }
 
 /// Turn off two-factor authentication for an account.

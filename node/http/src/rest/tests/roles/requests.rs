@@ -158,6 +158,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "POST /v1/sessions/by_second_factor" => json!({"ticket": "none", "code": "123456"}),
         "POST /v1/second_factor_resets" => json!({"ticket": "none"}),
         "PUT /v1/admin/accounts/{id}/role" => json!({"role": "creator"}),
+        "PUT /v1/admin/accounts/{id}/unconfirmed_email" => json!({"email": "new@example.com"}),
         "PUT /v1/admin/accounts/{id}/password" => json!({"password": "marble-heron-4-compass"}),
         "POST /v1/products" => json!({"name": "Poster", "price": {"amount": 4_999, "currency": "EUR"}}),
         "PATCH /v1/products/{id}" => json!({"name": "Print"}),
