@@ -2,8 +2,8 @@
 //
 //   <script async src="https://shop.example/embed.js" data-drop="drp_…"></script>
 //
-// The visitor selects a size and a quantity, types an email address and presses once. That opens a window of the shop, which reserves
-// the units and shows the checkout. This page never learns about the order or the visitor's account.
+// The visitor selects a variant and a quantity, types an email address and presses once. That opens a window of the
+// shop, which reserves the units and shows the checkout. This page never learns about the order or the visitor's account.
 //
 // A drop with item details or a cart shows its items instead, each of which opens in the shop.
 (() => {
@@ -32,6 +32,7 @@
    * @property {{ postage: Money }[]} [ships_to]
    * @property {{ status: string }} [draw]
    * @property {{ opens_at: string }} [waiting_room]
+   * @property {string} [ships_by]
    * @property {string} status
    * @property {string} starts_at
    * @property {string} ends_at
@@ -53,6 +54,8 @@
   const ORDER_MAX = 1_000;
   // The most tiles that are shown. The drop's page has all.
   const TILES_MAX = 12;
+  // How often a drop in view is read while another embed has the page's stream, in milliseconds.
+  const POLL_INTERVAL = 5_000;
   const STYLES = `
     :host { display: block; max-width: 22rem; min-height: 1px; }
     img { display: block; width: 100%; margin-bottom: .75rem; border-radius: .75rem; }
@@ -63,8 +66,10 @@
       box-sizing: border-box; display: block; width: 100%; min-height: 2.75rem; padding: .3rem .9rem;
       border: 1px solid; border-radius: .6rem; background: none; color: inherit; font: inherit;
     }
+    .waitlist { display: block; margin-top: .5rem; color: inherit; font-size: smaller; }
     option { background: Canvas; color: CanvasText; }
     button { margin-top: .75rem; border-width: 2px; border-radius: 1.5rem; font-weight: 600; cursor: pointer; }
+    option:disabled { color: GrayText; }
     button:disabled { opacity: .6; cursor: default; }
     :host(.wide) { max-width: 48rem; }
     .items { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(45%, 10rem), 1fr)); gap: 1rem; margin-top: .75rem; }
@@ -108,17 +113,19 @@
   const stock = create("span");
   const shipping = create("small");
   const sizes = create("select", { required: true });
-  const sizeField = create("label", {}, t("embed-size"), sizes);
+  const sizeField = create("label", {}, t("embed-option"), sizes);
+  const waitlist = create("a", { className: "waitlist", href: page, target: "_blank" }, t("embed-waitlist"));
   const quantity = create("input", { type: "number", inputMode: "numeric", min: "1", value: "1", required: true });
   const quantityField = create("label", {}, t("embed-quantity"), quantity);
   const email = create("input", { type: "email", name: "email", autocomplete: "email", required: true });
   const emailField = create("label", {}, t("embed-email"), email);
   const button = create("button");
   const pickup = create("small", { dir: "auto" });
+  const shipsBy = create("small");
   const room = create("small");
   const grid = create("div", { className: "items" });
-  const terms = [name, price, stock, shipping, pickup, room];
-  const form = create("form", {}, picture, ...terms, grid, sizeField, quantityField, emailField, button);
+  const terms = [name, price, stock, shipping, shipsBy, pickup, room];
+  const form = create("form", {}, picture, ...terms, grid, sizeField, quantityField, emailField, button, waitlist);
 
   const root = create("div").attachShadow({ mode: "open" });
   const style = new CSSStyleSheet();
@@ -133,6 +140,7 @@
   let changedAt = -Infinity;
   // The page's time from which the drop may be read again.
   let nextRead = 0;
+  let readAt = -Infinity;
   const now = () => performance.now() + ahead;
 
   const money = (/** @type {Money} */ { amount, currency }) => {
@@ -166,14 +174,18 @@
     return new Date(at).toLocaleString(language, { ...day, hour: "numeric", minute: "2-digit" });
   };
 
-  const describeTime = (/** @type {number} */ at, isEnd = false) => {
+  const describeShipsBy = (/** @type {Drop} */ { ships_by, ships_to }) => {
+    if (!ships_by || (!ships_to?.length && drop?.pickup)) return "";
+    // A day without a time is parsed as midnight in UTC.
+    return t("embed-ships-by", new Date(ships_by).toLocaleDateString(language, { dateStyle: "long", timeZone: "UTC" }));
+  };
+
+  /** A countdown in the text `soon`, or a day and more ahead the date in the text `later`. */
+  const describeTime = (/** @type {string} */ time, /** @type {string} */ soon, /** @type {string} */ later) => {
+    const at = Date.parse(time);
     const left = Math.max(0, at - now());
-    if (left < 86_400_000)
-      return t(
-        isEnd ? "embed-ends-in" : "embed-opens-in",
-        new Date(left).toISOString().slice(11, 19).replace(/^00:/, ""),
-      );
-    return t(isEnd ? "embed-ends" : "embed-opens", describeDay(at));
+    if (left >= 86_400_000) return t(later, describeDay(at));
+    return t(soon, new Date(left).toISOString().slice(11, 19).replace(/^00:/, ""));
   };
 
   const isOnSale = () => drop?.status === "live" && !["open", "closed"].includes(drop.draw?.status ?? "");
@@ -226,8 +238,11 @@
     root.host.classList.toggle("wide", links.length > 1);
   };
 
+  const hasItems = () => Boolean(drop?.item_details || drop?.cart);
+  // The selected variant can sell out while the visitor types.
+  const isSelectedGone = () => isOnSale() && !hasItems() && Boolean(sizes.selectedOptions[0]?.disabled);
   // Everything but buying one product happens on the drop's page.
-  const sellsHere = () => isOnSale() && !drop?.item_details && !drop?.cart;
+  const sellsHere = () => isOnSale() && !hasItems() && !isSelectedGone();
 
   const showSizes = (/** @type {Drop} */ { items }) => {
     const skus = items.map(({ sku }) => sku);
@@ -238,7 +253,8 @@
     }
     for (const { sku, available } of items) {
       const option = sizes.options[values.indexOf(sku)];
-      option.text = isOnSale() && !available ? t("embed-size-sold-out", sku) : sku;
+      option.disabled = isOnSale() && !available;
+      option.text = option.disabled ? t("embed-option-sold-out", sku) : sku;
     }
     sizeField.hidden = skus.length < 2 && skus[0] === "default";
   };
@@ -247,14 +263,13 @@
   const showRoom = (/** @type {Drop} */ { waiting_room, status, starts_at }) => {
     room.textContent = "";
     if (!waiting_room || status !== "upcoming") return;
-    const opensAt = Date.parse(waiting_room.opens_at);
-    if (opensAt > now()) {
-      room.textContent = `${t("embed-room-opens", describeDay(opensAt))} ${t("embed-room-fair")}`;
-      return;
-    }
     room.textContent = t("embed-room-fair");
-    stock.textContent = describeTime(Date.parse(starts_at));
-    button.textContent = t("embed-room-join");
+    stock.textContent = describeTime(starts_at, "embed-sale-in", "embed-sale");
+    const { opens_at } = waiting_room;
+    const isOpen = Date.parse(opens_at) <= now();
+    button.textContent = isOpen
+      ? t("embed-room-join")
+      : describeTime(opens_at, "embed-room-opens-in", "embed-room-opens");
   };
 
   const show = (/** @type {Drop} */ drop) => {
@@ -269,9 +284,10 @@
     stock.textContent = isOnSale() ? t("embed-left", left.toLocaleString(language)) : "";
     if (drop.timed_edition && isOnSale()) {
       const sold = items.reduce((sum, item) => sum + item.sold, 0).toLocaleString(language);
-      stock.textContent = `${t("embed-sold", sold)} · ${describeTime(Date.parse(drop.ends_at), true)}`;
+      stock.textContent = `${t("embed-sold", sold)} · ${describeTime(drop.ends_at, "embed-ends-in", "embed-ends")}`;
     }
     shipping.textContent = describeShipping(drop);
+    shipsBy.textContent = describeShipsBy(drop);
     pickup.textContent = describePickup(drop);
     showItems(listed);
     if (listed.length) sizeField.hidden = true;
@@ -284,11 +300,12 @@
     quantity.max = String(most);
     quantityField.hidden = quantity.disabled = !sellsHere() || most < 2;
     emailField.hidden = !sellsHere();
+    waitlist.hidden = !sellsHere() || items.every(({ available }) => available);
     form.noValidate = !sellsHere();
     button.disabled = ["paused", "ended", "cancelled"].includes(status);
     if (button.disabled) button.textContent = t(status === "paused" ? "embed-paused" : "embed-ended");
-    else if (status === "upcoming") button.textContent = describeTime(Date.parse(drop.starts_at));
-    else if (status === "sold_out") button.textContent = t("embed-sold-out");
+    else if (status === "upcoming") button.textContent = describeTime(drop.starts_at, "embed-opens-in", "embed-opens");
+    else if (status === "sold_out" || isSelectedGone()) button.textContent = t("embed-sold-out");
     else if (isOnSale() && !sellsHere()) button.textContent = t("embed-all-items");
     else button.textContent = t(isOnSale() ? "embed-reserve" : "embed-draw");
     showRoom(drop);
@@ -301,6 +318,11 @@
     try {
       // From the browser's cache it would have an old time.
       const response = await fetch(api, { cache: "no-store" });
+      // It was taken down.
+      if (response.status === 404) {
+        drop = undefined;
+        form.remove();
+      }
       if (!response.ok) throw new Error(response.statusText);
       drop = /** @type {Drop} */ (await response.json());
     } catch {
@@ -308,31 +330,53 @@
       return;
     }
     nextRead = 0;
+    readAt = performance.now();
     ahead = Math.max(ahead, Date.parse(drop.server_time) - performance.now());
     show(drop);
   };
 
+  // Browsers open only six connections to a server without HTTP/2, and a stream keeps one. So the embeds of a page have
+  // one stream, which goes to a drop in view. The others in view are polled.
+  const host = /** @type {Window & Record<symbol, { isTaken: boolean }>} */ (/** @type {unknown} */ (window));
+  const key = Symbol.for(`livedrop stream of ${shop}`);
+  host[key] ??= { isTaken: false };
+  const slot = host[key];
+  /** @type {EventSource | undefined} */
+  let stream;
+  let isInView = false;
+
+  const follow = () => {
+    const isOver = ["ended", "cancelled"].includes(drop?.status ?? "");
+    if (!drop || isOver || !isInView || document.hidden || !root.host.isConnected) {
+      if (stream) slot.isTaken = false;
+      stream?.close();
+      stream = undefined;
+    } else if (!slot.isTaken) {
+      slot.isTaken = true;
+      stream = new EventSource(`${api}/events`);
+      const markChanged = () => {
+        changedAt = now();
+      };
+      for (const event of EVENTS) stream.addEventListener(event, markChanged);
+    } else if (stream?.readyState !== EventSource.OPEN && performance.now() - readAt >= POLL_INTERVAL) {
+      read();
+    }
+  };
+
+  new IntersectionObserver((entries) => {
+    isInView = Boolean(entries.at(-1)?.isIntersecting);
+  }).observe(root.host);
+
   setInterval(() => {
+    follow();
     // Caches may respond with what was true a moment before the change.
     if (!drop || Date.parse(drop.server_time) < changedAt) read();
     else if (drop.status === "upcoming" && Date.parse(drop.starts_at) <= now()) read();
     else if (drop.status === "upcoming" || (drop.timed_edition && isOnSale())) show(drop);
   }, 1_000);
+  read();
 
-  // The stream is open only while the drop is in view, since browsers open few connections to a server.
-  /** @type {EventSource | undefined} */
-  let stream;
-  new IntersectionObserver((entries) => {
-    stream?.close();
-    if (!entries.at(-1)?.isIntersecting) return;
-    stream = new EventSource(`${api}/events`);
-    for (const event of EVENTS) {
-      stream.addEventListener(event, () => {
-        changedAt = now();
-        if (!drop) read();
-      });
-    }
-  }).observe(root.host);
+  sizes.addEventListener("change", () => drop && show(drop));
 
   // The shop's window, until it has got the email address. It gets it once, so going back there orders nothing.
   /** @type {Window | null} */

@@ -17,7 +17,7 @@ async function embed(seller, site, fields) {
 /** Fills in the embed, presses its button, and returns the shop's window. */
 async function press(page, site, email) {
   await page.goto(site.origin);
-  await page.getByLabel("Size").selectOption("M");
+  await page.getByLabel("Option").selectOption("M");
   await page.getByLabel("Email").fill(email);
   return openPopup(page, "Reserve");
 }
@@ -71,4 +71,49 @@ test("an embed orders nothing for a visitor who did not ask", async ({ page, nor
     await second.waitForURL(first.url());
     expect(await stockOf(nora, drop)).toMatchObject([{ held: 0 }, { held: 1 }]);
   });
+});
+
+test("an embed names the shipping date, and offers the waitlist for a sold-out variant", async ({
+  page,
+  nora,
+  site,
+}) => {
+  const ships_to = [{ country: "DE", postage: { amount: 490, currency: "EUR" } }];
+  const drop = await embed(nora, site, {
+    ships_to,
+    ships_by: "2037-03-14",
+    items: [items[0], { sku: "Red", stock: 1 }],
+  });
+  await page.goto(site.origin);
+  await expect(page.getByText("Ships by March 14, 2037")).toBeVisible();
+  await page.getByLabel("Option").selectOption("Red");
+  await nora("POST", `/v1/drops/${drop.id}/withdraw`, { sku: "Red", quantity: 1 });
+  await expect(page.getByRole("button", { name: "Sold out: join the waitlist" })).toBeVisible();
+  await page.getByLabel("Option").selectOption("S");
+  await expect(page.getByRole("option", { name: "Red (sold out)" })).toBeDisabled();
+  await expect(page.getByRole("button", { name: "Reserve" })).toBeVisible();
+  await expect(page.getByRole("link", { name: "Join the waitlist" })).toBeVisible();
+});
+
+test("eight embeds on a page appear and stay current with one stream", async ({ page, nora, site }) => {
+  const drops = [];
+  for (let count = 0; count < 8; count++) drops.push(await createDrop(nora, { items }));
+  const scripts = drops.map(({ id }) => `<script async src="${nodes[0]}/embed.js" data-drop="${id}"></script>`);
+  site.html = `<html lang="en"><body style="display: grid; grid: auto / repeat(8, 1fr)">${scripts.join("")}`;
+  const streams = [];
+  page.on("request", (request) => request.url().endsWith("/events") && streams.push(request.url()));
+  await page.goto(site.origin);
+  await expect(page.getByText("12 left")).toHaveCount(8);
+  for (const { id } of drops) await nora("POST", `/v1/drops/${id}/withdraw`, { sku: "S", quantity: 1 });
+  await expect(page.getByText("11 left")).toHaveCount(8, { timeout: 20_000 });
+  expect(streams).toHaveLength(1);
+});
+
+test("an embed counts down to its waiting room, and leads there", async ({ page, nora, site }) => {
+  const starts_at = new Date(Date.now() + 3 * 3_600_000).toISOString();
+  const drop = await embed(nora, site, { starts_at, waiting_room: true });
+  await page.goto(site.origin);
+  await expect(page.getByText(/^Sale starts in 02:5/)).toBeVisible();
+  const popup = await openPopup(page, /^Waiting room opens in /);
+  await expect(popup.getByRole("heading", { name: drop.product.name })).toBeVisible();
 });

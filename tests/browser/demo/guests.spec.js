@@ -118,7 +118,7 @@ test("a stranger buys in an embed and returns for another drop", async ({ newVis
   const page = await newVisitor(PHONE);
   const embedded = new Journey();
   await page.goto(site.origin);
-  await page.getByLabel("Size").selectOption("M");
+  await page.getByLabel("Option").selectOption("M");
   embedded.taps += 1;
   await embedded.fill(page.getByLabel("Email"), newEmail());
   const [popup] = await Promise.all([page.waitForEvent("popup"), embedded.tap(reserveButton(page))]);

@@ -8,20 +8,25 @@ gallery-zoom = Vergrößern
 
 ## Das Kaufformular
 
-drop-by = von <a href="{ $url }" dir="auto">{ $creator }</a>
 drop-options = Varianten
 drop-email = E-Mail
 drop-prepare = Bereite schon alles vor. Zum Start aktualisiert sich diese Seite.
 drop-verify = E-Mail-Adresse bestätigen
 drop-verify-why = Für diesen Drop brauchst du eine bestätigte E-Mail-Adresse. Bestätige sie jetzt, dann geht es zum Start schneller.
-# As in English
-drop-email-code = Code
+drop-email-code = Bestätigungscode
 drop-code-sent = Gib den 6-stelligen Code ein, den wir an <bdi>{ $email }</bdi> geschickt haben.
 drop-continue = Weiter
 drop-resend = Code erneut senden
 drop-other-email = Andere E-Mail-Adresse verwenden
 drop-use-password = Mit Passwort anmelden
 drop-signed-in-as = Du bist als <bdi>{ $email }</bdi> angemeldet.
+drop-get-ready = Vorbereiten
+drop-size-gone = { $item } ist ausverkauft. Wähle eine andere Option oder setz dich für diese auf die Warteliste.
+drop-at-limit = Du hast die Höchstmenge pro Person erreicht.
+item-at-limit = Höchstmenge erreicht
+drop-has-access = Du hast Zugang zu diesem Drop.
+drop-rerun-soon = <a href="/drops/{ $drop }">Der nächste Drop</a> startet: { $time }.
+drop-rerun-open = In <a href="/drops/{ $drop }">einem anderen Drop</a> läuft der Verkauf.
 live-upcoming = Der Drop startet bald.
 
 ## Ergebnisse einer Verlosung
@@ -52,7 +57,10 @@ ledger-back = Zurück zum Drop
 embed-email = E-Mail
 embed-select = Auswählen…
 embed-quantity = Anzahl
-embed-size-sold-out = { $size } (ausverkauft)
+embed-option = Variante
+embed-option-sold-out = { $size } (ausverkauft)
+embed-waitlist = Auf die Warteliste für eine ausverkaufte Variante
+embed-ships-by = Versand bis { $time }
 embed-shipping = Zzgl. { $price } Versand
 embed-shipping-from = Versand ab { $price }
 embed-free-shipping = Kostenloser Versand
@@ -72,3 +80,11 @@ embed-ends = Ende: { $time }
 mail-edition-text = Das ist eine zeitlich limitierte Edition ohne feste Stückzahl. Ende: { $time }.
 order-message = Nachricht vom Verkäufer
 mail-receipt-message = Der Verkäufer hat diese Nachricht für dich. Spätere Änderungen stehen auf der Seite deiner Bestellung.
+
+## Another drop of what somebody waits for
+
+mail-rerun-subject = Ein neuer Drop: { $product }
+mail-rerun-soon = Worauf du wartest, gibt es in einem neuen Drop von { $creator }. { $product } startet am { $time }.
+mail-rerun-open = Worauf du wartest, gibt es in einem neuen Drop von { $creator }. { $product } ist jetzt gestartet.
+mail-rerun-place = Dein Platz auf der Warteliste gilt nur für den früheren Drop. Im neuen ist nichts für dich reserviert.
+mail-rerun-reason = Du erhältst diese E-Mail, weil du dich auf die Warteliste gesetzt hast.

@@ -28,7 +28,10 @@ room-page-quantity = Menge: bis zu { $count }
 room-page-price-risen = Der Preis für <bdi>{ $item }</bdi> ist von { $before } auf { $price } gestiegen.
 room-page-leave = Warteraum verlassen
 embed-room-join = Dem Warteraum beitreten
-embed-room-opens = Der Warteraum öffnet: { $time }.
+embed-room-opens-in = Warteraum öffnet in { $time }
+embed-sale-in = Verkauf startet in { $time }
+embed-sale = Verkaufsstart: { $time }
+embed-room-opens = Der Warteraum öffnet: { $time }
 embed-room-fair = Die Reihenfolge wird gemischt, früh beizutreten bringt also keinen Vorteil.
 
 ## Das Ergebnis. { $place } ist eine Ordnungszahl, wie „14.“.

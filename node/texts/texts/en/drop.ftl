@@ -8,19 +8,25 @@ gallery-zoom = Zoom
 
 ## The purchase form
 
-drop-by = by <a href="{ $url }" dir="auto">{ $creator }</a>
 drop-options = Options
 drop-email = Email
 drop-prepare = Get ready now. This page updates when the drop opens.
 drop-verify = Confirm email address
 drop-verify-why = This drop needs a confirmed email address. Confirm yours now to save time when it opens.
-drop-email-code = Code
+drop-email-code = Confirmation code
 drop-code-sent = Enter the 6-digit code we sent to <bdi>{ $email }</bdi>.
 drop-continue = Continue
 drop-resend = Resend code
 drop-other-email = Use a different email address
 drop-use-password = Sign in with a password
 drop-signed-in-as = You're signed in as <bdi>{ $email }</bdi>.
+drop-get-ready = Get ready
+drop-size-gone = { $item } is sold out. Choose another option, or join the waitlist for this one.
+drop-at-limit = You've reached the limit per customer.
+item-at-limit = Limit reached
+drop-has-access = You have access to this drop.
+drop-rerun-soon = <a href="/drops/{ $drop }">The next drop</a> opens { $time }.
+drop-rerun-open = It's on sale in <a href="/drops/{ $drop }">another drop</a>.
 live-upcoming = The drop opens soon.
 
 ## Results of a draw. { $place } is an ordinal, as "14th".
@@ -51,7 +57,10 @@ ledger-back = Back to the drop
 embed-email = Email
 embed-select = Select…
 embed-quantity = Quantity
-embed-size-sold-out = { $size } (sold out)
+embed-option = Option
+embed-option-sold-out = { $size } (sold out)
+embed-waitlist = Join the waitlist for a sold-out option
+embed-ships-by = Ships by { $time }
 embed-shipping = Plus { $price } shipping
 embed-shipping-from = Shipping from { $price }
 embed-free-shipping = Free shipping
@@ -71,3 +80,11 @@ embed-ends = ends { $time }
 mail-edition-text = This is a timed edition, without a fixed quantity. It ends { $time }.
 order-message = Message from the seller
 mail-receipt-message = The seller has this message for you. Your order page shows any later changes.
+
+## Another drop of what somebody waits for
+
+mail-rerun-subject = A new drop: { $product }
+mail-rerun-soon = { $creator } has another drop of what you're waiting for. { $product } opens on { $time }.
+mail-rerun-open = { $creator } has another drop of what you're waiting for. { $product } is open now.
+mail-rerun-place = Your place on the waitlist only counts for the earlier drop. Nothing is reserved for you in the new one.
+mail-rerun-reason = You are receiving this email because you joined the waitlist.

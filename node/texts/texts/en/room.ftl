@@ -28,7 +28,10 @@ room-page-quantity = Quantity: up to { $count }
 room-page-price-risen = The price of <bdi>{ $item }</bdi> has risen from { $before } to { $price }.
 room-page-leave = Leave the waiting room
 embed-room-join = Join the waiting room
-embed-room-opens = The waiting room opens { $time }.
+embed-room-opens-in = Waiting room opens in { $time }
+embed-sale-in = Sale starts in { $time }
+embed-sale = Sale starts { $time }
+embed-room-opens = The waiting room opens { $time }
 embed-room-fair = The order is shuffled, so joining early gives no advantage.
 
 ## The result. { $place } is an ordinal, as "14th".

@@ -8,19 +8,25 @@ gallery-zoom = Ampliar
 
 ## El formulario de compra
 
-drop-by = de <a href="{ $url }" dir="auto">{ $creator }</a>
 drop-options = Opciones
 drop-email = Correo electrónico
 drop-prepare = Prepáralo ya. Esta página se actualiza cuando empiece el drop.
 drop-verify = Confirmar el correo
 drop-verify-why = Este drop requiere un correo confirmado. Confírmalo ahora para ahorrar tiempo cuando empiece.
-drop-email-code = Código
+drop-email-code = Código de confirmación
 drop-code-sent = Introduce el código de 6 dígitos que hemos enviado a <bdi>{ $email }</bdi>.
 drop-continue = Continuar
 drop-resend = Reenviar el código
 drop-other-email = Usar otro correo
 drop-use-password = Iniciar sesión con contraseña
 drop-signed-in-as = Has iniciado sesión como <bdi>{ $email }</bdi>.
+drop-get-ready = Prepárate
+drop-size-gone = { $item } se ha agotado. Elige otra opción o entra en la lista de espera de esta.
+drop-at-limit = Has alcanzado el límite por persona.
+item-at-limit = Límite alcanzado
+drop-has-access = Tienes acceso a este drop.
+drop-rerun-soon = <a href="/drops/{ $drop }">El próximo drop</a> empieza: { $time }.
+drop-rerun-open = Está a la venta en <a href="/drops/{ $drop }">otro drop</a>.
 live-upcoming = El drop empieza pronto.
 
 ## Resultados de un sorteo
@@ -51,7 +57,10 @@ ledger-back = Volver al drop
 embed-email = Correo electrónico
 embed-select = Elegir…
 embed-quantity = Cantidad
-embed-size-sold-out = { $size } (agotada)
+embed-option = Opción
+embed-option-sold-out = { $size } (agotada)
+embed-waitlist = Apuntarse a la lista de espera de una opción agotada
+embed-ships-by = Se envía como muy tarde el { $time }
 embed-shipping = Más { $price } de envío
 embed-shipping-from = Envío desde { $price }
 embed-free-shipping = Envío gratis
@@ -71,3 +80,11 @@ embed-ends = termina el { $time }
 mail-edition-text = Es una edición por tiempo limitado, sin cantidad fija. Fin: { $time }.
 order-message = Mensaje del vendedor
 mail-receipt-message = El vendedor tiene este mensaje para ti. Si cambia, lo verás en la página de tu pedido.
+
+## Another drop of what somebody waits for
+
+mail-rerun-subject = Un nuevo drop: { $product }
+mail-rerun-soon = { $creator } tiene otro drop de lo que esperas. El drop de { $product } empieza el { $time }.
+mail-rerun-open = { $creator } tiene otro drop de lo que esperas. El drop de { $product } ya ha empezado.
+mail-rerun-place = Tu puesto en la lista de espera solo vale para el drop anterior. En el nuevo no tienes nada reservado.
+mail-rerun-reason = Recibes este correo porque entraste en la lista de espera.

@@ -28,7 +28,10 @@ room-page-quantity = Cantidad: hasta { $count }
 room-page-price-risen = El precio de <bdi>{ $item }</bdi> ha subido de { $before } a { $price }.
 room-page-leave = Salir de la sala de espera
 embed-room-join = Entrar en la sala de espera
-embed-room-opens = La sala de espera abre: { $time }.
+embed-room-opens-in = La sala de espera abre en { $time }
+embed-sale-in = La venta empieza en { $time }
+embed-sale = La venta empieza el { $time }
+embed-room-opens = La sala de espera abre: { $time }
 embed-room-fair = El orden se mezcla, así que entrar pronto no da ventaja.
 
 ## El resultado. { $place } es un ordinal, como «14.º».

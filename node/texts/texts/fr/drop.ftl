@@ -9,20 +9,25 @@ gallery-zoom = Agrandir
 
 ## Le formulaire d'achat
 
-drop-by = par <a href="{ $url }" dir="auto">{ $creator }</a>
 drop-options = Variantes
 drop-email = E-mail
 drop-prepare = Préparez-vous dès maintenant. Cette page se met à jour à l'ouverture.
 drop-verify = Confirmer l'adresse e-mail
 drop-verify-why = Ce drop exige une adresse e-mail confirmée. Confirmez-la maintenant pour gagner du temps à l'ouverture.
-# As in English
-drop-email-code = Code
+drop-email-code = Code de confirmation
 drop-code-sent = Saisissez le code à 6 chiffres envoyé à <bdi>{ $email }</bdi>.
 drop-continue = Continuer
 drop-resend = Renvoyer le code
 drop-other-email = Utiliser une autre adresse e-mail
 drop-use-password = Se connecter avec un mot de passe
 drop-signed-in-as = Vous utilisez le compte <bdi>{ $email }</bdi>.
+drop-get-ready = Se préparer
+drop-size-gone = L'option { $item } est épuisée. Choisissez-en une autre, ou rejoignez sa liste d'attente.
+drop-at-limit = Vous avez atteint la limite par personne.
+item-at-limit = Limite atteinte
+drop-has-access = Vous avez accès à ce drop.
+drop-rerun-soon = Ouverture du <a href="/drops/{ $drop }">prochain drop</a> : { $time }.
+drop-rerun-open = La vente continue dans <a href="/drops/{ $drop }">un autre drop</a>.
 live-upcoming = Le drop ouvre bientôt.
 
 ## Résultats d'un tirage au sort
@@ -53,7 +58,10 @@ ledger-back = Retour au drop
 embed-email = E-mail
 embed-select = Choisir…
 embed-quantity = Quantité
-embed-size-sold-out = { $size } (épuisé)
+embed-option = Variante
+embed-option-sold-out = { $size } (épuisé)
+embed-waitlist = Rejoindre la liste d'attente d'une variante épuisée
+embed-ships-by = Expédition d'ici au { $time }
 embed-shipping = Plus { $price } de frais de port
 embed-shipping-from = Frais de port à partir de { $price }
 embed-free-shipping = Livraison gratuite
@@ -73,3 +81,11 @@ embed-ends = fin : { $time }
 mail-edition-text = C’est une édition limitée dans le temps, sans quantité fixe. Fin : { $time }.
 order-message = Message du vendeur
 mail-receipt-message = Le vendeur vous adresse ce message. S’il change, vous le verrez sur la page de votre commande.
+
+## Another drop of what somebody waits for
+
+mail-rerun-subject = Un nouveau drop : { $product }
+mail-rerun-soon = { $creator } propose un autre drop de ce que vous attendez. Le drop { $product } ouvre le { $time }.
+mail-rerun-open = { $creator } propose un autre drop de ce que vous attendez. Le drop { $product } est ouvert.
+mail-rerun-place = Votre place sur la liste d'attente ne vaut que pour le drop précédent. Rien ne vous est réservé dans le nouveau.
+mail-rerun-reason = Vous recevez cet e-mail parce que vous avez rejoint la liste d'attente.

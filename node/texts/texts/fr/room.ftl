@@ -28,7 +28,10 @@ room-page-quantity = Quantité : jusqu'à { $count }
 room-page-price-risen = <bdi>{ $item }</bdi> : le prix est passé de { $before } à { $price }.
 room-page-leave = Quitter la salle d'attente
 embed-room-join = Entrer en salle d'attente
-embed-room-opens = Ouverture de la salle d'attente : { $time }.
+embed-room-opens-in = La salle d'attente ouvre dans { $time }
+embed-sale-in = Début de la vente dans { $time }
+embed-sale = Début de la vente : { $time }
+embed-room-opens = Ouverture de la salle d'attente : { $time }
 embed-room-fair = L'ordre est mélangé : entrer tôt ne donne aucun avantage.
 
 ## Le résultat. { $place } est un ordinal, comme « 14e ».
