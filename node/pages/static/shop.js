@@ -83,15 +83,18 @@
   setInterval(tick, 500);
   document.addEventListener("htmx:after:swap", refresh);
 
-  // A page that was fetched before the click may be minutes old, and its time with it.
-  if (performance.getEntriesByType("navigation")[0]?.toJSON().deliveryType === "navigational-prefetch") {
+  // A page from a cache, or one fetched before the click, has an old time. If the local clock disagrees with it, either
+  // may be wrong, and a response that no cache keeps decides.
+  if (Math.abs(offset) > 1000 && all("time[data-until]").length) {
+    const asked = Date.now();
     const correct = (/** @type {Response} */ { headers }) => {
-      // The header has whole seconds, rounded down.
-      const time = Date.parse(headers.get("date") ?? "") + 500;
-      if (time) offset = time - Date.now();
+      // The header has whole seconds, rounded down, so a local clock that fits it is more exact.
+      const time = Date.parse(headers.get("date") ?? "");
+      const fits = time <= Date.now() && asked < time + 1000;
+      if (time) offset = Math.max(offset, fits ? 0 : time + 500 - Date.now());
       refresh();
     };
-    fetch("/robots.txt", { method: "HEAD", cache: "no-store" }).then(correct, () => {});
+    fetch("/livez", { cache: "no-store" }).then(correct, () => {});
   }
 
   document.addEventListener("keydown", (event) => {

@@ -90,13 +90,13 @@ async fn other_sites_choose_no_language() {
 }
 
 #[tokio::test]
-async fn shared_caches_keep_only_english_pages() {
+async fn shared_caches_keep_a_page_for_each_language() {
     let mut visitor = Browser::new(&sample_shop().await);
-    for (accepted, kept) in [("en", true), ("de", false)] {
+    for accepted in ["en", "de"] {
         let page = open(&mut visitor, "/", accepted).await;
         assert!(page.header(header::VARY).contains("Accept-Language"));
         assert!(page.header(header::CACHE_CONTROL).starts_with("public"), "the choice of a language is no secret");
-        assert_eq!(page.headers["cdn-cache-control"] != "no-store", kept, "{accepted}");
+        assert!(page.headers["cdn-cache-control"].as_bytes().starts_with(b"public"), "{accepted}");
     }
 }
 

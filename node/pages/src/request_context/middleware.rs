@@ -29,8 +29,6 @@ use crate::{Pages, assets};
 /// For content delivery networks (RFC 9213): `s-maxage` would forbid them to serve a stale page when no node responds.
 const CDN_CACHE_CONTROL: HeaderName = HeaderName::from_static("cdn-cache-control");
 const CDN_CACHE_POLICY: &str = "public, max-age=1, stale-while-revalidate=2, stale-if-error=300";
-/// For pages in other languages than English: most content delivery networks ignore that they vary by language.
-const CDN_NO_STORE: &str = "no-store";
 const SPECULATION_RULES: HeaderName = HeaderName::from_static("speculation-rules");
 
 /// Runs a page: authenticates the visitor, decides on the language, renders errors, and sets cookies and cache
@@ -138,8 +136,7 @@ pub async fn provide_context(pages: &Pages, mut request: Request, handler: Handl
     };
     let headers = response.headers_mut();
     if !keep.starts_with("private") && !headers.contains_key(CACHE_CONTROL) {
-        let policy = if language == Language::English { CDN_CACHE_POLICY } else { CDN_NO_STORE };
-        headers.insert(CDN_CACHE_CONTROL, HeaderValue::from_static(policy));
+        headers.insert(CDN_CACHE_CONTROL, HeaderValue::from_static(CDN_CACHE_POLICY));
     }
     headers.entry(CACHE_CONTROL).or_insert(HeaderValue::from_static(keep));
     headers.insert(VARY, HeaderValue::from_static("Cookie, HX-Request, Accept-Language"));
