@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a panic fails the test")]
 
 mod autoscale;
+mod backup_job;
 mod errors;
 mod invite;
 mod one_mistake;
