@@ -63,7 +63,7 @@ pub async fn save(
         return render(&context, &drop, &form, &errors).await;
     }
     let mut checker = Checker::new(&form, currency, context.now());
-    let (mut change, stock, rates) = changes(&mut checker, &current, &drop, context.sends_mail());
+    let (mut change, mut stock, rates) = changes(&mut checker, &current, &drop, context.sends_mail());
     if context.api().has_waiting_rooms() {
         turns::change(&mut change, &form, &current, &drop);
     }
@@ -95,8 +95,15 @@ pub async fn save(
     // Setting units aside changes the ETag, but not the part of it that the API compares.
     let has_stale_stock = change.drop_items.is_some() && form.get(Field::Version) != current.get(Field::Version);
     // A value that the drop had when the form was filled in would look like a change.
-    let call = context.api().request(op::EditDrop::new(&id, change)).header("if-match", form.get(Field::Version));
-    let result = if has_stale_stock { None } else { Some(call.execute().await) };
+    let version = form.get(Field::Version);
+    let edit = |change| context.api().request(op::EditDrop::new(&id, change)).header("if-match", version).execute();
+    let mut result = if has_stale_stock { None } else { Some(edit(change.clone()).await) };
+    // The drop's count of entrants does not tell: those who have left keep their choices as well.
+    let has_entrants = matches!(&result, Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS));
+    if has_entrants && change.drop_items.is_some() && turns::append_new_items(&mut stock.main, &drop) {
+        change.drop_items = Some(stock.main.clone());
+        result = Some(edit(change).await);
+    }
     match result {
         Some(Ok(())) => return Ok(saved),
         Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS) => errors.add_general(t("planner-error-entrants")),
@@ -236,8 +243,7 @@ fn change_items(checker: &mut Checker, change: &mut ChangeDrop, current: &PlanFo
         change.skus = Some(checker.edition()).filter(|skus| !skus.iter().eq(drop.items.iter().map(|item| &item.sku)));
         return Stock::default();
     }
-    let mut stock = checker.stock();
-    turns::append_new_items(&mut stock.main, drop);
+    let stock = checker.stock();
     let before: Vec<NewDropItem> = if current.has(Field::Items) {
         Checker::new(current, checker.currency, checker.now).stock().main
     } else {
