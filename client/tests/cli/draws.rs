@@ -260,6 +260,19 @@ async fn a_ledger_is_saved_and_added_up() {
 }
 
 #[tokio::test]
+async fn the_ledger_of_a_timed_edition_shows_no_stock() {
+    let cluster = Cluster::selling(3, 1).await;
+    let product = cluster.call("ada", "GET /v1/drops/drp_1", Value::Null).await["product"]["id"].clone();
+    let new = serde_json::json!({"product_id": product, "timed_edition": true, "ends_at": "2026-11-24T18:00:00Z"});
+    let drop = cluster.call("ada", "POST /v1/drops", new).await;
+    let id = drop["id"].as_str().unwrap();
+    cluster.buy("ben", "ord_1", id, 1).await;
+    cluster.call("ada", &format!("POST /v1/drops/{id}/end"), Value::Null).await;
+    let shown = cluster.shell().run(&format!("drop ledger {id}")).await;
+    assert!(shown.stdout.contains("default: unlimited, 0 held, 1 sold"), "{shown:?}");
+}
+
+#[tokio::test]
 async fn a_statement_confirms_a_purchase_that_came_too_late() {
     let cluster = Cluster::selling(1, 1).await;
     let client = cluster.client("ada");

@@ -13,7 +13,7 @@ use livedrop_domain::merkle::Tree;
 use livedrop_domain::orders::{self, Movement, MovementKind};
 use livedrop_domain::{DropId, View};
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::checks::{DropChecks, LedgerFile};
+use livedrop_proto::rest::checks::LedgerFile;
 use livedrop_proto::rest::draws::{Statement, StatementKind, StockLedger};
 use livedrop_texts::text;
 
@@ -61,16 +61,16 @@ pub async fn read(
         statement: String::new(),
         statement_key: state.statement_key()?.public().x,
     };
-    let (start, _) = around_lines(ledger.clone(), checks);
+    let file = LedgerFile::builder().maybe_checks(checks).maybe_timed_edition(drop.is_timed_edition().then_some(true));
+    let (start, _) = around_lines(&file.ledger(ledger.clone()).build());
     let (reader, first) = (state.clone(), Progress { text: start, after: 0, tree: Tree::default() });
     let next = move |progress| ready(read_lines(&reader, id, &ledger, progress));
     Ok(state.public_file(&format!("{id}-ledger.json"), first, next).at(read.index))
 }
 
-/// The file before and after its lines. The checks are in the first part.
-fn around_lines(ledger: StockLedger, checks: Option<DropChecks>) -> (String, String) {
-    let file = LedgerFile::builder().maybe_checks(checks).ledger(ledger).build();
-    let file = serde_json::to_string(&file).expect("API types serialize to JSON");
+/// The file before and after its lines. All that is not part of the ledger is in the first part.
+fn around_lines(file: &LedgerFile) -> (String, String) {
+    let file = serde_json::to_string(file).expect("API types serialize to JSON");
     let (start, end) = file.split_once(LINES).expect("a ledger has lines");
     (format!("{start}{LINES}"), end.to_owned())
 }
@@ -116,7 +116,8 @@ fn read_lines(
         alias: None,
         root: Some(root.clone()),
     };
-    let (_, end) = around_lines(StockLedger { root, statement: key.sign(&statement), ..ledger.clone() }, None);
+    let ledger = StockLedger { root, statement: key.sign(&statement), ..ledger.clone() };
+    let (_, end) = around_lines(&LedgerFile::builder().ledger(ledger).build());
     Ok((text + &end, None))
 }
 
