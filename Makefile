@@ -64,8 +64,8 @@ package: dist ## builds a Debian package; TO=DIR sets the output folder
 	@scripts/set-up package
 	@cluster-config/debian/build $(dist) $(or $(TO),$(bin))
 
-go-live-test: harness ## follows docs/operators/go-live.md in a disposable copy of this machine; needs root
-	@scripts/set-up package && scripts/set-up mail
+go-live-test: harness ## follows docs/operators/go-live.md in disposable copies of this machine; needs root
+	@scripts/set-up package && scripts/set-up browser && scripts/set-up bucket
 	@cluster-config/debian/test-go-live $(bin)
 
 check: format clippy ## checks formatting and clippy, and runs the tests that need no cluster
