@@ -23,7 +23,7 @@ struct FollowingPage {
 pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
     context.require_account()?;
     let list = |page| op::ListFollowing::new().with_query(page);
-    let ListPage { items, more } = from.fetch(&context, list, 15, "/following").await?;
+    let ListPage { items, more } = from.fetch(&context, list, 50, "/following").await?;
     let links = Links::load(&context, items.iter().map(|creator| creator.id.as_str())).await;
     Page::render(&FollowingPage { frame: context.frame(), followed: items, links, more })
 }

@@ -149,11 +149,6 @@ pub fn initial(name: &str) -> String {
     name.trim().chars().next().map(|letter| letter.to_uppercase().collect()).unwrap_or_default()
 }
 
-/// At most `max` bytes of a text, followed by an ellipsis if it is longer.
-pub fn shorten(text: &str, max: usize) -> String {
-    if text.len() <= max { text.to_owned() } else { format!("{}…", text[..text.floor_char_boundary(max)].trim_end()) }
-}
-
 /// Percent-encodes a query parameter.
 pub fn percent_encode(text: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.' | b'~');

@@ -43,7 +43,7 @@ struct NotificationView {
 pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
     context.require_account()?;
     let list = |page| op::ListNotifications::new().with_query(page);
-    let ListPage { items, more } = from.fetch(&context, list, 15, "/inbox").await?;
+    let ListPage { items, more } = from.fetch(&context, list, 50, "/inbox").await?;
     let products = ProductLookup::for_drops(&context, items.iter().map(|notice| notice.drop_id.as_str())).await;
     let order_ids: Vec<&str> = items.iter().filter_map(|notice| notice.order_id.as_deref()).collect();
     let names = NameLookup::load(&context, &order_ids).await?;
@@ -81,7 +81,7 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
 
 /// What becomes of early access is no news of the sale to all.
 fn name_of(product: &ProductSummary) -> String {
-    let name = format::shorten(&product.name, 90);
+    let name = product.name.clone();
     if product.is_early_access { text("inbox-early-access").with("product", name).to_string() } else { name }
 }
 

@@ -70,12 +70,12 @@ async fn a_drop_is_shown_behind_a_hundred_newer_ones_that_are_sold_out_or_open_l
 #[tokio::test]
 async fn a_creators_page_begins_with_what_is_on_sale() {
     let shop = sample_shop().await;
-    for number in 0..15 {
+    for number in 0..30 {
         add_product(&shop, &format!("idle{number}"), "Paper Boat").await;
     }
     let page = Browser::new(&shop).get("/@mira").await.text;
     assert_eq!(cards(&page), ["live", "low", "soon"]);
-    assert_eq!(page.matches("Not on sale").count(), 9);
+    assert_eq!(page.matches("Not on sale").count(), 21);
     assert!(page.contains("/search?creator_id=usr_mira"), "{page}");
     assert!(page.contains("href=\"/creators/usr_mira/follow?next=%2F%40mira\""), "{page}");
 }

@@ -19,7 +19,7 @@ use crate::request_context::RequestContext;
 use crate::studio::wording::wrong_input;
 use crate::t;
 
-const PAGE_SIZE: usize = 6;
+const PAGE_SIZE: usize = 50;
 
 #[derive(Template)]
 #[template(path = "account/keys.html")]

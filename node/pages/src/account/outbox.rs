@@ -10,9 +10,7 @@ use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 
-const MAILS_PER_PAGE: usize = 6;
-/// A receipt has the shop's terms in full, however long they are.
-const TEXT_BYTES_MAX: usize = 1_800;
+const MAILS_PER_PAGE: usize = 20;
 
 #[derive(Template)]
 #[template(path = "account/outbox.html")]
@@ -36,10 +34,7 @@ pub async fn show(context: RequestContext, Query(params): Query<OutboxParams>) -
     all.retain(|mail| params.to.is_empty() || mail.to.eq_ignore_ascii_case(&params.to));
     let skipped = all.iter().position(|mail| Some(&mail.id) == params.after.as_ref()).map_or(0, |last| last + 1);
     let has_more = all.len() > skipped + MAILS_PER_PAGE;
-    let mut mails: Vec<_> = all.into_iter().skip(skipped).take(MAILS_PER_PAGE).collect();
-    for mail in mails.iter_mut().filter(|mail| mail.text.len() > TEXT_BYTES_MAX) {
-        mail.text.replace_range(mail.text.floor_char_boundary(TEXT_BYTES_MAX).., "…");
-    }
+    let mails: Vec<_> = all.into_iter().skip(skipped).take(MAILS_PER_PAGE).collect();
     let to = crate::format::percent_encode(&params.to);
     let more = mails.last().filter(|_| has_more).map(|last| format!("/outbox?to={to}&after={}", last.id));
     Page::render(&OutboxPage { frame: context.frame(), mails, more })

@@ -12,7 +12,7 @@ use crate::form::{EmptyForm, Form};
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 
-const PAGE_SIZE: usize = 15;
+const PAGE_SIZE: usize = 50;
 
 #[derive(Template)]
 #[template(path = "account/sessions.html")]

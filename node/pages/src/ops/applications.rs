@@ -41,7 +41,7 @@ pub struct DecisionForm {
 async fn load(context: &RequestContext, from: &PageParams) -> Result<ApplicationsPage, PageError> {
     require_operator(context)?;
     let (section, list) = ("/ops/sellers", |page| op::ListApplications::new().with_query(page));
-    let ListPage { items: applications, more } = from.fetch(context, list, 4, section).await?;
+    let ListPage { items: applications, more } = from.fetch(context, list, 25, section).await?;
     Ok(ApplicationsPage {
         frame: context.frame(),
         section,

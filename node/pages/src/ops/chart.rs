@@ -40,7 +40,7 @@ fn path(line: &[f64], max: f64) -> String {
     let (step, first) = (WIDTH / (POINTS - 1) as f64, POINTS.saturating_sub(line.len()));
     let mut path = format!("<path d=\"M-9 {}", HEIGHT + 9.0);
     let _ = write!(path, "V{}H{:.0}l0 0", HEIGHT - 1.0, first as f64 * step);
-    // Relative coordinates are shorter, and the page has a size budget.
+    // Relative coordinates are shorter.
     let mut before = 0;
     for (place, value) in line.iter().enumerate() {
         let high = if max > 0.0 { value / max * (HEIGHT - 6.0) } else { 0.0 };

@@ -78,7 +78,7 @@ pub async fn mail(context: RequestContext, Query(params): Query<MailParams>) -> 
         |ApiPage { limit, cursor, .. }| op::ListMail::new().with_query(ListMail { state: Some(state), limit, cursor });
     let (from, address) =
         (PageParams { cursor: params.cursor }, format!("/ops/mail?state={}", super::navigation::word(state)));
-    let ListPage { items: mails, more } = from.fetch_filtered(&context, list, 12, &address).await?;
+    let ListPage { items: mails, more } = from.fetch_filtered(&context, list, 50, &address).await?;
     Page::render(&MailPage { frame: context.frame(), section: "/ops/mail", state, mails, more })
 }
 

@@ -77,12 +77,12 @@ async fn load(context: &RequestContext, id: &str, from: &PageParams) -> Result<S
         let product = api.get(op::ReadProduct::new(id)).await?;
         let links = vec![(format!("/products/{id}"), "View product"), review(&product.creator_id, "Its creator")];
         let list = |page| drops_of(None, page).with_extra_query(OfProduct::new(id));
-        (SubjectKind::Product, product.name, links, from.fetch(context, list, 4, &address).await?)
+        (SubjectKind::Product, product.name, links, from.fetch(context, list, 20, &address).await?)
     } else {
         let account = api.get(op::ReadAnyAccount::new(id)).await?;
         let links = vec![(format!("/creators/{id}"), "View page"), (format!("/ops/accounts/{id}"), "Account")];
         let list = |page| drops_of(Some(id), page);
-        (SubjectKind::Creator, account.display_name, links, from.fetch(context, list, 4, &address).await?)
+        (SubjectKind::Creator, account.display_name, links, from.fetch(context, list, 20, &address).await?)
     };
     let takedown = api.get_optional(op::ReadTakedown::new(id)).await?;
     let typed = TakedownForm {

@@ -17,13 +17,8 @@ use crate::product_image::ProductImage;
 use crate::request_context::RequestContext;
 use crate::{format, live};
 
-/// Longer names are cut off, in bytes.
-const NAME_MAX: usize = 90;
-const CREATOR_MAX: usize = 48;
-/// What a card's markup and badge add to a page at most, in bytes.
-const MARKUP_BYTES: usize = 580;
-/// The room for cards on a page, in bytes.
-pub const CARDS_BYTES: usize = 11_500;
+/// An estimate of the memory of a card without its texts, in bytes.
+const CARD_BYTES: usize = 580;
 
 #[derive(Clone)]
 pub struct ProductCard {
@@ -97,9 +92,9 @@ impl ProductCard {
         };
         ProductCard {
             product_id: found.id.clone(),
-            name: format::shorten(&found.name, NAME_MAX),
-            name_html: found.highlights.name.clone().filter(|html| html.len() <= 2 * NAME_MAX),
-            creator: format::shorten(&found.creator_name, CREATOR_MAX),
+            name: found.name.clone(),
+            name_html: found.highlights.name.clone(),
+            creator: found.creator_name.clone(),
             creator_id: found.creator_id.clone(),
             more: None,
             price: drop.as_ref().map_or_else(|| format::money(&found.price), DropView::price_text),
@@ -118,7 +113,7 @@ impl ProductCard {
         let view = DropView::new(drop, now);
         ProductCard {
             product_id: drop.product.id.clone(),
-            name: format::shorten(drop.name(), NAME_MAX),
+            name: drop.name().to_owned(),
             name_html: None,
             creator: String::new(),
             creator_id: drop.creator_id.clone(),
@@ -131,31 +126,19 @@ impl ProductCard {
             whole_drop_id: None,
         }
     }
-
-    fn html_bytes(&self) -> usize {
-        MARKUP_BYTES + self.name.len() + self.creator.len() + self.picture.len() + self.url.len()
-    }
 }
 
 /// An estimate of the memory that cards hold.
 pub fn memory(cards: &[ProductCard]) -> usize {
     let variants = |card: &ProductCard| card.drop.as_ref().map_or(0, |drop| estimate_bytes(&drop.items));
-    cards.iter().map(|card| card.html_bytes() + variants(card)).sum()
+    let texts = |card: &ProductCard| card.name.len() + card.creator.len() + card.picture.len() + card.url.len();
+    cards.iter().map(|card| CARD_BYTES + texts(card) + variants(card)).sum()
 }
 
-/// The first card of each product, at most `count` of them in `bytes`.
-pub fn fit(all: impl IntoIterator<Item = ProductCard>, count: usize, bytes: &mut usize) -> Vec<ProductCard> {
-    let mut cards: Vec<ProductCard> = Vec::new();
-    for card in all {
-        if cards.len() < count
-            && card.html_bytes() <= *bytes
-            && cards.iter().all(|one| one.product_id != card.product_id)
-        {
-            *bytes -= card.html_bytes();
-            cards.push(card);
-        }
-    }
-    cards
+/// The first card of each product.
+pub fn distinct(all: impl IntoIterator<Item = ProductCard>) -> impl Iterator<Item = ProductCard> {
+    let mut seen = BTreeSet::new();
+    all.into_iter().filter(move |card| seen.insert(card.product_id.clone()))
 }
 
 /// The URL of live updates for the cards whose drops can still change.

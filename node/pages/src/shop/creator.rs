@@ -7,19 +7,17 @@ use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::search::{FoundProduct, FoundStatus, SearchAlso, SearchProducts, SearchSort};
 
-use super::card::{self, CARDS_BYTES, ProductCard};
+use super::card::{self, ProductCard};
 use super::follow_button::FollowButton;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
 use crate::link_preview::LinkPreview;
+use crate::links;
 use crate::page_cache::{Cacheable, Subject, estimate_bytes};
 use crate::product_image::ProductImage;
 use crate::request_context::RequestContext;
-use crate::{format, links};
 
-const CARDS_MAX: usize = 12;
-/// However long the profile is, there is this much room for cards.
-const CARDS_BYTES_MIN: usize = 3_000;
+const CARDS_MAX: usize = 24;
 
 #[derive(Template)]
 #[template(path = "shop/creator.html")]
@@ -75,10 +73,7 @@ impl CreatorShop {
         let (drops, others) =
             tokio::join!(ProductCard::load_by_drop(&context, &in_drops), ProductCard::load_all(&context, &newest));
         let cards = drops.into_iter().chain(others).map(|card| ProductCard { creator: String::new(), ..card });
-        // Each link is also in the data for search engines.
-        let links_bytes: usize = creator.links.iter().map(|link| 2 * link.len() + 100).sum();
-        let profile_bytes = creator.text.as_ref().map_or(0, String::len) + links_bytes;
-        let cards = card::fit(cards, CARDS_MAX, &mut CARDS_BYTES.saturating_sub(profile_bytes).max(CARDS_BYTES_MIN));
+        let cards: Vec<ProductCard> = card::distinct(cards).take(CARDS_MAX).collect();
         let images = in_drops.iter().chain(&newest).map(ProductImage::found);
         Ok(CreatorShop {
             preview: LinkPreview::for_creator(context.branding(), &creator, &path, images).html(),
@@ -102,6 +97,6 @@ pub async fn view(context: &RequestContext, id: &str) -> Result<Page, PageError>
 }
 
 /// A link as people read it: without its `https://`.
-fn short_link(link: &str) -> String {
-    format::shorten(link.trim_start_matches("https://").trim_end_matches('/'), 48)
+fn short_link(link: &str) -> &str {
+    link.trim_start_matches("https://").trim_end_matches('/')
 }

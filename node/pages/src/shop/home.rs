@@ -6,7 +6,7 @@ use livedrop_proto::rest::drops::{DropStage, DropStatus, ListDrops};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::search::{FoundStatus, SearchAlso, SearchProducts, SearchSort};
 
-use super::card::{self, CARDS_BYTES, ProductCard};
+use super::card::{self, ProductCard};
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
 use crate::link_preview::LinkPreview;
@@ -14,9 +14,9 @@ use crate::page_cache::{Cacheable, Subject};
 use crate::product_image::ProductImage;
 use crate::request_context::RequestContext;
 
-const CARDS_MAX: usize = 12;
+const CARDS_MAX: usize = 24;
 /// Upcoming drops get this many of the cards, if there are as many.
-const UPCOMING_MIN: usize = 4;
+const UPCOMING_MIN: usize = 8;
 /// The cards of one creator on a shelf that has others too.
 const PER_CREATOR_MAX: usize = 4;
 
@@ -94,7 +94,7 @@ async fn followed_cards(context: &RequestContext) -> Vec<ProductCard> {
 
 /// Leaves each creator a share of a shelf. The last card of one who has more links to the rest.
 fn share_out(all: impl IntoIterator<Item = ProductCard>, status: &str) -> Vec<ProductCard> {
-    let all = card::fit(all, usize::MAX, &mut { usize::MAX });
+    let all: Vec<ProductCard> = card::distinct(all).collect();
     if all.iter().all(|card| card.creator_id == all[0].creator_id) {
         return all;
     }
@@ -114,12 +114,10 @@ pub async fn show(context: RequestContext) -> Result<Page, PageError> {
     let has = |card: &ProductCard, status| card.drop.as_ref().is_some_and(|drop| drop.status == status);
     let (on_sale, others): (Vec<_>, Vec<_>) =
         followed.into_iter().chain(cards.iter().cloned()).partition(|card| has(card, DropStatus::Live));
-    let on_sale = share_out(on_sale, "live");
-    let upcoming = share_out(others.into_iter().filter(|card| has(card, DropStatus::Upcoming)), "upcoming");
-    let upcoming = card::fit(upcoming, CARDS_MAX, &mut { CARDS_BYTES });
-    let mut bytes = CARDS_BYTES;
-    let on_sale = card::fit(on_sale, CARDS_MAX - upcoming.len().min(UPCOMING_MIN), &mut bytes);
-    let upcoming = card::fit(upcoming, CARDS_MAX - on_sale.len(), &mut bytes);
+    let mut on_sale = share_out(on_sale, "live");
+    let mut upcoming = share_out(others.into_iter().filter(|card| has(card, DropStatus::Upcoming)), "upcoming");
+    on_sale.truncate(CARDS_MAX - upcoming.len().min(UPCOMING_MIN));
+    upcoming.truncate(CARDS_MAX - on_sale.len());
     let live = card::stream_url(on_sale.iter().chain(&upcoming));
     Page::render(&HomePage { frame: context.frame(), preview, on_sale, upcoming, live })
 }

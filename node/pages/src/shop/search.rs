@@ -14,7 +14,7 @@ use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 use crate::{format, t, text};
 
-const PAGE_SIZE: usize = 12;
+const PAGE_SIZE: usize = 24;
 
 /// The query parameters, named as in the API.
 #[derive(Default, Deserialize)]
@@ -175,7 +175,7 @@ impl SearchParams {
     fn chip(&self, text: &str, count: u64, filter: &[(&str, &str)], is_on: bool) -> Chip {
         let off: Vec<(&str, &str)> = filter.iter().map(|(name, _)| (*name, "")).collect();
         let query = self.query(if is_on { &off } else { filter });
-        Chip { text: format::shorten(text, 40), count, address: format!("/search?{query}"), is_on }
+        Chip { text: text.to_owned(), count, address: format!("/search?{query}"), is_on }
     }
 
     fn statuses(&self, facets: &Facets) -> Vec<Chip> {

@@ -14,10 +14,6 @@ use crate::product_image::ProductImage;
 use crate::request_context::RequestContext;
 use crate::{early_access, format};
 
-/// The longest name in a list, and the longest URL of a thumbnail, in bytes. They bound the size of a page.
-const NAME_MAX: usize = 80;
-const THUMBNAIL_URL_MAX: usize = 200;
-
 pub struct DropRow {
     pub id: String,
     pub name: String,
@@ -74,8 +70,8 @@ impl DropRow {
         let day = format::day(context.now(), &date_of(drop));
         Ok(DropRow {
             id: drop.id.clone(),
-            name: format::shorten(&drop_name(drop), NAME_MAX),
-            thumbnail: thumbnail(drop),
+            name: drop_name(drop),
+            thumbnail: ProductImage::of_drop(drop).url(160),
             state: DropState::of(&view),
             when: if view.class() == "upcoming" { text("drops-opens").with("day", day).to_string() } else { day },
             items: drop.item_summary.as_ref().map(|_| drop.items.len()),
@@ -91,9 +87,4 @@ impl DropRow {
 fn date_of(drop: &Drop) -> String {
     let zone = drop.time_zone.as_deref().and_then(find_time_zone).unwrap_or(TimeZone::UTC);
     format::parse_time(&drop.starts_at).map(|at| at.to_zoned(zone).date().to_string()).unwrap_or_default()
-}
-
-fn thumbnail(drop: &Drop) -> String {
-    let image = ProductImage::of_drop(drop);
-    ProductImage { image_url: image.image_url.filter(|url| url.len() <= THUMBNAIL_URL_MAX), ..image }.url(160)
 }

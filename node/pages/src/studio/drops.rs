@@ -18,7 +18,7 @@ use crate::pagination::PageParams;
 use crate::request_context::RequestContext;
 
 const PATH: &str = "/studio/drops";
-const DROPS_PER_PAGE: usize = 10;
+const DROPS_PER_PAGE: usize = 25;
 const QUERY_MAX: usize = 200;
 
 /// The value of the query parameter `status`, the id of its label, and its drops.

@@ -19,7 +19,7 @@ use crate::layout::{Frame, Page};
 use crate::pagination::{ListPage, PageParams};
 use crate::request_context::RequestContext;
 
-const FOLLOWERS_PER_PAGE: usize = 20;
+const FOLLOWERS_PER_PAGE: usize = 50;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]

@@ -16,9 +16,7 @@ use crate::request_context::RequestContext;
 
 const LIST: &str = "/studio/products";
 const PICKER: &str = "/studio/drops/new";
-const PAGE_SIZE: u32 = 15;
-/// Longer image URLs are not shown, since a page of them would exceed the size limit.
-const THUMBNAIL_URL_MAX: usize = 250;
+const PAGE_SIZE: u32 = 50;
 
 #[derive(Clone, Default, Deserialize, Serialize)]
 #[serde(default)]
@@ -116,7 +114,6 @@ async fn load(context: &RequestContext, params: ProductParams, path: &'static st
     let is_picker = path == PICKER;
     let from = given(&params.from).map(|id| format!("&from={}", format::percent_encode(&id))).unwrap_or_default();
     let row = |product: Product| {
-        let thumbnail = Some(ProductImage::of(&product).url(160)).filter(|url| url.len() <= THUMBNAIL_URL_MAX);
         ProductRow {
             url: if is_picker && is_unfinished(&product) && from.is_empty() {
                 // The table asks for the price, which the form of one product would take to be 0.
@@ -126,7 +123,7 @@ async fn load(context: &RequestContext, params: ProductParams, path: &'static st
             } else {
                 format!("{LIST}/{}", product.id)
             },
-            thumbnail: thumbnail.unwrap_or_else(|| ProductImage::unknown(&product.id).url(160)),
+            thumbnail: ProductImage::of(&product).url(160),
             price: format::money(&product.price),
             is_draft: product.draft,
             name: product.name,

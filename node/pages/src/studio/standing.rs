@@ -14,8 +14,7 @@ use crate::request_context::RequestContext;
 
 /// How many takedowns the overview names.
 const NOTICES_MAX: u32 = 3;
-/// A statement of reasons can be long.
-const TAKEDOWNS_PER_PAGE: usize = 3;
+const TAKEDOWNS_PER_PAGE: usize = 20;
 /// How long the overview announces an approval, in seconds.
 const APPROVAL_SHOWN_S: i64 = 3 * 86_400;
 

@@ -20,9 +20,7 @@ use crate::pagination::{ListPage, PageParams};
 use crate::request_context::RequestContext;
 
 const PATH: &str = "/studio/webhooks";
-const DELIVERIES_PER_PAGE: usize = 8;
-/// The longest URL or error in a list, in bytes.
-const SHOWN_MAX: usize = 100;
+const DELIVERIES_PER_PAGE: usize = 25;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -58,12 +56,6 @@ struct DeliveryRow {
     tone: &'static str,
     ago: String,
     response: String,
-}
-
-impl WebhooksPage {
-    fn short_url(&self, endpoint: &WebhookEndpoint) -> String {
-        format::shorten(&endpoint.url, SHOWN_MAX)
-    }
 }
 
 impl DeliveryRow {
@@ -128,7 +120,7 @@ fn delivery_row(context: &RequestContext, delivery: Delivery) -> DeliveryRow {
             .with("status", status.to_string())
             .with("duration", last.duration_ms.to_string())
             .to_string(),
-        (None, Some(error)) => format::shorten(error, SHOWN_MAX),
+        (None, Some(error)) => error.clone(),
         (None, None) => t("studio-webhooks-no-answer").to_owned(),
     });
     let ago = format::ago(context.now(), &delivery.created_at);

@@ -174,7 +174,7 @@ async fn a_duplicate_needs_one_press_and_a_private_drop_stays_private() {
 }
 
 #[tokio::test]
-async fn the_longest_lists_are_paged_within_the_form_and_stay_complete() {
+async fn the_longest_lists_are_shown_whole_and_stay_complete() {
     let shop = sample_shop().await;
     let items: Vec<Value> = (0..100).map(|n| json!({"sku": format!("EU {n} wide"), "stock": 100 + n})).collect();
     let rate = |(n, (code, _))| json!({"country": code, "postage": euros(1_001 + n), "tax_percent": "7.7"});
@@ -182,9 +182,8 @@ async fn the_longest_lists_are_paged_within_the_form_and_stay_complete() {
     add_drop(&shop, "big", "Shoe", json!({"stock": null, "items": items, "ships_to": ships_to})).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let url = "/studio/drops/new?from=drp_big";
-    let page = submit(&mut mira, url, &[("units3", "many"), ("intent", "sizes-96")]).await;
-    assert!(fields_of(&page, PLANNER).iter().all(|(name, _)| name != "units3"));
-    let refused = fill(&mut mira, &page, PLANNER, &[("units99", "1")]).await;
+    let refused = submit(&mut mira, url, &[("units3", "many"), ("units99", "1")]).await;
+    assert!(fields_of(&refused, PLANNER).iter().any(|(name, _)| name == "postage59"));
     assert_error(&refused, "units3", "whole number");
     let copy = created_drop(&shop, &fill(&mut mira, &refused, PLANNER, &[("units3", "103")]).await).await;
     let original = shop.get("mira", "/v1/drops/drp_big").await;

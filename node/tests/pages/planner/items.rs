@@ -284,7 +284,7 @@ async fn five_hundred_items_are_listed_searched_and_edited() {
     for (url, words) in [
         ("/studio/drops", "500 items"),
         ("/studio/drops/drp_kiln", "Cap · No. 7"),
-        ("/studio/drops/drp_kiln/items", "skip=30"),
+        ("/studio/drops/drp_kiln/items", "skip=100"),
         ("/studio/drops/drp_kiln/items?q=no.+499", "€13.99"),
         ("/ops/takedowns/drp_kiln", "500 items"),
         ("/ops/drops/drp_kiln/items?skip=480", "Cap · No. 499"),

@@ -57,18 +57,18 @@ async fn a_cluster_without_drafts_publishes_nothing_unasked() {
 #[tokio::test]
 async fn the_list_and_the_picker_reach_every_product() {
     let shop = sample_shop().await;
-    for number in 0..40 {
+    for number in 0..80 {
         let name = format!("Print {number} {}", "of a long series ".repeat(10));
         let product = json!({"name": name, "price": euros(900), "draft": number % 4 == 0});
         shop.add_product("mira", &format!("prd_print{number}"), product).await;
     }
     let mut mira = Browser::signed_in(&shop, "mira").await;
     for (first, expected) in [
-        ("/studio/products", 47),
-        ("/studio/products?status=draft", 10),
-        ("/studio/products?status=published&q=PRIN+long", 30),
+        ("/studio/products", 87),
+        ("/studio/products?status=draft", 20),
+        ("/studio/products?status=published&q=PRIN+long", 60),
         ("/studio/products?q=otter", 0),
-        (PLANNER, 47),
+        (PLANNER, 87),
         ("/studio/drops/new?q=moon", 1),
     ] {
         let (mut next, mut found) = (Some(first.to_owned()), std::collections::BTreeSet::new());

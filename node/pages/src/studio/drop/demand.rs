@@ -6,7 +6,7 @@ use askama::Template;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
 
-use super::numbers::{NAME_MAX, VARIANTS_MAX};
+use super::numbers::VARIANTS_MAX;
 use super::page_url;
 use crate::format;
 use crate::studio::wording::item_name;
@@ -40,7 +40,7 @@ impl Demand {
         let mut items: Vec<_> = drop.items.iter().zip(waiting_per_item).enumerate().collect();
         items.sort_by_key(|(_, (item, waiting))| Reverse(waiting.saturating_sub(item.available)));
         let rows = items.into_iter().take(VARIANTS_MAX).map(|(index, (item, waiting))| Row {
-            name: format::shorten(&if is_plain { drop.name().to_owned() } else { item_name(drop, index) }, NAME_MAX),
+            name: if is_plain { drop.name().to_owned() } else { item_name(drop, index) },
             waiting: *waiting,
             available: item.available,
             restock_url: format!("{drop_url}/restock?sku={}", format::percent_encode(&item.sku)),

@@ -16,10 +16,7 @@ use crate::request_context::RequestContext;
 use crate::studio::wording::{item_details, item_name};
 use crate::{early_access, format};
 
-const PAGE_SIZE: usize = 30;
-/// The longest name, and the longest URL of a thumbnail, in bytes. They bound the size of a page.
-const NAME_MAX: usize = 120;
-const THUMBNAIL_URL_MAX: usize = 200;
+const PAGE_SIZE: usize = 100;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -109,13 +106,13 @@ impl ItemTable {
         let rows = found.by_ref().take(PAGE_SIZE).map(|(name, item, details, index)| {
             let image = ProductImage {
                 name: &details.name,
-                image_url: details.image_url.as_deref().filter(|url| url.len() <= THUMBNAIL_URL_MAX),
+                image_url: details.image_url.as_deref(),
                 pictures: details.picture_id.as_slice(),
                 ..ProductImage::unknown(&details.product_id)
             };
             let is_plain = drop.item_details.is_empty() && details.variant.is_none();
             Row {
-                name: format::shorten(if is_plain { &details.name } else { &name }, NAME_MAX),
+                name: if is_plain { details.name.clone() } else { name },
                 url: format!("{products}/{}", details.product_id),
                 thumbnail: image.url(160),
                 price: format::money(&details.price),

@@ -21,9 +21,8 @@ use crate::{early_access, format};
 
 /// The last hour and the current minute.
 const MINUTES: usize = 61;
-/// More variants than these would make the page too large. Another page has all.
-pub(super) const VARIANTS_MAX: usize = 8;
-pub(super) const NAME_MAX: usize = 80;
+/// More variants than these would push the orders out of sight. Another page has all.
+pub(super) const VARIANTS_MAX: usize = 20;
 
 #[derive(Template)]
 #[template(path = "studio/drop/numbers.html")]
@@ -61,7 +60,7 @@ impl Numbers {
         let demand = Demand::of(drop, &waiting_per_item, is_plain);
         let named = if is_plain || demand.is_some() { 0 } else { drop.items.len().min(VARIANTS_MAX) };
         Ok(Numbers {
-            names: (0..named).map(|index| format::shorten(&item_name(drop, index), NAME_MAX)).collect(),
+            names: (0..named).map(|index| item_name(drop, index)).collect(),
             has_products: !drop.item_details.is_empty(),
             drop: early_access::view(drop, Some(&stats), now),
             to_ship: summary.as_ref().map_or(0, |summary| summary.counts.to_ship),

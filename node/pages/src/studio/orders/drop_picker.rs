@@ -6,16 +6,13 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::OwnDrops;
 
 use super::query::unless_upgrading;
-use super::row::fit;
 use crate::error_page::PageError;
 use crate::format;
 use crate::request_context::RequestContext;
 use crate::studio::wording::drop_name;
 
 /// The newest drops that are offered. The page of an older one links to its orders.
-const DROPS: u32 = 15;
-/// The names of all options, in bytes.
-const NAMES_BYTES: usize = 600;
+const DROPS: u32 = 30;
 
 pub struct DropPicker {
     /// Newest first, with the selected one.
@@ -69,8 +66,7 @@ impl DropPicker {
 
     /// Reruns of a product are told apart by their day.
     pub fn options(&self) -> Vec<DropOption> {
-        let mut names: Vec<String> = self.drops.iter().map(drop_name).collect();
-        fit(&mut names, NAMES_BYTES);
+        let names: Vec<String> = self.drops.iter().map(drop_name).collect();
         let option = |(drop, name): (&Drop, &String)| DropOption {
             id: drop.id.clone(),
             label: match names.iter().filter(|other| *other == name).count() {

@@ -9,15 +9,13 @@ use serde::Deserialize;
 
 use super::order::as_sales;
 use super::query::{unless_upgrading, url};
-use super::row::{OrderRow, fit_rows};
+use super::row::OrderRow;
 use super::unpaid::held_units;
 use crate::error_page::PageError;
 use crate::layout::Page;
 use crate::request_context::RequestContext;
 
-const ROWS: u32 = 5;
-/// The names in all rows, in bytes.
-const NAMES_BYTES: usize = 450;
+const ROWS: u32 = 10;
 
 #[derive(Template)]
 #[template(path = "studio/orders/recent.html")]
@@ -72,9 +70,7 @@ async fn newest(context: &RequestContext, query: SalesQuery) -> Result<Option<Ve
 }
 
 fn rows(context: &RequestContext, sales: &[Sale]) -> Vec<OrderRow> {
-    let mut rows: Vec<OrderRow> = sales.iter().map(|sale| OrderRow::new(sale, context.current_time())).collect();
-    fit_rows(&mut rows, NAMES_BYTES);
-    rows
+    sales.iter().map(|sale| OrderRow::new(sale, context.current_time())).collect()
 }
 
 /// The parameters of a drop's page from when it listed all orders. Bookmarks and sent mails have them.

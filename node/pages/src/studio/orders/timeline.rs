@@ -2,19 +2,7 @@
 
 use livedrop_proto::rest::sales::{SaleEvent, SaleEventKind};
 
-use super::row::shortened;
 use crate::{format, t};
-
-/// The most entries that are shown. An order can have a hundred refunds.
-const ENTRIES_MAX: usize = 30;
-const DETAIL_BYTES: usize = 80;
-
-pub struct Timeline {
-    /// Newest first.
-    pub entries: Vec<Entry>,
-    /// The number of older events that are left out.
-    pub left_out: usize,
-}
 
 pub struct Entry {
     pub title: &'static str,
@@ -22,13 +10,9 @@ pub struct Entry {
     pub at: String,
 }
 
-impl Timeline {
-    pub fn new(events: &[SaleEvent]) -> Self {
-        let mut entries: Vec<Entry> = events.iter().rev().filter_map(entry).collect();
-        let left_out = entries.len().saturating_sub(ENTRIES_MAX);
-        entries.truncate(ENTRIES_MAX);
-        Timeline { entries, left_out }
-    }
+/// Newest first.
+pub fn entries(events: &[SaleEvent]) -> Vec<Entry> {
+    events.iter().rev().filter_map(entry).collect()
 }
 
 fn entry(event: &SaleEvent) -> Option<Entry> {
@@ -50,5 +34,5 @@ fn entry(event: &SaleEvent) -> Option<Entry> {
     let units = event.units.map(|units| crate::text("sales-units").with("count", units).to_string());
     let parts: Vec<String> =
         [amount, units, event.carrier.clone(), event.number.clone()].into_iter().flatten().collect();
-    Some(Entry { title: t(title), detail: shortened(&parts.join(" · "), DETAIL_BYTES), at: event.at.clone() })
+    Some(Entry { title: t(title), detail: parts.join(" · "), at: event.at.clone() })
 }

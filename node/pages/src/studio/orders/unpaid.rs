@@ -18,7 +18,7 @@ use crate::request_context::RequestContext;
 const ORDERS_PER_READ: u32 = 20;
 const READS_MAX: usize = 25;
 /// With this many, a page is full enough.
-const ENOUGH: usize = 6;
+const ENOUGH: usize = 25;
 /// The most live drops that are looked at, and the most drops that are listed together.
 const LIVE_DROPS: u32 = 50;
 const DROPS_MAX: usize = 5;

@@ -19,7 +19,6 @@ pub static SLOTS: Layout = Layout {
     ],
     order: [0, 1, 2],
     add_label: "planner-add-slot",
-    page_rows: 8,
     rows_max: Pickup::SLOTS_MAX,
 };
 

@@ -25,7 +25,6 @@ pub static RATES: Layout<4> = Layout {
     ],
     order: [0, 1, 3, 2],
     add_label: "planner-add-rate",
-    page_rows: 6,
     rows_max: DESTINATIONS_MAX,
 };
 

@@ -1,6 +1,4 @@
 //! Lists of rows in a form: sizes, shipping rates and pickup slots.
-//!
-//! A long list shows some rows at a time and carries the others in one hidden field, so that the page stays small.
 
 use std::collections::BTreeMap;
 
@@ -32,8 +30,6 @@ pub struct Layout<const N: usize = 3> {
     pub order: [usize; N],
     /// The id of the label of the button that adds a row.
     pub add_label: &'static str,
-    /// How many rows are shown at a time.
-    pub page_rows: usize,
     pub rows_max: usize,
 }
 
@@ -43,7 +39,7 @@ pub struct Rows<const N: usize = 3> {
     pub rows: Vec<Row<N>>,
     /// What the form has filled into the first column by itself.
     pub suggested: Vec<String>,
-    /// The row that a button has asked for.
+    /// The row that was just added.
     focus: Option<usize>,
 }
 
@@ -68,6 +64,7 @@ impl<const N: usize> Rows<N> {
         let carried_name = format!("other_{}", self.layout.id);
         let Some((_, carried)) = fields.iter().find(|(name, _)| *name == carried_name) else { return false };
         let mut rows = BTreeMap::<usize, Row<N>>::new();
+        // Forms of version 0.3 show some rows at a time, and carry the others: index and cells between tabs.
         for line in carried.lines() {
             let mut cells = line.split('\t');
             if let Some(index) = cells.next().and_then(|index| index.parse().ok()) {
@@ -87,25 +84,17 @@ impl<const N: usize> Rows<N> {
 
     /// Carries out the button with this value, if it belongs to this list.
     pub fn press(&mut self, intent: &str) {
-        match intent.strip_prefix(self.layout.id).and_then(|rest| rest.strip_prefix('-')) {
-            Some("add") if self.rows.len() < self.layout.rows_max => {
-                self.focus = Some(self.rows.len());
-                self.rows.push(blank());
-            }
-            Some(index) => self.focus = index.parse().ok().filter(|index| *index < self.rows.len()),
-            None => {}
+        if intent.strip_prefix(self.layout.id) == Some("-add") && self.rows.len() < self.layout.rows_max {
+            self.focus = Some(self.rows.len());
+            self.rows.push(blank());
         }
     }
 
-    /// The page with the row that was asked for, or else with the first error.
     pub fn view(&self, errors: &FieldErrors) -> RowsView {
         let layout = self.layout;
         let only = [blank()];
         let rows = if self.rows.is_empty() { &only[..] } else { &self.rows };
         let error_of = |row, column| errors.of(&self.field(row, column));
-        let first_invalid = (0..rows.len()).find(|row| (0..N).any(|column| error_of(*row, column).is_some()));
-        let first = self.focus.or(first_invalid).unwrap_or(0) / layout.page_rows * layout.page_rows;
-        let shown = first..rows.len().min(first + layout.page_rows);
         let row_view = |row: usize| {
             let cell = |column: usize| CellView {
                 column: &layout.columns[column],
@@ -116,18 +105,12 @@ impl<const N: usize> Rows<N> {
             let reasons: Vec<&str> = (0..N).filter_map(|column| error_of(row, column)).collect();
             RowView { index: row, cells: layout.order.map(cell).into(), error: reasons.join(" ") }
         };
-        let others = rows.iter().enumerate().filter(|(index, _)| !shown.contains(index));
         RowsView {
             id: layout.id,
             labels: layout.order.map(|column| layout.columns[column].label).into(),
             add_label: layout.add_label,
             rows_max: layout.rows_max,
-            carried: others.map(|(index, row)| format!("{index}\t{}\n", row.join("\t"))).collect(),
-            total: rows.len(),
-            previous: first.checked_sub(layout.page_rows),
-            next: Some(shown.end).filter(|next| *next < rows.len()),
-            position: format!("{}–{} / {}", first + 1, shown.end, rows.len()),
-            rows: shown.map(row_view).collect(),
+            rows: (0..rows.len()).map(row_view).collect(),
             error: errors.of(layout.id).map(str::to_owned),
         }
     }
@@ -141,13 +124,6 @@ pub struct RowsView {
     add_label: &'static str,
     rows_max: usize,
     rows: Vec<RowView>,
-    /// The rows that are not shown: a line each, with its index and cells between tabs.
-    carried: String,
-    total: usize,
-    /// The first rows of the neighboring pages.
-    previous: Option<usize>,
-    next: Option<usize>,
-    position: String,
     /// An error of the list as a whole.
     error: Option<String>,
 }

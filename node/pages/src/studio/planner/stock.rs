@@ -22,7 +22,6 @@ pub static SIZES: Layout = Layout {
     ],
     order: [0, 1, 2],
     add_label: "planner-add-size",
-    page_rows: 12,
     rows_max: 100,
 };
 

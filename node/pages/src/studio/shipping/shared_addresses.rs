@@ -21,14 +21,11 @@ use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 use crate::studio::orders::drop_picker::DropPicker;
 use crate::studio::orders::query::{given, unless_upgrading, url};
-use crate::studio::orders::row::fit;
 use crate::{address, format, t, text};
 
 /// Addresses on one page, and the orders that each shows there. An address with more has a page of its own.
-const GROUPS: u32 = 5;
+const GROUPS: u32 = 20;
 const ORDERS_PER_GROUP: usize = 8;
-/// The names and addresses on a page, in bytes.
-const NAMES_BYTES: usize = 4_500;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -193,9 +190,7 @@ async fn groups_page(context: &RequestContext, params: GroupsParams) -> Result<G
             listed_only: is_partial.then_some(shared.orders.len()),
         }
     };
-    let mut groups: Vec<Group> = found.into_iter().map(group).collect();
-    let rows = groups.iter_mut().flat_map(|group| &mut group.rows);
-    fit(rows.flat_map(|row| [&mut row.name, &mut row.place, &mut row.product]), NAMES_BYTES);
+    let groups: Vec<Group> = found.into_iter().map(group).collect();
     let (frame, is_upgrading) = (context.frame().with_linked_styles(), params.drop.is_empty() && !is_of_all);
     Ok(GroupsPage { frame, picker, is_upgrading, groups, more, done: None, refused: None })
 }
