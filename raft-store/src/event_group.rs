@@ -43,9 +43,12 @@ impl EventGroup {
             Event::Notifications(_) => None,
             Event::Sellers(_) => Some(EventGroup::Catalog),
             Event::Payments(payments::Event::Due { .. }) => Some(EventGroup::Payments),
-            Event::Payments(payments::Event::AccountProblem { .. } | payments::Event::RefundUndeliverable { .. }) => {
-                None
-            }
+            Event::Payments(
+                payments::Event::AccountProblem { .. }
+                | payments::Event::RefundUndeliverable { .. }
+                | payments::Event::DisputeChanged { .. }
+                | payments::Event::PaidOut { .. },
+            ) => None,
             Event::Orders(_) | Event::Webhooks(_) | Event::Follows(_) | Event::Waitlist(_) => None,
         }
     }

@@ -65,6 +65,16 @@ async fn change_password(node: &str) -> anyhow::Result<()> {
 }
 
 #[test]
+fn a_new_demo_approves_its_creators_if_the_shop_requires_that() {
+    let parent = tempfile::tempdir().expect("a directory");
+    let ports = Ports::reserve(Demo::PORTS).expect("there are free ports");
+    let mut command = Demo::command(&parent.path().join("shop"), Some(&ports)).expect("the program is built");
+    command.env("LIVEDROP_SELLERS__APPROVAL", "required");
+    let mut demo = Demo::run(command).expect("the program starts");
+    assert_eq!(drop_lines(&demo.wait_line("ready").unwrap()).len(), 8);
+}
+
+#[test]
 fn a_demo_restarts_killed_nodes_and_cleans_up() {
     let parent = tempfile::tempdir().expect("a directory");
     let directory = parent.path().join("shop");

@@ -1,7 +1,7 @@
 //! The parts of the earnings page that creators and operators both see.
 
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::earnings::{Balance, Earnings, EarningsTotals, Payout};
+use livedrop_proto::rest::earnings::{Balance, Earnings, EarningsTotals, OfMonth, Payout};
 use livedrop_proto::rest::money::minor_digits;
 use livedrop_texts::{Language, text};
 use serde::Deserialize;
@@ -10,17 +10,23 @@ use crate::format;
 use crate::pagination::{ListPage, PageParams};
 
 /// Payouts on one page.
-pub const PAYOUTS: usize = 8;
+pub const PAYOUTS: usize = 25;
 
 #[derive(Default, Deserialize)]
 pub struct MonthParams {
     pub month: Option<String>,
+    /// For an export, instead of a month.
+    year: Option<String>,
     /// Of the payouts.
     #[serde(default)]
     cursor: String,
 }
 
 impl MonthParams {
+    pub fn exported_period(&self) -> OfMonth {
+        self.year.as_deref().map_or_else(|| OfMonth::new(self.month.as_deref()), OfMonth::whole_year)
+    }
+
     pub fn page(&self) -> PageParams {
         PageParams { cursor: self.cursor.clone() }
     }
@@ -55,6 +61,16 @@ impl Report {
         months.sort_unstable_by(|one, other| other.cmp(one));
         months.dedup();
         months
+    }
+
+    /// The year of the month that is shown.
+    pub fn year(&self) -> &str {
+        self.earnings.period.split('-').next().unwrap_or_default()
+    }
+
+    /// Whether any month of that year has totals.
+    pub fn has_year(&self) -> bool {
+        self.earnings.months.iter().any(|month| month.starts_with(self.year()))
     }
 
     pub fn is_shown(&self, month: &str) -> bool {

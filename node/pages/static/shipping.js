@@ -10,16 +10,14 @@
     if (!all.form) continue;
     /** @type {NodeListOf<HTMLInputElement>} */
     const boxes = all.form.querySelectorAll("[name=order]:enabled");
-    // A row with a badge was withdrawn or a test, and is only selected on its own.
-    const usual = [...boxes].filter((box) => !box.closest("tr")?.querySelector(".badge"));
     const showState = () => {
-      all.checked = usual.length > 0 && usual.every((box) => box.checked);
+      all.checked = boxes.length > 0 && [...boxes].every((box) => box.checked);
       all.indeterminate = !all.checked && [...boxes].some((box) => box.checked);
     };
     // The rows say what is selected from now on.
     all.removeAttribute("name");
     all.form.addEventListener("change", ({ target }) => {
-      if (target === all) for (const box of all.checked ? usual : boxes) box.checked = all.checked;
+      if (target === all) for (const box of boxes) box.checked = all.checked;
       showState();
     });
     all.form.addEventListener("click", ({ target }) => {

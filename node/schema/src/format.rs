@@ -42,6 +42,12 @@ pub fn time_zone(drop: &drops::Drop) -> (TimeZone, String) {
     (zone, place)
 }
 
+/// The date on the receipt of a payment.
+pub fn receipt_date(drop: &drops::Drop, payment: &livedrop_domain::payments::Payment) -> jiff::civil::Date {
+    let at = i64::try_from(payment.started_at.0).ok().and_then(|ms| jiff::Timestamp::from_millisecond(ms).ok());
+    at.unwrap_or(jiff::Timestamp::MAX).to_zoned(time_zone(drop).0).date()
+}
+
 pub fn slot(slot: drops::Slot) -> livedrop_proto::rest::pickup::PickupSlot {
     livedrop_proto::rest::pickup::PickupSlot::builder()
         .starts_at(time(slot.starts_at))

@@ -205,8 +205,11 @@ pub fn dispute_shape(dispute: Dispute) -> api::Dispute {
 }
 
 /// Where a shipment can be tracked: the seller's link, or else the page of a known carrier.
-pub fn tracking_link(shipment: &Shipment) -> Option<String> {
-    shipment.link.clone().or_else(|| carriers::tracking_link(&shipment.carrier, shipment.number.as_deref()?))
+pub fn tracking_link(order: &Order, shipment: &Shipment) -> Option<String> {
+    let country = order.shipping.as_ref().and_then(|shipping| shipping.country);
+    let country = country.map(|country| country.to_string()).unwrap_or_default();
+    let known = || carriers::tracking_link_in(&shipment.carrier, shipment.number.as_deref()?, &country);
+    shipment.link.clone().or_else(known)
 }
 
 /// The payment status as shown to the buyer.

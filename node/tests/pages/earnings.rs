@@ -26,6 +26,7 @@ async fn a_creator_sees_the_month_and_the_balance_marked_as_test_money() {
 #[tokio::test]
 async fn a_double_submit_and_a_second_operator_record_one_payout() {
     let shop = sample_shop().await;
+    let _worker = shop.run_mail_worker().await;
     shop.add_account("olga", "operator").await;
     let (mut ops, mut olga) = (Browser::signed_in(&shop, "ops").await, Browser::signed_in(&shop, "olga").await);
     assert!(ops.get("/ops/earnings").await.text.contains(&format!("href=\"{MIRA}\"")));
@@ -54,6 +55,7 @@ async fn a_double_submit_and_a_second_operator_record_one_payout() {
     assert!(typo.text.contains("is not an amount") && typo.text.contains("value=\"lots\""), "{}", typo.text);
     let paid_out = async || -> Value { shop.get("mira", "/v1/me/earnings").await["balances"][0]["paid_out"].clone() };
     assert_eq!(paid_out().await, 10_050);
+    shop.expect_mail(&["mira@", "A payout to you", "€100.50", "test money", "<TX 1>", "/studio/earnings"]).await;
 
     let page = Browser::signed_in(&shop, "mira").await.get("/studio/earnings").await.text;
     assert!(page.contains("€100.50") && !page.contains("<TX 1>") && !page.contains("/void"), "{page}");

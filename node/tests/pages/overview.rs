@@ -66,16 +66,17 @@ async fn the_checklist_follows_a_new_creator_to_the_first_order() {
     let shop = new_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let page = mira.get("/studio").await.text;
-    assert_has(&page, &["1 of 6 steps", "href=\"/studio/products/new\">Add your first product"]);
+    assert_has(&page, &["0 of 5 steps", "href=\"/studio/products/new\">Add your first product"]);
+    assert!(!page.contains("Set up payouts"), "without Connect the shop cannot know: {page}");
     assert!(!page.contains("Revenue"), "a new creator sees no zeros: {page}");
 
     shop.call("mira", "PUT /v1/me/profile", json!({"text": "I make lamps.", "links": []})).await;
     let details = json!({"kind": "private", "legal_name": "Mira", "email": "mira@example.com"});
     shop.call("mira", "PUT /v1/me/seller_details", details).await;
     shop.add_product("mira", "prd_lamp", json!({"name": "Lamp", "price": euros(4_900), "draft": true})).await;
-    assert_has(&mira.get("/studio").await.text, &["4 of 6 steps"]);
+    assert_has(&mira.get("/studio").await.text, &["3 of 5 steps"]);
     add_drop_of(&shop, "lamp", "prd_lamp", json!({})).await;
-    assert_has(&mira.get("/studio").await.text, &["5 of 6 steps", "/studio/drops/drp_lamp/share", "0 of 100 sold"]);
+    assert_has(&mira.get("/studio").await.text, &["4 of 5 steps", "/studio/drops/drp_lamp/share", "0 of 100 sold"]);
 
     shop.buy("ada", "ord_1", "drp_lamp", 1).await;
     let page = mira.get("/studio").await.text;

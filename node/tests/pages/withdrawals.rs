@@ -54,7 +54,7 @@ async fn a_buyer_withdraws_without_signing_in_and_the_creator_sees_the_flag_ever
     for text in [&reference, "Ceramic Moon Lamp", "Ada Lovelace", "other@example.org", "23 November 2026, 13:18:00"] {
         assert!(acknowledgement.contains(text), "{text} in\n{acknowledgement}");
     }
-    assert_eq!(mails(&shop, &email("mira"), "/studio/drops/drp_live?order=ord_1").await.len(), 1);
+    assert_eq!(mails(&shop, &email("mira"), "/studio/orders/ord_1").await.len(), 1);
     assert!(mails(&shop, "other@example.org", "").await.is_empty(), "the typed address gets nothing");
 
     let order = shop.get("mira", "/v1/orders/ord_1").await;
@@ -64,16 +64,16 @@ async fn a_buyer_withdraws_without_signing_in_and_the_creator_sees_the_flag_ever
     for (path, flag) in [
         ("drops/drp_live", "Withdrawn"),
         ("orders/ord_1", "The customer withdrew"),
-        ("shipping", "Withdrawn"),
+        ("shipping", "1 order is on hold"),
         ("shipping/ship?all=on", "None of these orders"),
-        ("shipping/ship?order=ord_1", "Withdrawn"),
-        ("drops/drp_live/slips", "The customer withdrew"),
+        ("shipping/ship?order=ord_1", "they are on hold"),
+        ("drops/drp_live/slips", "Nothing to ship"),
     ] {
         let page = mira.get(&format!("/studio/{path}")).await.text;
         assert!(page.contains(flag), "{path}: {page}");
     }
-    for table in ["shipments.csv", "orders.csv"] {
-        let request = Request::get(shop.with_ids(&format!("/v1/drops/drp_live/{table}")));
+    for table in ["/v1/drops/drp_live/orders.csv", "/v1/me/sales.csv?drop_id=drp_live"] {
+        let request = Request::get(shop.with_ids(table));
         let request = request.header(header::AUTHORIZATION, format!("Bearer {}", shop.token("mira")));
         let response = shop.router(0).oneshot(request.body(Body::empty()).unwrap()).await.unwrap();
         let csv = String::from_utf8(to_bytes(response.into_body(), usize::MAX).await.unwrap().into()).unwrap();
@@ -95,6 +95,39 @@ async fn responses_do_not_reveal_whether_an_order_exists() {
     let refused = Browser::new(&shop).submit_form("/withdrawal", "/withdrawal", &typed).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(refused.text.contains("Enter the order number from") && refused.text.contains("value=\"1042\""));
+}
+
+/// An order number with other characters at these places, counted from its end.
+fn mistyped(number: &str, places: &[usize]) -> String {
+    let mut letters = number.as_bytes().to_vec();
+    for place in places {
+        let letter = &mut letters[number.len() - 1 - place];
+        *letter = if *letter == b'2' { b'3' } else { b'2' };
+    }
+    String::from_utf8(letters).unwrap()
+}
+
+#[tokio::test]
+async fn a_typing_error_is_corrected_for_the_buyers_address_and_no_response_shows_it() {
+    let shop = shop_with_order("ada").await;
+    let id = shop.with_ids("ord_1");
+    let reference = livedrop_proto::rest::order_reference::order_reference(&id);
+    let send = async |number: &str, name: &str| {
+        let notice = json!({"name": "Ada", "order_id": number, "email": email(name)});
+        let response = shop.call("", "POST /v1/withdrawal_notices", notice).await;
+        assert_eq!(response["order_id"], number);
+        shop.get("ada", "/v1/orders/ord_1").await.get("withdrawn_at").is_some()
+    };
+    for number in [mistyped(&reference, &[0]), mistyped(&reference, &[7, 8]), mistyped(&id, &[1, 20])] {
+        assert!(!send(&number, "ben").await, "{number} with the address of somebody else");
+        assert!(send(&number, "ada").await, "{number}");
+        shop.call("ada", "DELETE /v1/orders/ord_1/withdrawal_notice", Value::Null).await;
+    }
+    for _ in 0..7 {
+        assert!(!send(&mistyped(&reference, &[0, 1, 2]), "ada").await);
+    }
+    assert_eq!(mails(&shop, &email("ada"), "No seller has been notified").await.len(), 5, "the limit of a day");
+    assert!(mails(&shop, &email("ben"), "").await.is_empty(), "he has no orders");
 }
 
 #[tokio::test]

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{self, Kind, NewBroadcast};
-use livedrop_domain::sales::{self, Filter, Scope};
+use livedrop_domain::sales::{self, Scope};
 use livedrop_domain::{DAY_MS, DropId, FatalError, MINUTE_MS, OrderId, Timestamp, View, accounts, orders};
 use livedrop_texts::{t, text};
 
@@ -101,7 +101,7 @@ fn units_if_all_sold(view: &dyn View, drop: &Drop) -> Result<Option<u64>, FatalE
 }
 
 fn orders_to_ship(view: &dyn View, drop: &Drop) -> Result<u64, FatalError> {
-    Ok(sales::counts(view, Scope::Drop(drop.id))?.of(Filter::ToShip))
+    Ok(sales::backlog(view, Scope::Drop(drop.id))?.to_ship)
 }
 
 fn is_shipping_due(view: &dyn View, drop: &Drop, now: Timestamp) -> Result<bool, FatalError> {
@@ -114,7 +114,7 @@ fn is_shipping_due(view: &dyn View, drop: &Drop, now: Timestamp) -> Result<bool,
     }
     let days_ago = |days: u64| (Timestamp(now.0.saturating_sub(days * DAY_MS)), OrderId::from_u128(0));
     let paid = days_ago(DAYS_AFTER_PAYMENT + u64::from(DAYS_OF_REMINDERS))..days_ago(DAYS_AFTER_PAYMENT);
-    Ok(!sales::list(view, Scope::Drop(drop.id), Filter::ToShip, paid, 1)?.is_empty())
+    sales::has_due(view, Scope::Drop(drop.id), paid)
 }
 
 /// An alert in the current language.

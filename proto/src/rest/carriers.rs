@@ -22,6 +22,15 @@ const CARRIERS: &[(&str, &[&str], &str)] = &[
     ("USPS", &["unitedstatespostalservice"], "https://tools.usps.com/go/TrackConfirmAction?tLabels="),
 ];
 
+/// The tracking pages of carriers that have a separate company in a country, by carrier and country.
+const NATIONAL_PAGES: &[(&str, &str, &str)] = &[
+    ("DPD", "BE", "https://www.dpdgroup.com/be/mydpd/my-parcels/track?parcelNumber="),
+    ("DPD", "FR", "https://trace.dpd.fr/fr/trace/"),
+    ("DPD", "GB", "https://track.dpd.co.uk/search?reference="),
+    ("DPD", "NL", "https://www.dpdgroup.com/nl/mydpd/my-parcels/search?parcelNumber="),
+    ("Hermes", "GB", "https://www.evri.com/track/parcel/"),
+];
+
 /// The names of the known carriers, in alphabetical order.
 pub fn names() -> impl Iterator<Item = &'static str> {
     CARRIERS.iter().map(|(name, ..)| *name)
@@ -30,9 +39,16 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 /// The page on which a known carrier shows a shipment. Case, spaces and punctuation in the carrier's name are ignored.
 /// `None` for other carriers, and for text that cannot be a tracking number.
 pub fn tracking_link(carrier: &str, number: &str) -> Option<String> {
+    tracking_link_in(carrier, number, "")
+}
+
+/// As [`tracking_link`], for a shipment to a country such as `GB`: its page there, if the carrier has one.
+pub fn tracking_link_in(carrier: &str, number: &str, country: &str) -> Option<String> {
     let carrier = simplified(carrier);
-    let (.., page) =
+    let (name, _, page) =
         CARRIERS.iter().find(|(name, others, _)| simplified(name) == carrier || others.contains(&carrier.as_str()))?;
+    let national = NATIONAL_PAGES.iter().find(|(other, place, _)| other == name && *place == country);
+    let page = national.map_or(page, |(.., page)| page);
     let number: String = number.chars().filter(|letter| !letter.is_whitespace() && *letter != '.').collect();
     let is_number = number.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
         && number.bytes().any(|byte| byte.is_ascii_digit());
@@ -46,6 +62,21 @@ fn simplified(name: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_carrier_with_national_companies_links_to_that_of_the_destination() {
+        for (carrier, country, host) in [
+            ("dpd", "GB", "track.dpd.co.uk"),
+            ("DPD", "FR", "trace.dpd.fr"),
+            ("DPD", "DE", "tracking.dpd.de"),
+            ("Hermes", "GB", "www.evri.com"),
+            ("Hermes", "DE", "www.myhermes.de"),
+            ("UPS", "GB", "www.ups.com"),
+        ] {
+            let link = tracking_link_in(carrier, "15501234", country).expect("the carrier is known");
+            assert_eq!(link.split('/').nth(2), Some(host), "{carrier} in {country}");
+        }
+    }
 
     #[test]
     fn only_a_number_of_a_known_carrier_has_a_link() {

@@ -112,7 +112,7 @@ pub struct ShipParcels {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewParcel {
-    /// `ord_…`
+    /// `ord_…`, or the reference on its packing slip, such as `K7M2-9QXD`.
     pub order_id: String,
     #[schema(min_length = 1, max_length = 200, example = "DHL")]
     pub carrier: String,
@@ -208,7 +208,8 @@ pub struct OrderNames {
     pub product: String,
     /// The seller details and `seller` of the drop, or else the name of its creator.
     pub seller: String,
-    /// The email address in the creator's current seller details; absent without them.
+    /// The email address in the creator's current seller details. Without them it is absent, unless the order waits for a
+    /// parcel that the creator has delayed: then it is that of the creator's account.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seller_email: Option<String>,
     /// All lines, with their names. `product` is that of the first.
@@ -217,10 +218,21 @@ pub struct OrderNames {
     /// The title of its drop, if that has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub drop_title: Option<String>,
+    /// The name that the buyer's account has now. Absent if that was closed, or has no name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub buyer_name: Option<String>,
 }
 
 impl OrderNames {
     pub fn new(order_id: String, product: String, seller: String) -> Self {
-        OrderNames { order_id, product, seller, seller_email: None, lines: Vec::new(), drop_title: None }
+        OrderNames {
+            order_id,
+            product,
+            seller,
+            seller_email: None,
+            lines: Vec::new(),
+            drop_title: None,
+            buyer_name: None,
+        }
     }
 }

@@ -113,11 +113,18 @@ pub struct OfMonth {
     /// In UTC; the current one when absent.
     #[param(example = "2026-11")]
     pub month: Option<String>,
+    /// A whole year in UTC, instead of a month.
+    #[param(example = "2026")]
+    pub year: Option<String>,
 }
 
 impl OfMonth {
     pub fn new(month: Option<&str>) -> Self {
-        OfMonth { month: month.map(str::to_owned) }
+        OfMonth { month: month.map(str::to_owned), year: None }
+    }
+
+    pub fn whole_year(year: &str) -> Self {
+        OfMonth { month: None, year: Some(year.to_owned()) }
     }
 }
 

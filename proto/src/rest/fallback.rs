@@ -33,6 +33,7 @@ fall_back_to_unknown![
     payments::ChargeFinding,
     sales::Fulfillment,
     sales::SaleEventKind,
+    sales::ShippingHold,
     seller_details::SellerKind,
     sellers::ApplicationStatus,
     sellers::Ground,
@@ -43,6 +44,14 @@ fall_back_to_unknown![
 pub(super) fn or_unknown<'de, D: Deserializer<'de>, T: Fallback>(deserializer: D) -> Result<T, D::Error> {
     let name = String::deserialize(deserializer)?;
     Ok(T::deserialize(StrDeserializer::<D::Error>::new(&name)).unwrap_or(T::UNKNOWN))
+}
+
+/// As [`or_unknown`], for an optional field.
+pub(super) fn or_unknown_if_present<'de, D: Deserializer<'de>, T: Fallback>(
+    deserializer: D,
+) -> Result<Option<T>, D::Error> {
+    let name = Option::<String>::deserialize(deserializer)?;
+    name.map(|name| or_unknown(StrDeserializer::<D::Error>::new(&name))).transpose()
 }
 
 #[cfg(test)]
@@ -76,6 +85,7 @@ mod tests {
         assert_falls_back::<doctor::Finding>("status");
         assert_falls_back::<payments::GatewayCharge>("finding");
         assert_falls_back::<sales::Sale>("fulfillment");
+        assert_falls_back::<sales::Sale>("shipping_hold");
         assert_falls_back::<sales::SaleEvent>("kind");
         assert_falls_back::<seller_details::SellerDetails>("kind");
         assert_falls_back::<sellers::Application>("status");

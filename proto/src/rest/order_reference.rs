@@ -32,6 +32,19 @@ pub fn parse_reference(typed: &str) -> Option<u64> {
     (length == LENGTH).then_some(bits)
 }
 
+/// All that can be read as a reference in a text such as `Re: Order #K7M2-9QXD`. Any word of eight letters may be among
+/// them, so only a lookup tells which is one.
+pub fn find_references(text: &str) -> Vec<u64> {
+    let words: Vec<&str> =
+        text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|it| !it.is_empty()).collect();
+    let halves = words.windows(2).filter(|pair| pair[0].len() == LENGTH / 2).map(<[&str]>::concat);
+    let candidates = words.iter().map(|word| (*word).to_owned()).chain(halves).chain([text.to_owned()]);
+    let mut found: Vec<u64> = candidates.filter_map(|candidate| parse_reference(&candidate)).collect();
+    found.sort_unstable();
+    found.dedup();
+    found
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -41,6 +54,16 @@ mod tests {
         assert_eq!(order_reference("ord_01MAQZ4BTTJJ4QKPS7M5GA84QW"), "M5GA-84QW");
         assert_eq!(parse_reference("0000-0011"), Some(33));
         assert_eq!(order_reference("é"), "é");
+    }
+
+    #[test]
+    fn a_reference_is_found_within_a_text() {
+        let expected = [parse_reference("K7M2-9QXD").unwrap()];
+        for text in ["Order K7M2-9QXD", "Re: order #k7m29qxd?", "(K7M2–9QXD)", "Nr. K7M2 9QXD, danke", "K7 M2 9Q XD"]
+        {
+            assert_eq!(find_references(text), expected, "{text}");
+        }
+        assert!(find_references("Kim Vogel").iter().all(|bits| *bits != expected[0]));
     }
 
     #[test]

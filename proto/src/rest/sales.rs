@@ -45,12 +45,18 @@ pub struct Sale {
     pub status: OrderStatus,
     #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub fulfillment: Fulfillment,
+    /// Why it is not to be shipped for now. Its `fulfillment` is `not_required` meanwhile.
+    #[serde(default, deserialize_with = "super::fallback::or_unknown_if_present")]
+    pub shipping_hold: Option<ShippingHold>,
     pub dispute: Option<Dispute>,
     #[schema(format = DateTime)]
     pub created_at: String,
     /// Lists are sorted and filtered by it, and earnings count the order on its day.
     #[schema(format = DateTime)]
     pub paid_at: String,
+    /// The date on its receipt, which is in the time zone of its drop.
+    #[schema(format = Date, example = "2026-11-23")]
+    pub receipt_date: Option<String>,
     /// When a withdrawal notice was received.
     #[schema(format = DateTime)]
     pub withdrawn_at: Option<String>,
@@ -74,7 +80,7 @@ pub struct Sale {
     pub amount: Money,
     /// `false` for the sandbox and for Stripe's test mode.
     pub livemode: bool,
-    /// Whether it was paid with test money, and the shop takes real money now. Files of orders to ship leave it out.
+    /// Whether it was paid with test money, and the shop takes real money now.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub rehearsal: bool,
@@ -123,8 +129,24 @@ impl Sale {
 pub enum Fulfillment {
     ToShip,
     Shipped,
-    /// Its drop ships nothing, it is picked up, or it was refunded before it was shipped.
+    /// Its drop ships nothing, it is picked up, it was refunded before it was shipped, or it has a `shipping_hold`.
     NotRequired,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
+}
+
+/// Why a paid order is in no list or file of orders to ship. A shipment can still be recorded for it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ShippingHold {
+    /// Until the dispute is decided.
+    Dispute,
+    /// Until the withdrawn units are refunded, or the buyer revokes the notice.
+    Withdrawal,
+    /// It was paid with test money, and the shop takes real money now.
+    TestPayment,
     /// A value of a newer server.
     #[serde(skip_deserializing)]
     Unknown,
@@ -205,11 +227,13 @@ pub enum SaleFilter {
     Disputed,
     /// With a withdrawal notice, and not refunded in full.
     Withdrawn,
+    /// With a `shipping_hold`.
+    OnHold,
 }
 
 impl SaleFilter {
     pub const ALL: &'static [SaleFilter] =
-        &[Self::Confirmed, Self::ToShip, Self::Shipped, Self::Refunded, Self::Disputed, Self::Withdrawn];
+        &[Self::Confirmed, Self::ToShip, Self::Shipped, Self::Refunded, Self::Disputed, Self::Withdrawn, Self::OnHold];
 
     /// As in the query: `to_ship`.
     pub fn name(self) -> &'static str {
@@ -220,6 +244,7 @@ impl SaleFilter {
             Self::Refunded => "refunded",
             Self::Disputed => "disputed",
             Self::Withdrawn => "withdrawn",
+            Self::OnHold => "on_hold",
         }
     }
 
@@ -236,9 +261,9 @@ impl SaleFilter {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct SalesQuery {
-    /// A reference, an order id, an email address, or words of the buyer's name, shipping name or email address before
-    /// the `@`. Names also match by their first three or more letters. Case and accents are ignored. An API key needs the
-    /// scope `fulfil` to find anything but references and ids.
+    /// A text with a reference, an order id, an email address or a tracking number, or words of the buyer's name, shipping
+    /// name or email address before the `@`. Words also match by their first three or more letters, and names by their
+    /// initials. Case and accents are ignored. An API key needs the scope `fulfil` to find anything but references and ids.
     #[param(max_length = 320)]
     pub q: Option<String>,
     /// A drop, with its early access.
@@ -251,6 +276,12 @@ pub struct SalesQuery {
     /// The last day of `paid_at`, in UTC.
     #[param(example = "2026-11-30")]
     pub to: Option<String>,
+    /// The first `receipt_date`.
+    #[param(example = "2026-01-01")]
+    pub receipt_from: Option<String>,
+    /// The last `receipt_date`.
+    #[param(example = "2026-12-31")]
+    pub receipt_to: Option<String>,
     /// The start of a pickup slot: its confirmed orders, by descending id. Only `drop_id` can be given with it.
     #[param(example = "2026-11-28T08:00:00Z")]
     pub pickup_at: Option<String>,
@@ -313,6 +344,13 @@ pub struct SalesCounts {
     /// The disputed orders whose dispute is not decided yet.
     #[builder(default)]
     pub open_disputes: u64,
+    #[serde(default)]
+    #[builder(default)]
+    pub on_hold: u64,
+    /// The withdrawn orders that wait for a refund. Once the buyer has the goods, a refund of a part ends that.
+    #[serde(default)]
+    #[builder(default)]
+    pub open_withdrawals: u64,
 }
 
 /// A period in one currency. Each movement of money counts on the day on which it happened.

@@ -162,10 +162,23 @@ impl MailId {
         MailId::from_u128(low_48_bits(at.0) << 80 | low_48_bits(index) << 32 | u128::from(ordinal))
     }
 
+    /// When the event happened, for an id from [`of_event`](Self::of_event).
+    pub fn event_time(self) -> Timestamp {
+        Timestamp((u128::from_be_bytes(self.bytes()) >> 80) as u64)
+    }
+
     /// One of the mails that follow from an event for many orders: 48 bits of time, and 80 of a hash.
     pub fn of_event_and_order(at: Timestamp, position: (u64, u32), order: OrderId) -> MailId {
         let mut bytes = MailId::of_event(at, position).bytes();
         let hash = blake3::hash(&[bytes, order.bytes()].concat());
+        bytes[6..].copy_from_slice(&hash.as_bytes()[..10]);
+        MailId::from_bytes(bytes)
+    }
+
+    /// The id of a mail to a waiter of a drop. It is the same all day, so that a waiter gets one such mail a day at most.
+    pub fn of_day_and_waiter(at: Timestamp, drop: DropId, waiter: AccountId) -> MailId {
+        let mut bytes = MailId::of_event(Timestamp(at.0 - at.0 % crate::DAY_MS), (0, 0)).bytes();
+        let hash = blake3::hash(&[bytes, drop.bytes(), waiter.bytes()].concat());
         bytes[6..].copy_from_slice(&hash.as_bytes()[..10]);
         MailId::from_bytes(bytes)
     }

@@ -87,6 +87,7 @@ pub fn summary(context: &Context, summary: &SalesSummary) -> Result<(), CommandE
     let mut fields = vec![
         ("all orders", counts.all.to_string()),
         ("to ship", counts.to_ship.to_string()),
+        ("on hold", counts.on_hold.to_string()),
         ("shipped", counts.shipped.to_string()),
         ("refunded", counts.refunded.to_string()),
         ("disputed", counts.disputed.to_string()),
@@ -129,7 +130,9 @@ fn status(sale: &Sale) -> String {
     let is_partly_refunded = (1..sale.amount.amount).contains(&sale.refundable.amount) && sale.totals.disputes == 0;
     joined([
         Some(if is_partly_refunded { "partly refunded".to_owned() } else { words(sale.status) }),
-        sale.country.as_ref().map(|_| words(sale.fulfillment)),
+        sale.country
+            .as_ref()
+            .map(|_| sale.shipping_hold.map_or_else(|| words(sale.fulfillment), |_| "on hold".to_owned())),
         sale.pickup
             .as_ref()
             .map(|pickup| if pickup.collected_at.is_some() { "collected" } else { "pickup" }.to_owned()),

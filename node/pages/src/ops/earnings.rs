@@ -23,7 +23,7 @@ use crate::studio::spreadsheet::download_earnings;
 
 const SECTION: &str = "/ops/earnings";
 /// Creators on one page.
-const CREATORS: usize = 15;
+const CREATORS: usize = 50;
 /// How many quarters can be chosen.
 const QUARTERS: i16 = 12;
 /// What the form calls the API's fields.
@@ -152,7 +152,7 @@ pub async fn export(
     Query(params): Query<MonthParams>,
 ) -> Result<Response, PageError> {
     context.require_account()?;
-    let operation = op::ExportCreatorEarnings::new(&id).with_query(OfMonth::new(params.month.as_deref()));
+    let operation = op::ExportCreatorEarnings::new(&id).with_query(params.exported_period());
     download_earnings(context.api().request(operation).stream().await?)
 }
 

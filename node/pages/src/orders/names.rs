@@ -45,6 +45,11 @@ impl NameLookup {
         lines
     }
 
+    /// The name of the account that has placed an order, if it has one.
+    pub fn buyer(&self, order_id: &str) -> Option<&str> {
+        self.0.get(order_id)?.buyer_name.as_deref()
+    }
+
     /// The seller of an order, or `current` if the order was not found.
     pub fn seller(&self, order_id: &str, current: &str) -> String {
         self.0.get(order_id).map_or(current, |names| names.seller.as_str()).to_owned()

@@ -32,6 +32,6 @@ pub async fn show(context: RequestContext, Query(params): Query<MonthParams>) ->
 
 pub async fn export(context: RequestContext, Query(params): Query<MonthParams>) -> Result<Response, PageError> {
     context.require_creator()?;
-    let operation = op::ExportOwnEarnings::new().with_query(OfMonth::new(params.month.as_deref()));
+    let operation = op::ExportOwnEarnings::new().with_query(params.exported_period());
     download_earnings(context.api().request(operation).stream().await?)
 }

@@ -18,6 +18,7 @@ use livedrop_proto::rest::pictures::Profile;
 use livedrop_proto::rest::problem::{Problem, code};
 use livedrop_proto::rest::products::ListProducts;
 use livedrop_proto::rest::seller_details::NewSellerDetails;
+use livedrop_proto::rest::sellers::{ApplicationDecision, ApplicationStatus};
 use livedrop_proto::rest::{Consistency, IDEMPOTENCY_KEY_HEADER, Money};
 use reqwest::header::CONTENT_TYPE;
 use reqwest::{Client, RequestBuilder, StatusCode};
@@ -30,6 +31,7 @@ use super::products::DemoProduct;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 const SET_SELLER_DETAILS: &str = "set seller details";
 const CONNECT: &str = "open a sandbox account";
+const APPROVE: &str = "approve a creator";
 const SET_PROFILE: &str = "set a profile";
 
 /// The REST API of one node.
@@ -73,8 +75,8 @@ pub(super) fn is_transient(error: &anyhow::Error) -> bool {
     match error.downcast_ref::<ApiError>() {
         Some(ApiError { what, problem }) => {
             // There are profiles and seller details as soon as all nodes have reported that they know them.
-            let is_early =
-                [SET_PROFILE, SET_SELLER_DETAILS, CONNECT].contains(what) && problem.code == code::WRONG_STATUS;
+            let is_early = [SET_PROFILE, SET_SELLER_DETAILS, APPROVE, CONNECT].contains(what)
+                && problem.code == code::WRONG_STATUS;
             problem.status >= 500 || problem.status == 429 || is_early
         }
         None => error.downcast_ref::<reqwest::Error>().is_some_and(|error| !error.is_decode()),
@@ -133,6 +135,16 @@ impl Api {
             self.send(CONNECT, self.call(onboard).with_token(token)).await?;
             let approve = op::ReviewSandboxAccount::new(SandboxReview::new(ConnectedStatus::Active));
             self.send(CONNECT, self.call(approve).with_token(token)).await?;
+        }
+        Ok(())
+    }
+
+    /// Approves a creator who waits for that, with the node's operator token.
+    pub async fn approve(&self, operator_token: &str, creator: &SignedIn) -> anyhow::Result<()> {
+        let own = self.send(APPROVE, self.call(op::ReadOwnApplication::new()).with_token(&creator.token)).await?;
+        if own.status == ApplicationStatus::Pending {
+            let decide = op::DecideApplication::new(&creator.id, ApplicationDecision::new(true, None));
+            self.send(APPROVE, self.call(decide).with_token(operator_token)).await?;
         }
         Ok(())
     }

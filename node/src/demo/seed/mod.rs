@@ -83,7 +83,8 @@ async fn fill(plan: &Plan) -> anyhow::Result<SeededShop> {
     // Password hashing is slow, so the accounts are created concurrently.
     try_join_all(others.iter().chain(&CREATORS).chain(&BUYERS).map(|account| api.create_account(account))).await?;
     let buyers = try_join_all(BUYERS.iter().map(|account| api.sign_in(account))).await?;
-    let drops = creators().zip(&PRODUCTS).map(|(maker, products)| seed_creator(&api, maker, products, &buyers));
+    let drops =
+        creators().zip(&PRODUCTS).map(|(maker, products)| seed_creator(&api, token.trim(), maker, products, &buyers));
     let mut shown: Vec<SeededDrop> = try_join_all(drops).await?.into_iter().flatten().collect();
     let nora = api.sign_in(&ACCOUNTS[1]).await?;
     api.introduce(&nora, &profile_of_nora()).await?;
@@ -104,6 +105,7 @@ pub fn product_names() -> Vec<&'static str> {
 /// Creates the products and drops of one creator.
 async fn seed_creator(
     api: &Api,
+    operator_token: &str,
     creator: &Account,
     products_to_create: &'static [DemoProduct],
     buyers: &[SignedIn],
@@ -112,6 +114,7 @@ async fn seed_creator(
     let creator = api.sign_in(creator).await?;
     // Drops copy the details, so these come first.
     api.set_seller_details(&creator, details).await?;
+    api.approve(operator_token, &creator).await?;
     api.connect(&creator).await?;
     let mut products = api.products_of(&creator).await?;
     let mut drops = api.drops_of(&creator).await?;

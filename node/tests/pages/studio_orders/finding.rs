@@ -59,6 +59,64 @@ async fn tabs_filters_and_the_export_select_the_same_orders() {
 }
 
 #[tokio::test]
+async fn an_order_is_found_by_what_people_paste() {
+    let (shop, mut mira) = shop_that_ships(4).await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
+    buy(&shop, "ben", "ord_2", "drp_mug", 1, address("Bo Vogel")).await;
+    ship(&shop, "ord_1", "RR123456785DE").await;
+    for query in [
+        format!("Bo Vogel <{}>", livedrop_test_shop::email("ada")),
+        "Kim Vogel <work@example.org>".to_owned(),
+        format!("Re: Order #{}?", reference(&shop, "ord_1")),
+        "https://shop.example/orders/ord_1/receipt".to_owned(),
+        "K. Vogel".to_owned(),
+        "rr 123 456 785 de".to_owned(),
+    ] {
+        let query = serde_urlencoded::to_string([("q", shop.with_ids(&query))]).unwrap();
+        assert_eq!(listed(&mira.get(&format!("/studio/orders?{query}")).await), ["ord_1"], "{query}");
+    }
+}
+
+#[tokio::test]
+async fn filters_and_exports_have_the_date_of_the_receipt() {
+    let (shop, _) = shop_that_ships(4).await;
+    for (drop, zone) in [("east", "Pacific/Auckland"), ("west", "Pacific/Honolulu")] {
+        let terms = json!({"starts_at": format!("2026-11-01T00:00[{zone}]"), "ends_at": null});
+        add_drop(&shop, drop, "Print", terms).await;
+    }
+    for (time, drop) in [("2026-12-31T12:00:00Z", "east"), ("2027-01-01T05:00:00Z", "west")] {
+        shop.advance_to(time);
+        shop.sign_in("ada").await;
+        shop.buy("ada", &format!("ord_{drop}"), &format!("drp_{drop}"), 1).await;
+    }
+    shop.sign_in("mira").await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    for (drop, day, on_receipt) in
+        [("east", "2027-01-01", "1 January 2027"), ("west", "2026-12-31", "31 December 2026")]
+    {
+        assert_page(&mira.get(&format!("/orders/ord_{drop}/receipt")).await, 200, &[on_receipt]);
+        let page = mira.get(&format!("/studio/orders?from={day}&to={day}")).await;
+        assert_eq!(listed(&page), [format!("ord_{drop}")]);
+        for file in [link(&page, "Export"), format!("/studio/drops/drp_{drop}/buyers.csv")] {
+            let file = mira.get(&file).await.text;
+            assert!(file.split(['\t', '\r']).any(|cell| cell == day), "{day} in {file}");
+        }
+    }
+    let in_utc = shop.get("mira", "/v1/me/sales?from=2027-01-01").await;
+    assert_eq!(in_utc["items"][0]["id"], shop.with_ids("ord_west"), "the released parameters stay in UTC");
+
+    let earnings = mira.get("/studio/earnings?month=2026-12").await;
+    let file = async |browser: &mut Browser, words: &str| {
+        let links = earnings.text.split("href=\"").filter_map(|rest| rest.split('"').next());
+        let url = links.into_iter().find(|url| url.contains(words)).expect("the page has the link");
+        browser.get(&url.replace("&amp;", "&")).await.text
+    };
+    let orders = file(&mut mira, "/orders/export").await;
+    assert!(orders.contains("ord_west") && orders.contains("ord_low") && !orders.contains("ord_east"), "{orders}");
+    assert!(file(&mut mira, "export?year=").await.contains("\n2026\tusr_mira"));
+}
+
+#[tokio::test]
 async fn orders_of_other_creators_are_not_found() {
     let (shop, _) = shop_that_ships(4).await;
     shop.add_account("otto", "creator").await;
@@ -89,7 +147,9 @@ async fn an_unpaid_order_is_listed_and_cancelled() {
     shop.reserve("ada", "ord_1", "drp_mug", 2).await;
     shop.advance(10);
     shop.reserve("ben", "ord_2", "drp_live", 1).await;
-    assert_eq!(listed(&mira.get("/studio/orders?status=unpaid").await), ["ord_2", "ord_1"]);
+    let unpaid = mira.get("/studio/orders?status=unpaid").await;
+    assert_eq!(listed(&unpaid), ["ord_2", "ord_1"]);
+    assert_page(&unpaid, 200, &["<bdi>Ada</bdi>", "<bdi>Ben</bdi>"]);
     let of_drop = link(&mira.get("/studio/drops/drp_mug").await, "View unpaid orders");
     assert_eq!(listed(&mira.get(&of_drop).await), ["ord_1"]);
     let page = mira.get("/studio/orders/ord_1").await;

@@ -2,7 +2,7 @@
 
 use super::super::browser::Browser;
 use super::super::sample_shop::sample_shop;
-use super::assert_page;
+use super::{address, assert_page, buy, reference, shop_that_ships};
 
 const PRODUCTS: &str = "/studio/products/import";
 
@@ -46,4 +46,25 @@ async fn previews_of_people_and_shipments_name_the_rows_that_are_left_out() {
     assert_page(&preview, 200, &["Ready to import: 0", "may be the tracking number"]);
     let fields = [("table", table), ("step", "preview"), ("column.Label", "tracking_number")];
     assert_page(&mira.submit_form(url, url, &fields).await, 200, &["ord_1 · UPS · 1Z999AA10123456784"]);
+}
+
+#[tokio::test]
+async fn tracking_numbers_are_imported_by_the_number_on_the_slip() {
+    let (shop, mut mira) = shop_that_ships(4).await;
+    for order in ["ord_1", "ord_2", "ord_3"] {
+        buy(&shop, "ada", order, "drp_mug", 1, address("Kim Vogel")).await;
+    }
+    let [first, second, third] = ["ord_1", "ord_2", "ord_3"].map(|order| reference(&shop, order));
+    let table = format!(
+        "Order Number,Carrier,Tracking Number\n#{},DHL,A1\n{second} + {third},DHL,B2\nK7M2-9QXD,DHL,C3\n",
+        first.to_lowercase()
+    );
+    shop.add_account("otto", "creator").await;
+    let (url, fields) = ("/studio/shipping/import", [("table", table.as_str()), ("step", "import")]);
+    let foreign = Browser::signed_in(&shop, "otto").await.submit_form(url, url, &fields).await;
+    assert_eq!(foreign.text.matches("does not name exactly one").count(), 4, "{}", foreign.text);
+    assert_eq!(mira.submit_form(url, url, &fields).await.text.matches("does not name exactly one").count(), 1);
+    for (order, number) in [("ord_1", "A1"), ("ord_2", "B2"), ("ord_3", "B2")] {
+        assert_eq!(shop.get("ada", &format!("/v1/orders/{order}/shipments")).await["items"][0]["number"], number);
+    }
 }

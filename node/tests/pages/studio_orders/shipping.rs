@@ -106,7 +106,7 @@ async fn full_lists_with_long_names_are_paged_and_cut_no_name() {
     assert_eq!(listed(&first).len(), 50);
     assert_eq!(listed(&mira.get(&link(&first, "Next page")).await), ["ord_1", "ord_0"]);
     let first = mira.get("/studio/orders?drop=drp_long0").await;
-    assert_eq!(listed(&mira.get(&link(&first, "Next page")).await)[0], "ord_26");
+    assert_eq!(listed(&mira.get(&link(&first, "Next page")).await)[0], "ord_1");
     let slips = mira.get("/studio/drops/drp_long0/slips").await;
     for (url, count) in [(link(&slips, "Next slips"), 2), (link(&slips, "Show up to 500"), 52)] {
         assert_eq!(mira.get(&url).await.text.matches("<address>").count(), count);
@@ -190,7 +190,7 @@ async fn an_order_with_test_money_is_kept_apart_once_the_shop_is_live() {
 
     shop.backend().execute(Register { node_id: 9, incarnation: [9; 16], secret: None });
     shop.backend().execute(ReportGateway { node_id: 9, mode: GatewayMode::StripeLive, source: SettingSource::Named });
-    assert_eq!((lists_it().await, parcels().await), (vec![(false, false), (true, true), (true, true)], 0));
+    assert_eq!((lists_it().await, parcels().await), (vec![(false, false); 3], 0));
 }
 
 #[tokio::test]

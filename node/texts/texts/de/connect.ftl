@@ -2,7 +2,7 @@
 
 problem-seller_account_inactive = Das Konto des Verkäufers kann keine Zahlungen annehmen
 connect-lead = Käufer zahlen direkt auf dein eigenes Stripe-Konto, und Stripe zahlt auf dein Bankkonto aus.
-connect-lead-shop = Käufer zahlen an den Shop, und sein Betreiber zahlt dich aus. Du musst nichts einrichten.
+connect-lead-shop = Käufer zahlen an den Shop, und sein Betreiber zahlt dich aus. Der Shop speichert keine Bankverbindung, teile deine also dem Betreiber mit.
 connect-fee = Die Gebühr des Shops beträgt { $percent } % jeder Zahlung, inklusive Versand und Steuer. Ein Drop behält die Gebühr, mit der er geplant wurde.
 connect-no-fee = Für deine nächsten Drops berechnet der Shop keine Gebühr.
 connect-fee-refunds = Stripe berechnet eigene Gebühren separat. Erstatte im Studio, um die Gebühr des Shops zurückzubekommen: Bei Erstattungen im Stripe-Dashboard und verlorenen Zahlungsanfechtungen bleibt sie fällig.
@@ -20,7 +20,7 @@ connect-about-active = Dein Stripe-Konto kann Kartenzahlungen annehmen. Pausiert
 connect-about-restricted = Stripe hat Kartenzahlungen für dein Konto ausgesetzt. Meist fehlen dann noch Angaben von dir.
 connect-about-rejected = Stripe erlaubt für dein Konto keine Kartenzahlungen. Den Grund erfährst du beim Support von Stripe.
 connect-about-disconnected = Der Shop hat keinen Zugriff auf dein Stripe-Konto: Es wurde vielleicht geschlossen oder getrennt. Für neue Drops kannst du ein neues einrichten.
-connect-open = Zu den Zahlungen
+connect-open = Zu den Auszahlungen
 connect-drop-paused = Falls du diesen Drop nicht pausiert hast, <a href="/studio/payments">prüfe dein Stripe-Konto</a>.
 connect-account = Konto { $id }, { $country }
 connect-country = Land
@@ -52,7 +52,7 @@ connect-sandbox-leave = Ohne Änderung zurück
 connect-order-declined = Der Verkäufer kann gerade keine Zahlungen annehmen. Deine Karte wurde nicht belastet.
 connect-order-title = Zahlung nicht möglich
 connect-detail-seller-unavailable = Der Verkäufer kann gerade keine Zahlungen annehmen. Es wurde nichts abgebucht.
-connect-detail-inactive = Kostenpflichtige Drops verkaufen nur mit aktivem Konto: siehe „Zahlungen“ im Studio.
+connect-detail-inactive = Kostenpflichtige Drops verkaufen nur mit aktivem Konto: siehe „Auszahlungen“ in den Einstellungen des Studios.
 connect-detail-not-used = In diesem Shop zahlen Käufer an den Betreiber, daher brauchen Creators kein Stripe-Konto.
 connect-detail-no-sandbox = Du hast kein Sandbox-Konto. Beginne zuerst mit der Einrichtung.
 connect-detail-stale = Eine andere Anfrage hat gleichzeitig dein Stripe-Konto geändert. Versuche es noch einmal.

@@ -27,6 +27,14 @@ earnings-paid-directly = Direkt über Stripe gezahlt
 earnings-rules = Monate gelten in UTC. Eine Erstattung zählt in dem Monat, in dem sie abgeschlossen wird, eine Rückbuchung in dem Monat, in dem die Bank entscheidet.
 earnings-stripe-fees = Die Gebühren und Auszahlungen von Stripe stehen im Stripe-Dashboard.
 earnings-download = CSV herunterladen
+earnings-year-totals = Summen von { $year } herunterladen
+earnings-year-orders = Bestellungen von { $year } herunterladen
+earnings-mail-subject = Eine Auszahlung an dich wurde erfasst
+earnings-mail-text = Der Betreiber des Shops hat eine Überweisung an dich erfasst. Wenn sie nicht in einigen Tagen ankommt, wende dich an ihn.
+earnings-mail-amount = Betrag
+earnings-mail-amount-test = Betrag (Testgeld)
+earnings-mail-reference = Verwendungszweck
+earnings-mail-open = Einnahmen ansehen
 time-month = { $month } { $year }
 
 ## All creators, for operators
@@ -65,6 +73,7 @@ payout-the-reference = Die Referenz
 ## Errors of the API
 
 field-month = muss ein Monat wie 2026-11 sein
+field-year = muss ein Jahr wie 2026 sein, ohne Monat
 field-quarter = muss ein Quartal wie 2026-Q4 sein
 field-payout-owed = übersteigt das Guthaben von { $owed }; erlaube eine Überzahlung, wenn er stimmt
 field-payout-owed-test = übersteigt das Guthaben von { $owed } in Testgeld; erlaube eine Überzahlung, wenn er stimmt

@@ -5,13 +5,13 @@
 sales-export = Exportieren
 sales-search = Suchen
 sales-search-label = Bestellungen durchsuchen
-sales-search-hint = Name, E-Mail oder Bestellnummer
+sales-search-hint = Name, E-Mail, Bestell- oder Sendungsnummer
 sales-filters = Nach Drop oder Datum filtern
 # As in English
 sales-drop = Drop
 sales-all-drops = Alle Drops
-sales-from = Von (UTC)
-sales-to = Bis (UTC)
+sales-from = Von (Belegdatum)
+sales-to = Bis (Belegdatum)
 sales-apply = Anwenden
 sales-wrong-search = Kürze die Suche und verwende nur gewöhnliche Zeichen.
 sales-wrong-from = Gib ein Datum wie 2026-11-01 ein, das nicht nach dem Enddatum liegt.
@@ -81,7 +81,7 @@ sales-sum-pending = Erstattung läuft
 sales-write = E-Mail schreiben
 sales-mail-subject = Deine Bestellung { $reference }
 sales-buyer-closed = Der Kunde hat sein Konto geschlossen.
-sales-buyer-unpaid = Kundendaten werden nur bei bezahlten Bestellungen angezeigt.
+sales-buyer-unpaid = Kontaktdaten werden nur bei bezahlten Bestellungen angezeigt.
 sales-address = Lieferadresse
 sales-address-deleted = Die Adresse ist nicht mehr gespeichert.
 sales-address-edit = Adresse bearbeiten
@@ -107,16 +107,27 @@ sales-done-shipment = Sendung aktualisiert.
 sales-done-undone = Sendung entfernt.
 sales-done-address = Lieferadresse aktualisiert.
 sales-rehearsal = Diese Bestellung wurde mit Testgeld bezahlt. Erstatte sie, um sie ohne Versand abzuschließen.
+sales-guest = Gast
+sales-on-hold = Zurückgestellt
+sales-on-hold-note = Diese Bestellung ist zurückgestellt: Sie fehlt in der Versandliste, bei den Packzetteln und im Export für Etiketten.
+shipping-mark-anyway = Trotzdem als versendet markieren
+shipping-on-hold =
+    { $count ->
+        [one] { $count } Bestellung ist wegen einer Anfechtung, eines Widerrufs oder einer Testzahlung zurückgestellt
+       *[other] { $count } Bestellungen sind wegen Anfechtungen, Widerrufen oder Testzahlungen zurückgestellt
+    }
+sales-dispute-mail-open = Eine Zahlung wird angefochten (Bestellung { $reference })
+sales-dispute-mail-won = Eine Anfechtung ist zu deinen Gunsten beendet (Bestellung { $reference })
+sales-dispute-mail-lost = Eine Zahlung wurde zurückgebucht (Bestellung { $reference })
+sales-dispute-respond = Die Bank setzt eine Frist für Nachweise, etwa eine Sendungsnummer. Reiche sie bei Stripe ein, wenn du dort ein eigenes Konto hast, oder schicke sie sonst dem Betreiber des Shops.
+sales-dispute-won = Die Anfechtung ist beendet, und die Zahlung bleibt bestehen.
+sales-dispute-held = Versende diese Bestellung vorerst nicht. Sie ist zurückgestellt, bis die Anfechtung entschieden ist.
+sales-dispute-released = Die Bestellung steht in deiner Versandliste.
 sales-refund-undeliverable = Die Karte konnte eine Erstattung von { $amount } nicht empfangen. Vereinbare mit dem Käufer einen anderen Weg, etwa eine Überweisung, und trage die Zahlung danach ein. Wenn der Shop deine Zahlungen einzieht, bitte den Betreiber, sie zu zahlen.
 sales-refund-record = Als anders gezahlt eintragen
 sales-refund-mail-subject = Eine Erstattung ist fehlgeschlagen (Bestellung { $reference })
 sales-refund-mail-open = Bestellung öffnen
 sales-timeline = Verlauf
-sales-older-events =
-    { $count ->
-        [one] { $count } älteres Ereignis wird nicht angezeigt.
-       *[other] { $count } ältere Ereignisse werden nicht angezeigt.
-    }
 # As in English
 sales-details = Details
 sales-id = Bestell-ID:
@@ -209,9 +220,9 @@ shipping-numbers = Sendungsnummern (optional)
 shipping-numbers-hint = Scanne sie nacheinander oder füge eine Spalte mit Nummern in dieser Reihenfolge ein.
 shipping-bulk-note = Jeder Kunde wird benachrichtigt.
 shipping-bulk-submit = { $count } als versendet markieren
-shipping-left-out = Ausgelassen, weil nicht mehr zu versenden: { $orders }
+shipping-left-out = Ausgelassen, weil zurückgestellt oder nicht mehr zu versenden: { $orders }
 shipping-none-left = Keine dieser Bestellungen ist zu versenden
-shipping-changed = Einige Bestellungen wurden inzwischen versendet oder erstattet, daher wurde nichts gespeichert. Prüfe den Rest und bestätige noch einmal.
+shipping-changed = Einige Bestellungen wurden inzwischen versendet, erstattet oder zurückgestellt, deshalb wurde nichts gespeichert. Prüfe den Rest und bestätige noch einmal.
 shipping-partly-done = Als versendet markiert: { $count }. Die Bestellungen unten nicht.
 
 ## One shipment

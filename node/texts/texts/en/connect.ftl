@@ -2,7 +2,7 @@
 
 problem-seller_account_inactive = The seller's account cannot take payments
 connect-lead = Buyers pay directly into your own Stripe account, and Stripe pays out to your bank.
-connect-lead-shop = Buyers pay the shop, and its operator pays you. There is nothing to set up.
+connect-lead-shop = Buyers pay the shop, and its operator pays you. The shop does not store bank details, so give yours to the operator.
 connect-fee = The shop's fee is { $percent }% of each payment, including shipping and tax. A drop keeps the fee that it was scheduled with.
 connect-no-fee = The shop charges no fee on your next drops.
 connect-fee-refunds = Stripe charges its own fees separately. Refund from the studio to get the shop's fee back: refunds in Stripe's dashboard and lost disputes do not return it.
@@ -20,7 +20,7 @@ connect-about-active = Your Stripe account can take card payments. Drops that we
 connect-about-restricted = Stripe has suspended card payments on your account. Usually it needs more information from you.
 connect-about-rejected = Stripe does not allow card payments on your account. Contact Stripe's support to find out why.
 connect-about-disconnected = The shop has no access to your Stripe account: it may have been closed or disconnected. You can set up a new one for new drops.
-connect-open = Open Payments
+connect-open = Open Payouts
 connect-drop-paused = If you did not pause this drop, <a href="/studio/payments">check your Stripe account</a>.
 connect-account = Account { $id }, { $country }
 connect-country = Country
@@ -52,7 +52,7 @@ connect-sandbox-leave = Go back without a change
 connect-order-declined = The seller cannot take payments at the moment. Your card was not charged.
 connect-order-title = Payment is not possible
 connect-detail-seller-unavailable = The seller cannot take payments at the moment. Nothing was charged.
-connect-detail-inactive = Paid drops sell only while the account is active: see Payments in the studio.
+connect-detail-inactive = Paid drops sell only while the account is active: see Payouts in the studio’s settings.
 connect-detail-not-used = In this shop, buyers pay the operator, so creators need no Stripe account.
 connect-detail-no-sandbox = You have no sandbox account. Start onboarding first.
 connect-detail-stale = Another request changed your Stripe account at the same time. Try again.

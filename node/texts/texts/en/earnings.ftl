@@ -27,6 +27,14 @@ earnings-paid-directly = Paid directly through Stripe
 earnings-rules = Months are in UTC. A refund counts in the month in which it is completed, and a dispute in the month in which it is lost.
 earnings-stripe-fees = Stripe’s own fees and payouts are in the Stripe Dashboard.
 earnings-download = Download CSV
+earnings-year-totals = Download the totals of { $year }
+earnings-year-orders = Download the orders of { $year }
+earnings-mail-subject = A payout to you was recorded
+earnings-mail-text = The shop’s operator has recorded a transfer to you. If it does not arrive within a few days, contact the operator.
+earnings-mail-amount = Amount
+earnings-mail-amount-test = Amount (test money)
+earnings-mail-reference = Transfer reference
+earnings-mail-open = View earnings
 time-month = { $month } { $year }
 
 ## All creators, for operators
@@ -64,6 +72,7 @@ payout-the-reference = The reference
 ## Errors of the API
 
 field-month = must be a month such as 2026-11
+field-year = must be a year such as 2026, without a month
 field-quarter = must be a quarter such as 2026-Q4
 field-payout-owed = is more than the balance of { $owed }; allow an overpayment if it is correct
 field-payout-owed-test = is more than the balance of { $owed } in test money; allow an overpayment if it is correct

@@ -5,12 +5,12 @@
 sales-export = Export
 sales-search = Search
 sales-search-label = Search orders
-sales-search-hint = Name, email or order number
+sales-search-hint = Name, email, order or tracking number
 sales-filters = Filter by drop or date
 sales-drop = Drop
 sales-all-drops = All drops
-sales-from = From (UTC)
-sales-to = To (UTC)
+sales-from = From (receipt date)
+sales-to = To (receipt date)
 sales-apply = Apply
 sales-wrong-search = Shorten the search, and use only ordinary characters.
 sales-wrong-from = Enter a date like 2026-11-01 that is not after the end date.
@@ -83,7 +83,7 @@ sales-sum-pending = Refund pending
 sales-write = Email customer
 sales-mail-subject = Your order { $reference }
 sales-buyer-closed = The customer has closed their account.
-sales-buyer-unpaid = Customer details are shown for paid orders only.
+sales-buyer-unpaid = Contact details are shown for paid orders only.
 sales-address = Shipping address
 sales-address-deleted = The address is no longer stored.
 sales-address-edit = Edit address
@@ -109,16 +109,27 @@ sales-done-shipment = Shipment updated.
 sales-done-undone = Shipment removed.
 sales-done-address = Shipping address updated.
 sales-rehearsal = This order was paid with test money. To close it without shipping it, refund it.
+sales-guest = Guest
+sales-on-hold = On hold
+sales-on-hold-note = This order is on hold: the shipping list, packing slips and the export for labels leave it out.
+shipping-mark-anyway = Mark as shipped anyway
+shipping-on-hold =
+    { $count ->
+        [one] { $count } order is on hold because of a dispute, a withdrawal or a test payment
+       *[other] { $count } orders are on hold because of disputes, withdrawals or test payments
+    }
+sales-dispute-mail-open = A payment is disputed (order { $reference })
+sales-dispute-mail-won = A dispute is closed in your favor (order { $reference })
+sales-dispute-mail-lost = A payment was charged back (order { $reference })
+sales-dispute-respond = The bank sets a deadline for evidence, such as a tracking number. Submit it at Stripe if you have your own account there, or else send it to the shop’s operator.
+sales-dispute-won = The dispute is closed, and the payment stands.
+sales-dispute-held = Do not ship this order for now. It is on hold until the dispute is decided.
+sales-dispute-released = The order is in your shipping list.
 sales-refund-undeliverable = The buyer's card could not receive a refund of { $amount }. Agree on another way with the buyer, such as a bank transfer, and record it once it is paid. If the shop collects your payments, ask its operator to pay it.
 sales-refund-record = Record as paid another way
 sales-refund-mail-subject = A refund failed (order { $reference })
 sales-refund-mail-open = Open the order
 sales-timeline = Timeline
-sales-older-events =
-    { $count ->
-        [one] { $count } older event is not shown.
-       *[other] { $count } older events are not shown.
-    }
 sales-details = Details
 sales-id = Order ID:
 sales-event-placed = Order placed
@@ -218,9 +229,9 @@ shipping-bulk-submit =
         [one] Mark { $count } order as shipped
        *[other] Mark { $count } orders as shipped
     }
-shipping-left-out = Left out, because they no longer need shipping: { $orders }
+shipping-left-out = Left out, because they are on hold or no longer need shipping: { $orders }
 shipping-none-left = None of these orders needs shipping
-shipping-changed = Some orders were shipped or refunded in the meantime, so nothing was saved. Check the rest and confirm again.
+shipping-changed = Some orders were shipped, refunded or put on hold in the meantime, so nothing was saved. Check the rest and confirm again.
 shipping-partly-done = Marked as shipped: { $count }. The orders below were not.
 
 ## One shipment

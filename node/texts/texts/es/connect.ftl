@@ -2,7 +2,7 @@
 
 problem-seller_account_inactive = La cuenta del vendedor no puede aceptar pagos
 connect-lead = Los compradores pagan directamente a tu propia cuenta de Stripe, y Stripe transfiere el dinero a tu banco.
-connect-lead-shop = Los compradores pagan a la tienda, y su operador te paga a ti. No hay nada que configurar.
+connect-lead-shop = Los compradores pagan a la tienda, y su operador te paga a ti. La tienda no guarda datos bancarios, así que facilita los tuyos al operador.
 connect-fee = La comisión de la tienda es el { $percent } % de cada pago, con envío e impuestos incluidos. Un drop conserva la comisión con la que se programó.
 connect-no-fee = La tienda no cobra comisión por tus próximos drops.
 connect-fee-refunds = Stripe cobra sus propias comisiones aparte. Reembolsa desde el estudio para recuperar la comisión de la tienda: no se devuelve con los reembolsos del panel de Stripe ni con las disputas perdidas.
@@ -20,7 +20,7 @@ connect-about-active = Tu cuenta de Stripe puede aceptar pagos con tarjeta. Los 
 connect-about-restricted = Stripe ha suspendido los pagos con tarjeta en tu cuenta. Normalmente necesita más datos tuyos.
 connect-about-rejected = Stripe no permite pagos con tarjeta en tu cuenta. Contacta con el soporte de Stripe para saber por qué.
 connect-about-disconnected = La tienda no tiene acceso a tu cuenta de Stripe: puede que se haya cerrado o desconectado. Puedes configurar otra para los próximos drops.
-connect-open = Ir a Pagos
+connect-open = Ir a Cobros
 connect-drop-paused = Si no has pausado este drop, <a href="/studio/payments">revisa tu cuenta de Stripe</a>.
 connect-account = Cuenta { $id }, { $country }
 connect-country = País
@@ -52,7 +52,7 @@ connect-sandbox-leave = Volver sin cambios
 connect-order-declined = El vendedor no puede aceptar pagos en este momento. No se ha cobrado nada en tu tarjeta.
 connect-order-title = No se puede pagar
 connect-detail-seller-unavailable = El vendedor no puede aceptar pagos en este momento. No se ha cobrado nada.
-connect-detail-inactive = Los drops de pago solo venden con la cuenta activa: consulta «Pagos» en el estudio.
+connect-detail-inactive = Los drops de pago solo venden con la cuenta activa: consulta «Cobros» en los ajustes del estudio.
 connect-detail-not-used = En esta tienda los compradores pagan al operador, así que los creadores no necesitan una cuenta de Stripe.
 connect-detail-no-sandbox = No tienes una cuenta de prueba. Empieza primero el alta.
 connect-detail-stale = Otra solicitud ha cambiado tu cuenta de Stripe al mismo tiempo. Inténtalo de nuevo.

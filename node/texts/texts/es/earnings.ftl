@@ -27,6 +27,14 @@ earnings-paid-directly = Pagado directamente por Stripe
 earnings-rules = Los meses se calculan en UTC. Un reembolso cuenta en el mes en que se completa, y una disputa en el mes en que se pierde.
 earnings-stripe-fees = Las comisiones y transferencias de Stripe están en su Dashboard.
 earnings-download = Descargar CSV
+earnings-year-totals = Descargar los totales de { $year }
+earnings-year-orders = Descargar los pedidos de { $year }
+earnings-mail-subject = Se ha registrado un pago a tu favor
+earnings-mail-text = El operador de la tienda ha registrado una transferencia a tu favor. Si no llega en unos días, ponte en contacto con él.
+earnings-mail-amount = Importe
+earnings-mail-amount-test = Importe (dinero de prueba)
+earnings-mail-reference = Referencia de la transferencia
+earnings-mail-open = Ver los ingresos
 time-month = { $month } de { $year }
 
 ## All creators, for operators
@@ -64,6 +72,7 @@ payout-the-reference = La referencia
 ## Errors of the API
 
 field-month = debe ser un mes como 2026-11
+field-year = debe ser un año como 2026, sin mes
 field-quarter = debe ser un trimestre como 2026-Q4
 field-payout-owed = supera el saldo de { $owed }; permite un pago en exceso si es correcto
 field-payout-owed-test = supera el saldo de { $owed } en dinero de prueba; permite un pago en exceso si es correcto

@@ -5,13 +5,13 @@
 sales-export = Exportar
 sales-search = Buscar
 sales-search-label = Buscar pedidos
-sales-search-hint = Nombre, correo o n.º de pedido
+sales-search-hint = Nombre, correo, n.º de pedido o de seguimiento
 sales-filters = Filtrar por drop o fecha
 # As in English
 sales-drop = Drop
 sales-all-drops = Todos los drops
-sales-from = Desde (UTC)
-sales-to = Hasta (UTC)
+sales-from = Desde (fecha del recibo)
+sales-to = Hasta (fecha del recibo)
 sales-apply = Aplicar
 sales-wrong-search = Acorta la búsqueda y usa solo caracteres normales.
 sales-wrong-from = Escribe una fecha como 2026-11-01 que no sea posterior a la final.
@@ -89,7 +89,7 @@ sales-sum-pending = Reembolso pendiente
 sales-write = Escribir al cliente
 sales-mail-subject = Tu pedido { $reference }
 sales-buyer-closed = El cliente ha cerrado su cuenta.
-sales-buyer-unpaid = Los datos del cliente solo se muestran en pedidos pagados.
+sales-buyer-unpaid = Los datos de contacto solo se muestran en los pedidos pagados.
 sales-address = Dirección de envío
 sales-address-deleted = La dirección ya no está guardada.
 sales-address-edit = Editar dirección
@@ -115,16 +115,27 @@ sales-done-shipment = Envío actualizado.
 sales-done-undone = Envío eliminado.
 sales-done-address = Dirección de envío actualizada.
 sales-rehearsal = Este pedido se pagó con dinero de prueba. Para cerrarlo sin enviarlo, reembólsalo.
+sales-guest = Invitado
+sales-on-hold = En espera
+sales-on-hold-note = Este pedido está en espera: no aparece en la lista de envíos, en los albaranes ni en la exportación para etiquetas.
+shipping-mark-anyway = Marcar como enviado de todos modos
+shipping-on-hold =
+    { $count ->
+        [one] { $count } pedido está en espera por una reclamación, un desistimiento o un pago de prueba
+       *[other] { $count } pedidos están en espera por reclamaciones, desistimientos o pagos de prueba
+    }
+sales-dispute-mail-open = Se ha reclamado un pago (pedido { $reference })
+sales-dispute-mail-won = Una reclamación se ha cerrado a tu favor (pedido { $reference })
+sales-dispute-mail-lost = El banco ha devuelto un pago (pedido { $reference })
+sales-dispute-respond = El banco fija un plazo para las pruebas, como un número de seguimiento. Preséntalas en Stripe si tienes allí tu propia cuenta o, si no, envíalas al operador de la tienda.
+sales-dispute-won = La reclamación está cerrada y el pago se mantiene.
+sales-dispute-held = No envíes este pedido por ahora. Queda en espera hasta que se resuelva la reclamación.
+sales-dispute-released = El pedido está en tu lista de envíos.
 sales-refund-undeliverable = La tarjeta no ha podido recibir un reembolso de { $amount }. Acuerda otra forma con el comprador, como una transferencia, y regístralo cuando esté pagado. Si la tienda cobra tus pagos, pide a su operador que lo pague.
 sales-refund-record = Registrar como pagado de otra forma
 sales-refund-mail-subject = Un reembolso ha fallado (pedido { $reference })
 sales-refund-mail-open = Abrir el pedido
 sales-timeline = Historial
-sales-older-events =
-    { $count ->
-        [one] No se muestra { $count } evento anterior.
-       *[other] No se muestran { $count } eventos anteriores.
-    }
 sales-details = Detalles
 sales-id = ID del pedido:
 sales-event-placed = Pedido realizado
@@ -224,9 +235,9 @@ shipping-bulk-submit =
         [one] Marcar { $count } como enviado
        *[other] Marcar { $count } como enviados
     }
-shipping-left-out = Omitidos porque ya no hay que enviarlos: { $orders }
+shipping-left-out = Omitidos porque están en espera o ya no hay que enviarlos: { $orders }
 shipping-none-left = No hay que enviar ninguno de estos pedidos
-shipping-changed = Algunos pedidos se han enviado o reembolsado entretanto, así que no se ha guardado nada. Revisa el resto y vuelve a confirmar.
+shipping-changed = Algunos pedidos se han enviado, reembolsado o puesto en espera mientras tanto, así que no se ha guardado nada. Revisa el resto y confirma de nuevo.
 shipping-partly-done = Marcados como enviados: { $count }. Los pedidos de abajo, no.
 
 ## One shipment

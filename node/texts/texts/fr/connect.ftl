@@ -2,7 +2,7 @@
 
 problem-seller_account_inactive = Le compte du vendeur ne peut pas accepter de paiements
 connect-lead = Les acheteurs paient directement sur votre propre compte Stripe, et Stripe verse l'argent sur votre compte bancaire.
-connect-lead-shop = Les acheteurs paient la boutique, et son exploitant vous reverse l'argent. Il n'y a rien à configurer.
+connect-lead-shop = Les acheteurs paient la boutique, et son exploitant vous reverse l'argent. La boutique ne conserve pas de coordonnées bancaires, donnez donc les vôtres à l'exploitant.
 connect-fee = La commission de la boutique est de { $percent } % de chaque paiement, livraison et taxes comprises. Un drop conserve la commission en vigueur lors de sa programmation.
 connect-no-fee = La boutique ne prélève aucune commission sur vos prochains drops.
 connect-fee-refunds = Stripe facture ses propres frais séparément. Remboursez depuis le studio pour récupérer la commission de la boutique : elle n'est pas rendue pour les remboursements faits dans le tableau de bord Stripe ni pour les litiges perdus.
@@ -20,7 +20,7 @@ connect-about-active = Votre compte Stripe peut accepter les paiements par carte
 connect-about-restricted = Stripe a suspendu les paiements par carte sur votre compte. En général, il lui faut des informations supplémentaires.
 connect-about-rejected = Stripe n'autorise pas les paiements par carte sur votre compte. Contactez l'assistance Stripe pour en connaître la raison.
 connect-about-disconnected = La boutique n'a pas accès à votre compte Stripe : il a peut-être été fermé ou déconnecté. Vous pouvez en configurer un autre pour vos prochains drops.
-connect-open = Ouvrir les paiements
+connect-open = Ouvrir les versements
 connect-drop-paused = Si vous n'avez pas mis ce drop en pause, <a href="/studio/payments">vérifiez votre compte Stripe</a>.
 connect-account = Compte { $id }, { $country }
 connect-country = Pays
@@ -52,7 +52,7 @@ connect-sandbox-leave = Revenir sans rien changer
 connect-order-declined = Le vendeur ne peut pas accepter de paiements pour le moment. Votre carte n'a pas été débitée.
 connect-order-title = Paiement impossible
 connect-detail-seller-unavailable = Le vendeur ne peut pas accepter de paiements pour le moment. Rien n'a été débité.
-connect-detail-inactive = Les drops payants ne se vendent qu'avec un compte actif : voir « Paiements » dans le studio.
+connect-detail-inactive = Les drops payants ne se vendent qu'avec un compte actif : voir « Versements » dans les paramètres du studio.
 connect-detail-not-used = Dans cette boutique, les acheteurs paient l'exploitant, et les créateurs n'ont donc pas besoin de compte Stripe.
 connect-detail-no-sandbox = Vous n'avez pas de compte de test. Commencez d'abord l'inscription.
 connect-detail-stale = Une autre requête a modifié votre compte Stripe en même temps. Réessayez.

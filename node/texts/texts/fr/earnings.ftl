@@ -27,6 +27,14 @@ earnings-paid-directly = Payé directement via Stripe
 earnings-rules = Les mois sont en UTC. Un remboursement compte dans le mois où il est effectué, et un litige dans le mois où il est perdu.
 earnings-stripe-fees = Les frais et virements de Stripe figurent dans son Dashboard.
 earnings-download = Télécharger le CSV
+earnings-year-totals = Télécharger les totaux de { $year }
+earnings-year-orders = Télécharger les commandes de { $year }
+earnings-mail-subject = Un versement en votre faveur a été enregistré
+earnings-mail-text = L'exploitant de la boutique a enregistré un virement en votre faveur. S'il n'arrive pas d'ici quelques jours, contactez-le.
+earnings-mail-amount = Montant
+earnings-mail-amount-test = Montant (argent de test)
+earnings-mail-reference = Référence du virement
+earnings-mail-open = Voir les revenus
 time-month = { $month } { $year }
 
 ## All creators, for operators
@@ -64,6 +72,7 @@ payout-the-reference = La référence
 ## Errors of the API
 
 field-month = doit être un mois comme 2026-11
+field-year = doit être une année comme 2026, sans mois
 field-quarter = doit être un trimestre comme 2026-Q4
 field-payout-owed = dépasse le solde de { $owed } ; autorisez un trop-versé s’il est correct
 field-payout-owed-test = dépasse le solde de { $owed } en argent de test ; autorisez un trop-versé s’il est correct

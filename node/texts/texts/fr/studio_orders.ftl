@@ -5,13 +5,13 @@
 sales-export = Exporter
 sales-search = Rechercher
 sales-search-label = Rechercher des commandes
-sales-search-hint = Nom, e-mail ou n° de commande
+sales-search-hint = Nom, e-mail, n° de commande ou de suivi
 sales-filters = Filtrer par drop ou par date
 # As in English
 sales-drop = Drop
 sales-all-drops = Tous les drops
-sales-from = Du (UTC)
-sales-to = Au (UTC)
+sales-from = Du (date du reçu)
+sales-to = Au (date du reçu)
 sales-apply = Appliquer
 sales-wrong-search = Raccourcissez la recherche et n’utilisez que des caractères ordinaires.
 sales-wrong-from = Saisissez une date comme 2026-11-01, au plus tard à la date de fin.
@@ -91,7 +91,7 @@ sales-sum-pending = Remboursement en cours
 sales-write = Écrire au client
 sales-mail-subject = Votre commande { $reference }
 sales-buyer-closed = Le client a fermé son compte.
-sales-buyer-unpaid = Les coordonnées du client ne s’affichent que pour les commandes payées.
+sales-buyer-unpaid = Les coordonnées ne sont affichées que pour les commandes payées.
 sales-address = Adresse de livraison
 sales-address-deleted = L’adresse n’est plus conservée.
 sales-address-edit = Modifier l’adresse
@@ -117,16 +117,27 @@ sales-done-shipment = Expédition mise à jour.
 sales-done-undone = Expédition supprimée.
 sales-done-address = Adresse de livraison mise à jour.
 sales-rehearsal = Cette commande a été payée avec de l'argent de test. Pour la clore sans l'expédier, remboursez-la.
+sales-guest = Invité
+sales-on-hold = En suspens
+sales-on-hold-note = Cette commande est en suspens. Elle ne figure ni dans la liste d'expédition, ni sur les bons de livraison, ni dans l'export pour les étiquettes.
+shipping-mark-anyway = Marquer quand même comme expédiée
+shipping-on-hold =
+    { $count ->
+        [one] { $count } commande est en suspens en raison d'un litige, d'une rétractation ou d'un paiement de test
+       *[other] { $count } commandes sont en suspens en raison de litiges, de rétractations ou de paiements de test
+    }
+sales-dispute-mail-open = Un paiement est contesté (commande { $reference })
+sales-dispute-mail-won = Un litige est clos en votre faveur (commande { $reference })
+sales-dispute-mail-lost = Un paiement a été repris par la banque (commande { $reference })
+sales-dispute-respond = La banque fixe un délai pour les preuves, comme un numéro de suivi. Déposez-les chez Stripe si vous y avez votre propre compte, sinon envoyez-les à l'exploitant de la boutique.
+sales-dispute-won = Le litige est clos et le paiement est maintenu.
+sales-dispute-held = N'expédiez pas cette commande pour l'instant. Elle est en suspens jusqu'à l'issue du litige.
+sales-dispute-released = La commande figure dans votre liste d'expédition.
 sales-refund-undeliverable = La carte n'a pas pu recevoir un remboursement de { $amount }. Convenez d'un autre moyen avec l'acheteur, par exemple un virement, puis enregistrez le paiement. Si la boutique encaisse vos paiements, demandez à son exploitant de le verser.
 sales-refund-record = Enregistrer comme payé autrement
 sales-refund-mail-subject = Un remboursement a échoué (commande { $reference })
 sales-refund-mail-open = Ouvrir la commande
 sales-timeline = Historique
-sales-older-events =
-    { $count ->
-        [one] { $count } événement plus ancien n’est pas affiché.
-       *[other] { $count } événements plus anciens ne sont pas affichés.
-    }
 sales-details = Détails
 sales-id = Identifiant de la commande :
 sales-event-placed = Commande passée
@@ -226,9 +237,9 @@ shipping-bulk-submit =
         [one] Marquer { $count } comme expédiée
        *[other] Marquer { $count } comme expédiées
     }
-shipping-left-out = Laissées de côté, car elles ne sont plus à expédier : { $orders }
+shipping-left-out = Laissées de côté, car elles sont en suspens ou ne sont plus à expédier : { $orders }
 shipping-none-left = Aucune de ces commandes n’est à expédier
-shipping-changed = Des commandes ont été expédiées ou remboursées entre-temps : rien n’a été enregistré. Vérifiez les autres et confirmez de nouveau.
+shipping-changed = Des commandes ont été expédiées, remboursées ou mises en suspens entre-temps, donc rien n'a été enregistré. Vérifiez le reste et confirmez à nouveau.
 shipping-partly-done = Marquées comme expédiées : { $count }. Les commandes ci-dessous ne l’ont pas été.
 
 ## One shipment

@@ -5,7 +5,9 @@ mod creator_alerts;
 mod delay;
 mod draw_results;
 mod guests;
+mod money;
 mod order_mails;
+mod rerun;
 mod room_turns;
 mod sellers;
 
@@ -16,15 +18,17 @@ use livedrop_domain::draws::{self, Stage};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{self, Broadcast, Channel, InvitationStatus, Kind, Mail};
 use livedrop_domain::shipping::SealedAddress;
-use livedrop_domain::{AccountId, FatalError, InvitationId, Timestamp, View, orders};
+use livedrop_domain::{AccountId, DAY_MS, FatalError, InvitationId, Timestamp, View, orders};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_texts::{Language, Text, TimeStyle, t, text};
 
 use self::order_mails::about_order;
 use super::ShopIdentity;
+use super::byline::Byline;
 use super::links::{self, Purpose};
 use crate::announcements::{Subject, is_in_room};
+use crate::name_keys::contains_look_alike;
 use crate::push::Relevance;
 use crate::wording::{self, Prices, drop_name, instant, language_of};
 use livedrop_schema::format;
@@ -39,6 +43,8 @@ const OTHERS_MAX: usize = 5;
 pub struct MailContent {
     /// That of all its texts.
     pub language: Language,
+    /// The creator in whose name it is sent. Mails about an account are the shop's alone.
+    pub byline: Option<Byline>,
     pub subject: String,
     pub greeting: String,
     pub paragraphs: Vec<String>,
@@ -76,6 +82,17 @@ struct TextMail<'a> {
 }
 
 impl MailContent {
+    /// The creator who leads the mail. One whose name has the shop's in it does not, or they could pass for its staff.
+    pub fn lead(&self, shop: &ShopIdentity) -> Option<&Byline> {
+        self.byline.as_ref().filter(|byline| !contains_look_alike(&byline.name, &shop.name))
+    }
+
+    /// `Mira via Live Drops`, or the shop's name.
+    pub fn signature(&self, shop: &ShopIdentity) -> String {
+        let Some(byline) = self.lead(shop) else { return shop.name.clone() };
+        self.language.within(|| text("mail-via").with("creator", &byline.name).with("shop", &shop.name).to_string())
+    }
+
     pub fn to_html(&self, shop: &ShopIdentity) -> String {
         self.language.within(|| HtmlMail { content: self, shop }.render()).expect("writing to a string does not fail")
     }
@@ -152,19 +169,22 @@ fn write(
     let content = match mail.order_id {
         Some(order_id) if mail.kind == Kind::PaymentAccount => super::payment_account::failed_refund(view, order_id)?,
         Some(order_id) => match orders::get(view, order_id)? {
+            Some(order) if mail.kind == Kind::Dispute => money::dispute(view, &order)?,
             Some(order) if mail.kind == Kind::Delayed => delay::content(view, &order)?,
             Some(order) if corrections::is_correction(mail.kind) => corrections::content(view, mail.kind, &order)?,
             Some(order) => draw_results::with_win(view, mail.kind, &order, about_order(view, mail, &order, now)?)?,
             None => None,
         },
+        None if mail.kind == Kind::Rerun => rerun::content(view, mail, account, now)?,
         None => about_account(view, mail, account, now)?,
     };
     let content = content.map(|content| guests::with_confirmation(view, mail, account, now, content)).transpose()?;
+    let byline = Byline::for_mail(view, mail)?;
     Ok(content.map(|content| {
         // A stranger may have typed both the name and the address.
         let is_known = account.email_verified_at.is_some();
         let greeting = if is_known { greeting(account) } else { t("mail-greeting-unknown").to_owned() };
-        (Recipient::Known(account.email.clone()), MailContent { greeting, ..content })
+        (Recipient::Known(account.email.clone()), MailContent { greeting, byline, ..content })
     }))
 }
 
@@ -183,6 +203,9 @@ fn about_account(
 ) -> Result<Option<MailContent>, FatalError> {
     if Kind::FOR_CREATORS.contains(&mail.kind) {
         return creator_alerts::content(view, mail);
+    }
+    if mail.kind == Kind::Payout {
+        return money::payout(view, mail);
     }
     if mail.kind == Kind::PaymentAccount {
         return super::payment_account::content(view, account.id);
@@ -223,6 +246,7 @@ fn about_account(
     }))
 }
 
+/// It has no button: only the page that asked for the code knows what the visitor was doing.
 fn sign_in_code(view: &dyn View, account: &Account, now: Timestamp) -> Result<Option<MailContent>, FatalError> {
     let requests = messaging::requests(view, account.id, Kind::SignInCode)?;
     let Some(requests) = requests.filter(|requests| requests.is_valid(Kind::SignInCode, account, now)) else {
@@ -238,8 +262,6 @@ fn sign_in_code(view: &dyn View, account: &Account, now: Timestamp) -> Result<Op
         subject: t("mail-code-subject").to_owned(),
         paragraphs,
         code: Some(format!("{:03} {:03}", code / 1_000, code % 1_000)),
-        // Without `sent` the page sends another code.
-        button: Some((t("mail-code-button"), "/code?sent=yes".to_owned())),
         reason: t("mail-code-reason").to_owned(),
         ..MailContent::default()
     }))
@@ -330,6 +352,7 @@ fn invitation(
     {
         return Ok(None);
     }
+    let byline = Byline::of(view, creator.id)?;
     let creator = name(&creator.display_name);
     let say = |id: &'static str| text(id).with("creator", &creator).to_string();
     let page = format!("/invited/{id}");
@@ -340,6 +363,7 @@ fn invitation(
         button: Some((t("mail-invitation-button"), page.clone())),
         reason: say("mail-invitation-reason"),
         leave: Some(page),
+        byline,
         ..MailContent::default()
     };
     Ok(Some((Recipient::Invited(id, invitation.address), content)))
@@ -354,7 +378,9 @@ pub fn news(
     now: Timestamp,
 ) -> Result<Option<(String, MailContent)>, FatalError> {
     let Some(account) = messaging::mail_recipient(view, follower, broadcast)? else { return Ok(None) };
-    in_language_of(&account, || write_news(view, broadcast, &account, now))
+    let written = in_language_of(&account, || write_news(view, broadcast, &account, now))?;
+    let byline = Byline::of(view, broadcast.creator_id)?;
+    Ok(written.map(|(to, content)| (to, MailContent { byline, ..content })))
 }
 
 fn write_news(
@@ -479,6 +505,17 @@ pub(super) fn name(text: &str) -> String {
         Some((end, _)) => format!("{}…", &line[..end]),
         None => line,
     }
+}
+
+/// What a seller wrote, a paragraph for each line. It is quoted, so that no line can pass for one of the shop.
+fn quoted(words: &str) -> impl Iterator<Item = String> {
+    words.lines().map(single_line).filter(|line| !line.is_empty()).map(|line| format!("> {line}"))
+}
+
+/// `3 April 2027`, for a number of days since 1970.
+fn date(day: u32) -> String {
+    let start = instant(Timestamp(u64::from(day) * DAY_MS)).to_zoned(TimeZone::UTC);
+    livedrop_texts::time(&start, TimeStyle::Date)
 }
 
 /// `2 × Hoodie, M`.

@@ -12,7 +12,7 @@ use tokio::sync::Notify;
 use tokio::time::Instant;
 
 use super::worker::MailWorker;
-use super::{delays, metrics};
+use super::{delays, metrics, reruns};
 use crate::announcements::Leads;
 use crate::{CURSOR_INTERVAL_ENTRIES, ENTRIES_PER_READ, creator_alerts, push};
 use livedrop_consensus::backend::{Backend, EventLogPage, read_event_log, read_state};
@@ -188,6 +188,12 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
             {
                 mails.extend(delays::mails(backend, *drop_id, entry.at, (*index, ordinal))?);
             }
+            if let Event::Drops(drops::Event::Scheduled { drop_id, .. } | drops::Event::Live { drop_id, .. }) = event
+                && by_mail
+                && backend.is_active(Feature::RerunMails)
+            {
+                mails.extend(reruns::mails(backend, *drop_id, entry.at)?);
+            }
             if let Event::Waitlist(waitlist::Event::Offered { order_id, .. }) = event {
                 offers.push(*order_id);
             }
@@ -262,6 +268,12 @@ fn mail_of(event: &Event) -> Option<(Kind, AccountId, Option<OrderId>)> {
         }
         Event::Payments(livedrop_domain::payments::Event::RefundUndeliverable { order_id, creator_id }) => {
             return Some((Kind::PaymentAccount, *creator_id, Some(*order_id)));
+        }
+        Event::Payments(livedrop_domain::payments::Event::DisputeChanged { order_id, creator_id }) => {
+            return Some((Kind::Dispute, *creator_id, Some(*order_id)));
+        }
+        Event::Payments(livedrop_domain::payments::Event::PaidOut { creator_id }) => {
+            return Some((Kind::Payout, *creator_id, None));
         }
         Event::Waitlist(waitlist::Event::Offered { account_id, order_id, .. }) => {
             return Some((Kind::WaitlistOffer, *account_id, Some(*order_id)));

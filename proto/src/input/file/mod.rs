@@ -37,7 +37,7 @@ pub use encoding::EncodingHint;
 pub use limits::{UPLOAD_ROWS_MAX, exceeds_json_values};
 #[allow(deprecated)]
 pub use parcels::parcels_csv;
-pub use parcels::{PARCEL_COLUMNS, excel_rows, quoted_cell, shipment_row, shipments_csv};
+pub use parcels::{PARCEL_COLUMNS, excel_rows, phone_cell, quoted_cell, shipment_row, shipments_csv};
 pub use people::PEOPLE_COLUMNS;
 pub use preview::{Defaults, PreviewRow};
 pub use product_plan::ProductPlan;

@@ -20,6 +20,7 @@ const ORDER_ID: &[&str] = &[
     "numérodecommande",
     "pedido",
     "númerodepedido",
+    "ordernumber",
 ];
 const CARRIER: &[&str] = &[
     "carrier",
@@ -99,7 +100,8 @@ impl ImportFile {
 fn with_same_parcel(record: &Record, parcel: Option<NewParcel>) -> Vec<Option<NewParcel>> {
     let Some(parcel) = parcel else { return vec![None] };
     let others = record.get(SAME_PARCEL).unwrap_or_default().split_whitespace().take(SAME_PARCEL_MAX);
-    let ids = std::iter::once(parcel.order_id.as_str()).chain(others);
+    // The slip of a shared parcel has `K7M2-9QXD + M5GA-84QW`.
+    let ids = parcel.order_id.splitn(SAME_PARCEL_MAX + 1, " + ").chain(others);
     ids.map(|id| Some(NewParcel { order_id: id.to_owned(), ..parcel.clone() })).collect()
 }
 
@@ -207,7 +209,7 @@ fn row(product: &str, orders: &[Parcel]) -> String {
     let withdrawn_at = optional(orders.iter().find_map(|order| order.withdrawn_at.as_deref()));
     let others = others.iter().map(|other| other.order_id.as_str()).collect::<Vec<_>>().join(" ");
     let (cells, ordered_at) = (cells.map(quoted_cell).join(","), quoted_cell(ordered_at));
-    let (phone, others) = (optional(phone.as_deref()), optional(Some(&others)));
+    let (phone, others) = (phone.as_deref().map(phone_cell).unwrap_or_default(), optional(Some(&others)));
     format!("{cells},{quantity},{ordered_at},,,,{withdrawn_at},{phone},{others}\r\n")
 }
 
@@ -256,6 +258,17 @@ pub fn quoted_cell(text: &str) -> String {
         }
     }
     cell + "\""
+}
+
+/// A phone number for CSV, in a form that dials the same and that a spreadsheet neither runs as a formula nor reads as a
+/// number: `+` becomes `00`, and a space keeps the zeros at the beginning.
+pub fn phone_cell(phone: &str) -> String {
+    let phone = phone.trim_start_matches(['-', ' ']);
+    let mut phone = phone.strip_prefix('+').map_or_else(|| phone.to_owned(), |rest| format!("00{}", rest.trim_start()));
+    if phone.len() > 3 && phone.starts_with('0') && phone.bytes().all(|byte| byte.is_ascii_digit()) {
+        phone.insert(if phone.starts_with("00") { 2 } else { 3 }, ' ');
+    }
+    quoted_cell(&phone)
 }
 
 #[cfg(test)]
@@ -386,6 +399,20 @@ mod tests {
         assert_eq!(quoted_cell("=1+1"), "\"'=1+1\"");
         assert_eq!(quoted_cell("Flat 3;=1+1; -2"), "\"Flat 3;'=1+1; -2\"", "it may be split at the semicolons");
         assert_eq!(quoted_cell("A;\"=1+1"), "\"A;\"\"'=1+1\"");
+    }
+
+    #[test]
+    fn a_phone_number_is_neither_a_formula_nor_a_number() {
+        for (phone, cell) in [
+            ("+49 30 23125000", "0049 30 23125000"),
+            ("+ 1 (202) 555-0123", "001 (202) 555-0123"),
+            ("+493023125000", "00 493023125000"),
+            ("03023125000", "030 23125000"),
+            ("(+49) 30 23125000", "(+49) 30 23125000"),
+            ("2025550123", "2025550123"),
+        ] {
+            assert_eq!(phone_cell(phone), format!("\"{cell}\""));
+        }
     }
 
     #[test]

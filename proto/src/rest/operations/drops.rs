@@ -137,7 +137,7 @@ operations! {
         200: "A header row, and a row for each order.",
     }
 
-    /// List the unshipped orders of a drop, newest first.
+    /// List the orders of a drop that are to be shipped, newest first.
     ///
     /// These are paid, and neither shipped nor refunded. The drop must be the caller's own. A page may have fewer than
     /// `limit` entries although there is a next one. Unlike other lists it is linearizable, unless `consistency` is
@@ -150,14 +150,14 @@ operations! {
         200: "A page.",
     }
 
-    /// Download the unshipped orders of a drop as CSV.
+    /// Download the orders of a drop that are to be shipped as CSV.
     ///
     /// The drop must be the caller's own. With carriers filled in, the table is the body for `POST /v1/drops/{id}/shipments`.
     ExportParcels(id: "`drp_…`") {
         GET "/v1/drops/{id}/shipments.csv",
         tag: "drops",
         response: Raw as "text/csv",
-        200: "A header row, and a row for each unshipped order.",
+        200: "A header row, and a row for each parcel.",
     }
 
     /// Record shipments.
@@ -235,7 +235,8 @@ operations! {
 
     /// Postpone the ship-by date.
     ///
-    /// The buyers of all unshipped orders are notified, with the reason.
+    /// The buyers of all unshipped orders are notified, with the reason. They can reply to the email address in the seller
+    /// details, or without those to that of the creator's account.
     DelayDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/delay",
         tag: "drops",

@@ -7,8 +7,8 @@ use crate::rest::{List, delivery, models, refunds, sales};
 operations! {
     /// List or search the paid orders of all the caller's drops, newest first.
     ///
-    /// Free orders are included, unpaid ones are not. A page of a search may have fewer than `limit` entries although there
-    /// is a next one.
+    /// Free orders are included, unpaid ones are not. A page of a search, of `to_ship` or of receipt dates may have fewer
+    /// than `limit` entries although there is a next one.
     ListSales {
         GET "/v1/me/sales",
         tag: "orders",
@@ -109,7 +109,8 @@ operations! {
 
     /// Download the orders of all the caller's drops that are to be shipped as CSV.
     ///
-    /// With carriers filled in, the table is the body for `POST /v1/me/shipments`.
+    /// Orders with a `shipping_hold` are left out. With carriers filled in, the table is the body for
+    /// `POST /v1/me/shipments`.
     ExportOrdersToShip {
         GET "/v1/me/shipments.csv",
         tag: "orders",

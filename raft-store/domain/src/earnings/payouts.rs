@@ -3,7 +3,7 @@
 use super::{PAYOUT_MAX, Payout, REFERENCE_MAX, RecordPayout, Rejection, Reply, VoidPayout, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry};
+use crate::{ApplyError, Entry, Feature, payments};
 
 /// How many of a creator's newest payouts are searched for a duplicate.
 const DUPLICATE_SEARCH: usize = 100;
@@ -11,7 +11,7 @@ const DUPLICATE_SEARCH: usize = 100;
 /// Records a payout, also for a closed account. It is not compared with the balance, which would take all the creator's
 /// orders; the API does that.
 ///
-/// Rejects, in this order: `BadField`, `NoDrops`, `ChangedSince`, `Duplicate`.
+/// Rejects, in this order: `BadField`, `NoDrops`, `ChangedSince`, `Duplicate`. Emits `PaidOut`.
 pub(super) fn record(tx: &mut Tx, entry: &Entry, command: RecordPayout) -> Result<Reply, ApplyError> {
     let RecordPayout { creator_id, amount, livemode, reference, expected_version } = command;
     let is_reference = (1..=REFERENCE_MAX).contains(&reference.chars().count());
@@ -30,6 +30,9 @@ pub(super) fn record(tx: &mut Tx, entry: &Entry, command: RecordPayout) -> Resul
     // No rejections from here on.
     (summary.count, summary.version) = (payout.number, summary.version + 1);
     table::put(tx, creator_id, &payout, &summary);
+    if Feature::MoneyMails.is_active(tx)? {
+        tx.emit(payments::Event::PaidOut { creator_id });
+    }
     Ok(Reply::Payout(payout))
 }
 

@@ -2,7 +2,8 @@
 //!
 //! A creator gets a handle from its name once it may sell, and can choose another. A product's slug follows its name.
 //! Former handles and slugs keep leading to their owner, and a handle is never given to anybody else, not even after its
-//! account is closed. Nothing here knows what is hidden: readers check that.
+//! account is closed. Only a product that never had a drop can lose a slug. Nothing here knows what is hidden:
+//! readers check that.
 
 mod creators;
 mod messages;

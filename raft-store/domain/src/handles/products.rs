@@ -5,12 +5,12 @@ use minicbor::{Decode, Encode};
 use super::slug::candidates;
 use super::table;
 use super::types::{ProductSlug, SLUG_MAX, SLUGS_MAX};
-use crate::products::Product;
+use crate::products::{self, Product};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{FatalError, Feature, ProductId, View, accounts, codec, keys};
+use crate::{FatalError, Feature, ProductId, View, accounts, codec, drops, keys};
 
-/// Gives a product the slug of its name, unless another product of its creator has had that.
+/// Gives a product the slug of its name, unless links to another product of its creator may have that.
 pub(crate) fn follow_product(tx: &mut Tx, product: &Product) -> Result<(), FatalError> {
     let (creator, id) = (product.creator_id, product.id);
     if !Feature::Handles.is_active(tx)? || !accounts::is_open(tx, creator)? {
@@ -21,6 +21,7 @@ pub(crate) fn follow_product(tx: &mut Tx, product: &Product) -> Result<(), Fatal
     for current in candidates(&product.name, "item", id.bytes(), SLUG_MAX) {
         let count = match table::product_with(tx, creator, &current)? {
             Some(holder) if holder == id => count,
+            Some(holder) if count < SLUGS_MAX && release(tx, holder, &current)? => count + 1,
             Some(_) => continue,
             None if count < SLUGS_MAX => count + 1,
             None => break,
@@ -32,6 +33,18 @@ pub(crate) fn follow_product(tx: &mut Tx, product: &Product) -> Result<(), Fatal
         break;
     }
     Ok(())
+}
+
+/// Frees a slug if its holder never had a drop, and was deleted or is a draft with another slug by now.
+fn release(tx: &mut Tx, holder: ProductId, slug: &str) -> Result<bool, FatalError> {
+    let found = if Feature::SlugReuse.is_active(tx)? { products::get(tx, holder)? } else { None };
+    let Some(product) = found else { return Ok(false) };
+    let is_current = table::slug(tx, product.creator_id, holder)?.is_some_and(|current| current == slug);
+    let is_free = (product.retired || product.is_draft() && !is_current) && !drops::was_in_drop(tx, holder)?;
+    if is_free && is_current {
+        table::delete_product_slug(tx, product.creator_id, holder);
+    }
+    Ok(is_free)
 }
 
 #[derive(Debug, Default, Encode, Decode)]

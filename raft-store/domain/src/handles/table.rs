@@ -90,6 +90,10 @@ pub(super) fn put_slug(tx: &mut Tx, creator: AccountId, product: ProductId, slug
     tx.put(slug_key(creator, &slug.current), &product);
 }
 
+pub(super) fn delete_product_slug(tx: &mut Tx, creator: AccountId, product: ProductId) {
+    tx.delete(product_slug_key(creator, product));
+}
+
 fn scan(view: &dyn View, prefix: &[u8], limit: usize) -> Result<Vec<Row>, FatalError> {
     view.scan(prefix, &keys::prefix_end(prefix), ScanOrder::Forward, limit)
 }

@@ -1,8 +1,8 @@
 use super::*;
 use crate::accounts::{self, Role};
-use crate::products::{Create, Edit};
+use crate::products::{Create, Edit, Retire};
 use crate::scheduler::{self, Tick};
-use crate::state_machine::testing::{Machine, account, product};
+use crate::state_machine::testing::{Machine, account, drop, product};
 use crate::{ProductId, keys, sellers};
 
 fn id(n: u128) -> AccountId {
@@ -147,4 +147,25 @@ fn closing_an_account_deletes_its_names_and_keeps_them_reserved() {
         assert_eq!(creator_with(&machine.view, handle).ok(), Some(None));
         assert_eq!(choose(&mut machine, 2, handle), Err(Rejection::Taken.into()));
     }
+}
+
+#[test]
+fn a_slug_is_reused_only_if_its_product_never_had_a_drop() {
+    let mut machine = shop(&["Nora"]);
+    let retire = |machine: &mut Machine, n| {
+        machine.run(Retire { product_id: ProductId::from_u128(n), creator_id: id(1) }).expect("it exists");
+    };
+    create(&mut machine, 1, "Mug");
+    machine.run(crate::drops::Command::Schedule(drop(1))).expect("the creator is allowed");
+    retire(&mut machine, 1);
+    for (n, name) in [(2, "Poster"), (3, "Cap"), (4, "Tee")] {
+        machine.run(Create { name: name.into(), draft: Some(true), ..product(n, 1) }).expect("it is allowed");
+    }
+    retire(&mut machine, 2);
+    rename(&mut machine, 3, "Hat");
+    for (n, name, expected) in [(5, "Mug", "mug-2"), (6, "Poster", "poster"), (7, "Cap", "cap"), (8, "Tee", "tee-2")] {
+        create(&mut machine, n, name);
+        assert_eq!(slug_of(&machine, n).as_deref(), Some(expected));
+    }
+    assert_eq!((slug_of(&machine, 2), slug_of(&machine, 3).as_deref()), (None, Some("hat")));
 }

@@ -93,7 +93,7 @@ pub enum Kind {
     ReportReceived,
     #[n(21)]
     ReportDecided,
-    /// The acknowledgement of a withdrawal notice, to the buyer.
+    /// The acknowledgement of a withdrawal notice, to the buyer. It has no order if the notice names no purchase.
     #[n(22)]
     WithdrawalReceived,
     /// To the creator.
@@ -120,11 +120,20 @@ pub enum Kind {
     /// To the buyer: the order ships later than promised. Since state version 4.
     #[n(30)]
     Delayed,
+    /// To a waiter: what they wait for is sold in another drop. Since state version 5.
+    #[n(31)]
+    Rerun,
+    /// To the creator: a dispute was opened, won or lost. Since state version 5, like the next one.
+    #[n(32)]
+    Dispute,
+    /// To the creator: an operator has recorded a payout.
+    #[n(33)]
+    Payout,
 }
 
 impl Kind {
     /// By number.
-    pub const ALL: [Kind; 31] = [
+    pub const ALL: [Kind; 34] = [
         Kind::VerifyEmail,
         Kind::ResetPassword,
         Kind::SignInCode,
@@ -156,6 +165,9 @@ impl Kind {
         Kind::ShipmentChanged,
         Kind::AddressCorrected,
         Kind::Delayed,
+        Kind::Rerun,
+        Kind::Dispute,
+        Kind::Payout,
     ];
 
     /// The values of [`Kind::urgency`] in the order of sending. They are stored, so a new one cannot renumber the others.
@@ -170,6 +182,7 @@ impl Kind {
             Kind::Receipt => "receipt",
             Kind::Shipped => "shipped",
             Kind::Delayed => "delayed",
+            Kind::Rerun => "rerun",
             Kind::ShipmentChanged => "shipment_changed",
             Kind::AddressCorrected => "address_corrected",
             Kind::Refunded => "refunded",
@@ -183,6 +196,8 @@ impl Kind {
             Kind::SignInChanged => "sign_in_changed",
             Kind::Draw => "draw",
             Kind::PaymentAccount => "payment_account",
+            Kind::Dispute => "dispute",
+            Kind::Payout => "payout",
             Kind::Takedown => "takedown",
             Kind::Restored => "takedown_lifted",
             Kind::SellerDecision => "seller_decision",
@@ -209,8 +224,9 @@ impl Kind {
         match self {
             Kind::ResetPassword | Kind::SignInCode | Kind::NewEmail | Kind::LostFactor => 0,
             Kind::EmailChanged | Kind::SignInChanged => 0,
-            Kind::PaymentAccount => 1,
+            Kind::PaymentAccount | Kind::Dispute | Kind::Payout => 1,
             Kind::Delayed => 4,
+            Kind::Rerun => 3,
             Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue => 1,
             Kind::VerifyEmail | Kind::WaitlistOffer => 1,
             Kind::Takedown | Kind::Restored | Kind::SellerDecision => 1,
@@ -258,8 +274,9 @@ impl Kind {
         (Kind::Opening..=Kind::SoldOut).contains(&self) || self == Kind::Draw
     }
 
+    /// Kinds from 32 on have none, so they cannot be switched off.
     pub(super) const fn bit(self) -> u32 {
-        1 << self as u32
+        1u32.unbounded_shl(self as u32)
     }
 }
 

@@ -5,7 +5,7 @@ use super::types::BY_BANK;
 use super::{Dispute, Event, Payment, Refund, Rejection, Reply, ReportDispute, Stage, table};
 use crate::orders::Order;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, orders};
+use crate::{ApplyError, Entry, FatalError, Feature, drops, orders};
 
 /// Records that the buyer disputes a charge, or the result of the dispute. Changes nothing if another report came
 /// first.
@@ -14,8 +14,8 @@ use crate::{ApplyError, Entry, FatalError, orders};
 /// more. That stays so should the dispute be won later, which is hardly ever the case: only the seller knows who has the
 /// goods, and so who should have the money.
 ///
-/// Rejects: `NotFound`. Emits `Refunded` if nothing of the charge is left, and `Due` if a refund is pending, which may
-/// now proceed.
+/// Rejects: `NotFound`. Emits `DisputeChanged`, `Refunded` if nothing of the charge is left, and `Due` if a refund is
+/// pending, which may now proceed.
 pub(super) fn report_dispute(tx: &mut Tx, entry: &Entry, command: ReportDispute) -> Result<Reply, ApplyError> {
     let order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
     let before = table::get(tx, order.id)?.ok_or(Rejection::NotFound)?;
@@ -23,6 +23,11 @@ pub(super) fn report_dispute(tx: &mut Tx, entry: &Entry, command: ReportDispute)
     let is_news = before.dispute == command.from && before.dispute != Some(command.to);
     if before.stage != Stage::Charged || !is_news {
         return Ok(Reply::Changed(order, before.into()));
+    }
+    if Feature::MoneyMails.is_active(tx)?
+        && let Some(drop) = drops::get(tx, order.drop_id)?
+    {
+        tx.emit(Event::DisputeChanged { order_id: order.id, creator_id: drop.creator_id });
     }
     let payment = Payment { dispute: Some(command.to), ..before.clone() };
     let (order, payment) = match command.to {

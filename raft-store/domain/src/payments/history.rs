@@ -101,6 +101,11 @@ impl Rehearsals {
         Ok(Rehearsals(is_live.then(|| StripeModes::read(view)).transpose()?))
     }
 
+    /// Whether the shop takes real money now. Otherwise no payment is one.
+    pub fn are_possible(&self) -> bool {
+        self.0.is_some()
+    }
+
     /// Whether a payment is known to have moved no money, although its order has a price.
     pub fn has(&self, payment: &Payment) -> bool {
         let is_test = |modes: &StripeModes| !modes.is_live(payment) && !modes.is_assumed(payment);

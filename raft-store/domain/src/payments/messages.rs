@@ -498,4 +498,18 @@ pub enum Event {
         #[n(1)]
         creator_id: AccountId,
     },
+    /// A dispute was opened, won or lost. Since state version 5.
+    #[n(3)]
+    DisputeChanged {
+        #[n(0)]
+        order_id: OrderId,
+        #[n(1)]
+        creator_id: AccountId,
+    },
+    /// An operator has recorded a transfer to a creator. Since state version 5.
+    #[n(4)]
+    PaidOut {
+        #[n(0)]
+        creator_id: AccountId,
+    },
 }

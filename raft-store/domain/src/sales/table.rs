@@ -79,13 +79,24 @@ pub fn list(
     range: Range<Position>,
     limit: usize,
 ) -> Result<Vec<Position>, FatalError> {
+    list_in_order(view, scope, filter, range, ScanOrder::Backward, limit)
+}
+
+pub(super) fn list_in_order(
+    view: &dyn View,
+    scope: Scope,
+    filter: Filter,
+    range: Range<Position>,
+    order: ScanOrder,
+    limit: usize,
+) -> Result<Vec<Position>, FatalError> {
     // Ends the scan before it reaches the tombstones of all the older orders that have left the list.
     let limit = limit.min(usize::try_from(counts(view, scope)?.of(filter)).unwrap_or(usize::MAX));
     if limit == 0 || range.is_empty() {
         return Ok(Vec::new());
     }
     let (from, to) = (list_key(scope, filter, range.start), list_key(scope, filter, range.end));
-    let rows = view.scan(&from, &to, ScanOrder::Backward, limit)?;
+    let rows = view.scan(&from, &to, order, limit)?;
     rows.iter().map(|(row, _)| number_and_id(row, SCOPE_END + 1).map(|(at, id)| (Timestamp(at), id))).collect()
 }
 

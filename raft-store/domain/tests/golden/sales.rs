@@ -60,7 +60,9 @@ pub fn events() -> Vec<Event> {
     let order = OrderSummary { order_id: ORDER, drop_id: DropId::from_u128(1), buyer_id: BUYER, quantity: 2 };
     let events = [orders::Event::ShipmentCorrected, orders::Event::ShipmentUndone, orders::Event::AddressCorrected];
     let undeliverable = payments::Event::RefundUndeliverable { order_id: ORDER, creator_id: CREATOR };
-    events.into_iter().map(|event| event(order.clone()).into()).chain([undeliverable.into()]).collect()
+    let disputed = payments::Event::DisputeChanged { order_id: ORDER, creator_id: CREATOR };
+    let of_money = [undeliverable, disputed, payments::Event::PaidOut { creator_id: CREATOR }];
+    events.into_iter().map(|event| event(order.clone()).into()).chain(of_money.map(Event::from)).collect()
 }
 
 /// A shop with a corrected shipment, whose buyer was renamed and has more orders than one entry marks as changed.

@@ -167,7 +167,11 @@ async fn read_month(
     creator_id: AccountId,
     query: api::OfMonth,
 ) -> Result<(api::Earnings, u64), Problem> {
-    let month = Period::month(query.month.as_deref(), state.now())?;
+    let month = match (&query.month, &query.year) {
+        (None, Some(year)) => Period::year(year)?,
+        (Some(_), Some(_)) => return Err(Problem::field("year", text("field-year"))),
+        (month, None) => Period::month(month.as_deref(), state.now())?,
+    };
     let index = catch_up(state, headers, None).await?;
     Ok((earnings_of(state, creator_id, month).await?, index))
 }

@@ -20,7 +20,7 @@ use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::sales as api;
 use livedrop_texts::text;
 pub use search::BuyerIndexes;
-pub use selection::SAME_REFERENCE_MAX;
+pub use selection::{SAME_REFERENCE_MAX, named_orders};
 
 use super::orders::buyer_email;
 use crate::rest::body::parse_pairs;

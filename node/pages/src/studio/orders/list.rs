@@ -10,7 +10,7 @@ use serde::Deserialize;
 use super::drop_picker::DropPicker;
 use super::order::as_sales;
 use super::query::{Found, given, order_url, read_up_to, unless_upgrading, url};
-use super::row::{OrderRow, fit_rows};
+use super::row::OrderRow;
 use super::unpaid;
 use crate::error_page::PageError;
 use crate::form_errors::FormErrors;
@@ -20,10 +20,9 @@ use crate::{format, t};
 
 const PATH: &str = "/studio/orders";
 const UNPAID: &str = "unpaid";
-const ROWS: usize = 25;
-/// The names in all rows, in bytes.
-const NAMES_BYTES: usize = 3_500;
-const ERRORS: [(&str, &str); 3] = [("q", "sales-wrong-search"), ("from", "sales-wrong-from"), ("to", "sales-wrong-to")];
+const ROWS: usize = 50;
+const ERRORS: [(&str, &str); 3] =
+    [("q", "sales-wrong-search"), ("receipt_from", "sales-wrong-from"), ("receipt_to", "sales-wrong-to")];
 
 #[derive(Clone, Default, Deserialize)]
 #[serde(default)]
@@ -42,8 +41,8 @@ impl Filters {
             .maybe_q(given(&self.q))
             .maybe_drop_id(given(&self.drop))
             .maybe_status(SaleFilter::from_name(&self.status))
-            .maybe_from(given(&self.from))
-            .maybe_to(given(&self.to))
+            .maybe_receipt_from(given(&self.from))
+            .maybe_receipt_to(given(&self.to))
             .build()
     }
 
@@ -145,8 +144,7 @@ pub async fn show(context: RequestContext, Query(mut filters): Query<Filters>) -
         }
     };
 
-    let mut rows: Vec<OrderRow> = found.items.iter().map(|sale| OrderRow::new(sale, context.now())).collect();
-    fit_rows(&mut rows, NAMES_BYTES);
+    let rows: Vec<OrderRow> = found.items.iter().map(|sale| OrderRow::new(sale, context.now())).collect();
     let export_url = match is_upgrading {
         true => format!("/studio/drops/{}/buyers.csv", filters.drop),
         false => filters.url("/studio/orders/export", &filters.status, ""),
@@ -194,6 +192,7 @@ fn tabs(filters: &Filters, counts: Option<SalesCounts>) -> Vec<Tab> {
     let mut tabs = vec![tab("", "sales-tab-all", Some(counts.all))];
     for (filter, label, count, is_usual) in [
         (SaleFilter::ToShip, "sales-tab-to-ship", counts.to_ship, true),
+        (SaleFilter::OnHold, "sales-on-hold", counts.on_hold, false),
         (SaleFilter::Shipped, "sales-tab-shipped", counts.shipped, true),
         (SaleFilter::Refunded, "sales-tab-refunded", counts.refunded, true),
         (SaleFilter::Disputed, "sales-tab-disputed", counts.disputed, false),

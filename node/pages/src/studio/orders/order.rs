@@ -5,13 +5,15 @@ use livedrop_proto::rest::models::{Order, ShippingAddress};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus};
-use livedrop_proto::rest::sales::{Fulfillment, Sale, SaleEvent, SaleEventKind, SaleShipment, SalesTotals};
+use livedrop_proto::rest::sales::{
+    Fulfillment, Sale, SaleEvent, SaleEventKind, SaleShipment, SalesTotals, ShippingHold,
+};
 
 use super::query::{order_url, unless_upgrading};
 use crate::error_page::PageError;
 use crate::orders::names::NameLookup;
 use crate::request_context::RequestContext;
-use crate::{address, text};
+use crate::{address, t, text};
 
 pub struct SellerOrder {
     pub sale: Sale,
@@ -67,6 +69,11 @@ impl SellerOrder {
         self.sale.fulfillment == Fulfillment::ToShip
     }
 
+    /// Whether it is to be shipped, or would be without its hold.
+    pub fn is_unshipped(&self) -> bool {
+        self.is_to_ship() || self.sale.shipping_hold.is_some()
+    }
+
     /// Whether the buyer's bank decides about the money, or has returned it.
     pub fn is_disputed(&self) -> bool {
         matches!(self.sale.dispute, Some(Dispute::Open | Dispute::Lost))
@@ -109,7 +116,7 @@ impl SellerOrder {
     }
 
     pub fn can_ship(&self) -> bool {
-        self.sale.status == OrderStatus::Confirmed && (self.is_to_ship() || self.is_shipped())
+        self.sale.status == OrderStatus::Confirmed && (self.is_unshipped() || self.is_shipped())
     }
 
     pub fn is_collected(&self) -> bool {
@@ -126,7 +133,7 @@ impl SellerOrder {
     }
 
     pub fn can_correct_address(&self) -> bool {
-        self.can_correct() && self.is_to_ship() && self.sale.address.is_some()
+        self.can_correct() && self.is_unshipped() && self.sale.address.is_some()
     }
 
     /// An amount in the order's currency.
@@ -176,6 +183,12 @@ fn as_sale(order: &Order, names: &NameLookup) -> Sale {
         Some(_) if order.status == OrderStatus::Confirmed => Fulfillment::ToShip,
         _ => Fulfillment::NotRequired,
     };
+    let dispute = order.payment.as_ref().and_then(|payment| payment.dispute);
+    let hold = match fulfillment {
+        Fulfillment::ToShip if dispute == Some(Dispute::Open) => Some(ShippingHold::Dispute),
+        Fulfillment::ToShip if order.withdrawn_at.is_some() => Some(ShippingHold::Withdrawal),
+        _ => None,
+    };
     let mut totals = SalesTotals::default();
     totals.refunds = i64::try_from(refunded).unwrap_or(i64::MAX);
     Sale::builder()
@@ -189,12 +202,15 @@ fn as_sale(order: &Order, names: &NameLookup) -> Sale {
         .quantity(order.quantity)
         .refunded_units(order.refunded_units.unwrap_or_default())
         .status(order.status)
-        .fulfillment(fulfillment)
-        .maybe_dispute(order.payment.as_ref().and_then(|payment| payment.dispute))
+        .fulfillment(if hold.is_some() { Fulfillment::NotRequired } else { fulfillment })
+        .maybe_shipping_hold(hold)
+        .maybe_dispute(dispute)
         .created_at(&order.created_at)
         .paid_at(&order.created_at)
         .maybe_withdrawn_at(order.withdrawn_at.clone())
         .buyer_id(&order.buyer_id)
+        // The email address of a guest is shown only after the payment.
+        .maybe_buyer_name(names.buyer(&order.id).or(order.buyer_email.is_none().then(|| t("sales-guest"))))
         .maybe_buyer_email(order.buyer_email.clone())
         .maybe_country(order.shipping.as_ref().and_then(|shipping| shipping.country.clone()))
         .unit_price(order.unit_price.clone())

@@ -8,7 +8,7 @@ use serde::Deserialize;
 
 use super::order::{SellerOrder, open_withdrawal};
 use super::status::{Badge, badges};
-use super::timeline::Timeline;
+use super::timeline;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
 use crate::orders::lines::{LineView, Pictures, is_partly_withdrawn};
@@ -36,9 +36,9 @@ struct OrderPage {
     address: Vec<String>,
     phone: Option<String>,
     shipments: Vec<ShipmentView>,
-    /// Given while the order is to be shipped.
+    /// Given until the order is shipped.
     new_shipment: Option<ShipmentFields>,
-    timeline: Timeline,
+    timeline: Vec<timeline::Entry>,
 }
 
 struct Sum {
@@ -63,7 +63,7 @@ pub async fn show(
     let sale = &order.sale;
     let pictures = Pictures::load(&context, [sale.drop_id.as_str()].into()).await;
     let same_parcel = order.same_parcel(&context).await?;
-    let new_shipment = match order.is_to_ship() {
+    let new_shipment = match order.is_unshipped() {
         true => Some(ShipmentFields::new(last_carrier.name(&context).await, &same_parcel)),
         false => None,
     };
@@ -82,7 +82,7 @@ pub async fn show(
         phone: sale.address.as_ref().and_then(|known| known.phone.clone()),
         shipments: sale.shipments.iter().map(|shipment| ShipmentView::new(&sale.id, shipment)).collect(),
         new_shipment,
-        timeline: Timeline::new(&sale.timeline),
+        timeline: timeline::entries(&sale.timeline),
         order,
     })
 }
@@ -117,7 +117,8 @@ fn warnings(order: &SellerOrder) -> Vec<String> {
     let words = if is_partly_withdrawn(&order.sale.lines) { "sales-partly-withdrawn" } else { "sales-withdrawn" };
     let withdrawal = open_withdrawal(&order.sale).map(|at| text(words).with("date", format::date(at)).to_string());
     let rehearsal = order.is_open_rehearsal().then(|| t("sales-rehearsal").to_owned());
-    dispute.into_iter().chain(withdrawal).chain(rehearsal).collect()
+    let hold = order.sale.shipping_hold.map(|_| t("sales-on-hold-note").to_owned());
+    dispute.into_iter().chain(withdrawal).chain(rehearsal).chain(hold).collect()
 }
 
 fn subtotal(order: &SellerOrder) -> u64 {

@@ -18,11 +18,11 @@ impl Badge {
         Badge { label: t(id), tone }
     }
 
-    pub fn test_payment() -> Self {
+    fn test_payment() -> Self {
         Badge::new("sales-status-test", "bad")
     }
 
-    pub fn withdrawn(lines: &[OrderLine]) -> Self {
+    fn withdrawn(lines: &[OrderLine]) -> Self {
         Badge::new(
             if is_partly_withdrawn(lines) { "sales-status-partly-withdrawn" } else { "sales-status-withdrawn" },
             "bad",
@@ -33,6 +33,7 @@ impl Badge {
 /// The state of the payment, of the shipment or the pickup, and a withdrawal.
 pub fn badges(sale: &Sale) -> Vec<Badge> {
     let fulfillment = match sale.fulfillment {
+        _ if sale.shipping_hold.is_some() => Some(Badge::new("sales-on-hold", "warning")),
         Fulfillment::ToShip => Some(Badge::new("sales-status-to-ship", "warning")),
         Fulfillment::Shipped => Some(Badge::new("sales-status-shipped", "good")),
         _ => sale.pickup.as_ref().and_then(|pickup| match pickup.collected_at {

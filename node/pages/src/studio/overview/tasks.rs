@@ -1,5 +1,6 @@
 //! What the overview asks a creator to do: the steps of getting started, and what waits afterwards.
 
+use livedrop_proto::rest::connect::PaymentRoute;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::sales::SalesCounts;
@@ -28,6 +29,8 @@ pub struct Task {
 pub struct Progress {
     has_profile: bool,
     has_seller_details: bool,
+    /// Whether buyers pay into its own account. Otherwise the shop has nothing to set up for payouts.
+    uses_connect: bool,
     /// The id of the text that says why paid drops cannot sell.
     payment_obstacle: Option<&'static str>,
     has_products: bool,
@@ -52,6 +55,7 @@ impl Progress {
         Ok(Progress {
             has_profile: profile.ok().is_none_or(|profile| !profile.text.is_empty() || profile.picture.is_some()),
             has_seller_details: !matches!(details, Ok(None)),
+            uses_connect: payments.as_ref().is_ok_and(|payments| payments.payment == PaymentRoute::Connect),
             payment_obstacle: payments.ok().as_ref().and_then(payments::obstacle),
             has_products: !products?.items.is_empty(),
             newest_drop: drops?.items.pop().map(|drop| drop.main_drop_id.unwrap_or(drop.id)),
@@ -70,10 +74,9 @@ impl Progress {
             |title, note, url: &str, is_done| Step { title: t(title), note: t(note), url: url.to_owned(), is_done };
         let share_url = self.newest_drop.as_ref().map(|id| format!("/studio/drops/{id}/share"));
         let payouts_note = self.payment_obstacle.unwrap_or("connect-lead");
-        let steps = vec![
+        let mut steps = vec![
             step("checklist-profile", "checklist-profile-note", "/studio/profile", self.has_profile),
             step("checklist-seller", "checklist-seller-note", "/studio/seller-details", self.has_seller_details),
-            step("checklist-payouts", payouts_note, "/studio/payments", self.payment_obstacle.is_none()),
             step("checklist-product", "checklist-product-note", "/studio/products/new", self.has_products),
             step("checklist-drop", "checklist-drop-note", "/studio/drops/new", self.has_drops()),
             step(
@@ -83,6 +86,12 @@ impl Progress {
                 self.has_drops() && self.followers > 0,
             ),
         ];
+        if self.uses_connect {
+            steps.insert(
+                2,
+                step("checklist-payouts", payouts_note, "/studio/payments", self.payment_obstacle.is_none()),
+            );
+        }
         if steps.iter().all(|step| step.is_done) { Vec::new() } else { steps }
     }
 
@@ -100,7 +109,7 @@ impl Progress {
 pub fn about_orders(counts: &SalesCounts) -> Vec<Task> {
     let tasks = [
         ("task-disputes", counts.open_disputes, "/studio/orders?status=disputed"),
-        ("task-withdrawals", counts.withdrawn, "/studio/orders?status=withdrawn"),
+        ("task-withdrawals", counts.open_withdrawals, "/studio/orders?status=withdrawn"),
         ("task-to-ship", counts.to_ship, "/studio/shipping"),
     ];
     let task = |(id, count, url)| Task { label: text(id).with("count", count).to_string(), url };

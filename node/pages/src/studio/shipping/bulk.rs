@@ -19,11 +19,9 @@ use crate::form::UploadForm;
 use crate::form_errors::FormErrors;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
-use crate::studio::orders::row::{OrderRow, fit_rows};
+use crate::studio::orders::row::OrderRow;
 use crate::{t, text};
 
-/// The names in all rows, in bytes.
-const NAMES_BYTES: usize = 4_000;
 /// The hidden field that names an order in the parcel of a row.
 const JOINED: &str = "joined";
 const JOINED_MAX: usize = 1_000;
@@ -101,7 +99,7 @@ pub async fn show(
     }
     let mut selected = selection.load(&context).await?;
     let missing = parcels::missing(&context, &selected.to_ship).await?;
-    selected.to_ship.extend(missing.into_iter().filter(|order| order.obstacle().is_none()));
+    selected.to_ship.extend(missing);
     let typed = Typed { carrier: last_carrier.name(&context).await, ..Typed::default() };
     render(&context, StatusCode::OK, selection.scope, selected, typed, Refused::default())
 }
@@ -123,8 +121,7 @@ fn render(
             refused.rows.entry(first.id.clone()).or_insert(why);
         }
     }
-    let mut rows: Vec<OrderRow> = parcels.iter().map(|parcel| parcel.to_row(context.now())).collect();
-    fit_rows(&mut rows, NAMES_BYTES);
+    let rows: Vec<OrderRow> = parcels.iter().map(|parcel| parcel.to_row(context.now())).collect();
     let page = BulkPage {
         frame: context.frame().with_linked_styles(),
         list_url: scope.url(PATH, &[]),

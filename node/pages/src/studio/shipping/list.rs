@@ -1,6 +1,6 @@
 //! The orders that are to be shipped, and those that were.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use askama::Template;
 use axum::extract::{Path, Query};
@@ -9,6 +9,7 @@ use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::sales::SaleFilter;
 use serde::Deserialize;
 
+use super::parcels;
 use super::queue::{self, BATCH, Scope};
 use super::shipment::ShipmentView;
 use crate::error_page::PageError;
@@ -17,15 +18,10 @@ use crate::request_context::RequestContext;
 use crate::studio::orders::drop_picker::DropPicker;
 use crate::studio::orders::list::{Tab, read_counts};
 use crate::studio::orders::query::{read_up_to, url};
-use crate::studio::orders::row::{OrderRow, fit_rows};
+use crate::studio::orders::row::OrderRow;
 
 pub const PATH: &str = "/studio/shipping";
 const SHIPPED: &str = "shipped";
-/// Tracking links make these rows longer.
-const SHIPPED_ROWS: usize = 20;
-/// The names in all rows, and what a badge takes of it, in bytes.
-const NAMES_BYTES: usize = 3_600;
-const BADGE_BYTES: usize = 50;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -51,6 +47,8 @@ struct ShippingPage {
     /// Each with its latest shipment.
     shipped: Vec<(OrderRow, ShipmentView)>,
     more: Option<String>,
+    /// How many orders are left out because they are on hold.
+    on_hold: u64,
     is_upgrading: bool,
 }
 
@@ -60,13 +58,12 @@ impl ShippingPage {
         url(&format!("{PATH}/{page}"), &[("drop", &self.scope.drop)])
     }
 
-    fn slips_url(&self) -> String {
-        url("/studio/shipping/slips", &[("drop", &self.scope.drop), ("slips", "page")])
+    fn on_hold_url(&self) -> String {
+        url("/studio/orders", &[("status", SaleFilter::OnHold.name()), ("drop", &self.scope.drop)])
     }
 
-    /// Selecting all leaves out withdrawn and test orders, which are the only ones with a badge here.
-    fn selectable(&self) -> usize {
-        self.to_ship.iter().filter(|row| row.badges.is_empty()).count()
+    fn slips_url(&self) -> String {
+        url("/studio/shipping/slips", &[("drop", &self.scope.drop), ("slips", "page")])
     }
 }
 
@@ -89,23 +86,25 @@ pub async fn show(
     let (mut to_ship, mut shipped, mut same_parcel) = (Vec::new(), Vec::new(), BTreeMap::new());
     let next_cursor = if params.status == SHIPPED {
         let list = |page| op::ListSales::new().with_query(page).with_extra_query(scope.to_query(SaleFilter::Shipped));
-        let found = read_up_to(&context, list, &scope.cursor, SHIPPED_ROWS).await?;
+        let found = read_up_to(&context, list, &scope.cursor, BATCH).await?;
         for sale in &found.items {
             let latest = sale.shipments.last().map(|shipment| ShipmentView::new(&sale.id, shipment));
             shipped.extend(latest.map(|shipment| (OrderRow::new(sale, context.now()), shipment)));
         }
-        fit_rows(shipped.iter_mut().map(|(row, _)| row), NAMES_BYTES / 2);
         found.next_cursor
     } else {
         let found = queue::read(&context, &scope, BATCH).await?;
         to_ship.extend(found.items.iter().map(|order| order.to_row(context.now())));
-        for order in found.items.iter().filter(|order| !order.same_parcel.is_empty()) {
-            let references: Vec<String> = order.same_parcel.iter().take(3).map(|id| order_reference(id)).collect();
-            let rest = if order.same_parcel.len() > references.len() { ", …" } else { "" };
-            same_parcel.insert(order.id.clone(), references.join(", ") + rest);
+        // Only orders that are to be shipped go into the parcel.
+        let unlisted = parcels::missing(&context, &found.items).await?;
+        let packed: BTreeSet<&String> = found.items.iter().chain(&unlisted).map(|order| &order.id).collect();
+        for order in &found.items {
+            let others = order.same_parcel.iter().filter(|id| packed.contains(id));
+            let references: Vec<String> = others.map(|id| order_reference(id)).collect();
+            if !references.is_empty() {
+                same_parcel.insert(order.id.clone(), references.join(", "));
+            }
         }
-        let badges: usize = to_ship.iter().map(|row| row.badges.len()).sum();
-        fit_rows(&mut to_ship, NAMES_BYTES.saturating_sub(badges * BADGE_BYTES));
         found.next_cursor
     };
     // The rest of a later page was shipped, and earlier pages may still have orders.
@@ -124,6 +123,7 @@ pub async fn show(
     Page::render(&ShippingPage {
         frame: context.frame().with_linked_styles(),
         more: next_cursor.map(|cursor| scope.at(&cursor).url(PATH, &[("status", &params.status)])),
+        on_hold: counts.map_or(0, |counts| counts.on_hold),
         is_upgrading: tabs.is_none(),
         tabs: tabs.unwrap_or_default(),
         scope,

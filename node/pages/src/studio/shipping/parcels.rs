@@ -28,7 +28,6 @@ impl Parcel {
         OrderRow {
             reference: references.join(" + "),
             items: items_left(&self.orders().flat_map(|order| order.lines.clone()).collect::<Vec<_>>()),
-            badges: self.orders().filter_map(OrderToShip::obstacle).collect(),
             ..self.first.to_row(now)
         }
     }

@@ -13,9 +13,9 @@ use serde::Deserialize;
 use crate::error_page::PageError;
 use crate::format;
 use crate::request_context::RequestContext;
-use crate::studio::orders::order::{SellerOrder, open_withdrawal};
+use crate::studio::orders::order::SellerOrder;
 use crate::studio::orders::query::{Found, given, read_up_to, unless_upgrading, url};
-use crate::studio::orders::row::{Badge, OrderRow, items_left};
+use crate::studio::orders::row::{OrderRow, items_left};
 
 /// The orders on a page of the list, and so the most that are selected at once.
 pub const BATCH: usize = 50;
@@ -59,18 +59,14 @@ pub struct OrderToShip {
     /// The ids of the other orders of its parcel.
     pub same_parcel: Vec<String>,
     pub ordered_at: String,
-    /// Absent once the withdrawn units are refunded.
-    pub withdrawn_at: Option<String>,
-    /// The withdrawn units that are not refunded yet, unless the whole order is withdrawn.
+    /// Withdrawn units that cost nothing. Others put the order on hold until they are refunded.
     pub withdrawn_lines: Vec<LineUnits>,
-    pub is_rehearsal: bool,
 }
 
 impl OrderToShip {
     pub fn of_sale(sale: Sale) -> Self {
         OrderToShip {
             buyer: sale.buyer_label().unwrap_or_default().to_owned(),
-            withdrawn_at: open_withdrawal(&sale).cloned(),
             id: sale.id,
             address: sale.address,
             drop_id: sale.drop_id,
@@ -78,7 +74,6 @@ impl OrderToShip {
             same_parcel: sale.same_parcel,
             ordered_at: sale.paid_at,
             withdrawn_lines: sale.withdrawn_lines.unwrap_or_default(),
-            is_rehearsal: sale.rehearsal,
         }
     }
 
@@ -91,17 +86,8 @@ impl OrderToShip {
             lines: parcel.lines,
             same_parcel: Vec::new(),
             ordered_at: parcel.ordered_at,
-            withdrawn_at: parcel.withdrawn_at,
             withdrawn_lines: Vec::new(),
-            is_rehearsal: false,
         }
-    }
-
-    /// Why it is shipped only if it is selected on its own.
-    pub fn obstacle(&self) -> Option<Badge> {
-        self.is_rehearsal
-            .then(Badge::test_payment)
-            .or_else(|| self.withdrawn_at.is_some().then(|| Badge::withdrawn(&self.lines)))
     }
 
     pub fn to_row(&self, now: Timestamp) -> OrderRow {
@@ -112,7 +98,6 @@ impl OrderToShip {
             items: items_left(&self.lines),
             country: self.address.as_ref().map(|address| address.country.clone()).unwrap_or_default(),
             age: format::ago(now, &self.ordered_at),
-            badges: self.obstacle().into_iter().collect(),
             ..OrderRow::default()
         }
     }
@@ -149,7 +134,7 @@ pub struct Selection {
 #[derive(Default)]
 pub struct Selected {
     pub to_ship: Vec<OrderToShip>,
-    /// Those that were shipped or refunded in the meantime.
+    /// Those that were shipped, refunded or put on hold in the meantime.
     pub others: Vec<Sale>,
 }
 
@@ -174,12 +159,11 @@ impl Selection {
         self.ids.is_empty() && !self.is_all
     }
 
-    /// Selecting all leaves out withdrawn and test orders, unless they are ticked too.
     pub async fn load(&self, context: &RequestContext) -> Result<Selected, PageError> {
         // New orders push the selected ones down the list.
         let limit = if self.is_all { BATCH } else { 2 * BATCH };
         let mut to_ship = read(context, &self.scope, limit).await?.items;
-        to_ship.retain(|order| self.ids.contains(&order.id) || self.is_all && order.obstacle().is_none());
+        to_ship.retain(|order| self.is_all || self.ids.contains(&order.id));
         let mut selected = Selected { to_ship, others: Vec::new() };
         for id in &self.ids {
             if selected.to_ship.iter().all(|order| order.id != *id) {

@@ -14,14 +14,11 @@ use crate::form::{EmptyForm, Form, UploadForm};
 use crate::form_errors::FormErrors;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
-use crate::studio::orders::order::{SellerOrder, open_withdrawal};
+use crate::studio::orders::order::SellerOrder;
 use crate::studio::orders::query::{given, order_url};
-use crate::studio::orders::row::shortened;
 
 const ERRORS: [(&str, &str); 3] =
     [("carrier", "shipping-wrong-carrier"), ("number", "shipping-wrong-number"), ("link", "shipping-wrong-link")];
-/// A carrier with its tracking number, in bytes.
-const LABEL_BYTES: usize = 80;
 
 /// A shipment in a list.
 pub struct ShipmentView {
@@ -36,7 +33,7 @@ impl ShipmentView {
     pub fn new(order_id: &str, shipment: &SaleShipment) -> Self {
         let label = format!("{} {}", shipment.carrier, shipment.number.as_deref().unwrap_or_default());
         ShipmentView {
-            label: shortened(label.trim_end(), LABEL_BYTES),
+            label: label.trim_end().to_owned(),
             link: shipment.link.clone(),
             sent_at: shipment.sent_at.clone(),
             edit_url: format!("{}/shipments/{}", order_url(order_id), shipment.id),
@@ -83,12 +80,12 @@ pub struct ShipmentFields {
 impl askama::filters::HtmlSafe for ShipmentFields {}
 
 impl ShipmentFields {
-    /// The orders of `same_parcel` are ticked, unless their buyer has withdrawn.
+    /// The orders of `same_parcel` that are to be shipped are ticked.
     pub fn new(carrier: String, same_parcel: &[SellerOrder]) -> Self {
-        let wanted = same_parcel.iter().filter(|other| open_withdrawal(&other.sale).is_none());
-        let joined = wanted.map(|other| other.sale.id.clone()).collect();
+        let others = to_ship(same_parcel);
+        let joined = others.iter().map(|(id, _)| id.clone()).collect();
         let typed = ShipmentForm { carrier, joined, ..ShipmentForm::default() };
-        ShipmentFields { typed, errors: FormErrors::default(), others: to_ship(same_parcel) }
+        ShipmentFields { typed, errors: FormErrors::default(), others }
     }
 
     fn is_ticked(&self, order_id: &str) -> bool {

@@ -11,12 +11,12 @@ use super::parcels::{self, Parcel};
 use super::queue::{self, BATCH, OrderToShip, Scope, Selection};
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
-use crate::orders::lines::{LineView, Pictures, is_partly_withdrawn, units_in};
+use crate::orders::lines::{LineView, Pictures, units_in};
 use crate::orders::names::NameLookup;
 use crate::pagination::PageParams;
 use crate::request_context::RequestContext;
 use crate::studio::orders::row::product_with_variant;
-use crate::{address, format, text};
+use crate::{address, format};
 
 /// The slips of one print job, for a seller who asks for more than a page of the list.
 const PRINT_RUN: usize = 500;
@@ -47,8 +47,6 @@ struct SlipOrder {
     reference: String,
     /// Without those that were refunded.
     lines: Vec<LineView>,
-    withdrawal: Option<String>,
-    is_rehearsal: bool,
 }
 
 impl SlipOrder {
@@ -58,13 +56,7 @@ impl SlipOrder {
         for view in &mut lines {
             view.line.withdrawn_units = Some(units_in(&order.withdrawn_lines, &view.line)).filter(|units| *units > 0);
         }
-        let words = if is_partly_withdrawn(&order.lines) { "sales-partly-withdrawn" } else { "sales-withdrawn" };
-        SlipOrder {
-            reference: order_reference(&order.id),
-            lines,
-            withdrawal: order.withdrawn_at.as_ref().map(|at| text(words).with("date", format::date(at)).to_string()),
-            is_rehearsal: order.is_rehearsal,
-        }
+        SlipOrder { reference: order_reference(&order.id), lines }
     }
 }
 

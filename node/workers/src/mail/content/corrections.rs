@@ -2,10 +2,11 @@
 
 use livedrop_domain::messaging::Kind;
 use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::{FatalError, View, drops, seller_details, shipping};
+use livedrop_domain::{FatalError, View, drops, shipping};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::order_json::{order_name, tracking_link};
+use livedrop_schema::seller_contact::seller_email;
 use livedrop_texts::{t, text};
 
 use super::{MailContent, name};
@@ -14,8 +15,7 @@ pub(super) fn is_correction(kind: Kind) -> bool {
     matches!(kind, Kind::ShipmentChanged | Kind::AddressCorrected)
 }
 
-/// Says how the order stands now, which may be several corrections later. The address is only on the order's page, since
-/// a mail would outlast its retention.
+/// Says how the order stands now, which may be several corrections later.
 pub(super) fn content(view: &dyn View, kind: Kind, order: &Order) -> Result<Option<MailContent>, FatalError> {
     let drop = drops::get(view, order.drop_id)?.filter(|_| order.status == Status::Confirmed);
     let Some(drop) = drop else { return Ok(None) };
@@ -29,7 +29,7 @@ pub(super) fn content(view: &dyn View, kind: Kind, order: &Order) -> Result<Opti
     if kind == Kind::ShipmentChanged {
         for sent in shipping::shipments(view, order.id)? {
             let label = text("mail-shipped-track").with("carrier", name(&sent.carrier)).to_string();
-            links.extend(tracking_link(&sent).map(|link| (label, single_line(&link))));
+            links.extend(tracking_link(order, &sent).map(|link| (label, single_line(&link))));
             rows.push((sent.carrier, sent.number.unwrap_or_else(|| t("mail-shipped-no-number").to_owned())));
         }
     }
@@ -40,7 +40,7 @@ pub(super) fn content(view: &dyn View, kind: Kind, order: &Order) -> Result<Opti
         links,
         button: Some((t("mail-order-button"), format!("/orders/{}", order.id))),
         reason: t("mail-correction-reason").to_owned(),
-        reply_to: seller_details::get(view, drop.creator_id)?.map(|details| details.email),
+        reply_to: seller_email(view, order, &drop)?,
         ..MailContent::default()
     }))
 }

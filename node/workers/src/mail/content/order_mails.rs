@@ -3,14 +3,15 @@
 use livedrop_domain::drops::{self, Phase};
 use livedrop_domain::messaging::{self, Channel, Kind, Mail};
 use livedrop_domain::orders::{LineUnits, Order, Status};
-use livedrop_domain::{FatalError, Timestamp, View, payments, seller_details, shipping};
+use livedrop_domain::{FatalError, Timestamp, View, payments, shipping};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::order_json::{message_of, order_name, receipt_shape, tracking_link};
+use livedrop_schema::seller_contact::seller_email;
 use livedrop_texts::{TimeStyle, decimal, period, t, text};
 
-use super::{MailContent, line_label, moment, name};
+use super::{MailContent, date, line_label, moment, name, quoted};
 use crate::wording::{self, money};
 
 pub fn about_order(
@@ -60,6 +61,8 @@ pub fn about_order(
             if order.awaits_parcel() && channels.wants(Channel::Mail, Kind::Shipped) {
                 paragraphs.push(t("mail-receipt-parcel").to_owned());
             }
+            let ships_by = drop.terms.as_ref().and_then(|terms| terms.ships_by).filter(|_| order.awaits_parcel());
+            rows.extend(ships_by.map(|day| row(t("mail-receipt-ships-by"), date(day))));
             if let Some(first) = order.ships_with() {
                 rows.push(row(t("mail-receipt-joins"), order_reference(&first.to_string())));
             }
@@ -71,9 +74,7 @@ pub fn about_order(
             }
             if let Some(message) = message {
                 paragraphs.push(t("mail-receipt-message").to_owned());
-                // Quoted, so that no line can pass for one of the shop.
-                let lines = message.lines().map(single_line).filter(|line| !line.is_empty());
-                paragraphs.extend(lines.map(|line| format!("> {line}")));
+                paragraphs.extend(quoted(&message));
             }
             rows.extend([row(t("mail-receipt-seller"), seller), row(t("mail-receipt-number"), receipt.order_id)]);
             ("mail-receipt-subject", paragraphs, rows)
@@ -85,7 +86,7 @@ pub fn about_order(
             }
             links.extend(shipments.iter().filter_map(|sent| {
                 let label = text("mail-shipped-track").with("carrier", name(&sent.carrier));
-                Some((label.to_string(), single_line(&tracking_link(sent)?)))
+                Some((label.to_string(), single_line(&tracking_link(order, sent)?)))
             }));
             let no_number = || t("mail-shipped-no-number").to_owned();
             let rows = shipments.into_iter().map(|sent| (sent.carrier, sent.number.unwrap_or_else(no_number)));
@@ -140,7 +141,7 @@ pub fn about_order(
         button: Some((button, format!("/orders/{}", order.id))),
         reason: reason.to_owned(),
         is_optional: true,
-        reply_to: seller_details::get(view, drop.creator_id)?.map(|details| details.email),
+        reply_to: seller_email(view, order, &drop)?,
         has_terms: kind == Kind::Receipt,
         ..MailContent::default()
     }))

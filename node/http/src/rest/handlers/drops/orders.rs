@@ -100,7 +100,8 @@ pub fn wants_csv(headers: &HeaderMap) -> bool {
 /// ones are appended.
 const HEADER: &str = "id,buyer_id,product_id,sku,quantity,amount,currency,status,created_at,hold_expires_at,log_index,\
                       total,buyer_name,withdrawn_at,buyer_email,reference,paid_at,country,tax_percent,refunded_units,\
-                      livemode,sales,shipping,refunds,disputes,fee,net,tax,revenue,line,unit_price\r\n";
+                      livemode,sales,shipping,refunds,disputes,fee,net,tax,revenue,line,unit_price,\
+                      receipt_date\r\n";
 /// Orders read at once.
 pub const CHUNK_ORDERS: usize = 500;
 
@@ -184,13 +185,15 @@ impl Rows {
         }
         let totals = sale.as_ref().filter(|_| index == 0).map(|sale| sale.totals).unwrap_or_default();
         let amounts = money_cells(&totals_shape(totals), amount.currency.as_str());
-        write!(table, "{amounts},{},{}\r\n", index + 1, format::money(line.unit_price).decimal())
+        let receipt_date = sale.as_ref().map_or("", |sale| sale.receipt_date.as_str());
+        write!(table, "{amounts},{},{},{receipt_date}\r\n", index + 1, format::money(line.unit_price).decimal())
     }
 }
 
 /// What the earnings have of an order.
 struct Sale {
     paid_at: Timestamp,
+    receipt_date: String,
     tax_percent: String,
     livemode: bool,
     totals: Totals,
@@ -209,6 +212,7 @@ impl Sale {
         let history = payments::history(view, order.id)?;
         Ok(Some(Sale {
             paid_at: history.charged_at.unwrap_or(payment.started_at),
+            receipt_date: format::receipt_date(drop, &payment).to_string(),
             tax_percent: earnings::tax_rate(drop, order).map(format_percent).unwrap_or_default(),
             livemode: modes.is_live(&payment),
             totals: sum(&earnings::figures_by_day(drop, order, &payment, &history)),

@@ -3,8 +3,9 @@
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::drops::Drop;
-use livedrop_domain::orders::{self, Order, Position, Status};
+use livedrop_domain::orders::{self, Order, Position};
 use livedrop_domain::payments::{self, Rehearsals};
+use livedrop_domain::sales::{Dispatch, Hold};
 use livedrop_domain::shipping::{self, NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
 use livedrop_domain::{AccountId, DropId, FatalError, View, drops};
 use livedrop_proto::input::InputError;
@@ -15,6 +16,8 @@ use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::operations::Raw;
+use livedrop_proto::rest::order_reference::find_references;
+use livedrop_texts::text;
 
 use super::early::all_orders;
 use super::orders::{CHUNK_ORDERS, csv_response, wants_csv};
@@ -24,6 +27,7 @@ use crate::rest::AppState;
 use crate::rest::context::Context;
 use crate::rest::handlers::delivery::{checked_parcel, decrypt_with_phone, propose_parcels, refused_parcel};
 use crate::rest::handlers::sales::drop_cache::DropCache;
+use crate::rest::handlers::sales::named_orders;
 use crate::rest::middleware::identity::Seller;
 use crate::rest::pagination::Paged;
 use crate::rest::problem::{Problem, input_detail, list_of, requested_language};
@@ -37,8 +41,10 @@ use livedrop_schema::format;
 const LIST_MAX: usize = 1_000;
 /// The most text of a command, in bytes.
 const COMMAND_BYTES: usize = 32 << 10;
+/// The longest text in which a reference is looked for, in bytes: `Bestellung #K7M2-9QXD` fits.
+const REFERENCE_TEXT_MAX: usize = 40;
 
-/// List the unshipped orders of a drop, newest first.
+/// List the orders of a drop that are to be shipped, newest first.
 pub async fn list(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
@@ -51,7 +57,7 @@ pub async fn list(
         let Some(drop) = drops::get(view, id)? else { return Ok(None) };
         let (found, next) = match as_table {
             true => Default::default(),
-            false => to_send(view, id, paged.request.after, paged.request.limit)?,
+            false => to_send(view, id, paged.request.after, paged.request.limit, is_due)?,
         };
         Ok(Some((drop, (OrderToSend::read_all(view, &mut DropCache::default(), found)?, next))))
     };
@@ -65,7 +71,7 @@ pub async fn list(
     Ok(paged.respond_until(parcel_shapes(&state, found).await?, next).at(read.index))
 }
 
-/// Download the unshipped orders of a drop as CSV.
+/// Download the orders of a drop that are to be shipped as CSV.
 pub async fn export(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
@@ -101,18 +107,18 @@ impl OrderToSend {
     }
 }
 
-fn is_to_send(view: &dyn View, rehearsals: &Rehearsals, order: &Order) -> Result<bool, FatalError> {
-    let is_open = order.status == Status::Confirmed && order.awaits_parcel() && order.units_left() > 0;
-    Ok(is_open && !rehearsals.has_order(view, order.id)?)
+fn is_due(dispatch: Dispatch) -> bool {
+    dispatch == Dispatch::Due
 }
 
-/// At most `limit` orders that are to be sent, of a part of the drop's orders, and the position of the last one of that
+/// At most `limit` orders that are wanted, of a part of the drop's orders, and the position of the last one of that
 /// part if there may be more.
 fn to_send(
     view: &dyn View,
     drop: DropId,
     after: Option<Position>,
     limit: usize,
+    is_wanted: fn(Dispatch) -> bool,
 ) -> Result<(Vec<Order>, Option<Position>), FatalError> {
     let (mut found, mut last) = (Vec::new(), None);
     let orders = all_orders(view, drop, after, CHUNK_ORDERS)?;
@@ -123,14 +129,14 @@ fn to_send(
             return Ok((found, last));
         }
         last = Some(position);
-        if is_to_send(view, &rehearsals, &order)? {
+        if is_wanted(Dispatch::read(view, &order, &rehearsals)?) {
             found.push(order);
         }
     }
     Ok((found, last.filter(|_| !is_all)))
 }
 
-/// Whether any order of a drop that is over is to be sent, or may still be paid.
+/// Whether any order of a drop that is over is to be sent, now or after a dispute or a withdrawal, or may still be paid.
 pub async fn has_parcels_to_send(state: &AppState, drop: &Drop) -> Result<bool, Problem> {
     if !drop.ships() {
         return Ok(false);
@@ -140,9 +146,10 @@ pub async fn has_parcels_to_send(state: &AppState, drop: &Drop) -> Result<bool, 
     if stock.0.iter().any(|item| item.held > 0) {
         return Ok(true);
     }
+    let is_owed = |dispatch| !matches!(dispatch, Dispatch::Nothing | Dispatch::Held(Hold::TestPayment));
     let mut after = None;
     loop {
-        let (found, next) = read_state(&*state.backend, |view| to_send(view, drop.id, after, 1))?.value;
+        let (found, next) = read_state(&*state.backend, |view| to_send(view, drop.id, after, 1, is_owed))?.value;
         if !found.is_empty() || next.is_none() {
             return Ok(!found.is_empty());
         }
@@ -181,13 +188,11 @@ pub fn read_parcels(view: &dyn View, orders: Vec<Order>) -> Result<Vec<Vec<Order
     for order in orders {
         let (id, mut together) = (order.id, Vec::new());
         for other in orders::same_parcel(view, &order)? {
-            if is_to_send(view, &rehearsals, &other)? {
+            if is_due(Dispatch::read(view, &other, &rehearsals)?) {
                 together.push(other);
             }
         }
-        if order.units_left() > 0 {
-            together.push(order);
-        }
+        together.push(order);
         together.sort_by_key(|order| (order.placed_index, order.id));
         if together.first().is_some_and(|oldest| oldest.id == id) {
             parcels.push(OrderToSend::read_all(view, &mut drops, together)?);
@@ -211,7 +216,7 @@ fn csv(state: &AppState, drop: DropId) -> ApiResponse<Raw> {
         let state = state.clone();
         async move {
             let read = read_state(&*state.backend, |view| {
-                let (found, next) = to_send(view, drop, after, CHUNK_ORDERS)?;
+                let (found, next) = to_send(view, drop, after, CHUNK_ORDERS, is_due)?;
                 Ok((read_parcels(view, found)?, next))
             })?;
             let (parcels, next) = read.value;
@@ -243,7 +248,7 @@ pub async fn ship_any(
     context: Context,
 ) -> Result<ApiResponse<api::ParcelsShipped>, Problem> {
     let language = requested_language(&headers);
-    let parcels = language.within(|| SentParcels::read(&headers, &context))?;
+    let parcels = language.within(|| SentParcels::read(&state, creator_id, &headers, &context))?;
     let (summary, index) = language.scope(record(&state, &context, creator_id, parcels)).await?;
     Ok(ApiResponse::ok(&summary).at(index))
 }
@@ -272,11 +277,12 @@ impl Failures {
 }
 
 impl SentParcels {
-    fn read(headers: &HeaderMap, context: &Context) -> Result<Self, Problem> {
+    fn read(state: &AppState, creator_id: AccountId, headers: &HeaderMap, context: &Context) -> Result<Self, Problem> {
         let mut read = SentParcels::default();
+        let find = |typed: &str| own_order(state, creator_id, typed);
         if body::is_csv(headers) {
             let file = body::parse_table(headers, &context.body, PARCEL_COLUMNS)?;
-            file.parcels().for_each(|row| read.add(row.location, row.result));
+            file.parcels().try_for_each(|row| read.add(row.location, row.result, find))?;
             read.summary.encoding = file.guessed_encoding().map(str::to_owned);
             return Ok(read);
         }
@@ -285,25 +291,45 @@ impl SentParcels {
             return Err(Problem::field("/parcels", list_of(LIST_MAX)));
         }
         for (at, parcel) in parcels.into_iter().enumerate() {
-            read.add(EntryLocation::Entry(at as u64 + 1), Ok(Some(parcel)));
+            read.add(EntryLocation::Entry(at as u64 + 1), Ok(Some(parcel)), find)?;
         }
         Ok(read)
     }
 
     /// `None` is a row of a parcel that was not sent yet.
-    fn add(&mut self, place: EntryLocation, row: Result<Option<api::NewParcel>, InputError>) {
+    fn add(
+        &mut self,
+        place: EntryLocation,
+        row: Result<Option<api::NewParcel>, InputError>,
+        find: impl Fn(&str) -> Result<Option<String>, Problem>,
+    ) -> Result<(), Problem> {
         match row {
             Ok(None) => self.summary.skipped += 1,
             Ok(Some(parcel)) => {
                 let order_id = parcel.order_id.clone();
-                match checked_parcel(parcel) {
+                let Some(found) = find(&order_id)? else {
+                    self.invalid.add(place, Some(order_id), || text("detail-parcel-reference").to_string());
+                    return Ok(());
+                };
+                match checked_parcel(api::NewParcel { order_id: found, ..parcel }) {
                     Ok(parcel) => self.valid.push((parcel, (place, order_id))),
                     Err(why) => self.invalid.add(place, Some(order_id), || why.summary()),
                 }
             }
             Err(why) => self.invalid.add(place, None, || input_detail(&why).to_string()),
         }
+        Ok(())
     }
+}
+
+/// The id for what a row names its order by. `None` for a reference that no order of the creator has, or several have.
+fn own_order(state: &AppState, creator_id: AccountId, typed: &str) -> Result<Option<String>, Problem> {
+    if typed.starts_with("ord_") || typed.len() > REFERENCE_TEXT_MAX || find_references(typed).is_empty() {
+        return Ok(Some(typed.to_owned()));
+    }
+    let mut found = read_state(&*state.backend, |view| named_orders(view, typed))?.value;
+    found.retain(|(_, sale)| sale.creator_id == creator_id);
+    Ok(if let [(id, _)] = &found[..] { Some(id.to_string()) } else { None })
 }
 
 /// Records the parcels with as few commands as possible, in order. Returns the log index of the last command.

@@ -1,4 +1,4 @@
-//! Months and quarters, in UTC.
+//! Months, quarters and years, in UTC.
 
 use std::fmt;
 use std::ops::Range;
@@ -15,7 +15,7 @@ const EPOCH: Date = date(1970, 1, 1);
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Period {
     first_day: Date,
-    /// 1 or 3.
+    /// 1, 3 or 12.
     months: i8,
 }
 
@@ -31,6 +31,11 @@ impl Period {
         let Some(typed) = typed else { return Ok(Period::containing(now.day(), 3)) };
         let quarter = Period::parse(&typed.to_ascii_uppercase(), "-Q", 3);
         quarter.ok_or_else(|| Problem::field("quarter", text("field-quarter")))
+    }
+
+    /// Parses the parameter `year`, such as `2026`.
+    pub fn year(typed: &str) -> Result<Period, Problem> {
+        Period::parse(&format!("{typed}-1"), "-", 12).ok_or_else(|| Problem::field("year", text("field-year")))
     }
 
     /// The month of a day, as [`Timestamp::day`] counts them.
@@ -60,7 +65,11 @@ impl Period {
 impl fmt::Display for Period {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (year, month) = (self.first_day.year(), self.first_day.month());
-        if self.months == 1 { write!(f, "{year}-{month:02}") } else { write!(f, "{year}-Q{}", month / 3 + 1) }
+        match self.months {
+            1 => write!(f, "{year}-{month:02}"),
+            3 => write!(f, "{year}-Q{}", month / 3 + 1),
+            _ => write!(f, "{year}"),
+        }
     }
 }
 
@@ -76,6 +85,9 @@ mod tests {
         let (month, quarter) = (Period::month(None, NOW).unwrap(), Period::quarter(None, NOW).unwrap());
         assert_eq!((month.to_string(), month.days()), ("2028-02".into(), NOW.day() - 28..NOW.day() + 1));
         assert_eq!((quarter.to_string(), quarter.days().len()), ("2028-Q1".into(), 91));
+        let year = Period::year("2028").unwrap();
+        assert_eq!((year.to_string(), year.days().len()), ("2028".into(), 366));
+        assert!(["", "28", "2028-1"].iter().all(|typed| Period::year(typed).is_err()));
         let last = Period::quarter(Some("2026-q4"), NOW).unwrap();
         assert_eq!(last.to_string(), "2026-Q4");
         assert_eq!(last.days().end, Period::month(Some("2027-01"), NOW).unwrap().days().start);

@@ -2,18 +2,20 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::{FatalError, OrderId, View, names, orders, seller_details};
+use livedrop_domain::{FatalError, OrderId, View, names, orders};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery::{OrderNames, ReadOrderNames};
 use livedrop_proto::rest::list::LIMIT_MAX;
 use livedrop_schema::order_json::named_lines;
+use livedrop_schema::seller_contact::seller_email;
 use livedrop_texts::text;
 
 use super::read::may_see;
 use crate::auth::Identity;
 use crate::rest::body::Params;
 use crate::rest::handlers::sales::drop_cache::DropCache;
+use crate::rest::handlers::sales::shape::chosen_name;
 use crate::rest::middleware::identity::Caller;
 use crate::rest::problem::{Problem, list_of};
 use crate::rest::response::ApiResponse;
@@ -57,6 +59,8 @@ fn load(
     let product = lines[0].product.clone().unwrap_or_default();
     let mut found = OrderNames::new(id.to_string(), product, names::seller(view, &order, drop)?);
     (found.lines, found.drop_title) = (lines, drop.options.title.clone());
-    found.seller_email = seller_details::get(view, drop.creator_id)?.map(|details| details.email);
+    let buyer = livedrop_domain::accounts::get(view, order.buyer_id)?.filter(|buyer| buyer.closed_at.is_none());
+    found.buyer_name = buyer.as_ref().and_then(chosen_name).map(str::to_owned);
+    found.seller_email = seller_email(view, &order, drop)?;
     Ok(Some(found))
 }

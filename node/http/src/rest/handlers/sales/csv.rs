@@ -5,9 +5,9 @@ use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::earnings::Totals;
 use livedrop_domain::payments::Rehearsals;
-use livedrop_domain::sales::{self, Filter, Position, Scope};
+use livedrop_domain::sales::{self, Dispatch, Filter, Position, Scope};
 use livedrop_domain::{Timestamp, View, orders};
-use livedrop_proto::input::file::{quoted_cell, shipments_csv};
+use livedrop_proto::input::file::{phone_cell, quoted_cell, shipments_csv};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::earnings::signed_decimal;
 use livedrop_proto::rest::models::ShippingAddress;
@@ -31,7 +31,7 @@ const HEADER: &str = "id,reference,paid_at,status,fulfillment,dispute,drop_id,pr
                       refunded_units,currency,livemode,unit_price,total,sales,shipping,refunds,disputes,fee,net,tax,\
                       revenue,tax_percent,country,buyer_id,buyer_name,buyer_email,name,line1,line2,postal_code,city,\
                       region,phone,carrier,tracking_number,shipped_at,withdrawn_at,pickup_name,pickup_starts_at,\
-                      pickup_ends_at,collected_at,line,variant\r\n";
+                      pickup_ends_at,collected_at,line,variant,receipt_date,shipping_hold\r\n";
 
 /// Download paid orders of the caller's drops as CSV, newest first.
 pub async fn export(
@@ -72,8 +72,8 @@ pub async fn export_to_ship(
                 let rehearsals = Rehearsals::read(view)?;
                 let mut to_ship = Vec::new();
                 for (_, id) in &found {
-                    if !rehearsals.has_order(view, *id)?
-                        && let Some(order) = orders::get(view, *id)?
+                    if let Some(order) = orders::get(view, *id)?
+                        && Dispatch::read(view, &order, &rehearsals)? == Dispatch::Due
                     {
                         to_ship.push(order);
                     }
@@ -140,7 +140,7 @@ fn row(sale: &api::Sale, index: usize) -> String {
         of_address(|to| Some(&to.postal_code)),
         of_address(|to| Some(&to.city)),
         of_address(|to| to.region.as_deref()),
-        of_address(|to| to.phone.as_deref()),
+        sale.address.as_ref().and_then(|to| to.phone.as_deref()).map(phone_cell).unwrap_or_default(),
         of_shipments(|sent| Some(&sent.carrier)),
         of_shipments(|sent| sent.number.as_deref()),
         sale.shipments.first().map(|first| first.sent_at.clone()).unwrap_or_default(),
@@ -151,6 +151,8 @@ fn row(sale: &api::Sale, index: usize) -> String {
         pickup.and_then(|pickup| pickup.collected_at.clone()).unwrap_or_default(),
         (index + 1).to_string(),
         quoted(line.variant.as_deref()),
+        sale.receipt_date.clone().unwrap_or_default(),
+        name_of(sale.shipping_hold),
     ];
     cells.join(",") + "\r\n"
 }

@@ -1,4 +1,4 @@
-//! Finds a creator's orders by the name or email address of their buyers.
+//! Finds a creator's orders by the name or email address of their buyers, or by a tracking number.
 //!
 //! Shipping names are encrypted, and nothing about a person may outlast its retention. So nothing is stored for this:
 //! a node builds an [`Index`] of hashes in memory, from the creator's list of changed orders, and brings it up to date
@@ -19,9 +19,9 @@ use std::time::Duration;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Account};
 use livedrop_domain::sales::{self, Filter, Position, Sale, Scope};
-use livedrop_domain::shipping::{self, StoredAddress};
+use livedrop_domain::shipping::{self, Shipment, StoredAddress};
 use livedrop_domain::{AccountId, FatalError, OrderId, View, orders};
-use livedrop_workers::search::people::{email_terms, name_terms};
+use livedrop_workers::search::people::{email_terms, name_terms, tracking_term};
 use tokio::time::Instant;
 
 use super::selection::Selection;
@@ -226,6 +226,7 @@ struct Buyer {
     /// Both are absent once the account is closed.
     account: Option<Account>,
     address: Option<StoredAddress>,
+    shipments: Vec<Shipment>,
 }
 
 impl Buyer {
@@ -237,17 +238,20 @@ impl Buyer {
             let account = accounts::get(view, order.buyer_id)?.filter(|account| account.closed_at.is_none());
             let has_address = account.is_some() && (order.shipping.is_some() || order.pickup.is_some());
             let address = if has_address { shipping::address(view, &order)? } else { None };
-            Ok(Buyer { order_id, sale, account, address })
+            let shipments = if order.is_shipped() { shipping::shipments(view, order_id)? } else { Vec::new() };
+            Ok(Buyer { order_id, sale, account, address, shipments })
         };
         ids.map(read).collect()
     }
 
     async fn terms(&mut self, state: &AppState) -> Result<Vec<String>, Problem> {
-        let Some(account) = &self.account else { return Ok(Vec::new()) };
+        let mut terms: Vec<String> =
+            self.shipments.iter().filter_map(|sent| sent.number.as_deref()).map(tracking_term).collect();
+        let Some(account) = &self.account else { return Ok(terms) };
         let recipient = Recipient::decrypt(state, self.order_id, self.address.take()).await?;
         // After a full refund the email address is hidden, so only somebody who knows all of it finds the order by it.
         let is_shown = self.sale.is_in(Filter::Confirmed);
-        let mut terms = if is_shown { email_terms(&account.email) } else { vec![account.email.to_lowercase()] };
+        terms.extend(if is_shown { email_terms(&account.email) } else { vec![account.email.to_lowercase()] });
         for name in chosen_name(account).into_iter().chain(recipient.as_ref().map(Recipient::name)) {
             terms.extend(name_terms(name));
         }

@@ -5,7 +5,7 @@ use livedrop_domain::accounts::{self, Account, GUEST_NAME};
 use livedrop_domain::earnings::{self, DayFigures, Totals};
 use livedrop_domain::orders::{self, Line, Order, Status};
 use livedrop_domain::payments::{self, Payment, Refund, Rehearsals, StripeModes};
-use livedrop_domain::sales::{self, Filter, Mode, Sale};
+use livedrop_domain::sales::{self, Dispatch, Filter, Hold, Mode, Sale};
 use livedrop_domain::shipping::{self, CORRECTIONS_MAX, Correction, CorrectionKind, Shipment, StoredAddress};
 use livedrop_domain::{FatalError, Money, OrderId, Timestamp, View};
 use livedrop_proto::input::format_percent;
@@ -30,8 +30,9 @@ pub async fn read_all(
     filter: Filter,
 ) -> Result<Vec<api::Sale>, Problem> {
     let read = |view: &dyn View| {
-        let mut drops = DropCache::default();
-        let found = ids.into_iter().filter_map(|id| Rows::read(view, &mut drops, reader, id, filter).transpose());
+        let (mut drops, rehearsals) = (DropCache::default(), Rehearsals::read(view)?);
+        let read_one = |id| Rows::read(view, &mut drops, &rehearsals, reader, id, filter).transpose();
+        let found = ids.into_iter().filter_map(read_one);
         found.collect::<Result<Vec<Rows>, FatalError>>()
     };
     let found = read_state(&*state.backend, read)?.value;
@@ -89,6 +90,8 @@ struct Rows {
     tax_rate: Option<u32>,
     livemode: bool,
     is_rehearsal: bool,
+    dispatch: Dispatch,
+    receipt_date: String,
     /// Unless the account was closed.
     buyer: Option<Account>,
     address: Option<StoredAddress>,
@@ -102,6 +105,7 @@ impl Rows {
     fn read(
         view: &dyn View,
         drops: &mut DropCache,
+        rehearsals: &Rehearsals,
         reader: Reader,
         id: OrderId,
         filter: Filter,
@@ -132,7 +136,9 @@ impl Rows {
             same_parcel: same_parcel.map(|other| other.id.to_string()).collect(),
             tax_rate: earnings::tax_rate(drop, &order),
             livemode: sale.mode.is_live(&modes),
-            is_rehearsal: sale.mode == Mode::Test && Rehearsals::read(view)?.has(&payment),
+            is_rehearsal: sale.mode == Mode::Test && rehearsals.has(&payment),
+            dispatch: Dispatch::of(&order, Some(&payment), rehearsals),
+            receipt_date: format::receipt_date(drop, &payment).to_string(),
             address: if shows_address { shipping::address(view, &order)? } else { None },
             shipments: shipping::shipment_ids(&corrections).zip(shipments).collect(),
             pickup,
@@ -152,8 +158,8 @@ impl Rows {
             pickup.name = name;
         }
         let money = |amount| format::money(Money { amount, ..order.unit_price });
-        let fulfillment = match (sale.is_in(Filter::ToShip), order.is_shipped()) {
-            (true, _) => api::Fulfillment::ToShip,
+        let fulfillment = match (self.dispatch, order.is_shipped()) {
+            (Dispatch::Due, _) => api::Fulfillment::ToShip,
             (_, true) => api::Fulfillment::Shipped,
             _ => api::Fulfillment::NotRequired,
         };
@@ -173,9 +179,11 @@ impl Rows {
             .same_parcel(self.same_parcel)
             .status(format::order_status_shape(order.status))
             .fulfillment(fulfillment)
+            .maybe_shipping_hold(hold_shape(self.dispatch))
             .maybe_dispute(payment.dispute.map(dispute_shape))
             .created_at(format::time(order.created_at))
             .paid_at(format::time(sale.paid_at))
+            .receipt_date(self.receipt_date)
             .maybe_withdrawn_at(order.withdrawn_at.map(format::time))
             .maybe_withdrawn_lines(
                 payments::unrefunded_withdrawal(&order, Some(&payment)).as_deref().map(line_units_shape),
@@ -196,7 +204,7 @@ impl Rows {
             .maybe_undeliverable_refund(Some(payment.undeliverable()).filter(|amount| *amount > 0).map(money))
             .refundable(money(payment.charged() - payment.refund_requested()))
             .refundable_shipping(money(payments::refundable_shipping(&order, &payment)))
-            .shipments(self.shipments.into_iter().map(shipment_shape).collect())
+            .shipments(self.shipments.into_iter().map(|shipment| shipment_shape(&order, shipment)).collect())
             .corrections_left(CORRECTIONS_MAX.saturating_sub(self.corrections.len()) as u32)
             .timeline(timeline)
             .build()
@@ -251,10 +259,19 @@ impl Rows {
     }
 }
 
-fn shipment_shape((id, shipment): (u32, Shipment)) -> api::SaleShipment {
+fn hold_shape(dispatch: Dispatch) -> Option<api::ShippingHold> {
+    match dispatch {
+        Dispatch::Held(Hold::Dispute) => Some(api::ShippingHold::Dispute),
+        Dispatch::Held(Hold::Withdrawal) => Some(api::ShippingHold::Withdrawal),
+        Dispatch::Held(Hold::TestPayment) => Some(api::ShippingHold::TestPayment),
+        Dispatch::Due | Dispatch::Nothing => None,
+    }
+}
+
+fn shipment_shape(order: &Order, (id, shipment): (u32, Shipment)) -> api::SaleShipment {
     api::SaleShipment::builder()
         .id(id)
-        .maybe_link(tracking_link(&shipment))
+        .maybe_link(tracking_link(order, &shipment))
         .sent_at(format::time(shipment.sent_at))
         .carrier(shipment.carrier)
         .maybe_number(shipment.number)

@@ -34,13 +34,18 @@ pub async fn read(
         // The studio's first page reads this, so the index is usually built before the first search.
         search::prepare(&state, creator_id)?;
     }
-    let read = |view: &dyn View| Ok((sales::counts(view, scope)?, sales::books(view, scope, days.clone())?));
+    let read = |view: &dyn View| {
+        let to_do = (sales::backlog(view, scope)?, sales::open_withdrawals(view, scope)?);
+        Ok((sales::counts(view, scope)?, to_do, sales::books(view, scope, days.clone())?))
+    };
     let read = read_state(&*state.backend, read)?;
-    let (counts, books) = read.value;
+    let (counts, (backlog, open_withdrawals), books) = read.value;
     let counts = api::SalesCounts::builder()
         .all(counts.of(Filter::All))
         .confirmed(counts.of(Filter::Confirmed))
-        .to_ship(counts.of(Filter::ToShip))
+        .to_ship(backlog.to_ship)
+        .on_hold(backlog.on_hold.len() as u64)
+        .open_withdrawals(open_withdrawals)
         .shipped(counts.of(Filter::Shipped))
         .refunded(counts.of(Filter::Refunded))
         .disputed(counts.of(Filter::Disputed))
