@@ -36,22 +36,27 @@ pub(super) fn from_product(view: &dyn View, product: Product) -> Result<Option<P
 }
 
 /// The current drop of a product, else the next one, else the last one that ended. Cancelled and hidden drops are ignored.
-/// One for early access counts only if none for all is open or planned.
+/// One for early access counts only if none for all is open or planned. One that is sold out gives way to the next as soon
+/// as no reserved units can come back.
 pub fn current_drop(view: &dyn View, product: ProductId) -> Result<Option<Drop>, FatalError> {
     let of_product = drops::of_product(view, product, None, DROPS_EXAMINED)?;
     // Ties: the latest announced first, except that the earliest upcoming drop is the next one.
-    let rank = |drop: &Drop| match Status::of(drop) {
-        Status::None => None,
-        _ if drop.takedown.is_some() => None,
-        Status::Ended => Some((5, 0)),
-        _ if drop.is_early_access() => Some((4, 0)),
-        Status::Live => Some((0, 0)),
-        Status::Paused => Some((1, 0)),
-        Status::SoldOut => Some((2, 0)),
-        Status::Upcoming => Some((3, drop.starts_at.0)),
-    };
-    let ranked = of_product.into_iter().filter_map(|drop| rank(&drop).map(|rank| (rank, drop)));
-    Ok(ranked.min_by_key(|(rank, _)| *rank).map(|(_, drop)| drop))
+    let mut ranked = Vec::new();
+    for drop in of_product {
+        let rank = match Status::of(&drop) {
+            Status::None => continue,
+            _ if drop.takedown.is_some() => continue,
+            Status::Ended => (6, 0),
+            _ if drop.is_early_access() => (5, 0),
+            Status::Live => (0, 0),
+            Status::Paused => (1, 0),
+            Status::SoldOut if drops::stock(view, drop.id)?.0.iter().any(|item| item.held > 0) => (2, 0),
+            Status::Upcoming => (3, drop.starts_at.0),
+            Status::SoldOut => (4, 0),
+        };
+        ranked.push((rank, drop));
+    }
+    Ok(ranked.into_iter().min_by_key(|(rank, _)| *rank).map(|(_, drop)| drop))
 }
 
 impl ProductDocument {

@@ -17,6 +17,7 @@ use std::{io, thread};
 
 use livedrop_consensus::backend::{Backend, Versioned, read_event_log, read_state};
 use livedrop_consensus::backoff::Backoff;
+use livedrop_domain::notifications::{self, Event::ForCreator};
 use livedrop_domain::{
     AccountId, DropId, Event, FatalError, ProductId, Timestamp, View, accounts, draws, drops, event_log, products,
     sellers,
@@ -346,6 +347,10 @@ impl PendingChanges {
                 },
                 // The drop may be sold out now, without an event of its own.
                 Event::Draws(draws::Event::Drawn { drop_id, .. }) => self.drops.insert(*drop_id),
+                // The next drop of its product becomes the current one.
+                Event::Notifications(ForCreator { kind: notifications::Kind::AllSold, drop_id, .. }) => {
+                    self.drops.insert(*drop_id)
+                }
                 Event::Sellers(sellers::Event::VisibilityChanged { subject, .. }) => match *subject {
                     sellers::Subject::Drop(id) => self.drops.insert(id),
                     sellers::Subject::Product(id) => self.products.insert(id),

@@ -38,8 +38,10 @@ pub use messages::{Command, Event, Join, Leave, Rejection, Reply};
 pub(crate) use offer::{needs_closing, offer_freed_units, process_due};
 pub(crate) use parked::all_parked;
 pub use parked::{Parked, parked_waiters, was_passed_over};
+pub use table::{
+    accounts, awaited_order, confirmed_offer, get, is_offering, is_waiting, offer_of, status, waiters, waitlists,
+};
 pub(crate) use table::{all_entries, all_waiters, all_waitlists, due};
-pub use table::{awaited_order, confirmed_offer, get, is_offering, is_waiting, offer_of, status, waiters, waitlists};
 pub use types::{
     COUNTED_MAX, OFFER_MIN_MS, OFFERS_PER_COMMAND, Position, QUANTITY_MAX, Sequence, WAITLIST_MAX, Waiter, Waitlist,
     WaitlistEntry, WaitlistStatus,

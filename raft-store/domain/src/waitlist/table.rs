@@ -171,6 +171,26 @@ pub fn is_waiting(view: &dyn View, drop: DropId, account: AccountId) -> Result<b
     Ok(account_entry(view, drop, account)?.is_some_and(|entry| entry.offered.is_none()))
 }
 
+/// At most `limit` accounts after `after` that have joined the waitlists of a drop, each with the variant that it waits for
+/// first; `None` once it had its offer.
+pub fn accounts(
+    view: &dyn View,
+    drop: DropId,
+    after: Option<AccountId>,
+    limit: usize,
+) -> Result<Vec<(AccountId, Option<u16>)>, FatalError> {
+    let prefix = keys::of_id(keys::WAITLIST_ENTRY, drop.bytes());
+    let from = after.map_or(prefix.to_vec(), |account| keys::prefix_end(&entry_key(drop, account)));
+    let mut found = Vec::new();
+    for (row, bytes) in view.scan(&from, &keys::prefix_end(&prefix), ScanOrder::Forward, limit)? {
+        let account = keys::id_at(&row, prefix.len()).map(AccountId::from_bytes);
+        let account = account.ok_or_else(|| FatalError::new("reading waitlist entries", "a key without an account"))?;
+        let entry: WaitlistEntry = codec::decode(&bytes, "a waitlist entry")?;
+        found.push((account, entry.offered.is_none().then_some(entry.item)));
+    }
+    Ok(found)
+}
+
 /// The order that an account was offered last, unless it has joined again.
 pub fn offer_of(view: &dyn View, drop: DropId, account: AccountId) -> Result<Option<OrderId>, FatalError> {
     Ok(account_entry(view, drop, account)?.and_then(|entry| entry.offered))

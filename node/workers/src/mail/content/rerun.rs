@@ -1,0 +1,42 @@
+//! The mail to a waiter whose product is sold in another drop.
+
+use livedrop_domain::accounts::{self, Account};
+use livedrop_domain::drops::{self, Phase};
+use livedrop_domain::messaging::{self, Channel, Kind, Mail};
+use livedrop_domain::{FatalError, Timestamp, View, sellers};
+use livedrop_texts::{t, text};
+
+use super::{MailContent, moment, name};
+use crate::mail::links::{self, Purpose};
+use crate::wording::drop_name;
+
+/// `None` if the drop cannot be bought any more, or the account has unsubscribed from news of openings.
+pub(super) fn content(
+    view: &dyn View,
+    mail: &Mail,
+    account: &Account,
+    now: Timestamp,
+) -> Result<Option<MailContent>, FatalError> {
+    let Some(sellers::Subject::Drop(id)) = mail.subject else { return Ok(None) };
+    let Some(drop) = drops::get(view, id)? else { return Ok(None) };
+    let Some(creator) = accounts::get(view, drop.creator_id)? else { return Ok(None) };
+    let is_wanted = messaging::channels(view, account.id)?.wants(Channel::Mail, Kind::Opening);
+    if !is_wanted || account.disabled_at.is_some() || sellers::is_drop_hidden(view, &drop)? {
+        return Ok(None);
+    }
+    let sentence = match drop.phase {
+        Phase::Scheduled => text("mail-rerun-soon").with("time", moment(drop.starts_at, &drop)),
+        Phase::Live if !drop.sold_out => text("mail-rerun-open"),
+        _ => return Ok(None),
+    };
+    let product = name(&drop_name(view, &drop)?);
+    let sentence = sentence.with("product", &product).with("creator", name(&creator.display_name));
+    Ok(Some(MailContent {
+        subject: text("mail-rerun-subject").with("product", &product).to_string(),
+        paragraphs: vec![sentence.to_string(), t("mail-rerun-place").to_owned()],
+        button: Some((t("mail-news-button"), format!("/drops/{id}"))),
+        reason: t("mail-rerun-reason").to_owned(),
+        leave: links::token(view, Purpose::Unsubscribe, account, now)?.map(|token| format!("/leave/{token}")),
+        ..MailContent::default()
+    }))
+}

@@ -1,0 +1,50 @@
+//! The mails to those who still wait for a product that is scheduled again.
+
+use std::collections::BTreeMap;
+
+use livedrop_consensus::backend::{Backend, read_state};
+use livedrop_domain::drops::{self, Drop, Phase};
+use livedrop_domain::messaging::{Kind, NewMail};
+use livedrop_domain::{DropId, FatalError, MailId, Timestamp, sellers, waitlist};
+
+/// Applying waits while waiters are read.
+const WAITERS_PER_READ: usize = 250;
+/// How many of a product's newest drops are searched for waiters.
+const DROPS_EXAMINED: usize = 8;
+
+/// A mail for each who waits, in another drop, for a product of this one, if it was created `at` that time.
+pub fn mails(backend: &dyn Backend, scheduled: DropId, at: Timestamp) -> Result<Vec<NewMail>, FatalError> {
+    let rerun = read_state(backend, |view| drops::get(view, scheduled))?.value;
+    let Some(rerun) = rerun.filter(|rerun| rerun.created_at == at && !rerun.is_early_access()) else {
+        return Ok(Vec::new());
+    };
+    let products = rerun.product_ids();
+    // Entrants of a waiting room that is still to open are in its waitlists too.
+    let is_on_sale = |drop: &Drop| drop.id != scheduled && matches!(drop.phase, Phase::Live | Phase::Paused);
+    let mut earlier = BTreeMap::new();
+    for product in &products {
+        let found = read_state(backend, |view| drops::of_product(view, *product, None, DROPS_EXAMINED))?.value;
+        earlier.extend(found.into_iter().filter(is_on_sale).map(|drop| (drop.id, drop)));
+    }
+    let mut mails = Vec::new();
+    for drop in earlier.values() {
+        let is_sold_again = |item: u16| products.contains(&drop.product_and_price(item.into()).0);
+        let mut after = None;
+        loop {
+            let page = read_state(backend, |view| waitlist::accounts(view, drop.id, after, WAITERS_PER_READ))?.value;
+            let waiting = page.iter().filter(|(_, item)| item.is_some_and(is_sold_again));
+            mails.extend(waiting.map(|(account, _)| NewMail {
+                id: MailId::of_day_and_waiter(at, drop.id, *account),
+                kind: Kind::Rerun,
+                account_id: *account,
+                order_id: None,
+                subject: Some(sellers::Subject::Drop(scheduled)),
+            }));
+            match page.last() {
+                Some((last, _)) if page.len() == WAITERS_PER_READ => after = Some(*last),
+                _ => break,
+            }
+        }
+    }
+    Ok(mails)
+}
