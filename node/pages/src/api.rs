@@ -155,6 +155,11 @@ impl ApiClient {
         self.api.engine.has_waiting_rooms()
     }
 
+    /// See [`Engine::picture_size`].
+    pub fn picture_size(&self, picture_id: &str) -> Option<(u32, u32)> {
+        self.api.engine.picture_size(picture_id)
+    }
+
     /// See [`Engine::read_account`].
     pub async fn read_account(&self, checks_inbox: bool) -> Result<SignedIn, PageError> {
         self.result_of(false, self.api.engine.read_account(self.call(), checks_inbox).await)

@@ -86,10 +86,11 @@ struct Asset {
 
 /// Files that are served as one, so that a page needs fewer requests: the name, and the parts in their order. Their
 /// scripts get no `TEXTS`.
-const BUNDLES: [(&str, &[&str]); 5] = [
+const BUNDLES: [(&str, &[&str]); 6] = [
     // For live updates. The second script extends the first and must be there when that starts.
     ("live.js", &["vendor/htmx-4.0.1.min.js", "vendor/hx-sse-4.0.1.min.js"]),
     ("shop.css", &["components.css", "layout.css"]),
+    ("drop.css", &["gallery.css", "drop.css", "dock.css"]),
     ("tables.css", &["tables.css", "facts.css"]),
     ("admin.css", &["tables.css", "facts.css", "admin.css"]),
     ("shop.js", &["components.js", "shop.js"]),

@@ -84,7 +84,7 @@ struct DrawFragment<'a> {
     drop: &'a DropView,
 }
 
-/// When the waiting room opens and how it works; afterwards the link to its order.
+/// How the waiting room works; afterwards the link to its order.
 #[derive(Template)]
 #[template(path = "fragments/room.html")]
 struct RoomFragment<'a> {
@@ -240,6 +240,11 @@ impl DropView {
 
     pub fn is_low(&self) -> bool {
         self.class() == "live" && self.left() <= LOW_STOCK_MAX
+    }
+
+    /// Whether variants say how few are left. They do before the opening too, so that they keep their widths.
+    pub fn counts_sizes(&self) -> bool {
+        self.class() == "live" || (self.status == DropStatus::Upcoming && self.draw.is_none())
     }
 
     /// Whether there are several variants to choose from.

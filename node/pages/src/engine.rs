@@ -24,6 +24,9 @@ pub trait Engine: Send + Sync + 'static {
     /// Whether drops can have a waiting room and shares per source, which need state version 5.
     fn has_waiting_rooms(&self) -> bool;
 
+    /// The width and the height of an uploaded picture.
+    fn picture_size(&self, picture_id: &str) -> Option<(u32, u32)>;
+
     /// Reads the caller's account from this node, as `GET /v1/me` does, and with `checks_inbox` the unread mark.
     fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn>;
 
@@ -83,6 +86,18 @@ pub struct Participation {
     pub entry: Option<Entry>,
     /// Before the opening, and only for a follower of the creator: how the account is notified.
     pub channels: Option<Channels>,
+    pub allowance: Allowance,
+}
+
+/// What an account may still order of a drop. The default has no restriction.
+#[derive(Default)]
+pub struct Allowance {
+    /// Whether the account has access, as everybody has unless the drop is for early access. Absent if unknown.
+    pub has_access: Option<bool>,
+    /// The units that the limit per customer still allows; absent without a limit.
+    pub units: Option<u32>,
+    /// The indexes of the items whose product's limit is reached.
+    pub items_at_limit: Vec<usize>,
 }
 
 /// An order that holds units.

@@ -1,10 +1,45 @@
-//! The photos of a product, uncropped, to swipe through and to zoom into. Its styles are in `drop.css`.
+//! The photos of a product, uncropped, to swipe through and to zoom into. Its styles are in `gallery.css`.
 
 use askama::Template;
 use askama::filters::HtmlSafe;
 use livedrop_proto::input::is_displayable;
+use livedrop_proto::rest::models::Product;
 
 use crate::product_image::ProductImage;
+use crate::request_context::RequestContext;
+
+/// The proportions of the gallery. They are known before a photo has arrived, so that nothing moves when it does.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Shape {
+    Landscape,
+    #[default]
+    Square,
+    Portrait,
+}
+
+impl Shape {
+    /// That of the product's first photo. The size of a photo on another site is unknown.
+    pub fn of(context: &RequestContext, product: &Product) -> Self {
+        let size = product.pictures.first().and_then(|id| context.api().picture_size(id));
+        size.map(|(width, height)| Shape::of_size(width, height)).unwrap_or_default()
+    }
+
+    fn of_size(width: u32, height: u32) -> Self {
+        match u64::from(height) * 100 / u64::from(width.max(1)) {
+            ..=80 => Shape::Landscape,
+            81..=110 => Shape::Square,
+            _ => Shape::Portrait,
+        }
+    }
+
+    fn class(self) -> &'static str {
+        match self {
+            Shape::Landscape => "landscape",
+            Shape::Square => "square",
+            Shape::Portrait => "portrait",
+        }
+    }
+}
 
 /// The gallery is its own popover, so zooming needs neither JavaScript nor a second copy of the photos.
 #[derive(Template)]
@@ -13,15 +48,16 @@ pub struct Gallery<'a> {
     image: ProductImage<'a>,
     /// Photos on other sites, for a product without its own.
     external_urls: Vec<&'a str>,
+    shape: Shape,
 }
 
 impl HtmlSafe for Gallery<'_> {}
 
 impl<'a> Gallery<'a> {
-    pub fn new(image: ProductImage<'a>) -> Self {
+    pub fn new(image: ProductImage<'a>, shape: Shape) -> Self {
         let urls = image.image_url.into_iter().chain(image.more_image_urls.iter().map(String::as_str));
         let external_urls = urls.filter(|url| image.pictures.is_empty() && is_displayable(url)).collect();
-        Gallery { image, external_urls }
+        Gallery { image, external_urls, shape }
     }
 }
 
@@ -30,7 +66,17 @@ mod tests {
     use super::*;
 
     fn lamp<'a>(pictures: &'a [String], image_url: Option<&'a str>) -> String {
-        Gallery::new(ProductImage { name: "Lamp", pictures, image_url, ..ProductImage::unknown("prd_1") }).to_string()
+        Gallery::new(
+            ProductImage { name: "Lamp", pictures, image_url, ..ProductImage::unknown("prd_1") },
+            Shape::Square,
+        )
+        .to_string()
+    }
+
+    #[test]
+    fn the_gallery_has_the_shape_of_the_photo() {
+        let shapes = [(3, 2), (1, 1), (4, 5), (0, u32::MAX)].map(|(width, height)| Shape::of_size(width, height));
+        assert_eq!(shapes, [Shape::Landscape, Shape::Square, Shape::Portrait, Shape::Portrait]);
     }
 
     #[test]
@@ -45,7 +91,7 @@ mod tests {
     fn photos_on_other_sites_are_slides_too() {
         let (image_url, more) = (Some("https://images.example/1"), ["https://images.example/2".to_owned()]);
         let image = ProductImage { image_url, more_image_urls: &more, ..ProductImage::unknown("prd_1") };
-        let html = Gallery::new(image).to_string();
+        let html = Gallery::new(image, Shape::Square).to_string();
         assert_eq!((html.matches("<li id=\"photo-").count(), html.matches("href=\"#photo-").count()), (2, 2), "{html}");
     }
 

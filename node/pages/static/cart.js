@@ -71,18 +71,11 @@
 
   // The bar
 
-  // The page ends above the bar, and what gets the focus is not hidden behind it.
-  const room = new ResizeObserver(() => {
-    document.documentElement.style.setProperty("--bar", `${bar().offsetHeight}px`);
-  });
-  room.observe(bar());
-
   const showBar = (/** @type {HTMLElement} */ next) => {
     const focused = document.activeElement;
     const owner = /** @type {HTMLElement | null} */ (focused?.closest("[data-item], [data-line]") ?? null);
     next.querySelector("details")?.toggleAttribute("open", !!find("#cart details[open]"));
     const scrolled = find("#cart ul")?.scrollTop ?? 0;
-    // The element stays, so that it is still observed.
     bar().replaceChildren(...next.children);
     find("#cart ul")?.scrollTo(0, scrolled);
     for (const controls of all("#items .mine")) controls.remove();
@@ -91,15 +84,15 @@
       if (controls) find(`.pick[data-item="${line.dataset.line}"]`)?.append(controls);
     }
     if (!find("#cart [name=email]")) all("form.buy .field:has([name=email])").at(0)?.remove();
-    const asked = find("#cart [autofocus]") ?? ("locked" in next.dataset ? find("[name=code]") : null);
-    asked?.closest("details")?.toggleAttribute("open", true);
+    const asked = find("#cart [autofocus]");
     if (asked) return asked.focus();
     if (!owner || /** @type {HTMLElement} */ (focused).offsetParent) return;
     // The button that was pressed has been replaced.
     const { item, line } = owner.dataset;
     const buttons = all(`[data-${item ? "item" : "line"}="${item ?? line}"] button`).filter((one) => one.offsetParent);
     const same = buttons.find((button) => button.className === focused?.className);
-    (same ?? buttons.at(-1) ?? find("#cart summary"))?.focus({ preventScroll: true });
+    const successor = same ?? buttons.at(-1);
+    (!successor || successor.matches(":disabled") ? find("#cart summary") : successor)?.focus({ preventScroll: true });
   };
 
   const showNotice = (text = "") => {
@@ -185,7 +178,8 @@
       return;
     }
     const action = button?.hasAttribute("formaction") ? button.formAction : source.action;
-    if (action.split("#")[0] !== url) {
+    // While an access code is asked for, a press changes more than the bar.
+    if (action.split("#")[0] !== url || find("#field-code")) {
       // A stranger's page is shared, so it comes without an idempotency key.
       const key = /** @type {HTMLInputElement | null} */ (find("#picks [name=key]"));
       if (key && source === form()) key.value = crypto.getRandomValues(new Uint32Array(4)).join("-");

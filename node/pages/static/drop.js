@@ -1,5 +1,48 @@
-// The purchase form and the opening of a drop, which also work without this script.
+// The purchase form, the dock and the opening of a drop, which also work without this script.
 (() => {
+  const root = document.documentElement;
+  const dock = /** @type {HTMLElement} */ (document.querySelector(".dock"));
+  const buttons = () => [...dock.querySelectorAll("button")];
+  const sleep = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(resolve, ms));
+  const load = async (url = "") => {
+    const response = await fetch(url, { cache: "no-store" });
+    if (!response.ok) throw new Error(response.statusText);
+    return new DOMParser().parseFromString(await response.text(), "text/html");
+  };
+  const dropId = document.querySelector(".state")?.id.slice("state-".length);
+
+  const measure = () => {
+    const isFixed = getComputedStyle(dock).position === "fixed";
+    root.style.setProperty("--dock", `${isFixed ? dock.offsetHeight : 0}px`);
+  };
+  new ResizeObserver(measure).observe(dock);
+  addEventListener("resize", measure);
+
+  // Where the dock is not fixed, as at a high zoom, the page goes to the result.
+  const showResult = () => {
+    if (getComputedStyle(dock).position === "fixed" || location.hash) return;
+    const results = [...dock.querySelectorAll(".notice, :is(#room, #standing) > .standing")];
+    results.find((result) => result.clientHeight)?.scrollIntoView({ block: "nearest" });
+  };
+  showResult();
+  // The event of a waiting room comes before its result is shown.
+  document.addEventListener(
+    "result",
+    () => document.addEventListener("htmx:after:swap", showResult, { once: true }),
+    true,
+  );
+
+  // What only applies before the opening leaves its room, so that nothing below it moves under a finger.
+  const parts = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".personal, .conditions"));
+  const keepHeights = () => {
+    if (!document.querySelector(".state.upcoming")) return;
+    for (const part of parts) part.style.minHeight = "";
+    for (const part of parts) part.style.minHeight = `${part.getBoundingClientRect().height}px`;
+  };
+  keepHeights();
+  addEventListener("resize", keepHeights);
+  document.addEventListener("htmx:after:swap", keepHeights);
+
   const prepare = (/** @type {HTMLFormElement} */ form) => {
     // A live update replaces the attribute `checked`, but not what a script or the visitor has selected.
     const selected = /** @type {HTMLInputElement | null} */ (form.querySelector(".sizes :checked"));
@@ -15,7 +58,7 @@
       // The Enter key presses the first button, which may belong to an earlier status.
       if (event.submitter && !event.submitter.offsetParent) {
         event.preventDefault();
-        const visible = [...form.querySelectorAll("button")].find((button) => button.offsetParent);
+        const visible = buttons().find((button) => button.form === form && button.offsetParent);
         setTimeout(() => visible?.click());
         return;
       }
@@ -33,15 +76,12 @@
   // Usually the live updates report the opening. If they have failed, the page asks once the countdown is over.
   const countdown = () => document.querySelector(".state [data-opens]");
   const isDue = () => countdown()?.textContent === "00:00" && !document.hidden;
-  const sleep = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
   const showOpening = async () => {
-    const id = countdown()?.closest(".state")?.id.slice("state-".length);
-    const drop = await fetch(`/v1/drops/${id}?consistency=local`);
+    const drop = await fetch(`/v1/drops/${dropId}?consistency=local`);
     if (!drop.ok || (await drop.json()).status === "upcoming") return;
     // Reloading would discard what the visitor has typed.
-    const html = await (await fetch(`/drops/${id}`, { cache: "no-store" })).text();
-    const page = new DOMParser().parseFromString(html, "text/html");
+    const page = await load(`/drops/${dropId}`);
     if (!countdown()) return;
     for (const part of page.querySelectorAll(".state, .price, .stock, #room")) {
       document.getElementById(part.id)?.replaceWith(part);
@@ -61,4 +101,31 @@
     }
   };
   watch();
+
+  // The live updates are everybody's, so the page asks what has become of a reservation or a place on the waitlist.
+  const standing = () => /** @type {HTMLElement} */ (document.getElementById("standing"));
+  const words = (/** @type {Element} */ part) =>
+    [...part.querySelectorAll("b")].map((one) => one.textContent).join(" ");
+  const refreshStanding = async () => {
+    const shown = /** @type {HTMLInputElement | null} */ (document.querySelector("[name=shown]"))?.value;
+    const page = await load(`/drops/${dropId}${shown ? `?${new URLSearchParams({ sku: shown })}` : ""}`);
+    const next = page.getElementById("standing");
+    if (!next) return;
+    standing().dataset.refresh = next.dataset.refresh ?? "";
+    if (words(next) === words(standing())) return;
+    standing().replaceWith(next);
+    document.getElementById("actions")?.replaceChildren(...(page.getElementById("actions")?.children ?? []));
+    document.getElementById("announcements")?.replaceChildren(words(next));
+    showResult();
+  };
+  const refreshInView = () =>
+    standing().dataset.refresh && !document.hidden ? refreshStanding().catch(() => {}) : null;
+  document.addEventListener("visibilitychange", refreshInView);
+  const follow = async () => {
+    while (standing().dataset.refresh) {
+      await sleep(Number(standing().dataset.refresh) * 1_000 + Math.random() * 2_000);
+      await refreshInView();
+    }
+  };
+  follow();
 })();

@@ -11,7 +11,7 @@
     if (field instanceof HTMLInputElement) field.value = data.email;
     // An order shows the seller who the buyer is. A site must not place one for an account that it does not know.
     if (accountEmail !== undefined && accountEmail.toLowerCase() !== data.email.toLowerCase()) return;
-    const reserve = /** @type {HTMLButtonElement | null} */ (form.querySelector(".in-stock button"));
+    const reserve = /** @type {HTMLButtonElement | null} */ (document.querySelector(".in-stock button"));
     if (reserve?.offsetParent) reserve.click();
   });
 

@@ -11,12 +11,9 @@
     if (order && !hasLeft && !find(`#room [href="${order}"]`)) {
       hasLeft = true;
       location.assign(order);
-    } else if (find("#room .when")) find("#room")?.scrollIntoView({ block: "center" });
+    }
   };
   document.addEventListener("result", showResult, true);
-
-  // On a phone it is below the photo.
-  if (!location.hash) find("#room .standing")?.scrollIntoView({ block: "nearest" });
 
   // A stranger has joined from the grid. Their page and its stream are still everybody's.
   const bar = find("#cart");

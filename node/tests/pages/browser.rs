@@ -219,6 +219,9 @@ impl PageResponse {
             .text
             .find(&format!("action=\"{action}\""))
             .unwrap_or_else(|| panic!("no form for {action} in\n{}", self.text));
+        // The buttons of a drop's purchase form stand outside of it.
+        let is_outside = self.text[..begin].ends_with("form=\"buy\" form");
+        let begin = if is_outside { self.text.find("id=\"buy\"").unwrap() } else { begin };
         let form = self.text[begin..].split("</form>").next().unwrap();
         let inputs = form.split("<input ").skip(1).filter(|input| input.contains("type=\"hidden\""));
         let attribute =

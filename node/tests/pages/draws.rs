@@ -220,7 +220,7 @@ async fn a_code_opens_early_access() {
         assert_eq!(wrong.status, StatusCode::UNPROCESSABLE_ENTITY);
         assert_contains(&wrong, &[why, "name=\"code\""]);
     }
-    assert_eq!(ada.submit_form(page, unlock, &[("code", "LANTERN")]).await.location(), page);
+    assert_eq!(ada.submit_form(page, unlock, &[("code", "LANTERN")]).await.location(), format!("{page}?quantity=1"));
 }
 
 #[tokio::test]

@@ -140,8 +140,8 @@ async fn a_view_makes_no_search_and_asks_no_leader() {
         let before = shop.requests().len();
         browser.get("/drops/drp_gone").await;
         let requests = shop.requests().split_off(before);
-        // The drop, its product, its creator and their links; the account, and its part in the drop.
-        assert_eq!(requests.len(), 4 + personal, "{requests:?}");
+        // The drop, its product, its creator, their links and its reruns; the account, and its part in the drop.
+        assert_eq!(requests.len(), 5 + personal, "{requests:?}");
         for request in requests {
             assert!(!request.contains("/v1/drops/") || request.contains("consistency=local"), "{request}");
         }
@@ -185,4 +185,77 @@ async fn the_window_of_an_embed_trusts_the_creators_sites_unless_an_order_is_unp
     shop.reserve("ada", "ord_1", "drp_live", 1).await;
     let page = ada.get(url).await.text;
     assert!(page.contains("data-sites=\"\"") && page.contains("href=\"/orders/ord_1\""), "{page}");
+}
+
+#[tokio::test]
+async fn a_rerun_is_shown_and_gets_the_link_once_no_unit_can_come_back() {
+    const LINK: &str = "/@mira/ceramic-moon-lamp";
+    let shop = shop_with_terms(json!({"stock": 1})).await;
+    add_drop_of(&shop, "rerun", "prd_live", json!({"starts_at": "2026-11-23T13:50:00Z"})).await;
+    let rerun = "<a href=\"/drops/drp_rerun\">The next drop</a> opens";
+    shop.reserve("ada", "ord_1", "drp_live", 1).await;
+    let held = stranger(&shop).get(LINK).await.text;
+    assert!(held.contains("id=\"state-drp_live\"") && held.contains(rerun), "{held}");
+    shop.pay("ada", "ord_1").await;
+    assert!(stranger(&shop).get(LINK).await.text.contains("id=\"state-drp_rerun\""));
+    change_status(&shop, "drp_live", "end").await;
+    assert!(stranger(&shop).get(PAGE).await.text.contains(rerun));
+    change_status(&shop, "drp_rerun", "cancel").await;
+    assert!(!stranger(&shop).get(PAGE).await.text.contains(rerun));
+}
+
+#[tokio::test]
+async fn a_refusal_names_the_size_while_others_are_left() {
+    let shop = shop_with_terms(sizes()).await;
+    shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_live", "sku": "S", "quantity": 1})).await;
+    let mut ben = Browser::signed_in(&shop, "ben").await;
+    let refused = ben.submit_form(PAGE, "/drops/drp_live/buy", &[("sku", "S")]).await;
+    assert!(between(&refused, "role=\"alert\"", "</p>").contains("S is sold out. Choose another option"));
+}
+
+#[tokio::test]
+async fn only_what_the_limit_still_allows_is_offered() {
+    let shop = shop_with_terms(json!({"stock": 40, "per_customer_limit": 3})).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    shop.buy("ada", "ord_1", "drp_live", 1).await;
+    let page = ada.get(PAGE).await.text;
+    assert!(page.contains("<option>2</option>") && !page.contains("<option>3</option>"), "{page}");
+    shop.buy("ada", "ord_2", "drp_live", 2).await;
+    let page = ada.get(PAGE).await.text;
+    assert!(page.contains("reached the limit per customer") && !page.contains("formaction="), "{page}");
+}
+
+#[tokio::test]
+async fn an_access_code_keeps_the_choice_and_says_that_it_was_right() {
+    let mut terms = sizes();
+    terms["access_code"] = json!("LANTERN");
+    let shop = shop_with_terms(terms).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let locked = ada.get(PAGE).await.text;
+    assert!(locked.contains("name=\"code\"") && !locked.contains(">Reserve<"), "{locked}");
+    let unlock = "/drops/drp_live/unlock";
+    let wrong = ada.submit_form(PAGE, unlock, &[("code", "ANCHOR"), ("sku", "S")]).await.text;
+    assert!(wrong.contains("value=\"S\" required checked>") && !wrong.contains("You have access"), "{wrong}");
+    let right = ada.submit_form(PAGE, unlock, &[("code", "LANTERN"), ("sku", "S"), ("quantity", "2")]).await;
+    assert_eq!(right.location(), "/drops/drp_live?sku=S&quantity=2");
+    let page = ada.get(PAGE).await.text;
+    assert!(
+        page.contains("You have access") && page.contains(">Reserve<") && !page.contains("name=\"code\""),
+        "{page}"
+    );
+
+    let mut ben = Browser::signed_in(&shop, "ben").await;
+    let bought = ben.submit_form(PAGE, "/drops/drp_live/buy", &[("code", "LANTERN"), ("sku", "S")]).await;
+    assert!(bought.location().starts_with("/orders/"), "the code comes with any button of the form");
+}
+
+#[tokio::test]
+async fn the_creator_leads_and_the_shop_is_in_the_footer() {
+    let shop = sample_shop().await;
+    for url in [PAGE, "/drops/drp_live/express"] {
+        let page = stranger(&shop).get(url).await;
+        let header = between(&page, "<header", "</header>");
+        assert!(header.contains("href=\"/@mira\"") && !header.contains("Live Drops"), "{header}");
+        assert!(between(&page, "<footer", "</footer>").contains("<a href=\"/\"><bdi>Live Drops</bdi></a>"));
+    }
 }

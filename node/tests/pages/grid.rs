@@ -263,3 +263,15 @@ async fn the_page_grows_in_step_with_its_items_and_loads_their_pictures_lazily()
     }
     assert!(sizes[1] - sizes[0] < 450 * 700, "{sizes:?}");
 }
+
+#[tokio::test]
+async fn the_limit_of_a_product_is_shown_on_all_its_items() {
+    let tee = |sku| json!({"sku": sku, "stock": 5, "product_id": "prd_tee", "variant": sku, "product_limit": 1});
+    let shop = kiln(json!({"items": [{"sku": "mug", "stock": 1}, tee("M"), tee("L")]})).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let bar = add(&mut ada, "M").await;
+    assert!(bar.text.contains("Limit reached") && !bar.text.contains("barred"), "{}", bar.text);
+    let page = ada.get(PAGE).await;
+    assert_eq!([0, 1, 2].map(|index| pick(&page, index).contains("Limit reached")), [false, false, true]);
+    assert!(ada.get(&format!("{PAGE}?sku=L")).await.text.contains("reached the limit per customer"));
+}

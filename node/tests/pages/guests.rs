@@ -130,8 +130,8 @@ async fn a_known_address_needs_its_code_and_the_choice_survives() {
     let shop = shop_with_terms(json!({"stock": null, "items": items, "per_customer_limit": 3})).await;
     let (mut ada, choice) = (stranger(&shop), [("sku", "M"), ("quantity", "2")]);
     let asked = press(&mut ada, BUY, &[choice[0], choice[1], ADA]).await;
-    let checked = asked.text.split("<input ").find(|input| input.split('>').next().unwrap().contains(" checked"));
-    assert!(checked.is_some_and(|input| input.contains("value=\"M\"")) && asked.text.contains("<option selected>2<"));
+    let kept = asked.form(BUY);
+    assert!(choice.iter().all(|(name, value)| kept.contains(&(name.to_string(), value.to_string()))), "{kept:?}");
     assert!(!is_signed_in(&mut ada).await);
     let wrong = go_on(&mut ada, &asked, BUY, &[choice[0], choice[1], ("email_code", "12345")]).await;
     assert!(wrong.status == StatusCode::UNPROCESSABLE_ENTITY && wrong.text.contains("This code is incorrect"));

@@ -353,7 +353,8 @@ async fn a_past_drop_stays_when_its_creator_closes_the_account() {
     change_status(&shop, "drp_soon", "cancel").await;
     shop.call("ops", "DELETE /v1/admin/accounts/usr_mira", Value::Null).await;
     let page = Browser::new(&shop).get("/drops/drp_over").await;
-    assert!(page.status == StatusCode::OK && page.text.contains(">a former creator</a>"), "{}", page.text);
+    assert!(page.status == StatusCode::OK && page.text.contains("by a former creator"), "{}", page.text);
+    assert!(!page.text.contains("href=\"/creators/usr_mira"), "nothing links to the closed account");
 }
 
 #[tokio::test]

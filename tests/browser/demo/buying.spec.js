@@ -44,7 +44,7 @@ test("a new buyer buys", async ({ page, nora }) => {
 test("a sell-out appears in another window without a reload", async ({ page, nora, ben }) => {
   const drop = await createDrop(nora, { stock: 1 });
   await watchDrop(page, drop.id);
-  const soldOut = await recordAppearance(page, ".state.sold-out");
+  const soldOut = await recordAppearance(page, ".state.sold-out .pill");
   await placeOrder(ben, drop.id);
   await soldOut();
   await expect(page.getByRole("button", { name: "Join the waitlist" })).toBeVisible();

@@ -74,7 +74,7 @@ async function buy(page, audit, drop, soldOutDrop) {
 
   const purchase = page.locator("form.buy");
   await choose(purchase, LONG_SKU);
-  await purchase.locator(".in-stock button").click();
+  await page.locator(".in-stock button").click();
   await page.waitForURL("**/orders/*");
   const address = page.locator("form[action$='/address']");
   await expect(address).toBeVisible();

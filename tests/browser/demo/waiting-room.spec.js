@@ -20,7 +20,7 @@ const audit = async (page) =>
 async function confirm(page, email, drop) {
   await page.getByLabel("Code").fill(await mailedCode(nodes[0], email));
   await Promise.all([page.waitForResponse(isLiveStreamOf(drop.id)), button(page, "Continue").click()]);
-  await expect(standing(page).getByText("You're in the waiting room.")).toBeInViewport();
+  await expect(page.getByText("You're in the waiting room.").filter({ visible: true })).toBeInViewport();
 }
 
 test("a waiting room takes one stranger to the checkout and shows another their place", async ({
@@ -114,7 +114,7 @@ test("choices on a grid are made in place, and a phone that was locked still get
   await button(page, "Choose: Jug").click();
   await page.locator("#items").getByRole("button", { name: "Make first choice: Jug" }).click();
   await page.locator("#items").getByRole("button", { name: "Remove: Bowl" }).click();
-  await expect(standing(page).getByRole("listitem")).toHaveText(["1. Jug", "2. Vase"]);
+  await expect(standing(page).locator("li")).toHaveText(["1. Jug", "2. Vase"]);
   await expect(page.locator("#item-3"), "a press keeps the place in the grid").toBeInViewport();
   await capture(page, "room-grid-chosen");
   await page.locator("#cart summary").click();

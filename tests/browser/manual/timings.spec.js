@@ -34,7 +34,7 @@ test("first paint", async ({ newVisitor, nora, ada }) => {
 test("delay of a sell-out", async ({ page, nora, ben }) => {
   const drop = await createDrop(nora, { stock: 1 });
   await watchDrop(page, drop.id);
-  const soldOutAt = await recordAppearance(page, ".state.sold-out");
+  const soldOutAt = await recordAppearance(page, ".state.sold-out .pill");
   const orderedAt = Date.now();
   await placeOrder(ben, drop.id);
   console.log(`another window showed the sell-out ${(await soldOutAt()) - orderedAt} ms after the order was sent`);

@@ -22,11 +22,16 @@ export async function pagesByRole({ nora, ada }) {
   const cart = await placeOrder(ada, kiln.id, { sku: "piece-1", payment_method: undefined });
   await ada("PUT", `/v1/orders/${cart.id}/lines/piece-2`, { quantity: 1 });
   const draw = await createDrop(nora, { stock: 3, mode: "draw", draw_at: fromNow(HOUR_MS) });
+  const room = await createDrop(nora, { stock: 3, waiting_room: true, starts_at: fromNow(HOUR_MS / 4) });
+  const shuffled = await createDrop(nora, { stock: 1, waiting_room: true, starts_at: fromNow(HOUR_MS / 4) });
+  await ada("PUT", `/v1/drops/${shuffled.id}/entry`, {});
+  await nora("PATCH", `/v1/drops/${shuffled.id}`, { starts_at: fromNow(1_000) });
   const upcoming = await createDrop(nora, { stock: 3, starts_at: fromNow(24 * HOUR_MS) });
   const soldOut = await createDrop(nora, { stock: 1 });
   await placeOrder(ada, soldOut.id);
   const cancelled = await createDrop(nora, { stock: 1 });
   await nora("POST", `/v1/drops/${cancelled.id}/cancel`);
+  await expectDropStatus(nora, shuffled.id, "sold_out");
   await expectDropStatus(nora, soldOut.id, "sold_out");
   await expectDropStatus(nora, cancelled.id, "cancelled");
   const shipping = await createDrop(nora, { stock: 9, ships_to: SHIPS_TO });
@@ -55,6 +60,8 @@ export async function pagesByRole({ nora, ada }) {
       "/report",
       "/withdrawal",
       `/drops/${draw.id}/draw`,
+      `/drops/${room.id}/draw`,
+      `/drops/${shuffled.id}/draw`,
       `/drops/${live.id}/ledger`,
       `/drops/${live.id}/express`,
       `/drops/${kiln.id}`,
@@ -65,6 +72,7 @@ export async function pagesByRole({ nora, ada }) {
       "/",
       `/drops/${live.id}`,
       `/drops/${draw.id}`,
+      `/drops/${shuffled.id}/draw`,
       `/drops/${kiln.id}`,
       `/orders/${cart.id}`,
       "/orders",

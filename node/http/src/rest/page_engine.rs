@@ -7,9 +7,9 @@ use http::{Extensions, HeaderMap};
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::notifications::InboxQuery;
-use livedrop_domain::{AccountId, FatalError, View, accounts, follows, messaging, orders};
+use livedrop_domain::{AccountId, FatalError, View, accounts, follows, messaging, orders, pictures};
 use livedrop_pages::engine::{
-    Call, Engine, Participation, Pending, Reply, RoomEntry, SignedIn, UnpaidLine, UnpaidOrder,
+    Allowance, Call, Engine, Participation, Pending, Reply, RoomEntry, SignedIn, UnpaidLine, UnpaidOrder,
 };
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
@@ -156,6 +156,12 @@ impl Engine for PageEngine {
         self.state.is_active(livedrop_domain::Feature::WaitingRooms)
     }
 
+    fn picture_size(&self, picture_id: &str) -> Option<(u32, u32)> {
+        let id = picture_id.parse().ok()?;
+        let file = read_state(&*self.state.backend, |view| pictures::get(view, id)).ok()?.value?.file?;
+        Some((file.width, file.height))
+    }
+
     fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn> {
         Box::pin(async move { self.reply(call, self.account(call, checks_inbox).await) })
     }
@@ -190,10 +196,20 @@ fn read_participation(
     account: AccountId,
     room: Option<&FoundRoomEntry>,
 ) -> Result<Participation, FatalError> {
+    let units = match drop.per_customer_limit {
+        0 => None,
+        limit => Some(limit.saturating_sub(drops::units_of(view, drop.limit_drop_id(), account)?)),
+    };
+    let allowance = Allowance {
+        has_access: Some(orders::has_access(view, drop, account)?),
+        units,
+        items_at_limit: drops::items_at_limit(view, drop, account)?,
+    };
     if drop.phase == Phase::Scheduled {
         let follows = follows::edge(view, account, drop.creator_id)?.is_some();
         let channels = follows.then(|| messaging::channels(view, account)).transpose()?;
-        return Ok(Participation { channels: channels.as_ref().map(channels_shape), ..Participation::default() });
+        let channels = channels.as_ref().map(channels_shape);
+        return Ok(Participation { channels, allowance, ..Participation::default() });
     }
     // An entrant's place is known without counting the waitlist.
     let entry = match room.is_some_and(FoundRoomEntry::is_waiting) {
@@ -219,7 +235,7 @@ fn read_participation(
         is_paying: order.status == orders::Status::Paying,
         hold_expires_at: format::time(order.held_until()),
     });
-    Ok(Participation { unpaid_order, waiting, is_passed_over, is_room_settled, ..Participation::default() })
+    Ok(Participation { unpaid_order, waiting, is_passed_over, is_room_settled, allowance, ..Participation::default() })
 }
 
 fn newest_unpaid(view: &dyn View, drop: &Drop, account: AccountId) -> Result<Option<orders::Order>, FatalError> {

@@ -1,4 +1,4 @@
-//! The bar at the bottom of a drop with items: what the visitor holds, the result of their last press, and the fields by
+//! The part of the dock for a drop with items: what the visitor holds, the result of their last press, and the fields by
 //! which a stranger says who they are. Its form is also that of the grid's buttons.
 
 use std::collections::HashMap;
@@ -8,7 +8,7 @@ use askama::filters::HtmlSafe;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::items::ItemDetails;
 
-use super::panel::deadline;
+use super::dock::deadline;
 use super::purchase_form::hidden_fields;
 use super::room_choices::RoomChoices;
 use super::{Listing, Visitor, items};
@@ -30,9 +30,13 @@ pub struct CartBar<'a> {
     /// The page that the bar is on.
     page_url: String,
     feedback: &'a CartFeedback,
-    needs_access_code: bool,
     links_unpaid: bool,
     held: Option<Held>,
+    /// Whether the visitor can have no more of the drop, or of the product that the page shows.
+    is_at_limit: bool,
+    /// The indexes of the items outside of the cart whose product's limit is reached, and what the grid shows for them.
+    full_items: Vec<usize>,
+    full_html: String,
     choices: Option<RoomChoices>,
     /// The fields with which a buyer whose source holds its share joins the waitlist.
     waitlist: Option<Vec<(&'static str, String)>>,
@@ -78,7 +82,15 @@ struct LineControls<'a> {
     can_change: bool,
     /// Whether a buyer can have more than one at all.
     has_more: bool,
+    is_at_limit: bool,
 }
+
+#[derive(Template)]
+#[template(
+    ext = "html",
+    source = r#"<span class="mine full"><small>{{ crate::html::t("item-at-limit") }}</small></span>"#
+)]
+struct FullItem;
 
 impl<'a> CartBar<'a> {
     /// `shown`: the sku of the item whose view the bar is on; `None` on the grid.
@@ -96,16 +108,24 @@ impl<'a> CartBar<'a> {
         hidden.extend(cart.pending.clone().map(|pending| ("pending", pending)));
         hidden.extend(cart.pending_choice.clone().map(|sku| ("choose", sku)));
         hidden.extend(cart.code.as_ref().map(|_| ("email", cart.email.clone())));
-        // An item's view has these in its purchase form.
-        let identifies = shown.is_none() && context.offers_guests() && !visitor.is_creator && feedback.code.is_none();
+        hidden.extend(cart.email_error.as_ref().map(|_| (crate::email_typos::ASKED_EMAIL, cart.email.clone())));
+        hidden.extend(cart.code.iter().flat_map(|step| step.hidden.iter().cloned()));
+        // The purchase form has these, on an item's view and for an access code.
+        let has_form = shown.is_some() || feedback.code.is_some() || (listing.has_code() && account.is_none());
+        let identifies = !has_form && context.offers_guests() && !visitor.is_creator;
+        let held = visitor.unpaid_order.as_ref().map(|order| Held::new(context, listing, visitor, order));
+        let is_held = |index: &usize| held.iter().flat_map(|held| &held.lines).any(|line| line.index == *index);
+        let full_items = visitor.allowance.items_at_limit.iter().copied().filter(|index| !is_held(index)).collect();
         let is_unconfirmed = account.is_some_and(|account| account.email_verified_at.is_none());
         CartBar {
             url: Action::Cart.url(&drop.id),
             page_url: Choice { sku: shown.map(str::to_owned), quantity: None }.url(&drop.id),
             feedback: cart,
-            needs_access_code: feedback.needs_access_code,
             links_unpaid: feedback.links_unpaid,
-            held: visitor.unpaid_order.as_ref().map(|order| Held::new(context, listing, order)),
+            held,
+            is_at_limit: visitor.is_at_limit(shown.and_then(|sku| listing.shown_item(sku))),
+            full_items,
+            full_html: render(&FullItem),
             choices: visitor.pending_entry().map(|entry| RoomChoices::new(listing, entry)),
             waitlist,
             wait_url: Action::Wait.url(&drop.id),
@@ -120,12 +140,13 @@ impl<'a> CartBar<'a> {
     /// The HTML of the visitor's lines or choices, by the indexes of their items.
     pub fn controls(&self) -> impl Iterator<Item = (usize, &str)> {
         let lines = self.held.iter().flat_map(|held| &held.lines).map(|line| (line.index, line.controls.as_str()));
-        lines.chain(self.choices.iter().flat_map(RoomChoices::controls))
+        let full = self.full_items.iter().map(|index| (*index, self.full_html.as_str()));
+        lines.chain(full).chain(self.choices.iter().flat_map(RoomChoices::controls))
     }
 }
 
 impl Held {
-    fn new(context: &RequestContext, listing: &Listing, order: &UnpaidOrder) -> Self {
+    fn new(context: &RequestContext, listing: &Listing, visitor: &Visitor, order: &UnpaidOrder) -> Self {
         let drop = &listing.drop;
         let by_sku: HashMap<&str, (usize, &ItemDetails)> =
             listing.items.iter().enumerate().map(|(index, item)| (item.sku.as_str(), (index, item))).collect();
@@ -143,6 +164,7 @@ impl Held {
                 has_more: drop.items.get(index).is_some_and(|counts| counts.stock > 1)
                     && drop.per_customer_limit != 1
                     && item.product_limit != Some(1),
+                is_at_limit: visitor.is_at_limit(Some(index)),
             });
             Some(HeldLine {
                 index,

@@ -10,6 +10,7 @@ use super::items::{self, Availability};
 use crate::drop_view::{price_range, render};
 use crate::error_page::PageError;
 use crate::format;
+use crate::gallery::Shape;
 use crate::request_context::RequestContext;
 
 pub struct ItemView {
@@ -18,6 +19,9 @@ pub struct ItemView {
     /// The drop as if it sold only this product.
     pub drop: Drop,
     pub sku: String,
+    /// The index of that item in the whole drop.
+    pub index: usize,
+    pub shape: Shape,
     pub price: String,
     /// The item's place in the grid; absent if the drop has nothing else to show.
     pub grid_url: Option<String>,
@@ -64,6 +68,8 @@ impl ItemView {
         Ok(Some(ItemView {
             drop: narrow(listing, &product, &indexes),
             sku: item.sku.clone(),
+            index,
+            shape: Shape::of(context, &product),
             price: price_range(indexes.iter().map(|index| &listing.items[*index].price)),
             grid_url: (!has_one_tile).then(|| format!("/drops/{}{}", listing.drop.id, listing.anchor(index))),
             product,

@@ -9,7 +9,9 @@ use livedrop_proto::rest::operations as op;
 
 use super::{grid, items};
 use crate::error_page::PageError;
+use crate::gallery::Shape;
 use crate::links::Links;
+use crate::masthead::Masthead;
 use crate::request_context::RequestContext;
 use crate::t;
 
@@ -26,23 +28,36 @@ pub struct Listing {
     pub creator: Option<Creator>,
     /// The id of a drop in which some can buy the same product already, and who they are.
     pub early_access: Option<(String, DropAccess)>,
+    /// For a drop that is sold out or over: another one of its product, which is on sale or still to open.
+    pub rerun: Option<Rerun>,
+    /// Of the product's first photo.
+    pub shape: Shape,
     /// The readable links of the drop and its creator.
     pub path: String,
     pub creator_path: String,
 }
 
+pub struct Rerun {
+    pub id: String,
+    /// Absent once it has opened.
+    pub opens_at: Option<String>,
+}
+
 impl Listing {
     pub async fn load(context: &RequestContext, drop: Drop) -> Result<Self, PageError> {
-        let (product, creator, early_access, links) = tokio::join!(
+        let (product, creator, early_access, rerun, links) = tokio::join!(
             read_product(context, &drop),
             context.api().get_optional(op::ReadCreator::new(&drop.creator_id)),
             find_early_access(context, &drop),
+            find_rerun(context, &drop),
             Links::load(context, [drop.id.as_str(), drop.creator_id.as_str()]),
         );
         let (path, creator_path) = (links.path(&drop.id), links.path(&drop.creator_id));
         let items = items::details(&drop);
         let tiles = grid::tiles(&items);
-        Ok(Listing { drop, product: product?, items, tiles, creator: creator?, early_access, path, creator_path })
+        let product = product?;
+        let shape = Shape::of(context, &product);
+        Ok(Listing { drop, product, items, tiles, creator: creator?, early_access, rerun, shape, path, creator_path })
     }
 
     pub fn has_items(&self) -> bool {
@@ -58,6 +73,15 @@ impl Listing {
     pub fn anchor(&self, index: usize) -> String {
         let tile = self.tiles.iter().find(|tile| tile.contains(&index));
         tile.map(|tile| format!("#item-{}", tile[0])).unwrap_or_default()
+    }
+
+    pub fn masthead(&self) -> Option<Masthead<'_>> {
+        Some(Masthead { creator: self.creator.as_ref()?, url: &self.creator_path })
+    }
+
+    /// Whether some have to enter an access code.
+    pub fn has_code(&self) -> bool {
+        self.drop.access.as_ref().is_some_and(|access| access.code)
     }
 
     pub fn creator_name(&self) -> &str {
@@ -85,4 +109,18 @@ async fn find_early_access(context: &RequestContext, drop: &Drop) -> Option<(Str
     let list = op::ListDrops::new().with_query(live).with_extra_query(OfProduct::new(&drop.product.id));
     let others = context.api().get(list).await.ok()?.items.into_iter();
     others.filter(|other| other.status == DropStatus::Live).find_map(|other| Some((other.id, other.access?)))
+}
+
+/// The main sale after an early access has a link of its own.
+async fn find_rerun(context: &RequestContext, drop: &Drop) -> Option<Rerun> {
+    if !matches!(drop.status, DropStatus::SoldOut | DropStatus::Ended | DropStatus::Cancelled) {
+        return None;
+    }
+    let list = op::ListDrops::new().with_query(ListDrops::default()).with_extra_query(OfProduct::new(&drop.product.id));
+    let others = context.api().get(list).await.ok()?.items.into_iter();
+    let next = others
+        .filter(|other| matches!(other.status, DropStatus::Upcoming | DropStatus::Live) && other.access.is_none())
+        .filter(|other| other.id != drop.id && Some(&other.id) != drop.main_drop_id.as_ref())
+        .min_by_key(|other| crate::format::parse_time(&other.starts_at))?;
+    Some(Rerun { id: next.id, opens_at: (next.status == DropStatus::Upcoming).then_some(next.starts_at) })
 }

@@ -4,12 +4,15 @@
 //! ```text
 //!  Listing (public reads) ──language, time──► PublicPart ──► SharedDrop (cached) ──┐
 //!                                                                                  ├──► the page
-//!  Visitor (their own read), Feedback ──────► Panel, CartBar ──────────────────────┘
+//!  Visitor (their own read), Feedback ──────► Panel, Dock, CartBar ────────────────┘
 //! ```
 //!
 //! A drop with item details or a cart shows a `Grid`, or the `ItemView` that the link names.
 
+mod buttons;
 mod cart_bar;
+mod code_form;
+mod dock;
 mod grid;
 mod item_view;
 mod items;

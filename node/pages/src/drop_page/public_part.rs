@@ -3,9 +3,7 @@
 use askama::Template;
 use askama::filters::Safe;
 use jiff::Timestamp;
-use livedrop_proto::rest::drops::DropAccess;
 use livedrop_proto::rest::models::Product;
-use livedrop_texts::Value;
 
 use super::{ItemView, Listing};
 use crate::branding::Branding;
@@ -30,9 +28,9 @@ pub struct PublicPart {
     pub title: Safe<String>,
     pub preview: Safe<String>,
     pub gallery: Safe<String>,
-    /// Status, name, price and stock, above the purchase form.
+    /// Name, price and stock, above the purchase form.
     pub summary: Safe<String>,
-    /// Early access and how the draw goes, below the form.
+    /// How the waiting room or the draw goes, below the form.
     pub conditions: Safe<String>,
     /// The description and the facts.
     pub details: Safe<String>,
@@ -44,23 +42,18 @@ pub struct PublicPart {
 #[derive(Template)]
 #[template(path = "drop/summary.html")]
 struct Summary<'a> {
-    listing: &'a Listing,
     drop: &'a DropView,
     name: &'a str,
     /// The view of one of several products, which has its own price and a way back.
     part: Option<&'a ItemView>,
     /// Shipping and tax in one line; empty without them.
     terms: String,
-    /// Who may buy, if not everybody.
-    access: Option<HtmlText>,
 }
 
 #[derive(Template)]
 #[template(path = "drop/conditions.html")]
 struct Conditions<'a> {
-    listing: &'a Listing,
     drop: &'a DropView,
-    early_access: Option<HtmlText>,
 }
 
 #[derive(Template)]
@@ -94,18 +87,9 @@ impl PublicPart {
         let is_grid = listing.has_items() && item.is_none();
         let is_one_of_several = listing.items.iter().any(|item| item.product_id == product.id)
             && listing.items.iter().any(|item| item.product_id != product.id);
-        let access = drop.access.as_ref().filter(|_| view.is_open());
-        let access = access.map(|access| who_may_buy("drop-only-for", listing, access));
-        let summary =
-            Summary { listing, drop: &view, name: shown.name(), part, terms: sale_terms::summary(drop, now), access };
-        let conditions = Conditions {
-            listing,
-            drop: &view,
-            early_access: listing
-                .early_access
-                .as_ref()
-                .map(|(id, access)| who_may_buy("drop-early-access", listing, access).with("drop", id)),
-        };
+        let summary = Summary { drop: &view, name: shown.name(), part, terms: sale_terms::summary(drop, now) };
+        let conditions = Conditions { drop: &view };
+        let gallery = Gallery::new(ProductImage::of(product), item.map_or(listing.shape, |item| item.shape));
         let quantity = match drop.per_customer_limit {
             0 => t("drop-quantity-no-limit"),
             limit => t("drop-quantity-limit").with("limit", limit.to_string()),
@@ -139,7 +123,7 @@ impl PublicPart {
         PublicPart {
             title: Safe(title.to_string()),
             preview: preview.at(path.as_deref().unwrap_or(&listing.path)).html(),
-            gallery: Safe(if is_grid { String::new() } else { Gallery::new(ProductImage::of(product)).to_string() }),
+            gallery: Safe(if is_grid { String::new() } else { gallery.to_string() }),
             summary: Safe(render(&summary)),
             conditions: Safe(render(&conditions)),
             details: Safe(render(&details)),
@@ -153,18 +137,6 @@ impl PublicPart {
         let parts = [&self.title, &self.preview, &self.gallery, &self.summary, &self.conditions, &self.details];
         parts.iter().map(|html| html.0.capacity()).sum()
     }
-}
-
-fn who_may_buy(sentence: &'static str, listing: &Listing, access: &DropAccess) -> HtmlText {
-    let who = match (&access.followers_since, access.code) {
-        (None, _) => "code",
-        (Some(_), false) => "followers",
-        (Some(_), true) => "both",
-    };
-    let since = access.followers_since.as_deref();
-    let since = since.map(|at| format!("<time data-local datetime=\"{at}\">{}</time>", format::date(at)));
-    let sentence = t(sentence).with("who", who).with("creator", listing.creator_name());
-    sentence.with("since", Value::Html(since.unwrap_or_default()))
 }
 
 fn reload_after_s(drop: &DropView, now: Timestamp) -> Option<i64> {

@@ -7,8 +7,8 @@ use livedrop_proto::rest::Money;
 use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStatus};
 use livedrop_proto::rest::models::Drop;
 
+use super::dock::deadline_at;
 use super::items;
-use super::panel::deadline_at;
 use crate::engine::{RoomEntry, RoomOutcome};
 use crate::format;
 use crate::html::{HtmlText, t};

@@ -1,12 +1,18 @@
 //! What one account has to do with a drop.
 
+use jiff::Timestamp;
 use livedrop_proto::rest::messaging::Channels;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::waitlist::WaitlistPlace;
 
 use super::RoomStanding;
-use crate::engine::{Entry, Participation, RoomEntry, RoomOutcome, UnpaidOrder};
+use crate::engine::{Allowance, Entry, Participation, RoomEntry, RoomOutcome, UnpaidOrder};
+use crate::format;
 use crate::request_context::RequestContext;
+
+/// A waiter's page asks for news after this many seconds for each place in line, so a long waitlist causes few requests.
+const REFRESH_PER_PLACE_S: i64 = 3;
+const REFRESH_MAX_S: i64 = 600;
 
 /// The default is a stranger. It is read from this node: the min-index cookie covers the visitor's own changes.
 #[derive(Default)]
@@ -20,6 +26,7 @@ pub struct Visitor {
     is_room_settled: bool,
     /// For a follower before the opening: the id of the text that says how they will be notified.
     pub notified_by: Option<&'static str>,
+    pub allowance: Allowance,
 }
 
 impl Visitor {
@@ -30,11 +37,35 @@ impl Visitor {
             return Visitor { is_creator: true, ..Visitor::default() };
         }
         let participation = context.api().read_participation(&drop.id).await.unwrap_or_default();
-        let Participation { unpaid_order, waiting, is_passed_over, room, is_room_settled, entry, channels } =
+        let Participation { unpaid_order, waiting, is_passed_over, room, is_room_settled, entry, channels, allowance } =
             participation;
         let gets_mail = context.sends_mail() && account.email_verified_at.is_some();
         let notified_by = channels.map(|channels| notified_by(&channels, gets_mail));
-        Visitor { is_creator: false, unpaid_order, waiting, is_passed_over, entry, room, is_room_settled, notified_by }
+        Visitor {
+            is_creator: false,
+            unpaid_order,
+            waiting,
+            is_passed_over,
+            entry,
+            room,
+            is_room_settled,
+            notified_by,
+            allowance,
+        }
+    }
+
+    /// Whether the visitor has all that the drop allows, or all of the product of the item at this index.
+    pub fn is_at_limit(&self, item: Option<usize>) -> bool {
+        self.allowance.units == Some(0) || item.is_some_and(|item| self.allowance.items_at_limit.contains(&item))
+    }
+
+    /// When a hold or a place on the waitlist may have changed. The live updates are everybody's, and tell of neither.
+    pub fn refresh_after_s(&self, now: Timestamp) -> Option<i64> {
+        let waiting = self.waiting.as_ref().filter(|place| place.order_id.is_none());
+        let moved = waiting.map(|place| place.position.map_or(REFRESH_MAX_S, |at| REFRESH_PER_PLACE_S * i64::from(at)));
+        let expires_at = self.unpaid_order.as_ref().and_then(|order| format::parse_time(&order.hold_expires_at));
+        let expired = expires_at.map(|at| at.as_second() - now.as_second() + 1);
+        moved.into_iter().chain(expired).min().map(|seconds| seconds.clamp(REFRESH_PER_PLACE_S, REFRESH_MAX_S))
     }
 
     /// Whether the visitor is on the waitlist or in the waiting room, or has an open offer.

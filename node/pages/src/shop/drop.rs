@@ -9,18 +9,22 @@ use crate::drop_page::{CartBar, ItemView, Listing, Panel, PublicPart, RELOAD_MIN
 use crate::drop_view::awaits_room;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
+use crate::masthead::Masthead;
 use crate::request_context::RequestContext;
 use crate::t;
+
+/// A waiter's page may stay open for days, so without JavaScript it reloads rarely.
+const WAITER_RELOAD_MIN_S: i64 = 60;
 
 #[derive(Template)]
 #[template(path = "shop/drop.html")]
 struct DropPage<'a> {
     frame: Frame,
-    drop_id: &'a str,
+    masthead: Option<Masthead<'a>>,
     public: &'a PublicPart,
     panel: Panel<'a>,
-    /// For a drop with item details or a cart.
-    cart: Option<CartBar<'a>>,
+    /// Whether the drop has item details or a cart.
+    has_items: bool,
     /// HTML; absent on the view of one item.
     grid: Option<String>,
     /// The way from an item's view back to the grid, and the drop's name.
@@ -30,9 +34,6 @@ struct DropPage<'a> {
     has_room: bool,
     /// The content of the `refresh` that a browser without JavaScript gets.
     refresh: Option<String>,
-    feedback: &'a Feedback,
-    /// Screen readers interrupt for an `alert`.
-    notice_role: &'static str,
 }
 
 /// The window that `embed.js` opens: the purchase form alone, which the embed fills in and sends.
@@ -40,6 +41,7 @@ struct DropPage<'a> {
 #[template(path = "shop/express.html")]
 struct ExpressPage<'a> {
     frame: Frame,
+    masthead: Option<Masthead<'a>>,
     public: &'a PublicPart,
     panel: Panel<'a>,
     /// The origins that may do so, separated by spaces.
@@ -92,17 +94,15 @@ pub async fn render(
     let cart = listing.has_items().then(|| CartBar::new(context, listing, visitor, feedback, shown));
     let page = DropPage {
         frame: context.frame(),
-        drop_id: &listing.drop.id,
+        masthead: listing.masthead(),
         public: public.as_ref().unwrap_or(&shared.public),
-        panel: Panel::new(context, listing, item, visitor, feedback),
+        panel: Panel::new(context, listing, item, visitor, feedback, cart.as_ref()),
         grid: cart.as_ref().filter(|_| item.is_none()).map(|cart| shared.grid_html(cart)),
-        cart,
+        has_items: listing.has_items(),
         back: item.and_then(|item| Some((item.grid_url.as_deref()?, listing.drop.name()))),
         shows_own_items: visitor.is_creator && listing.has_items(),
         has_room: listing.drop.waiting_room.is_some(),
         refresh: refresh(context, shared, visitor),
-        feedback,
-        notice_role: if status == StatusCode::OK { "status" } else { "alert" },
     };
     Page::render_with_status(status, &page)
 }
@@ -111,7 +111,9 @@ pub async fn render(
 fn refresh(context: &RequestContext, shared: &SharedDrop, visitor: &Visitor) -> Option<String> {
     let drop = &shared.listing.drop;
     let awaits_result = visitor.room_standing(drop).awaits_result();
-    let seconds = shared.public.reload_after_s.or(awaits_result.then_some(RELOAD_MIN_S))?;
+    let in_line = visitor.waiting.as_ref().and(visitor.refresh_after_s(context.now()));
+    let in_line = in_line.map(|seconds| seconds.max(WAITER_RELOAD_MIN_S));
+    let seconds = shared.public.reload_after_s.or(awaits_result.then_some(RELOAD_MIN_S)).or(in_line)?;
     match awaits_result {
         true => Some(format!("{seconds}; url=/drops/{}", drop.id)),
         false => (!context.is_form()).then(|| seconds.to_string()),
@@ -130,8 +132,9 @@ pub async fn express(context: RequestContext, Path(id): Path<String>) -> Result<
     let sites = listing.creator.as_ref().filter(|_| visitor.unpaid_order.is_none());
     Page::render(&ExpressPage {
         frame: context.frame(),
+        masthead: listing.masthead(),
         public,
-        panel: Panel::new(&context, listing, None, &visitor, &feedback),
+        panel: Panel::new(&context, listing, None, &visitor, &feedback, None),
         sites: sites.map(|creator| creator.sites.join(" ")).unwrap_or_default(),
     })
 }

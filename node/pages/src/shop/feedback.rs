@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// The outcome of a form. The default is a page that was only opened.
 #[derive(Default)]
 pub struct Feedback {
-    /// Plain text, shown above the form.
+    /// Plain text, shown in the dock.
     pub notice: Option<String>,
     pub choice: Choice,
     /// The email address as it was typed.
@@ -18,6 +18,8 @@ pub struct Feedback {
     pub sold_out: Option<LatePress>,
     /// Whether the drop's early access code is missing or wrong.
     pub needs_access_code: bool,
+    /// That code as it was typed, while the email address is asked for.
+    pub access_code: String,
     /// Whether to offer a link that confirms the visitor's email address.
     pub needs_confirmation: bool,
     /// What was refused because the visitor's source holds its share. The waitlist takes them for it.
@@ -32,6 +34,8 @@ pub struct Feedback {
 pub struct CartFeedback {
     /// Plain text.
     pub notice: Option<String>,
+    /// Whether the press was accepted, so that the notice is no error.
+    pub is_accepted: bool,
     /// Where to wait for an item that others have.
     pub waitlist_url: Option<String>,
     pub email: String,

@@ -12,9 +12,12 @@ use super::follow_button::FollowButton;
 use crate::drop_page::load_drop;
 use crate::error_page::PageError;
 use crate::format;
+use crate::gallery::{Gallery, Shape};
 use crate::layout::{Frame, Page};
 use crate::link_preview::LinkPreview;
 use crate::links::Links;
+use crate::masthead::Masthead;
+use crate::product_image::ProductImage;
 use crate::request_context::RequestContext;
 
 #[derive(Template)]
@@ -29,6 +32,17 @@ struct ProductPage {
     /// The id of the latest drop that has ended.
     last_drop: Option<String>,
     follow: FollowButton,
+    shape: Shape,
+}
+
+impl ProductPage {
+    fn masthead(&self) -> Masthead<'_> {
+        Masthead { creator: &self.creator, url: &self.creator_url }
+    }
+
+    fn gallery(&self) -> Gallery<'_> {
+        Gallery::new(ProductImage::of(&self.product), self.shape)
+    }
 }
 
 /// A link with the product's id leads to its current or next drop, else to the last one.
@@ -80,6 +94,7 @@ async fn render(
         preview: preview.at(&links.path(&product.id)),
         price: format::money(&product.price),
         creator_url: links.path(&creator.id),
+        shape: Shape::of(context, &product),
         product,
         creator,
         last_drop,

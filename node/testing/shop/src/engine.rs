@@ -68,6 +68,10 @@ impl Engine for FaultyEngine {
         self.call("GET /v1/me/orders".into(), String::new(), self.engine.read_participation(call, drop_id))
     }
 
+    fn picture_size(&self, picture_id: &str) -> Option<(u32, u32)> {
+        self.engine.picture_size(picture_id)
+    }
+
     fn is_room_settled(&self, drop_id: &str) -> bool {
         self.engine.is_room_settled(drop_id)
     }

@@ -29,6 +29,7 @@ layout-copied = Copied.
 dialog-close = Close
 error-try-again = Try again
 error-to-shop = Continue shopping
+error-other-account = Ordered with another email address? Sign in with that one
 error-reload = Reload this page to send it again.
 error-cluster-status = In a terminal, <code data-copy>livedropctl status</code> asks all nodes.
 error-request-id = If you contact us, please include this request id: <code data-copy>{ $id }</code>
@@ -172,7 +173,6 @@ drop-tells-by-push-and-mail = We'll notify you <span data-alerts="on" hidden>on 
 drop-will-follow = You'll follow <bdi>{ $creator }</bdi>.
 drop-unfollow = Unfollow <bdi>{ $creator }</bdi>
 drop-calendar = Add to calendar
-drop-have-code = I have an access code
 drop-code = Access code
 drop-unlock = Unlock
 drop-only-for =
@@ -431,7 +431,6 @@ card-not-on-sale = Not on sale
 search-filters = Filter and sort
 search-clear = Clear filters
 search-remove-filter = Remove filter:
-product-by-creator = by <a href="{ $url }" dir="auto">{ $creator }</a>
 product-follow-creator = Follow <bdi>{ $creator }</bdi> to be notified of new drops.
 product-draft = This product is a draft. Buyers can't see it.
 product-drop-ended = The drop has ended

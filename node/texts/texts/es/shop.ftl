@@ -30,6 +30,7 @@ layout-copied = Copiado.
 dialog-close = Cerrar
 error-try-again = Reintentar
 error-to-shop = Seguir comprando
+error-other-account = ¿Hiciste el pedido con otro correo? Inicia sesión con él
 error-reload = Vuelve a cargar esta página para enviarlo de nuevo.
 error-cluster-status = En un terminal, <code data-copy>livedropctl status</code> pregunta a todos los servidores.
 error-request-id = Si nos escribes, incluye este número de solicitud: <code data-copy>{ $id }</code>
@@ -198,7 +199,6 @@ drop-tells-by-push-and-mail = Cuando empiece, te avisaremos <span data-alerts="o
 drop-will-follow = Seguirás a <bdi>{ $creator }</bdi>.
 drop-unfollow = Dejar de seguir a <bdi>{ $creator }</bdi>
 drop-calendar = Añadir al calendario
-drop-have-code = Tengo un código de acceso
 drop-code = Código de acceso
 drop-unlock = Acceder
 drop-only-for =
@@ -476,7 +476,6 @@ card-not-on-sale = No está a la venta
 search-filters = Filtrar y ordenar
 search-clear = Borrar filtros
 search-remove-filter = Quitar filtro:
-product-by-creator = de <a href="{ $url }" dir="auto">{ $creator }</a>
 product-follow-creator = Sigue a <bdi>{ $creator }</bdi> para enterarte de sus nuevos drops.
 product-draft = Este producto es un borrador. Los compradores no pueden verlo.
 product-drop-ended = El drop ha terminado

@@ -78,7 +78,7 @@ pub use messages::{
 };
 pub use options::{DropOptions, MESSAGE_MAX, OFFER_MS_RANGE, OptionRule};
 pub use pickup::{PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
-pub use product_limit::product_units_of;
+pub use product_limit::{items_at_limit, product_units_of};
 pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
 pub use room::{ROOM_MS, ShareRule, Shares};

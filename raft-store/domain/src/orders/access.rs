@@ -48,25 +48,23 @@ fn check(view: &dyn View, drop: &Drop, account: AccountId, is_free: bool) -> Res
     if (is_free || drop.draw.is_some()) && accounts::is_unconfirmed_guest(view, account)? {
         return Ok(Err(AccessError::EmailNotVerified));
     }
-    let Some(terms) = &drop.terms else { return Ok(Ok(None)) };
     let email = if drop.needs_verified_email() { accounts::confirmed_email(view, account)? } else { None };
     if drop.needs_verified_email() && email.is_none() {
         return Ok(Err(AccessError::EmailNotVerified));
     }
-    if !drop.is_early_access() {
-        return Ok(Ok(email));
-    }
+    Ok(if has_access(view, drop, account)? { Ok(email) } else { Err(AccessError::AccessNeeded) })
+}
+
+/// Whether the drop is for everybody, or the account has given its code or follows its creator for long enough.
+pub fn has_access(view: &dyn View, drop: &Drop, account: AccountId) -> Result<bool, FatalError> {
+    let Some(terms) = drop.terms.as_ref().filter(|_| drop.is_early_access()) else { return Ok(true) };
     if let Some(code) = terms.code
         && has_unlocked(view, drop.id, account, code)?
     {
-        return Ok(Ok(email));
+        return Ok(true);
     }
-    if let Some(since) = terms.followers_since
-        && follows::edge(view, account, drop.creator_id)?.is_some_and(|edge| edge.at <= since)
-    {
-        return Ok(Ok(email));
-    }
-    Ok(Err(AccessError::AccessNeeded))
+    let Some(since) = terms.followers_since else { return Ok(false) };
+    Ok(follows::edge(view, account, drop.creator_id)?.is_some_and(|edge| edge.at <= since))
 }
 
 /// Whether an account has given this code. One that the creator has replaced, say because it leaked, opens nothing.

@@ -38,6 +38,7 @@ mod transitions;
 mod types;
 mod unpaid;
 
+pub use access::has_access;
 pub(crate) use access::{AccessError, check_access};
 pub use conduct::{DECLINES_PER_HOUR, had_recent_decline, wait_after_declines};
 pub(crate) use conduct::{

@@ -52,7 +52,7 @@ pub async fn carry_out(context: &RequestContext, press: &Press) -> Result<Page, 
     if notice.is_none() && !context.wants_fragment() {
         return Ok(Page::redirect(&press.page_url()));
     }
-    let cart = CartFeedback { notice, ..CartFeedback::default() };
+    let cart = CartFeedback { notice, is_accepted: true, ..CartFeedback::default() };
     respond(context, &press.drop_id, StatusCode::OK, feedback(press.shown.clone(), cart)).await
 }
 
@@ -178,7 +178,7 @@ pub async fn ask(context: &RequestContext, press: &Press, prompt: Prompt) -> Res
     let mut cart = CartFeedback { email, pending, pending_choice, ..CartFeedback::default() };
     if awaits_code {
         let sign_in_url = Intent::Drop(press.clone()).sign_in_url(context);
-        cart.code = Some(CodeStep { action: Action::Cart, error, hidden: Vec::new(), sign_in_url });
+        cart.code = Some(CodeStep { action: Action::Cart, error, hidden: press.access_code_field(), sign_in_url });
     } else if context.account().is_some() {
         cart.notice = error;
     } else {

@@ -9,13 +9,13 @@ use super::drop::Press;
 use super::identify::{Prompt, send_code};
 use super::intent::Intent;
 use super::room;
-use crate::drop_page::{PLACE_MAX, SharedDrop, Visitor};
+use crate::drop_page::{Listing, PLACE_MAX, SharedDrop, Visitor, item_label};
 use crate::error_page::PageError;
 use crate::layout::Page;
 use crate::request_context::RequestContext;
 use crate::shop::drop::render;
 use crate::shop::feedback::{Action, Choice, CodeStep, Feedback, LatePress};
-use crate::t;
+use crate::{t, text};
 
 /// The problems that are shown on the drop's page. Others get the error page.
 const ABOUT_THE_DROP: [&str; 19] = [
@@ -44,16 +44,16 @@ const ABOUT_THE_DROP: [&str; 19] = [
 pub async fn render_prompt(context: &RequestContext, press: &Press, prompt: Prompt) -> Result<Page, PageError> {
     let status = prompt.status();
     let Prompt { email, awaits_code, error } = prompt;
-    let is_unlocking = press.action == Action::Unlock;
     let mut feedback = Feedback { choice: press.choice.clone(), email, ..Feedback::default() };
     if awaits_code {
-        let hidden = if is_unlocking { vec![("code", press.access_code.clone())] } else { Vec::new() };
+        let hidden = press.access_code_field();
         let sign_in_url = Intent::Drop(press.clone()).sign_in_url(context);
         feedback.code = Some(CodeStep { action: press.action, error, hidden, sign_in_url });
-    } else if context.account().is_some() || is_unlocking {
-        (feedback.notice, feedback.needs_access_code) = (error, is_unlocking);
+    } else if context.account().is_some() {
+        feedback.notice = error;
     } else {
         feedback.email_error = error;
+        feedback.access_code.clone_from(&press.access_code);
     }
     let shared = SharedDrop::get(context, &press.drop_id).await?;
     render(context, &shared, &Visitor::load(context, &shared.listing.drop).await, status, &feedback).await
@@ -101,10 +101,22 @@ pub async fn render_refusal(context: &RequestContext, press: &Press, error: Page
             }
             // The back button has led to a form that was too late, and its key keeps that outcome.
             1.. if !press.is_personal => feedback.notice = Some(t("guest-available-again").to_owned()),
-            _ => feedback.sold_out = Some(LatePress { key: press.key.clone(), choice: press.choice.clone() }),
+            _ => {
+                feedback.notice = only_this_is_gone(&shared.listing, &press.choice).or(feedback.notice);
+                feedback.sold_out = Some(LatePress { key: press.key.clone(), choice: press.choice.clone() });
+            }
         }
     }
     render(context, &shared, &visitor, status, &feedback).await
+}
+
+/// Names what was chosen, if other options are still on sale.
+fn only_this_is_gone(listing: &Listing, choice: &Choice) -> Option<String> {
+    let sku = choice.sku.as_deref()?;
+    let has_others = listing.drop.items.iter().any(|item| item.sku != sku && item.available > 0);
+    let name = listing.items.iter().find(|item| item.sku == sku).map_or_else(|| sku.to_owned(), item_label);
+    (has_others && listing.drop.status == DropStatus::Live)
+        .then(|| text("drop-size-gone").with("item", name).to_string())
 }
 
 /// Adds what the visitor can do about a share or about too many unpaid orders.
