@@ -115,7 +115,10 @@ impl Cluster {
             if step.done {
                 return Ok(());
             }
-            progress.say(&step.text).await;
+            // The other changes are short, and a replacement repeats these steps.
+            if matches!(change, Change::CatchUp(_)) {
+                progress.say(&step.text).await;
+            }
         }
         Err(broken(Status::unavailable("the node has stopped")))
     }
