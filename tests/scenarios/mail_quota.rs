@@ -154,7 +154,7 @@ async fn wait_delivered(mailbox: Mailbox<'_>, orders: &[String]) -> Result<()> {
         let messages = mailbox()?;
         let receipts: Vec<String> = messages.iter().filter_map(mail::order_of).collect();
         let missing = orders.iter().filter(|order| !receipts.contains(order)).count();
-        let codes = messages.iter().filter(|message| message.text.contains("/code?")).count();
+        let codes = messages.iter().filter(|message| message.text.contains("Enter this code")).count();
         ensure!(missing == 0 && codes >= BUYERS, "{missing} receipts are missing, and {codes} codes have arrived");
         Ok(())
     })

@@ -59,6 +59,8 @@ struct ErrorPage {
     refresh_s: Option<u32>,
     /// Where to sign in before the reload.
     sign_in: Option<&'static str>,
+    /// Where to sign in with another account, which may see the page.
+    other_account: Option<String>,
     /// Whether the page is one for operators, who can ask the cluster otherwise.
     is_for_operators: bool,
     request_id: Option<String>,
@@ -165,7 +167,8 @@ impl PageError {
             }
             let again = if is_long_ago { "again=yes&" } else { "" };
             let next = format::percent_encode(context.address());
-            return Page::redirect(&format!("/sign-in?{again}next={next}")).into_response();
+            let page = if !is_long_ago && may_be_guest(context) { "/code" } else { "/sign-in" };
+            return Page::redirect(&format!("{page}?{again}next={next}")).into_response();
         }
         if let PageError::Internal(why) = &self {
             // Not the address, which has a secret when it is that of a mailed link.
@@ -192,6 +195,7 @@ impl PageError {
             reload: is_busy && context.is_form() && self.code() != Some(code::OUTCOME_UNKNOWN),
             refresh_s: order_title.map(|_| ORDER_RELOAD_S),
             sign_in: None,
+            other_account: other_account_url(context).filter(|_| self.code() == Some(code::NOT_FOUND)),
             is_for_operators: is_busy && context.address().starts_with("/ops"),
             request_id,
         };
@@ -207,6 +211,19 @@ fn unread_order_title(context: &RequestContext) -> Option<&'static str> {
         Some(path) if path.starts_with("/orders/") => Some(t("page-error-order")),
         _ => None,
     }
+}
+
+/// Whether the visitor may have no password: the page is one that the emails to guests link to.
+fn may_be_guest(context: &RequestContext) -> bool {
+    context.offers_guests() && ["/orders", "/settings"].iter().any(|path| context.address().starts_with(path))
+}
+
+/// Where to sign in as somebody else, for an order that is not found. Its email may have gone to another address than the
+/// one that this browser is signed in with.
+fn other_account_url(context: &RequestContext) -> Option<String> {
+    let page = if may_be_guest(context) { "/code?" } else { "/sign-in?again=yes&" };
+    let is_order = context.address().starts_with("/orders/") && !context.is_form() && context.account().is_some();
+    is_order.then(|| format!("{page}next={}", format::percent_encode(context.address())))
 }
 
 /// Whether the request sends a form that takes time to fill in. The others are on pages that people come back to after
@@ -226,6 +243,7 @@ impl ErrorPage {
             reload: false,
             refresh_s: None,
             sign_in: Some("/sign-in?next=/studio"),
+            other_account: None,
             is_for_operators: false,
             request_id: None,
         }

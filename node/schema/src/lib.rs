@@ -4,4 +4,5 @@
 pub mod event_schema;
 pub mod format;
 pub mod order_json;
+pub mod seller_contact;
 pub mod text;

@@ -135,7 +135,7 @@ async fn a_code_signs_in() {
     fields.push(("code", &spaced));
     assert_eq!(ada.post("/code", &fields).await.location(), "/orders");
     assert_eq!(ada.get("/orders").await.status, StatusCode::OK);
-    // The button in the mail leads here: the code is known already.
+    // For those who have closed the page that asked for the code.
     assert!(Browser::new(&shop).get("/code?sent=yes").await.text.contains("name=\"code\""));
 }
 

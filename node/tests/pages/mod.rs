@@ -16,6 +16,7 @@ mod guests;
 mod languages;
 mod links;
 mod live;
+mod mail_links;
 mod messages;
 mod ops;
 mod order_lines;

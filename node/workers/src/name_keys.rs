@@ -56,6 +56,11 @@ pub fn look_alike(one: &str, other: &str) -> bool {
     name_keys(other).iter().any(|key| keys.contains(key))
 }
 
+/// Whether a name has something in it that looks like `part`.
+pub fn contains_look_alike(name: &str, part: &str) -> bool {
+    skeleton(name).contains(&skeleton(part)) || skeleton(&name.to_lowercase()).contains(&skeleton(&part.to_lowercase()))
+}
+
 /// The letters and digits of a name in their plainest form; all its visible characters if it has none.
 fn skeleton(name: &str) -> String {
     let (invisible, categories) =

@@ -22,6 +22,7 @@ pub struct NewWithdrawalNotice {
     /// The id of the order or its short reference, as on the receipt. Case, spaces and the prefix do not matter.
     pub order_id: String,
     /// Where the sender can be reached. The acknowledgement always goes to the address of the buyer's account.
+    /// If this is that address, up to two wrong characters in `order_id` are corrected, and more cause an email to it.
     #[schema(format = Email, max_length = 254)]
     pub email: String,
     /// The units that are returned; the whole order when absent. Only the signed-in buyer can name them.

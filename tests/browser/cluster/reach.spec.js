@@ -6,6 +6,7 @@ import { launchOptions, scaled, TIMEOUT_MS } from "../support/environment.js";
 import { expect, test } from "../support/fixtures.js";
 import {
   expectSignedIn,
+  mailedCode,
   openEmail,
   pay,
   reserve,
@@ -26,6 +27,12 @@ test.use({ launchOptions: launchOptions("chromium") });
 async function followEmailLink(page, recipient, path) {
   const email = await openEmail(page, recipient, path);
   await email.getByRole("link", { name: "Open link" }).click();
+}
+
+/** Leaves the page that asks for a code, to which the link of an order leads. */
+async function choosePassword(page) {
+  await page.getByRole("link", { name: "Use a password or passkey instead" }).click();
+  await expect(page.getByLabel("Password")).toBeVisible();
 }
 
 async function signUpAndConfirm(page) {
@@ -58,10 +65,7 @@ async function signInWithCode(page) {
   await page.getByLabel("Email").fill(FIRST);
   await page.getByRole("button", { name: "Send code" }).click();
   await expect(page.getByLabel("Verification code")).toBeVisible();
-  const outbox = await page.context().newPage();
-  const email = await openEmail(outbox, FIRST, "/code");
-  const [code] = (await email.innerText()).match(/\b\d{3} \d{3}\b/);
-  await outbox.close();
+  const code = await mailedCode(new URL(page.url()).origin, FIRST);
   await page.getByLabel("Verification code").fill(code);
   await signInButton(page).click();
   await expectSignedIn(page);
@@ -146,6 +150,7 @@ test("another buyer joins the waitlist and the first one cancels", async ({ page
   const unpaid = (await api("GET", "/v1/me/orders")).items.find((order) => order.status === "reserved");
   const first = await newVisitor();
   await first.goto(`/orders/${unpaid.id}`);
+  await choosePassword(first);
   await submitSignIn(first, FIRST, NEW_PASSWORD);
   await first.getByRole("button", { name: "Cancel order" }).click();
   await expect(first.getByRole("heading", { name: "Cancelled" })).toBeVisible();
@@ -153,6 +158,7 @@ test("another buyer joins the waitlist and the first one cancels", async ({ page
 
 test("an offer made at night is bought the next day", async ({ page }) => {
   await followEmailLink(page, SECOND, "/orders/");
+  await choosePassword(page);
   await submitSignIn(page, SECOND, PASSWORD);
   await page.waitForURL((url) => url.pathname.startsWith("/orders/"));
   await pay(page);

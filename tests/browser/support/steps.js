@@ -108,7 +108,7 @@ export async function mailedCode(url, recipient) {
   let code;
   await expect(async () => {
     const { items } = await (await fetch(`${url}/v1/outbox`)).json();
-    const email = items.find(({ to, link }) => to === recipient && link?.startsWith("/code"));
+    const email = items.find(({ to, link, text }) => to === recipient && !link && /^\d{3} \d{3}$/m.test(text));
     [code] = email.text.match(/\b\d{3} \d{3}\b/);
   }, `an email to ${recipient} with a code`).toPass();
   return code;

@@ -5,11 +5,13 @@ use axum::extract::{Path, Query};
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::accounts::Account;
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use super::{Button, link_ended, notice, to_the_shop};
 use crate::error_page::PageError;
 use crate::form::{EmptyForm, Form};
+use crate::format::percent_encode;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 use crate::t;
@@ -36,13 +38,20 @@ fn to_the_settings() -> Button {
     (t("settings-title"), "/settings")
 }
 
-pub async fn show_confirm(context: RequestContext, Path(token): Path<String>) -> Result<Page, PageError> {
-    match context.api().get(op::ReadEmailVerification::new(&token)).await {
-        Ok(account) => {
+pub async fn show_confirm(
+    context: RequestContext,
+    Path(token): Path<String>,
+    Query(params): Query<ConfirmParams>,
+) -> Result<Page, PageError> {
+    match (context.api().get(op::ReadEmailVerification::new(&token)).await, params.order_url()) {
+        // A receipt is opened again and again, long after its link has done its work or has ended.
+        (Ok(account), Some(url)) if account.email_verified_at.is_some() => Ok(Page::redirect(&url)),
+        (Err(error), Some(url)) if error.code() == Some(code::NOT_FOUND) => Ok(Page::redirect(&url)),
+        (Ok(account), _) => {
             let account = Account { email: display_email(&account.email), ..account };
             Page::render(&ConfirmPage { frame: context.frame(), account })
         }
-        Err(error) => verification_ended(&context, error),
+        (Err(error), _) => verification_ended(&context, error),
     }
 }
 
@@ -56,6 +65,14 @@ pub struct ConfirmForm {
 pub struct ConfirmParams {
     /// The order whose receipt had the link.
     order: Option<String>,
+    /// The creator whom a guest has asked to follow.
+    creator: Option<String>,
+}
+
+impl ConfirmParams {
+    fn order_url(&self) -> Option<String> {
+        self.order.as_ref().map(|id| format!("/orders/{}", percent_encode(id)))
+    }
 }
 
 pub async fn confirm(
@@ -67,10 +84,13 @@ pub async fn confirm(
     if form.answer.is_some() {
         return disown(&context, &token).await;
     }
-    let order_url = params.order.map(|id| format!("/orders/{}", crate::format::percent_encode(&id)));
-    let button = order_url.as_deref().map_or(to_the_shop(), |url| (t("confirm-view-order"), url));
+    let (text, label, url) = match (params.order_url(), &params.creator) {
+        (Some(url), _) => (t("confirm-done-text"), t("confirm-view-order"), url),
+        (_, Some(id)) => (t("follow-done-text"), t("confirm-view-drops"), format!("/creators/{}", percent_encode(id))),
+        _ => (t("confirm-done-text"), t("account-to-shop"), "/".to_owned()),
+    };
     match context.api().request(op::VerifyEmail::new(&token)).execute().await {
-        Ok(()) => notice(&context, t("confirm-done"), t("confirm-done-text"), button),
+        Ok(()) => notice(&context, t("confirm-done"), text, (label, &url)),
         Err(error) => verification_ended(&context, error),
     }
 }

@@ -33,6 +33,26 @@ impl Shop {
         session
     }
 
+    /// Creates a guest and keeps its session, as [`add_account`](Shop::add_account) does.
+    pub async fn add_guest(&self, name: &str) {
+        let session = self.call("", "POST /v1/guests", json!({"email": email(name)})).await;
+        lock(&self.0.tokens).insert(name.to_owned(), text_at(&session, "access_token"));
+    }
+
+    /// As [`sign_in`](Shop::sign_in), with a mailed code.
+    pub async fn sign_in_by_code(&self, name: &str) {
+        self.call("", "POST /v1/sign_in_codes", json!({"email": email(name)})).await;
+        let code = json!({"email": email(name), "code": self.mailed_code(name)});
+        let session = self.call("", "POST /v1/sessions/by_code", code).await;
+        lock(&self.0.tokens).insert(name.to_owned(), text_at(&session, "access_token"));
+    }
+
+    /// Sends an operator the mail about a problem of the shop.
+    pub async fn alert_operator(&self, name: &str, subject: &str) {
+        let mailer = self.0.parts.mailer.as_ref().expect("the shop sends mail");
+        mailer.alert_operator(&self.account(name), 1, subject, Vec::new()).await.expect("the outbox takes it");
+    }
+
     /// An access token of the account with this name. Any other text is returned as it is.
     pub fn token(&self, name: &str) -> String {
         lock(&self.0.tokens).get(name).map_or(name, String::as_str).to_owned()

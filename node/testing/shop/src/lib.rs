@@ -166,7 +166,7 @@ impl Shop {
             .method(method)
             .uri(self.with_ids(path))
             .header(header::CONTENT_TYPE, "application/json")
-            .header("idempotency-key", format!("call-{}", self.0.calls.fetch_add(1, Ordering::Relaxed)));
+            .header("idempotency-key", format!("call-{:016}", self.0.calls.fetch_add(1, Ordering::Relaxed)));
         if method == "PATCH" {
             request = request.header(header::IF_MATCH, "*");
         }

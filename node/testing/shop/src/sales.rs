@@ -80,7 +80,8 @@ impl Shop {
         self.take_draw_steps();
     }
 
-    fn take_draw_steps(&self) {
+    /// Lets a draw or the opening of a waiting room run to its end.
+    pub fn take_draw_steps(&self) {
         (0..DRAW_STEPS).for_each(|_| self.advance(1));
     }
 }

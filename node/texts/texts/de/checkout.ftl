@@ -4,6 +4,7 @@ seller-sold-by = Verkauft von
 seller-is-trader = Gewerblicher Verkäufer
 seller-is-private = Privatverkauf. EU-Verbraucherrechte wie das Widerrufsrecht gelten nicht.
 seller-contact = Verkäufer kontaktieren
+shop-contact = Shop kontaktieren
 product-safety = Hersteller und Sicherheit
 checkout-email-shared = Der Verkäufer erhält mit deiner Bestellung deine E-Mail-Adresse.
 checkout-withdrawal = So widerrufst du

@@ -41,9 +41,13 @@ order-email-taken = Diese E-Mail-Adresse gehört zu einem anderen Konto, und Bes
 confirm-lead-guest = <bdi>{ $email }</bdi> wurde am { $date } in diesem Shop angegeben. Bestätige nur, wenn du das warst.
 confirm-disowned-guest = Wir haben deine E-Mail-Adresse aus diesem Konto entfernt. Du bekommst dazu keine E-Mails mehr.
 confirm-view-order = Bestellung ansehen
+confirm-view-drops = Drops ansehen
 mail-guest-confirm = Bestätige deine E-Mail-Adresse mit dem Button unten. Du brauchst kein Passwort: Auf jedem Gerät kannst du dich mit einem Code per E-Mail anmelden.
 mail-guest-button = Bestätigen und Bestellung ansehen
 mail-guest-reason = Diese E-Mail-Adresse wurde bei einer Bestellung angegeben. Warst du das nicht? Klick auf den Button und wähle „{ confirm-not-me }“.
+mail-follow-subject = Bestätige deine E-Mail-Adresse, um { $creator } zu folgen
+mail-follow-text = Nach der Bestätigung schreiben wir dir, wenn ein Drop von { $creator } startet. Der Link gilt 7 Tage.
+mail-follow-reason = Diese E-Mail-Adresse wurde angegeben, um { $creator } zu folgen. Warst du das nicht? Dann kannst du diese Mail ignorieren.
 
 ## Errors of the API
 

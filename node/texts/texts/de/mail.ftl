@@ -5,6 +5,8 @@ mail-greeting-unknown = Hallo!
 mail-label = { $label }:
 mail-settings = E-Mail-Einstellungen
 mail-leave = Abbestellen
+mail-via = { $creator } über { $shop }
+mail-seller-on = Verkauft bei { $shop }
 
 ## Was ein Konto öffnet oder öffnen könnte
 
@@ -21,9 +23,8 @@ mail-lost-text = Kein Zugriff mehr auf deinen zweiten Faktor? Nach diesem Link r
 mail-lost-button = Jetzt ausschalten
 mail-lost-reason = Diese E-Mail wurde mit deinem Passwort angefordert. Warst du das nicht? Dann öffne den Link nicht und ändere dein Passwort.
 mail-code-subject = Dein Anmeldecode
-mail-code-text = Gib diesen Code ein, um fortzufahren. Er gilt 10 Minuten.
+mail-code-text = Gib diesen Code auf der Seite ein, auf der du ihn angefordert hast. Er gilt 10 Minuten.
 mail-code-unconfirmed = Deine E-Mail-Adresse ist noch nicht bestätigt, das Konto könnte also jemand anderes erstellt haben. Auf einem Gerät, auf dem du nicht angemeldet bist, entfernt der Code Passwort, Passkeys und API-Schlüssel und meldet alle anderen Geräte ab. Ein neues Passwort kannst du in den Einstellungen festlegen.
-mail-code-button = Code eingeben
 mail-code-reason = Du hast keinen Code angefordert? Dann kannst du diese E-Mail ignorieren. Gib den Code nie weiter.
 mail-methods-subject = Deine Anmeldemethoden wurden geändert
 mail-methods-text = Das sind deine aktuellen Anmeldemethoden. Warst du das nicht? Dann ändere dein Passwort und entferne fremde Passkeys.
@@ -70,6 +71,9 @@ mail-receipt-text = Danke für deine Bestellung vom { $date }.
 mail-receipt-parcel = Wir schreiben dir, sobald sie verschickt ist.
 mail-receipt-postage = Versand
 mail-receipt-joins = Versand zusammen mit Bestellung
+mail-receipt-ships-by = Versand bis
+mail-receipt-address = Lieferadresse
+mail-receipt-collector = Name für die Abholung
 mail-receipt-total = Gesamt
 mail-receipt-tax = Enthaltene Steuer ({ $percent } %)
 mail-receipt-seller = Verkauft von

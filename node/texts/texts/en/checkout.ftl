@@ -4,6 +4,7 @@ seller-sold-by = Sold by
 seller-is-trader = Business seller
 seller-is-private = Private seller. EU consumer rights, such as the right of withdrawal, do not apply.
 seller-contact = Contact the seller
+shop-contact = Contact the shop
 product-safety = Manufacturer and safety
 checkout-email-shared = The seller receives your email address with your order.
 checkout-withdrawal = How to withdraw

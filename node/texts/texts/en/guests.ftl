@@ -41,9 +41,13 @@ order-email-taken = This email address belongs to another account, and orders ca
 confirm-lead-guest = <bdi>{ $email }</bdi> was entered in this shop on { $date }. Confirm only if that was you.
 confirm-disowned-guest = We've removed your email address from that account. You won't get any more emails about it.
 confirm-view-order = View your order
+confirm-view-drops = View their drops
 mail-guest-confirm = Confirm your email address with the button below. You don't need a password: on any device, you can sign in with an emailed code.
 mail-guest-button = Confirm email and view order
 mail-guest-reason = This email address was entered for an order. If that wasn't you, use the button and choose “{ confirm-not-me }”.
+mail-follow-subject = Confirm your email address to follow { $creator }
+mail-follow-text = Once you confirm, we'll email you when a drop by { $creator } opens. The link expires in 7 days.
+mail-follow-reason = This email address was entered to follow { $creator }. If that wasn't you, you can ignore this email.
 
 ## Errors of the API
 

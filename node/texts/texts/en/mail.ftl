@@ -5,6 +5,8 @@ mail-greeting-unknown = Hello,
 mail-label = { $label }:
 mail-settings = Email settings
 mail-leave = Unsubscribe
+mail-via = { $creator } via { $shop }
+mail-seller-on = Seller on { $shop }
 
 ## What opens an account, or could
 
@@ -21,9 +23,8 @@ mail-lost-text = Lost access to your second factor? Use this link to sign in wit
 mail-lost-button = Turn it off
 mail-lost-reason = This email was requested with your password. If that wasn't you, don't open the link, and change your password.
 mail-code-subject = Your sign-in code
-mail-code-text = Enter this code to continue. It expires in 10 minutes.
+mail-code-text = Enter this code on the page where you requested it. It expires in 10 minutes.
 mail-code-unconfirmed = Your email address isn't confirmed yet, so someone else may have created this account. Using the code on a device where you are not signed in removes its password, passkeys and API keys, and signs out all other devices. You can set a new password in your settings.
-mail-code-button = Enter code
 mail-code-reason = If you didn't request this code, you can ignore this email. Never share the code with anyone.
 mail-methods-subject = Your sign-in methods have changed
 mail-methods-text = Here are your current sign-in methods. If you didn't make this change, change your password and remove any passkeys that aren't yours.
@@ -69,6 +70,9 @@ mail-receipt-text = Thank you for your order of { $date }.
 mail-receipt-parcel = We'll email you when it ships.
 mail-receipt-postage = Shipping
 mail-receipt-joins = Ships together with order
+mail-receipt-ships-by = Ships by
+mail-receipt-address = Shipping address
+mail-receipt-collector = Name for pickup
 mail-receipt-total = Total
 mail-receipt-tax = Included tax ({ $percent }%)
 mail-receipt-seller = Sold by

@@ -4,6 +4,7 @@ seller-sold-by = Vendido por
 seller-is-trader = Vendedor profesional
 seller-is-private = Vendedor particular. No se aplican los derechos de los consumidores de la UE, como el de desistimiento.
 seller-contact = Contactar con el vendedor
+shop-contact = Contactar con la tienda
 product-safety = Fabricante y seguridad
 checkout-email-shared = El vendedor recibe tu dirección de correo con el pedido.
 checkout-withdrawal = Cómo desistir

@@ -41,9 +41,13 @@ order-email-taken = Este correo pertenece a otra cuenta y los pedidos no se pued
 confirm-lead-guest = <bdi>{ $email }</bdi> se usó en esta tienda el { $date }. Confirma solo si fuiste tú.
 confirm-disowned-guest = Hemos quitado tu correo de esa cuenta. No recibirás más mensajes sobre ella.
 confirm-view-order = Ver tu pedido
+confirm-view-drops = Ver sus drops
 mail-guest-confirm = Confirma tu correo con el botón de abajo. No necesitas contraseña: en cualquier dispositivo puedes iniciar sesión con un código por correo.
 mail-guest-button = Confirmar y ver el pedido
 mail-guest-reason = Este correo se indicó en un pedido. Si no fuiste tú, usa el botón y elige «{ confirm-not-me }».
+mail-follow-subject = Confirma tu correo para seguir a { $creator }
+mail-follow-text = Cuando lo confirmes, te escribiremos cada vez que se abra un drop de { $creator }. El enlace caduca en 7 días.
+mail-follow-reason = Este correo se indicó para seguir a { $creator }. Si no fuiste tú, puedes ignorar este mensaje.
 
 ## Errors of the API
 

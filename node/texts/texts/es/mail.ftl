@@ -5,6 +5,8 @@ mail-greeting-unknown = Hola:
 mail-label = { $label }:
 mail-settings = Ajustes de correo
 mail-leave = Darse de baja
+mail-via = { $creator } a través de { $shop }
+mail-seller-on = Vende en { $shop }
 
 ## Lo que abre una cuenta, o podría abrirla
 
@@ -21,9 +23,8 @@ mail-lost-text = ¿Has perdido tu segundo factor? Con este enlace volverá a bas
 mail-lost-button = Desactivar
 mail-lost-reason = Este correo se ha pedido con tu contraseña. Si no fuiste tú, no abras el enlace y cambia la contraseña.
 mail-code-subject = Tu código para iniciar sesión
-mail-code-text = Introduce este código para continuar. Caduca en 10 minutos.
+mail-code-text = Introduce este código en la página donde lo pediste. Caduca en 10 minutos.
 mail-code-unconfirmed = Tu correo aún no está confirmado, así que otra persona puede haber creado esta cuenta. Al usar el código en un dispositivo sin tu sesión se eliminan su contraseña, sus llaves de acceso y sus claves de API, y se cierran las demás sesiones. Puedes elegir otra contraseña en tus ajustes.
-mail-code-button = Introducir código
 mail-code-reason = Si no has pedido este código, ignora este correo. No lo compartas con nadie.
 mail-methods-subject = Ha cambiado tu forma de iniciar sesión
 mail-methods-text = Estos son tus métodos de inicio de sesión. Si no hiciste el cambio, cambia la contraseña y quita las llaves de acceso que no sean tuyas.
@@ -70,6 +71,9 @@ mail-receipt-text = Gracias por tu pedido del { $date }.
 mail-receipt-parcel = Te avisaremos por correo cuando se envíe.
 mail-receipt-postage = Envío
 mail-receipt-joins = Se envía junto con el pedido
+mail-receipt-ships-by = Envío como muy tarde el
+mail-receipt-address = Dirección de envío
+mail-receipt-collector = Nombre para la recogida
 # As in English
 mail-receipt-total = Total
 mail-receipt-tax = Impuestos incluidos ({ $percent } %)

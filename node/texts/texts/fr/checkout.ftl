@@ -4,6 +4,7 @@ seller-sold-by = Vendu par
 seller-is-trader = Vendeur professionnel
 seller-is-private = Vendeur particulier. Les droits des consommateurs de l'UE, comme le droit de rétractation, ne s'appliquent pas.
 seller-contact = Contacter le vendeur
+shop-contact = Contacter la boutique
 product-safety = Fabricant et sécurité
 checkout-email-shared = Le vendeur reçoit votre adresse e-mail avec votre commande.
 checkout-withdrawal = Comment se rétracter

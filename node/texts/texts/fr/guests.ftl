@@ -41,9 +41,13 @@ order-email-taken = Cette adresse appartient à un autre compte, et les commande
 confirm-lead-guest = <bdi>{ $email }</bdi> a été saisie dans cette boutique le { $date }. Ne confirmez que si c'était vous.
 confirm-disowned-guest = Nous avons retiré votre adresse de ce compte. Vous ne recevrez plus d'e-mails à son sujet.
 confirm-view-order = Voir votre commande
+confirm-view-drops = Voir ses drops
 mail-guest-confirm = Confirmez votre adresse e-mail avec le bouton ci-dessous. Pas besoin de mot de passe : sur tout appareil, vous pouvez vous connecter avec un code reçu par e-mail.
 mail-guest-button = Confirmer et voir la commande
 mail-guest-reason = Cette adresse a été saisie pour une commande. Si ce n'était pas vous, utilisez le bouton et choisissez « { confirm-not-me } ».
+mail-follow-subject = Confirmez votre adresse e-mail pour suivre { $creator }
+mail-follow-text = Une fois l'adresse confirmée, nous vous écrirons à l'ouverture de chaque drop de { $creator }. Le lien expire dans 7 jours.
+mail-follow-reason = Cette adresse a été saisie pour suivre { $creator }. Si ce n'était pas vous, ignorez cet e-mail.
 
 ## Errors of the API
 

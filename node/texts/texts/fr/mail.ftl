@@ -5,6 +5,8 @@ mail-greeting-unknown = Bonjour,
 mail-label = { $label } :
 mail-settings = Réglages des e-mails
 mail-leave = Se désabonner
+mail-via = { $creator } sur { $shop }
+mail-seller-on = Vend sur { $shop }
 
 ## Ce qui ouvre un compte, ou le pourrait
 
@@ -21,9 +23,8 @@ mail-lost-text = Vous n'avez plus accès à votre second facteur ? Avec ce lien
 mail-lost-button = Désactiver
 mail-lost-reason = Cet e-mail a été demandé avec votre mot de passe. Si ce n'était pas vous, n'ouvrez pas le lien et changez de mot de passe.
 mail-code-subject = Votre code de connexion
-mail-code-text = Saisissez ce code pour continuer. Il expire dans 10 minutes.
+mail-code-text = Saisissez ce code sur la page où vous l'avez demandé. Il expire dans 10 minutes.
 mail-code-unconfirmed = Votre adresse e-mail n'est pas encore confirmée : quelqu'un d'autre a pu créer ce compte. Sur un appareil où vous n'êtes pas connecté, le code supprime son mot de passe, ses clés d'accès et ses clés d'API, et déconnecte les autres appareils. Vous pourrez choisir un mot de passe dans vos réglages.
-mail-code-button = Saisir le code
 mail-code-reason = Si vous n'avez pas demandé ce code, ignorez cet e-mail. Ne le communiquez à personne.
 mail-methods-subject = Vos moyens de connexion ont changé
 mail-methods-text = Voici vos moyens de connexion actuels. Si ce changement ne vient pas de vous, changez de mot de passe et supprimez les clés d'accès inconnues.
@@ -69,6 +70,9 @@ mail-receipt-text = Merci pour votre commande du { $date }.
 mail-receipt-parcel = Nous vous préviendrons par e-mail dès son expédition.
 mail-receipt-postage = Livraison
 mail-receipt-joins = Expédiée avec la commande
+mail-receipt-ships-by = Expédition d'ici au
+mail-receipt-address = Adresse de livraison
+mail-receipt-collector = Nom pour le retrait
 # As in English
 mail-receipt-total = Total
 mail-receipt-tax = Taxe incluse ({ $percent } %)

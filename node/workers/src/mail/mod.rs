@@ -12,6 +12,7 @@
 mod allowance;
 pub mod bounce_events;
 mod broadcasts;
+mod byline;
 mod connections;
 mod content;
 mod delays;
@@ -24,8 +25,10 @@ mod outbox;
 mod pace;
 mod payment_account;
 mod ranges;
+mod receipt_address;
 mod relay;
 mod replies;
+mod reruns;
 mod unproven;
 mod worker;
 
@@ -299,8 +302,12 @@ impl Mailer {
     /// The message for a relay (RFC 5322), in seven bits. `None` if the address cannot be written.
     fn message(&self, connection: &ReadyConnection, mail: &OutgoingMail, to: &Address) -> Option<Vec<u8>> {
         let header = |name: &'static str, value: String| HeaderValue::new(HeaderName::new_from_ascii_str(name), value);
+        let from = match mail.content.lead(&self.shop) {
+            Some(_) => byline::sender(&connection.sender, &mail.content.signature(&self.shop)),
+            None => connection.sender.clone(),
+        };
         let mut message = Message::builder()
-            .from(connection.sender.clone())
+            .from(from)
             .to(Mailbox::new(None, to.clone()))
             .envelope(Envelope::new(Some(connection.sender.email.clone()), vec![to.clone()]).ok()?)
             .date(SystemTime::UNIX_EPOCH + Duration::from_millis(mail.written_at.0))

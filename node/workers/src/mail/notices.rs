@@ -9,7 +9,7 @@ use livedrop_domain::messaging::{Kind, Mail};
 use livedrop_domain::orders::{self, Order};
 use livedrop_domain::reports::{self, Report, Verdict};
 use livedrop_domain::withdrawals::{self, Notice};
-use livedrop_domain::{FatalError, Timestamp, View, seller_details};
+use livedrop_domain::{FatalError, Timestamp, View};
 use livedrop_files::address_keys::AddressKeys;
 use livedrop_proto::input::{display_email, single_line};
 use livedrop_proto::rest::abuse_reports::ReportDetails;
@@ -18,6 +18,7 @@ use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::withdrawals::NewWithdrawalNotice;
 use livedrop_schema::format::time_zone;
 use livedrop_schema::order_json::{named_lines, order_name};
+use livedrop_schema::seller_contact::seller_email;
 use livedrop_texts::{Language, TimeStyle, t, text};
 
 use super::content::{MailContent, line_label, name};
@@ -32,6 +33,10 @@ pub fn is_notice(kind: Kind) -> bool {
     matches!(kind, ReportReceived | ReportDecided | WithdrawalReceived | OrderWithdrawn | WithdrawalRevoked)
 }
 
+pub fn is_unmatched_withdrawal(mail: &Mail) -> bool {
+    mail.kind == Kind::WithdrawalReceived && mail.order_id.is_none()
+}
+
 /// The law requires these mails, so neither an account's preferences nor its being disabled stop them.
 pub async fn write(backend: &dyn Backend, keys: &AddressKeys, mail: &Mail) -> anyhow::Result<Written> {
     if let Some(id) = mail.report_id {
@@ -39,6 +44,11 @@ pub async fn write(backend: &dyn Backend, keys: &AddressKeys, mail: &Mail) -> an
         let Some(plain) = keys.unseal(id.bytes(), &report.content).await? else { return Ok(None) };
         let details: Option<ReportDetails> = serde_json::from_slice(&plain)?;
         return Ok(details.and_then(|details| to_reporter(mail.kind, &report, &details)));
+    }
+    if is_unmatched_withdrawal(mail) {
+        let account = read_state(backend, |view| accounts::get(view, mail.account_id))?.value;
+        let is_reachable = |account: &Account| account.closed_at.is_none() && !account.email.is_empty();
+        return Ok(account.filter(is_reachable).map(|account| about_unmatched_withdrawal(account, mail.created_at)));
     }
     let Some(withdrawal) = read_state(backend, |view| Withdrawal::read(view, mail))?.value else { return Ok(None) };
     let plain = match &withdrawal.notice {
@@ -49,6 +59,22 @@ pub async fn write(backend: &dyn Backend, keys: &AddressKeys, mail: &Mail) -> an
     let language = language_of(&withdrawal.recipient);
     let content = language.within(|| withdrawal.content(mail.kind, sender));
     Ok(content.map(|content| (withdrawal.recipient.email, MailContent { language, ..content })))
+}
+
+/// Anybody can send a notice with a buyer's address, so this has nothing that the sender typed.
+fn about_unmatched_withdrawal(buyer: Account, received_at: Timestamp) -> (String, MailContent) {
+    let language = language_of(&buyer);
+    let content = language.within(|| MailContent {
+        language,
+        subject: t("mail-unmatched-subject").to_owned(),
+        greeting: t("mail-greeting-unknown").to_owned(),
+        paragraphs: vec![t("mail-unmatched-text").to_owned(), t("mail-unmatched-next").to_owned()],
+        rows: vec![row("notice-received", date_and_time(received_at, TimeZone::UTC, "UTC"))],
+        button: Some((t("mail-unmatched-button"), "/orders".to_owned())),
+        reason: t("mail-unmatched-reason").to_owned(),
+        ..MailContent::default()
+    });
+    (buyer.email, content)
 }
 
 /// Anybody can enter a stranger's address, so this has no text that the reporter wrote.
@@ -109,7 +135,7 @@ impl Withdrawal {
         let Some(order) = orders::get(view, order_id)? else { return Ok(None) };
         let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
         let (product, notice) = (name(&order_name(view, &order, &drop)?), withdrawals::get(view, order_id)?);
-        let seller_email = seller_details::get(view, drop.creator_id)?.map(|details| details.email);
+        let seller_email = seller_email(view, &order, &drop)?;
         let item = |line: &OrderLine| {
             let units = if is_partial(&order) { line.withdrawn_units? } else { line.quantity };
             Some(line_label(units, line)).filter(|_| is_partial(&order) || order.has_several_lines())
@@ -120,7 +146,7 @@ impl Withdrawal {
 
     fn content(&self, kind: Kind, sender: Option<NewWithdrawalNotice>) -> Option<MailContent> {
         let Withdrawal { order, drop, product, .. } = self;
-        let in_studio = ("mail-withdrawal-studio", format!("/studio/drops/{}?order={}", drop.id, order.id));
+        let in_studio = ("mail-withdrawal-studio", format!("/studio/orders/{}", order.id));
         let (subject, paragraphs, (button, path), reason): (_, &[&'static str], _, _) = match (kind, order.withdrawn_at)
         {
             (Kind::WithdrawalReceived, Some(_)) => (

@@ -13,7 +13,7 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 
 impl Mailer {
     /// Sends at once, without the log. An unknown outcome counts as a failure: a second alert is better than none.
-    pub(crate) async fn alert_operator(
+    pub async fn alert_operator(
         &self,
         operator: &Account,
         node_id: u64,

@@ -1,5 +1,6 @@
 //! The mail worker with an in-memory backend, and a relay that fails on demand.
 
+mod reruns;
 mod rooms;
 mod strangers;
 mod texts;
@@ -354,7 +355,7 @@ async fn each_follower_hears_once_of_an_opening() {
     let header = |name| messages[0].header(name).unwrap();
     assert_eq!(header("List-Unsubscribe-Post"), "List-Unsubscribe=One-Click");
     assert!(header("List-Unsubscribe").starts_with("<https://shop.example/leave/"));
-    assert!(header("From").ends_with("<news@shop.example>"));
+    assert_eq!(header("From").replace('"', ""), "Ada via Live Drops <news@shop.example>");
 }
 
 #[tokio::test]

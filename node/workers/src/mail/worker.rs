@@ -24,7 +24,7 @@ use super::content::{self, Recipient};
 use super::pace::{Pace, Priority};
 use super::relay::{Delivery, RelayError};
 use super::unproven::UnprovenMailboxes;
-use super::{Connection, Mailer, OutgoingMail, Sender, metrics, notices};
+use super::{Connection, Mailer, OutgoingMail, Sender, metrics, notices, receipt_address};
 use crate::announcements::Leads;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
@@ -247,8 +247,9 @@ impl MailWorker {
     /// Writes a mail from the current state. `None` if there is nothing to say any more.
     async fn write(&self, mail: &Mail) -> anyhow::Result<Option<OutgoingMail>> {
         let now = self.backend.now();
-        // A creator can move the day again and again.
-        if mail.kind == Kind::Delayed && mail.tries == 1 && !self.count_mail(mail.account_id, mail.kind) {
+        // A creator can move the day again and again, and anybody can send a notice with a buyer's address.
+        let is_limited = mail.kind == Kind::Delayed || notices::is_unmatched_withdrawal(mail);
+        if is_limited && mail.tries == 1 && !self.count_mail(mail.account_id, mail.kind) {
             return Ok(None);
         }
         let written = if notices::is_notice(mail.kind) {
@@ -257,7 +258,10 @@ impl MailWorker {
         } else {
             read_state(&*self.backend, |view| content::content(view, mail, now))?.value
         };
-        let Some((recipient, content)) = written else { return Ok(None) };
+        let Some((recipient, mut content)) = written else { return Ok(None) };
+        if let Some(order_id) = mail.order_id.filter(|_| mail.kind == Kind::Receipt) {
+            receipt_address::add(&*self.backend, &self.address_keys, order_id, &mut content).await?;
+        }
         let to = match recipient {
             Recipient::Known(address) => address,
             Recipient::Invited(id, address) => match self.address_keys.unseal(id.bytes(), &address).await? {

@@ -59,6 +59,7 @@ mod tests {
             buyer_mail_id: None,
             creator_mail_id: None,
             lines: None,
+            sender_id: None,
         };
         machine.run(notice).expect("notices are not rejected");
         for prefix in

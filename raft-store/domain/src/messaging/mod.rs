@@ -47,7 +47,7 @@ pub use messages::{
     RecordMail, Rejection, RemoveDevices, Reply, ReportBounces, RequestMail, Resend, ResumeInvitations, SetChannels,
     SetCreatorChannels, SignInByCode,
 };
-pub(crate) use notices::{mail_about_order, mail_reporter};
+pub(crate) use notices::{mail_about_order, mail_about_unmatched_withdrawal, mail_reporter};
 pub use recipients::{mail_recipient, push_recipient};
 pub(crate) use request_mail::forget;
 pub(crate) use rewind::rewind;

@@ -16,6 +16,16 @@ pub(crate) fn mail_reporter(
     table::insert(tx, entry, &mail).map(|_| ())
 }
 
+/// Queues the answer to a withdrawal notice that names no purchase: an acknowledgement without an order.
+pub(crate) fn mail_about_unmatched_withdrawal(
+    tx: &mut Tx,
+    entry: &Entry,
+    id: MailId,
+    sender: AccountId,
+) -> Result<(), FatalError> {
+    table::insert(tx, entry, &Mail::new(entry, id, Kind::WithdrawalReceived, sender)).map(|_| ())
+}
+
 /// Queues a mail about an order, to its buyer or to the creator of its drop.
 pub(crate) fn mail_about_order(
     tx: &mut Tx,

@@ -32,6 +32,10 @@ pub struct Submit {
     /// the order has. Since state version 5.
     #[n(4)]
     pub lines: Option<Vec<LineUnits>>,
+    /// The buyer whose email address the sender entered, who gets the buyer's mail if `order_id` is no purchase. Since
+    /// state version 5.
+    #[n(5)]
+    pub sender_id: Option<AccountId>,
 }
 
 /// Takes a notice back.

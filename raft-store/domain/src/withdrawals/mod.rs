@@ -36,15 +36,24 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
 }
 
 /// Records a notice, however late it is. The reply is the same if nothing is recorded: for an order that does not
-/// exist, was not bought, or has a notice for these units already.
+/// exist, was not bought, or has a notice for these units already. In the first two cases a sender who has orders
+/// gets a mail, since the number may have a typing error.
 ///
 /// Rejects, in this order: `BadField`, `BadLine`. Emits `Withdrawn`.
 fn submit(tx: &mut Tx, entry: &Entry, command: Submit) -> Result<Reply, ApplyError> {
-    let Submit { order_id, content, buyer_mail_id, creator_mail_id, lines } = command;
+    let Submit { order_id, content, buyer_mail_id, creator_mail_id, lines, sender_id } = command;
     ensure((1..=SEALED_MAX).contains(&content.sealed.len()), Rejection::BadField)?;
     let received = Reply::Received { at: entry.now };
     let was_bought = |order: &Order| is_in_force(order) || matches!(order.status, Status::Refunding | Status::Refunded);
-    let Some(order) = orders::get(tx, order_id)?.filter(was_bought) else { return Ok(received) };
+    let Some(order) = orders::get(tx, order_id)?.filter(was_bought) else {
+        if let Some((id, sender)) = buyer_mail_id.zip(sender_id)
+            && Feature::UnmatchedWithdrawals.is_active(tx)?
+            && !orders::of_buyer(tx, sender, None, 1)?.is_empty()
+        {
+            messaging::mail_about_unmatched_withdrawal(tx, entry, id, sender)?;
+        }
+        return Ok(received);
+    };
     // Older programs do not know the field.
     let named = if Feature::Carts.is_active(tx)? { lines.unwrap_or_default() } else { Vec::new() };
     payments::check_lines(&order, &named).map_err(Rejection::BadLine)?;

@@ -11,9 +11,20 @@ fn mail_id(machine: &Machine, n: u128) -> Option<MailId> {
 }
 
 fn withdraw(machine: &mut Machine, order: u128) -> Result<AnyReply, AnyRejection> {
+    withdraw_as(machine, order, None)
+}
+
+fn withdraw_as(machine: &mut Machine, order: u128, sender_id: Option<AccountId>) -> Result<AnyReply, AnyRejection> {
     let content = SealedAddress { day: machine.now.day() + 30, key_id: [3; 8], sealed: vec![4; 60] };
     let (buyer_mail_id, creator_mail_id) = (mail_id(machine, 0), mail_id(machine, 1));
-    machine.run(Submit { order_id: OrderId::from_u128(order), content, buyer_mail_id, creator_mail_id, lines: None })
+    machine.run(Submit {
+        order_id: OrderId::from_u128(order),
+        content,
+        buyer_mail_id,
+        creator_mail_id,
+        lines: None,
+        sender_id,
+    })
 }
 
 fn revoke_as(machine: &mut Machine, buyer: u128) -> Result<AnyReply, AnyRejection> {
@@ -52,6 +63,17 @@ fn the_first_notice_counts_however_late_and_every_reply_is_alike() {
     assert_eq!((machine.order(1).status, machine.event_count("Withdrawn")), (Status::Confirmed, 1));
     let expected = [(Kind::WithdrawalReceived, machine.buyer(1)), (Kind::OrderWithdrawn, drop(1).creator_id)];
     assert_eq!(mails(&machine), expected);
+}
+
+#[test]
+fn a_notice_that_names_no_purchase_is_answered_only_to_somebody_with_orders() {
+    let mut machine = with_paid_order();
+    machine.activate_latest_version();
+    let buyer = machine.buyer(1);
+    for sender in [None, Some(machine.buyer(2)), Some(buyer)] {
+        assert_eq!(withdraw_as(&mut machine, 9, sender), Ok(Reply::Received { at: machine.now }.into()));
+    }
+    assert_eq!(mails(&machine), [(Kind::WithdrawalReceived, buyer)]);
 }
 
 #[test]

@@ -117,7 +117,14 @@ fn lines_keep_their_bytes() {
     let refund =
         ItemizedRefund { order_id, creator_id: None, items, restock: true, expected_refundable: None, lines: lines() };
     let content = stored_address().address;
-    let notice = withdrawals::Submit { order_id, content, buyer_mail_id: None, creator_mail_id: None, lines: lines() };
+    let notice = withdrawals::Submit {
+        order_id,
+        content,
+        buyer_mail_id: None,
+        creator_mail_id: None,
+        lines: lines(),
+        sender_id: None,
+    };
     let commands: Vec<(&str, Command)> = vec![
         ("refund", refund.into()),
         ("withdrawal notice", notice.into()),

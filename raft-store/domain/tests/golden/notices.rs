@@ -30,8 +30,15 @@ pub fn commands() -> Vec<domain::Command> {
     vec![
         reports::Submit { id: REPORT, content: content(), network: 513, mailbox: Some(770), mail_id }.into(),
         Decide { id: REPORT, takedown: Some(takedown), content: content(), mail_id }.into(),
-        withdrawals::Submit { order_id, content: content(), buyer_mail_id: mail_id, creator_mail_id, lines: None }
-            .into(),
+        withdrawals::Submit {
+            order_id,
+            content: content(),
+            buyer_mail_id: mail_id,
+            creator_mail_id,
+            lines: None,
+            sender_id: None,
+        }
+        .into(),
         Revoke { order_id, buyer_id: BUYER, creator_mail_id }.into(),
     ]
 }
@@ -99,6 +106,7 @@ pub fn shop() -> MemView {
             buyer_mail_id: None,
             creator_mail_id: None,
             lines: None,
+            sender_id: None,
         }
         .into(),
     ];

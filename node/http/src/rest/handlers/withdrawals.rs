@@ -1,14 +1,15 @@
 //! Withdrawal notices.
 //!
 //! No response reveals whether an order exists: the same command is proposed either way, and has the same reply. A notice
-//! for some lines is checked against its order, so only the buyer can send one.
+//! for some lines is checked against its order, so only the buyer can send one. The typed email address serves to
+//! correct a typing error in the number, or else to tell its owner that the notice has reached nobody.
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::orders::{self, Order};
 use livedrop_domain::withdrawals::{self, Notice, RETENTION_DAYS, Revoke, Submit};
-use livedrop_domain::{OrderId, Timestamp, View, accounts, sales};
+use livedrop_domain::{AccountId, FatalError, Feature, OrderId, Timestamp, View, accounts, sales};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::order_reference::{order_reference, parse_reference};
 use livedrop_proto::rest::withdrawals::{self as api, NAME_MAX};
@@ -16,6 +17,7 @@ use livedrop_schema::format;
 use livedrop_texts::text;
 
 use super::abuse_reports::checked_email;
+use super::accounts::find_account;
 use super::delivery::read_order;
 use super::orders::line_units::{bad_line, checked_lines};
 use crate::rest::body::Json;
@@ -47,10 +49,20 @@ pub async fn create(
     let lines = checked_lines(&state, body.lines)?;
     let buyer_id = if lines.is_some() { Some(caller?.account_id()) } else { None };
     state.count_mail_request(context.client).await?;
-    let order_id = match number {
+    state.backend.linearizable().await?;
+    let typed_id = match number {
         OrderNumber::Id(id) => id,
-        OrderNumber::Reference(reference) => find_order(&state, reference, &email).await?,
+        OrderNumber::Reference(reference) => find_order(&state, reference, &email)?,
     };
+    let (sender_id, order_id) = read_state(&*state.backend, |view| {
+        let sender_id = find_account(view, &email)?.map(|account| account.id);
+        let meant = match sender_id.filter(|_| buyer_id.is_none()) {
+            Some(sender_id) if orders::get(view, typed_id)?.is_none() => mistyped_order(view, sender_id, number)?,
+            _ => None,
+        };
+        Ok((sender_id, meant.unwrap_or(typed_id)))
+    })?
+    .value;
     if let Some(buyer_id) = buyer_id {
         let order = consistency::read_existing(&state, |view| orders::get(view, order_id)).await?;
         order.filter(|order| order.buyer_id == buyer_id).ok_or_else(|| Problem::not_found("order"))?;
@@ -58,10 +70,16 @@ pub async fn create(
     let sender = api::NewWithdrawalNotice::builder().name(name).order_id(order_id.to_string()).email(email).build();
     let plain = serde_json::to_vec(&sender).expect("API types serialize to JSON");
     let content = state.address_keys.seal(order_id.bytes(), state.now().day() + RETENTION_DAYS, &plain).await?;
-    let command =
-        Submit { order_id, content, buyer_mail_id: state.new_mail_id(), creator_mail_id: state.new_mail_id(), lines };
+    let command = Submit {
+        order_id,
+        content,
+        buyer_mail_id: state.new_mail_id(),
+        creator_mail_id: state.new_mail_id(),
+        lines,
+        sender_id: sender_id.filter(|_| state.is_active(Feature::UnmatchedWithdrawals)),
+    };
     let (at, index) = state.propose(&context.request_id, command).await?;
-    let mut notice = notice_shape(order_id, at, Some(sender));
+    let mut notice = notice_shape(typed_id, at, Some(sender));
     if matches!(number, OrderNumber::Reference(_)) {
         // The id would tell that the order exists.
         notice.order_id = order_reference(&notice.order_id);
@@ -75,11 +93,33 @@ enum OrderNumber {
     Reference(u64),
 }
 
+impl OrderNumber {
+    /// How many characters differ from those of an order. Each stands for five bits.
+    fn differences(self, order: OrderId) -> usize {
+        let (typed, length) = match self {
+            OrderNumber::Id(id) => (u128::from_be_bytes(id.bytes()), 26),
+            OrderNumber::Reference(reference) => (reference.into(), 8),
+        };
+        let different = typed ^ u128::from_be_bytes(order.bytes());
+        (0..length).filter(|place| (different >> (5 * place)) & 31 != 0).count()
+    }
+}
+
+/// The only one of a buyer's newest orders whose number is nearly the typed one. Two swapped characters are two
+/// differences. A guess still has to hit 30 random bits.
+fn mistyped_order(view: &dyn View, buyer: AccountId, number: OrderNumber) -> Result<Option<OrderId>, FatalError> {
+    const ORDERS_MAX: usize = 50;
+    const DIFFERENCES_MAX: usize = 2;
+    let orders = orders::of_buyer(view, buyer, None, ORDERS_MAX)?;
+    let mut similar = orders.iter().map(|order| order.id).filter(|id| number.differences(*id) <= DIFFERENCES_MAX);
+    let first = similar.next();
+    Ok(first.filter(|_| similar.next().is_none()))
+}
+
 /// The order with a reference. If several have it, the email address decides. Without one, this is an id that no order
 /// has, so that the request takes the same course.
-async fn find_order(state: &AppState, reference: u64, email: &str) -> Result<OrderId, Problem> {
+fn find_order(state: &AppState, reference: u64, email: &str) -> Result<OrderId, Problem> {
     const CANDIDATES_MAX: usize = 8;
-    state.backend.linearizable().await?;
     let read = read_state(&*state.backend, |view| {
         if !sales::is_complete(view)? {
             return Ok(None);

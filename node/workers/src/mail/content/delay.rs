@@ -1,14 +1,13 @@
 //! The mail to a buyer whose order ships later than promised.
 
-use jiff::tz::TimeZone;
 use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::{DAY_MS, FatalError, Timestamp, View, drops, seller_details};
+use livedrop_domain::{FatalError, View, drops};
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::order_json::order_name;
-use livedrop_texts::{TimeStyle, t, text};
+use livedrop_schema::seller_contact::seller_email;
+use livedrop_texts::{t, text};
 
-use super::{MailContent, name};
-use crate::wording::instant;
+use super::{MailContent, date, name, quoted};
 
 /// Names the latest promise. `None` if the order was shipped or refunded meanwhile.
 pub(super) fn content(view: &dyn View, order: &Order) -> Result<Option<MailContent>, FatalError> {
@@ -16,12 +15,10 @@ pub(super) fn content(view: &dyn View, order: &Order) -> Result<Option<MailConte
     let Some(drop) = drops::get(view, order.drop_id)?.filter(|_| is_waiting) else { return Ok(None) };
     let delay = drop.terms.as_ref().and_then(|terms| terms.ships_by.zip(terms.delay_reason.as_ref()));
     let Some((ships_by, reason)) = delay else { return Ok(None) };
-    let day = instant(Timestamp(u64::from(ships_by) * DAY_MS)).to_zoned(TimeZone::UTC);
-    let mut paragraphs =
-        vec![text("mail-delay-text").with("date", livedrop_texts::time(&day, TimeStyle::Date)).to_string()];
+    let mut paragraphs = vec![text("mail-delay-text").with("date", date(ships_by)).to_string()];
     // The shop does not lend its name to what a seller writes about a drop that is taken down.
     if !drops::is_taken_down(view, &drop)? {
-        paragraphs.extend(reason.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned));
+        paragraphs.extend(quoted(reason));
     }
     paragraphs.push(t("mail-delay-next").to_owned());
     let (product, reference) = (name(&order_name(view, order, &drop)?), order_reference(&order.id.to_string()));
@@ -30,7 +27,7 @@ pub(super) fn content(view: &dyn View, order: &Order) -> Result<Option<MailConte
         paragraphs,
         button: Some((t("mail-order-button"), format!("/orders/{}", order.id))),
         reason: t("mail-correction-reason").to_owned(),
-        reply_to: seller_details::get(view, drop.creator_id)?.map(|details| details.email),
+        reply_to: seller_email(view, order, &drop)?,
         ..MailContent::default()
     }))
 }

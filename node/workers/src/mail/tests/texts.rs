@@ -87,7 +87,8 @@ fn text(backend: &FakeBackend, mail: &Mail) -> Option<String> {
 
 fn whole_text(content: &MailContent) -> String {
     let text = content.to_text(&ShopIdentity::new("https://shop.example"));
-    let text = text.trim_end().strip_suffix("\n\nLive Drops").expect("each mail ends with the shop's name");
+    let (text, signature) = text.trim_end().rsplit_once("\n\n").expect("each mail has a signature");
+    assert!(signature.ends_with("Live Drops"), "{signature}");
     let mut words: Vec<String> = text.split('/').map(str::to_owned).collect();
     for at in 1..words.len() {
         if ["confirm", "reset", "leave", "email", "lost"].contains(&words[at - 1].as_str()) {
@@ -257,7 +258,7 @@ fn buyers_who_wait_for_their_order_hear_of_a_delay() {
     let mails = super::super::delays::mails(&backend, LAMP, NOW, (9, 0)).unwrap();
     assert_eq!(mails.iter().map(|mail| mail.order_id).collect::<Vec<_>>(), [Some(paid)]);
     let written = text(&backend, &mail(Kind::Delayed, buyer(1), Some(paid))).unwrap();
-    assert!(written.contains("by 3 April 2027") && written.contains("The kiln is broken."), "{written}");
+    assert!(written.contains("by 3 April 2027") && written.contains("> The kiln is broken."), "{written}");
 }
 
 #[test]
@@ -444,12 +445,9 @@ fn a_mail_for_an_account_has_a_link_or_a_code() {
 
         Hi Ben,
 
-        Enter this code to continue. It expires in 10 minutes.
+        Enter this code on the page where you requested it. It expires in 10 minutes.
 
         076 673
-
-        Enter code:
-        https://shop.example/code?sent=yes
 
         If you didn't request this code, you can ignore this email. Never share the code with anyone.
     "#]]
@@ -460,14 +458,11 @@ fn a_mail_for_an_account_has_a_link_or_a_code() {
 
         Hello,
 
-        Enter this code to continue. It expires in 10 minutes.
+        Enter this code on the page where you requested it. It expires in 10 minutes.
 
         Your email address isn't confirmed yet, so someone else may have created this account. Using the code on a device where you are not signed in removes its password, passkeys and API keys, and signs out all other devices. You can set a new password in your settings.
 
         076 673
-
-        Enter code:
-        https://shop.example/code?sent=yes
 
         If you didn't request this code, you can ignore this email. Never share the code with anyone.
     "#]]
@@ -882,6 +877,37 @@ fn names_cannot_change_a_page_or_a_header() {
     let shop = ShopIdentity { name: "<b>Lamps</b>".into(), ..ShopIdentity::new("https://shop.example") };
     let html = content.to_html(&shop);
     assert!(html.contains("Ada") && !html.contains("<b>Ada") && !html.contains("<b>Lamps"), "{html}");
+}
+
+#[test]
+fn the_creator_leads_the_mails_about_orders_but_not_in_the_name_of_the_shop() {
+    let backend = shop();
+    let order = reserve(&backend, 1);
+    pay(&backend, 1);
+    request(&backend, Kind::SignInCode, buyer(1));
+    let written = |kind, order| {
+        let mail = mail(kind, buyer(1), order);
+        read_state(&backend, |view| content::content(view, &mail, NOW)).unwrap().value.unwrap().1
+    };
+    let (mut receipt, shop) = (written(Kind::Receipt, Some(order)), ShopIdentity::new("https://shop.example"));
+    assert_eq!(receipt.signature(&shop), "Ada via Live Drops");
+    assert_eq!(written(Kind::SignInCode, None).signature(&shop), "Live Drops");
+
+    let mut html_by = |name: &str| {
+        receipt.byline = Some(byline::Byline { name: name.into(), portrait: Some("/pictures/pic_1/160".into()) });
+        receipt.to_html(&shop)
+    };
+    let html = html_by("<i>Ada");
+    for part in [r#"<img src="https://shop.example/pictures/pic_1/160""#, "&#60;i&#62;Ada</b>", "Seller on Live Drops"]
+    {
+        assert!(html.contains(part), "{part} is not in {html}");
+    }
+    for name in ["Live Drops Security", "The L1VE-DR\u{41e}PS team"] {
+        let html = html_by(name);
+        assert!(!html.contains(name) && !html.contains("<img"), "{html}");
+    }
+    backend.execute(accounts::Command::Disable(Disable { account_id: CREATOR }));
+    assert_eq!(written(Kind::Receipt, Some(order)).byline, None);
 }
 
 #[test]

@@ -65,7 +65,9 @@ fn withdraw(machine: &mut Machine, lines: &[(&str, u32)]) -> Result<(), AnyRejec
     machine.now.0 += 1;
     let content = SealedAddress { day: machine.now.day() + 30, key_id: [3; 8], sealed: vec![4; 60] };
     let lines = Some(named(lines));
-    machine.run(Submit { order_id: ORDER, content, buyer_mail_id: None, creator_mail_id: None, lines }).map(|_| ())
+    machine
+        .run(Submit { order_id: ORDER, content, buyer_mail_id: None, creator_mail_id: None, lines, sender_id: None })
+        .map(|_| ())
 }
 
 fn available(machine: &Machine) -> Vec<u64> {

@@ -85,7 +85,7 @@ pub fn cart_commands() -> BoxedStrategy<Command> {
         }),
         1 => (notices::content(), lines()).prop_map(|(content, lines)| {
             let (order_id, lines) = (PAID, Some(lines));
-            withdrawals::Submit { order_id, content, buyer_mail_id: None, creator_mail_id: None, lines }.into()
+            withdrawals::Submit { order_id, content, buyer_mail_id: None, creator_mail_id: None, lines, sender_id: None }.into()
         }),
         4 => prop_oneof![30 => add_items(), 1 => drop_id().prop_map(too_many_items)],
         1 => (drop_id(), 1..4_usize).prop_map(|(drop_id, countries)| {

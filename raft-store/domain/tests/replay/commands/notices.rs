@@ -28,7 +28,8 @@ pub fn notice_commands() -> BoxedStrategy<Command> {
             |(n, takedown, content, mail_id)| Decide { id: ReportId::from_u128(n), takedown, content, mail_id }.into()
         ),
         2 => (order(), content(), mail_id(), mail_id()).prop_map(|(order_id, content, buyer_mail_id, creator_mail_id)| {
-            withdrawals::Submit { order_id, content, buyer_mail_id, creator_mail_id, lines: None }.into()
+            let sender_id = Some(AccountId::from_u128(0));
+            withdrawals::Submit { order_id, content, buyer_mail_id, creator_mail_id, lines: None, sender_id }.into()
         }),
         2 => (order(), revoker, mail_id())
             .prop_map(|(order_id, buyer_id, creator_mail_id)| Revoke { order_id, buyer_id, creator_mail_id }.into()),
