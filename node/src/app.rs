@@ -234,9 +234,8 @@ async fn serve(
     let retention = address_retention::run(address_keys.clone(), backend.clone(), consensus.leadership(), stop.clone());
     tokio::spawn(retention);
     let public_tls = PublicTls::default();
-    if let Some(worker) = CertificateWorker::open(config, backend.clone(), address_keys.clone(), public_tls.clone())? {
-        tokio::spawn(worker.run(consensus.leadership(), stop.clone()));
-    }
+    let certificate_worker =
+        CertificateWorker::open(config, backend.clone(), address_keys.clone(), public_tls.clone())?;
     let picture_worker = PictureWorker::new(backend.clone(), pictures.clone());
     tokio::spawn(picture_worker.run(consensus.leadership(), stop.clone()));
     let sender = settings::webhook_sender(config)?;
@@ -343,6 +342,10 @@ async fn serve(
         };
         tokio::try_join!(private, public).map(drop)
     });
+    // Not earlier: the CA would find port 80 closed, and a failed validation is followed by a pause.
+    if let Some(worker) = certificate_worker {
+        tokio::spawn(worker.run(consensus.leadership(), stop.clone()));
+    }
     tracing::info!(node = config.node.id, http = %config.http.listen, peer = %config.peer.listen, "serving");
     tokio::spawn(systemd::run_watchdog([Handle::current(), consensus_runtime.handle().clone()]));
     let ready = state.clone();
