@@ -218,9 +218,8 @@ async fn configures_https() {
     assert!(printed.contains("you accept that CA's terms: https://letsencrypt.org/"), "{printed}");
     assert!(printed.contains("shop.localhost resolves to loopback"), "{printed}");
     assert!(!printed.to_lowercase().contains("caddy") && !shop.path("Caddyfile").exists(), "{printed}");
-    let checked = shop.livedropd("check --config shop/livedrop.toml").output();
-    assert_eq!(String::from_utf8_lossy(&checked.as_ref().unwrap().stderr), "", "there are no warnings");
-    let effective = successful_output(checked);
+    assert!(printed.contains("Let's Encrypt issues no certificate for shop.localhost"), "{printed}");
+    let effective = successful_output(shop.livedropd("check --config shop/livedrop.toml").output());
     let listen = format!(r#"listen = "127.0.0.1:{}""#, shop.ports.port(2));
     assert!(effective.contains(&listen) && effective.contains("trusted_proxies = []"), "{effective}");
 
@@ -229,7 +228,9 @@ async fn configures_https() {
     let mut init = private.init_with_https("--acme-directory https://ca.localhost/dir --acme-authority");
     assert!(successful_output(init.arg(&roots).output()).contains("from https://ca.localhost/dir"));
     assert_eq!(private.read("acme-authority.pem"), shop.read("certificates/authority.pem"));
-    let config = private.read("livedrop.toml");
+    let checked = private.livedropd("check --config shop/livedrop.toml").output();
+    assert_eq!(String::from_utf8_lossy(&checked.as_ref().unwrap().stderr), "", "there are no warnings");
+    let config = successful_output(checked);
     assert!(config.contains("https://ca.localhost/dir") && config.contains("shop/acme-authority.pem"), "{config}");
 }
 

@@ -65,11 +65,11 @@ impl Https {
     /// The node agrees to the terms when it first starts, so the operator reads this in time.
     pub fn terms(&self) -> String {
         let (authority, terms) = match self.directory.as_str() {
-            LETS_ENCRYPT => ("Let's Encrypt", "https://letsencrypt.org/repository/"),
-            other => (other, "termsOfService in that directory"),
+            LETS_ENCRYPT => ("Let's Encrypt", ": https://letsencrypt.org/repository/"),
+            other => (other, ", to which that URL links."),
         };
         format!(
-            "The shop orders its certificate from {authority}.\nBy starting it, you accept that CA's terms: {terms}\n"
+            "The shop orders its certificate from {authority}.\nBy starting it, you accept that CA's terms{terms}\n"
         )
     }
 }

@@ -120,23 +120,24 @@ fn create(options: &Options) -> anyhow::Result<(Vec<PathBuf>, String)> {
 
     let mut created = NewFiles::new(layout.service_group);
     files::write_all(&mut created, &layout, &answers)?;
-    check(&layout)?;
+    let warnings = check(&layout)?.warnings();
     let permission_note = (!may_listen).then_some(
         "This user may not listen on ports 80 and 443. Allow it with `sudo setcap cap_net_bind_service=+ep` and the \
          path of livedropd.",
     );
     let notes = shop_notes(&answers).into_iter().chain(permission_note).map(str::to_owned).chain(dns_note);
+    let notes = notes.chain(warnings.iter().map(ToString::to_string));
     let notes: String = notes.map(|note| format!("Note: {note}\n")).collect();
     Ok((created.keep(), next_steps(&layout, &answers) + &notes))
 }
 
 /// Loads the files as a starting node does.
-pub(crate) fn check(layout: &Layout) -> Result<(), ConfigErrors> {
+pub(crate) fn check(layout: &Layout) -> Result<NodeConfig, ConfigErrors> {
     let config = NodeConfig::load(Some(&layout.config()), std::iter::empty(), Flags::default())?;
     livedrop_consensus::tls::check(&config)?;
     secrets::check(&config)?;
     settings::branding(&config, &settings::public_url(&config))?;
-    Ok(())
+    Ok(config)
 }
 
 fn next_steps(layout: &Layout, answers: &Answers) -> String {
