@@ -95,5 +95,6 @@ async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Res
     payments::check(cluster, gateway, &shop, &[&drop_id], &seen, &mut report).await?;
     let drop = shop.api.get(&format!("{}/v1/drops/{drop_id}", shop.urls[0]), None).await?.body;
     ensure!(drop["items"][0]["sold"] == 2 && drop["items"][0]["available"] == 1, "{drop}");
-    Ok(())
+    // Last, since its payments are of another drop.
+    run_in_browser("a pickup is paid by card or wallet, within the limit per card", "pickup").await
 }

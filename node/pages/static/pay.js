@@ -72,7 +72,7 @@
     onNewTotal();
   };
 
-  /** Shows its address fields as well. What was typed stays. @param {Document} page */
+  /** Shows its address or pickup fields as well. What was typed stays. @param {Document} page */
   const show = (page) => {
     const typed = new FormData(form());
     const focused = document.activeElement?.id;
@@ -83,6 +83,7 @@
       for (const input of textFields()) input.value = String(typed.get(input.name) ?? "");
       part("address").closest("details")?.setAttribute("open", "");
     }
+    if (part("pickup") && part("pickup", page)) part("pickup").replaceWith(part("pickup", page));
     showTotals(page);
     if (focused) part(focused)?.focus();
   };
@@ -113,9 +114,9 @@
     ((!isRefused && button.id && part(button.id)) || part("item")).focus();
   };
 
-  /** Shows what is wrong with the address, or that the cart or its total has changed. The card field stays. */
+  /** Shows what is wrong with address or pickup, or that the cart or its total has changed. The card field stays. */
   const checkForm = async () => {
-    if (!field("country") && !cartOf()) return true;
+    if (!field("country") && !field("slot") && !cartOf()) return true;
     const body = formBody();
     body.set("check", "");
     const response = await fetch(`${orderUrl()}/address`, { method: "POST", body, redirect: "manual" }).catch(() => {
@@ -128,7 +129,7 @@
   };
 
   /** The fields of the address or the pickup. @returns {NodeListOf<HTMLInputElement>} */
-  const deliveryFields = () => form().querySelectorAll("#address :is(input, select), [name=pickup_name], [name=slot]");
+  const deliveryFields = () => form().querySelectorAll(":is(#address, #pickup) :is(input, select)");
   const DRAFT = "checkout-draft";
 
   /** Keeps what was typed in this tab, for a buyer who goes back for more items. */

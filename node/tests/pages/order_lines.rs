@@ -187,6 +187,22 @@ async fn a_free_cart_is_confirmed_for_pickup_and_counted_per_item() {
 }
 
 #[tokio::test]
+async fn a_pickup_is_checked_before_a_card_is_asked_for() {
+    let slot = json!({"starts_at": "2026-11-24T09:00:00Z", "ends_at": "2026-11-24T10:00:00Z"});
+    for has_cart in [true, false] {
+        let shop = shop_with(json!({"cart": has_cart, "pickup": {"place": "Market hall", "slots": [slot]}})).await;
+        reserve(&shop, "ord_1", "mug", 1).await;
+        let mut ada = Browser::signed_in(&shop, "ada").await;
+        let shown = ada.get(PAGE).await;
+        let typed = |slot| [("pickup_name", "Kim"), ("slot", slot), ("check", "")];
+        let refused = press(&mut ada, &shown, FORM, FORM, &typed("2026-11-24T08:00:00Z")).await;
+        assert_page(&refused, 422, &["id=\"pickup\"", "id=\"field-slot-error\"", "value=\"Kim\""]);
+        assert_eq!(press(&mut ada, &shown, FORM, FORM, &typed("2026-11-24T09:00:00Z")).await.location(), PAGE);
+        assert_eq!(order(&shop, "ord_1").await["status"], "reserved");
+    }
+}
+
+#[tokio::test]
 async fn a_withdrawn_line_is_suggested_for_its_refund_and_restocked() {
     let (shop, mut ada) = cart().await;
     pay_to_leipzig(&shop, "ord_1").await;

@@ -1,4 +1,5 @@
 // A whole sale, with card payments and a shipment. tests/external/sale.rs runs these tests, with the Stripe double.
+import { apiClient, createDrop, expectDropStatus, fromNow } from "../support/api.js";
 import { healthyCluster } from "../support/cluster.js";
 import { expect, test } from "../support/fixtures.js";
 import { paidOrder, payButton, reserve, signIn, signUpFromDrop } from "../support/steps.js";
@@ -140,6 +141,44 @@ test("a wallet supplies address and payment", async ({ newVisitor }) => {
   await payByWallet();
   await expect(paidOrder(page)).toContainText("FRENCH POLYNESIA");
   await expect(page.locator("#item")).toContainText("€44.40");
+});
+
+test("a pickup is paid by card or wallet, within the limit per card", async ({ newVisitor }) => {
+  const seller = await apiClient(CREATOR, PASSWORD);
+  const DAY_MS = 86_400_000;
+  const slots = [1, 2, 3].map((day) => ({ starts_at: fromNow(day * DAY_MS), ends_at: fromNow((day + 0.1) * DAY_MS) }));
+  const pickup = { place: "Market hall", slots };
+  const drop = await createDrop(seller, { stock: 3, per_customer_limit: 1, limit_per_card: true, pickup });
+  await expectDropStatus(seller, drop.id, "live");
+  const card = "4242424242424242";
+  const [first, second] = [await newVisitor(), await newVisitor()];
+  await second.addInitScript((number) => {
+    window.testWallet = { number, name: "Luc Roy" };
+  }, card);
+  for (const [index, page] of [first, second].entries()) {
+    await page.goto(`/drops/${drop.id}`);
+    await signUpFromDrop(page, `${index}-${STRANGER}`, PASSWORD);
+    await reserve(page);
+  }
+
+  // The seller takes back the time that the buyer has selected.
+  const slot = first.locator("[name=slot]");
+  await slot.selectOption({ index: 1 });
+  await seller("PATCH", `/v1/drops/${drop.id}`, { pickup: { ...pickup, slots: slots.slice(1) } });
+  await payByCard(first, card);
+  await expect(slot).toHaveAttribute("aria-invalid", "true");
+  await expect(slot).toBeFocused();
+  await expect(first.frameLocator("#card-field iframe").locator("[name=number]")).toHaveValue(card);
+  await slot.selectOption({ index: 1 });
+  await payButton(first).click();
+  await expect(paidOrder(first)).toContainText("Market hall");
+
+  await second.locator("[name=slot]").selectOption({ index: 3 });
+  await second.getByRole("button", { name: "Buy with wallet" }).click();
+  await second.getByRole("button", { name: "Confirm 2400 in the wallet" }).click();
+  await expect(second.locator("#order")).toContainText("This card has reached the limit for this drop");
+  await payByCard(second, "5555555555554444");
+  await expect(paidOrder(second)).toContainText("Market hall");
 });
 
 test("a wallet's card that Stripe refuses is explained", async ({ newVisitor }) => {
