@@ -3,7 +3,7 @@
 //!
 //! The payment method determines the result: `pm_card_ok`, `pm_card_declined`, `pm_card_insufficient_funds`,
 //! `pm_card_slow` (the response takes 5 seconds), `pm_card_timeout` (the charge succeeds, and the response is lost).
-//! In a protected drop they count as a different card for each account; `pm_card_shared` is the same card for all.
+//! For a limit per card they count as a different card for each account; `pm_card_shared` is the same card for all.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -32,8 +32,8 @@ pub struct PlaceOrder {
 #[serde(deny_unknown_fields)]
 pub struct PayOrder {
     /// The gateway's name of a means of payment. The sandbox has `pm_card_ok`, `pm_card_declined`,
-    /// `pm_card_insufficient_funds`, `pm_card_slow` (5 s) and `pm_card_timeout` (charged, the response is lost). In a
-    /// protected drop they count as a different card for each account, and `pm_card_shared` as the same for all.
+    /// `pm_card_insufficient_funds`, `pm_card_slow` (5 s) and `pm_card_timeout` (charged, the response is lost). For a
+    /// limit per card they count as a different card for each account, and `pm_card_shared` as the same for all.
     #[schema(min_length = 1, max_length = 255, example = "pm_card_ok")]
     pub payment_method: String,
 }

@@ -169,7 +169,9 @@ async fn a_key_that_only_reads_and_a_publishable_key_of_another_account_are_name
             (1, "keys", "error", "write payment intents, refunds"),
             (1, "keys", "error", "belongs to another Stripe account"),
         ];
-        expect(cluster, 1, &mistakes).await.map(drop)
+        expect(cluster, 1, &mistakes).await?;
+        services.gateway.set_key_access(KeyAccess::WithoutTokens);
+        expect(cluster, 1, &[(1, "keys", "error", "read cards"), mistakes[1]]).await.map(drop)
     };
     Cluster::with(options, test).await.unwrap();
 }

@@ -144,6 +144,19 @@ impl SetupClient {
         }
     }
 
+    /// Whether the key may read cards, as a limit per card does before each payment. They have no list, so it asks for
+    /// some that do not exist.
+    pub async fn may_read_cards(&self) -> Result<bool, SetupError> {
+        for path in ["/v1/confirmation_tokens/ctoken_0", "/v1/payment_methods/pm_0"] {
+            match self.get::<IgnoredAny>(path).await.result {
+                Ok(_) | Err(SetupError::Status(400 | 404)) => {}
+                Err(SetupError::Forbidden) => return Ok(false),
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(true)
+    }
+
     /// Reads the newest payment as a browser does, which only a publishable key of the same account can.
     pub async fn publishable_key(&self, key: &str) -> Result<PublishableKey, SetupError> {
         let newest = self.get::<List<PaymentIntent>>("/v1/payment_intents?limit=1").await.result?.data.pop();

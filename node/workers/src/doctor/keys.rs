@@ -28,9 +28,10 @@ async fn keys(doctor: &Doctor, client: &SetupClient) -> Vec<Finding> {
     let check = Check::Keys;
     let needed = if doctor.config.sellers.payment == SellerPayment::Connect { 3 } else { 2 };
     let card_field_key = &doctor.config.payments.stripe_publishable_key;
-    let (writes, reads, publishable) = tokio::join!(
+    let (writes, reads, cards, publishable) = tokio::join!(
         join_all(CREATED[..needed].iter().map(|objects| client.may_create(objects))),
         join_all(LISTED[..needed].iter().map(|objects| client.may_list(objects))),
+        client.may_read_cards(),
         // The gateway's check reports a missing key.
         async { if card_field_key.is_empty() { None } else { Some(client.publishable_key(card_field_key).await) } },
     );
@@ -44,6 +45,12 @@ async fn keys(doctor: &Doctor, client: &SetupClient) -> Vec<Finding> {
                 format!("Give the key {access} access to them in Stripe's dashboard, or use an unrestricted key."),
             ));
         }
+    }
+    if cards == Ok(false) {
+        problems.push(check.error(
+            "Stripe does not let the secret key read cards, so no payment of a drop with a limit per card begins.",
+            "Give the key read access to confirmation tokens and payment methods, or use an unrestricted key.",
+        ));
     }
     let copy_both = "Copy both keys from the same page of Stripe's dashboard, and restart the node.";
     let passed = match &publishable {
@@ -62,7 +69,7 @@ async fn keys(doctor: &Doctor, client: &SetupClient) -> Vec<Finding> {
         }
         Some(Err(_)) | None => "",
     };
-    let failed = writes.iter().chain(&reads).find_map(|result| result.as_ref().err());
+    let failed = writes.iter().chain(&reads).chain([&cards]).find_map(|result| result.as_ref().err());
     let failed = failed.or(publishable.as_ref().and_then(|result| result.as_ref().err()));
     problems.extend(failed.map(|error| check.unknown(format!("The keys were not checked: {error}."), advice(error))));
     problems_or(problems, check.ok(format!("The secret key may charge and refund.{passed}")))

@@ -48,7 +48,7 @@ pub struct Order {
     /// Absent before a payment began, and in lists. In the list of a drop's orders it is present if a part was refunded
     /// or the charge is disputed.
     pub payment: Option<Payment>,
-    /// `true` if the drop is protected and the gateway has no fingerprint for the card, so that the limit per card was
+    /// `true` if the drop has a limit per card and the gateway has no fingerprint for the card, so that the limit was
     /// not checked. Absent otherwise, and wherever `payment` is.
     pub card_unchecked: Option<bool>,
     /// Refunds that the card could not receive, and that have to be paid in another way. Absent if there are none, and

@@ -17,6 +17,8 @@ pub enum KeyAccess {
     PaymentsOnly,
     /// A restricted key that may read everything and write nothing.
     ReadOnly,
+    /// A restricted key that may do everything but read confirmation tokens.
+    WithoutTokens,
     Revoked,
 }
 
@@ -39,6 +41,7 @@ impl OwnAccount {
             (KeyAccess::Revoked, _) => (401, format!("Invalid API Key provided: {masked}")),
             (KeyAccess::PaymentsOnly, Operation::RetrieveOwnAccount | Operation::ListWebhookEndpoints) => (403, denied),
             (KeyAccess::ReadOnly, operation) if !operation.is_read() => (403, denied),
+            (KeyAccess::WithoutTokens, Operation::RetrieveToken) => (403, denied),
             (_, Operation::CreateAccount) if self.lacks_connect => {
                 (400, "This account has not signed up for Connect.".to_owned())
             }
