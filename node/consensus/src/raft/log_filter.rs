@@ -1,4 +1,5 @@
-//! Keeps openraft from filling the log: it warns of every call that fails, which is ten times a second for a dead node.
+//! Keeps libraries from filling the log. openraft warns of every call that fails, which is ten times a second for a dead
+//! node, and `h2` of frames that any visitor can send.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
@@ -11,7 +12,7 @@ use tracing_subscriber::layer::Context;
 
 const REPEAT_AFTER: Duration = Duration::from_secs(60);
 
-/// Passes each of openraft's warnings once a minute. It has one entry for each line of code that warns.
+/// Passes each of their warnings once a minute. It has one entry for each line of code that warns.
 #[derive(Default)]
 pub(crate) struct RepeatFilter(Mutex<HashMap<Identifier, Instant>>);
 
@@ -19,7 +20,7 @@ impl<S: Subscriber> Layer<S> for RepeatFilter {
     fn event_enabled(&self, event: &Event<'_>, _: Context<'_, S>) -> bool {
         let metadata = event.metadata();
         let repeats = match *metadata.level() {
-            Level::WARN => metadata.target().starts_with("openraft"),
+            Level::WARN => ["openraft", "h2::"].iter().any(|library| metadata.target().starts_with(library)),
             Level::ERROR => metadata.target() == "openraft::replication::snapshot_transmitter",
             _ => false,
         };
@@ -52,7 +53,7 @@ mod tests {
     }
 
     #[test]
-    fn only_warnings_of_openraft_are_not_repeated() {
+    fn only_warnings_of_these_libraries_are_not_repeated() {
         let logged = Arc::default();
         let subscriber =
             tracing_subscriber::registry().with(RepeatFilter::default()).with(Targets(Arc::clone(&logged)));
@@ -60,12 +61,13 @@ mod tests {
             for _ in 0..2 {
                 tracing::warn!(target: "openraft::heartbeat", "failed");
                 tracing::error!(target: "openraft::core", "failed");
+                tracing::warn!(target: "h2::proto", "failed");
                 tracing::warn!(target: "shop", "failed");
             }
         });
         assert_eq!(
             *logged.lock().unwrap(),
-            ["openraft::heartbeat", "openraft::core", "shop", "openraft::core", "shop"]
+            ["openraft::heartbeat", "openraft::core", "h2::proto", "shop", "openraft::core", "shop"]
         );
     }
 }
