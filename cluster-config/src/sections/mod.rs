@@ -45,7 +45,8 @@ section! {
         /// connection is closed.
         body_timeout_ms: u64 = 30_000, milliseconds(100..=600_000);
         /// The maximum number of open connections: event streams, waiting sign-ins, and requests. Further ones wait in
-        /// the listen backlog. The limit is lower if the system allows too few open files.
+        /// the listen backlog. The limit is lower if the system allows too few open files. HTTP/2 connections together
+        /// may have as many requests open beside their first.
         max_connections: usize = 40_000, count("connections", 1..=1_000_000);
         /// The maximum number of concurrent requests. Further ones get 503 with Retry-After at once.
         max_in_flight: usize = 8_192, count("requests", 1..=1_000_000);

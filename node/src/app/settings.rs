@@ -330,7 +330,7 @@ pub(super) fn http_timeouts(config: &NodeConfig) -> rest::server::Timeouts {
         body: Duration::from_millis(config.http.body_timeout_ms),
         idle: Duration::from_millis(config.http.idle_timeout_ms),
         stalled: Duration::from_millis(config.events.stalled_ms),
-        connections: connections_max(config),
+        connections: rest::server::ConnectionLimit::new(connections_max(config)),
         ..rest::server::Timeouts::default()
     }
 }
