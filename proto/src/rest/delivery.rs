@@ -208,8 +208,7 @@ pub struct OrderNames {
     pub product: String,
     /// The seller details and `seller` of the drop, or else the name of its creator.
     pub seller: String,
-    /// The email address in the creator's current seller details. Without them it is absent, unless the order waits for a
-    /// parcel that the creator has delayed: then it is that of the creator's account.
+    /// The email address in the creator's current seller details; absent without them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seller_email: Option<String>,
     /// All lines, with their names. `product` is that of the first.

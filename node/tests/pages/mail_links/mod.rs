@@ -120,7 +120,7 @@ async fn mails_about_an_order_lead_to_it() {
         let page = kim.get("/orders/ord_1").await.text;
         assert!(page.contains("Order confirmed") && !page.contains(&email("mira")), "her address is private: {page}");
         shop.call("mira", "POST /v1/drops/drp_lamp/delay", json!({"ships_by": "2027-01-05", "reason": "Kiln"})).await;
-        reader.expect(Delayed, "kim", "href=\"mailto:mira@demo.example?subject=").await;
+        reader.expect(Delayed, "kim", "href=\"/withdrawal?order=").await;
 
         shop.call("mira", "PUT /v1/me/sales/ord_1/address", address("Lindenweg 14")).await;
         reader.expect(AddressCorrected, "kim", "Lindenweg 14").await;

@@ -94,6 +94,7 @@ mail-cancelled-drop = Dieser Drop wurde abgesagt. Deine Bestellung ist damit sto
 mail-delay-subject = Deine Bestellung wird später versendet: { $product } (Bestellung { $reference })
 mail-delay-text = Deine Bestellung soll jetzt bis zum { $date } versendet werden. Als Grund wurde angegeben:
 mail-delay-next = Wenn du nicht warten möchtest, wende dich über die Seite deiner Bestellung an den Verkäufer.
+mail-delay-withdraw = Wenn du nicht warten möchtest, kannst du den Kauf auf der Seite deiner Bestellung widerrufen.
 mail-cancelled-subject = Storniert: { $product } (Bestellung { $reference })
 mail-cancelled-text = Der Anbieter hat diese kostenlose Bestellung storniert.
 

@@ -93,6 +93,7 @@ mail-cancelled-drop = This drop was cancelled, and so was your order.
 mail-delay-subject = Your order will ship later: { $product } (order { $reference })
 mail-delay-text = The seller now expects to ship your order by { $date }, and gives this reason:
 mail-delay-next = If you would rather not wait, contact the seller from your order page.
+mail-delay-withdraw = If you would rather not wait, you can withdraw from the purchase on your order page.
 mail-cancelled-subject = Your order was cancelled: { $product } (order { $reference })
 mail-cancelled-text = The seller has cancelled this free order.
 

@@ -95,6 +95,7 @@ mail-cancelled-drop = Este drop se ha cancelado y, con él, tu pedido.
 mail-delay-subject = Tu pedido se enviará más tarde: { $product } (pedido { $reference })
 mail-delay-text = El vendedor prevé ahora enviar tu pedido a más tardar el { $date } e indica este motivo:
 mail-delay-next = Si prefieres no esperar, contacta con el vendedor desde la página de tu pedido.
+mail-delay-withdraw = Si prefieres no esperar, puedes desistir de la compra desde la página de tu pedido.
 mail-cancelled-subject = Cancelado: { $product } (pedido { $reference })
 mail-cancelled-text = El vendedor ha anulado este pedido gratuito.
 

@@ -94,6 +94,7 @@ mail-cancelled-drop = Ce drop a été annulé, ainsi que votre commande.
 mail-delay-subject = Votre commande sera expédiée plus tard : { $product } (commande { $reference })
 mail-delay-text = Le vendeur prévoit désormais d’expédier votre commande d’ici le { $date }, pour la raison suivante :
 mail-delay-next = Si vous préférez ne pas attendre, contactez le vendeur depuis la page de votre commande.
+mail-delay-withdraw = Si vous préférez ne pas attendre, vous pouvez vous rétracter depuis la page de votre commande.
 mail-cancelled-subject = Commande { $reference } annulée : { $product }
 mail-cancelled-text = Le vendeur a annulé cette commande gratuite.
 

@@ -135,7 +135,7 @@ impl Withdrawal {
         let Some(order) = orders::get(view, order_id)? else { return Ok(None) };
         let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
         let (product, notice) = (name(&order_name(view, &order, &drop)?), withdrawals::get(view, order_id)?);
-        let seller_email = seller_email(view, &order, &drop)?;
+        let seller_email = seller_email(view, &drop)?;
         let item = |line: &OrderLine| {
             let units = if is_partial(&order) { line.withdrawn_units? } else { line.quantity };
             Some(line_label(units, line)).filter(|_| is_partial(&order) || order.has_several_lines())

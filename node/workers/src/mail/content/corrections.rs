@@ -40,7 +40,7 @@ pub(super) fn content(view: &dyn View, kind: Kind, order: &Order) -> Result<Opti
         links,
         button: Some((t("mail-order-button"), format!("/orders/{}", order.id))),
         reason: t("mail-correction-reason").to_owned(),
-        reply_to: seller_email(view, order, &drop)?,
+        reply_to: seller_email(view, &drop)?,
         ..MailContent::default()
     }))
 }

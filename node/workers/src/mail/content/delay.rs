@@ -20,14 +20,15 @@ pub(super) fn content(view: &dyn View, order: &Order) -> Result<Option<MailConte
     if !drops::is_taken_down(view, &drop)? {
         paragraphs.extend(quoted(reason));
     }
-    paragraphs.push(t("mail-delay-next").to_owned());
+    let reply_to = seller_email(view, &drop)?;
+    paragraphs.push(if reply_to.is_some() { t("mail-delay-next") } else { t("mail-delay-withdraw") }.to_owned());
     let (product, reference) = (name(&order_name(view, order, &drop)?), order_reference(&order.id.to_string()));
     Ok(Some(MailContent {
         subject: text("mail-delay-subject").with("product", product).with("reference", reference).to_string(),
         paragraphs,
         button: Some((t("mail-order-button"), format!("/orders/{}", order.id))),
         reason: t("mail-correction-reason").to_owned(),
-        reply_to: seller_email(view, order, &drop)?,
+        reply_to,
         ..MailContent::default()
     }))
 }

@@ -141,7 +141,7 @@ pub fn about_order(
         button: Some((button, format!("/orders/{}", order.id))),
         reason: reason.to_owned(),
         is_optional: true,
-        reply_to: seller_email(view, order, &drop)?,
+        reply_to: seller_email(view, &drop)?,
         has_terms: kind == Kind::Receipt,
         ..MailContent::default()
     }))

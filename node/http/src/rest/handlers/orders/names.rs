@@ -61,6 +61,6 @@ fn load(
     (found.lines, found.drop_title) = (lines, drop.options.title.clone());
     let buyer = livedrop_domain::accounts::get(view, order.buyer_id)?.filter(|buyer| buyer.closed_at.is_none());
     found.buyer_name = buyer.as_ref().and_then(chosen_name).map(str::to_owned);
-    found.seller_email = seller_email(view, &order, drop)?;
+    found.seller_email = seller_email(view, drop)?;
     Ok(Some(found))
 }
