@@ -30,7 +30,7 @@ use visitor::{Outcome, Person};
 const GROUP_MAX: usize = 5_000;
 /// From moving the drop's start to the opening. The streams report the new time meanwhile.
 const COUNTDOWN: Duration = Duration::from_secs(4);
-const COUNTDOWN_PER_VISITOR: Duration = Duration::from_micros(250);
+const COUNTDOWN_PER_VISITOR: Duration = Duration::from_micros(500);
 /// From the opening to the first press.
 const REACTION: Duration = Duration::from_millis(250);
 
@@ -204,10 +204,10 @@ fn choose(seed: &mut SeededRng, number: usize, pieces: usize) -> Vec<usize> {
 
 /// Waits until each of so many strangers was mailed a code.
 async fn mailed_codes(relay: &Relay, strangers: usize) -> Result<Codes> {
-    let code = pattern(r"(?m)(?:^|\s)([0-9]{6})(?:\s|$)");
+    let code = pattern("(?m)^[0-9]{3} [0-9]{3}$");
     wait::until_every(wait::PROGRAM_INTERVAL, "the codes", 5 * STATE_TIMEOUT, async || {
         ensure!(relay.message_count() >= strangers, "{} emails have arrived", relay.message_count());
-        let read = |mail: StoredMessage| Some((mail.to, code.captures(&mail.text)?[1].to_owned()));
+        let read = |mail: StoredMessage| Some((mail.to, code.find(&mail.text)?.as_str().to_owned()));
         let codes: Codes = relay.messages().into_iter().filter_map(read).collect();
         ensure!(codes.len() >= strangers, "{} codes have arrived", codes.len());
         Ok(codes)

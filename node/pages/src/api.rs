@@ -171,8 +171,13 @@ impl ApiClient {
     }
 
     /// See [`Engine::read_room_entry`].
-    pub async fn read_room_entry(&self, drop_id: &str, account_id: &str) -> Result<Option<RoomEntry>, PageError> {
-        self.result_of(false, self.api.engine.read_room_entry(drop_id, account_id).await)
+    pub async fn read_room_entry(
+        &self,
+        drop_id: &str,
+        account_id: &str,
+        has_opened: bool,
+    ) -> Result<Option<RoomEntry>, PageError> {
+        self.result_of(false, self.api.engine.read_room_entry(drop_id, account_id, has_opened).await)
     }
 
     /// See [`Engine::place_order`].

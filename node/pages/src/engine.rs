@@ -39,8 +39,14 @@ pub trait Engine: Send + Sync + 'static {
     /// Reads an account's entry in a waiting room, without a scan.
     ///
     /// It takes no token: a live stream is authenticated when it connects, and may outlast its token. Otherwise the
-    /// opening would make every stream renew its session.
-    fn read_room_entry<'a>(&'a self, drop_id: &'a str, account_id: &'a str) -> Pending<'a, Option<RoomEntry>>;
+    /// opening would make every stream renew its session. Nor does it read the drop, which may have hundreds of items:
+    /// `has_opened` says whether that has been live.
+    fn read_room_entry<'a>(
+        &'a self,
+        drop_id: &'a str,
+        account_id: &'a str,
+        has_opened: bool,
+    ) -> Pending<'a, Option<RoomEntry>>;
 
     /// Places an order, as `POST /v1/orders` does, and returns its id.
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String>;

@@ -85,9 +85,9 @@ pub fn serve() -> Result<()> {
     let plan: Plan = next_step()?;
     open_files::raise_limit(2 * plan.people.len() as u64 + 100)?;
     let tls = Tls::trusting(&plan.authority)?;
-    let arrivals = plan.people.iter().cloned().map(async |person| match plan.has_room {
-        true => Visitor::enter(person, &tls, &plan.nodes, &plan.drop_id).await,
-        false => Visitor::arrive(person, &tls, &plan.nodes, &plan.drop_id).await,
+    let arrivals = plan.people.iter().map(async |person| match plan.has_room {
+        true => Visitor::enter(person.clone(), &tls, &plan.nodes, &plan.drop_id).await,
+        false => Visitor::arrive(person.clone(), &tls, &plan.nodes, &plan.drop_id).await,
     });
     let mut visitors = run_all(&runtime, arrivals)?;
     reply(&())?;

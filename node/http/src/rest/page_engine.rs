@@ -81,7 +81,7 @@ impl PageEngine {
                 None => None,
             };
             let room = match key.filter(|_| drop.has_room()) {
-                Some(key) => room::load(view, drop_id, key.alias(drop_id, account))?,
+                Some(key) => room::load(view, drop_id, key.alias(drop_id, account), !drop.awaits_room())?,
                 None => None,
             };
             Ok((read_participation(view, &drop, account, room.as_ref())?, entry, room))
@@ -95,13 +95,19 @@ impl PageEngine {
         Ok(Versioned { value: participation, index })
     }
 
-    async fn room_entry(&self, drop_id: &str, account_id: &str) -> Result<Versioned<Option<RoomEntry>>, Problem> {
+    async fn room_entry(
+        &self,
+        drop_id: &str,
+        account_id: &str,
+        has_opened: bool,
+    ) -> Result<Versioned<Option<RoomEntry>>, Problem> {
         let state = &self.state;
         let (Ok(drop_id), Ok(account)) = (drop_id.parse(), account_id.parse()) else {
             return Ok(Versioned { value: None, index: state.backend.applied() });
         };
         let alias = state.statement_key()?.alias(drop_id, account);
-        let Versioned { value: found, index } = read_state(&*state.backend, |view| room::load(view, drop_id, alias))?;
+        let Versioned { value: found, index } =
+            read_state(&*state.backend, |view| room::load(view, drop_id, alias, has_opened))?;
         let value = match found {
             Some(found) => Some(found.for_page(state, drop_id).await?),
             None => None,
@@ -177,10 +183,15 @@ impl Engine for PageEngine {
         read_state(&*self.state.backend, is_settled).is_ok_and(|read| read.value)
     }
 
-    fn read_room_entry<'a>(&'a self, drop_id: &'a str, account_id: &'a str) -> Pending<'a, Option<RoomEntry>> {
+    fn read_room_entry<'a>(
+        &'a self,
+        drop_id: &'a str,
+        account_id: &'a str,
+        has_opened: bool,
+    ) -> Pending<'a, Option<RoomEntry>> {
         Box::pin(async move {
             let call = Call { token: "", min_index: None, extensions: &Extensions::new() };
-            self.reply(call, self.room_entry(drop_id, account_id).await)
+            self.reply(call, self.room_entry(drop_id, account_id, has_opened).await)
         })
     }
 

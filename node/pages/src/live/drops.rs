@@ -17,6 +17,7 @@ use tokio::sync::watch;
 use tokio::time::{Instant, timeout, timeout_at};
 
 use super::items::ItemsUpdate;
+use super::room;
 use crate::api::{ApiClient, ApiHandle};
 use crate::drop_view::DropView;
 use crate::error_page::PageError;
@@ -38,6 +39,7 @@ pub struct DropFeeds(Arc<Inner>);
 
 struct Inner {
     api: ApiClient,
+    handle: ApiHandle,
     feeds: Mutex<Feeds>,
 }
 
@@ -61,7 +63,7 @@ struct DropUpdate {
 
 impl DropFeeds {
     pub fn new(api: ApiHandle) -> Self {
-        DropFeeds(Arc::new(Inner { api: ApiClient::anonymous(api), feeds: Mutex::default() }))
+        DropFeeds(Arc::new(Inner { api: ApiClient::anonymous(api.clone()), handle: api, feeds: Mutex::default() }))
     }
 
     /// The current fragments of a drop in the current language, and every update. Ends when the node stops.
@@ -133,6 +135,7 @@ impl DropFeeds {
             Err(_) => return FeedEnd::Retry,
         };
         let mut quiet_until = Instant::now();
+        let mut awaits_room = before.as_ref().is_some_and(|before| before.awaited_room().is_some());
         loop {
             // What the stream reports has already been applied on this node.
             let read = op::ReadDrop::new(drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
@@ -142,6 +145,11 @@ impl DropFeeds {
                 Err(_) => return FeedEnd::Retry,
             };
             let drop = DropView::new(&current, self.0.api.now());
+            let has_opened = std::mem::replace(&mut awaits_room, drop.awaited_room().is_some()) && !awaits_room;
+            if has_opened && drop.status == DropStatus::Live {
+                room::wait_until_settled(&self.0.handle, drop_id).await;
+                continue;
+            }
             let is_urgent = before.as_ref().is_none_or(|before| !has_same_terms(before, &drop));
             let mut next = pin!(next_event(&mut events));
             let overtaken_by = match is_urgent || Instant::now() >= quiet_until {
@@ -181,7 +189,7 @@ fn room_refresh_in(drop: &DropView) -> Option<Duration> {
 }
 
 /// The time between two updates of numbers for so many pages.
-pub(super) fn pause(pages: usize) -> Duration {
+fn pause(pages: usize) -> Duration {
     PAUSE_PER_PAGE.saturating_mul(u32::try_from(pages).unwrap_or(u32::MAX)).min(PAUSE_MAX)
 }
 

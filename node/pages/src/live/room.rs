@@ -14,6 +14,7 @@ use std::time::Duration;
 use askama::Template;
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt};
+use jiff::Timestamp;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_proto::rest::models::Drop;
@@ -21,15 +22,19 @@ use livedrop_proto::rest::operations as op;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
-use super::drops::{pause, sse_message};
+use super::drops::sse_message;
 use crate::api::{ApiClient, ApiHandle};
 use crate::drop_page::{RoomFragment, RoomStanding};
 use crate::request_context::RequestContext;
 
-/// How often the task looks whether the opening is complete. The results are sent as soon as it is.
-const POLL_INTERVAL: Duration = Duration::from_millis(50);
-/// The least time between two other snapshots. It grows with the audience.
+/// How often to look whether the opening is complete. The results are sent as soon as it is.
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
+/// The time between two other snapshots, for each of which every stream reads its entry.
+const PAUSE_PER_STREAM: Duration = Duration::from_millis(1);
 const PAUSE_MIN: Duration = Duration::from_secs(1);
+const PAUSE_MAX: Duration = Duration::from_secs(10);
+/// How long updates wait for an opening to be complete. It takes longer without a leader.
+const OPENING_MAX: Duration = Duration::from_secs(1);
 
 #[derive(Clone)]
 pub struct RoomFeeds(Arc<Inner>);
@@ -96,21 +101,42 @@ impl RoomFeeds {
         let (engine, api) = (&self.0.api.engine, ApiClient::anonymous(self.0.api.clone()));
         let mut published = None;
         let mut was_settled = false;
-        let mut quiet_until = Instant::now();
+        let (mut quiet_until, mut starts_at) = (Instant::now(), None);
         while !self.retire(&drop_id, &sender) {
             let applied = Some(engine.applied());
             let is_settled = was_settled || (applied != published && engine.is_room_settled(&drop_id));
-            if is_settled != was_settled || (applied != published && Instant::now() >= quiet_until) {
+            let pause = pause(sender.receiver_count());
+            // The results need the CPU more.
+            let is_opening = !is_settled && starts_at.is_some_and(|start| is_near(engine.now(), start, pause));
+            if is_settled != was_settled || (applied != published && Instant::now() >= quiet_until && !is_opening) {
                 let read = op::ReadDrop::new(&drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
                 if let Ok(drop) = api.get_optional(read).await {
+                    starts_at = drop.as_ref().and_then(|drop| drop.starts_at.parse().ok());
                     sender.send_replace(Some(Arc::new(Snapshot { drop, is_settled })));
                     published = applied;
                     was_settled = is_settled;
                 }
-                quiet_until = Instant::now() + pause(sender.receiver_count()).max(PAUSE_MIN);
+                quiet_until = Instant::now() + pause;
             }
             sleep(POLL_INTERVAL).await;
         }
+    }
+}
+
+fn pause(streams: usize) -> Duration {
+    PAUSE_PER_STREAM.saturating_mul(u32::try_from(streams).unwrap_or(u32::MAX)).clamp(PAUSE_MIN, PAUSE_MAX)
+}
+
+/// Whether a snapshot would keep a large audience busy at the opening.
+fn is_near(now: Timestamp, start: Timestamp, pause: Duration) -> bool {
+    pause > PAUSE_MIN && now.duration_until(start).unsigned_abs() < pause / 2
+}
+
+/// Waits until a drop that has just opened has made its offers, so that pages get one update for all of them.
+pub(super) async fn wait_until_settled(api: &ApiHandle, drop_id: &str) {
+    let deadline = Instant::now() + OPENING_MAX;
+    while !api.engine.is_room_settled(drop_id) && Instant::now() < deadline {
+        sleep(POLL_INTERVAL).await;
     }
 }
 
@@ -128,7 +154,9 @@ impl Follower {
         loop {
             self.snapshots.changed().await.ok()?;
             let Some(snapshot) = self.snapshots.borrow_and_update().clone() else { continue };
-            let entry = self.context.api().read_room_entry(&self.drop_id, &self.account_id).await.ok()?;
+            let room = snapshot.drop.as_ref().and_then(|drop| drop.waiting_room.as_ref());
+            let has_opened = room.is_some_and(|room| room.closed_at.is_some());
+            let entry = self.context.api().read_room_entry(&self.drop_id, &self.account_id, has_opened).await.ok()?;
             let standing = RoomStanding::new(snapshot.drop.as_ref(), snapshot.is_settled, entry.as_ref());
             if self.shown.as_ref() == Some(&standing) {
                 continue;
@@ -147,5 +175,18 @@ fn result_event(standing: &RoomStanding) -> String {
         Some(order_id) => format!("event: result\ndata: /orders/{order_id}\n\n"),
         None if standing.awaits_result() || *standing == RoomStanding::Outside => String::new(),
         None => "event: result\ndata:\n\n".to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_large_audience_is_left_alone_around_the_opening() {
+        assert_eq!([1, 6_000, usize::MAX].map(pause), [PAUSE_MIN, Duration::from_secs(6), PAUSE_MAX]);
+        let at = |second| Timestamp::from_second(second).unwrap();
+        assert_eq!([96, 98, 102, 104].map(|now| is_near(at(now), at(100), pause(6_000))), [false, true, true, false]);
+        assert!(!is_near(at(100), at(100), pause(1)));
     }
 }

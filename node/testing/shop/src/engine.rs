@@ -76,8 +76,13 @@ impl Engine for FaultyEngine {
         self.engine.is_room_settled(drop_id)
     }
 
-    fn read_room_entry<'a>(&'a self, drop_id: &'a str, account_id: &'a str) -> Pending<'a, Option<RoomEntry>> {
-        self.engine.read_room_entry(drop_id, account_id)
+    fn read_room_entry<'a>(
+        &'a self,
+        drop_id: &'a str,
+        account_id: &'a str,
+        has_opened: bool,
+    ) -> Pending<'a, Option<RoomEntry>> {
+        self.engine.read_room_entry(drop_id, account_id, has_opened)
     }
 
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {

@@ -8,6 +8,7 @@ use regex::Regex;
 
 static FORM: LazyLock<Regex> = LazyLock::new(|| pattern("(?s)<form .*?</form>"));
 static INPUT: LazyLock<Regex> = LazyLock::new(|| pattern(r"<input\s[^>]*>"));
+static BUTTON: LazyLock<Regex> = LazyLock::new(|| pattern(r"<button\s[^>]*>"));
 static LIVE: LazyLock<Regex> = LazyLock::new(|| pattern(r#" hx-sse:connect="[^"]*""#));
 
 /// Compiles a regular expression that is part of the program.
@@ -26,7 +27,10 @@ impl Form {
     /// The first form that is sent to `action`, by its own attribute or by a button's.
     pub fn find(html: &str, action: &str) -> Option<Form> {
         let wanted = format!("action=\"{action}\"");
-        let form = FORM.find_iter(html).map(|form| form.as_str()).find(|form| form.contains(&wanted))?;
+        let button = BUTTON.find_iter(html).find(|button| button.as_str().contains(&wanted));
+        let owner = button.and_then(|button| attribute(button.as_str(), "form"));
+        let is_meant = |form: &&str| form.contains(&wanted) || owner.is_some() && attribute(form, "id") == owner;
+        let form = FORM.find_iter(html).map(|form| form.as_str()).find(is_meant)?;
         let fields = INPUT.find_iter(form).filter_map(|input| {
             let input = input.as_str();
             let is_choice = matches!(attribute(input, "type").as_deref(), Some("radio" | "checkbox"));
@@ -84,5 +88,7 @@ mod tests {
         let form = Form::find(html, "/pay").unwrap().fill("key", "other").fill("email", "a@b").fill("absent", "1");
         assert_eq!(form.encode().unwrap(), "key=a%26b&email=a%40b&card=good");
         assert!(Form::find(html, "/cancel").is_none());
+        let html = r#"<form id="buy"><input name="sku" value="M"></form><button form="buy" formaction="/enter">"#;
+        assert_eq!(Form::find(html, "/enter").unwrap().with("a", "b").encode().unwrap(), "sku=M&a=b");
     }
 }

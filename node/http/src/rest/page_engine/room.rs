@@ -1,7 +1,7 @@
 //! What a drop's page shows an entrant of its waiting room. Every open stream reads this, so it takes only point reads.
 
 use livedrop_domain::draws::{self, Entrant, EntrantStatus};
-use livedrop_domain::drops::{self, Drop, Phase};
+use livedrop_domain::drops::{Drop, Phase};
 use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::{AliasId, DropId, FatalError, View, waitlist};
 use livedrop_pages::engine::{RoomEntry, RoomOutcome};
@@ -27,7 +27,12 @@ pub fn is_settled(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
 }
 
 /// `None` also for an entrant who has joined the waitlist again: they are an ordinary waiter.
-pub fn load(view: &dyn View, drop_id: DropId, alias: AliasId) -> Result<Option<FoundRoomEntry>, FatalError> {
+pub fn load(
+    view: &dyn View,
+    drop_id: DropId,
+    alias: AliasId,
+    has_opened: bool,
+) -> Result<Option<FoundRoomEntry>, FatalError> {
     let entrant = draws::entrant(view, drop_id, alias)?.filter(|entrant| entrant.status == EntrantStatus::In);
     let Some(entrant) = entrant else { return Ok(None) };
     let account = entrant.account_id;
@@ -37,9 +42,7 @@ pub fn load(view: &dyn View, drop_id: DropId, alias: AliasId) -> Result<Option<F
     let offer = orders::get(view, entrant.order_id)?;
     let progress = match (offer, waitlist::is_waiting(view, drop_id, account)?) {
         (Some(order), _) => Progress::Other(outcome_of(order)),
-        (None, _) if drops::get(view, drop_id)?.is_some_and(|drop| drop.awaits_room()) => {
-            Progress::Other(RoomOutcome::Pending)
-        }
+        (None, _) if !has_opened => Progress::Other(RoomOutcome::Pending),
         (None, true) => Progress::Waiting {
             key: draws::room_key(view, drop_id)?,
             was_passed_over: waitlist::was_passed_over(view, drop_id, account)?,
