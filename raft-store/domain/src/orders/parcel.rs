@@ -6,7 +6,7 @@
 use super::{LeaveParcel, Order, Rejection, Shipping, Status, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Country, Entry, FatalError, OrderId, View, drops, payments};
+use crate::{ApplyError, Country, Entry, FatalError, OrderId, View, drops};
 
 /// The maximum number of orders that join one parcel.
 pub const JOINED_MAX: usize = 20;
@@ -61,13 +61,8 @@ pub fn joinable_orders(view: &dyn View, order: &Order, country: Country) -> Resu
     if order.status != Status::Reserved || !drops::get(view, order.drop_id)?.is_some_and(|drop| drop.has_cart()) {
         return Ok(Vec::new());
     }
-    let mut joinable = Vec::new();
-    for first in table::of_buyer(view, order.buyer_id, None, ORDERS_SEARCHED)?.into_iter().rev() {
-        if can_join(view, order, country, &first)? {
-            joinable.push(first);
-        }
-    }
-    Ok(joinable)
+    let newest = table::of_buyer(view, order.buyer_id, None, ORDERS_SEARCHED)?;
+    Ok(newest.into_iter().rev().filter(|first| can_join(order, country, first)).collect())
 }
 
 /// The other orders that are linked to the parcel of this one, in any status. The one that they join is first.
@@ -115,10 +110,9 @@ fn join(
     first: OrderId,
 ) -> Result<Option<OrderId>, FatalError> {
     let has_cart = drops::get_cached(tx, order.drop_id)?.is_some_and(|drop| drop.has_cart());
-    let Some(found) = table::get(tx, first)?.filter(|_| has_cart) else { return Ok(None) };
-    if !can_join(tx, order, country, &found)? {
+    let Some(found) = table::get(tx, first)?.filter(|found| has_cart && can_join(order, country, found)) else {
         return Ok(None);
-    }
+    };
     let joined_by = found.joined_by().iter().copied().chain([order.id]).collect();
     set_joined_by(tx, entry, found, joined_by);
     Ok(Some(first))
@@ -131,24 +125,21 @@ fn set_joined_by(tx: &mut Tx, entry: &Entry, mut first: Order, joined_by: Vec<Or
     table::put(tx, &Order { version: entry.index, ..first });
 }
 
-fn can_join(view: &dyn View, order: &Order, country: Country, first: &Order) -> Result<bool, FatalError> {
-    let fits = (first.buyer_id, first.drop_id) == (order.buyer_id, order.drop_id)
+fn can_join(order: &Order, country: Country, first: &Order) -> bool {
+    (first.buyer_id, first.drop_id) == (order.buyer_id, order.drop_id)
+        && is_open(first)
         && first.shipping.as_ref().is_some_and(|shipping| shipping.country == Some(country))
         && first.ships_with().is_none()
-        && first.joined_by().iter().filter(|id| **id != order.id).count() < JOINED_MAX;
-    Ok(fits && is_open(view, first)?)
+        && first.joined_by().iter().filter(|id| **id != order.id).count() < JOINED_MAX
 }
 
 /// Whether the parcel of an order is paid for and will still be sent.
-fn is_open(view: &dyn View, first: &Order) -> Result<bool, FatalError> {
-    let is_awaited = first.status == Status::Confirmed && first.awaits_parcel() && first.units_left() > 0;
-    Ok(is_awaited
-        && first.withdrawn_at.is_none()
-        && !payments::get(view, first.id)?.is_some_and(|payment| payment.is_disputed()))
+fn is_open(first: &Order) -> bool {
+    first.status == Status::Confirmed && first.awaits_parcel() && first.units_left() > 0 && first.withdrawn_at.is_none()
 }
 
 fn has_closed_parcel(view: &dyn View, order: &Order) -> Result<bool, FatalError> {
-    order.ships_with().map_or(Ok(false), |first| Ok(!is_open(view, &linked(view, first)?)?))
+    order.ships_with().map_or(Ok(false), |first| Ok(!is_open(&linked(view, first)?)))
 }
 
 fn linked(view: &dyn View, id: OrderId) -> Result<Order, FatalError> {

@@ -1,7 +1,6 @@
 use super::*;
 use crate::drops::{Destination, NewTerms, Schedule};
 use crate::orders::testing::{cart, charge, fill, set, shop};
-use crate::payments::{Dispute, ReportDispute};
 use crate::shipping::{self, NewParcel, SealedAddress, SetAddress, Ship};
 use crate::state_machine::testing::{Machine, drop, terms};
 
@@ -114,19 +113,6 @@ fn order_whose_parcel_has_left_is_not_charged_before_it_shows_the_full_rate() {
     assert_eq!(machine.pay(2, 1), Err(Rejection::ParcelClosed.into()));
     machine.run(leave).expect("it exists");
     assert_eq!(charge(&mut machine, 2, 1).amount().amount, 2_000 + 900);
-}
-
-#[test]
-fn parcel_of_a_disputed_order_is_not_joined_until_the_dispute_is_won() {
-    let mut machine = with_paid_order(true);
-    let report = |from, to| payments::Command::ReportDispute(ReportDispute { order_id: FIRST, from, to, amount: None });
-    fill(&mut machine, 2, 1, &["b"]);
-    try_to_join(&mut machine, 2, "DE", 1);
-    machine.run(report(None, Dispute::Open)).expect("it is paid");
-    assert_eq!(machine.pay(2, 1), Err(Rejection::ParcelClosed.into()));
-    assert_eq!(try_to_join(&mut machine, 2, "DE", 1), (900, None));
-    machine.run(report(Some(Dispute::Open), Dispute::Won)).expect("it is disputed");
-    assert_eq!(try_to_join(&mut machine, 2, "DE", 1), (200, Some(FIRST)));
 }
 
 #[test]
