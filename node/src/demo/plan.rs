@@ -189,7 +189,7 @@ fn write_configuration(file: &Path, directory: &Path, members: &[Member], connec
     }
     text += "]\n";
     text += &tls(directory)?;
-    text += "\n[shop]\ncontact = \"help@demo.example\"\n";
+    text += "\n[shop]\ncontact = \"help@shop.example\"\n";
     // The demo's passwords are public.
     text += "\n[http]\ndemo_sign_ins = true\n";
     // The demo serves this machine only, where webhooks are tried with receivers on it.
