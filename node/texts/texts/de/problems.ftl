@@ -368,7 +368,6 @@ field-control = darf keine Steuerzeichen enthalten
 field-out-of-range = liegt außerhalb des Erlaubten
 field-is-out-of-range = liegt außerhalb des Erlaubten
 field-unique = darf nur einmal vorkommen
-field-sku-dots = darf nicht nur aus einem oder zwei Punkten bestehen
 field-one-of = muss eines davon sein: { $names }
 field-each-one-of = müssen alle aus dieser Liste sein: { $names }
 field-missing = fehlt: `{ $name }`

@@ -331,7 +331,6 @@ field-control = must have no control characters
 field-out-of-range = a field is out of range
 field-is-out-of-range = is out of range
 field-unique = must be unique
-field-sku-dots = cannot be only one or two dots
 field-one-of = must be one of { $names }
 field-each-one-of = must each be one of { $names }
 field-missing = missing field `{ $name }`

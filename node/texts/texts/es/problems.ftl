@@ -368,7 +368,6 @@ field-control = no debe contener caracteres de control
 field-out-of-range = está fuera de los límites
 field-is-out-of-range = está fuera de los límites
 field-unique = solo debe aparecer una vez
-field-sku-dots = no puede ser solo uno o dos puntos
 field-one-of = debe ser uno de estos: { $names }
 field-each-one-of = solo debe tener elementos de esta lista: { $names }
 field-missing = falta: `{ $name }`

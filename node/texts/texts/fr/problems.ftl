@@ -369,7 +369,6 @@ field-control = ne doit pas contenir de caractères de contrôle
 field-out-of-range = est hors limites
 field-is-out-of-range = est hors limites
 field-unique = ne doit figurer qu'une fois
-field-sku-dots = ne peut pas se réduire à un ou deux points
 field-one-of = doit être une valeur parmi { $names }
 field-each-one-of = ne doit contenir que des valeurs parmi { $names }
 field-missing = manque : `{ $name }`

@@ -137,7 +137,6 @@ async fn a_flawed_item_is_named_and_nothing_is_scheduled() {
         ("product_limit", json!(3), "/items/1/product_limit"),
         ("variant", json!("Two\nlines"), "/items/1/variant"),
         ("sku", json!("mug"), "/items/1/sku"),
-        ("sku", json!(".."), "/items/1/sku"),
         ("stock", Value::Null, "/items/1/stock"),
     ] {
         create(field, value).await.expect_invalid_fields(&[pointer]);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use livedrop_domain::drops::{ITEMS_MAX, NewItem, STOCK_MAX};
+use livedrop_domain::drops::{ITEMS_MAX, NewItem, SKU_MAX, STOCK_MAX};
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models::NewDrop;
@@ -41,7 +41,7 @@ pub fn checked_skus(state: &AppState, validator: &mut Validator, skus: Vec<Strin
     let mut seen = BTreeSet::new();
     for (position, sku) in skus.iter().enumerate().take(ITEMS_MAX) {
         let pointer = format!("/skus/{position}");
-        items::check_sku(validator, sku, &pointer);
+        validator.line(sku, 1..=SKU_MAX, &pointer);
         validator.ensure(seen.insert(sku), &pointer, text("field-unique"));
     }
     skus.into_iter().map(|sku| NewItem { sku, stock: STOCK_MAX }).collect()

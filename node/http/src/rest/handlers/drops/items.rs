@@ -81,7 +81,7 @@ pub fn checked(state: &AppState, validator: &mut Validator, items: &[NewDropItem
     check_count(state, validator, items.len(), "/items");
     let (mut skus, mut checked) = (BTreeSet::new(), Vec::new());
     for (index, item) in items.iter().enumerate().take(ITEMS_MAX) {
-        check_sku(validator, &item.sku, &pointer(index, "sku"));
+        validator.line(&item.sku, 1..=SKU_MAX, &pointer(index, "sku"));
         validator.ensure(skus.insert(&item.sku), &pointer(index, "sku"), text("field-unique"));
         let stock = item.stock.unwrap_or(STOCK_MAX);
         validator.ensure((1..=STOCK_MAX).contains(&stock), &pointer(index, "stock"), from_to(1, STOCK_MAX));
@@ -237,12 +237,6 @@ fn checked_variant(
     let variant = trim_invisible(typed);
     validator.line(variant, 1..=SKU_MAX, &pointer(index, "variant"));
     Some(variant.to_owned())
-}
-
-/// A sku is a segment of a line's URL, and clients remove `.` and `..` from paths, even if they are percent-encoded.
-pub fn check_sku(validator: &mut Validator, sku: &str, pointer: &str) {
-    validator.line(sku, 1..=SKU_MAX, pointer);
-    validator.ensure(!matches!(sku, "." | ".."), pointer, text("field-sku-dots"));
 }
 
 fn checked_picture(
