@@ -70,10 +70,6 @@ impl CertificateWorker {
 
     /// Installs certificates, and orders them while this node leads, until stopped.
     pub async fn run(self, mut leadership: watch::Receiver<Leadership>, stop: CancellationToken) {
-        metrics::describe_gauge!(
-            "livedrop_https_renewal_failures",
-            "Consecutive failed attempts to get a certificate for the public ports."
-        );
         let leading = async { while run_leader_term(&mut leadership, &stop, self.lead()).await {} };
         tokio::join!(stop.run_until_cancelled(self.follow()), leading);
     }

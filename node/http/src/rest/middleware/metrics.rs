@@ -67,6 +67,12 @@ fn describe() {
     );
     metrics::describe_gauge!("livedrop_sign_ins_waiting", "Sign-ins that wait for their password to be checked.");
     metrics::describe_gauge!("livedrop_abuse_reports_open", "Abuse reports that wait for a decision.");
+    metrics::describe_gauge!(
+        "livedrop_https_renewal_failures",
+        "Consecutive failed attempts to get a certificate for the public ports."
+    );
+    // Alerts name it also in a shop without `[https]`.
+    metrics::gauge!("livedrop_https_renewal_failures").set(0);
     metrics_process::Collector::default().describe();
 }
 
