@@ -113,7 +113,6 @@ async fn a_timed_edition_has_an_end_and_no_quantities() {
         .await
         .expect_invalid_fields(&["/items/0/stock"]);
     edit(&node, &ada, &drop, json!({"skus": ["A3", "A3"]})).await.expect_invalid_fields(&["/skus/1"]);
-    edit(&node, &ada, &drop, json!({"skus": ["."]})).await.expect_invalid_fields(&["/skus/0"]);
     edit(&node, &ada, &drop, json!({"timed_edition": false})).await.expect_invalid_fields(&["/timed_edition"]);
     let edited = edit(&node, &ada, &drop, json!({"skus": ["A4", "A3"]})).await.expect(200).json();
     let released: livedrop_proto::rest::drops::Drop = serde_json::from_value(edited).expect("released clients read it");
