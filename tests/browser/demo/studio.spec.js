@@ -21,9 +21,9 @@ test("a seller creates a drop and watches it sell", async ({ page, ben, nora }) 
 
   const orders = page.locator("#orders li");
   await expect(orders).toHaveCount(1);
-  for (let count = 0; count < 5; count += 1) await placeOrder(ben, dropId);
-  await expect(sold).toHaveText("6");
-  await expect(orders).toHaveCount(6);
+  for (let count = 0; count < 10; count += 1) await placeOrder(ben, dropId);
+  await expect(sold).toHaveText("11");
+  await expect(orders, "only the newest orders are listed").toHaveCount(10);
 
   // Sales have left the menu open.
   await page.getByRole("button", { name: "Pause" }).click();
@@ -36,6 +36,6 @@ test("a seller creates a drop and watches it sell", async ({ page, ben, nora }) 
   await page.goto(`/studio/drops/${dropId}`);
   await page.getByText("More actions").click();
   await page.getByRole("link", { name: "Cancel drop" }).click();
-  await page.getByRole("button", { name: "Cancel drop and refund €147.00" }).click();
+  await page.getByRole("button", { name: "Cancel drop and refund €269.50" }).click();
   await expect(page.locator("#heading .badge")).toHaveText("Cancelled");
 });
