@@ -99,5 +99,7 @@ pub(super) fn server_config(own: Arc<CertifiedKey>) -> Result<Arc<ServerConfig>,
     let config = ServerConfig::builder_with_provider(provider()).with_protocol_versions(&[&TLS13, &TLS12])?;
     let mut server = config.with_no_client_auth().with_cert_resolver(Arc::new(SingleCertAndKey::from(own)));
     server.alpn_protocols = vec![super::ALPN_HTTP2.to_vec(), b"http/1.1".to_vec()];
+    // A browser needs one connection, and gets a new ticket with each.
+    server.send_tls13_tickets = 1;
     Ok(Arc::new(server))
 }

@@ -20,7 +20,7 @@ use crate::rest::error_codes;
 use crate::rest::problem::Problem;
 use livedrop_schema::text::Text;
 
-const RATE_LIMIT: HeaderName = HeaderName::from_static("ratelimit");
+pub const RATE_LIMIT: HeaderName = HeaderName::from_static("ratelimit");
 const RATE_LIMIT_POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");
 
 /// What the limits of a request depend on.

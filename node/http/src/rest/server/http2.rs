@@ -11,12 +11,14 @@
 //! | a socket that takes no data | `stalled`, and [`backpressure`] | the connection is reset |
 
 mod backpressure;
+mod cork;
 mod exchange;
 mod message;
 mod settle;
 mod slots;
 
 use std::future::poll_fn;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::task::{Context, Poll};
 use std::time::Duration;
 
@@ -29,6 +31,7 @@ use tokio::time::timeout;
 
 use super::connection::Accepted;
 use backpressure::Backpressure;
+use cork::Cork;
 use exchange::Chunk;
 use settle::Settle;
 pub(super) use slots::Slots;
@@ -52,7 +55,8 @@ enum Ended {
 /// Serves one connection until it closes.
 pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted: &Accepted) {
     let server = &*accepted.server;
-    let mut stream = Backpressure::new(stream, &accepted.timer);
+    let is_corked = AtomicBool::new(true);
+    let mut stream = Cork::new(Backpressure::new(stream, &accepted.timer), &is_corked);
     let ended = {
         let handshake = Builder::new()
             .max_concurrent_streams(STREAMS_MAX as u32)
@@ -65,7 +69,7 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted:
         // Boxed, since it is as large as the connection and would stay in this future.
         let handshake = Box::pin(server.stop.run_until_cancelled(timeout(server.timeouts.head, handshake)));
         let Some(Ok(Ok(mut connection))) = handshake.await else { return };
-        serve_requests(&mut connection, accepted).await
+        serve_requests(&mut connection, &is_corked, accepted).await
     };
     if ended == Ended::ByGoAway {
         // A reader sends window updates. If they found the socket closed, the kernel would discard the unsent data.
@@ -77,7 +81,7 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted:
     }
 }
 
-async fn serve_requests<S>(connection: &mut Connection<S, Chunk>, accepted: &Accepted) -> Ended
+async fn serve_requests<S>(connection: &mut Connection<S, Chunk>, is_corked: &AtomicBool, accepted: &Accepted) -> Ended
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
@@ -119,6 +123,10 @@ where
             if requests.is_empty() {
                 activity.work_ends();
             }
+        }
+        if is_corked.swap(false, Ordering::Relaxed) {
+            // The next poll flushes, with the responses that are ready by now.
+            context.waker().wake_by_ref();
         }
         if accepted.timer.poll_needs_check(context).is_ready() && accepted.timer.check(&server.timeouts).is_some() {
             return Poll::Ready(Ended::ByPeer);

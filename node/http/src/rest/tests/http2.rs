@@ -285,6 +285,21 @@ async fn open_requests_count_towards_the_limit_of_connections() {
 }
 
 #[tokio::test]
+async fn request_ids_do_not_evict_repeated_headers_from_the_compression_table() {
+    let node = Node::new();
+    let server = start(&node, |_| {}).await;
+    let (mut socket, mut sizes) = (connect_by_hand(&server).await, Vec::new());
+    for n in 0..100 {
+        socket.write_all(&request_frame(2 * n + 1, "GET", "/favicon.ico")).await.unwrap();
+        while sizes.len() <= n as usize {
+            let (kind, payload) = read_frame(&mut socket).await.unwrap();
+            sizes.extend((kind == HEADERS).then_some(payload.len()));
+        }
+    }
+    assert!(sizes[1..].iter().all(|size| *size < sizes[0] / 2), "{sizes:?}");
+}
+
+#[tokio::test]
 async fn a_connection_has_a_limited_number_of_streams() {
     let node = Node::new();
     let server = start(&node, |_| {}).await;

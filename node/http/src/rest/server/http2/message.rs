@@ -15,6 +15,9 @@ use jiff::Timestamp;
 use jiff::fmt::rfc2822::DateTimePrinter;
 use livedrop_consensus::clock;
 
+use crate::rest::middleware::rate_limit::RATE_LIMIT;
+use crate::rest::response::{INDEX, REQUEST_ID};
+
 /// The body of a request.
 pub(super) struct RequestBody {
     stream: RecvStream,
@@ -72,6 +75,12 @@ pub(super) fn response(response: Response, is_head: bool) -> (http::Response<()>
     let (mut head, body) = response.into_parts();
     head.headers.remove(CONNECTION);
     head.headers.entry(DATE).or_insert_with(date);
+    // Sensitive values stay out of the compression table. These would evict the ones that repeat, and slow each search.
+    for name in [REQUEST_ID, INDEX, RATE_LIMIT] {
+        if let Some(value) = head.headers.get_mut(name) {
+            value.set_sensitive(true);
+        }
+    }
     let has_content = !matches!(head.status, StatusCode::NO_CONTENT | StatusCode::NOT_MODIFIED);
     if !has_content {
         head.headers.remove(CONTENT_LENGTH);
