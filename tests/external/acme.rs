@@ -206,6 +206,8 @@ async fn outlasts_failures(cluster: &mut Cluster, site: &mut Site) -> Result<()>
         Ok(())
     })
     .await?;
+    // Without a leader, a node that has not applied the challenge cannot answer it, and the order would fail.
+    cluster.wait_applied(cluster.applied_index(leader).await?, STATE_TIMEOUT).await?;
     cluster.kill(leader)?;
     let others = cluster.running();
     site.route.send_replace(Route::Node(others[0]));
