@@ -185,7 +185,7 @@ mod tests {
     #[test]
     fn a_large_audience_is_left_alone_around_the_opening() {
         assert_eq!([1, 6_000, usize::MAX].map(pause), [PAUSE_MIN, Duration::from_secs(6), PAUSE_MAX]);
-        let at = |second| Timestamp::from_second(second).unwrap();
+        let at = |second| Timestamp::from_second(second).expect("it is in range");
         assert_eq!([96, 98, 102, 104].map(|now| is_near(at(now), at(100), pause(6_000))), [false, true, true, false]);
         assert!(!is_near(at(100), at(100), pause(1)));
     }
