@@ -1,5 +1,6 @@
 //! Tests of orders with several lines, and of orders that share a parcel.
 
+use livedrop_domain::payments::{Dispute, ReportDispute};
 use serde_json::{Value, json};
 
 use super::payments::Fixture;
@@ -183,6 +184,16 @@ async fn later_order_to_the_same_address_joins_the_parcel() {
     for id in [first, later] {
         shop.address(&id, elsewhere.clone()).await.expect_problem(409, "shared_parcel");
     }
+}
+
+#[tokio::test]
+async fn later_order_does_not_join_a_parcel_that_is_on_hold() {
+    let shop = Shop::pottery().await;
+    let (first, later) = (shop.paid_mug().await, shop.cart("bowl", "later").await);
+    let order_id = first.parse().expect("it is an id");
+    shop.0.node.backend.execute(ReportDispute { order_id, from: None, to: Dispute::Open, amount: None });
+    let order = shop.address(&later, home()).await.expect(200).json();
+    assert_eq!((&order["amount"], &order["ships_with"]), (&euros(4_900), &Value::Null));
 }
 
 #[tokio::test]

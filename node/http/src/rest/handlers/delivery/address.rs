@@ -6,6 +6,8 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::orders::{self, Order};
+use livedrop_domain::payments::Rehearsals;
+use livedrop_domain::sales::Dispatch;
 use livedrop_domain::shipping::{self, SealedAddress, SetAddress, StoredAddress};
 use livedrop_domain::{AccountId, Country, FatalError, Feature, OrderId, Outcome, Rejection, Request, View, payments};
 use livedrop_proto::input::address::parse_phone;
@@ -120,8 +122,14 @@ async fn parcel_to_join(
         let Some(order) = orders::get(view, order_id)? else { return Ok(None) };
         let joinable =
             if order.buyer_id == buyer_id { orders::joinable_orders(view, &order, country)? } else { vec![] };
-        let with_address = joinable.iter().map(|first| Ok((first.id, shipping::address(view, first)?)));
-        with_address.collect::<Result<Vec<_>, FatalError>>().map(Some)
+        let mut due = Vec::new();
+        for first in joinable {
+            // The seller may never send a parcel that is on hold.
+            if Dispatch::read(view, &first, &Rehearsals::read(view)?)? == Dispatch::Due {
+                due.push((first.id, shipping::address(view, &first)?));
+            }
+        }
+        Ok::<_, FatalError>(Some(due))
     };
     for (id, stored) in consistency::read_existing(state, candidates).await?.unwrap_or_default() {
         if decrypt_with_phone(state, id, stored).await?.is_some_and(|other| is_same_recipient(&other, address)) {
