@@ -127,7 +127,8 @@ fn lines_keep_their_bytes() {
     };
     let commands: Vec<(&str, Command)> = vec![
         ("refund", refund.into()),
-        ("withdrawal notice", notice.into()),
+        ("withdrawal notice", notice.clone().into()),
+        ("withdrawal notice with a sender", withdrawals::Submit { sender_id: Some(BUYER), ..notice }.into()),
         ("address of a shared parcel", shipping::SetAddress { ships_with: Some(OTHER_ORDER), ..set_address() }.into()),
     ];
     check("commands-with-lines.txt", commands);
