@@ -43,8 +43,9 @@ impl Cluster {
         &self.ports
     }
 
-    pub fn operator_token_file(&self) -> String {
-        self.nodes.join("node-1/operator.token").display().to_string()
+    /// The token of the node with this HTTP port, which no other node accepts.
+    pub fn operator_token_file(&self, port: u16) -> String {
+        self.nodes.join(format!("node-{}/operator.token", 1 + port - self.ports[0])).display().to_string()
     }
 
     /// The nodes' processes.

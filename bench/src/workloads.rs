@@ -134,8 +134,9 @@ fn measure(
     if !workload.arguments.starts_with("events") {
         arguments.extend(["--duration", &seconds]);
     }
+    let ports = nodes(cluster, workload.to)?;
     // Only an operator can create accounts with confirmed addresses.
-    let token_file = cluster.operator_token_file();
+    let token_file = cluster.operator_token_file(ports[0]);
     if workload.arguments.contains("--protected") {
         arguments.extend(["--token-file", &token_file]);
     }
@@ -148,7 +149,7 @@ fn measure(
     let half = half.transpose()?;
     arguments.extend(half.iter().flat_map(|rate| ["--rate", rate]));
     let mut beside = workload.beside.map(|load| start_background_purchases(load, args, cluster, folder)).transpose()?;
-    let report = cluster.ctl(&nodes(cluster, workload.to)?, &arguments)?;
+    let report = cluster.ctl(&ports, &arguments)?;
     if let Some(beside) = &mut beside {
         ensure!(beside.is_running()?, "the background purchases ended too soon:\n{}", beside.log().read());
     }
