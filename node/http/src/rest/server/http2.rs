@@ -124,7 +124,8 @@ where
                 activity.work_ends();
             }
         }
-        if is_corked.swap(false, Ordering::Relaxed) {
+        if is_corked.load(Ordering::Relaxed) {
+            is_corked.store(false, Ordering::Relaxed);
             // The next poll flushes, with the responses that are ready by now.
             context.waker().wake_by_ref();
         }

@@ -1,6 +1,6 @@
 //! Sends the first frames of a connection together with its first response.
 //!
-//! `h2` writes its settings and the acknowledgement of the client's at once, which would take a packet each.
+//! `h2` flushes its settings, and then its acknowledgement of the client's, which would take a packet each.
 
 use std::io::{self, IoSlice};
 use std::pin::Pin;
