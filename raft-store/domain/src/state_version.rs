@@ -24,8 +24,8 @@ use crate::{FatalError, View};
 
 /// The newest state version that this program supports. It supports all earlier ones, too.
 ///
-/// Versions up to 4 are released and never change. New features get this one.
-pub const LATEST: u32 = 5;
+/// Versions up to 5 are released and never change. New features get this one.
+pub const LATEST: u32 = 6;
 
 /// The version of a new cluster, and of programs that do not report which versions they support.
 const INITIAL: u32 = 1;
