@@ -58,6 +58,28 @@ async fn a_node_joins_becomes_a_voter_and_leads_at_once() {
     cluster.stop().await;
 }
 
+/// Its first entry is not committed yet, so consensus refuses the change at first.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leader_accepts_a_change_in_the_moment_of_its_election() {
+    let mut cluster = Cluster::of(3).await;
+    let member = cluster.start_new_node(4).await;
+    let leader = cluster.leader_of_members().await;
+    let heir = &cluster.nodes[&(leader % 3 + 1)].consensus;
+    let transfer = async {
+        while heir.leader() != Some(heir.node_id()) {
+            let _may_be_behind = cluster.nodes[&leader].consensus.transfer_leader(heir.node_id()).await;
+            tokio::task::yield_now().await;
+        }
+    };
+    let change = async {
+        heir.leadership().wait_for(|seen| seen.is_leader).await.expect("consensus runs");
+        heir.change_members(&MemberChange::AddLearner { node: 4, member }, deadline()).await
+    };
+    let ((), changed) = timeout(TIMEOUT, async { tokio::join!(transfer, change) }).await.expect("it takes over");
+    assert!(!matches!(changed, Err(ChangeError::Refused(_))), "{changed:?}");
+    cluster.stop().await;
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_replaced_voter_is_removed_and_the_new_one_votes() {
     let mut cluster = Cluster::of(3).await;

@@ -29,8 +29,6 @@ bugs! {
     LabelBehind,
     /// Idempotency keys are not part of snapshots.
     KeysNotInSnapshot,
-    /// A restarted leader continues to lead in its old term.
-    RestoredLeader,
     /// Linearizable reads are served from the local state.
     LocalReads,
     /// A leader serves reads without confirming its leadership.

@@ -1,4 +1,4 @@
-//! Converts between openraft's types and protobuf messages, without loss in both directions.
+//! Converts between openraft's types and protobuf messages.
 //!
 //! Entry payloads are not copied: they are reference-counted bytes, and slices of the received message.
 
@@ -8,8 +8,8 @@ use livedrop_proto::raft as pb;
 use livedrop_store::types::{Member, Payload, TypeConfig};
 use openraft::alias::{CommittedLeaderIdOf, EntryOf, LeaderIdOf, LogIdOf, SnapshotMetaOf, StoredMembershipOf, VoteOf};
 use openraft::raft::{
-    AppendEntriesRequest, SnapshotResponse, StreamAppendError, StreamAppendResult, TransferLeaderError,
-    TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendError, AppendResult, SnapshotResponse, TransferLeaderError, TransferLeaderRequest,
+    TransferLeaderResponse, VoteResponse,
 };
 use openraft::{EntryPayload, Membership, StoredMembership};
 
@@ -27,6 +27,8 @@ pub enum Malformed {
     Missing(&'static str),
     #[error("the membership is invalid: {0}")]
     Membership(String),
+    #[error("the header {0} is invalid")]
+    Header(&'static str),
 }
 
 impl From<Malformed> for tonic::Status {
@@ -35,7 +37,7 @@ impl From<Malformed> for tonic::Status {
     }
 }
 
-fn required<T>(field: Option<T>, name: &'static str) -> Result<T, Malformed> {
+pub(super) fn required<T>(field: Option<T>, name: &'static str) -> Result<T, Malformed> {
     field.ok_or(Malformed::Missing(name))
 }
 
@@ -131,38 +133,23 @@ pub(super) fn append_from_pb(request: pb::AppendRequest) -> Result<AppendEntries
     })
 }
 
-pub(super) fn appended_to_pb(result: StreamAppendResult<TypeConfig>) -> pb::AppendResponse {
+pub(super) fn appended_to_pb(result: AppendResult<TypeConfig>) -> pb::AppendResponse {
     use pb::append_response::Result as PbResult;
     let converted = match result {
         Ok(matched) => PbResult::Matched(pb::Matched { log_id: matched.as_ref().map(log_id_to_pb) }),
-        Err(StreamAppendError::Conflict(at)) => PbResult::Conflict(log_id_to_pb(&at)),
-        Err(StreamAppendError::HigherVote(vote)) => PbResult::HigherVote(vote_to_pb(&vote)),
+        // The protocol has no field for the hint. Without it the leader finds the common entry by a binary search.
+        Err(AppendError::Conflict { log_id, hint: _ }) => PbResult::Conflict(log_id_to_pb(&log_id)),
+        Err(AppendError::HigherVote(vote)) => PbResult::HigherVote(vote_to_pb(&vote)),
     };
     pb::AppendResponse { result: Some(converted) }
 }
 
-pub(super) fn appended_from_pb(response: pb::AppendResponse) -> Result<StreamAppendResult<TypeConfig>, Malformed> {
+pub(super) fn appended_from_pb(response: pb::AppendResponse) -> Result<AppendResult<TypeConfig>, Malformed> {
     use pb::append_response::Result as PbResult;
     Ok(match required(response.result, "AppendResponse.result")? {
         PbResult::Matched(matched) => Ok(matched.log_id.map(log_id_from_pb)),
-        PbResult::Conflict(at) => Err(StreamAppendError::Conflict(log_id_from_pb(at))),
-        PbResult::HigherVote(vote) => Err(StreamAppendError::HigherVote(vote_from_pb(vote))),
-    })
-}
-
-pub(super) fn vote_request_to_pb(request: &VoteRequest<TypeConfig>) -> pb::VoteRequest {
-    pb::VoteRequest {
-        vote: Some(vote_to_pb(&request.vote)),
-        last_log_id: request.last_log_id.as_ref().map(log_id_to_pb),
-        leadership_transfer: request.leadership_transfer,
-    }
-}
-
-pub(super) fn vote_request_from_pb(request: pb::VoteRequest) -> Result<VoteRequest<TypeConfig>, Malformed> {
-    Ok(VoteRequest {
-        vote: vote_from_pb(required(request.vote, "VoteRequest.vote")?),
-        last_log_id: request.last_log_id.map(log_id_from_pb),
-        leadership_transfer: request.leadership_transfer,
+        PbResult::Conflict(at) => Err(AppendError::Conflict { log_id: log_id_from_pb(at), hint: None }),
+        PbResult::HigherVote(vote) => Err(AppendError::HigherVote(vote_from_pb(vote))),
     })
 }
 

@@ -9,12 +9,12 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use livedrop_store::types::TypeConfig;
 use openraft::errors::Unreachable;
-use openraft::raft::StreamAppendError;
+use openraft::raft::AppendError;
 use tokio::sync::watch;
 use tonic::metadata::MetadataValue;
 use tonic::{Request, Status};
 
-use super::network::{AppendResult, RpcError};
+use super::network::{AppendResponse, RpcError};
 
 /// Marks an append stream that carries only heartbeats. In other streams a conflict is part of finding the common log.
 const HEARTBEATS_HEADER: &str = "livedrop-heartbeats";
@@ -37,10 +37,12 @@ pub(super) fn is_heartbeats<T>(request: &Request<T>) -> bool {
 pub(super) struct Acknowledged(AtomicU64);
 
 impl Acknowledged {
-    pub(super) fn check(&self, response: AppendResult) -> AppendResult {
+    pub(super) fn check(&self, response: AppendResponse) -> AppendResponse {
         match &response {
             Ok(Ok(Some(matched))) => drop(self.0.fetch_max(matched.index + 1, Ordering::Relaxed)),
-            Ok(Err(StreamAppendError::Conflict(missing))) if missing.index < self.0.load(Ordering::Relaxed) => {
+            Ok(Err(AppendError::Conflict { log_id: missing, .. }))
+                if missing.index < self.0.load(Ordering::Relaxed) =>
+            {
                 return Err(as_unreachable(missing.index));
             }
             _ => {}

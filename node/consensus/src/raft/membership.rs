@@ -10,7 +10,7 @@ use std::time::Duration;
 use livedrop_store::types::{Member, TypeConfig};
 use openraft::ChangeMembers;
 use openraft::async_runtime::watch::WatchReceiver;
-use openraft::errors::{ClientWriteError, RaftError};
+use openraft::errors::{ChangeMembershipError, ClientWriteError, RaftError};
 use openraft::raft::Precondition;
 use openraft::type_config::alias::LogIdOf;
 use tokio::time::{Instant, timeout_at};
@@ -153,14 +153,29 @@ impl Consensus {
         based_on: Option<LogIdOf<TypeConfig>>,
         deadline: Instant,
     ) -> Result<(), ChangeError> {
-        let unchanged = Precondition::LastMembershipLogId { last_membership_log_id: based_on };
-        let write = self.raft().change_membership_if(changes, false, [unchanged]);
-        match timeout_at(deadline, write).await {
-            Ok(Ok(_)) => Ok(()),
-            Ok(Err(error)) => Err(change_error(error)),
-            Err(_) => Err(ChangeError::TimedOut),
+        loop {
+            let unchanged = Precondition::LastMembershipLogId { last_membership_log_id: based_on };
+            let write = self.raft().change_membership_if(changes.clone(), false, [unchanged]);
+            match timeout_at(deadline, write).await {
+                Ok(Ok(_)) => return Ok(()),
+                Ok(Err(error)) if is_too_early(&error) => {}
+                Ok(Err(error)) => return Err(change_error(error)),
+                Err(_) => return Err(ChangeError::TimedOut),
+            }
+            if Instant::now() + POLL_INTERVAL >= deadline {
+                return Err(ChangeError::TimedOut);
+            }
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
+}
+
+/// A new leader may change the membership only once the first entry of its term is committed.
+fn is_too_early(error: &RaftError<TypeConfig, ClientWriteError<TypeConfig>>) -> bool {
+    matches!(
+        error,
+        RaftError::APIError(ClientWriteError::ChangeMembershipError(ChangeMembershipError::UncommittedLeaderLog(_)))
+    )
 }
 
 /// A change that lost its leader may still be committed. Callers repeat it at the next one, which skips what was done.

@@ -43,7 +43,7 @@ mod start;
 mod status;
 mod trace_service;
 mod transfer;
-mod workarounds;
+mod vote_request;
 
 pub use self::consensus::{Consensus, WriteError};
 pub use self::forward::{BATCH_BYTES_MAX, ForwardOutcome, ForwardedBatch, Forwarder, ProposeForwarded, Refusal};

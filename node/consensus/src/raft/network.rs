@@ -5,10 +5,9 @@
 //!            ◄─ responses ──               ◄──             a missing response ends the stream
 //! ```
 //!
-//! Every call has a timeout: unary calls the one that openraft sets, streams one for their oldest unanswered request. A
-//! peer that cannot be reached is reported as `Unreachable`, so that openraft backs off.
+//! openraft never cancels a call, so each has a timeout here: unary calls the one that openraft suggests, streams one for
+//! their oldest unanswered request. A peer that cannot be reached is reported as `Unreachable`, so that openraft backs off.
 
-use std::convert::Infallible;
 use std::future::Future;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -21,13 +20,15 @@ use livedrop_store::types::{Member, TypeConfig};
 use openraft::alias::{SnapshotOf, VoteOf};
 use openraft::base::{BoxFuture, BoxStream};
 use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Timeout, Unreachable};
-use openraft::network::{RPCOption, RPCTypes};
-use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, StreamAppendError, StreamAppendResult,
-    TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
+use openraft::network::{
+    Backoff, NetBackoff, NetSnapshot, NetStreamAppend, NetTransferLeader, NetVote, RPCOption, RPCTypes,
 };
-use openraft::{OptionalSend, RaftNetworkFactory, RaftNetworkV2};
-use tokio::sync::{mpsc, oneshot};
+use openraft::raft::{
+    AppendEntriesRequest, AppendError, AppendResult, SnapshotResponse, TransferLeaderRequest, TransferLeaderResponse,
+    VoteRequest, VoteResponse,
+};
+use openraft::{OptionalSend, RaftNetworkFactory};
+use tokio::sync::mpsc;
 use tokio::time::Instant;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Code, Status, Streaming};
@@ -35,11 +36,10 @@ use tonic::{Code, Status, Streaming};
 use super::commit_piggyback::coalesce_commits;
 use super::lost_entries::Acknowledged;
 use super::peers::{Link, PeerChannel, Peers};
-use super::workarounds::{drop_foreign_commit, uncommit_pre_vote};
-use super::{convert, lost_entries, snapshot};
+use super::{convert, lost_entries, snapshot, vote_request};
 
 pub(super) type RpcError = RPCError<TypeConfig>;
-pub(super) type AppendResult = Result<StreamAppendResult<TypeConfig>, RpcError>;
+pub(super) type AppendResponse = Result<AppendResult<TypeConfig>, RpcError>;
 
 /// The timeout of a streamed request as a multiple of openraft's timeout for one call (a heartbeat interval). A peer
 /// whose disk stalls briefly keeps its stream; a dead peer loses it well within a second.
@@ -105,8 +105,8 @@ impl PeerNetwork {
         Timeout { action, id: self.own, target: self.target, timeout }
     }
 
-    /// Sends one heartbeat; openraft applies the timeout.
-    async fn send_heartbeat(&mut self, request: AppendEntriesRequest<TypeConfig>) -> AppendResult {
+    /// Sends one heartbeat. Dropping the future closes the heartbeat stream, and the next call opens another.
+    async fn send_heartbeat(&mut self, request: AppendEntriesRequest<TypeConfig>) -> AppendResponse {
         if self.missed_heartbeats == SILENT_HEARTBEATS {
             tracing::warn!(node = self.target, "a member does not respond");
         }
@@ -125,7 +125,7 @@ impl PeerNetwork {
         self.heartbeats = response.is_ok().then_some(heartbeats);
         match response {
             // A heartbeat names an acknowledged entry.
-            Err(StreamAppendError::Conflict(missing)) => Err(lost_entries::as_unreachable(missing.index)),
+            Err(AppendError::Conflict { log_id: missing, .. }) => Err(lost_entries::as_unreachable(missing.index)),
             response => Ok(response),
         }
     }
@@ -148,60 +148,37 @@ impl PeerNetwork {
     }
 }
 
-impl RaftNetworkV2<TypeConfig> for PeerNetwork {
-    type SnapshotData = SnapshotHandle;
-
-    async fn append_entries(
-        &mut self,
-        request: AppendEntriesRequest<TypeConfig>,
-        option: RPCOption,
-    ) -> Result<AppendEntriesResponse<TypeConfig>, RpcError> {
-        let last = request.entries.last().map(|entry| entry.log_id).or(request.prev_log_id);
-        let timeout_error = self.timeout_error(RPCTypes::AppendEntries, option.soft_ttl());
-        let one = async {
-            let mut responses = self.stream_append(stream::iter([request]), option.clone()).await?;
-            responses
-                .next()
-                .await
-                .unwrap_or_else(|| Err(network_error("the peer closed the stream without a response")))
-        };
-        let response = tokio::time::timeout(option.soft_ttl(), one).await.unwrap_or(Err(timeout_error.into()))?;
-        Ok(match response {
-            Ok(matched) if matched != last => AppendEntriesResponse::PartialSuccess(matched),
-            response => response.into(),
-        })
-    }
-
+impl NetStreamAppend<TypeConfig> for PeerNetwork {
     fn stream_append<'s, S>(
         &'s mut self,
         requests: S,
         option: RPCOption,
-    ) -> BoxFuture<'s, Result<BoxStream<'s, AppendResult>, RpcError>>
+    ) -> BoxFuture<'s, Result<BoxStream<'s, AppendResponse>, RpcError>>
     where
         S: Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 'static,
     {
+        let timeout = option.hard_ttl() * STREAM_TIMEOUT_FACTOR;
         if self.heartbeats_only {
             return Box::pin(async move {
                 let mut requests = requests;
                 let Some(request) = requests.next().await else { return Ok(stream::empty().boxed()) };
-                let response = self.send_heartbeat(request).await;
+                // openraft sends this peer no other heartbeat until this one has ended.
+                let response = match tokio::time::timeout(timeout, self.send_heartbeat(request)).await {
+                    Ok(response) => response,
+                    Err(_) => Err(self.timeout_error(RPCTypes::AppendEntries, timeout).into()),
+                };
                 Ok(stream::iter([response]).boxed())
             });
         }
-        let timeout = option.hard_ttl() * STREAM_TIMEOUT_FACTOR;
         Box::pin(async move {
             let mut client = self.link()?.raft();
             let unanswered = Arc::new(UnansweredRequests::default());
             let sent = unanswered.clone();
-            // The transport may request another message shortly after openraft has dropped this stream. The log may be
-            // purged by then, and a missing entry would stop the leader.
-            let (session, over) = oneshot::channel::<Infallible>();
-            let mut requests = Box::pin(coalesce_commits(requests).take_until(over).map(move |request| {
+            let mut requests = Box::pin(coalesce_commits(requests).map(move |request| {
                 sent.increment();
-                convert::append_to_pb(drop_foreign_commit(request))
+                convert::append_to_pb(request)
             }));
-            // openraft applies its backoff where the next request is polled. Calling the peer before that would retry a
-            // dead one about a thousand times per second.
+            // The peer is only called once there is something to send: openraft may hold the first request back.
             let Some(first) = requests.next().await else { return Ok(stream::empty().boxed()) };
             let requests = stream::iter([first]).chain(requests);
             let responses = match tokio::time::timeout(timeout, client.append(requests)).await {
@@ -209,22 +186,24 @@ impl RaftNetworkV2<TypeConfig> for PeerNetwork {
                 Err(_) => return Err(Unreachable::from_string(format!("no stream within {timeout:?}")).into()),
             };
             let timeout_error = self.timeout_error(RPCTypes::AppendEntries, timeout);
-            let reading = ResponseReader { responses, unanswered, timeout, timeout_error, _session: session };
+            let reading = ResponseReader { responses, unanswered, timeout, timeout_error };
             let acknowledged = &self.acknowledged;
             let responses = stream::unfold(Some(reading), ResponseReader::next);
-            let responses: BoxStream<'s, AppendResult> =
+            let responses: BoxStream<'s, AppendResponse> =
                 Box::pin(responses.map(|response| acknowledged.check(response)));
             Ok(responses)
         })
     }
+}
 
+impl NetVote<TypeConfig> for PeerNetwork {
     async fn vote(
         &mut self,
         request: VoteRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
         let mut client = self.link()?.raft();
-        let call = client.vote(convert::vote_request_to_pb(&request));
+        let call = client.vote(vote_request::to_grpc(&request));
         let response = self.call(RPCTypes::Vote, &option, call).await?;
         convert::vote_response_from_pb(response).map_err(network_error)
     }
@@ -235,11 +214,13 @@ impl RaftNetworkV2<TypeConfig> for PeerNetwork {
         option: RPCOption,
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
         let mut client = self.link()?.raft();
-        let call = client.pre_vote(convert::vote_request_to_pb(&request));
+        let call = client.pre_vote(vote_request::to_grpc(&request));
         let response = self.call(RPCTypes::Vote, &option, call).await?;
-        convert::vote_response_from_pb(response).map(uncommit_pre_vote).map_err(network_error)
+        convert::vote_response_from_pb(response).map_err(network_error)
     }
+}
 
+impl NetTransferLeader<TypeConfig> for PeerNetwork {
     async fn transfer_leader(
         &mut self,
         request: TransferLeaderRequest<TypeConfig>,
@@ -250,6 +231,17 @@ impl RaftNetworkV2<TypeConfig> for PeerNetwork {
         let response = self.call(RPCTypes::TransferLeader, &option, call).await?;
         convert::transferred_from_pb(response).map_err(network_error)
     }
+}
+
+impl NetBackoff<TypeConfig> for PeerNetwork {
+    /// `None` selects the pauses that `settings.rs` configures.
+    fn backoff(&self) -> Option<Backoff> {
+        None
+    }
+}
+
+impl NetSnapshot<TypeConfig> for PeerNetwork {
+    type SnapshotData = SnapshotHandle;
 
     async fn full_snapshot(
         &mut self,
@@ -346,13 +338,11 @@ pub(super) struct ResponseReader {
     pub(super) unanswered: Arc<UnansweredRequests>,
     pub(super) timeout: Duration,
     pub(super) timeout_error: Timeout<TypeConfig>,
-    /// Dropping it ends the request stream.
-    pub(super) _session: oneshot::Sender<Infallible>,
 }
 
 impl ResponseReader {
     /// The next response. An idle stream never times out; one with outstanding requests does.
-    pub(super) async fn next(state: Option<Self>) -> Option<(AppendResult, Option<Self>)> {
+    pub(super) async fn next(state: Option<Self>) -> Option<(AppendResponse, Option<Self>)> {
         let mut reader = state?;
         loop {
             let due = reader.unanswered.oldest().unwrap_or_else(Instant::now) + reader.timeout;
@@ -396,5 +386,43 @@ impl HeartbeatStream {
         let closed = || Status::cancelled("the peer closed the stream of heartbeats");
         self.requests.send(request).await.map_err(|_| closed())?;
         self.responses.message().await?.ok_or_else(closed)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io;
+
+    use livedrop_store::types::Vote;
+
+    use super::super::identity::Identity;
+    use super::super::peers::{Connector, Transport};
+    use super::*;
+
+    /// Connects to a peer that reads everything and never responds.
+    struct SilentPeer;
+
+    impl Connector for SilentPeer {
+        fn connect(&self, _address: &str) -> BoxFuture<'static, io::Result<Box<dyn Transport>>> {
+            let (near, mut far) = tokio::io::duplex(1 << 16);
+            tokio::spawn(async move { tokio::io::copy(&mut far, &mut tokio::io::sink()).await });
+            Box::pin(async move { Ok(Box::new(near) as Box<dyn Transport>) })
+        }
+    }
+
+    #[tokio::test]
+    async fn an_unanswered_heartbeat_times_out_before_its_connection_does() {
+        let identity = Identity { cluster_id: "shop".to_owned(), node_id: 1, incarnation: [1; 16] };
+        let peers = Peers::new(Arc::new(identity), None, Some(Arc::new(SilentPeer)));
+        let member = Member { peer: "127.0.0.1:1".to_owned(), http: String::new() };
+        let mut client = Network::new(Arc::new(peers)).new_heartbeat_client(2, &member).await;
+        let vote = Vote::new_committed(1, 1);
+        let heartbeat = AppendEntriesRequest { vote, prev_log_id: None, entries: Vec::new(), leader_commit: None };
+
+        let option = RPCOption::new(Duration::from_millis(1));
+        let mut responses = client.stream_append(stream::iter([heartbeat]), option).await.unwrap();
+
+        let response = responses.next().await;
+        assert!(matches!(response, Some(Err(RPCError::Timeout(_)))), "{response:?}");
     }
 }

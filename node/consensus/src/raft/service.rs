@@ -5,8 +5,9 @@ use std::time::Duration;
 
 use futures_util::{Stream, StreamExt};
 use livedrop_proto::{admin as admin_pb, raft as pb};
+use openraft::async_runtime::watch::WatchReceiver;
 use openraft::errors::Fatal;
-use openraft::raft::StreamAppendError;
+use openraft::raft::AppendError;
 use tokio::sync::Mutex;
 use tokio::time::Instant;
 use tonic::{Request, Response, Status, Streaming};
@@ -16,8 +17,7 @@ use super::lost_entries::{self, LostEntry};
 use super::network::describe;
 use super::peer_services::PeerServices;
 use super::read_index::ReadError;
-use super::workarounds::drop_foreign_commit;
-use super::{lone_node, picture_service, snapshot, status};
+use super::{lone_node, picture_service, snapshot, status, vote_request};
 
 /// Upper limit of a read's deadline.
 const READ_WAIT_MAX: Duration = Duration::from_secs(10);
@@ -55,7 +55,7 @@ impl pb::raft_server::Raft for RaftService {
         let requests = request.into_inner().map(move |message| match message {
             Ok(message) => {
                 leader_contact.record();
-                let request = convert::append_from_pb(message).map(drop_foreign_commit);
+                let request = convert::append_from_pb(message);
                 request.inspect_err(|error| tracing::error!(leader, %error, "an append request cannot be read")).ok()
             }
             Err(status) => {
@@ -68,7 +68,7 @@ impl pb::raft_server::Raft for RaftService {
         let (own_raft, lost) = (raft.clone(), self.services.lost_entries().clone());
         let responses = raft.stream_append(requests).map(move |response| {
             let appended = response.map_err(stopped)?;
-            if is_heartbeats && let Err(StreamAppendError::Conflict(missing)) = &appended {
+            if is_heartbeats && let Err(AppendError::Conflict { log_id: missing, .. }) = &appended {
                 own_raft.runtime_config().elect(false);
                 lost.record(LostEntry { leader, index: missing.index });
             }
@@ -81,7 +81,8 @@ impl pb::raft_server::Raft for RaftService {
         self.services.authorize(&request)?;
         self.services.lost_entries().ensure_none()?;
         let raft = &self.services.consensus()?.raft;
-        let response = raft.vote(convert::vote_request_from_pb(request.into_inner())?).await.map_err(stopped)?;
+        let own_vote = raft.server_metrics().borrow_watched().vote;
+        let response = raft.vote(vote_request::from_grpc(request, own_vote)?).await.map_err(stopped)?;
         Ok(Response::new(convert::vote_response_to_pb(&response)))
     }
 
@@ -89,7 +90,8 @@ impl pb::raft_server::Raft for RaftService {
         self.services.authorize(&request)?;
         self.services.lost_entries().ensure_none()?;
         let raft = &self.services.consensus()?.raft;
-        let response = raft.pre_vote(convert::vote_request_from_pb(request.into_inner())?).await.map_err(stopped)?;
+        let own_vote = raft.server_metrics().borrow_watched().vote;
+        let response = raft.pre_vote(vote_request::from_grpc(request, own_vote)?).await.map_err(stopped)?;
         Ok(Response::new(convert::vote_response_to_pb(&response)))
     }
 

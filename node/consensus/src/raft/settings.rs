@@ -1,6 +1,5 @@
 //! Settings of consensus.
 
-use livedrop_domain::fault_injection::{self, Bug};
 use openraft::{Config, ConfigError, SnapshotPolicy};
 
 use crate::clock::ClockSettings;
@@ -18,8 +17,6 @@ pub struct ConsensusSettings {
     /// A snapshot is taken after this many new entries.
     pub snapshot_every: u64,
     /// Entries that are kept although a snapshot covers them, so that a lagging follower can catch up from the log.
-    /// This keeps snapshots to followers rare, and with them openraft's panic of issue 2116, when a snapshot arrives
-    /// while entries wait to be applied.
     pub keep_logs: u64,
     /// Minimum number of entries per purge: each purge is a synced write.
     pub purge_batch: u64,
@@ -63,10 +60,8 @@ impl ConsensusSettings {
             snapshot_policy: SnapshotPolicy::LogsSinceLast(self.snapshot_every),
             max_in_snapshot_log_to_keep: self.keep_logs,
             purge_batch_size: self.purge_batch,
-            // A restarted leader must be elected again. Otherwise it would continue in its old term: entries that it
-            // had sent but not synced would exist on others under log ids that it uses again, and it could serve reads
-            // that miss acknowledged writes.
-            enable_leader_restore: Some(fault_injection::is_active(Bug::RestoredLeader)),
+            // A restarted leader would otherwise campaign at once and without a pre-vote, and so depose its successor.
+            enable_leader_restore: Some(false),
             // A node that cannot win an election must not disrupt the leader with a higher term.
             enable_pre_vote: Some(true),
             // A leader that has lost its majority must not block an election: followers that still hear it grant no
@@ -74,7 +69,7 @@ impl ConsensusSettings {
             // its majority for as long, and so on.
             quorum_loss_probe_interval: Some(3 * self.election_max_ms),
             // Replication to a recovered peer resumes within half a second.
-            backoff: "50ms 100ms 200ms ...400ms".to_owned(),
+            backoff: Some("50ms 100ms 200ms ...400ms".to_owned()),
             ..Config::default()
         };
         config.validate()

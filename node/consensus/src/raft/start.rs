@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock};
 use futures_util::future::BoxFuture;
 use livedrop_store::types::{Member, Raft};
 use livedrop_store::{LogStore, Reader, Snapshots, StateMachine};
-use openraft::errors::{Fatal, InitializeError, RaftError};
+use openraft::errors::{InitializeError, RaftError};
 use openraft::storage::{RaftLogReader, RaftLogStorage};
 use tokio::sync::watch;
 
@@ -19,7 +19,6 @@ use super::peer_services::{ConsensusHandles, PeerServices};
 use super::peers::{PeerError, Peers};
 use super::read_index::{ReadIndex, ask_leader_for_index, confirm_quorum};
 use super::settings::ConsensusSettings;
-use super::workarounds::cover_state_ahead_of_log;
 use crate::clock::NodeClock;
 
 /// Parameters of the start.
@@ -65,7 +64,7 @@ impl Consensus {
     }
 
     async fn start_inner(start: StartParams) -> Result<Self, StartError> {
-        let StartParams { mut log, mut machine, reader, snapshots, members, settings, services, on_fatal } = start;
+        let StartParams { mut log, machine, reader, snapshots, members, settings, services, on_fatal } = start;
         let identity = services.identity().clone();
         let own = identity.node_id;
         let config = settings.config(&identity.cluster_id).map_err(|error| StartError::Settings(error.to_string()))?;
@@ -83,11 +82,10 @@ impl Consensus {
                 services.lone_node().confirm_founder(own).await?;
             }
         }
-        cover_state_ahead_of_log(&mut log, &mut machine).await.map_err(StartError::Log)?;
-        let fatal = |error: Fatal<_>| StartError::Fatal(error.to_string());
-        let raft = Raft::new(own, Arc::new(config), Network::new(peers.clone()), log, machine).await.map_err(fatal)?;
+        let started = Raft::new(own, Arc::new(config), Network::new(peers.clone()), log, machine).await;
+        let raft = started.map_err(|error| StartError::Fatal(error.to_string()))?;
         // Once the core answers, its metrics have the membership, by which calls of other nodes are judged.
-        raft.with_raft_state(|_| ()).await.map_err(fatal)?;
+        raft.with_raft_state(|_| ()).await.map_err(|error| StartError::Fatal(error.to_string()))?;
         if is_new && members.contains_key(&own) {
             match raft.initialize(members).await {
                 // Another member initialized the cluster first, and its log has arrived already.

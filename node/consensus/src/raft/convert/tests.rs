@@ -1,7 +1,6 @@
 use bytes::Bytes;
 use openraft::raft::{
-    AppendEntriesRequest, SnapshotResponse, StreamAppendError, TransferLeaderError, TransferLeaderRequest, VoteRequest,
-    VoteResponse,
+    AppendEntriesRequest, AppendError, SnapshotResponse, TransferLeaderError, TransferLeaderRequest, VoteResponse,
 };
 use proptest::collection::{btree_map, btree_set, vec};
 use proptest::option;
@@ -67,20 +66,14 @@ proptest! {
 
     #[test]
     fn an_append_response_arrives_as_it_was_sent(matched in option::of(log_ids()), at in log_ids(), vote in votes()) {
-        for response in [Ok(matched), Err(StreamAppendError::Conflict(at)), Err(StreamAppendError::HigherVote(vote))] {
+        let conflict = AppendError::Conflict { log_id: at, hint: None };
+        for response in [Ok(matched), Err(conflict), Err(AppendError::HigherVote(vote))] {
             prop_assert_eq!(appended_from_pb(sent(appended_to_pb(response.clone()))).unwrap(), response);
         }
     }
 
     #[test]
-    fn votes_arrive_as_they_were_sent(
-        vote in votes(),
-        last in option::of(log_ids()),
-        transfer in any::<bool>(),
-        granted in any::<bool>(),
-    ) {
-        let request = VoteRequest::<TypeConfig> { vote, last_log_id: last, leadership_transfer: transfer };
-        prop_assert_eq!(vote_request_from_pb(sent(vote_request_to_pb(&request))).unwrap(), request);
+    fn a_vote_response_arrives_as_it_was_sent(vote in votes(), last in option::of(log_ids()), granted in any::<bool>()) {
         let response = VoteResponse::<TypeConfig>::new(vote, last, granted);
         prop_assert_eq!(vote_response_from_pb(sent(vote_response_to_pb(&response))).unwrap(), response);
     }
