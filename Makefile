@@ -1,6 +1,7 @@
 # make demo   a three-node shop on this machine
 # make check  formatting, clippy and the quick tests
-# make test   everything that a change must pass
+# make test   all tests
+# make lint   all linters; a change must pass both
 # make help   the rest
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
@@ -86,13 +87,13 @@ other-workspaces: set-up
 		(cd $$folder && CARGO_PROFILE_DEV_DEBUG=false cargo clippy --quiet --locked --all-targets -- --deny warnings); \
 	done
 
-lint: set-up ## lints dependencies, scripts, stylesheets and container files
+lint: set-up ## checks formatting and clippy in all workspaces, and lints dependencies, scripts, stylesheets and container files
 	@scripts/lint
 
 # It lists the missing system packages and, on a terminal, asks before it installs them. Tools are installed while the
 # tests compile. A test whose tool is missing is counted as ignored, with the reason. With CI=true that fails the run if the
 # tool could have been installed; with REQUIRE_ALL=1 every skipped test does.
-test: ## runs everything that a change must pass
+test: ## runs all tests, with the simulation
 	@scripts/test
 
 countries: ## regenerates the country and address format tables, after a change to scripts/countries or tests/tools/addresses
