@@ -1,5 +1,6 @@
 //! A rolling upgrade from an older release, with a rollback before the new state version activates. Purchases and
-//! payments run throughout, and the leader is killed after each step. Afterwards a drop with a cart is sold.
+//! payments run throughout, and the leader is killed after each step. In each phase a cart is sold, and a
+//! drop with large carts is cancelled.
 
 mod carts;
 
@@ -19,7 +20,7 @@ use super::rolling_restart::{versions, wait_version_activated};
 use super::{Report, conclude, payments};
 
 /// The state version of the last release. A new cluster activates it shortly after its start.
-const OLDER_STATE_VERSION: u64 = 4;
+const OLDER_STATE_VERSION: u64 = 5;
 const BUYERS: usize = 30;
 const PAYERS: usize = 8;
 const PAYMENT_INTERVAL: Duration = Duration::from_millis(200);
@@ -43,6 +44,7 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, rel
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let (held, paid) = (shop.open_drop(1_000_000, 0).await?, shop.open_short_drop(1_000_000, 5).await?);
     let pieces = shop.create_pieces(carts::PIECES, "EUR").await?;
+    let mut sold_carts = Vec::new();
     gateway::send_webhooks(gateway, &shop, seed, true);
     let probe = Probe::start(&shop, &held, &seed.seed().to_string());
     let payers = Payers::start(&shop, &paid, PAYERS, PAYMENT_INTERVAL, seed.clone());
@@ -58,9 +60,11 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, rel
         for id in all_but_last {
             nodes.replace_binary(*id, binary).await?;
         }
+        sold_carts.push(carts::sell(&shop, &pieces).await?);
+        carts::cancel_large_carts(&shop, &pieces[0]).await?;
+        nodes.require_equal_states().await?;
         let (state_version, builds) = versions(nodes.cluster, &shop).await?;
         ensure!(state_version == before.0, "state version {state_version} is active beside an older node");
-        carts::require_refusal(&shop, &pieces).await?;
         report.add_line(format!("{phase}: {builds:?}, state version {state_version}, equal hashes"));
     }
     nodes.replace_binary(last, releases.newer).await?;
@@ -72,11 +76,16 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, rel
     let undecided = probe.finish().await?;
     ensure!(undecided == 0, "{undecided} purchases were never decided");
     let mut orders = payers.finish(&shop).await?;
-    let (cart_drop, cart) = carts::sell(&shop, &pieces).await?;
-    let commands = carts::read_with(&older_livedropctl, &shop, &cart_drop, &cart.order_id)?;
+    let last_cart = carts::sell(&shop, &pieces).await?;
+    let commands = carts::read_with(&older_livedropctl, &shop, &last_cart.drop_id, &last_cart.order.order_id)?;
     report.add_line(format!("a cart was sold, and {commands} commands of the older livedropctl show it and its drop"));
-    orders.push(cart);
-    payments::check(cluster, gateway, &shop, &[&paid, &cart_drop], &orders, &mut report).await?;
+    sold_carts.push(last_cart);
+    let mut drops = vec![paid.as_str()];
+    for cart in &sold_carts {
+        drops.push(&cart.drop_id);
+        orders.push(cart.order.clone());
+    }
+    payments::check(cluster, gateway, &shop, &drops, &orders, &mut report).await?;
     conclude(cluster, &mut shop, &mut report).await?;
     Ok(report)
 }
@@ -119,6 +128,10 @@ impl<'a> Nodes<'a> {
         self.cluster.kill(leader)?;
         self.cluster.wait_leader(STATE_TIMEOUT).await?;
         self.start(leader).await?;
+        self.require_equal_states().await
+    }
+
+    async fn require_equal_states(&mut self) -> Result<()> {
         let hashes = self.cluster.hashes().await?;
         let are_equal = hashes.len() == self.binaries.len() && hashes.iter().all(|read| read.hash == hashes[0].hash);
         ensure!(are_equal, "the states differ: {hashes:?}");
