@@ -8,12 +8,15 @@ use std::process::Command;
 use crate::common::{apply, directory, log_ends, options};
 use livedrop_domain::sellers::{Subject, Takedown};
 use livedrop_domain::view::{Row, ScanOrder};
-use livedrop_domain::{View, accounts, claims, codec, connect, invariants, keys, payments, state_version};
+use livedrop_domain::{
+    View, accounts, claims, codec, connect, draws, https, invariants, keys, orders, payments, state_version,
+};
 use livedrop_store::types::EntryPayload;
 use livedrop_store::{Identity, Store};
 use openraft::storage::RaftLogReader;
 
 const RELEASE_0_3_0: &str = "0.3.0.tar.gz";
+const RELEASE_0_4_0: &str = "0.4.0.tar.gz";
 
 /// The archives, each named after its release.
 fn release_archives() -> Vec<PathBuf> {
@@ -34,7 +37,9 @@ fn open(directory: &Path, whose: &Identity) -> Store {
 #[tokio::test]
 async fn data_of_every_release_opens_and_replays_to_the_same_state() {
     let releases = release_archives();
-    assert!(releases.iter().any(|release| release.ends_with(RELEASE_0_3_0)), "an archive is missing: {releases:?}");
+    for expected in [RELEASE_0_3_0, RELEASE_0_4_0] {
+        assert!(releases.iter().any(|release| release.ends_with(expected)), "{expected} is missing: {releases:?}");
+    }
     for release in releases {
         let (written, replayed_directory, name) = (directory(), directory(), release.display());
         unpack(&release, written.path());
@@ -59,9 +64,11 @@ async fn data_of_every_release_opens_and_replays_to_the_same_state() {
                  cluster has activated a newer state version (livedrop_domain::state_version)"
             );
         }
-        if release.ends_with(RELEASE_0_3_0) {
-            for store in [&stored, &replayed] {
+        for store in [&stored, &replayed] {
+            if release.ends_with(RELEASE_0_3_0) {
                 store.reader.read(|view| assert_content_of_0_3_0(view)).expect("no fault");
+            } else if release.ends_with(RELEASE_0_4_0) {
+                store.reader.read(|view| assert_content_of_0_4_0(view)).expect("no fault");
             }
         }
     }
@@ -74,6 +81,57 @@ fn assert_content_of_0_3_0(view: &dyn View) {
     assert_connect(view);
     assert_takedowns(view);
     assert_claims(view);
+}
+
+fn assert_content_of_0_4_0(view: &dyn View) {
+    assert_eq!(state_version::current(view).expect("no fault"), 5);
+    assert_connect(view);
+    assert_takedowns(view);
+    let orders: Vec<orders::Order> = values(view, keys::ORDER);
+    assert_carts(&orders);
+    assert_pickups(&orders);
+    assert_waiting_rooms(view);
+    assert_certificate(view);
+}
+
+fn assert_carts(orders: &[orders::Order]) {
+    let skus = |order: &orders::Order| order.lines().map(|line| line.sku.to_owned()).collect::<Vec<_>>();
+    let is_open = |order: &&orders::Order| order.status == orders::Status::Reserved;
+    assert!(orders.iter().filter(is_open).any(|order| skus(order) == ["bowl", "vase"]), "the open cart is missing");
+    assert_eq!(orders.iter().filter(|order| order.lines().count() == 100).count(), 5);
+
+    let first_of_parcel = orders.iter().find(|order| skus(order) == ["mug", "bowl", "vase"]).expect("it was sold");
+    assert_eq!(first_of_parcel.lines().map(|line| line.units_left()).collect::<Vec<_>>(), [1, 0, 1]);
+    let mut shipping = orders.iter().filter_map(|order| order.shipping.as_ref());
+    assert!(shipping.any(|shipping| shipping.ships_with == Some(first_of_parcel.id)));
+}
+
+fn assert_pickups(orders: &[orders::Order]) {
+    let pickup_of = |skus: &[&str]| {
+        let of_skus = orders.iter().filter(|order| order.lines().map(|line| line.sku).eq(skus.iter().copied()));
+        of_skus.filter_map(|order| order.pickup.as_deref()).next().expect("it is picked up")
+    };
+    assert!(pickup_of(&["bowl", "mug"]).collected_at.is_some());
+    let waiting = pickup_of(&["vase"]);
+    assert!(waiting.slot.is_some() && waiting.collected_at.is_none());
+}
+
+/// Five buyers have entered a room that has opened, and two a room that is still filling.
+fn assert_waiting_rooms(view: &dyn View) {
+    let entrants: Vec<draws::Entrant> = values(view, keys::DRAW_ENTRANT);
+    let with_choices = |item: u16, further: &[u16]| {
+        entrants.iter().filter(|entrant| entrant.item == item && entrant.choices.as_deref() == Some(further)).count()
+    };
+    assert_eq!(with_choices(2, &[0, 1]), 5, "{entrants:?}");
+    assert_eq!(with_choices(1, &[0]), 2, "{entrants:?}");
+}
+
+fn assert_certificate(view: &dyn View) {
+    let state = https::state(view).expect("no fault");
+    assert!(state.account.is_some());
+    let certificate = state.certificate.expect("one was issued");
+    assert_eq!(certificate.target.domain, "shop.example");
+    assert!(certificate.chain.starts_with("-----BEGIN CERTIFICATE-----"));
 }
 
 fn assert_guests(view: &dyn View) {
