@@ -203,7 +203,7 @@ impl AppState {
     pub fn exposition(&self) -> Option<String> {
         let metrics = self.metrics.as_ref()?;
         middleware::metrics::collect_process();
-        ::metrics::gauge!("livedrop_http_requests_in_flight").set(self.0.in_flight.load(Ordering::Relaxed) as f64);
+        ::metrics::gauge!("livedrop_http_requests_in_flight").set(self.in_flight() as f64);
         ::metrics::gauge!("livedrop_sign_ins_waiting").set(self.auth.passwords.waiting() as f64);
         if let Ok(open) = livedrop_consensus::backend::read_state(&*self.backend, reports::open_count) {
             ::metrics::gauge!("livedrop_abuse_reports_open").set(f64::from(open.value));
@@ -213,6 +213,11 @@ impl AppState {
         self.body_cache.collect(&mut collected);
         web::collect_cache(&self.page_cache, &mut collected);
         Some(metrics.render() + collected.text())
+    }
+
+    /// The number of requests in flight.
+    pub fn in_flight(&self) -> usize {
+        self.0.in_flight.load(Ordering::Relaxed)
     }
 
     /// Sets whether `/readyz` reports the node as drained.

@@ -218,9 +218,6 @@ impl Problem {
         let body = language.within(|| self.shape(request_id));
         let body = serde_json::to_vec(&body).expect("a problem serializes to JSON");
         let mut response = Response::new(Body::from(body));
-        // The tests look at it in other languages.
-        #[cfg(test)]
-        response.extensions_mut().insert(self.clone());
         let Inner { code, retry_after, index, headers, .. } = *self.0;
         *response.status_mut() = http::StatusCode::from_u16(code.status).expect("error codes have a valid status");
         let sent = response.headers_mut();

@@ -1,14 +1,17 @@
 //! The HTTP server: accepts connections and serves their requests.
 //!
 //! ```text
-//!  serve ──► http1 or http2 ────► HttpService::serve ──┬─► orders::purchase ────┬─► problem, headers, ──► connection
-//!            timeouts, shutdown   request id, limits,  ├─► drops::read_unrouted ┤   metrics, log line
-//!                                 body                 └─► router ──► handler ──┘
+//!  serve ──► http1 or http2 ────► HttpService::respond ─┬─► orders::purchase ────┬─► problem, headers, ──► connection
+//!            timeouts, shutdown   request id, limits,   ├─► drops::read_unrouted ┤   metrics, log line
+//!                                 body                  └─► router ──► handler ──┘
 //! ```
 //!
-//! `connection` accepts connections, `http1` and `http2` run them, and `request` has what happens for each request.
+//! `connection` accepts connections, and `http1` and `http2` run them. `request` has what happens for each request, with
+//! the limits in `admission` and `request_body`.
 
+mod admission;
 mod connection;
+mod discard;
 mod error_rewriter;
 mod head;
 mod http1;
@@ -16,15 +19,18 @@ mod http2;
 mod large_bodies;
 mod port;
 mod request;
+mod request_body;
+mod service;
 mod timeouts;
 mod uploader;
 
+pub(super) use admission::InFlightGuard;
+pub use admission::{PREFETCH_IN_FLIGHT, SESSIONS_AT_ONCE};
+pub(super) use connection::ACCEPT_RETRY_DELAY;
 pub use connection::{ConnectionLimit, Timeouts, serve};
-#[cfg(test)]
-pub(super) use http2::STREAMS_MAX;
+pub use http2::STREAMS_MAX;
 pub use port::Port;
-pub use request::{HttpService, RequestLimits};
-pub(super) use request::{InFlightGuard, take_problem};
-#[cfg(test)]
-pub(super) use request::{PREFETCH_IN_FLIGHT, SESSIONS_AT_ONCE};
+pub use request::KeepProblem;
+pub(super) use request::take_problem;
+pub use service::{HttpService, RequestLimits};
 pub use timeouts::{Connection, ConnectionTimer, Streaming, TimedOut};

@@ -87,7 +87,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::operator_token::OperatorToken;
 use super::problem::Problem;
-use super::server::ConnectionTimer;
+use super::server::KeepProblem;
 use super::{AppState, Backend, BodyCache, ClusterLimiter, HttpService, Parts, PaymentConfig, RequestLimits};
 use crate::auth::{Auth, Options, RelyingParty};
 use crate::event_streams::{self, Hub};
@@ -381,7 +381,8 @@ impl RequestBuilder<'_> {
     async fn send_streaming(self) -> Response {
         let mut request = self.request.body(self.body).expect("a valid request");
         request.headers_mut().entry("host").or_insert(HeaderValue::from_static("shop.example"));
-        self.node.service.serve(request, &Arc::new(ConnectionTimer::detached()), self.peer).await
+        request.extensions_mut().insert(KeepProblem);
+        self.node.service.serve(request, self.peer).await
     }
 
     async fn send(self) -> TestResponse {

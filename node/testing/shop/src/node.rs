@@ -15,7 +15,6 @@ use livedrop_files::address_keys::AddressKeys;
 use livedrop_files::pictures::PictureFiles;
 use livedrop_http::auth::{self, Auth, HashCost, RelyingParty};
 use livedrop_http::event_streams::{self, Hub};
-use livedrop_http::rest::server::ConnectionTimer;
 use livedrop_http::rest::{self, AppState, BodyCache, HttpService, OPERATOR_TOKEN_FILE, Parts, RequestLimits};
 use livedrop_pages::Branding;
 use livedrop_payments::connect::Connect;
@@ -156,7 +155,7 @@ impl Node {
 
     pub async fn serve(&self, mut request: Request<Body>) -> Response {
         request.headers_mut().entry(header::HOST).or_insert(HeaderValue::from_static("shop.example"));
-        self.service.serve(request, &Arc::new(ConnectionTimer::detached()), Ipv4Addr::LOCALHOST.into()).await
+        self.service.serve(request, Ipv4Addr::LOCALHOST.into()).await
     }
 }
 

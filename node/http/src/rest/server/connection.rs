@@ -11,7 +11,7 @@
 //!                                   └──► streaming, as long as the peer reads: 30 s
 //! ```
 //!
-//! Over HTTP/2, each request has a timer as well.
+//! Over HTTP/2, each request has a timer as well. The rest of a refused body is read by `discard`, which has its own.
 
 use std::io;
 use std::net::SocketAddr;
@@ -30,7 +30,7 @@ use super::timeouts::{CoarseClock, ConnectionTimer, TimedStream, Watchdog};
 use super::{HttpService, http1, http2};
 
 /// Delay after a failed accept, such as when the process is out of file descriptors.
-const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
+pub(in crate::rest) const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 
 /// Timeouts of a connection, and the maximum number of connections.
 #[derive(Debug, Clone)]

@@ -3,6 +3,7 @@
 use std::convert::Infallible;
 use std::future::poll_fn;
 use std::pin::Pin;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::task::Poll;
 
 use http::Request;
@@ -14,17 +15,21 @@ use hyper_util::rt::{TokioIo, TokioTimer};
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::connection::{Accepted, Server};
+use super::discard;
 use super::error_rewriter::{HTTP2, ProblemRewriter, refuse_http2};
 use super::timeouts::{Streaming, TimedOut};
 use crate::event_streams;
 
 /// Serves one connection until it closes.
-pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted: &Accepted) {
+pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin + Send, accepted: &Accepted) {
     let (timer, peer) = (&accepted.timer, accepted.peer.ip());
     let Server { service: http_service, timeouts, stop, .. } = &*accepted.server;
+    let is_body_left = &AtomicBool::new(false);
     let service = service_fn(|request: Request<Incoming>| async move {
         timer.work_begins();
-        let mut response = http_service.serve(request, timer, peer).await;
+        let (parts, mut body) = request.into_parts();
+        let mut response = http_service.respond(parts, &mut body, timer, peer).await;
+        is_body_left.store(discard::is_needed(&body, response.status()), Ordering::Relaxed);
         match response.extensions().get::<Streaming>() {
             Some(Streaming) => timer.stream_begins(),
             None => timer.work_ends(),
@@ -55,6 +60,8 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted:
                 if parts.read_buf.starts_with(HTTP2) {
                     refuse_http2(parts.io.into_inner()).await;
                 }
+            } else if is_body_left.load(Ordering::Relaxed) {
+                Box::pin(discard::from_connection(connection.into_parts().io.into_inner(), &accepted.server)).await;
             }
             return;
         }

@@ -6,6 +6,7 @@
 //! | What | Limit | Then |
 //! |---|---|---|
 //! | a request | the timeouts of HTTP/1.1, on a timer of its own | 408, or its stream is reset |
+//! | the rest of a refused body | `body` for each MiB | its stream is reset, after the response |
 //! | requests at once | [`STREAMS_MAX`], and [`slots`] for all connections | `REFUSED_STREAM`, which clients may retry |
 //! | no open request | `head` before the first, then `idle`; pings do not count | `GOAWAY` |
 //! | a socket that takes no data | `stalled`, and [`backpressure`] | the connection is reset |
@@ -37,7 +38,7 @@ use settle::Settle;
 pub(super) use slots::Slots;
 
 /// Requests at once on a connection. Clients assume this many until they have read the server's settings.
-pub(in crate::rest) const STREAMS_MAX: usize = 100;
+pub const STREAMS_MAX: usize = 100;
 /// How much a client may send ahead: 10 MB per second at a round trip of 100 ms. Bodies are read as they arrive, so this
 /// is not memory that a connection keeps.
 const WINDOW_BYTES: u32 = 1 << 20;

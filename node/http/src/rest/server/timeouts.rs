@@ -162,6 +162,11 @@ impl ConnectionTimer {
         self.phase() == HEAD
     }
 
+    /// Whether the service waits for the body of a request or reads it.
+    pub fn is_at_body(&self) -> bool {
+        self.phase() == BODY
+    }
+
     /// Whether to reset the connection instead of closing it after all data was delivered.
     fn is_disconnected(&self) -> bool {
         self.disconnected.load(Ordering::Relaxed)

@@ -183,7 +183,7 @@ async fn a_picture_that_is_too_large_gets_a_response() {
         format!("POST /v1/pictures HTTP/1.1\r\nhost: x\r\nconnection: close\r\ncontent-length: {bytes}\r\n\r\n")
     };
     let file = "x".repeat(16 << 20);
-    // Of the second one nothing is read.
+    // The sender of the second one waits for a response.
     for text in [head(file.len()) + &file, head(65 << 20)] {
         let (status, problem) = refused(&server, &text).await;
         assert_eq!((status, &problem["detail"]), (413, &json!("A picture may have at most 15 MiB.")));
@@ -197,6 +197,73 @@ async fn a_form_that_is_too_large_gets_a_page() {
     let head = format!("POST /studio/drops/drp_1/parcels HTTP/1.1\r\n{fields}content-length: {}\r\n\r\n", table.len());
     let answer = server.exchange(&(head + &table)).await;
     assert!(answer.starts_with("HTTP/1.1 413 ") && answer.contains("At most 1 MiB can be sent at once."), "{answer}");
+}
+
+/// The head of a browser's request with a body of this length. `more` are further header lines.
+fn post_head(path: &str, bytes: usize, more: &str) -> String {
+    format!("POST {path} HTTP/1.1\r\nhost: x\r\naccept: text/html\r\ncontent-length: {bytes}\r\n{more}\r\n")
+}
+
+/// Path, length and status of requests that are refused by their head.
+const REFUSED_BODIES: [(&str, usize, u16); 4] = [
+    ("/sign-in", 8 << 20, 413),
+    ("/v1/accounts", 8 << 20, 413),
+    ("/v1/pictures", 16 << 20, 413),
+    ("/v1/pictures", 8 << 20, 401),
+];
+
+#[tokio::test]
+async fn a_refused_body_may_be_sent_to_its_end() {
+    let server = start_server(Timeouts::default()).await;
+    for (path, bytes, status) in REFUSED_BODIES {
+        let answer = server.exchange(&(post_head(path, bytes, "") + &"x".repeat(bytes))).await;
+        assert!(answer.starts_with(&format!("HTTP/1.1 {status} ")), "{path}: {answer}");
+        assert!(answer.contains("connection: close\r\n"), "{path}: {answer}");
+    }
+}
+
+#[tokio::test]
+async fn a_refused_body_is_not_asked_for() {
+    let server = start_server(Timeouts::default()).await;
+    for (path, bytes, status) in REFUSED_BODIES {
+        let answer = server.exchange(&post_head(path, bytes, "expect: 100-continue\r\n")).await;
+        assert!(answer.starts_with(&format!("HTTP/1.1 {status} ")), "{path}: {answer}");
+    }
+}
+
+#[tokio::test]
+async fn silent_senders_of_refused_bodies_keep_no_other_request_out() {
+    let service = Node::new().state.service(RequestLimits { in_flight: 1, ..RequestLimits::default() });
+    let patient = short(|timeouts| timeouts.body = Duration::from_secs(3_600));
+    let server = start_with_service(Arc::new(service), patient).await;
+    let mut silent = Vec::new();
+    for (path, bytes, status) in REFUSED_BODIES {
+        let mut stream = server.connect().await;
+        stream.write_all((post_head(path, bytes, "") + "the start").as_bytes()).await.expect("the node reads");
+        let mut answer = String::new();
+        stream.read_to_string(&mut answer).await.expect("the node closes its side");
+        assert!(answer.starts_with(&format!("HTTP/1.1 {status} ")), "{path}: {answer}");
+        silent.push(stream);
+    }
+    let home = server.exchange("GET / HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n").await;
+    assert!(home.starts_with("HTTP/1.1 200 "), "{home}");
+}
+
+#[tokio::test]
+async fn the_silent_sender_of_a_refused_body_loses_its_connection() {
+    let server = start_server(short(|timeouts| {
+        timeouts.body = Duration::from_millis(1);
+        timeouts.connections = ConnectionLimit::new(1);
+    }))
+    .await;
+    for (path, bytes, _) in REFUSED_BODIES {
+        let mut silent = server.connect().await;
+        silent.write_all((post_head(path, bytes, "") + "the start").as_bytes()).await.expect("the node reads");
+        // This connection is served only when the silent one has ended.
+        let mut next = server.connect().await;
+        next.write_all(LIVEZ_REQUEST.as_bytes()).await.expect("it is queued");
+        assert!(read_answer(&mut next).await.starts_with("HTTP/1.1 200 "), "{path}");
+    }
 }
 
 #[tokio::test]

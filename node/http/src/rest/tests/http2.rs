@@ -1,7 +1,7 @@
 //! Tests of HTTP/2 over real sockets: the limits of HTTP/1.1 hold for each request.
 
+use std::future::poll_fn;
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -100,7 +100,7 @@ async fn start(node: &Node, change: impl FnOnce(&mut Timeouts)) -> TlsServer {
 }
 
 async fn until_in_flight(node: &Node, count: usize) {
-    while node.state.0.in_flight.load(Ordering::Relaxed) != count {
+    while node.state.in_flight() != count {
         tokio::task::yield_now().await;
     }
 }
@@ -211,6 +211,57 @@ async fn an_upload_may_be_larger_than_the_window() {
     let refused = client.upload(upload(), vec![b'x'; 16 << 20]).await.expect(413);
     assert_eq!(refused.json()["detail"], "A picture may have at most 15 MiB.");
     client.upload(head("POST", "/v1/pictures"), vec![b'x'; 2 << 20]).await.expect_problem(401, "unauthenticated");
+}
+
+/// The head of a browser's form that is over its limit.
+fn long_form() -> request::Builder {
+    head("POST", "/sign-in").header("accept", "text/html").header("content-length", 8 << 20)
+}
+
+#[tokio::test]
+async fn a_refused_body_may_be_sent_to_its_end() {
+    let server = start(&Node::new(), |_| {}).await;
+    let client = Client::connect(&server).await;
+    let (response, mut sending) = client.open(long_form(), false).await;
+    read(response).await.expect(413);
+    let mut left = 8 << 20;
+    while left > 0 {
+        sending.reserve_capacity(left);
+        let granted = poll_fn(|context| sending.poll_capacity(context)).await.expect("it is not reset").unwrap();
+        left -= granted;
+        sending.send_data(vec![b'x'; granted].into(), left == 0).unwrap();
+    }
+}
+
+#[tokio::test]
+async fn the_silent_sender_of_a_refused_body_gets_its_response_and_is_reset() {
+    let node = Node::new();
+    let server = start(&node, |timeouts| timeouts.body = AT_ONCE).await;
+    let client = Client::connect(&server).await;
+    let (response, mut sending) = client.open(long_form(), false).await;
+    read(response).await.expect(413);
+    assert_eq!(node.state.in_flight(), 0);
+    assert_eq!(poll_fn(|context| sending.poll_reset(context)).await.unwrap(), Reason::NO_ERROR);
+    client.ask(head("GET", "/livez")).await.expect(200);
+}
+
+#[tokio::test]
+async fn only_a_body_that_will_be_read_is_asked_for() {
+    let server = start(&Node::new(), |_| {}).await;
+    let client = Client::connect(&server).await;
+    for (path, bytes, status) in [("/v1/accounts", 99_999, 413), ("/v1/pictures", 2 << 20, 401)] {
+        let request = head("POST", path).header("expect", "100-continue").header("content-length", bytes);
+        let (mut response, _sending) = client.open(request, false).await;
+        let interim = poll_fn(|context| response.poll_informational(context)).await;
+        assert!(interim.is_none(), "{path}: {interim:?}");
+        read(response).await.expect(status);
+    }
+    let request = head("POST", "/v1/accounts").header("expect", "100-continue");
+    let (mut response, mut sending) = client.open(request.header("content-type", "application/json"), false).await;
+    let interim = poll_fn(|context| response.poll_informational(context)).await;
+    assert_eq!(interim.expect("the node asks for the body").unwrap().status(), 100);
+    sending.send_data(Bytes::from("{}"), true).unwrap();
+    read(response).await.expect_problem(422, "invalid_request");
 }
 
 #[tokio::test]

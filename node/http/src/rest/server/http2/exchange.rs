@@ -7,16 +7,18 @@ use std::task::{Context, Poll};
 
 use axum::body::{Body, HttpBody};
 use bytes::{Buf, Bytes, BytesMut};
+use futures_util::FutureExt;
+use futures_util::future::try_join;
 use h2::server::SendResponse;
 use h2::{Reason, RecvStream, SendStream};
 use http::header::EXPECT;
-use http::{Method, Request, Response, StatusCode};
+use http::{HeaderMap, Method, Request, Response, StatusCode};
 use tokio::sync::oneshot;
 
 use super::message;
 use crate::event_streams;
 use crate::rest::server::connection::Accepted;
-use crate::rest::server::{ConnectionTimer, Streaming, TimedOut};
+use crate::rest::server::{ConnectionTimer, Streaming, TimedOut, discard};
 
 /// Parts of a body that are ready at once are joined up to this size, so that they take one write.
 const JOINED_BYTES: usize = 16 << 10;
@@ -81,32 +83,65 @@ async fn answer(
     timer: &Arc<ConnectionTimer>,
     accepted: &Accepted,
 ) -> Result<(), Reason> {
-    let is_head = request.method() == Method::HEAD;
-    if request.headers().get(EXPECT).is_some_and(|expected| expected.as_bytes().eq_ignore_ascii_case(b"100-continue")) {
-        let mut go_on = Response::new(());
-        *go_on.status_mut() = StatusCode::CONTINUE;
-        reply.send_informational(go_on).map_err(failed)?;
-    }
-    let (sending, body) = {
+    let server = &*accepted.server;
+    let (parts, mut request_body) = message::request(request);
+    let is_head = parts.method == Method::HEAD;
+    let mut awaits_continue = expects_continue(&parts.headers);
+    let (sending, body, is_body_left) = {
         // Boxed, so that an event stream does not keep its memory.
-        let mut serving = Box::pin(accepted.server.service.serve(message::request(request), timer, accepted.peer.ip()));
-        let response = poll_fn(|context| match reply.poll_reset(context) {
-            Poll::Ready(_) => Poll::Ready(Err(Reason::CANCEL)),
-            Poll::Pending => serving.as_mut().poll(context).map(Ok),
+        let mut serving = Box::pin(server.service.respond(parts, &mut request_body, timer, accepted.peer.ip()));
+        let response = poll_fn(|context| {
+            if reply.poll_reset(context).is_ready() {
+                return Poll::Ready(Err(Reason::CANCEL));
+            }
+            let served = serving.as_mut().poll(context);
+            // The client is asked for its body only when the service waits for it, and so has not refused the request.
+            if awaits_continue && served.is_pending() && timer.is_at_body() {
+                awaits_continue = false;
+                send_continue(reply)?;
+            }
+            served.map(Ok)
         })
         .await?;
+        drop(serving);
         match response.extensions().get::<Streaming>() {
             Some(Streaming) => timer.stream_begins(),
             None => timer.work_ends(),
         }
+        let is_body_left = discard::is_needed(&request_body, response.status());
         let (head, body) = message::response(response, is_head);
-        (reply.send_response(head, body.is_none()).map_err(failed)?, body)
+        (reply.send_response(head, body.is_none()).map_err(failed)?, body, is_body_left)
     };
-    let Some(body) = body else { return Ok(()) };
-    send_body(body, sending, timer).await
+    if !is_body_left {
+        return send_body(body, sending, timer).await;
+    }
+    // Both at once, because a client may read nothing before it has sent everything.
+    let sent = async {
+        send_body(body, sending, timer).await?;
+        // Discarding has its own time limit.
+        timer.work_begins();
+        Ok(())
+    };
+    let discarded = discard::from_body(request_body, server).map(Ok);
+    Box::pin(try_join(sent, discarded)).await.map(drop)
 }
 
-async fn send_body(mut body: Body, mut sending: SendStream<Chunk>, timer: &Arc<ConnectionTimer>) -> Result<(), Reason> {
+fn expects_continue(headers: &HeaderMap) -> bool {
+    headers.get(EXPECT).is_some_and(|expected| expected.as_bytes().eq_ignore_ascii_case(b"100-continue"))
+}
+
+fn send_continue(reply: &mut SendResponse<Chunk>) -> Result<(), Reason> {
+    let mut go_on = Response::new(());
+    *go_on.status_mut() = StatusCode::CONTINUE;
+    reply.send_informational(go_on).map_err(failed)
+}
+
+async fn send_body(
+    body: Option<Body>,
+    mut sending: SendStream<Chunk>,
+    timer: &Arc<ConnectionTimer>,
+) -> Result<(), Reason> {
+    let Some(mut body) = body else { return Ok(()) };
     loop {
         let (bytes, is_last) = poll_fn(|context| match sending.poll_reset(context) {
             Poll::Ready(_) => Poll::Ready(Err(Reason::CANCEL)),

@@ -9,6 +9,7 @@ use axum::response::Response;
 use bytes::Bytes;
 use h2::RecvStream;
 use http::header::{CONNECTION, CONTENT_LENGTH, COOKIE, DATE, HOST};
+use http::request::Parts;
 use http::{HeaderValue, Request, StatusCode, Uri};
 use hyper::body::{Body as HttpBody, Frame, SizeHint};
 use jiff::Timestamp;
@@ -46,7 +47,7 @@ impl HttpBody for RequestBody {
 }
 
 /// Moves `:authority` into `Host`, and joins the cookies (RFC 9113, sections 8.3.1 and 8.2.3).
-pub(super) fn request(request: Request<RecvStream>) -> Request<RequestBody> {
+pub(super) fn request(request: Request<RecvStream>) -> (Parts, RequestBody) {
     let (mut head, stream) = request.into_parts();
     let uri = std::mem::take(&mut head.uri).into_parts();
     head.uri = uri.path_and_query.map(Uri::from).unwrap_or_default();
@@ -67,7 +68,7 @@ pub(super) fn request(request: Request<RecvStream>) -> Request<RequestBody> {
         }
     }
     let left = head.headers.get(CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse().ok());
-    Request::from_parts(head, RequestBody { stream, left })
+    (head, RequestBody { stream, left })
 }
 
 /// The head to send, and the body if one follows. `is_head` is whether the request's method was `HEAD`.

@@ -1,0 +1,124 @@
+//! Decides from its head whether a request is handled. No body is read here, so a refusal comes before `100 Continue`.
+
+use std::net::IpAddr;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Duration;
+
+use http::HeaderMap;
+use http::request::Parts;
+use livedrop_texts::text;
+use tokio::sync::SemaphorePermit;
+
+use super::HttpService;
+use super::head::has_valid_host;
+use crate::auth::Overloaded;
+use crate::rest::error_codes;
+use crate::rest::middleware::client_address::subnet;
+use crate::rest::problem::{Problem, at_most_bytes};
+use crate::rest::routes::{Policy, Wait};
+
+/// Hyper's limit for header fields without an allocation per request.
+const HEADERS_MAX: usize = 100;
+/// How much of a request head is read beyond our own limit, so that oversized heads are rejected by us and not by the
+/// parser.
+const SPARE_HEAD_BYTES: usize = 64 << 10;
+
+/// Requests that open or renew a session at once. When thousands come back for an opening, the others wait in line, and
+/// purchases need not wait behind all of them.
+pub const SESSIONS_AT_ONCE: usize = 32;
+/// How long a request waits for that.
+const SESSION_WAIT_MAX: Duration = Duration::from_secs(20);
+
+/// More requests in flight than this are load. Pages that browsers fetch ahead of a click are refused then.
+pub const PREFETCH_IN_FLIGHT: usize = 32;
+
+impl HttpService {
+    /// Enforces the limits of the head, and refuses what this port does not serve.
+    pub(super) fn check_head(&self, parts: &Parts, policy: Policy) -> Result<(), Problem> {
+        let Parts { uri, headers, .. } = parts;
+        let limits = &self.limits;
+        let uri_bytes = uri.path_and_query().map_or(0, |text| text.as_str().len());
+        let header_bytes: usize = headers.iter().map(|(name, value)| name.as_str().len() + value.len() + 4).sum();
+        if uri_bytes > limits.uri_bytes {
+            return Err(Problem::new(&error_codes::URI_TOO_LONG, at_most_bytes(limits.uri_bytes)));
+        }
+        if header_bytes > limits.header_bytes {
+            return Err(Problem::new(&error_codes::HEADER_TOO_LARGE, at_most_bytes(limits.header_bytes)));
+        }
+        if headers.len() > HEADERS_MAX {
+            return Err(self.too_many_fields());
+        }
+        if !policy.skips_host_check && !has_valid_host(parts.version, headers) {
+            return Err(Problem::new(&error_codes::BAD_REQUEST, text("detail-host")));
+        }
+        if self.port.hides(uri.path()) {
+            return Err(Problem::new(&error_codes::NOT_FOUND, text("detail-nothing-here")));
+        }
+        Ok(())
+    }
+
+    /// Refuses a request for which the node is too busy.
+    pub(super) fn check_load(&self, headers: &HeaderMap) -> Result<(), Overloaded> {
+        let in_flight = self.state.in_flight();
+        let limit = self.limits.in_flight;
+        let is_full = in_flight > limit && in_flight.saturating_sub(self.waiting_to_sign_in()) > limit;
+        if is_full || in_flight > PREFETCH_IN_FLIGHT && is_prefetch(headers) {
+            return Err(Overloaded);
+        }
+        Ok(())
+    }
+
+    /// The requests in flight that wait in line to sign in. They use no CPU, and must not keep others from buying.
+    fn waiting_to_sign_in(&self) -> usize {
+        let page_sign_ins = self.state.0.page_sign_ins.load(Ordering::Relaxed);
+        let for_sessions = self.waiting_for_session.load(Ordering::Relaxed);
+        self.state.auth.passwords.waiting().saturating_sub(page_sign_ins) + for_sessions
+    }
+
+    /// Waits until this request may open or renew a session. `None` for all other requests. Passwords have a queue of
+    /// their own.
+    pub(super) async fn session_slot(&self, policy: Policy) -> Result<Option<SemaphorePermit<'_>>, Problem> {
+        if policy.wait != Wait::SessionQueue {
+            return Ok(None);
+        }
+        let _waiting = InFlightGuard::enter(&self.waiting_for_session);
+        let slot = tokio::time::timeout(SESSION_WAIT_MAX, self.session_slots.acquire()).await;
+        Ok(slot.map_err(|_| Overloaded)?.ok())
+    }
+
+    /// The most that is read of a request head.
+    pub(super) fn readable_head_bytes(&self) -> usize {
+        self.limits.uri_bytes + self.limits.header_bytes + SPARE_HEAD_BYTES
+    }
+
+    /// The address towards which a connection from `peer` counts; `None` for a proxy, and without rate limits.
+    pub(super) fn limited_address(&self, peer: IpAddr) -> Option<IpAddr> {
+        (self.rate_limiter.is_some() && !self.limits.proxies.trusts(peer.to_canonical())).then(|| subnet(peer))
+    }
+
+    pub(super) fn too_many_fields(&self) -> Problem {
+        let detail = format!("At most {} bytes, in at most {HEADERS_MAX} fields.", self.limits.header_bytes);
+        Problem::new(&error_codes::HEADER_TOO_LARGE, detail)
+    }
+}
+
+/// Counts a request until it is dropped.
+pub(in crate::rest) struct InFlightGuard<'a>(&'a AtomicUsize);
+
+impl<'a> InFlightGuard<'a> {
+    pub(in crate::rest) fn enter(count: &'a AtomicUsize) -> Self {
+        count.fetch_add(1, Ordering::Relaxed);
+        InFlightGuard(count)
+    }
+}
+
+impl Drop for InFlightGuard<'_> {
+    fn drop(&mut self) {
+        self.0.fetch_sub(1, Ordering::Relaxed);
+    }
+}
+
+/// Whether a browser fetches a page before it is asked for, because the pointer rests on a link.
+fn is_prefetch(headers: &HeaderMap) -> bool {
+    headers.get("sec-purpose").is_some_and(|purpose| purpose.as_bytes().starts_with(b"prefetch"))
+}

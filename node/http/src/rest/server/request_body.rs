@@ -1,0 +1,154 @@
+//! Reads the body of a request, within its limits of size and time.
+
+use axum::body::HttpBody;
+use bytes::{Bytes, BytesMut};
+use http::header::{self, HeaderValue};
+use http::request::Parts;
+use http::{Method, StatusCode};
+use http_body_util::BodyExt;
+use livedrop_pages::UnreadForm;
+use livedrop_texts::text;
+
+use super::HttpService;
+use super::large_bodies::{Reservation, small_bytes};
+use super::timeouts::ConnectionTimer;
+use super::uploader::Uploader;
+use crate::rest::error_codes;
+use crate::rest::problem::Problem;
+use crate::rest::routes::{BodyLimit, Policy};
+
+/// The body of a request.
+#[derive(Default)]
+pub(super) struct ReadBody {
+    pub bytes: Bytes,
+    /// The memory that is reserved for it, if it is large.
+    pub reservation: Option<Reservation>,
+}
+
+impl HttpService {
+    /// Reads a body, or stops where it is refused. If its declared length is reason enough, nothing of it is read, and
+    /// the sender gets no `100 Continue`.
+    pub(super) async fn read_body<B>(
+        &self,
+        body: &mut B,
+        parts: &Parts,
+        policy: Policy,
+        timer: &ConnectionTimer,
+    ) -> Result<ReadBody, Problem>
+    where
+        B: HttpBody<Data = Bytes> + Unpin,
+    {
+        let limit = policy.body_limit.bytes(self.limits.body_bytes);
+        let small = small_bytes(policy.body_limit, self.limits.body_bytes);
+        let declared = declared_bytes(parts).unwrap_or_default();
+        if declared > limit {
+            return Err(policy.body_limit.exceeded(self.limits.body_bytes));
+        }
+        if body.is_end_stream() {
+            return Ok(ReadBody::default());
+        }
+        let mut received = ReceivedBytes::default();
+        let mut reservation = None;
+        if declared > small {
+            reservation = Some(Box::pin(self.reserve(parts, policy, declared)).await?);
+            received.make_room_for(declared);
+        }
+        timer.body_begins();
+        while let Some(frame) = timer.with_body_timeout(body.frame()).await.map_err(|_| body_timeout())? {
+            let broken = |_| Problem::new(&error_codes::BAD_REQUEST, text("detail-body-incomplete"));
+            let Ok(data) = frame.map_err(broken)?.into_data() else { continue };
+            let bytes = received.len() + data.len();
+            if bytes > limit {
+                return Err(policy.body_limit.exceeded(self.limits.body_bytes));
+            }
+            // A body without a declared length turns out to be large only now.
+            if bytes > small && reservation.is_none() {
+                let rest = body.size_hint().upper();
+                let whole = rest.map_or(limit, |rest| limit.min(bytes.saturating_add(rest as usize)));
+                reservation = Some(Box::pin(self.reserve(parts, policy, whole)).await?);
+                received.make_room_for(whole);
+            }
+            // Each MiB has a time limit of its own.
+            if bytes >> 20 > received.len() >> 20 {
+                timer.body_begins();
+            }
+            received.push(data);
+        }
+        timer.body_ends();
+        Ok(ReadBody { bytes: received.into_bytes(), reservation })
+    }
+
+    /// Authenticates the sender of a large body, and reserves memory from their share.
+    async fn reserve(&self, parts: &Parts, policy: Policy, bytes: usize) -> Result<Reservation, Problem> {
+        let uploader = Uploader::of(&self.state, parts, policy).await?;
+        Ok(self.large_bodies.reserve(uploader, bytes)?)
+    }
+
+    /// What a page says of a form whose body was refused. `None` for all other requests, which are answered with the
+    /// problem.
+    pub(super) fn unread_form(&self, parts: &Parts, body_limit: BodyLimit, problem: &Problem) -> Option<UnreadForm> {
+        let status = StatusCode::from_u16(problem.code().status).ok().filter(|_| is_form(parts))?;
+        let why = match status {
+            StatusCode::BAD_REQUEST
+            | StatusCode::UNAUTHORIZED
+            | StatusCode::FORBIDDEN
+            | StatusCode::REQUEST_TIMEOUT => problem.detail().clone(),
+            StatusCode::PAYLOAD_TOO_LARGE => {
+                let most = body_limit.bytes(self.limits.body_bytes);
+                let size = if most < 1 << 20 { format!("{} KiB", most >> 10) } else { format!("{} MiB", most >> 20) };
+                text("detail-form-large").with("size", size)
+            }
+            // A busy node renders no page.
+            _ => return None,
+        };
+        Some(UnreadForm { status, why })
+    }
+}
+
+/// The chunks of a body so far. Nearly every body arrives in one, which is used without a copy.
+#[derive(Default)]
+struct ReceivedBytes {
+    only_chunk: Bytes,
+    joined: BytesMut,
+}
+
+impl ReceivedBytes {
+    fn len(&self) -> usize {
+        self.only_chunk.len() + self.joined.len()
+    }
+
+    /// Allocates the whole body at once. A buffer that grows step by step takes up to twice the memory.
+    fn make_room_for(&mut self, whole: usize) {
+        self.joined.reserve(whole - self.joined.len());
+    }
+
+    fn push(&mut self, chunk: Bytes) {
+        if self.len() == 0 {
+            self.only_chunk = chunk;
+        } else {
+            self.joined.extend_from_slice(&std::mem::take(&mut self.only_chunk));
+            self.joined.extend_from_slice(&chunk);
+        }
+    }
+
+    fn into_bytes(self) -> Bytes {
+        if self.joined.is_empty() { self.only_chunk } else { self.joined.freeze() }
+    }
+}
+
+fn declared_bytes(parts: &Parts) -> Option<usize> {
+    parts.headers.get(header::CONTENT_LENGTH)?.to_str().ok()?.parse().ok()
+}
+
+/// Whether a browser sends a form of the pages. Their scripts read problems, and do not accept HTML.
+fn is_form(parts: &Parts) -> bool {
+    let accepted = || parts.headers.get(header::ACCEPT)?.to_str().ok();
+    parts.method == Method::POST
+        && !parts.uri.path().starts_with("/v1/")
+        && accepted().is_some_and(|accepted| accepted.contains("text/html"))
+}
+
+fn body_timeout() -> Problem {
+    Problem::new(&error_codes::REQUEST_TIMEOUT, text("detail-body-late"))
+        .with(header::CONNECTION, HeaderValue::from_static("close"))
+}
