@@ -10,6 +10,7 @@ use clap::{CommandFactory, Parser, Subcommand};
 use clap_complete::Shell;
 use livedrop_config::{ConfigErrors, Flags, NodeConfig};
 use livedrop_domain::state_version;
+use livedrop_http::rest::site::OpenSite;
 use livedrop_proto::PEER_PROTOCOL;
 use livedrop_proto::backup_file::FORMAT as BACKUP_FORMAT;
 use livedrop_store::{FORMAT, StoreError};
@@ -224,15 +225,15 @@ fn environment() -> impl Iterator<Item = (String, String)> {
     std::env::vars_os().filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)))
 }
 
-/// Runs the command that the arguments name.
-pub fn main() -> ExitCode {
+/// Runs the command that the arguments name. The binary passes the pages in, so that this crate does not depend on them.
+pub fn main(open_site: OpenSite) -> ExitCode {
     let arguments = Arguments::parse();
     match arguments.command {
-        None => serve(&arguments.node),
-        Some(Command::Init(options)) => exit_code(init::run(&options)),
-        Some(Command::Join(options)) => exit_code(grow::join::run(&options)),
+        None => serve(&arguments.node, open_site),
+        Some(Command::Init(options)) => exit_code(init::run(&options, open_site)),
+        Some(Command::Join(options)) => exit_code(grow::join::run(&options, open_site)),
         Some(Command::Invite(options)) => exit_code(grow::invite::run(&options)),
-        Some(Command::Check(node)) => check(&node),
+        Some(Command::Check(node)) => check(&node, open_site),
         Some(Command::Restore { restore, node }) => {
             run_offline(node.load(), |config| offline::restore(config, &restore, &mut std::io::stdout()).map(|()| true))
         }
@@ -254,7 +255,7 @@ pub fn command() -> clap::Command {
 }
 
 /// Runs one node until it is stopped.
-fn serve(arguments: &NodeArguments) -> ExitCode {
+fn serve(arguments: &NodeArguments, open_site: OpenSite) -> ExitCode {
     let config = match arguments.load() {
         Ok(config) => config,
         Err(errors) => return exit_with_config_errors(&errors),
@@ -280,7 +281,7 @@ fn serve(arguments: &NodeArguments) -> ExitCode {
     {
         return exit_code(Err(error.into()));
     }
-    exit_code(app::run(config, telemetry))
+    exit_code(app::run(config, telemetry, open_site))
 }
 
 /// Runs an offline command on the data directory; `false` when the user declined.
@@ -300,7 +301,7 @@ fn run_offline(
 }
 
 /// Prints the effective configuration to standard output and warnings to standard error, or all errors.
-fn check(arguments: &NodeArguments) -> ExitCode {
+fn check(arguments: &NodeArguments, open_site: OpenSite) -> ExitCode {
     let service = arguments.config.as_deref().and_then(ServiceUser::of);
     if let Some(service) = &service {
         let name = service_user::NAME;
@@ -327,7 +328,7 @@ fn check(arguments: &NodeArguments) -> ExitCode {
                 for warning in secrets::warnings(config) {
                     eprintln!("livedropd: warning: {warning}");
                 }
-                settings::branding(config, &settings::public_url(config)).map(drop)
+                settings::site(config, open_site).map(drop)
             };
             if let Some(Err(errors)) = configs.first().map(shared) {
                 return exit_with_config_errors(&errors);

@@ -6,5 +6,5 @@ static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
 fn main() -> std::process::ExitCode {
     livedrop_consensus::version::set(livedrop_version::version!());
-    livedrop_node::command_line::main()
+    livedrop_node::command_line::main(livedrop_server::open_site)
 }

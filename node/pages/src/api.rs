@@ -10,6 +10,7 @@ use bytes::Bytes;
 use http::header::{ACCEPT_LANGUAGE, AUTHORIZATION, CONTENT_TYPE, ETAG, USER_AGENT};
 use http::{Extensions, HeaderMap, HeaderName, HeaderValue, Request, Response, StatusCode};
 use http_body_util::BodyExt;
+use livedrop_bridge::ForwardedExtensions;
 use livedrop_proto::rest::operations::{self as op, Operation};
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_proto::rest::{
@@ -21,11 +22,6 @@ use tower::ServiceExt;
 
 use crate::engine::{Call, Engine, Participation, Reply, RoomEntry, SignedIn};
 use crate::error_page::PageError;
-
-/// The extensions that the node attached to the page's request, wrapped in one type: the page router stores its path
-/// parameters among a request's extensions, and the API's own router would read them as its own.
-#[derive(Clone)]
-pub struct ForwardedExtensions(pub Arc<Extensions>);
 
 /// The two ways to the API of this node.
 #[derive(Clone)]

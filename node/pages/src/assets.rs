@@ -18,10 +18,11 @@ use bytes::Bytes;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use http::header::{
-    ACCEPT_ENCODING, CACHE_CONTROL, CONTENT_ENCODING, CONTENT_SECURITY_POLICY, CONTENT_TYPE, REFERRER_POLICY, VARY,
+    CACHE_CONTROL, CONTENT_ENCODING, CONTENT_SECURITY_POLICY, CONTENT_TYPE, REFERRER_POLICY, VARY,
     X_CONTENT_TYPE_OPTIONS,
 };
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
+pub use livedrop_bridge::accepts_gzip;
 use livedrop_texts::{Language, text};
 use rust_embed::RustEmbed;
 
@@ -260,16 +261,6 @@ pub async fn serve(Path((hash, name)): Path<(String, String)>, request_headers: 
     response
 }
 
-/// Whether a request accepts gzip: it is listed, and not with `q=0` (RFC 9110, 12.5.3).
-pub fn accepts_gzip(request_headers: &HeaderMap) -> bool {
-    let named = request_headers.get_all(ACCEPT_ENCODING).iter().filter_map(|value| value.to_str().ok());
-    named.flat_map(|value| value.split(',')).any(|coding| {
-        let (name, weight) = coding.split_once(';').unwrap_or((coding, ""));
-        let weight = weight.trim().strip_prefix("q=").map_or(Ok(1.0), str::parse::<f32>);
-        name.trim().eq_ignore_ascii_case("gzip") && weight.is_ok_and(|weight| weight > 0.0)
-    })
-}
-
 /// Serves the current version of a file at an address without a hash.
 async fn serve_current(name: &str, request_headers: HeaderMap) -> Response {
     serve(Path((String::new(), name.to_owned())), request_headers).await
@@ -365,8 +356,10 @@ mod tests {
             (Some("gzip;q=0.000"), false),
             (Some("identity"), false),
         ] {
-            let request_headers =
-                accepted.map(|value| (ACCEPT_ENCODING, HeaderValue::from_static(value))).into_iter().collect();
+            let request_headers = accepted
+                .map(|value| (http::header::ACCEPT_ENCODING, HeaderValue::from_static(value)))
+                .into_iter()
+                .collect();
             assert_eq!(accepts_gzip(&request_headers), expected, "{accepted:?}");
         }
         let script = &ASSETS["live.js"];

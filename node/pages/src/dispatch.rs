@@ -3,36 +3,16 @@
 use axum::extract::{FromRequest, Path, Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-use http::Method;
-use http::request::Parts;
+use livedrop_bridge::Shortcut;
 
 use crate::Pages;
 use crate::request_context::RequestContext;
 use crate::shop::actions::{PublicForm, buy};
 use crate::shop::drop::show;
 
-/// A page that is served without the router, with the id of its drop.
-pub enum Shortcut {
-    View(String),
-    Buy(String),
-}
-
 pub enum Handler {
     Router(Next),
     Shortcut(Shortcut),
-}
-
-impl Shortcut {
-    pub fn of(request: &Parts) -> Option<Self> {
-        let rest = request.uri.path().strip_prefix("/drops/")?;
-        let (id, shortcut): (_, fn(String) -> Self) = match request.method {
-            Method::GET => (rest, Shortcut::View),
-            Method::POST => (rest.strip_suffix("/buy")?, Shortcut::Buy),
-            _ => return None,
-        };
-        let is_id = !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
-        is_id.then(|| shortcut(id.to_owned()))
-    }
 }
 
 impl Pages {

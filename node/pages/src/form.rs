@@ -3,12 +3,13 @@
 use axum::extract::multipart::MultipartError;
 use axum::extract::{FromRequest, Multipart, Request};
 use bytes::Bytes;
+use http::HeaderMap;
 use http::header::CONTENT_TYPE;
-use http::{HeaderMap, StatusCode};
 use http_body_util::BodyExt;
+pub use livedrop_bridge::UnreadForm;
 use livedrop_proto::rest::Problem;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::{Text, t};
+use livedrop_texts::t;
 use serde::de::DeserializeOwned;
 
 use crate::error_page::PageError;
@@ -41,14 +42,6 @@ pub struct UploadForm {
 
 /// The fields of a form without files, with the same check.
 pub struct Form<T>(pub T);
-
-/// Why the node has not read the body of a form: an extension of the request.
-#[derive(Debug, Clone)]
-pub struct UnreadForm {
-    pub status: StatusCode,
-    /// A sentence.
-    pub why: Text,
-}
 
 /// A form with nothing but a button.
 #[derive(serde::Deserialize)]

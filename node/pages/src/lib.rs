@@ -27,7 +27,6 @@ mod drop_view;
 mod early_access;
 mod earnings;
 mod email_typos;
-pub mod engine;
 mod error_page;
 mod following;
 mod form;
@@ -69,13 +68,12 @@ use axum::extract::DefaultBodyLimit;
 use axum::middleware::from_fn_with_state;
 use jiff::Timestamp;
 
+pub use api::ApiClient;
 use api::ApiHandle;
-pub use api::{ApiClient, ForwardedExtensions};
-pub use assets::accepts_gzip;
-pub use branding::{Branding, BrandingSources};
+pub use branding::Branding;
 pub use card_payments::CardPayments;
-pub use dispatch::Shortcut;
-pub use form::{UnreadForm, UploadForm};
+pub use form::UploadForm;
+pub use livedrop_bridge::{BrandingSources, DemoAccount, ExistingDemoAccounts, engine};
 pub use livedrop_texts::{t, text};
 pub use page_cache::{CacheStats, PageCache};
 pub use placeholder_images::draw_products;
@@ -104,21 +102,6 @@ pub struct Settings {
     /// How long after the closing of its entries a draw takes place, in seconds.
     pub draw_delay_s: u64,
 }
-
-/// A demo account, whose password is public.
-#[derive(Debug, Clone, Copy)]
-pub struct DemoAccount {
-    /// The id of the text of its button.
-    pub text: &'static str,
-    pub email: &'static str,
-    pub password: &'static str,
-    /// The page that it starts on.
-    pub landing_path: &'static str,
-}
-
-/// A request extension with the demo accounts that exist. An empty demo has none.
-#[derive(Debug, Clone, Default)]
-pub struct ExistingDemoAccounts(pub Vec<DemoAccount>);
 
 /// The state that all pages share.
 #[derive(Clone)]

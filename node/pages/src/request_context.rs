@@ -9,6 +9,7 @@ use axum::extract::FromRequestParts;
 use http::request::Parts;
 use http::{HeaderValue, Uri};
 use jiff::Timestamp;
+pub use livedrop_bridge::{OffersGuests, StoresPhoneNumbers};
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::accounts::{Account, Role, Session};
 use livedrop_texts::Language;
@@ -22,14 +23,6 @@ use crate::page_cache::{Cacheable, Subject};
 use crate::session::Tokens;
 use crate::{CardPayments, DemoAccount, Pages, Settings};
 pub use middleware::{has_cached_assets, provide_context, requested_language};
-
-/// An extension of the request: the shop sends mail and the cluster supports guest accounts.
-#[derive(Debug, Clone, Copy)]
-pub struct OffersGuests;
-
-/// An extension of the request: the cluster supports phone numbers in shipping addresses.
-#[derive(Debug, Clone, Copy)]
-pub struct StoresPhoneNumbers;
 
 /// The context of one request: the visitor, their account, and access to the API.
 #[derive(Clone)]

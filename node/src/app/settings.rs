@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::Duration;
 use std::{fs, io};
 
@@ -13,15 +14,15 @@ use livedrop_domain::scheduler::Retention;
 use livedrop_proto::input::find_time_zone;
 use livedrop_store::types::Member;
 
+use crate::demo;
+use livedrop_bridge::BrandingSources;
 use livedrop_consensus::propose::WritePathLimits;
 use livedrop_consensus::raft::ConsensusSettings;
 use livedrop_consensus::telemetry::statsd;
 use livedrop_consensus::{clock, disk, members, resources};
 use livedrop_http::limits::Rate;
+use livedrop_http::rest::site::{CardFieldSettings, OpenSite, Site, SiteSettings};
 use livedrop_http::{auth, event_streams, limits, rest};
-use livedrop_pages::{Branding, BrandingSources, CardPayments};
-use livedrop_payments::stripe::amounts;
-use livedrop_workers::mail::ShopIdentity;
 use livedrop_workers::push::PushSender;
 use livedrop_workers::search;
 use livedrop_workers::webhooks::send;
@@ -203,11 +204,13 @@ pub(super) fn statsd(config: &NodeConfig) -> Option<statsd::Settings> {
 }
 
 /// The card field of the pages; `None` if they cannot take cards.
-pub(super) fn card_payments(config: &NodeConfig) -> Option<&'static CardPayments> {
+fn card_field(config: &NodeConfig) -> Option<CardFieldSettings> {
     let payments = &config.payments;
     let takes_cards = payments.gateway == PaymentGateway::Stripe && !payments.stripe_publishable_key.is_empty();
-    takes_cards
-        .then(|| CardPayments::new(&payments.stripe_publishable_key, &payments.stripe_url, amounts::for_card_field))
+    takes_cards.then(|| CardFieldSettings {
+        publishable_key: payments.stripe_publishable_key.clone(),
+        stripe_url: payments.stripe_url.clone(),
+    })
 }
 
 pub(super) fn webhook_sender(config: &NodeConfig) -> anyhow::Result<send::Sender> {
@@ -248,9 +251,8 @@ pub(crate) fn public_url(config: &NodeConfig) -> String {
     if own.is_empty() { format!("{scheme}://{}", config.http.listen) } else { own.clone() }
 }
 
-/// How the shop presents itself, with the files that the configuration names. The first call decides the colour of all
-/// pages.
-pub(crate) fn branding(config: &NodeConfig, public_url: &str) -> Result<&'static Branding, ConfigErrors> {
+/// The web site of the shop, with the files that the configuration names. The first call decides the colour of all pages.
+pub(crate) fn site(config: &NodeConfig, open_site: OpenSite) -> Result<Arc<dyn Site>, ConfigErrors> {
     let shop = &config.shop;
     let error = |path: &str, problem: String, advice: &str| {
         let (path, advice) = (path.to_owned(), advice.to_owned());
@@ -267,10 +269,22 @@ pub(crate) fn branding(config: &NodeConfig, public_url: &str) -> Result<&'static
         let problem = format!("no time zone is called {:?}", shop.time_zone);
         return Err(error("shop.time_zone", problem, "Write a name such as Europe/Berlin."));
     }
-    let (public_url, name) = (public_url.to_owned(), shop.name.clone());
-    let (accent, contact) = (shop.accent.clone(), shop.contact.clone());
-    let installed = Branding::install(BrandingSources { public_url, name, accent, contact, logo, pages });
-    installed.map_err(|sentence| {
+    let branding = BrandingSources {
+        public_url: public_url(config),
+        name: shop.name.clone(),
+        accent: shop.accent.clone(),
+        contact: shop.contact.clone(),
+        logo,
+        pages,
+    };
+    let settings = SiteSettings {
+        branding,
+        cache_bytes: config.http.page_cache_bytes,
+        card_field: card_field(config),
+        demo_accounts: if is_demo(config) { &demo::SIGN_INS } else { &[] },
+        drawn_products: if is_demo(config) { demo::product_names() } else { Vec::new() },
+    };
+    open_site(settings).map_err(|sentence| {
         error("shop", sentence.trim_end_matches('.').to_owned(), "Correct the file or the option of [shop].")
     })
 }
@@ -296,20 +310,6 @@ pub(crate) fn read_pages(folder: &Path) -> io::Result<Vec<(String, String)>> {
     }
     pages.sort();
     Ok(pages)
-}
-
-/// The same for mails.
-pub(super) fn shop_identity(branding: &Branding) -> ShopIdentity {
-    let plain = ShopIdentity::new(branding.public_url());
-    ShopIdentity {
-        name: branding.name().to_owned(),
-        contact: branding.contact().to_owned(),
-        pages: branding.pages(),
-        terms: branding.contract_texts(),
-        has_logo: branding.has_logo(),
-        accent: branding.accent().map_or(plain.accent, str::to_owned),
-        public_url: plain.public_url,
-    }
 }
 
 /// Whether this is a node of `livedropd demo`, whose passwords are public.

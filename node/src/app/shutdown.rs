@@ -1,7 +1,6 @@
 //! Graceful shutdown, in order.
 
 use std::pin::Pin;
-use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
@@ -11,7 +10,6 @@ use tokio_util::sync::CancellationToken;
 
 use crate::systemd;
 use livedrop_consensus::raft::Consensus;
-use livedrop_http::event_streams::Hub;
 use livedrop_http::rest::AppState;
 use livedrop_workers::search::IndexerThread;
 
@@ -19,7 +17,6 @@ use livedrop_workers::search::IndexerThread;
 pub(super) struct RunningNode {
     pub state: AppState,
     pub consensus: Consensus,
-    pub feed: Arc<Hub>,
     pub http_served: JoinHandle<anyhow::Result<()>>,
     pub http_stop: CancellationToken,
     pub peers_served: JoinHandle<Result<(), tonic::transport::Error>>,
@@ -40,7 +37,7 @@ impl RunningNode {
         }
         tokio::time::sleep(drain).await;
         // Stream clients reconnect to other nodes; only requests remain here.
-        self.feed.close();
+        self.state.event_hub.close();
         self.http_stop.cancel();
         // The HTTP server itself waits for requests in flight, up to its own timeout.
         let _ended = self.http_served.await;

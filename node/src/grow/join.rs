@@ -10,6 +10,7 @@ use anyhow::{Context, anyhow, bail, ensure};
 use livedrop_config::{Flags, NodeConfig};
 use livedrop_consensus::listen::listen;
 use livedrop_http::rest::OPERATOR_TOKEN_FILE;
+use livedrop_http::rest::site::OpenSite;
 use livedrop_proto::operate as pb;
 use tokio::net::{TcpListener, TcpStream};
 
@@ -47,7 +48,7 @@ pub struct Options {
     dir: Option<PathBuf>,
 }
 
-pub fn run(options: &Options) -> anyhow::Result<()> {
+pub fn run(options: &Options, open_site: OpenSite) -> anyhow::Result<()> {
     // Not parsed by clap, whose error would repeat the text.
     let invitation = Invitation::decode(&options.invitation).ok_or_else(|| {
         UsageError(
@@ -65,6 +66,7 @@ pub fn run(options: &Options) -> anyhow::Result<()> {
         // The inviting machine may be lost, or hand its leadership to this node.
         peers.push(received.own.peer.to_string());
         let joining = Joining {
+            open_site,
             cluster: Cluster::new(&peers, &received.shop.files.authority)?,
             files: NewFiles::new(layout.service_group),
             service: Service::new(&layout),
@@ -182,6 +184,7 @@ async fn check_ports(offer: &Offer, own: &Addresses) -> anyhow::Result<[TcpListe
 }
 
 struct Joining<'a> {
+    open_site: OpenSite,
     layout: &'a Layout,
     received: &'a Received,
     cluster: Cluster,
@@ -216,7 +219,7 @@ impl Joining<'_> {
     async fn join(&mut self, interrupts: &mut Interrupts) -> anyhow::Result<()> {
         let Received { offer, own, shop } = self.received;
         shop.write(&mut self.files, self.layout, offer, own)?;
-        init::check(self.layout)?;
+        init::check(self.layout, self.open_site)?;
         let environment = service::environment(self.layout)?.into_iter();
         let config = NodeConfig::load(Some(&self.layout.config()), environment, Flags::default())?;
         ensure!(

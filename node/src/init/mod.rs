@@ -16,6 +16,7 @@ use std::path::PathBuf;
 
 use anyhow::Context;
 use livedrop_config::{ConfigErrors, Flags, NodeConfig};
+use livedrop_http::rest::site::OpenSite;
 
 use crate::app::{secrets, settings};
 use answers::Answers;
@@ -93,8 +94,8 @@ pub struct Options {
 pub struct UsageError(pub(crate) String);
 
 /// Asks for what is missing, writes and checks the files, and prints the next steps. After an error no file is left.
-pub fn run(options: &Options) -> anyhow::Result<()> {
-    let (paths, next_steps) = create(options).context("no files were created")?;
+pub fn run(options: &Options, open_site: OpenSite) -> anyhow::Result<()> {
+    let (paths, next_steps) = create(options, open_site).context("no files were created")?;
     let mut out = std::io::stdout();
     // The files are complete, so a closed pipe is no error.
     let _ = writeln!(out, "Created:");
@@ -106,7 +107,7 @@ pub fn run(options: &Options) -> anyhow::Result<()> {
 }
 
 /// Returns the new files and what to do next.
-fn create(options: &Options) -> anyhow::Result<(Vec<PathBuf>, String)> {
+fn create(options: &Options, open_site: OpenSite) -> anyhow::Result<(Vec<PathBuf>, String)> {
     if options.http_port == options.peer_port {
         return Err(UsageError("--http-port and --peer-port must differ".to_owned()).into());
     }
@@ -120,7 +121,7 @@ fn create(options: &Options) -> anyhow::Result<(Vec<PathBuf>, String)> {
 
     let mut created = NewFiles::new(layout.service_group);
     files::write_all(&mut created, &layout, &answers)?;
-    let warnings = check(&layout)?.warnings();
+    let warnings = check(&layout, open_site)?.warnings();
     let permission_note = (!may_listen).then_some(
         "This user may not listen on ports 80 and 443. Allow it with `sudo setcap cap_net_bind_service=+ep` and the \
          path of livedropd.",
@@ -132,11 +133,11 @@ fn create(options: &Options) -> anyhow::Result<(Vec<PathBuf>, String)> {
 }
 
 /// Loads the files as a starting node does.
-pub(crate) fn check(layout: &Layout) -> Result<NodeConfig, ConfigErrors> {
+pub(crate) fn check(layout: &Layout, open_site: OpenSite) -> Result<NodeConfig, ConfigErrors> {
     let config = NodeConfig::load(Some(&layout.config()), std::iter::empty(), Flags::default())?;
     livedrop_consensus::tls::check(&config)?;
     secrets::check(&config)?;
-    settings::branding(&config, &settings::public_url(&config))?;
+    settings::site(&config, open_site)?;
     Ok(config)
 }
 

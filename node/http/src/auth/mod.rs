@@ -237,7 +237,6 @@ impl Auth {
     }
 }
 
-#[cfg(test)]
 impl Options {
     /// Options with a minimal hashing cost, for tests.
     pub fn with_cheap_hashes() -> Self {

@@ -105,7 +105,7 @@ pub struct ClusterLimiter {
     callers: Cache<Subject, Arc<Caller>>,
     login_throttle: LoginThrottle,
     started: Instant,
-    #[cfg(test)]
+    /// How far a test has moved the clock ahead.
     skipped_ns: std::sync::atomic::AtomicU64,
     refills: mpsc::Sender<RefillRequest>,
     owner_client: Arc<dyn OwnerClient>,
@@ -141,7 +141,6 @@ impl ClusterLimiter {
             owners: Owners::new(own, START_NS),
             callers: Cache::new(CALLERS_MAX),
             started: Instant::now(),
-            #[cfg(test)]
             skipped_ns: Default::default(),
             options,
             refills,
@@ -275,13 +274,10 @@ impl ClusterLimiter {
     fn time(&self, at: Instant) -> u64 {
         let uptime = at.saturating_duration_since(self.started).as_nanos();
         let now = START_NS + u64::try_from(uptime).expect("the uptime is below 584 years");
-        #[cfg(test)]
-        let now = now + self.skipped_ns.load(std::sync::atomic::Ordering::Relaxed);
-        now
+        now + self.skipped_ns.load(std::sync::atomic::Ordering::Relaxed)
     }
 
-    /// Advances the clock.
-    #[cfg(test)]
+    /// Advances the clock, for tests.
     pub fn advance(&self, ms: u64) {
         self.skipped_ns.fetch_add(ms * 1_000_000, std::sync::atomic::Ordering::Relaxed);
     }

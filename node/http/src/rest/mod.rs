@@ -27,10 +27,10 @@ mod problem;
 mod response;
 mod routes;
 pub mod server;
+pub mod site;
 mod sources;
 pub mod starting;
-#[cfg(test)]
-mod tests;
+pub mod testing;
 mod validation;
 mod visibility;
 mod web;
@@ -42,14 +42,13 @@ use std::sync::{Arc, OnceLock};
 use livedrop_domain::{
     Feature, MailId, OperatorIdentity, Outcome, Request, Timestamp, TypedCommand, reports, state_version,
 };
-use livedrop_pages::{Branding, CardPayments, DemoAccount, PageCache};
 use livedrop_texts::text;
-use metrics_exporter_prometheus::PrometheusHandle;
 use tokio::sync::Mutex;
 
 pub use body_cache::BodyCache;
 pub use handlers::sellers::SellerPolicy;
 pub use livedrop_payments::PaymentConfig;
+pub use metrics_exporter_prometheus::PrometheusHandle;
 pub use middleware::client_address::{TrustedProxies, subnet};
 pub use middleware::metrics::install as install_metrics;
 pub use operator_token::{OPERATOR_TOKEN_FILE, OperatorToken, load_or_create_operator_token};
@@ -79,6 +78,7 @@ use livedrop_workers::search::Search;
 use middleware::metrics::HttpMetrics;
 use problem::Problem;
 use routes::ROUTES;
+use site::Site;
 
 /// Shared state of all handlers.
 #[derive(Clone)]
@@ -112,8 +112,8 @@ pub struct Parts {
     pub limits: Option<Arc<ClusterLimiter>>,
     /// Cache of rendered public responses.
     pub body_cache: BodyCache,
-    /// Cache of the public parts of pages.
-    pub page_cache: Arc<PageCache>,
+    /// The web pages, and how the shop presents itself on them.
+    pub site: Arc<dyn Site>,
     pub node_id: u64,
     /// Digest of the operator token in this node's data directory.
     pub operator_token: Option<OperatorToken>,
@@ -128,8 +128,6 @@ pub struct Parts {
     pub stripe_gateway: Option<Arc<dyn Gateway>>,
     /// Creators' own accounts at the gateway, and the shop's fee.
     pub connect: Connect,
-    /// Stripe's card field on the pages.
-    pub card_payments: Option<&'static CardPayments>,
     /// Encrypts and decrypts delivery addresses.
     pub address_keys: AddressKeys,
     /// Converts and stores uploaded pictures.
@@ -144,16 +142,12 @@ pub struct Parts {
     pub public_url: String,
     /// The name under which browsers keep passkeys for that address, if they can.
     pub relying_party: Option<RelyingParty>,
-    /// How the shop presents itself on its pages.
-    pub branding: &'static Branding,
     /// The time zone of drops whose times name none; `None` for UTC.
     pub time_zone: Option<String>,
     /// Who may sell, and who sees followers.
     pub sellers: SellerPolicy,
     /// Which networks and email domains have a share of a drop.
     pub source_policy: SourcePolicy,
-    /// Demo accounts with a button on the sign-in page.
-    pub demo_sign_ins: &'static [DemoAccount],
     /// The event streams of this node.
     pub event_hub: Arc<Hub>,
     /// `None` if search is disabled.
@@ -211,7 +205,7 @@ impl AppState {
         let mut collected = Exposition::default();
         self.backend.collect(&mut collected);
         self.body_cache.collect(&mut collected);
-        web::collect_cache(&self.page_cache, &mut collected);
+        self.site.collect(&mut collected);
         Some(metrics.render() + collected.text())
     }
 

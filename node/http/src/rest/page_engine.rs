@@ -4,13 +4,13 @@ mod room;
 
 use bytes::Bytes;
 use http::{Extensions, HeaderMap};
+use livedrop_bridge::engine::{
+    Allowance, Call, Engine, Participation, Pending, Reply, RoomEntry, SignedIn, UnpaidLine, UnpaidOrder,
+};
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::notifications::InboxQuery;
 use livedrop_domain::{AccountId, FatalError, View, accounts, follows, messaging, orders, pictures};
-use livedrop_pages::engine::{
-    Allowance, Call, Engine, Participation, Pending, Reply, RoomEntry, SignedIn, UnpaidLine, UnpaidOrder,
-};
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
 use livedrop_texts::text;

@@ -17,11 +17,11 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, Method, header};
 use http_body_util::BodyExt;
-use livedrop_domain::payments::Gateway;
+use livedrop_bridge::{DemoAccount, ExistingDemoAccounts, ForwardedExtensions, OffersGuests, StoresPhoneNumbers};
 use livedrop_domain::{Feature, accounts};
-use livedrop_pages::{CacheStats, DemoAccount, ExistingDemoAccounts, ForwardedExtensions, PageCache, Pages, Settings};
 use livedrop_proto::rest::events::MEDIA_TYPE;
 
+use super::AppState;
 use super::context::{Context, RequestId};
 use super::middleware::client_address::subnet;
 use super::middleware::identity::bearer;
@@ -31,41 +31,20 @@ use super::problem::{Problem, requested_language};
 use super::response::{INDEX, NODE, REQUEST_ID};
 use super::routes::ROUTES;
 use super::server::{Connection, ConnectionTimer, InFlightGuard, Streaming, take_problem};
-use super::{AppState, PageEngine};
+use super::site::SitePages;
 use crate::auth::TokenHash;
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::exposition::Exposition;
 
 /// The client address of the node's own requests.
 pub const INTERNAL_CLIENT: IpAddr = IpAddr::V4(Ipv4Addr::UNSPECIFIED);
 
 /// Adds the pages to the API routes. `body_bytes` is the maximum body size of the requests that pages send.
-pub fn merge_pages(api: Router, state: &AppState, body_bytes: usize) -> (Router, Pages) {
+pub fn merge_pages(api: Router, state: &AppState, body_bytes: usize) -> (Router, Box<dyn SitePages>) {
     let rate_limiter = state.limits.clone().map(RateLimiter::new).map(Arc::new);
     let api_state = PageApiState { state: state.clone(), rate_limiter, body_bytes };
     let api_service = api.clone().layer(from_fn_with_state(api_state, serve_api_call));
-    let settings = Settings {
-        session_s: state.auth.options.session_ms / 1_000,
-        sandbox: state.payments.gateway == Gateway::Sandbox,
-        demo_accounts: state.demo_sign_ins,
-        card_payments: state.card_payments,
-        mail: state.mailer.is_some(),
-        outbox: state.mailer.as_ref().is_some_and(|mailer| mailer.has_outbox()),
-        branding: state.branding,
-        bucket: state.pictures.bucket_origin(),
-        draw_delay_s: state.beacon.gap_ms() / 1_000,
-    };
-    let pages = Pages::new(api_service, Arc::new(PageEngine::new(state.clone())), state.page_cache.clone(), settings);
+    let pages = state.site.start(state, api_service);
     (api.merge(pages.router().layer(from_fn_with_state(state.clone(), serve_page))), pages)
-}
-
-/// Adds the metrics of the page cache.
-pub fn collect_cache(cache: &PageCache, to: &mut Exposition) {
-    let CacheStats { bytes, limit_bytes, hits, renders } = cache.stats();
-    to.gauge("livedrop_page_cache_bytes", "Memory held by cached pages and their public parts.", bytes as f64);
-    to.gauge("livedrop_page_cache_limit_bytes", "Memory limit of the page cache.", limit_bytes as f64);
-    to.counter("livedrop_page_cache_hits_total", "Pages and public parts served from the cache.", hits as f64);
-    to.counter("livedrop_page_cache_misses_total", "Pages and public parts that had to be rendered.", renders as f64);
 }
 
 /// Passes the request's id and body to a page, and tells it what the cluster supports.
@@ -73,12 +52,12 @@ pub(super) fn prepare_request(state: &AppState, context: &Context, request: &mut
     request.headers_mut().insert(REQUEST_ID, context.request_id.header());
     *request.body_mut() = Body::from(context.body.clone());
     if state.is_active(Feature::PhoneNumbers) {
-        request.extensions_mut().insert(livedrop_pages::StoresPhoneNumbers);
+        request.extensions_mut().insert(StoresPhoneNumbers);
         if state.mailer.is_some() && state.is_active(Feature::Guests) {
-            request.extensions_mut().insert(livedrop_pages::OffersGuests);
+            request.extensions_mut().insert(OffersGuests);
         }
     }
-    if !state.demo_sign_ins.is_empty() && request.uri().path().starts_with("/sign-in") {
+    if !state.site.demo_accounts().is_empty() && request.uri().path().starts_with("/sign-in") {
         request.extensions_mut().insert(existing_demo_accounts(state));
     }
 }
@@ -88,11 +67,11 @@ fn existing_demo_accounts(state: &AppState) -> ExistingDemoAccounts {
         read_state(&*state.backend, |view| accounts::by_email(view, account.email))
             .is_ok_and(|read| read.value.is_some())
     };
-    ExistingDemoAccounts(state.demo_sign_ins.iter().filter(exists).copied().collect())
+    ExistingDemoAccounts(state.site.demo_accounts().iter().filter(exists).copied().collect())
 }
 
 /// Runs a page, and counts live pages as event streams.
-pub(super) async fn serve_page(State(state): State<AppState>, mut request: Request, next: Next) -> Response {
+async fn serve_page(State(state): State<AppState>, mut request: Request, next: Next) -> Response {
     let context = request.extensions().get::<Context>().cloned().expect("HttpService adds the context");
     prepare_request(&state, &context, &mut request);
     let response = next.run(request).await;

@@ -8,6 +8,7 @@ use askama::Template;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode};
+use livedrop_bridge::BrandingSources;
 use livedrop_texts::Language;
 use serde_json::json;
 
@@ -26,22 +27,6 @@ const CONTRACT_PAGES: [(Language, [&str; 2]); Language::ALL.len()] = [
     (Language::French, ["cgv", "retractation"]),
     (Language::Spanish, ["condiciones", "desistimiento"]),
 ];
-
-/// What [`Branding`] is made of.
-#[derive(Debug, Clone, Default)]
-pub struct BrandingSources {
-    /// The address of the shop, without a final slash.
-    pub public_url: String,
-    pub name: String,
-    /// A colour such as `#1f6f54`; empty for the usual one.
-    pub accent: String,
-    /// A mail address, or an address that begins with `https://`; may be empty.
-    pub contact: String,
-    /// An SVG or PNG file.
-    pub logo: Option<Vec<u8>>,
-    /// File name and Markdown, in order.
-    pub pages: Vec<(String, String)>,
-}
 
 /// The shop as its visitors see it, the same on every page.
 #[derive(Debug)]

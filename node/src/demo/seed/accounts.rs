@@ -1,6 +1,6 @@
 //! The demo's accounts: always the same, so that documentation can name them.
 
-use livedrop_pages::DemoAccount;
+use livedrop_bridge::DemoAccount;
 use livedrop_proto::rest::accounts::Role;
 use livedrop_proto::rest::pictures::Profile;
 use livedrop_proto::rest::seller_details::{NewSellerDetails, SellerKind};

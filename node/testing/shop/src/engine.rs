@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use livedrop_bridge::engine::{Call, Engine, Participation, Pending, Reply, RoomEntry, SignedIn, Timestamp};
 use livedrop_http::rest::PageEngine;
-use livedrop_pages::engine::{Call, Engine, Participation, Pending, Reply, RoomEntry, SignedIn, Timestamp};
 use livedrop_proto::rest::orders::PlaceOrder;
 
 use crate::Shop;

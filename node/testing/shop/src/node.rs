@@ -16,7 +16,6 @@ use livedrop_files::pictures::PictureFiles;
 use livedrop_http::auth::{self, Auth, HashCost, RelyingParty};
 use livedrop_http::event_streams::{self, Hub};
 use livedrop_http::rest::{self, AppState, BodyCache, HttpService, OPERATOR_TOKEN_FILE, Parts, RequestLimits};
-use livedrop_pages::Branding;
 use livedrop_payments::connect::Connect;
 use livedrop_payments::{Gateways, payment_config};
 use livedrop_testing::FakeBackend;
@@ -121,7 +120,7 @@ impl Node {
             auth: Arc::new(Auth::new(CLUSTER_ID, auth_options())),
             limits: None,
             body_cache: BodyCache::new(1 << 20),
-            page_cache: Arc::new(livedrop_pages::PageCache::new(1 << 20)),
+            site: livedrop_server::plain_site(PUBLIC_URL),
             node_id: index as u64 + 1,
             operator_token: Some(operator_digest),
             metrics: Some(PrometheusBuilder::new().build_recorder().handle()),
@@ -130,7 +129,6 @@ impl Node {
             stripe: None,
             stripe_gateway: None,
             connect: Connect::open(&shared.config, gateways, shared.backend.clone()).expect("no secrets are named"),
-            card_payments: None,
             address_keys: shared.address_keys.clone(),
             pictures: shared.pictures.clone(),
             private_webhooks: shared.config.webhooks.allow_private,
@@ -138,11 +136,9 @@ impl Node {
             push: shared.push.clone(),
             public_url: PUBLIC_URL.to_owned(),
             relying_party: RelyingParty::new(PUBLIC_URL),
-            branding: Branding::plain(PUBLIC_URL),
             time_zone: None,
             sellers: livedrop_http::rest::SellerPolicy::from(&shared.config.sellers),
             source_policy: rest::SourcePolicy::from(&shared.config.limits),
-            demo_sign_ins: &[],
             doctor: None,
             event_hub,
             search: Some(shared.search.clone()),

@@ -9,12 +9,12 @@ use std::future::ready;
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, Uri};
+use livedrop_bridge::engine::Entry;
 use livedrop_domain::draws::{self, Draw, Enter, Entrant, EntrantStatus, Stage};
 use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::orders::{self, Status};
 use livedrop_domain::waitlist::QUANTITY_MAX;
 use livedrop_domain::{AccountId, AliasId, DropId, FatalError, Feature, View, accounts};
-use livedrop_pages::engine::Entry;
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::DrawFile;

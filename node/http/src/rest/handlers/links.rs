@@ -193,7 +193,7 @@ pub async fn set_handle(
     }
     // A creator can go back to a handle even if it looks like the name of the shop or of a newer creator.
     let is_own = read_state(&*state.backend, |view| handles::creator_with(view, &handle))?.value == Some(creator_id);
-    if !is_own && look_alike(&handle, state.branding.name()) {
+    if !is_own && look_alike(&handle, state.site.shop_name()) {
         return Err(problem(&Rejection::Taken));
     }
     let name_keys = if is_own { None } else { super::sellers::required_name_keys(&state, &context, &handle).await? };

@@ -51,7 +51,7 @@ pub async fn new_app(State(state): State<AppState>, caller: Caller) -> Result<Ap
     caller.ensure_recent(&state).await?;
     let (account, _) = load_methods(&state, caller.account_id()).await?;
     let secret = totp::new_secret();
-    let uri = totp::uri(&secret, state.branding.name(), &account.email);
+    let uri = totp::uri(&secret, state.site.shop_name(), &account.email);
     Ok(ApiResponse::ok(&api::AppSecret { secret: BASE32_NOPAD.encode(&secret), uri }))
 }
 

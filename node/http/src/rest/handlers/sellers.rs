@@ -154,7 +154,7 @@ pub async fn required_name_keys(state: &AppState, context: &Context, name: &str)
         return Ok(None);
     }
     state.require(Feature::SellerApproval)?;
-    if look_alike(name, state.branding.name()) {
+    if look_alike(name, state.site.shop_name()) {
         return Err(Problem::field("/display_name", text("field-name-of-shop")));
     }
     index_names(state, context).await?;

@@ -93,7 +93,7 @@ impl StatementKey {
 
 impl AppState {
     /// The key of statements. The first leader creates the secret that it is derived from.
-    pub(in crate::rest) fn statement_key(&self) -> Result<&StatementKey, Problem> {
+    pub fn statement_key(&self) -> Result<&StatementKey, Problem> {
         if let Some(key) = self.0.statement_key.get() {
             return Ok(key);
         }

@@ -1,10 +1,10 @@
 //! What a drop's page shows an entrant of its waiting room. Every open stream reads this, so it takes only point reads.
 
+use livedrop_bridge::engine::{RoomEntry, RoomOutcome};
 use livedrop_domain::draws::{self, Entrant, EntrantStatus};
 use livedrop_domain::drops::{Drop, Phase};
 use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::{AliasId, DropId, FatalError, View, waitlist};
-use livedrop_pages::engine::{RoomEntry, RoomOutcome};
 use livedrop_schema::format;
 
 use crate::rest::AppState;

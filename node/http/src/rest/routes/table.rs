@@ -66,7 +66,6 @@ impl RouteTable {
     }
 
     /// The path templates of the pages that have a policy.
-    #[cfg(test)]
     pub fn pages(&self) -> impl Iterator<Item = &str> {
         self.paths.iter().filter(|path| path.is_page).map(|path| path.template.as_str())
     }

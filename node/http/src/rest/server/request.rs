@@ -14,10 +14,10 @@ use futures_util::future::BoxFuture;
 use http::header::{self, HeaderValue};
 use http::request::Parts;
 use http::{HeaderMap, Method, Request, StatusCode, Uri};
+use livedrop_bridge::{Shortcut, accepts_gzip};
 use livedrop_consensus::clock;
 use livedrop_consensus::telemetry::{InlineRequestId, Kind, Span};
 use livedrop_domain::Timestamp;
-use livedrop_pages::Shortcut;
 use livedrop_texts::{Language, text};
 use tower::Service;
 
@@ -226,7 +226,7 @@ impl HttpService {
             let mut request = Request::from_parts(parts, Body::empty());
             web::prepare_request(&self.state, &context, &mut request);
             request.extensions_mut().insert(context);
-            return Box::pin(self.pages.serve_shortcut(shortcut, request)).await;
+            return self.pages.serve_shortcut(shortcut, request).await;
         }
         call_router(self.router.clone(), parts, context).await
     }
@@ -352,7 +352,7 @@ fn is_preflight(parts: &Parts) -> bool {
 }
 
 async fn call_router(mut router: Router, mut parts: Parts, context: Context) -> Response {
-    let unpacks = livedrop_pages::accepts_gzip(&parts.headers);
+    let unpacks = accepts_gzip(&parts.headers);
     parts.extensions.insert(context);
     let Ok(mut response) = router.call(Request::from_parts(parts, Body::empty())).await;
     if compression::should_compress(&mut response) && unpacks {

@@ -6,7 +6,7 @@ use http::header::{self, HeaderValue};
 use http::request::Parts;
 use http::{Method, StatusCode};
 use http_body_util::BodyExt;
-use livedrop_pages::UnreadForm;
+use livedrop_bridge::UnreadForm;
 use livedrop_texts::text;
 
 use super::HttpService;

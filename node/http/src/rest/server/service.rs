@@ -6,7 +6,6 @@ use std::sync::atomic::AtomicUsize;
 
 use axum::Router;
 use http::{HeaderValue, Method};
-use livedrop_pages::Pages;
 use tokio::sync::Semaphore;
 
 use super::admission::SESSIONS_AT_ONCE;
@@ -18,6 +17,7 @@ use crate::rest::middleware::client_address::TrustedProxies;
 use crate::rest::middleware::metrics::HttpMetrics;
 use crate::rest::middleware::rate_limit::RateLimiter;
 use crate::rest::routes::{Route, RouteTable};
+use crate::rest::site::SitePages;
 
 /// Limits of a single request, and of concurrent requests.
 #[derive(Debug, Clone)]
@@ -63,7 +63,7 @@ impl Deref for HttpService {
 pub struct Shared {
     pub(super) state: AppState,
     pub(super) router: Router,
-    pub(super) pages: Pages,
+    pub(super) pages: Box<dyn SitePages>,
     pub(super) routes: &'static RouteTable,
     pub(super) metrics: HttpMetrics,
     pub(super) limits: RequestLimits,
@@ -83,7 +83,7 @@ impl HttpService {
     pub fn new(
         state: AppState,
         router: Router,
-        pages: Pages,
+        pages: Box<dyn SitePages>,
         routes: &'static RouteTable,
         metrics: HttpMetrics,
         limits: RequestLimits,

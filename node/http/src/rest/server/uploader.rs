@@ -12,6 +12,7 @@ use crate::rest::handlers::admin::bounces::authenticate_relay;
 use crate::rest::middleware::identity::{bearer, identify};
 use crate::rest::problem::Problem;
 use crate::rest::routes::Policy;
+use crate::rest::site::SessionTokens;
 use crate::rest::{AppState, error_codes};
 
 /// Whose share of the memory a body uses.
@@ -50,7 +51,7 @@ impl Uploader {
 /// exchanges it after the upload, and a second exchange minutes later would look like theft.
 async fn browser_account(state: &AppState, parts: &Parts) -> Result<(AccountId, Role), Problem> {
     let ended = || Problem::unauthenticated(text("detail-session-ended"));
-    let (access, refresh) = livedrop_pages::session_tokens(&parts.headers).ok_or_else(ended)?;
+    let SessionTokens { access, refresh } = state.site.session_tokens(&parts.headers).ok_or_else(ended)?;
     if let Ok(identity) = identify(state, &access).await {
         return Ok((identity.account_id, identity.role));
     }

@@ -204,7 +204,7 @@ pub async fn find(
     Ok((found, None))
 }
 
-#[cfg(test)]
+/// For tests.
 impl BuyerIndexes {
     /// Keeps an index from being built while `work` runs.
     pub async fn stall<T>(&self, creator: AccountId, work: impl Future<Output = T>) -> T {

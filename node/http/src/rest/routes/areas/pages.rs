@@ -1,5 +1,5 @@
 //! The pages that need more than the default policy. Their handlers are registered by
-//! [`livedrop_pages::Pages::router`].
+//! [`SitePages::router`](crate::rest::site::SitePages::router).
 
 use http::Method;
 

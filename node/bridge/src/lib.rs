@@ -1,0 +1,11 @@
+//! What the API and the pages hand to each other. Both depend on this crate, so neither is compiled again when the other
+//! changes. `livedrop-server` joins them.
+
+pub mod engine;
+mod extensions;
+mod request_head;
+mod settings;
+
+pub use extensions::{ExistingDemoAccounts, ForwardedExtensions, OffersGuests, StoresPhoneNumbers, UnreadForm};
+pub use request_head::{Shortcut, accepts_gzip};
+pub use settings::{BrandingSources, DemoAccount};

@@ -1,0 +1,75 @@
+//! What the server needs of the web pages. `livedrop-server` implements it, so that this crate does not depend on them.
+
+use std::sync::Arc;
+
+use axum::Router;
+use axum::extract::Request;
+use axum::response::Response;
+use futures_util::future::BoxFuture;
+use http::HeaderMap;
+use http::request::Parts;
+use livedrop_bridge::{BrandingSources, DemoAccount, Shortcut};
+use livedrop_consensus::exposition::Exposition;
+use livedrop_workers::mail::ShopIdentity;
+
+use super::AppState;
+
+/// The web site of a shop, as far as it exists before the API does.
+pub trait Site: Send + Sync {
+    fn shop_name(&self) -> &str;
+
+    /// How the shop presents itself, for mails.
+    fn identity(&self) -> ShopIdentity;
+
+    /// The accounts with a button on the sign-in page. Only a demo has any.
+    fn demo_accounts(&self) -> &'static [DemoAccount];
+
+    /// The tokens in the session cookie of a request.
+    fn session_tokens(&self, headers: &HeaderMap) -> Option<SessionTokens>;
+
+    /// Adds the metrics of the pages.
+    fn collect(&self, to: &mut Exposition);
+
+    /// Starts the pages of a node. They send their API requests to `api`.
+    fn start(&self, state: &AppState, api: Router) -> Box<dyn SitePages>;
+}
+
+/// The running pages of a node.
+pub trait SitePages: Send + Sync {
+    /// The routes of all pages, with a fallback.
+    fn router(&self) -> Router;
+
+    /// The response to a stranger's request, if it is in the cache.
+    fn cached_response(&self, request: &Parts) -> Option<Response>;
+
+    /// Serves a page that needs no router.
+    fn serve_shortcut(&self, shortcut: Shortcut, request: Request) -> BoxFuture<'_, Response>;
+}
+
+/// The tokens of a browser. Neither is verified.
+pub struct SessionTokens {
+    pub access: String,
+    pub refresh: String,
+}
+
+/// Makes a [`Site`]. Errors: a sentence that says what is wrong with the branding.
+pub type OpenSite = fn(SiteSettings) -> Result<Arc<dyn Site>, String>;
+
+/// What a [`Site`] is made of.
+pub struct SiteSettings {
+    pub branding: BrandingSources,
+    /// The memory limit of the page cache.
+    pub cache_bytes: usize,
+    /// Without it, the pages cannot charge real cards.
+    pub card_field: Option<CardFieldSettings>,
+    pub demo_accounts: &'static [DemoAccount],
+    /// The names of the products that get a drawing while they have no photo. Only a demo has any.
+    pub drawn_products: Vec<&'static str>,
+}
+
+/// What Stripe's card field needs.
+pub struct CardFieldSettings {
+    pub publishable_key: String,
+    /// The origin of Stripe's API.
+    pub stripe_url: String,
+}

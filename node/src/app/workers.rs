@@ -1,0 +1,159 @@
+//! Starts the background work of the shop, one function for each feature. Most of it runs only on the leader.
+
+use std::sync::Arc;
+
+use anyhow::Context;
+use livedrop_http::auth::Auth;
+use livedrop_http::event_streams::{self, Hub};
+use livedrop_http::limits::ClusterLimiter;
+use livedrop_payments::connect::Connect;
+use livedrop_payments::gateway::Gateway;
+use livedrop_payments::worker::PaymentWorker;
+use livedrop_payments::{GatewaySetting, Gateways, StripeWebhooks};
+use livedrop_store::EventGroup;
+use livedrop_workers::draws::{self, Beacon};
+use livedrop_workers::mail::{MailWorker, Mailer, ShopIdentity};
+use livedrop_workers::pictures::PictureWorker;
+use livedrop_workers::push::{PushSender, PushWorker};
+use livedrop_workers::search::{self, IndexerThread, Search};
+use livedrop_workers::webhooks::Dispatcher;
+use livedrop_workers::{address_retention, cdn};
+
+use super::cluster::Cluster;
+use super::{Startup, background, settings};
+
+/// What the API and the shutdown need of the running workers.
+pub(super) struct Workers {
+    pub auth: Arc<Auth>,
+    /// `None` if rate limits are disabled.
+    pub limits: Option<Arc<ClusterLimiter>>,
+    pub payments: Payments,
+    pub mailer: Option<Arc<Mailer>>,
+    pub push: PushSender,
+    pub beacon: Arc<Beacon>,
+    pub event_hub: Arc<Hub>,
+    /// Both are `None` if search is disabled.
+    pub search: Option<Search>,
+    pub indexer: Option<IndexerThread>,
+}
+
+pub(super) struct Payments {
+    pub connect: Connect,
+    pub stripe_webhooks: Option<StripeWebhooks>,
+    pub stripe_gateway: Option<Arc<dyn Gateway>>,
+}
+
+impl Workers {
+    pub fn start(startup: &Startup<'_>, cluster: &Cluster, shop: ShopIdentity) -> anyhow::Result<Self> {
+        let Startup { config, stop, .. } = startup;
+        let auth = background::spawn_auth(config, &cluster.consensus, &cluster.reader, &cluster.proposer, stop);
+        let limits = config.limits.enabled.then(|| start_rate_limits(startup, cluster));
+        let payments = start_payments(startup, cluster)?;
+        start_file_upkeep(startup, cluster);
+        start_webhooks(startup, cluster)?;
+        let push = start_push(startup, cluster)?;
+        let mailer = start_mail(startup, cluster, shop, &push)?;
+        let beacon = start_draws(startup, cluster)?;
+        let event_hub = start_event_streams(startup, cluster)?;
+        start_cdn_purging(startup, cluster)?;
+        let search = config.search.enabled.then(Search::default);
+        let indexer = search.clone().map(|search| start_indexer(startup, cluster, search)).transpose()?;
+        Ok(Workers { auth, limits, payments, mailer, push, beacon, event_hub, search, indexer })
+    }
+}
+
+fn start_rate_limits(startup: &Startup<'_>, cluster: &Cluster) -> Arc<ClusterLimiter> {
+    let Startup { config, consensus_runtime, .. } = startup;
+    let owners = Arc::new(cluster.consensus.clone());
+    let (limits, lease_requests) = ClusterLimiter::new(config.node.id, settings::rate_limits(config), owners);
+    cluster.peer_services.set_limits(limits.clone());
+    consensus_runtime.spawn(limits.clone().run_lease_client(lease_requests));
+    cluster.backend.set_rate_limiter(limits.clone());
+    limits
+}
+
+fn start_payments(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<Payments> {
+    let Startup { config, stop, .. } = startup;
+    let Cluster { backend, consensus, reader, .. } = cluster;
+    let gateways = Gateways::open(&config.payments, backend.clone())?.with_public_url(&settings::public_url(config));
+    let payments = Payments {
+        connect: Connect::open(config, gateways.clone(), backend.clone())?,
+        stripe_webhooks: StripeWebhooks::open(&config.payments, &gateways)?,
+        stripe_gateway: gateways.stripe(),
+    };
+    tokio::spawn(GatewaySetting::new(config, &gateways, backend.clone()).run(consensus.clone(), stop.clone()));
+    let worker = PaymentWorker::new(backend.clone(), gateways, &livedrop_payments::worker_limits(&config.payments));
+    tokio::spawn(worker.run(consensus.leadership(), reader.clone(), stop.clone()));
+    Ok(payments)
+}
+
+/// Starts the upkeep of the data outside the log: address keys and pictures.
+fn start_file_upkeep(startup: &Startup<'_>, cluster: &Cluster) {
+    let stop = &startup.stop;
+    let Cluster { backend, consensus, address_keys, pictures, .. } = cluster;
+    tokio::spawn(address_retention::run(address_keys.clone(), backend.clone(), consensus.leadership(), stop.clone()));
+    tokio::spawn(PictureWorker::new(backend.clone(), pictures.clone()).run(consensus.leadership(), stop.clone()));
+}
+
+fn start_webhooks(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<()> {
+    let Startup { config, stop, .. } = startup;
+    let sender = settings::webhook_sender(config)?;
+    let public_url = settings::public_url(config);
+    let dispatcher = Dispatcher::new(cluster.backend.clone(), sender, config.webhooks.concurrency, &public_url);
+    tokio::spawn(dispatcher.run(cluster.consensus.leadership(), stop.clone()));
+    Ok(())
+}
+
+fn start_push(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<PushSender> {
+    let Startup { config, stop, .. } = startup;
+    let push = settings::push_sender(config)?;
+    let worker = PushWorker::new(cluster.backend.clone(), config.node.id, push.clone());
+    tokio::spawn(worker.run(cluster.consensus.leadership(), stop.clone()));
+    Ok(push)
+}
+
+fn start_mail(
+    startup: &Startup<'_>,
+    cluster: &Cluster,
+    shop: ShopIdentity,
+    push: &PushSender,
+) -> anyhow::Result<Option<Arc<Mailer>>> {
+    let Startup { config, stop, .. } = startup;
+    let mailer = Mailer::open(&config.mail, shop, settings::outbox(config)).context("preparing mail")?;
+    let worker = MailWorker::new(cluster.backend.clone(), mailer.clone(), cluster.address_keys.clone(), config.node.id);
+    worker.push_offers_with(push.clone());
+    tokio::spawn(worker.run(cluster.consensus.leadership(), stop.clone()));
+    Ok(mailer)
+}
+
+fn start_draws(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<Arc<Beacon>> {
+    let Startup { config, stop, .. } = startup;
+    let beacon = Beacon::open(&config.draws, settings::is_demo(config)).context("preparing draws")?;
+    tokio::spawn(draws::run(cluster.backend.clone(), beacon.clone(), cluster.consensus.leadership(), stop.clone()));
+    Ok(beacon)
+}
+
+fn start_event_streams(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<Arc<Hub>> {
+    let Startup { config, stop, .. } = startup;
+    // Subscribed before the hub reads its start position, so that no event is missed.
+    let events = cluster.reader.subscribe().into();
+    let hub = Hub::new(cluster.backend.clone(), settings::event_streams(config)).context("reading the newest event")?;
+    tokio::spawn(event_streams::run(hub.clone(), events, stop.clone()));
+    Ok(hub)
+}
+
+fn start_cdn_purging(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<()> {
+    let providers = cdn::open(&startup.config.cdn)?;
+    if !providers.is_empty() {
+        let purger = cdn::Purger::new(cluster.backend.clone(), providers);
+        tokio::spawn(purger.run(cluster.consensus.leadership(), startup.stop.clone()));
+    }
+    Ok(())
+}
+
+fn start_indexer(startup: &Startup<'_>, cluster: &Cluster, search: Search) -> anyhow::Result<IndexerThread> {
+    let events = cluster.reader.subscribe_to(EventGroup::Catalog).into();
+    let source = search::IndexSource { backend: cluster.backend.clone(), events };
+    let settings = settings::search(startup.config, cluster.incarnation);
+    search::spawn(settings, source, search, startup.stop.clone()).context("starting search")
+}
