@@ -3,7 +3,12 @@
 #![allow(clippy::unwrap_used, reason = "a panic fails the test")]
 
 mod decoders;
+#[path = "../http/tests/api/fixture/mod.rs"]
+#[allow(dead_code, reason = "the tests of the API use the rest")]
+mod fixture;
 mod pages;
 mod reference;
 mod released;
 mod shutdown;
+
+use livedrop_server::plain_site as site;

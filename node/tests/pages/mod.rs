@@ -18,6 +18,7 @@ mod links;
 mod live;
 mod mail_links;
 mod messages;
+mod on_a_node;
 mod ops;
 mod order_lines;
 mod overview;

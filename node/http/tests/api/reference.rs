@@ -1,0 +1,259 @@
+//! Generates the pages of `docs/reference` about the API. `node/tests/reference.rs` generates the others.
+
+use std::collections::BTreeMap;
+
+use livedrop_config::NodeConfig;
+use livedrop_domain::{
+    accounts, draws, follows, messaging, notifications, orders, payments, pictures, sellers, shipping, waitlist,
+    webhooks,
+};
+use livedrop_http::rest::testing::{BodyLimit, ERROR_CODES, ROUTES};
+use livedrop_proto::input::file::UPLOAD_ROWS_MAX;
+use livedrop_testing::reference::{Page, config_sections, doc_comment};
+use livedrop_texts::{number as grouped, t};
+use serde_json::Value;
+
+use crate::fixture::Node;
+use crate::roles::table::TABLE;
+
+async fn document() -> Value {
+    Node::new().get("/openapi.json").send().await.expect(200).json()
+}
+
+/// Every operation of the document, with its method and path.
+fn operations(document: &Value) -> impl Iterator<Item = (String, &Value)> {
+    let paths = document["paths"].as_object().expect("there are paths");
+    paths.iter().flat_map(|(path, item)| {
+        let methods = item.as_object().expect("a path has methods").iter();
+        methods.map(move |(method, operation)| (format!("{} {path}", method.to_uppercase()), operation))
+    })
+}
+
+#[tokio::test]
+async fn page_of_the_api_is_up_to_date() {
+    let introduction = "Every route of every node. `GET /openapi.json` serves the OpenAPI document, with all \
+                        parameters, fields and responses; `/docs` shows it in a browser.";
+    let mut page = Page::new("api.md", "API", introduction);
+    let document = document().await;
+    for tag in document["tags"].as_array().expect("there are tags") {
+        page.section(2, text(&tag["name"]), text(&tag["description"]));
+        let tagged = operations(&document).filter(|(_, operation)| operation["tags"][0] == tag["name"]);
+        let rows = tagged.map(|(route, operation)| {
+            let about = format!("{} {}", text(&operation["summary"]), text(&operation["description"]));
+            let callers = callers(&route, operation).to_owned();
+            [code(&route), about, callers]
+        });
+        page.table(["Route", "What it does", "Who may call it"], rows);
+    }
+    page.check();
+}
+
+/// The roles that may call a route, derived from the expected statuses of each role.
+fn callers(route: &str, operation: &Value) -> &'static str {
+    if !operation["security"][0].is_object() {
+        return "anyone";
+    }
+    let Some(row) = TABLE.iter().find(|row| row.route == route) else { return "any account" };
+    let roles: Vec<&str> = row.there.split_whitespace().skip(1).collect();
+    // Resources of other accounts are not found, so 404 means no access, unless every role gets it.
+    let is_found = roles.iter().any(|status| !matches!(*status, "403" | "404"));
+    let may = |status: &&str| *status != "403" && !(is_found && *status == "404");
+    match roles.iter().map(may).collect::<Vec<_>>()[..] {
+        [true, true, true, true] => "any account",
+        [true, true, true, false] => "buyers, creators",
+        [true, false, false, false] if route.starts_with("DELETE ") => "the account that has it",
+        [true, false, false, false] => "the buyer",
+        [true, false, false, true] => "the buyer, operators",
+        [true, true, false, true] => "the buyer, the creator, operators",
+        [false, true, true, false] => "creators",
+        [false, true, false, false] => "the creator",
+        [false, true, false, true] => "the creator, operators",
+        [false, false, false, true] => "operators",
+        _ => panic!("{route} is allowed for an unknown combination of roles"),
+    }
+}
+
+#[test]
+fn page_of_problems_is_up_to_date() {
+    let introduction = "Every `code` of an error response, which is a problem of RFC 9457. `GET /problems/{code}` explains \
+                        the same.";
+    let mut page = Page::new("problems.md", "Problems", introduction);
+    let rows = ERROR_CODES.iter().map(|problem| {
+        [problem.status.to_string(), code(problem.name), t(problem.title).to_owned(), problem.description.to_owned()]
+    });
+    page.table(["Status", "Code", "Title", "Meaning, and what to do"], rows);
+    page.check();
+}
+
+/// Limits of the domain, each with its module and its name there, by which its doc comment is found.
+macro_rules! limits {
+    ($($module:ident::$name:ident),* $(,)?) => {
+        [$((stringify!($module), stringify!($name), Value::from($module::$name))),*]
+    };
+}
+
+#[tokio::test]
+async fn page_of_limits_is_up_to_date() {
+    let introduction = "What one request, one account and one address may ask for. Operators can change the first table in \
+                        the configuration; the others are fixed.";
+    let mut page = Page::new("limits.md", "Limits", introduction);
+
+    let reference = NodeConfig::reference();
+    let sections = config_sections(&reference);
+    let section = sections.iter().find(|section| section.name == "limits").expect("limits are a section");
+    page.section(2, "Sizes and rates", "Options of the section `[limits]`.");
+    let rows = section.options.iter().map(|option| {
+        let unit = option.constraint.split(',').next().unwrap_or_default();
+        let value = option.default.unwrap_or_default().replace('_', "");
+        let value = value.parse::<u64>().map_or(value, |number| format!("{} {unit}", grouped(number)));
+        [code(option.key), value, option.description.clone()]
+    });
+    page.table(["Option", "Default", "What it limits"], rows);
+
+    let document = document().await;
+    let about = "These routes accept more than the default of `body_bytes`. If the option is set higher than their limit, \
+                 it applies to them too.";
+    page.section(2, "Larger bodies", about);
+    let rows = operations(&document).filter_map(|(route, _)| {
+        let bytes = own_body_limit(&route)?;
+        Some([code(&route), format!("{} bytes", grouped(bytes as u64))])
+    });
+    page.table(["Request", "Maximum size of the body"], rows);
+
+    page.section(2, "Counts and times", "");
+    let fixed = limits![
+        accounts::SIGNING_KEYS_MAX,
+        accounts::API_KEYS_MAX,
+        accounts::SITES_MAX,
+        accounts::PASSKEYS_MAX,
+        accounts::FORMER_EMAIL_MS,
+        accounts::MAIL_RESET_PAUSE_MS,
+        draws::ENTRANTS_MAX,
+        draws::PATIENCE_MS,
+        follows::FOLLOWING_MAX,
+        messaging::CODE_GUESSES,
+        messaging::DEVICES_MAX,
+        messaging::INVITATIONS_MAX,
+        messaging::RETENTION_MS,
+        notifications::RETENTION_MS,
+        orders::QUANTITY_MAX,
+        orders::LINES_MAX,
+        orders::JOINED_MAX,
+        payments::REFUNDS_MAX,
+        pictures::PENDING_MS,
+        pictures::UNUSED_MS,
+        sellers::APPLICANT_PRODUCTS_MAX,
+        shipping::SHIPMENTS_MAX,
+        waitlist::WAITLIST_MAX,
+        waitlist::OFFER_MIN_MS,
+        webhooks::ENDPOINTS_MAX,
+        webhooks::SECRETS_MAX,
+        webhooks::BODY_MAX,
+        webhooks::ATTEMPTS_MAX,
+        webhooks::FAILING_MAX_MS,
+        webhooks::RETENTION_MS,
+    ];
+    let rows = fixed.map(|(module, name, value)| {
+        let file = match name {
+            "LINES_MAX" => "lines",
+            "JOINED_MAX" => "parcel",
+            _ => "types",
+        };
+        let file = format!("raft-store/domain/src/{module}/{file}.rs");
+        let meaning = doc_comment(&file, "", &format!("pub const {name}"));
+        assert!(!meaning.contains("milliseconds"), "{module}::{name}: the page shows durations in larger units");
+        let value = value.as_u64().expect("a limit is a whole number");
+        let value = if name.ends_with("_MS") { duration(value) } else { grouped(value) };
+        [module.to_owned(), meaning, value]
+    });
+    page.table(["Of", "What it limits", "Limit"], rows);
+
+    page.section(2, "Fields of requests", "");
+    let mut rows = Vec::new();
+    for (route, operation) in operations(&document) {
+        for (kind, content) in operation["requestBody"]["content"].as_object().into_iter().flatten() {
+            if kind == "text/csv" {
+                let most = format!("at most {} rows", grouped(UPLOAD_ROWS_MAX as u64));
+                rows.push([code(&route), code(kind), most]);
+            }
+            field_limits(&document, "", &content["schema"], &mut |field, limit| {
+                rows.push([code(&route), code(field), limit])
+            });
+        }
+    }
+    page.table(["Request", "Field", "Limit"], rows);
+
+    page.section(2, "Parameters", "");
+    let mut found: BTreeMap<_, Vec<String>> = BTreeMap::new();
+    for (route, operation) in operations(&document) {
+        for parameter in operation["parameters"].as_array().into_iter().flatten() {
+            if let Some(limit) = limit(&parameter["schema"]) {
+                found.entry((text(&parameter["name"]), limit)).or_default().push(code(&route));
+            }
+        }
+    }
+    let rows = found.into_iter().map(|((name, limit), routes)| {
+        let routes = if routes.len() > 3 { format!("{} routes", routes.len()) } else { routes.join(", ") };
+        [code(name), limit, routes]
+    });
+    page.table(["Parameter", "Limit", "Of"], rows);
+    page.check();
+}
+
+/// The body limit in bytes that a route such as `POST /v1/products` declares, if any.
+fn own_body_limit(route: &str) -> Option<usize> {
+    let (method, template) = route.split_once(' ').expect("a route has a method and a path");
+    let limit = ROUTES.table.policy(&method.parse().expect("the method is valid"), template).body_limit;
+    (limit != BodyLimit::Configured).then(|| limit.bytes(0))
+}
+
+/// Reports the limit of every field of a schema, with its path.
+fn field_limits(document: &Value, path: &str, schema: &Value, report: &mut dyn FnMut(&str, String)) {
+    if let Some(reference) = schema["$ref"].as_str() {
+        let named = document.pointer(reference.trim_start_matches('#')).expect("every reference leads to a schema");
+        return field_limits(document, path, named, report);
+    }
+    if let Some(limit) = limit(schema) {
+        report(path, limit);
+    }
+    for way in ["allOf", "anyOf", "oneOf"].into_iter().filter_map(|ways| schema[ways].as_array()).flatten() {
+        field_limits(document, path, way, report);
+    }
+    for (name, field) in schema["properties"].as_object().into_iter().flatten() {
+        let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
+        field_limits(document, &path, field, report);
+    }
+    if schema["items"].is_object() {
+        field_limits(document, &format!("{path}[]"), &schema["items"], report);
+    }
+}
+
+/// The limit of a schema, if it has one.
+fn limit(schema: &Value) -> Option<String> {
+    let units =
+        [("minLength", "maxLength", " characters"), ("minItems", "maxItems", " entries"), ("minimum", "maximum", "")];
+    units.into_iter().find_map(|(least, most, unit)| {
+        // The maximum of the integer type is not a real limit.
+        let most = schema[most].as_u64().filter(|most| *most != u64::from(u32::MAX))?;
+        let most = grouped(most);
+        Some(match schema[least].as_u64() {
+            Some(least) if least > 0 => format!("{} to {most}{unit}", grouped(least)),
+            _ => format!("at most {most}{unit}"),
+        })
+    })
+}
+
+/// Formats milliseconds in the largest unit that divides them.
+fn duration(ms: u64) -> String {
+    let units = [("days", 86_400_000), ("hours", 3_600_000), ("minutes", 60_000), ("seconds", 1_000)];
+    let unit = units.into_iter().find(|(_, length)| ms.is_multiple_of(*length) && ms > *length);
+    unit.map_or(format!("{ms} ms"), |(unit, length)| format!("{} {unit}", ms / length))
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+fn code(text: &str) -> String {
+    format!("`{text}`")
+}

@@ -1,0 +1,146 @@
+//! Tests with Stripe as the gateway.
+
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+
+use aws_lc_rs::hmac;
+use livedrop_domain::payments::{Command, Dispute, Outcome, RefundOutcome, Report, ReportRefund};
+use livedrop_domain::{OrderId, members, state_version};
+use livedrop_payments::StripeWebhooks;
+use livedrop_payments::gateway::{Refund, RefundState};
+use livedrop_payments::testing::FakeGateway;
+use livedrop_testing::FakeBackend;
+use serde_json::{Value, json};
+
+use crate::fixture::{NOW, Node};
+
+const SECRET: &str = "whsec_of_this_test";
+
+/// Sends a signed event, as Stripe does.
+async fn send_event(node: &Node, kind: &str, object: Value) {
+    let body = json!({"id": "evt_1", "type": kind, "data": {"object": object}});
+    let at = NOW.0 / 1_000;
+    let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, SECRET.as_bytes()), format!("{at}.{body}").as_bytes());
+    let hex = livedrop_schema::format::hex(tag.as_ref());
+    let call = node.post("/v1/webhooks/stripe", body).header("stripe-signature", &format!("t={at},v1={hex}"));
+    assert_eq!(call.send().await.expect(200).json(), json!({"looked": true}), "{kind}");
+}
+
+#[tokio::test]
+async fn only_events_that_the_shop_has_not_caused_cost_a_read() {
+    let (backend, gateway) = (Arc::new(FakeBackend::at(NOW)), Arc::new(FakeGateway::default()));
+    let node = Node::with_stripe(backend.clone(), Some(StripeWebhooks::for_test(gateway.clone(), SECRET)));
+    let (creator, buyer) = (node.account("ada", "creator").await, node.account("eve", "buyer").await);
+    let drop = node.drop(&creator, json!({"stock": 1})).await;
+    let body = json!({"drop_id": drop, "quantity": 1, "payment_method": "pm_card_visa"});
+    let bought = node.post("/v1/orders", body).token(&buyer).header("idempotency-key", "a").send().await.expect(201);
+    let id = bought.text_at("id");
+    let order_id: OrderId = id.parse().expect("an id");
+    let reads_for = async |kind: &str, intent: &str| {
+        let object = json!({"id": intent, "metadata": {"order_id": id}});
+        send_event(&node, &format!("payment_intent.{kind}"), object).await;
+        gateway.reads.swap(0, Ordering::Relaxed)
+    };
+
+    backend.execute(Report { order_id, attempt: 1, result: Outcome::Created { intent_id: "pi_2".to_owned() } });
+    for kind in ["created", "requires_action", "succeeded", "payment_failed"] {
+        assert_eq!(reads_for(kind, "pi_2").await, 0, "{kind} while the shop confirms");
+    }
+    backend.execute(Report { order_id, attempt: 2, result: Outcome::ActionRequired { url: String::new() } });
+    for (kind, intent, reads) in [
+        ("created", "pi_2", 0),
+        ("requires_action", "pi_2", 0),
+        ("canceled", "pi_1", 0),
+        ("succeeded", "pi_2", 1),
+        ("payment_failed", "pi_2", 1),
+    ] {
+        assert_eq!(reads_for(kind, intent).await, reads, "{kind} of {intent} while the bank asks");
+    }
+}
+
+#[tokio::test]
+async fn disputes_and_late_refunds_appear_on_the_order() {
+    let (backend, gateway) =
+        (Arc::new(FakeBackend::at(NOW)), Arc::new(FakeGateway { answers_refunds: true, ..FakeGateway::default() }));
+    let node = Node::with_stripe(backend.clone(), Some(StripeWebhooks::for_test(gateway.clone(), SECRET)));
+    backend.execute(members::Command::ActivateVersion(members::ActivateVersion { version: state_version::LATEST }));
+    let (creator, buyer) = (node.account("ada", "creator").await, node.account("eve", "buyer").await);
+    let drop = node.drop(&creator, json!({"stock": 1})).await;
+    let body = json!({"drop_id": drop, "quantity": 1, "payment_method": "pm_card_visa"});
+    let bought = node.post("/v1/orders", body).token(&buyer).header("idempotency-key", "a").send().await.expect(201);
+    let (id, order_id): (String, OrderId) = (bought.text_at("id"), bought.text_at("id").parse().expect("an id"));
+    for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".to_owned() }), (2, Outcome::Succeeded)] {
+        backend.execute(Command::Report(Report { order_id, attempt, result }));
+    }
+    let order = async || node.get(&format!("/v1/orders/{id}")).token(&buyer).send().await.expect(200).json();
+    let refund = async |key: &str| {
+        let call = node.post(&format!("/v1/orders/{id}/refund"), json!({})).token(&creator);
+        call.header("idempotency-key", key).send().await
+    };
+
+    *gateway.order.lock().unwrap() = Some(order_id);
+    for (dispute, word) in [(Dispute::Open, "open"), (Dispute::Won, "won")] {
+        *gateway.dispute.lock().unwrap() = Some(dispute);
+        send_event(&node, "charge.dispute.updated", json!({"id": "dp_1", "payment_intent": "pi_1"})).await;
+        assert_eq!(order().await["payment"]["dispute"], json!(word));
+        if dispute == Dispute::Open {
+            refund("b").await.expect_problem(409, "wrong_status");
+        }
+    }
+
+    refund("c").await.expect(202);
+    let result = RefundOutcome::Done { refund_id: "re_1".to_owned() };
+    backend.execute(Command::ReportRefund(ReportRefund { order_id, number: 1, attempt: 1, result }));
+    assert_eq!(order().await["status"], json!("refunded"));
+    let state = RefundState::Failed { code: "lost_or_stolen_card".to_owned() };
+    let failed =
+        Refund { id: "re_1".to_owned(), number: Some(1), attempt: Some(1), amount: 4_999, created_at: None, state };
+    gateway.refunds.lock().unwrap().push(failed);
+    send_event(&node, "refund.failed", json!({"id": "re_1", "metadata": {"order_id": id}})).await;
+    assert_eq!(order().await["status"], json!("refunding"), "the buyer has nothing yet");
+    assert_eq!(order().await["undeliverable_refund"]["amount"], json!(4_999));
+
+    let record = node.call("PUT", &format!("/v1/orders/{id}/outside_refund")).json(json!({"amount": 4_999}));
+    let recorded = record.token(&creator).send().await.expect(200).json();
+    assert_eq!((&recorded["status"], &recorded["refunded_outside"]), (&json!("refunded"), &json!(true)));
+}
+
+#[tokio::test]
+async fn a_node_with_default_settings_starts_no_payment_in_a_stripe_shop_before_the_gateway_is_recorded() {
+    let backend = Arc::new(FakeBackend::at(NOW));
+    let (default, node) = (Node::with_backend(backend.clone()), Node::with_stripe(backend, None));
+    let (creator, buyer) = (node.account("ada", "creator").await, default.account("eve", "buyer").await);
+    let drop = node.drop(&creator, json!({"stock": 2})).await;
+    let buy = async |node: &Node, key: &str| {
+        let body = json!({"drop_id": drop, "quantity": 1, "payment_method": "pm_card_ok"});
+        node.post("/v1/orders", body).token(&buyer).header("idempotency-key", key).send().await
+    };
+    buy(&node, "a").await.expect(201);
+    buy(&default, "b").await.expect_problem(503, "gateway_unavailable");
+}
+
+#[tokio::test]
+async fn prices_that_stripe_cannot_charge_are_rejected_on_creation() {
+    let backend = Arc::new(FakeBackend::at(NOW));
+    let (before, node) = (Node::with_backend(backend.clone()), Node::with_stripe(backend, None));
+    let creator = node.account("ada", "creator").await;
+    let make = async |node: &Node, amount: u64, currency: &str| {
+        let body = json!({"name": "Poster", "price": {"amount": amount, "currency": currency}});
+        node.post("/v1/products", body).token(&creator).send().await
+    };
+    for (amount, currency) in [(49, "EUR"), (1_000_000_000_000, "USD"), (150, "MGA"), (5_000, "IQD")] {
+        make(&node, amount, currency).await.expect_invalid_fields(&["/price"]);
+    }
+    let dinars = make(&node, 18_605, "KWD").await.expect(201);
+    assert_eq!(dinars.json()["price"]["amount"], json!(18_600), "the response has the rounded price");
+    let good = make(&node, 5_000, "ISK").await.expect(201);
+    let edit = node.call("PATCH", good.header("location")).json(json!({"price": {"amount": 1, "currency": "EUR"}}));
+    edit.header("if-match", "*").token(&creator).send().await.expect_invalid_fields(&["/price"]);
+    // Created while the sandbox was the gateway.
+    let cheap = make(&before, 1, "EUR").await.expect(201);
+    let drop = async |product: &str| {
+        node.post("/v1/drops", json!({"product_id": product, "stock": 1})).token(&creator).send().await
+    };
+    drop(&cheap.text_at("id")).await.expect_invalid_fields(&["/product_id"]);
+    drop(&good.text_at("id")).await.expect(201);
+}
