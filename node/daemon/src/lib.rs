@@ -1,7 +1,9 @@
-//! The server: one node of a cluster.
+//! All that `livedropd` does: one node of a cluster.
 //!
 //! This crate wires a node together ([`app`]) from `livedrop-consensus`, `livedrop-workers` and `livedrop-http`, and
 //! contains the program's other commands: `init`, `join`, the demo cluster and the offline tools for a data directory.
+//!
+//! It is a package apart from the binary, which adds the pages, so that it is not compiled again when they change.
 
 pub mod app;
 pub mod command_line;

@@ -14,7 +14,7 @@ use super::layout::Layout;
 use super::new_files::{NewFiles, Readers};
 use crate::app::settings;
 
-const CADDYFILE: &str = include_str!("../../../cluster-config/edge/Caddyfile");
+const CADDYFILE: &str = include_str!("../../../../cluster-config/edge/Caddyfile");
 /// Nothing renews these certificates automatically, and a shop must not stop because one was forgotten.
 pub(crate) const CERTIFICATE_DAYS: u32 = 3650;
 /// The name in the certificate with which `livedropctl` operates the cluster from this machine.

@@ -407,7 +407,7 @@ mod tests {
 
     /// The number of nodes whose configuration is valid, or the options with errors.
     fn check(more: &[&str]) -> Result<usize, Vec<String>> {
-        let file = "../cluster-config/clusters/three-local.toml";
+        let file = "../../cluster-config/clusters/three-local.toml";
         let line = ["livedropd", "check", "--config", file].into_iter().chain(more.iter().copied());
         let Some(Command::Check(node)) = Arguments::parse_from(line).command else { panic!("this is another command") };
         match node.load_all() {

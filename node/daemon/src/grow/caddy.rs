@@ -80,7 +80,7 @@ fn indentation(line: &str) -> &str {
 mod tests {
     use super::*;
 
-    const SHIPPED: &str = include_str!("../../../cluster-config/edge/Caddyfile");
+    const SHIPPED: &str = include_str!("../../../../cluster-config/edge/Caddyfile");
 
     #[test]
     fn the_shipped_file_gets_more_upstreams_and_tls() {

@@ -104,7 +104,7 @@ mod tests {
 
     #[test]
     fn machines_take_turns() {
-        let timer = include_str!("../../../cluster-config/systemd/livedrop-backup.timer");
+        let timer = include_str!("../../../../cluster-config/systemd/livedrop-backup.timer");
         assert!(timer.contains(&format!("OnCalendar={}\n", calendar(1))));
         assert_eq!([2, 3].map(calendar), ["*-*-* 00/6:07:00", "*-*-* 02/6:37:00"]);
         assert_eq!((1..=12).map(calendar).collect::<BTreeSet<_>>().len(), 12);
