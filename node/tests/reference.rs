@@ -57,7 +57,8 @@ fn page_of_events_is_up_to_date() {
     let (_, example) = examples.iter().find(|(name, _)| name == "drops::LowStock").unwrap();
     let at = Timestamp(1_795_000_000_000);
     let stream = "`data` also has the id, the type and the time of the event, and its creator or buyer. How a stream begins, \
-                  goes on and ends is in [the API](api.md#events).";
+                  goes on and ends is in [the API](api.md#events). `items` has at most the first 20 items; the drop and \
+                  its `stock` frames have all of them, and so do webhooks.";
     page.section(2, "In a stream", stream);
     page.code("json", &format!("{:#}", event_schema::data((4711, 0), at, example)));
     let webhook = "Order events have the whole `order` in `data`, instead of the fields; partial refunds also have `amount` and \

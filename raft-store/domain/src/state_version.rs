@@ -225,6 +225,9 @@ features! {
     RerunMails = 5,
     /// The cluster orders and keeps the certificate of its public ports.
     Https = 5,
+
+    /// A webhook delivery has room for the largest order, and for all items of a drop.
+    LargeWebhooks = 6,
 }
 
 impl Feature {

@@ -7,9 +7,8 @@ use serde_json::{Map, Value, json};
 use super::{Audience, audience, id, kind, order_event_parts};
 use crate::format::{draw_failure, hex, money, time as rfc3339};
 
-/// Most variants that an event lists. With the longest names they still fit into a webhook delivery and the buffer of a
-/// stream.
-const ITEMS_MAX: usize = 20;
+/// The most items that an event lists in a stream. With the longest skus they still fit into the buffer of a reader.
+const STREAMED_ITEMS_MAX: usize = 20;
 
 /// The complete event: id, type, time, audience and its [`fields`]. The type is null for an event without a public
 /// name.
@@ -27,10 +26,19 @@ pub fn data(position: (u64, u32), at: Timestamp, event: &Event) -> Value {
     Value::Object(object)
 }
 
-/// The fields of an event itself: its drop or order, and what is specific to its type.
+/// The fields of an event itself: its drop or order, and what is specific to its type. A long list of items is cut.
 pub fn fields(event: &Event) -> Map<String, Value> {
+    fields_with_items(event, STREAMED_ITEMS_MAX)
+}
+
+/// As [`fields`], with all items of the event.
+pub fn complete_fields(event: &Event) -> Map<String, Value> {
+    fields_with_items(event, drops::ITEMS_MAX)
+}
+
+fn fields_with_items(event: &Event, items_max: usize) -> Map<String, Value> {
     let fields = match event {
-        Event::Drops(event) => drop_fields(event),
+        Event::Drops(event) => drop_fields(event, items_max),
         Event::Orders(event) => {
             let (summary, _) = order_event_parts(event);
             let (order_id, drop_id) = (summary.order_id.to_string(), summary.drop_id.to_string());
@@ -61,7 +69,7 @@ pub fn add_refund(fields: &mut Value, event: &orders::Event) {
     }
 }
 
-fn drop_fields(event: &drops::Event) -> Value {
+fn drop_fields(event: &drops::Event, items_max: usize) -> Value {
     use drops::Event::*;
     match event {
         Scheduled { drop_id, starts_at, .. } => {
@@ -74,7 +82,7 @@ fn drop_fields(event: &drops::Event) -> Value {
                 ("ends_at", ends_at.map(|at| rfc3339(at).into())),
                 ("per_customer_limit", per_customer_limit.map(Value::from)),
                 ("hold_seconds", hold_ms.map(|ms| (ms / 1_000).into())),
-                ("items", items.as_deref().map(available_units)),
+                ("items", items.as_deref().map(|items| available_units(items, items_max))),
             ];
             changes.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
         }
@@ -83,7 +91,7 @@ fn drop_fields(event: &drops::Event) -> Value {
         }
         LowStock { drop_id, available, .. } => json!({ "drop_id": drop_id.to_string(), "available": available }),
         Restocked { drop_id, items, .. } => {
-            json!({ "drop_id": drop_id.to_string(), "items": available_units(items) })
+            json!({ "drop_id": drop_id.to_string(), "items": available_units(items, items_max) })
         }
         Live { drop_id, .. }
         | SoldOut { drop_id, .. }
@@ -107,8 +115,8 @@ fn draw_fields(event: &draws::Event) -> Value {
     }
 }
 
-fn available_units(items: &[drops::Item]) -> Value {
-    items.iter().take(ITEMS_MAX).map(|item| json!({ "sku": item.sku, "available": item.available })).collect()
+fn available_units(items: &[drops::Item], items_max: usize) -> Value {
+    items.iter().take(items_max).map(|item| json!({ "sku": item.sku, "available": item.available })).collect()
 }
 
 #[cfg(test)]

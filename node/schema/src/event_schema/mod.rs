@@ -8,7 +8,7 @@ mod id;
 use livedrop_domain::orders::OrderSummary;
 use livedrop_domain::{AccountId, DropId, Event, draws, drops, orders, waitlist};
 
-pub use data::{add_refund, data, fields};
+pub use data::{add_refund, complete_fields, data, fields};
 pub use id::{id, parse_id};
 
 /// The types of all public events.

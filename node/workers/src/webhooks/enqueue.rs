@@ -13,10 +13,14 @@ use livedrop_consensus::backend::{Backend, EventLogPage, read_event_log, read_st
 
 /// Deliveries after which a batch ends.
 const DELIVERIES_MAX: usize = 1_000;
+/// The bytes of bodies after which a batch ends.
+const BATCH_BYTES_MAX: usize = 4 << 20;
 /// Events per read: applying waits while their bodies are written. An entry of a sale has thousands.
 const EVENTS_PER_READ: usize = 32;
 /// Deliveries per command.
 const DELIVERIES_PER_COMMAND: usize = 250;
+/// The bytes of bodies per command. Purchases wait behind its log entry, which must also fit into a message to a peer.
+const BYTES_PER_COMMAND: usize = 2 * BODY_MAX;
 
 /// The deliveries for the next events.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -50,16 +54,18 @@ pub fn collect_deliveries(backend: &dyn Backend, seen: u64, public_url: &str) ->
     let (mut through, mut more) = (start, records.len() == ENTRIES_PER_READ);
     let (mut endpoints, mut creators) = (BTreeMap::new(), CreatorCache::default());
     let mut deliveries = Vec::new();
+    let mut bytes = 0;
     for (index, entry) in records {
         let events: Vec<(u32, &Event)> = (0..).zip(&entry.events).collect();
         for some in events.chunks(EVENTS_PER_READ) {
             let found = read_state(backend, |view| {
                 deliveries_of_events(view, &mut endpoints, &mut creators, (index, entry.at), some, public_url)
             })?;
+            bytes += found.value.iter().map(|delivery| delivery.body.len()).sum::<usize>();
             deliveries.extend(found.value);
         }
         through = index;
-        if deliveries.len() >= DELIVERIES_MAX {
+        if deliveries.len() >= DELIVERIES_MAX || bytes >= BATCH_BYTES_MAX {
             more = true;
             break;
         }
@@ -98,12 +104,18 @@ fn skip_missed(
 
 /// Splits deliveries into commands of moderate size. Only the last one moves the cursor: if it fails, the others are
 /// proposed again, which is idempotent.
-fn commands(from: u64, through: u64, mut deliveries: Vec<NewDelivery>) -> Vec<Command> {
+fn commands(from: u64, through: u64, all: Vec<NewDelivery>) -> Vec<Command> {
     let mut commands = Vec::new();
-    while deliveries.len() > DELIVERIES_PER_COMMAND {
-        let rest = deliveries.split_off(DELIVERIES_PER_COMMAND);
-        commands.push(Command::Enqueue(Enqueue { from, through: from, deliveries }));
-        deliveries = rest;
+    let mut deliveries = Vec::new();
+    let mut bytes = 0;
+    for delivery in all {
+        if deliveries.len() == DELIVERIES_PER_COMMAND || bytes + delivery.body.len() > BYTES_PER_COMMAND {
+            let deliveries = std::mem::take(&mut deliveries);
+            commands.push(Command::Enqueue(Enqueue { from, through: from, deliveries }));
+            bytes = 0;
+        }
+        bytes += delivery.body.len();
+        deliveries.push(delivery);
     }
     if !deliveries.is_empty() || through >= from + CURSOR_INTERVAL_ENTRIES {
         commands.push(Command::Enqueue(Enqueue { from, through, deliveries }));
@@ -126,6 +138,7 @@ fn deliveries_of_events(
     public_url: &str,
 ) -> Result<Vec<NewDelivery>, FatalError> {
     let reached = event_log::meta(view)?.clock;
+    let body_max = webhooks::body_max(view)?;
     let mut deliveries = Vec::new();
     for (ordinal, event) in events {
         let Some((creator_id, kind)) = payload::recipient(view, creators, event)? else { continue };
@@ -137,11 +150,13 @@ fn deliveries_of_events(
         if interested.is_empty() {
             continue;
         }
-        let body = payload::body(view, kind, at, event)?;
-        if body.len() > BODY_MAX {
-            // An event that is too large must not block all others.
-            tracing::error!(index, ordinal, kind, "an event is too large to be delivered");
-            continue;
+        let mut kind = kind;
+        let mut body = payload::body(view, kind, at, event)?;
+        if body.len() > body_max {
+            // A large cart does not fit before state version 6. Waiting for that would block all other events.
+            tracing::warn!(index, ordinal, kind, "an event is too large to be delivered, and is reported as missed");
+            kind = payload::MISSED;
+            body = payload::missed_body(at.after_ms(1), &(index..=index));
         }
         let message = match interested.iter().any(|endpoint| endpoint.discord == Some(true)) {
             true => payload::discord_body(view, event, public_url)?,
@@ -167,8 +182,8 @@ fn deliveries_of_events(
 mod tests {
     use std::collections::BTreeSet;
 
-    use livedrop_domain::drops::{self, ChangeStatus};
-    use livedrop_domain::orders::{self, PlaceOrder};
+    use livedrop_domain::drops::{self, ChangeStatus, DropOptions, NewItem, SKU_MAX, Schedule};
+    use livedrop_domain::orders::{self, LINES_MAX, PlaceOrder, SetLine};
     use livedrop_domain::webhooks::{Create, SecretBytes};
     use livedrop_domain::{DropId, OrderId, WebhookId};
     use livedrop_testing::{CREATOR, FakeBackend};
@@ -193,6 +208,73 @@ mod tests {
     fn only_the_last_part_moves_the_cursor() {
         assert_eq!(commands_by_size(501, 9), [(7, 250), (7, 250), (9, 1)]);
         assert_eq!(commands_by_size(250, 9), [(9, 250)]);
+    }
+
+    #[test]
+    fn large_bodies_are_spread_over_more_commands() {
+        let enlarge = |delivery| NewDelivery { body: vec![0; BODY_MAX], ..delivery };
+        let parts = commands(7, 9, deliveries(5).into_iter().map(enlarge).collect());
+        let sizes = parts.iter().map(|command| match command {
+            Command::Enqueue(part) => (part.through, part.deliveries.len()),
+            other => panic!("{other:?} makes no deliveries"),
+        });
+        assert_eq!(sizes.collect::<Vec<_>>(), [(7, 2), (7, 2), (9, 1)]);
+    }
+
+    /// Fills a cart with the most lines and the longest skus, enqueues the deliveries of its changes, and returns the
+    /// body of the last one.
+    fn last_delivery_of_the_largest_cart(state_version: u8) -> serde_json::Value {
+        let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
+        backend.activate_version(state_version);
+        backend.add_product();
+        let skus: Vec<String> = ('🌀'..).take(LINES_MAX).map(|sign| sign.to_string().repeat(SKU_MAX)).collect();
+        let schedule = Schedule {
+            items: skus.iter().map(|sku| NewItem { sku: sku.clone(), stock: 1 }).collect(),
+            options: DropOptions::default().cart(Some(true)),
+            per_customer_limit: 0,
+            ..livedrop_testing::drop(7)
+        };
+        let drop_id = schedule.drop_id;
+        backend.execute(schedule);
+        let endpoint_id = WebhookId::from_u128(1);
+        backend.execute(Command::Create(Create {
+            endpoint_id,
+            creator_id: CREATOR,
+            url: "https://hooks.example/".to_owned(),
+            events: vec!["order.changed".to_owned()],
+            secret: SecretBytes(vec![7; 32]),
+            discord: None,
+        }));
+        let order_id = OrderId::from_u128(1);
+        let buyer_id = AccountId::from_u128(2);
+        let first = Some(skus[0].clone());
+        backend.execute(PlaceOrder { order_id, buyer_id, drop_id, sku: first, quantity: 1, sources: None });
+        for sku in &skus[1..] {
+            backend.execute(SetLine { order_id, buyer_id, sku: sku.clone(), quantity: 1 });
+        }
+        let mut batch = DeliveryBatch { more: true, ..DeliveryBatch::default() };
+        while batch.more {
+            batch = collect_deliveries(&backend, batch.through, "").expect("in-memory reads do not fail");
+            for command in batch.commands.drain(..) {
+                backend.execute(command);
+            }
+        }
+        let stored = read_state(&backend, |view| webhooks::deliveries(view, endpoint_id, None, LINES_MAX));
+        let stored = stored.expect("in-memory reads do not fail").value;
+        assert_eq!(stored.len(), LINES_MAX - 1, "each added line has a delivery");
+        let (_, newest) = &stored[0];
+        serde_json::from_slice(&newest.body).expect("a body is JSON")
+    }
+
+    #[test]
+    fn the_largest_cart_is_delivered_with_all_its_lines() {
+        let body = last_delivery_of_the_largest_cart(6);
+        assert_eq!(body["data"]["order"]["lines"].as_array().map(Vec::len), Some(LINES_MAX));
+    }
+
+    #[test]
+    fn a_cart_that_is_too_large_during_an_upgrade_is_reported_as_missed() {
+        assert_eq!(last_delivery_of_the_largest_cart(5)["type"], payload::MISSED);
     }
 
     #[test]

@@ -5,12 +5,13 @@ use std::ops::RangeInclusive;
 
 use livedrop_domain::draws::{self, Stage};
 use livedrop_domain::drops::Drop;
-use livedrop_domain::{AccountId, DropId, Event, FatalError, Timestamp, View, drops, orders, waitlist};
+use livedrop_domain::{AccountId, DropId, Event, FatalError, Feature, Timestamp, View, drops, orders, waitlist};
 use livedrop_proto::input::single_line;
 use serde_json::{Value, json};
 
 use livedrop_schema::event_schema::{
-    Audience, add_refund, audience, draw_event_parts, drop_event_parts, fields, kind, order_event_parts,
+    Audience, add_refund, audience, complete_fields, draw_event_parts, drop_event_parts, fields, kind,
+    order_event_parts,
 };
 use livedrop_schema::format::time as rfc3339;
 use livedrop_schema::order_json::embedded_order;
@@ -67,6 +68,7 @@ pub fn body(view: &dyn View, kind: &str, at: Timestamp, event: &Event) -> Result
             add_refund(&mut data, event);
             data
         }
+        Event::Drops(_) if Feature::LargeWebhooks.is_active(view)? => Value::Object(complete_fields(event)),
         Event::Drops(_) | Event::Waitlist(_) | Event::Draws(_) => Value::Object(fields(event)),
         _ => Value::Null,
     };
@@ -150,7 +152,7 @@ mod tests {
     use livedrop_consensus::backend::{Backend, read_state};
     use livedrop_domain::drops::{ITEMS_MAX, NewTerms, SKU_MAX, Schedule};
     use livedrop_domain::orders::OrderSummary;
-    use livedrop_domain::webhooks::{BODY_MAX, EVENT_NAME_MAX, EVENTS_MAX};
+    use livedrop_domain::webhooks::{EVENT_NAME_MAX, EVENTS_MAX, body_max};
     use livedrop_domain::{Currency, MemView, Money, OrderId};
     use livedrop_testing::{CREATOR, FakeBackend};
 
@@ -259,12 +261,17 @@ mod tests {
     }
 
     #[test]
-    fn the_longest_event_fits_into_a_delivery() {
+    fn the_longest_event_of_a_drop_fits_into_a_delivery() {
         let (drop_id, creator_id) = (DropId::from_u128(1), AccountId::from_u128(2));
         let item = drops::Item { sku: "\u{7}".repeat(SKU_MAX), stock: u64::MAX, available: u64::MAX, held: 0, sold: 0 };
         let event = drops::Event::Restocked { drop_id, creator_id, items: vec![item; ITEMS_MAX] }.into();
-        let body =
-            body(&MemView::default(), "drop.restocked", Timestamp(0), &event).expect("in-memory reads do not fail");
-        assert!(body.len() <= BODY_MAX, "{}", body.len());
+        for (version, listed) in [(5, 20), (6, ITEMS_MAX)] {
+            let backend = FakeBackend::at(Timestamp(0));
+            backend.activate_version(version);
+            let body = read_state(&backend, |view| body(view, "drop.restocked", Timestamp(0), &event)).unwrap().value;
+            assert!(body.len() <= read_state(&backend, body_max).unwrap().value, "{} bytes", body.len());
+            let body: Value = serde_json::from_slice(&body).unwrap();
+            assert_eq!(body["data"]["items"].as_array().unwrap().len(), listed, "state version {version}");
+        }
     }
 }

@@ -2,12 +2,16 @@
 
 use super::table::DELIVERY_KEY_BYTES;
 use super::types::EndpointCleanup;
-use super::{Delivery, State, table};
-use crate::FatalError;
+use super::{Delivery, SMALL_BODY_MAX, State, table};
 use crate::transaction::Tx;
+use crate::{FatalError, Feature};
+
+/// The deliveries that are read at a time once their bodies can be large.
+const LARGE_DELIVERIES_PER_READ: usize = 16;
 
 /// Processes at most `limit` deliveries of deleted or disabled endpoints: those of a deleted one are deleted, and
-/// pending ones of a disabled one fail. Returns the number of operations, 0 if there is nothing to do.
+/// pending ones of a disabled one fail. Returns the number of operations, 0 if there is nothing to do. Large bodies
+/// count as further operations, because a delivery that fails is written again with its body.
 ///
 /// If the endpoint was enabled again in the meantime, the remaining deliveries are sent.
 pub(crate) fn purge(tx: &mut Tx, limit: usize) -> Result<usize, FatalError> {
@@ -17,7 +21,9 @@ pub(crate) fn purge(tx: &mut Tx, limit: usize) -> Result<usize, FatalError> {
         table::delete_cleanup(tx, id);
         return Ok(1);
     }
-    let deliveries = table::deliveries_after(tx, id, cleanup.after, limit)?;
+    let has_large_bodies = Feature::LargeWebhooks.is_active(tx)?;
+    let page_size = if has_large_bodies { limit.min(LARGE_DELIVERIES_PER_READ) } else { limit };
+    let deliveries = table::deliveries_after(tx, id, cleanup.after, page_size)?;
     for (position, delivery) in &deliveries {
         if endpoint.is_none() {
             table::delete(tx, id, *position, delivery);
@@ -27,14 +33,16 @@ pub(crate) fn purge(tx: &mut Tx, limit: usize) -> Result<usize, FatalError> {
         }
         tx.flush();
     }
+    let weight = |delivery: &Delivery| delivery.body.len().div_ceil(SMALL_BODY_MAX).max(1);
+    let operations: usize = deliveries.iter().map(|(_, delivery)| weight(delivery)).sum();
     match deliveries.last() {
-        Some((last, _)) if deliveries.len() == limit => {
+        Some((last, _)) if deliveries.len() == page_size => {
             table::put_cleanup(tx, id, &EndpointCleanup { after: Some(*last), ..cleanup });
-            Ok(limit)
+            Ok(operations.min(limit))
         }
         _ => {
             table::delete_cleanup(tx, id);
-            Ok(deliveries.len() + 1)
+            Ok((operations + 1).min(limit))
         }
     }
 }
@@ -59,7 +67,7 @@ mod tests {
     use crate::scheduler::is_due;
     use crate::state_machine::testing::Machine;
     use crate::webhooks::testing::{new_attempt, new_delivery};
-    use crate::webhooks::{Command, RETENTION_MS};
+    use crate::webhooks::{BODY_MAX, Command, NewDelivery, RETENTION_MS};
 
     #[test]
     fn deliveries_to_a_disabled_endpoint_fail_in_bounded_ticks() {
@@ -72,6 +80,21 @@ mod tests {
             failed.push((1..=5).filter(|index| machine.delivery(*index).state == State::Failed).count());
         }
         assert_eq!(failed, [2, 4, 5]);
+    }
+
+    #[test]
+    fn a_tick_fails_fewer_deliveries_if_their_bodies_are_large() {
+        let failed_by_one_tick = |bytes| {
+            let mut machine = Machine::with_endpoint();
+            machine.activate_latest_version();
+            let delivery = |index| NewDelivery { body: vec![0; bytes], ..new_delivery(index) };
+            machine.enqueue((1..=40).map(delivery).collect()).expect("the cursor is current");
+            machine.set_enabled(false);
+            machine.tick_with(100);
+            (1..=40).filter(|index| machine.delivery(*index).state == State::Failed).count()
+        };
+        assert_eq!(failed_by_one_tick(SMALL_BODY_MAX), 40);
+        assert_eq!(failed_by_one_tick(BODY_MAX), LARGE_DELIVERIES_PER_READ);
     }
 
     #[test]

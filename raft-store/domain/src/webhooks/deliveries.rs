@@ -5,11 +5,16 @@ use std::collections::BTreeMap;
 use super::types::EndpointCleanup;
 use super::{
     ATTEMPTS_KEPT, ATTEMPTS_MAX, Attempt, BODY_MAX, Delivery, ENQUEUE_MAX, ERROR_MAX, EVENT_NAME_MAX, Endpoint,
-    Enqueue, Event, FAILING_MAX_MS, NewDelivery, RecordAttempt, Rejection, Reply, Resend, State, table,
+    Enqueue, Event, FAILING_MAX_MS, NewDelivery, RecordAttempt, Rejection, Reply, Resend, SMALL_BODY_MAX, State, table,
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry};
+use crate::{ApplyError, Entry, FatalError, Feature, View};
+
+/// The longest body of a delivery that the active state version accepts, in bytes.
+pub fn body_max(view: &dyn View) -> Result<usize, FatalError> {
+    Ok(if Feature::LargeWebhooks.is_active(view)? { BODY_MAX } else { SMALL_BODY_MAX })
+}
 
 /// Creates deliveries that are due at once, and advances the cursor. Skips missing and disabled endpoints, and existing
 /// deliveries: two leaders that enqueue the same events create each delivery once.
@@ -17,8 +22,9 @@ use crate::{ApplyError, Entry};
 /// Rejects, in this order: `BadField` (also for events before the cursor), `Stale`. Emits `Due` if it created any.
 pub(super) fn enqueue(tx: &mut Tx, entry: &Entry, command: Enqueue) -> Result<Reply, ApplyError> {
     let Enqueue { from, through, deliveries } = command;
+    let body_max = body_max(tx)?;
     let is_valid = |new: &NewDelivery| {
-        new.index > from && (1..=EVENT_NAME_MAX).contains(&new.kind.len()) && new.body.len() <= BODY_MAX
+        new.index > from && (1..=EVENT_NAME_MAX).contains(&new.kind.len()) && new.body.len() <= body_max
     };
     let is_valid_batch = deliveries.len() <= ENQUEUE_MAX && deliveries.iter().all(is_valid);
     ensure(through >= from && is_valid_batch, Rejection::BadField)?;
@@ -224,6 +230,18 @@ mod tests {
             assert_eq!(machine.webhooks(invalid), Err(Rejection::BadField.into()));
         }
         assert_eq!((machine.delivery_indices(), cursor(&machine.view).ok()), (vec![3, 2, 1], Some(3)));
+    }
+
+    #[test]
+    fn large_bodies_wait_for_their_state_version() {
+        let mut machine = Machine::with_endpoint();
+        let of_size = |index, bytes| vec![NewDelivery { body: vec![0; bytes], ..new_delivery(index) }];
+        assert_eq!(machine.enqueue(of_size(1, SMALL_BODY_MAX + 1)), Err(Rejection::BadField.into()));
+        machine.enqueue(of_size(1, SMALL_BODY_MAX)).expect("every version accepts this size");
+        machine.activate_latest_version();
+        assert_eq!(machine.enqueue(of_size(2, BODY_MAX + 1)), Err(Rejection::BadField.into()));
+        machine.enqueue(of_size(2, BODY_MAX)).expect("the latest version accepts this size");
+        assert_eq!(machine.delivery(2).body.len(), BODY_MAX);
     }
 
     #[test]

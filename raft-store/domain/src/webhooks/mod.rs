@@ -24,6 +24,7 @@ mod table;
 mod types;
 
 pub(crate) use cleanup::{expire_delivery, purge, split_delivery_keys};
+pub use deliveries::body_max;
 pub(crate) use endpoints::forget;
 pub use messages::{
     Command, Create, Delete, Edit, Enqueue, Event, NewDelivery, RecordAttempt, Rejection, Reply, Resend, Rotate,
@@ -32,8 +33,8 @@ pub(crate) use table::{all_deliveries, all_due, first_expired, pending_cleanups,
 pub use table::{all_endpoints, any_endpoint, cursor, deliveries, delivery, due, due_from, endpoint, endpoints};
 pub use types::{
     ATTEMPTS_KEPT, ATTEMPTS_MAX, Attempt, BODY_MAX, Delivery, DueDelivery, ENDPOINTS_MAX, ENQUEUE_MAX, ERROR_MAX,
-    EVENT_NAME_MAX, EVENTS_MAX, Endpoint, FAILING_MAX_MS, Position, RETENTION_MS, SECRET_LENGTHS, SECRETS_MAX, Secret,
-    SecretBytes, State, URL_MAX,
+    EVENT_NAME_MAX, EVENTS_MAX, Endpoint, FAILING_MAX_MS, Position, RETENTION_MS, SECRET_LENGTHS, SECRETS_MAX,
+    SMALL_BODY_MAX, Secret, SecretBytes, State, URL_MAX,
 };
 
 use crate::transaction::Tx;

@@ -22,7 +22,9 @@ pub const SECRETS_MAX: usize = 3;
 /// The maximum number of deliveries per command.
 pub const ENQUEUE_MAX: usize = 1_024;
 /// The longest body of a delivery, in bytes.
-pub const BODY_MAX: usize = 16 * 1_024;
+pub const BODY_MAX: usize = 256 * 1_024;
+/// The longest body of a delivery before state version 6, in bytes.
+pub const SMALL_BODY_MAX: usize = 16 * 1_024;
 /// The longest error message, in bytes.
 pub const ERROR_MAX: usize = 200;
 /// The maximum number of attempts at a delivery.
