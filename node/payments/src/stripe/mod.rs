@@ -128,7 +128,10 @@ impl Stripe {
             Vec::from_iter(form.chain(goods.into_iter().flat_map(|goods| goods::metadata(charge.order_id, goods))));
         // A key belongs to its parameters, and during an upgrade an older leader sends the same attempt without the goods.
         // A second payment does no harm: only the one that is recorded is confirmed.
-        let key = if goods.is_some() { format!("{key}:goods") } else { key.to_owned() };
+        let key = match goods {
+            Some(goods) => format!("{key}:{}", goods::key_suffix(goods)),
+            None => key.to_owned(),
+        };
         match self.client.post(Endpoint::Create, "/v1/payment_intents", &key, &form).await? {
             ApiResponse::Success(body) => parse::parse_intent(&body, None, Some(charge)),
             ApiResponse::Error(error) => Err(parse::to_charge_error(&error)),
