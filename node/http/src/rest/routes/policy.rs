@@ -1,6 +1,8 @@
 //! What a route declares about its requests, for the server and the middleware.
 
 use livedrop_domain::accounts::Right;
+use livedrop_domain::drops::SKU_MAX;
+use livedrop_domain::orders::LINES_MAX;
 use livedrop_domain::products::{DESCRIPTION_MAX, IMAGE_URL_MAX, MORE_IMAGES_MAX, VARIANT_NAME_MAX, VARIANTS_MAX};
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
 
@@ -30,6 +32,8 @@ pub enum BodyLimit {
     Configured,
     /// A product. Many clients write each letter of a description as `\u0436`, and an emoji as two such escapes.
     Product,
+    /// A refund or a withdrawal notice, which can name each line of an order by a sku with such escapes.
+    Lines,
     /// A table of shipments or people, a list of accounts, or a drop with all its items.
     Table,
     /// A creator's followers, as exported by a mail tool with a dozen columns for each.
@@ -47,6 +51,11 @@ impl BodyLimit {
             BodyLimit::Product => {
                 let letters = DESCRIPTION_MAX + VARIANTS_MAX * VARIANT_NAME_MAX;
                 letters * r"\ud83d\ude00".len() + MORE_IMAGES_MAX * IMAGE_URL_MAX + OTHER_FIELDS
+            }
+            BodyLimit::Lines => {
+                const REST_OF_LINE: usize = 64;
+                const REST_OF_REQUEST: usize = 8 << 10;
+                LINES_MAX * (SKU_MAX * r"\ud83d\ude00".len() + REST_OF_LINE) + REST_OF_REQUEST
             }
             BodyLimit::Table => 1 << 20,
             BodyLimit::Followers => 15 << 20,

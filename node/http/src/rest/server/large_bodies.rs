@@ -46,7 +46,12 @@ fn is_list(limit: BodyLimit) -> bool {
 
 /// The most bytes that a body may have without a reservation.
 pub(super) fn small_bytes(limit: BodyLimit, configured: usize) -> usize {
-    if is_list(limit) { SMALL_LIST_BYTES } else { configured }
+    match limit {
+        // Buyers send these too, and get no reservation.
+        BodyLimit::Lines => limit.bytes(configured),
+        _ if is_list(limit) => SMALL_LIST_BYTES,
+        _ => configured,
+    }
 }
 
 /// An estimate of the most memory that a handler needs for a body. Lists need some for each row, whose number is

@@ -6,7 +6,7 @@ use livedrop_proto::rest::operations as op;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{abuse_reports, admin, withdrawals};
-use crate::rest::routes::Registry;
+use crate::rest::routes::{BodyLimit, Registry};
 
 pub fn register(routes: &mut Registry) {
     routes
@@ -25,6 +25,7 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&WRONG_STATUS, "it led to a takedown, and cannot be dismissed.");
     routes
         .add::<op::CreateWithdrawalNotice, _>(withdrawals::create)
+        .body_limit(BodyLimit::Lines)
         .needs(Feature::WithdrawalNotices)
         .rejects(&[&INVALID_REQUEST, &TOO_MANY_REQUESTS])
         .rejects_if(&NOT_FOUND, "`lines` are named, and the order is not the caller's.");

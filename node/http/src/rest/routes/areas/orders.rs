@@ -108,6 +108,7 @@ pub fn register(routes: &mut Registry) {
         .rejects(&[&NOT_FOUND, &WRONG_STATUS, &TOO_MANY_REFUNDS, &INVALID_REQUEST]);
     routes
         .add::<op::CreateRefund, _>(orders::refunds::create)
+        .body_limit(BodyLimit::Lines)
         .scope(Right::Sell)
         .needs(Feature::ItemizedRefunds)
         .header(Header::idempotency_key())
