@@ -8,8 +8,9 @@ use livedrop_proto::rest::{Problem, REQUEST_ID_HEADER, problem};
 
 use crate::{Endpoint, Refusal};
 
-/// The largest usual response body, in bytes: a page of 100 products with the longest descriptions has 2 MB.
-pub(crate) const BODY_MAX: usize = 8 << 20;
+/// The largest usual response body, in bytes: a page of 100 drops or sales with the most items and the longest names has
+/// less than 20 MB.
+pub(crate) const BODY_MAX: usize = 32 << 20;
 
 /// The error code of a response that does not come from a node, but from a proxy in front of it.
 pub(crate) const PROXY_ERROR_CODE: &str = "unknown";
@@ -88,7 +89,25 @@ pub(crate) fn root_cause(error: &reqwest::Error) -> String {
 
 #[cfg(test)]
 mod tests {
+    use livedrop_proto::rest::Money;
+    use livedrop_proto::rest::lines::{LINES_MAX, OrderLine};
+    use livedrop_proto::rest::list::LIMIT_MAX;
+
     use super::*;
+
+    #[test]
+    fn a_page_of_the_largest_sales_can_be_read() {
+        let line = OrderLine::builder()
+            .sku("🌀".repeat(64))
+            .product_id("prd_00000000000000000000000001")
+            .quantity(10)
+            .unit_price(Money { amount: 1_000_000, currency: "EUR".to_owned() })
+            .product("🌀".repeat(200))
+            .variant("🌀".repeat(64))
+            .build();
+        let page_bytes = serde_json::to_vec(&line).unwrap().len() * LINES_MAX * LIMIT_MAX as usize;
+        assert!(page_bytes < BODY_MAX, "{page_bytes} bytes");
+    }
 
     #[test]
     fn an_html_error_of_a_proxy_is_summarized() {
