@@ -14,6 +14,7 @@ mod body_cache;
 mod caching;
 mod consistency;
 mod context;
+mod drop_caches;
 mod error_codes;
 mod handlers;
 mod ids;
@@ -59,8 +60,8 @@ pub use sources::SourcePolicy;
 use crate::auth::{Auth, RelyingParty};
 use crate::event_streams::Hub;
 use crate::limits::ClusterLimiter;
+use drop_caches::DropCaches;
 use handlers::statements::StatementKey;
-use handlers::{draws, drops, orders};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::exposition::Exposition;
 use livedrop_consensus::propose::ProposeError;
@@ -86,9 +87,7 @@ pub struct AppState(Arc<Inner>);
 
 struct Inner {
     parts: Parts,
-    drop_cache: drops::DropCache,
-    free_items: orders::FreeItems,
-    share_rules: sources::ShareRules,
+    drop_caches: DropCaches,
     /// The newest state version that [`AppState::is_active`] has read.
     known_version: AtomicU32,
     /// Requests in flight.
@@ -97,7 +96,6 @@ struct Inner {
     page_sign_ins: AtomicUsize,
     /// Available once the cluster has its keys.
     statement_key: OnceLock<StatementKey>,
-    places: draws::Places,
     /// Held while a part of a public file is made. Anybody can ask for these files, so they get one processor at most.
     file_part: Mutex<()>,
     long_reads: long_reads::LongReads,
@@ -172,14 +170,11 @@ impl AppState {
     pub fn new(parts: Parts) -> Self {
         AppState(Arc::new(Inner {
             parts,
-            drop_cache: drops::DropCache::default(),
-            free_items: orders::FreeItems::default(),
-            share_rules: sources::ShareRules::default(),
+            drop_caches: DropCaches::default(),
             known_version: AtomicU32::new(0),
             in_flight: AtomicUsize::new(0),
             page_sign_ins: AtomicUsize::new(0),
             statement_key: OnceLock::new(),
-            places: draws::Places::default(),
             file_part: Mutex::default(),
             long_reads: long_reads::LongReads::default(),
             buyer_indexes: handlers::sales::BuyerIndexes::default(),
@@ -223,16 +218,8 @@ impl AppState {
         self.operator_token.as_ref().is_some_and(|ours| ours.matches(token))
     }
 
-    fn drop_cache(&self) -> &drops::DropCache {
-        &self.0.drop_cache
-    }
-
-    fn free_items(&self) -> &orders::FreeItems {
-        &self.0.free_items
-    }
-
-    fn places(&self) -> &draws::Places {
-        &self.0.places
+    fn drop_caches(&self) -> &DropCaches {
+        &self.0.drop_caches
     }
 
     fn now(&self) -> Timestamp {

@@ -32,7 +32,9 @@ impl AppState {
         account_id: AccountId,
         drop_id: DropId,
     ) -> Result<Option<Box<Sources>>, FatalError> {
-        let (policy, rules, now) = (&self.source_policy, &self.0.share_rules, context.arrived_at);
+        let policy = &self.source_policy;
+        let rules = &self.drop_caches().share_rules;
+        let now = context.arrived_at;
         if !policy.is_enabled || rules.leaves_out(drop_id, account_id, now) {
             return Ok(None);
         }

@@ -274,7 +274,7 @@ impl FoundEntry {
     /// The entrant's place, once the draw has taken place or the waiting room has closed.
     async fn place(&self, state: &AppState, drop_id: DropId, alias: AliasId) -> Result<Option<u64>, Problem> {
         let Some(seed) = self.seed.filter(|_| self.entrant.status == EntrantStatus::In) else { return Ok(None) };
-        Ok(Some(state.places().number(state, drop_id, &seed, (alias, self.entrant.item)).await?))
+        Ok(Some(state.drop_caches().places.number(state, drop_id, &seed, (alias, self.entrant.item)).await?))
     }
 
     /// What a drop's page shows of it; `None` for an entrant who takes no part any more.

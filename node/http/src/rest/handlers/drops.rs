@@ -50,7 +50,8 @@ use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::visibility::{Listing, Viewer, ensure_insider, private, visible_page};
 use cache::CachedDrop;
-pub use cache::DropCache;
+pub use cache::ResponseCache;
+pub use item_details::ItemCache;
 use item_details::Items;
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
@@ -103,7 +104,7 @@ pub async fn read_unrouted(
     let Params(query) = Params::<api::ReadDrop>::from_uri(uri)?;
     let id = parse_id(id)?;
     consistency::wait_until_fresh(state, headers, query.consistency, Consistency::Linearizable).await?;
-    let cached = match state.drop_cache().get(id, state.backend.applied()) {
+    let cached = match state.drop_caches().responses.get(id, state.backend.applied()) {
         Some(cached) => cached,
         None => {
             let read = read_state(&*state.backend, |view| {
@@ -118,7 +119,7 @@ pub async fn read_unrouted(
                 let response = ApiResponse::ok(&details.shape(state.now())).with(http::header::ETAG, details.etag());
                 return Ok(private(response).at(read.index));
             }
-            state.drop_cache().insert(id, CachedDrop::new(&details, &state.body_cache, read.index))
+            state.drop_caches().responses.insert(id, CachedDrop::new(&details, &state.body_cache, read.index))
         }
     };
     let policy = if query.consistency == Some(Consistency::Linearizable) { NO_STORE } else { CACHE_SECOND };
@@ -201,7 +202,7 @@ fn load_details(state: &AppState, view: &dyn View, drop: Drop) -> Result<DropDet
 }
 
 fn load_with_items(state: &AppState, view: &dyn View, drop: Drop, with_items: bool) -> Result<DropDetails, FatalError> {
-    let items = if with_items { state.drop_cache().items.get(view, &drop)? } else { None };
+    let items = if with_items { state.drop_caches().items.get(view, &drop)? } else { None };
     Ok(DropDetails { items, ..load_details(state, view, drop)? })
 }
 
@@ -213,7 +214,7 @@ fn details_after_change(
 ) -> Result<DropDetails, Problem> {
     let load = |view: &dyn View| {
         let draw = (waiting_room::load_entrants(view, &drop)?, waiting_room::load_key_hash(view, &drop)?);
-        let items = (state.drop_cache().items.get(view, &drop)?, item_details::stand_in(view, &drop, &product)?);
+        let items = (state.drop_caches().items.get(view, &drop)?, item_details::stand_in(view, &drop, &product)?);
         Ok((draw, items, checks::load(view, &drop)?, livedrop_domain::restore_marker::has_paused(view, &drop)?))
     };
     let ((draw, room_key_hash), (items, stand_in), checks, paused_by_restore) =

@@ -119,8 +119,8 @@ async fn propose_purchase(
     let sources = state.sources(context, buyer_id, drop_id)?;
     let place = PlaceOrder { order_id, buyer_id, drop_id, sku: body.sku, quantity: body.quantity, sources };
     // Before state version 3, clients that pay a free order afterwards would be rejected.
-    let is_free =
-        body.payment_method.is_none() && state.free_items().contains(&*state.backend, drop_id, place.sku.as_deref())?;
+    let is_free = body.payment_method.is_none()
+        && state.drop_caches().free_items.contains(&*state.backend, drop_id, place.sku.as_deref())?;
     let method = match is_free && state.is_active(Feature::FreeOrders) {
         true => Some(payments::FREE_METHOD.to_owned()),
         false => body.payment_method,

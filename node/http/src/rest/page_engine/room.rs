@@ -74,7 +74,7 @@ impl FoundRoomEntry {
             Progress::Waiting { key, was_passed_over } => {
                 let mut places = Vec::new();
                 for item in entrant.items() {
-                    places.push(state.places().number(state, drop_id, &key, (alias, item)).await?);
+                    places.push(state.drop_caches().places.number(state, drop_id, &key, (alias, item)).await?);
                 }
                 RoomOutcome::Waiting { places, was_passed_over }
             }

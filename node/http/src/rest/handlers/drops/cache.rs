@@ -12,7 +12,6 @@ use livedrop_proto::rest::models;
 use quick_cache::sync::Cache;
 
 use super::DropDetails;
-use super::item_details::ItemCache;
 use crate::rest::body_cache::BodyCache;
 use crate::rest::caching::{Tags, cacheable};
 use crate::rest::response::{ApiResponse, Rendered};
@@ -56,26 +55,23 @@ impl CachedDrop {
 }
 
 /// The most recently read drops.
-pub struct DropCache {
-    drops: Cache<DropId, Arc<CachedDrop>>,
-    pub(super) items: ItemCache,
-}
+pub struct ResponseCache(Cache<DropId, Arc<CachedDrop>>);
 
-impl Default for DropCache {
+impl Default for ResponseCache {
     fn default() -> Self {
-        DropCache { drops: Cache::new(CACHED_DROPS), items: ItemCache::default() }
+        ResponseCache(Cache::new(CACHED_DROPS))
     }
 }
 
-impl DropCache {
+impl ResponseCache {
     /// The cached drop, if `applied`, the last applied index of this node, has not changed since.
     pub fn get(&self, id: DropId, applied: u64) -> Option<Arc<CachedDrop>> {
-        self.drops.get(&id).filter(|cached| cached.index == applied)
+        self.0.get(&id).filter(|cached| cached.index == applied)
     }
 
     pub fn insert(&self, id: DropId, cached: CachedDrop) -> Arc<CachedDrop> {
         let cached = Arc::new(cached);
-        self.drops.insert(id, cached.clone());
+        self.0.insert(id, cached.clone());
         cached
     }
 }
@@ -86,7 +82,7 @@ mod tests {
 
     #[test]
     fn entries_older_than_the_applied_index_are_not_served() {
-        let cache = DropCache::default();
+        let cache = ResponseCache::default();
         let id = DropId::from_bytes([7; 16]);
         let tags = Tags::new(&[]);
         let cached = CachedDrop { index: 41, etag: HeaderValue::from_static("W/\"1\""), tags, body: Bytes::new() };
