@@ -23,7 +23,6 @@ mod notices;
 mod operator_alerts;
 mod outbox;
 mod pace;
-mod payment_account;
 mod ranges;
 mod receipt_address;
 mod relay;

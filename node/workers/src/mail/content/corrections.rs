@@ -1,43 +1,42 @@
-//! The mails to a buyer whose seller has corrected a shipment or the address.
+//! The mails to a buyer whose seller has corrected a shipment or the address. They say how the order stands now, which
+//! may be several corrections later.
 
-use livedrop_domain::messaging::Kind;
 use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::{FatalError, View, drops, shipping};
-use livedrop_proto::input::single_line;
+use livedrop_domain::{View, drops, shipping};
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_schema::order_json::{order_name, tracking_link};
+use livedrop_schema::order_json::order_name;
 use livedrop_schema::seller_contact::seller_email;
 use livedrop_texts::{t, text};
 
-use super::{MailContent, name};
+use super::shipped::{shipment_row, tracking_links};
+use super::{MailContent, Occasion, Written, name};
 
-pub(super) fn is_correction(kind: Kind) -> bool {
-    matches!(kind, Kind::ShipmentChanged | Kind::AddressCorrected)
+pub(super) fn address(occasion: &Occasion, order: &Order) -> Written {
+    correction(occasion.view, order, "mail-address-corrected-subject", "mail-address-corrected-text")
 }
 
-/// Says how the order stands now, which may be several corrections later.
-pub(super) fn content(view: &dyn View, kind: Kind, order: &Order) -> Result<Option<MailContent>, FatalError> {
+pub(super) fn shipment(occasion: &Occasion, order: &Order) -> Written {
+    let view = occasion.view;
+    let content = if order.is_shipped() {
+        correction(view, order, "mail-shipment-corrected-subject", "mail-shipment-corrected-text")?
+    } else {
+        correction(view, order, "mail-shipment-undone-subject", "mail-shipment-undone-text")?
+    };
+    let Some(mut content) = content else { return Ok(None) };
+    let shipments = shipping::shipments(view, order.id)?;
+    content.rows.extend(shipments.iter().map(shipment_row));
+    content.links = tracking_links(order, &shipments);
+    Ok(Some(content))
+}
+
+/// `subject` and `paragraph` are the ids of texts.
+fn correction(view: &dyn View, order: &Order, subject: &'static str, paragraph: &'static str) -> Written {
     let drop = drops::get(view, order.drop_id)?.filter(|_| order.status == Status::Confirmed);
     let Some(drop) = drop else { return Ok(None) };
-    let (subject, paragraph) = match kind {
-        Kind::AddressCorrected => ("mail-address-corrected-subject", "mail-address-corrected-text"),
-        _ if order.is_shipped() => ("mail-shipment-corrected-subject", "mail-shipment-corrected-text"),
-        _ => ("mail-shipment-undone-subject", "mail-shipment-undone-text"),
-    };
-    let mut rows = vec![(t("mail-correction-order").to_owned(), order_reference(&order.id.to_string()))];
-    let mut links = Vec::new();
-    if kind == Kind::ShipmentChanged {
-        for sent in shipping::shipments(view, order.id)? {
-            let label = text("mail-shipped-track").with("carrier", name(&sent.carrier)).to_string();
-            links.extend(tracking_link(order, &sent).map(|link| (label, single_line(&link))));
-            rows.push((sent.carrier, sent.number.unwrap_or_else(|| t("mail-shipped-no-number").to_owned())));
-        }
-    }
     Ok(Some(MailContent {
         subject: text(subject).with("product", name(&order_name(view, order, &drop)?)).to_string(),
         paragraphs: vec![t(paragraph).to_owned()],
-        rows,
-        links,
+        rows: vec![(t("mail-correction-order").to_owned(), order_reference(&order.id.to_string()))],
         button: Some((t("mail-order-button"), format!("/orders/{}", order.id))),
         reason: t("mail-correction-reason").to_owned(),
         reply_to: seller_email(view, &drop)?,

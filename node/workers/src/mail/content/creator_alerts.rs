@@ -1,15 +1,15 @@
 //! Emails to creators about the sales and shipments of their drops.
 
-use livedrop_domain::messaging::Mail;
 use livedrop_domain::sellers::Subject;
-use livedrop_domain::{FatalError, View, drops, notifications};
+use livedrop_domain::{drops, notifications};
 use livedrop_texts::t;
 
-use super::{MailContent, name};
+use super::{MailContent, Occasion, Written, name};
 use crate::creator_alerts::{self, AlertText};
 
 /// `None` if the alert is not true any more, or is switched off in the inbox.
-pub(super) fn content(view: &dyn View, mail: &Mail) -> Result<Option<MailContent>, FatalError> {
+pub(super) fn content(occasion: &Occasion) -> Written {
+    let Occasion { view, mail, .. } = *occasion;
     let (Some(Subject::Drop(id)), Some(kind)) = (mail.subject, mail.kind.creator_notification()) else {
         return Ok(None);
     };

@@ -1,16 +1,17 @@
 //! The mail to a buyer whose order ships later than promised.
 
+use livedrop_domain::drops;
 use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::{FatalError, View, drops};
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::order_json::order_name;
 use livedrop_schema::seller_contact::seller_email;
 use livedrop_texts::{t, text};
 
-use super::{MailContent, date, name, quoted};
+use super::{MailContent, Occasion, Written, date, name, quoted};
 
 /// Names the latest promise. `None` if the order was shipped or refunded meanwhile.
-pub(super) fn content(view: &dyn View, order: &Order) -> Result<Option<MailContent>, FatalError> {
+pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
+    let view = occasion.view;
     let is_waiting = order.status == Status::Confirmed && order.awaits_parcel();
     let Some(drop) = drops::get(view, order.drop_id)?.filter(|_| is_waiting) else { return Ok(None) };
     let delay = drop.terms.as_ref().and_then(|terms| terms.ships_by.zip(terms.delay_reason.as_ref()));

@@ -1,22 +1,22 @@
 //! The mails to a creator about a dispute and about a payout.
 
-use livedrop_domain::messaging::Mail;
+use livedrop_domain::earnings;
 use livedrop_domain::orders::Order;
 use livedrop_domain::payments::{self, Dispute, Rehearsals};
 use livedrop_domain::sales::{Dispatch, Hold};
-use livedrop_domain::{FatalError, View, earnings};
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::format;
 use livedrop_texts::{t, text};
 
-use super::MailContent;
+use super::{MailContent, Occasion, Written};
 use crate::wording::money;
 
 /// How many of a creator's newest payouts are searched for that of a mail.
 const PAYOUTS_SEARCHED: usize = 100;
 
 /// Describes the dispute of an order as it is now, and what follows for its shipment.
-pub(super) fn dispute(view: &dyn View, order: &Order) -> Result<Option<MailContent>, FatalError> {
+pub(super) fn dispute(occasion: &Occasion, order: &Order) -> Written {
+    let view = occasion.view;
     let Some(payment) = payments::get(view, order.id)? else { return Ok(None) };
     let (subject, about) = match payment.dispute {
         Some(Dispute::Open) => ("sales-dispute-mail-open", &["sales-dispute-open", "sales-dispute-respond"][..]),
@@ -40,7 +40,8 @@ pub(super) fn dispute(view: &dyn View, order: &Order) -> Result<Option<MailConte
 }
 
 /// Describes the payout that was recorded with the mail's event; `None` if it was voided since.
-pub(super) fn payout(view: &dyn View, mail: &Mail) -> Result<Option<MailContent>, FatalError> {
+pub(super) fn payout(occasion: &Occasion) -> Written {
+    let Occasion { view, mail, .. } = *occasion;
     let mut rows = Vec::new();
     for payout in earnings::payouts(view, mail.account_id, None, PAYOUTS_SEARCHED)? {
         if payout.recorded_at == mail.id.event_time() && payout.voided_at.is_none() {

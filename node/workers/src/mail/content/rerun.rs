@@ -1,22 +1,17 @@
 //! The mail to a waiter whose product is sold in another drop.
 
-use livedrop_domain::accounts::{self, Account};
 use livedrop_domain::drops::{self, Phase};
-use livedrop_domain::messaging::{self, Channel, Kind, Mail};
-use livedrop_domain::{FatalError, Timestamp, View, sellers};
+use livedrop_domain::messaging::{self, Channel, Kind};
+use livedrop_domain::{accounts, sellers};
 use livedrop_texts::{t, text};
 
-use super::{MailContent, moment, name};
-use crate::mail::links::{self, Purpose};
+use super::{MailContent, Occasion, Written, moment, name};
+use crate::mail::links::Purpose;
 use crate::wording::drop_name;
 
 /// `None` if the drop cannot be bought any more, or the account has unsubscribed from news of openings.
-pub(super) fn content(
-    view: &dyn View,
-    mail: &Mail,
-    account: &Account,
-    now: Timestamp,
-) -> Result<Option<MailContent>, FatalError> {
+pub(super) fn content(occasion: &Occasion) -> Written {
+    let Occasion { view, mail, account, .. } = *occasion;
     let Some(sellers::Subject::Drop(id)) = mail.subject else { return Ok(None) };
     let Some(drop) = drops::get(view, id)? else { return Ok(None) };
     let Some(creator) = accounts::get(view, drop.creator_id)? else { return Ok(None) };
@@ -36,7 +31,7 @@ pub(super) fn content(
         paragraphs: vec![sentence.to_string(), t("mail-rerun-place").to_owned()],
         button: Some((t("mail-news-button"), format!("/drops/{id}"))),
         reason: t("mail-rerun-reason").to_owned(),
-        leave: links::token(view, Purpose::Unsubscribe, account, now)?.map(|token| format!("/leave/{token}")),
+        leave: occasion.token(Purpose::Unsubscribe)?.map(|token| format!("/leave/{token}")),
         ..MailContent::default()
     }))
 }

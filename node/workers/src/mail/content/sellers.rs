@@ -1,37 +1,11 @@
 //! Mails to creators about takedowns, and about their application to sell.
 
-use livedrop_domain::accounts::{self, Account};
-use livedrop_domain::messaging::{Kind, Mail};
+use livedrop_domain::accounts::Account;
 use livedrop_domain::sellers::{self, ApplicationState, Ground, Subject};
 use livedrop_domain::{FatalError, View, drops, products};
 use livedrop_texts::{t, text};
 
-use super::{MailContent, Recipient, greeting, in_language_of, name};
-
-/// Writes such a mail. Unlike others, it also goes to a disabled account, whose owner must be told why.
-pub(super) fn content(view: &dyn View, mail: &Mail) -> Result<Option<(Recipient, MailContent)>, FatalError> {
-    let is_reachable = |account: &Account| account.closed_at.is_none() && account.email_refused_at.is_none();
-    let Some(account) = accounts::get(view, mail.account_id)?.filter(is_reachable) else { return Ok(None) };
-    in_language_of(&account, || {
-        let content = match (mail.kind, mail.subject) {
-            (Kind::Takedown, Some(subject)) => takedown(view, &account, subject)?,
-            (Kind::Restored, Some(subject)) => restored(view, &account, subject)?,
-            _ => decision(view, &account)?,
-        };
-        let can_open_studio = account.disabled_at.is_none() && account.role == accounts::Role::Creator;
-        // A stranger may have typed both the name and the address.
-        let is_known = account.email_verified_at.is_some();
-        Ok(content.map(|content| {
-            let content = MailContent {
-                greeting: if is_known { greeting(&account) } else { t("mail-greeting-unknown").to_owned() },
-                button: can_open_studio.then(|| (t("mail-seller-button"), "/studio".to_owned())),
-                reason: t("mail-seller-reason").to_owned(),
-                ..content
-            };
-            (Recipient::Known(account.email.clone()), content)
-        }))
-    })
-}
+use super::{MailContent, Occasion, Written, name};
 
 /// The kind of the subject as texts select it, and its name.
 fn describe(view: &dyn View, account: &Account, subject: Subject) -> Result<(&'static str, String), FatalError> {
@@ -48,7 +22,9 @@ fn describe(view: &dyn View, account: &Account, subject: Subject) -> Result<(&'s
 }
 
 /// The statement of reasons. `None` if the takedown has ended meanwhile.
-fn takedown(view: &dyn View, account: &Account, subject: Subject) -> Result<Option<MailContent>, FatalError> {
+pub(super) fn takedown(occasion: &Occasion) -> Written {
+    let Occasion { view, mail, account, .. } = *occasion;
+    let Some(subject) = mail.subject else { return Ok(None) };
     let (kind, name) = describe(view, account, subject)?;
     let say = |id: &'static str| text(id).with("kind", kind).with("name", &name).to_string();
     let mut paragraphs = match sellers::takedown(view, subject)? {
@@ -72,7 +48,9 @@ fn takedown(view: &dyn View, account: &Account, subject: Subject) -> Result<Opti
 }
 
 /// `None` if it was taken down again meanwhile.
-fn restored(view: &dyn View, account: &Account, subject: Subject) -> Result<Option<MailContent>, FatalError> {
+pub(super) fn restored(occasion: &Occasion) -> Written {
+    let Occasion { view, mail, account, .. } = *occasion;
+    let Some(subject) = mail.subject else { return Ok(None) };
     let is_suspended = matches!(subject, Subject::Creator(_)) && sellers::seller(view, account.id)?.is_suspended;
     if is_suspended || sellers::takedown(view, subject)?.is_some() {
         return Ok(None);
@@ -86,7 +64,8 @@ fn restored(view: &dyn View, account: &Account, subject: Subject) -> Result<Opti
 }
 
 /// `None` if the account has applied again meanwhile.
-fn decision(view: &dyn View, account: &Account) -> Result<Option<MailContent>, FatalError> {
+pub(super) fn decision(occasion: &Occasion) -> Written {
+    let Occasion { view, account, .. } = *occasion;
     let Some(application) = sellers::seller(view, account.id)?.application else { return Ok(None) };
     let (subject, first) = match application.state {
         ApplicationState::Pending => return Ok(None),

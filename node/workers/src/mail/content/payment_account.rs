@@ -1,15 +1,22 @@
 //! The mail to a creator whose account at the gateway, or one of whose refunds, needs attention.
 
 use livedrop_domain::connect::{self, Status};
-use livedrop_domain::{AccountId, FatalError, Money, OrderId, View, payments};
+use livedrop_domain::{AccountId, Money, OrderId, View, payments};
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_texts::{t, text};
 
-use super::content::MailContent;
+use super::{MailContent, Occasion, Written};
 use crate::wording::money;
 
+pub(super) fn content(occasion: &Occasion) -> Written {
+    match occasion.mail.order_id {
+        Some(order_id) => failed_refund(occasion.view, order_id),
+        None => account_problem(occasion.view, occasion.account.id),
+    }
+}
+
 /// Describes the problem that the account has now; `None` if it was solved before the mail is sent.
-pub(super) fn content(view: &dyn View, creator: AccountId) -> Result<Option<MailContent>, FatalError> {
+fn account_problem(view: &dyn View, creator: AccountId) -> Written {
     let Some(account) = connect::account_of(view, &connect::seller(view, creator)?)? else { return Ok(None) };
     let stopped = |reason| ("connect-mail-stopped-subject", [reason, "connect-mail-stopped-text"]);
     let (subject, paragraphs) = match account.status {
@@ -31,7 +38,7 @@ pub(super) fn content(view: &dyn View, creator: AccountId) -> Result<Option<Mail
 }
 
 /// Describes a refund that has to be paid in another way; `None` if that was done before the mail is sent.
-pub(super) fn failed_refund(view: &dyn View, order_id: OrderId) -> Result<Option<MailContent>, FatalError> {
+fn failed_refund(view: &dyn View, order_id: OrderId) -> Written {
     let Some(payment) = payments::get(view, order_id)?.filter(|it| it.undeliverable() > 0) else { return Ok(None) };
     let owed = livedrop_schema::format::money(Money { amount: payment.undeliverable(), ..payment.amount });
     Ok(Some(MailContent {

@@ -1,0 +1,72 @@
+//! What the entrants of a draw hear of it. Those who won get an offer instead of the result.
+
+use livedrop_domain::draws::{self, Draw, Stage};
+use livedrop_domain::drops::{self, Phase};
+use livedrop_domain::messaging::Broadcast;
+use livedrop_domain::waitlist::{self, Position, WaitlistStatus};
+use livedrop_domain::{AccountId, FatalError, Feature, View};
+use livedrop_schema::format;
+use livedrop_texts::{Text, text};
+
+use super::moment;
+use super::news::{Announced, Story};
+
+pub(super) fn story(
+    view: &dyn View,
+    announced: &Announced,
+    broadcast: &Broadcast,
+    entrant: AccountId,
+) -> Result<Option<Story>, FatalError> {
+    let drop = announced.drop;
+    let (Some(terms), Some(draw)) = (&drop.draw, draws::get(view, drop.id)?) else { return Ok(None) };
+    let failure = match (draw.stage, drop.phase) {
+        (Stage::Drawn, _) => return result(view, announced, &draw, broadcast, entrant),
+        (Stage::Late, _) => Some("late"),
+        (Stage::NoBeacon, _) => Some("silent"),
+        (_, Phase::Cancelled) => Some("cancelled"),
+        (_, Phase::Ended) => Some("ended"),
+        _ => None,
+    };
+    if let Some(failure) = failure {
+        let why = announced.say("mail-no-draw-text").with("why", failure);
+        return Ok(Some(for_entrants(announced, "mail-no-draw-subject", vec![why])));
+    }
+    let Some(root) = draw.root else { return Ok(None) };
+    let units = drops::stock(view, drop.id)?.available();
+    let entries = announced.say("mail-closed-text").with("entries", draw.entrants).with("units", units);
+    let paragraphs = vec![
+        entries.with("time", moment(terms.round_at, drop)).with("round", terms.round),
+        announced.say("mail-closed-root").with("root", format::hex(&root)),
+        announced.say("mail-closed-keep"),
+    ];
+    Ok(Some(for_entrants(announced, "mail-closed-subject", paragraphs)))
+}
+
+/// `None` for a winner, and in a broadcast that began before the results: they have their own.
+fn result(
+    view: &dyn View,
+    announced: &Announced,
+    draw: &Draw,
+    broadcast: &Broadcast,
+    entrant: AccountId,
+) -> Result<Option<Story>, FatalError> {
+    if !Feature::DrawResults.is_active(view)? {
+        return Ok(Some(for_entrants(announced, "mail-drawn-subject", vec![announced.say("mail-drawn-text")])));
+    }
+    if draw.results_at.is_none_or(|at| broadcast.created_at < at) {
+        return Ok(None);
+    }
+    let Some(WaitlistStatus::Waiting { position, .. }) = waitlist::status(view, broadcast.drop_id, entrant)? else {
+        return Ok(None);
+    };
+    let mut paragraphs = vec![announced.say("mail-lost-draw-text")];
+    if let Position::Exact(position) = position {
+        paragraphs.push(text("mail-lost-draw-place").with("place", text("ordinal").with("number", position)));
+    }
+    paragraphs.push(text("mail-lost-draw-next"));
+    Ok(Some(for_entrants(announced, "mail-lost-draw-subject", paragraphs)))
+}
+
+fn for_entrants(announced: &Announced, subject: &'static str, paragraphs: Vec<Text>) -> Story {
+    Story { subject: announced.say(subject), paragraphs, reason: announced.say("mail-draw-reason") }
+}

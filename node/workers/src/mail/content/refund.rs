@@ -1,0 +1,67 @@
+//! The mail to a buyer who was refunded, or whose free order was cancelled.
+
+use livedrop_domain::drops::Phase;
+use livedrop_domain::messaging::Mail;
+use livedrop_domain::orders::{LineUnits, Order, Status};
+use livedrop_domain::{Timestamp, payments};
+use livedrop_proto::rest::Money;
+use livedrop_proto::rest::models::Receipt;
+use livedrop_schema::order_json::receipt_shape;
+use livedrop_texts::t;
+
+use super::order_mails::{OrderMail, row};
+use super::{Occasion, Written, line_label};
+use crate::wording::money;
+
+pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
+    let Occasion { view, mail, .. } = *occasion;
+    let Some(payment) = payments::get(view, order.id)? else { return Ok(None) };
+    let Some(about) = OrderMail::read(view, order)? else { return Ok(None) };
+    let receipt = receipt_shape(view, order, &payment)?;
+    if receipt.refunded.amount == 0 {
+        let is_free_and_cancelled = receipt.amount.amount == 0 && order.status == Status::Refunded;
+        let paragraphs = vec![t("mail-cancelled-text").to_owned()];
+        return Ok(is_free_and_cancelled.then(|| about.content("mail-cancelled-subject", paragraphs, Vec::new())));
+    }
+    let refunds = refunds_of(mail, &payment.refunds);
+    let rows = rows(&receipt, &refunds);
+    let is_by_bank = refunds.iter().any(|refund| refund.is_by_bank());
+    let is_paid_outside = refunds.iter().any(|refund| refund.is_paid_outside());
+    let by_shop = if is_paid_outside { "order-refunded-outside" } else { "mail-refund-text" };
+    let text = t(if is_by_bank { "mail-refund-by-bank" } else { by_shop }).to_owned();
+    if about.drop.phase == Phase::Cancelled && order.status == Status::Refunded && !is_by_bank {
+        return Ok(Some(about.content(
+            "mail-cancelled-subject",
+            vec![t("mail-cancelled-drop").to_owned(), text],
+            rows,
+        )));
+    }
+    Ok(Some(about.content("mail-refund-subject", vec![text], rows)))
+}
+
+fn rows(receipt: &Receipt, refunds: &[&payments::Refund]) -> Vec<(String, String)> {
+    let refunded_now: u64 = refunds.iter().map(|refund| refund.amount).sum();
+    let refunded_lines = refunds.iter().flat_map(|refund| refund.lines.iter().flatten());
+    let item = |named: &LineUnits| {
+        let line = receipt.lines.iter().find(|line| line.sku == named.sku)?;
+        Some(row(t("withdrawal-item"), line_label(named.units, line)))
+    };
+    let mut rows: Vec<_> = refunded_lines.filter_map(item).collect();
+    rows.push(row(t("mail-refund-paid"), money(&receipt.amount)));
+    if (1..receipt.refunded.amount).contains(&refunded_now) {
+        let this_refund = Money { amount: refunded_now, currency: receipt.refunded.currency.clone() };
+        rows.push(row(t("mail-refund-now"), money(&this_refund)));
+        rows.push(row(t("mail-refund-total"), money(&receipt.refunded)));
+    } else {
+        rows.push(row(t("mail-refund-refunded"), money(&receipt.refunded)));
+    }
+    rows
+}
+
+/// The refunds that a mail is about: those of its event, whose time is in its id.
+fn refunds_of<'a>(mail: &Mail, refunds: &'a [payments::Refund]) -> Vec<&'a payments::Refund> {
+    let event_at = Timestamp((u128::from_be_bytes(mail.id.bytes()) >> 80) as u64);
+    let times = || refunds.iter().filter_map(|refund| refund.done_at);
+    let done_at = times().filter(|at| *at <= event_at).max().or_else(|| times().max());
+    refunds.iter().filter(|refund| done_at.is_some() && refund.done_at == done_at).collect()
+}
