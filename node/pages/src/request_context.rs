@@ -1,6 +1,9 @@
 //! The context of a request.
 
+mod facts;
 mod middleware;
+mod response_headers;
+mod visitor;
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
@@ -22,7 +25,8 @@ use crate::layout::Frame;
 use crate::page_cache::{Cacheable, Subject};
 use crate::session::Tokens;
 use crate::{CardPayments, DemoAccount, Pages, Settings};
-pub use middleware::{has_cached_assets, provide_context, requested_language};
+pub use facts::{has_cached_assets, requested_language};
+pub use middleware::provide_context;
 
 /// The context of one request: the visitor, their account, and access to the API.
 #[derive(Clone)]
