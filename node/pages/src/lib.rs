@@ -9,57 +9,24 @@
 //! Pages get all data from the REST API, so they share its rules, limits and errors.
 //! This crate knows the API's shapes; it does not know what a node is made of. Every page is complete without
 //! JavaScript: links and forms do everything, scripts make it quicker and live.
+//!
+//! The pages are in `shop`, `drop_page`, `orders`, `account`, `studio` and `ops`. They share `views`, `render` and
+//! `forms`, and `serving` brings requests to them.
 
-mod accent;
 mod account;
-mod address;
 mod api;
-mod assets;
 mod branding;
-mod card_payments;
-mod checks;
-mod components;
-mod cookies;
-mod dispatch;
-mod draw_result;
 mod drop_page;
-mod drop_view;
-mod early_access;
-mod earnings;
-mod email_typos;
-mod error_page;
-mod following;
-mod form;
-mod form_errors;
-mod format;
-mod gallery;
-mod html;
-mod inbox;
-mod language;
-mod layout;
-mod link_preview;
-mod links;
+mod forms;
 mod live;
-mod masthead;
 mod ops;
 mod orders;
-mod page_cache;
-mod pagination;
 mod placeholder_images;
-mod product_image;
-mod product_lookup;
-mod public_page;
-mod qr_code;
-mod request_context;
-mod routing;
-mod sale_terms;
-mod sealed;
-mod seller;
-mod session;
+mod render;
+mod serving;
 mod shop;
-mod sign_in_queue;
 mod studio;
-mod user_text;
+mod views;
 
 use std::sync::Arc;
 
@@ -71,15 +38,15 @@ use jiff::Timestamp;
 pub use api::ApiClient;
 use api::ApiHandle;
 pub use branding::Branding;
-pub use card_payments::CardPayments;
-pub use form::UploadForm;
+pub use forms::form::UploadForm;
 pub use livedrop_bridge::{BrandingSources, DemoAccount, ExistingDemoAccounts, engine};
 pub use livedrop_texts::{t, text};
-pub use page_cache::{CacheStats, PageCache};
+pub use orders::card_payments::CardPayments;
 pub use placeholder_images::draw_products;
-pub use request_context::{OffersGuests, StoresPhoneNumbers};
-use routing::{Routes, get, post};
-pub use session::session_tokens;
+pub use serving::page_cache::{CacheStats, PageCache};
+pub use serving::request_context::{OffersGuests, StoresPhoneNumbers};
+use serving::routing::{Routes, get, post};
+pub use serving::session::session_tokens;
 
 /// Settings from the node that serves the pages.
 #[derive(Debug, Clone, Copy)]
@@ -111,7 +78,7 @@ struct Inner {
     api: ApiHandle,
     cache: Arc<PageCache>,
     settings: Settings,
-    sessions: session::SessionRefresher,
+    sessions: serving::session::SessionRefresher,
     drop_feeds: live::DropFeeds,
     room_feeds: live::RoomFeeds,
     /// Recent metrics and events of the cluster.
@@ -130,7 +97,7 @@ impl Pages {
 
     /// The router of all pages.
     pub fn router(&self) -> Router {
-        let visited = routes().layer(from_fn_with_state(self.clone(), dispatch::serve_route));
+        let visited = routes().layer(from_fn_with_state(self.clone(), serving::dispatch::serve_route));
         // The node has checked the length.
         visited.merge(static_routes()).layer(DefaultBodyLimit::disable()).with_state(self.clone())
     }
@@ -140,8 +107,8 @@ impl Pages {
     }
 
     /// The present moment, for a visitor whose last write has the log index `min_index`.
-    fn lookup(&self, min_index: Option<u64>) -> page_cache::Lookup {
-        page_cache::Lookup { now: self.now(), applied: self.0.api.engine.applied(), min_index }
+    fn lookup(&self, min_index: Option<u64>) -> serving::page_cache::Lookup {
+        serving::page_cache::Lookup { now: self.now(), applied: self.0.api.engine.applied(), min_index }
     }
 }
 
@@ -150,7 +117,7 @@ fn routes() -> Router<Pages> {
     Routes::new()
         .route("/", get(shop::home::show))
         .route("/sign-in", get(shop::sign_in::show).post(shop::sign_in::submit))
-        .route("/sign-in/done", get(sign_in_queue::done))
+        .route("/sign-in/done", get(shop::sign_in_queue::done))
         .route("/sign-in/passkey", get(shop::sign_in::back).post(shop::sign_in::submit_passkey))
         .route("/second-step", get(account::second_step::show).post(account::second_step::submit))
         .route("/second-step/lost", get(account::second_step::show).post(account::second_step::send_link))
@@ -158,7 +125,7 @@ fn routes() -> Router<Pages> {
         .route("/correct-email", get(shop::actions::correct_email::show).post(shop::actions::correct_email::submit))
         .route("/continue", get(shop::actions::resume))
         .route("/sign-out", post(shop::sign_in::sign_out))
-        .route("/language", post(language::choose))
+        .route("/language", post(account::language::choose))
         .route("/forgot", get(account::password::show_forgotten).post(account::password::send_link))
         .route("/reset/{token}", get(account::password::show_new).post(account::password::reset))
         .route("/code", get(account::code::show).post(account::code::submit))
@@ -233,9 +200,9 @@ fn routes() -> Router<Pages> {
         .route("/orders/{id}/withdrawal", get(orders::withdrawal::show).post(orders::withdrawal::revoke))
         .route("/withdrawal", get(orders::withdrawal::show_form).post(orders::withdrawal::submit))
         .route("/report", get(shop::report::show).post(shop::report::submit))
-        .route("/following", get(following::show))
-        .route("/inbox", get(inbox::show))
-        .route("/inbox/read", post(inbox::mark_read))
+        .route("/following", get(account::following::show))
+        .route("/inbox", get(account::inbox::show))
+        .route("/inbox/read", post(account::inbox::mark_read))
         .route("/sell", get(account::sell::show).post(account::sell::apply))
         .route("/studio/takedowns", get(studio::standing::show))
         .route("/studio", get(studio::overview::show))
@@ -320,24 +287,24 @@ fn routes() -> Router<Pages> {
         .route("/ops/nodes/{id}/{what}", post(ops::change))
         .route("/live", get(live::follow))
         .into_router()
-        .method_not_allowed_fallback(error_page::page_of_form)
-        .fallback(error_page::not_found)
+        .method_not_allowed_fallback(serving::error_page::page_of_form)
+        .fallback(serving::error_page::not_found)
 }
 
 /// The routes that are the same for everybody and need no session.
 fn static_routes() -> Router<Pages> {
     Routes::new()
-        .route("/static/{hash}/{*name}", get(assets::serve))
+        .route("/static/{hash}/{*name}", get(serving::assets::serve))
         .route("/art/{motif}/{id}", get(placeholder_images::serve))
         .route("/art/preview/{id}", get(placeholder_images::serve_preview))
         .route("/logo", get(branding::logo))
         .route("/logo.png", get(branding::logo_png))
         .route("/icon.png", get(branding::icon))
-        .route("/favicon.ico", get(assets::favicon))
-        .route("/embed.js", get(assets::embed))
+        .route("/favicon.ico", get(serving::assets::favicon))
+        .route("/embed.js", get(serving::assets::embed))
         // At the top, so that they are for the whole shop.
-        .route("/sw.js", get(assets::service_worker))
+        .route("/sw.js", get(serving::assets::service_worker))
         .route("/app.webmanifest", get(branding::manifest))
-        .route("/robots.txt", get(assets::robots))
+        .route("/robots.txt", get(serving::assets::robots))
         .into_router()
 }

@@ -6,11 +6,11 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::passkeys::{AppSecret, ConfirmApp};
 use serde::Deserialize;
 
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::layout::{Frame, Page};
-use crate::qr_code::QrImage;
-use crate::request_context::RequestContext;
+use crate::forms::form::Form;
+use crate::render::layout::{Frame, Page};
+use crate::render::qr_code::QrImage;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::shop::sign_in::refusal;
 use crate::t;
 

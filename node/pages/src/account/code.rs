@@ -7,10 +7,10 @@ use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
 use super::{request_mail, second_step};
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::layout::{Frame, Page};
-use crate::request_context::{RequestContext, local_redirect};
+use crate::forms::form::Form;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::{RequestContext, local_redirect};
 use crate::shop::actions::sign_in_by_code;
 use crate::shop::sign_in::{refusal, start_session};
 use crate::{Pages, t};

@@ -8,11 +8,11 @@ use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::format::percent_encode;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form};
+use crate::render::format::percent_encode;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// How long a page can place orders before it has to ask again.
 const DAYS: u32 = 90;

@@ -11,9 +11,9 @@ use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use super::{link_ended, notice, to_the_shop};
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::t;
 
 #[derive(Template)]

@@ -12,10 +12,10 @@ use serde::Deserialize;
 use super::delete;
 use super::navigation::Offset;
 use super::refusal::Refusal;
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form, UploadForm};
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form, UploadForm};
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::wording::wrong_input;
 use crate::t;
 

@@ -10,10 +10,10 @@ use serde::Deserialize;
 
 use super::refusal::Refusal;
 use super::{notice, to_the_shop};
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::Form;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::shop::sign_in::end_session;
 use crate::t;
 

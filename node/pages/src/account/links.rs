@@ -9,11 +9,11 @@ use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use super::{Button, link_ended, notice, to_the_shop};
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::format::percent_encode;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form};
+use crate::render::format::percent_encode;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::t;
 
 /// The page of a link, with the button that uses it.

@@ -10,10 +10,10 @@ use serde::Deserialize;
 
 use super::delete;
 use super::refusal::Refusal;
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form};
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::t;
 
 #[derive(Template)]

@@ -1,12 +1,15 @@
-//! The visitor's account: ways back into it, its settings, and the pages behind the links in mails.
+//! The visitor's account: ways back into it, its settings and inbox, and the pages behind the links in mails.
 //!
 //! Opening a link changes nothing, because programs that check mails open all of them. Each page has a button.
 
 pub mod app;
 pub mod code;
 pub mod connect;
+pub mod following;
+pub mod inbox;
 pub mod invitation;
 pub mod keys;
+pub mod language;
 pub mod leaving;
 pub mod links;
 pub mod methods;
@@ -25,9 +28,9 @@ use livedrop_proto::rest::messaging::MailRequest;
 use livedrop_proto::rest::operations::Operation;
 use livedrop_proto::rest::problem::code as error_code;
 
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::shop::sign_in;
 use crate::t;
 

@@ -6,9 +6,9 @@ use livedrop_proto::rest::messaging::OutboxMail;
 use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 const MAILS_PER_PAGE: usize = 20;
 
@@ -35,7 +35,7 @@ pub async fn show(context: RequestContext, Query(params): Query<OutboxParams>) -
     let skipped = all.iter().position(|mail| Some(&mail.id) == params.after.as_ref()).map_or(0, |last| last + 1);
     let has_more = all.len() > skipped + MAILS_PER_PAGE;
     let mails: Vec<_> = all.into_iter().skip(skipped).take(MAILS_PER_PAGE).collect();
-    let to = crate::format::percent_encode(&params.to);
+    let to = crate::render::format::percent_encode(&params.to);
     let more = mails.last().filter(|_| has_more).map(|last| format!("/outbox?to={to}&after={}", last.id));
     Page::render(&OutboxPage { frame: context.frame(), mails, more })
 }

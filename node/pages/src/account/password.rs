@@ -9,10 +9,10 @@ use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use super::{link_ended, notice, request_mail};
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::Form;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::shop::sign_in::end_session;
 use crate::shop::sign_up::{PASSWORD_TOO_SHORT, PASSWORD_TOO_WEAK};
 use crate::t;

@@ -2,8 +2,9 @@
 
 use livedrop_proto::rest::Problem;
 
-use crate::error_page::PageError;
-use crate::{form, t};
+use crate::forms::form;
+use crate::serving::error_page::PageError;
+use crate::t;
 
 #[derive(Default)]
 pub struct Refusal {

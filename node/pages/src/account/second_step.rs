@@ -12,13 +12,14 @@ use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use super::notice;
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::format::percent_encode;
-use crate::layout::{Frame, Page};
-use crate::request_context::{RequestContext, local_redirect};
+use crate::forms::form::Form;
+use crate::render::format::percent_encode;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::{RequestContext, local_redirect};
+use crate::serving::sealed;
 use crate::shop::sign_in::{refusal, start_session};
-use crate::{Pages, sealed, t};
+use crate::{Pages, t};
 
 #[derive(Template)]
 #[template(path = "account/second_step.html")]

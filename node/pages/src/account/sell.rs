@@ -10,12 +10,12 @@ use serde::Deserialize;
 
 use super::refusal::Refusal;
 use crate::Pages;
-use crate::cookies::CookieJar;
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
-use crate::session::{RefreshOutcome, Tokens};
+use crate::forms::form::Form;
+use crate::render::layout::{Frame, Page};
+use crate::serving::cookies::CookieJar;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::serving::session::{RefreshOutcome, Tokens};
 
 const LABELS: [(&str, &str); 2] = [("display_name", "application-the-name"), ("message", "application-the-message")];
 

@@ -7,10 +7,10 @@ use livedrop_proto::rest::operations as op;
 
 use super::delete;
 use super::navigation::Offset;
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form};
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 const PAGE_SIZE: usize = 50;
 

@@ -11,10 +11,10 @@ use livedrop_proto::rest::operations::{self as op, Operation};
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::layout::{Frame, Page};
-use crate::request_context::{RequestContext, local_redirect};
+use crate::forms::form::Form;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::{RequestContext, local_redirect};
 use crate::shop::sign_in;
 use crate::t;
 
@@ -131,7 +131,7 @@ pub async fn change(context: RequestContext, Form(fields): Form<Vec<(String, Str
     match api.request(op::EditMe::new(edit)).execute().await {
         Ok(()) => Ok(saved()),
         Err(error) => {
-            let wrong_name = match crate::form::taken_name(&error) {
+            let wrong_name = match crate::forms::form::taken_name(&error) {
                 Some(sentence) => Some(sentence),
                 None => Some(sign_in::refusal(error, t("account-wrong-name"))?.to_owned()),
             };
@@ -184,7 +184,7 @@ pub struct VerifyForm {
 pub async fn send_link(context: RequestContext, Form(form): Form<VerifyForm>) -> Result<Page, PageError> {
     context.require_account()?;
     context.api().request(op::RequestEmailVerification::new()).execute().await?;
-    let from = crate::format::percent_encode(form.next.as_deref().unwrap_or("/settings"));
+    let from = crate::render::format::percent_encode(form.next.as_deref().unwrap_or("/settings"));
     Ok(Page::redirect(&format!("/settings?sent_from={from}")))
 }
 

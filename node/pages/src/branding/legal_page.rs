@@ -3,7 +3,7 @@
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
 use super::plain_text;
-use crate::format;
+use crate::render::format;
 
 #[derive(Debug)]
 pub struct LegalPage {

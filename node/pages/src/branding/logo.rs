@@ -8,7 +8,7 @@ use http::{HeaderMap, HeaderValue, StatusCode};
 use resvg::tiny_skia::{Color, FilterQuality, Pixmap, PixmapPaint, Transform};
 use resvg::usvg::{Options, Tree};
 
-use crate::assets;
+use crate::serving::assets;
 
 /// The largest width and height of a PNG file: few bytes can hold a picture that fills the memory.
 const SIDE_MAX: u32 = 4_096;

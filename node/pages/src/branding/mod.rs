@@ -1,5 +1,6 @@
 //! How the shop presents itself: its name, logo, colour and contact, and its legal pages.
 
+pub mod accent;
 mod legal_page;
 mod logo;
 mod plain_text;
@@ -12,11 +13,12 @@ use livedrop_bridge::BrandingSources;
 use livedrop_texts::Language;
 use serde_json::json;
 
-use crate::accent::Accent;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
-use crate::{Pages, assets, t};
+use self::accent::Accent;
+use crate::render::layout::{Frame, Page};
+use crate::serving::assets;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::{Pages, t};
 use legal_page::LegalPage;
 use logo::{Logo, LogoFile};
 

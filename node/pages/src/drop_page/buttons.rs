@@ -4,12 +4,12 @@ use livedrop_proto::rest::models::Drop;
 
 use super::purchase_form::{PLACE_MAX, most_units};
 use super::{ItemView, Listing, Visitor};
-use crate::drop_view::DropView;
-use crate::html::{HtmlText, t};
-use crate::request_context::RequestContext;
+use crate::render::html::{HtmlText, t};
+use crate::serving::request_context::RequestContext;
 use crate::shop::actions::needs_confirmed_email;
 use crate::shop::feedback::Action;
 use crate::text;
+use crate::views::drop_view::DropView;
 
 #[derive(Default)]
 pub struct Buttons {

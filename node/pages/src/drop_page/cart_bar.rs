@@ -12,13 +12,13 @@ use super::dock::deadline;
 use super::purchase_form::hidden_fields;
 use super::room_choices::RoomChoices;
 use super::{Listing, Visitor, items};
-use crate::drop_view::render;
 use crate::engine::UnpaidOrder;
-use crate::format;
-use crate::html::HtmlText;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::html::HtmlText;
+use crate::serving::request_context::RequestContext;
 use crate::shop::actions::needs_confirmed_email;
 use crate::shop::feedback::{Action, CartFeedback, Choice, Feedback};
+use crate::views::drop_view::render;
 
 /// The pictures that fit into the closed bar of a phone.
 const PICTURES_MAX: usize = 3;
@@ -88,7 +88,7 @@ struct LineControls<'a> {
 #[derive(Template)]
 #[template(
     ext = "html",
-    source = r#"<span class="mine full"><small>{{ crate::html::t("item-at-limit") }}</small></span>"#
+    source = r#"<span class="mine full"><small>{{ crate::render::html::t("item-at-limit") }}</small></span>"#
 )]
 struct FullItem;
 
@@ -108,7 +108,7 @@ impl<'a> CartBar<'a> {
         hidden.extend(cart.pending.clone().map(|pending| ("pending", pending)));
         hidden.extend(cart.pending_choice.clone().map(|sku| ("choose", sku)));
         hidden.extend(cart.code.as_ref().map(|_| ("email", cart.email.clone())));
-        hidden.extend(cart.email_error.as_ref().map(|_| (crate::email_typos::ASKED_EMAIL, cart.email.clone())));
+        hidden.extend(cart.email_error.as_ref().map(|_| (crate::forms::email_typos::ASKED_EMAIL, cart.email.clone())));
         hidden.extend(cart.code.iter().flat_map(|step| step.hidden.iter().cloned()));
         // The purchase form has these, on an item's view and for an access code.
         let has_form = shown.is_some() || feedback.code.is_some() || (listing.has_code() && account.is_none());

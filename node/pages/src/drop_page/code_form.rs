@@ -5,7 +5,7 @@ use askama::filters::HtmlSafe;
 
 use super::ItemView;
 use super::purchase_form::hidden_fields;
-use crate::request_context::RequestContext;
+use crate::serving::request_context::RequestContext;
 use crate::shop::feedback::{CodeStep, Feedback};
 
 #[derive(Template)]

@@ -12,14 +12,14 @@ use livedrop_texts::Value;
 use super::buttons::Button;
 use super::code_form::CodeForm;
 use super::{CartBar, ItemView, Listing, RoomFragment, RoomStanding, Visitor, items};
-use crate::draw_result::position_in_line;
-use crate::drop_view::DropView;
 use crate::engine::UnpaidOrder;
-use crate::format;
-use crate::html::{HtmlText, t};
-use crate::layout::Frame;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::html::{HtmlText, t};
+use crate::render::layout::Frame;
+use crate::serving::request_context::RequestContext;
 use crate::shop::feedback::Feedback;
+use crate::views::draw_result::position_in_line;
+use crate::views::drop_view::DropView;
 
 /// An offer to an unconfirmed address lasts as long as a hold, or this long if that is more.
 const OFFER_MIN_S: u32 = 600;

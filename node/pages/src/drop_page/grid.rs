@@ -8,9 +8,9 @@ use livedrop_proto::rest::items::ItemDetails;
 use super::Listing;
 use super::cart_bar::CartBar;
 use super::items::{self, Availability};
-use crate::drop_view::{awaits_room, price_range, render};
-use crate::format;
+use crate::render::format;
 use crate::shop::feedback::Action;
+use crate::views::drop_view::{awaits_room, price_range, render};
 
 /// Marks a gap in the template. What users wrote is escaped, so it cannot contain this.
 const GAP: &str = "<slot></slot>";

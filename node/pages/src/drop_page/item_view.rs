@@ -7,11 +7,11 @@ use livedrop_proto::rest::operations as op;
 
 use super::Listing;
 use super::items::{self, Availability};
-use crate::drop_view::{price_range, render};
-use crate::error_page::PageError;
-use crate::format;
-use crate::gallery::Shape;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::drop_view::{price_range, render};
+use crate::views::gallery::Shape;
 
 pub struct ItemView {
     /// With the item's picture first.

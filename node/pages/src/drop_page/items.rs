@@ -6,10 +6,11 @@ use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStatus, Item};
 use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::Drop;
 
-use crate::drop_view::{LOW_STOCK_MAX, has_items};
-use crate::product_image::ProductImage;
+use crate::serving::assets;
 use crate::shop::feedback::Choice;
-use crate::{assets, t, text};
+use crate::views::drop_view::{LOW_STOCK_MAX, has_items};
+use crate::views::product_image::ProductImage;
+use crate::{t, text};
 
 /// The details of each item. Empty for a drop that sells the sizes of one product, one in each order.
 pub fn details(drop: &Drop) -> Vec<ItemDetails> {

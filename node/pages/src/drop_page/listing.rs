@@ -8,12 +8,12 @@ use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
 
 use super::{grid, items};
-use crate::error_page::PageError;
-use crate::gallery::Shape;
-use crate::links::Links;
-use crate::masthead::Masthead;
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::t;
+use crate::views::gallery::Shape;
+use crate::views::links::Links;
+use crate::views::masthead::Masthead;
 
 /// A drop with its product and creator. Only insiders can load one that is taken down, so that must not be shared.
 pub struct Listing {
@@ -121,6 +121,6 @@ async fn find_rerun(context: &RequestContext, drop: &Drop) -> Option<Rerun> {
     let next = others
         .filter(|other| matches!(other.status, DropStatus::Upcoming | DropStatus::Live) && other.access.is_none())
         .filter(|other| other.id != drop.id && Some(&other.id) != drop.main_drop_id.as_ref())
-        .min_by_key(|other| crate::format::parse_time(&other.starts_at))?;
+        .min_by_key(|other| crate::render::format::parse_time(&other.starts_at))?;
     Some(Rerun { id: next.id, opens_at: (next.status == DropStatus::Upcoming).then_some(next.starts_at) })
 }

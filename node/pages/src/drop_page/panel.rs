@@ -10,8 +10,8 @@ use super::buttons::{Button, Buttons};
 use super::dock::Dock;
 use super::purchase_form::PurchaseForm;
 use super::{CartBar, ItemView, Listing, Visitor};
-use crate::layout::Frame;
-use crate::request_context::RequestContext;
+use crate::render::layout::Frame;
+use crate::serving::request_context::RequestContext;
 use crate::shop::feedback::Feedback;
 
 #[derive(Template)]

@@ -7,14 +7,16 @@ use livedrop_proto::rest::models::Product;
 
 use super::{ItemView, Listing};
 use crate::branding::Branding;
-use crate::drop_view::{DropView, render};
-use crate::gallery::Gallery;
-use crate::html::{HtmlText, t};
-use crate::link_preview::LinkPreview;
-use crate::product_image::ProductImage;
-use crate::seller::SellerView;
+use crate::live;
+use crate::render::format;
+use crate::render::html::{HtmlText, t};
 use crate::shop::feedback::Choice;
-use crate::{checks, format, live, sale_terms};
+use crate::views::drop_view::{DropView, render};
+use crate::views::gallery::Gallery;
+use crate::views::link_preview::LinkPreview;
+use crate::views::product_image::ProductImage;
+use crate::views::seller::SellerView;
+use crate::views::{checks, sale_terms};
 
 /// How often a page without JavaScript reloads while it waits for the opening or the draw, in seconds. Reloading
 /// discards what was typed, so it is rare while there is time.

@@ -5,9 +5,9 @@ use askama::filters::{HtmlSafe, Safe};
 use livedrop_proto::rest::models::Drop;
 
 use super::{ItemView, Listing, Visitor};
-use crate::drop_view::DropView;
-use crate::request_context::{RequestContext, random_token};
+use crate::serving::request_context::{RequestContext, random_token};
 use crate::shop::feedback::{Action, Feedback};
+use crate::views::drop_view::DropView;
 
 /// The most units that the API accepts for an order, and for a place on a waitlist or in a draw.
 const ORDER_MAX: u32 = 1_000;
@@ -117,6 +117,8 @@ pub fn hidden_fields(context: &RequestContext, feedback: &Feedback) -> Vec<(&'st
         fields.push(("email", feedback.email.clone()));
         fields.extend(step.hidden.iter().cloned());
     }
-    fields.extend(feedback.email_error.as_ref().map(|_| (crate::email_typos::ASKED_EMAIL, feedback.email.clone())));
+    fields.extend(
+        feedback.email_error.as_ref().map(|_| (crate::forms::email_typos::ASKED_EMAIL, feedback.email.clone())),
+    );
     fields
 }

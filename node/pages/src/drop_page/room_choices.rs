@@ -5,10 +5,10 @@ use askama::filters::HtmlSafe;
 use livedrop_proto::rest::entries::CHOICES_MAX;
 
 use super::{Listing, items};
-use crate::drop_view::render;
 use crate::engine::RoomEntry;
-use crate::format;
+use crate::render::format;
 use crate::shop::feedback::Action;
+use crate::views::drop_view::render;
 
 #[derive(Template)]
 #[template(path = "drop/room_choices.html")]

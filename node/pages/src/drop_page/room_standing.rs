@@ -10,10 +10,10 @@ use livedrop_proto::rest::models::Drop;
 use super::dock::deadline_at;
 use super::items;
 use crate::engine::{RoomEntry, RoomOutcome};
-use crate::format;
-use crate::html::{HtmlText, t};
-use crate::layout::Frame;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::html::{HtmlText, t};
+use crate::render::layout::Frame;
+use crate::serving::request_context::RequestContext;
 
 /// A turn counts as unlikely with more than this many people ahead for each unpaid unit.
 const AHEAD_PER_UNIT: u64 = 3;

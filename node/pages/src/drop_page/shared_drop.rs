@@ -9,10 +9,10 @@ use livedrop_proto::rest::operations as op;
 
 use super::grid::{Grid, ITEM_BYTES};
 use super::{CartBar, Listing, PublicPart};
-use crate::early_access::opened_main_drop;
-use crate::error_page::PageError;
-use crate::page_cache::{Cacheable, Subject, estimate_bytes};
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::page_cache::{Cacheable, Subject, estimate_bytes};
+use crate::serving::request_context::RequestContext;
+use crate::views::early_access::opened_main_drop;
 
 pub struct SharedDrop {
     pub listing: Listing,

@@ -7,8 +7,8 @@ use livedrop_proto::rest::waitlist::WaitlistPlace;
 
 use super::RoomStanding;
 use crate::engine::{Allowance, Entry, Participation, RoomEntry, RoomOutcome, UnpaidOrder};
-use crate::format;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::serving::request_context::RequestContext;
 
 /// A waiter's page asks for news after this many seconds for each place in line, so a long waitlist causes few requests.
 const REFRESH_PER_PLACE_S: i64 = 3;

@@ -16,7 +16,7 @@ use tokio::time::{Instant, interval_at};
 use tokio_stream::wrappers::{IntervalStream, WatchStream};
 
 use super::{items, order};
-use crate::request_context::RequestContext;
+use crate::serving::request_context::RequestContext;
 use crate::{Pages, ops, studio};
 
 /// The most drops that one page may follow.

@@ -19,8 +19,8 @@ use tokio::time::{Instant, timeout, timeout_at};
 use super::items::ItemsUpdate;
 use super::room;
 use crate::api::{ApiClient, ApiHandle};
-use crate::drop_view::DropView;
-use crate::error_page::PageError;
+use crate::serving::error_page::PageError;
+use crate::views::drop_view::DropView;
 
 /// How long to wait before the API's event stream is opened again.
 const RETRY_DELAY: Duration = Duration::from_secs(1);

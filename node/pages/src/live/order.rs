@@ -12,7 +12,7 @@ use livedrop_proto::rest::orders::{OrderStatus, ReadOrder};
 use super::drops::sse_message;
 use crate::orders::checkout::Input;
 use crate::orders::show::{OrderFragment, was_sent};
-use crate::request_context::RequestContext;
+use crate::serving::request_context::RequestContext;
 use crate::t;
 
 #[derive(Template)]

@@ -25,7 +25,7 @@ use tokio::time::{Instant, sleep};
 use super::drops::sse_message;
 use crate::api::{ApiClient, ApiHandle};
 use crate::drop_page::{RoomFragment, RoomStanding};
-use crate::request_context::RequestContext;
+use crate::serving::request_context::RequestContext;
 
 /// How often to look whether the opening is complete. The results are sent as soon as it is.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);

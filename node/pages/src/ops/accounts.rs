@@ -10,11 +10,11 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sellers::{Application, ApplicationStatus};
 
 use super::navigation::require_operator;
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::layout::{Frame, Page};
-use crate::pagination::{ListPage, PageParams};
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form};
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::{ListPage, PageParams};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 #[derive(Template)]
 #[template(path = "ops/account.html")]

@@ -8,11 +8,11 @@ use livedrop_proto::rest::sellers::{Application, ApplicationDecision};
 use serde::Deserialize;
 
 use super::navigation::require_operator;
-use crate::error_page::PageError;
-use crate::form::{self, Form};
-use crate::layout::{Frame, Page};
-use crate::pagination::{ListPage, PageParams};
-use crate::request_context::RequestContext;
+use crate::forms::form::{self, Form};
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::{ListPage, PageParams};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 #[derive(Template)]
 #[template(path = "ops/applications.html")]

@@ -5,8 +5,8 @@ use std::cmp::Reverse;
 use livedrop_proto::rest::doctor::{DoctorQuery, FindingStatus};
 use livedrop_proto::rest::operations as op;
 
-use crate::format;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::serving::request_context::RequestContext;
 
 /// One line, which links to the page that has the rest.
 pub struct Item {

@@ -57,7 +57,7 @@ pub fn format_number(value: f64) -> String {
     match value {
         _ if value < 0.05 => "0".to_owned(),
         _ if value < 9.95 => format!("{value:.1}"),
-        _ => crate::format::number(value.round() as u64),
+        _ => crate::render::format::number(value.round() as u64),
     }
 }
 

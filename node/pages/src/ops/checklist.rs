@@ -7,10 +7,10 @@ use livedrop_proto::rest::doctor::{Finding, FindingStatus};
 use livedrop_proto::rest::operations as op;
 
 use super::navigation::require_operator;
-use crate::error_page::PageError;
-use crate::format;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 #[derive(Template)]
 #[template(path = "ops/checklist.html")]

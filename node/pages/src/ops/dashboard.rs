@@ -14,11 +14,11 @@ use livedrop_proto::rest::operations as op;
 use super::attention;
 use super::chart::Chart;
 use super::monitor::ClusterMonitor;
-use crate::error_page::PageError;
-use crate::format;
-use crate::layout::Frame;
 use crate::live::sse_message;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::layout::Frame;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// The members report once a second, but not at the same moment: a node that lags by no more than this counts as up to
 /// date.

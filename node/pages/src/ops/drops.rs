@@ -8,13 +8,13 @@ use serde::Deserialize;
 
 use super::navigation::require_operator;
 use super::takedowns::refuse;
-use crate::error_page::PageError;
-use crate::form::{self, Form};
-use crate::format;
-use crate::layout::{Frame, Page};
-use crate::pagination::{ListPage, PageParams};
-use crate::request_context::RequestContext;
-use crate::request_context::local_redirect;
+use crate::forms::form::{self, Form};
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::{ListPage, PageParams};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::serving::request_context::local_redirect;
 use crate::studio::drop::items::{ItemParams, ItemTable, Reader};
 
 /// A drop, with what cancelling it would refund.
@@ -26,7 +26,7 @@ pub(super) struct DropRow {
 
 impl DropRow {
     pub async fn load(context: &RequestContext, drop: Drop) -> Result<Self, PageError> {
-        let stats = crate::early_access::load_stats(context, &drop, Some(Consistency::Linearizable)).await?;
+        let stats = crate::views::early_access::load_stats(context, &drop, Some(Consistency::Linearizable)).await?;
         let sum = |amounts: &[Money]| amounts.iter().map(|money| money.amount).sum::<u64>();
         let amount = sum(&stats.revenue).saturating_sub(sum(&stats.refunded));
         Ok(DropRow {

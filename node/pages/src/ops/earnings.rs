@@ -12,14 +12,14 @@ use livedrop_proto::rest::problem::code;
 use livedrop_texts::{Text, t, text};
 use serde::Deserialize;
 
-use crate::earnings::{MonthParams, PAYOUTS, Report, money};
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form, refusal};
-use crate::format;
-use crate::layout::{Frame, Page};
-use crate::pagination::{ListPage, PageParams};
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form, refusal};
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::{ListPage, PageParams};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::spreadsheet::download_earnings;
+use crate::views::earnings::{MonthParams, PAYOUTS, Report, money};
 
 const SECTION: &str = "/ops/earnings";
 /// Creators on one page.

@@ -8,10 +8,10 @@ use livedrop_proto::rest::sellers::WithEmail;
 use serde::Deserialize;
 
 use super::navigation::require_operator;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::links;
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::links;
 
 /// The prefixes of ids, and the pages that show them.
 const PAGES: [(&str, &str); 4] =

@@ -33,10 +33,10 @@ use axum::extract::{Path, State};
 use livedrop_proto::rest::operations as op;
 
 use crate::Pages;
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form};
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use dashboard::Dashboard;
 
 /// What the dashboard has no button for.

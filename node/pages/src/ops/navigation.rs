@@ -4,8 +4,8 @@ use http::StatusCode;
 use livedrop_proto::rest::accounts::Role;
 use livedrop_proto::rest::problem::code;
 
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::t;
 
 /// Path and label. A page that extends `ops/base.html` names its path in its field `section`.

@@ -12,12 +12,12 @@ use livedrop_proto::rest::refunds::OutsideRefund;
 use serde::Deserialize;
 
 use super::navigation::require_operator;
-use crate::error_page::PageError;
-use crate::form::{self, EmptyForm, Form};
-use crate::layout::{Frame, Page};
+use crate::forms::form::{self, EmptyForm, Form};
 use crate::orders::lines::{LineView, Pictures};
 use crate::orders::names::NameLookup;
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 #[derive(Template)]
 #[template(path = "ops/order.html")]
@@ -49,7 +49,7 @@ async fn load(context: &RequestContext, id: &str) -> Result<OrderPage, PageError
         seller: names.seller(&order.id, ""),
         buyer: context.api().get(op::ReadAnyAccount::new(&order.buyer_id)).await?,
         refunded,
-        refundable: (order.status == OrderStatus::Confirmed).then(|| crate::format::money(&rest)),
+        refundable: (order.status == OrderStatus::Confirmed).then(|| crate::render::format::money(&rest)),
         refusal: None,
         order,
     })

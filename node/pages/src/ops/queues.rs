@@ -9,12 +9,12 @@ use livedrop_proto::rest::payments::{PaymentLine, PaymentStage};
 use serde::Deserialize;
 
 use super::navigation::require_operator;
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::format;
-use crate::layout::{Frame, Page};
-use crate::pagination::{ListPage, PageParams};
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form};
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::{ListPage, PageParams};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// A payment that has waited this long is marked as stuck, in seconds.
 const STUCK_S: i64 = 600;

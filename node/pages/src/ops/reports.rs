@@ -11,12 +11,12 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sellers::Ground;
 use serde::Deserialize;
 
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::form_errors::FormErrors;
-use crate::layout::{Frame, Page};
-use crate::pagination::{ListPage, PageParams};
-use crate::request_context::RequestContext;
+use crate::forms::form::Form;
+use crate::forms::form_errors::FormErrors;
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::{ListPage, PageParams};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 const SECTION: &str = "/ops/reports";
 const PAGE_SIZE: usize = 30;

@@ -12,11 +12,11 @@ use serde::Deserialize;
 
 use super::drops::DropRow;
 use super::navigation::require_operator;
-use crate::error_page::PageError;
-use crate::form::{self, EmptyForm, Form};
-use crate::layout::{Frame, Page};
-use crate::pagination::{ListPage, PageParams};
-use crate::request_context::RequestContext;
+use crate::forms::form::{self, EmptyForm, Form};
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::{ListPage, PageParams};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 const SECTION: &str = "/ops/takedowns";
 

@@ -7,9 +7,9 @@ use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
 use super::chart::format_number;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 #[derive(Template)]
 #[template(path = "ops/trace.html")]

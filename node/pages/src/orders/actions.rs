@@ -12,11 +12,11 @@ use serde::Deserialize;
 use super::checkout::{Input, Refusal};
 use super::show::render_page;
 use super::{cart, pickup};
-use crate::address::{self, TypedAddress};
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::layout::Page;
-use crate::request_context::RequestContext;
+use crate::forms::address::{self, TypedAddress};
+use crate::forms::form::{EmptyForm, Form};
+use crate::render::layout::Page;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// The field with the [version](cart::version) of the lines that the form has shown.
 const CART: &str = "cart";

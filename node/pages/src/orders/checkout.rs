@@ -14,11 +14,13 @@ use super::names::NameLookup;
 use super::payment_method::PaymentMethod;
 use super::pickup::{self, PickupForm};
 use super::postage::{Postage, expected_parcel};
-use crate::address::{self, AddressForm, TypedAddress};
-use crate::error_page::PageError;
-use crate::request_context::{RequestContext, random_token};
-use crate::seller::SellerView;
-use crate::{format, sale_terms, t, text};
+use crate::forms::address::{self, AddressForm, TypedAddress};
+use crate::render::format;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::{RequestContext, random_token};
+use crate::views::sale_terms;
+use crate::views::seller::SellerView;
+use crate::{t, text};
 
 /// What the request says about the form, beyond the stored order.
 #[derive(Default)]

@@ -8,10 +8,11 @@ use livedrop_proto::rest::operations as op;
 
 use super::checkout::Input;
 use super::show::was_sent;
-use crate::address::{self, AddressForm};
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
-use crate::{format, text};
+use crate::forms::address::{self, AddressForm};
+use crate::render::format;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::text;
 
 pub struct Confirmation {
     /// Absent if it could not be read. The page then says nothing about email.

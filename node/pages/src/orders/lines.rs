@@ -9,8 +9,8 @@ use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::{Consistency, Money};
 
-use crate::product_image::ProductImage;
-use crate::request_context::RequestContext;
+use crate::serving::request_context::RequestContext;
+use crate::views::product_image::ProductImage;
 
 const PICTURE_WIDTH: u32 = 160;
 

@@ -11,11 +11,12 @@ use livedrop_proto::rest::orders::OrderStatus;
 use super::lines::{LineView, Pictures};
 use super::names::NameLookup;
 use super::show::was_sent;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::pagination::{ListPage, PageParams};
-use crate::request_context::RequestContext;
-use crate::{format, t};
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::{ListPage, PageParams};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::t;
 
 #[derive(Template)]
 #[template(path = "orders/list.html")]

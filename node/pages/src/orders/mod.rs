@@ -1,6 +1,7 @@
 //! A buyer's orders: the list, the checkout, the confirmation, receipts and withdrawals.
 
 pub mod actions;
+pub mod card_payments;
 mod cart;
 pub mod checkout;
 mod confirmation;

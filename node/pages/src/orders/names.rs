@@ -8,8 +8,8 @@ use livedrop_proto::rest::list::LIMIT_MAX;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
 
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// The names of orders by their ids.
 pub struct NameLookup(BTreeMap<String, OrderNames>);

@@ -3,8 +3,8 @@
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::models::{Drop, Order};
 
-use crate::card_payments::CardField;
-use crate::request_context::RequestContext;
+use crate::orders::card_payments::CardField;
+use crate::serving::request_context::RequestContext;
 
 pub enum PaymentMethod {
     /// The total is zero.

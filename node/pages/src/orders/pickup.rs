@@ -6,10 +6,12 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::pickup::PickupChoice;
 
 use super::checkout::Input;
-use crate::address::TypedAddress;
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
-use crate::{format, sale_terms, t};
+use crate::forms::address::TypedAddress;
+use crate::render::format;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::t;
+use crate::views::sale_terms;
 
 const NAME: &str = "pickup_name";
 const SLOT: &str = "slot";

@@ -8,9 +8,11 @@ use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
 
 use super::show::was_sent;
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
-use crate::{format, sale_terms, text};
+use crate::render::format;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::text;
+use crate::views::sale_terms;
 
 /// How many of the buyer's newest orders are searched for a parcel to join.
 const RECENT_ORDERS: u32 = 20;

@@ -8,10 +8,10 @@ use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
 
 use super::lines::{LineView, Pictures};
-use crate::address;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::address;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 #[derive(Template)]
 #[template(path = "orders/receipt.html")]

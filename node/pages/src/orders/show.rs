@@ -23,12 +23,14 @@ use super::payment_method::PaymentMethod;
 use super::receipt::has_receipt;
 use super::timeline::{Step, decline_reason, may_be_charged, steps};
 use crate::account::connect::ConnectParams;
-use crate::card_payments::CardPayments;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
 use crate::live::order_version;
-use crate::request_context::RequestContext;
-use crate::{format, seller, t};
+use crate::orders::card_payments::CardPayments;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::t;
+use crate::views::seller;
 
 #[derive(Template)]
 #[template(path = "orders/show.html")]
@@ -102,7 +104,7 @@ impl OrderFragment {
         };
         let has_won = checkout.is_some()
             && drop.as_ref().is_some_and(|drop| drop.draw.is_some())
-            && crate::draw_result::was_drawn(context, &order.drop_id).await;
+            && crate::views::draw_result::was_drawn(context, &order.drop_id).await;
         let was_declined = order.payment.as_ref().is_some_and(|payment| payment.declined.is_some());
         let (now, until) = (context.current_time(), &order.hold_expires_at);
         let reference = order_reference(&order.id);

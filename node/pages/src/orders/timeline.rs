@@ -5,7 +5,8 @@ use livedrop_proto::rest::checks::CARD_LIMIT_REACHED;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus, PaymentStatus};
 
-use crate::{format, t};
+use crate::render::format;
+use crate::t;
 
 /// One step of an order.
 #[derive(Debug, Clone, PartialEq, Eq)]

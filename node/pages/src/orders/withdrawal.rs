@@ -14,12 +14,13 @@ use serde::Deserialize;
 
 use super::lines::{LineView, Pictures};
 use super::names::NameLookup;
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form, UploadForm};
-use crate::form_errors::FormErrors;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
-use crate::{format, t};
+use crate::forms::form::{EmptyForm, Form, UploadForm};
+use crate::forms::form_errors::FormErrors;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::t;
 
 /// The id of the error text of each field.
 const ERRORS: [(&str, &str); 3] =

@@ -12,7 +12,7 @@ use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 
-use crate::assets;
+use crate::serving::assets;
 use brush::{Brush, GROUND, SIDE};
 pub use preview::serve_preview;
 

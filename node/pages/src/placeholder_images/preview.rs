@@ -11,8 +11,9 @@ use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree};
 
 use super::{Motif, motif, shapes};
+use crate::Pages;
 use crate::api::ApiClient;
-use crate::{Pages, assets};
+use crate::serving::assets;
 
 const WIDTH: u32 = 1_200;
 const HEIGHT: u32 = 630;

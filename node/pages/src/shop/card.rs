@@ -9,13 +9,14 @@ use livedrop_proto::rest::search::FoundProduct;
 
 use super::feedback::Choice;
 use crate::drop_page::load_drop;
-use crate::drop_view::DropView;
-use crate::error_page::PageError;
-use crate::links::{self, Links};
-use crate::page_cache::{Cacheable, Subject, estimate_bytes};
-use crate::product_image::ProductImage;
-use crate::request_context::RequestContext;
-use crate::{format, live};
+use crate::live;
+use crate::render::format;
+use crate::serving::error_page::PageError;
+use crate::serving::page_cache::{Cacheable, Subject, estimate_bytes};
+use crate::serving::request_context::RequestContext;
+use crate::views::drop_view::DropView;
+use crate::views::links::{self, Links};
+use crate::views::product_image::ProductImage;
 
 /// An estimate of the memory of a card without its texts, in bytes.
 const CARD_BYTES: usize = 580;

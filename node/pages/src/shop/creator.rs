@@ -9,13 +9,13 @@ use livedrop_proto::rest::search::{FoundProduct, FoundStatus, SearchAlso, Search
 
 use super::card::{self, ProductCard};
 use super::follow_button::FollowButton;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::link_preview::LinkPreview;
-use crate::links;
-use crate::page_cache::{Cacheable, Subject, estimate_bytes};
-use crate::product_image::ProductImage;
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::page_cache::{Cacheable, Subject, estimate_bytes};
+use crate::serving::request_context::RequestContext;
+use crate::views::link_preview::LinkPreview;
+use crate::views::links;
+use crate::views::product_image::ProductImage;
 
 const CARDS_MAX: usize = 24;
 

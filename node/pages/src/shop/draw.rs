@@ -9,13 +9,14 @@ use askama::Template;
 use axum::extract::Path;
 use livedrop_proto::rest::draws::{BeaconName, DrawEntry, DrawStatus, DropDraw};
 
-use crate::draw_result::find_entry;
 use crate::drop_page::load_drop;
-use crate::drop_view::DropView;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
-use crate::{format, text};
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::text;
+use crate::views::draw_result::find_entry;
+use crate::views::drop_view::DropView;
 
 /// Repeats a draw from its file. The documentation explains it.
 const PROGRAM: &str = include_str!("../../static/draw.py");
@@ -77,7 +78,7 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     }
     let draw = drop.draw.clone().ok_or_else(PageError::not_found)?;
     let view = DropView::new(&drop, context.now());
-    let checks = crate::checks::describe_for_draw(&drop);
+    let checks = crate::views::checks::describe_for_draw(&drop);
     Page::render(&DrawPage { frame: context.frame(), name: drop.name().to_owned(), drop: view, draw, checks, entry })
 }
 

@@ -6,12 +6,12 @@ use http::StatusCode;
 
 use super::feedback::{Choice, Feedback};
 use crate::drop_page::{CartBar, ItemView, Listing, Panel, PublicPart, RELOAD_MIN_S, SharedDrop, Visitor};
-use crate::drop_view::awaits_room;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::masthead::Masthead;
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::t;
+use crate::views::drop_view::awaits_room;
+use crate::views::masthead::Masthead;
 
 /// A waiter's page may stay open for days, so without JavaScript it reloads rarely.
 const WAITER_RELOAD_MIN_S: i64 = 60;

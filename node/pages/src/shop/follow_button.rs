@@ -2,7 +2,7 @@
 
 use livedrop_proto::rest::operations as op;
 
-use crate::request_context::RequestContext;
+use crate::serving::request_context::RequestContext;
 
 pub struct FollowButton {
     /// Whether the visitor is the creator.

@@ -7,12 +7,12 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::search::{FoundStatus, SearchAlso, SearchProducts, SearchSort};
 
 use super::card::{self, ProductCard};
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::link_preview::LinkPreview;
-use crate::page_cache::{Cacheable, Subject};
-use crate::product_image::ProductImage;
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::page_cache::{Cacheable, Subject};
+use crate::serving::request_context::RequestContext;
+use crate::views::link_preview::LinkPreview;
+use crate::views::product_image::ProductImage;
 
 const CARDS_MAX: usize = 24;
 /// Upcoming drops get this many of the cards, if there are as many.

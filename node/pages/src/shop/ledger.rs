@@ -10,12 +10,13 @@ use livedrop_proto::rest::orders::PlaceOrder;
 use serde::Deserialize;
 
 use crate::drop_page::{item_label, load_drop};
-use crate::drop_view::DropView;
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
-use crate::{format, t, text};
+use crate::forms::form::Form;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::drop_view::DropView;
+use crate::{t, text};
 
 #[derive(Template)]
 #[template(path = "shop/ledger.html")]
@@ -50,7 +51,7 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     let (view, set_aside) = (DropView::new(&drop, context.now()), drop.set_aside.unwrap_or_default());
     Page::render(&LedgerPage {
         frame: context.frame(),
-        checks: crate::checks::describe_for_ledger(&drop),
+        checks: crate::views::checks::describe_for_ledger(&drop),
         name: drop.name().to_owned(),
         labels: drop.item_details.iter().map(item_label).collect(),
         stock: view.stock(),

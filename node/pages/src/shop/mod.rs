@@ -14,4 +14,5 @@ pub mod readable;
 pub mod report;
 pub mod search;
 pub mod sign_in;
+pub mod sign_in_queue;
 pub mod sign_up;

@@ -10,15 +10,15 @@ use livedrop_proto::rest::operations as op;
 use super::feedback::Choice;
 use super::follow_button::FollowButton;
 use crate::drop_page::load_drop;
-use crate::error_page::PageError;
-use crate::format;
-use crate::gallery::{Gallery, Shape};
-use crate::layout::{Frame, Page};
-use crate::link_preview::LinkPreview;
-use crate::links::Links;
-use crate::masthead::Masthead;
-use crate::product_image::ProductImage;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::gallery::{Gallery, Shape};
+use crate::views::link_preview::LinkPreview;
+use crate::views::links::Links;
+use crate::views::masthead::Masthead;
+use crate::views::product_image::ProductImage;
 
 #[derive(Template)]
 #[template(path = "shop/product.html")]

@@ -7,11 +7,11 @@ use livedrop_proto::rest::links::Link;
 use livedrop_proto::rest::operations::{self as op, Operation};
 
 use super::{creator, drop, product};
-use crate::error_page::PageError;
-use crate::layout::Page;
-use crate::links;
-use crate::page_cache::{Cacheable, Subject, estimate_bytes};
-use crate::request_context::RequestContext;
+use crate::render::layout::Page;
+use crate::serving::error_page::PageError;
+use crate::serving::page_cache::{Cacheable, Subject, estimate_bytes};
+use crate::serving::request_context::RequestContext;
+use crate::views::links;
 
 impl Cacheable for Link {
     fn bytes(&self) -> usize {

@@ -7,11 +7,11 @@ use livedrop_proto::rest::abuse_reports::{AbuseReportReceipt, NewAbuseReport, Re
 use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::form_errors::FormErrors;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::Form;
+use crate::forms::form_errors::FormErrors;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// The id of the error text of each field.
 const ERRORS: [(&str, &str); 6] = [

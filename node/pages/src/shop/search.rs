@@ -9,10 +9,11 @@ use livedrop_proto::rest::search::{CurrencyCount, Facets, FoundStatus, PriceCoun
 use serde::Deserialize;
 
 use super::card::{self, ProductCard};
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
-use crate::{format, t, text};
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::{t, text};
 
 const PAGE_SIZE: usize = 24;
 

@@ -12,13 +12,13 @@ use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use crate::account::second_step;
-use crate::cookies::{CookieJar, SESSION_COOKIE};
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::layout::{Frame, Page};
-use crate::request_context::{RequestContext, local_redirect};
-use crate::session::Tokens;
-use crate::sign_in_queue::{self, SessionOutcome, SessionRequest};
+use crate::forms::form::{EmptyForm, Form};
+use crate::render::layout::{Frame, Page};
+use crate::serving::cookies::{CookieJar, SESSION_COOKIE};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::{RequestContext, local_redirect};
+use crate::serving::session::Tokens;
+use crate::shop::sign_in_queue::{self, SessionOutcome, SessionRequest};
 use crate::{DemoAccount, ExistingDemoAccounts, Pages, t};
 
 #[derive(Template)]

@@ -14,11 +14,11 @@ use serde::Deserialize;
 
 use super::actions::{send_code, sign_in_by_code};
 use super::sign_in::{NextParams, refusal, start_session};
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::layout::{Frame, Page};
-use crate::request_context::{RequestContext, local_redirect};
-use crate::sign_in_queue::{self, SessionOutcome, SessionRequest};
+use crate::forms::form::Form;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::{RequestContext, local_redirect};
+use crate::shop::sign_in_queue::{self, SessionOutcome, SessionRequest};
 use crate::{Pages, t};
 
 /// The ids of texts: what to do about a password that was refused.
@@ -93,7 +93,7 @@ pub async fn submit(
         "/" if sells => "/studio",
         next => next,
     };
-    if let Some(question) = crate::email_typos::question(email, form.asked_email.as_deref()) {
+    if let Some(question) = crate::forms::email_typos::question(email, form.asked_email.as_deref()) {
         let wrong = FieldErrors { email: Some(question), ..FieldErrors::default() };
         let page = SignUpPage { frame: context.frame(), next, name, email, sells, awaits_code: false, wrong };
         return Ok(Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)?.into_response());
@@ -158,7 +158,7 @@ fn field_errors(error: PageError) -> Result<FieldErrors, PageError> {
                     "/password" => wrong.password = Some(t(PASSWORD_TOO_SHORT)),
                     _ => {
                         wrong.name =
-                            crate::form::taken_name(&error).or_else(|| Some(t("sign-up-wrong-name").to_owned()))
+                            crate::forms::form::taken_name(&error).or_else(|| Some(t("sign-up-wrong-name").to_owned()))
                     }
                 }
             }

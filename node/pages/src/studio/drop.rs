@@ -23,11 +23,12 @@ use serde::Deserialize;
 use super::open_drops::OpenDrop;
 use super::orders::recent::{OldOrderParams, RecentOrders};
 use super::wording::{drop_name, drop_price, duration, local_time};
-use crate::drop_view::DropView;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
-use crate::{format, links};
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::drop_view::DropView;
+use crate::views::links;
 use heading::Heading;
 use numbers::Numbers;
 

@@ -8,11 +8,12 @@ use livedrop_texts::{t, text};
 
 use super::revenue;
 use super::wording::drop_name;
-use crate::drop_view::DropView;
-use crate::error_page::PageError;
-use crate::product_image::ProductImage;
-use crate::request_context::RequestContext;
-use crate::{early_access, format};
+use crate::render::format;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::drop_view::DropView;
+use crate::views::early_access;
+use crate::views::product_image::ProductImage;
 
 pub struct DropRow {
     pub id: String,

@@ -11,11 +11,11 @@ use serde::Deserialize;
 
 use super::drop_row::DropRow;
 use super::navigation::Tab;
-use crate::error_page::PageError;
-use crate::format;
-use crate::layout::{Frame, Page};
-use crate::pagination::PageParams;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::PageParams;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 const PATH: &str = "/studio/drops";
 const DROPS_PER_PAGE: usize = 25;

@@ -7,10 +7,10 @@ use livedrop_proto::rest::earnings::OfMonth;
 use livedrop_proto::rest::operations as op;
 
 use super::spreadsheet::download_earnings;
-use crate::earnings::{MonthParams, PAYOUTS, Report};
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::earnings::{MonthParams, PAYOUTS, Report};
 
 const PATH: &str = "/studio/earnings";
 

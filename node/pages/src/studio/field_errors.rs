@@ -8,7 +8,7 @@ use livedrop_proto::input::InputError;
 use livedrop_texts::t;
 
 use super::wording::translated;
-use crate::error_page::PageError;
+use crate::serving::error_page::PageError;
 
 #[derive(Default)]
 pub struct FieldErrors {

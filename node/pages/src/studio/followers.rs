@@ -13,11 +13,11 @@ use serde::Deserialize;
 use super::chart::{Chart, Series};
 use super::navigation::Tab;
 use super::period::Period;
-use crate::error_page::PageError;
-use crate::format;
-use crate::layout::{Frame, Page};
-use crate::pagination::{ListPage, PageParams};
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::{ListPage, PageParams};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 const FOLLOWERS_PER_PAGE: usize = 50;
 

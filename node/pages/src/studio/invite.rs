@@ -10,10 +10,10 @@ use livedrop_proto::rest::problem::code;
 use super::field_errors::FieldErrors;
 use super::list_preview::{ListForm, ListPreview, REMARKS_MAX, place};
 use super::wording::translated;
-use crate::error_page::PageError;
-use crate::form::UploadForm;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::UploadForm;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 #[derive(Template)]
 #[template(path = "studio/invite.html")]

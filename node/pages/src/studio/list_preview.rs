@@ -6,7 +6,7 @@ use livedrop_proto::input::file::{Assignment, Defaults, EncodingHint, EntryLocat
 use livedrop_texts::{t, text};
 
 use super::wording::translated;
-use crate::form::UploadForm;
+use crate::forms::form::UploadForm;
 
 /// The select of a column is named by this and its heading.
 const COLUMN_PREFIX: &str = "column.";

@@ -7,10 +7,10 @@ use livedrop_proto::rest::studio::SellerAlerts;
 
 use super::field_errors::FieldErrors;
 use super::navigation::SavedParams;
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::Form;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// The name of each alert in the API, and the ids of its label and explanation.
 const ALERTS: [(&str, &str, &str); 3] = [

@@ -5,7 +5,7 @@ use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 
 use super::wording::{drop_name, drop_price};
-use crate::request_context::RequestContext;
+use crate::serving::request_context::RequestContext;
 
 pub struct OpenDrop {
     pub id: String,

@@ -15,9 +15,9 @@ use super::orders::recent::RecentOrders;
 use super::period::Period;
 use super::revenue;
 use super::standing::Standing;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use figures::Figures;
 use tasks::{Progress, Step, Task};
 

@@ -11,12 +11,12 @@ use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use super::field_errors::FieldErrors;
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::format;
-use crate::layout::{Frame, Page};
+use crate::forms::form::{EmptyForm, Form};
 use crate::orders::countries;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 const PAGE: &str = "/studio/payments";
 const SANDBOX_PAGE: &str = "/studio/payments/sandbox";

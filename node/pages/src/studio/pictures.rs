@@ -19,9 +19,9 @@ use livedrop_proto::rest::problem::MEDIA_TYPE;
 use livedrop_texts::t;
 use serde::Deserialize;
 
-use crate::error_page::PageError;
-use crate::form::{UploadForm, field_error_text};
-use crate::request_context::RequestContext;
+use crate::forms::form::{UploadForm, field_error_text};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// The part of a form that shows its pictures and takes more.
 #[derive(Template)]

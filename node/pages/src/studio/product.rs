@@ -16,10 +16,10 @@ use serde::Deserialize;
 use super::field_errors::FieldErrors;
 use super::open_drops::OpenDrop;
 use super::pictures::{self, PictureField};
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form, UploadForm};
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form, UploadForm};
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// The currencies to choose from.
 const CURRENCIES: [&str; 7] = ["EUR", "USD", "GBP", "CHF", "JPY", "CAD", "AUD"];

@@ -8,11 +8,11 @@ use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
 use livedrop_texts::t;
 use serde::{Deserialize, Serialize};
 
-use crate::error_page::PageError;
-use crate::format;
-use crate::layout::{Frame, Page};
-use crate::product_image::ProductImage;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::product_image::ProductImage;
 
 const LIST: &str = "/studio/products";
 const PICKER: &str = "/studio/drops/new";

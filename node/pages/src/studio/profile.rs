@@ -13,11 +13,11 @@ use super::field_errors::FieldErrors;
 use super::navigation::SavedParams;
 use super::pictures::{self, PictureField};
 use super::wording::translated;
-use crate::error_page::PageError;
-use crate::form::{Form, UploadForm};
-use crate::layout::{Frame, Page};
-use crate::links;
-use crate::request_context::RequestContext;
+use crate::forms::form::{Form, UploadForm};
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::links;
 
 const SAVED: &str = "/studio/profile?saved=1";
 

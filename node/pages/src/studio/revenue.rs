@@ -8,9 +8,9 @@ use livedrop_texts::text;
 
 use super::chart::{Chart, Series};
 use super::period::Period;
-use crate::earnings::money;
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::earnings::money;
 
 /// The sums of all drops in a period. `None` while the cluster is being upgraded.
 pub async fn of_period(context: &RequestContext, period: &Period) -> Result<Option<SalesSummary>, PageError> {

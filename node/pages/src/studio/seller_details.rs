@@ -7,10 +7,10 @@ use livedrop_proto::rest::seller_details::{NewSellerDetails, SellerDetails, Sell
 use serde::Deserialize;
 
 use super::field_errors::FieldErrors;
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::Form;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::t;
 
 const FIELDS: [&str; 5] = ["legal_name", "address", "email", "phone", "registration"];

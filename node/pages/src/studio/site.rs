@@ -13,10 +13,10 @@ use livedrop_proto::rest::studio::OwnDrops;
 
 use super::field_errors::FieldErrors;
 use super::navigation::SavedParams;
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::Form;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// As many sites as a creator can have.
 const SITES: usize = 5;

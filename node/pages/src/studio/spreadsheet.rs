@@ -8,8 +8,8 @@ use http::HeaderValue;
 use http::header::{CONTENT_DISPOSITION, CONTENT_LENGTH, CONTENT_TYPE};
 use livedrop_proto::input::file::excel_rows;
 
-use crate::error_page::PageError;
-use crate::format;
+use crate::render::format;
+use crate::serving::error_page::PageError;
 
 /// The columns of decimal numbers, in any export.
 const DECIMALS: [&str; 12] = [

@@ -6,11 +6,11 @@ use livedrop_proto::rest::list::Page as ApiPage;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sellers::{Application, ApplicationStatus, Ground, Takedown};
 
-use crate::error_page::PageError;
-use crate::format;
-use crate::layout::{Frame, Page};
-use crate::pagination::{ListPage, PageParams};
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::{ListPage, PageParams};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// How many takedowns the overview names.
 const NOTICES_MAX: u32 = 3;

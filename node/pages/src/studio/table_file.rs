@@ -11,9 +11,9 @@ use livedrop_proto::input::file::{
 use serde::Serialize;
 
 use super::wording::translated;
-use crate::error_page::PageError;
-use crate::form::UploadForm;
-use crate::request_context::RequestContext;
+use crate::forms::form::UploadForm;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 #[derive(Serialize)]
 pub struct TableEncodings {

@@ -12,12 +12,12 @@ use livedrop_texts::{t, text};
 use serde::Deserialize;
 
 use super::field_errors::FieldErrors;
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::format;
-use crate::layout::{Frame, Page};
-use crate::pagination::{ListPage, PageParams};
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form};
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::{ListPage, PageParams};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 const PATH: &str = "/studio/webhooks";
 const DELIVERIES_PER_PAGE: usize = 25;

@@ -11,7 +11,7 @@ use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::Drop;
 use livedrop_texts::{Text, TimeStyle, t, text, time, weekday};
 
-use crate::format;
+use crate::render::format;
 
 /// The most variants that the form of one product has rows for.
 const SIZES_MAX: usize = 100;

@@ -17,14 +17,14 @@ use super::public_form::browser_key;
 use super::refusal::offer_way_out;
 use super::room::{self, ChoiceEdit};
 use crate::drop_page::{Availability, CartBar, ItemState, Listing, SharedDrop, Visitor, item_label};
-use crate::drop_view::awaits_room;
 use crate::engine::UnpaidOrder;
-use crate::error_page::PageError;
-use crate::form::UploadForm;
-use crate::layout::Page;
-use crate::request_context::RequestContext;
+use crate::forms::form::UploadForm;
+use crate::render::layout::Page;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::shop::drop::render;
 use crate::shop::feedback::{Action, CartFeedback, Choice, CodeStep, Feedback};
+use crate::views::drop_view::awaits_room;
 use crate::{t, text};
 
 /// For so many seconds, a press that is repeated before its response has come is the same order.

@@ -8,11 +8,11 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::format::percent_encode;
-use crate::layout::{Frame, Page};
-use crate::request_context::{RequestContext, local_redirect};
+use crate::forms::form::Form;
+use crate::render::format::percent_encode;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::{RequestContext, local_redirect};
 use crate::shop::sign_in::NextParams;
 use crate::t;
 
@@ -70,7 +70,7 @@ pub async fn correct(
         let page = CorrectEmailPage { frame: context.frame(), next, email, error: Some(error) };
         Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)
     };
-    if let Some(question) = crate::email_typos::question(email, asked) {
+    if let Some(question) = crate::forms::email_typos::question(email, asked) {
         return ask_again(question);
     }
     let correction = context.api().request(op::CorrectEmail::new(NewEmail { email: email.to_owned() }));

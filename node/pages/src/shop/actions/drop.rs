@@ -15,13 +15,13 @@ use super::refusal::{render_notice, render_prompt, render_refusal};
 use super::reserve::reserve;
 use super::room::{self, ChoiceEdit};
 use crate::drop_page::SharedDrop;
-use crate::drop_view::awaits_room;
-use crate::email_typos::ASKED_EMAIL;
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::layout::Page;
-use crate::request_context::RequestContext;
+use crate::forms::email_typos::ASKED_EMAIL;
+use crate::forms::form::{EmptyForm, Form};
+use crate::render::layout::Page;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::shop::feedback::{Action, Choice};
+use crate::views::drop_view::awaits_room;
 
 /// A button that was pressed, with what was chosen.
 #[derive(Clone, Serialize, Deserialize)]

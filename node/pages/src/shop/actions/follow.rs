@@ -9,11 +9,11 @@ use serde::{Deserialize, Serialize};
 use super::identify::{Identity, Prompt, identify, request_confirmation};
 use super::intent::Intent;
 use super::public_form::PublicForm;
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::format::percent_encode;
-use crate::layout::{Frame, Page};
-use crate::request_context::{RequestContext, local_redirect};
+use crate::forms::form::Form;
+use crate::render::format::percent_encode;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::{RequestContext, local_redirect};
 use crate::shop::sign_in::NextParams;
 
 /// Whom to follow, and the page to return to.

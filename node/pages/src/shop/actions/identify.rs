@@ -11,8 +11,8 @@ use serde::Deserialize;
 use super::intent::Intent;
 use super::public_form::browser_key;
 use crate::account::second_step;
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::shop::sign_in::{close_session, refusal};
 use crate::t;
 
@@ -87,7 +87,7 @@ pub async fn identify(
         return check_code(context, email, &code, intent).await;
     }
     if context.account().is_none() && resend.is_none() {
-        if let Some(question) = crate::email_typos::question(email, asked_email.as_deref()) {
+        if let Some(question) = crate::forms::email_typos::question(email, asked_email.as_deref()) {
             return Ok(Identity::Incomplete(Prompt::for_email(email, question)));
         }
         let guest = context.api().request(op::CreateGuest::new(NewGuest::new(email)));

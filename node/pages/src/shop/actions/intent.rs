@@ -8,11 +8,11 @@ use serde::{Deserialize, Serialize};
 
 use super::drop::{self, Press};
 use super::follow::{self, Follow};
-use crate::error_page::PageError;
-use crate::format::percent_encode;
-use crate::layout::Page;
-use crate::request_context::{RequestContext, local_redirect};
-use crate::sealed;
+use crate::render::format::percent_encode;
+use crate::render::layout::Page;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::{RequestContext, local_redirect};
+use crate::serving::sealed;
 
 /// How long after the press it is still carried out, in seconds.
 const LIFETIME_S: i64 = 3_600;

@@ -8,9 +8,9 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::HeaderMap;
 use http::header::{HOST, ORIGIN};
 
-use crate::error_page::PageError;
-use crate::form::{UploadForm, is_cross_site};
-use crate::request_context::RequestContext;
+use crate::forms::form::{UploadForm, is_cross_site};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// The query of the URL to which a browser without a cookie sends its form again.
 const RETRY_QUERY: &str = "retry=1";

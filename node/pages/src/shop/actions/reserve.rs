@@ -6,8 +6,8 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{OrderStatus, PlaceOrder};
 
 use super::drop::Press;
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// How many of the newest orders are searched for a reservation.
 const ORDERS_SEARCHED: u32 = 10;

@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 
 use super::drop::Press;
 use crate::drop_page::SharedDrop;
-use crate::error_page::PageError;
-use crate::form::UploadForm;
-use crate::request_context::RequestContext;
+use crate::forms::form::UploadForm;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::{t, text};
 
 /// What a press does with an item. Doing it twice changes nothing more.

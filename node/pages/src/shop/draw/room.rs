@@ -6,10 +6,10 @@ use livedrop_proto::rest::entries::WaitingRoom;
 use livedrop_proto::rest::models::Drop;
 
 use super::{PROGRAM, script_texts};
-use crate::drop_view::DropView;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::drop_view::DropView;
 
 /// What the script that checks a waiting room says.
 const FINDINGS: [&str; 19] = [
@@ -57,7 +57,7 @@ pub fn show(
         name: drop.name().to_owned(),
         drop: DropView::new(drop, context.now()),
         room: room.clone(),
-        checks: crate::checks::describe_for_ledger(drop),
+        checks: crate::views::checks::describe_for_ledger(drop),
         entry,
     })
 }

@@ -8,11 +8,11 @@ use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
 use super::{BackLink, load_own, redirect_after_saving};
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::format;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::Form;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::wording::translated;
 

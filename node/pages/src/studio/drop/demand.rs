@@ -8,7 +8,7 @@ use livedrop_proto::rest::models::Drop;
 
 use super::numbers::VARIANTS_MAX;
 use super::page_url;
-use crate::format;
+use crate::render::format;
 use crate::studio::wording::item_name;
 
 #[derive(Template)]

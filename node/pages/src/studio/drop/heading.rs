@@ -6,11 +6,11 @@ use livedrop_proto::rest::models::Drop;
 use livedrop_texts::t;
 
 use super::page_url;
-use crate::drop_view::DropView;
-use crate::layout::Frame;
-use crate::request_context::RequestContext;
+use crate::render::layout::Frame;
+use crate::serving::request_context::RequestContext;
 use crate::studio::drop_row::DropState;
 use crate::studio::wording::{drop_name, has_own_items};
+use crate::views::drop_view::DropView;
 
 #[derive(Template)]
 #[template(path = "studio/drop/heading.html")]

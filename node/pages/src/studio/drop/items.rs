@@ -9,12 +9,13 @@ use livedrop_proto::rest::models::Drop;
 use serde::Deserialize;
 
 use super::{BackLink, load_own};
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::product_image::ProductImage;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::wording::{item_details, item_name};
-use crate::{early_access, format};
+use crate::views::early_access;
+use crate::views::product_image::ProductImage;
 
 const PAGE_SIZE: usize = 100;
 

@@ -14,7 +14,7 @@ use tokio::time::Instant;
 use super::heading::Heading;
 use super::numbers::Numbers;
 use crate::live::sse_message;
-use crate::request_context::RequestContext;
+use crate::serving::request_context::RequestContext;
 use crate::studio::orders::recent::RecentOrders;
 
 /// The least time between two reads of the newest orders for one page. While a drop sells, it changes five times a
@@ -79,7 +79,7 @@ impl OpenPage {
         }
         let read = op::ReadDrop::new(&self.drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
         let drop = self.context.api().get(read).await.ok()?;
-        self.awaits_room = crate::drop_view::awaits_room(&drop);
+        self.awaits_room = crate::views::drop_view::awaits_room(&drop);
         let numbers = Numbers::load(&self.context, &drop).await.ok()?;
         // Read before the orders, so one that changes in between is noticed next time.
         let figures = DropStats { waiting: 0, per_minute: Vec::new(), ..numbers.stats.clone() };

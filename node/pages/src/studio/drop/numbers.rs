@@ -10,14 +10,15 @@ use livedrop_proto::rest::sales::SalesSummary;
 use livedrop_texts::{t, text};
 
 use super::demand::Demand;
-use crate::drop_view::DropView;
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::chart::{Chart, Series};
 use crate::studio::period::Period;
 use crate::studio::revenue;
 use crate::studio::wording::item_name;
-use crate::{early_access, format};
+use crate::views::drop_view::DropView;
+use crate::views::early_access;
 
 /// The last hour and the current minute.
 const MINUTES: usize = 61;

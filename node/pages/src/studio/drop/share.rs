@@ -6,11 +6,11 @@ use axum::response::{IntoResponse, Response};
 use http::header::CONTENT_TYPE;
 
 use super::{BackLink, load_own};
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::links;
-use crate::qr_code::QrImage;
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::render::qr_code::QrImage;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::links;
 
 #[derive(Template)]
 #[template(path = "studio/drop/share.html")]

@@ -10,12 +10,12 @@ use livedrop_texts::{t, text};
 
 use super::numbers::charged;
 use super::{BackLink, load_own, page_url};
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form};
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::revenue;
-use crate::{early_access, earnings};
+use crate::views::{early_access, earnings};
 
 #[derive(Template)]
 #[template(path = "studio/drop/confirm.html")]

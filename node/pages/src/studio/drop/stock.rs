@@ -10,13 +10,13 @@ use livedrop_texts::t;
 use serde::Deserialize;
 
 use super::{BackLink, load_own, redirect_after_saving};
-use crate::drop_view::DropView;
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::Form;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::wording::{item_name, translated};
+use crate::views::drop_view::DropView;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]

@@ -8,10 +8,10 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::OrderStatus;
 
 use super::{BackLink, load_own};
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::pagination::PageParams;
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::PageParams;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// How many orders the drop's page looks at, the newest.
 const NEWEST: u32 = 25;

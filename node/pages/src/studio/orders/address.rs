@@ -6,12 +6,12 @@ use http::StatusCode;
 use livedrop_proto::rest::operations as op;
 
 use super::order::SellerOrder;
-use crate::address::{self, AddressForm, TypedAddress};
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::form_errors::FormErrors;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::address::{self, AddressForm, TypedAddress};
+use crate::forms::form::Form;
+use crate::forms::form_errors::FormErrors;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::t;
 
 #[derive(Template)]

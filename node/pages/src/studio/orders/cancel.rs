@@ -4,10 +4,10 @@ use axum::extract::Path;
 use livedrop_proto::rest::operations as op;
 
 use super::order::SellerOrder;
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
-use crate::layout::Page;
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form};
+use crate::render::layout::Page;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 pub async fn submit(
     context: RequestContext,

@@ -6,9 +6,9 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::OwnDrops;
 
 use super::query::unless_upgrading;
-use crate::error_page::PageError;
-use crate::format;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::wording::drop_name;
 
 /// The newest drops that are offered. The page of an older one links to its orders.

@@ -5,8 +5,8 @@ use axum::response::Response;
 use livedrop_proto::rest::operations as op;
 
 use super::list::Filters;
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::spreadsheet::{Spreadsheet, download};
 
 /// The paid orders that the list shows with the same filters.

@@ -12,11 +12,12 @@ use super::order::as_sales;
 use super::query::{Found, given, order_url, read_up_to, unless_upgrading, url};
 use super::row::OrderRow;
 use super::unpaid;
-use crate::error_page::PageError;
-use crate::form_errors::FormErrors;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
-use crate::{format, t};
+use crate::forms::form_errors::FormErrors;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::t;
 
 const PATH: &str = "/studio/orders";
 const UNPAID: &str = "unpaid";

@@ -17,7 +17,7 @@ mod status;
 mod timeline;
 mod unpaid;
 
-use crate::routing::{Routes, get, post};
+use crate::serving::routing::{Routes, get, post};
 
 pub fn routes() -> Routes {
     Routes::new()

@@ -10,10 +10,11 @@ use livedrop_proto::rest::sales::{
 };
 
 use super::query::{order_url, unless_upgrading};
-use crate::error_page::PageError;
+use crate::forms::address;
 use crate::orders::names::NameLookup;
-use crate::request_context::RequestContext;
-use crate::{address, t, text};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::{t, text};
 
 pub struct SellerOrder {
     pub sale: Sale,

@@ -6,10 +6,10 @@ use livedrop_proto::rest::refunds::OutsideRefund;
 use serde::Deserialize;
 
 use super::order::SellerOrder;
-use crate::error_page::PageError;
-use crate::form::Form;
-use crate::layout::Page;
-use crate::request_context::RequestContext;
+use crate::forms::form::Form;
+use crate::render::layout::Page;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 #[derive(Deserialize)]
 pub struct OutsideRefundForm {

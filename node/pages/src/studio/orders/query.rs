@@ -6,8 +6,8 @@ use livedrop_proto::rest::operations::Operation;
 use livedrop_proto::rest::problem::code;
 use serde::de::DeserializeOwned;
 
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// The most pages of the API that are read for one list.
 const READS_MAX: usize = 40;
@@ -69,7 +69,7 @@ pub fn url(path: &str, parameters: &[(&str, &str)]) -> String {
 
 /// The page of an order.
 pub fn order_url(id: &str) -> String {
-    format!("/studio/orders/{}", crate::format::percent_encode(id))
+    format!("/studio/orders/{}", crate::render::format::percent_encode(id))
 }
 
 #[cfg(test)]

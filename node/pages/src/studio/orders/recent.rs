@@ -11,9 +11,9 @@ use super::order::as_sales;
 use super::query::{unless_upgrading, url};
 use super::row::OrderRow;
 use super::unpaid::held_units;
-use crate::error_page::PageError;
-use crate::layout::Page;
-use crate::request_context::RequestContext;
+use crate::render::layout::Page;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 const ROWS: u32 = 10;
 

@@ -11,13 +11,14 @@ use serde::Deserialize;
 use super::order::SellerOrder;
 use super::refund_form::{RefundForm, Refusal};
 use super::row::{Item, items, items_left, product_with_variant};
-use crate::error_page::PageError;
-use crate::form::{UploadForm, field_error_text};
-use crate::html::{self, HtmlText};
-use crate::layout::{Frame, Page};
+use crate::forms::form::{UploadForm, field_error_text};
 use crate::orders::lines::distinct_names;
-use crate::request_context::RequestContext;
-use crate::{format, t, text};
+use crate::render::format;
+use crate::render::html::{self, HtmlText};
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::{t, text};
 
 /// What the API's fields are called in its errors.
 const LABELS: [(&str, &str); 6] = [

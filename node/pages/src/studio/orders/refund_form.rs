@@ -7,10 +7,11 @@ use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund, RefundQuote};
 
 use super::order::SellerOrder;
 use super::query::url;
-use crate::error_page::PageError;
 use crate::orders::lines::units_in;
+use crate::render::format;
+use crate::serving::error_page::PageError;
 use crate::studio::wording::translated;
-use crate::{format, t, text};
+use crate::{t, text};
 
 /// The fields as they were typed. The confirmation sends them again.
 pub struct RefundForm {

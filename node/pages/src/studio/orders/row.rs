@@ -6,7 +6,8 @@ use livedrop_proto::rest::sales::Sale;
 
 use super::status::{Badge, badges};
 use crate::orders::lines::distinct_names;
-use crate::{format, text};
+use crate::render::format;
+use crate::text;
 
 /// The lines that a row of a list names. The page of the order has all.
 const LINES_PER_ROW: usize = 5;

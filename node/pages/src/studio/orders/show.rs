@@ -9,13 +9,16 @@ use serde::Deserialize;
 use super::order::{SellerOrder, open_withdrawal};
 use super::status::{Badge, badges};
 use super::timeline;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
+use crate::forms::address;
 use crate::orders::lines::{LineView, Pictures, is_partly_withdrawn};
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::shipping::carrier::LastCarrier;
 use crate::studio::shipping::shipment::{ShipmentFields, ShipmentView};
-use crate::{address, format, seller, t, text};
+use crate::views::seller;
+use crate::{t, text};
 
 #[derive(Template)]
 #[template(path = "studio/orders/show.html")]

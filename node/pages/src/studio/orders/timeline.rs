@@ -2,7 +2,8 @@
 
 use livedrop_proto::rest::sales::{SaleEvent, SaleEventKind};
 
-use crate::{format, t};
+use crate::render::format;
+use crate::t;
 
 pub struct Entry {
     pub title: &'static str,

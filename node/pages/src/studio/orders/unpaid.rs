@@ -11,8 +11,8 @@ use livedrop_proto::rest::studio::OwnDrops;
 
 use super::order::as_sales;
 use super::query::{Found, given, unless_upgrading};
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// The orders that are read at once, and the most reads for one drop.
 const ORDERS_PER_READ: u32 = 20;

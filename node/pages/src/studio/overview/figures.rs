@@ -3,13 +3,13 @@
 use livedrop_proto::rest::sales::{SalesPeriod, SalesSummary};
 use livedrop_texts::text;
 
-use crate::earnings::{self, money};
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::chart::Chart;
 use crate::studio::navigation::Tab;
 use crate::studio::period::Period;
 use crate::studio::revenue;
+use crate::views::earnings::{self, money};
 
 pub struct Figures {
     pub periods: Vec<Tab>,

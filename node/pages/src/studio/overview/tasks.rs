@@ -7,8 +7,8 @@ use livedrop_proto::rest::sales::SalesCounts;
 use livedrop_proto::rest::studio::OwnDrops;
 use livedrop_texts::{t, text};
 
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::payments;
 
 /// A step of the checklist.

@@ -23,10 +23,10 @@ use super::sources::{self, PICK, Units};
 use super::stock::{Stock, units};
 use super::summary::Summary;
 use super::{drafts, variants};
-use crate::error_page::PageError;
-use crate::form::UploadForm;
-use crate::layout::Page;
-use crate::request_context::RequestContext;
+use crate::forms::form::UploadForm;
+use crate::render::layout::Page;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::product::usual_currency;
 use crate::studio::products::{self, ProductParams};
@@ -70,7 +70,7 @@ pub async fn show(
     variants::fill_in(&mut form, &product);
     form.set(Field::Product, &product.id);
     if !form.has(Field::Price) && !form.has(Field::Items) {
-        form.set(Field::Price, crate::format::plain_amount(&product.price));
+        form.set(Field::Price, crate::render::format::plain_amount(&product.price));
     }
     show_new(&context, &defaults, Some(&product), form, &FieldErrors::default()).await
 }

@@ -12,10 +12,10 @@ use super::form::{PlanForm, submitted};
 use super::rates::place_names;
 use super::rows::RowsView;
 use super::stock::Stock;
-use crate::error_page::PageError;
-use crate::form::UploadForm;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::UploadForm;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::product::{currencies, usual_currency};
 

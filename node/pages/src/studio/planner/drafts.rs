@@ -20,9 +20,9 @@ use serde_json::json;
 use super::check::Checker;
 use super::items::{Cell, Origin};
 use super::stock::Stock;
-use crate::error_page::PageError;
-use crate::form::UploadForm;
-use crate::request_context::RequestContext;
+use crate::forms::form::UploadForm;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 const NAME_MAX: usize = 200;
 

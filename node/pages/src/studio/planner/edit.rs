@@ -20,10 +20,10 @@ use super::rates::Rates;
 use super::sources::{self, Units};
 use super::stock::{Stock, units, variant};
 use super::{drafts, turns, variants};
-use crate::error_page::PageError;
-use crate::form::UploadForm;
-use crate::layout::Page;
-use crate::request_context::RequestContext;
+use crate::forms::form::UploadForm;
+use crate::render::layout::Page;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {

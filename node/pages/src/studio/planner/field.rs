@@ -4,8 +4,8 @@ use livedrop_proto::input::moment_to_type;
 use livedrop_proto::rest::models::{Drop, DropOptions};
 
 use super::check::Checker;
-use crate::sale_terms::zone as zone_of;
 use crate::studio::wording::has_own_items;
+use crate::views::sale_terms::zone as zone_of;
 
 pub const MINUTE_SECONDS: u32 = 60;
 const HOUR_SECONDS: u32 = 3_600;
@@ -89,7 +89,7 @@ fields! {
     /// Empty in a new drop: the product's.
     Price = "price" {
         api_name: Some("price"),
-        stored: |drop| Some(crate::format::plain_amount(&drop.product.price)),
+        stored: |drop| Some(crate::render::format::plain_amount(&drop.product.price)),
         send: |checker, options| options.price = checker.price(),
     }
     /// `on` for a timed edition.

@@ -10,9 +10,9 @@ use livedrop_proto::rest::planning::ListOwnProducts;
 use super::field::Field;
 use super::form::PlanForm;
 use super::items::ItemRow;
-use crate::error_page::PageError;
-use crate::format;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 const PAGE_SIZE: u32 = 50;
 const QUERY_MAX: usize = 200;

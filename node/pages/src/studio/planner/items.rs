@@ -10,10 +10,10 @@ use livedrop_proto::rest::items::ITEMS_MAX;
 use livedrop_proto::rest::models::Product;
 use livedrop_texts::t;
 
-use crate::format::plain_amount;
-use crate::product_image::ProductImage;
+use crate::render::format::plain_amount;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::products;
+use crate::views::product_image::ProductImage;
 
 /// The key of errors of the table as a whole.
 pub const TABLE: &str = "items";
@@ -129,7 +129,7 @@ impl ItemRow {
     pub fn image_url(&self, width: u32) -> String {
         match Some(&self.picture).filter(|id| !id.is_empty()).or(self.pictures.first()) {
             Some(id) => format!("/pictures/{id}/{width}"),
-            None if self.image.is_empty() => crate::assets::url("no-photo.svg").to_owned(),
+            None if self.image.is_empty() => crate::serving::assets::url("no-photo.svg").to_owned(),
             None => self.image.clone(),
         }
     }

@@ -5,8 +5,8 @@ use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::OwnDrops;
 
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
 /// Adds the message to a drop of the visitor.
 pub async fn load(context: &RequestContext, drop: &mut Drop) -> Result<(), PageError> {

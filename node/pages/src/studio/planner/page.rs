@@ -15,13 +15,13 @@ use super::preview::Preview;
 use super::rates::{place_names, rows_of};
 use super::rows::RowsView;
 use super::summary::Summary;
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
-use crate::product_image::ProductImage;
-use crate::request_context::RequestContext;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::product::currencies;
 use crate::studio::wording::{drop_price, duration};
+use crate::views::product_image::ProductImage;
 
 /// What the form is for.
 #[derive(Clone, Copy)]

@@ -8,7 +8,8 @@ use livedrop_texts::t;
 use super::check::Checker;
 use super::field::Field;
 use super::rows::{Column, Layout, Row};
-use crate::{format, sale_terms};
+use crate::render::format;
+use crate::views::sale_terms;
 
 pub static SLOTS: Layout = Layout {
     id: "slots",

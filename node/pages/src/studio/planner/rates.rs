@@ -12,8 +12,8 @@ use super::check::Checker;
 use super::field::Field;
 use super::form::PlanForm;
 use super::rows::{Column, Layout, Row};
-use crate::format::plain_amount;
 use crate::orders::countries;
+use crate::render::format::plain_amount;
 
 pub static RATES: Layout<4> = Layout {
     id: "rates",

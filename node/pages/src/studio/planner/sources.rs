@@ -14,9 +14,9 @@ use super::drafts;
 use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::items::{Cell, ItemRow, Origin, TABLE};
-use crate::error_page::PageError;
-use crate::format::plain_amount;
-use crate::request_context::RequestContext;
+use crate::render::format::plain_amount;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::wording::item_details;
 

@@ -34,7 +34,7 @@ impl Summary {
         let prices: Vec<_> = stock.main.iter().chain(&stock.early).filter_map(|item| item.price.clone()).collect();
         let lines = [
             counted("items-count", stock.rows.len() as u64).filter(|_| form.has(Field::Items)),
-            price_range(&prices).or(price.as_ref().map(crate::format::money)),
+            price_range(&prices).or(price.as_ref().map(crate::render::format::money)),
             when(form.has(Field::Cart), "items-summary-cart"),
             when(is_edition, "edition-name"),
             counted("planner-summary-units", units(&stock.main) + units(&stock.early)),

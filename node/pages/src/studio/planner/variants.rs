@@ -8,7 +8,7 @@ use super::field::Field;
 use super::form::PlanForm;
 use super::items::{Cell, ItemRow, Origin};
 use super::stock::{SIZES, suggested_rows};
-use crate::format::plain_amount;
+use crate::render::format::plain_amount;
 
 fn has_own_prices(product: &Product) -> bool {
     product.variants.iter().any(|variant| variant.price.as_ref().is_some_and(|price| *price != product.price))

@@ -6,7 +6,7 @@ use livedrop_proto::rest::models::{ChangeProduct, NewProduct, NewVariant, Produc
 use livedrop_texts::t;
 use serde::Deserialize;
 
-use crate::format;
+use crate::render::format;
 use crate::studio::field_errors::FieldErrors;
 
 /// The fields as they were typed. Their names are the API's.

@@ -14,11 +14,11 @@ use super::carrier::{LastCarrier, is_one_line};
 use super::list::PATH;
 use super::parcels::{self, Parcel};
 use super::queue::{OrderToShip, Scope, Selected, Selection};
-use crate::error_page::PageError;
-use crate::form::UploadForm;
-use crate::form_errors::FormErrors;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::UploadForm;
+use crate::forms::form_errors::FormErrors;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::orders::row::OrderRow;
 use crate::{t, text};
 

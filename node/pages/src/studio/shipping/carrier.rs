@@ -10,9 +10,9 @@ use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sales::{SaleFilter, SalesQuery};
 
-use crate::cookies::{CARRIER_COOKIE, CARRIER_TTL_S, CookieJar};
-use crate::format;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::serving::cookies::{CARRIER_COOKIE, CARRIER_TTL_S, CookieJar};
+use crate::serving::request_context::RequestContext;
 
 /// The most characters of a carrier, a tracking number and a link.
 const TRACKING_MAX: usize = 200;

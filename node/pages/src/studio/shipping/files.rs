@@ -10,10 +10,10 @@ use livedrop_proto::rest::operations as op;
 
 use super::list::PATH;
 use super::queue::Scope;
-use crate::error_page::PageError;
-use crate::form::{UploadForm, refusal};
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::{UploadForm, refusal};
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::list_preview::{ListForm, ListPreview, Remarks};
 use crate::studio::spreadsheet::{Spreadsheet, download};
 use crate::studio::wording::translated;

@@ -12,7 +12,7 @@ mod shared_addresses;
 pub mod shipment;
 mod slips;
 
-use crate::routing::{Routes, get, post};
+use crate::serving::routing::{Routes, get, post};
 
 pub fn routes() -> Routes {
     Routes::new()

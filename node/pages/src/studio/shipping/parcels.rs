@@ -6,8 +6,8 @@ use jiff::Timestamp;
 use livedrop_proto::rest::order_reference::order_reference;
 
 use super::queue::OrderToShip;
-use crate::error_page::PageError;
-use crate::request_context::RequestContext;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::orders::order::{SellerOrder, is_same_address};
 use crate::studio::orders::row::{OrderRow, items_left};
 

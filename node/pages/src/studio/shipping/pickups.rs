@@ -9,13 +9,13 @@ use livedrop_proto::rest::pickup::{PickupsQuery, SlotTotals};
 use livedrop_proto::rest::sales::{Sale, SalesQuery};
 use serde::Deserialize;
 
-use crate::error_page::PageError;
-use crate::form::{self, Form};
-use crate::format;
-use crate::layout::{Frame, Page};
+use crate::forms::form::{self, Form};
 use crate::orders::lines::distinct;
-use crate::pagination::PageParams;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::PageParams;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::orders::query::unless_upgrading;
 use crate::studio::orders::row::{OrderRow, items_left, product_with_variant};
 

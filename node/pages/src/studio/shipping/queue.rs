@@ -10,9 +10,9 @@ use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::sales::{Sale, SaleFilter, SalesQuery};
 use serde::Deserialize;
 
-use crate::error_page::PageError;
-use crate::format;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::orders::order::SellerOrder;
 use crate::studio::orders::query::{Found, given, read_up_to, unless_upgrading, url};
 use crate::studio::orders::row::{OrderRow, items_left};

@@ -15,13 +15,15 @@ use livedrop_proto::rest::shared_addresses::{BulkRefund, BulkRefundRequest, Shar
 use serde::Deserialize;
 
 use super::queue::BATCH;
-use crate::error_page::PageError;
-use crate::form::{UploadForm, refusal};
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::address;
+use crate::forms::form::{UploadForm, refusal};
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::orders::drop_picker::DropPicker;
 use crate::studio::orders::query::{given, unless_upgrading, url};
-use crate::{address, format, t, text};
+use crate::{t, text};
 
 /// Addresses on one page, and the orders that each shows there. An address with more has a page of its own.
 const GROUPS: u32 = 20;

@@ -9,11 +9,11 @@ use livedrop_proto::rest::sales::SaleShipment;
 use serde::Deserialize;
 
 use super::carrier::LastCarrier;
-use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form, UploadForm};
-use crate::form_errors::FormErrors;
-use crate::layout::{Frame, Page};
-use crate::request_context::RequestContext;
+use crate::forms::form::{EmptyForm, Form, UploadForm};
+use crate::forms::form_errors::FormErrors;
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::orders::order::SellerOrder;
 use crate::studio::orders::query::{given, order_url};
 

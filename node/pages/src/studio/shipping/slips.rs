@@ -9,14 +9,15 @@ use livedrop_proto::rest::order_reference::order_reference;
 use super::list::PATH;
 use super::parcels::{self, Parcel};
 use super::queue::{self, BATCH, OrderToShip, Scope, Selection};
-use crate::error_page::PageError;
-use crate::layout::{Frame, Page};
+use crate::forms::address;
 use crate::orders::lines::{LineView, Pictures, units_in};
 use crate::orders::names::NameLookup;
-use crate::pagination::PageParams;
-use crate::request_context::RequestContext;
+use crate::render::format;
+use crate::render::layout::{Frame, Page};
+use crate::render::pagination::PageParams;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 use crate::studio::orders::row::product_with_variant;
-use crate::{address, format};
 
 /// The slips of one print job, for a seller who asks for more than a page of the list.
 const PRINT_RUN: usize = 500;

@@ -1,0 +1,6 @@
+//! Reading and checking what visitors type.
+
+pub mod address;
+pub mod email_typos;
+pub mod form;
+pub mod form_errors;

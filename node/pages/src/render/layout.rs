@@ -1,0 +1,153 @@
+//! The layout that all pages share, and responses made from templates.
+
+mod parts;
+
+use std::ops::Deref;
+
+use askama::filters::Safe;
+use askama::{FastWritable, NO_VALUES, Template};
+use axum::response::{IntoResponse, Response};
+use http::header::{CONTENT_TYPE, LOCATION};
+use http::{HeaderValue, StatusCode};
+use livedrop_proto::rest::accounts::Role;
+use livedrop_texts::Language;
+
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::{RequestContext, random_token};
+use crate::text;
+
+/// Most pages fit, so their buffer need not grow.
+const TYPICAL_BYTES: usize = 14 << 10;
+
+/// The request context, as templates use it.
+pub struct Frame {
+    context: RequestContext,
+    links_styles: bool,
+    has_live_updates: bool,
+}
+
+impl Frame {
+    pub fn new(context: RequestContext) -> Self {
+        Frame { links_styles: context.has_cached_assets(), has_live_updates: true, context }
+    }
+
+    /// Links the stylesheets on a first visit too. For long lists of the studio, which need the room.
+    pub fn with_linked_styles(self) -> Self {
+        Frame { links_styles: true, ..self }
+    }
+
+    /// Leaves out `live.js`, so that `hx-` attributes have no effect. For forms whose own scripts need the room.
+    pub fn without_live_updates(self) -> Self {
+        Frame { has_live_updates: false, ..self }
+    }
+
+    /// When the page was rendered, in milliseconds since 1970: the reference for countdowns on the page.
+    pub fn now_ms(&self) -> i64 {
+        self.now().as_millisecond()
+    }
+
+    /// The language of the page.
+    pub fn language(&self) -> Language {
+        Language::current()
+    }
+
+    /// Whether choosing this language would change nothing. An account without a language gets its mail in English, so
+    /// it can still choose the language of the page.
+    pub fn has_chosen(&self, language: &Language) -> bool {
+        *language == self.language() && self.account().is_none_or(|account| account.language.is_some())
+    }
+
+    /// The languages to choose from.
+    pub fn languages(&self) -> [Language; Language::ALL.len()] {
+        Language::ALL
+    }
+
+    pub fn is_creator(&self) -> bool {
+        self.account().is_some_and(|account| account.role == Role::Creator)
+    }
+
+    pub fn is_operator(&self) -> bool {
+        self.account().is_some_and(|account| account.role == Role::Operator)
+    }
+
+    /// Whether the visitor has yet to prove to read mail at their address.
+    pub fn has_unconfirmed_address(&self) -> bool {
+        self.sends_mail() && self.account().is_some_and(|account| account.email_verified_at.is_none())
+    }
+
+    pub fn account_id(&self) -> &str {
+        self.account().map_or("", |account| &account.id)
+    }
+
+    /// The tag for a stylesheet.
+    pub fn stylesheet(&self, name: &str) -> Safe<String> {
+        Safe(crate::serving::assets::stylesheet_tag(name, !self.links_styles))
+    }
+
+    /// The URL to return to after signing in, percent-encoded.
+    pub fn return_to(&self) -> String {
+        crate::render::format::percent_encode(self.address())
+    }
+
+    /// A new idempotency key for a form.
+    pub fn idempotency_key(&self) -> String {
+        random_token()
+    }
+
+    /// The node that served the page and its log index, for the footer.
+    pub fn served_by(&self) -> String {
+        let served_by = |(node, index): (u64, u64)| {
+            text("layout-served-by").with("node", node.to_string()).with("entry", index.to_string()).to_string()
+        };
+        self.api().last_response().map(served_by).unwrap_or_default()
+    }
+}
+
+impl Deref for Frame {
+    type Target = RequestContext;
+
+    fn deref(&self) -> &RequestContext {
+        &self.context
+    }
+}
+
+/// A rendered page, or a redirect.
+pub struct Page(Response);
+
+impl Page {
+    pub fn render(template: &impl Template) -> Result<Self, PageError> {
+        Page::render_with_status(StatusCode::OK, template)
+    }
+
+    pub fn render_with_status(status: StatusCode, template: &impl Template) -> Result<Self, PageError> {
+        Page::render_dyn(status, template)
+    }
+
+    /// Not generic, so that it is compiled once.
+    fn render_dyn(status: StatusCode, template: &dyn FastWritable) -> Result<Self, PageError> {
+        let mut html = String::with_capacity(TYPICAL_BYTES);
+        template.write_into(&mut html, NO_VALUES).map_err(|error| PageError::Internal(error.to_string()))?;
+        let mut response = (status, html).into_response();
+        response.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static("text/html; charset=utf-8"));
+        Ok(Page(response))
+    }
+
+    /// Redirects to another page after a form was processed.
+    pub fn redirect(address: &str) -> Self {
+        let mut response = StatusCode::SEE_OTHER.into_response();
+        let address = HeaderValue::try_from(address).unwrap_or(HeaderValue::from_static("/"));
+        response.headers_mut().insert(LOCATION, address);
+        Page(response)
+    }
+
+    pub fn with_cookie(mut self, cookie: HeaderValue) -> Self {
+        self.0.headers_mut().append(http::header::SET_COOKIE, cookie);
+        self
+    }
+}
+
+impl IntoResponse for Page {
+    fn into_response(self) -> Response {
+        self.0
+    }
+}

@@ -1,0 +1,9 @@
+//! What any template is built from: the layout, components, and values as text or HTML.
+
+pub mod components;
+pub mod format;
+pub mod html;
+pub mod layout;
+pub mod pagination;
+pub mod qr_code;
+pub mod user_text;

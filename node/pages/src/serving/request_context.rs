@@ -1,0 +1,313 @@
+//! The context of a request.
+
+mod facts;
+mod middleware;
+mod response_headers;
+mod visitor;
+
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, OnceLock};
+
+use axum::extract::FromRequestParts;
+use http::request::Parts;
+use http::{HeaderValue, Uri};
+use jiff::Timestamp;
+pub use livedrop_bridge::{OffersGuests, StoresPhoneNumbers};
+use livedrop_proto::input::display_email;
+use livedrop_proto::rest::accounts::{Account, Role, Session};
+use livedrop_texts::Language;
+
+use crate::api::ApiClient;
+use crate::branding::Branding;
+use crate::render::layout::Frame;
+use crate::serving::cookies::CookieJar;
+use crate::serving::error_page::PageError;
+use crate::serving::page_cache::{Cacheable, Subject};
+use crate::serving::session::Tokens;
+use crate::{CardPayments, DemoAccount, Pages, Settings};
+pub use facts::{has_cached_assets, requested_language};
+pub use middleware::provide_context;
+
+/// The context of one request: the visitor, their account, and access to the API.
+#[derive(Clone)]
+pub struct RequestContext(Arc<Inner>);
+
+struct Inner {
+    pages: Pages,
+    api: ApiClient,
+    /// The log index of the visitor's last write before this request.
+    min_index_before: Option<u64>,
+    account: Option<Account>,
+    /// Why the account is not known, though the browser has a session.
+    obstacle: Option<PageError>,
+    settings: Settings,
+    now: Timestamp,
+    /// Path and query of the requested page.
+    address: String,
+    /// Whether the request sends a form.
+    is_form: bool,
+    /// The CSRF token that the browser sent, or a new one that is set with the first form.
+    csrf_cookie: Option<String>,
+    new_csrf_token: OnceLock<String>,
+    /// Whether the page contains such a form, and so must not be cached.
+    has_form: AtomicBool,
+    /// Whether the page may contain Stripe's card field, which needs a wider content security policy.
+    has_card_field: AtomicBool,
+    /// Whether the page uploads files into the bucket, which needs a wider content security policy.
+    uploads: AtomicBool,
+    /// Whether only a fragment of the page was requested.
+    wants_fragment: bool,
+    /// Whether the request comes from another page of this site, so that static files are cached.
+    has_cached_assets: bool,
+    /// Whether there are unread notifications.
+    has_unread: bool,
+    offers_guests: bool,
+    stores_phone_numbers: bool,
+    jar: CookieJar,
+    /// The cookie of a session that was opened during the request. It is set whatever the response is.
+    new_session: Arc<OnceLock<HeaderValue>>,
+}
+
+impl RequestContext {
+    /// The API client of this visitor.
+    pub fn api(&self) -> &ApiClient {
+        &self.0.api
+    }
+
+    /// The node's time when the request arrived.
+    pub fn now(&self) -> Timestamp {
+        self.0.now
+    }
+
+    /// The node's current time, for live updates.
+    pub fn current_time(&self) -> Timestamp {
+        self.0.pages.now()
+    }
+
+    pub fn uses_test_gateway(&self) -> bool {
+        self.0.settings.sandbox
+    }
+
+    /// Stripe's card field, for the page of an order: from now on the page's policy allows it.
+    pub fn card_payments(&self) -> Option<&'static CardPayments> {
+        self.0.has_card_field.store(true, Ordering::Relaxed);
+        self.0.settings.card_payments
+    }
+
+    /// How the shop presents itself.
+    pub fn branding(&self) -> &'static Branding {
+        self.0.settings.branding
+    }
+
+    /// The origin of the bucket that browsers upload into, for pages that do: from now on the page's policy allows it.
+    pub fn bucket(&self) -> Option<&'static str> {
+        self.0.uploads.store(true, Ordering::Relaxed);
+        self.0.settings.bucket
+    }
+
+    /// How long after the closing of its entries a draw takes place, in seconds.
+    pub fn draw_delay_s(&self) -> u64 {
+        self.0.settings.draw_delay_s
+    }
+
+    /// The demo accounts that anybody may sign in to.
+    pub fn demo_accounts(&self) -> &'static [DemoAccount] {
+        self.0.settings.demo_accounts
+    }
+
+    /// Whether the shop sends mail.
+    pub fn sends_mail(&self) -> bool {
+        self.0.settings.mail
+    }
+
+    pub fn stores_phone_numbers(&self) -> bool {
+        self.0.stores_phone_numbers
+    }
+
+    /// Whether an email address is enough to buy or follow.
+    pub fn offers_guests(&self) -> bool {
+        self.0.offers_guests
+    }
+
+    /// Signs the browser in, and returns the context for the rest of the request. The browser must have sent its CSRF
+    /// cookie.
+    pub fn sign_in(&self, session: &Session) -> RequestContext {
+        let Inner { settings, now, jar, .. } = *self.0;
+        self.0.new_session.get_or_init(|| Tokens::new(session, now).to_cookie(jar, &settings));
+        RequestContext(Arc::new(Inner {
+            api: self.0.api.clone().with_token(&session.access_token),
+            account: Some(Account { email: display_email(&session.account.email), ..session.account.clone() }),
+            address: self.0.address.clone(),
+            csrf_cookie: self.0.csrf_cookie.clone(),
+            new_session: self.0.new_session.clone(),
+            ..self.without_visitor()
+        }))
+    }
+
+    /// The same moment and settings, with nothing that the visitor has sent.
+    fn without_visitor(&self) -> Inner {
+        Inner {
+            pages: self.0.pages.clone(),
+            api: self.0.api.for_everybody(),
+            account: None,
+            obstacle: None,
+            address: String::new(),
+            csrf_cookie: None,
+            new_csrf_token: OnceLock::new(),
+            has_form: AtomicBool::new(false),
+            has_card_field: AtomicBool::new(false),
+            uploads: AtomicBool::new(false),
+            has_unread: false,
+            new_session: Arc::default(),
+            ..*self.0
+        }
+    }
+
+    /// The part of a page that is the same for everybody, from the cache. It includes the log index `min_index`.
+    ///
+    /// What is cached is loaded without the visitor, so nothing personal can get into it. What that does not find may be
+    /// hidden, and is loaded again for this visitor alone.
+    pub async fn shared<T: Cacheable, F: Future<Output = Result<T, PageError>>>(
+        &self,
+        subject: Subject,
+        min_index: Option<u64>,
+        load: impl Fn(RequestContext) -> F,
+    ) -> Result<Arc<T>, PageError> {
+        let lookup = self.0.pages.lookup(min_index);
+        // A stranger's page is cached as a whole.
+        if (self.account().is_some() || self.is_form()) && !lookup.is_ahead() {
+            let for_everybody = async { Box::pin(load(RequestContext(Arc::new(self.without_visitor())))).await };
+            match self.0.pages.0.cache.get_or_render((Language::current(), subject), lookup, for_everybody).await {
+                Err(PageError::Refused(problem)) if problem.status == 404 => {}
+                result => return result,
+            }
+        }
+        Box::pin(load(self.clone())).await.map(Arc::new)
+    }
+
+    pub fn min_index_before(&self) -> Option<u64> {
+        self.0.min_index_before
+    }
+
+    /// Whether the browser was signed in during this request.
+    pub fn has_new_session(&self) -> bool {
+        self.0.new_session.get().is_some()
+    }
+
+    /// Whether this is a demo, whose mails are a page.
+    pub fn has_outbox(&self) -> bool {
+        self.0.settings.outbox
+    }
+
+    pub fn account(&self) -> Option<&Account> {
+        self.0.account.as_ref()
+    }
+
+    /// The account; `SignInRequired` without one, or why it is not known.
+    pub fn require_account(&self) -> Result<&Account, PageError> {
+        self.account().ok_or_else(|| self.0.obstacle.clone().unwrap_or(PageError::SignInRequired))
+    }
+
+    /// An error if the browser has a session that cannot be checked now: to sign in again would not help.
+    pub fn ensure_known(&self) -> Result<(), PageError> {
+        self.0.obstacle.clone().map_or(Ok(()), Err)
+    }
+
+    /// The account, if it is a creator's.
+    pub fn require_creator(&self) -> Result<&Account, PageError> {
+        match self.require_account()? {
+            account if account.role == Role::Creator => Ok(account),
+            _ => Err(PageError::NotACreator),
+        }
+    }
+
+    /// Products and drops are public, so the API returns those of other creators. In the studio they are not found.
+    pub fn require_owner(&self, creator_id: &str) -> Result<(), PageError> {
+        if self.require_creator()?.id == creator_id { Ok(()) } else { Err(PageError::not_found()) }
+    }
+
+    pub fn address(&self) -> &str {
+        &self.0.address
+    }
+
+    /// Whether the request sends a form, which a reload sends again as it was.
+    pub fn is_form(&self) -> bool {
+        self.0.is_form
+    }
+
+    pub fn wants_fragment(&self) -> bool {
+        self.0.wants_fragment
+    }
+
+    pub fn has_cached_assets(&self) -> bool {
+        self.0.has_cached_assets
+    }
+
+    /// The CSRF token for a form on the page.
+    pub fn csrf_token(&self) -> &str {
+        self.0.has_form.store(true, Ordering::Relaxed);
+        match &self.0.csrf_cookie {
+            Some(token) => token,
+            None => self.0.new_csrf_token.get_or_init(random_token),
+        }
+    }
+
+    /// Whether the browser has sent a CSRF cookie.
+    pub fn has_csrf_cookie(&self) -> bool {
+        self.0.csrf_cookie.is_some()
+    }
+
+    /// Whether a form's token matches the browser's cookie.
+    pub fn is_csrf_token_valid(&self, token: &str) -> bool {
+        self.0.csrf_cookie.as_deref().is_some_and(|ours| !ours.is_empty() && ours == token)
+    }
+
+    pub fn has_unread(&self) -> bool {
+        self.0.has_unread
+    }
+
+    pub fn frame(&self) -> Frame {
+        Frame::new(self.clone())
+    }
+}
+
+impl<S: Sync> FromRequestParts<S> for RequestContext {
+    type Rejection = PageError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, PageError> {
+        let context = parts.extensions.get::<RequestContext>().cloned();
+        context.ok_or_else(|| PageError::Internal("the request has no context: provide_context did not run".into()))
+    }
+}
+
+/// 128 bits of a cryptographically secure generator, as hex.
+pub fn random_token() -> String {
+    format!("{:032x}", rand::random::<u128>())
+}
+
+/// `next` if it is a path on this site, else `/`.
+pub fn local_redirect(next: Option<&str>) -> &str {
+    let here = |next: &&str| {
+        next.starts_with('/')
+            && !next.starts_with("//")
+            && !next.contains(['\\', '\r', '\n'])
+            && next.parse::<Uri>().is_ok()
+    };
+    next.filter(here).unwrap_or("/")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn redirects_never_leave_this_site() {
+        assert_eq!(local_redirect(Some("/drops/drp_1?size=L")), "/drops/drp_1?size=L");
+        for elsewhere in
+            ["https://evil.example", "//evil.example", "/\\evil.example", "javascript:alert(1)", "", "/a\r\nb"]
+        {
+            assert_eq!(local_redirect(Some(elsewhere)), "/", "{elsewhere}");
+        }
+        assert_eq!(local_redirect(None), "/");
+    }
+}

@@ -1,0 +1,70 @@
+//! What a request says about itself, before its visitor is known.
+
+use axum::extract::Request;
+use http::header::ACCEPT_LANGUAGE;
+use http::{HeaderMap, Method};
+use jiff::Timestamp;
+use livedrop_proto::rest::accounts::Account;
+use livedrop_texts::Language;
+
+use super::{OffersGuests, StoresPhoneNumbers};
+use crate::serving::cookies::{CSRF_COOKIE, CookieJar, LANGUAGE_COOKIE};
+
+/// The fields that the context takes over are described there.
+pub(super) struct RequestFacts {
+    pub now: Timestamp,
+    pub jar: CookieJar,
+    pub min_index: Option<u64>,
+    pub csrf_cookie: Option<String>,
+    pub address: String,
+    pub is_form: bool,
+    pub wants_fragment: bool,
+    pub has_cached_assets: bool,
+    pub offers_guests: bool,
+    pub stores_phone_numbers: bool,
+    /// Whether the response has the header of a page, which shows whether there are unread notifications.
+    pub checks_inbox: bool,
+    requested_language: Language,
+}
+
+impl RequestFacts {
+    pub fn read(request: &Request, now: Timestamp) -> Self {
+        let headers = request.headers();
+        let jar = CookieJar::for_request(headers);
+        let wants_fragment = headers.contains_key("hx-request") && !headers.contains_key("hx-history-restore-request");
+        RequestFacts {
+            now,
+            jar,
+            min_index: jar.min_index(headers),
+            csrf_cookie: jar.read(headers, CSRF_COOKIE).map(str::to_owned),
+            address: request.uri().path_and_query().map_or("/", |address| address.as_str()).to_owned(),
+            is_form: !request.method().is_safe(),
+            wants_fragment,
+            has_cached_assets: has_cached_assets(headers),
+            offers_guests: request.extensions().get::<OffersGuests>().is_some(),
+            stores_phone_numbers: request.extensions().get::<StoresPhoneNumbers>().is_some(),
+            checks_inbox: request.method() == Method::GET && !wants_fragment && request.uri().path() != "/live",
+            requested_language: requested_language(jar, headers),
+        }
+    }
+
+    /// The pages of operators are in English. On the others, the account's choice comes before the browser's.
+    pub fn language(&self, account: Option<&Account>) -> Language {
+        if self.address.starts_with("/ops") || self.address.starts_with("/live?cluster") {
+            return Language::English;
+        }
+        let chosen = account.and_then(|account| Language::from_code(account.language.as_deref()?));
+        chosen.unwrap_or(self.requested_language)
+    }
+}
+
+/// Whether the request comes from another page of this site.
+pub fn has_cached_assets(headers: &HeaderMap) -> bool {
+    headers.get("sec-fetch-site").is_some_and(|site| site == "same-origin")
+}
+
+/// What the browser asks for: the choice at the foot of a page, else what it is set to.
+pub fn requested_language(jar: CookieJar, headers: &HeaderMap) -> Language {
+    let accepted = || headers.get(ACCEPT_LANGUAGE)?.to_str().ok().map(Language::negotiate);
+    jar.read(headers, LANGUAGE_COOKIE).and_then(Language::from_code).or_else(accepted).unwrap_or_default()
+}

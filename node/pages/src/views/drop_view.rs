@@ -1,0 +1,366 @@
+//! The view model of a drop: its status, what is available, and when it opens or ends.
+//!
+//! Its HTML fragments are the same for all visitors. They are part of pages, and are pushed again when they change.
+
+use std::time::Duration;
+
+use askama::Template;
+use jiff::Timestamp;
+use livedrop_proto::rest::Money;
+use livedrop_proto::rest::draws::{DrawStatus, DropDraw};
+use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStatus, Item};
+use livedrop_proto::rest::entries::WaitingRoom;
+use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::search::{FoundDrop, FoundStatus};
+
+use crate::render::format;
+use crate::{t, text};
+
+/// At most this many units count as low stock.
+pub const LOW_STOCK_MAX: u64 = 10;
+
+#[derive(Debug, Clone)]
+pub struct DropView {
+    /// `drp_…`
+    pub id: String,
+    pub status: DropStatus,
+    /// The lowest, if they differ.
+    pub price: Money,
+    pub prices_differ: bool,
+    /// See [`has_items`].
+    pub has_items: bool,
+    /// Whether it has only the items of one product, so that updates of the whole drop do not apply to it.
+    pub is_part: bool,
+    pub starts_at: String,
+    pub ends_at: Option<String>,
+    pub items: Vec<Item>,
+    /// The available units of items that are taken down, which nobody can buy.
+    blocked: u64,
+    /// It has an end instead of a quantity, so only its sold and held units mean something.
+    pub is_edition: bool,
+    /// Absent if those who come first get the units.
+    pub draw: Option<DrawView>,
+    /// Cards do not know it.
+    pub room: Option<WaitingRoom>,
+    now: Timestamp,
+    /// Only its creator and operators see such a drop.
+    pub is_taken_down: bool,
+}
+
+#[derive(Debug, Clone)]
+pub struct DrawView {
+    pub status: DrawStatus,
+    /// When entries close.
+    pub closes_at: String,
+    /// When the number comes that decides. Cards know neither this nor the entrants.
+    pub round_at: String,
+    pub entrants: u64,
+}
+
+/// The drop's status. Its CSS class also selects which forms of the purchase panel are visible.
+#[derive(Template)]
+#[template(path = "fragments/state.html")]
+struct StateFragment<'a> {
+    drop: &'a DropView,
+}
+
+/// The price, which can be corrected while visitors watch the countdown.
+#[derive(Template)]
+#[template(path = "fragments/price.html")]
+struct PriceFragment<'a> {
+    drop: &'a DropView,
+}
+
+/// How many units are available.
+#[derive(Template)]
+#[template(path = "fragments/stock.html")]
+struct StockFragment<'a> {
+    drop: &'a DropView,
+}
+
+/// How far the draw has come, with a link to its page.
+#[derive(Template)]
+#[template(path = "fragments/draw.html")]
+struct DrawFragment<'a> {
+    drop: &'a DropView,
+}
+
+/// How the waiting room works; afterwards the link to its order.
+#[derive(Template)]
+#[template(path = "fragments/room.html")]
+struct RoomFragment<'a> {
+    drop: &'a DropView,
+}
+
+/// The variants to choose from.
+#[derive(Template)]
+#[template(path = "fragments/sizes.html")]
+struct SizesFragment<'a> {
+    drop: &'a DropView,
+    selected: Option<&'a str>,
+}
+
+impl SizesFragment<'_> {
+    fn is_selected(&self, sku: &str) -> bool {
+        self.selected == Some(sku) || self.drop.items.len() == 1
+    }
+}
+
+/// The status in a word or two, for product cards.
+#[derive(Template)]
+#[template(path = "fragments/badge.html")]
+struct BadgeFragment<'a> {
+    drop: &'a DropView,
+}
+
+impl DropView {
+    pub fn new(drop: &Drop, now: Timestamp) -> Self {
+        let (price, highest) = price_bounds(drop);
+        let items = drop.items.iter().zip(&drop.item_details);
+        DropView {
+            is_taken_down: drop.taken_down,
+            id: drop.id.clone(),
+            status: drop.status,
+            price: price.clone(),
+            prices_differ: highest != price,
+            has_items: has_items(drop),
+            is_part: false,
+            starts_at: drop.starts_at.clone(),
+            ends_at: drop.ends_at.clone(),
+            items: drop.items.clone(),
+            blocked: items.filter(|(_, details)| details.taken_down).map(|(item, _)| item.available).sum(),
+            is_edition: drop.is_timed_edition(),
+            draw: drop.draw.as_ref().map(DrawView::new),
+            room: drop.waiting_room.clone(),
+            now,
+        }
+    }
+
+    pub fn from_search(drop: &FoundDrop, now: Timestamp) -> Option<Self> {
+        let status = match drop.status {
+            FoundStatus::None => return None,
+            FoundStatus::Upcoming => DropStatus::Upcoming,
+            FoundStatus::Live => DropStatus::Live,
+            FoundStatus::Paused => DropStatus::Paused,
+            FoundStatus::SoldOut => DropStatus::SoldOut,
+            FoundStatus::Ended => DropStatus::Ended,
+        };
+        let FoundDrop { id, price, starts_at, ends_at, items, draw_at, .. } = drop.clone();
+        let draw = draw_at.map(|closes_at| DrawView {
+            status: match format::parse_time(&closes_at).is_some_and(|at| now < at) {
+                true => DrawStatus::Open,
+                false => DrawStatus::Closed,
+            },
+            closes_at,
+            round_at: String::new(),
+            entrants: 0,
+        });
+        let is_edition = ends_at.is_some() && draw.is_none() && items.iter().all(|item| item.stock == Item::UNLIMITED);
+        Some(DropView {
+            is_taken_down: false,
+            id,
+            status,
+            price,
+            prices_differ: false,
+            has_items: false,
+            is_part: false,
+            starts_at,
+            ends_at,
+            items,
+            blocked: 0,
+            is_edition,
+            draw,
+            room: None,
+            now,
+        })
+    }
+
+    /// The status as a CSS class.
+    pub fn class(&self) -> &'static str {
+        match self.status {
+            DropStatus::Upcoming => "upcoming",
+            DropStatus::Live => match self.awaited_draw().map(|draw| draw.status) {
+                Some(DrawStatus::Open) => "entering",
+                Some(_) => "drawing",
+                None => "live",
+            },
+            DropStatus::Paused => "paused",
+            DropStatus::SoldOut => "sold-out",
+            DropStatus::Ended => "ended",
+            DropStatus::Cancelled => "cancelled",
+        }
+    }
+
+    /// The draw of a live drop, while the units are kept for it.
+    pub fn awaited_draw(&self) -> Option<&DrawView> {
+        let draw = self.draw.as_ref().filter(|_| self.status == DropStatus::Live);
+        draw.filter(|draw| matches!(draw.status, DrawStatus::Open | DrawStatus::Closed))
+    }
+
+    /// The waiting room of a drop that is still to open.
+    pub fn awaited_room(&self) -> Option<&WaitingRoom> {
+        self.room.as_ref().filter(|_| self.status == DropStatus::Upcoming)
+    }
+
+    /// The time until the waiting room opens, if that is still to come.
+    pub fn room_opens_in(&self) -> Option<Duration> {
+        let opens_at = format::parse_time(&self.awaited_room()?.opens_at)?;
+        (opens_at > self.now).then(|| opens_at.duration_since(self.now).unsigned_abs())
+    }
+
+    pub fn is_room_open(&self) -> bool {
+        self.awaited_room().is_some() && self.room_opens_in().is_none()
+    }
+
+    /// Whether it can still change.
+    pub fn is_open(&self) -> bool {
+        !matches!(self.status, DropStatus::Ended | DropStatus::Cancelled)
+    }
+
+    pub fn left(&self) -> u64 {
+        self.items.iter().map(|item| item.available).sum::<u64>().saturating_sub(self.blocked)
+    }
+
+    pub fn stock(&self) -> u64 {
+        self.items.iter().map(|item| item.stock).sum()
+    }
+
+    pub fn held(&self) -> u64 {
+        self.items.iter().map(|item| item.held).sum()
+    }
+
+    pub fn sold(&self) -> u64 {
+        self.items.iter().map(|item| item.sold).sum()
+    }
+
+    /// Available units per thousand, rounded up so that it is 0 only when nothing is left.
+    pub fn left_permille(&self) -> u64 {
+        let (left, stock) = (u128::from(self.left()), u128::from(self.stock().max(1)));
+        (left * 1_000).div_ceil(stock) as u64
+    }
+
+    pub fn is_low(&self) -> bool {
+        self.class() == "live" && self.left() <= LOW_STOCK_MAX
+    }
+
+    /// Whether variants say how few are left. They do before the opening too, so that they keep their widths.
+    pub fn counts_sizes(&self) -> bool {
+        self.class() == "live" || (self.status == DropStatus::Upcoming && self.draw.is_none())
+    }
+
+    /// Whether there are several variants to choose from.
+    pub fn has_sizes(&self) -> bool {
+        self.items.len() > 1 || self.items.iter().any(|item| item.sku != DEFAULT_SKU)
+    }
+
+    pub fn price_text(&self) -> String {
+        lowest_price(&self.price, self.prices_differ)
+    }
+
+    pub fn opens_in(&self) -> String {
+        format::countdown(self.now, &self.starts_at)
+    }
+
+    /// The end and a countdown to it, if it is a timed edition or ends within two days.
+    pub fn ends_in(&self) -> Option<(String, String)> {
+        let end = self.ends_at.as_ref().filter(|_| self.is_open())?;
+        let near = format::parse_time(end)?.as_second() - self.now.as_second() < 172_800;
+        (near || self.is_edition).then(|| (end.clone(), format::countdown(self.now, end)))
+    }
+
+    /// The status for screen readers, which `shop.js` announces when it changes. It is part of every update, because a
+    /// page may miss any but the latest.
+    pub fn announcement(&self) -> String {
+        let status = t(match self.class() {
+            "upcoming" if self.is_room_open() => "room-page-open",
+            "upcoming" => "live-upcoming",
+            "entering" => "live-enter",
+            "drawing" => "live-entries-closed",
+            "live" => "live-open",
+            "sold-out" => "live-sold-out",
+            "paused" => "live-paused",
+            _ => "live-ended",
+        });
+        let is_drawn = self.draw.as_ref().is_some_and(|draw| draw.status == DrawStatus::Drawn) && self.is_open();
+        let drawn = is_drawn.then(|| t("live-drawn").to_owned());
+        // In steps, so that not every sale is announced.
+        let few = [1, 5, LOW_STOCK_MAX].into_iter().find(|few| self.is_low() && self.left() <= *few);
+        let few = few.map(|few| text("live-few-left").with("count", few).to_string());
+        [drawn, Some(status.to_owned()), few].into_iter().flatten().collect::<Vec<_>>().join(" ")
+    }
+
+    pub fn state_html(&self) -> String {
+        render(&StateFragment { drop: self })
+    }
+
+    pub fn price_html(&self) -> String {
+        render(&PriceFragment { drop: self })
+    }
+
+    pub fn stock_html(&self) -> String {
+        render(&StockFragment { drop: self })
+    }
+
+    /// Empty without a draw.
+    pub fn draw_html(&self) -> String {
+        render(&DrawFragment { drop: self })
+    }
+
+    /// Empty without a waiting room.
+    pub fn room_html(&self) -> String {
+        render(&RoomFragment { drop: self })
+    }
+
+    pub fn sizes_html(&self, selected: Option<&str>) -> String {
+        render(&SizesFragment { drop: self, selected })
+    }
+
+    pub fn badge_html(&self) -> String {
+        render(&BadgeFragment { drop: self })
+    }
+}
+
+impl DrawView {
+    fn new(draw: &DropDraw) -> Self {
+        DrawView {
+            status: draw.status,
+            closes_at: draw.draw_at.clone(),
+            round_at: draw.round_at.clone(),
+            entrants: draw.entrants,
+        }
+    }
+}
+
+/// Whether a drop has item details or a cart, and so is shown item by item.
+pub fn has_items(drop: &Drop) -> bool {
+    drop.has_cart() || drop.item_summary.is_some()
+}
+
+/// Whether a drop has a waiting room and is still to open.
+pub fn awaits_room(drop: &Drop) -> bool {
+    drop.waiting_room.is_some() && drop.status == DropStatus::Upcoming
+}
+
+/// The lowest and the highest price of a drop. Lists have only the summary of its items.
+pub fn price_bounds(drop: &Drop) -> (&Money, &Money) {
+    let prices = || drop.item_details.iter().filter(|item| !item.taken_down).map(|item| &item.price);
+    let bounds = prices().min_by_key(|price| price.amount).zip(prices().max_by_key(|price| price.amount));
+    let summary = drop.item_summary.as_ref().map(|summary| (&summary.lowest_price, &summary.highest_price));
+    bounds.or(summary).unwrap_or((&drop.product.price, &drop.product.price))
+}
+
+/// `€24`, or `from €24` if the prices differ.
+pub fn price_range<'a>(prices: impl Iterator<Item = &'a Money> + Clone) -> String {
+    let lowest = prices.clone().min_by_key(|price| price.amount);
+    lowest.map(|lowest| lowest_price(lowest, prices.into_iter().any(|other| other != lowest))).unwrap_or_default()
+}
+
+fn lowest_price(price: &Money, prices_differ: bool) -> String {
+    let price = format::money(price);
+    if prices_differ { text("item-price-from").with("price", price).to_string() } else { price }
+}
+
+/// Renders a template that cannot fail, as it only writes to memory.
+pub fn render(template: &impl Template) -> String {
+    template.render().unwrap_or_default()
+}

@@ -1,0 +1,87 @@
+//! A drop and its linked early access, shown as one.
+
+use std::collections::HashMap;
+
+use jiff::Timestamp;
+use livedrop_proto::rest::drops::{DropStats, DropStatus, ReadDrop};
+use livedrop_proto::rest::entries::DetailedStats;
+use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::{Consistency, Money};
+
+use crate::drop_page::load_drop;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::drop_view::DropView;
+
+/// The view of a drop with the units of its early access, from the result of [`load_stats`].
+pub fn view(drop: &Drop, stats: Option<&DropStats>, now: Timestamp) -> DropView {
+    let mut view = DropView::new(drop, now);
+    if let Some(stats) = stats.filter(|_| drop.early_drop_id.is_some()) {
+        view.items.clone_from(&stats.items);
+    }
+    view
+}
+
+/// The statistics of a drop, including its early access.
+pub async fn load_stats(
+    context: &RequestContext,
+    drop: &Drop,
+    consistency: Option<Consistency>,
+) -> Result<DropStats, PageError> {
+    Ok(load_detailed_stats(context, drop, consistency).await?.stats)
+}
+
+/// As [`load_stats`], with how many wait for each item of the drop itself.
+pub async fn load_detailed_stats(
+    context: &RequestContext,
+    drop: &Drop,
+    consistency: Option<Consistency>,
+) -> Result<DetailedStats, PageError> {
+    let read = |id: &str| op::ReadDetailedStats::new(id).with_query(ReadDrop::new(consistency));
+    let mut detailed = context.api().get(read(&drop.id)).await?;
+    if let Some(early_id) = &drop.early_drop_id {
+        add(&mut detailed.stats, context.api().get(read(early_id)).await?.stats);
+    }
+    Ok(detailed)
+}
+
+/// The main drop has every variant of its early access, and the same currency.
+fn add(sum: &mut DropStats, early: DropStats) {
+    let others: HashMap<&str, _> = early.items.iter().map(|other| (other.sku.as_str(), other)).collect();
+    for item in &mut sum.items {
+        if let Some(other) = others.get(item.sku.as_str()) {
+            item.stock += other.stock;
+            item.available += other.available;
+            item.held += other.held;
+            item.sold += other.sold;
+        }
+    }
+    sum.waiting += early.waiting;
+    sum.confirmed_orders += early.confirmed_orders;
+    sum.failed_orders += early.failed_orders;
+    sum.expired_orders += early.expired_orders;
+    sum.cancelled_orders += early.cancelled_orders;
+    sum.refunded_orders += early.refunded_orders;
+    sum.confirmed_units += early.confirmed_units;
+    sum.refunded_units += early.refunded_units;
+    add_amounts(&mut sum.revenue, &early.revenue);
+    add_amounts(&mut sum.refunded, &early.refunded);
+    let ended = sum.confirmed_orders + sum.failed_orders + sum.expired_orders + sum.cancelled_orders;
+    sum.hold_conversion = (ended > 0).then(|| sum.confirmed_orders as f64 / ended as f64);
+    // Charts add up entries of the same minute.
+    sum.per_minute.extend(early.per_minute);
+}
+
+fn add_amounts(sums: &mut [Money], amounts: &[Money]) {
+    for (sum, other) in sums.iter_mut().zip(amounts) {
+        sum.amount += other.amount;
+    }
+}
+
+/// The main drop that the link of an early access leads on to, once that is over and the main drop has opened.
+pub async fn opened_main_drop(context: &RequestContext, drop: &Drop) -> Option<String> {
+    let is_over = matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled);
+    let main = load_drop(context, drop.main_drop_id.as_deref().filter(|_| is_over)?).await.ok()?;
+    (!matches!(main.status, DropStatus::Upcoming | DropStatus::Cancelled)).then_some(main.id)
+}

@@ -1,0 +1,15 @@
+//! Drops, products, sellers and earnings as several pages show them.
+
+pub mod checks;
+pub mod draw_result;
+pub mod drop_view;
+pub mod early_access;
+pub mod earnings;
+pub mod gallery;
+pub mod link_preview;
+pub mod links;
+pub mod masthead;
+pub mod product_image;
+pub mod product_lookup;
+pub mod sale_terms;
+pub mod seller;

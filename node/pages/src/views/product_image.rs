@@ -1,0 +1,124 @@
+//! Which picture stands for a product: its own first one, one from elsewhere, or a neutral tile.
+
+use askama::Template;
+use livedrop_proto::input::is_displayable;
+use livedrop_proto::rest::drops::DropProduct;
+use livedrop_proto::rest::models::{Drop, Product};
+use livedrop_proto::rest::search::FoundProduct;
+
+use crate::placeholder_images;
+use crate::serving::assets;
+use crate::views::drop_view::render;
+
+#[derive(Clone, Copy)]
+pub struct ProductImage<'a> {
+    pub id: &'a str,
+    pub name: &'a str,
+    pub tags: &'a [String],
+    pub image_url: Option<&'a str>,
+    pub more_image_urls: &'a [String],
+    pub pictures: &'a [String],
+}
+
+/// The main image of a page.
+#[derive(Template)]
+#[template(path = "fragments/large.html")]
+struct LargeImage<'a> {
+    image: ProductImage<'a>,
+}
+
+impl<'a> ProductImage<'a> {
+    pub fn of(product: &'a Product) -> Self {
+        let Product { id, name, tags, image_url, more_image_urls, pictures, .. } = product;
+        ProductImage { id, name, tags, image_url: image_url.as_deref(), more_image_urls, pictures }
+    }
+
+    pub fn found(product: &'a FoundProduct) -> Self {
+        let FoundProduct { id, name, tags, image_url, pictures, .. } = product;
+        ProductImage { id, name, tags, image_url: image_url.as_deref(), more_image_urls: &[], pictures }
+    }
+
+    pub fn of_drop(drop: &'a Drop) -> Self {
+        let DropProduct { id, name, image_url, pictures, .. } = &drop.product;
+        ProductImage { id, name, tags: &[], image_url: image_url.as_deref(), more_image_urls: &[], pictures }
+    }
+
+    /// For a product of which only the id is known.
+    pub fn unknown(id: &'a str) -> Self {
+        ProductImage { id, name: "", tags: &[], image_url: None, more_image_urls: &[], pictures: &[] }
+    }
+
+    /// The URL of a picture from elsewhere. Earlier versions accepted some that browsers would block.
+    fn elsewhere(&self) -> Option<&'a str> {
+        self.image_url.filter(|url| is_displayable(url))
+    }
+
+    /// Only the products of the demo have one.
+    fn drawing(&self) -> Option<String> {
+        placeholder_images::url(self.id, self.name, self.tags)
+    }
+
+    /// For `<img>`. `width`: one of [`WIDTHS`](livedrop_proto::rest::pictures::WIDTHS).
+    pub fn url(&self, width: u32) -> String {
+        match (self.pictures.first(), self.elsewhere()) {
+            (Some(own), _) => format!("/pictures/{own}/{width}"),
+            (None, Some(url)) => url.to_owned(),
+            (None, None) => self.drawing().unwrap_or_else(|| assets::url("no-photo.svg").to_owned()),
+        }
+    }
+
+    /// The HTML of a page's main image; insert it unescaped.
+    pub fn large(&self) -> String {
+        render(&LargeImage { image: *self })
+    }
+
+    /// Absolute, for link previews. The neutral tile is not worth one.
+    pub fn preview_url(&self, public_url: &str) -> Option<String> {
+        match (self.pictures.first(), self.elsewhere()) {
+            (Some(own), _) => Some(format!("{public_url}/pictures/{own}/preview")),
+            (None, Some(url)) => Some(url.to_owned()),
+            (None, None) => self.drawing().map(|_| format!("{public_url}/art/preview/{}", self.id)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SHOP: &str = "https://shop.example";
+
+    #[test]
+    fn only_products_of_the_demo_are_drawn() {
+        placeholder_images::draw_products(vec!["Harbor Lantern"]);
+        let sample = ProductImage { name: "Harbor Lantern", ..ProductImage::unknown("prd_1") };
+        assert_eq!(sample.url(160), "/art/lantern/prd_1");
+        assert_eq!(sample.preview_url(SHOP).as_deref(), Some("https://shop.example/art/preview/prd_1"));
+        let other = ProductImage { name: "Moon Lantern", ..sample };
+        assert!(other.url(160).ends_with("/no-photo.svg") && other.large().contains("/no-photo.svg"));
+        assert_eq!(other.preview_url(SHOP), None);
+    }
+
+    #[test]
+    fn a_picture_from_elsewhere_is_linked_if_browsers_show_it() {
+        let url = "https://images.example/lamp?a=1&b=\"2\"";
+        let lamp = ProductImage { name: "Lamp", image_url: Some(url), ..ProductImage::unknown("prd_1") };
+        assert_eq!((lamp.url(480).as_str(), lamp.preview_url(SHOP).as_deref()), (url, Some(url)));
+        let large = lamp.large();
+        let escaped = "<img src=\"https://images.example/lamp?a=1&#38;b=&#34;2&#34;\" alt=\"Lamp\"";
+        assert!(large.starts_with(escaped), "{large}");
+        let blocked = ProductImage { image_url: Some("http://images.example/lamp"), ..lamp };
+        assert!(blocked.url(480).ends_with("/no-photo.svg"));
+    }
+
+    #[test]
+    fn the_first_own_picture_stands_for_the_product() {
+        let pictures = ["pic_1", "pic_2"].map(str::to_owned);
+        let image_url = Some("https://images.example/lamp");
+        let lamp = ProductImage { name: "Lamp", image_url, pictures: &pictures, ..ProductImage::unknown("prd_1") };
+        assert_eq!(lamp.url(480), "/pictures/pic_1/480");
+        assert_eq!(lamp.preview_url(SHOP).as_deref(), Some("https://shop.example/pictures/pic_1/preview"));
+        let large = lamp.large();
+        assert!(large.contains("srcset=\"/pictures/pic_1/960 960w, /pictures/pic_1/1600 1600w\""), "{large}");
+    }
+}
