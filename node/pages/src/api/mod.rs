@@ -1,6 +1,5 @@
 //! An in-process client of the REST API, which acts on behalf of the visitor of a page.
 
-
 use std::marker::PhantomData;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
