@@ -39,6 +39,16 @@ impl Mailbox {
         Mailbox::of(tx, drop, email.filter(|_| drop.limits_mailboxes() || tx.has_waiting_rooms))
     }
 
+    /// The mailbox that a reserved order was placed with, if it counts against one.
+    pub(crate) fn of_order(view: &dyn View, drop: &Drop, claims: Option<&Claims>) -> Result<Option<Self>, FatalError> {
+        let Some(claims) = claims else { return Ok(None) };
+        debug_assert!(claims.card.is_none(), "the card of a declined payment was released");
+        let digest = claims.mailbox.expect("claims have a mailbox or a card");
+        let limit_drop = drop.limit_drop_id();
+        let units = table::units(view, (limit_drop, Kind::Mailbox, digest))?;
+        Ok(Some(Mailbox { drop: drop.id, limit_drop, digest, units, limit: drop.per_customer_limit, new_row: None }))
+    }
+
     fn of(view: &dyn View, drop: &Drop, email: Option<&str>) -> Result<Option<Self>, FatalError> {
         let Some(email) = email else { return Ok(None) };
         let limit_drop = drop.limit_drop_id();
@@ -66,6 +76,12 @@ impl Mailbox {
         self.store_new_row(tx, entry);
         table::put_units(tx, (self.limit_drop, Kind::Mailbox, self.digest), self.units + units);
         Box::new(Claims { units, mailbox: Some(self.digest), card: None })
+    }
+
+    /// Counts further units of the order that it was [read for](Self::of_order).
+    pub(crate) fn claim_more(self, tx: &mut Tx, claims: &mut Claims, units: u32) {
+        table::put_units(tx, (self.limit_drop, Kind::Mailbox, self.digest), self.units + units);
+        claims.units += units;
     }
 
     /// The account that last took its place in the draw or the waitlists.
@@ -134,27 +150,6 @@ pub(crate) fn claim_card(tx: &mut Tx, drop: DropId, claims: &mut Claims, card: D
     }
     table::put_units(tx, (limit_drop, Kind::Card, card), units);
     claims.card = Some(card);
-    Ok(true)
-}
-
-/// Counts further units of a reserved order against the mailbox that it was placed with. Returns `false`, and changes
-/// nothing, if that would exceed the limit.
-pub(crate) fn claim_more(
-    tx: &mut Tx,
-    drop: DropId,
-    claims: &mut Option<Box<Claims>>,
-    more: u32,
-) -> Result<bool, FatalError> {
-    let Some(claims) = claims else { return Ok(true) };
-    debug_assert!(claims.card.is_none(), "the card of a declined payment was released");
-    let (limit_drop, limit) = limit_of(tx, drop)?;
-    let claim = (limit_drop, Kind::Mailbox, claims.mailbox.expect("claims have a mailbox or a card"));
-    let units = table::units(tx, claim)?.saturating_add(more);
-    if units > limit {
-        return Ok(false);
-    }
-    table::put_units(tx, claim, units);
-    claims.units += more;
     Ok(true)
 }
 

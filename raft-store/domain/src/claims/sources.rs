@@ -96,16 +96,15 @@ pub(crate) fn remaining_share(tx: &mut Tx, drop: &Drop, source: Digest, is_place
     Ok(u32::try_from(share).unwrap_or(u32::MAX).saturating_sub(usage.units))
 }
 
-/// The first of the sources whose share has no room for these units: see [`remaining_share`].
+/// The first of the sources whose share has no room for a new order of these units.
 pub(crate) fn exceeded_share(
     tx: &mut Tx,
     drop: &Drop,
     sources: Option<Sources>,
     units: u32,
-    is_placed: bool,
 ) -> Result<Option<Digest>, FatalError> {
     for source in sources.unwrap_or_default().digests() {
-        if remaining_share(tx, drop, source, is_placed)? < units {
+        if remaining_share(tx, drop, source, false)? < units {
             return Ok(Some(source));
         }
     }

@@ -5,6 +5,7 @@ use crate::claims::{Mailbox, Place, Sources};
 use crate::drops::{Drop, Phase};
 use crate::error::ensure;
 use crate::fault_injection::{self, Bug};
+use crate::orders::{Request, RequestKind};
 use crate::transaction::Tx;
 use crate::waitlist::Waiter;
 use crate::{ApplyError, DropId, Entry, FatalError, accounts, drops, orders, waitlist};
@@ -36,21 +37,16 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
     }
     let items = chosen_items(tx, &drop, sku.as_deref(), choices.as_deref().filter(|_| tx.has_waiting_rooms))?;
     ensure((1..=waitlist::QUANTITY_MAX).contains(&quantity), Rejection::BadQuantity)?;
-    // Entering costs no payment, so a made-up address would be enough.
-    ensure(!drop.has_room() || !accounts::is_unconfirmed_guest(tx, account_id)?, Rejection::EmailNotVerified)?;
-    let email = orders::check_access(tx, &drop, account_id)?.map_err(Rejection::from)?;
-    let email = if drop.has_room() { accounts::confirmed_email(tx, account_id)? } else { email };
-    // Nothing is sold before a draw or an opening, except in early access.
-    let limit = drop.per_customer_limit;
-    let bought = if drop.has_room() { drops::units_of(tx, drop.limit_drop_id(), account_id)? } else { 0 };
-    ensure(limit == 0 || bought.saturating_add(quantity) <= limit, Rejection::LimitReached { limit })?;
-    for item in &items {
-        if let Some(limit) = drop.exceeded_product_limit(tx, usize::from(*item), account_id, quantity)? {
-            return Err(orders::Rejection::ProductLimitReached { limit }.into());
-        }
-    }
-    // An entry keeps the mailbox that it was made with.
-    let mailbox = if takes_part { None } else { Mailbox::of_entrant(tx, &drop, email.as_deref())? };
+    let request = Request {
+        kind: RequestKind::Entry { takes_part },
+        drop: &drop,
+        buyer_id: account_id,
+        order_id,
+        items: &items,
+        quantity,
+        sources: sources.as_deref(),
+    };
+    let mailbox = orders::admit(tx, entry, &request).map_err(Rejection::of_admission)?.mailbox;
     if let Some(mailbox) = &mailbox {
         ensure(!has_mailbox_entered(tx, drop_id, mailbox)?, Rejection::MailboxEntered)?;
     }

@@ -5,7 +5,7 @@ use minicbor::{Decode, Encode};
 use super::{Entrant, Stage};
 use crate::claims::Sources;
 use crate::typed::replies;
-use crate::{AccountId, AliasId, DropId, OrderId, Timestamp, orders};
+use crate::{AccountId, AliasId, ApplyError, DropId, OrderId, Timestamp, orders};
 
 /// Since state version 3.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -146,11 +146,15 @@ pub enum Rejection {
     BadChoices,
 }
 
-impl From<orders::AccessError> for Rejection {
-    fn from(why: orders::AccessError) -> Self {
-        match why {
-            orders::AccessError::EmailNotVerified => Rejection::EmailNotVerified,
-            orders::AccessError::AccessNeeded => Rejection::AccessNeeded,
+impl Rejection {
+    /// Replaces a rejection of the admission by this module's own, if it has one.
+    pub(super) fn of_admission(error: ApplyError) -> ApplyError {
+        let ApplyError::Rejected(crate::Rejection::Orders(rejection)) = error else { return error };
+        match rejection {
+            orders::Rejection::EmailNotVerified => Rejection::EmailNotVerified.into(),
+            orders::Rejection::AccessNeeded => Rejection::AccessNeeded.into(),
+            orders::Rejection::LimitReached { limit } => Rejection::LimitReached { limit }.into(),
+            other => other.into(),
         }
     }
 }

@@ -27,7 +27,7 @@ impl Drop {
 }
 
 /// Whether the account that buyers pay can take payments.
-pub(super) fn is_payable(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
+pub(crate) fn is_payable(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
     Ok(connect::can_charge(view, drop.stripe_account())?.is_ok())
 }
 

@@ -230,7 +230,7 @@ fn extend_main_stock(
 }
 
 /// The units that a variant of a scheduled drop gets from early access when the drop opens.
-pub(crate) fn incoming_units(view: &dyn View, main: &Drop, item: &Item) -> Result<u64, FatalError> {
+pub(super) fn incoming_units(view: &dyn View, main: &Drop, item: &Item) -> Result<u64, FatalError> {
     let Some(early_id) = main.early_drop_id.filter(|_| main.phase == Phase::Scheduled) else { return Ok(0) };
     Ok(table::stock(view, early_id)?.item(&item.sku).map_or(0, |from| movable(from, item)))
 }

@@ -24,132 +24,84 @@ pub(crate) struct HeldUnits {
     pub is_pickup_only: bool,
 }
 
-/// Units that a buyer may have. Nothing is changed yet.
-pub(crate) struct AllowedHold {
-    pub drop: Rc<Drop>,
-    /// The index of the variant.
-    pub item: usize,
-    quantity: u32,
-    buyer: AccountId,
-    /// What the buyer will have, if the drop has a limit.
-    units: u32,
-    opens_now: bool,
+/// Units that a buyer was admitted to hold.
+pub(crate) struct Hold<'a> {
+    pub drop: &'a Drop,
+    /// The index of the item in the stock.
+    pub item: u16,
+    pub buyer_id: AccountId,
+    pub quantity: u32,
+    /// The units that the buyer holds or has bought already, if the drop has a limit.
+    pub customer_units: u32,
 }
 
-/// Why units cannot be held.
-pub(crate) enum HoldError {
-    NotFound,
-    NotOpen { opens_at: Timestamp },
-    Paused,
-    Ended,
-    DrawOnly,
-    UnknownSku,
-    ItemUnavailable,
-    LimitReached { limit: u32 },
-    ProductLimitReached { limit: u32 },
-    SoldOut,
+/// The index of an item in the stock. The sku may be omitted if there is only one item.
+pub(crate) fn item_index(tx: &mut Tx, id: DropId, sku: Option<&str>) -> Result<Option<u16>, FatalError> {
+    Ok(cache::stock(tx, id)?.index_of(sku).map(|index| index as u16))
 }
 
-/// Checks whether a buyer may have `quantity` units of a live drop.
-///
-/// Errors, in this order: `NotFound`, `NotOpen`, `Paused` or `Ended`, `DrawOnly`, `UnknownSku`, `ItemUnavailable`,
-/// `LimitReached`, `ProductLimitReached`, `SoldOut`, which includes units reserved for the waitlist.
-pub(crate) fn check_hold(
-    tx: &mut Tx,
-    entry: &Entry,
-    id: DropId,
-    buyer: AccountId,
-    sku: Option<&str>,
-    quantity: u32,
-) -> Result<Result<AllowedHold, HoldError>, FatalError> {
-    let Some(before) = cache::get(tx, id)? else { return Ok(Err(HoldError::NotFound)) };
-    // Ticks open and end drops with a delay; a purchase does not wait for them.
-    let opens_now = before.phase == Phase::Scheduled && before.starts_at <= entry.now;
-    match before.phase {
-        _ if before.ends_at <= entry.now => return Ok(Err(HoldError::Ended)),
-        Phase::Scheduled | Phase::Live if super::is_stopped(tx, &before)? => return Ok(Err(HoldError::Paused)),
-        // Only a tick opens a waiting room, so that its entrants are served first.
-        Phase::Scheduled if !opens_now || before.has_room() => {
-            return Ok(Err(HoldError::NotOpen { opens_at: before.starts_at }));
-        }
-        Phase::Scheduled if !super::direct::is_payable(tx, &before)? => return Ok(Err(HoldError::Paused)),
-        Phase::Scheduled | Phase::Live => {}
-        Phase::Paused => return Ok(Err(HoldError::Paused)),
-        Phase::Ended | Phase::Cancelled => return Ok(Err(HoldError::Ended)),
+/// The units of an item that a purchase can get, with those that early access hands over when the drop opens. There are
+/// none while the item has waiters.
+pub(crate) fn units_for_sale(tx: &mut Tx, drop: &Drop, item: u16) -> Result<u64, FatalError> {
+    if drop.is_waitlisted(item.into()) {
+        return Ok(0);
     }
-    if before.awaits_draw() {
-        return Ok(Err(HoldError::DrawOnly));
+    let counts = &cache::stock(tx, drop.id)?.0[usize::from(item)];
+    if drop.phase != Phase::Scheduled {
+        return Ok(counts.available);
     }
-    let stock = cache::stock(tx, id)?;
-    let Some(item) = stock.index_of(sku) else { return Ok(Err(HoldError::UnknownSku)) };
-    let mut available = stock.0[item].available;
-    if opens_now && before.early_drop_id.is_some() {
-        let counts = stock.0[item].clone();
-        available += super::incoming_units(tx, &before, &counts)?;
-    }
-    if super::is_item_stopped_at(tx, &before, item)? {
-        return Ok(Err(HoldError::ItemUnavailable));
-    }
-    let limit = before.per_customer_limit;
-    let units =
-        if limit == 0 { 0 } else { table::units_of(tx, before.limit_drop_id(), buyer)?.saturating_add(quantity) };
-    if units > limit {
-        return Ok(Err(HoldError::LimitReached { limit }));
-    }
-    if let Some(limit) = before.exceeded_product_limit(tx, item, buyer, quantity)? {
-        return Ok(Err(HoldError::ProductLimitReached { limit }));
-    }
-    if available < u64::from(quantity) || before.is_waitlisted(item) {
-        return Ok(Err(HoldError::SoldOut));
-    }
-    Ok(Ok(AllowedHold { drop: before, item, quantity, buyer, units, opens_now }))
+    let counts = counts.clone();
+    Ok(counts.available + super::early::incoming_units(tx, drop, &counts)?)
 }
 
 /// Holds the units until `entry.now + hold_ms`. Emits `Live` for the first purchase after the start, `LowStock` and
 /// `SoldOut` when the thresholds are crossed.
-pub(crate) fn hold(tx: &mut Tx, entry: &Entry, allowed: AllowedHold) -> Result<HeldUnits, FatalError> {
-    let AllowedHold { mut drop, item, quantity, buyer, units, mut opens_now } = allowed;
+pub(crate) fn hold(tx: &mut Tx, entry: &Entry, hold: &Hold) -> Result<HeldUnits, FatalError> {
+    let mut drop = hold.drop;
+    let mut opens_now = drop.phase == Phase::Scheduled;
+    let opened;
     if opens_now && drop.early_drop_id.is_some() {
         // The purchase may need units that move when the drop opens.
         transitions::apply_schedule(tx, entry, drop.id)?;
-        (drop, opens_now) = (waitlist_link::get_existing(tx, drop.id)?, false);
+        opened = waitlist_link::get_existing(tx, drop.id)?;
+        drop = &opened;
+        opens_now = false;
     }
-    if drop.per_customer_limit != 0 {
-        table::put_units(tx, drop.limit_drop_id(), buyer, units);
-    }
-    product_limit::count(tx, &drop, item, buyer, quantity.into())?;
-    let (held, left) = hold_units(tx, &drop, item, quantity, entry.now.after_ms(drop.hold_ms))?;
-    raise_stock_alerts(tx, entry, &drop, opens_now, left);
+    let held = hold_units(tx, hold, entry.now.after_ms(drop.hold_ms))?;
+    let left = drop.for_sale(cache::stock(tx, drop.id)?);
+    raise_stock_alerts(tx, entry, drop, opens_now, left);
     Ok(held)
 }
 
 /// [`hold`] for an existing order. The ledger finds only the units that an order was placed with, so these get a row.
-pub(crate) fn hold_more(tx: &mut Tx, entry: &Entry, allowed: AllowedHold) -> Result<HeldUnits, FatalError> {
-    let AllowedHold { ref drop, item, quantity, buyer, .. } = allowed;
-    ledger::record(tx, entry, drop, ChangeKind::Held, item as u16, quantity.into(), Some(buyer));
-    hold(tx, entry, allowed)
+pub(crate) fn hold_more(tx: &mut Tx, entry: &Entry, more: &Hold) -> Result<HeldUnits, FatalError> {
+    ledger::record(tx, entry, more.drop, ChangeKind::Held, more.item, more.quantity.into(), Some(more.buyer_id));
+    hold(tx, entry, more)
 }
 
-/// Moves units of the variant at `item` from available to held. Returns the number of units for sale afterwards.
-pub(super) fn hold_units(
-    tx: &mut Tx,
-    drop: &Drop,
-    item: usize,
-    quantity: u32,
-    expires_at: Timestamp,
-) -> Result<(HeldUnits, u64), FatalError> {
-    let moved = i64::from(quantity);
-    let stock = cache::stock(tx, drop.id)?;
-    let moved = if fault_injection::is_active(Bug::OneTooMany) && stock.0[item].available == u64::from(quantity) {
-        0
-    } else {
-        moved
-    };
-    stock.0[item].shift(-moved, moved, 0);
-    let (sku, left) = (stock.0[item].sku.clone(), drop.for_sale(stock));
+/// Counts the units against the buyer's limits, and moves them from available to held.
+pub(super) fn hold_units(tx: &mut Tx, hold: &Hold, expires_at: Timestamp) -> Result<HeldUnits, FatalError> {
+    let Hold { drop, buyer_id, quantity, customer_units, .. } = *hold;
+    let item = usize::from(hold.item);
+    if drop.per_customer_limit != 0 {
+        table::put_units(tx, drop.limit_drop_id(), buyer_id, customer_units + quantity);
+    }
+    product_limit::count(tx, drop, item, buyer_id, quantity.into())?;
+    let counts = &mut cache::stock(tx, drop.id)?.0[item];
+    let is_forgotten = fault_injection::is_active(Bug::OneTooMany) && counts.available == u64::from(quantity);
+    let moved = if is_forgotten { 0 } else { i64::from(quantity) };
+    counts.shift(-moved, moved, 0);
+    let sku = counts.sku.clone();
     cache::put_stock(tx);
-    let ((product_id, unit_price), ships) = (drop.product_and_price(item), drop.ships());
-    Ok((HeldUnits { product_id, sku, unit_price, expires_at, ships, is_pickup_only: drop.is_pickup_only() }, left))
+    let (product_id, unit_price) = drop.product_and_price(item);
+    Ok(HeldUnits {
+        product_id,
+        sku,
+        unit_price,
+        expires_at,
+        ships: drop.ships(),
+        is_pickup_only: drop.is_pickup_only(),
+    })
 }
 
 /// Opens the drop if this is the first purchase, and emits `LowStock` and `SoldOut` once each. While units are kept for

@@ -60,12 +60,11 @@ pub(crate) use change_status::cancel_any;
 pub(crate) use creator_index::creator_stage_key;
 pub use creator_index::list_of_creator;
 pub use direct::live_on_account;
-pub(crate) use direct::pause_on_account;
+pub(crate) use direct::{is_payable, pause_on_account};
 pub(crate) use draw_link::{close_draw, fail_draw, finish_draw};
-pub(crate) use early::incoming_units;
 pub(crate) use hold::{
-    AllowedHold, HeldUnits, HoldError, check_hold, hold, hold_more, note_wait, raise_alerts_after_offers, release,
-    return_sold, sell_held, sold_out_variant, total_units,
+    HeldUnits, Hold, hold, hold_more, item_index, note_wait, raise_alerts_after_offers, release, return_sold,
+    sell_held, sold_out_variant, total_units, units_for_sale,
 };
 pub use item_takedown::is_item_taken_down;
 pub(crate) use item_takedown::{is_item_stopped, is_item_stopped_at, set_items_taken_down};

@@ -16,18 +16,6 @@ impl Drop {
     pub fn product_limit(&self, item: usize) -> Option<u32> {
         self.item_terms().get(item)?.product_limit
     }
-
-    /// The limit of an item's product, if `quantity` more units would exceed it for the account.
-    pub(crate) fn exceeded_product_limit(
-        &self,
-        view: &dyn View,
-        item: usize,
-        account: AccountId,
-        quantity: u32,
-    ) -> Result<Option<u32>, FatalError> {
-        let remaining = remaining(view, self, item, account)?;
-        Ok(self.product_limit(item).filter(|_| quantity > remaining))
-    }
 }
 
 fn units_key(drop: &Drop, account: AccountId, product: ProductId) -> Vec<u8> {
@@ -61,12 +49,6 @@ pub fn items_at_limit(view: &dyn View, drop: &Drop, account: AccountId) -> Resul
         terms.product_limit.zip(counts.get(&terms.product_id)).is_some_and(|(limit, units)| *units >= limit)
     };
     Ok(drop.item_terms().iter().enumerate().filter(|(_, terms)| is_full(terms)).map(|(index, _)| index).collect())
-}
-
-/// How many more units of an item the limit of its product allows the account.
-pub(super) fn remaining(view: &dyn View, drop: &Drop, item: usize, account: AccountId) -> Result<u32, FatalError> {
-    let Some(limit) = drop.product_limit(item) else { return Ok(u32::MAX) };
-    Ok(limit.saturating_sub(product_units_of(view, drop, account, drop.product_and_price(item).0)?))
 }
 
 /// Adds to the account's units of an item's product, if that has a limit.

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use super::hold::{HeldUnits, hold_units, reset_stock_alerts};
-use super::{ChangeKind, Drop, Event, Phase, Reply, cache, ledger, product_limit, table};
+use super::hold::{HeldUnits, Hold, hold_units, reset_stock_alerts};
+use super::{ChangeKind, Drop, Event, Phase, Reply, cache, ledger, table};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, Entry, FatalError, Timestamp, View, keys};
+use crate::{DropId, Entry, FatalError, Timestamp, View, keys};
 
 /// Queues the waitlists of a live drop after units may have been freed.
 pub(super) fn notify_units_freed(tx: &mut Tx, drop: &Drop) {
@@ -95,35 +95,16 @@ pub(crate) fn free_units(tx: &mut Tx, drop: &Drop, item: u16) -> Result<u64, Fat
     Ok(counts.filter(|_| !is_kept).map_or(0, |counts| counts.available))
 }
 
-/// Holds up to `max_quantity` units of the variant at `item` for the next waiter, limited by the available units and
-/// the limits per customer. Returns the number of units, or `None` for zero.
+/// Holds units for the next waiter.
 pub(crate) fn hold_for_waitlist(
     tx: &mut Tx,
     entry: &Entry,
-    id: DropId,
-    item: u16,
-    buyer: AccountId,
-    max_quantity: u32,
+    hold: &Hold,
     expires_at: Timestamp,
-) -> Result<Option<(HeldUnits, u32)>, FatalError> {
-    let drop = get_existing(tx, id)?;
-    let index = usize::from(item);
-    let available = cache::stock(tx, id)?.0.get(index).map_or(0, |item| item.available);
-    let limit = drop.per_customer_limit;
-    let units = if limit == 0 { 0 } else { table::units_of(tx, drop.limit_drop_id(), buyer)? };
-    let allowed = if limit == 0 { u32::MAX } else { limit.saturating_sub(units) };
-    let allowed = allowed.min(product_limit::remaining(tx, &drop, index, buyer)?);
-    let quantity = max_quantity.min(allowed).min(u32::try_from(available).unwrap_or(u32::MAX));
-    if quantity == 0 {
-        return Ok(None);
-    }
-    if limit != 0 {
-        table::put_units(tx, drop.limit_drop_id(), buyer, units + quantity);
-    }
-    product_limit::count(tx, &drop, index, buyer, quantity.into())?;
-    let (held, _) = hold_units(tx, &drop, index, quantity, expires_at)?;
-    ledger::record(tx, entry, &drop, ChangeKind::Offered, item, quantity.into(), Some(buyer));
-    Ok(Some((held, quantity)))
+) -> Result<HeldUnits, FatalError> {
+    let held = hold_units(tx, hold, expires_at)?;
+    ledger::record(tx, entry, hold.drop, ChangeKind::Offered, hold.item, hold.quantity.into(), Some(hold.buyer_id));
+    Ok(held)
 }
 
 /// Updates the drop in a reply after freed units were offered to waiters.

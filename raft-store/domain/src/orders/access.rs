@@ -1,58 +1,53 @@
 //! Who may order of a drop: accounts with a confirmed address, with its code, or that follow its creator for long enough.
 
 use super::{Rejection, Reply, Unlock};
-use crate::drops::{self, AllowedHold, Drop};
+use crate::drops::{self, Drop};
 use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::{AccountId, ApplyError, DropId, FatalError, View, accounts, follows, keys};
 
-/// Why an account may not order.
-pub(crate) enum AccessError {
-    EmailNotVerified,
-    AccessNeeded,
+/// Whether an account may order.
+pub(super) enum Access {
+    /// It has the account's email address if the drop needs a confirmed one.
+    Granted {
+        email: Option<String>,
+    },
+    Denied(Rejection),
 }
-
-impl From<AccessError> for Rejection {
-    fn from(why: AccessError) -> Self {
-        match why {
-            AccessError::EmailNotVerified => Rejection::EmailNotVerified,
-            AccessError::AccessNeeded => Rejection::AccessNeeded,
-        }
-    }
-}
-
-type Access = Result<Option<String>, AccessError>;
 
 fn access_key(drop: DropId, account: AccountId) -> [u8; 33] {
     keys::of_ids(keys::EARLY_ACCESS, drop.bytes(), account.bytes())
 }
 
-/// Whether an account may order of a drop. With a code and a date, one of them is enough. Returns the account's
-/// email address if the drop needs a confirmed one.
-pub(crate) fn check_access(view: &dyn View, drop: &Drop, account: AccountId) -> Result<Access, FatalError> {
-    let has_free_item = match drop.item_terms() {
+/// Rejects with `EmailNotVerified` or `AccessNeeded` if an account may not wait for units of a drop.
+pub(crate) fn ensure_access(view: &dyn View, drop: &Drop, account: AccountId) -> Result<(), ApplyError> {
+    match check(view, drop, account, has_free_item(drop))? {
+        Access::Granted { .. } => Ok(()),
+        Access::Denied(rejection) => Err(rejection.into()),
+    }
+}
+
+pub(super) fn has_free_item(drop: &Drop) -> bool {
+    match drop.item_terms() {
         [] => drop.unit_price.amount == 0,
         items => items.iter().any(|item| item.price.amount == 0),
-    };
-    check(view, drop, account, has_free_item)
+    }
 }
 
-/// [`check_access`] for one item.
-pub(super) fn check_hold(view: &dyn View, allowed: &AllowedHold, account: AccountId) -> Result<Access, FatalError> {
-    let (_, price) = allowed.drop.product_and_price(allowed.item);
-    check(view, &allowed.drop, account, price.amount == 0)
-}
-
-fn check(view: &dyn View, drop: &Drop, account: AccountId, is_free: bool) -> Result<Access, FatalError> {
+/// Whether an account may order of a drop. With a code and a date, one of them is enough.
+pub(super) fn check(view: &dyn View, drop: &Drop, account: AccountId, is_free: bool) -> Result<Access, FatalError> {
     // Neither costs a payment, so a made-up address would be enough to take part.
     if (is_free || drop.draw.is_some()) && accounts::is_unconfirmed_guest(view, account)? {
-        return Ok(Err(AccessError::EmailNotVerified));
+        return Ok(Access::Denied(Rejection::EmailNotVerified));
     }
     let email = if drop.needs_verified_email() { accounts::confirmed_email(view, account)? } else { None };
     if drop.needs_verified_email() && email.is_none() {
-        return Ok(Err(AccessError::EmailNotVerified));
+        return Ok(Access::Denied(Rejection::EmailNotVerified));
     }
-    Ok(if has_access(view, drop, account)? { Ok(email) } else { Err(AccessError::AccessNeeded) })
+    if !has_access(view, drop, account)? {
+        return Ok(Access::Denied(Rejection::AccessNeeded));
+    }
+    Ok(Access::Granted { email })
 }
 
 /// Whether the drop is for everybody, or the account has given its code or follows its creator for long enough.

@@ -4,13 +4,11 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Order, Rejection, Status};
+use super::{Order, Status};
 use crate::drops::{self, Drop};
 use crate::time::Rewind;
 use crate::transaction::{self, Tx};
-use crate::{
-    AccountId, ApplyError, DropId, Entry, FatalError, Feature, HOUR_MS, OrderId, Timestamp, View, accounts, keys,
-};
+use crate::{AccountId, DropId, Entry, FatalError, Feature, HOUR_MS, OrderId, Timestamp, View, accounts, keys};
 
 /// The number of declined payments within an hour after which an account has to wait.
 pub const DECLINES_PER_HOUR: usize = 10;
@@ -67,8 +65,8 @@ struct Lapses {
 }
 
 impl Lapses {
-    fn rejection(&self, entry: &Entry) -> ApplyError {
-        Rejection::MustWait { wait_ms: self.waits_until.since_ms(entry.now) }.into()
+    fn wait_ms(&self, entry: &Entry) -> u64 {
+        self.waits_until.since_ms(entry.now)
     }
 
     fn was_of(&self, item: u16) -> bool {
@@ -141,21 +139,26 @@ pub(super) fn record_lapse<'a>(
     Ok(())
 }
 
-/// Rejects with `MustWait` while the account may not hold units of the drop.
-pub(crate) fn ensure_no_wait(
+/// For how long the account may not hold units of the drop, if it has to wait.
+pub(super) fn wait_ms(
     view: &dyn View,
     entry: &Entry,
     drop: &Drop,
     account: AccountId,
-) -> Result<(), ApplyError> {
-    running_wait(view, entry, drop, account)?.map_or(Ok(()), |lapses| Err(lapses.rejection(entry)))
+) -> Result<Option<u64>, FatalError> {
+    Ok(running_wait(view, entry, drop, account)?.map(|lapses| lapses.wait_ms(entry)))
 }
 
-/// [`ensure_no_wait`] for further units of an order. A wait that this order has caused does not apply to it: swapping
-/// items in a cart never extends a hold.
-pub(super) fn ensure_may_add(view: &dyn View, entry: &Entry, drop: &Drop, order: &Order) -> Result<(), ApplyError> {
+/// [`wait_ms`] for further units of an order. A wait that this order has caused does not apply to it: swapping items in a
+/// cart never extends a hold.
+pub(super) fn wait_ms_to_add(
+    view: &dyn View,
+    entry: &Entry,
+    drop: &Drop,
+    order: &Order,
+) -> Result<Option<u64>, FatalError> {
     let wait = running_wait(view, entry, drop, order.buyer_id)?.filter(|lapses| lapses.order_id != Some(order.id));
-    wait.map_or(Ok(()), |lapses| Err(lapses.rejection(entry)))
+    Ok(wait.map(|lapses| lapses.wait_ms(entry)))
 }
 
 fn running_wait(view: &dyn View, entry: &Entry, drop: &Drop, account: AccountId) -> Result<Option<Lapses>, FatalError> {
@@ -165,17 +168,18 @@ fn running_wait(view: &dyn View, entry: &Entry, drop: &Drop, account: AccountId)
     Ok(lapses(view, account, drop.id)?.filter(|lapses| lapses.waits_until > entry.now))
 }
 
-/// Whether a waiter gets no offer: it has to wait, or it has let go of units of this variant since it joined. Otherwise
-/// an account could prolong its hold by queueing for its own units.
-pub(crate) fn is_passed_over(
+/// [`wait_ms`] for an offer. A waiter who has let go of units of this item since they joined gets none either, even with a
+/// wait of 0. Otherwise an account could prolong its hold by queueing for its own units.
+pub(super) fn wait_ms_of_waiter(
     view: &dyn View,
     entry: &Entry,
-    (drop_id, item): (DropId, u16),
+    drop: &Drop,
     account: AccountId,
+    item: u16,
     joined_at: Timestamp,
-) -> Result<bool, FatalError> {
-    let lapses = lapses(view, account, drop_id)?;
-    Ok(lapses.is_some_and(|last| last.waits_until > entry.now || (last.was_of(item) && last.at >= joined_at)))
+) -> Result<Option<u64>, FatalError> {
+    let prevents_offer = |last: &Lapses| last.waits_until > entry.now || (last.was_of(item) && last.at >= joined_at);
+    Ok(lapses(view, account, drop.id)?.filter(prevents_offer).map(|lapses| lapses.wait_ms(entry)))
 }
 
 /// Counts a declined payment for [`DECLINES_PER_HOUR`].

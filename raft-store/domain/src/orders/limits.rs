@@ -1,27 +1,9 @@
 //! The mailbox and the card of an order: see the `claims` module.
 
 use super::{Order, table};
-use crate::claims::{self, Digest, Mailbox};
+use crate::FatalError;
+use crate::claims::{self, Digest};
 use crate::transaction::Tx;
-use crate::{AccountId, DropId, FatalError, accounts, drops};
-
-/// What the limit per mailbox means for an offer.
-pub(super) enum OfferLimit {
-    /// The drop does not count mailboxes.
-    None,
-    Mailbox(Mailbox),
-    /// The waiter has changed to an email address that is not confirmed, so the mailbox is unknown.
-    Unconfirmed,
-}
-
-pub(super) fn offer_limit(tx: &mut Tx, drop: DropId, buyer: AccountId) -> Result<OfferLimit, FatalError> {
-    let Some(drop) = drops::get_cached(tx, drop)? else { return Ok(OfferLimit::None) };
-    if !claims::is_active(tx, &drop)? {
-        return Ok(OfferLimit::None);
-    }
-    let Some(email) = accounts::confirmed_email(tx, buyer)? else { return Ok(OfferLimit::Unconfirmed) };
-    Ok(Mailbox::read(tx, &drop, Some(&email))?.map_or(OfferLimit::None, OfferLimit::Mailbox))
-}
 
 /// Counts the units of an order against the card that it is being paid with. Returns `false`, and changes nothing, if
 /// that would exceed the limit.

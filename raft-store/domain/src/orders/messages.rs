@@ -5,7 +5,7 @@ use minicbor::{Decode, Encode};
 use super::{Order, Status};
 use crate::claims::Sources;
 use crate::typed::replies;
-use crate::{AccountId, DropId, Money, OrderId, Timestamp, drops};
+use crate::{AccountId, DropId, Money, OrderId, Timestamp};
 
 /// Numbers 1 and 2 were removed commands. They must not be reused.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -270,22 +270,4 @@ pub struct OrderSummary {
     /// The units of all lines.
     #[n(3)]
     pub quantity: u32,
-}
-
-/// The reason why the drop could not hold units.
-impl From<drops::HoldError> for Rejection {
-    fn from(no: drops::HoldError) -> Self {
-        match no {
-            drops::HoldError::NotFound => Rejection::DropNotFound,
-            drops::HoldError::NotOpen { opens_at } => Rejection::NotOpen { opens_at },
-            drops::HoldError::Paused => Rejection::Paused,
-            drops::HoldError::Ended => Rejection::Ended,
-            drops::HoldError::DrawOnly => Rejection::DrawOnly,
-            drops::HoldError::UnknownSku => Rejection::UnknownSku,
-            drops::HoldError::LimitReached { limit } => Rejection::LimitReached { limit },
-            drops::HoldError::ItemUnavailable => Rejection::ItemUnavailable,
-            drops::HoldError::ProductLimitReached { limit } => Rejection::ProductLimitReached { limit },
-            drops::HoldError::SoldOut => Rejection::SoldOut,
-        }
-    }
 }

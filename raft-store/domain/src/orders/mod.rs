@@ -18,9 +18,10 @@
 //! This module places orders, changes their lines and offers units to waiters; everything later is driven by
 //! `payments` and `shipping`, which call back into this module.
 //!
-//! In this file a purchase passes `apply`, `place` and `reserve`.
+//! In this file a purchase passes `apply`, `place` and `reserve`. Its limits are in `admission`.
 
 mod access;
+mod admission;
 mod conduct;
 mod id_filter;
 mod limits;
@@ -38,12 +39,11 @@ mod transitions;
 mod types;
 mod unpaid;
 
+pub(crate) use access::ensure_access;
 pub use access::has_access;
-pub(crate) use access::{AccessError, check_access};
+pub(crate) use admission::{Request, RequestKind, admit};
 pub use conduct::{DECLINES_PER_HOUR, had_recent_decline, wait_after_declines};
-pub(crate) use conduct::{
-    ensure_no_wait, forget, is_passed_over, may_be_of_stranger, record_decline, record_hand_over, rewind_conduct,
-};
+pub(crate) use conduct::{forget, may_be_of_stranger, record_decline, record_hand_over, rewind_conduct};
 pub(crate) use id_filter::{NewestOrderIds, is_taken};
 pub(crate) use limits::{claim_card, forget_claims};
 pub use lines::{LINES_MAX, Line, LineUnits, StoredLine};
@@ -64,11 +64,11 @@ pub use types::{Order, Pickup, QUANTITY_MAX, Shipping, Status};
 pub(crate) use unpaid::all_unpaid;
 pub use unpaid::{UNPAID_DROPS_MAX, Unpaid};
 
-use crate::claims::{Claims, Mailbox};
-use crate::drops::{self, HeldUnits};
+use self::admission::Admitted;
+use crate::drops::{self, Drop, HeldUnits, Hold, Phase};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, DropId, Entry, OrderId};
+use crate::{ApplyError, Entry, FatalError};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     match command {
@@ -93,36 +93,65 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
 pub(crate) fn place(tx: &mut Tx, entry: &Entry, command: PlaceOrder) -> Result<Order, ApplyError> {
     let PlaceOrder { order_id, buyer_id, drop_id, sku, quantity, sources } = command;
     ensure((1..=QUANTITY_MAX).contains(&quantity), Rejection::BadQuantity)?;
-    let allowed = drops::check_hold(tx, entry, drop_id, buyer_id, sku.as_deref(), quantity)?;
-    let allowed = allowed.map_err(Rejection::from)?;
-    // Checked last, so that a sold-out drop is rejected without this disk read.
-    ensure(!id_filter::is_taken(tx, order_id)?, Rejection::IdTaken)?;
-    ensure_no_wait(tx, entry, &allowed.drop, buyer_id)?;
-    let email = access::check_hold(tx, &allowed, buyer_id)?.map_err(Rejection::from)?;
-    let mailbox = Mailbox::read(tx, &allowed.drop, email.as_deref())?;
-    let fits_mailbox = mailbox.as_ref().is_none_or(|mailbox| quantity <= mailbox.remaining());
-    ensure(fits_mailbox, Rejection::MailboxLimitReached { limit: allowed.drop.per_customer_limit })?;
-    let allowance = unpaid::Allowance::check(tx, &allowed.drop, buyer_id, sources.as_deref(), quantity)??;
+    let drop = drops::get_cached(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
+    let item = item_on_sale(tx, entry, &drop, sku.as_deref())?;
+    let request = Request {
+        kind: RequestKind::Order,
+        drop: &drop,
+        buyer_id,
+        order_id,
+        items: &[item],
+        quantity,
+        sources: sources.as_deref(),
+    };
+    let admitted = admit(tx, entry, &request)?;
     // No rejections from here on: what purchases write together cannot be rolled back.
-    let held = drops::hold(tx, entry, allowed)?;
-    let claims = mailbox.map(|mailbox| mailbox.claim(tx, entry, quantity));
-    let unpaid = allowance.take(tx, quantity)?;
-    Ok(reserve(tx, entry, (order_id, buyer_id, drop_id), held, quantity, (claims, unpaid)))
+    let hold = Hold { drop: &drop, item, buyer_id, quantity, customer_units: admitted.customer_units };
+    let held = drops::hold(tx, entry, &hold)?;
+    Ok(reserve(tx, entry, &request, admitted, held)?)
 }
 
-/// Creates an order for held units. Emits `Reserved`.
+/// The index of an item that buyers can order now.
+///
+/// Rejects, in this order: `NotOpen`, `Paused` or `Ended`, `DrawOnly`, `UnknownSku`, `ItemUnavailable`.
+fn item_on_sale(tx: &mut Tx, entry: &Entry, drop: &Drop, sku: Option<&str>) -> Result<u16, ApplyError> {
+    // Ticks open and end drops with a delay; a purchase does not wait for them.
+    ensure(drop.ends_at > entry.now, Rejection::Ended)?;
+    match drop.phase {
+        Phase::Scheduled => {
+            ensure(!drops::is_stopped(tx, drop)?, Rejection::Paused)?;
+            // Only a tick opens a waiting room, so that its entrants are served first.
+            ensure(drop.starts_at <= entry.now && !drop.has_room(), Rejection::NotOpen { opens_at: drop.starts_at })?;
+            ensure(drops::is_payable(tx, drop)?, Rejection::Paused)?;
+        }
+        Phase::Live => ensure(!drops::is_stopped(tx, drop)?, Rejection::Paused)?,
+        Phase::Paused => return Err(Rejection::Paused.into()),
+        Phase::Ended | Phase::Cancelled => return Err(Rejection::Ended.into()),
+    }
+    ensure(!drop.awaits_draw(), Rejection::DrawOnly)?;
+    let item = drops::item_index(tx, drop.id, sku)?.ok_or(Rejection::UnknownSku)?;
+    ensure(!drops::is_item_stopped_at(tx, drop, item.into())?, Rejection::ItemUnavailable)?;
+    Ok(item)
+}
+
+/// Creates an order for held units, and counts it against its mailbox and its sources. Emits `Reserved`.
 fn reserve(
     tx: &mut Tx,
     entry: &Entry,
-    (id, buyer_id, drop_id): (OrderId, AccountId, DropId),
+    request: &Request,
+    admitted: Admitted,
     held: HeldUnits,
-    quantity: u32,
-    (claims, unpaid): (Option<Box<Claims>>, Option<Box<Unpaid>>),
-) -> Order {
+) -> Result<Order, FatalError> {
+    let quantity = admitted.quantity;
+    let claims = admitted.mailbox.map(|mailbox| mailbox.claim(tx, entry, quantity));
+    let unpaid = match admitted.allowance {
+        Some(allowance) => allowance.take(tx, quantity)?,
+        None => None,
+    };
     let order = Order {
-        id,
-        buyer_id,
-        drop_id,
+        id: request.order_id,
+        buyer_id: request.buyer_id,
+        drop_id: request.drop.id,
         product_id: held.product_id,
         sku: held.sku,
         quantity,
@@ -146,7 +175,7 @@ fn reserve(
     };
     table::insert(tx, entry, &order);
     tx.emit(Event::Reserved(summary(&order)));
-    order
+    Ok(order)
 }
 
 /// The order data in events.

@@ -3,11 +3,11 @@
 use std::cmp::Ordering;
 
 use super::{
-    Event, LINES_MAX, Order, QUANTITY_MAX, Rejection, SetLine, Status, StoredLine, access, conduct, parcel,
-    release_units, summary, table, unpaid,
+    Event, LINES_MAX, Order, QUANTITY_MAX, Rejection, Request, RequestKind, SetLine, Status, StoredLine, admit,
+    conduct, item_on_sale, parcel, release_units, summary, table, unpaid,
 };
 use crate::claims::HoldChange;
-use crate::drops::{self, Drop};
+use crate::drops::{self, Drop, Hold};
 use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, claims};
@@ -72,15 +72,26 @@ fn hold_more(
     ensure(order.hold_expires_at <= entry.now.after_ms(drop.hold_ms), Rejection::LongHold)?;
     let has_room = order.line(sku).is_some() || order.lines().count() < LINES_MAX;
     ensure(has_room && order.units() + quantity <= QUANTITY_MAX, Rejection::CartFull)?;
-    let allowed = drops::check_hold(tx, entry, order.drop_id, order.buyer_id, Some(sku), quantity)?;
-    let allowed = allowed.map_err(Rejection::from)?;
-    conduct::ensure_may_add(tx, entry, drop, order)?;
-    access::check_hold(tx, &allowed, order.buyer_id)?.map_err(Rejection::from)?;
-    ensure(claims::exceeded_share(tx, drop, order.sources(), quantity, true)?.is_none(), Rejection::ShareReached)?;
-    let fits_mailbox = claims::claim_more(tx, order.drop_id, &mut order.claims, quantity)?;
-    ensure(fits_mailbox, Rejection::MailboxLimitReached { limit: drop.per_customer_limit })?;
+    let item = item_on_sale(tx, entry, drop, Some(sku))?;
+    let sources = order.sources();
+    let request = Request {
+        kind: RequestKind::Line { order },
+        drop,
+        buyer_id: order.buyer_id,
+        order_id: order.id,
+        items: &[item],
+        quantity,
+        sources: sources.as_ref(),
+    };
+    let admitted = admit(tx, entry, &request)?;
     // No rejections from here on.
-    let held = drops::hold_more(tx, entry, allowed)?;
+    if let Some(mailbox) = admitted.mailbox
+        && let Some(claims) = &mut order.claims
+    {
+        mailbox.claim_more(tx, claims, quantity);
+    }
+    let hold = Hold { drop, item, buyer_id: order.buyer_id, quantity, customer_units: admitted.customer_units };
+    let held = drops::hold_more(tx, entry, &hold)?;
     unpaid::change(tx, order, HoldChange::Added(quantity))?;
     Ok(StoredLine {
         product_id: held.product_id,

@@ -1,14 +1,14 @@
 //! Changes of orders, made by payments, parcels, ticks and waitlists.
 
-use super::limits::{OfferLimit, offer_limit};
 use super::{
-    Event, LineUnits, Order, OrderSummary, Pickup, Status, conduct, id_filter, parcel, reserve, stats, summary, table,
-    unpaid,
+    Event, LineUnits, Order, OrderSummary, Pickup, Request, RequestKind, Status, admit, conduct, parcel, reserve,
+    stats, summary, table, unpaid,
 };
 use crate::claims::{HoldChange, Sources};
+use crate::drops::Hold;
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
-use crate::{AccountId, Entry, FatalError, Money, OrderId, Timestamp, accounts, claims, drops};
+use crate::{AccountId, ApplyError, Entry, FatalError, Money, OrderId, Timestamp, claims, drops};
 
 /// Units for the next waiter.
 pub(crate) struct WaitlistOffer {
@@ -18,40 +18,37 @@ pub(crate) struct WaitlistOffer {
     pub item: u16,
     /// The requested number of units.
     pub max_quantity: u32,
+    pub joined_at: Timestamp,
     /// When the offer expires.
     pub expires_at: Timestamp,
     pub sources: Option<Sources>,
 }
 
-/// Reserves units for a waiter: the requested quantity, limited by the available units and the limit of the
-/// account and its mailbox, and the shares of its sources. Returns `None` if that is zero, if the account is disabled or its
-/// mailbox unknown, or if the order id is taken. Emits `Reserved`.
+/// Reserves as many of the requested units for a waiter as are admitted. Returns `None` if none are. Emits `Reserved`.
 pub(crate) fn reserve_offer(
     tx: &mut Tx,
     entry: &Entry,
     drop: &drops::Drop,
     offer: WaitlistOffer,
 ) -> Result<Option<Order>, FatalError> {
-    let WaitlistOffer { order_id, buyer_id, item, mut max_quantity, expires_at, sources } = offer;
-    let drop_id = drop.id;
-    if id_filter::is_taken(tx, order_id)? || accounts::is_disabled(tx, buyer_id)? {
-        return Ok(None);
-    }
-    let mailbox = match offer_limit(tx, drop_id, buyer_id)? {
-        OfferLimit::None => None,
-        OfferLimit::Mailbox(mailbox) => Some(mailbox),
-        OfferLimit::Unconfirmed => return Ok(None),
+    let WaitlistOffer { order_id, buyer_id, item, max_quantity, joined_at, expires_at, sources } = offer;
+    let request = Request {
+        kind: RequestKind::Offer { joined_at },
+        drop,
+        buyer_id,
+        order_id,
+        items: &[item],
+        quantity: max_quantity,
+        sources: sources.as_ref(),
     };
-    let allowance = unpaid::Allowance::of_offer(tx, drop, buyer_id, sources.as_ref())?;
-    for source in sources.unwrap_or_default().digests() {
-        max_quantity = max_quantity.min(claims::remaining_share(tx, drop, source, false)?);
-    }
-    let max_quantity = mailbox.as_ref().map_or(max_quantity, |mailbox| mailbox.remaining().min(max_quantity));
-    let held = drops::hold_for_waitlist(tx, entry, drop_id, item, buyer_id, max_quantity, expires_at)?;
-    let Some((held, quantity)) = held else { return Ok(None) };
-    let claims = mailbox.map(|mailbox| mailbox.claim(tx, entry, quantity));
-    let unpaid = allowance.take(tx, quantity)?;
-    Ok(Some(reserve(tx, entry, (order_id, buyer_id, drop_id), held, quantity, (claims, unpaid))))
+    let admitted = match admit(tx, entry, &request) {
+        Ok(admitted) => admitted,
+        Err(ApplyError::Rejected(_)) => return Ok(None),
+        Err(ApplyError::Fatal(fault)) => return Err(fault),
+    };
+    let hold = Hold { drop, item, buyer_id, quantity: admitted.quantity, customer_units: admitted.customer_units };
+    let held = drops::hold_for_waitlist(tx, entry, &hold, expires_at)?;
+    reserve(tx, entry, &request, admitted, held).map(Some)
 }
 
 /// Sets when a reserved order is picked up. It is not shipped then.

@@ -4,7 +4,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Order, Rejection};
+use super::Order;
 use crate::claims::{self, HoldChange, Sources};
 use crate::drops::{self, Drop};
 use crate::transaction::{self, Tx};
@@ -35,52 +35,27 @@ fn unpaid_drops(view: &dyn View, key: &[u8]) -> Result<UnpaidDrops, FatalError> 
     Ok(transaction::read_row(view, key, "the drops with unpaid orders")?.unwrap_or_default())
 }
 
-fn counts_buyers(tx: &Tx, drop: &Drop) -> bool {
-    tx.has_waiting_rooms && drop.per_customer_limit != 0
-}
-
 /// What a new order may count against. Nothing is changed yet.
 pub(super) struct Allowance {
     drop: DropId,
     sources: Option<Sources>,
     /// The buyer's row with the new order, if that counts there.
     row: Option<([u8; 33], UnpaidDrops)>,
+    /// Whether the order is in one drop too many. If it is made anyway, it does not count in the buyer's row.
+    pub has_too_many_drops: bool,
 }
 
 impl Allowance {
-    /// For a purchase. Errors, in this order: `TooManyUnpaid`, `ShareReached`.
-    pub(super) fn check(
-        tx: &mut Tx,
-        drop: &Drop,
-        buyer: AccountId,
-        sources: Option<&Sources>,
-        units: u32,
-    ) -> Result<Result<Self, Rejection>, FatalError> {
-        let allowance = Allowance::of_offer(tx, drop, buyer, sources)?;
-        if counts_buyers(tx, drop) && allowance.row.is_none() {
-            return Ok(Err(Rejection::TooManyUnpaid { limit: UNPAID_DROPS_MAX }));
-        }
-        if claims::exceeded_share(tx, drop, allowance.sources, units, false)?.is_some() {
-            return Ok(Err(Rejection::ShareReached));
-        }
-        Ok(Ok(allowance))
-    }
-
-    /// An offer in one drop too many is not counted. Refusing it would cost the waiter their place.
-    pub(super) fn of_offer(
-        tx: &Tx,
-        drop: &Drop,
-        buyer: AccountId,
-        sources: Option<&Sources>,
-    ) -> Result<Self, FatalError> {
-        let mut allowance = Allowance { drop: drop.id, sources: Sources::counted(tx, drop, sources), row: None };
-        if counts_buyers(tx, drop) {
+    pub(super) fn read(tx: &Tx, drop: &Drop, buyer: AccountId, sources: Option<&Sources>) -> Result<Self, FatalError> {
+        let sources = Sources::counted(tx, drop, sources);
+        let mut allowance = Allowance { drop: drop.id, sources, row: None, has_too_many_drops: false };
+        if tx.has_waiting_rooms && drop.per_customer_limit != 0 {
             let key = key(buyer, drop.creator_id);
             let mut drops = unpaid_drops(tx, &key)?;
             match drops.iter().position(|(id, _)| *id == drop.id) {
                 Some(index) => drops[index].1 += 1,
                 None if drops.len() < UNPAID_DROPS_MAX as usize => drops.push((drop.id, 1)),
-                None => return Ok(allowance),
+                None => return Ok(Allowance { has_too_many_drops: true, ..allowance }),
             }
             allowance.row = Some((key, drops));
         }
@@ -89,7 +64,7 @@ impl Allowance {
 
     /// Counts the order, and returns what it keeps.
     pub(super) fn take(self, tx: &mut Tx, units: u32) -> Result<Option<Box<Unpaid>>, FatalError> {
-        let Allowance { drop, sources, row } = self;
+        let Allowance { drop, sources, row, .. } = self;
         if let Some((key, drops)) = &row {
             tx.put(key, drops);
         }

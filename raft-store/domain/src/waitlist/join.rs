@@ -6,7 +6,7 @@ use super::{Join, Leave, QUANTITY_MAX, Rejection, Reply, WAITLIST_MAX, Waiter, W
 use crate::claims::{self, Mailbox, Place, Sources};
 use crate::drops::{Drop, Phase};
 use crate::error::ensure;
-use crate::orders::{Order, Status};
+use crate::orders::{Order, Request, RequestKind, Status};
 use crate::transaction::Tx;
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, drops, orders};
 
@@ -20,7 +20,7 @@ use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, drops, or
 /// `orders::ProductLimitReached`, `MailboxLimitReached`, `MailboxWaiting`, `UnitsAvailable`, `LineFull`, `IdTaken`. Emits nothing of its own.
 pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, ApplyError> {
     let Join { drop_id, account_id, sku, quantity, order_id, sources, is_unconfirmed } = command;
-    let drop = drops::get(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
+    let drop = drops::get_cached(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
     match drop.phase {
         _ if drop.ends_at <= entry.now => return Err(Rejection::Ended.into()),
         Phase::Scheduled if drop.starts_at > entry.now || drop.has_room() => {
@@ -31,44 +31,32 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, A
         Phase::Ended | Phase::Cancelled => return Err(Rejection::Ended.into()),
     }
     ensure(!drop.awaits_draw(), Rejection::DrawOnly)?;
-    let stock = drops::stock(tx, drop_id)?;
-    let index = stock.index_of(sku.as_deref()).ok_or(Rejection::UnknownSku)?;
-    let item = index as u16;
-    ensure(!drops::is_item_stopped_at(tx, &drop, index)?, drops::Rejection::TakenDown)?;
+    let item = drops::item_index(tx, drop_id, sku.as_deref())?.ok_or(Rejection::UnknownSku)?;
+    ensure(!drops::is_item_stopped_at(tx, &drop, item.into())?, drops::Rejection::TakenDown)?;
     ensure((1..=QUANTITY_MAX).contains(&quantity), Rejection::BadQuantity)?;
-    let email = orders::check_access(tx, &drop, account_id)?.map_err(Rejection::from)?;
-    match table::account_entry(tx, drop_id, account_id)? {
-        Some(WaitlistEntry { offered: Some(order_id), item: offered, .. }) => {
-            if let Some(order) = orders::get(tx, order_id)?
-                && is_open_offer(tx, entry, &order)?
-                && (offered == item || order.status != Status::Confirmed)
-            {
-                // The offer would look like an answer about the other variant.
-                ensure(offered == item || !Feature::OfferedVariant.is_active(tx)?, Rejection::AlreadyWaiting)?;
-                return Ok(Reply::Offered { order_id });
-            }
-        }
-        Some(waitlist_entry) => return rejoin(tx, drop_id, waitlist_entry, item, quantity),
-        None => {}
+    if let Some(before) = table::account_entry(tx, drop_id, account_id)?
+        && is_still_valid(tx, entry, &before, item)?
+    {
+        // The account gets nothing that it does not have, so no limit applies.
+        orders::ensure_access(tx, &drop, account_id).map_err(Rejection::of_admission)?;
+        return rejoin(tx, drop_id, before, item, quantity);
     }
-    orders::ensure_no_wait(tx, entry, &drop, account_id)?;
-    let limit = drop.per_customer_limit;
-    let units =
-        if limit == 0 { 0 } else { drops::units_of(tx, drop.limit_drop_id(), account_id)?.saturating_add(quantity) };
-    ensure(units <= limit, Rejection::LimitReached { limit })?;
-    if let Some(limit) = drop.exceeded_product_limit(tx, index, account_id, quantity)? {
-        return Err(orders::Rejection::ProductLimitReached { limit }.into());
-    }
-    let mailbox = Mailbox::read(tx, &drop, email.as_deref())?;
+    let request = Request {
+        kind: RequestKind::Waitlist,
+        drop: &drop,
+        buyer_id: account_id,
+        order_id,
+        items: &[item],
+        quantity,
+        sources: sources.as_deref(),
+    };
+    let mailbox = orders::admit(tx, entry, &request).map_err(Rejection::of_admission)?.mailbox;
     if let Some(mailbox) = &mailbox {
-        ensure(quantity <= mailbox.remaining(), Rejection::MailboxLimitReached { limit })?;
         ensure(!is_mailbox_waiting(tx, drop_id, mailbox)?, Rejection::MailboxWaiting)?;
     }
-    let has_waiters = drop.is_waitlisted(index);
-    let available = stock.0[index].available + drops::incoming_units(tx, &drop, &stock.0[index])?;
     let sources = Sources::counted(tx, &drop, sources.as_deref());
-    let is_for_sale = !has_waiters && available > 0;
-    let full_source = if is_for_sale { claims::exceeded_share(tx, &drop, sources, quantity, false)? } else { None };
+    let is_for_sale = drops::units_for_sale(tx, &drop, item)? > 0;
+    let full_source = if is_for_sale { claims::exceeded_share(tx, &drop, sources, quantity)? } else { None };
     ensure(!is_for_sale || full_source.is_some(), Rejection::UnitsAvailable)?;
     let mut lists = Lists::new(&drop);
     ensure(lists.read(tx, item)?.total() < WAITLIST_MAX, Rejection::LineFull)?;
@@ -103,6 +91,13 @@ fn is_mailbox_waiting(tx: &Tx, drop: DropId, mailbox: &Mailbox) -> Result<bool, 
     Ok(table::account_entry(tx, drop, place.account_id)?.is_some_and(|entry| entry.offered.is_none()))
 }
 
+/// Whether an account that joins for an item still waits, or has an offer that stands in the way of a new place.
+fn is_still_valid(tx: &Tx, entry: &Entry, before: &WaitlistEntry, item: u16) -> Result<bool, FatalError> {
+    let Some(order_id) = before.offered else { return Ok(true) };
+    let Some(order) = orders::get(tx, order_id)? else { return Ok(false) };
+    Ok(is_open_offer(tx, entry, &order)? && (before.item == item || order.status != Status::Confirmed))
+}
+
 /// Whether an offered order is the reply to joining again: while it is open, or, if it was free and so confirmed at
 /// once, until its hold would have expired.
 fn is_open_offer(tx: &Tx, entry: &Entry, order: &Order) -> Result<bool, FatalError> {
@@ -115,7 +110,8 @@ fn is_open_offer(tx: &Tx, entry: &Entry, order: &Order) -> Result<bool, FatalErr
     })
 }
 
-/// Keeps the position of an account that joins again, and lowers its quantity if requested.
+/// Keeps the position of an account that joins again, and lowers its quantity if requested. One that has an offer gets
+/// it as the reply.
 fn rejoin(
     tx: &mut Tx,
     drop: DropId,
@@ -123,6 +119,11 @@ fn rejoin(
     item: u16,
     quantity: u32,
 ) -> Result<Reply, ApplyError> {
+    if let Some(order_id) = waitlist_entry.offered {
+        // The offer would look like an answer about the other variant.
+        ensure(waitlist_entry.item == item || !Feature::OfferedVariant.is_active(tx)?, Rejection::AlreadyWaiting)?;
+        return Ok(Reply::Offered { order_id });
+    }
     let sequence = waitlist_entry.sequence;
     let (waiter, _) = table::waiter(tx, drop, (waitlist_entry.item, sequence))?;
     ensure(waitlist_entry.item == item && quantity <= waiter.quantity, Rejection::AlreadyWaiting)?;

@@ -9,8 +9,7 @@
 //! ```
 //!
 //! Each variant of a drop has its own waitlist, served in the order of joining. While it has waiters who are not parked, no
-//! other buyer gets units of the variant: `drops::check_hold` fails with `SoldOut`. So polling for released units is
-//! useless.
+//! other buyer gets units of the variant: purchases are rejected with `SoldOut`. So polling for released units is useless.
 //!
 //! The entrants of a draw are put into the waitlists at the places that it gives them, before anything is offered. Those
 //! of a waiting room are put there when they enter, and the drop learns of them when it opens. An entrant with several

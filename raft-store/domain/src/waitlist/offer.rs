@@ -132,7 +132,7 @@ fn serve_next(tx: &mut Tx, entry: &Entry, drop: &Drop, lists: &mut Lists, left: 
         && claims::has_lapsed_often(tx, drop, sources)?
     {
         lists.move_behind(tx, spot, &waiter)?;
-    } else if let Some(source) = claims::exceeded_share(tx, drop, waiter.sources, 1, false)? {
+    } else if let Some(source) = claims::exceeded_share(tx, drop, waiter.sources, 1)? {
         lists.park(tx, spot, &Parked { source, waiter })?;
     } else {
         offer_to_waiter(tx, entry, drop, lists, spot, &waiter)?;
@@ -152,8 +152,7 @@ fn offer_ms(view: &dyn View, entry: &Entry, drop: &Drop, waiter: &Waiter) -> Res
 }
 
 /// Offers a waiter the first of their choices that has free units, and removes them from the waitlists; a free order that
-/// needs no address is confirmed at once. There is no offer if a limit of the customer is reached, the account is disabled
-/// or has to wait, or the order id is taken.
+/// needs no address is confirmed at once. There is no offer if no unit is admitted.
 fn offer_to_waiter(
     tx: &mut Tx,
     entry: &Entry,
@@ -171,9 +170,9 @@ fn offer_to_waiter(
     }
     let expires_at = entry.now.after_ms(offer_ms(tx, entry, drop, waiter)?);
     let (drop_id, creator_id) = (drop.id, drop.creator_id);
-    let offer = WaitlistOffer { order_id, buyer_id: account_id, item, max_quantity: quantity, expires_at, sources };
-    let is_passed_over = orders::is_passed_over(tx, entry, (drop_id, item), account_id, joined_at)?;
-    let order = if is_passed_over { None } else { orders::reserve_offer(tx, entry, drop, offer)? };
+    let offer =
+        WaitlistOffer { order_id, buyer_id: account_id, item, max_quantity: quantity, joined_at, expires_at, sources };
+    let order = orders::reserve_offer(tx, entry, drop, offer)?;
     lists.remove(tx, (item, sequence), waiter)?;
     let Some(order) = order else {
         note_dropped_out(tx, drop, sequence, account_id);

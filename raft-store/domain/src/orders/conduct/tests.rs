@@ -1,5 +1,5 @@
 use super::*;
-use crate::orders::Status;
+use crate::orders::{Rejection, Status};
 use crate::payments::{self, CancelHold, DECLINES_PER_ORDER, Outcome, Pay, PaymentTerms};
 use crate::state_machine::testing::{Machine, drop, payment_terms};
 use crate::{OrderId, members};

@@ -1,0 +1,218 @@
+//! The limits on what a buyer may have, and their order.
+//!
+//! A new limit is a [`Rule`] in this file, and a line at the end of [`apply_all`]. Its check finds no excess until its
+//! `Feature` is active.
+
+use super::Effect::{Reduce, Refuse, Skip, Tolerate};
+use super::{Admission, Excess, RequestKind, Rule};
+use crate::claims::{self, Mailbox, Sources};
+use crate::orders::access::{self, Access};
+use crate::orders::unpaid::Allowance;
+use crate::orders::{Rejection, UNPAID_DROPS_MAX, conduct, id_filter};
+use crate::{ApplyError, FatalError, accounts, drops};
+
+/// Applies every rule to a request. The rejection is part of the state hash, so the order of released rules never changes.
+pub(super) fn apply_all(admission: &mut Admission) -> Result<(), ApplyError> {
+    let kind = admission.request.kind;
+    let is_for_later = matches!(kind, RequestKind::Waitlist | RequestKind::Entry { .. });
+    if is_for_later {
+        admission.apply(&ACCESS)?;
+        admission.apply(&WAIT)?;
+    }
+    admission.apply(&CUSTOMER_LIMIT)?;
+    admission.apply(&PRODUCT_LIMIT)?;
+    // Most purchases of a rush end here, before the reads that may go to the disk.
+    admission.apply(&STOCK)?;
+    admission.apply(&NEW_ORDER_ID)?;
+    admission.apply(&ENABLED_ACCOUNT)?;
+    if !is_for_later {
+        admission.apply(&WAIT)?;
+        admission.apply(&ACCESS)?;
+    }
+    if matches!(kind, RequestKind::Line { .. }) {
+        admission.apply(&SHARE)?;
+        admission.apply(&MAILBOX_LIMIT)?;
+        admission.apply(&UNPAID_DROPS)?;
+    } else {
+        admission.apply(&MAILBOX_LIMIT)?;
+        admission.apply(&UNPAID_DROPS)?;
+        admission.apply(&SHARE)?;
+    }
+    Ok(())
+}
+
+/// The buyer has what the drop asks for: a confirmed address, its code, or to follow its creator. A waiter had that when
+/// they joined.
+const ACCESS: Rule =
+    Rule { check: has_access, order: Refuse, line: Refuse, offer: Skip, waitlist: Refuse, entry: Refuse };
+
+fn has_access(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
+    let request = admission.request;
+    let drop = request.drop;
+    let is_free = match request.kind {
+        RequestKind::Order | RequestKind::Line { .. } | RequestKind::Offer { .. } => {
+            request.items.iter().any(|item| drop.product_and_price(usize::from(*item)).1.amount == 0)
+        }
+        RequestKind::Waitlist => access::has_free_item(drop),
+        // Entering a waiting room costs no payment either.
+        RequestKind::Entry { .. } => drop.has_room() || access::has_free_item(drop),
+    };
+    match access::check(admission.tx, drop, request.buyer_id, is_free)? {
+        Access::Granted { email } => {
+            admission.email = email;
+            Ok(None)
+        }
+        Access::Denied(rejection) => Ok(Some(Excess::total(rejection))),
+    }
+}
+
+/// The buyer does not have to wait after unpaid holds. An entrant's wait is checked when their turn comes.
+const WAIT: Rule =
+    Rule { check: has_no_wait, order: Refuse, line: Refuse, offer: Refuse, waitlist: Refuse, entry: Skip };
+
+fn has_no_wait(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
+    let Admission { tx, entry, request, .. } = admission;
+    let wait_ms = match request.kind {
+        RequestKind::Order | RequestKind::Waitlist | RequestKind::Entry { .. } => {
+            conduct::wait_ms(*tx, entry, request.drop, request.buyer_id)?
+        }
+        RequestKind::Line { order } => conduct::wait_ms_to_add(*tx, entry, request.drop, order)?,
+        RequestKind::Offer { joined_at } => {
+            conduct::wait_ms_of_waiter(*tx, entry, request.drop, request.buyer_id, request.items[0], joined_at)?
+        }
+    };
+    Ok(wait_ms.map(|wait_ms| Excess::total(Rejection::MustWait { wait_ms })))
+}
+
+/// The drop's limit per customer.
+const CUSTOMER_LIMIT: Rule =
+    Rule { check: fits_customer_limit, order: Refuse, line: Refuse, offer: Reduce, waitlist: Refuse, entry: Refuse };
+
+fn fits_customer_limit(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
+    let request = admission.request;
+    let limit = request.drop.per_customer_limit;
+    if limit == 0 {
+        return Ok(None);
+    }
+    // What an entrant of a draw has bought in early access counts only when their turn comes.
+    let enters_draw = matches!(request.kind, RequestKind::Entry { .. }) && !request.drop.has_room();
+    if !enters_draw {
+        admission.admitted.customer_units =
+            drops::units_of(admission.tx, request.drop.limit_drop_id(), request.buyer_id)?;
+    }
+    let allowed = limit.saturating_sub(admission.admitted.customer_units);
+    Ok(admission.excess_over(allowed, Rejection::LimitReached { limit }))
+}
+
+/// The limit per customer of each item's product.
+const PRODUCT_LIMIT: Rule =
+    Rule { check: fits_product_limits, order: Refuse, line: Refuse, offer: Reduce, waitlist: Refuse, entry: Refuse };
+
+fn fits_product_limits(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
+    let request = admission.request;
+    for item in request.items.iter().copied().map(usize::from) {
+        let Some(limit) = request.drop.product_limit(item) else { continue };
+        let (product_id, _) = request.drop.product_and_price(item);
+        let units = drops::product_units_of(admission.tx, request.drop, request.buyer_id, product_id)?;
+        let excess = admission.excess_over(limit.saturating_sub(units), Rejection::ProductLimitReached { limit });
+        if excess.is_some() {
+            return Ok(excess);
+        }
+    }
+    Ok(None)
+}
+
+/// The units are there. Those of an item with waiters are only for offers.
+const STOCK: Rule =
+    Rule { check: is_in_stock, order: Refuse, line: Refuse, offer: Reduce, waitlist: Skip, entry: Skip };
+
+fn is_in_stock(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
+    let request = admission.request;
+    let item = request.items[0];
+    let units = if matches!(request.kind, RequestKind::Offer { .. }) {
+        drops::free_units(admission.tx, request.drop, item)?
+    } else {
+        drops::units_for_sale(admission.tx, request.drop, item)?
+    };
+    Ok(admission.excess_over(u32::try_from(units).unwrap_or(u32::MAX), Rejection::SoldOut))
+}
+
+/// No order has the id yet. Waitlists and draws check it themselves, since their own rejections come first.
+const NEW_ORDER_ID: Rule =
+    Rule { check: has_new_order_id, order: Refuse, line: Skip, offer: Refuse, waitlist: Skip, entry: Skip };
+
+fn has_new_order_id(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
+    let is_taken = id_filter::is_taken(admission.tx, admission.request.order_id)?;
+    Ok(is_taken.then(|| Excess::total(Rejection::IdTaken)))
+}
+
+/// The account is not disabled. Its own commands are rejected before they get here.
+const ENABLED_ACCOUNT: Rule =
+    Rule { check: is_enabled, order: Skip, line: Skip, offer: Refuse, waitlist: Skip, entry: Skip };
+
+fn is_enabled(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
+    let is_disabled = accounts::is_disabled(admission.tx, admission.request.buyer_id)?;
+    Ok(is_disabled.then(|| Excess::total(accounts::Rejection::Disabled)))
+}
+
+/// The limit per customer, for all accounts of one mailbox. An entrant needs the mailbox only to take its one place.
+const MAILBOX_LIMIT: Rule =
+    Rule { check: fits_mailbox_limit, order: Refuse, line: Refuse, offer: Reduce, waitlist: Refuse, entry: Tolerate };
+
+fn fits_mailbox_limit(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
+    let tx = &*admission.tx;
+    let request = admission.request;
+    let drop = request.drop;
+    let mailbox = match request.kind {
+        RequestKind::Order | RequestKind::Waitlist => Mailbox::read(tx, drop, admission.email.as_deref())?,
+        RequestKind::Line { order } => Mailbox::of_order(tx, drop, order.claims.as_deref())?,
+        RequestKind::Offer { .. } if claims::is_active(tx, drop)? => {
+            // The waiter may have changed to an address that is not confirmed, and then the mailbox is unknown.
+            let Some(email) = accounts::confirmed_email(tx, request.buyer_id)? else {
+                return Ok(Some(Excess::total(Rejection::EmailNotVerified)));
+            };
+            Mailbox::read(tx, drop, Some(&email))?
+        }
+        RequestKind::Offer { .. } => None,
+        // An entry keeps the mailbox that it was made with.
+        RequestKind::Entry { takes_part: true } => None,
+        RequestKind::Entry { .. } if drop.has_room() => {
+            Mailbox::of_entrant(tx, drop, accounts::confirmed_email(tx, request.buyer_id)?.as_deref())?
+        }
+        RequestKind::Entry { .. } => Mailbox::of_entrant(tx, drop, admission.email.as_deref())?,
+    };
+    let Some(mailbox) = mailbox else { return Ok(None) };
+    let allowed = mailbox.remaining();
+    admission.admitted.mailbox = Some(mailbox);
+    Ok(admission.excess_over(allowed, Rejection::MailboxLimitReached { limit: drop.per_customer_limit }))
+}
+
+/// The buyer has unpaid orders in few of the creator's drops. Refusing an offer would cost the waiter their place.
+const UNPAID_DROPS: Rule =
+    Rule { check: has_few_unpaid_drops, order: Refuse, line: Skip, offer: Tolerate, waitlist: Skip, entry: Skip };
+
+fn has_few_unpaid_drops(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
+    let request = admission.request;
+    let allowance = Allowance::read(admission.tx, request.drop, request.buyer_id, request.sources)?;
+    let has_too_many = allowance.has_too_many_drops;
+    admission.admitted.allowance = Some(allowance);
+    Ok(has_too_many.then(|| Excess::total(Rejection::TooManyUnpaid { limit: UNPAID_DROPS_MAX })))
+}
+
+/// The share of the buyer's network and email domain. Waiters and entrants of a full source are parked instead.
+const SHARE: Rule =
+    Rule { check: fits_shares, order: Refuse, line: Refuse, offer: Reduce, waitlist: Skip, entry: Skip };
+
+fn fits_shares(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
+    let request = admission.request;
+    let Some(sources) = Sources::counted(admission.tx, request.drop, request.sources) else { return Ok(None) };
+    let is_placed = matches!(request.kind, RequestKind::Line { .. });
+    for source in sources.digests() {
+        let allowed = claims::remaining_share(admission.tx, request.drop, source, is_placed)?;
+        let excess = admission.excess_over(allowed, Rejection::ShareReached);
+        if excess.is_some() {
+            return Ok(excess);
+        }
+    }
+    Ok(None)
+}
