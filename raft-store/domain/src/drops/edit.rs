@@ -1,9 +1,11 @@
 use super::schedule::{items_are_well_formed, storable_destinations, storable_terms, storable_time_zone};
 use super::types::HOLD_MS_RANGE;
 use super::{
-    Drop, Edit, Event, NewTerms, Phase, Rejection, Reply, after_payment, edition, item_terms, ledger, of_creator, table,
+    Drop, DropOptions, Edit, Event, NewItem, NewTerms, Phase, Rejection, Reply, Stock, after_payment, edition,
+    item_terms, ledger, of_creator, table,
 };
 use crate::error::ensure;
+use crate::products::Product;
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Feature, View, seller_details, state_version};
 
@@ -17,97 +19,29 @@ use crate::{ApplyError, Entry, FatalError, Feature, View, seller_details, state_
 /// `BadEarlyAccess`, `SkuTaken`, `HasEntrants`.
 ///
 /// Emits `Edited`. A drop whose new start is not in the future opens with the next tick.
-pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, ApplyError> {
+pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Reply, ApplyError> {
     let before = of_creator(tx, command.drop_id, command.creator_id)?;
-    let has_started = before.phase != Phase::Scheduled;
     let state_version = state_version::current(tx)?;
-    let has_drop_changes = Feature::DropChanges.is_in(state_version);
     let options = command.options.clone().known_in(state_version);
-    let changes_only_message = has_started && after_payment::is_only_change(&command, &options);
-    let changes_only_rules = command.starts_at.is_none()
-        && command.items.is_none()
-        && command.terms.as_ref().map_or(Ok(true), |terms| only_adds_countries(tx, &before, terms))?
-        && options.can_change_while_selling();
-    let is_selling = matches!(before.phase, Phase::Live | Phase::Paused) && before.ends_at > entry.now;
-    let is_allowed = !has_started
-        || has_drop_changes && is_selling && changes_only_rules
+    let changes_only_message = has_started(&before) && after_payment::is_only_change(&command, &options);
+    let is_allowed = !has_started(&before)
+        || can_change_while_selling(tx, entry, &before, &command, &options)?
         || changes_only_message && before.phase != Phase::Cancelled;
     ensure(is_allowed, Rejection::WrongStatus { status: before.status() })?;
     let is_current = command.expected_version.is_none_or(|version| version == before.version);
     ensure(is_current, Rejection::ChangedSince { version: before.version })?;
-    let new_time_zone = storable_time_zone(tx, command.time_zone)?.filter(|_| !has_started);
+    command.time_zone = storable_time_zone(tx, command.time_zone)?;
     ensure(options.are_valid(), Rejection::BadField)?;
     if changes_only_message {
         return after_payment::change(tx, entry, &before, options);
     }
-    let new_price = options.price;
-    ensure(new_price.is_none_or(|price| price.currency == before.unit_price.currency), Rejection::WrongCurrency)?;
-    let has_item_terms = options.item_terms.is_some();
-    let starts_at = command.starts_at.unwrap_or(before.starts_at);
-    let mut drop = Drop {
-        unit_price: new_price.unwrap_or(before.unit_price),
-        starts_at: if has_started { starts_at } else { starts_at.max(entry.now) },
-        ends_at: command.ends_at.unwrap_or(before.ends_at),
-        per_customer_limit: command.per_customer_limit.unwrap_or(before.per_customer_limit),
-        hold_ms: command.hold_ms.unwrap_or(before.hold_ms),
-        low_stock_threshold: command.low_stock_threshold.unwrap_or(before.low_stock_threshold),
-        version: entry.index,
-        time_zone: new_time_zone.or_else(|| before.time_zone.clone()),
-        options: before.options.clone().changed_by(options),
-        set_aside: before.set_aside.filter(|_| command.items.is_none()),
-        ..before.clone()
-    };
-    let items_fit = command.items.as_deref().map_or(Ok(true), |items| items_are_well_formed(tx, items))?;
-    ensure(items_fit && HOLD_MS_RANGE.contains(&drop.hold_ms), Rejection::BadField)?;
-    let mut drafts = Vec::new();
-    if has_item_terms {
-        let fits = match &command.items {
-            _ if drop.item_terms().is_empty() => true,
-            Some(items) => item_terms::are_for(drop.item_terms(), items.iter().map(|item| item.sku.as_str())),
-            None => {
-                let stock = table::stock(tx, drop.id)?;
-                item_terms::are_for(drop.item_terms(), stock.0.iter().map(|item| item.sku.as_str()))
-            }
-        };
-        ensure(fits, Rejection::BadField)?;
-        drafts = item_terms::check(tx, &drop, drop.item_terms(), before.product_ids())?;
-    } else if command.items.is_some() {
-        drop.options.item_terms = None;
-    } else {
-        drop.reprice_cover_items(before.unit_price);
-    }
-    drop.terms = storable_terms(tx, entry, before.terms.as_deref(), command.terms)?;
-    super::pickup::ensure_same_place(&drop, &before)?;
-    super::pickup::fit_end(&mut drop, command.ends_at.is_none().then_some(&before))?;
-    if drop.is_paid() && !before.is_paid() {
-        drop.settlement = crate::connect::settlement(tx, drop.creator_id, command.seller_terms)?;
-    } else if (new_price.is_some() || drop.item_terms() != before.item_terms()) && !drop.is_paid() {
-        drop.settlement = None;
-    }
-    if !has_started {
-        drop.seller_details = seller_details::for_drop(tx, drop.creator_id)?;
-    }
-    // The units of buyers are counted only for drops with a limit.
-    let (limit, new_limit) = (before.per_customer_limit, drop.per_customer_limit);
-    let is_raised = new_limit == limit || limit != 0 && new_limit > limit;
-    ensure(!has_started || is_raised, Rejection::LimitNotRaised { limit })?;
-    ensure(drop.ends_at > drop.starts_at.max(entry.now), Rejection::EndsTooEarly)?;
-    let awaited_draw = drop.draw.as_ref().filter(|draw| draw.drawn_at.is_none());
-    let draw_fits = awaited_draw.is_none_or(|draw| draw.fits(drop.starts_at, drop.ends_at));
-    ensure(draw_fits, Rejection::BadDraw)?;
-    edition::ensure_well_formed(&drop)?;
-    super::room::ensure_well_formed(&drop)?;
-    let changes_kind = drop.is_timed_edition() != before.is_timed_edition();
-    let has_new_stock = command.items.is_some() || changes_kind;
-    let mut stock = match command.items {
-        Some(items) => drop.new_stock(items.into_iter().map(|item| (item.sku, item.stock))),
-        None if changes_kind => {
-            ensure(drop.is_timed_edition(), Rejection::BadEdition)?;
-            drop.set_aside = None;
-            drop.new_stock(table::stock(tx, drop.id)?.0.into_iter().map(|item| (item.sku, item.stock)))
-        }
-        None => table::stock(tx, drop.id)?,
-    };
+    let mut drop = with_new_fields(tx, entry, &before, &command, &options)?;
+    let drafts = edit_item_terms(tx, &before, &mut drop, &command, &options)?;
+    edit_sale_terms(tx, entry, &before, &mut drop, &command)?;
+    edit_seller(tx, &before, &mut drop, &command, &options)?;
+    ensure_rules_fit(entry, &before, &drop)?;
+    let has_new_stock = command.items.is_some() || drop.is_timed_edition() != before.is_timed_edition();
+    let mut stock = edit_stock(tx, &before, &mut drop, command.items)?;
     super::early::follow_edit(tx, entry, &before, &mut drop, &mut stock)?;
     super::room::ensure_entrants_stay(tx, &before, &drop, &stock)?;
     // No rejections from here on.
@@ -124,16 +58,159 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
             super::reconsider_shares(tx, id)?;
         }
     }
-    tx.emit(Event::Edited {
+    tx.emit(edited_event(&before, &drop, state_version));
+    Ok(Reply::Changed(drop, stock))
+}
+
+fn has_started(drop: &Drop) -> bool {
+    drop.phase != Phase::Scheduled
+}
+
+/// Whether the drop sells, and the command changes nothing that its buyers were promised.
+fn can_change_while_selling(
+    view: &dyn View,
+    entry: &Entry,
+    drop: &Drop,
+    command: &Edit,
+    options: &DropOptions,
+) -> Result<bool, FatalError> {
+    let is_selling = matches!(drop.phase, Phase::Live | Phase::Paused) && drop.ends_at > entry.now;
+    Ok(is_selling
+        && Feature::DropChanges.is_active(view)?
+        && command.starts_at.is_none()
+        && command.items.is_none()
+        && command.terms.as_ref().map_or(Ok(true), |terms| only_adds_countries(view, drop, terms))?
+        && options.can_change_while_selling())
+}
+
+/// The drop with the fields and options that the command sets. Rejects, in this order: `WrongCurrency`, `BadField`.
+fn with_new_fields(
+    tx: &Tx,
+    entry: &Entry,
+    before: &Drop,
+    command: &Edit,
+    options: &DropOptions,
+) -> Result<Drop, ApplyError> {
+    let unit_price = options.price.unwrap_or(before.unit_price);
+    ensure(unit_price.currency == before.unit_price.currency, Rejection::WrongCurrency)?;
+    let starts_at = command.starts_at.unwrap_or(before.starts_at);
+    let new_time_zone = command.time_zone.clone().filter(|_| !has_started(before));
+    let drop = Drop {
+        unit_price,
+        starts_at: if has_started(before) { starts_at } else { starts_at.max(entry.now) },
+        ends_at: command.ends_at.unwrap_or(before.ends_at),
+        per_customer_limit: command.per_customer_limit.unwrap_or(before.per_customer_limit),
+        hold_ms: command.hold_ms.unwrap_or(before.hold_ms),
+        low_stock_threshold: command.low_stock_threshold.unwrap_or(before.low_stock_threshold),
+        version: entry.index,
+        time_zone: new_time_zone.or_else(|| before.time_zone.clone()),
+        options: before.options.clone().changed_by(options.clone()),
+        set_aside: before.set_aside.filter(|_| command.items.is_none()),
+        ..before.clone()
+    };
+    let items_fit = command.items.as_deref().map_or(Ok(true), |items| items_are_well_formed(tx, items))?;
+    ensure(items_fit && HOLD_MS_RANGE.contains(&drop.hold_ms), Rejection::BadField)?;
+    Ok(drop)
+}
+
+/// Checks new item terms, or fits the present ones to new items or a new price. Returns the drafts that they publish.
+///
+/// Rejects, in this order: `BadField`, those of [`item_terms::check`].
+fn edit_item_terms(
+    tx: &Tx,
+    before: &Drop,
+    drop: &mut Drop,
+    command: &Edit,
+    options: &DropOptions,
+) -> Result<Vec<Product>, ApplyError> {
+    if options.item_terms.is_none() {
+        if command.items.is_some() {
+            drop.options.item_terms = None;
+        } else {
+            drop.reprice_cover_items(before.unit_price);
+        }
+        return Ok(Vec::new());
+    }
+    let fits = match &command.items {
+        _ if drop.item_terms().is_empty() => true,
+        Some(items) => item_terms::are_for(drop.item_terms(), items.iter().map(|item| item.sku.as_str())),
+        None => {
+            let stock = table::stock(tx, drop.id)?;
+            item_terms::are_for(drop.item_terms(), stock.0.iter().map(|item| item.sku.as_str()))
+        }
+    };
+    ensure(fits, Rejection::BadField)?;
+    item_terms::check(tx, drop, drop.item_terms(), before.product_ids())
+}
+
+/// Merges the sale terms, and fits the end to the pickup. Rejects, in this order: `BadTerms`, `PickupFixed`, `BadPickup`.
+fn edit_sale_terms(tx: &Tx, entry: &Entry, before: &Drop, drop: &mut Drop, command: &Edit) -> Result<(), ApplyError> {
+    drop.terms = storable_terms(tx, entry, before.terms.as_deref(), command.terms.clone())?;
+    super::pickup::ensure_same_place(drop, before)?;
+    super::pickup::fit_end(drop, command.ends_at.is_none().then_some(before))
+}
+
+/// Sets the account that buyers pay if the drop begins or ceases to cost money, and copies the seller details.
+fn edit_seller(
+    tx: &Tx,
+    before: &Drop,
+    drop: &mut Drop,
+    command: &Edit,
+    options: &DropOptions,
+) -> Result<(), ApplyError> {
+    let has_new_prices = options.price.is_some() || drop.item_terms() != before.item_terms();
+    if drop.is_paid() && !before.is_paid() {
+        drop.settlement = crate::connect::settlement(tx, drop.creator_id, command.seller_terms.clone())?;
+    } else if has_new_prices && !drop.is_paid() {
+        drop.settlement = None;
+    }
+    if !has_started(before) {
+        drop.seller_details = seller_details::for_drop(tx, drop.creator_id)?;
+    }
+    Ok(())
+}
+
+/// Rejects, in this order: `LimitNotRaised`, `EndsTooEarly`, `BadDraw`, `BadEdition`.
+fn ensure_rules_fit(entry: &Entry, before: &Drop, drop: &Drop) -> Result<(), ApplyError> {
+    // The units of buyers are counted only for drops with a limit.
+    let limit = before.per_customer_limit;
+    let is_raised = drop.per_customer_limit == limit || limit != 0 && drop.per_customer_limit > limit;
+    ensure(!has_started(before) || is_raised, Rejection::LimitNotRaised { limit })?;
+    ensure(drop.ends_at > drop.starts_at.max(entry.now), Rejection::EndsTooEarly)?;
+    let awaited_draw = drop.draw.as_ref().filter(|draw| draw.drawn_at.is_none());
+    let draw_fits = awaited_draw.is_none_or(|draw| draw.fits(drop.starts_at, drop.ends_at));
+    ensure(draw_fits, Rejection::BadDraw)?;
+    edition::ensure_well_formed(drop)?;
+    super::room::ensure_well_formed(drop)
+}
+
+/// The stock after the edit. A timed edition needs new items to get quantities again. Rejects: `BadEdition`.
+fn edit_stock(tx: &Tx, before: &Drop, drop: &mut Drop, items: Option<Vec<NewItem>>) -> Result<Stock, ApplyError> {
+    if let Some(items) = items {
+        return Ok(drop.new_stock(items.into_iter().map(|item| (item.sku, item.stock))));
+    }
+    let stock = table::stock(tx, drop.id)?;
+    if drop.is_timed_edition() == before.is_timed_edition() {
+        return Ok(stock);
+    }
+    ensure(drop.is_timed_edition(), Rejection::BadEdition)?;
+    drop.set_aside = None;
+    Ok(drop.new_stock(stock.0.into_iter().map(|item| (item.sku, item.stock))))
+}
+
+/// `Edited`, with the values that have changed.
+fn edited_event(before: &Drop, drop: &Drop, state_version: u32) -> Event {
+    let has_drop_changes = Feature::DropChanges.is_in(state_version);
+    let has_new_limit = drop.per_customer_limit != before.per_customer_limit;
+    Event::Edited {
         drop_id: drop.id,
         creator_id: drop.creator_id,
         starts_at: (drop.starts_at != before.starts_at).then_some(drop.starts_at),
         ends_at: (has_drop_changes && drop.ends_at != before.ends_at).then_some(drop.ends_at),
-        per_customer_limit: (has_drop_changes && new_limit != limit).then_some(new_limit),
+        per_customer_limit: (has_drop_changes && has_new_limit).then_some(drop.per_customer_limit),
         hold_ms: (has_drop_changes && drop.hold_ms != before.hold_ms).then_some(drop.hold_ms),
         items: None,
-    });
-    Ok(Reply::Changed(drop, stock))
+    }
 }
 
 /// Whether the terms only add countries that could not be shipped to. The others keep their rates, also those that the
@@ -153,7 +230,7 @@ fn only_adds_countries(view: &dyn View, drop: &Drop, new: &NewTerms) -> Result<b
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::drops::{Command, DropOptions, NewItem, Schedule, Status, get};
+    use crate::drops::{Command, Schedule, Status, get};
     use crate::orders;
     use crate::state_machine::testing::{Machine, change_status, draw_terms, drop, empty_edit, terms};
 
