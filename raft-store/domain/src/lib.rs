@@ -14,6 +14,7 @@ pub mod audit;
 pub mod backup_needs;
 pub mod backups;
 pub mod batch;
+mod budget;
 pub mod cdn;
 pub mod claims;
 pub mod codec;

@@ -63,6 +63,7 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
     tx.may_have_fences = active.has_fences();
     tx.indexes_creator_stages = Feature::CreatorIndexes.is_in(active.version);
     tx.has_waiting_rooms = Feature::WaitingRooms.is_in(active.version);
+    tx.has_bounded_entries = Feature::BoundedEntries.is_in(active.version);
     let mut outcomes = Vec::with_capacity(batch.requests.len());
     for request in batch.requests {
         outcomes.push(apply_request(&mut tx, &entry, codec::decode(request, "a request")?)?);
@@ -72,12 +73,13 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
     sales::update(&mut tx, &entry)?;
     notifications::record(&mut tx, &entry)?;
     let newest_order = tx.newest_order_ids.applied;
-    let (entry_record, events) = tx.finish();
+    let (mut hasher, events) = tx.finish();
     let events = fault_injection::maybe_shuffle(events);
+    let start = writes.arena_mut().len();
     codec::encode_into(&events, writes.arena_mut());
-    let end = writes.arena_mut().len();
-    let hash = blake3::hash(writes.arena_slice(entry_record.start..end)).into();
-    event_log::write_record(writes, Meta { clock: entry.now, hash, index, newest_order }, entry_record.end..end);
+    let encoded_events = start..writes.arena_mut().len();
+    let hash = hasher.update(writes.arena_slice(encoded_events.clone())).finalize().into();
+    event_log::write_record(writes, Meta { clock: entry.now, hash, index, newest_order }, encoded_events);
     Ok(Applied { index, at: entry.now, outcomes, hash, events })
 }
 
@@ -326,7 +328,7 @@ mod tests {
             }
             let (mut writes, index) = (WriteBuffer::default(), machine.index + 1);
             let applied = apply(&machine.view, &mut writes, index, &batch.finish(machine.now)).expect("no fault");
-            let hashed_bytes = writes.arena_mut().len();
+            let hashed_bytes = writes.bytes_written();
             machine.view.apply_writes(&mut writes);
             crate::invariants::check(&machine.view).expect("every unit is counted once");
             machine.view.0.retain(|key, _| ![keys::META, keys::EVENT_LOG].contains(&key[0]));

@@ -228,6 +228,9 @@ features! {
 
     /// A webhook delivery has room for the largest order, and for all items of a drop.
     LargeWebhooks = 6,
+    /// An entry stays small however large its drops and carts are. A command writes a stock once, the budget of a tick
+    /// counts lines and bytes, and a restock's event lists few items.
+    BoundedEntries = 6,
 }
 
 impl Feature {
@@ -292,6 +295,7 @@ pub(crate) fn activate(tx: &mut Tx, version: u32) -> Result<u32, FatalError> {
         tx.put(state_version_key(), &row);
         tx.indexes_creator_stages = Feature::CreatorIndexes.is_in(version);
         tx.has_waiting_rooms = Feature::WaitingRooms.is_in(version);
+        tx.has_bounded_entries = Feature::BoundedEntries.is_in(version);
     }
     if !Feature::SalesIndex.is_in(before) && Feature::SalesIndex.is_in(version) {
         crate::sales::skip_backfill_if_empty(tx)?;

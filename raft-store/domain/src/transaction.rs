@@ -13,14 +13,19 @@ use crate::view::{Row, ScanOrder, View};
 use crate::write_buffer::{RowKey, WriteBuffer};
 use crate::{AccountId, DropId, FatalError, OrderId, Timestamp, accounts, drops, keys, orders};
 
+/// The length of the arena from which it is hashed and emptied. An apply batch of purchases stays below it.
+const ARENA_BYTES_MAX: usize = 8 << 20;
+
 /// The view of one entry: stored rows, overlaid by the pending writes of its batch, overlaid by those of the current
 /// command.
 pub struct Tx<'a> {
     view: &'a dyn View,
     /// Its arena has everything that the entry wrote and replied: the input of the entry's hash.
     writes: &'a mut WriteBuffer,
-    /// The length of the arena when the entry began.
+    /// Where the part of the arena begins that is of this entry, and not hashed yet.
     arena_start: usize,
+    /// What the entry wrote and replied before that.
+    hasher: blake3::Hasher,
     /// The events of the entry, in order.
     events: Vec<Event>,
     /// The writes of the current command; their values are in the arena.
@@ -45,6 +50,8 @@ pub struct Tx<'a> {
     pub(crate) indexes_creator_stages: bool,
     /// Whether `Feature::WaitingRooms` is active, which purchases ask.
     pub(crate) has_waiting_rooms: bool,
+    /// Whether `Feature::BoundedEntries` is active, which every change of a stock asks.
+    pub(crate) has_bounded_entries: bool,
     /// The time for the rest of the entry, if the current command has set it back.
     pub(crate) rewound_to: Option<Timestamp>,
     /// What `sales::update` has to index at the end of the entry.
@@ -85,6 +92,7 @@ impl<'a> Tx<'a> {
             view,
             writes,
             arena_start: start,
+            hasher: blake3::Hasher::new(),
             events: Vec::new(),
             pending_writes: pending,
             drop_cache: drops::DecodedDropCache::default(),
@@ -97,6 +105,7 @@ impl<'a> Tx<'a> {
             may_have_fences: true,
             indexes_creator_stages: false,
             has_waiting_rooms: false,
+            has_bounded_entries: false,
             rewound_to: None,
             sale_changes: Vec::new(),
             committed_sale_changes: 0,
@@ -204,8 +213,8 @@ impl<'a> Tx<'a> {
     }
 
     /// Increases with every write.
-    pub(crate) fn bytes_written(&mut self) -> usize {
-        self.writes.arena_mut().len()
+    pub(crate) fn bytes_written(&self) -> usize {
+        self.writes.bytes_written()
     }
 
     /// Whether the apply batch has written or deleted the row.
@@ -240,7 +249,8 @@ impl<'a> Tx<'a> {
     ///
     /// If a purchase that shares writes has made some: the stock would lose what earlier ones took from it.
     pub(crate) fn rollback(&mut self) {
-        if !self.pending_writes.is_empty() {
+        let has_changed_stock = self.drop_cache.has_unwritten_stock() && !self.shares_writes();
+        if !self.pending_writes.is_empty() || has_changed_stock {
             assert!(!self.shares_writes(), "a purchase is rejected before it changes anything");
             self.drop_cache = drops::DecodedDropCache::default();
             self.recently_disabled = None;
@@ -255,6 +265,9 @@ impl<'a> Tx<'a> {
 
     /// Commits the command with its outcome.
     pub(crate) fn commit(&mut self, encode_outcome: impl FnOnce(&mut Vec<u8>)) {
+        if !self.shares_writes() {
+            drops::write_stock(self);
+        }
         self.flush();
         encode_outcome(self.writes.arena_mut());
         self.savepoint.0 = self.writes.arena_mut().len();
@@ -270,8 +283,17 @@ impl<'a> Tx<'a> {
                 WriteKind::Append => self.writes.append_from_arena(key, value),
             }
         }
+        if self.writes.arena_mut().len() > ARENA_BYTES_MAX {
+            self.hash_arena();
+            self.writes.empty_arena();
+            self.arena_start = 0;
+        }
         self.savepoint = (self.writes.arena_mut().len(), self.events.len());
         self.committed_sale_changes = self.sale_changes.len();
+    }
+
+    fn hash_arena(&mut self) {
+        self.hasher.update(&self.writes.arena_mut()[self.arena_start..]);
     }
 
     /// Calls `visit` for each event of the entry with its ordinal, after all of its commands. The writes of `visit`
@@ -289,9 +311,10 @@ impl<'a> Tx<'a> {
         Ok(())
     }
 
-    /// The range of the entry in the arena, and its events.
-    pub(crate) fn finish(self) -> (Range<usize>, Vec<Event>) {
-        (self.arena_start..self.writes.arena_mut().len(), self.events)
+    /// The hash of what the entry wrote and replied, and its events.
+    pub(crate) fn finish(mut self) -> (blake3::Hasher, Vec<Event>) {
+        self.hash_arena();
+        (self.hasher, self.events)
     }
 }
 
@@ -303,6 +326,12 @@ impl View for Tx<'_> {
     }
 
     fn read(&self, key: &[u8], visit: &mut dyn FnMut(&[u8])) -> Result<(), FatalError> {
+        if self.has_bounded_entries
+            && let Some(stock) = self.drop_cache.unwritten_row(key)
+        {
+            visit(&codec::encode(stock));
+            return Ok(());
+        }
         let own = RowKey::new(key);
         let pending =
             self.pending_writes.iter().rev().find(|write| write.key == own && !matches!(write.kind, WriteKind::Append));
@@ -448,9 +477,48 @@ mod tests {
         tx.emit(crate::products::Event::Created { product_id: crate::ProductId::from_u128(1) });
         tx.rollback();
         tx.commit(|record| record.extend_from_slice(b"no"));
-        let (range, events) = tx.finish();
-        assert_eq!((writes.arena_slice(range), events), (&b"beforeno"[..], vec![]));
+        let (hasher, events) = tx.finish();
+        assert_eq!((hasher.finalize(), events), (blake3::hash(b"beforeno"), vec![]));
         assert!(writes.is_empty());
+    }
+
+    #[test]
+    fn overwritten_values_are_hashed_and_not_kept() {
+        let stored = view(&[]);
+        let mut writes = WriteBuffer::default();
+        let mut tx = begin_tx(&stored, &mut writes);
+        let mut expected = blake3::Hasher::new();
+        let mut put = |key: &[u8; 1], value: &[u8]| {
+            tx.put_bytes(key, value);
+            tx.flush();
+            expected.update(b"p\0\0\0\x01").update(&(value.len() as u32).to_be_bytes()).update(key).update(value);
+        };
+        put(b"a", b"first");
+        for round in 0..50 {
+            put(b"b", &vec![round; 1 << 20]);
+        }
+        assert_eq!(tx.finish().0.finalize(), expected.finalize());
+        assert!(writes.bytes_held() < 3 * ARENA_BYTES_MAX, "{} bytes", writes.bytes_held());
+        let rows: Vec<_> = writes.drain().collect();
+        assert!(rows == [(b"a".to_vec(), Some(b"first".to_vec())), (b"b".to_vec(), Some(vec![49; 1 << 20]))]);
+    }
+
+    #[test]
+    fn unwritten_stock_is_read_by_its_command_and_rolled_back_with_it() {
+        let mut machine = Machine::with_drop(5);
+        machine.place(1, 1, 2).expect("there are five");
+        let mut writes = WriteBuffer::default();
+        let mut tx = begin_tx(&machine.view, &mut writes);
+        tx.has_bounded_entries = true;
+        let id = drop(1).drop_id;
+        let sold = |tx: &Tx| drops::stock(tx, id).expect("it exists").0[0].sold;
+        drops::sell_held(&mut tx, id, "default", 1).expect("two are held");
+        tx.commit(|_| {});
+        drops::sell_held(&mut tx, id, "default", 1).expect("one is held");
+        assert_eq!(sold(&tx), 2);
+        tx.rollback();
+        tx.commit(|_| {});
+        assert_eq!(sold(&tx), 1);
     }
 
     #[test]

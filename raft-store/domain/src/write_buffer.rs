@@ -3,6 +3,9 @@
 //! Everything that entries write and reply is appended to one arena, from which their hashes are computed. The values
 //! of rows stay in the arena, so writing a row does not allocate for its value. Rows that are read in order are in a
 //! tree per key prefix. The rows of each purchase are not, so they are in a list, with a hash table of their positions.
+//!
+//! The arena also has every value that was overwritten since. So when it gets large, the entry hashes its part early, and
+//! the rows move out.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -18,8 +21,10 @@ const SLOTS_MIN: usize = 1024;
 /// The pending writes of an apply batch.
 #[derive(Debug, Default)]
 pub struct WriteBuffer {
-    /// Everything that the entries of the batch wrote and replied, concatenated.
+    /// Everything that the entries of the batch wrote and replied since it was last emptied, concatenated.
     arena: Vec<u8>,
+    /// The bytes that the arena had before that.
+    emptied_bytes: usize,
     rows: Rows,
 }
 
@@ -67,6 +72,7 @@ impl WriteBuffer {
             *self = WriteBuffer::with_seed(self.rows.seed);
         }
         self.arena.clear();
+        self.emptied_bytes = 0;
         self.rows.trees.iter_mut().for_each(BTreeMap::clear);
         self.rows.listed.clear();
         self.rows.slots.clear();
@@ -87,6 +93,30 @@ impl WriteBuffer {
 
     pub fn is_empty(&self) -> bool {
         self.iter().next().is_none()
+    }
+
+    /// The bytes that the entries of the batch wrote and replied, including values that were overwritten.
+    pub fn bytes_written(&self) -> usize {
+        self.emptied_bytes + self.arena.len()
+    }
+
+    /// The memory that the arena and the values outside of it take. It looks at every row.
+    pub fn bytes_held(&self) -> usize {
+        let values = self.rows.trees.iter().flat_map(BTreeMap::values).chain(self.rows.listed.iter().map(|row| &row.1));
+        let owned_bytes = |value: &Value| if let Value::Owned(bytes) = value { bytes.capacity() } else { 0 };
+        self.arena.capacity() + values.map(owned_bytes).sum::<usize>()
+    }
+
+    /// Moves the values of the rows out of the arena, and empties it. No range of it stays valid.
+    pub(crate) fn empty_arena(&mut self) {
+        let ordered = self.rows.trees.iter_mut().flat_map(BTreeMap::values_mut);
+        for value in ordered.chain(self.rows.listed.iter_mut().map(|row| &mut row.1)) {
+            if let Value::InArena(range) = value {
+                *value = Value::Owned(self.arena[range.clone()].to_vec());
+            }
+        }
+        self.emptied_bytes += self.arena.len();
+        self.arena.clear();
     }
 
     /// The arena. Callers may truncate what they appended.

@@ -5,6 +5,7 @@
 mod draw_fairness;
 mod gateway;
 mod golden;
+mod large_carts;
 mod purchase;
 mod replay;
 

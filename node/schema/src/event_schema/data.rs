@@ -7,9 +7,6 @@ use serde_json::{Map, Value, json};
 use super::{Audience, audience, id, kind, order_event_parts};
 use crate::format::{draw_failure, hex, money, time as rfc3339};
 
-/// The most items that an event lists in a stream. With the longest skus they still fit into the buffer of a reader.
-const STREAMED_ITEMS_MAX: usize = 20;
-
 /// The complete event: id, type, time, audience and its [`fields`]. The type is null for an event without a public
 /// name.
 pub fn data(position: (u64, u32), at: Timestamp, event: &Event) -> Value {
@@ -28,7 +25,7 @@ pub fn data(position: (u64, u32), at: Timestamp, event: &Event) -> Value {
 
 /// The fields of an event itself: its drop or order, and what is specific to its type. A long list of items is cut.
 pub fn fields(event: &Event) -> Map<String, Value> {
-    fields_with_items(event, STREAMED_ITEMS_MAX)
+    fields_with_items(event, drops::EVENT_ITEMS_MAX)
 }
 
 /// As [`fields`], with all items of the event.

@@ -68,6 +68,14 @@ pub fn body(view: &dyn View, kind: &str, at: Timestamp, event: &Event) -> Result
             add_refund(&mut data, event);
             data
         }
+        // The stored event has only the first items.
+        Event::Drops(drops::Event::Restocked { drop_id, creator_id, items })
+            if items.len() == drops::EVENT_ITEMS_MAX && Feature::LargeWebhooks.is_active(view)? =>
+        {
+            let items = drops::stock(view, *drop_id)?.0;
+            let complete = drops::Event::Restocked { drop_id: *drop_id, creator_id: *creator_id, items };
+            Value::Object(complete_fields(&complete.into()))
+        }
         Event::Drops(_) if Feature::LargeWebhooks.is_active(view)? => Value::Object(complete_fields(event)),
         Event::Drops(_) | Event::Waitlist(_) | Event::Draws(_) => Value::Object(fields(event)),
         _ => Value::Null,
@@ -258,6 +266,25 @@ mod tests {
         assert_eq!(escape_markdown("Vase (small), No. 5"), "Vase (small), No. 5");
         assert_eq!(escape_markdown("Mug\n# SALE\u{2028}now"), "Mug # SALE now");
         assert_eq!(escape_markdown(r"**[<@1>](x)\_"), r"\*\*\[\<@1\>\](x)\\\_");
+    }
+
+    #[test]
+    fn a_restock_lists_the_items_that_its_event_has_left_out() {
+        let backend = FakeBackend::at(Timestamp(0));
+        backend.activate_version(6);
+        backend.add_product();
+        let items = (0..30).map(|number| drops::NewItem { sku: format!("mug-{number}"), stock: 1 }).collect();
+        let schedule = Schedule { items, ..livedrop_testing::drop(7) };
+        let drop_id = schedule.drop_id;
+        backend.execute(schedule);
+        let mut items = read_state(&backend, |view| drops::stock(view, drop_id)).unwrap().value.0;
+        items.truncate(drops::EVENT_ITEMS_MAX);
+        let event = drops::Event::Restocked { drop_id, creator_id: CREATOR, items }.into();
+
+        let body = read_state(&backend, |view| body(view, "drop.restocked", Timestamp(0), &event)).unwrap().value;
+
+        let body: Value = serde_json::from_slice(&body).unwrap();
+        assert_eq!(body["data"]["items"][29], json!({ "sku": "mug-29", "available": 1 }));
     }
 
     #[test]

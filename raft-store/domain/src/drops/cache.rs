@@ -15,6 +15,18 @@ pub(crate) struct DecodedDropCache {
     is_stock_unwritten: bool,
 }
 
+impl DecodedDropCache {
+    pub(crate) fn has_unwritten_stock(&self) -> bool {
+        self.is_stock_unwritten
+    }
+
+    /// The stock, if this is the key of its row and that lacks its changes.
+    pub(crate) fn unwritten_row(&self, key: &[u8]) -> Option<&Stock> {
+        let (id, stock) = self.stock.as_ref().filter(|_| self.is_stock_unwritten)?;
+        (key == table::stock_key(*id)).then_some(stock)
+    }
+}
+
 /// The drop with this id, not copied: it may have many destinations.
 pub(crate) fn get(tx: &mut Tx, id: DropId) -> Result<Option<Rc<Drop>>, FatalError> {
     match &tx.drop_cache.drop {
@@ -29,6 +41,7 @@ pub(crate) fn get(tx: &mut Tx, id: DropId) -> Result<Option<Rc<Drop>>, FatalErro
 
 /// The stock of an existing drop. After changing it, call [`put_stock`] before anything can fail.
 pub(super) fn stock<'a>(tx: &'a mut Tx, id: DropId) -> Result<&'a mut Stock, FatalError> {
+    write_stock_of_other_drop(tx, id);
     let stock = match tx.drop_cache.stock.take() {
         Some((of, stock)) if of == id => stock,
         _ => table::stock(tx, id)?,
@@ -36,10 +49,18 @@ pub(super) fn stock<'a>(tx: &'a mut Tx, id: DropId) -> Result<&'a mut Stock, Fat
     Ok(&mut tx.drop_cache.stock.insert((id, stock)).1)
 }
 
-/// Stores the cached stock: at once, or once for all purchases that share their writes.
+/// Stores the cached stock: once for all purchases that share their writes, and else at the end of the command. Before
+/// state version 6 every change is written at once.
 pub(super) fn put_stock(tx: &mut Tx) {
     tx.drop_cache.is_stock_unwritten = true;
-    if !tx.shares_writes() {
+    if !tx.shares_writes() && !tx.has_bounded_entries {
+        write_stock(tx);
+    }
+}
+
+/// Saves the changes of another drop's stock before the cache is used for this one.
+fn write_stock_of_other_drop(tx: &mut Tx, id: DropId) {
+    if tx.drop_cache.stock.as_ref().is_some_and(|(cached, _)| *cached != id) {
         write_stock(tx);
     }
 }
@@ -60,7 +81,9 @@ pub(super) fn invalidate_drop(tx: &mut Tx) {
     tx.drop_cache.drop = None;
 }
 
-/// Invalidates the cached stock.
-pub(super) fn invalidate_stock(tx: &mut Tx) {
+/// Invalidates the cached stock before a drop's row is replaced. The new row was read with the unwritten changes.
+pub(super) fn invalidate_stock(tx: &mut Tx, id: DropId) {
+    write_stock_of_other_drop(tx, id);
     tx.drop_cache.stock = None;
+    tx.drop_cache.is_stock_unwritten = false;
 }

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use super::types::STOCK_MAX;
+use super::types::{EVENT_ITEMS_MAX, STOCK_MAX};
 use super::{
-    ChangeKind, Drop, Event, Phase, Rejection, Reply, Restock, Withdraw, cache, ledger, of_creator, product_limit,
-    table, transitions, waitlist_link,
+    ChangeKind, Drop, Event, Item, Phase, Rejection, Reply, Restock, Withdraw, cache, ledger, of_creator,
+    product_limit, table, transitions, waitlist_link,
 };
 use crate::error::ensure;
 use crate::fault_injection::Bug;
@@ -33,6 +33,20 @@ pub(crate) struct Hold<'a> {
     pub quantity: u32,
     /// The units that the buyer holds or has bought already, if the drop has a limit.
     pub customer_units: u32,
+}
+
+/// Some units of one item.
+#[derive(Clone, Copy)]
+pub(crate) struct ItemUnits<'a> {
+    pub sku: &'a str,
+    pub quantity: u32,
+}
+
+/// The count that returned units come from.
+#[derive(Clone, Copy)]
+pub(crate) enum ReturnFrom {
+    Held,
+    Sold,
 }
 
 /// The index of an item in the stock. The sku may be omitted if there is only one item.
@@ -162,40 +176,6 @@ pub(crate) fn note_wait(tx: &mut Tx, before: &Drop, until: Timestamp) {
     }
 }
 
-/// Releases held units. Emits `Restocked` if a live drop was sold out and has units for sale again.
-///
-/// # Panics
-///
-/// If the units are not held: an order releases its units once.
-pub(crate) fn release(
-    tx: &mut Tx,
-    entry: &Entry,
-    id: DropId,
-    buyer: AccountId,
-    sku: &str,
-    quantity: u32,
-) -> Result<(), FatalError> {
-    let moved = i64::from(quantity);
-    return_units(tx, entry, (id, buyer, sku), quantity, (moved, -moved, 0))
-}
-
-/// Returns sold units to the stock. Emits `Restocked` if a live drop was sold out and has units for sale again.
-///
-/// # Panics
-///
-/// If the units are not sold: an order returns its units once.
-pub(crate) fn return_sold(
-    tx: &mut Tx,
-    entry: &Entry,
-    id: DropId,
-    buyer: AccountId,
-    sku: &str,
-    quantity: u32,
-) -> Result<(), FatalError> {
-    let moved = i64::from(quantity);
-    return_units(tx, entry, (id, buyer, sku), quantity, (moved, 0, -moved))
-}
-
 /// Turns held units into sold ones.
 ///
 /// # Panics
@@ -203,31 +183,39 @@ pub(crate) fn return_sold(
 /// If the units are not held.
 pub(crate) fn sell_held(tx: &mut Tx, id: DropId, sku: &str, quantity: u32) -> Result<(), FatalError> {
     let moved = i64::from(quantity);
-    shift_counts(tx, id, sku, (0, -moved, moved))?;
+    change_counts(tx, id, sku, |counts| counts.shift(0, -moved, moved))?;
     Ok(())
 }
 
-/// Returns units of a buyer and reduces their counts for the limits.
-fn return_units(
+/// Makes units of a buyer available again, and reduces their counts for the limits. Emits `Restocked` if a live drop was
+/// sold out and has units for sale again.
+///
+/// # Panics
+///
+/// If the units are not held or sold: an order returns its units once.
+pub(crate) fn return_units(
     tx: &mut Tx,
     entry: &Entry,
-    (id, buyer, sku): (DropId, AccountId, &str),
-    quantity: u32,
-    moved: (i64, i64, i64),
+    id: DropId,
+    buyer: AccountId,
+    from: ReturnFrom,
+    lines: &[ItemUnits],
 ) -> Result<(), FatalError> {
     let drop = cache::get(tx, id)?.ok_or_else(|| FatalError::new("moving units", format!("{id} does not exist")))?;
-    if drop.per_customer_limit != 0 && !fault_injection::is_active(Bug::WrongCount) {
-        let units = table::units_of(tx, drop.limit_drop_id(), buyer)?;
-        table::put_units(
-            tx,
-            drop.limit_drop_id(),
-            buyer,
-            units.checked_sub(quantity).expect("no count is ever negative"),
-        );
+    for ItemUnits { sku, quantity } in lines.iter().copied() {
+        if drop.per_customer_limit != 0 && !fault_injection::is_active(Bug::WrongCount) {
+            let units = table::units_of(tx, drop.limit_drop_id(), buyer)?;
+            let left = units.checked_sub(quantity).expect("no count is ever negative");
+            table::put_units(tx, drop.limit_drop_id(), buyer, left);
+        }
+        let moved = i64::from(quantity);
+        let item = change_counts(tx, id, sku, |counts| match from {
+            ReturnFrom::Held => counts.shift(moved, -moved, 0),
+            ReturnFrom::Sold => counts.shift(moved, 0, -moved),
+        })?;
+        product_limit::count(tx, &drop, item.into(), buyer, -moved)?;
+        ledger::record(tx, entry, &drop, ChangeKind::GivenBack, item, quantity.into(), Some(buyer));
     }
-    let item = shift_counts(tx, id, sku, moved)?;
-    product_limit::count(tx, &drop, item.into(), buyer, -i64::from(quantity))?;
-    ledger::record(tx, entry, &drop, ChangeKind::GivenBack, item, quantity.into(), Some(buyer));
     waitlist_link::notify_units_freed(tx, &drop);
     let left = drop.for_sale(cache::stock(tx, id)?);
     reset_stock_alerts(tx, entry, &drop, left)?;
@@ -235,6 +223,12 @@ fn return_units(
         super::early::hand_over(tx, entry, &drop)?;
     }
     Ok(())
+}
+
+/// The items that `Restocked` lists. One entry can emit it for every item, so all of them would take too much room.
+pub(super) fn event_items(tx: &Tx, items: &[Item]) -> Vec<Item> {
+    let listed = if tx.has_bounded_entries { EVENT_ITEMS_MAX } else { items.len() };
+    items.iter().take(listed).cloned().collect()
 }
 
 /// Ends the sold-out status and re-arms the low-stock alert if `left` units for sale are enough.
@@ -247,24 +241,19 @@ pub(super) fn reset_stock_alerts(tx: &mut Tx, entry: &Entry, before: &Drop, left
     let mut drop = Drop { low_stock_notified, sold_out, ..before.clone() };
     if before.sold_out && !sold_out && drop.phase == Phase::Live && !drop.awaits_draw() {
         drop.version = entry.index;
-        let items = table::stock(tx, drop.id)?.0;
+        let items = event_items(tx, &table::stock(tx, drop.id)?.0);
         tx.emit(Event::Restocked { drop_id: drop.id, creator_id: drop.creator_id, items });
     }
     table::put(tx, &drop, Some(before));
     Ok(())
 }
 
-/// Moves units between the available, held and sold counts of a variant. Returns its index in the stock.
-fn shift_counts(
-    tx: &mut Tx,
-    id: DropId,
-    sku: &str,
-    (available, held, sold): (i64, i64, i64),
-) -> Result<u16, FatalError> {
+/// Changes the counts of a variant. Returns its index in the stock.
+fn change_counts(tx: &mut Tx, id: DropId, sku: &str, change: impl FnOnce(&mut Item)) -> Result<u16, FatalError> {
     let stock = cache::stock(tx, id)?;
     let index = stock.index_of(Some(sku));
     let index = index.ok_or_else(|| FatalError::new("moving units", format!("{id} has no variant {sku}")))?;
-    stock.0[index].shift(available, held, sold);
+    change(&mut stock.0[index]);
     cache::put_stock(tx);
     Ok(index as u16)
 }
@@ -297,7 +286,7 @@ pub(super) fn restock(tx: &mut Tx, entry: &Entry, command: Restock) -> Result<Re
         tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });
     } else if !(drop.sold_out && drop.phase == Phase::Live || drop.is_waitlisted(index)) {
         // `reset_stock_alerts` emits this event for a drop that was sold out.
-        tx.emit(Event::Restocked { drop_id: drop.id, creator_id: drop.creator_id, items: stock.0.clone() });
+        tx.emit(Event::Restocked { drop_id: drop.id, creator_id: drop.creator_id, items: event_items(tx, &stock.0) });
     }
     waitlist_link::notify_units_freed(tx, &drop);
     super::reconsider_shares(tx, drop.id)?;
@@ -344,7 +333,7 @@ pub(super) fn withdraw(tx: &mut Tx, entry: &Entry, command: Withdraw) -> Result<
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::drops::{Command, Edit, Item, NewItem, Schedule, Status, get};
+    use crate::drops::{Command, Edit, NewItem, Schedule, Status, get};
     use crate::state_machine::testing::{Machine, change_status, drop, empty_edit};
     use crate::{Event as AnyEvent, Rejection as AnyRejection, Reply as AnyReply, orders};
 

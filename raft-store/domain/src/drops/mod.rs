@@ -20,8 +20,8 @@
 //! ```text
 //!  restock ──► available ──hold──► held ──sell_held──► sold
 //!  withdraw ◄──────┤                 │                   │
-//!                  └────release──────┘                   │
-//!                  └─────────────return_sold─────────────┘
+//!                  └──return_units───┘                   │
+//!                  └────────────return_units─────────────┘
 //! ```
 
 mod add_items;
@@ -63,8 +63,8 @@ pub use direct::live_on_account;
 pub(crate) use direct::{is_payable, pause_on_account};
 pub(crate) use draw_link::{close_draw, fail_draw, finish_draw};
 pub(crate) use hold::{
-    HeldUnits, Hold, hold, hold_more, item_index, note_wait, raise_alerts_after_offers, release, return_sold,
-    sell_held, sold_out_variant, total_units, units_for_sale,
+    HeldUnits, Hold, ItemUnits, ReturnFrom, hold, hold_more, item_index, note_wait, raise_alerts_after_offers,
+    return_units, sell_held, sold_out_variant, total_units, units_for_sale,
 };
 pub use item_takedown::is_item_taken_down;
 pub(crate) use item_takedown::{is_item_stopped, is_item_stopped_at, set_items_taken_down};
@@ -90,9 +90,9 @@ pub(crate) use takedown::{
 };
 pub(crate) use transitions::apply_schedule;
 pub use types::{
-    DESTINATIONS_MAX, DRAW_GAP_MAX_MS, Destination, DrawTerms, Drop, HOLD_MS_RANGE, ITEMS_MAX, ITEMS_MAX_WITHOUT_CARTS,
-    Item, Phase, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, SaleTerms, Stage, Status, Stock, TAX_RATE_MAX, TERMS_TEXT_MAX,
-    TakedownMark,
+    DESTINATIONS_MAX, DRAW_GAP_MAX_MS, Destination, DrawTerms, Drop, EVENT_ITEMS_MAX, HOLD_MS_RANGE, ITEMS_MAX,
+    ITEMS_MAX_WITHOUT_CARTS, Item, Phase, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, SaleTerms, Stage, Status, Stock,
+    TAX_RATE_MAX, TERMS_TEXT_MAX, TakedownMark,
 };
 pub(crate) use waitlist_link::{
     free_units, free_waitlisted_units, hold_for_waitlist, queue_waitlists, reconsider_shares, refresh_reply,

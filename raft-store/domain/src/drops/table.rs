@@ -10,7 +10,7 @@ fn drop_key(id: DropId) -> [u8; 17] {
     keys::of_id(keys::DROP, id.bytes())
 }
 
-fn stock_key(id: DropId) -> [u8; 17] {
+pub(super) fn stock_key(id: DropId) -> [u8; 17] {
     keys::of_id(keys::STOCK, id.bytes())
 }
 
@@ -84,7 +84,7 @@ fn index_products(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
 }
 
 pub(super) fn put_stock(tx: &mut Tx, id: DropId, stock: &Stock) {
-    cache::invalidate_stock(tx);
+    cache::invalidate_stock(tx, id);
     tx.put(stock_key(id), stock);
 }
 

@@ -10,6 +10,9 @@ use crate::{AccountId, Country, DAY_MS, DropId, Money, ProductId, Timestamp};
 pub const ITEMS_MAX: usize = 500;
 /// [`ITEMS_MAX`] before state version 5.
 pub const ITEMS_MAX_WITHOUT_CARTS: usize = 100;
+/// The most items that an event lists in a stream. With the longest skus they still fit into the buffer of a reader. Since
+/// state version 6, `Restocked` stores no more either.
+pub const EVENT_ITEMS_MAX: usize = 20;
 /// The longest sku, in characters.
 pub const SKU_MAX: usize = 64;
 /// The maximum number of units of a variant, including all restocks.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::hold::{HeldUnits, Hold, hold_units, reset_stock_alerts};
+use super::hold::{HeldUnits, Hold, event_items, hold_units, reset_stock_alerts};
 use super::{ChangeKind, Drop, Event, Phase, Reply, cache, ledger, table};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
@@ -73,7 +73,7 @@ pub(crate) fn set_waitlist_demand(
     let freed = drop.for_sale(&stock) > before.for_sale(&stock);
     // `reset_stock_alerts` emits this event for a drop that was sold out.
     if freed && drop.phase == Phase::Live && !drop.sold_out && !drop.awaits_draw() {
-        tx.emit(Event::Restocked { drop_id: id, creator_id: drop.creator_id, items: stock.0.clone() });
+        tx.emit(Event::Restocked { drop_id: id, creator_id: drop.creator_id, items: event_items(tx, &stock.0) });
     }
     reset_stock_alerts(tx, entry, &drop, drop.for_sale(&stock))
 }

@@ -32,6 +32,7 @@ mod parcel;
 mod rewind;
 mod set_line;
 mod stats;
+mod sweep;
 mod table;
 #[cfg(test)]
 mod testing;
@@ -53,6 +54,7 @@ pub use parcel::{JOINED_MAX, joinable_orders, same_parcel};
 pub(crate) use parcel::{ensure_parcel_open, set_destination};
 pub(crate) use rewind::rewind_holds;
 pub use stats::{DropStats, MinuteBucket, minute_buckets, stats};
+pub(crate) use sweep::{cost, sweep_buyer, sweep_drop};
 pub use table::{Position, find_recent, get, of_buyer, of_drop};
 pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule_hold_check};
 pub(crate) use transitions::{

@@ -7,7 +7,7 @@ use super::{
     conduct, item_on_sale, parcel, release_units, summary, table, unpaid,
 };
 use crate::claims::HoldChange;
-use crate::drops::{self, Drop, Hold};
+use crate::drops::{self, Drop, Hold, ItemUnits, ReturnFrom};
 use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, claims};
@@ -107,7 +107,8 @@ fn hold_more(
 /// Releases some of the units of an order. It is a lapse, or units could be moved from hold to hold without end.
 fn release_some(tx: &mut Tx, entry: &Entry, order: &mut Order, sku: &str, units: u32) -> Result<(), FatalError> {
     conduct::record_lapse(tx, entry, order, [sku])?;
-    drops::release(tx, entry, order.drop_id, order.buyer_id, sku, units)?;
+    let line = ItemUnits { sku, quantity: units };
+    drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Held, &[line])?;
     unpaid::change(tx, order, HoldChange::Removed(units))?;
     claims::release(tx, order.drop_id, &mut order.claims, units)
 }

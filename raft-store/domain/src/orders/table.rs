@@ -77,11 +77,30 @@ pub fn of_buyer(
     before: Option<OrderId>,
     limit: usize,
 ) -> Result<Vec<Order>, FatalError> {
+    of_buyer_within(view, buyer, before, limit, |_| 1)
+}
+
+/// [`of_buyer`], up to the order with which their costs reach the budget. Each costs at least 1.
+pub(super) fn of_buyer_within(
+    view: &dyn View,
+    buyer: AccountId,
+    before: Option<OrderId>,
+    mut budget: usize,
+    cost: impl Fn(&Order) -> usize,
+) -> Result<Vec<Order>, FatalError> {
     let prefix = key(keys::ORDER_BY_BUYER, &[&buyer.bytes()]);
-    transaction::rows_before(view, &prefix, before.map(|id| id.bytes()).as_ref().map(|id| &id[..]), limit)?
-        .iter()
-        .map(|(row, _)| get_indexed(view, keys::id_at(row, prefix.len())))
-        .collect()
+    let before = before.map(|id| id.bytes());
+    let mut orders = Vec::new();
+    // One scan is for many orders, since each one sorts the buyer's recent orders.
+    for (row, _) in transaction::rows_before(view, &prefix, before.as_ref().map(|id| &id[..]), budget)? {
+        if budget == 0 {
+            break;
+        }
+        let order = get_indexed(view, keys::id_at(&row, prefix.len()))?;
+        budget = budget.saturating_sub(cost(&order));
+        orders.push(order);
+    }
+    Ok(orders)
 }
 
 /// The first of a buyer's `limit` most recent orders that is `wanted`. Only for reads: see [`View::recent`].
@@ -111,13 +130,24 @@ pub fn of_drop(
     before: Option<Position>,
     limit: usize,
 ) -> Result<Vec<(Position, Order)>, FatalError> {
+    of_drop_within(view, drop, before, limit, |_| 1)
+}
+
+/// [`of_drop`], up to the order with which their costs reach the budget. Each costs at least 1.
+pub(super) fn of_drop_within(
+    view: &dyn View,
+    drop: DropId,
+    before: Option<Position>,
+    mut budget: usize,
+    cost: impl Fn(&Order) -> usize,
+) -> Result<Vec<(Position, Order)>, FatalError> {
     let prefix = key(keys::ORDER_BY_DROP, &[&drop.bytes()]);
     let (mut before_index, mut before_ordinal) = before.unwrap_or((u64::MAX, u32::MAX));
     let mut orders = Vec::new();
     loop {
         // The row at the index of `before` may have older orders, too.
         let to = [&prefix[..], &before_index.saturating_add(1).to_be_bytes()].concat();
-        let remaining = limit.saturating_sub(orders.len()).max(1);
+        let remaining = budget.max(1);
         let rows = view.scan(&prefix, &to, ScanOrder::Backward, remaining)?;
         for (row, ids) in &rows {
             let index = keys::u64_at(row, prefix.len());
@@ -126,10 +156,12 @@ pub fn of_drop(
             for (ordinal, id) in ids.chunks_exact(16).enumerate().rev() {
                 let position = (index, ordinal as u32);
                 if position < (before_index, before_ordinal) {
-                    if orders.len() == limit {
+                    if budget == 0 {
                         return Ok(orders);
                     }
-                    orders.push((position, get_indexed(view, keys::id_at(id, 0))?));
+                    let order = get_indexed(view, keys::id_at(id, 0))?;
+                    budget = budget.saturating_sub(cost(&order));
+                    orders.push((position, order));
                 }
             }
         }

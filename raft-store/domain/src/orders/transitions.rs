@@ -1,11 +1,11 @@
 //! Changes of orders, made by payments, parcels, ticks and waitlists.
 
 use super::{
-    Event, LineUnits, Order, OrderSummary, Pickup, Request, RequestKind, Status, admit, conduct, parcel, reserve,
-    stats, summary, table, unpaid,
+    Event, LINES_MAX, LineUnits, Order, OrderSummary, Pickup, Request, RequestKind, Status, admit, conduct, parcel,
+    reserve, stats, summary, table, unpaid,
 };
 use crate::claims::{HoldChange, Sources};
-use crate::drops::Hold;
+use crate::drops::{Hold, ItemUnits, ReturnFrom};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
 use crate::{AccountId, ApplyError, Entry, FatalError, Money, OrderId, Timestamp, claims, drops};
@@ -142,8 +142,10 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
 pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, order: Order, status: Status) -> Result<Order, FatalError> {
     conduct::record_lapse(tx, entry, &order, order.lines().map(|line| line.sku))?;
     let kept = usize::from(order.has_several_lines() && fault_injection::is_active(Bug::LineNotReleased));
-    for line in order.lines().skip(kept) {
-        drops::release(tx, entry, order.drop_id, order.buyer_id, line.sku, line.quantity)?;
+    let held: Vec<ItemUnits> =
+        order.lines().skip(kept).map(|line| ItemUnits { sku: line.sku, quantity: line.quantity }).collect();
+    for lines in held.chunks(lines_at_once(tx)) {
+        drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Held, lines)?;
     }
     let units = order.units();
     let mut order = Order { status, version: entry.index, ..order };
@@ -159,6 +161,12 @@ pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, order: Order, status: St
         _ => Event::Cancelled(summary),
     });
     Ok(order)
+}
+
+/// The number of lines whose units return in one step. After each step the drop announces them, and early access hands
+/// them over.
+fn lines_at_once(tx: &Tx) -> usize {
+    if tx.has_bounded_entries { LINES_MAX } else { 1 }
 }
 
 /// Marks an order whose full refund was requested.
@@ -177,18 +185,25 @@ pub(crate) fn refund_units(
     restock: bool,
 ) -> Result<Order, FatalError> {
     let mut order = Order { version: entry.index, ..order };
-    let (mut stored, mut total) = (order.stored_lines(), 0);
+    let mut stored = order.stored_lines();
+    let mut refunded = Vec::new();
     for line in &mut stored {
         let Some(units) = units_of(lines, &line.sku) else { continue };
         *line.refunded_units.get_or_insert_default() += units;
         debug_assert!(line.refunded_units <= Some(line.quantity));
         if restock {
-            drops::return_sold(tx, entry, order.drop_id, order.buyer_id, &line.sku, units)?;
-            claims::release(tx, order.drop_id, &mut order.claims, units)?;
             *line.restocked_units.get_or_insert_default() += units;
         }
-        total += units;
+        refunded.push(ItemUnits { sku: &line.sku, quantity: units });
     }
+    let units_in = |lines: &[ItemUnits]| lines.iter().map(|line| line.quantity).sum::<u32>();
+    if restock {
+        for lines in refunded.chunks(lines_at_once(tx)) {
+            drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Sold, lines)?;
+            claims::release(tx, order.drop_id, &mut order.claims, units_in(lines))?;
+        }
+    }
+    let total = units_in(&refunded);
     order.set_lines(stored);
     table::put(tx, &order);
     stats::record_refunded_units(tx, &order, total)?;
@@ -251,8 +266,11 @@ pub(crate) fn complete_refund(
 ) -> Result<Order, FatalError> {
     if units == UnitsAfterRefund::Restocked && order.units_left() > 0 {
         let returned = order.units_left();
-        for line in order.lines().filter(|line| line.units_left() > 0) {
-            drops::return_sold(tx, entry, order.drop_id, order.buyer_id, line.sku, line.units_left())?;
+        let lines_left = order.lines().filter(|line| line.units_left() > 0);
+        let sold: Vec<ItemUnits> =
+            lines_left.map(|line| ItemUnits { sku: line.sku, quantity: line.units_left() }).collect();
+        for lines in sold.chunks(lines_at_once(tx)) {
+            drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Sold, lines)?;
         }
         claims::release(tx, order.drop_id, &mut order.claims, returned)?;
     }

@@ -9,9 +9,7 @@ use crate::{Entry, FatalError, OrderId};
 /// cancelled, and a payment that is being cancelled is abandoned.
 ///
 /// Emits the final event of the order, or `Due` if the gateway must be called.
-pub(crate) fn expire_hold(tx: &mut Tx, entry: &Entry, id: OrderId) -> Result<(), FatalError> {
-    let order =
-        orders::get(tx, id)?.ok_or_else(|| FatalError::new("expiring a hold", format!("{id} does not exist")))?;
+pub(crate) fn expire_hold(tx: &mut Tx, entry: &Entry, order: orders::Order) -> Result<(), FatalError> {
     let is_expired = order.held_until() <= entry.now;
     match order.status {
         Status::Reserved if is_expired => {

@@ -5,40 +5,47 @@ use crate::transaction::Tx;
 use crate::view::ScanOrder;
 use crate::{AccountId, FatalError, OrderId, View, codec, keys, orders};
 
-/// The orders of a buyer that are read in the entry that changes the account.
+/// The budget for the orders of a buyer in the entry that changes the account.
 pub(super) const ORDERS_AT_ONCE: usize = 50;
 
 /// Returns the newest paid orders of a buyer, and leaves the others to ticks.
 pub(super) fn begin(tx: &mut Tx, buyer: AccountId) -> Result<Vec<OrderId>, FatalError> {
-    Ok(step(tx, buyer, None, ORDERS_AT_ONCE)?.1)
+    Ok(step(tx, buyer, None, ORDERS_AT_ONCE)?.paid)
 }
 
 pub(crate) fn has_changed_buyers(view: &dyn View) -> Result<bool, FatalError> {
     Ok(first(view)?.is_some())
 }
 
-/// Reads at most `limit` more orders of a buyer, which must be at least 1. Returns their number, or 0 if no buyer waits.
-pub(crate) fn continue_with_buyer(tx: &mut Tx, limit: usize) -> Result<usize, FatalError> {
+/// Reads more orders of a buyer, within a budget of at least 1. Returns the cost, or 0 if no buyer waits.
+pub(crate) fn continue_with_buyer(tx: &mut Tx, budget: usize) -> Result<usize, FatalError> {
     let Some((buyer, before)) = first(tx)? else { return Ok(0) };
-    let (read, paid) = step(tx, buyer, Some(before), limit)?;
+    let Step { cost, paid } = step(tx, buyer, Some(before), budget)?;
     paid.into_iter().for_each(|id| tx.sale_changed(id));
-    Ok(read.max(1))
+    Ok(cost.max(1))
 }
 
-/// Returns the number of orders that were read, and the paid ones.
-fn step(
-    tx: &mut Tx,
-    buyer: AccountId,
-    before: Option<OrderId>,
-    limit: usize,
-) -> Result<(usize, Vec<OrderId>), FatalError> {
-    let (found, key) = (orders::of_buyer(tx, buyer, before, limit)?, keys::of_id(keys::CHANGED_BUYER, buyer.bytes()));
-    match found.last().filter(|_| found.len() == limit) {
-        Some(last) => tx.put(key, &last.id),
+struct Step {
+    cost: usize,
+    /// The paid ones of the orders that were read.
+    paid: Vec<OrderId>,
+}
+
+fn step(tx: &mut Tx, buyer: AccountId, before: Option<OrderId>, budget: usize) -> Result<Step, FatalError> {
+    let mut paid = Vec::new();
+    let swept = orders::sweep_buyer(tx, buyer, before, budget, |_, order| {
+        if order.status.is_paid() {
+            paid.push(order.id);
+        }
+        Ok(())
+    })?;
+    let key = keys::of_id(keys::CHANGED_BUYER, buyer.bytes());
+    match swept.stopped_at {
+        Some(last) => tx.put(key, &last),
         None if before.is_some() => tx.delete(key),
         None => {}
     }
-    Ok((found.len(), found.iter().filter(|order| order.status.is_paid()).map(|order| order.id).collect()))
+    Ok(Step { cost: swept.cost, paid })
 }
 
 fn first(view: &dyn View) -> Result<Option<(AccountId, OrderId)>, FatalError> {

@@ -3,7 +3,7 @@
 use crate::transaction::Tx;
 use crate::{Entry, FatalError, claims, orders};
 
-/// Does at most `limit` operations for the first drop that is due. Returns their number, 0 if none is due.
+/// Works on the first drop that is due, within a budget of `limit`. Returns the cost, 0 if none is due.
 pub(super) fn advance(tx: &mut Tx, entry: &Entry, limit: usize) -> Result<usize, FatalError> {
     let Some(due) = claims::first_due(tx, entry.now)? else { return Ok(0) };
     let Some(deletion) = claims::begin_step(tx, entry, due)? else { return Ok(1) };
@@ -14,13 +14,7 @@ pub(super) fn advance(tx: &mut Tx, entry: &Entry, limit: usize) -> Result<usize,
             return Ok(places);
         }
     }
-    let page = orders::of_drop(tx, deletion.drop, deletion.before, limit)?;
-    let done = page.len();
-    let last = page.last().map(|(position, _)| *position).filter(|_| done == limit);
-    for (_, order) in page {
-        orders::forget_claims(tx, order)?;
-        tx.flush();
-    }
-    claims::advance(tx, deletion, last);
-    Ok(done.max(1))
+    let swept = orders::sweep_drop(tx, deletion.drop, deletion.before, limit, orders::forget_claims)?;
+    claims::advance(tx, deletion, swept.stopped_at);
+    Ok(swept.cost.max(1))
 }

@@ -31,7 +31,8 @@ use crate::{
     notifications, orders, reports, sales, sellers, transaction, waitlist, webhooks, withdrawals,
 };
 
-/// Does at most `budget` units of due work: one drop, order, offer or deleted row each.
+/// Does at most `budget` units of due work: one drop, order, offer or deleted row each. Large ones cost more: see
+/// `budget.rs`.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Tick {
     #[n(0)]

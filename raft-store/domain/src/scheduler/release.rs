@@ -8,8 +8,8 @@ use crate::accounts::{self, Release};
 use crate::transaction::Tx;
 use crate::{AccountId, Entry, FatalError, orders, payments, waitlist};
 
-/// Does the next step for an account: at most `limit` orders, or the waitlists of one drop. Returns the number of
-/// operations, at least 1.
+/// Does the next step for an account: its orders within a budget of `limit`, or the waitlists of one drop. Returns the
+/// cost, at least 1.
 pub(super) fn advance(
     tx: &mut Tx,
     entry: &Entry,
@@ -21,16 +21,11 @@ pub(super) fn advance(
         // It was enabled again.
         _ if !accounts::is_marked_disabled(tx, account)? => None,
         Release::Orders { before } => {
-            // One scan for many, since each one sorts the buyer's recent orders.
-            let orders = orders::of_buyer(tx, account, before, limit)?;
-            let before = orders.last().map(|order| order.id);
-            done = orders.len();
-            for order in orders {
-                payments::cancel_unpaid(tx, entry, order)?;
-                tx.flush();
-            }
-            if done == limit {
-                Some(Release::Orders { before })
+            let cancel = |tx: &mut Tx, order| payments::cancel_unpaid(tx, entry, order);
+            let swept = orders::sweep_buyer(tx, account, before, limit, cancel)?;
+            done = swept.cost;
+            if swept.stopped_at.is_some() {
+                Some(Release::Orders { before: swept.stopped_at })
             } else if accounts::is_open(tx, account)? {
                 None
             } else {

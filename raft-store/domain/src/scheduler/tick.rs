@@ -2,6 +2,7 @@ use super::{
     SweepProgress, Tick, TickReport, backfill, claims_retention, confirmed_time, creator_indexes, forget, jumps,
     release, sweep_progress, sweep_progress_key,
 };
+use crate::budget::Meter;
 use crate::event_log::{self, Retention};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
@@ -61,7 +62,8 @@ pub(crate) fn tick(tx: &mut Tx, entry: &Entry, command: &Tick) -> Result<TickRep
         }
         _ => entry.now,
     };
-    let mut sweep = Sweep { tx, entry, deleting, budget, reserve: 0, entrants, progress: before };
+    let meter = Meter::start(tx);
+    let mut sweep = Sweep { tx, entry, deleting, budget, reserve: 0, meter, entrants, progress: before };
     for work in TASKS {
         let share = sweep.budget.div_ceil(SHARES);
         sweep.reserve = sweep.budget - share;
@@ -88,6 +90,8 @@ struct Sweep<'s, 't> {
     budget: usize,
     /// The remaining budget of the other tasks.
     reserve: usize,
+    /// Measures the work that is not paid for yet.
+    meter: Meter,
     /// How many entrants of draws may still be processed.
     entrants: usize,
     progress: SweepProgress,
@@ -102,6 +106,9 @@ impl Sweep<'_, '_> {
         let restored = drops::finish_restore(self.tx, self.entry, self.budget)?;
         self.spend(restored);
         for id in drops::due(self.tx, self.entry.now, self.budget)? {
+            if self.budget == 0 {
+                break;
+            }
             drops::apply_schedule(self.tx, self.entry, id)?;
             draws::close(self.tx, self.entry, id)?;
             self.spend(1);
@@ -172,10 +179,13 @@ impl Sweep<'_, '_> {
                     break;
                 }
                 let id = id.try_into().map(OrderId::from_bytes).expect("chunks have 16 bytes");
+                let missing = || FatalError::new("expiring a hold", format!("{id} does not exist"));
+                let order = orders::get(self.tx, id)?.ok_or_else(missing)?;
+                let cost = orders::cost(self.tx, &order);
                 if !fault_injection::is_active(Bug::ForgottenHold) || ids.len() > 16 {
-                    payments::expire_hold(self.tx, self.entry, id)?;
+                    payments::expire_hold(self.tx, self.entry, order)?;
                 }
-                self.spend(1);
+                self.spend(cost);
                 self.offer_freed_units()?;
                 processed += 16;
             }
@@ -187,15 +197,11 @@ impl Sweep<'_, '_> {
     fn cancelled_drops(&mut self) -> Result<(), FatalError> {
         while self.budget > 0 {
             let Some((drop, at)) = drops::pending_cancellations(self.tx, 1)?.pop() else { break };
-            let orders = orders::of_drop(self.tx, drop, at, self.budget)?;
-            let (last, is_last) = (orders.last().map(|(at, _)| *at), orders.len() < self.budget);
-            for (_, order) in orders {
-                payments::cancel_drop_order(self.tx, self.entry, order)?;
-                self.spend(1);
-            }
-            drops::save_cancellation_progress(self.tx, drop, last.filter(|_| !is_last));
+            let cancel = |tx: &mut Tx, order| payments::cancel_drop_order(tx, self.entry, order);
+            let swept = orders::sweep_drop(self.tx, drop, at, self.budget, cancel)?;
+            drops::save_cancellation_progress(self.tx, drop, swept.stopped_at);
             // Finding the end costs one unit, too: many drops without orders must not be processed in one tick.
-            self.spend(usize::from(is_last));
+            self.spend(swept.cost + usize::from(swept.stopped_at.is_none()));
         }
         Ok(())
     }
@@ -424,10 +430,13 @@ impl Sweep<'_, '_> {
         Ok(())
     }
 
+    /// Pays for the work since the last payment. What the task's budget does not cover is taken from the reserve, as far as
+    /// that goes: the size of an operation is known only afterwards.
     fn spend(&mut self, units: usize) {
-        let from_reserve = units.saturating_sub(self.budget);
-        self.budget -= units - from_reserve;
-        self.reserve -= from_reserve;
+        let cost = self.meter.cost(self.tx, units);
+        self.meter = Meter::start(self.tx);
+        self.reserve = self.reserve.saturating_sub(cost.saturating_sub(self.budget));
+        self.budget = self.budget.saturating_sub(cost);
         self.tx.flush();
     }
 

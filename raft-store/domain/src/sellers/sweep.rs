@@ -138,23 +138,23 @@ pub(crate) fn has_work(view: &dyn View) -> Result<bool, FatalError> {
     Ok(next_progress(view)?.is_some() || drops::next_with_payments(view)?.is_some())
 }
 
-/// Processes at most `limit` orders or drops. Returns their number, 0 if there is no work. Earlier writes are flushed:
+/// Processes orders or drops within a budget of `limit`. Returns the cost, 0 if there is no work. Earlier writes are flushed:
 /// only for ticks.
 ///
 /// Payments in progress are cancelled, since in a rush they would be charged minutes later. Holds are left to expire,
 /// so that buyers and the winners of a draw keep them if the takedown was a mistake.
 pub(crate) fn sweep(tx: &mut Tx, entry: &Entry, limit: usize) -> Result<usize, FatalError> {
     if let Some((drop, position)) = drops::next_with_payments(tx)? {
-        let orders = orders::of_drop(tx, drop, position, limit)?;
-        let (done, last) = (orders.len(), orders.last().map(|(position, _)| *position));
         let stored = drops::get(tx, drop)?;
         let is_stopped = |order: &Order| stored.as_ref().is_none_or(|drop| has_marked_line(drop, order));
-        for (_, order) in orders.into_iter().filter(|(_, order)| order.status == Status::Paying && is_stopped(order)) {
-            payments::cancel_unpaid(tx, entry, order)?;
-            tx.flush();
-        }
-        drops::save_payments_progress(tx, drop, last.filter(|_| done == limit));
-        return Ok(done.max(1));
+        let swept = orders::sweep_drop(tx, drop, position, limit, |tx, order| {
+            if order.status == Status::Paying && is_stopped(&order) {
+                payments::cancel_unpaid(tx, entry, order)?;
+            }
+            Ok(())
+        })?;
+        drops::save_payments_progress(tx, drop, swept.stopped_at);
+        return Ok(swept.cost.max(1));
     }
     match next_progress(tx)? {
         Some(progress) => Ok(advance(tx, entry, progress, limit.min(DROPS_AT_ONCE))?.max(1)),

@@ -1,5 +1,6 @@
 use super::lists::Lists;
 use super::{parked_waiters, table};
+use crate::budget::Meter;
 use crate::drops::Drop;
 use crate::transaction::Tx;
 use crate::{Entry, FatalError, claims};
@@ -7,7 +8,8 @@ use crate::{Entry, FatalError, claims};
 /// The number of waiters read at a time.
 const PAGE_SIZE: usize = 256;
 
-/// Removes at most `limit` waiters and sources of a drop that is over, and returns how many. Open offers stay valid.
+/// Removes waiters and sources of a drop that is over, within a budget of `limit`, and returns the cost. Open
+/// offers stay valid.
 pub(super) fn close(tx: &mut Tx, entry: &Entry, drop: &Drop, limit: usize) -> Result<usize, FatalError> {
     let mut done = 0;
     while done < limit
@@ -35,9 +37,13 @@ pub(super) fn close(tx: &mut Tx, entry: &Entry, drop: &Drop, limit: usize) -> Re
                 tx.flush();
             }
         }
+        // This writes the drop, which is large if it has many items.
+        let meter = Meter::start(tx);
         lists.store(tx, entry)?;
+        done += meter.cost(tx, 0);
+        tx.flush();
     }
-    Ok(done + claims::delete_sources(tx, drop.id, limit - done)?)
+    Ok(done + claims::delete_sources(tx, drop.id, limit.saturating_sub(done))?)
 }
 
 #[cfg(test)]

@@ -1,5 +1,7 @@
 //! Row keys and typed reads.
 
+use std::rc::Rc;
+
 use super::parked::{self, Parked};
 use super::{COUNTED_MAX, Position, Sequence, Waiter, Waitlist, WaitlistEntry, WaitlistStatus};
 use crate::keys::{self, key};
@@ -158,7 +160,7 @@ pub fn status(view: &dyn View, drop: DropId, account: AccountId) -> Result<Optio
         return Ok(orders::get(view, id)?.filter(open).map(WaitlistStatus::Offered));
     }
     // A position would reveal the rank.
-    if existing_drop(view, drop)?.awaits_room() {
+    if drops::get(view, drop)?.ok_or_else(|| without_drop(drop))?.awaits_room() {
         return Ok(None);
     }
     let (Waiter { quantity, .. }, is_passed_over) = waiter(view, drop, (item, sequence))?;
@@ -310,9 +312,13 @@ fn item_of(row: &[u8]) -> Result<u16, FatalError> {
     item.ok_or_else(|| FatalError::new("reading waitlists", "a key without a variant"))
 }
 
-/// The drop of a waitlist, which must exist.
-pub(super) fn existing_drop(view: &dyn View, id: DropId) -> Result<drops::Drop, FatalError> {
-    drops::get(view, id)?.ok_or_else(|| FatalError::new("reading waitlists", format!("{id} does not exist")))
+/// The drop of a waitlist, which must exist. It is not decoded again for each order that frees units.
+pub(super) fn existing_drop(tx: &mut Tx, id: DropId) -> Result<Rc<drops::Drop>, FatalError> {
+    drops::get_cached(tx, id)?.ok_or_else(|| without_drop(id))
+}
+
+fn without_drop(id: DropId) -> FatalError {
+    FatalError::new("reading waitlists", format!("{id} does not exist"))
 }
 
 #[cfg(test)]
