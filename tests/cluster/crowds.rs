@@ -115,3 +115,11 @@ async fn drops_of_many_items_are_bought_read_and_updated_live() {
     let run = async |cluster: &mut Cluster| many_items::measure(cluster, &seed, size).await;
     Cluster::with(Options::three().with_slow_elections(), run).await.unwrap();
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn cancelled_drop_releases_more_full_carts_than_one_tick_takes() {
+    let seed = seed("cancelled_drop_releases_more_full_carts_than_one_tick_takes");
+    let size = many_items::cancellation::Parameters { items: 120, carts: 12 };
+    let run = async |cluster: &mut Cluster| many_items::cancellation::measure(cluster, &seed, size).await;
+    Cluster::with(Options::three().with_slow_elections(), run).await.unwrap();
+}

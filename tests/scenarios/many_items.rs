@@ -1,5 +1,7 @@
 //! What a purchase, a read, a page view and a live update cost in a drop with few items and in one with many.
 
+pub mod cancellation;
+
 use std::cell::Cell;
 use std::time::{Duration, Instant};
 

@@ -157,7 +157,8 @@ enum Scenario {
         #[arg(long, default_value_t = 2)]
         kills: usize,
     },
-    /// Compares the cost of a purchase, a read, a page view and a live update in two drops with a cart.
+    /// Compares the cost of a purchase, a read, a page view and a live update in two drops with a cart. Then measures the
+    /// memory that cancelling the larger one takes.
     ManyItems {
         /// The items of the smaller drop.
         #[arg(long, default_value_t = 50)]
@@ -170,6 +171,9 @@ enum Scenario {
         /// Duration of each load in a round, in seconds.
         #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u64).range(1..))]
         seconds: u64,
+        /// The full carts of the drop that is cancelled.
+        #[arg(long, default_value_t = 1_000)]
+        carts: usize,
     },
     /// Random orders with postage, taxes and partial refunds, while limits, ends and stock change and leaders crash.
     Sale {
@@ -550,7 +554,7 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::RejectedRefunds { orders: 20_000, at_once: 32, calls_per_second: 2_000 },
         Scenario::Sale { orders: 5_000, at_once: 32, kills: 5 },
         Scenario::Carts { mode: None, buyers: 500, pieces: 60, at_once: 32, drops: 3, kills: 2 },
-        Scenario::ManyItems { few: 50, many: 500, rounds: 3, seconds: 2 },
+        Scenario::ManyItems { few: 50, many: 500, rounds: 3, seconds: 2, carts: 1_000 },
         Scenario::Addresses,
         Scenario::RestoreMidSale { units: 3_000 },
         Scenario::Closing { followers: 100_000, buyers: 200 },

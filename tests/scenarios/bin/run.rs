@@ -131,10 +131,14 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
                 reports.push(Cluster::with(options, run).await?);
             }
         }
-        Scenario::ManyItems { few, many, rounds, seconds } => {
+        Scenario::ManyItems { few, many, rounds, seconds, carts } => {
             let (rounds, round) = (rounds as usize, Duration::from_secs(seconds));
             let size = many_items::Parameters { items: [few, many], rounds, round };
             let run = async |cluster: &mut Cluster| many_items::measure(cluster, seed, size).await;
+            reports.push(Cluster::with(options.clone(), run).await?);
+            // The loads above would have set the peak of the nodes' memory.
+            let size = many_items::cancellation::Parameters { items: many, carts };
+            let run = async |cluster: &mut Cluster| many_items::cancellation::measure(cluster, seed, size).await;
             reports.push(Cluster::with(options, run).await?);
         }
         Scenario::LargeStudio { products, drops, orders, rounds } => {
