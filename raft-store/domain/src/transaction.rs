@@ -327,6 +327,7 @@ impl View for Tx<'_> {
 
     fn read(&self, key: &[u8], visit: &mut dyn FnMut(&[u8])) -> Result<(), FatalError> {
         if self.has_bounded_entries
+            && key.first() == Some(&keys::STOCK)
             && let Some(stock) = self.drop_cache.unwritten_row(key)
         {
             visit(&codec::encode(stock));

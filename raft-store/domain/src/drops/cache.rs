@@ -41,12 +41,11 @@ pub(crate) fn get(tx: &mut Tx, id: DropId) -> Result<Option<Rc<Drop>>, FatalErro
 
 /// The stock of an existing drop. After changing it, call [`put_stock`] before anything can fail.
 pub(super) fn stock<'a>(tx: &'a mut Tx, id: DropId) -> Result<&'a mut Stock, FatalError> {
-    write_stock_of_other_drop(tx, id);
-    let stock = match tx.drop_cache.stock.take() {
-        Some((of, stock)) if of == id => stock,
-        _ => table::stock(tx, id)?,
-    };
-    Ok(&mut tx.drop_cache.stock.insert((id, stock)).1)
+    if tx.drop_cache.stock.as_ref().is_none_or(|(cached, _)| *cached != id) {
+        write_stock(tx);
+        tx.drop_cache.stock = Some((id, table::stock(tx, id)?));
+    }
+    Ok(&mut tx.drop_cache.stock.as_mut().expect("the stock was just cached").1)
 }
 
 /// Stores the cached stock: once for all purchases that share their writes, and else at the end of the command. Before
@@ -54,13 +53,6 @@ pub(super) fn stock<'a>(tx: &'a mut Tx, id: DropId) -> Result<&'a mut Stock, Fat
 pub(super) fn put_stock(tx: &mut Tx) {
     tx.drop_cache.is_stock_unwritten = true;
     if !tx.shares_writes() && !tx.has_bounded_entries {
-        write_stock(tx);
-    }
-}
-
-/// Saves the changes of another drop's stock before the cache is used for this one.
-fn write_stock_of_other_drop(tx: &mut Tx, id: DropId) {
-    if tx.drop_cache.stock.as_ref().is_some_and(|(cached, _)| *cached != id) {
         write_stock(tx);
     }
 }
@@ -83,7 +75,9 @@ pub(super) fn invalidate_drop(tx: &mut Tx) {
 
 /// Invalidates the cached stock before a drop's row is replaced. The new row was read with the unwritten changes.
 pub(super) fn invalidate_stock(tx: &mut Tx, id: DropId) {
-    write_stock_of_other_drop(tx, id);
+    if tx.drop_cache.stock.as_ref().is_some_and(|(cached, _)| *cached != id) {
+        write_stock(tx);
+    }
     tx.drop_cache.stock = None;
     tx.drop_cache.is_stock_unwritten = false;
 }

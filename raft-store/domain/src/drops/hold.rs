@@ -50,12 +50,14 @@ pub(crate) enum ReturnFrom {
 }
 
 /// The index of an item in the stock. The sku may be omitted if there is only one item.
+#[inline]
 pub(crate) fn item_index(tx: &mut Tx, id: DropId, sku: Option<&str>) -> Result<Option<u16>, FatalError> {
     Ok(cache::stock(tx, id)?.index_of(sku).map(|index| index as u16))
 }
 
 /// The units of an item that a purchase can get, with those that early access hands over when the drop opens. There are
 /// none while the item has waiters.
+#[inline]
 pub(crate) fn units_for_sale(tx: &mut Tx, drop: &Drop, item: u16) -> Result<u64, FatalError> {
     if drop.is_waitlisted(item.into()) {
         return Ok(0);

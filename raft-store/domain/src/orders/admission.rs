@@ -52,6 +52,7 @@ pub(crate) struct Admitted {
 }
 
 /// Checks a request against all rules, and rejects it with the first one that refuses it. Changes nothing.
+#[inline]
 pub(crate) fn admit(tx: &mut Tx, entry: &Entry, request: &Request) -> Result<Admitted, ApplyError> {
     let admitted = Admitted { quantity: request.quantity, customer_units: 0, mailbox: None, allowance: None };
     let mut admission = Admission { tx, entry, request, email: None, admitted };
@@ -131,6 +132,7 @@ impl Admission<'_, '_> {
     }
 
     /// The excess, if the request asks for more than `allowed` units.
+    #[inline]
     fn excess_over(&self, allowed: u32, rejection: impl Into<Rejection>) -> Option<Excess> {
         (self.admitted.quantity > allowed).then(|| Excess { allowed, rejection: rejection.into() })
     }

@@ -116,6 +116,7 @@ pub(crate) fn place(tx: &mut Tx, entry: &Entry, command: PlaceOrder) -> Result<O
 /// The index of an item that buyers can order now.
 ///
 /// Rejects, in this order: `NotOpen`, `Paused` or `Ended`, `DrawOnly`, `UnknownSku`, `ItemUnavailable`.
+#[inline]
 fn item_on_sale(tx: &mut Tx, entry: &Entry, drop: &Drop, sku: Option<&str>) -> Result<u16, ApplyError> {
     // Ticks open and end drops with a delay; a purchase does not wait for them.
     ensure(drop.ends_at > entry.now, Rejection::Ended)?;
@@ -137,6 +138,7 @@ fn item_on_sale(tx: &mut Tx, entry: &Entry, drop: &Drop, sku: Option<&str>) -> R
 }
 
 /// Creates an order for held units, and counts it against its mailbox and its sources. Emits `Reserved`.
+#[inline]
 fn reserve(
     tx: &mut Tx,
     entry: &Entry,
