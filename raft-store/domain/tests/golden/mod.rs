@@ -7,6 +7,7 @@
 mod accounts;
 mod backups;
 mod bounces;
+mod busy_sales;
 mod carts;
 mod cdn;
 mod claims;

@@ -7,8 +7,8 @@ use livedrop_domain::drops::{self, ChangeStatus, DropOptions, Edit, NewItem, New
 use livedrop_domain::orders::{PlaceOrder, Unlock};
 use livedrop_domain::state_machine::testing::empty_edit;
 use livedrop_domain::{
-    AccountId, AliasId, Command, DropId, HOUR_MS, OrderId, Timestamp, draws, members, messaging, payments, sample_shop,
-    state_version, waitlist,
+    AccountId, AliasId, Command, DropId, Feature, HOUR_MS, OrderId, Timestamp, draws, members, messaging, payments,
+    sample_shop, state_version, waitlist,
 };
 use proptest::collection::vec;
 use proptest::option;
@@ -62,7 +62,8 @@ pub fn room_setup() -> impl Strategy<Value = Vec<Command>> {
         if has_cart {
             room = carts::with_cart(room);
         }
-        let mut commands = shop(if is_free { 0 } else { 4_999 });
+        let version = if hold_ms % 3 == 0 { Feature::WaitingRooms.version() } else { state_version::LATEST };
+        let mut commands = shop(version, if is_free { 0 } else { 4_999 });
         commands.push(room.clone().into());
         if has_early_access {
             commands.extend(early_access(room));
@@ -77,9 +78,9 @@ pub fn room_setup() -> impl Strategy<Value = Vec<Command>> {
 }
 
 /// Most of the crowd has a confirmed address, and two share a mailbox.
-fn shop(price: u64) -> Vec<Command> {
+fn shop(version: u32, price: u64) -> Vec<Command> {
     let mut commands: Vec<Command> = vec![
-        members::ActivateVersion { version: state_version::LATEST }.into(),
+        members::ActivateVersion { version }.into(),
         messaging::Command::AddKeys(messaging::Keys { push: vec![1; 9], links: [1; 32] }).into(),
     ];
     for n in 0..CROWD {
