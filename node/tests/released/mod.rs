@@ -32,3 +32,5 @@ mod program;
 mod program_0_2_0;
 #[path = "0.3.0/program.rs"]
 mod program_0_3_0;
+#[path = "0.4.0/program.rs"]
+mod program_0_4_0;

@@ -25,13 +25,15 @@ def respond(method: str, path: str, form: dict[str, str]) -> dict[str, Any] | No
         name.removeprefix("metadata[")[:-1]: value for name, value in form.items() if name.startswith("metadata[")
     }
     match [method, *path.split("/")[2:]]:
-        case "POST", "core", "accounts":
+        case "POST", "accounts":
             return create("acct")
-        case "POST", "core", "account_links":
+        case "POST", "account_links":
             return {"url": "https://connect.example/onboarding"}
-        case "GET", "core", "accounts", name:
-            capabilities = {"card_payments": {"status": statuses.get(name, "active")}}
-            return {"id": name, "configuration": {"merchant": {"capabilities": capabilities}}}
+        case "GET", "accounts", name:
+            status = statuses.get(name, "active")
+            return {"id": name, "charges_enabled": status == "active", "capabilities": {"card_payments": status}}
+        case "POST", "payment_method_domains":
+            return create("pmd")
         case "GET", "payment_methods", name:
             return {"type": "card", "card": {"fingerprint": name}}
         case "POST", "payment_intents":

@@ -383,10 +383,14 @@ mod tests {
         assert!(read_pages(folder.path()).unwrap_err().to_string().starts_with("30-agb.md: "));
         for option in ["logo", "pages"] {
             let missing = format!("{ONE_NODE}[shop]\n{option} = \"/nowhere/of-this-shop\"\n");
-            let errors = branding(&config(&missing), "https://shop.example").err().unwrap();
+            let errors = site(&config(&missing), refuse_site).err().unwrap();
             assert_eq!(errors.0[0].path, format!("shop.{option}"));
             assert!(errors.to_string().contains("/nowhere/of-this-shop cannot be read"), "{errors}");
         }
+    }
+
+    fn refuse_site(_: SiteSettings) -> Result<Arc<dyn Site>, String> {
+        Err("the options were accepted".to_owned())
     }
 
     #[test]
@@ -394,7 +398,7 @@ mod tests {
         let shop = |zone: &str| config(&format!("{ONE_NODE}[shop]\ntime_zone = \"{zone}\"\n"));
         assert_eq!(time_zone(&shop("Europe/Berlin")).as_deref(), Some("Europe/Berlin"));
         assert_eq!((time_zone(&shop("UTC")), time_zone(&config(ONE_NODE))), (None, None));
-        let errors = branding(&shop("Europe/Berlim"), "https://shop.example").err().unwrap();
+        let errors = site(&shop("Europe/Berlim"), refuse_site).err().unwrap();
         assert_eq!(errors.0[0].path, "shop.time_zone");
     }
 

@@ -135,14 +135,14 @@ async fn sku_can_be_any_text() {
 async fn withdrawal_and_refund_can_name_the_most_lines_by_escaped_skus() {
     let skus: Vec<String> = ('🌀'..).take(100).map(|sign| sign.to_string().repeat(64)).collect();
     let items: Vec<Value> = skus.iter().map(|sku| item(sku, 1, 100)).collect();
-    let shop = Shop::selling(json!({"cart": true, "items": items})).await;
+    let shop = Shop::selling_lines(json!({"cart": true, "items": items})).await;
     let id = shop.cart(&skus[0], "key").await;
     for sku in &skus[1..] {
         let in_path: String = url::form_urlencoded::byte_serialize(sku.as_bytes()).collect();
         shop.set(&id, &in_path, 1).await.expect(200);
     }
     shop.pay(&id, 10_000).await.expect(202);
-    shop.0.process_payment(&id).await;
+    shop.process_payment(&id).await;
     let named: Vec<Value> = skus.iter().map(|sku| json!({"sku": sku, "units": 1})).collect();
     // Python's `json.dumps` writes all other characters than ASCII like this.
     let escape = |unit: u16| match u8::try_from(unit) {
@@ -151,12 +151,12 @@ async fn withdrawal_and_refund_can_name_the_most_lines_by_escaped_skus() {
     };
     let post = |path: &str, body: Value| {
         let escaped: String = body.to_string().encode_utf16().map(escape).collect();
-        shop.0.node.post(path, Value::Null).body(escaped)
+        shop.node.post(path, Value::Null).body(escaped)
     };
     let notice = json!({"name": "Eve", "email": "eve@example.com", "order_id": id, "lines": named});
-    post("/v1/withdrawal_notices", notice).token(&shop.0.buyer).send().await.expect(202);
+    post("/v1/withdrawal_notices", notice).token(&shop.buyer).send().await.expect(202);
     let refund = post(&format!("/v1/orders/{id}/refunds"), json!({"lines": named}));
-    refund.token(&shop.0.creator).header("idempotency-key", "refund").send().await.expect(202);
+    refund.token(&shop.creator).header("idempotency-key", "refund").send().await.expect(202);
 }
 
 #[tokio::test]

@@ -6,12 +6,10 @@ use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::messaging::{self, Channels, Command, Enqueue, Keys, Kind, Mail, NewBroadcast};
 use livedrop_domain::{AccountId, DropId, FatalError, InvitationId, View, accounts};
 use livedrop_http::limits::{Options as CallerOptions, Rate};
-use livedrop_testing::FakeBackend;
 use livedrop_workers::mail::links::{self, Purpose};
-use livedrop_workers::push;
 use serde_json::{Value, json};
 
-use crate::fixture::{NOW, Node, OPERATOR_TOKEN, PASSWORD, TestResponse, caller_limits, items, with_mail};
+use crate::fixture::{Node, OPERATOR_TOKEN, PASSWORD, TestResponse, caller_limits, items, with_mail};
 
 const NEW_PASSWORD: &str = "marble-heron-4-compass";
 

@@ -6,7 +6,6 @@ use axum::body::Body;
 use bytes::Bytes;
 use futures_util::FutureExt;
 use futures_util::stream::{self, StreamExt};
-use http_body_util::BodyExt;
 use livedrop_domain::pictures::{Add, Command, PictureFile};
 use livedrop_domain::{AccountId, PictureId};
 use livedrop_proto::rest::pictures::{UPLOAD_MAX, WIDTHS};

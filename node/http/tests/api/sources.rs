@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use livedrop_config::Limits;
-use livedrop_consensus::backend::read_state;
+use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::payments::Gateway;
 use livedrop_http::event_streams;
 use livedrop_http::limits::{Options as CallerOptions, Rate};
@@ -14,7 +14,7 @@ use livedrop_workers::mail::links::{self, Purpose};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::fixture::{Backend, NOW, Node, PASSWORD, Shop, TestResponse, caller_limits, config, with_mail};
+use crate::fixture::{NOW, Node, PASSWORD, Shop, TestResponse, caller_limits, config, with_mail};
 
 const CAMPUS: &str = "192.0.2.1";
 const HOME: &str = "198.51.100.1";
