@@ -15,6 +15,7 @@ mod faults;
 mod members;
 mod names;
 mod node;
+mod repeatable;
 mod sales;
 mod workers;
 
@@ -96,10 +97,14 @@ struct Inner {
 impl Shop {
     /// Must be called on a Tokio runtime.
     pub fn new(options: Options) -> Self {
+        Shop::with_keys(options, livedrop_workers::push::generate_keys())
+    }
+
+    fn with_keys(options: Options, keys: messaging::Keys) -> Self {
         let backend = Arc::new(FakeBackend::at(parse_time(START)));
         backend.activate_version(options.state_version as u8);
         if Feature::Mail.is_in(options.state_version) {
-            backend.execute(messaging::Command::AddKeys(livedrop_workers::push::generate_keys()));
+            backend.execute(messaging::Command::AddKeys(keys));
         }
         let parts = SharedParts::new(backend, &options);
         Shop(Arc::new(Inner {

@@ -1,7 +1,7 @@
 //! The nodes of a shop, with the parts that `livedropd` gives the API.
 
 use std::fs;
-use std::net::Ipv4Addr;
+use std::net::{IpAddr, Ipv4Addr};
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -149,9 +149,13 @@ impl Node {
         Node { state, operator_token: operator_token.trim().to_owned(), service }
     }
 
-    pub async fn serve(&self, mut request: Request<Body>) -> Response {
+    pub async fn serve(&self, request: Request<Body>) -> Response {
+        self.serve_from(Ipv4Addr::LOCALHOST.into(), request).await
+    }
+
+    pub async fn serve_from(&self, client: IpAddr, mut request: Request<Body>) -> Response {
         request.headers_mut().entry(header::HOST).or_insert(HeaderValue::from_static("shop.example"));
-        self.service.serve(request, Ipv4Addr::LOCALHOST.into()).await
+        self.service.serve(request, client).await
     }
 }
 
