@@ -6,7 +6,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package go-live-test check format clippy other-workspaces lint test countries proto scenarios jepsen simulation simulation-build simulation-test decoders ledger injected-bugs bench bench-peers
+.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package go-live-test check format clippy other-workspaces lint test countries proto scenarios jepsen simulation simulation-build simulation-test decoders random-test ledger injected-bugs bench bench-peers
 
 # Absolute, so that the other workspaces (bench, simulation) share what is compiled.
 export CARGO_TARGET_DIR ?= $(CURDIR)/target
@@ -137,6 +137,12 @@ simulation-test: simulation-build
 decoders: set-up ## fuzzes the decoders of external input; CASES=1000000 sets the cases for each
 	@DECODER_CASES=$(or $(CASES),1000000) DECODER_LEDGER=$(ledger) \
 		cargo test --workspace --locked --quiet --test integration decoders:: -- --nocapture
+
+# SEED alone plays that story. Otherwise the seeds count up from SEED, or from a random one.
+random-test: set-up ## plays random stories of sellers and buyers; MINUTES=10, SEED=7 repeats one, KNOWN_FAULTS=all reports those too
+	@RANDOM_TEST_SEED=$(or $(SEED),$$((RANDOM * 32768 + RANDOM))) RANDOM_TEST_MINUTES=$(or $(MINUTES),$(if $(SEED),,10)) \
+		RANDOM_TEST_KNOWN_FAULTS="$(KNOWN_FAULTS)" \
+		cargo test --workspace --locked --quiet --test random random_stories -- --nocapture
 
 ledger: harness ## prints the results of all runs of scenarios, jepsen, simulation and decoders, as tables
 	@$(bin)/ledger $(ledger)

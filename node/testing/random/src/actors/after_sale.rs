@@ -1,0 +1,127 @@
+//! Buyers withdraw from paid orders, and sellers refund and deliver them.
+
+use livedrop_proto::rest::sales::{Fulfillment, Sale};
+use serde_json::{Value, json};
+
+use super::checkout::address;
+use super::{Act, Actor};
+use crate::site::html::{self, Form};
+use crate::steps::{AfterSale, Refund};
+use crate::view::{DropView, OrderView};
+
+pub const GOODWILL_CENTS: u64 = 300;
+
+impl Actor<'_> {
+    pub(super) fn after_sale(&mut self, drop: &DropView, order: &OrderView, action: &AfterSale) -> Option<Act> {
+        let buyer = order.buyer;
+        let seller = drop.seller;
+        let view = self.view;
+        let sale = view.sale(&order.id)?;
+        match action {
+            AfterSale::Withdraw { .. } | AfterSale::RevokeWithdrawal if self.memory.disabled.contains(&buyer) => None,
+            AfterSale::Withdraw { sku } => {
+                let mut notice = json!({"name": buyer.to_string(), "email": buyer.email(), "order_id": order.id});
+                let mut sentence = format!("{buyer} withdraws from order {}", order.number);
+                if let Some(sku) = sku {
+                    order.lines.iter().find(|line| line.sku == *sku && line.units_left() > 0)?;
+                    notice["lines"] = json!([{"sku": sku, "units": 1}]);
+                    sentence += &format!(" for 1 {sku}");
+                }
+                self.memory.paid_back.remove(&order.id);
+                Some(Act::answered(sentence, &self.site.call(buyer, "POST /v1/withdrawal_notices", notice)))
+            }
+            AfterSale::RevokeWithdrawal => {
+                order.withdrawn_at.as_ref()?;
+                let request = format!("DELETE /v1/orders/{}/withdrawal_notice", order.id);
+                let sentence = format!("{buyer} takes the withdrawal from order {} back", order.number);
+                Some(Act::answered(sentence, &self.site.call(buyer, &request, Value::Null)))
+            }
+            AfterSale::Refund { what, restock } => self.refund(drop, order, sale, *what, *restock),
+            AfterSale::CorrectAddress => {
+                let street = format!("Am Markt {}", 1 + sale.corrections_left);
+                let corrected = address(buyer, &street, sale.country.as_ref()?);
+                let response = self.site.call(seller, &format!("PUT /v1/me/sales/{}/address", order.id), corrected);
+                let act = Act::answered(format!("{seller} corrects the address of {order}"), &response);
+                if act.is_accepted() {
+                    self.memory.corrected.insert(order.id.clone());
+                }
+                Some(act)
+            }
+            AfterSale::PrintSlip => self.print_slip(drop, order, sale),
+            AfterSale::Deliver if sale.pickup.is_some() => {
+                let response = self.site.call(seller, &format!("PUT /v1/me/sales/{}/collected", order.id), Value::Null);
+                Some(Act::answered(format!("{seller} marks {order} as collected"), &response))
+            }
+            AfterSale::Deliver => self.ship(drop, order, sale),
+            AfterSale::UndoDelivery if !order.is_delivered() => None,
+            AfterSale::UndoDelivery => {
+                let route =
+                    sale.shipments.first().map_or("collected".to_owned(), |sent| format!("shipments/{}", sent.id));
+                let response =
+                    self.site.call(seller, &format!("DELETE /v1/me/sales/{}/{route}", order.id), Value::Null);
+                Some(Act::answered(format!("{seller} undoes the delivery of {order}"), &response))
+            }
+        }
+    }
+
+    fn refund(&mut self, drop: &DropView, order: &OrderView, sale: &Sale, what: Refund, restock: bool) -> Option<Act> {
+        let withdrawn = sale.withdrawn_lines.as_ref().filter(|lines| !lines.is_empty());
+        let body = match what {
+            Refund::Everything => json!({"restock": restock}),
+            Refund::OneUnit(sku) if order.units_left_of(sku) == 0 => return None,
+            Refund::OneUnit(sku) => json!({"lines": [{"sku": sku, "units": 1}], "restock": restock}),
+            Refund::Shipping if sale.refundable_shipping.amount == 0 => return None,
+            Refund::Shipping => json!({"shipping": true}),
+            Refund::Goodwill => json!({"amount": GOODWILL_CENTS}),
+            Refund::WithdrawnUnits => json!({"lines": withdrawn?, "restock": restock}),
+            Refund::WithdrawnAmount => {
+                let prices = withdrawn?.iter().map(|line| u64::from(line.units) * order.unit_cents(&line.sku));
+                json!({"amount": Some(prices.sum::<u64>()).filter(|cents| *cents > 0)?})
+            }
+        };
+        let part = match what {
+            Refund::Everything => "all".to_owned(),
+            Refund::OneUnit(sku) => format!("1 {sku}"),
+            Refund::Shipping => "the shipping cost".to_owned(),
+            Refund::Goodwill => format!("{GOODWILL_CENTS} cents"),
+            Refund::WithdrawnUnits => "the withdrawn units".to_owned(),
+            Refund::WithdrawnAmount => "the price of the withdrawn units, as an amount,".to_owned(),
+        };
+        let restocks = if body["restock"] == true { ", and restocks" } else { "" };
+        let response = self.site.call(drop.seller, &format!("POST /v1/orders/{}/refunds", order.id), body);
+        let act = Act::answered(format!("{} refunds {part} of {order}{restocks}", drop.seller), &response);
+        if act.is_accepted() && what == Refund::WithdrawnAmount {
+            self.memory.paid_back.insert(order.id.clone());
+        }
+        Some(act)
+    }
+
+    /// The seller packs what the slip lists.
+    fn print_slip(&mut self, drop: &DropView, order: &OrderView, sale: &Sale) -> Option<Act> {
+        if sale.fulfillment != Fulfillment::ToShip {
+            return None;
+        }
+        let page = self.site.open_page(drop.seller, &format!("/studio/shipping/slips?order={}", order.id));
+        let slip = html::main_words(&page.text);
+        let packed = self.view.sales[&drop.seller].iter().filter(|sale| slip.contains(&sale.reference));
+        self.memory.slips.insert(order.id.clone(), packed.map(|sale| sale.id.clone()).collect());
+        Some(Act::done(format!("{} prints the packing slip of {order}, and packs it", drop.seller)))
+    }
+
+    /// The seller unticks the orders that were not packed, if the form has boxes for them.
+    fn ship(&mut self, drop: &DropView, order: &OrderView, sale: &Sale) -> Option<Act> {
+        if sale.fulfillment != Fulfillment::ToShip {
+            return None;
+        }
+        let page = self.site.open_page(drop.seller, &format!("/studio/shipping/ship?order={}", order.id));
+        let mut form = Form::with_action(&page.text, "/studio/shipping/ship")?;
+        if let Some(packed) = self.memory.slips.get(&order.id) {
+            let boxes = html::elements(&page.text, "<input", ">").filter(|input| input.contains("type=\"checkbox\""));
+            let ticked: Vec<String> = boxes.filter_map(|input| html::attribute(input, "value")).collect();
+            form.fields.retain(|(_, value)| !ticked.contains(value) || packed.contains(value));
+        }
+        form.set("carrier", "DHL");
+        let response = self.site.submit(drop.seller, &form);
+        Some(Act::answered(format!("{} selects {order} and ships it", drop.seller), &response))
+    }
+}

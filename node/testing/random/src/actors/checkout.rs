@@ -1,0 +1,103 @@
+//! Buyers change, pay and cancel reserved orders.
+
+use livedrop_proto::rest::models::Order;
+use serde_json::{Value, json};
+
+use super::{Act, Actor};
+use crate::people::Person;
+use crate::site::Response;
+use crate::steps::{Card, Checkout, Destination};
+use crate::view::{DropView, OrderView};
+
+impl Actor<'_> {
+    pub(super) fn check_out(&mut self, drop: &DropView, order: &OrderView, action: &Checkout) -> Option<Act> {
+        let buyer = order.buyer;
+        let number = order.number;
+        let path = format!("/v1/orders/{}", order.id);
+        Some(match action {
+            Checkout::SetLine { sku, units } => {
+                drop.item(sku)?;
+                let response = self.site.call(buyer, &format!("PUT {path}/lines/{sku}"), json!({"quantity": units}));
+                Act::answered(format!("{buyer} sets the {sku} in order {number} to {units}"), &response)
+            }
+            Checkout::Choose(wanted) => {
+                let to = offered(drop, *wanted)?;
+                let response = self.choose(drop, order, to);
+                Act::answered(format!("{buyer} chooses {} for order {number}", describe(to)), &response)
+            }
+            Checkout::Pay { to, card } => self.pay(drop, order, *to, *card),
+            Checkout::Cancel => {
+                let response = self.site.call(buyer, &format!("POST {path}/cancel"), Value::Null);
+                Act::answered(format!("{buyer} cancels order {number}"), &response)
+            }
+            Checkout::CancelBySeller => {
+                let response = self.site.call(drop.seller, &format!("POST {path}/cancel"), Value::Null);
+                Act::answered(format!("{} cancels {order}", drop.seller), &response)
+            }
+        })
+    }
+
+    fn pay(&self, drop: &DropView, order: &OrderView, wanted: Destination, card: Card) -> Act {
+        let mut sentence = format!("{} pays order {}", order.buyer, order.number);
+        let mut total = order.amount.amount;
+        let has_destination = order.shipping.as_ref().is_some_and(|shipping| shipping.country.is_some())
+            || order.pickup.as_ref().is_some_and(|pickup| pickup.slot.is_some());
+        if let Some(to) = offered(drop, wanted).filter(|_| !has_destination) {
+            sentence += &format!(" with {}", describe(to));
+            let response = self.choose(drop, order, to);
+            if response.refusal().is_some() {
+                return Act::answered(sentence, &response);
+            }
+            total = response.json::<Order>().amount.amount;
+        }
+        let method = match card {
+            _ if total == 0 => "free",
+            Card::Good => "pm_card_ok",
+            Card::Shared => "pm_card_shared",
+            Card::Declined | Card::DeclinedForGood => "pm_card_declined",
+        };
+        if method != "pm_card_ok" {
+            sentence += &format!(", by {method}");
+        }
+        let keeps_hold = card != Card::DeclinedForGood;
+        let request = format!("POST /v1/orders/{}/pay?expected_amount={total}&hold_on_decline={keeps_hold}", order.id);
+        Act::answered(sentence, &self.site.call(order.buyer, &request, json!({"payment_method": method})))
+    }
+
+    fn choose(&self, drop: &DropView, order: &OrderView, to: Destination) -> Response {
+        let buyer = order.buyer;
+        let path = format!("PUT /v1/orders/{}", order.id);
+        match to {
+            Destination::Home => self.site.call(buyer, &format!("{path}/address"), address(buyer, "Lindenweg 4", "DE")),
+            Destination::Abroad => {
+                self.site.call(buyer, &format!("{path}/address"), address(buyer, "3 Rue Haute", "FR"))
+            }
+            Destination::Pickup => {
+                let slot = drop.pickup.as_ref().and_then(|pickup| pickup.slots.last());
+                let choice = json!({"name": buyer.to_string(), "starts_at": slot.map(|slot| &slot.starts_at)});
+                self.site.call(buyer, &format!("{path}/pickup"), choice)
+            }
+        }
+    }
+}
+
+/// The wanted destination if the drop offers it, or else one that it offers.
+fn offered(drop: &DropView, wanted: Destination) -> Option<Destination> {
+    let is_offered = |to: &Destination| match to {
+        Destination::Home | Destination::Abroad => !drop.ships_to.is_empty(),
+        Destination::Pickup => drop.pickup.is_some(),
+    };
+    [wanted, Destination::Home, Destination::Pickup].into_iter().find(is_offered)
+}
+
+fn describe(to: Destination) -> &'static str {
+    match to {
+        Destination::Home => "shipping home",
+        Destination::Abroad => "shipping abroad",
+        Destination::Pickup => "pickup",
+    }
+}
+
+pub fn address(buyer: Person, street: &str, country: &str) -> Value {
+    json!({"name": buyer.to_string(), "line1": street, "postal_code": "75003", "city": "Lindau", "country": country})
+}

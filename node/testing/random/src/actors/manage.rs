@@ -1,0 +1,105 @@
+//! Sellers change their drops.
+
+use livedrop_test_shop::{euros, text_at};
+use serde_json::{Value, json};
+
+use super::publish::pickup;
+use super::{Act, Actor};
+use crate::plan::{LEAD_SECONDS, PlannedItem};
+use crate::site::{seconds_of, time_text};
+use crate::steps::{Manage, Sku};
+use crate::view::DropView;
+
+impl Actor<'_> {
+    pub(super) fn manage(&mut self, drop: &DropView, action: &Manage) -> Option<Act> {
+        Some(match action {
+            Manage::AddEarlyAccess { early, skus } => self.add_early_access(drop, *early, skus)?,
+            Manage::RunAgain { copy } => self.run_again(drop, *copy),
+            Manage::Duplicate { copy } => self.duplicate(drop, *copy),
+            Manage::DuplicateInStudio { copy } => self.duplicate_in_studio(drop, *copy)?,
+            Manage::Restock { sku, units } => {
+                drop.item(sku)?;
+                let body = json!({"sku": sku, "quantity": units});
+                let act = self.post(drop, "restock", body, &format!("adds {units} {sku} to"));
+                if act.is_accepted() {
+                    self.memory.make(drop.label, sku, u64::from(*units));
+                }
+                act
+            }
+            Manage::SetAside { sku } => {
+                drop.item(sku)?;
+                self.post(drop, "withdraw", json!({"sku": sku, "quantity": 1}), &format!("sets 1 {sku} aside in"))
+            }
+            Manage::AddItem { sku } => self.add_item(drop, sku)?,
+            Manage::Reprice { sku } => self.reprice(drop, sku)?,
+            Manage::Postpone => {
+                let later = time_text(seconds_of(&drop.starts_at) + LEAD_SECONDS);
+                self.edit(drop, json!({"starts_at": later}), "postpones")
+            }
+            Manage::EndIn { seconds } => {
+                let end = time_text(self.view.now + seconds);
+                self.edit(drop, json!({"ends_at": end}), &format!("sets an end in {seconds} seconds for"))
+            }
+            Manage::SetHold { seconds } => {
+                self.edit(drop, json!({"hold_seconds": seconds}), &format!("sets holds of {seconds} seconds in"))
+            }
+            Manage::RaiseLimit if drop.per_customer_limit == 0 => return None,
+            Manage::RaiseLimit => {
+                self.edit(drop, json!({"per_customer_limit": drop.per_customer_limit + 1}), "raises the limit by 1 in")
+            }
+            Manage::MovePickup => {
+                let earlier = drop.pickup.as_ref()?;
+                let moved = pickup(&earlier.place, seconds_of(&earlier.slots.last()?.starts_at));
+                self.edit(drop, json!({"pickup": moved}), "moves the pickup to the next day in")
+            }
+            Manage::Pause => self.post(drop, "pause", Value::Null, "pauses"),
+            Manage::Resume => self.post(drop, "resume", Value::Null, "resumes"),
+            Manage::End => self.post(drop, "end", Value::Null, "ends"),
+            Manage::Cancel => self.post(drop, "cancel", Value::Null, "cancels"),
+        })
+    }
+
+    fn add_item(&mut self, drop: &DropView, sku: Sku) -> Option<Act> {
+        if self.view.family(drop).any(|member| member.item(sku).is_some()) || drop.is_timed_edition() {
+            return None;
+        }
+        let product = self.create_product(drop.seller, drop.label, sku, PlannedItem::ONE_OFF.cents);
+        if product.refusal().is_some() {
+            return None;
+        }
+        let items = json!([{"sku": sku, "stock": 1, "product_id": text_at(&product.json(), "id")}]);
+        let act = self.post(drop, "items", json!({"items": items}), &format!("adds the new item {sku} to"));
+        if act.is_accepted() {
+            self.memory.make(drop.label, sku, 1);
+        }
+        Some(act)
+    }
+
+    /// Sends all items again, one of them with another price.
+    fn reprice(&mut self, drop: &DropView, sku: Sku) -> Option<Act> {
+        drop.item(sku)?;
+        let cents = drop.price_of(sku) + 500;
+        let mut items = Vec::new();
+        for item in &drop.items {
+            let price = if item.sku == sku { cents } else { drop.price_of(&item.sku) };
+            items.push(json!({
+                "sku": item.sku,
+                "stock": (!drop.is_timed_edition()).then_some(item.stock),
+                "product_id": drop.product_of(&item.sku),
+                "price": euros(price),
+                "product_limit": drop.details(&item.sku).and_then(|details| details.product_limit),
+            }));
+        }
+        Some(self.edit(drop, json!({"items": items}), &format!("corrects the price of the {sku} to {cents} in")))
+    }
+
+    fn post(&self, drop: &DropView, route: &str, body: Value, does: &str) -> Act {
+        let response = self.site.call(drop.seller, &format!("POST /v1/drops/{}/{route}", drop.id), body);
+        Act::answered(format!("{} {does} {}", drop.seller, drop.label), &response)
+    }
+
+    fn edit(&self, drop: &DropView, change: Value, does: &str) -> Act {
+        let response = self.site.call(drop.seller, &format!("PATCH /v1/drops/{}", drop.id), change);
+        Act::answered(format!("{} {does} {}", drop.seller, drop.label), &response)
+    }
+}

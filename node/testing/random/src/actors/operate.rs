@@ -1,0 +1,88 @@
+//! The operator takes down and disables, and the payment gateway stalls or restricts a seller.
+
+use serde_json::{Value, json};
+
+use super::{Act, Actor};
+use crate::people::Person::Operator;
+use crate::steps::{Operate, Subject};
+
+impl Actor<'_> {
+    pub(super) fn operate(&mut self, action: &Operate) -> Option<Act> {
+        match action {
+            Operate::TakeDown(subject) => {
+                let request = format!("PUT /v1/admin/takedowns/{}", self.id_of(*subject)?);
+                let response =
+                    self.site.call(Operator, &request, json!({"ground": "illegal", "reason": "It is a copy."}));
+                let act = Act::answered(format!("{Operator} takes down {}", describe(*subject)), &response);
+                if act.is_accepted() {
+                    self.memory.taken_down.push(*subject);
+                }
+                Some(act)
+            }
+            Operate::Restore(subject) if !self.memory.taken_down.contains(subject) => None,
+            Operate::Restore(subject) => {
+                let request = format!("DELETE /v1/admin/takedowns/{}", self.id_of(*subject)?);
+                let response = self.site.call(Operator, &request, Value::Null);
+                self.memory.taken_down.retain(|other| other != subject);
+                Some(Act::answered(format!("{Operator} restores {}", describe(*subject)), &response))
+            }
+            Operate::CancelDrop(label) => {
+                let request = format!("POST /v1/drops/{}/cancel", self.view.drops.get(label)?.id);
+                Some(Act::answered(
+                    format!("{Operator} cancels {label}"),
+                    &self.site.call(Operator, &request, Value::Null),
+                ))
+            }
+            Operate::Disable(buyer) => {
+                let request = format!("POST /v1/admin/accounts/{}/disable", self.site.account_id(*buyer));
+                self.site.call(Operator, &request, Value::Null).expect_success();
+                self.memory.disabled.insert(*buyer);
+                self.memory.wishes.remove_all_of(*buyer);
+                Some(Act::done(format!("{Operator} disables {buyer}")))
+            }
+            Operate::Enable(buyer) => {
+                self.memory.disabled.take(buyer)?;
+                let request = format!("POST /v1/admin/accounts/{}/enable", self.site.account_id(*buyer));
+                self.site.call(Operator, &request, Value::Null).expect_success();
+                self.site.sign_in(*buyer);
+                Some(Act::done(format!("{Operator} enables {buyer}")))
+            }
+            Operate::ReviewSeller { .. } if !self.site.has_connect => None,
+            Operate::ReviewSeller { seller, is_active } => {
+                let status = if *is_active { "active" } else { "restricted" };
+                let response = self.site.call(*seller, "PUT /v1/me/seller/sandbox_account", json!({"status": status}));
+                let act = Act::answered(format!("The gateway makes the account of {seller} {status}"), &response);
+                if act.is_accepted() && *is_active {
+                    self.memory.restricted.remove(seller);
+                } else if act.is_accepted() {
+                    self.memory.restricted.insert(*seller);
+                }
+                Some(act)
+            }
+            Operate::StallGateway => {
+                self.memory.is_gateway_stalled = true;
+                Some(Act::done("The gateway stops responding".to_owned()))
+            }
+            Operate::ResumeGateway => {
+                self.memory.is_gateway_stalled = false;
+                Some(Act::done("The gateway responds again".to_owned()))
+            }
+        }
+    }
+
+    fn id_of(&self, subject: Subject) -> Option<String> {
+        Some(match subject {
+            Subject::Drop(label) => self.view.drops.get(&label)?.id.clone(),
+            Subject::Product { drop, sku } => self.view.drops.get(&drop)?.product_of(sku).to_owned(),
+            Subject::Seller(seller) => self.site.account_id(seller),
+        })
+    }
+}
+
+fn describe(subject: Subject) -> String {
+    match subject {
+        Subject::Drop(label) => label.to_string(),
+        Subject::Product { drop, sku } => format!("the product of the {sku} in {drop}"),
+        Subject::Seller(seller) => seller.to_string(),
+    }
+}

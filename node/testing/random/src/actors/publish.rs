@@ -1,0 +1,191 @@
+//! Sellers create drops: new ones, early access, and copies.
+
+use livedrop_proto::rest::models::Drop;
+use livedrop_test_shop::{euros, text_at};
+use serde_json::{Value, json};
+
+use super::{Act, Actor};
+use crate::memory::Published;
+use crate::people::Person;
+use crate::plan::{LEAD_SECONDS, Plan, Turn};
+use crate::site::html::Form;
+use crate::site::{Response, time_text};
+use crate::steps::{Label, SKUS, Sku};
+use crate::view::DropView;
+
+pub const ACCESS_CODE: &str = "LANTERN";
+const DAY_SECONDS: i64 = 86_400;
+/// How long a timed edition sells.
+const EDITION_SECONDS: i64 = 7_200;
+
+impl Actor<'_> {
+    pub(super) fn publish(&mut self, label: Label, plan: &Plan) -> Act {
+        let sentence = format!("{} publishes {label}: {plan}", plan.seller);
+        let mut items = Vec::new();
+        let mut product_id = String::new();
+        for (item, sku) in plan.items.iter().zip(SKUS) {
+            if items.is_empty() || !plan.has_sizes {
+                let response = self.create_product(plan.seller, label, sku, item.cents);
+                if response.refusal().is_some() {
+                    return Act::answered(sentence, &response);
+                }
+                product_id = text_at(&response.json(), "id");
+            }
+            let mut new = json!({"sku": sku, "product_id": product_id, "price": euros(item.cents)});
+            if plan.turn != Turn::Edition {
+                new["stock"] = json!(item.stock);
+            }
+            if plan.limits_first_product && items.is_empty() {
+                new["product_limit"] = json!(1);
+            }
+            items.push(new);
+        }
+        let mut body = self.terms(plan);
+        body["product_id"] = items[0]["product_id"].clone();
+        body["items"] = json!(items);
+        let response = self.site.call(plan.seller, "POST /v1/drops", body);
+        self.adopt(label, Published::new(plan.seller, label), &response);
+        Act::answered(sentence, &response)
+    }
+
+    pub(super) fn create_product(&self, seller: Person, drop: Label, sku: Sku, cents: u64) -> Response {
+        self.site.call(seller, "POST /v1/products", json!({"name": format!("{sku} of {drop}"), "price": euros(cents)}))
+    }
+
+    fn terms(&self, plan: &Plan) -> Value {
+        let later = time_text(self.view.now + LEAD_SECONDS);
+        let mut terms = match plan.turn {
+            Turn::Now => json!({}),
+            Turn::Later => json!({"starts_at": later}),
+            Turn::WaitingRoom => json!({"starts_at": later, "waiting_room": true}),
+            Turn::Draw => json!({"mode": "draw", "draw_at": later}),
+            Turn::Edition => json!({"timed_edition": true, "ends_at": time_text(self.view.now + EDITION_SECONDS)}),
+        };
+        terms["cart"] = json!(plan.has_cart);
+        terms["hold_seconds"] = json!(plan.hold_seconds);
+        terms["per_customer_limit"] = json!(plan.limit);
+        if plan.limit > 0 && plan.is_protected {
+            terms["protected"] = json!(true);
+        }
+        if plan.limit > 0 && plan.has_shares {
+            terms["share_per_source"] = json!(true);
+        }
+        if plan.ships {
+            terms["ships_to"] = json!([
+                {"country": "DE", "postage": euros(490), "additional_postage": euros(150)},
+                {"country": "FR", "postage": euros(990), "tax_percent": "20"},
+            ]);
+        }
+        if let Some(place) = plan.pickup_place {
+            terms["pickup"] = pickup(place, self.view.now);
+        }
+        if plan.has_tax {
+            terms["tax_percent"] = json!("19");
+        }
+        terms
+    }
+
+    pub(super) fn add_early_access(&mut self, main: &DropView, early: Label, skus: &[Sku]) -> Option<Act> {
+        let skus: Vec<Sku> = skus.iter().copied().filter(|sku| main.item(sku).is_some()).collect();
+        if skus.is_empty() {
+            return None;
+        }
+        let item = |sku| if main.is_timed_edition() { json!({"sku": sku}) } else { json!({"sku": sku, "stock": 1}) };
+        let body = json!({
+            "main_drop_id": main.id,
+            "product_id": main.product.id,
+            "access_code": ACCESS_CODE,
+            "items": skus.iter().map(item).collect::<Vec<_>>(),
+            "timed_edition": main.is_timed_edition(),
+            "cart": main.has_cart(),
+            "per_customer_limit": main.per_customer_limit,
+            "protected": main.protected == Some(true),
+            "hold_seconds": main.hold_seconds,
+            "ships_to": main.shipping_rates(),
+        });
+        let response = self.site.call(main.seller, "POST /v1/drops", body);
+        self.adopt(early, Published { rerun_of: None, ..self.memory.drops[&main.label].clone() }, &response);
+        let units = skus.join(" and 1 ");
+        let sentence = format!("{} opens {early} as early access to {}, with 1 {units}", main.seller, main.label);
+        Some(Act::answered(sentence, &response))
+    }
+
+    pub(super) fn run_again(&mut self, original: &DropView, copy: Label) -> Act {
+        let mut body = self.dates_of_copy(original);
+        body["unsold_only"] = json!(true);
+        let response = self.site.call(original.seller, &format!("POST /v1/drops/{}/duplicate", original.id), body);
+        let earlier = self.memory.drops[&original.label].clone();
+        self.adopt(copy, Published { family: copy, rerun_of: Some(original.label), ..earlier }, &response);
+        Act::answered(format!("{} sells what is left of {} as {copy}", original.seller, original.label), &response)
+    }
+
+    pub(super) fn duplicate(&mut self, original: &DropView, copy: Label) -> Act {
+        let seller = original.seller;
+        let body = self.dates_of_copy(original);
+        let response = self.site.call(seller, &format!("POST /v1/drops/{}/duplicate", original.id), body);
+        self.adopt(copy, Published::new(seller, copy), &response);
+        Act::answered(format!("{seller} makes everything of {} again, for {copy}", original.label), &response)
+    }
+
+    pub(super) fn duplicate_in_studio(&mut self, original: &DropView, copy: Label) -> Option<Act> {
+        let seller = original.seller;
+        let is_plain =
+            original.draw.is_none() && !original.is_timed_edition() && self.view.family(original).count() == 1;
+        if !is_plain || original.taken_down {
+            return None;
+        }
+        let planner = self.site.open_page(seller, &format!("/studio/drops/new?from={}", original.id));
+        let mut form = Form::find(&planner.text, "class", "planner columns")?;
+        form.set("zone", "UTC");
+        form.set("start", "now");
+        if original.pickup.is_some() {
+            form.set("slot_day0", &time_text(self.view.now + DAY_SECONDS)[.."2026-11-17".len()]);
+        }
+        let page = self.site.submit(seller, &form);
+        let sentence = format!("{seller} duplicates {} in the studio, as {copy}", original.label);
+        let Some(id) = page.path.split(['/', '?']).find(|part| part.starts_with("drp_") && *part != original.id) else {
+            return Some(Act::answered(sentence, &page));
+        };
+        let response = self.site.call(seller, &format!("GET /v1/drops/{id}"), Value::Null);
+        self.adopt(copy, Published::new(seller, copy), &response);
+        Some(Act::done(sentence))
+    }
+
+    fn dates_of_copy(&self, original: &DropView) -> Value {
+        let later = time_text(self.view.now + LEAD_SECONDS);
+        let mut dates = json!({});
+        if original.waiting_room.is_some() {
+            dates["starts_at"] = json!(later);
+        }
+        if original.draw.is_some() {
+            dates["draw_at"] = json!(later);
+        }
+        if original.is_timed_edition() {
+            dates["ends_at"] = json!(time_text(self.view.now + EDITION_SECONDS));
+        }
+        if let Some(earlier) = &original.pickup {
+            dates["pickup"] = pickup(&earlier.place, self.view.now);
+        }
+        dates
+    }
+
+    /// Remembers the drop in a response, with the id that it got. Unless it is a rerun, its units are newly made.
+    fn adopt(&mut self, label: Label, origin: Published, response: &Response) {
+        if response.refusal().is_some() {
+            return;
+        }
+        let drop: Drop = response.json();
+        let is_rerun = origin.rerun_of.is_some();
+        self.memory.drops.insert(label, Published { id: drop.id, ..origin });
+        for sku in SKUS.into_iter().filter(|_| !is_rerun) {
+            let stock = drop.items.iter().filter(|item| item.sku == sku).map(|item| item.stock).sum();
+            self.memory.make(label, sku, stock);
+        }
+    }
+}
+
+/// A pickup on the day after `now`, from nine to eleven. So drops of the same day have the same time.
+pub fn pickup(place: &str, now: i64) -> Value {
+    let nine = (now / DAY_SECONDS + 1) * DAY_SECONDS + 9 * 3_600;
+    json!({"place": place, "slots": [{"starts_at": time_text(nine), "ends_at": time_text(nine + 2 * 3_600)}]})
+}

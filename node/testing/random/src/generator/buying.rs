@@ -1,0 +1,126 @@
+//! The moves of buyers, until they have paid.
+
+use livedrop_proto::rest::orders::OrderStatus;
+
+use super::{Move, Scene};
+use crate::people::Person;
+use crate::steps::{Card, Checkout, Destination, Sight, Sku, Step, Visit};
+use crate::view::DropView;
+
+pub(super) const MOVES: &[Move] = &[
+    Move { weight: 20, make: order },
+    Move { weight: 3, make: press },
+    Move { weight: 10, make: join_waitlist },
+    Move { weight: 25, make: enter },
+    Move { weight: 1, make: leave },
+    Move { weight: 10, make: set_line },
+    Move { weight: 4, make: remove_line },
+    Move { weight: 3, make: choose_destination },
+    Move { weight: 14, make: pay },
+    Move { weight: 3, make: cancel },
+    Move { weight: 5, make: look },
+];
+
+const UNITS: [u32; 6] = [1, 1, 1, 1, 2, 3];
+const DESTINATIONS: [Destination; 6] = {
+    use Destination::*;
+    [Home, Home, Home, Pickup, Pickup, Abroad]
+};
+
+fn visit(scene: &mut Scene, drop: &DropView, action: Visit) -> Option<Step> {
+    Some(Step::Visit { buyer: scene.buyer(), drop: drop.label, action })
+}
+
+/// Mostly an item that is free, or that is not.
+fn item(scene: &mut Scene, drop: &DropView, is_free: bool) -> Option<Sku> {
+    let takes_any = scene.rng().chance(15);
+    scene.rng().any(drop.skus().into_iter().filter(|sku| takes_any || (drop.free_units(sku) > 0) == is_free))
+}
+
+fn order(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(DropView::is_selling)?;
+    let sku = item(scene, drop, true)?;
+    let units = if drop.free_units(sku) > 1 { scene.rng().one_of(&UNITS) } else { 1 };
+    visit(scene, drop, Visit::Order { sku, units })
+}
+
+fn press(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(DropView::is_selling)?;
+    let sku = item(scene, drop, true)?;
+    visit(scene, drop, Visit::Press { sku })
+}
+
+fn join_waitlist(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(DropView::is_selling)?;
+    let sku = item(scene, drop, false)?;
+    let units = scene.rng().one_of(&UNITS);
+    visit(scene, drop, Visit::JoinWaitlist { sku, units })
+}
+
+fn enter(scene: &mut Scene) -> Option<Step> {
+    let buyers = scene.generator.buyers.len();
+    let drop = scene.drop(|drop| drop.is_undecided() && !drop.is_over() && drop.queue.len() < buyers)?;
+    let mut choices = scene.rng().shuffled(drop.skus());
+    if scene.rng().chance(15) {
+        return visit(scene, drop, Visit::Choose { sku: choices[0] });
+    }
+    choices.truncate(1 + scene.rng().below(3));
+    let action = Visit::Enter { choices, units: scene.rng().one_of(&UNITS), wants_all: scene.rng().chance(40) };
+    visit(scene, drop, action)
+}
+
+fn leave(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(|drop| !drop.queue.is_empty())?;
+    let buyer = scene.rng().any(drop.queue.iter().copied()).unwrap_or_else(|| scene.buyer());
+    Some(Step::Visit { buyer, drop: drop.label, action: Visit::Leave })
+}
+
+fn set_line(scene: &mut Scene) -> Option<Step> {
+    let order = scene.order(OrderStatus::Reserved, |_| true)?;
+    let drop = &scene.view.drops[&order.drop];
+    if !drop.has_cart() && scene.rng().chance(90) {
+        return None;
+    }
+    let action = Checkout::SetLine { sku: item(scene, drop, true)?, units: scene.rng().one_of(&[1, 1, 1, 1, 2]) };
+    Some(Step::Checkout { order, action })
+}
+
+fn remove_line(scene: &mut Scene) -> Option<Step> {
+    let view = scene.view;
+    let which = scene.order(OrderStatus::Reserved, |_| true)?;
+    let order = view.choose(which, OrderStatus::Reserved)?;
+    let drop = Some(&view.drops[&which.drop]).filter(|drop| drop.has_cart())?;
+    let sku = scene.rng().any(drop.skus().into_iter().filter(|sku| order.units_of(sku) > 0))?;
+    Some(Step::Checkout { order: which, action: Checkout::SetLine { sku, units: order.units_of(sku) - 1 } })
+}
+
+fn choose_destination(scene: &mut Scene) -> Option<Step> {
+    let order = scene.order(OrderStatus::Reserved, |order| order.shipping.is_some() || order.pickup.is_some())?;
+    Some(Step::Checkout { order, action: Checkout::Choose(scene.rng().one_of(&DESTINATIONS)) })
+}
+
+fn pay(scene: &mut Scene) -> Option<Step> {
+    let order = scene.order(OrderStatus::Reserved, |_| true)?;
+    let rng = scene.rng();
+    let card =
+        if rng.chance(80) { Card::Good } else { rng.one_of(&[Card::Shared, Card::Declined, Card::DeclinedForGood]) };
+    Some(Step::Checkout { order, action: Checkout::Pay { to: rng.one_of(&DESTINATIONS), card } })
+}
+
+fn cancel(scene: &mut Scene) -> Option<Step> {
+    let order = scene.order(OrderStatus::Reserved, |_| true)?;
+    let action = if scene.rng().chance(80) { Checkout::Cancel } else { Checkout::CancelBySeller };
+    Some(Step::Checkout { order, action })
+}
+
+fn look(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(|drop| !drop.orders.is_empty())?.label;
+    let at = scene.rng().one_of(&[Sight::DropPage, Sight::DropPage, Sight::OwnOrders, Sight::Studio, Sight::Search]);
+    // A guest has no password with which a browser could sign in.
+    let who = match scene.buyer() {
+        buyer if !buyer.is_guest() => buyer,
+        _ if at == Sight::OwnOrders => return None,
+        _ => Person::Stranger,
+    };
+    Some(Step::Look { who, drop, at })
+}

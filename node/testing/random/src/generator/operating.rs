@@ -1,0 +1,53 @@
+//! The moves of the operator, the payment gateway and the clock.
+
+use livedrop_test_shop::START;
+
+use super::{Move, Scene};
+use crate::site::seconds_of;
+use crate::steps::{Operate, Step, Subject};
+
+/// A story stays in the month in which it begins, because earnings are read for the current one.
+const STORY_SECONDS_MAX: i64 = 10 * 86_400;
+
+pub(super) const MOVES: &[Move] =
+    &[Move { weight: 10, make: wait }, Move { weight: 2, make: interfere }, Move { weight: 10, make: recover }];
+
+fn wait(scene: &mut Scene) -> Option<Step> {
+    let deadline = scene.view.next_deadline()?;
+    // Most of the time goes by while nothing is on sale.
+    if scene.view.drops.values().any(|drop| drop.is_selling()) && scene.rng().chance(50) {
+        return None;
+    }
+    let seconds = if deadline - seconds_of(START) > STORY_SECONDS_MAX {
+        20
+    } else {
+        scene.rng().one_of(&[20, 400, 86_400, 86_400])
+    };
+    Some(Step::Wait { seconds })
+}
+
+fn interfere(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(|drop| !drop.is_over())?;
+    let sku = scene.rng().any(drop.skus())?;
+    let mut actions = vec![
+        Operate::TakeDown(Subject::Drop(drop.label)),
+        Operate::TakeDown(Subject::Product { drop: drop.label, sku }),
+        Operate::TakeDown(Subject::Seller(drop.seller)),
+        Operate::CancelDrop(drop.label),
+        Operate::ReviewSeller { seller: drop.seller, is_active: false },
+        Operate::StallGateway,
+        Operate::StallGateway,
+    ];
+    // A guest could not sign in again.
+    actions.extend(Some(scene.buyer()).filter(|buyer| !buyer.is_guest()).map(Operate::Disable));
+    Some(Step::Operate(scene.rng().one_of(&actions)))
+}
+
+fn recover(scene: &mut Scene) -> Option<Step> {
+    let memory = scene.memory;
+    let mut actions: Vec<Operate> = memory.taken_down.iter().copied().map(Operate::Restore).collect();
+    actions.extend(memory.disabled.iter().copied().map(Operate::Enable));
+    actions.extend(memory.restricted.iter().map(|seller| Operate::ReviewSeller { seller: *seller, is_active: true }));
+    actions.extend(memory.is_gateway_stalled.then_some(Operate::ResumeGateway));
+    scene.rng().any(actions).map(Step::Operate)
+}

@@ -1,0 +1,119 @@
+//! The moves of sellers who plan and run drops.
+
+use livedrop_proto::rest::drops::DropStatus;
+
+use super::{Move, Scene};
+use crate::people::Person;
+use crate::plan::{Plan, PlannedItem, Turn};
+use crate::steps::{Manage, SKUS, Step};
+use crate::view::DropView;
+
+/// Few drops are open at a time, so that buyers meet in them.
+const OPEN_DROPS_MAX: usize = 3;
+
+pub(super) const MOVES: &[Move] = &[
+    Move { weight: 10, make: publish },
+    Move { weight: 10, make: add_early_access },
+    Move { weight: 5, make: copy },
+    Move { weight: 1, make: duplicate_in_studio },
+    Move { weight: 4, make: change_stock },
+    Move { weight: 4, make: edit },
+    Move { weight: 1, make: pause },
+    Move { weight: 10, make: resume },
+    Move { weight: 3, make: stop },
+];
+
+fn open_drops(scene: &Scene) -> usize {
+    scene.view.drops.values().filter(|drop| !drop.is_over()).count()
+}
+
+fn manage(drop: &DropView, action: Manage) -> Option<Step> {
+    Some(Step::Manage { drop: drop.label, action })
+}
+
+fn publish(scene: &mut Scene) -> Option<Step> {
+    let open = open_drops(scene);
+    if open >= OPEN_DROPS_MAX || open > 0 && scene.rng().chance(85) {
+        return None;
+    }
+    let rng = scene.rng();
+    let stocks: &[u32] = rng.one_of(&[&[1][..], &[1], &[1, 2, 3], &[2, 5], &[12]]);
+    let count = rng.one_of(&[1, 2, 3, 4, 4]);
+    let item =
+        |_| PlannedItem { stock: rng.one_of(stocks), cents: rng.one_of(&[0, 1_000, 1_999, 2_000, 2_500, 4_500]) };
+    let items = (0..count).map(item).collect();
+    let turns = [Turn::Now, Turn::Now, Turn::Now, Turn::Later, Turn::WaitingRoom, Turn::WaitingRoom, Turn::Draw];
+    let plan = Plan {
+        seller: if rng.chance(85) { Person::Sam } else { Person::Tess },
+        items,
+        has_sizes: count > 1 && rng.chance(25),
+        has_cart: rng.chance(if count > 1 { 75 } else { 25 }),
+        turn: if rng.chance(7) { Turn::Edition } else { rng.one_of(&turns) },
+        limit: rng.one_of(&[0, 0, 0, 1, 2, 3, 10]),
+        limits_first_product: rng.chance(20),
+        is_protected: rng.chance(30),
+        has_shares: rng.chance(40),
+        hold_seconds: rng.one_of(&[30, 600, 600, 900]),
+        ships: rng.chance(60),
+        pickup_place: rng.one_of(&[None, None, None, Some("the market"), Some("the workshop")]),
+        has_tax: rng.chance(50),
+    };
+    Some(Step::Publish { drop: scene.new_label(), plan })
+}
+
+fn add_early_access(scene: &mut Scene) -> Option<Step> {
+    let main = scene.drop(|drop| drop.status == DropStatus::Upcoming && drop.early_drop_id.is_none())?;
+    let mut skus = scene.rng().shuffled(main.skus());
+    skus.truncate(1 + scene.rng().below(SKUS.len()));
+    manage(main, Manage::AddEarlyAccess { early: scene.new_label(), skus })
+}
+
+fn copy(scene: &mut Scene) -> Option<Step> {
+    let original = scene.drop(DropView::is_over).filter(|_| open_drops(scene) < OPEN_DROPS_MAX)?;
+    let copy = scene.new_label();
+    manage(original, if scene.rng().chance(75) { Manage::RunAgain { copy } } else { Manage::Duplicate { copy } })
+}
+
+fn duplicate_in_studio(scene: &mut Scene) -> Option<Step> {
+    let original = scene.drop(|_| true).filter(|_| open_drops(scene) < OPEN_DROPS_MAX)?;
+    manage(original, Manage::DuplicateInStudio { copy: scene.new_label() })
+}
+
+fn change_stock(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(|drop| !drop.is_over())?;
+    let sku = scene.rng().any(drop.skus())?;
+    let new_sku = scene.rng().one_of(&SKUS);
+    let actions = [
+        Manage::Restock { sku, units: 1 },
+        Manage::Restock { sku, units: 2 },
+        Manage::SetAside { sku },
+        Manage::AddItem { sku: new_sku },
+    ];
+    manage(drop, scene.rng().one_of(&actions))
+}
+
+fn edit(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(|drop| !drop.is_over())?;
+    let mut actions = vec![
+        Manage::Reprice { sku: scene.rng().any(drop.skus())? },
+        Manage::EndIn { seconds: scene.rng().one_of(&[20, 3_600]) },
+        Manage::SetHold { seconds: scene.rng().one_of(&[30, 300, 900]) },
+        Manage::RaiseLimit,
+    ];
+    actions.extend((drop.status == DropStatus::Upcoming).then_some(Manage::Postpone));
+    actions.extend(drop.pickup.is_some().then_some(Manage::MovePickup));
+    manage(drop, scene.rng().one_of(&actions))
+}
+
+fn pause(scene: &mut Scene) -> Option<Step> {
+    manage(scene.drop(|drop| matches!(drop.status, DropStatus::Live | DropStatus::SoldOut))?, Manage::Pause)
+}
+
+fn resume(scene: &mut Scene) -> Option<Step> {
+    manage(scene.drop(|drop| drop.status == DropStatus::Paused && !drop.taken_down)?, Manage::Resume)
+}
+
+fn stop(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(|drop| !drop.is_over() && drop.orders.len() + drop.queue.len() > 1)?;
+    manage(drop, scene.rng().one_of(&[Manage::End, Manage::Cancel]))
+}

@@ -1,0 +1,70 @@
+//! The moves that follow a payment.
+
+use livedrop_proto::rest::orders::OrderStatus;
+
+use super::{Move, Scene};
+use crate::steps::{AfterSale, Refund, SKUS, Sku, Step, Which};
+use crate::view::OrderView;
+
+pub(super) const MOVES: &[Move] = &[
+    Move { weight: 3, make: withdraw },
+    Move { weight: 8, make: settle_withdrawal },
+    Move { weight: 4, make: refund },
+    Move { weight: 3, make: correct_address },
+    Move { weight: 3, make: print_slip },
+    Move { weight: 5, make: deliver },
+    Move { weight: 1, make: undo_delivery },
+];
+
+fn paid(scene: &mut Scene, suits: fn(&OrderView) -> bool) -> Option<Which> {
+    scene.order(OrderStatus::Confirmed, suits)
+}
+
+fn is_to_ship(order: &OrderView) -> bool {
+    order.shipping.is_some() && !order.is_delivered()
+}
+
+fn line(scene: &mut Scene, which: Which) -> Option<Sku> {
+    let order = scene.view.choose(which, OrderStatus::Confirmed)?;
+    scene.rng().any(SKUS.into_iter().filter(|sku| order.units_left_of(sku) > 0))
+}
+
+fn withdraw(scene: &mut Scene) -> Option<Step> {
+    let order = paid(scene, |_| true)?;
+    let sku = line(scene, order).filter(|_| scene.rng().chance(75));
+    Some(Step::AfterSale { order, action: AfterSale::Withdraw { sku } })
+}
+
+fn settle_withdrawal(scene: &mut Scene) -> Option<Step> {
+    let order = paid(scene, |order| order.withdrawn_at.is_some())?;
+    let actions = [
+        AfterSale::Refund { what: Refund::WithdrawnUnits, restock: scene.rng().chance(50) },
+        AfterSale::Refund { what: Refund::WithdrawnAmount, restock: false },
+        AfterSale::RevokeWithdrawal,
+    ];
+    Some(Step::AfterSale { order, action: scene.rng().one_of(&actions) })
+}
+
+fn refund(scene: &mut Scene) -> Option<Step> {
+    let order = paid(scene, |_| true)?;
+    let unit = Refund::OneUnit(line(scene, order)?);
+    let what = scene.rng().one_of(&[Refund::Everything, unit, unit, Refund::Shipping, Refund::Goodwill]);
+    Some(Step::AfterSale { order, action: AfterSale::Refund { what, restock: scene.rng().chance(50) } })
+}
+
+fn correct_address(scene: &mut Scene) -> Option<Step> {
+    Some(Step::AfterSale { order: paid(scene, is_to_ship)?, action: AfterSale::CorrectAddress })
+}
+
+fn print_slip(scene: &mut Scene) -> Option<Step> {
+    Some(Step::AfterSale { order: paid(scene, is_to_ship)?, action: AfterSale::PrintSlip })
+}
+
+fn deliver(scene: &mut Scene) -> Option<Step> {
+    let order = paid(scene, |order| (order.shipping.is_some() || order.pickup.is_some()) && !order.is_delivered())?;
+    Some(Step::AfterSale { order, action: AfterSale::Deliver })
+}
+
+fn undo_delivery(scene: &mut Scene) -> Option<Step> {
+    Some(Step::AfterSale { order: paid(scene, OrderView::is_delivered)?, action: AfterSale::UndoDelivery })
+}

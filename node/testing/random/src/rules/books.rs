@@ -1,0 +1,135 @@
+//! Orders, receipts, exports, earnings and the gateway's books agree.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use livedrop_proto::rest::earnings::Earnings;
+use livedrop_proto::rest::models::Receipt;
+use livedrop_proto::rest::payments::{Movement, MovementKind};
+use livedrop_proto::rest::sales::{Sale, SalesSummary};
+use serde_json::json;
+
+use super::{Expectation, Finding, Moment, Rule};
+use crate::people::Person;
+use crate::site::Row;
+use crate::view::{DropView, OrderView, View};
+
+pub const TOTAL_IS_RIGHT: Expectation = Expectation("An order costs its lines and the drop's shipping rate");
+pub const SUMS_AGREE: Expectation =
+    Expectation("Sales, their summary, their export and the earnings have the same sums");
+pub const RECEIPT_AGREES: Expectation = Expectation("A receipt agrees with the seller's books");
+pub const EXPORT_HAS_LINES: Expectation = Expectation("The export has a row for each line");
+pub const EXPORT_HAS_LINE_AMOUNTS: Expectation = Expectation("A column of the export has what each line sold for");
+pub const GATEWAY_AGREES: Expectation = Expectation("The gateway has kept what the books say, and nothing else");
+
+pub const RULES: &[Rule] = &[totals_are_right, sums_agree, receipts_agree, gateway_agrees];
+
+/// The sums that sales, summaries, exports and earnings have under the same names.
+const SUMS: [&str; 6] = ["sales", "shipping", "refunds", "fee", "net", "tax"];
+
+fn totals_are_right(moment: &Moment, findings: &mut Vec<Finding>) {
+    for drop in moment.after.drops.values() {
+        for order in drop.orders.iter().filter(|order| order.is_held()) {
+            let lines: u64 = order.lines.iter().map(|line| u64::from(line.quantity) * drop.price_of(&line.sku)).sum();
+            let due = lines + postage(drop, order);
+            if order.amount.amount != due {
+                findings
+                    .push(TOTAL_IS_RIGHT.broken_in(drop, format!("{order} costs {}, not {due}", order.amount.amount)));
+            }
+        }
+    }
+}
+
+fn postage(drop: &DropView, order: &OrderView) -> u64 {
+    let country = order.shipping.as_ref().and_then(|shipping| shipping.country.as_ref());
+    let Some(rate) = drop.shipping_rates().into_iter().find(|rate| Some(&rate.country) == country) else { return 0 };
+    let further = rate.additional_postage.map_or(0, |postage| postage.amount);
+    let first = if order.ships_with.is_some() { further } else { rate.postage.amount };
+    first + further * u64::from(order.units() - 1)
+}
+
+fn sums_agree(moment: &Moment, findings: &mut Vec<Finding>) {
+    for (seller, sales) in moment.changed_sales() {
+        let earnings: Earnings = moment.site.get(seller, "/v1/me/earnings");
+        let summary: SalesSummary = moment.site.get(seller, "/v1/me/sales/summary");
+        let export = moment.site.table(seller, "/v1/me/sales.csv");
+        let earned = json!(earnings.totals.first());
+        let summed = json!(summary.periods.first().map(|period| &period.totals));
+        let of_sales: Vec<_> = sales.iter().map(|sale| json!(sale.totals)).collect();
+        for name in SUMS {
+            let sold: i64 = of_sales.iter().filter_map(|totals| totals[name].as_i64()).sum();
+            let exported: i64 = export.iter().filter_map(|row| cents(&row[name])).sum();
+            let others = [exported, earned[name].as_i64().unwrap_or(0), summed[name].as_i64().unwrap_or(0)];
+            if others != [sold; 3] {
+                let text =
+                    format!("The sales of {seller} have {name} of {sold}; export, earnings and summary {others:?}");
+                findings.push(SUMS_AGREE.broken(text));
+            }
+        }
+        for sale in sales {
+            check_rows(moment, sale, &export, findings);
+        }
+    }
+}
+
+fn check_rows(moment: &Moment, sale: &Sale, export: &[Row], findings: &mut Vec<Finding>) {
+    let name = moment.name_of(&sale.id);
+    let rows: Vec<&Row> = export.iter().filter(|row| row["id"] == sale.id).collect();
+    let exported = rows.iter().map(|row| format!("{} {}", row["quantity"], row["sku"]));
+    if !exported.eq(sale.lines.iter().map(|line| format!("{} {}", line.quantity, line.sku))) {
+        return findings.push(EXPORT_HAS_LINES.broken(format!("{name} has other lines than its rows")));
+    }
+    let amounts: Vec<Option<i64>> = sale.lines.iter().map(|line| Some(line.amount().amount as i64)).collect();
+    let has_amounts = |column: &String| rows.iter().map(|row| cents(&row[column])).eq(amounts.iter().copied());
+    if !rows[0].keys().any(has_amounts) {
+        let text = format!("No column has the amounts of the lines of {name}");
+        findings.push(EXPORT_HAS_LINE_AMOUNTS.broken(text).for_order(&sale.id));
+    }
+}
+
+/// Reads a cell such as `12.50`.
+fn cents(cell: &str) -> Option<i64> {
+    cell.contains('.').then(|| cell.replace('.', "").parse().ok())?
+}
+
+fn receipts_agree(moment: &Moment, findings: &mut Vec<Finding>) {
+    for (seller, sales) in moment.changed_sales() {
+        for sale in sales.iter().filter(|sale| moment.before.sale(&sale.id) != Some(sale)) {
+            let receipt: Receipt = moment.site.get(seller, &format!("/v1/orders/{}/receipt", sale.id));
+            let lines: u64 = receipt.lines.iter().map(|line| line.amount().amount).sum();
+            let postage = receipt.postage.map_or(0, |postage| postage.amount);
+            let tax = receipt.tax.map_or(0, |tax| tax.amount);
+            let printed =
+                [lines, postage, receipt.amount.amount, receipt.refunded.amount, tax].map(|cents| cents as i64);
+            let totals = &sale.totals;
+            let booked = [totals.sales, totals.shipping, sale.amount.amount as i64, totals.refunds, totals.tax];
+            if printed != booked {
+                let name = moment.name_of(&sale.id);
+                let text = format!("{name} has lines, shipping, total, refunds and tax of {printed:?}, not {booked:?}");
+                findings.push(RECEIPT_AGREES.broken(text));
+            }
+        }
+    }
+}
+
+fn gateway_agrees(moment: &Moment, findings: &mut Vec<Finding>) {
+    let paid_orders = |view: &View| view.orders().filter(|order| order.was_paid()).count();
+    let has_changed =
+        moment.before.sales != moment.after.sales || paid_orders(moment.before) != paid_orders(moment.after);
+    if moment.memory.is_gateway_stalled || !has_changed {
+        return;
+    }
+    let mut kept: BTreeMap<String, i64> = BTreeMap::new();
+    for movement in moment.site.list::<Movement>(Person::Operator, "/v1/admin/payments/ledger") {
+        let sign = if movement.kind == MovementKind::Charge { 1 } else { -1 };
+        *kept.entry(movement.order_id).or_default() += sign * movement.amount.amount as i64;
+    }
+    let order_ids: BTreeSet<&String> = kept.keys().chain(moment.after.orders().map(|order| &order.id)).collect();
+    for order_id in order_ids {
+        let booked = moment.after.sale(order_id).map_or(0, |sale| sale.amount.amount as i64 - sale.totals.refunds);
+        let kept = kept.get(order_id).copied().unwrap_or_default();
+        if kept != booked {
+            let text = format!("{} has {booked} in the books, and {kept} at the gateway", moment.name_of(order_id));
+            findings.push(GATEWAY_AGREES.broken(text));
+        }
+    }
+}

@@ -1,0 +1,54 @@
+//! A copy of a drop sells as its original did.
+
+use serde_json::{Value, json};
+
+use super::{Expectation, Finding, Moment, Rule};
+use crate::site::seconds_of;
+use crate::steps::{Manage, Step};
+use crate::view::DropView;
+
+pub const COPY_KEEPS_TERMS: Expectation = Expectation("A copy of a drop has the terms of its original");
+pub const COPY_KEEPS_CUTOFF: Expectation =
+    Expectation("If orders closed before the pickup, they do in the studio's copy");
+
+pub const RULES: &[Rule] = &[copy_keeps_terms];
+
+fn copy_keeps_terms(moment: &Moment, findings: &mut Vec<Finding>) {
+    let Step::Manage { drop, action } = moment.step else { return };
+    let (Manage::RunAgain { copy } | Manage::Duplicate { copy } | Manage::DuplicateInStudio { copy }) = action else {
+        return;
+    };
+    let Some(copy) = moment.after.drops.get(copy) else { return };
+    let original = &moment.before.drops[drop];
+    let expected = terms(original);
+    let copied = terms(copy);
+    if copied != expected {
+        findings.push(COPY_KEEPS_TERMS.broken_in(copy, format!("the terms are {copied}, not {expected}")));
+    }
+    for sku in copy.skus().into_iter().filter(|sku| original.item(sku).is_some()) {
+        if copy.product_of(sku) == original.product_of(sku) && copy.price_of(sku) != original.price_of(sku) {
+            let text = format!("the {sku} costs {}, not {}", copy.price_of(sku), original.price_of(sku));
+            findings.push(COPY_KEEPS_TERMS.broken_in(copy, text));
+        }
+    }
+    if matches!(action, Manage::DuplicateInStudio { .. }) && has_cutoff(original) && !has_cutoff(copy) {
+        findings.push(COPY_KEEPS_CUTOFF.broken_in(copy, "orders are still taken when the pickup begins".to_owned()));
+    }
+}
+
+fn terms(drop: &DropView) -> Value {
+    json!({
+        "cart": drop.has_cart(),
+        "limit": drop.per_customer_limit,
+        "protected": drop.protected,
+        "hold": drop.hold_seconds,
+        "shipping": drop.shipping_rates(),
+        "pickup": drop.pickup.as_ref().map(|pickup| &pickup.place),
+        "tax": drop.tax_percent,
+    })
+}
+
+fn has_cutoff(drop: &DropView) -> bool {
+    let slot = drop.pickup.as_ref().and_then(|pickup| pickup.slots.first());
+    slot.zip(drop.ends_at.as_ref()).is_some_and(|(slot, end)| seconds_of(end) < seconds_of(&slot.starts_at))
+}

@@ -1,0 +1,126 @@
+//! What is paid for reaches its buyer.
+
+use std::collections::BTreeSet;
+
+use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_proto::rest::pickup::Pickups;
+use livedrop_proto::rest::sales::{Sale, SalesSummary};
+
+use super::{Expectation, Finding, Moment, Rule};
+use crate::people::Person;
+use crate::steps::{AfterSale, Step};
+
+pub const ON_ONE_LIST: Expectation = Expectation("What is paid for is on exactly one list until it is delivered");
+pub const LISTS_AGREE: Expectation =
+    Expectation("The counts and the export of orders to deliver agree with their lists");
+pub const HOLD_HAS_A_REASON: Expectation = Expectation("An order is on hold only while withdrawn units await a refund");
+pub const PARCEL_HAS_ONE_ADDRESS: Expectation = Expectation("The orders in a parcel have one address");
+pub const SHIPPED_IS_PACKED: Expectation = Expectation("Only what was packed is marked as shipped");
+
+pub const RULES: &[Rule] = &[paid_is_on_one_list, pickups_add_up, parcel_has_one_address, shipped_is_packed];
+
+fn units_left(sale: &Sale) -> u32 {
+    sale.lines.iter().map(|line| line.units_left()).sum()
+}
+
+fn listed(moment: &Moment, seller: Person, status: &str) -> BTreeSet<String> {
+    let sales: Vec<Sale> = moment.site.list(seller, &format!("/v1/me/sales?status={status}"));
+    sales.into_iter().map(|sale| sale.id).collect()
+}
+
+fn paid_is_on_one_list(moment: &Moment, findings: &mut Vec<Finding>) {
+    for (seller, sales) in moment.changed_sales().filter(|(_, sales)| sales.iter().any(|sale| sale.country.is_some())) {
+        let to_ship = listed(moment, seller, "to_ship");
+        let on_hold = listed(moment, seller, "on_hold");
+        for sale in sales {
+            let name = moment.name_of(&sale.id);
+            let is_owed = sale.status == OrderStatus::Confirmed && sale.shipments.is_empty() && units_left(sale) > 0;
+            let lists = usize::from(to_ship.contains(&sale.id)) + usize::from(on_hold.contains(&sale.id));
+            let expected = usize::from(is_owed && sale.country.is_some());
+            if lists != expected {
+                findings
+                    .push(ON_ONE_LIST.broken(format!("{name} is on {lists} lists for shipping, not on {expected}")));
+            }
+            let awaits_refund =
+                sale.withdrawn_at.is_some() && sale.withdrawn_lines.as_ref().is_none_or(|lines| !lines.is_empty());
+            if on_hold.contains(&sale.id) && !awaits_refund {
+                findings.push(HOLD_HAS_A_REASON.broken(format!("{name} is on hold")));
+            }
+        }
+        let summary: SalesSummary = moment.site.get(seller, "/v1/me/sales/summary");
+        if summary.counts.to_ship != to_ship.len() as u64 || summary.counts.on_hold != on_hold.len() as u64 {
+            let text =
+                format!("{} are to ship and {} on hold, with {:?}", to_ship.len(), on_hold.len(), summary.counts);
+            findings.push(LISTS_AGREE.broken(text));
+        }
+        check_export(moment, seller, &to_ship, findings);
+    }
+}
+
+fn check_export(moment: &Moment, seller: Person, to_ship: &BTreeSet<String>, findings: &mut Vec<Finding>) {
+    let mut exported: Vec<String> = Vec::new();
+    for row in moment.site.table(seller, "/v1/me/shipments.csv") {
+        let others = row["same_parcel"].split([' ', ',', ';']).filter(|id| !id.is_empty());
+        let parcel: Vec<&str> = others.chain([row["order_id"].as_str()]).collect();
+        let units: u32 = parcel.iter().filter_map(|id| moment.after.sale(id)).map(units_left).sum();
+        if row["quantity"] != units.to_string() {
+            let text = format!(
+                "The parcel of {} has {units} units, and its row {}",
+                moment.name_of(&row["order_id"]),
+                row["quantity"]
+            );
+            findings.push(LISTS_AGREE.broken(text));
+        }
+        exported.extend(parcel.into_iter().map(str::to_owned));
+    }
+    exported.sort();
+    if !exported.iter().eq(to_ship) {
+        findings.push(LISTS_AGREE.broken(format!(
+            "{} orders are to ship, and {} exported",
+            to_ship.len(),
+            exported.len()
+        )));
+    }
+}
+
+fn pickups_add_up(moment: &Moment, findings: &mut Vec<Finding>) {
+    for (seller, sales) in moment.changed_sales().filter(|(_, sales)| sales.iter().any(|sale| sale.pickup.is_some())) {
+        let is_owed = |sale: &&Sale| {
+            sale.status == OrderStatus::Confirmed
+                && sale.pickup.as_ref().is_some_and(|pickup| pickup.collected_at.is_none())
+        };
+        let owed: u32 = sales.iter().filter(is_owed).map(units_left).sum();
+        let pickups: Pickups = moment.site.get(seller, "/v1/me/pickups");
+        let items = pickups.slots.iter().flat_map(|slot| &slot.items);
+        let listed: u64 = items.map(|item| item.units - item.collected_units).sum();
+        if listed != u64::from(owed) {
+            findings
+                .push(ON_ONE_LIST.broken(format!("{seller} owes {owed} units for pickup, and {listed} are listed")));
+        }
+    }
+}
+
+fn parcel_has_one_address(moment: &Moment, findings: &mut Vec<Finding>) {
+    for sale in moment.changed_sales().flat_map(|(_, sales)| sales).filter(|sale| sale.shipments.is_empty()) {
+        let others = sale.same_parcel.iter().filter_map(|id| moment.after.sale(id));
+        for other in
+            others.filter(|other| other.shipments.is_empty() && other.id < sale.id && other.address != sale.address)
+        {
+            let text =
+                format!("{} and {} go to different streets", moment.name_of(&other.id), moment.name_of(&sale.id));
+            findings.push(PARCEL_HAS_ONE_ADDRESS.broken(text).for_order(&sale.id));
+        }
+    }
+}
+
+fn shipped_is_packed(moment: &Moment, findings: &mut Vec<Finding>) {
+    let Step::AfterSale { action: AfterSale::Deliver, .. } = moment.step else { return };
+    let Some(selected) = moment.order_before().and_then(|order| moment.before.sale(&order.id)) else { return };
+    let parcel = selected.same_parcel.iter().chain([&selected.id]).cloned().collect();
+    let packed = moment.memory.slips.get(&selected.id).unwrap_or(&parcel);
+    for order in moment.after.orders().filter(|order| order.is_delivered() && !packed.contains(&order.id)) {
+        if moment.before.order(&order.id).is_some_and(|earlier| !earlier.is_delivered()) {
+            findings.push(SHIPPED_IS_PACKED.broken(format!("{order} is marked as shipped too")).for_order(&order.id));
+        }
+    }
+}

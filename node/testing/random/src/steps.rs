@@ -1,0 +1,259 @@
+//! What can happen in a story.
+//!
+//! Steps name drops and orders without ids, so they keep their meaning when shrinking removes others. A step that finds
+//! nothing to act on is skipped.
+
+use std::fmt;
+
+use crate::people::Person;
+use crate::plan::Plan;
+
+/// The name of a drop in a story.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Label(pub char);
+
+impl fmt::Display for Label {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "drop {}", self.0)
+    }
+}
+
+pub type Sku = &'static str;
+
+/// The skus of all drops, in the order of their items.
+pub const SKUS: [Sku; 5] = ["mug", "bowl", "vase", "jar", "cup"];
+
+#[derive(Debug, Clone, PartialEq)]
+pub enum Step {
+    Publish {
+        drop: Label,
+        plan: Plan,
+    },
+    /// The seller of a drop does something to it.
+    Manage {
+        drop: Label,
+        action: Manage,
+    },
+    /// A buyer does something in a drop.
+    Visit {
+        buyer: Person,
+        drop: Label,
+        action: Visit,
+    },
+    /// Something happens to a reserved order.
+    Checkout {
+        order: Which,
+        action: Checkout,
+    },
+    /// Something happens to a paid order.
+    AfterSale {
+        order: Which,
+        action: AfterSale,
+    },
+    Operate(Operate),
+    /// Somebody looks at pages or searches. This changes nothing, and has the rules about them checked.
+    Look {
+        who: Person,
+        drop: Label,
+        at: Sight,
+    },
+    /// Time passes, but not beyond the next opening, closing or expiry.
+    Wait {
+        seconds: i64,
+    },
+}
+
+/// One of a buyer's reserved or paid orders in a drop.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Which {
+    pub buyer: Person,
+    pub drop: Label,
+    /// The number of older ones. If there are too few, the newest is meant.
+    pub older: usize,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub enum Manage {
+    /// Gives the drop an early access, with one further unit of each of these items.
+    AddEarlyAccess {
+        early: Label,
+        skus: Vec<Sku>,
+    },
+    /// Sells what is left in a new drop.
+    RunAgain {
+        copy: Label,
+    },
+    /// Makes the same quantities again, and sells them in a new drop.
+    Duplicate {
+        copy: Label,
+    },
+    /// The same in the studio, where the seller types only the dates that the planner leaves empty.
+    DuplicateInStudio {
+        copy: Label,
+    },
+    Restock {
+        sku: Sku,
+        units: u32,
+    },
+    SetAside {
+        sku: Sku,
+    },
+    AddItem {
+        sku: Sku,
+    },
+    Reprice {
+        sku: Sku,
+    },
+    Postpone,
+    EndIn {
+        seconds: i64,
+    },
+    SetHold {
+        seconds: u32,
+    },
+    RaiseLimit,
+    /// Replaces the pickup times by those of the next day.
+    MovePickup,
+    Pause,
+    Resume,
+    End,
+    Cancel,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub enum Visit {
+    Order {
+        sku: Sku,
+        units: u32,
+    },
+    /// Presses an item's button on the drop's page.
+    Press {
+        sku: Sku,
+    },
+    JoinWaitlist {
+        sku: Sku,
+        units: u32,
+    },
+    /// Enters the waiting room or the draw, for all of the choices or for the first that is free.
+    Enter {
+        choices: Vec<Sku>,
+        units: u32,
+        wants_all: bool,
+    },
+    /// Adds an item to the choices for the waiting room or the draw, on the drop's page.
+    Choose {
+        sku: Sku,
+    },
+    /// Leaves the waiting room, the draw or the waitlist.
+    Leave,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub enum Checkout {
+    SetLine {
+        sku: Sku,
+        units: u32,
+    },
+    Choose(Destination),
+    /// Pays, after choosing `to` if the order needs a destination.
+    Pay {
+        to: Destination,
+        card: Card,
+    },
+    Cancel,
+    CancelBySeller,
+}
+
+/// Where an order is to go. If the drop does not offer it, the buyer takes what it offers.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Destination {
+    Home,
+    Abroad,
+    Pickup,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Card {
+    Good,
+    /// All buyers have this card.
+    Shared,
+    /// The order stays reserved after the decline.
+    Declined,
+    /// The order fails with the decline.
+    DeclinedForGood,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub enum AfterSale {
+    /// The buyer withdraws from one unit of an item, or from the whole order.
+    Withdraw {
+        sku: Option<Sku>,
+    },
+    RevokeWithdrawal,
+    Refund {
+        what: Refund,
+        restock: bool,
+    },
+    CorrectAddress,
+    PrintSlip,
+    /// The seller ships the order with *Ship selected* in the studio, or marks it as collected.
+    Deliver,
+    UndoDelivery,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Refund {
+    Everything,
+    OneUnit(Sku),
+    Shipping,
+    /// A small amount, for no unit.
+    Goodwill,
+    /// The units of a withdrawal notice, as the studio fills them in.
+    WithdrawnUnits,
+    /// The price of these units as an amount, as in the payment gateway's dashboard.
+    WithdrawnAmount,
+}
+
+/// What the operator and the payment gateway do.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Operate {
+    TakeDown(Subject),
+    Restore(Subject),
+    CancelDrop(Label),
+    Disable(Person),
+    Enable(Person),
+    /// With Connect, the gateway restricts a seller's account or activates it again.
+    ReviewSeller {
+        seller: Person,
+        is_active: bool,
+    },
+    /// The gateway stops responding, so that payments and refunds stay open.
+    StallGateway,
+    ResumeGateway,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Subject {
+    Drop(Label),
+    Product { drop: Label, sku: Sku },
+    Seller(Person),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Sight {
+    DropPage,
+    OwnOrders,
+    Studio,
+    Search,
+}
+
+impl Step {
+    /// The buyer whose own doing it is.
+    pub fn buyer(&self) -> Option<Person> {
+        match self {
+            Step::Checkout { action: Checkout::CancelBySeller, .. } => None,
+            Step::Visit { buyer, .. } | Step::Checkout { order: Which { buyer, .. }, .. } => Some(*buyer),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,268 @@
+//! What users can see between two steps: drops, orders, places in queues and sales, all as the API shows them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::ops::Deref;
+
+use livedrop_proto::rest::draws::DrawStatus;
+use livedrop_proto::rest::drops::{DropStatus, Item};
+use livedrop_proto::rest::entries::{DropEntry, WaitlistEntry};
+use livedrop_proto::rest::items::ItemDetails;
+use livedrop_proto::rest::models::{Drop, Order};
+use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_proto::rest::sales::Sale;
+use livedrop_proto::rest::waitlist::WaitlistStatus;
+
+use crate::memory::{Memory, Published};
+use crate::people::{Person, SELLERS};
+use crate::site::{Site, seconds_of};
+use crate::steps::{Label, SKUS, Sku, Which};
+
+#[derive(Debug, Default, PartialEq)]
+pub struct View {
+    /// In seconds since 1970.
+    pub now: i64,
+    pub log_index: u64,
+    pub drops: BTreeMap<Label, DropView>,
+    /// The paid orders of each seller who has any.
+    pub sales: BTreeMap<Person, Vec<Sale>>,
+}
+
+#[derive(Debug, PartialEq)]
+pub struct DropView {
+    pub label: Label,
+    pub seller: Person,
+    /// The main drop if this is its early access, and otherwise this drop.
+    pub family: Label,
+    drop: Drop,
+    /// Oldest first.
+    pub orders: Vec<OrderView>,
+    /// Who is in its waiting room, in its draw or on its waitlist.
+    pub queue: BTreeSet<Person>,
+    /// What each entrant has chosen, until the opening or the draw.
+    pub choices: BTreeMap<Person, Vec<String>>,
+}
+
+#[derive(Debug, PartialEq)]
+pub struct OrderView {
+    pub buyer: Person,
+    /// Orders are numbered as they appear in the story.
+    pub number: usize,
+    order: Order,
+}
+
+impl View {
+    pub fn read(site: &Site, memory: &mut Memory, before: &View) -> View {
+        let mut view = View { now: site.now(), log_index: site.log_index(), ..View::default() };
+        for (label, published) in memory.drops.clone() {
+            let mut drop = DropView::read(site, memory, label, &published);
+            drop.read_queue(site, memory, before.drops.get(&label));
+            view.drops.insert(label, drop);
+        }
+        for seller in SELLERS {
+            let mut own = view.drops.values().filter(|drop| drop.seller == seller);
+            if own.any(|drop| drop.orders.iter().any(OrderView::was_paid)) {
+                view.sales.insert(seller, site.list(seller, "/v1/me/sales"));
+            }
+        }
+        view
+    }
+
+    pub fn orders(&self) -> impl Iterator<Item = &OrderView> {
+        self.drops.values().flat_map(|drop| &drop.orders)
+    }
+
+    pub fn order(&self, id: &str) -> Option<&OrderView> {
+        self.orders().find(|order| order.id == id)
+    }
+
+    /// The order with this status that a step means.
+    pub fn choose(&self, which: Which, status: OrderStatus) -> Option<&OrderView> {
+        let own = self.drops.get(&which.drop)?.orders_of(which.buyer).filter(|order| order.status == status);
+        own.take(which.older + 1).last()
+    }
+
+    pub fn sale(&self, order_id: &str) -> Option<&Sale> {
+        self.sales.values().flatten().find(|sale| sale.id == order_id)
+    }
+
+    /// A main drop and its early access.
+    pub fn family(&self, member: &DropView) -> impl Iterator<Item = &DropView> {
+        let family = member.family;
+        self.drops.values().filter(move |drop| drop.family == family)
+    }
+
+    /// The next moment at which something opens, closes or expires.
+    pub fn next_deadline(&self) -> Option<i64> {
+        let mut times: Vec<&String> = Vec::new();
+        for drop in self.drops.values().filter(|drop| !drop.is_over()) {
+            times.push(&drop.starts_at);
+            times.extend(&drop.ends_at);
+            times.extend(drop.draw.iter().flat_map(|draw| [&draw.draw_at, &draw.round_at]));
+        }
+        times.extend(self.orders().filter(|order| order.is_held()).map(|order| &order.hold_expires_at));
+        times.into_iter().map(|time| seconds_of(time)).filter(|time| *time > self.now).min()
+    }
+}
+
+impl DropView {
+    /// The operator reads it, because nobody else can see all orders and what is taken down.
+    fn read(site: &Site, memory: &mut Memory, label: Label, published: &Published) -> DropView {
+        let drop: Drop = site.get(Person::Operator, &format!("/v1/drops/{}", published.id));
+        let family_id = &memory.drops[&published.family].id;
+        let listed: Vec<Order> = site.list(Person::Operator, &format!("/v1/drops/{family_id}/orders"));
+        let mut orders = Vec::new();
+        for order in listed.into_iter().rev().filter(|order| order.drop_id == drop.id) {
+            let buyer = site.owner_of(&order.buyer_id);
+            orders.push(OrderView { buyer, number: memory.number_of(&order.id), order });
+        }
+        orders.sort_by_key(|order| order.number);
+        DropView {
+            label,
+            seller: published.seller,
+            family: published.family,
+            drop,
+            orders,
+            queue: BTreeSet::new(),
+            choices: BTreeMap::new(),
+        }
+    }
+
+    fn read_queue(&mut self, site: &Site, memory: &Memory, before: Option<&DropView>) {
+        let waited = before.map(|drop| drop.queue.clone()).unwrap_or_default();
+        let wishing = memory.wishes.in_drop(self.label).map(|wish| wish.buyer);
+        let candidates: BTreeSet<Person> = wishing.chain(waited.iter().copied()).collect();
+        for buyer in candidates.difference(&memory.disabled).copied() {
+            let has_place = if self.taken_down {
+                // Buyers cannot read their places until the drop is restored.
+                !self.is_over() && waited.contains(&buyer)
+            } else if self.is_undecided() {
+                let entry: Option<DropEntry> = site.find(buyer, &format!("/v1/drops/{}/entry", self.id));
+                let entry = entry.filter(|entry| entry.entry.standing == "in" && !self.is_over());
+                self.choices.extend(entry.map(|entry| (buyer, entry.choices)));
+                self.choices.contains_key(&buyer)
+            } else {
+                let entry: Option<WaitlistEntry> = site.find(buyer, &format!("/v1/drops/{}/waitlist", self.id));
+                entry.is_some_and(|entry| entry.place.status == WaitlistStatus::Waiting)
+            };
+            if has_place {
+                self.queue.insert(buyer);
+            }
+        }
+    }
+
+    pub fn is_over(&self) -> bool {
+        matches!(self.status, DropStatus::Ended | DropStatus::Cancelled)
+    }
+
+    /// Whether its waiting room has yet to open the sale, or its draw to take place.
+    pub fn is_undecided(&self) -> bool {
+        self.waiting_room.as_ref().is_some_and(|room| room.closed_at.is_none())
+            || self.draw.as_ref().is_some_and(|draw| draw.status != DrawStatus::Drawn)
+    }
+
+    /// Whether a free unit can be bought now.
+    pub fn is_selling(&self) -> bool {
+        matches!(self.status, DropStatus::Live | DropStatus::SoldOut) && !self.is_undecided() && !self.taken_down
+    }
+
+    pub fn skus(&self) -> Vec<Sku> {
+        SKUS.into_iter().filter(|sku| self.item(sku).is_some()).collect()
+    }
+
+    pub fn item(&self, sku: &str) -> Option<&Item> {
+        self.items.iter().find(|item| item.sku == sku)
+    }
+
+    pub fn details(&self, sku: &str) -> Option<&ItemDetails> {
+        self.item_details.iter().find(|details| details.sku == sku)
+    }
+
+    pub fn product_of(&self, sku: &str) -> &str {
+        self.details(sku).map_or(&self.product.id, |details| &details.product_id)
+    }
+
+    pub fn price_of(&self, sku: &str) -> u64 {
+        self.details(sku).map_or(self.product.price.amount, |details| details.price.amount)
+    }
+
+    /// The units of an item that nobody holds or has bought, unless it is taken down.
+    pub fn free_units(&self, sku: &str) -> u64 {
+        let is_taken_down = self.details(sku).is_some_and(|details| details.taken_down);
+        self.item(sku).filter(|_| !is_taken_down).map_or(0, |item| item.available)
+    }
+
+    pub fn orders_of(&self, buyer: Person) -> impl Iterator<Item = &OrderView> {
+        self.orders.iter().filter(move |order| order.buyer == buyer)
+    }
+
+    /// The orders of all buyers who share a network with this one.
+    pub fn orders_of_network(&self, buyer: Person) -> impl Iterator<Item = &OrderView> {
+        self.orders.iter().filter(move |order| order.buyer.network() == buyer.network())
+    }
+}
+
+impl OrderView {
+    pub fn is_held(&self) -> bool {
+        matches!(self.status, OrderStatus::Reserved | OrderStatus::Paying)
+    }
+
+    pub fn was_paid(&self) -> bool {
+        matches!(self.status, OrderStatus::Confirmed | OrderStatus::Refunding | OrderStatus::Refunded)
+    }
+
+    pub fn has_ended_unpaid(&self) -> bool {
+        !self.is_held() && !self.was_paid()
+    }
+
+    /// Whether it was shipped or collected.
+    pub fn is_delivered(&self) -> bool {
+        self.shipping.as_ref().is_some_and(|shipping| shipping.shipped_at.is_some())
+            || self.pickup.as_ref().is_some_and(|pickup| pickup.collected_at.is_some())
+    }
+
+    /// The ordered units of an item, including refunded ones.
+    pub fn units_of(&self, sku: &str) -> u32 {
+        self.lines.iter().filter(|line| line.sku == sku).map(|line| line.quantity).sum()
+    }
+
+    /// The units of an item that were not refunded.
+    pub fn units_left_of(&self, sku: &str) -> u32 {
+        self.lines.iter().filter(|line| line.sku == sku).map(|line| line.units_left()).sum()
+    }
+
+    /// The price at which an item was ordered.
+    pub fn unit_cents(&self, sku: &str) -> u64 {
+        self.lines.iter().find(|line| line.sku == sku).map_or(0, |line| line.unit_price.amount)
+    }
+
+    pub fn units(&self) -> u32 {
+        self.lines.iter().map(|line| line.quantity).sum()
+    }
+
+    pub fn units_left(&self) -> u32 {
+        self.lines.iter().map(|line| line.units_left()).sum()
+    }
+}
+
+impl Deref for DropView {
+    type Target = Drop;
+
+    fn deref(&self) -> &Drop {
+        &self.drop
+    }
+}
+
+impl Deref for OrderView {
+    type Target = Order;
+
+    fn deref(&self) -> &Order {
+        &self.order
+    }
+}
+
+impl fmt::Display for OrderView {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}'s order {}", self.buyer, self.number)
+    }
+}
