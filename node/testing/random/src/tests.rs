@@ -63,7 +63,6 @@ fn random_stories_meet_all_expectations() {
 
 #[test]
 fn a_seed_repeats_exactly() {
-    // Its story has a waiting room, a draw and payments, which all depend on random ids.
     let seed = number("RANDOM_TEST_SEED").unwrap_or(1);
     let first = play_seed(seed);
     for again in [play_seed(seed), play_steps(seed, &first.steps)] {

@@ -131,12 +131,9 @@ impl DropView {
     fn read_queue(&mut self, site: &Site, memory: &Memory, before: Option<&DropView>) {
         let waited = before.map(|drop| drop.queue.clone()).unwrap_or_default();
         let wishing = memory.wishes.in_drop(self.label).map(|wish| wish.buyer);
-        let candidates: BTreeSet<Person> = wishing.chain(waited.iter().copied()).collect();
+        let candidates: BTreeSet<Person> = wishing.chain(waited).collect();
         for buyer in candidates.difference(&memory.disabled).copied() {
-            let has_place = if self.taken_down {
-                // Buyers cannot read their places until the drop is restored.
-                !self.is_over() && waited.contains(&buyer)
-            } else if self.is_undecided() {
+            let has_place = if self.is_undecided() {
                 let entry: Option<DropEntry> = site.find(buyer, &format!("/v1/drops/{}/entry", self.id));
                 let entry = entry.filter(|entry| entry.entry.standing == "in" && !self.is_over());
                 self.choices.extend(entry.map(|entry| (buyer, entry.choices)));

@@ -26,7 +26,9 @@ pub struct Wish {
     pub got_pick: bool,
     /// Whether an offer had only some units of a pick.
     pub got_part: bool,
-    /// Whether the place vanished without an offer, while a limit forbade one of the picks.
+    /// Whether the place vanished without an offer.
+    pub lost_place: bool,
+    /// Whether a limit forbade one of the picks at that moment.
     pub lost_place_at_limit: bool,
 }
 
@@ -44,6 +46,7 @@ impl Wish {
             is_entry: false,
             got_pick: false,
             got_part: false,
+            lost_place: false,
             lost_place_at_limit: false,
         }
     }
@@ -67,11 +70,12 @@ impl Wish {
     /// Whether the buyer has shown that the wish is no longer theirs: by buying the item directly, by letting an offer go,
     /// or by giving back the very item that they wait for, which costs the place.
     fn is_given_up(&self, changes: &Changes, has_place: bool) -> bool {
-        let own_taken = changes.taken.iter().filter(|taken| taken.buyer == self.buyer && taken.drop == self.drop);
-        let own_released = changes.released.iter().filter(|gone| gone.buyer == self.buyer && gone.drop == self.drop);
+        let mut own_taken = changes.taken.iter().filter(|taken| taken.buyer == self.buyer && taken.drop == self.drop);
+        let mut own_released =
+            changes.released.iter().filter(|gone| gone.buyer == self.buyer && gone.drop == self.drop);
         let was_served = self.got_pick || self.got_part;
-        own_taken.into_iter().any(|taken| self.wants(taken.sku))
-            || own_released.into_iter().any(|released| was_served || !has_place && self.wants(released.sku))
+        own_taken.any(|taken| self.wants(taken.sku))
+            || own_released.any(|released| was_served || !has_place && self.wants(released.sku))
     }
 }
 
@@ -130,6 +134,7 @@ impl Wishes {
             let had_place = before.drops[&wish.drop].queue.contains(&wish.buyer);
             if had_place && !has_place && !has_offer {
                 let allowance = Allowance { view: after, drop, buyer: wish.buyer };
+                wish.lost_place = true;
                 wish.lost_place_at_limit = wish.picks.iter().any(|pick| !allowance.allows(pick.sku, 1));
             }
             !wish.picks.is_empty()

@@ -77,7 +77,10 @@ impl Actor<'_> {
 
     /// Sends all items again, one of them with another price.
     fn reprice(&mut self, drop: &DropView, sku: Sku) -> Option<Act> {
-        drop.item(sku)?;
+        // A list of items cannot have one without units.
+        if drop.item(sku).is_none() || drop.items.iter().any(|item| item.stock == 0) {
+            return None;
+        }
         let cents = drop.price_of(sku) + 500;
         let mut items = Vec::new();
         for item in &drop.items {

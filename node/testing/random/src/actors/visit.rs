@@ -1,5 +1,6 @@
 //! Buyers order, wait and enter.
 
+use livedrop_proto::rest::draws::DrawStatus;
 use livedrop_proto::rest::entries::{DropEntry, WaitlistEntry};
 use livedrop_proto::rest::waitlist::WaitlistStatus;
 use serde_json::{Value, json};
@@ -47,7 +48,7 @@ impl Actor<'_> {
     }
 
     fn press(&self, buyer: Person, drop: &DropView, sku: Sku) -> Option<Act> {
-        if !drop.is_selling() {
+        if !drop.is_selling() || buyer.is_guest() || drop.item(sku).is_none() {
             return None;
         }
         self.press_button(buyer, drop, sku, "sku", &["/buy", "/cart"])?;
@@ -56,10 +57,23 @@ impl Actor<'_> {
 
     /// The wish is then what the shop has recorded, which the page shows.
     fn choose_on_page(&mut self, buyer: Person, drop: &DropView, sku: Sku) -> Option<Act> {
-        if !drop.is_undecided() || drop.is_over() || drop.taken_down {
+        let is_closed = drop.draw.as_ref().is_some_and(|draw| draw.status != DrawStatus::Open);
+        let is_hidden = drop.taken_down || drop.details(sku).is_some_and(|details| details.taken_down);
+        if !drop.is_undecided()
+            || drop.is_over()
+            || is_closed
+            || is_hidden
+            || buyer.is_guest()
+            || drop.item(sku).is_none()
+        {
             return None;
         }
-        self.press_button(buyer, drop, sku, "choose", &["/enter"])?;
+        if self.press_button(buyer, drop, sku, "choose", &["/enter"]).is_none() {
+            return Some(Act::done(format!(
+                "{buyer} finds no button to choose the {sku} on the page of {}",
+                drop.label
+            )));
+        }
         if let Some(entry) = self.site.find::<DropEntry>(buyer, &format!("/v1/drops/{}/entry", drop.id))
             && entry.entry.standing == "in"
         {
@@ -76,9 +90,6 @@ impl Actor<'_> {
 
     /// Presses the item's button with this name on the grid, or else the one for such a path in the item's own view.
     fn press_button(&self, buyer: Person, drop: &DropView, sku: Sku, name: &str, paths: &[&str]) -> Option<Response> {
-        if buyer.is_guest() || drop.item(sku).is_none() {
-            return None;
-        }
         let grid = self.site.open_page(buyer, &format!("/drops/{}", drop.id)).text;
         let has = |button: &str, attribute, wanted| html::attribute(button, attribute).as_deref() == Some(wanted);
         let mut buttons = html::elements(&grid, "<button", ">");

@@ -9,16 +9,17 @@ use crate::view::DropView;
 
 pub(super) const MOVES: &[Move] = &[
     Move { weight: 20, make: order },
+    Move { weight: 10, make: order_again },
     Move { weight: 3, make: press },
     Move { weight: 10, make: join_waitlist },
     Move { weight: 25, make: enter },
     Move { weight: 1, make: leave },
     Move { weight: 10, make: set_line },
     Move { weight: 4, make: remove_line },
-    Move { weight: 3, make: choose_destination },
+    Move { weight: 5, make: choose_destination },
     Move { weight: 14, make: pay },
     Move { weight: 3, make: cancel },
-    Move { weight: 5, make: look },
+    Move { weight: 8, make: look },
 ];
 
 const UNITS: [u32; 6] = [1, 1, 1, 1, 2, 3];
@@ -42,6 +43,14 @@ fn order(scene: &mut Scene) -> Option<Step> {
     let sku = item(scene, drop, true)?;
     let units = if drop.free_units(sku) > 1 { scene.rng().one_of(&UNITS) } else { 1 };
     visit(scene, drop, Visit::Order { sku, units })
+}
+
+/// A customer comes back, so that limits add up and orders share parcels.
+fn order_again(scene: &mut Scene) -> Option<Step> {
+    let earlier = scene.order(OrderStatus::Confirmed, |order| !order.is_delivered())?;
+    let drop = Some(&scene.view.drops[&earlier.drop]).filter(|drop| drop.is_selling())?;
+    let action = Visit::Order { sku: item(scene, drop, true)?, units: 1 };
+    Some(Step::Visit { buyer: earlier.buyer, drop: drop.label, action })
 }
 
 fn press(scene: &mut Scene) -> Option<Step> {

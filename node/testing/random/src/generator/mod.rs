@@ -26,7 +26,7 @@ struct Move {
 }
 
 /// The weight of a move is multiplied by one of these for a whole story.
-const TASTES: [usize; 5] = [0, 1, 1, 1, 4];
+const TASTES: [usize; 5] = [0, 0, 1, 1, 5];
 /// No seed does without moves of this weight, which everything else depends on.
 const BASIC_WEIGHT: usize = 10;
 
@@ -54,8 +54,8 @@ impl Generator {
             let taste = rng.one_of(&TASTES).max(usize::from(one.weight >= BASIC_WEIGHT));
             moves.push(Move { weight: one.weight * taste, make: one.make });
         }
-        let first = rng.one_of(&[0, 0, 0, 2, 4, 5]);
-        let count = rng.one_of(&[2, 3, 4, 5, 8]);
+        let first = rng.one_of(&[0, 0, 0, 2, 4, 6]);
+        let count = rng.one_of(&[1, 2, 3, 4, 4, 5, 8]);
         let buyers: Vec<Person> = BUYERS.into_iter().cycle().skip(first).take(count).collect();
         Generator { rng, moves, last_buyer: buyers[0], buyers, labels: 'A'.. }
     }
@@ -95,7 +95,7 @@ impl<'a> Scene<'a> {
     /// A drop that suits a move or, now and then, any drop: people also try what makes no sense.
     fn drop(&mut self, suits: impl Fn(&DropView) -> bool) -> Option<&'a DropView> {
         let view = self.view;
-        let takes_any = self.rng().chance(3);
+        let takes_any = self.rng().chance(2);
         self.rng().any(view.drops.values().filter(|drop| takes_any || suits(drop)))
     }
 

@@ -9,8 +9,12 @@ use crate::steps::{Operate, Step, Subject};
 /// A story stays in the month in which it begins, because earnings are read for the current one.
 const STORY_SECONDS_MAX: i64 = 10 * 86_400;
 
-pub(super) const MOVES: &[Move] =
-    &[Move { weight: 10, make: wait }, Move { weight: 2, make: interfere }, Move { weight: 10, make: recover }];
+pub(super) const MOVES: &[Move] = &[
+    Move { weight: 10, make: wait },
+    Move { weight: 1, make: interfere },
+    Move { weight: 1, make: restrict_seller },
+    Move { weight: 10, make: recover },
+];
 
 fn wait(scene: &mut Scene) -> Option<Step> {
     let deadline = scene.view.next_deadline()?;
@@ -34,13 +38,18 @@ fn interfere(scene: &mut Scene) -> Option<Step> {
         Operate::TakeDown(Subject::Product { drop: drop.label, sku }),
         Operate::TakeDown(Subject::Seller(drop.seller)),
         Operate::CancelDrop(drop.label),
-        Operate::ReviewSeller { seller: drop.seller, is_active: false },
         Operate::StallGateway,
         Operate::StallGateway,
     ];
     // A guest could not sign in again.
     actions.extend(Some(scene.buyer()).filter(|buyer| !buyer.is_guest()).map(Operate::Disable));
     Some(Step::Operate(scene.rng().one_of(&actions)))
+}
+
+/// It is skipped in a shop without Connect.
+fn restrict_seller(scene: &mut Scene) -> Option<Step> {
+    let seller = scene.drop(|drop| !drop.is_over())?.seller;
+    Some(Step::Operate(Operate::ReviewSeller { seller, is_active: false }))
 }
 
 fn recover(scene: &mut Scene) -> Option<Step> {

@@ -5,7 +5,7 @@ use livedrop_proto::rest::drops::DropStatus;
 use super::{Move, Scene};
 use crate::people::Person;
 use crate::plan::{Plan, PlannedItem, Turn};
-use crate::steps::{Manage, SKUS, Step};
+use crate::steps::{Manage, SKUS, Sight, Step};
 use crate::view::DropView;
 
 /// Few drops are open at a time, so that buyers meet in them.
@@ -18,9 +18,10 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 1, make: duplicate_in_studio },
     Move { weight: 4, make: change_stock },
     Move { weight: 4, make: edit },
+    Move { weight: 3, make: watch_queue },
     Move { weight: 1, make: pause },
     Move { weight: 10, make: resume },
-    Move { weight: 3, make: stop },
+    Move { weight: 2, make: stop },
 ];
 
 fn open_drops(scene: &Scene) -> usize {
@@ -37,7 +38,7 @@ fn publish(scene: &mut Scene) -> Option<Step> {
         return None;
     }
     let rng = scene.rng();
-    let stocks: &[u32] = rng.one_of(&[&[1][..], &[1], &[1, 2, 3], &[2, 5], &[12]]);
+    let stocks: &[u32] = rng.one_of(&[&[1][..], &[1], &[1, 2, 3], &[2, 5], &[12], &[12]]);
     let count = rng.one_of(&[1, 2, 3, 4, 4]);
     let item =
         |_| PlannedItem { stock: rng.one_of(stocks), cents: rng.one_of(&[0, 1_000, 1_999, 2_000, 2_500, 4_500]) };
@@ -53,8 +54,8 @@ fn publish(scene: &mut Scene) -> Option<Step> {
         limits_first_product: rng.chance(20),
         is_protected: rng.chance(30),
         has_shares: rng.chance(40),
-        hold_seconds: rng.one_of(&[30, 600, 600, 900]),
-        ships: rng.chance(60),
+        hold_seconds: rng.one_of(&[60, 600, 600, 900]),
+        ships: rng.chance(70),
         pickup_place: rng.one_of(&[None, None, None, Some("the market"), Some("the workshop")]),
         has_tax: rng.chance(50),
     };
@@ -97,12 +98,17 @@ fn edit(scene: &mut Scene) -> Option<Step> {
     let mut actions = vec![
         Manage::Reprice { sku: scene.rng().any(drop.skus())? },
         Manage::EndIn { seconds: scene.rng().one_of(&[20, 3_600]) },
-        Manage::SetHold { seconds: scene.rng().one_of(&[30, 300, 900]) },
+        Manage::SetHold { seconds: scene.rng().one_of(&[60, 300, 900]) },
         Manage::RaiseLimit,
     ];
     actions.extend((drop.status == DropStatus::Upcoming).then_some(Manage::Postpone));
     actions.extend(drop.pickup.is_some().then_some(Manage::MovePickup));
     manage(drop, scene.rng().one_of(&actions))
+}
+
+fn watch_queue(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(|drop| drop.is_selling() && !drop.queue.is_empty())?;
+    Some(Step::Look { who: drop.seller, drop: drop.label, at: Sight::Studio })
 }
 
 fn pause(scene: &mut Scene) -> Option<Step> {

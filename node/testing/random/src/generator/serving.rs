@@ -8,16 +8,20 @@ use crate::view::OrderView;
 
 pub(super) const MOVES: &[Move] = &[
     Move { weight: 3, make: withdraw },
-    Move { weight: 8, make: settle_withdrawal },
+    Move { weight: 10, make: settle_withdrawal },
     Move { weight: 4, make: refund },
-    Move { weight: 3, make: correct_address },
-    Move { weight: 3, make: print_slip },
+    Move { weight: 4, make: correct_address },
+    Move { weight: 5, make: print_slip },
     Move { weight: 5, make: deliver },
     Move { weight: 1, make: undo_delivery },
 ];
 
+/// If possible an order whose buyer has another one open, since the two can affect each other.
 fn paid(scene: &mut Scene, suits: fn(&OrderView) -> bool) -> Option<Which> {
-    scene.order(OrderStatus::Confirmed, suits)
+    let view = scene.view;
+    let is_followed = |order: &OrderView| view.orders().any(|other| other.buyer == order.buyer && other.is_held());
+    let followed = scene.order(OrderStatus::Confirmed, |order| suits(order) && is_followed(order));
+    followed.or_else(|| scene.order(OrderStatus::Confirmed, suits))
 }
 
 fn is_to_ship(order: &OrderView) -> bool {
@@ -30,7 +34,8 @@ fn line(scene: &mut Scene, which: Which) -> Option<Sku> {
 }
 
 fn withdraw(scene: &mut Scene) -> Option<Step> {
-    let order = paid(scene, |_| true)?;
+    // Withdrawing a part is the harder case.
+    let order = paid(scene, |order| order.units_left() > 1).or_else(|| paid(scene, |_| true))?;
     let sku = line(scene, order).filter(|_| scene.rng().chance(75));
     Some(Step::AfterSale { order, action: AfterSale::Withdraw { sku } })
 }
@@ -40,9 +45,9 @@ fn settle_withdrawal(scene: &mut Scene) -> Option<Step> {
     let actions = [
         AfterSale::Refund { what: Refund::WithdrawnUnits, restock: scene.rng().chance(50) },
         AfterSale::Refund { what: Refund::WithdrawnAmount, restock: false },
-        AfterSale::RevokeWithdrawal,
     ];
-    Some(Step::AfterSale { order, action: scene.rng().one_of(&actions) })
+    let action = if scene.rng().chance(15) { AfterSale::RevokeWithdrawal } else { scene.rng().one_of(&actions) };
+    Some(Step::AfterSale { order, action })
 }
 
 fn refund(scene: &mut Scene) -> Option<Step> {

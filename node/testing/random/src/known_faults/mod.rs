@@ -25,25 +25,33 @@ pub struct KnownFault {
 }
 
 const UNSERVED: &[Expectation] = &[waiting::NOBODY_WAITS_IN_VAIN, waiting::NOBODY_IS_OVERTAKEN];
+const DELETED_PLACE: &[Expectation] =
+    &[waiting::NOBODY_WAITS_IN_VAIN, waiting::NOBODY_IS_OVERTAKEN, news::TOLD_OF_LOST_PLACE];
 
 pub const KNOWN_FAULTS: &[KnownFault] = &[
     KnownFault {
         behaviour: "An entrant who wants several items of a cart gets only one",
         breaks: UNSERVED,
-        explains: |case| Some(case.wish()?.is_entry && case.wish()?.got_pick),
+        explains: |case| Some(case.wish_without_place()?.is_entry && case.wish()?.got_pick),
         story: stories::entrant_wants_two_items,
     },
     KnownFault {
         behaviour: "An offer of fewer units than wanted ends the wait for the rest",
         breaks: UNSERVED,
-        explains: |case| Some(case.wish()?.got_part),
+        explains: |case| Some(case.wish_without_place()?.got_part),
         story: stories::units_come_back_one_by_one,
     },
     KnownFault {
         behaviour: "A limit deletes the place of a waiter, also if another choice is free",
-        breaks: &[waiting::NOBODY_WAITS_IN_VAIN, waiting::NOBODY_IS_OVERTAKEN, news::TOLD_OF_LOST_PLACE],
-        explains: |case| Some(case.wish()?.lost_place_at_limit),
+        breaks: DELETED_PLACE,
+        explains: |case| Some(case.wish_without_place()?.lost_place_at_limit),
         story: stories::first_choice_is_at_its_limit,
+    },
+    KnownFault {
+        behaviour: "The wait after unpaid holds deletes the place of a waiter",
+        breaks: DELETED_PLACE,
+        explains: |case| Some(case.wish_without_place()?.lost_place && case.orders_that_gave_back()?.len() >= 2),
+        story: stories::waiter_lets_two_holds_go,
     },
     KnownFault {
         behaviour: "Latecomers pass entrants whose network holds its share",
@@ -114,10 +122,14 @@ pub const KNOWN_FAULTS: &[KnownFault] = &[
     KnownFault {
         behaviour: "Those in a waiting room or on a waitlist are not told that the drop is over",
         breaks: &[news::TOLD_OF_LOST_PLACE],
-        explains: |case| {
-            Some(case.drop()?.is_over() && !(case.drop()?.draw.is_some() && case.drop_before()?.is_undecided()))
-        },
+        explains: |case| Some(case.drop()?.is_over() && !case.has_lost_its_draw()?),
         story: stories::room_is_cancelled,
+    },
+    KnownFault {
+        behaviour: "Entrants without a confirmed address are not told that a draw is called off",
+        breaks: &[news::TOLD_OF_LOST_PLACE],
+        explains: |case| Some(case.has_lost_its_draw()? && !case.buyer()?.is_confirmed()),
+        story: stories::draw_is_cancelled,
     },
     KnownFault {
         behaviour: "Entrants are not told that the drop is postponed",
@@ -260,6 +272,16 @@ impl<'a> Case<'a> {
 
     fn wish(&self) -> Option<&'a Wish> {
         self.moment.memory.wishes.get(self.buyer()?, self.finding.drop?)
+    }
+
+    fn wish_without_place(&self) -> Option<&'a Wish> {
+        let queue = &self.drop()?.queue;
+        self.wish().filter(|wish| !queue.contains(&wish.buyer))
+    }
+
+    /// Whether the drop is over, and its draw has not taken place.
+    fn has_lost_its_draw(&self) -> Option<bool> {
+        Some(self.drop()?.is_over() && self.drop()?.draw.is_some() && self.drop_before()?.is_undecided())
     }
 
     fn is_refused_with(&self, code: &str) -> bool {

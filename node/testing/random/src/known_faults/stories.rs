@@ -8,6 +8,7 @@ use crate::steps::{
 
 const A: Label = Label('A');
 const B: Label = Label('B');
+const PAY: Checkout = Checkout::Pay { to: Destination::Home, card: Card::Good };
 const OPENING: Step = Step::Wait { seconds: LEAD_SECONDS };
 
 /// Four one-off pieces, with a cart.
@@ -65,7 +66,7 @@ fn ann_orders_in(drop: Label) -> Step {
 }
 
 fn ann_pays(drop: Label) -> Step {
-    Step::Checkout { order: ann_in(drop), action: Checkout::Pay { to: Destination::Home, card: Card::Good } }
+    Step::Checkout { order: ann_in(drop), action: PAY }
 }
 
 fn after_sale(action: AfterSale) -> Step {
@@ -103,6 +104,17 @@ pub fn first_choice_is_at_its_limit() -> Vec<Step> {
         ann_pays(B),
         OPENING,
     ]
+}
+
+pub fn waiter_lets_two_holds_go() -> Vec<Step> {
+    let hold = [order(Ann, "bowl"), Step::Wait { seconds: 600 }];
+    let waiting = [
+        publish(pieces()),
+        order(Dee, "mug"),
+        Step::Checkout { order: Which { buyer: Dee, ..ann_in(A) }, action: PAY },
+        wait_for(Ann, "mug"),
+    ];
+    [&waiting[..], &hold, &hold, &[manage(Manage::Restock { sku: "mug", units: 1 })]].concat()
 }
 
 pub fn entrants_share_a_network() -> Vec<Step> {
@@ -151,6 +163,10 @@ pub fn one_person_has_two_addresses() -> Vec<Step> {
 
 pub fn room_is_cancelled() -> Vec<Step> {
     vec![room(mugs(1)), enter(Ann, &["mug"]), manage(Manage::Cancel)]
+}
+
+pub fn draw_is_cancelled() -> Vec<Step> {
+    vec![publish(Plan { turn: Turn::Draw, ..mugs(1) }), enter(Eli, &["mug"]), manage(Manage::Cancel)]
 }
 
 pub fn room_is_postponed() -> Vec<Step> {

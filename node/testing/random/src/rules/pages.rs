@@ -100,7 +100,9 @@ impl Visitor<'_> {
             let cents = order.amount.amount;
             let total = format!("€{}.{:02}", cents / 100, cents % 100);
             let is_open = matches!(order.status, OrderStatus::Reserved | OrderStatus::Confirmed);
-            if is_open && cents > 0 && !html::main_words(&page).contains(total.trim_end_matches(".00")) {
+            // Without an address, the checkout includes the shipping cost of a country that it has guessed.
+            let is_final = order.shipping.as_ref().is_none_or(|shipping| shipping.country.is_some());
+            if is_open && is_final && cents > 0 && !html::main_words(&page).contains(total.trim_end_matches(".00")) {
                 self.report(ORDER_SHOWS_TOTAL, format!("the page of {order} lacks {total}"));
             }
         }

@@ -100,8 +100,9 @@ impl<'a> Request<'a> {
                     || drop.is_over()
                     || drop.draw.as_ref().is_some_and(|draw| draw.status != DrawStatus::Open)
             }
-            "taken_down" => drop.taken_down,
-            "item_unavailable" => drop.item_details.iter().any(|details| details.taken_down),
+            "taken_down" | "item_unavailable" => {
+                drop.taken_down || drop.item_details.iter().any(|details| details.taken_down)
+            }
             "seller_account_inactive" => memory.restricted.contains(&drop.seller),
             "not_found" => drop.taken_down || action == Some(&Visit::Leave) && !drop.queue.contains(&buyer),
             "wrong_status" => {

@@ -1,7 +1,10 @@
 //! Waiting rooms, draws and waitlists serve those who wait.
 
+use livedrop_proto::rest::drops::DropStatus;
+
 use super::{Expectation, Finding, Moment, Rule};
 use crate::limits::Allowance;
+use crate::site::seconds_of;
 use crate::steps::{Step, Visit};
 use crate::view::{OrderView, View};
 use crate::wishes::Wish;
@@ -9,7 +12,8 @@ use crate::wishes::Wish;
 pub const NOBODY_WAITS_IN_VAIN: Expectation = Expectation("Nobody waits beside a free unit that they may have");
 pub const NOBODY_IS_OVERTAKEN: Expectation = Expectation("Nobody gets a unit before somebody who asked for it earlier");
 pub const OFFER_IS_WANTED: Expectation = Expectation("Only those who wait get an offer");
-pub const CHOICES_ADD_UP: Expectation = Expectation("Choosing a further product on a page keeps the earlier choices");
+pub const CHOICES_ADD_UP: Expectation =
+    Expectation("An entrant can add a further product to their choices on the page");
 
 pub const RULES: &[Rule] = &[choices_add_up, nobody_waits_in_vain, nobody_is_overtaken, offer_is_wanted];
 
@@ -66,7 +70,11 @@ fn choices_add_up(moment: &Moment, findings: &mut Vec<Finding>) {
     let drop = &moment.after.drops[drop];
     let Some(choices) = drop.choices.get(buyer) else { return };
     // The sizes of one product are radio buttons.
-    if earlier.iter().any(|choice| !choices.contains(choice) && drop.product_of(choice) != drop.product_of(sku)) {
+    let has_products = drop.skus().into_iter().any(|other| drop.product_of(other) != drop.product_of(sku));
+    let has_all = earlier.iter().all(|choice| choices.contains(choice)) && choices.iter().any(|choice| choice == sku);
+    let is_open = drop.waiting_room.as_ref().is_none_or(|room| seconds_of(&room.opens_at) <= moment.before.now);
+    let is_allowed = Allowance { view: moment.before, drop, buyer: *buyer }.allows(sku, 1);
+    if has_products && is_open && is_allowed && !has_all && drop.status != DropStatus::Paused {
         findings
             .push(CHOICES_ADD_UP.broken_in(drop, format!("{buyer} had chosen {earlier:?}, and now has {choices:?}")));
     }
