@@ -26,6 +26,8 @@ pub struct View {
     pub drops: BTreeMap<Label, DropView>,
     /// The paid orders of each seller who has any.
     pub sales: BTreeMap<Person, Vec<Sale>>,
+    /// The buyers who can see nothing.
+    pub disabled: BTreeSet<Person>,
 }
 
 #[derive(Debug, PartialEq)]
@@ -53,7 +55,8 @@ pub struct OrderView {
 
 impl View {
     pub fn read(site: &Site, memory: &mut Memory, before: &View) -> View {
-        let mut view = View { now: site.now(), log_index: site.log_index(), ..View::default() };
+        let mut view =
+            View { now: site.now(), log_index: site.log_index(), disabled: memory.disabled.clone(), ..View::default() };
         for (label, published) in memory.drops.clone() {
             let mut drop = DropView::read(site, memory, label, &published);
             drop.read_queue(site, memory, before.drops.get(&label));

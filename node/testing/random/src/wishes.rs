@@ -26,6 +26,8 @@ pub struct Wish {
     pub got_pick: bool,
     /// Whether an offer had only some units of a pick.
     pub got_part: bool,
+    /// Whether the buyer has given back held units of a pick while waiting for it.
+    pub gave_pick_back: bool,
     /// Whether the place vanished without an offer.
     pub lost_place: bool,
     /// Whether a limit forbade one of the picks at that moment.
@@ -46,6 +48,7 @@ impl Wish {
             is_entry: false,
             got_pick: false,
             got_part: false,
+            gave_pick_back: false,
             lost_place: false,
             lost_place_at_limit: false,
         }
@@ -112,18 +115,24 @@ impl Wishes {
         self.0.retain(|wish| wish.buyer != buyer || wish.drop != drop);
     }
 
-    pub fn remove_all_of(&mut self, buyer: Person) {
-        self.0.retain(|wish| wish.buyer != buyer);
-    }
-
     /// Follows the offers of a step, and forgets the wishes that are fulfilled or given up.
     pub fn update(&mut self, before: &View, after: &View, changes: &Changes) {
         self.0.retain_mut(|wish| {
             let drop = &after.drops[&wish.drop];
             let has_place = drop.queue.contains(&wish.buyer);
-            if drop.is_over() || wish.is_given_up(changes, has_place) {
+            if drop.is_over() {
                 return false;
             }
+            // A disabled account cannot see its place, and may lose it meanwhile.
+            if before.disabled.contains(&wish.buyer) || after.disabled.contains(&wish.buyer) {
+                return after.disabled.contains(&wish.buyer) || has_place;
+            }
+            if wish.is_given_up(changes, has_place) {
+                return false;
+            }
+            let mut released =
+                changes.released.iter().filter(|gone| gone.buyer == wish.buyer && gone.drop == wish.drop);
+            wish.gave_pick_back |= released.any(|gone| wish.wants(gone.sku));
             let mut has_offer = false;
             for offer in &changes.offered {
                 if offer.buyer == wish.buyer && offer.drop == wish.drop {

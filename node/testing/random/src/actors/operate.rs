@@ -37,7 +37,7 @@ impl Actor<'_> {
                 let request = format!("POST /v1/admin/accounts/{}/disable", self.site.account_id(*buyer));
                 self.site.call(Operator, &request, Value::Null).expect_success();
                 self.memory.disabled.insert(*buyer);
-                self.memory.wishes.remove_all_of(*buyer);
+
                 Some(Act::done(format!("{Operator} disables {buyer}")))
             }
             Operate::Enable(buyer) => {

@@ -54,6 +54,12 @@ pub const KNOWN_FAULTS: &[KnownFault] = &[
         story: stories::waiter_lets_two_holds_go,
     },
     KnownFault {
+        behaviour: "A waiter who gave the awaited item back keeps a place that silently vanishes at their turn",
+        breaks: DELETED_PLACE,
+        explains: |case| Some(case.wish_without_place()?.lost_place && case.wish()?.gave_pick_back),
+        story: stories::waiter_gives_the_item_back,
+    },
+    KnownFault {
         behaviour: "Latecomers pass entrants whose network holds its share",
         breaks: &[waiting::NOBODY_IS_OVERTAKEN],
         explains: |case| {

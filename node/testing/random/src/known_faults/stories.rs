@@ -117,6 +117,17 @@ pub fn waiter_lets_two_holds_go() -> Vec<Step> {
     [&waiting[..], &hold, &hold, &[manage(Manage::Restock { sku: "mug", units: 1 })]].concat()
 }
 
+pub fn waiter_gives_the_item_back() -> Vec<Step> {
+    vec![
+        publish(mugs(1)),
+        order(Ann, "mug"),
+        wait_for(Dee, "mug"),
+        wait_for(Ann, "mug"),
+        ann_checks_out(Checkout::Cancel),
+        Step::Checkout { order: Which { buyer: Dee, ..ann_in(A) }, action: Checkout::Cancel },
+    ]
+}
+
 pub fn entrants_share_a_network() -> Vec<Step> {
     let entries = [Ann, Ben, Cal].map(|buyer| enter(buyer, &["mug"]));
     [&[room(mugs(3))], &entries[..], &[OPENING, order(Dee, "mug")]].concat()

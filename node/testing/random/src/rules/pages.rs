@@ -116,7 +116,7 @@ impl Visitor<'_> {
         for path in ["/studio", "/studio/orders", "/studio/shipping", &format!("/studio/drops/{}", drop.id)] {
             self.open(path);
         }
-        if drop.is_selling() && self.moment.after.family(drop).count() == 1 {
+        if drop.is_selling() && drop.family == drop.label && self.moment.after.disabled.is_empty() {
             let question = html::main_words(&self.open(&format!("/studio/drops/{}/end", drop.id)));
             let stated = question.split_once("closes with ").and_then(|(_, rest)| rest.split(' ').next()?.parse().ok());
             if stated.unwrap_or(0) != drop.queue.len() {

@@ -22,7 +22,7 @@ fn allowance<'a>(view: &'a View, wish: &Wish) -> Allowance<'a> {
 }
 
 fn nobody_waits_in_vain(moment: &Moment, findings: &mut Vec<Finding>) {
-    for wish in moment.memory.wishes.iter() {
+    for wish in moment.memory.wishes.iter().filter(|wish| !moment.after.disabled.contains(&wish.buyer)) {
         let allowance = allowance(moment.after, wish);
         let drop = allowance.drop;
         if !drop.is_selling() || allowance.may_have_full_source() {
@@ -41,7 +41,7 @@ fn nobody_waits_in_vain(moment: &Moment, findings: &mut Vec<Finding>) {
 fn nobody_is_overtaken(moment: &Moment, findings: &mut Vec<Finding>) {
     for taken in &moment.changes.taken {
         let others = moment.memory.wishes.in_drop(taken.drop).filter(|wish| wish.buyer != taken.buyer);
-        for wish in others.filter(|wish| wish.wants(taken.sku)) {
+        for wish in others.filter(|wish| wish.wants(taken.sku) && !moment.before.disabled.contains(&wish.buyer)) {
             let allowance = allowance(moment.before, wish);
             let has_lapses = allowance.drop.orders_of_network(wish.buyer).any(OrderView::has_ended_unpaid);
             let is_passed_over = allowance.may_have_full_source() && (!wish.is_entry || has_lapses);
@@ -73,7 +73,9 @@ fn choices_add_up(moment: &Moment, findings: &mut Vec<Finding>) {
     let has_products = drop.skus().into_iter().any(|other| drop.product_of(other) != drop.product_of(sku));
     let has_all = earlier.iter().all(|choice| choices.contains(choice)) && choices.iter().any(|choice| choice == sku);
     let is_open = drop.waiting_room.as_ref().is_none_or(|room| seconds_of(&room.opens_at) <= moment.before.now);
-    let is_allowed = Allowance { view: moment.before, drop, buyer: *buyer }.allows(sku, 1);
+    let units = moment.memory.wishes.get(*buyer, drop.label).map_or(1, |wish| wish.picks[0].units);
+    let allowance = Allowance { view: moment.before, drop, buyer: *buyer };
+    let is_allowed = earlier.iter().map(String::as_str).chain([*sku]).all(|choice| allowance.allows(choice, units));
     if has_products && is_open && is_allowed && !has_all && drop.status != DropStatus::Paused {
         findings
             .push(CHOICES_ADD_UP.broken_in(drop, format!("{buyer} had chosen {earlier:?}, and now has {choices:?}")));
