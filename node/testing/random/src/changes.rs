@@ -8,6 +8,7 @@ use crate::steps::{Checkout, Label, Sku, Step, Visit};
 use crate::view::{OrderView, View};
 
 /// Units of one item that have entered or left an order.
+#[derive(Clone)]
 pub struct Movement {
     pub drop: Label,
     pub buyer: Person,

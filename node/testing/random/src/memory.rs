@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::rest::orders::OrderStatus;
 
-use crate::changes::Changes;
+use crate::changes::{Changes, Movement};
 use crate::people::Person;
 use crate::site::seconds_of;
 use crate::steps::{Checkout, Label, Sku, Step, Subject};
@@ -29,6 +29,8 @@ pub struct Memory {
     pub gave_back: BTreeSet<String>,
     /// Those of them whose buyer let the hold run out, or gave units back in its second half.
     pub held_for_long: BTreeSet<String>,
+    /// What the last step has released.
+    pub just_released: Vec<Movement>,
     /// The units that have left the seller with each order.
     pub delivered: BTreeMap<String, BTreeMap<Sku, u32>>,
     /// The orders on the last packing slip that was printed for an order.
@@ -74,6 +76,7 @@ impl Memory {
     /// Notes what a step has led to.
     pub fn learn(&mut self, before: &View, after: &View, step: &Step, changes: &Changes) {
         self.wishes.update(before, after, changes);
+        self.just_released.clone_from(&changes.released);
         let new_offers = changes.offered.iter().filter(|offer| before.order(&offer.order_id).is_none());
         self.offers.extend(new_offers.map(|offer| offer.order_id.clone()));
         for order in changes.released.iter().filter_map(|released| after.order(&released.order_id)) {

@@ -1,6 +1,6 @@
 //! Makes a failing story as short and simple as it can be while it shows the same fault.
 
-use crate::plan::{Plan, PlannedItem};
+use crate::plan::{Plan, PlannedItem, Turn};
 use crate::run::{Fault, Run, play_steps};
 use crate::steps::{AfterSale, Card, Checkout, Destination, Step, Visit};
 
@@ -17,6 +17,7 @@ pub fn shrink(seed: u64, run: &Run, fault: &Fault) -> Shrunk {
     loop {
         let before = shrunk.steps.clone();
         shrunk.remove_steps();
+        shrunk.sell_at_once();
         shrunk.simplify_steps();
         if shrunk.steps == before {
             return shrunk;
@@ -50,6 +51,22 @@ impl Shrunk {
             }
             length /= 2;
         }
+    }
+
+    /// Tries without waiting rooms and draws. That takes changing several steps together, since entrants then order.
+    fn sell_at_once(&mut self) {
+        let at_once = |step: &Step| match step.clone() {
+            Step::Publish { drop, plan } => Step::Publish { drop, plan: Plan { turn: Turn::Now, ..plan } },
+            Step::Visit { buyer, drop, action: Visit::Enter { choices, units, .. } } => {
+                Step::Visit { buyer, drop, action: Visit::Order { sku: choices[0], units } }
+            }
+            Step::Visit { buyer, drop, action: Visit::Choose { sku } } => {
+                Step::Visit { buyer, drop, action: Visit::Order { sku, units: 1 } }
+            }
+            other => other,
+        };
+        let steps = self.steps.iter().map(at_once).filter(|step| !matches!(step, Step::Wait { .. }));
+        self.try_steps(&steps.collect::<Vec<_>>());
     }
 
     fn simplify_steps(&mut self) {

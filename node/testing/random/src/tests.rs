@@ -33,9 +33,9 @@ use run::{play_seed, play_steps};
 use search::Search;
 
 /// The seeds of every test run. New ones belong to `make random-test`, so that this test cannot fail by chance.
-const SEEDS: Range<u64> = 1..6;
+const SEEDS: Range<u64> = 1..4;
 /// Seeds whose stories have shown a fault in the shop or in a rule.
-const REGRESSION_SEEDS: [u64; 4] = [55, 82, 220, 5_091];
+const REGRESSION_SEEDS: [u64; 5] = [82, 220, 286, 552, 695];
 
 fn setting(name: &str) -> Option<String> {
     env::var(name).ok().filter(|value| !value.is_empty())

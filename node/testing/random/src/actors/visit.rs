@@ -116,7 +116,11 @@ impl Actor<'_> {
         } else if drop.queue.contains(&buyer) {
             self.memory.wishes.extend(buyer, drop.label, pick);
         } else {
-            self.memory.wishes.replace(Wish::new(buyer, drop.label, vec![pick]));
+            // The clock stands still, so what the last step released counts as released while the buyer waits.
+            let mut released = self.memory.just_released.iter();
+            let gave_pick_back =
+                released.any(|gone| gone.buyer == buyer && gone.drop == drop.label && gone.sku == pick.sku);
+            self.memory.wishes.replace(Wish { gave_pick_back, ..Wish::new(buyer, drop.label, vec![pick]) });
         }
         Some(act)
     }

@@ -101,11 +101,10 @@ fn pickups_add_up(moment: &Moment, findings: &mut Vec<Finding>) {
 }
 
 fn parcel_has_one_address(moment: &Moment, findings: &mut Vec<Finding>) {
-    for sale in moment.changed_sales().flat_map(|(_, sales)| sales).filter(|sale| sale.shipments.is_empty()) {
+    let is_unsent = |sale: &&Sale| sale.status == OrderStatus::Confirmed && sale.shipments.is_empty();
+    for sale in moment.changed_sales().flat_map(|(_, sales)| sales).filter(is_unsent) {
         let others = sale.same_parcel.iter().filter_map(|id| moment.after.sale(id));
-        for other in
-            others.filter(|other| other.shipments.is_empty() && other.id < sale.id && other.address != sale.address)
-        {
+        for other in others.filter(|other| is_unsent(other) && other.id < sale.id && other.address != sale.address) {
             let text =
                 format!("{} and {} go to different streets", moment.name_of(&other.id), moment.name_of(&sale.id));
             findings.push(PARCEL_HAS_ONE_ADDRESS.broken(text).for_order(&sale.id));

@@ -93,6 +93,10 @@ fn rest_is_still_owed(moment: &Moment, findings: &mut Vec<Finding>) {
 fn restock_is_a_choice(moment: &Moment, findings: &mut Vec<Finding>) {
     let Some(refund) = Accepted::of(moment).filter(|_| !moment.memory.is_gateway_stalled) else { return };
     let Step::AfterSale { order: which, .. } = moment.step else { return };
+    // An offer that costs nothing is sold at once.
+    if !moment.changes.offered.is_empty() && refund.order.lines.iter().any(|line| line.unit_price.amount == 0) {
+        return;
+    }
     let [before, after] = [moment.before, moment.after].map(|view| {
         let items = &view.drops[&which.drop].items;
         items.iter().map(|item| item.sold).sum::<u64>()

@@ -6,6 +6,7 @@ use livedrop_proto::rest::drops::DropStatus;
 use super::{Expectation, Finding, Moment, Rule};
 use crate::limits::Allowance;
 use crate::people::Person;
+use crate::site::seconds_of;
 use crate::steps::{Checkout, Manage, Sku, Step, Visit};
 use crate::view::{DropView, OrderView};
 
@@ -105,6 +106,10 @@ impl<'a> Request<'a> {
             }
             "seller_account_inactive" => memory.restricted.contains(&drop.seller),
             "not_found" => drop.taken_down || action == Some(&Visit::Leave) && !drop.queue.contains(&buyer),
+            "invalid_request" => {
+                let slot = drop.pickup.as_ref().and_then(|pickup| pickup.slots.last());
+                self.order.is_some() && slot.is_some_and(|slot| seconds_of(&slot.ends_at) <= moment.before.now)
+            }
             "wrong_status" => {
                 let has_no_entries = drop.waiting_room.is_none() && drop.draw.is_none();
                 is_entry && has_no_entries
@@ -132,7 +137,7 @@ fn price_can_be_corrected(moment: &Moment, findings: &mut Vec<Finding>) {
     let Some(code) = &moment.act.refusal else { return };
     let drop = &moment.before.drops[drop];
     let is_untouched = drop.item(sku).is_some_and(|item| item.stock > 0 && item.available == item.stock);
-    if is_untouched && drop.is_selling() && drop.free_units(sku) > 0 {
+    if is_untouched && drop.is_selling() && !drop.item_details.iter().any(|details| details.taken_down) {
         findings.push(PRICE_CAN_BE_CORRECTED.broken_in(drop, format!("the new price of the {sku} gets {code}")));
     }
 }
