@@ -12,7 +12,7 @@ use crate::rules::{
     Expectation, Finding, Moment, books, copies, delivery, fairness, news, pages, refunds, refusals, stock, waiting,
 };
 use crate::site::seconds_of;
-use crate::steps::Step;
+use crate::steps::{AfterSale, Step};
 use crate::view::{DropView, OrderView};
 use crate::wishes::Wish;
 
@@ -234,6 +234,12 @@ pub const KNOWN_FAULTS: &[KnownFault] = &[
             Some(parcel.any(|id| case.moment.memory.corrected.contains(id)) && case.is_at_payment_in_parcel()?)
         },
         story: stories::address_is_corrected_during_a_checkout,
+    },
+    KnownFault {
+        behaviour: "Undoing a shipment returns an order to a parcel whose address was corrected meanwhile",
+        breaks: &[delivery::PARCEL_HAS_ONE_ADDRESS],
+        explains: |case| Some(matches!(case.moment.step, Step::AfterSale { action: AfterSale::UndoDelivery, .. })),
+        story: stories::shipment_is_undone_after_a_correction,
     },
     KnownFault {
         behaviour: "An order that joins a packed parcel is shipped with it",

@@ -291,3 +291,15 @@ pub fn order_joins_a_packed_parcel() -> Vec<Step> {
         after_sale(AfterSale::Deliver),
     ]
 }
+
+pub fn shipment_is_undone_after_a_correction() -> Vec<Step> {
+    let to_order = |older, action| Step::AfterSale { order: Which { older, ..ann_in(A) }, action };
+    let purchases = ["mug", "bowl", "vase"].map(|sku| [order(Ann, sku), ann_pays(A)]).concat();
+    let shipping = [
+        to_order(1, AfterSale::Deliver),
+        to_order(1, AfterSale::UndoDelivery),
+        to_order(1, AfterSale::CorrectAddress),
+        to_order(2, AfterSale::UndoDelivery),
+    ];
+    [&[publish(Plan { ships: true, ..pieces() })], &purchases[..], &shipping].concat()
+}

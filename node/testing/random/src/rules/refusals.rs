@@ -2,6 +2,7 @@
 
 use livedrop_proto::rest::draws::DrawStatus;
 use livedrop_proto::rest::drops::DropStatus;
+use livedrop_proto::rest::pickup::PickupSlot;
 
 use super::{Expectation, Finding, Moment, Rule};
 use crate::limits::Allowance;
@@ -109,6 +110,12 @@ impl<'a> Request<'a> {
             "invalid_request" => {
                 let slot = drop.pickup.as_ref().and_then(|pickup| pickup.slots.last());
                 self.order.is_some() && slot.is_some_and(|slot| seconds_of(&slot.ends_at) <= moment.before.now)
+            }
+            "address_required" => {
+                let chosen = self.order.and_then(|order| order.pickup.as_ref()?.slot.as_ref());
+                let is_gone =
+                    |slot: &PickupSlot| drop.pickup.as_ref().is_none_or(|pickup| !pickup.slots.contains(slot));
+                chosen.is_some_and(|slot| is_gone(slot) || seconds_of(&slot.ends_at) <= moment.before.now)
             }
             "wrong_status" => {
                 let has_no_entries = drop.waiting_room.is_none() && drop.draw.is_none();
