@@ -68,6 +68,7 @@ fn a_seed_repeats_exactly() {
     for again in [play_seed(seed), play_steps(seed, &first.steps)] {
         assert_eq!(first.sentences, again.sentences, "seed {seed}");
         assert_eq!(first.faults, again.faults, "seed {seed}");
+        assert_eq!(first.last_view, again.last_view, "seed {seed}: ids, times and log indexes are the same too");
     }
 }
 

@@ -32,6 +32,8 @@ impl Site {
     }
 
     fn sign_up(&self, who: Person, role: &str) {
+        self.advance(1);
+        self.restart_ids();
         if who.is_guest() {
             let session = self.call(who, "POST /v1/guests", json!({"email": who.email()}));
             return self.keep_session(who, &session.json());

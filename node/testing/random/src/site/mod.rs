@@ -21,6 +21,7 @@ use serde_json::Value;
 use tokio::runtime::{Builder, Runtime};
 
 use crate::people::Person;
+use crate::rng::Rng;
 use accounts::Account;
 use mail_worker::MailWorker;
 
@@ -37,6 +38,7 @@ pub struct Site {
     accounts: RefCell<BTreeMap<Person, Account>>,
     /// Numbers the idempotency keys.
     requests: Cell<u64>,
+    seed: u64,
     pub has_connect: bool,
 }
 
@@ -58,8 +60,15 @@ impl Site {
         let shop = runtime.block_on(async { Shop::with_fixed_secrets(options) });
         shop.hold_payments();
         let mail_worker = MailWorker::start(&shop);
-        let site =
-            Site { shop, runtime, mail_worker, accounts: RefCell::default(), requests: Cell::new(0), has_connect };
+        let site = Site {
+            shop,
+            runtime,
+            mail_worker,
+            accounts: RefCell::default(),
+            requests: Cell::new(0),
+            seed,
+            has_connect,
+        };
         site.sign_everybody_up();
         site
     }
@@ -125,6 +134,13 @@ impl Site {
         self.shop.do_due_work();
     }
 
+    /// Makes the next ids depend only on the seed and the time. Request ids use up the same random bytes, and their number
+    /// is not the same in every run.
+    pub fn restart_ids(&self) {
+        let seed = Rng::new(self.seed).next_u64() ^ self.now() as u64;
+        libc_overrides::restart_ids(seed, || _ = self.call(Person::Stranger, "GET /healthz", Value::Null));
+    }
+
     /// Lets the payment gateway respond to all open payments and refunds.
     pub fn finish_payments(&self) {
         self.wait_for(self.shop.finish_payments());
@@ -144,16 +160,14 @@ impl Site {
 
     fn send(&self, who: Person, request: Request<Body>) -> Response {
         let path = request.uri().to_string();
-        let response = self.wait_for(async {
+        let serve = async {
             let (head, body) = self.shop.serve_from(who.network(), request).await.into_parts();
             let body = to_bytes(body, usize::MAX).await.expect("the body is in memory");
-            Response {
-                path,
-                status: head.status,
-                headers: head.headers,
-                text: String::from_utf8_lossy(&body).into_owned(),
-            }
-        });
+            let text = String::from_utf8_lossy(&body).into_owned();
+            Response { path, status: head.status, headers: head.headers, text }
+        };
+        // How long a request takes must not matter: the server treats a slow one differently.
+        let response = libc_overrides::in_no_time(|| self.runtime.block_on(serve));
         if response.status.is_server_error() {
             fail(format!("{} gets {}", response.path, response.status));
         }
