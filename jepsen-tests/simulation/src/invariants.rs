@@ -154,14 +154,17 @@ fn check_decided(view: &ReadView<'_>, decided: &[DecidedRequest]) -> Result<(), 
         let key = &one.idempotency;
         let known =
             decided_by(view, key.account, &key.key_hash).or_else(|fault| violation("the state can be read", fault))?;
+        let is_too_early = one.outcome.result.as_ref().is_err_and(Rejection::is_too_early);
         match known {
             Some(known) if known.outcome.result == one.outcome.result => {}
+            // Such a response leaves the key undecided, so another attempt that was still under way may decide it.
+            Some(known) if is_too_early && known.outcome.index >= one.outcome.index => {}
             Some(known) => {
                 let details = format_args!("reported {:?}, stored {:?}", one.outcome, known.outcome);
                 return violation("one outcome for each key", details);
             }
             // The only response without a decision.
-            None if one.outcome.result.as_ref().is_err_and(Rejection::is_too_early) => {}
+            None if is_too_early => {}
             None => return violation("nothing acknowledged is lost", format_args!("{:?}", one.outcome)),
         }
     }

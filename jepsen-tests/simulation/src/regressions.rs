@@ -2,11 +2,12 @@
 
 use crate::campaign;
 
-const SEEDS: [(u64, &str); 6] = [
+const SEEDS: [(u64, &str); 7] = [
     (1, "a leader that crashed was restored in its old term, and used log ids twice"),
     (7, "the same leader answered reads from before what it had acknowledged"),
     (13, "the same leader answered reads from before what it had acknowledged"),
     (17, "the same leader answered reads from before what it had acknowledged"),
+    (146, "a response of too early counted as a decision, although an earlier attempt took effect after it"),
     (874, "a leader ended: a stream that it had given up asked for entries that were purged"),
     (398_757_156, "a former leader ended: it received a snapshot while a stream still read its log"),
 ];
