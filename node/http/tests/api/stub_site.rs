@@ -88,7 +88,7 @@ async fn live() -> Response {
 
 async fn other_page(unread: Option<Extension<UnreadForm>>) -> Response {
     match unread {
-        Some(Extension(form)) => (form.status, Html(form.why.to_string())).into_response(),
+        Some(Extension(form)) => (form.status, Html(format!("<!doctype html>{}", form.why))).into_response(),
         None => StatusCode::NOT_FOUND.into_response(),
     }
 }

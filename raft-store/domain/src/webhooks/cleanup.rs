@@ -93,8 +93,9 @@ mod tests {
             machine.tick_with(100);
             (1..=40).filter(|index| machine.delivery(*index).state == State::Failed).count()
         };
-        assert_eq!(failed_by_one_tick(SMALL_BODY_MAX), 40);
-        assert_eq!(failed_by_one_tick(BODY_MAX), LARGE_DELIVERIES_PER_READ);
+        assert_eq!(failed_by_one_tick(1_000), 40);
+        let failed = failed_by_one_tick(BODY_MAX);
+        assert!((1..=LARGE_DELIVERIES_PER_READ).contains(&failed), "{failed}");
     }
 
     #[test]

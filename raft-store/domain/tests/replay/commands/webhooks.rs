@@ -2,8 +2,8 @@
 //! endpoint.
 
 use livedrop_domain::webhooks::{
-    BODY_MAX, Command, Create, Delete, ERROR_MAX, Edit, Enqueue, NewDelivery, RecordAttempt, Resend, Rotate,
-    SMALL_BODY_MAX, SecretBytes,
+    Command, Create, Delete, ERROR_MAX, Edit, Enqueue, NewDelivery, RecordAttempt, Resend, Rotate, SMALL_BODY_MAX,
+    SecretBytes,
 };
 use livedrop_domain::{AccountId, Command as AnyCommand, WebhookId};
 use proptest::collection::vec;
@@ -54,8 +54,8 @@ fn create() -> impl Strategy<Value = Create> {
 /// Mostly from the cursor on.
 fn enqueue() -> impl Strategy<Value = Enqueue> {
     let from = prop_oneof![12 => Just(CURRENT_VERSION), 1 => 1..9_u64];
-    let too_long = prop_oneof![Just(vec![0; SMALL_BODY_MAX + 1]), Just(vec![0; BODY_MAX + 1])];
-    let body = prop_oneof![60 => Just(b"{}".to_vec()), 1 => too_long];
+    // State version 6 is the first that accepts the long one.
+    let body = prop_oneof![60 => Just(b"{}".to_vec()), 1 => Just(vec![0; SMALL_BODY_MAX + 1])];
     let delivery = (endpoint_and_creator(), prop_oneof![60 => 1..4_u64, 1 => Just(0)], 0..2_u32, name(), body)
         .prop_map(|((creator_id, endpoint_id), index, ordinal, kind, body)| NewDelivery {
             creator_id,
