@@ -5,8 +5,9 @@
 //!            ◄─ responses ──               ◄──             a missing response ends the stream
 //! ```
 //!
-//! openraft never cancels a call, so each has a timeout here: unary calls the one that openraft suggests, streams one for
-//! their oldest unanswered request. A peer that cannot be reached is reported as `Unreachable`, so that openraft backs off.
+//! openraft waits for a late response, so each call has a timeout here: unary calls the one that openraft suggests,
+//! streams one for their oldest unanswered request. A peer that cannot be reached is reported as `Unreachable`, so that
+//! openraft backs off.
 
 use std::future::Future;
 use std::sync::{Arc, Mutex, PoisonError};

@@ -1,4 +1,4 @@
-//! What a test needs whose runs must repeat exactly: fixed secrets, and background work that is done when it says so.
+//! What a test needs whose runs must repeat: fixed secrets, and background work that is done when it says so.
 
 use std::fs;
 use std::net::IpAddr;

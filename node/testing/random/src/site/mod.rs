@@ -134,8 +134,8 @@ impl Site {
         self.shop.do_due_work();
     }
 
-    /// Makes the next ids depend only on the seed and the time. Request ids use up the same random bytes, and their number
-    /// is not the same in every run.
+    /// Derives the next random bytes for ids from the seed and the time. Request ids use up the same bytes, and their
+    /// number is not the same in every run, so the id of an order can still differ.
     pub fn restart_ids(&self) {
         let seed = Rng::new(self.seed).next_u64() ^ self.now() as u64;
         libc_overrides::restart_ids(seed, || _ = self.call(Person::Stranger, "GET /healthz", Value::Null));
