@@ -29,7 +29,7 @@ use std::ops::Range;
 use std::time::{Duration, Instant};
 
 use known_faults::KNOWN_FAULTS;
-use run::{Run, play_seed, play_steps};
+use run::{play_seed, play_steps};
 use search::Search;
 
 /// The seeds of every test run. New ones belong to `make random-test`, so that this test cannot fail by chance.
@@ -61,18 +61,14 @@ fn random_stories_meet_all_expectations() {
     search.finish();
 }
 
-/// Without their details, which have the ids of orders.
-fn faults_of(run: &Run) -> Vec<String> {
-    run.faults.iter().map(|fault| format!("after step {}: {}", fault.steps, fault.name())).collect()
-}
-
 #[test]
-fn a_seed_repeats_its_story() {
+fn a_seed_repeats_exactly() {
     let seed = number("RANDOM_TEST_SEED").unwrap_or(1);
     let first = play_seed(seed);
     for again in [play_seed(seed), play_steps(seed, &first.steps)] {
         assert_eq!(first.sentences, again.sentences, "seed {seed}");
-        assert_eq!(faults_of(&first), faults_of(&again), "seed {seed}");
+        assert_eq!(first.faults, again.faults, "seed {seed}");
+        assert_eq!(first.last_view, again.last_view, "seed {seed}: ids, times and log indexes are the same too");
     }
 }
 
