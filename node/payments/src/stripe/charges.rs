@@ -12,7 +12,7 @@ use super::{Stripe, goods, parse};
 use crate::audit::{ChargePage, ListedCharge};
 use crate::gateway::GatewayError;
 
-/// A payment with its expanded charge has several kilobytes, and a response is read up to one mebibyte.
+/// A payment and its expanded charge each have the metadata, so this page is as long as a full page of other objects.
 const PAGE_SIZE_MAX: usize = 50;
 
 #[derive(Debug, Deserialize)]
@@ -71,10 +71,12 @@ fn to_charge(Listed { intent, created, latest_charge }: Listed) -> Result<Listed
 #[cfg(test)]
 mod tests {
     use axum::response::IntoResponse;
-    use livedrop_domain::OrderId;
+    use livedrop_domain::orders::LINES_MAX;
+    use livedrop_domain::{DropId, OrderId};
     use serde_json::json;
 
     use super::*;
+    use crate::gateway::Goods;
     use crate::stripe::Settings;
     use livedrop_testing::stub_server::StubServer;
 
@@ -112,5 +114,23 @@ mod tests {
         let asked = "GET /v1/payment_intents?limit=50&created%5Bgte%5D=5&expand%5B%5D=data.latest_charge";
         assert_eq!(stub.requests()[1].line, format!("{asked}&starting_after=pi_2"));
         assert!(stripe.list_charges(Timestamp(0), Some("pi_2"), 100).await.is_err(), "the same page again");
+    }
+
+    #[tokio::test]
+    async fn a_page_of_the_largest_carts_is_read() {
+        let goods = Goods { drop_id: DropId::from_u128(1), lines: vec![(10, "🌀".repeat(200)); LINES_MAX] };
+        let fields = goods::metadata(OrderId::from_u128(7), &goods).into_iter();
+        let key_of = |field: &'static str| field.trim_start_matches("metadata[").trim_end_matches(']');
+        let metadata: Value = fields.map(|(field, value)| (key_of(field), value)).collect();
+        let intent = json!({
+            "id": "pi_1", "amount": 50, "currency": "eur", "status": "succeeded",
+            "metadata": metadata, "latest_charge": {"id": "ch_1", "metadata": metadata},
+        });
+        let page = json!({"data": vec![intent; PAGE_SIZE_MAX], "has_more": false});
+        let stub = StubServer::start([page.to_string().into_response()], None).await;
+        let stripe = Stripe::new(Settings::new(&stub.url, "sk_test_of_this_test")).unwrap();
+
+        let listed = stripe.list_charges(Timestamp(0), None, PAGE_SIZE_MAX).await.unwrap();
+        assert_eq!(listed.charges.len(), PAGE_SIZE_MAX);
     }
 }

@@ -30,8 +30,9 @@ use livedrop_outbound::http_response::{self, BodyError, error_chain, excerpt};
 /// `charges` since 2022-11-15, explicit `payment_method_types` since 2023-08-16); nothing here depends on changes of
 /// later versions. Without this header the account's default version would apply, which can change in the dashboard.
 pub(super) const API_VERSION: &str = "2024-06-20";
-/// Largest response body that is read.
-const BODY_MAX: usize = 1 << 20;
+/// Largest response body that is read. A page has 100 objects, and the metadata of each can list a cart in 20,000
+/// characters, which JSON may escape with up to 12 bytes each.
+const BODY_MAX: usize = 32 << 20;
 /// Upper limit of the connect timeout; the request deadline applies as well.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// How often a read is repeated, a second apart, while the account is at its total rate limit.

@@ -139,7 +139,7 @@ async fn a_broken_connection_leaves_the_outcome_unknown() {
 #[tokio::test]
 async fn an_unreadable_response_leaves_the_outcome_unknown() {
     let text = |text: &'static str| text.into_response();
-    let long = Response::new(Body::from(vec![b' '; 2 << 20]));
+    let long = Response::new(Body::from(vec![b' '; 33 << 20]));
     let stub = StubServer::start([text("<html>"), text("{}"), text(r#"{"id":"pi_1"}"#), long], None).await;
     let stripe = stripe_at(&stub);
     for _ in 0..4 {
