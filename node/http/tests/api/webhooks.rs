@@ -2,7 +2,7 @@
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::webhooks::{self, Command, Enqueue, NewDelivery, RecordAttempt};
-use livedrop_workers::webhooks::collect_deliveries;
+use livedrop_workers::webhooks::{Progress, collect_deliveries};
 use serde_json::{Value, json};
 
 use crate::fixture::{Node, PUBLIC_URL, items};
@@ -83,14 +83,15 @@ async fn stripe_webhooks_are_rejected_without_stripe() {
 /// Enqueues the deliveries for the next page of the event log. Returns them, whether events were missed, and the new
 /// cursor.
 fn enqueue(node: &Node, seen: u64) -> (Vec<Enqueue>, bool, u64) {
-    let collected = collect_deliveries(&*node.backend, seen, PUBLIC_URL).expect("the fake backend does not fail");
+    let collected =
+        collect_deliveries(&*node.backend, Progress::after(seen), PUBLIC_URL).expect("the fake backend does not fail");
     let mut created = Vec::new();
     for command in collected.commands {
         let Command::Enqueue(enqueue) = command.clone() else { panic!("{command:?} is not an Enqueue command") };
         node.backend.execute(command);
         created.push(enqueue);
     }
-    (created, collected.missed.is_some(), collected.through)
+    (created, collected.missed.is_some(), collected.progress.through)
 }
 
 #[tokio::test]

@@ -14,7 +14,7 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use super::enqueue::collect_deliveries;
+use super::enqueue::{Progress, collect_deliveries};
 use super::scheduler::DueReader;
 use super::scheduler::{AttemptResult, DeliveryScheduler, EndpointHealth};
 use super::send::{SendResult, Sender};
@@ -81,7 +81,8 @@ impl Dispatcher {
     }
 
     async fn run_as_leader(self: Arc<Self>) {
-        let (mut in_flight, mut seen) = (JoinSet::new(), 0);
+        let mut in_flight = JoinSet::new();
+        let mut seen = Progress::default();
         let (mut scheduler, mut due_reader) = (DeliveryScheduler::new(self.concurrency), DueReader::new());
         // Nothing was pending at this log index.
         let mut idle_since = None;
@@ -94,12 +95,14 @@ impl Dispatcher {
                         continue;
                     }
                     match self.enqueue(seen).await {
-                        Some((through, true)) => {
-                            (seen, idle_since) = (through, None);
+                        Some((progress, true)) => {
+                            seen = progress;
+                            idle_since = None;
                             interval.reset_immediately();
                         }
-                        Some((through, false)) => {
-                            (seen, idle_since) = (through, self.has_no_deliveries().then_some(applied));
+                        Some((progress, false)) => {
+                            seen = progress;
+                            idle_since = self.has_no_deliveries().then_some(applied);
                         }
                         // The next poll tries again, also if nothing is applied until then.
                         None => idle_since = None,
@@ -125,7 +128,7 @@ impl Dispatcher {
 
     /// Commits the deliveries for the next events. Returns the position reached, and whether there is more; `None` if
     /// they were not committed.
-    async fn enqueue(&self, seen: u64) -> Option<(u64, bool)> {
+    async fn enqueue(&self, seen: Progress) -> Option<(Progress, bool)> {
         let batch = match collect_deliveries(&*self.backend, seen, &self.public_url) {
             Ok(batch) => batch,
             Err(fault) => {
@@ -148,7 +151,7 @@ impl Dispatcher {
             );
             metrics::counter!("livedrop_webhook_missed_entries_total").increment(through - from + 1);
         }
-        Some((batch.through, batch.more))
+        Some((batch.progress, batch.more))
     }
 
     /// Whether there is no delivery at all, due now or later.

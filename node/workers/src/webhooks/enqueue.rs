@@ -22,55 +22,81 @@ const DELIVERIES_PER_COMMAND: usize = 250;
 /// The bytes of bodies per command. Purchases wait behind its log entry, which must also fit into a message to a peer.
 const BYTES_PER_COMMAND: usize = 2 * BODY_MAX;
 
+/// How far the event log has been turned into deliveries.
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+pub struct Progress {
+    /// The last log entry that is done.
+    pub through: u64,
+    /// The event to go on with, if a batch became full before it.
+    next: Option<EventPosition>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct EventPosition {
+    index: u64,
+    ordinal: u32,
+}
+
+impl Progress {
+    /// The log entries up to `through` are done, and no later one is begun.
+    pub fn after(through: u64) -> Self {
+        Progress { through, next: None }
+    }
+}
+
 /// The deliveries for the next events.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct DeliveryBatch {
     /// The commands to propose, in this order; empty when it is not worth a log entry.
     pub commands: Vec<Command>,
-    /// The cursor after these commands.
-    pub through: u64,
+    /// The progress after these commands.
+    pub progress: Progress,
     /// Whether there may be more.
     pub more: bool,
     /// Entries that were deleted from the event log before their deliveries were created.
     pub missed: Option<RangeInclusive<u64>>,
 }
 
-/// Reads the events after `seen`, which is at or after the committed cursor. Links begin with `public_url`.
-pub fn collect_deliveries(backend: &dyn Backend, seen: u64, public_url: &str) -> Result<DeliveryBatch, FatalError> {
+/// Reads the events after `seen`, or after the committed cursor if that is further. Links begin with `public_url`.
+pub fn collect_deliveries(
+    backend: &dyn Backend,
+    seen: Progress,
+    public_url: &str,
+) -> Result<DeliveryBatch, FatalError> {
     let read =
         |view: &dyn View| Ok((webhooks::any_endpoint(view)?, webhooks::cursor(view)?, event_log::meta(view)?.index));
     let (has_endpoints, from, newest) = read_state(backend, read)?.value;
     if !has_endpoints {
         // Nothing needs to be delivered, and new endpoints only receive later events.
-        return Ok(DeliveryBatch { through: newest.max(seen), ..DeliveryBatch::default() });
+        return Ok(DeliveryBatch { progress: Progress::after(newest.max(seen.through)), ..DeliveryBatch::default() });
     }
-    let start = seen.max(from);
+    let start = seen.through.max(from);
     let EventLogPage { newest, floor, records } = read_event_log(backend, start, ENTRIES_PER_READ)?.value;
     if floor > start + 1 {
         // Endpoints that were created after the first remaining entry have missed nothing.
         let since = records.first().map_or(newest.clock, |(_, entry)| entry.at);
         return Ok(read_state(backend, |view| skip_missed(view, from, start + 1..=floor - 1, since))?.value);
     }
-    let (mut through, mut more) = (start, records.len() == ENTRIES_PER_READ);
-    let (mut endpoints, mut creators) = (BTreeMap::new(), CreatorCache::default());
-    let mut deliveries = Vec::new();
-    let mut bytes = 0;
-    for (index, entry) in records {
-        let events: Vec<(u32, &Event)> = (0..).zip(&entry.events).collect();
+    let is_full_page = records.len() == ENTRIES_PER_READ;
+    let mut progress = Progress::after(start);
+    let mut collector = Collector { public_url, ..Collector::default() };
+    'entries: for (index, entry) in records {
+        let events = (0..).map(|ordinal| EventPosition { index, ordinal }).zip(&entry.events);
+        let events: Vec<_> = events.filter(|(position, _)| seen.next.is_none_or(|next| *position >= next)).collect();
         for some in events.chunks(EVENTS_PER_READ) {
-            let found = read_state(backend, |view| {
-                deliveries_of_events(view, &mut endpoints, &mut creators, (index, entry.at), some, public_url)
-            })?;
-            bytes += found.value.iter().map(|delivery| delivery.body.len()).sum::<usize>();
-            deliveries.extend(found.value);
+            progress.next = read_state(backend, |view| collector.add(view, entry.at, some))?.value;
+            if progress.next.is_some() {
+                break 'entries;
+            }
         }
-        through = index;
-        if deliveries.len() >= DELIVERIES_MAX || bytes >= BATCH_BYTES_MAX {
-            more = true;
-            break;
-        }
+        progress.through = index;
     }
-    Ok(DeliveryBatch { commands: commands(from, through, deliveries), through, more, missed: None })
+    Ok(DeliveryBatch {
+        commands: commands(from, progress.through, collector.deliveries),
+        progress,
+        more: is_full_page || progress.next.is_some(),
+        missed: None,
+    })
 }
 
 /// Skips entries that were deleted from the event log before their deliveries were created. Every endpoint from before
@@ -99,7 +125,12 @@ fn skip_missed(
         })
         .collect();
     let missed = (!deliveries.is_empty()).then_some(entries);
-    Ok(DeliveryBatch { commands: commands(from, through, deliveries), through, more: true, missed })
+    Ok(DeliveryBatch {
+        commands: commands(from, through, deliveries),
+        progress: Progress::after(through),
+        more: true,
+        missed,
+    })
 }
 
 /// Splits deliveries into commands of moderate size. Only the last one moves the cursor: if it fails, the others are
@@ -128,54 +159,74 @@ fn existed_at(created_at: Timestamp, at: Timestamp, reached: Timestamp) -> bool 
     created_at <= at || created_at > reached
 }
 
-/// The deliveries for some events of an entry, with their ordinals.
-fn deliveries_of_events(
-    view: &dyn View,
-    endpoints: &mut BTreeMap<AccountId, Vec<Endpoint>>,
-    creators: &mut CreatorCache,
-    (index, at): (u64, Timestamp),
-    events: &[(u32, &Event)],
-    public_url: &str,
-) -> Result<Vec<NewDelivery>, FatalError> {
-    let reached = event_log::meta(view)?.clock;
-    let body_max = webhooks::body_max(view)?;
-    let mut deliveries = Vec::new();
-    for (ordinal, event) in events {
-        let Some((creator_id, kind)) = payload::recipient(view, creators, event)? else { continue };
-        if let std::collections::btree_map::Entry::Vacant(place) = endpoints.entry(creator_id) {
-            place.insert(webhooks::endpoints(view, creator_id)?);
+/// Gathers the deliveries of one batch.
+#[derive(Default)]
+struct Collector<'a> {
+    public_url: &'a str,
+    endpoints: BTreeMap<AccountId, Vec<Endpoint>>,
+    creators: CreatorCache,
+    deliveries: Vec<NewDelivery>,
+    bytes: usize,
+}
+
+impl Collector<'_> {
+    /// Adds the deliveries for some events of an entry. Returns the first event for whose deliveries there is no room.
+    ///
+    /// A batch can end within an entry, because one entry can have hundreds of large events for each of many endpoints.
+    fn add(
+        &mut self,
+        view: &dyn View,
+        at: Timestamp,
+        events: &[(EventPosition, &Event)],
+    ) -> Result<Option<EventPosition>, FatalError> {
+        let reached = event_log::meta(view)?.clock;
+        let body_max = webhooks::body_max(view)?;
+        for (position, event) in events {
+            let Some((creator_id, mut kind)) = payload::recipient(view, &mut self.creators, event)? else { continue };
+            if let std::collections::btree_map::Entry::Vacant(place) = self.endpoints.entry(creator_id) {
+                place.insert(webhooks::endpoints(view, creator_id)?);
+            }
+            let wants = |endpoint: &&Endpoint| endpoint.wants(kind) && existed_at(endpoint.created_at, at, reached);
+            let interested: Vec<&Endpoint> = self.endpoints[&creator_id].iter().filter(wants).collect();
+            if interested.is_empty() {
+                continue;
+            }
+            if self.deliveries.len() >= DELIVERIES_MAX || self.bytes >= BATCH_BYTES_MAX {
+                return Ok(Some(*position));
+            }
+
+            let EventPosition { index, ordinal } = *position;
+            let mut body = payload::body(view, kind, at, event)?;
+            if body.len() > body_max {
+                // A large cart does not fit before state version 6. Waiting for that would block all other events.
+                tracing::warn!(
+                    index,
+                    ordinal,
+                    kind,
+                    "an event is too large to be delivered, and is reported as missed"
+                );
+                kind = payload::MISSED;
+                body = payload::missed_body(at.after_ms(1), &(index..=index));
+            }
+            let is_discord = |endpoint: &Endpoint| endpoint.discord == Some(true);
+            let has_discord = interested.iter().any(|endpoint| is_discord(endpoint));
+            let message = if has_discord { payload::discord_body(view, event, self.public_url)? } else { None };
+            for endpoint in interested {
+                let body = if is_discord(endpoint) { message.clone() } else { Some(body.clone()) };
+                let Some(body) = body else { continue };
+                self.bytes += body.len();
+                self.deliveries.push(NewDelivery {
+                    creator_id,
+                    endpoint_id: endpoint.id,
+                    index,
+                    ordinal,
+                    kind: kind.to_owned(),
+                    body,
+                });
+            }
         }
-        let wants = |endpoint: &&Endpoint| endpoint.wants(kind) && existed_at(endpoint.created_at, at, reached);
-        let interested: Vec<&Endpoint> = endpoints[&creator_id].iter().filter(wants).collect();
-        if interested.is_empty() {
-            continue;
-        }
-        let mut kind = kind;
-        let mut body = payload::body(view, kind, at, event)?;
-        if body.len() > body_max {
-            // A large cart does not fit before state version 6. Waiting for that would block all other events.
-            tracing::warn!(index, ordinal, kind, "an event is too large to be delivered, and is reported as missed");
-            kind = payload::MISSED;
-            body = payload::missed_body(at.after_ms(1), &(index..=index));
-        }
-        let message = match interested.iter().any(|endpoint| endpoint.discord == Some(true)) {
-            true => payload::discord_body(view, event, public_url)?,
-            false => None,
-        };
-        for endpoint in interested {
-            let body = if endpoint.discord == Some(true) { message.clone() } else { Some(body.clone()) };
-            let Some(body) = body else { continue };
-            deliveries.push(NewDelivery {
-                creator_id,
-                endpoint_id: endpoint.id,
-                index,
-                ordinal: *ordinal,
-                kind: kind.to_owned(),
-                body,
-            });
-        }
+        Ok(None)
     }
-    Ok(deliveries)
 }
 
 #[cfg(test)]
@@ -183,8 +234,8 @@ mod tests {
     use std::collections::BTreeSet;
 
     use livedrop_domain::drops::{self, ChangeStatus, DropOptions, NewItem, SKU_MAX, Schedule};
-    use livedrop_domain::orders::{self, LINES_MAX, PlaceOrder, SetLine};
-    use livedrop_domain::webhooks::{Create, SecretBytes};
+    use livedrop_domain::orders::{LINES_MAX, PlaceOrder, SetLine};
+    use livedrop_domain::webhooks::{Create, ENDPOINTS_MAX, SecretBytes};
     use livedrop_domain::{DropId, OrderId, WebhookId};
     use livedrop_testing::{CREATOR, FakeBackend};
 
@@ -254,7 +305,7 @@ mod tests {
         }
         let mut batch = DeliveryBatch { more: true, ..DeliveryBatch::default() };
         while batch.more {
-            batch = collect_deliveries(&backend, batch.through, "").expect("in-memory reads do not fail");
+            batch = collect_deliveries(&backend, batch.progress, "").expect("in-memory reads do not fail");
             for command in batch.commands.drain(..) {
                 backend.execute(command);
             }
@@ -295,7 +346,8 @@ mod tests {
             backend.execute(Command::Create(create));
         }
         let endpoints_with = |text: &str| {
-            let batch = collect_deliveries(&backend, 0, "https://shop.example").expect("in-memory reads do not fail");
+            let batch = collect_deliveries(&backend, Progress::default(), "https://shop.example")
+                .expect("in-memory reads do not fail");
             let deliveries = batch.commands.into_iter().flat_map(|command| match command {
                 Command::Enqueue(part) => part.deliveries,
                 other => panic!("{other:?} makes no deliveries"),
@@ -313,38 +365,50 @@ mod tests {
     }
 
     #[test]
-    fn each_event_of_a_long_entry_has_its_delivery() {
-        let (backend, drop_id) = (FakeBackend::at(Timestamp(1_700_000_000_000)), DropId::from_u128(7));
+    fn a_long_entry_is_spread_over_batches_and_each_event_has_its_deliveries() {
+        const ORDERS: usize = 100;
+        let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
+        let drop_id = DropId::from_u128(7);
         backend.add_product();
-        backend.add_drop(drop_id, 50);
-        let (endpoint_id, url, secret) =
-            (WebhookId::from_u128(1), "https://hooks.example/".into(), SecretBytes(vec![7; 32]));
-        let events = vec!["order.cancelled".to_owned()];
-        backend.execute(Command::Create(Create {
-            endpoint_id,
-            creator_id: CREATOR,
-            url,
-            events,
-            secret,
-            discord: None,
-        }));
-        for n in 1..=50 {
-            let (order_id, buyer_id) = (OrderId::from_u128(n), AccountId::from_u128(2));
-            let place = PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None };
-            backend.execute(orders::Command::Place(place));
+        backend.add_drop(drop_id, ORDERS as u64);
+        for number in 1..=ENDPOINTS_MAX {
+            backend.execute(Command::Create(Create {
+                endpoint_id: WebhookId::from_u128(number as u128),
+                creator_id: CREATOR,
+                url: "https://hooks.example/".to_owned(),
+                events: vec!["order.cancelled".to_owned()],
+                secret: SecretBytes(vec![7; 32]),
+                discord: None,
+            }));
+        }
+        for number in 1..=ORDERS {
+            let order_id = OrderId::from_u128(number as u128);
+            let buyer_id = AccountId::from_u128(2);
+            backend.execute(PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None });
         }
         backend.execute(drops::Command::Cancel(ChangeStatus { drop_id, creator_id: CREATOR }));
         backend.advance(1);
-        let (mut found, mut batch) = (Vec::new(), DeliveryBatch { more: true, ..DeliveryBatch::default() });
+
+        let mut found = Vec::new();
+        let mut batch = DeliveryBatch { more: true, ..DeliveryBatch::default() };
         while batch.more {
-            batch = collect_deliveries(&backend, batch.through, "").expect("in-memory reads do not fail");
-            for command in &batch.commands {
-                let Command::Enqueue(part) = command else { panic!("{command:?} makes no deliveries") };
-                found.extend(part.deliveries.iter().map(|delivery| (delivery.index, delivery.ordinal)));
+            batch = collect_deliveries(&backend, batch.progress, "").expect("in-memory reads do not fail");
+            let before = found.len();
+            for command in batch.commands.drain(..) {
+                let Command::Enqueue(part) = &command else { panic!("{command:?} makes no deliveries") };
+                found.extend(part.deliveries.iter().cloned());
+                backend.execute(command);
             }
+            assert!(found.len() - before < DELIVERIES_MAX + ENDPOINTS_MAX, "a batch has {}", found.len() - before);
         }
-        assert_eq!((found.len(), found.iter().collect::<BTreeSet<_>>().len()), (50, 50));
-        assert!(found.iter().any(|(_, ordinal)| *ordinal as usize >= EVENTS_PER_READ), "they are in one entry");
+
+        let entries: BTreeSet<_> = found.iter().map(|delivery| delivery.index).collect();
+        assert_eq!(entries.len(), 1, "all orders are cancelled in one entry");
+        let distinct: BTreeSet<_> = found.iter().map(|delivery| (delivery.endpoint_id, delivery.ordinal)).collect();
+        assert_eq!(distinct.len(), ORDERS * ENDPOINTS_MAX);
+        assert_eq!(found.len(), distinct.len());
+        let cursor = read_state(&backend, webhooks::cursor).expect("in-memory reads do not fail").value;
+        assert!(cursor >= found[0].index, "the next leader does not read the entry again");
     }
 
     #[test]

@@ -30,7 +30,7 @@ pub fn parse_message_id(text: &str) -> Option<Position> {
     event_schema::parse_id(text.strip_prefix("evt_")?)
 }
 
-pub use self::enqueue::collect_deliveries;
+pub use self::enqueue::{Progress, collect_deliveries};
 
 #[cfg(test)]
 mod tests {

@@ -235,9 +235,9 @@ async fn deliveries_that_were_not_committed_are_tried_again() {
     let sender = Sender::new(&Settings::default()).expect("the client is created");
     let dispatcher = Dispatcher::new(backend.clone(), sender, 1, "https://shop.example");
     backend.fail_with(Some(ProposeError::NoQuorum));
-    assert_eq!(dispatcher.enqueue(0).await, None, "it is not done with these events");
+    assert_eq!(dispatcher.enqueue(Progress::default()).await, None, "it is not done with these events");
     backend.fail_with(None);
-    assert!(dispatcher.enqueue(0).await.is_some() && !dispatcher.has_no_deliveries());
+    assert!(dispatcher.enqueue(Progress::default()).await.is_some() && !dispatcher.has_no_deliveries());
 }
 
 #[test]
