@@ -99,9 +99,6 @@ impl Player {
     fn take(&mut self, step: &Step) {
         let Player { site, memory, run } = self;
         let before = &run.last_view;
-        if matches!(step, Step::Publish { .. } | Step::Manage { .. } | Step::Visit { .. }) {
-            site.restart_ids();
-        }
         let Some(act) = (Actor { site, view: before, memory }).perform(step) else { return };
         settle(site, memory, before);
         let mails = site.receive_mails();

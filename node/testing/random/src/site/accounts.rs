@@ -32,15 +32,15 @@ impl Site {
     }
 
     fn sign_up(&self, who: Person, role: &str) {
+        // Ids begin with their time, so accounts are sorted by their sign-up for every seed.
         self.advance(1);
-        self.restart_ids();
         if who.is_guest() {
             let session = self.call(who, "POST /v1/guests", json!({"email": who.email()}));
             return self.keep_session(who, &session.json());
         }
         let account =
             json!({"email": who.email(), "password": PASSWORD, "display_name": who.to_string(), "role": role});
-        self.wait_for(self.shop.call(self.shop.operator_token(0), "POST /v1/admin/accounts", account));
+        self.runtime.block_on(self.shop.call(self.shop.operator_token(0), "POST /v1/admin/accounts", account));
         self.sign_in(who);
     }
 

@@ -7,46 +7,34 @@ use std::time::Duration;
 
 use crate::rng::Rng;
 
+/// Late enough for the shop to compute earlier moments.
+const START: Duration = Duration::from_secs(86_400);
 /// The server fetches the random bytes of its ids in portions of this size.
 const ID_PORTION_BYTES: usize = 1_024;
 
 thread_local! {
+    /// Ids have bytes of their own, because libraries take others once in a process, and so only in its first story.
+    static RANDOMNESS_OF_IDS: Cell<Option<Rng>> = const { Cell::new(None) };
     static RANDOMNESS: Cell<Option<Rng>> = const { Cell::new(None) };
-    static NEXT_ID_PORTION: Cell<Option<Rng>> = const { Cell::new(None) };
     static MONOTONIC_TIME: Cell<Option<Duration>> = const { Cell::new(None) };
 }
 
-/// Derives all random bytes of this thread from `seed`. The thread must be new, because some crates keep bytes in stock.
-pub fn seed_this_thread(seed: u64) {
+/// Derives all random bytes of this thread from `seed`, and stops its monotonic clock. The thread must be new, because some
+/// crates keep bytes in stock.
+///
+/// With a running clock, the speed of the machine would decide when caches expire and background tasks run.
+pub fn take_over_this_thread(seed: u64) {
+    // The clock of the metrics calibrates itself once in a process, which would never end with a stopped clock.
+    quanta::Clock::new();
     RANDOMNESS.set(Some(Rng::new(seed)));
+    RANDOMNESS_OF_IDS.set(Some(Rng::new(!seed)));
+    MONOTONIC_TIME.set(Some(START));
 }
 
-/// Derives the next portion of bytes for ids from `seed`, and calls `use_some` until the server has fetched it.
-pub fn restart_ids(seed: u64, use_some: impl Fn()) {
-    NEXT_ID_PORTION.set(Some(Rng::new(seed)));
-    for _ in 0..ID_PORTION_BYTES {
-        use_some();
-        if NEXT_ID_PORTION.get().is_none() {
-            return;
-        }
-    }
-    panic!("the server no longer fetches the bytes of ids in portions of {ID_PORTION_BYTES}");
-}
-
-/// Stops the monotonic clock of this thread at `time`. With `None` it is the system's again.
-pub fn set_monotonic_time(time: Option<Duration>) {
-    MONOTONIC_TIME.set(time);
-}
-
-/// Does the work while the monotonic clock of this thread stands still.
-pub fn in_no_time<T>(work: impl FnOnce() -> T) -> T {
-    let mut now = libc::timespec { tv_sec: 0, tv_nsec: 0 };
-    // SAFETY: `now` is valid for writes.
-    unsafe { clock_gettime(libc::CLOCK_MONOTONIC, &mut now) };
-    set_monotonic_time(Some(Duration::new(now.tv_sec as u64, now.tv_nsec as u32)));
-    let result = work();
-    set_monotonic_time(None);
-    result
+/// Moves the stopped monotonic clock of this thread.
+pub fn advance_monotonic_time(by: Duration) {
+    let now = MONOTONIC_TIME.get().expect("the thread has been taken over");
+    MONOTONIC_TIME.set(Some(now + by));
 }
 
 /// # Safety
@@ -54,8 +42,8 @@ pub fn in_no_time<T>(work: impl FnOnce() -> T) -> T {
 /// As for the replaced C function: `bytes` must be valid for writes of `count` bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn getrandom(bytes: *mut u8, count: libc::size_t, flags: libc::c_uint) -> libc::ssize_t {
-    let restarted = if count == ID_PORTION_BYTES { NEXT_ID_PORTION.take() } else { None };
-    let Some(mut rng) = restarted.or(RANDOMNESS.get()) else {
+    let source = if count == ID_PORTION_BYTES { &RANDOMNESS_OF_IDS } else { &RANDOMNESS };
+    let Some(mut rng) = source.get() else {
         // SAFETY: the arguments are passed on unchanged.
         return unsafe { libc::syscall(libc::SYS_getrandom, bytes, count, flags) } as libc::ssize_t;
     };
@@ -64,7 +52,7 @@ pub unsafe extern "C" fn getrandom(bytes: *mut u8, count: libc::size_t, flags: l
         // SAFETY: `bytes` is valid for `count` bytes, as the caller guarantees.
         unsafe { bytes.add(at).write(rng.next_u64() as u8) };
     }
-    RANDOMNESS.set(Some(rng));
+    source.set(Some(rng));
     count as libc::ssize_t
 }
 

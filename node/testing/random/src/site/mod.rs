@@ -5,11 +5,11 @@ mod browser;
 pub mod html;
 mod libc_overrides;
 mod mail_worker;
+mod timers;
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::panic::resume_unwind;
-use std::time::Duration;
 
 use axum::body::{Body, to_bytes};
 use http::{HeaderMap, Request, StatusCode, header};
@@ -21,12 +21,8 @@ use serde_json::Value;
 use tokio::runtime::{Builder, Runtime};
 
 use crate::people::Person;
-use crate::rng::Rng;
 use accounts::Account;
 use mail_worker::MailWorker;
-
-/// Only a shop that hangs reaches it.
-const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// A row of a CSV file, by the names of its columns.
 pub type Row = BTreeMap<String, String>;
@@ -38,7 +34,6 @@ pub struct Site {
     accounts: RefCell<BTreeMap<Person, Account>>,
     /// Numbers the idempotency keys.
     requests: Cell<u64>,
-    seed: u64,
     pub has_connect: bool,
 }
 
@@ -51,24 +46,18 @@ pub struct Response {
 }
 
 impl Site {
-    /// Opens a shop in which everybody has an account. Needs a new thread, whose randomness it derives from `seed`.
+    /// Opens a shop in which everybody has an account. Needs a new thread, whose randomness and clock it takes over.
     pub fn open(seed: u64) -> Self {
-        libc_overrides::seed_this_thread(seed);
+        libc_overrides::take_over_this_thread(seed);
         let runtime = Builder::new_current_thread().enable_time().build().expect("a runtime needs no resources");
         let has_connect = seed.is_multiple_of(4);
         let options = Options { connect: has_connect, ..Options::default() };
         let shop = runtime.block_on(async { Shop::with_fixed_secrets(options) });
         shop.hold_payments();
         let mail_worker = MailWorker::start(&shop);
-        let site = Site {
-            shop,
-            runtime,
-            mail_worker,
-            accounts: RefCell::default(),
-            requests: Cell::new(0),
-            seed,
-            has_connect,
-        };
+        let site =
+            Site { shop, runtime, mail_worker, accounts: RefCell::default(), requests: Cell::new(0), has_connect };
+        site.fire_timers();
         site.sign_everybody_up();
         site
     }
@@ -134,23 +123,24 @@ impl Site {
         self.shop.do_due_work();
     }
 
-    /// Derives the next random bytes for ids from the seed and the time. Request ids use up the same bytes, and their
-    /// number is not the same in every run, so the id of an order can still differ.
-    pub fn restart_ids(&self) {
-        let seed = Rng::new(self.seed).next_u64() ^ self.now() as u64;
-        libc_overrides::restart_ids(seed, || _ = self.call(Person::Stranger, "GET /healthz", Value::Null));
-    }
-
     /// Lets the payment gateway respond to all open payments and refunds.
     pub fn finish_payments(&self) {
-        self.wait_for(self.shop.finish_payments());
+        self.runtime.block_on(timers::jump_until(self.shop.finish_payments()));
+        self.fire_timers();
         self.shop.do_due_work();
     }
 
     /// Lets the shop send its emails, and returns those that are new.
     pub fn receive_mails(&self) -> Vec<OutboxMail> {
         self.mail_worker.work(|| self.log_index());
-        self.wait_for(self.shop.take_mails())
+        self.fire_timers();
+        self.runtime.block_on(self.shop.take_mails())
+    }
+
+    /// Runs the node's background tasks after the clock has moved. Otherwise they would run whenever a request happens to
+    /// wait for another thread, and the request ids that they take would change the ids of later orders.
+    fn fire_timers(&self) {
+        self.runtime.block_on(timers::jump());
     }
 
     fn new_key(&self) -> String {
@@ -166,17 +156,11 @@ impl Site {
             let text = String::from_utf8_lossy(&body).into_owned();
             Response { path, status: head.status, headers: head.headers, text }
         };
-        // How long a request takes must not matter: the server treats a slow one differently.
-        let response = libc_overrides::in_no_time(|| self.runtime.block_on(serve));
+        let response = self.runtime.block_on(serve);
         if response.status.is_server_error() {
             fail(format!("{} gets {}", response.path, response.status));
         }
         response
-    }
-
-    fn wait_for<T>(&self, work: impl Future<Output = T>) -> T {
-        let done = self.runtime.block_on(async { tokio::time::timeout(TIMEOUT, work).await });
-        done.unwrap_or_else(|_| fail("The shop hangs".to_owned()))
     }
 }
 
