@@ -308,6 +308,11 @@ impl Cluster {
         }
         let cluster = Self { plan, nodes };
         cluster.leader().await;
+        // Each founder writes a first entry of its own, and a follower deletes that before it receives the leader's. In
+        // between it knows who leads, but no member's address.
+        for node in cluster.nodes.values() {
+            timeout(TIMEOUT, node.reader.wait_applied(1)).await.expect("every node receives the leader's log");
+        }
         cluster
     }
 
