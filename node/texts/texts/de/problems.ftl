@@ -258,6 +258,7 @@ detail-order-unknown = Vielleicht ist die Bestellung angekommen. Such sie mit ih
 detail-already-waiting = Du stehst schon für eine andere Variante oder für weniger Stück auf der Warteliste, oder du hast ein Angebot für eine andere.
 detail-units-available = Es sind noch Stücke da. Bestell einfach.
 detail-line-full = Auf die Warteliste einer Variante passen höchstens { $most } Leute.
+detail-time-not-set-back = Die Zeit ist bestätigt, aber noch nicht zurückgestellt. Sende die Anfrage noch einmal.
 detail-line-unknown = Vielleicht stehst du auf der Warteliste. Sieh nach deinem Platz.
 detail-no-draw-here = Dieser Drop hat keinen Warteraum und keine Verlosung.
 detail-draw-closed = Die Teilnahme endete am { DATETIME($at) }.

@@ -235,6 +235,7 @@ detail-order-unknown = The order may have been placed. Look it up by its idempot
 detail-already-waiting = You are on the waitlist for another variant or for fewer units, or have an offer of another one.
 detail-units-available = Units are available. Place an order instead.
 detail-line-full = The waitlist of a variant has at most { NUMBER($most, useGrouping: "false") } entries.
+detail-time-not-set-back = The time is confirmed, but has not been set back yet. Send the request again.
 detail-line-unknown = You may be on the waitlist. Read your position to find out.
 detail-no-draw-here = This drop has no waiting room and no draw.
 detail-draw-closed = Entries closed at { $at }.

@@ -258,6 +258,7 @@ detail-order-unknown = Puede que el pedido se haya hecho. Búscalo con su Idempo
 detail-already-waiting = Ya estás en la lista de espera de otra variante o de menos unidades, o tienes una oferta de otra.
 detail-units-available = Quedan unidades. Haz un pedido directamente.
 detail-line-full = La lista de espera de una variante admite como máximo { $most } personas.
+detail-time-not-set-back = La hora está confirmada, pero aún no se ha atrasado. Vuelve a enviar la solicitud.
 detail-line-unknown = Puede que estés en la lista de espera. Mira tu posición para saberlo.
 detail-no-draw-here = Este drop no tiene sala de espera ni sorteo.
 detail-draw-closed = La participación se cerró el { DATETIME($at) }.

@@ -259,6 +259,7 @@ detail-order-unknown = La commande a peut-être été passée. Cherchez-la avec 
 detail-already-waiting = Vous êtes déjà sur la liste d'attente pour une autre variante ou pour moins d'exemplaires, ou vous avez une offre pour une autre.
 detail-units-available = Il reste des exemplaires. Vous pouvez commander.
 detail-line-full = La liste d'attente d'une variante compte au plus { $most } personnes.
+detail-time-not-set-back = L'heure est confirmée, mais n'a pas encore été corrigée. Renvoyez la requête.
 detail-line-unknown = Vous êtes peut-être sur la liste d'attente. Consultez votre place pour le savoir.
 detail-no-draw-here = Ce drop n'a ni salle d'attente ni tirage au sort.
 detail-draw-closed = Les participations sont closes depuis le { DATETIME($at) }.

@@ -1,9 +1,11 @@
 //! An operator's confirmation of the time.
 
+use std::time::Duration;
+
 use axum::extract::State;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::RotateSigningKey;
-use livedrop_domain::members::ConfirmTime;
+use livedrop_domain::members::{ConfirmTime, confirmed_time};
 use livedrop_domain::scheduler::REWIND_MIN_MS;
 use livedrop_domain::{MINUTE_MS, event_log};
 use livedrop_proto::rest::admin as api;
@@ -11,16 +13,19 @@ use livedrop_schema::format;
 use livedrop_texts::text;
 
 use crate::auth::generate_signing_key;
-use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Operator;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
+use crate::rest::{AppState, consistency, error_codes};
 
 /// The time is read from a watch and typed.
 const TOLERANCE_MS: u64 = 10 * MINUTE_MS;
+/// How long the response waits for the leader to set the time back.
+const SET_BACK_TIMEOUT: Duration = Duration::from_secs(10);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Confirm that the nodes' clocks are right.
 pub async fn confirm(
@@ -44,6 +49,23 @@ pub async fn confirm(
         state.propose_as(&context.request_id, Some(by.clone()), rotate).await?;
     }
     let (ahead_ms, index) = state.propose_as(&context.request_id, Some(by), ConfirmTime { now }).await?;
-    let set_back_ms = if ahead_ms < REWIND_MIN_MS { 0 } else { ahead_ms };
-    Ok(ApiResponse::ok(&api::TimeConfirmed::new(set_back_ms / 1_000)).at(index))
+    if ahead_ms < REWIND_MIN_MS {
+        return Ok(ApiResponse::ok(&api::TimeConfirmed::new(0)).at(index));
+    }
+    let index = tokio::time::timeout(SET_BACK_TIMEOUT, until_set_back(&state, index))
+        .await
+        .map_err(|_| Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-time-not-set-back")))??;
+    Ok(ApiResponse::ok(&api::TimeConfirmed::new(ahead_ms / 1_000)).at(index))
+}
+
+/// Waits for the tick that acts on the confirmation at this log index. Until then a new drop would open at once.
+async fn until_set_back(state: &AppState, confirmed_at: u64) -> Result<u64, Problem> {
+    consistency::wait_for(state, Some(confirmed_at)).await?;
+    loop {
+        let read = read_state(&*state.backend, confirmed_time)?;
+        if read.value.is_none() {
+            return Ok(read.index);
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
 }
