@@ -9,7 +9,6 @@ use livedrop_proto::rest::Problem;
 use livedrop_proto::rest::accounts::Account;
 use livedrop_proto::rest::messaging::Channels;
 use livedrop_proto::rest::orders::PlaceOrder;
-use livedrop_proto::rest::waitlist::WaitlistPlace;
 
 /// The node that serves the pages.
 pub trait Engine: Send + Sync + 'static {
@@ -24,6 +23,9 @@ pub trait Engine: Send + Sync + 'static {
     /// Whether drops can have a waiting room and shares per source, which need state version 5.
     fn has_waiting_rooms(&self) -> bool;
 
+    /// Whether the API takes `picks`, which need state version 6. Until then an entry has `choices`, and a waiter one `sku`.
+    fn has_picks(&self) -> bool;
+
     /// The width and the height of an uploaded picture.
     fn picture_size(&self, picture_id: &str) -> Option<(u32, u32)>;
 
@@ -36,17 +38,17 @@ pub trait Engine: Send + Sync + 'static {
     /// Whether the drop is live and has offered all that it can, so that an entrant without an offer has got none.
     fn is_room_settled(&self, drop_id: &str) -> bool;
 
-    /// Reads an account's entry in a waiting room, without a scan.
+    /// Reads an account's picks in a drop with a waiting room, with a few small reads.
     ///
     /// It takes no token: a live stream is authenticated when it connects, and may outlast its token. Otherwise the
     /// opening would make every stream renew its session. Nor does it read the drop, which may have hundreds of items:
     /// `has_opened` says whether that has been live.
-    fn read_room_entry<'a>(
+    fn read_room_picks<'a>(
         &'a self,
         drop_id: &'a str,
         account_id: &'a str,
         has_opened: bool,
-    ) -> Pending<'a, Option<RoomEntry>>;
+    ) -> Pending<'a, Option<Picks>>;
 
     /// Places an order, as `POST /v1/orders` does, and returns its id.
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String>;
@@ -80,16 +82,12 @@ pub struct SignedIn {
 /// What one account has to do with a drop.
 #[derive(Default)]
 pub struct Participation {
-    pub unpaid_order: Option<UnpaidOrder>,
-    /// Absent for an entrant of a waiting room who is still in line: `room` has their place.
-    pub waiting: Option<WaitlistPlace>,
-    /// Whether later waiters are served first, because the account's source holds its share.
-    pub is_passed_over: bool,
-    pub room: Option<RoomEntry>,
+    /// Newest first. There can be several, as when a pick is offered during a payment.
+    pub unpaid_orders: Vec<UnpaidOrder>,
+    /// Absent if the account has neither entered nor joined the waitlist, or has left before the opening or the draw.
+    pub picks: Option<Picks>,
     /// For an entrant: see [`Engine::is_room_settled`].
     pub is_room_settled: bool,
-    /// Absent if the account has left the draw.
-    pub entry: Option<Entry>,
     /// Before the opening, and only for a follower of the creator: how the account is notified.
     pub channels: Option<Channels>,
     pub allowance: Allowance,
@@ -130,41 +128,73 @@ pub struct UnpaidLine {
     pub amount: u64,
 }
 
-/// An entry in a waiting room.
-pub struct RoomEntry {
-    /// The indexes of the items, in order of preference.
-    pub choices: Vec<usize>,
-    /// What they cost when the entry was made, in minor units of the drop's currency.
-    pub prices: Vec<u64>,
-    pub quantity: u32,
-    pub outcome: RoomOutcome,
+/// A buyer's list of picks: in a waiting room, in a draw or on the waitlist.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Picks {
+    /// In order of preference. Those that have ended stay until the buyer changes the list.
+    pub picks: Vec<Pick>,
+    /// How many of the open picks the buyer can still get.
+    pub up_to: u32,
+    /// For `picks_version` in a request.
+    pub version: u64,
+    /// Whether the opening or the draw is still to come, so that the list is changed as an entry and not on the waitlist.
+    pub is_pending: bool,
+    /// Whether the buyer has entered the waiting room or the draw, and so may buy before `entrants_first_until`.
+    pub is_entrant: bool,
+    /// The order that got units last.
+    pub offer: Option<Offer>,
 }
 
-pub enum RoomOutcome {
-    /// The drop has not opened.
-    Pending,
-    /// For each choice, the place that the shuffle gave among all who chose it. They do not change.
-    Waiting {
-        places: Vec<u64>,
-        was_passed_over: bool,
-    },
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Pick {
+    /// The index of the item.
+    pub item: usize,
+    /// The units wanted, with those that were offered.
+    pub quantity: u32,
+    pub offered: u32,
+    /// In a waiting room: what a unit cost when the entry was last changed, in minor units of the drop's currency.
+    pub price_at_entry: Option<u64>,
+    pub state: PickState,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum PickState {
+    /// The opening or the draw is still to come.
+    Entered,
+    Waiting(Standing),
+    /// It was served in full, or the buyer has enough, has given it up or has given its units back, or the drop is over.
+    Ended,
+}
+
+/// Where a pick stands on the waitlist of its item.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Standing {
+    /// 1 is next.
+    pub position: u64,
+    /// Otherwise the position is at least that. Few are counted for an entrant of a waiting room.
+    pub is_exact: bool,
+    /// For an entrant without an offer: the place that chance gave them among all who picked the item, winners included.
+    pub drawn_place: Option<u64>,
+    /// Whether others are served first until unpaid orders from the buyer's network or email domain end.
+    pub is_source_full: bool,
+    /// Whether others are served first because of the buyer's own limit, or their wait after unpaid holds.
+    pub is_at_limit: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Offer {
+    pub order_id: String,
+    pub state: OfferState,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum OfferState {
+    /// It is reserved or being paid.
     Held {
-        order_id: String,
-        sku: String,
+        skus: Vec<String>,
         hold_expires_at: String,
     },
-    Ordered {
-        order_id: String,
-    },
-    /// The offer was not paid.
+    Ordered,
+    /// It has ended unpaid.
     Lapsed,
-    /// The entrant has left the waitlist, or was removed from it.
-    Out,
-}
-
-/// An entry in a draw.
-pub struct Entry {
-    pub sku: String,
-    /// Absent until the draw has taken place.
-    pub place: Option<u64>,
 }

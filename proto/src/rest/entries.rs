@@ -1,4 +1,4 @@
-//! Waiting rooms, and entries with choices for waiting rooms and draws.
+//! Waiting rooms, and the picks of a buyer in a waiting room, a draw or on a waitlist.
 //!
 //! The responses here contain released ones, which cannot gain fields.
 
@@ -9,10 +9,50 @@ use utoipa::ToSchema;
 
 use super::draws::{DrawEntry, EnterDraw};
 use super::drops::DropStats;
-use super::waitlist::WaitlistPlace;
+use super::waitlist::{JoinWaitlist, WaitlistPlace};
 
-/// The maximum number of items that an entrant can choose.
+/// The maximum number of `choices`.
 pub const CHOICES_MAX: usize = 5;
+/// The maximum number of `picks`.
+pub const PICKS_MAX: usize = 10;
+
+/// An item that a buyer wants.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewPick {
+    /// May be left out when the drop has one item.
+    #[schema(min_length = 1, max_length = 64)]
+    pub sku: Option<String>,
+    /// The units wanted, 1 to 10; 1 when absent.
+    #[schema(minimum = 1, maximum = 10, default = 1)]
+    pub quantity: Option<u32>,
+}
+
+/// An item that the caller has entered for, or waits for.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct Pick {
+    pub sku: String,
+    /// The units wanted, with those in `offered`.
+    pub quantity: u32,
+    /// On the waitlist: the units that were offered already. The place is kept for the rest.
+    pub offered: Option<u32>,
+    /// On the waitlist: 1 is next. Absent in a long list that others have left, where it is not known exactly.
+    pub position: Option<u32>,
+    /// Whether the item is taken down, or has no stock any more. The pick is skipped while that lasts.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub withdrawn: bool,
+    /// Whether the item costs more than when the caller last entered the waiting room.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub price_has_risen: bool,
+}
 
 /// The waiting room of a drop. When the drop opens, its entrants get holds in a shuffled order.
 #[skip_serializing_none]
@@ -32,27 +72,42 @@ pub struct WaitingRoom {
     pub key_hash: String,
 }
 
-/// `PUT /v1/drops/{id}/entry`.
+/// `PUT /v1/drops/{id}/entry` and `PUT /v1/drops/{id}/waitlist`.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct NewEntry {
-    /// The only item wanted. May be left out when the drop has one item.
+    /// Different items, in order of preference. They replace the caller's list, and are served one in each round.
+    #[schema(min_items = 1, max_items = 10)]
+    pub picks: Option<Vec<NewPick>>,
+    /// How many of the picks are wanted. All when absent, and never more than the drop's limit; 1 without a cart.
+    #[schema(minimum = 1, maximum = 10)]
+    pub up_to: Option<u32>,
+    /// The `picks_version` that was read, or `"0"` for no list. If the list has been changed since, as on another device, the
+    /// response is 409 `picks_changed`.
+    pub picks_version: Option<String>,
+    /// In place of `picks`: one item, in an order of its own. May be left out when the drop has one item.
     #[schema(min_length = 1, max_length = 64)]
     pub sku: Option<String>,
-    /// In place of `sku`: different skus, in order of preference. The entrant gets the first that is still available.
+    /// In place of `sku`, for an entry: different skus, in order of preference. The entrant gets the first that is free.
     #[schema(min_items = 1, max_items = 5)]
     pub choices: Option<Vec<String>>,
-    /// The maximum number of units wanted, 1 to 10; 1 when absent.
+    /// With `sku` or `choices`: the units wanted, 1 to 10; 1 when absent.
     #[schema(minimum = 1, maximum = 10, default = 1)]
     pub quantity: Option<u32>,
 }
 
 impl From<EnterDraw> for NewEntry {
     fn from(EnterDraw { sku, quantity }: EnterDraw) -> Self {
-        NewEntry { sku, choices: None, quantity }
+        NewEntry { sku, quantity, ..NewEntry::default() }
+    }
+}
+
+impl From<JoinWaitlist> for NewEntry {
+    fn from(JoinWaitlist { sku, quantity }: JoinWaitlist) -> Self {
+        NewEntry { sku, quantity, ..NewEntry::default() }
     }
 }
 
@@ -69,9 +124,21 @@ pub struct DropEntry {
     #[serde(default)]
     #[builder(default)]
     pub price_has_risen: bool,
+    /// The same items with their quantities. After the opening or the draw, the waitlist has those that are still open.
+    #[serde(default)]
+    #[builder(default)]
+    pub picks: Vec<Pick>,
+    /// How many of `picks` the caller can get.
+    #[serde(default)]
+    #[builder(default)]
+    pub up_to: u32,
+    /// Changes when the caller changes the list.
+    #[serde(default)]
+    #[builder(default, into)]
+    pub picks_version: String,
 }
 
-/// The caller's place on the waitlist of a drop, and whether it is passed over.
+/// What the caller waits for in a drop. The fields of the place are those of the latest open offer, or else of the first pick.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[non_exhaustive]
 pub struct WaitlistEntry {
@@ -82,6 +149,18 @@ pub struct WaitlistEntry {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub passed_over: bool,
+    /// The picks that still wait, in order of preference.
+    #[serde(default)]
+    #[builder(default)]
+    pub picks: Vec<Pick>,
+    /// How many of `picks` the caller can get.
+    #[serde(default)]
+    #[builder(default)]
+    pub up_to: u32,
+    /// Changes when the caller changes the list.
+    #[serde(default)]
+    #[builder(default, into)]
+    pub picks_version: String,
 }
 
 /// `GET /v1/drops/{id}/stats`: how a drop sells, and how many wait for each item.
@@ -90,7 +169,7 @@ pub struct WaitlistEntry {
 pub struct DetailedStats {
     #[serde(flatten)]
     pub stats: DropStats,
-    /// For each of `items`, the people on the waitlist or in the waiting room who want it, with any of their choices.
+    /// For each of `items`, the people on the waitlist or in the waiting room who want it, with any of their picks.
     #[serde(default)]
     pub waiting_per_item: Vec<u64>,
 }

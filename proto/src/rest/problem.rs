@@ -95,6 +95,10 @@ pub mod code {
     pub const TOO_MANY_UNPAID: &str = "too_many_unpaid";
     /// 409: people have entered the waiting room, and the change would invalidate their entries.
     pub const HAS_ENTRANTS: &str = "has_entrants";
+    /// 409: for some minutes after an opening or a draw, what is left is only for its entrants. Join the waitlist.
+    pub const ENTRANTS_FIRST: &str = "entrants_first";
+    /// 409: the picks have been changed since the version in the request.
+    pub const PICKS_CHANGED: &str = "picks_changed";
     /// 409: there is nothing to wait for, as units are for sale.
     pub const UNITS_AVAILABLE: &str = "units_available";
     /// 409: the account is already on the waiting list, for another variant or for fewer units.

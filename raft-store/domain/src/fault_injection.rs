@@ -81,6 +81,8 @@ bugs! {
     LineNotReleased,
     /// The second waiter is served before the first.
     Overtaking,
+    /// An entrant who was served keeps their place for the next pick.
+    SecondHelping,
 }
 
 /// Whether the fault is active: never, in this build.

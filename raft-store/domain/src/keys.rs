@@ -241,6 +241,10 @@ pub const UNPAID_DROPS: u8 = 0xc6;
 
 /// `account` → its unpaid holds and declined payments.
 pub const CONDUCT: u8 = 0xc8;
+/// `time, drop, account` → whether the review of picks is for all later accounts instead. Since state version 6.
+pub const PICKS_REVIEW: u8 = 0xc9;
+/// `drop` → the number of waiting picks that are not their buyer's first. Since state version 6.
+pub const FURTHER_PLACES: u8 = 0xca;
 
 /// `kind (1 byte), id` of a drop, a product or a creator → its takedown.
 pub const TAKEDOWN: u8 = 0xa0;

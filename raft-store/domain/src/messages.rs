@@ -316,7 +316,7 @@ impl Rejection {
     pub fn is_too_early(&self) -> bool {
         matches!(
             self,
-            Rejection::Orders(orders::Rejection::NotOpen { .. })
+            Rejection::Orders(orders::Rejection::NotOpen { .. } | orders::Rejection::EntrantsFirst { .. })
                 | Rejection::Waitlist(waitlist::Rejection::NotOpen { .. })
                 | Rejection::Draws(draws::Rejection::NotOpen { .. })
                 | Rejection::Payments(payments::Rejection::WrongGateway)

@@ -231,6 +231,9 @@ features! {
     /// An entry stays small however large its drops and carts are. A command writes a stock once, the budget of a tick
     /// counts lines and bytes, and a restock's event lists few items.
     BoundedEntries = 6,
+    /// Waiters and entrants have a list of picks, which is served in rounds. A source's share is counted in units, and a
+    /// buyer waits only after holds that they have kept for long.
+    Picks = 6,
 }
 
 impl Feature {
@@ -296,6 +299,7 @@ pub(crate) fn activate(tx: &mut Tx, version: u32) -> Result<u32, FatalError> {
         tx.indexes_creator_stages = Feature::CreatorIndexes.is_in(version);
         tx.has_waiting_rooms = Feature::WaitingRooms.is_in(version);
         tx.has_bounded_entries = Feature::BoundedEntries.is_in(version);
+        tx.has_picks = Feature::Picks.is_in(version);
     }
     if !Feature::SalesIndex.is_in(before) && Feature::SalesIndex.is_in(version) {
         crate::sales::skip_backfill_if_empty(tx)?;

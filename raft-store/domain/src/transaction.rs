@@ -36,6 +36,8 @@ pub struct Tx<'a> {
     pub(crate) waitlists_to_serve: Vec<DropId>,
     /// The digests of sources in those drops that may hold more than before the operation.
     pub(crate) freed_sources: Vec<(DropId, [u8; 16])>,
+    /// The buyers whose picks are looked at again before those waitlists are served.
+    pub(crate) reviews: Vec<drops::Review>,
     /// The greatest order ids, to avoid lookups of new ones.
     pub(crate) newest_order_ids: orders::NewestOrderIds,
     /// The accounts that were disabled lately, once they were read.
@@ -52,6 +54,8 @@ pub struct Tx<'a> {
     pub(crate) has_waiting_rooms: bool,
     /// Whether `Feature::BoundedEntries` is active, which every change of a stock asks.
     pub(crate) has_bounded_entries: bool,
+    /// Whether `Feature::Picks` is active.
+    pub(crate) has_picks: bool,
     /// The time for the rest of the entry, if the current command has set it back.
     pub(crate) rewound_to: Option<Timestamp>,
     /// What `sales::update` has to index at the end of the entry.
@@ -98,6 +102,7 @@ impl<'a> Tx<'a> {
             drop_cache: drops::DecodedDropCache::default(),
             waitlists_to_serve: Vec::new(),
             freed_sources: Vec::new(),
+            reviews: Vec::new(),
             newest_order_ids,
             recently_disabled: None,
             savepoint: (start, 0),
@@ -106,6 +111,7 @@ impl<'a> Tx<'a> {
             indexes_creator_stages: false,
             has_waiting_rooms: false,
             has_bounded_entries: false,
+            has_picks: false,
             rewound_to: None,
             sale_changes: Vec::new(),
             committed_sale_changes: 0,
@@ -258,6 +264,7 @@ impl<'a> Tx<'a> {
         self.pending_writes.clear();
         self.waitlists_to_serve.clear();
         self.freed_sources.clear();
+        self.reviews.clear();
         self.writes.arena_mut().truncate(self.savepoint.0);
         self.events.truncate(self.savepoint.1);
         self.sale_changes.truncate(self.committed_sale_changes);

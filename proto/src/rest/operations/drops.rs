@@ -297,18 +297,19 @@ operations! {
         204: "The account may order.",
     }
 
-    /// Join the waitlist of a sold-out drop.
+    /// Join the waitlist, or change the picks that wait there.
     ///
-    /// Units that become available are offered to entrants first, and then in the order of joining. An offer is an order
-    /// that is held for at least ten minutes, or for `hold_seconds` in the first hour after a waiting room. Meanwhile
-    /// other buyers cannot buy them. Repeating the request keeps the position, and returns an open offer of the variant.
-    EnterWaitlist(id: "`drp_…`") {
+    /// Units that become available are offered to entrants first, and then in the order of joining, one pick in each turn.
+    /// They join the caller's open order, or are a new one that is held for at least ten minutes, or for `hold_seconds` in
+    /// the first hour after a waiting room. A pick that waits already keeps its place, and one whose offer is open is not
+    /// added again, so the request can be repeated. In a drop with a cart, a `sku` is added to the caller's picks.
+    WaitForPicks(id: "`drp_…`") {
         PUT "/v1/drops/{id}/waitlist",
         tag: "drops",
         released_id: "join",
-        body: waitlist::JoinWaitlist,
+        body: entries::NewEntry,
         response: entries::WaitlistEntry,
-        200: "The position or the open offer.",
+        200: "The picks, with the position or the open offer.",
     }
 
     /// Read the caller's position on the waitlist, or the open offer.

@@ -1,7 +1,7 @@
 //! Released operations whose types cannot gain fields. Each calls the route of a wider operation, and reads a part of
 //! its response.
 
-use crate::rest::{draws, drops, waitlist};
+use crate::rest::{draws, drops, entries, waitlist};
 
 operations! {
     /// [`EnterDrop`](super::EnterDrop) without choices.
@@ -31,7 +31,16 @@ operations! {
         200: "The statistics.",
     }
 
-    /// [`EnterWaitlist`](super::EnterWaitlist) without `passed_over`.
+    /// [`WaitForPicks`](super::WaitForPicks) for one item.
+    EnterWaitlist(id: "`drp_…`") {
+        PUT "/v1/drops/{id}/waitlist",
+        tag: "drops",
+        body: waitlist::JoinWaitlist,
+        response: entries::WaitlistEntry,
+        200: "The position or the open offer.",
+    }
+
+    /// [`EnterWaitlist`] without `passed_over`.
     JoinWaitlist(id: "`drp_…`") {
         PUT "/v1/drops/{id}/waitlist",
         tag: "drops",

@@ -61,7 +61,8 @@ impl Mailbox {
             None => return Ok(None),
         };
         let Some(key) = key else { return Ok(None) };
-        let digest = key.digest(Kind::Mailbox, &mailbox::canonical(email));
+        let canonical = if Feature::Picks.is_active(view)? { mailbox::canonical_user } else { mailbox::canonical };
+        let digest = key.digest(Kind::Mailbox, &canonical(email));
         let units = table::units(view, (limit_drop, Kind::Mailbox, digest))?;
         Ok(Some(Mailbox { drop: drop.id, limit_drop, digest, units, limit: drop.per_customer_limit, new_row }))
     }
@@ -178,6 +179,7 @@ pub(crate) fn release(
     let (limit_drop, _) = limit_of(tx, drop)?;
     if let Some(mailbox) = claims.mailbox.filter(|_| !fault_injection::is_active(Bug::ClaimKept)) {
         subtract(tx, (limit_drop, Kind::Mailbox, mailbox), units)?;
+        review_waiter_of(tx, drop, mailbox)?;
     }
     if let Some(card) = claims.card {
         subtract(tx, (limit_drop, Kind::Card, card), units)?;
@@ -185,6 +187,17 @@ pub(crate) fn release(
     claims.units = claims.units.checked_sub(units).expect("no count is ever negative");
     if claims.units == 0 {
         *order_claims = None;
+    }
+    Ok(())
+}
+
+/// Another account of a mailbox may be parked at the mailbox's limit.
+fn review_waiter_of(tx: &mut Tx, id: DropId, mailbox: Digest) -> Result<(), FatalError> {
+    let Some(drop) = drops::get_cached(tx, id)?.filter(|_| tx.has_picks) else { return Ok(()) };
+    for id in [Some(id), drop.main_drop_id, drop.early_drop_id].into_iter().flatten() {
+        if let Some(place) = table::place(tx, id, mailbox)? {
+            drops::queue_review(tx, id, place.account_id, &[])?;
+        }
     }
     Ok(())
 }

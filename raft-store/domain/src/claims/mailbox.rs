@@ -1,6 +1,33 @@
 //! Which email addresses reach the same mailbox. The rules use ASCII only, since Unicode's tables differ between
 //! versions and all nodes must compute the same.
 
+/// Providers that deliver `anything@NAME.PROVIDER` to the user NAME. Digests depend on this list, so a change needs a new
+/// state version. The last one is reserved for examples.
+const SUBDOMAIN_PROVIDERS: [&str; 12] = [
+    "fastmail.com",
+    "fastmail.fm",
+    "mozmail.com",
+    "anonaddy.com",
+    "anonaddy.me",
+    "addy.io",
+    "33mail.com",
+    "aleeas.com",
+    "slmail.me",
+    "8shield.net",
+    "8alias.com",
+    "example.com",
+];
+
+/// [`canonical`], with a user's subdomain at a provider as that user. Since state version 6.
+pub(super) fn canonical_user(email: &str) -> Vec<u8> {
+    let domain = email.rsplit_once('@').map_or("", |(_, domain)| domain).trim_end_matches('.').to_ascii_lowercase();
+    let user = SUBDOMAIN_PROVIDERS.iter().find_map(|provider| {
+        let subdomain = domain.strip_suffix(provider)?.strip_suffix('.')?;
+        Some(format!("{}@{provider}", subdomain.rsplit('.').next()?))
+    });
+    canonical(user.as_deref().unwrap_or(email))
+}
+
 /// The address in lower case, without quotes and a `+tag`, and for Gmail without dots.
 pub fn canonical(email: &str) -> Vec<u8> {
     let (local, domain) = email.rsplit_once('@').unwrap_or((email, ""));
@@ -26,6 +53,16 @@ pub fn canonical(email: &str) -> Vec<u8> {
 #[cfg(test)]
 mod tests {
     use super::canonical;
+
+    #[test]
+    fn a_subdomain_at_a_provider_is_its_user() {
+        for email in ["kim@fastmail.com", "shop@kim.fastmail.com", "a+b@Mugs.KIM.Fastmail.com."] {
+            assert_eq!(super::canonical_user(email), b"kim@fastmail.com", "{email}");
+        }
+        for email in ["kim@students.uni.edu", "kim@notfastmail.com"] {
+            assert_eq!(super::canonical_user(email), email.as_bytes(), "{email}");
+        }
+    }
 
     #[test]
     fn spellings_of_one_mailbox_are_equal() {

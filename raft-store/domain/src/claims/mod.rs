@@ -33,7 +33,7 @@ pub(crate) use retention::{advance, begin_step, delete_places};
 pub(crate) use sources::{
     HoldChange, count_hold, delete_sources, exceeded_share, has_lapsed_often, has_sources, remaining_share,
 };
-pub use sources::{ORDERS_ALWAYS, SHARE_DIVISOR, SourceUsage, Sources, all_sources};
+pub use sources::{SHARE_DIVISOR, SourceUsage, Sources, all_sources};
 pub(crate) use table::{all_claims, all_drops, all_due, all_places, first_due};
 pub use types::{Claims, Digest, DropClaims, Key, Kind, Place, RETENTION_MS};
 

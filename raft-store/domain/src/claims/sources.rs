@@ -14,8 +14,10 @@ use crate::{DropId, FatalError, View, codec, keys};
 
 /// A source may hold one of this many units unpaid.
 pub const SHARE_DIVISOR: u64 = 10;
-/// It may always have this many unpaid orders, so that a small drop takes two people of one household.
-pub const ORDERS_ALWAYS: u32 = 2;
+/// Before state version 6, it may always have this many unpaid orders.
+const ORDERS_ALWAYS: u32 = 2;
+/// The share of a [`Sources::site`] is this many times that of a network.
+const SITE_SHARES: u64 = 2;
 /// After this many unpaid holds, and [`LAPSES_PER_PAYMENT`] more for each paid one, its waiters go behind all others.
 const LAPSES_TOLERATED: u32 = 3;
 const LAPSES_PER_PAYMENT: u32 = 2;
@@ -28,6 +30,9 @@ pub struct Sources {
     /// Absent for a public mail provider.
     #[n(1)]
     pub domain: Option<Digest>,
+    /// The IPv6 /48 of the network, which is what a tunnel gives one user. Since state version 6.
+    #[n(2)]
+    pub site: Option<Digest>,
 }
 
 impl Sources {
@@ -36,12 +41,17 @@ impl Sources {
         Ok(Sources {
             network: network.map(|network| key.digest(Kind::Network, network)),
             domain: domain.map(|domain| key.digest(Kind::Domain, domain.as_bytes())),
+            site: None,
         })
+    }
+
+    pub fn with_site(self, view: &dyn View, drop: DropId, site: &[u8]) -> Result<Self, FatalError> {
+        Ok(Sources { site: Some(new_key(view, drop)?.digest(Kind::Site, site)), ..self })
     }
 
     /// The domain is first: it often spans many networks, so its waiters are best kept together.
     pub(crate) fn digests(self) -> impl Iterator<Item = Digest> {
-        self.domain.into_iter().chain(self.network)
+        self.domain.into_iter().chain(self.site).chain(self.network)
     }
 
     /// The sources of a command, if the drop counts them.
@@ -66,6 +76,9 @@ pub struct SourceUsage {
     /// Its holds that ended unpaid.
     #[n(3)]
     pub lapses: u32,
+    /// Present for a [`Sources::site`].
+    #[n(4)]
+    pub is_site: Option<bool>,
 }
 
 /// What happens to an unpaid order, with the units concerned.
@@ -89,10 +102,20 @@ fn stored(view: &dyn View, drop: DropId, source: Digest) -> Result<Option<Source
 /// How many more units a source may hold in a new order, or, if `is_placed`, in one that it has.
 pub(crate) fn remaining_share(tx: &mut Tx, drop: &Drop, source: Digest, is_placed: bool) -> Result<u32, FatalError> {
     let usage = stored(tx, drop.id, source)?.unwrap_or_default();
-    if usage.orders + u32::from(!is_placed) <= ORDERS_ALWAYS || drop.share_rule() == ShareRule::Nobody {
+    let orders = usage.orders + u32::from(!is_placed);
+    // Where a customer may have any number of units, so may the only order of a source.
+    let unlimited_orders = if tx.has_picks { u32::from(drop.per_customer_limit == 0) } else { ORDERS_ALWAYS };
+    if orders <= unlimited_orders || drop.share_rule() == ShareRule::Nobody {
         return Ok(u32::MAX);
     }
-    let share = drops::total_units(tx, drop.id)? / SHARE_DIVISOR;
+    let mut share = drops::total_units(tx, drop.id)? / SHARE_DIVISOR;
+    if tx.has_picks {
+        // One customer at the limit leaves something for the rest of the household.
+        share = share.max(u64::from(drop.per_customer_limit.max(1)) + 1);
+    }
+    if usage.is_site.is_some() {
+        share *= SITE_SHARES;
+    }
     Ok(u32::try_from(share).unwrap_or(u32::MAX).saturating_sub(usage.units))
 }
 
@@ -128,7 +151,9 @@ pub(crate) fn count_hold(tx: &mut Tx, drop: DropId, sources: Sources, change: Ho
     for source in sources.digests() {
         let before = match (stored(tx, drop, source)?, change) {
             (Some(before), _) => before,
-            (None, HoldChange::Placed(_)) => SourceUsage::default(),
+            (None, HoldChange::Placed(_)) => {
+                SourceUsage { is_site: (sources.site == Some(source)).then_some(true), ..SourceUsage::default() }
+            }
             // The drop is over, and its counts are deleted.
             (None, _) => continue,
         };

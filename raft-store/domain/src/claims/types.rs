@@ -14,9 +14,10 @@ pub const RETENTION_MS: u64 = 14 * DAY_MS;
 pub enum Kind {
     Mailbox = 0,
     Card = 1,
-    /// Only part of a digest, like the next one: sources have rows of their own.
+    /// Only part of a digest, like the next ones: sources have rows of their own.
     Network = 2,
     Domain = 3,
+    Site = 4,
 }
 
 /// A keyed hash of a mailbox, a card's fingerprint or a source.

@@ -1,24 +1,26 @@
 //! Entering and leaving a draw or a waiting room.
 
-use super::{CHOICES_MAX, ENTRANTS_MAX, Enter, Entrant, EntrantStatus, Leave, Rejection, Reply, order, table};
+use super::{
+    CHOICES_MAX, ENTRANTS_MAX, Enter, Entrant, EntrantPicks, EntrantStatus, Leave, Rejection, Reply, order, table,
+};
 use crate::claims::{Mailbox, Place, Sources};
 use crate::drops::{Drop, Phase};
 use crate::error::ensure;
 use crate::fault_injection::{self, Bug};
 use crate::orders::{Request, RequestKind};
 use crate::transaction::Tx;
-use crate::waitlist::Waiter;
+use crate::waitlist::{Pick, RankedEntrant, Wanted};
 use crate::{ApplyError, DropId, Entry, FatalError, accounts, drops, orders, waitlist};
 
-/// Enters a draw or a waiting room. An account that has entered keeps its order id and its rank, and may change its choices
-/// and the quantity. Entering a draw opens the drop if its time has come, as a purchase does.
+/// Enters a draw or a waiting room. An account that has entered keeps its order id and its rank, and may change its
+/// picks. Entering a draw opens the drop if its time has come, as a purchase does.
 ///
 /// Rejects, in this order: `DropNotFound`, `NoDraw`, `NotOpen`, `Paused` or `Ended`, `Closed`, `BadChoices`, `UnknownSku`,
-/// `drops::TakenDown`, `BadQuantity`, `EmailNotVerified`, `AccessNeeded`, `LimitReached`,
-/// `orders::ProductLimitReached`, `MailboxEntered`, `Full`, `IdTaken`. Emits nothing of its own.
+/// `drops::TakenDown`, `BadQuantity`, those of a [`waitlist::PickRequest`], `EmailNotVerified`, `AccessNeeded`,
+/// `LimitReached`, `orders::ProductLimitReached`, `MailboxEntered`, `Full`, `IdTaken`, `waitlist::PicksChanged`.
+/// Emits nothing of its own.
 pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply, ApplyError> {
-    let Enter { drop_id, alias, account_id, sku, quantity, order_id, is_verified, is_returning, choices, sources } =
-        command;
+    let Enter { drop_id, alias, account_id, order_id, is_verified, is_returning, .. } = command;
     let drop = drops::get(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
     ensure(drop.draw.is_some() || drop.has_room(), Rejection::NoDraw)?;
     let before = table::entrant(tx, drop_id, alias)?;
@@ -35,36 +37,43 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
     if drop.has_room() || !fault_injection::is_active(Bug::LateEntrant) {
         ensure_open(entry, &drop)?;
     }
-    let items = chosen_items(tx, &drop, sku.as_deref(), choices.as_deref().filter(|_| tx.has_waiting_rooms))?;
-    ensure((1..=waitlist::QUANTITY_MAX).contains(&quantity), Rejection::BadQuantity)?;
-    let request = Request {
-        kind: RequestKind::Entry { takes_part },
-        drop: &drop,
-        buyer_id: account_id,
-        order_id,
-        items: &items,
-        quantity,
-        sources: sources.as_deref(),
+    let entered = before.as_ref().filter(|_| takes_part).map(|before| before.wanted().picks).unwrap_or_default();
+    let request = command.picks.as_deref().filter(|_| tx.has_picks);
+    let wanted = match request {
+        Some(request) => request.resolve(tx, &drop, &entered.iter().map(|pick| pick.item).collect::<Vec<_>>())?,
+        None => chosen_items(tx, &drop, &command)?,
     };
-    let mailbox = orders::admit(tx, entry, &request).map_err(Rejection::of_admission)?.mailbox;
+    let mailbox = admit(tx, entry, &drop, &command, &wanted, &entered)?;
     if let Some(mailbox) = &mailbox {
         ensure(!has_mailbox_entered(tx, drop_id, mailbox)?, Rejection::MailboxEntered)?;
     }
     let mut draw = table::get(tx, drop_id)?.unwrap_or_default();
     ensure(takes_part || draw.entrants < ENTRANTS_MAX, Rejection::Full)?;
     ensure(before.is_some() || !orders::is_taken(tx, order_id)?, Rejection::IdTaken)?;
-    // No rejections from here on.
-    let (order_id, index, at) =
-        before.as_ref().map_or((order_id, entry.index, entry.now), |before| (before.order_id, before.index, before.at));
-    let status = EntrantStatus::In;
-    let (item, choices) = (items[0], Some(items[1..].to_vec()).filter(|choices| !choices.is_empty()));
-    let price = |item: &u16| drop.product_and_price(usize::from(*item)).1.amount;
-    let prices = drop.has_room().then(|| items.iter().map(price).collect());
-    let entrant =
-        Entrant { account_id, order_id, item, quantity, index, at, status, is_verified, is_returning, choices, prices };
+    let further = &wanted.picks[1..];
+    let price = |pick: &Pick| drop.product_and_price(usize::from(pick.item)).1.amount;
+    let quantities = further.iter().map(|pick| pick.quantity).collect();
+    let entrant = Entrant {
+        account_id,
+        order_id: before.as_ref().map_or(order_id, |before| before.order_id),
+        item: wanted.picks[0].item,
+        quantity: wanted.picks[0].quantity,
+        index: before.as_ref().map_or(entry.index, |before| before.index),
+        at: before.as_ref().map_or(entry.now, |before| before.at),
+        status: EntrantStatus::In,
+        is_verified,
+        is_returning,
+        choices: (!further.is_empty()).then(|| further.iter().map(|pick| pick.item).collect()),
+        prices: drop.has_room().then(|| wanted.picks.iter().map(price).collect()),
+        picks: request.map(|_| EntrantPicks { quantities, up_to: wanted.up_to }),
+    };
     if before.as_ref() == Some(&entrant) {
         return Ok(Reply::Entered(entrant));
     }
+    if let Some(request) = request {
+        request.ensure_version(before.as_ref().filter(|_| takes_part).map_or(0, |before| before.index))?;
+    }
+    // No rejections from here on.
     let entrant = Entrant { index: entry.index, at: entry.now, ..entrant };
     table::put_entrant(tx, drop_id, alias, &entrant);
     if let Some(mailbox) = mailbox {
@@ -75,12 +84,12 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
         draw.left_out -= u64::from(before.is_some());
         table::put(tx, drop_id, &draw, draw.due_at);
     }
-    let sources = Sources::counted(tx, &drop, sources.as_deref());
+    let sources = Sources::counted(tx, &drop, command.sources.as_deref());
     if drop.has_room() {
         let rank = order::place(&order::room_key(tx, drop_id)?, alias);
-        let waiter = Waiter { is_unconfirmed: (!is_verified).then_some(true), ..entrant.waiter(sources) };
+        let ranked = RankedEntrant { is_unconfirmed: !is_verified, ..entrant.ranked(rank, sources) };
         waitlist::remove_waiter(tx, entry, &drop, account_id)?;
-        waitlist::add_entrants(tx, entry, &drop, [(item, rank, waiter)])?;
+        waitlist::add_entrants(tx, entry, &drop, [ranked])?;
         return Ok(Reply::Entered(entrant));
     }
     if let Some(sources) = sources {
@@ -92,9 +101,45 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
     Ok(Reply::Entered(entrant))
 }
 
-/// The indices of the first choice and the further ones. Rejects: `BadChoices`, `UnknownSku`, `drops::TakenDown`.
-fn chosen_items(tx: &Tx, drop: &Drop, first: Option<&str>, further: Option<&[String]>) -> Result<Vec<u16>, ApplyError> {
-    let (stock, further) = (drops::stock(tx, drop.id)?, further.unwrap_or_default());
+/// Checks the picks against the limits, and returns the entrant's mailbox. Picks that are `entered` already may stay, since
+/// what the entrant has bought in early access meanwhile must not cost them the others.
+fn admit(
+    tx: &mut Tx,
+    entry: &Entry,
+    drop: &Drop,
+    command: &Enter,
+    wanted: &Wanted,
+    entered: &[Pick],
+) -> Result<Option<Mailbox>, ApplyError> {
+    let mut admit = |items: &[u16], quantity: u32| {
+        let request = Request {
+            kind: RequestKind::Entry { takes_part: !entered.is_empty() },
+            drop,
+            buyer_id: command.account_id,
+            order_id: command.order_id,
+            items,
+            quantity,
+            sources: command.sources.as_deref(),
+        };
+        orders::admit(tx, entry, &request).map(|admitted| admitted.mailbox).map_err(Rejection::of_admission)
+    };
+    if !wanted.joins_cart {
+        return admit(&wanted.picks.iter().map(|pick| pick.item).collect::<Vec<_>>(), command.quantity);
+    }
+    let mut mailbox = None;
+    for pick in &wanted.picks {
+        if entered.iter().all(|old| old.item != pick.item || old.quantity < pick.quantity) {
+            mailbox = admit(&[pick.item], pick.quantity)?;
+        }
+    }
+    Ok(mailbox)
+}
+
+/// What a command without picks asks for. Rejects: `BadChoices`, `UnknownSku`, `drops::TakenDown`, `BadQuantity`.
+fn chosen_items(tx: &Tx, drop: &Drop, command: &Enter) -> Result<Wanted, ApplyError> {
+    let stock = drops::stock(tx, drop.id)?;
+    let first = command.sku.as_deref();
+    let further = command.choices.as_deref().filter(|_| tx.has_waiting_rooms).unwrap_or_default();
     ensure(further.len() < CHOICES_MAX, Rejection::BadChoices)?;
     let mut items = Vec::new();
     for sku in [first].into_iter().chain(further.iter().map(|sku| Some(sku.as_str()))) {
@@ -103,7 +148,8 @@ fn chosen_items(tx: &Tx, drop: &Drop, first: Option<&str>, further: Option<&[Str
         ensure(!items.contains(&(item as u16)), Rejection::BadChoices)?;
         items.push(item as u16);
     }
-    Ok(items)
+    ensure((1..=waitlist::QUANTITY_MAX).contains(&command.quantity), Rejection::BadQuantity)?;
+    Ok(Wanted::one_of(items, command.quantity))
 }
 
 /// Whether the account that took the place of a mailbox still takes part. A closed account is left out when the list is

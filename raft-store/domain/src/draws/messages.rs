@@ -46,6 +46,9 @@ pub struct Enter {
     /// Present if the drop counts them for this account.
     #[n(9)]
     pub sources: Option<Box<Sources>>,
+    /// In place of `sku`, `quantity` and `choices`. Since state version 6.
+    #[n(10)]
+    pub picks: Option<Box<crate::waitlist::PickRequest>>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -35,7 +35,7 @@ pub use order::{place, randomness, room_key, room_key_hash, seed};
 pub(crate) use steps::{advance, close};
 pub(crate) use table::{all, all_due, all_entrants, due, rewind};
 pub use table::{awaiting_beacon, entrant, entrants, get};
-pub use types::{CHOICES_MAX, Draw, ENTRANTS_MAX, Entrant, EntrantStatus, PATIENCE_MS, Stage};
+pub use types::{CHOICES_MAX, Draw, ENTRANTS_MAX, Entrant, EntrantPicks, EntrantStatus, PATIENCE_MS, Stage};
 
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry};

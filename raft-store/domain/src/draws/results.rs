@@ -1,7 +1,7 @@
 //! Tells the entrants who did not win. Winners hear of their offers.
 
 use super::{Draw, EntrantStatus, table};
-use crate::drops::{self, Drop, Phase};
+use crate::drops::{Drop, Phase};
 use crate::transaction::Tx;
 use crate::{Entry, FatalError, accounts, waitlist};
 
@@ -9,7 +9,7 @@ use crate::{Entry, FatalError, accounts, waitlist};
 const OFFERING_DELAY_MS: u64 = 100;
 const PAUSED_DELAY_MS: u64 = 10_000;
 
-/// Emits `waitlist::NotDrawn` for those of the next `limit` entrants who are still waiting. It begins once every unit
+/// Emits `waitlist::NotDrawn` for those of the next `limit` entrants who have won nothing. It begins once every unit
 /// is offered, since any of them may win until then. Returns the number of entrants, at least 1.
 pub(super) fn announce(
     tx: &mut Tx,
@@ -24,7 +24,7 @@ pub(super) fn announce(
         table::put(tx, drop.id, &Draw { due_at: None, after: None, ..draw }, due_before);
         return Ok(1);
     }
-    if draw.results_at.is_none() && !drops::free_waitlisted_units(tx, drop)?.is_empty() {
+    if draw.results_at.is_none() && waitlist::has_offers_to_make(tx, drop)? {
         let delay = if drop.phase == Phase::Live { OFFERING_DELAY_MS } else { PAUSED_DELAY_MS };
         table::put(tx, drop.id, &Draw { due_at: Some(entry.now.after_ms(delay)), ..draw }, due_before);
         return Ok(1);
@@ -33,7 +33,9 @@ pub(super) fn announce(
     let page = table::entrants(tx, drop.id, draw.after, limit)?;
     for (_, entrant) in page.iter().filter(|(_, entrant)| entrant.status == EntrantStatus::In) {
         let account_id = entrant.account_id;
-        if waitlist::is_waiting(tx, drop.id, account_id)? && !accounts::is_marked_disabled(tx, account_id)? {
+        let has_won = waitlist::offer_of(tx, drop.id, account_id)?.is_some();
+        if !has_won && waitlist::is_waiting(tx, drop.id, account_id)? && !accounts::is_marked_disabled(tx, account_id)?
+        {
             tx.emit(waitlist::Event::NotDrawn { drop_id: drop.id, creator_id: drop.creator_id, account_id });
         }
     }

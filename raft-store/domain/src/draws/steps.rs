@@ -160,7 +160,7 @@ fn place_entrants(tx: &mut Tx, entry: &Entry, drop: &Drop, mut draw: Draw, limit
     let mut placed = Vec::with_capacity(read);
     for (alias, entrant) in page.into_iter().filter(|(_, entrant)| entrant.status == EntrantStatus::In) {
         let sources = if drop.may_have_sources() { table::sources(tx, drop.id, alias)? } else { None };
-        placed.push((entrant.item, order::place(&seed, alias), entrant.waiter(sources)));
+        placed.push(entrant.ranked(order::place(&seed, alias), sources));
     }
     waitlist::add_entrants(tx, entry, drop, placed)?;
     if read < limit {

@@ -5,12 +5,12 @@ use minicbor::{Decode, Encode};
 use crate::claims::Sources;
 use crate::drops::Drop;
 use crate::merkle::Tree;
-use crate::waitlist::Waiter;
+use crate::waitlist::{Pick, RankedEntrant, Sequence, Wanted};
 use crate::{AccountId, AliasId, DAY_MS, OrderId, Timestamp};
 
 /// The maximum number of entrants of a drop: its waitlist takes no more.
 pub const ENTRANTS_MAX: u64 = 1_000_000;
-/// The maximum number of variants that an entrant names.
+/// The maximum number of choices of an entrant who wants one of them. A list of picks can be longer.
 pub const CHOICES_MAX: usize = 5;
 /// How long a sealed draw waits for its beacon.
 pub const PATIENCE_MS: u64 = DAY_MS;
@@ -116,6 +116,19 @@ pub struct Entrant {
     /// In a waiting room: the prices of [`items`](Self::items) when they last entered, in minor units.
     #[n(10)]
     pub prices: Option<Vec<u64>>,
+    /// Present if they have entered with a list of picks. Since state version 6.
+    #[n(11)]
+    pub picks: Option<EntrantPicks>,
+}
+
+/// What a list of picks says beyond the items and the first quantity.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct EntrantPicks {
+    /// One for each of the further choices.
+    #[n(0)]
+    pub quantities: Vec<u32>,
+    #[n(1)]
+    pub up_to: u32,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
@@ -136,10 +149,26 @@ impl Entrant {
         std::iter::once(self.item).chain(self.choices.iter().flatten().copied())
     }
 
-    pub(super) fn waiter(&self, sources: Option<Sources>) -> Waiter {
-        let Entrant { account_id, order_id, quantity, at, .. } = *self;
-        let choices = self.choices.is_some().then(|| self.items().collect());
-        Waiter { account_id, order_id, quantity, joined_at: at, choices, sources, is_unconfirmed: None }
+    /// Their picks. An entry with choices wants one of them.
+    pub fn wanted(&self) -> Wanted {
+        let Some(EntrantPicks { quantities, up_to }) = &self.picks else {
+            return Wanted::one_of(self.items(), self.quantity);
+        };
+        let quantities = std::iter::once(&self.quantity).chain(quantities);
+        let picks = self.items().zip(quantities).map(|(item, quantity)| Pick::new(item, *quantity)).collect();
+        Wanted { picks, up_to: *up_to, joins_cart: true }
+    }
+
+    pub(super) fn ranked(&self, place: Sequence, sources: Option<Sources>) -> RankedEntrant {
+        RankedEntrant {
+            account_id: self.account_id,
+            order_id: self.order_id,
+            place,
+            wanted: self.wanted(),
+            entered_at: self.at,
+            sources,
+            is_unconfirmed: false,
+        }
     }
 
     /// Whether one of their choices costs more than when they last entered.
@@ -149,7 +178,8 @@ impl Entrant {
     }
 
     /// The line in the published list: `als_… ITEM QUANTITY STANDING`, then `mail` for a confirmed address and `bought`
-    /// for an earlier purchase, and `choices=ITEM,ITEM` for further choices.
+    /// for an earlier purchase, and `choices=ITEM,ITEM` for further choices. A list of picks adds their `quantities=`, and
+    /// `up_to=`.
     pub fn line(&self, alias: AliasId) -> String {
         let status = match self.status {
             EntrantStatus::In => "in",
@@ -158,11 +188,22 @@ impl Entrant {
         };
         let (mail, bought) =
             (if self.is_verified { " mail" } else { "" }, if self.is_returning { " bought" } else { "" });
-        let choices = self.choices.as_ref().map_or(String::new(), |choices| {
-            format!(" choices={}", choices.iter().map(u16::to_string).collect::<Vec<_>>().join(","))
-        });
-        format!("{alias} {} {} {status}{mail}{bought}{choices}", self.item, self.quantity)
+        let mut line = format!("{alias} {} {} {status}{mail}{bought}", self.item, self.quantity);
+        if let Some(choices) = &self.choices {
+            line += &format!(" choices={}", joined(choices));
+        }
+        if let Some(EntrantPicks { quantities, up_to }) = &self.picks {
+            if !quantities.is_empty() {
+                line += &format!(" quantities={}", joined(quantities));
+            }
+            line += &format!(" up_to={up_to}");
+        }
+        line
     }
+}
+
+fn joined(numbers: &[impl ToString]) -> String {
+    numbers.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
 }
 
 #[cfg(test)]

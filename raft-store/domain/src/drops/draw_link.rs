@@ -24,6 +24,9 @@ pub(crate) fn finish_draw(tx: &mut Tx, entry: &Entry, id: DropId) -> Result<(), 
     if let Some(draw) = &mut drop.draw {
         draw.drawn_at = Some(entry.now);
     }
+    if drop.waitlisted_items.is_some() {
+        drop.head_start = super::head_start::begin(tx, entry, &drop);
+    }
     table::put(tx, &drop, Some(&before));
     notify_units_freed(tx, &drop);
     Ok(())

@@ -48,14 +48,21 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
     item_terms::publish(tx, entry, &drafts)?;
     drop.low_stock_notified &= drop.for_sale(&stock) <= drop.low_stock_threshold;
     drop.sold_out &= drop.for_sale(&stock) == 0;
+    if tx.has_picks && has_started(&before) && drop.has_cart() && drop.hold_ms < before.hold_ms {
+        drop.longer_holds_end_at = before.longer_holds_end_at.max(Some(entry.now.after_ms(before.hold_ms)));
+    }
     table::put(tx, &drop, Some(&before));
     table::put_stock(tx, drop.id, &stock);
     if has_new_stock {
         ledger::record_stock(tx, entry, &drop, &stock);
     }
-    if drop.share_rule() != before.share_rule() {
-        for id in [Some(drop.id), drop.main_drop_id, drop.early_drop_id].into_iter().flatten() {
+    let has_new_limit = tx.has_picks && drop.per_customer_limit != before.per_customer_limit;
+    for id in [Some(drop.id), drop.main_drop_id, drop.early_drop_id].into_iter().flatten() {
+        if has_new_limit || drop.share_rule() != before.share_rule() {
             super::reconsider_shares(tx, id)?;
+        }
+        if has_new_limit {
+            super::waitlist_link::schedule_review_of_all(tx, entry, id)?;
         }
     }
     tx.emit(edited_event(&before, &drop, state_version));

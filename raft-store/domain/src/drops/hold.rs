@@ -56,7 +56,7 @@ pub(crate) fn item_index(tx: &mut Tx, id: DropId, sku: Option<&str>) -> Result<O
 }
 
 /// The units of an item that a purchase can get, with those that early access hands over when the drop opens. There are
-/// none while the item has waiters.
+/// none while the item has waiters, and those that are kept for entrants do not count.
 #[inline]
 pub(crate) fn units_for_sale(tx: &mut Tx, drop: &Drop, item: u16) -> Result<u64, FatalError> {
     if drop.is_waitlisted(item.into()) {
@@ -64,7 +64,7 @@ pub(crate) fn units_for_sale(tx: &mut Tx, drop: &Drop, item: u16) -> Result<u64,
     }
     let counts = &cache::stock(tx, drop.id)?.0[usize::from(item)];
     if drop.phase != Phase::Scheduled {
-        return Ok(counts.available);
+        return Ok(counts.available.saturating_sub(drop.kept_units(item.into())));
     }
     let counts = counts.clone();
     Ok(counts.available + super::early::incoming_units(tx, drop, &counts)?)
@@ -147,14 +147,11 @@ fn raise_stock_alerts(tx: &mut Tx, entry: &Entry, before: &Drop, opens_now: bool
     table::put(tx, &drop, Some(before));
 }
 
-/// Emits `LowStock` and `SoldOut` once all free units are offered. Entrants and parked waiters get units that were for
+/// Emits `LowStock` and `SoldOut` after all free units are offered. Entrants and parked waiters get units that were for
 /// sale until then.
-pub(crate) fn raise_alerts_after_offers(tx: &mut Tx, entry: &Entry, id: DropId) -> Result<(), FatalError> {
-    let drop = waitlist_link::get_existing(tx, id)?;
-    if waitlist_link::free_waitlisted_units(tx, &drop)?.is_empty() {
-        let left = drop.for_sale(cache::stock(tx, id)?);
-        raise_stock_alerts(tx, entry, &drop, false, left);
-    }
+pub(crate) fn raise_alerts_after_offers(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), FatalError> {
+    let left = drop.for_sale(cache::stock(tx, drop.id)?);
+    raise_stock_alerts(tx, entry, drop, false, left);
     Ok(())
 }
 
@@ -204,6 +201,7 @@ pub(crate) fn return_units(
     lines: &[ItemUnits],
 ) -> Result<(), FatalError> {
     let drop = cache::get(tx, id)?.ok_or_else(|| FatalError::new("moving units", format!("{id} does not exist")))?;
+    let mut given_back = Vec::new();
     for ItemUnits { sku, quantity } in lines.iter().copied() {
         if drop.per_customer_limit != 0 && !fault_injection::is_active(Bug::WrongCount) {
             let units = table::units_of(tx, drop.limit_drop_id(), buyer)?;
@@ -217,7 +215,11 @@ pub(crate) fn return_units(
         })?;
         product_limit::count(tx, &drop, item.into(), buyer, -moved)?;
         ledger::record(tx, entry, &drop, ChangeKind::GivenBack, item, quantity.into(), Some(buyer));
+        if matches!(from, ReturnFrom::Held) {
+            given_back.push(item);
+        }
     }
+    waitlist_link::queue_limit_reviews(tx, &drop, buyer, &given_back)?;
     waitlist_link::notify_units_freed(tx, &drop);
     let left = drop.for_sale(cache::stock(tx, id)?);
     reset_stock_alerts(tx, entry, &drop, left)?;

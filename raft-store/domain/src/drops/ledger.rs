@@ -47,6 +47,9 @@ pub enum ChangeKind {
     /// Added to an existing order. Since state version 5.
     #[n(5)]
     Held,
+    /// Offered to a waiter, as a part of an existing order. Since state version 6.
+    #[n(6)]
+    OfferedToCart,
 }
 
 fn change_key(drop: DropId, index: u64) -> [u8; 25] {

@@ -35,6 +35,7 @@ mod draw_link;
 mod early;
 mod edit;
 mod edition;
+mod head_start;
 mod hold;
 mod item_takedown;
 mod item_terms;
@@ -62,6 +63,8 @@ pub use creator_index::list_of_creator;
 pub use direct::live_on_account;
 pub(crate) use direct::{is_payable, pause_on_account};
 pub(crate) use draw_link::{close_draw, fail_draw, finish_draw};
+pub use head_start::{HEAD_START_MS, HeadStart, RANKS, is_entrant};
+pub(crate) use head_start::{confirm_head_start, end_head_start};
 pub(crate) use hold::{
     HeldUnits, Hold, ItemUnits, ReturnFrom, hold, hold_more, item_index, note_wait, raise_alerts_after_offers,
     return_units, sell_held, sold_out_variant, total_units, units_for_sale,
@@ -91,12 +94,12 @@ pub(crate) use takedown::{
 pub(crate) use transitions::apply_schedule;
 pub use types::{
     DESTINATIONS_MAX, DRAW_GAP_MAX_MS, Destination, DrawTerms, Drop, EVENT_ITEMS_MAX, HOLD_MS_RANGE, ITEMS_MAX,
-    ITEMS_MAX_WITHOUT_CARTS, Item, Phase, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, SaleTerms, Stage, Status, Stock,
-    TAX_RATE_MAX, TERMS_TEXT_MAX, TakedownMark,
+    ITEMS_MAX_WITHOUT_CARTS, Item, KeptUnits, Phase, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, SaleTerms, Stage, Status,
+    Stock, TAX_RATE_MAX, TERMS_TEXT_MAX, TakedownMark,
 };
 pub(crate) use waitlist_link::{
-    free_units, free_waitlisted_units, hold_for_waitlist, queue_waitlists, reconsider_shares, refresh_reply,
-    set_waitlist_demand, take_queued_waitlists,
+    Review, free_units, free_waitlisted_units, hold_for_waitlist, queue_review, queue_waitlists, reconsider_shares,
+    refresh_reply, review_key, set_waitlist_demand, take_queued_waitlists,
 };
 
 pub use crate::connect::Settlement;

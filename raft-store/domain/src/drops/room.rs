@@ -41,6 +41,16 @@ impl Drop {
         self.has_room() && self.room_closed_at.is_none()
     }
 
+    /// Whether a draw or a waiting room gives the first places in its waitlists.
+    pub fn has_entrants(&self) -> bool {
+        self.has_room() || self.draw.is_some()
+    }
+
+    /// Whether its list of entrants is fixed, and it is not over.
+    pub(crate) fn is_after_entries(&self) -> bool {
+        self.stage() == super::Stage::Live && !self.awaits_room()
+    }
+
     /// From when its waiting room takes entrants.
     pub fn room_opens_at(&self) -> Timestamp {
         Timestamp(self.starts_at.0.saturating_sub(ROOM_MS)).max(self.created_at)

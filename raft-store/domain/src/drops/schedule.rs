@@ -72,6 +72,9 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         early_drop_id: None,
         moved_units: None,
         room_closed_at: None,
+        head_start: None,
+        kept_units: None,
+        longer_holds_end_at: None,
         settlement: None,
         draw,
     };

@@ -26,14 +26,15 @@ fn customer_key(drop: DropId, account: AccountId) -> [u8; 33] {
     keys::of_ids(keys::CUSTOMER_UNITS, drop.bytes(), account.bytes())
 }
 
-/// The time of the next scheduled transition, if any: also the closing of a draw.
+/// The time of the next scheduled transition, if any: also the closing of a draw, and the end of a head start.
 fn due_at(drop: &Drop) -> Option<Timestamp> {
     match drop.phase {
         Phase::Scheduled => Some(drop.starts_at),
         Phase::Live | Phase::Paused => {
             let open_draw = drop.draw.as_ref().filter(|draw| draw.closed_at.is_none());
             let closes_at = open_draw.map_or(Timestamp::NEVER, |draw| draw.closes_at);
-            Some(drop.ends_at.min(closes_at)).filter(|at| *at != Timestamp::NEVER)
+            let head_start_ends_at = drop.head_start.map_or(Timestamp::NEVER, |head_start| head_start.ends_at);
+            Some(drop.ends_at.min(closes_at).min(head_start_ends_at)).filter(|at| *at != Timestamp::NEVER)
         }
         Phase::Ended | Phase::Cancelled => None,
     }

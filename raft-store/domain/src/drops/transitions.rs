@@ -30,6 +30,7 @@ pub(super) fn open(tx: &mut Tx, entry: &Entry, drop: &mut Drop) {
     drop.version = entry.index;
     if drop.awaits_room() {
         drop.room_closed_at = Some(entry.now);
+        drop.head_start = super::head_start::begin(tx, entry, drop);
         waitlist_link::queue_waitlists(tx, drop.id);
     }
     tx.emit(Event::Live { drop_id: drop.id, creator_id: drop.creator_id });

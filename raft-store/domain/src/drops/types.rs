@@ -157,6 +157,25 @@ pub struct Drop {
     /// When it was first live, if it has a waiting room. Since state version 5.
     #[n(28)]
     pub room_closed_at: Option<Timestamp>,
+    /// Present while only entrants can buy. Since state version 6, like the next ones.
+    #[n(29)]
+    pub head_start: Option<super::HeadStart>,
+    /// The units that parked entrants wait for, ordered by item; absent without any. Latecomers cannot have them.
+    #[n(30)]
+    pub kept_units: Option<Vec<KeptUnits>>,
+    /// When the last order ends that was placed before the hold was shortened.
+    #[n(31)]
+    pub longer_holds_end_at: Option<Timestamp>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct KeptUnits {
+    /// The index of the item in the stock.
+    #[n(0)]
+    pub item: u16,
+    /// They may be more than are available.
+    #[n(1)]
+    pub units: u64,
 }
 
 /// Marks a drop that is taken down. Such a drop is never live.
@@ -320,13 +339,24 @@ impl Drop {
         items.binary_search_by_key(&item, |waitlisted| usize::from(*waitlisted)).is_ok()
     }
 
-    /// The number of units for sale: those of items that have no waiters and are not taken down.
+    /// The units of an item that are kept for entrants whose source holds its share.
+    pub fn kept_units(&self, item: usize) -> u64 {
+        let kept = self.kept_units.as_deref().unwrap_or_default();
+        kept.binary_search_by_key(&item, |kept| usize::from(kept.item)).map_or(0, |index| kept[index].units)
+    }
+
+    /// How many of an item's available units no waiter is owed.
+    pub fn unclaimed_units(&self, item: usize, available: u64) -> u64 {
+        if self.is_waitlisted(item) { 0 } else { available.saturating_sub(self.kept_units(item)) }
+    }
+
+    /// The number of units for sale: those that no waiter is owed, of items that are not taken down.
     pub fn for_sale(&self, stock: &Stock) -> u64 {
-        if self.waitlisted_items.is_none() && self.item_terms().is_empty() {
+        if self.waitlisted_items.is_none() && self.kept_units.is_none() && self.item_terms().is_empty() {
             return stock.available();
         }
-        let is_for_sale = |index: usize| !self.is_waitlisted(index) && !self.is_item_marked(index);
-        stock.0.iter().enumerate().filter(|(index, _)| is_for_sale(*index)).map(|(_, item)| item.available).sum()
+        let items = stock.0.iter().enumerate().filter(|(index, _)| !self.is_item_marked(*index));
+        items.map(|(index, item)| self.unclaimed_units(index, item.available)).sum()
     }
 
     pub fn status(&self) -> Status {

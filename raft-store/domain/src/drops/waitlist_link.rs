@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use super::hold::{HeldUnits, Hold, event_items, hold_units, reset_stock_alerts};
-use super::{ChangeKind, Drop, Event, Phase, Reply, cache, ledger, table};
+use super::{ChangeKind, Drop, Event, KeptUnits, Phase, Reply, cache, ledger, table};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{DropId, Entry, FatalError, Timestamp, View, keys};
+use crate::{AccountId, DropId, Entry, FatalError, Timestamp, View, keys};
 
 /// Queues the waitlists of a live drop after units may have been freed.
 pub(super) fn notify_units_freed(tx: &mut Tx, drop: &Drop) {
@@ -17,7 +17,7 @@ pub(super) fn notify_units_freed(tx: &mut Tx, drop: &Drop) {
 
 /// Queues the waitlists of a drop that is over, to be closed.
 pub(super) fn notify_drop_over(tx: &mut Tx, drop: &Drop) {
-    if drop.waitlisted_items.is_some() || tx.has_waiting_rooms && drop.may_have_sources() {
+    if drop.waitlisted_items.is_some() || tx.has_picks || tx.has_waiting_rooms && drop.may_have_sources() {
         queue_waitlists(tx, drop.id);
     }
 }
@@ -45,20 +45,70 @@ pub(crate) fn reconsider_shares(tx: &mut Tx, drop: DropId) -> Result<(), FatalEr
     Ok(())
 }
 
+/// A buyer whose picks are looked at again after the command. Since state version 6.
+pub(crate) struct Review {
+    pub drop_id: DropId,
+    pub account_id: AccountId,
+    /// The items of which the buyer has just given up held units.
+    pub given_back: Vec<u16>,
+}
+
+/// Queues a review of an account's picks, if it has any.
+pub(crate) fn queue_review(
+    tx: &mut Tx,
+    drop_id: DropId,
+    account_id: AccountId,
+    given_back: &[u16],
+) -> Result<(), FatalError> {
+    if tx.has_picks && tx.get(&keys::of_ids(keys::WAITLIST_ENTRY, drop_id.bytes(), account_id.bytes()))?.is_some() {
+        tx.reviews.push(Review { drop_id, account_id, given_back: given_back.to_vec() });
+        queue_waitlists(tx, drop_id);
+    }
+    Ok(())
+}
+
+/// Queues reviews for a buyer who is further from the limit now, also in the drop that shares it.
+pub(super) fn queue_limit_reviews(
+    tx: &mut Tx,
+    drop: &Drop,
+    account: AccountId,
+    given_back: &[u16],
+) -> Result<(), FatalError> {
+    queue_review(tx, drop.id, account, given_back)?;
+    for linked in drop.main_drop_id.into_iter().chain(drop.early_drop_id) {
+        queue_review(tx, linked, account, &[])?;
+    }
+    Ok(())
+}
+
+pub(crate) fn review_key(at: Timestamp, drop: DropId, account: AccountId) -> Vec<u8> {
+    keys::key(keys::PICKS_REVIEW, &[&at.0.to_be_bytes(), &drop.bytes(), &account.bytes()])
+}
+
+/// Lets the next ticks review the picks of all waiters, after the limit has changed.
+pub(super) fn schedule_review_of_all(tx: &mut Tx, entry: &Entry, drop: DropId) -> Result<(), FatalError> {
+    let prefix = keys::of_id(keys::PARKED_WAITER, drop.bytes());
+    if !tx.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, 1)?.is_empty() {
+        tx.put(review_key(entry.now, drop, AccountId::from_u128(0)), &true);
+    }
+    Ok(())
+}
+
 /// Takes the drops with queued waitlists.
 pub(crate) fn take_queued_waitlists(tx: &mut Tx) -> Vec<DropId> {
     std::mem::take(&mut tx.waitlists_to_serve)
 }
 
-/// Sets for some variants whether they have waiters. Without waiters available units are for sale again. Emits
-/// `Restocked` if that makes units of a live drop available.
+/// Sets for some variants whether they have waiters, and how many units are kept for parked entrants. Without waiters
+/// available units are for sale again. Emits `Restocked` if that makes units of a live drop available.
 pub(crate) fn set_waitlist_demand(
     tx: &mut Tx,
     entry: &Entry,
     id: DropId,
     changes: &[(u16, bool)],
+    kept_changes: &[KeptUnits],
 ) -> Result<(), FatalError> {
-    if changes.is_empty() {
+    if changes.is_empty() && kept_changes.is_empty() {
         return Ok(());
     }
     let before = get_existing(tx, id)?;
@@ -67,10 +117,17 @@ pub(crate) fn set_waitlist_demand(
     items.extend(changes.iter().filter(|(_, has_waiters)| *has_waiters).map(|(item, _)| *item));
     items.sort_unstable();
     let waitlisted_items = Some(items).filter(|items| !items.is_empty());
-    let drop = Drop { waitlisted_items, ..(*before).clone() };
-    table::put(tx, &drop, Some(&before));
+    let mut kept = before.kept_units.clone().unwrap_or_default();
+    kept.retain(|kept| kept_changes.iter().all(|changed| changed.item != kept.item));
+    kept.extend(kept_changes.iter().filter(|changed| changed.units > 0));
+    kept.sort_unstable_by_key(|kept| kept.item);
+    let mut drop = Drop { kept_units: Some(kept).filter(|kept| !kept.is_empty()), ..(*before).clone() };
     let stock = cache::stock(tx, id)?.clone();
-    let freed = drop.for_sale(&stock) > before.for_sale(&stock);
+    // Fewer kept units are no news: they have gone to those for whom they were kept.
+    let for_sale_before = drop.for_sale(&stock);
+    drop.waitlisted_items = waitlisted_items;
+    table::put(tx, &drop, Some(&before));
+    let freed = drop.for_sale(&stock) > for_sale_before && drop.head_start.is_none();
     // `reset_stock_alerts` emits this event for a drop that was sold out.
     if freed && drop.phase == Phase::Live && !drop.sold_out && !drop.awaits_draw() {
         tx.emit(Event::Restocked { drop_id: id, creator_id: drop.creator_id, items: event_items(tx, &stock.0) });
@@ -101,9 +158,11 @@ pub(crate) fn hold_for_waitlist(
     entry: &Entry,
     hold: &Hold,
     expires_at: Timestamp,
+    joins_order: bool,
 ) -> Result<HeldUnits, FatalError> {
     let held = hold_units(tx, hold, expires_at)?;
-    ledger::record(tx, entry, hold.drop, ChangeKind::Offered, hold.item, hold.quantity.into(), Some(hold.buyer_id));
+    let kind = if joins_order { ChangeKind::OfferedToCart } else { ChangeKind::Offered };
+    ledger::record(tx, entry, hold.drop, kind, hold.item, hold.quantity.into(), Some(hold.buyer_id));
     Ok(held)
 }
 

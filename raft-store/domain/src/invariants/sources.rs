@@ -30,8 +30,8 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
         listed.extend(waiter.sources.unwrap_or_default().digests().map(|source| (drop, item, source)));
     }
     for (drop, item, _, parked) in waitlist::all_parked(view)? {
-        if is_open(drop) && !held.contains_key(&(drop, parked.source)) && !listed.contains(&(drop, item, parked.source))
-        {
+        let Some(source) = parked.source else { continue };
+        if is_open(drop) && !held.contains_key(&(drop, source)) && !listed.contains(&(drop, item, source)) {
             return Err(Violation::Waitlist { drop, item, what: "has a parked waiter whom nothing brings back" });
         }
     }

@@ -14,18 +14,25 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     let due: BTreeSet<DropId> = waitlist::due(view, usize::MAX)?.into_iter().collect();
     for (drop, stock) in drops::all(view)? {
         let waitlisted = drop.waitlisted_items.clone().unwrap_or_default();
-        let of_drop = waitlists.range((drop.id, 0)..=(drop.id, u16::MAX)).map(|(_, item)| *item);
+        let mut of_drop = Vec::new();
+        for (_, item) in waitlists.range((drop.id, 0)..=(drop.id, u16::MAX)).filter(|_| !drop.awaits_room()) {
+            let first = waitlist::waiters(view, drop.id, *item, 0, 1)?;
+            if drop.head_start.is_none() || first.iter().any(|(place, _)| waitlist::is_of_entrant(&drop, *place)) {
+                of_drop.push(*item);
+            }
+        }
         // A drop that ends in the entry that opens it never learns of its entrants.
         let may_not_know = drop.has_room() && drop.stage() == Stage::Ended;
-        let is_known = may_not_know || of_drop.filter(|_| !drop.awaits_room()).eq(waitlisted.iter().copied());
+        let is_known = may_not_know || of_drop == waitlisted;
+        check_kept_units(view, &drop)?;
         if !is_known || drop.waitlisted_items.as_ref().is_some_and(Vec::is_empty) {
             let item = waitlisted.first().copied().unwrap_or_default();
             return Err(Violation::Waitlist { drop: drop.id, item, what: "is not known to the drop" });
         }
         let is_due = due.contains(&drop.id);
         for item in waitlisted {
-            let free = stock.0.get(usize::from(item)).is_none_or(|item| item.available > 0);
-            let free = free && !drop.is_item_marked(usize::from(item));
+            let available = stock.0.get(usize::from(item)).map_or(1, |item| item.available);
+            let free = waitlist::can_offer(view, &drop, item, available)? && !drop.is_item_marked(usize::from(item));
             let what = match drop.phase {
                 Phase::Scheduled => "is of a scheduled drop",
                 Phase::Live if free && !is_due && !drop.awaits_draw() => "is not offered free units",
@@ -41,6 +48,23 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
             _ => continue,
         };
         return Err(Violation::Waitlist { drop: drop.id, item: 0, what });
+    }
+    Ok(())
+}
+
+/// The drop and its waitlists keep as many units as their parked entrants do.
+fn check_kept_units(view: &dyn View, drop: &drops::Drop) -> Result<(), Violation> {
+    let mut kept = Vec::new();
+    for (item, row) in waitlist::waitlists(view, drop.id, usize::MAX)? {
+        let parked = waitlist::parked_waiters(view, drop.id, item, usize::MAX)?;
+        let units = parked.iter().filter_map(|(_, parked)| parked.kept).map(u64::from).sum();
+        if row.kept.unwrap_or_default() != units {
+            return Err(Violation::Waitlist { drop: drop.id, item, what: "keeps the wrong number of units" });
+        }
+        kept.extend((units > 0).then_some(drops::KeptUnits { item, units }));
+    }
+    if drop.kept_units.clone().unwrap_or_default() != kept {
+        return Err(Violation::Waitlist { drop: drop.id, item: 0, what: "keeps other units than its drop" });
     }
     Ok(())
 }
@@ -79,15 +103,27 @@ fn check_waitlists(view: &dyn View) -> Result<BTreeSet<(DropId, u16)>, Violation
     }
 }
 
-/// Every waiter has exactly one entry and is in the waitlist of each choice, and every offer has an order.
+/// Every waiter has exactly one entry and is in the waitlist of each choice or pick, and every offer has an order.
 fn check_entries(view: &dyn View) -> Result<(), Violation> {
     let parked =
         waitlist::all_parked(view)?.into_iter().map(|(drop, item, sequence, it)| (drop, item, sequence, it.waiter));
     let waiters = waitlist::all_waiters(view)?.into_iter().chain(parked);
     let mut at: BTreeMap<_, _> =
         waiters.map(|(drop, item, sequence, waiter)| ((drop, item, sequence), waiter)).collect();
+    let mut further_places: BTreeMap<DropId, u64> = BTreeMap::new();
     for (drop, account, entry) in waitlist::all_entries(view)? {
+        if let Some(list) = &entry.list {
+            *further_places.entry(drop).or_default() += list.further_places();
+            for pick in list.waiting() {
+                let waiter = pick.sequence.and_then(|sequence| at.remove(&(drop, pick.item, sequence)));
+                let matches = waiter.is_some_and(|it| it.account_id == account && it.quantity == pick.missing());
+                if !matches || pick.missing() == 0 || !pick.is_begun() && list.turns_left == 0 {
+                    return Err(Violation::WaitlistEntry { drop, account, what: "has a pick without its waiter" });
+                }
+            }
+        }
         let what = match entry.offered {
+            None if entry.list.is_some() => continue,
             None => {
                 let waiter = at.get(&(drop, entry.item, entry.sequence)).filter(|it| it.account_id == account).cloned();
                 let items = waiter.as_ref().map(|waiter| waiter.items(entry.item)).unwrap_or_default();
@@ -103,6 +139,11 @@ fn check_entries(view: &dyn View) -> Result<(), Violation> {
             },
         };
         return Err(Violation::WaitlistEntry { drop, account, what });
+    }
+    for (drop, _) in drops::all(view)? {
+        if waitlist::further_places(view, drop.id)? != further_places.remove(&drop.id).unwrap_or_default() {
+            return Err(Violation::Waitlist { drop: drop.id, item: 0, what: "has the wrong count of people" });
+        }
     }
     match at.first_key_value() {
         Some(((drop, ..), waiter)) => {

@@ -31,8 +31,8 @@ pub(crate) enum RequestKind<'a> {
     Order,
     /// Further units for a reserved order.
     Line { order: &'a Order },
-    /// The turn of a waiter.
-    Offer { joined_at: Timestamp },
+    /// The turn of a waiter, whose units may join a reserved order.
+    Offer { joined_at: Timestamp, cart: Option<&'a Order> },
     /// A new place in a waitlist.
     Waitlist,
     /// A place in a draw or a waiting room. An entrant who takes part already changes their choices.

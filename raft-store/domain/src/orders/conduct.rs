@@ -4,8 +4,8 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Order, Status};
-use crate::drops::{self, Drop};
+use super::{Order, Status, table};
+use crate::drops::{self, Drop, Phase};
 use crate::time::Rewind;
 use crate::transaction::{self, Tx};
 use crate::{AccountId, DropId, Entry, FatalError, Feature, HOUR_MS, OrderId, Timestamp, View, accounts, keys};
@@ -91,30 +91,74 @@ fn is_recorded(tx: &Tx, account: AccountId) -> Result<bool, FatalError> {
     Ok(Feature::HoldLimits.is_active(tx)? && !accounts::is_disabled(tx, account)?)
 }
 
-/// Counts an order whose units of `skus` are about to be released unpaid, if they kept others from buying. From the second
-/// one on, the account waits as long as a hold lasts, and twice as long each further time.
+/// Counts an order whose units are about to be released unpaid, if it has kept others from buying for long.
 ///
-/// Emptying a cart line by line counts once, like cancelling it, but each line restarts the wait.
-pub(super) fn record_lapse<'a>(
+/// Before state version 6 it counts however soon it ends, and whoever ends it.
+pub(super) fn record_unpaid_end(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<(), FatalError> {
+    let unpaid = order.unpaid.as_deref();
+    if unpaid.is_some_and(|unpaid| unpaid.is_excused.is_some()) || tx.has_picks && !is_in_second_half(entry, order) {
+        return Ok(());
+    }
+    let mut items = sold_out_items(tx, order, order.lines().map(|line| line.sku))?;
+    items.extend(unpaid.and_then(|unpaid| unpaid.removed_late));
+    record_lapse(tx, entry, order, items)
+}
+
+/// Notes that units of a line are about to be released. That counts if the order ends unpaid, or else units could be moved
+/// from hold to hold without end. Before state version 6 it counts at once.
+pub(super) fn record_removal(tx: &mut Tx, entry: &Entry, order: &mut Order, sku: &str) -> Result<(), FatalError> {
+    let items = sold_out_items(tx, order, [sku])?;
+    if !tx.has_picks {
+        return record_lapse(tx, entry, order, items);
+    }
+    if let Some(item) = items.first().filter(|_| is_in_second_half(entry, order)) {
+        order.unpaid.get_or_insert_default().removed_late = Some(*item);
+    }
+    Ok(())
+}
+
+/// Marks an unpaid order that somebody else than its buyer is about to cancel, so that it does not count against them.
+pub(crate) fn excuse(tx: &mut Tx, mut order: Order) -> Order {
+    if tx.has_picks && matches!(order.status, Status::Reserved | Status::Paying) {
+        order.unpaid.get_or_insert_default().is_excused = Some(true);
+        table::put_internal_change(tx, &order);
+    }
+    order
+}
+
+fn is_in_second_half(entry: &Entry, order: &Order) -> bool {
+    order.hold_expires_at.since_ms(entry.now) <= order.hold_expires_at.since_ms(order.created_at) / 2
+}
+
+/// Those of these items that nobody else could buy while the order held them.
+fn sold_out_items<'a>(
     tx: &mut Tx,
-    entry: &Entry,
     order: &Order,
     skus: impl IntoIterator<Item = &'a str>,
-) -> Result<(), FatalError> {
-    let mut sold_out = Vec::new();
+) -> Result<Vec<u16>, FatalError> {
+    let mut items = Vec::new();
     for sku in skus {
         // Nobody could have bought an item that is taken down.
         if let Some((drop, item)) = drops::sold_out_variant(tx, order.drop_id, sku)?
             && (drop.item_terms().is_empty() || !drops::is_item_stopped(tx, &drop, sku)?)
         {
-            sold_out.push((drop, item));
+            items.push(item);
         }
     }
-    let Some((drop, item)) = sold_out.pop() else { return Ok(()) };
+    Ok(items)
+}
+
+/// Counts an order that has kept these items from others. From the second one on, the account waits as long as a hold
+/// lasts, and twice as long each further time.
+fn record_lapse(tx: &mut Tx, entry: &Entry, order: &Order, mut items: Vec<u16>) -> Result<(), FatalError> {
+    let Some(item) = items.pop() else { return Ok(()) };
+    let Some(drop) = drops::get_cached(tx, order.drop_id)?.filter(|drop| drop.phase == Phase::Live) else {
+        return Ok(());
+    };
     if !is_recorded(tx, order.buyer_id)? {
         return Ok(());
     }
-    let more_items = (!sold_out.is_empty()).then(|| sold_out.iter().map(|(_, item)| *item).collect());
+    let more_items = Some(items).filter(|items| !items.is_empty());
     let mut conduct = get(tx, order.buyer_id)?;
     let earlier = conduct.lapses.iter().position(|lapses| lapses.drop_id == drop.id);
     let count = match earlier.map(|index| conduct.lapses.remove(index)) {
@@ -168,8 +212,8 @@ fn running_wait(view: &dyn View, entry: &Entry, drop: &Drop, account: AccountId)
     Ok(lapses(view, account, drop.id)?.filter(|lapses| lapses.waits_until > entry.now))
 }
 
-/// [`wait_ms`] for an offer. A waiter who has let go of units of this item since they joined gets none either, even with a
-/// wait of 0. Otherwise an account could prolong its hold by queueing for its own units.
+/// [`wait_ms`] for an offer before state version 6. A waiter who has let go of units of this item since they joined gets none
+/// either, even with a wait of 0. Otherwise an account could prolong its hold by queueing for its own units.
 pub(super) fn wait_ms_of_waiter(
     view: &dyn View,
     entry: &Entry,

@@ -198,6 +198,12 @@ pub enum Rejection {
         #[n(0)]
         limit: u32,
     },
+    /// What is left is only for the entrants of the drop's waiting room or draw. Since state version 6.
+    #[n(33)]
+    EntrantsFirst {
+        #[n(0)]
+        wait_ms: u64,
+    },
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

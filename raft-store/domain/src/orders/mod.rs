@@ -28,6 +28,7 @@ mod limits;
 mod lines;
 mod messages;
 mod movements;
+mod offers;
 mod parcel;
 mod rewind;
 mod set_line;
@@ -42,14 +43,15 @@ mod unpaid;
 
 pub(crate) use access::ensure_access;
 pub use access::has_access;
-pub(crate) use admission::{Request, RequestKind, admit};
+pub(crate) use admission::{Admitted, Request, RequestKind, admit};
 pub use conduct::{DECLINES_PER_HOUR, had_recent_decline, wait_after_declines};
-pub(crate) use conduct::{forget, may_be_of_stranger, record_decline, record_hand_over, rewind_conduct};
+pub(crate) use conduct::{excuse, forget, may_be_of_stranger, record_decline, record_hand_over, rewind_conduct};
 pub(crate) use id_filter::{NewestOrderIds, is_taken};
 pub(crate) use limits::{claim_card, forget_claims};
 pub use lines::{LINES_MAX, Line, LineUnits, StoredLine};
 pub use messages::{Command, Event, LeaveParcel, OrderSummary, PlaceOrder, Rejection, Reply, SetLine, Unlock};
 pub use movements::{LatePurchase, Movement, MovementKind, late_purchase, movements};
+pub(crate) use offers::{WaitlistOffer, admit_offer, hold_offer};
 pub use parcel::{JOINED_MAX, joinable_orders, same_parcel};
 pub(crate) use parcel::{ensure_parcel_open, set_destination};
 pub(crate) use rewind::rewind_holds;
@@ -58,15 +60,14 @@ pub(crate) use sweep::{cost, sweep_buyer, sweep_drop};
 pub use table::{Position, find_recent, get, of_buyer, of_drop};
 pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule_hold_check};
 pub(crate) use transitions::{
-    UnitsAfterRefund, WaitlistOffer, begin_payment, begin_refund, complete_refund, confirm, mark_shipped,
-    record_correction, record_refund, refund_units, release_units, report_partial_refund, reserve_again, reserve_offer,
-    revert_refund, set_collected, set_slot, set_withdrawn,
+    UnitsAfterRefund, begin_payment, begin_refund, complete_refund, confirm, mark_shipped, record_correction,
+    record_refund, refund_units, release_units, report_partial_refund, reserve_again, revert_refund, set_collected,
+    set_slot, set_withdrawn,
 };
 pub use types::{Order, Pickup, QUANTITY_MAX, Shipping, Status};
 pub(crate) use unpaid::all_unpaid;
 pub use unpaid::{UNPAID_DROPS_MAX, Unpaid};
 
-use self::admission::Admitted;
 use crate::drops::{self, Drop, HeldUnits, Hold, Phase};
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -88,7 +89,8 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
 ///
 /// Rejects, in this order: `BadQuantity`, `DropNotFound`, `NotOpen`, `Paused` or `Ended`, `DrawOnly`, `UnknownSku`,
 /// `ItemUnavailable`, `LimitReached`, `ProductLimitReached`, `SoldOut`, `IdTaken`, `MustWait`, `EmailNotVerified`,
-/// `AccessNeeded`, `MailboxLimitReached`, `TooManyUnpaid`, `ShareReached`. Emits `Reserved`, after the events of the drop.
+/// `AccessNeeded`, `MailboxLimitReached`, `TooManyUnpaid`, `ShareReached`, `EntrantsFirst`. Emits `Reserved`, after the events
+/// of the drop.
 ///
 /// The buyer is only looked up if not every account may order: the request had a valid token of that account, and
 /// commands of disabled accounts are rejected before.

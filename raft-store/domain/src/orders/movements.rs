@@ -1,6 +1,6 @@
 //! Where each unit of a drop went: its orders, merged with what else has changed the units for sale.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::table;
 use crate::drops::{self, ChangeKind};
@@ -57,7 +57,9 @@ pub fn movements(
     changes.retain(|(index, _)| through.is_none_or(|through| *index <= through));
     placed.retain(|(index, _)| through.is_none_or(|through| *index <= through));
 
-    let (mut movements, mut offers) = (Vec::new(), BTreeSet::new());
+    let mut movements = Vec::new();
+    // The number of orders that were placed as offers. Their movements come from the changes, which are in order.
+    let mut offers: BTreeMap<_, u32> = BTreeMap::new();
     for (index, of_entry) in changes {
         for drops::StockChange { at, kind, item, quantity, account_id } in of_entry {
             let kind = match kind {
@@ -67,9 +69,10 @@ pub fn movements(
                 ChangeKind::SetAside => MovementKind::SetAside,
                 ChangeKind::Held => MovementKind::Held,
                 ChangeKind::Offered => {
-                    offers.insert((index, item, account_id));
-                    continue;
+                    *offers.entry((index, item, quantity, account_id)).or_default() += 1;
+                    MovementKind::Offered
                 }
+                ChangeKind::OfferedToCart => MovementKind::Offered,
             };
             movements.push(Movement { index, at, kind, item, quantity, account_id });
         }
@@ -84,10 +87,14 @@ pub fn movements(
             let item = items.get(line.sku).copied();
             let item = item.ok_or_else(|| FatalError::new("reading a stock ledger", "an order of no variant"))?;
             let account_id = Some(order.buyer_id);
-            let is_offer = offers.contains(&(index, item, account_id));
-            let kind = if is_offer { MovementKind::Offered } else { MovementKind::Held };
-            let (at, quantity) = (order.created_at, line.quantity.into());
-            movements.push(Movement { index, at, kind, item, quantity, account_id });
+            let quantity = line.quantity.into();
+            match offers.get_mut(&(index, item, quantity, account_id)).filter(|offers| **offers > 0) {
+                Some(offers) => *offers -= 1,
+                None => {
+                    let kind = MovementKind::Held;
+                    movements.push(Movement { index, at: order.created_at, kind, item, quantity, account_id });
+                }
+            }
         }
     }
     movements.sort_by_key(|movement| (movement.index, movement.kind));
@@ -118,7 +125,7 @@ pub fn late_purchase(view: &dyn View, drop: DropId, item: u16, index: u64) -> Re
     for change in changes.into_iter().flat_map(|(_, of_entry)| of_entry).filter(|change| change.item == item) {
         match change.kind {
             ChangeKind::GivenBack => late.given_back += change.quantity,
-            ChangeKind::Offered => late.offered += change.quantity,
+            ChangeKind::Offered | ChangeKind::OfferedToCart => late.offered += change.quantity,
             ChangeKind::Stocked | ChangeKind::Restocked | ChangeKind::SetAside | ChangeKind::Held => {}
         }
     }
@@ -132,7 +139,8 @@ fn last_added(view: &dyn View, drop: DropId, item: u16, before: u64) -> Result<O
     }
     let newest_first = drops::stock_changes_before(view, drop, before, CHANGES_READ)?;
     Ok(newest_first.into_iter().find_map(|(index, changes)| {
-        let added = changes.into_iter().find(|change| change.kind == ChangeKind::Held && change.item == item)?;
+        let is_added = |kind| matches!(kind, ChangeKind::Held | ChangeKind::OfferedToCart);
+        let added = changes.into_iter().find(|change| is_added(change.kind) && change.item == item)?;
         Some((index, added.at))
     }))
 }

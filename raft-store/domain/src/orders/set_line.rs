@@ -3,11 +3,11 @@
 use std::cmp::Ordering;
 
 use super::{
-    Event, LINES_MAX, Order, QUANTITY_MAX, Rejection, Request, RequestKind, SetLine, Status, StoredLine, admit,
-    conduct, item_on_sale, parcel, release_units, summary, table, unpaid,
+    Admitted, Event, LINES_MAX, Order, QUANTITY_MAX, Rejection, Request, RequestKind, SetLine, Status, StoredLine,
+    admit, conduct, item_on_sale, parcel, release_units, summary, table, unpaid,
 };
 use crate::claims::HoldChange;
-use crate::drops::{self, Drop, Hold, ItemUnits, ReturnFrom};
+use crate::drops::{self, Drop, HeldUnits, Hold, ItemUnits, ReturnFrom};
 use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, claims};
@@ -29,28 +29,36 @@ pub(super) fn set_line(tx: &mut Tx, entry: &Entry, command: SetLine) -> Result<O
     ensure(order.status == Status::Reserved, Rejection::WrongStatus { status: order.status })?;
     ensure(order.held_until() > entry.now, Rejection::HoldOver)?;
     let before = order.line(&sku).map_or(0, |line| line.quantity);
-    let mut lines = order.stored_lines();
-    let first = lines[0].clone();
     match quantity.cmp(&before) {
-        Ordering::Equal => return Ok(order),
-        Ordering::Less if quantity == 0 && lines.len() == 1 => {
-            return Ok(release_units(tx, entry, order, Status::Cancelled)?);
+        Ordering::Equal => Ok(order),
+        Ordering::Less if quantity == 0 && !order.has_several_lines() => {
+            Ok(release_units(tx, entry, order, Status::Cancelled)?)
         }
-        Ordering::Less => release_some(tx, entry, &mut order, &sku, before - quantity)?,
-        Ordering::Greater => {
-            let added = hold_more(tx, entry, &drop, &mut order, &sku, quantity - before)?;
-            if before == 0 {
-                lines.push(added);
-            }
+        Ordering::Less => {
+            release_some(tx, entry, &mut order, &sku, before - quantity)?;
+            let lines = order.stored_lines();
+            Ok(store_line(tx, entry, order, lines, &sku, quantity)?)
         }
+        Ordering::Greater => hold_more(tx, entry, &drop, order, &sku, quantity - before),
+    }
+}
+
+/// Stores an order with these lines, of which one gets a new quantity. Emits `Changed`.
+fn store_line(
+    tx: &mut Tx,
+    entry: &Entry,
+    mut order: Order,
+    mut lines: Vec<StoredLine>,
+    sku: &str,
+    quantity: u32,
+) -> Result<Order, FatalError> {
+    if lines[0].sku == sku && order.placed_line.is_none() {
+        order.placed_line = Some(Box::new(lines[0].clone()));
     }
     if let Some(line) = lines.iter_mut().find(|line| line.sku == sku) {
         line.quantity = quantity;
     }
     lines.retain(|line| line.quantity > 0);
-    if first.sku == sku && order.placed_line.is_none() {
-        order.placed_line = Some(Box::new(first));
-    }
     order.set_lines(lines);
     order.version = entry.index;
     parcel::update_postage(tx, entry, &mut order)?;
@@ -59,23 +67,24 @@ pub(super) fn set_line(tx: &mut Tx, entry: &Entry, command: SetLine) -> Result<O
     Ok(order)
 }
 
-/// Holds further units under the rules of a new order, and returns them as a line.
+/// Holds further units under the rules of a new order.
 fn hold_more(
     tx: &mut Tx,
     entry: &Entry,
     drop: &Drop,
-    order: &mut Order,
+    mut order: Order,
     sku: &str,
     quantity: u32,
-) -> Result<StoredLine, ApplyError> {
+) -> Result<Order, ApplyError> {
     // Shortening the hold instead would cost the buyer the offer that they have waited for.
-    ensure(order.hold_expires_at <= entry.now.after_ms(drop.hold_ms), Rejection::LongHold)?;
+    let latest_end = entry.now.after_ms(drop.hold_ms).max(drop.longer_holds_end_at.unwrap_or_default());
+    ensure(order.hold_expires_at <= latest_end, Rejection::LongHold)?;
     let has_room = order.line(sku).is_some() || order.lines().count() < LINES_MAX;
     ensure(has_room && order.units() + quantity <= QUANTITY_MAX, Rejection::CartFull)?;
     let item = item_on_sale(tx, entry, drop, Some(sku))?;
     let sources = order.sources();
     let request = Request {
-        kind: RequestKind::Line { order },
+        kind: RequestKind::Line { order: &order },
         drop,
         buyer_id: order.buyer_id,
         order_id: order.id,
@@ -83,30 +92,52 @@ fn hold_more(
         quantity,
         sources: sources.as_ref(),
     };
-    let admitted = admit(tx, entry, &request)?;
+    let mut admitted = admit(tx, entry, &request)?;
     // No rejections from here on.
-    if let Some(mailbox) = admitted.mailbox
-        && let Some(claims) = &mut order.claims
-    {
-        mailbox.claim_more(tx, claims, quantity);
-    }
+    claim_more(tx, &mut order, &mut admitted);
     let hold = Hold { drop, item, buyer_id: order.buyer_id, quantity, customer_units: admitted.customer_units };
     let held = drops::hold_more(tx, entry, &hold)?;
-    unpaid::change(tx, order, HoldChange::Added(quantity))?;
-    Ok(StoredLine {
-        product_id: held.product_id,
-        sku: held.sku,
-        quantity,
-        unit_price: held.unit_price,
-        refunded_units: None,
-        restocked_units: None,
-        withdrawn_units: None,
-    })
+    Ok(add_held(tx, entry, order, admitted, held)?)
 }
 
-/// Releases some of the units of an order. It is a lapse, or units could be moved from hold to hold without end.
+/// Counts further units against the mailbox of an order, unless that was done.
+fn claim_more(tx: &mut Tx, order: &mut Order, admitted: &mut Admitted) {
+    if let Some(mailbox) = admitted.mailbox.take()
+        && let Some(claims) = &mut order.claims
+    {
+        mailbox.claim_more(tx, claims, admitted.quantity);
+    }
+}
+
+/// Adds units that were just held to a reserved order. Emits `Changed`.
+pub(super) fn add_held(
+    tx: &mut Tx,
+    entry: &Entry,
+    mut order: Order,
+    mut admitted: Admitted,
+    held: HeldUnits,
+) -> Result<Order, FatalError> {
+    claim_more(tx, &mut order, &mut admitted);
+    unpaid::change(tx, &order, HoldChange::Added(admitted.quantity))?;
+    let before = order.line(&held.sku).map_or(0, |line| line.quantity);
+    let mut lines = order.stored_lines();
+    if before == 0 {
+        lines.push(StoredLine {
+            product_id: held.product_id,
+            sku: held.sku.clone(),
+            quantity: admitted.quantity,
+            unit_price: held.unit_price,
+            refunded_units: None,
+            restocked_units: None,
+            withdrawn_units: None,
+        });
+    }
+    store_line(tx, entry, order, lines, &held.sku, before + admitted.quantity)
+}
+
+/// Releases some of the units of an order.
 fn release_some(tx: &mut Tx, entry: &Entry, order: &mut Order, sku: &str, units: u32) -> Result<(), FatalError> {
-    conduct::record_lapse(tx, entry, order, [sku])?;
+    conduct::record_removal(tx, entry, order, sku)?;
     let line = ItemUnits { sku, quantity: units };
     drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Held, &[line])?;
     unpaid::change(tx, order, HoldChange::Removed(units))?;

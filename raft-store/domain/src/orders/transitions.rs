@@ -1,55 +1,13 @@
-//! Changes of orders, made by payments, parcels, ticks and waitlists.
+//! Changes of orders, made by payments, parcels and ticks.
 
 use super::{
-    Event, LINES_MAX, LineUnits, Order, OrderSummary, Pickup, Request, RequestKind, Status, admit, conduct, parcel,
-    reserve, stats, summary, table, unpaid,
+    Event, LINES_MAX, LineUnits, Order, OrderSummary, Pickup, Status, conduct, parcel, stats, summary, table, unpaid,
 };
-use crate::claims::{HoldChange, Sources};
-use crate::drops::{Hold, ItemUnits, ReturnFrom};
+use crate::claims::HoldChange;
+use crate::drops::{ItemUnits, ReturnFrom};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, Money, OrderId, Timestamp, claims, drops};
-
-/// Units for the next waiter.
-pub(crate) struct WaitlistOffer {
-    pub order_id: OrderId,
-    pub buyer_id: AccountId,
-    /// The index of the variant in the stock of the drop.
-    pub item: u16,
-    /// The requested number of units.
-    pub max_quantity: u32,
-    pub joined_at: Timestamp,
-    /// When the offer expires.
-    pub expires_at: Timestamp,
-    pub sources: Option<Sources>,
-}
-
-/// Reserves as many of the requested units for a waiter as are admitted. Returns `None` if none are. Emits `Reserved`.
-pub(crate) fn reserve_offer(
-    tx: &mut Tx,
-    entry: &Entry,
-    drop: &drops::Drop,
-    offer: WaitlistOffer,
-) -> Result<Option<Order>, FatalError> {
-    let WaitlistOffer { order_id, buyer_id, item, max_quantity, joined_at, expires_at, sources } = offer;
-    let request = Request {
-        kind: RequestKind::Offer { joined_at },
-        drop,
-        buyer_id,
-        order_id,
-        items: &[item],
-        quantity: max_quantity,
-        sources: sources.as_ref(),
-    };
-    let admitted = match admit(tx, entry, &request) {
-        Ok(admitted) => admitted,
-        Err(ApplyError::Rejected(_)) => return Ok(None),
-        Err(ApplyError::Fatal(fault)) => return Err(fault),
-    };
-    let hold = Hold { drop, item, buyer_id, quantity: admitted.quantity, customer_units: admitted.customer_units };
-    let held = drops::hold_for_waitlist(tx, entry, &hold, expires_at)?;
-    reserve(tx, entry, &request, admitted, held).map(Some)
-}
+use crate::{Entry, FatalError, Money, claims, drops};
 
 /// Sets when a reserved order is picked up. It is not shipped then.
 pub(crate) fn set_slot(tx: &mut Tx, entry: &Entry, mut order: Order, slot: drops::Slot) -> Result<Order, FatalError> {
@@ -140,7 +98,7 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
 
 /// Ends an unpaid order as `Cancelled`, `Expired` or `Failed`, releases its units and emits the event.
 pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, order: Order, status: Status) -> Result<Order, FatalError> {
-    conduct::record_lapse(tx, entry, &order, order.lines().map(|line| line.sku))?;
+    conduct::record_unpaid_end(tx, entry, &order)?;
     let kept = usize::from(order.has_several_lines() && fault_injection::is_active(Bug::LineNotReleased));
     let held: Vec<ItemUnits> =
         order.lines().skip(kept).map(|line| ItemUnits { sku: line.sku, quantity: line.quantity }).collect();

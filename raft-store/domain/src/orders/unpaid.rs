@@ -15,13 +15,19 @@ use crate::{AccountId, DropId, FatalError, View, codec, keys};
 pub const UNPAID_DROPS_MAX: u32 = 5;
 
 /// Kept by an order while it is reserved or being paid.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
 pub struct Unpaid {
     #[n(0)]
     pub sources: Option<Sources>,
     /// Whether it counts for [`UNPAID_DROPS_MAX`].
     #[n(1)]
     pub is_of_limited_drop: bool,
+    /// A sold-out item that was removed in the second half of the hold. Since state version 6, like the next one.
+    #[n(2)]
+    pub removed_late: Option<u16>,
+    /// Present if somebody else than the buyer has cancelled the order.
+    #[n(3)]
+    pub is_excused: Option<bool>,
 }
 
 /// The numbers of a buyer's unpaid orders in the drops of a creator.
@@ -72,7 +78,7 @@ impl Allowance {
             claims::count_hold(tx, drop, sources, HoldChange::Placed(units))?;
         }
         let is_counted = row.is_some() || sources.is_some();
-        Ok(is_counted.then(|| Box::new(Unpaid { sources, is_of_limited_drop: row.is_some() })))
+        Ok(is_counted.then(|| Box::new(Unpaid { sources, is_of_limited_drop: row.is_some(), ..Unpaid::default() })))
     }
 }
 

@@ -45,13 +45,15 @@ pub(super) fn cancel_hold(tx: &mut Tx, entry: &Entry, command: CancelHold) -> Re
     let order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
     let drop = drops::get(tx, order.drop_id)?;
     drop.filter(|drop| command.creator_id.is_none_or(|id| id == drop.creator_id)).ok_or(Rejection::NotFound)?;
+    let order = orders::excuse(tx, order);
     cancel(tx, entry, Cancel { order_id: order.id, buyer_id: order.buyer_id })
 }
 
-/// Cancels an order that is reserved or paying, as if its buyer had. Others stay as they are.
+/// Cancels an order that is reserved or paying, on behalf of the shop. Others stay as they are.
 ///
 /// Emits `Cancelled`, or `Due` if the gateway must be asked first.
 pub(crate) fn cancel_unpaid(tx: &mut Tx, entry: &Entry, order: Order) -> Result<(), FatalError> {
+    let order = orders::excuse(tx, order);
     match order.status {
         Status::Reserved => {
             orders::release_units(tx, entry, order, Status::Cancelled)?;

@@ -11,7 +11,7 @@ use crate::time::Rewind;
 use crate::transaction::Tx;
 use crate::{
     Entry, FatalError, HOUR_MS, MINUTE_MS, Timestamp, accounts, backups, draws, members, messaging, orders, payments,
-    webhooks,
+    waitlist, webhooks,
 };
 
 /// A confirmation says nothing about a leader whose clock is further from it, as after a restart.
@@ -45,6 +45,7 @@ fn set_back(tx: &mut Tx, entry: &Entry, rewind: Rewind) -> Result<(), FatalError
     messaging::rewind(tx, rewind)?;
     webhooks::rewind(tx, rewind)?;
     draws::rewind(tx, rewind)?;
+    waitlist::rewind(tx, rewind)?;
     backups::rewind(tx, rewind)?;
     crate::https::rewind(tx, rewind)?;
     let floor = |at: Timestamp| at.min(rewind.to);

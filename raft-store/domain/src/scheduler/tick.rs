@@ -26,7 +26,7 @@ type Task = fn(&mut Sweep, &Tick) -> Result<(), FatalError>;
 const TASKS: [Task; 20] = [
     |sweep, _| sweep.drops(),
     |sweep, _| sweep.takedowns(),
-    |sweep, _| sweep.waitlists(),
+    |sweep, _| sweep.waitlists().and_then(|()| sweep.reviews()),
     |sweep, _| sweep.draws(),
     |sweep, _| sweep.holds(),
     |sweep, _| sweep.cancelled_drops(),
@@ -111,6 +111,7 @@ impl Sweep<'_, '_> {
             }
             drops::apply_schedule(self.tx, self.entry, id)?;
             draws::close(self.tx, self.entry, id)?;
+            waitlist::expire_head_start(self.tx, self.entry, id)?;
             self.spend(1);
         }
         self.offer_freed_units()
@@ -144,6 +145,17 @@ impl Sweep<'_, '_> {
                 // Finding nothing to do costs one unit of the budget, too.
                 self.spend(done.max(1));
             }
+        }
+        Ok(())
+    }
+
+    fn reviews(&mut self) -> Result<(), FatalError> {
+        while self.budget > 0 && self.tx.has_picks {
+            match waitlist::queue_due_review(self.tx, self.entry, self.budget)? {
+                0 => break,
+                done => self.spend(done),
+            }
+            self.offer_freed_units()?;
         }
         Ok(())
     }

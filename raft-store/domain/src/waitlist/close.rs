@@ -1,5 +1,5 @@
 use super::lists::Lists;
-use super::{parked_waiters, table};
+use super::{Sequence, Waiter, parked_waiters, picks, table};
 use crate::budget::Meter;
 use crate::drops::Drop;
 use crate::transaction::Tx;
@@ -31,8 +31,7 @@ pub(super) fn close(tx: &mut Tx, entry: &Entry, drop: &Drop, limit: usize) -> Re
                 return Err(FatalError::new("closing a waitlist", format!("waiters of {} do not exist", drop.id)));
             }
             for (sequence, waiter) in next {
-                lists.remove(tx, (item, sequence), &waiter)?;
-                table::delete_entry(tx, drop.id, waiter.account_id);
+                remove(tx, &mut lists, (item, sequence), &waiter)?;
                 done += 1;
                 tx.flush();
             }
@@ -44,6 +43,19 @@ pub(super) fn close(tx: &mut Tx, entry: &Entry, drop: &Drop, limit: usize) -> Re
         tx.flush();
     }
     Ok(done + claims::delete_sources(tx, drop.id, limit.saturating_sub(done))?)
+}
+
+/// Removes a waiter with all their picks.
+fn remove(tx: &mut Tx, lists: &mut Lists, spot: (u16, Sequence), waiter: &Waiter) -> Result<(), FatalError> {
+    let drop_id = lists.drop().id;
+    if tx.has_picks
+        && let Some(list) = picks::list_of(tx, drop_id, waiter.account_id)?
+    {
+        return picks::end_picks(tx, lists, waiter.account_id, &list, |_| true);
+    }
+    lists.remove(tx, spot, waiter)?;
+    table::delete_entry(tx, drop_id, waiter.account_id);
+    Ok(())
 }
 
 #[cfg(test)]

@@ -1,26 +1,23 @@
 //! Joining and leaving a waitlist.
 
 use super::lists::Lists;
-use super::parked::{Parked, note_dropped_out};
-use super::{Join, Leave, QUANTITY_MAX, Rejection, Reply, WAITLIST_MAX, Waiter, WaitlistEntry, table};
-use crate::claims::{self, Mailbox, Place, Sources};
+use super::{Join, Leave, QUANTITY_MAX, Rejection, Reply, WAITLIST_MAX, before_picks, change, picks, table};
+use crate::claims::Mailbox;
 use crate::drops::{Drop, Phase};
 use crate::error::ensure;
-use crate::orders::{Order, Request, RequestKind, Status};
+use crate::orders::{Order, Status};
 use crate::transaction::Tx;
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, drops, orders};
 
-/// Joins the waitlist of a variant without units for sale, or of any variant while a source of the buyer holds its share.
-///
-/// An account that waits already keeps its position and order id, and may lower the quantity. An account with an open
-/// offer of the variant gets it as the reply, so that a repeated request does not join again behind its own offer.
+/// Joins the waitlists of variants without units for this buyer, or of any variant while a source of the buyer holds its
+/// share.
 ///
 /// Rejects, in this order: `DropNotFound`, `NotOpen` or `Ended`, `DrawOnly`, `UnknownSku`, `drops::TakenDown`,
-/// `BadQuantity`, `EmailNotVerified`, `AccessNeeded`, `AlreadyWaiting`, `orders::MustWait`, `LimitReached`,
-/// `orders::ProductLimitReached`, `MailboxLimitReached`, `MailboxWaiting`, `UnitsAvailable`, `LineFull`, `IdTaken`. Emits nothing of its own.
+/// `BadQuantity`, those of a [`PickRequest`](super::PickRequest), `AlreadyWaiting`, `PicksChanged`, `EmailNotVerified`,
+/// `AccessNeeded`, `orders::MustWait`, `LimitReached`, `orders::ProductLimitReached`, `MailboxLimitReached`,
+/// `MailboxWaiting`, `UnitsAvailable`, `LineFull`, `IdTaken`. Emits nothing of its own.
 pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, ApplyError> {
-    let Join { drop_id, account_id, sku, quantity, order_id, sources, is_unconfirmed } = command;
-    let drop = drops::get_cached(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
+    let drop = drops::get_cached(tx, command.drop_id)?.ok_or(Rejection::DropNotFound)?;
     match drop.phase {
         _ if drop.ends_at <= entry.now => return Err(Rejection::Ended.into()),
         Phase::Scheduled if drop.starts_at > entry.now || drop.has_room() => {
@@ -31,76 +28,40 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, A
         Phase::Ended | Phase::Cancelled => return Err(Rejection::Ended.into()),
     }
     ensure(!drop.awaits_draw(), Rejection::DrawOnly)?;
-    let item = drops::item_index(tx, drop_id, sku.as_deref())?.ok_or(Rejection::UnknownSku)?;
-    ensure(!drops::is_item_stopped_at(tx, &drop, item.into())?, drops::Rejection::TakenDown)?;
-    ensure((1..=QUANTITY_MAX).contains(&quantity), Rejection::BadQuantity)?;
-    if let Some(before) = table::account_entry(tx, drop_id, account_id)?
-        && is_still_valid(tx, entry, &before, item)?
-    {
-        // The account gets nothing that it does not have, so no limit applies.
-        orders::ensure_access(tx, &drop, account_id).map_err(Rejection::of_admission)?;
-        return rejoin(tx, drop_id, before, item, quantity);
+    if tx.has_picks {
+        change::replace(tx, entry, &drop, &command)
+    } else {
+        before_picks::join(tx, entry, &drop, command)
     }
-    let request = Request {
-        kind: RequestKind::Waitlist,
-        drop: &drop,
-        buyer_id: account_id,
-        order_id,
-        items: &[item],
-        quantity,
-        sources: sources.as_deref(),
-    };
-    let mailbox = orders::admit(tx, entry, &request).map_err(Rejection::of_admission)?.mailbox;
-    if let Some(mailbox) = &mailbox {
-        ensure(!is_mailbox_waiting(tx, drop_id, mailbox)?, Rejection::MailboxWaiting)?;
-    }
-    let sources = Sources::counted(tx, &drop, sources.as_deref());
-    let is_for_sale = drops::units_for_sale(tx, &drop, item)? > 0;
-    let full_source = if is_for_sale { claims::exceeded_share(tx, &drop, sources, quantity)? } else { None };
-    ensure(!is_for_sale || full_source.is_some(), Rejection::UnitsAvailable)?;
-    let mut lists = Lists::new(&drop);
-    ensure(lists.read(tx, item)?.total() < WAITLIST_MAX, Rejection::LineFull)?;
-    ensure(!orders::is_taken(tx, order_id)?, Rejection::IdTaken)?;
-    // No rejections from here on.
-    if drop.phase == Phase::Scheduled {
-        // All units were set aside before the start, and no tick has opened the drop yet. Opening makes no offers, so
-        // it comes before the first waiter.
-        drops::apply_schedule(tx, entry, drop_id)?;
-    }
-    if let Some(mailbox) = mailbox {
-        mailbox.take_place(tx, entry, Place { account_id, alias: None });
-    }
-    let is_unconfirmed = is_unconfirmed.filter(|is_unconfirmed| *is_unconfirmed && tx.has_waiting_rooms);
-    let waiter =
-        Waiter { account_id, order_id, quantity, joined_at: entry.now, choices: None, sources, is_unconfirmed };
-    let waitlist = lists.change(tx, item)?;
-    let sequence = waitlist.next;
-    waitlist.next += 1;
-    match full_source {
-        Some(source) => lists.insert_parked(tx, (item, sequence), &Parked { source, waiter })?,
-        None => lists.insert(tx, (item, sequence), &waiter)?,
-    }
-    table::put_entry(tx, drop_id, account_id, &WaitlistEntry { item, sequence, offered: None });
-    lists.store(tx, entry)?;
-    Ok(Reply::Waiting { item, sequence, quantity })
 }
 
-/// Whether the account that took the place of a mailbox is still waiting.
-fn is_mailbox_waiting(tx: &Tx, drop: DropId, mailbox: &Mailbox) -> Result<bool, FatalError> {
-    let Some(place) = mailbox.place(tx)? else { return Ok(false) };
-    Ok(table::account_entry(tx, drop, place.account_id)?.is_some_and(|entry| entry.offered.is_none()))
+/// The item of a command without picks. Rejects: `UnknownSku`, `drops::TakenDown`, `BadQuantity`.
+pub(super) fn single_item(tx: &mut Tx, drop: &Drop, command: &Join) -> Result<u16, ApplyError> {
+    let item = drops::item_index(tx, drop.id, command.sku.as_deref())?.ok_or(Rejection::UnknownSku)?;
+    ensure(!drops::is_item_stopped_at(tx, drop, item.into())?, drops::Rejection::TakenDown)?;
+    ensure((1..=QUANTITY_MAX).contains(&command.quantity), Rejection::BadQuantity)?;
+    Ok(item)
 }
 
-/// Whether an account that joins for an item still waits, or has an offer that stands in the way of a new place.
-fn is_still_valid(tx: &Tx, entry: &Entry, before: &WaitlistEntry, item: u16) -> Result<bool, FatalError> {
-    let Some(order_id) = before.offered else { return Ok(true) };
-    let Some(order) = orders::get(tx, order_id)? else { return Ok(false) };
-    Ok(is_open_offer(tx, entry, &order)? && (before.item == item || order.status != Status::Confirmed))
+/// Rejects an account if another one that took the place of its mailbox is still waiting: `MailboxWaiting`.
+pub(super) fn ensure_mailbox_is_free(
+    tx: &Tx,
+    drop: DropId,
+    mailbox: &Mailbox,
+    account: AccountId,
+) -> Result<(), ApplyError> {
+    let Some(place) = mailbox.place(tx)?.filter(|place| place.account_id != account) else { return Ok(()) };
+    ensure(!table::is_waiting(tx, drop, place.account_id)?, Rejection::MailboxWaiting)
+}
+
+/// Rejects: `LineFull`.
+pub(super) fn ensure_room_in_line(tx: &Tx, drop: DropId, item: u16) -> Result<(), ApplyError> {
+    ensure(table::get(tx, drop, item)?.total() < WAITLIST_MAX, Rejection::LineFull)
 }
 
 /// Whether an offered order is the reply to joining again: while it is open, or, if it was free and so confirmed at
 /// once, until its hold would have expired.
-fn is_open_offer(tx: &Tx, entry: &Entry, order: &Order) -> Result<bool, FatalError> {
+pub(super) fn is_open_offer(tx: &Tx, entry: &Entry, order: &Order) -> Result<bool, FatalError> {
     Ok(match order.status {
         Status::Reserved | Status::Paying => true,
         Status::Confirmed => {
@@ -110,32 +71,7 @@ fn is_open_offer(tx: &Tx, entry: &Entry, order: &Order) -> Result<bool, FatalErr
     })
 }
 
-/// Keeps the position of an account that joins again, and lowers its quantity if requested. One that has an offer gets
-/// it as the reply.
-fn rejoin(
-    tx: &mut Tx,
-    drop: DropId,
-    waitlist_entry: WaitlistEntry,
-    item: u16,
-    quantity: u32,
-) -> Result<Reply, ApplyError> {
-    if let Some(order_id) = waitlist_entry.offered {
-        // The offer would look like an answer about the other variant.
-        ensure(waitlist_entry.item == item || !Feature::OfferedVariant.is_active(tx)?, Rejection::AlreadyWaiting)?;
-        return Ok(Reply::Offered { order_id });
-    }
-    let sequence = waitlist_entry.sequence;
-    let (waiter, _) = table::waiter(tx, drop, (waitlist_entry.item, sequence))?;
-    ensure(waitlist_entry.item == item && quantity <= waiter.quantity, Rejection::AlreadyWaiting)?;
-    // No rejections from here on.
-    if quantity < waiter.quantity {
-        table::replace_waiter(tx, drop, (item, sequence), &Waiter { quantity, ..waiter })?;
-        drops::reconsider_shares(tx, drop)?;
-    }
-    Ok(Reply::Waiting { item, sequence, quantity })
-}
-
-/// Leaves a waitlist. Changes nothing for accounts that do not wait, have an offer, or are still in a waiting room. Never
+/// Leaves a waitlist. Changes nothing for accounts that do not wait, or are still in a waiting room. Offers stay. Never
 /// rejected.
 pub(super) fn leave(tx: &mut Tx, entry: &Entry, command: Leave) -> Result<Reply, ApplyError> {
     if let Some(drop) = drops::get_cached(tx, command.drop_id)?.filter(|drop| !drop.awaits_room()) {
@@ -160,23 +96,23 @@ pub(crate) fn leave_next(
 
 /// Removes a waiter for good. An entrant stays in the published list.
 fn drop_out(tx: &mut Tx, entry: &Entry, drop: &Drop, account: AccountId) -> Result<(), FatalError> {
-    if let Some(WaitlistEntry { sequence, offered: None, .. }) = table::account_entry(tx, drop.id, account)? {
-        note_dropped_out(tx, drop, sequence, account);
+    if !tx.has_picks {
+        before_picks::note_leaving(tx, drop, account)?;
     }
     remove_waiter(tx, entry, drop, account)
 }
 
 /// Removes an account from the waitlists of a drop, if it waits.
 pub(crate) fn remove_waiter(tx: &mut Tx, entry: &Entry, drop: &Drop, account: AccountId) -> Result<(), FatalError> {
-    let waiting = table::account_entry(tx, drop.id, account)?.filter(|entry| entry.offered.is_none());
-    let Some(spot) = waiting.map(|entry| (entry.item, entry.sequence)) else { return Ok(()) };
-    let (mut lists, (waiter, _)) = (Lists::new(drop), table::waiter(tx, drop.id, spot)?);
-    lists.remove(tx, spot, &waiter)?;
-    table::delete_entry(tx, drop.id, account);
-    // The drop may be marked as due, or have to be.
-    if lists.store(tx, entry)? || waiter.sources.is_some() || waiter.choices.is_some() || drop.awaits_room() {
-        drops::queue_waitlists(tx, drop.id);
+    if !tx.has_picks {
+        return before_picks::remove_waiter(tx, entry, drop, account);
     }
+    let Some(list) = picks::list_of(tx, drop.id, account)?.filter(|list| list.is_waiting()) else { return Ok(()) };
+    let mut lists = Lists::new(drop);
+    picks::end_picks(tx, &mut lists, account, &list, |_| true)?;
+    lists.store(tx, entry)?;
+    // The drop may be marked as due, or have to be.
+    drops::queue_waitlists(tx, drop.id);
     Ok(())
 }
 

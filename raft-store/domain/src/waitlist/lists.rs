@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque, btree_map};
 
 use super::parked::{self, Parked};
+use super::places::{self, FIRST_LATE};
 use super::{FIRST_AFTER_DRAW, FIRST_BEHIND, Sequence, Waiter, Waitlist, WaitlistEntry, table};
-use crate::claims::{self, Digest};
-use crate::drops::{self, Drop};
+use crate::claims::{self, Digest, Sources};
+use crate::drops::{self, Drop, KeptUnits};
 use crate::transaction::Tx;
 use crate::{DropId, Entry, FatalError, View};
 
@@ -16,11 +17,26 @@ pub(super) struct Lists<'a> {
     changed: BTreeSet<u16>,
     /// The first waiters of each item, as far as they were read.
     pages: BTreeMap<u16, VecDeque<(Sequence, Waiter)>>,
+    /// The change of [`table::further_places`].
+    further_places: i64,
+    /// Whether an entrant has got all that they want, and so goes without another of their picks.
+    pub has_missed_pick: bool,
 }
 
 impl<'a> Lists<'a> {
     pub(super) fn new(drop: &'a Drop) -> Self {
-        Lists { drop, rows: BTreeMap::new(), changed: BTreeSet::new(), pages: BTreeMap::new() }
+        Lists {
+            drop,
+            rows: BTreeMap::new(),
+            changed: BTreeSet::new(),
+            pages: BTreeMap::new(),
+            further_places: 0,
+            has_missed_pick: false,
+        }
+    }
+
+    pub(super) fn drop(&self) -> &'a Drop {
+        self.drop
     }
 
     fn id(&self) -> DropId {
@@ -42,6 +58,34 @@ impl<'a> Lists<'a> {
     pub(super) fn change(&mut self, view: &dyn View, item: u16) -> Result<&mut Waitlist, FatalError> {
         self.changed.insert(item);
         self.read(view, item)
+    }
+
+    /// Marks all waitlists with waiters as changed, so that the drop learns of them.
+    pub(super) fn change_all(&mut self, view: &dyn View) -> Result<(), FatalError> {
+        for (item, _) in table::waitlists(view, self.id(), usize::MAX)?.into_iter().filter(|(_, row)| row.waiting > 0) {
+            self.change(view, item)?;
+        }
+        Ok(())
+    }
+
+    /// Whether an item whose waitlist was read has free units.
+    pub(super) fn has_free_units(&self, tx: &mut Tx) -> Result<bool, FatalError> {
+        for item in self.rows.keys() {
+            if drops::free_units(tx, self.drop, *item)? > 0 {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// The free units of an item that a waiter at this place can get. Latecomers leave what is kept for entrants.
+    pub(super) fn units_at(&mut self, tx: &mut Tx, item: u16, sequence: Sequence) -> Result<u64, FatalError> {
+        let free = drops::free_units(tx, self.drop, item)?;
+        if free == 0 || places::is_of_entrant(self.drop, sequence) {
+            return Ok(free);
+        }
+        let kept = self.read(tx, item)?.kept.unwrap_or_default();
+        Ok(if self.drop.head_start.is_some() { 0 } else { free.saturating_sub(kept) })
     }
 
     /// The first waiter of an item. If none is read yet, `page_size` are.
@@ -70,11 +114,68 @@ impl<'a> Lists<'a> {
         waiter: &Waiter,
     ) -> Result<(), FatalError> {
         table::put_waiter(tx, self.id(), (item, sequence), waiter);
-        self.pages.remove(&item);
+        // The rounds of an opening add waiters far behind those that were read.
+        let last_read = self.pages.get(&item).and_then(VecDeque::back).filter(|_| tx.has_picks);
+        if last_read.is_none_or(|(last, _)| *last > sequence) {
+            self.pages.remove(&item);
+        }
         let row = self.change(tx, item)?;
         row.waiting += 1;
         row.first = row.first.min(sequence);
         Ok(())
+    }
+
+    /// The row of an item's waitlist, ready for a new waiter.
+    fn for_new_pick(&mut self, view: &dyn View, item: u16) -> Result<&mut Waitlist, FatalError> {
+        let has_entrants = self.drop.has_entrants();
+        let row = self.change(view, item)?;
+        if has_entrants {
+            row.next = row.next.max(FIRST_LATE);
+        }
+        if row.total() == 0 {
+            row.first = row.next;
+        }
+        Ok(row)
+    }
+
+    /// Takes the place at the end of an item's waitlist.
+    pub(super) fn next_place(&mut self, view: &dyn View, item: u16) -> Result<Sequence, FatalError> {
+        let row = self.for_new_pick(view, item)?;
+        row.next += 1;
+        Ok(row.next - 1)
+    }
+
+    /// Puts the waiter of a pick at this place or the next free one, and returns that.
+    pub(super) fn insert_pick(
+        &mut self,
+        tx: &mut Tx,
+        (item, mut sequence): (u16, Sequence),
+        waiter: &Waiter,
+    ) -> Result<Sequence, FatalError> {
+        while self.is_taken(tx, &[item], sequence)? {
+            sequence += 1;
+        }
+        let row = self.for_new_pick(tx, item)?;
+        if sequence >= FIRST_BEHIND {
+            row.is_irregular = Some(true);
+        }
+        self.insert(tx, (item, sequence), waiter)?;
+        Ok(sequence)
+    }
+
+    /// Takes the waiter of a pick from its waitlist, parked or not.
+    pub(super) fn remove_pick(
+        &mut self,
+        tx: &mut Tx,
+        spot: (u16, Sequence),
+        sources: Option<Sources>,
+    ) -> Result<(), FatalError> {
+        self.take(tx, spot)?;
+        self.bring_next_back(tx, spot.0, sources)
+    }
+
+    pub(super) fn count_further_places(&mut self, before: u64, now: u64) {
+        self.further_places += now as i64 - before as i64;
     }
 
     /// Puts a waiter into the waitlists of all its choices, at this sequence number or the next free one.
@@ -91,7 +192,12 @@ impl<'a> Lists<'a> {
         for item in &items {
             self.insert(tx, (*item, sequence), waiter)?;
         }
-        table::put_entry(tx, self.id(), waiter.account_id, &WaitlistEntry { item: items[0], sequence, offered: None });
+        table::put_entry(
+            tx,
+            self.id(),
+            waiter.account_id,
+            &WaitlistEntry { item: items[0], sequence, offered: None, list: None },
+        );
         Ok(())
     }
 
@@ -127,10 +233,11 @@ impl<'a> Lists<'a> {
     /// Takes a waiter from the waitlist of one item, parked or not.
     fn take(&mut self, tx: &mut Tx, spot: (u16, Sequence)) -> Result<(), FatalError> {
         let less = |count: u64| count.checked_sub(1).expect("no count is ever negative");
-        if let Some(Parked { source, .. }) = self.parked(tx, spot)? {
+        if let Some(Parked { source, kept, .. }) = self.parked(tx, spot)? {
             parked::delete(tx, self.id(), spot, source);
             let row = self.change(tx, spot.0)?;
             row.parked = row.parked.map(less).filter(|parked| *parked > 0);
+            row.kept = row.kept.map(|units| units - u64::from(kept.unwrap_or_default())).filter(|units| *units > 0);
             return Ok(());
         }
         table::delete_waiter(tx, self.id(), spot);
@@ -154,8 +261,7 @@ impl<'a> Lists<'a> {
         waiter: &Waiter,
     ) -> Result<(), FatalError> {
         for item in waiter.items(item) {
-            self.take(tx, (item, sequence))?;
-            self.bring_next_back(tx, item, waiter)?;
+            self.remove_pick(tx, (item, sequence), waiter.sources)?;
         }
         Ok(())
     }
@@ -164,7 +270,11 @@ impl<'a> Lists<'a> {
     pub(super) fn insert_parked(&mut self, tx: &mut Tx, spot: (u16, Sequence), new: &Parked) -> Result<(), FatalError> {
         parked::put(tx, self.id(), spot, new);
         let row = self.change(tx, spot.0)?;
-        (row.parked, row.is_irregular) = (Some(row.parked.unwrap_or_default() + 1), Some(true));
+        *row.parked.get_or_insert_default() += 1;
+        row.is_irregular = Some(true);
+        if let Some(units) = new.kept {
+            *row.kept.get_or_insert_default() += u64::from(units);
+        }
         Ok(())
     }
 
@@ -173,7 +283,7 @@ impl<'a> Lists<'a> {
         self.note_passed_over(tx, spot.1, &new.waiter);
         self.take(tx, spot)?;
         self.insert_parked(tx, spot, new)?;
-        self.bring_next_back(tx, spot.0, &new.waiter)
+        self.bring_next_back(tx, spot.0, new.waiter.sources)
     }
 
     /// Moves a waiter behind all who were not moved, also those who join later. Moved waiters keep their order.
@@ -203,8 +313,8 @@ impl<'a> Lists<'a> {
     }
 
     /// A waiter who has left the waitlist of an item may have stood for the parked ones of its sources.
-    fn bring_next_back(&mut self, tx: &mut Tx, item: u16, left: &Waiter) -> Result<(), FatalError> {
-        for source in left.sources.unwrap_or_default().digests() {
+    fn bring_next_back(&mut self, tx: &mut Tx, item: u16, sources: Option<Sources>) -> Result<(), FatalError> {
+        for source in sources.unwrap_or_default().digests() {
             if self.read(tx, item)?.parked.is_some()
                 && self.has_room_for(tx, source)?
                 && let Some(spot) = parked::first_of(tx, self.id(), source, item)?.filter(|spot| spot.0 == item)
@@ -232,6 +342,14 @@ impl<'a> Lists<'a> {
         Ok(self.drop.stage() != drops::Stage::Ended && claims::remaining_share(tx, self.drop, source, false)? > 0)
     }
 
+    /// Brings back a waiter who is parked because of their own limit or wait.
+    pub(super) fn unpark_at_limit(&mut self, tx: &mut Tx, spot: (u16, Sequence)) -> Result<(), FatalError> {
+        if self.parked(tx, spot)?.is_some_and(|parked| parked.source.is_none()) {
+            self.unpark(tx, spot)?;
+        }
+        Ok(())
+    }
+
     fn unpark(&mut self, tx: &mut Tx, spot: (u16, Sequence)) -> Result<(), FatalError> {
         let missing = || FatalError::new("reading a waitlist", "a parked waiter does not exist");
         let Parked { waiter, .. } = self.parked(tx, spot)?.ok_or_else(missing)?;
@@ -241,21 +359,41 @@ impl<'a> Lists<'a> {
 
     /// Stores the counts, and tells the drop which items have waiters, unless it awaits its waiting room. Returns whether
     /// that has changed.
-    pub(super) fn store(self, tx: &mut Tx, entry: &Entry) -> Result<bool, FatalError> {
-        let (mut demand, mut is_told) = (Vec::new(), false);
-        for item in &self.changed {
-            let row = &self.rows[item];
-            table::put_waitlist(tx, self.id(), *item, row);
-            if !self.drop.awaits_room() && (row.waiting > 0) != self.drop.is_waitlisted(usize::from(*item)) {
-                demand.push((*item, row.waiting > 0));
+    pub(super) fn store(mut self, tx: &mut Tx, entry: &Entry) -> Result<bool, FatalError> {
+        let mut demand = Vec::new();
+        let mut kept = Vec::new();
+        let mut is_told = false;
+        for item in std::mem::take(&mut self.changed) {
+            let row = self.rows[&item];
+            table::put_waitlist(tx, self.id(), item, &row);
+            let has_demand = self.has_demand(tx, item)?;
+            if !self.drop.awaits_room() && has_demand != self.drop.is_waitlisted(item.into()) {
+                demand.push((item, has_demand));
                 is_told = true;
+            }
+            let units = row.kept.unwrap_or_default();
+            if units != self.drop.kept_units(item.into()) {
+                kept.push(KeptUnits { item, units });
             }
             // Earlier state versions write the drop for each item.
             if !tx.has_waiting_rooms {
-                drops::set_waitlist_demand(tx, entry, self.id(), &std::mem::take(&mut demand))?;
+                drops::set_waitlist_demand(tx, entry, self.id(), &std::mem::take(&mut demand), &[])?;
             }
         }
-        drops::set_waitlist_demand(tx, entry, self.id(), &demand)?;
+        drops::set_waitlist_demand(tx, entry, self.id(), &demand, &kept)?;
+        if self.further_places != 0 {
+            let places = table::further_places(tx, self.id())?.checked_add_signed(self.further_places);
+            table::put_further_places(tx, self.id(), places.expect("no count is ever negative"));
+        }
         Ok(is_told)
+    }
+
+    /// Whether waiters keep an item from being sold. During the head start of the entrants, latecomers do not.
+    fn has_demand(&mut self, view: &dyn View, item: u16) -> Result<bool, FatalError> {
+        let drop = self.drop;
+        if drop.head_start.is_none() {
+            return Ok(self.read(view, item)?.waiting > 0);
+        }
+        Ok(self.first(view, item, 1)?.is_some_and(|(sequence, _)| places::is_of_entrant(drop, *sequence)))
     }
 }

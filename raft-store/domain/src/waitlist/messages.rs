@@ -15,7 +15,7 @@ pub enum Command {
     Leave(#[n(0)] Leave),
 }
 
-/// Joins the waitlist of a variant.
+/// Joins the waitlist of a variant, or sets all picks of the account.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Join {
     #[n(0)]
@@ -37,6 +37,9 @@ pub struct Join {
     /// `Some(true)` if the account could confirm its email address, and has not. Its offer is then short.
     #[n(6)]
     pub is_unconfirmed: Option<bool>,
+    /// In place of `sku` and `quantity`. Since state version 6.
+    #[n(7)]
+    pub picks: Option<Box<super::PickRequest>>,
 }
 
 /// Leaves the waitlist.
@@ -73,7 +76,7 @@ pub enum Reply {
 
 replies! {
     Waitlist:
-    Join(Join) -> () { Reply::Waiting { .. } | Reply::Offered { .. } => () }
+    Join(Join) -> () { Reply::Waiting { .. } | Reply::Offered { .. } | Reply::Left => () }
     Leave(Leave) -> () { Reply::Left => () }
 }
 
@@ -95,8 +98,8 @@ pub enum Rejection {
     /// Zero, or above the maximum.
     #[n(4)]
     BadQuantity,
-    /// The account waits for another variant, or for fewer units. To raise the quantity, leave and join again at the
-    /// end.
+    /// The account waits for fewer units, or for another variant in a drop without a cart. To raise the quantity, remove
+    /// the pick and add it again, at the end.
     #[n(5)]
     AlreadyWaiting,
     /// The per-customer limit would be exceeded.
@@ -131,6 +134,25 @@ pub enum Rejection {
     /// Another account with this mailbox is waiting. Since state version 4.
     #[n(18)]
     MailboxWaiting,
+    /// There are no picks or too many, one is repeated, or a number is out of range. Since state version 6, like the next
+    /// ones.
+    #[n(19)]
+    BadPicks,
+    /// The drop has no item for the pick at this index.
+    #[n(20)]
+    UnknownPick {
+        #[n(0)]
+        index: u32,
+    },
+    /// The item of the pick at this index is taken down.
+    #[n(21)]
+    UnavailablePick {
+        #[n(0)]
+        index: u32,
+    },
+    /// The list has been changed since the version that the command names.
+    #[n(22)]
+    PicksChanged,
 }
 
 impl Rejection {
@@ -149,7 +171,7 @@ impl Rejection {
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Event {
-    /// An order was reserved for the next waiter.
+    /// Units were reserved for the next waiter. Since state version 6 they may have joined an existing order.
     #[n(0)]
     Offered {
         #[n(0)]
@@ -164,6 +186,9 @@ pub enum Event {
         quantity: u32,
         #[n(5)]
         expires_at: Timestamp,
+        /// Since state version 6.
+        #[n(6)]
+        turn: Option<Turn>,
     },
     /// All units of a draw were offered to other entrants. Since state version 4.
     #[n(1)]
@@ -175,4 +200,20 @@ pub enum Event {
         #[n(2)]
         account_id: AccountId,
     },
+}
+
+/// The pick that an offer has served.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct Turn {
+    /// The index of the item in the stock.
+    #[n(0)]
+    pub item: u16,
+    #[n(1)]
+    pub wanted: u32,
+    /// With the units of earlier turns. The buyer keeps their place for the rest.
+    #[n(2)]
+    pub offered: u32,
+    /// `false` if the units have joined an order that was offered a moment ago, so that one message is enough.
+    #[n(3)]
+    pub is_news: bool,
 }

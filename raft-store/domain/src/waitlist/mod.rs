@@ -1,50 +1,63 @@
-//! Waitlists for variants that are sold out.
+//! Who gets units next: the picks of entrants and waiters, served in rounds.
 //!
 //! ```text
-//!  join ──► waiting ──units freed──► offered: an order is reserved
-//!              │
-//!              ├──leave, or the account is closed──► removed
-//!              ├──the per-customer limit is reached──► removed
-//!              └──the drop is over──► removed
+//!  pick ──► waiting ──units are free──► offered: in the buyer's open order, or a new one
+//!            │   ▲
+//!            │   └──► parked, while a share, a limit or a wait forbids it
+//!            └──the buyer leaves, has enough or gives the item back; the drop is over──► ended
 //! ```
 //!
-//! Each variant of a drop has its own waitlist, served in the order of joining. While it has waiters who are not parked, no
-//! other buyer gets units of the variant: purchases are rejected with `SoldOut`. So polling for released units is useless.
+//! A buyer has one list of picks in a drop (`picks`), and each item has its own waitlist. While that has waiters who are not
+//! parked, no other buyer gets units of the item: purchases are rejected with `SoldOut`. So polling for released units is
+//! useless. A `turn` serves one pick, and moves the buyer's other picks behind the other waiters.
 //!
 //! The entrants of a draw are put into the waitlists at the places that it gives them, before anything is offered. Those
-//! of a waiting room are put there when they enter, and the drop learns of them when it opens. An entrant with several
-//! choices is in the waitlist of each. Waiters whose source holds its share are passed over: see `parked`.
+//! of a waiting room are put there when they enter, and the drop learns of them when it opens.
+//!
+//! Before state version 6 a waiter gets one offer and is removed. `before_picks` keeps that, for logs and rolling upgrades.
 //!
 //! **Freed units are offered by the log entry that frees them.** The state machine calls [`offer_freed_units`] after
 //! each command, and ticks after each operation. An offer is a normal order: it is paid, cancelled or expires, and then
 //! its units go to the next waiter. The number of offers per command is bounded; ticks make the others, and until then
 //! the units stay reserved.
 
+mod before_picks;
+mod change;
 mod close;
-mod draw;
+mod entrants;
 mod join;
 mod lists;
 mod messages;
 mod offer;
 mod parked;
+mod picks;
+mod places;
+mod review;
 mod table;
+mod turn;
 mod types;
+mod wanted;
 
-pub(crate) use draw::add_entrants;
-pub use draw::{FIRST_AFTER_DRAW, FIRST_BEHIND};
+pub(crate) use entrants::{RankedEntrant, add_entrants, expire_head_start};
 pub(crate) use join::{leave_next, remove_waiter};
-pub use messages::{Command, Event, Join, Leave, Rejection, Reply};
-pub(crate) use offer::{needs_closing, offer_freed_units, process_due};
+pub use messages::{Command, Event, Join, Leave, Rejection, Reply, Turn};
+pub(crate) use offer::{can_offer, has_offers_to_make, needs_closing, offer_freed_units, process_due};
 pub(crate) use parked::all_parked;
 pub use parked::{Parked, parked_waiters, was_passed_over};
+pub use picks::{Pick, PickList, Rank, list_of};
+pub(crate) use places::is_of_entrant;
+pub use places::{FIRST_AFTER_DRAW, FIRST_BEHIND};
+pub(crate) use review::{is_review_due, queue_due_review, rewind};
 pub use table::{
-    accounts, awaited_order, confirmed_offer, get, is_offering, is_waiting, offer_of, status, waiters, waitlists,
+    accounts, confirmed_offer, further_places, get, is_offering, is_waiting, offer_of, standing, status,
+    status_of_item, waiters, waitlists,
 };
 pub(crate) use table::{all_entries, all_waiters, all_waitlists, due};
 pub use types::{
-    COUNTED_MAX, OFFER_MIN_MS, OFFERS_PER_COMMAND, Position, QUANTITY_MAX, Sequence, WAITLIST_MAX, Waiter, Waitlist,
-    WaitlistEntry, WaitlistStatus,
+    COUNTED_MAX, OFFER_MIN_MS, OFFERS_PER_COMMAND, PICKS_MAX, Position, QUANTITY_MAX, Sequence, Standing, WAITLIST_MAX,
+    Waiter, Waitlist, WaitlistEntry, WaitlistStatus,
 };
+pub use wanted::{PickRequest, RequestedPick, Wanted};
 
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry};

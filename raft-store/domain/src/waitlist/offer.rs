@@ -2,11 +2,10 @@
 
 use super::close::close;
 use super::lists::Lists;
-use super::parked::{Parked, note_dropped_out};
-use super::{Event, FIRST_BEHIND, OFFER_MIN_MS, Sequence, Waiter, WaitlistEntry, table};
+use super::{OFFER_MIN_MS, Sequence, Waiter, before_picks, entrants, places, review, table, turn};
 use crate::drops::{self, Drop, Phase, Stage};
 use crate::fault_injection::{self, Bug};
-use crate::orders::{self, WaitlistOffer};
+use crate::orders::Order;
 use crate::transaction::Tx;
 use crate::{DropId, Entry, FatalError, Feature, HOUR_MS, View, accounts, claims, payments};
 
@@ -53,64 +52,122 @@ fn update_due(tx: &mut Tx, id: DropId) -> Result<(), FatalError> {
         Phase::Ended | Phase::Cancelled => needs_closing(tx, id)?,
         // Resuming or opening the drop queues its waitlists.
         Phase::Scheduled | Phase::Paused => false,
-        Phase::Live => !drops::free_waitlisted_units(tx, &drop)?.is_empty(),
+        Phase::Live => has_offers_to_make(tx, &drop)?,
     };
     table::set_due(tx, id, is_due)
+}
+
+/// Whether a drop has free units that a waiter can get.
+pub(crate) fn has_offers_to_make(tx: &mut Tx, drop: &Drop) -> Result<bool, FatalError> {
+    for (item, units) in drops::free_waitlisted_units(tx, drop)? {
+        if can_offer(tx, drop, item, units)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Whether the first waiter of an item can get one of its free units. A latecomer cannot if all are kept for entrants.
+pub(crate) fn can_offer(view: &dyn View, drop: &Drop, item: u16, free: u64) -> Result<bool, FatalError> {
+    if free > drop.kept_units(item.into()) {
+        return Ok(true);
+    }
+    let first = table::waiters(view, drop.id, item, table::get(view, drop.id, item)?.first, 1)?.pop();
+    Ok(free > 0 && first.is_some_and(|(sequence, _)| places::is_of_entrant(drop, sequence)))
 }
 
 /// Offers the free units of all variants with waiters, while the drop is live. Returns the number of processed waiters.
 fn offer_drop_units(tx: &mut Tx, entry: &Entry, id: DropId, limit: usize) -> Result<usize, FatalError> {
     drops::stop_if_fenced(tx, entry, id)?;
     let drop = table::existing_drop(tx, id)?;
-    let is_selling = drop.phase == Phase::Live && drop.ends_at > entry.now;
-    let free = if is_selling { drops::free_waitlisted_units(tx, &drop)? } else { Vec::new() };
-    // Waiters with choices need one order over all variants. Earlier state versions serve one variant after the other.
-    let groups = if tx.has_waiting_rooms { vec![&free[..]] } else { free.chunks(1).collect() };
+    if tx.has_waiting_rooms {
+        return serve(tx, entry, Lists::new(&drop), limit);
+    }
+    // Earlier state versions serve one variant after the other.
+    let free = if is_selling(entry, &drop) { drops::free_waitlisted_units(tx, &drop)? } else { Vec::new() };
     let mut done = 0;
-    for group in groups {
+    for (item, _) in free {
         let mut lists = Lists::new(&drop);
-        for (item, _) in group {
-            lists.read(tx, *item)?;
-        }
-        add_new_waiters(tx, &drop, &mut lists)?;
-        while is_selling && done < limit && serve_next(tx, entry, &drop, &mut lists, limit - done)? {
-            done += 1;
-            // Reads search all pending writes.
-            tx.flush();
-        }
+        lists.read(tx, item)?;
+        done += take_turns(tx, entry, &mut lists, limit - done)?;
         lists.store(tx, entry)?;
     }
-    if tx.has_waiting_rooms {
-        // Confirming free offers has queued it again.
-        tx.freed_sources.retain(|(drop, _)| *drop != id);
-        tx.waitlists_to_serve.retain(|drop| *drop != id);
+    Ok(done)
+}
+
+fn is_selling(entry: &Entry, drop: &Drop) -> bool {
+    drop.phase == Phase::Live && drop.ends_at > entry.now
+}
+
+/// Serves the waiters of all variants in one order, and stores the lists. Returns the number of processed waiters.
+pub(super) fn serve(tx: &mut Tx, entry: &Entry, mut lists: Lists, limit: usize) -> Result<usize, FatalError> {
+    let id = lists.drop().id;
+    let is_selling = is_selling(entry, lists.drop());
+    if is_selling {
+        for (item, _) in drops::free_waitlisted_units(tx, lists.drop())? {
+            lists.read(tx, item)?;
+        }
     }
-    if done > 0 && tx.has_waiting_rooms && drop.may_have_sources() {
-        drops::raise_alerts_after_offers(tx, entry, id)?;
+    add_new_waiters(tx, &mut lists)?;
+    let mut done = if is_selling { take_turns(tx, entry, &mut lists, limit)? } else { 0 };
+    let has_missed_pick = lists.has_missed_pick;
+    lists.store(tx, entry)?;
+    // Confirming free offers has queued it again.
+    tx.freed_sources.retain(|(drop, _)| *drop != id);
+    tx.reviews.retain(|review| review.drop_id != id);
+    tx.waitlists_to_serve.retain(|drop| *drop != id);
+    if is_selling && entrants::decide_head_start(tx, entry, id, has_missed_pick)? {
+        done += offer_drop_units(tx, entry, id, limit - done)?;
+    }
+    let drop = table::existing_drop(tx, id)?;
+    if done > 0 && (tx.has_picks || drop.may_have_sources()) && !has_offers_to_make(tx, &drop)? {
+        drops::raise_alerts_after_offers(tx, entry, &drop)?;
     }
     Ok(done)
 }
 
 /// Adds the waiters that the drop does not know yet: those of its waiting room when it opens, and parked ones whose
-/// source may hold more.
-fn add_new_waiters(tx: &mut Tx, drop: &Drop, lists: &mut Lists) -> Result<(), FatalError> {
+/// source or whose own limit may allow more.
+fn add_new_waiters(tx: &mut Tx, lists: &mut Lists) -> Result<(), FatalError> {
+    let drop = lists.drop();
     if drop.stage() != Stage::Live || drop.awaits_room() {
         return Ok(());
     }
     if drop.has_room() && drop.waitlisted_items.is_none() {
-        for (item, _) in table::waitlists(tx, drop.id, usize::MAX)?.into_iter().filter(|(_, list)| list.waiting > 0) {
-            lists.change(tx, item)?;
-        }
+        lists.change_all(tx)?;
     }
+    review::run_queued(tx, lists)?;
     for (_, source) in tx.freed_sources.clone().into_iter().filter(|(id, _)| *id == drop.id) {
         lists.bring_back(tx, claims::Digest(source))?;
     }
     Ok(())
 }
 
-/// Serves or passes over the first of all waiters who want a variant with free units. Returns `false` if there is none.
-fn serve_next(tx: &mut Tx, entry: &Entry, drop: &Drop, lists: &mut Lists, left: usize) -> Result<bool, FatalError> {
-    let mut first: Option<((u16, Sequence), Waiter)> = None;
+/// Serves or passes over at most `limit` waiters, and returns their number.
+fn take_turns(tx: &mut Tx, entry: &Entry, lists: &mut Lists, limit: usize) -> Result<usize, FatalError> {
+    let mut done = 0;
+    while done < limit
+        && let Some((spot, waiter)) = first_waiter(tx, lists, limit - done)?
+    {
+        if tx.has_picks {
+            turn::take(tx, entry, lists, spot, waiter)?;
+        } else {
+            before_picks::take_turn(tx, entry, lists, spot, waiter)?;
+        }
+        done += 1;
+        // Reads search all pending writes.
+        tx.flush();
+    }
+    Ok(done)
+}
+
+/// An item and a place in its waitlist.
+type Spot = (u16, Sequence);
+
+/// The first of all waiters who can get free units. At most `left` more will be needed.
+fn first_waiter(tx: &mut Tx, lists: &mut Lists, left: usize) -> Result<Option<(Spot, Waiter)>, FatalError> {
+    let drop = lists.drop();
+    let mut first: Option<(Spot, Waiter)> = None;
     for item in lists.items() {
         // Each waiter takes at least one unit or is skipped, so no more waiters than units are needed.
         let units = usize::try_from(drops::free_units(tx, drop, item)?).unwrap_or(usize::MAX);
@@ -118,30 +175,24 @@ fn serve_next(tx: &mut Tx, entry: &Entry, drop: &Drop, lists: &mut Lists, left: 
             && let Some((sequence, waiter)) = lists.first(tx, item, units.min(PAGE_SIZE).min(left))?
             && first.as_ref().is_none_or(|((_, least), _)| sequence < least)
         {
-            first = Some(((item, *sequence), waiter.clone()));
+            let candidate = ((item, *sequence), waiter.clone());
+            if lists.units_at(tx, item, candidate.0.1)? > 0 {
+                first = Some(candidate);
+            }
         }
     }
-    let Some((mut spot, mut waiter)) = first else { return Ok(false) };
     if fault_injection::is_active(Bug::Overtaking)
-        && let Some((sequence, second)) = table::waiters(tx, drop.id, spot.0, spot.1 + 1, 1)?.pop()
+        && let Some(((item, sequence), _)) = first
+        && let Some((second, waiter)) = table::waiters(tx, drop.id, item, sequence + 1, 1)?.pop()
+        && lists.units_at(tx, item, second)? > 0
     {
-        (spot.1, waiter) = (sequence, second);
+        return Ok(Some(((item, second), waiter)));
     }
-    if let Some(sources) = waiter.sources
-        && spot.1 < FIRST_BEHIND
-        && claims::has_lapsed_often(tx, drop, sources)?
-    {
-        lists.move_behind(tx, spot, &waiter)?;
-    } else if let Some(source) = claims::exceeded_share(tx, drop, waiter.sources, 1)? {
-        lists.park(tx, spot, &Parked { source, waiter })?;
-    } else {
-        offer_to_waiter(tx, entry, drop, lists, spot, &waiter)?;
-    }
-    Ok(true)
+    Ok(first)
 }
 
 /// How long an offer lasts. Absent winners of an opening, and invented addresses, must not block units for a day.
-fn offer_ms(view: &dyn View, entry: &Entry, drop: &Drop, waiter: &Waiter) -> Result<u64, FatalError> {
+pub(super) fn duration_ms(view: &dyn View, entry: &Entry, drop: &Drop, waiter: &Waiter) -> Result<u64, FatalError> {
     if drop.room_closed_at.is_some_and(|opening| entry.now.since_ms(opening) < HOUR_MS) {
         return Ok(drop.hold_ms);
     }
@@ -151,36 +202,14 @@ fn offer_ms(view: &dyn View, entry: &Entry, drop: &Drop, waiter: &Waiter) -> Res
     Ok(if is_unconfirmed { chosen.min(usual) } else { chosen })
 }
 
-/// Offers a waiter the first of their choices that has free units, and removes them from the waitlists; a free order that
-/// needs no address is confirmed at once. There is no offer if no unit is admitted.
-fn offer_to_waiter(
+/// Confirms a new offer at once if it is free and needs no address.
+pub(super) fn confirm_if_free(
     tx: &mut Tx,
     entry: &Entry,
-    drop: &Drop,
     lists: &mut Lists,
-    (mut item, sequence): (u16, Sequence),
-    waiter: &Waiter,
+    order: Order,
+    sources: Option<claims::Sources>,
 ) -> Result<(), FatalError> {
-    let Waiter { account_id, order_id, quantity, joined_at, sources, .. } = *waiter;
-    for choice in waiter.choices.iter().flatten() {
-        if drops::free_units(tx, drop, *choice)? > 0 {
-            item = *choice;
-            break;
-        }
-    }
-    let expires_at = entry.now.after_ms(offer_ms(tx, entry, drop, waiter)?);
-    let (drop_id, creator_id) = (drop.id, drop.creator_id);
-    let offer =
-        WaitlistOffer { order_id, buyer_id: account_id, item, max_quantity: quantity, joined_at, expires_at, sources };
-    let order = orders::reserve_offer(tx, entry, drop, offer)?;
-    lists.remove(tx, (item, sequence), waiter)?;
-    let Some(order) = order else {
-        note_dropped_out(tx, drop, sequence, account_id);
-        table::delete_entry(tx, drop_id, account_id);
-        return Ok(());
-    };
-    table::put_entry(tx, drop_id, account_id, &WaitlistEntry { item, sequence, offered: Some(order_id) });
-    let quantity = order.quantity;
     let needs_input = order.needs_address() || order.pickup.is_some();
     if order.unit_price.amount == 0 && !needs_input && Feature::FreeOrders.is_active(tx)? {
         payments::confirm_free(tx, entry, order)?;
@@ -189,7 +218,6 @@ fn offer_to_waiter(
             lists.bring_back(tx, source)?;
         }
     }
-    tx.emit(Event::Offered { drop_id, creator_id, account_id, order_id, quantity, expires_at });
     Ok(())
 }
 

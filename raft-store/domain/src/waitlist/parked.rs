@@ -1,13 +1,13 @@
-//! Waiters whose source holds its share. Since state version 5.
+//! Waiters whose source holds its share, and since state version 6 those whom a limit or a wait of their own holds back.
 //!
 //! They leave their waitlist when their turn comes, so that they are passed over once and not for each offer. When a hold
-//! of the source ends, its first waiter returns to the same place, and brings the next one back on leaving.
+//! of the source ends, its first waiter returns to the same place, and brings the next one back on leaving. The others return
+//! after a `review`.
 
 use minicbor::{Decode, Encode};
 
-use super::{FIRST_AFTER_DRAW, Sequence, Waiter};
+use super::{Sequence, Waiter};
 use crate::claims::Digest;
-use crate::drops::Drop;
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
@@ -15,11 +15,14 @@ use crate::{AccountId, DropId, FatalError, View, codec};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Parked {
-    /// The source that it waits for.
+    /// The source that it waits for, if that is the reason.
     #[n(0)]
-    pub source: Digest,
+    pub source: Option<Digest>,
     #[n(1)]
     pub waiter: Waiter,
+    /// The units that latecomers have to leave for an entrant whose source is full. Since state version 6.
+    #[n(2)]
+    pub kept: Option<u32>,
 }
 
 /// An item and a sequence number.
@@ -52,12 +55,16 @@ pub(super) fn get(view: &dyn View, drop: DropId, spot: Spot) -> Result<Option<Pa
 
 pub(super) fn put(tx: &mut Tx, drop: DropId, spot: Spot, parked: &Parked) {
     tx.put(row_key(drop, spot), parked);
-    tx.put_empty(source_key(drop, parked.source, spot));
+    if let Some(source) = parked.source {
+        tx.put_empty(source_key(drop, source, spot));
+    }
 }
 
-pub(super) fn delete(tx: &mut Tx, drop: DropId, spot: Spot, source: Digest) {
+pub(super) fn delete(tx: &mut Tx, drop: DropId, spot: Spot, source: Option<Digest>) {
     tx.delete(row_key(drop, spot));
-    tx.delete(source_key(drop, source, spot));
+    if let Some(source) = source {
+        tx.delete(source_key(drop, source, spot));
+    }
 }
 
 /// The first parked waiter of a source for this item, or else for the next item that has one.
@@ -83,15 +90,8 @@ pub(super) fn note_passed_over(tx: &mut Tx, drop: DropId, account: AccountId) {
     tx.put_empty(passed_over_key(drop, account));
 }
 
-/// Marks an entrant of a waiting room who stops waiting without an offer, so that verifiers let later ones pass them.
-pub(super) fn note_dropped_out(tx: &mut Tx, drop: &Drop, sequence: Sequence, account: AccountId) {
-    if drop.has_room() && sequence < FIRST_AFTER_DRAW {
-        note_passed_over(tx, drop.id, account);
-    }
-}
-
-/// Whether an entrant of a draw or a waiting room was ever passed over because of their source. In a waiting room also
-/// whether they stopped waiting without an offer, before the drop was over.
+/// Whether an entrant of a draw or a waiting room was ever passed over because of a share, a limit or a wait, or has changed
+/// or given up a pick before the drop was over.
 pub fn was_passed_over(view: &dyn View, drop: DropId, account: AccountId) -> Result<bool, FatalError> {
     Ok(view.get(&passed_over_key(drop, account))?.is_some())
 }
@@ -103,7 +103,7 @@ pub(crate) fn all_parked(view: &dyn View) -> Result<Vec<(DropId, u16, Sequence, 
     for (row, bytes) in all(keys::PARKED_WAITER)? {
         let (drop, spot) = (DropId::from_bytes(keys::id_at(&row, 1).ok_or_else(bad_key)?), spot_at(&row, 17)?);
         let waiter: Parked = codec::decode(&bytes, "a parked waiter")?;
-        index.push(source_key(drop, waiter.source, spot));
+        index.extend(waiter.source.map(|source| source_key(drop, source, spot)));
         parked.push((drop, spot.0, spot.1, waiter));
     }
     index.sort();

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::parked::{self, Parked};
-use super::{COUNTED_MAX, Position, Sequence, Waiter, Waitlist, WaitlistEntry, WaitlistStatus};
+use super::{COUNTED_MAX, Position, Sequence, Standing, Waiter, Waitlist, WaitlistEntry, WaitlistStatus, picks};
 use crate::keys::{self, key};
 use crate::orders::{self, Status};
 use crate::transaction::Tx;
@@ -152,29 +152,75 @@ fn waiters_in_range(
     rows.iter().map(|(row, bytes)| Ok((sequence_of(row)?, codec::decode(bytes, "a waiter")?))).collect()
 }
 
-/// The status of an account in the waitlists of a drop, if it waits or has an open offer.
+/// The status of an account in the waitlists of a drop: its open offer, or else its first pick that waits.
 pub fn status(view: &dyn View, drop: DropId, account: AccountId) -> Result<Option<WaitlistStatus>, FatalError> {
-    let Some(WaitlistEntry { item, sequence, offered }) = account_entry(view, drop, account)? else { return Ok(None) };
-    if let Some(id) = offered {
-        let open = |order: &orders::Order| matches!(order.status, Status::Reserved | Status::Paying);
-        return Ok(orders::get(view, id)?.filter(open).map(WaitlistStatus::Offered));
+    status_of_item(view, drop, account, None)
+}
+
+/// [`status`] of one pick, if an item is given.
+pub fn status_of_item(
+    view: &dyn View,
+    drop: DropId,
+    account: AccountId,
+    item: Option<u16>,
+) -> Result<Option<WaitlistStatus>, FatalError> {
+    let Some(list) = picks::list_of(view, drop, account)? else { return Ok(None) };
+    let offered = item.map_or(list.last_offer, |item| list.pick(item).and_then(|pick| pick.order_id));
+    let order = offered.map(|id| orders::get(view, id)).transpose()?.flatten();
+    if let Some(order) = order.filter(|order| matches!(order.status, Status::Reserved | Status::Paying)) {
+        return Ok(Some(WaitlistStatus::Offered(order)));
     }
+    let Some(pick) = list.waiting().find(|pick| item.is_none_or(|item| item == pick.item)) else { return Ok(None) };
     // A position would reveal the rank.
     if drops::get(view, drop)?.ok_or_else(|| without_drop(drop))?.awaits_room() {
         return Ok(None);
     }
-    let (Waiter { quantity, .. }, is_passed_over) = waiter(view, drop, (item, sequence))?;
-    let position = position(view, drop, item, sequence)?;
-    Ok(Some(WaitlistStatus::Waiting { item, quantity, position, is_passed_over }))
+    Ok(standing(view, drop, pick, COUNTED_MAX)?.map(|standing| WaitlistStatus::Waiting {
+        item: pick.item,
+        quantity: pick.missing(),
+        position: standing.position,
+        is_passed_over: standing.is_source_full,
+    }))
+}
+
+/// Where a pick stands, if it waits. At most `counted` waiters are read on either side.
+pub fn standing(
+    view: &dyn View,
+    drop: DropId,
+    pick: &picks::Pick,
+    counted: usize,
+) -> Result<Option<Standing>, FatalError> {
+    let Some(sequence) = pick.sequence else { return Ok(None) };
+    let waitlist = get(view, drop, pick.item)?;
+    let parked = waitlist.parked.map(|_| parked::get(view, drop, (pick.item, sequence))).transpose()?.flatten();
+    Ok(Some(Standing {
+        position: position(view, drop, (pick.item, sequence), &waitlist, counted)?,
+        is_source_full: parked.as_ref().is_some_and(|parked| parked.source.is_some()),
+        is_at_limit: parked.is_some_and(|parked| parked.source.is_none()),
+    }))
 }
 
 /// Whether an account waits, without counting its position.
 pub fn is_waiting(view: &dyn View, drop: DropId, account: AccountId) -> Result<bool, FatalError> {
-    Ok(account_entry(view, drop, account)?.is_some_and(|entry| entry.offered.is_none()))
+    Ok(account_entry(view, drop, account)?.is_some_and(|entry| entry.is_waiting()))
+}
+
+/// How many more waiters the waitlists of a drop have than people, because these wait for several items.
+pub fn further_places(view: &dyn View, drop: DropId) -> Result<u64, FatalError> {
+    let key = keys::of_id(keys::FURTHER_PLACES, drop.bytes());
+    Ok(transaction::read_row(view, &key, "the further places of waiters")?.unwrap_or_default())
+}
+
+pub(super) fn put_further_places(tx: &mut Tx, drop: DropId, places: u64) {
+    let key = keys::of_id(keys::FURTHER_PLACES, drop.bytes());
+    match places {
+        0 => tx.delete(key),
+        _ => tx.put(key, &places),
+    }
 }
 
 /// At most `limit` accounts after `after` that have joined the waitlists of a drop, each with the variant that it waits for
-/// first; `None` once it had its offer.
+/// first; `None` if it waits no longer.
 pub fn accounts(
     view: &dyn View,
     drop: DropId,
@@ -188,7 +234,7 @@ pub fn accounts(
         let account = keys::id_at(&row, prefix.len()).map(AccountId::from_bytes);
         let account = account.ok_or_else(|| FatalError::new("reading waitlist entries", "a key without an account"))?;
         let entry: WaitlistEntry = codec::decode(&bytes, "a waitlist entry")?;
-        found.push((account, entry.offered.is_none().then_some(entry.item)));
+        found.push((account, entry.is_waiting().then_some(entry.item)));
     }
     Ok(found)
 }
@@ -196,16 +242,6 @@ pub fn accounts(
 /// The order that an account was offered last, unless it has joined again.
 pub fn offer_of(view: &dyn View, drop: DropId, account: AccountId) -> Result<Option<OrderId>, FatalError> {
     Ok(account_entry(view, drop, account)?.and_then(|entry| entry.offered))
-}
-
-/// The id of the order that an account waits for, or was offered last. Joining again gives another one.
-pub fn awaited_order(view: &dyn View, drop: DropId, account: AccountId) -> Result<Option<OrderId>, FatalError> {
-    match account_entry(view, drop, account)? {
-        Some(WaitlistEntry { item, sequence, offered: None }) => {
-            Ok(Some(waiter(view, drop, (item, sequence))?.0.order_id))
-        }
-        entry => Ok(entry.and_then(|entry| entry.offered)),
-    }
 }
 
 /// Whether the next tick will make more offers.
@@ -219,21 +255,23 @@ pub fn confirmed_offer(view: &dyn View, drop: DropId, account: AccountId) -> Res
     Ok(orders::get(view, id)?.filter(|order| order.status == Status::Confirmed))
 }
 
-/// The position of a waiter. Reads no other waiter if no waiter has left the waitlist, and otherwise at most
-/// [`COUNTED_MAX`] on either side.
-fn position(view: &dyn View, drop: DropId, item: u16, sequence: Sequence) -> Result<Position, FatalError> {
-    let Waitlist { waiting, first, next, is_irregular, .. } = get(view, drop, item)?;
+/// The position of a waiter. Reads no other waiter if no waiter has left the waitlist, and otherwise at most `most` on
+/// either side.
+fn position(
+    view: &dyn View,
+    drop: DropId,
+    (item, sequence): (u16, Sequence),
+    waitlist: &Waitlist,
+    most: usize,
+) -> Result<Position, FatalError> {
+    let Waitlist { waiting, first, next, is_irregular, .. } = *waitlist;
     let count = |from, to| {
         let (from, to) = (waiter_key(drop, item, from), waiter_key(drop, item, to));
-        Ok::<_, FatalError>(view.scan(&from, &to, ScanOrder::Forward, COUNTED_MAX)?.len() as u64)
+        Ok::<_, FatalError>(view.scan(&from, &to, ScanOrder::Forward, most)?.len() as u64)
     };
     if is_irregular.is_some() {
         let before = count(first.min(sequence), sequence)?;
-        return Ok(if before < COUNTED_MAX as u64 {
-            Position::Exact(before + 1)
-        } else {
-            Position::AtLeast(before + 1)
-        });
+        return Ok(if before < most as u64 { Position::Exact(before + 1) } else { Position::AtLeast(before + 1) });
     }
     let error = || FatalError::new("reading a waitlist", format!("{sequence} is not in waitlist {item} of {drop}"));
     let before = sequence.checked_sub(first).ok_or_else(error)?;
@@ -242,11 +280,11 @@ fn position(view: &dyn View, drop: DropId, item: u16, sequence: Sequence) -> Res
     if left == 0 {
         return Ok(Position::Exact(before + 1));
     }
-    if behind <= COUNTED_MAX as u64 {
+    if behind <= most as u64 {
         return Ok(Position::Exact(waiting - count(sequence + 1, next)?));
     }
     let counted = count(first, sequence)?;
-    Ok(match counted < COUNTED_MAX as u64 {
+    Ok(match counted < most as u64 {
         true => Position::Exact(counted + 1),
         // Everyone who left may have been before it.
         false => Position::AtLeast((counted + 1).max((before + 1).saturating_sub(left))),

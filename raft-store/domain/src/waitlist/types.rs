@@ -8,7 +8,9 @@ use crate::{AccountId, OrderId, Timestamp};
 
 /// The maximum number of waiters of a variant.
 pub const WAITLIST_MAX: u64 = 1_000_000;
-/// The maximum quantity of one waiter.
+/// The maximum number of picks in a list.
+pub const PICKS_MAX: usize = 10;
+/// The maximum quantity of one pick.
 pub const QUANTITY_MAX: u32 = 10;
 /// The maximum number of offers made by one command; ticks make the others.
 pub const OFFERS_PER_COMMAND: usize = 256;
@@ -33,12 +35,15 @@ pub struct Waitlist {
     /// The next sequence number.
     #[n(2)]
     pub next: Sequence,
-    /// The number of waiters whose source holds its share; absent without any. Since state version 5, like the next one.
+    /// The number of parked waiters; absent without any. Since state version 5, like the next one.
     #[n(3)]
     pub parked: Option<u64>,
     /// Whether a waiter was parked or moved behind the others, so that positions cannot be computed from the numbers above.
     #[n(4)]
     pub is_irregular: Option<bool>,
+    /// The sum of [`Parked::kept`](super::Parked::kept); absent for 0. Since state version 6.
+    #[n(5)]
+    pub kept: Option<u64>,
 }
 
 impl Waitlist {
@@ -48,7 +53,7 @@ impl Waitlist {
     }
 }
 
-/// A waiter.
+/// A waiter for one item. Since state version 6 it stands for one pick, and its quantity is what that still lacks.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Waiter {
     #[n(0)]
@@ -62,7 +67,7 @@ pub struct Waiter {
     #[n(3)]
     pub joined_at: Timestamp,
     /// All variants that they want, in order, if there are several. They are in each waitlist, with the same sequence
-    /// number. Since state version 5, like the next ones.
+    /// number. Only in state version 5, which has added the next ones too.
     #[n(4)]
     pub choices: Option<Vec<u16>>,
     #[n(5)]
@@ -79,17 +84,36 @@ impl Waiter {
     }
 }
 
-/// The waitlist entry of an account: its position, or the order that it was offered. It stays until the account joins
-/// again.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+/// What an account waits for in a drop, and the order that it was offered last.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct WaitlistEntry {
-    /// The index of the variant in the stock of the drop.
+    /// The index of the first variant that it waits for, in the stock of the drop.
     #[n(0)]
     pub item: u16,
+    /// Its place there. With a list it is the rank of an entrant, and otherwise 0: see `drops::is_entrant`.
     #[n(1)]
     pub sequence: Sequence,
     #[n(2)]
     pub offered: Option<OrderId>,
+    /// Since state version 6. Read it through [`list_of`](super::list_of).
+    #[n(3)]
+    pub list: Option<Box<super::PickList>>,
+}
+
+impl WaitlistEntry {
+    pub fn is_waiting(&self) -> bool {
+        self.list.as_ref().map_or(self.offered.is_none(), |list| list.is_waiting())
+    }
+}
+
+/// Where a waiting pick stands.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Standing {
+    pub position: Position,
+    /// Whether later waiters are served first, until a hold of the buyer's source ends.
+    pub is_source_full: bool,
+    /// Whether they are, because of the buyer's own limit or wait.
+    pub is_at_limit: bool,
 }
 
 /// The status of an account in a waitlist.

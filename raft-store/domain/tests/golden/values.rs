@@ -614,6 +614,9 @@ pub fn drop() -> Drop {
         draw: None,
         settlement: None,
         room_closed_at: None,
+        head_start: None,
+        kept_units: None,
+        longer_holds_end_at: None,
     }
 }
 

@@ -38,7 +38,7 @@ pub(super) fn apply_all(admission: &mut Admission) -> Result<(), ApplyError> {
         admission.apply(&UNPAID_DROPS)?;
         admission.apply(&SHARE)?;
     }
-    Ok(())
+    admission.apply(&HEAD_START)
 }
 
 /// The buyer has what the drop asks for: a confirmed address, its code, or to follow its creator. A waiter had that when
@@ -76,8 +76,11 @@ fn has_no_wait(admission: &mut Admission) -> Result<Option<Excess>, FatalError> 
         RequestKind::Order | RequestKind::Waitlist | RequestKind::Entry { .. } => {
             conduct::wait_ms(*tx, entry, request.drop, request.buyer_id)?
         }
-        RequestKind::Line { order } => conduct::wait_ms_to_add(*tx, entry, request.drop, order)?,
-        RequestKind::Offer { joined_at } => {
+        RequestKind::Line { order } | RequestKind::Offer { cart: Some(order), .. } => {
+            conduct::wait_ms_to_add(*tx, entry, request.drop, order)?
+        }
+        RequestKind::Offer { .. } if tx.has_picks => conduct::wait_ms(*tx, entry, request.drop, request.buyer_id)?,
+        RequestKind::Offer { joined_at, .. } => {
             conduct::wait_ms_of_waiter(*tx, entry, request.drop, request.buyer_id, request.items[0], joined_at)?
         }
     };
@@ -165,7 +168,9 @@ fn fits_mailbox_limit(admission: &mut Admission) -> Result<Option<Excess>, Fatal
     let drop = request.drop;
     let mailbox = match request.kind {
         RequestKind::Order | RequestKind::Waitlist => Mailbox::read(tx, drop, admission.email.as_deref())?,
-        RequestKind::Line { order } => Mailbox::of_order(tx, drop, order.claims.as_deref())?,
+        RequestKind::Line { order } | RequestKind::Offer { cart: Some(order), .. } => {
+            Mailbox::of_order(tx, drop, order.claims.as_deref())?
+        }
         RequestKind::Offer { .. } if claims::is_active(tx, drop)? => {
             // The waiter may have changed to an address that is not confirmed, and then the mailbox is unknown.
             let Some(email) = accounts::confirmed_email(tx, request.buyer_id)? else {
@@ -206,7 +211,7 @@ const SHARE: Rule =
 fn fits_shares(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
     let request = admission.request;
     let Some(sources) = Sources::counted(admission.tx, request.drop, request.sources) else { return Ok(None) };
-    let is_placed = matches!(request.kind, RequestKind::Line { .. });
+    let is_placed = matches!(request.kind, RequestKind::Line { .. } | RequestKind::Offer { cart: Some(_), .. });
     for source in sources.digests() {
         let allowed = claims::remaining_share(admission.tx, request.drop, source, is_placed)?;
         let excess = admission.excess_over(allowed, Rejection::ShareReached);
@@ -215,4 +220,18 @@ fn fits_shares(admission: &mut Admission) -> Result<Option<Excess>, FatalError> 
         }
     }
     Ok(None)
+}
+
+/// After an opening, what is left may be only for its entrants. Others can queue for it.
+const HEAD_START: Rule =
+    Rule { check: respects_head_start, order: Refuse, line: Refuse, offer: Skip, waitlist: Skip, entry: Skip };
+
+fn respects_head_start(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
+    let request = admission.request;
+    let Some(head_start) = request.drop.head_start else { return Ok(None) };
+    if drops::is_entrant(admission.tx, request.drop.id, request.buyer_id)? {
+        return Ok(None);
+    }
+    let wait_ms = head_start.ends_at.since_ms(admission.entry.now).max(1);
+    Ok(Some(Excess::total(Rejection::EntrantsFirst { wait_ms })))
 }

@@ -1,0 +1,68 @@
+//! After the opening of a drop with a cart, entrants who have missed a pick choose again before others can buy. Since
+//! state version 6.
+
+use std::ops::Range;
+
+use minicbor::{Decode, Encode};
+
+use super::{Drop, Event, table};
+use crate::transaction::{self, Tx};
+use crate::{AccountId, DropId, Entry, FatalError, MINUTE_MS, Timestamp, View, keys};
+
+/// How long what is left after an opening or a draw is only for its entrants.
+pub const HEAD_START_MS: u64 = 2 * MINUTE_MS;
+
+/// The places that a draw or a waiting room gives. Waitlists count from 0 or from the end of these, and a hash is
+/// practically never smaller.
+pub const RANKS: Range<u64> = 1 << 32..1 << 63;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct HeadStart {
+    /// A tick ends it then.
+    #[n(0)]
+    pub ends_at: Timestamp,
+    /// Whether an entrant is known to have missed a pick. If none has once all offers are made, it ends at once.
+    #[n(1)]
+    pub is_needed: bool,
+}
+
+/// The one field of a waitlist entry that a purchase needs.
+#[derive(Decode)]
+struct EntryPlace {
+    #[n(1)]
+    sequence: u64,
+}
+
+/// Whether the drop's draw or waiting room has given the account a place.
+pub fn is_entrant(view: &dyn View, drop: DropId, account: AccountId) -> Result<bool, FatalError> {
+    let key = keys::of_ids(keys::WAITLIST_ENTRY, drop.bytes(), account.bytes());
+    let place: Option<EntryPlace> = transaction::read_row(view, &key, "a waitlist entry")?;
+    Ok(place.is_some_and(|place| RANKS.contains(&place.sequence)))
+}
+
+/// The head start of a drop whose entrants are about to be served.
+pub(super) fn begin(tx: &Tx, entry: &Entry, drop: &Drop) -> Option<HeadStart> {
+    let head_start = HeadStart { ends_at: entry.now.after_ms(HEAD_START_MS), is_needed: false };
+    (tx.has_picks && drop.has_cart()).then_some(head_start)
+}
+
+pub(crate) fn confirm_head_start(tx: &mut Tx, before: &Drop) {
+    let head_start = before.head_start.map(|head_start| HeadStart { is_needed: true, ..head_start });
+    table::put(tx, &Drop { head_start, ..before.clone() }, Some(before));
+}
+
+/// Emits `Edited`, unless it has begun at this moment, so that nobody has seen it.
+pub(crate) fn end_head_start(tx: &mut Tx, entry: &Entry, before: &Drop) {
+    table::put(tx, &Drop { head_start: None, version: entry.index, ..before.clone() }, Some(before));
+    if before.head_start.is_some_and(|head_start| head_start.ends_at < entry.now.after_ms(HEAD_START_MS)) {
+        tx.emit(Event::Edited {
+            drop_id: before.id,
+            creator_id: before.creator_id,
+            starts_at: None,
+            ends_at: None,
+            per_customer_limit: None,
+            hold_ms: None,
+            items: None,
+        });
+    }
+}

@@ -1,0 +1,127 @@
+//! The entrants of a draw or a waiting room in the waitlists, and the minutes in which what is left is theirs.
+
+use super::lists::Lists;
+use super::{Pick, PickList, Rank, Sequence, Waiter, Wanted, offer, parked_waiters, picks, places, table};
+use crate::claims::Sources;
+use crate::drops::{self, Drop};
+use crate::transaction::Tx;
+use crate::{AccountId, DropId, Entry, FatalError, OrderId, Timestamp};
+
+/// An entrant who has got a place.
+pub(crate) struct RankedEntrant {
+    pub account_id: AccountId,
+    pub order_id: OrderId,
+    pub place: Sequence,
+    pub wanted: Wanted,
+    pub entered_at: Timestamp,
+    pub sources: Option<Sources>,
+    pub is_unconfirmed: bool,
+}
+
+/// Puts entrants at their places, or at the next free ones. The drop keeps its units until `drops::finish_draw`, or until
+/// it opens. Earlier writes are flushed: the command cannot be rejected any more.
+pub(crate) fn add_entrants(
+    tx: &mut Tx,
+    entry: &Entry,
+    drop: &Drop,
+    entrants: impl IntoIterator<Item = RankedEntrant>,
+) -> Result<(), FatalError> {
+    let mut lists = Lists::new(drop);
+    for entrant in entrants {
+        if tx.has_picks {
+            picks::save(tx, &mut lists, entrant.account_id, None, entrant.list(entry))?;
+        } else {
+            lists.add_entrant(tx, (entrant.wanted.picks[0].item, entrant.place), &entrant.waiter())?;
+        }
+        // Reads search all pending writes.
+        tx.flush();
+    }
+    lists.store(tx, entry)?;
+    Ok(())
+}
+
+impl RankedEntrant {
+    fn list(&self, entry: &Entry) -> PickList {
+        PickList {
+            picks: self.wanted.picks.iter().map(|pick| Pick { sequence: Some(self.place), ..*pick }).collect(),
+            turns_left: self.wanted.up_to,
+            joins_cart: self.wanted.joins_cart,
+            rank: Some(Rank { place: self.place, turns: 0, rounds: self.wanted.up_to }),
+            order_id: self.order_id,
+            last_offer: None,
+            joined_at: self.entered_at,
+            sources: self.sources,
+            is_unconfirmed: self.is_unconfirmed,
+            version: entry.index,
+            is_converted: false,
+        }
+    }
+
+    /// The row that is stored for each choice before state version 6.
+    fn waiter(&self) -> Waiter {
+        let picks = &self.wanted.picks;
+        Waiter {
+            account_id: self.account_id,
+            order_id: self.order_id,
+            quantity: picks[0].quantity,
+            joined_at: self.entered_at,
+            choices: (picks.len() > 1).then(|| picks.iter().map(|pick| pick.item).collect()),
+            sources: self.sources,
+            is_unconfirmed: self.is_unconfirmed.then_some(true),
+        }
+    }
+}
+
+/// Decides whether entrants keep their head start. They do if one of them has not got a pick, which may be known only
+/// once all offers are made. Returns whether it has ended.
+pub(super) fn decide_head_start(
+    tx: &mut Tx,
+    entry: &Entry,
+    id: DropId,
+    has_missed_pick: bool,
+) -> Result<bool, FatalError> {
+    let drop = table::existing_drop(tx, id)?;
+    if drop.head_start.is_none_or(|head_start| head_start.is_needed) {
+        return Ok(false);
+    }
+    if !has_missed_pick && offer::has_offers_to_make(tx, &drop)? {
+        return Ok(false);
+    }
+    if has_missed_pick || has_waiting_entrant(tx, &drop)? {
+        drops::confirm_head_start(tx, &drop);
+        return Ok(false);
+    }
+    end_head_start(tx, entry, &drop)?;
+    Ok(true)
+}
+
+fn has_waiting_entrant(tx: &Tx, drop: &Drop) -> Result<bool, FatalError> {
+    for (item, waitlist) in table::waitlists(tx, drop.id, usize::MAX)? {
+        let first = table::waiters(tx, drop.id, item, waitlist.first, 1)?.pop().map(|(sequence, _)| sequence);
+        let first_parked = parked_waiters(tx, drop.id, item, 1)?.pop().map(|(sequence, _)| sequence);
+        if first.into_iter().chain(first_parked).any(|sequence| places::is_of_entrant(drop, sequence)) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Ends the head start of a drop's entrants if its time is over.
+pub(crate) fn expire_head_start(tx: &mut Tx, entry: &Entry, id: DropId) -> Result<(), FatalError> {
+    let drop = table::existing_drop(tx, id)?;
+    if drop.head_start.is_some_and(|head_start| head_start.ends_at <= entry.now) {
+        end_head_start(tx, entry, &drop)?;
+        drops::queue_waitlists(tx, id);
+    }
+    Ok(())
+}
+
+/// The drop learns of the latecomers who have queued meanwhile, so that no purchase gets ahead of them.
+fn end_head_start(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), FatalError> {
+    drops::end_head_start(tx, entry, drop);
+    let drop = table::existing_drop(tx, drop.id)?;
+    let mut lists = Lists::new(&drop);
+    lists.change_all(tx)?;
+    lists.store(tx, entry)?;
+    Ok(())
+}

@@ -1,0 +1,39 @@
+//! How sequence numbers order the waiters of a drop with a draw or a waiting room.
+//!
+//! ```text
+//!  0 ── entrants, by rank ── second round, by rank ── … ── tenth round ── latecomers ── sources with many lapses
+//! ```
+//!
+//! Other drops have only the last two kinds, and count from 0.
+
+use super::Sequence;
+use crate::drops::Drop;
+
+/// All ranks are smaller. Before state version 6, latecomers begin here.
+pub const FIRST_AFTER_DRAW: Sequence = 1 << 63;
+/// The first sequence number of those who join after a draw or an opening.
+pub(super) const FIRST_LATE: Sequence = FIRST_AFTER_DRAW + (1 << 61);
+/// The first sequence number of those whose source has let many holds lapse.
+pub const FIRST_BEHIND: Sequence = 3 << 62;
+/// A later round has room for this many bits of a rank.
+const ROUND_BITS: u32 = 57;
+
+/// The place of an entrant who has had this many turns, at least one.
+pub(super) fn in_round(rank: Sequence, turns: u32) -> Sequence {
+    FIRST_AFTER_DRAW + (u64::from(turns) << ROUND_BITS) + (rank >> (63 - ROUND_BITS))
+}
+
+/// Whether a draw or a waiting room has given this place.
+pub(crate) fn is_of_entrant(drop: &Drop, sequence: Sequence) -> bool {
+    drop.has_entrants() && (sequence < FIRST_AFTER_DRAW || (in_round(0, 1)..FIRST_LATE).contains(&sequence))
+}
+
+/// The place of a waiter who goes behind all others. Those who go there keep their order.
+pub(super) fn behind(drop: &Drop, sequence: Sequence) -> Sequence {
+    let offset = match sequence.checked_sub(FIRST_LATE) {
+        Some(later) => (FIRST_LATE >> 2) + later,
+        None if drop.has_entrants() => sequence >> 2,
+        None => sequence,
+    };
+    FIRST_BEHIND + offset
+}
