@@ -317,12 +317,14 @@ pub const PRODUCT_WORD_BACKFILL: u8 = 0xeb;
 pub const HANDLE: u8 = 0xdc;
 /// `creator` → its current and former handles.
 pub const HANDLES_OF_CREATOR: u8 = 0xdd;
-/// `creator, slug` → the product that has or had it.
+/// `creator, slug` → the product or drop that has or had it.
 pub const SLUG: u8 = 0xde;
 /// `creator, product` → its current slug.
 pub const SLUG_OF_PRODUCT: [u8; 2] = [0xdf, 0];
 /// How far the products from before state version 4 have slugs: one row.
 pub const SLUG_BACKFILL: [u8; 2] = [0xdf, 1];
+/// `creator, drop` → its current slug.
+pub const SLUG_OF_DROP: [u8; 2] = [0xdf, 2];
 
 /// `time, account` of a guest that is closed then, unless it is confirmed or has bought something.
 pub const GUEST_EXPIRY: u8 = 0xd0;

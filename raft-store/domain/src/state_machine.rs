@@ -172,7 +172,12 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
             reply.into()
         }
         Command::Drops(command) => {
+            let may_set_title = matches!(command, drops::Command::Schedule(_) | drops::Command::Edit(_));
             let reply = drops::apply(tx, entry, command)?;
+            if may_set_title {
+                let (drops::Reply::Scheduled(drop, _) | drops::Reply::Changed(drop, _)) = &reply;
+                handles::follow_drop(tx, drop)?;
+            }
             sellers::mark_copied_items(tx, entry, reply)?.into()
         }
         Command::Orders(command) => orders::apply(tx, entry, command)?.into(),

@@ -228,6 +228,8 @@ features! {
 
     /// A webhook delivery has room for the largest order, and for all items of a drop.
     LargeWebhooks = 6,
+    /// A drop has a description, an item whose picture is its cover, and a slug that follows its title.
+    DropPresentation = 6,
     /// An entry stays small however large its drops and carts are. A command writes a stock once, the budget of a tick
     /// counts lines and bytes, and a restock's event lists few items.
     BoundedEntries = 6,

@@ -78,7 +78,7 @@ pub use messages::{
     AddItems, Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, Pause, Rejection, Reply,
     Restock, Resume, Schedule, Withdraw,
 };
-pub use options::{DropOptions, MESSAGE_MAX, OFFER_MS_RANGE, OptionRule};
+pub use options::{DESCRIPTION_MAX, DropOptions, MESSAGE_MAX, OFFER_MS_RANGE, OptionRule};
 pub use pickup::{PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
 pub use product_limit::{items_at_limit, product_units_of};
 pub use restore::PausedDrops;

@@ -8,7 +8,7 @@ use std::ops::RangeInclusive;
 
 use minicbor::{Decode, Encode};
 
-use super::{ItemTerms, PickupTerms, Shares, TITLE_MAX};
+use super::{ItemTerms, PickupTerms, SKU_MAX, Shares, TITLE_MAX};
 use crate::{DAY_MS, Feature, MINUTE_MS, Money, PRICE_MAX};
 
 /// The allowed range of `offer_ms`.
@@ -16,6 +16,9 @@ pub const OFFER_MS_RANGE: RangeInclusive<u64> = 10 * MINUTE_MS..=7 * DAY_MS;
 
 /// The longest message after payment, in characters.
 pub const MESSAGE_MAX: usize = 2_000;
+
+/// The longest description of a drop, in characters.
+pub const DESCRIPTION_MAX: usize = 2_000;
 
 /// The value of an option.
 trait Value {
@@ -202,6 +205,20 @@ drop_options! {
         feature: Feature::OpenCardLimits,
         changes_while_selling: false,
         is_valid: |_| true,
+    }
+    /// The creator's words about the drop as a whole, in plain text with line breaks.
+    #[n(11)]
+    description: String {
+        feature: Feature::DropPresentation,
+        changes_while_selling: true,
+        is_valid: |description| description.chars().count() <= DESCRIPTION_MAX,
+    }
+    /// The item whose picture stands for the drop. It has no effect while no item terms have this sku.
+    #[n(12)]
+    cover_sku: String {
+        feature: Feature::DropPresentation,
+        changes_while_selling: true,
+        is_valid: |sku| sku.chars().count() <= SKU_MAX,
     }
 }
 

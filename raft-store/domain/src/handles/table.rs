@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use super::types::ProductSlug;
-use super::{HANDLES_MAX, Handles, slugify};
+use super::types::CurrentSlug;
+use super::{HANDLES_MAX, Handles, SlugOwner, slugify};
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
 use crate::view::{Row, ScanOrder};
-use crate::{AccountId, FatalError, ProductId, View, codec};
+use crate::{AccountId, DropId, FatalError, ProductId, View, codec};
 
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Holder {
@@ -34,8 +34,12 @@ fn slug_key(creator: AccountId, slug: &str) -> Vec<u8> {
     key(keys::SLUG, &[&creator.bytes(), slug.as_bytes()])
 }
 
-fn product_slug_key(creator: AccountId, product: ProductId) -> Vec<u8> {
-    [&keys::SLUG_OF_PRODUCT[..], &creator.bytes(), &product.bytes()].concat()
+fn current_slug_key(creator: AccountId, owner: SlugOwner) -> Vec<u8> {
+    let prefix = match owner {
+        SlugOwner::Product(_) => keys::SLUG_OF_PRODUCT,
+        SlugOwner::Drop(_) => keys::SLUG_OF_DROP,
+    };
+    [&prefix[..], &creator.bytes(), &owner.id_bytes()].concat()
 }
 
 pub(super) fn holder(view: &dyn View, handle: &str) -> Result<Holder, FatalError> {
@@ -67,31 +71,31 @@ pub(super) fn retire_handles(tx: &mut Tx, creator: AccountId, handles: &Handles)
     }
 }
 
-/// The product of a creator that has or had this slug, in any spelling.
-pub fn product_with(view: &dyn View, creator: AccountId, slug: &str) -> Result<Option<ProductId>, FatalError> {
+/// The product or drop of a creator that has or had this slug, in any spelling.
+pub fn slug_owner(view: &dyn View, creator: AccountId, slug: &str) -> Result<Option<SlugOwner>, FatalError> {
     transaction::read_row(view, &slug_key(creator, &slugify(slug)), "a slug")
 }
 
-/// The current slug of a product.
-pub fn slug(view: &dyn View, creator: AccountId, product: ProductId) -> Result<Option<String>, FatalError> {
-    Ok(product_slug(view, creator, product)?.map(|slug| slug.current))
+/// The current slug of a product or a drop.
+pub fn slug(view: &dyn View, creator: AccountId, owner: SlugOwner) -> Result<Option<String>, FatalError> {
+    Ok(current_slug(view, creator, owner)?.map(|slug| slug.current))
 }
 
-pub(super) fn product_slug(
+pub(super) fn current_slug(
     view: &dyn View,
     creator: AccountId,
-    product: ProductId,
-) -> Result<Option<ProductSlug>, FatalError> {
-    transaction::read_row(view, &product_slug_key(creator, product), "the slug of a product")
+    owner: SlugOwner,
+) -> Result<Option<CurrentSlug>, FatalError> {
+    transaction::read_row(view, &current_slug_key(creator, owner), "a current slug")
 }
 
-pub(super) fn put_slug(tx: &mut Tx, creator: AccountId, product: ProductId, slug: &ProductSlug) {
-    tx.put(product_slug_key(creator, product), slug);
-    tx.put(slug_key(creator, &slug.current), &product);
+pub(super) fn put_slug(tx: &mut Tx, creator: AccountId, owner: SlugOwner, slug: &CurrentSlug) {
+    tx.put(current_slug_key(creator, owner), slug);
+    tx.put(slug_key(creator, &slug.current), &owner);
 }
 
-pub(super) fn delete_product_slug(tx: &mut Tx, creator: AccountId, product: ProductId) {
-    tx.delete(product_slug_key(creator, product));
+pub(super) fn delete_current_slug(tx: &mut Tx, creator: AccountId, owner: SlugOwner) {
+    tx.delete(current_slug_key(creator, owner));
 }
 
 fn scan(view: &dyn View, prefix: &[u8], limit: usize) -> Result<Vec<Row>, FatalError> {
@@ -100,7 +104,8 @@ fn scan(view: &dyn View, prefix: &[u8], limit: usize) -> Result<Vec<Row>, FatalE
 
 /// Deletes at most `limit` rows with slugs of a creator, and returns how many.
 pub(super) fn delete_slugs(tx: &mut Tx, creator: AccountId, limit: usize) -> Result<usize, FatalError> {
-    let done = tx.delete_rows(&[&keys::SLUG_OF_PRODUCT[..], &creator.bytes()].concat(), limit)?;
+    let mut done = tx.delete_rows(&[&keys::SLUG_OF_PRODUCT[..], &creator.bytes()].concat(), limit)?;
+    done += tx.delete_rows(&[&keys::SLUG_OF_DROP[..], &creator.bytes()].concat(), limit - done)?;
     Ok(done + tx.delete_rows(&slug_key(creator, ""), limit - done)?)
 }
 
@@ -123,11 +128,18 @@ pub(crate) fn check(view: &dyn View) -> Result<Option<(AccountId, &'static str)>
             return Ok(Some((creator, "holds the wrong number of handles")));
         }
     }
-    for (row, bytes) in scan(view, &keys::SLUG_OF_PRODUCT, usize::MAX)? {
-        let (creator, product) = (AccountId::from_bytes(id_at(&row, 2)), ProductId::from_bytes(id_at(&row, 18)));
-        let slug: ProductSlug = codec::decode(&bytes, "the slug of a product")?;
-        if product_with(view, creator, &slug.current)? != Some(product) {
-            return Ok(Some((creator, "has a product whose slug does not lead to it")));
+    for prefix in [keys::SLUG_OF_PRODUCT, keys::SLUG_OF_DROP] {
+        for (row, bytes) in scan(view, &prefix, usize::MAX)? {
+            let creator = AccountId::from_bytes(id_at(&row, 2));
+            let owner = if prefix == keys::SLUG_OF_DROP {
+                SlugOwner::Drop(DropId::from_bytes(id_at(&row, 18)))
+            } else {
+                SlugOwner::Product(ProductId::from_bytes(id_at(&row, 18)))
+            };
+            let slug: CurrentSlug = codec::decode(&bytes, "a current slug")?;
+            if slug_owner(view, creator, &slug.current)? != Some(owner) {
+                return Ok(Some((creator, "has a product or drop whose slug does not lead to it")));
+            }
         }
     }
     Ok(held.into_keys().next().map(|creator| (creator, "holds a handle without listing it")))

@@ -2,8 +2,8 @@ use super::*;
 use crate::accounts::{self, Role};
 use crate::products::{Create, Edit, Retire};
 use crate::scheduler::{self, Tick};
-use crate::state_machine::testing::{Machine, account, drop, product};
-use crate::{ProductId, keys, sellers};
+use crate::state_machine::testing::{Machine, account, change_status, drop, empty_edit, product};
+use crate::{DropId, ProductId, drops, keys, members, sellers};
 
 fn id(n: u128) -> AccountId {
     AccountId::from_u128(n)
@@ -45,7 +45,28 @@ fn rename(machine: &mut Machine, n: u128, name: &str) {
 }
 
 fn slug_of(machine: &Machine, n: u128) -> Option<String> {
-    slug(&machine.view, id(1), ProductId::from_u128(n)).expect("reads succeed")
+    slug(&machine.view, id(1), SlugOwner::Product(ProductId::from_u128(n))).expect("reads succeed")
+}
+
+fn owner_of(machine: &Machine, slug: &str) -> Option<SlugOwner> {
+    slug_owner(&machine.view, id(1), slug).expect("reads succeed")
+}
+
+fn titled(title: &str) -> drops::DropOptions {
+    drops::DropOptions::default().title(Some(title.into()))
+}
+
+fn schedule(machine: &mut Machine, n: u128, title: &str) {
+    let schedule = drops::Schedule { drop_id: DropId::from_u128(n), options: titled(title), ..drop(1) };
+    machine.run(schedule).expect("the creator is allowed");
+}
+
+fn retitle_first_drop(machine: &mut Machine, title: &str) {
+    machine.run(drops::Edit { options: titled(title), ..empty_edit() }).expect("a title can change while it sells");
+}
+
+fn slug_of_drop(machine: &Machine, n: u128) -> Option<String> {
+    slug(&machine.view, id(1), SlugOwner::Drop(DropId::from_u128(n))).expect("reads succeed")
 }
 
 #[test]
@@ -103,7 +124,7 @@ fn slug_follows_the_name_and_former_ones_stay_with_their_product() {
     rename(&mut machine, 1, "Crane Tee");
     create(&mut machine, 2, "Heron tee");
     assert_eq!([1, 2].map(|n| slug_of(&machine, n)), ["crane-tee", "heron-tee-2"].map(|slug| Some(slug.to_owned())));
-    assert_eq!(product_with(&machine.view, id(1), "Heron-Tee").ok(), Some(Some(ProductId::from_u128(1))));
+    assert_eq!(owner_of(&machine, "Heron-Tee"), Some(SlugOwner::Product(ProductId::from_u128(1))));
     for n in 3..30 {
         rename(&mut machine, 1, &format!("Tee {n}"));
     }
@@ -135,6 +156,8 @@ fn older_creators_and_products_are_backfilled_in_bounded_ticks() {
 fn closing_an_account_deletes_its_names_and_keeps_them_reserved() {
     let mut machine = shop(&["Nora", "Eve"]);
     create(&mut machine, 1, "Heron Tee");
+    schedule(&mut machine, 1, "January kiln");
+    machine.run(drops::Command::End(change_status())).expect("it is live");
     choose(&mut machine, 1, "nora-lind").expect("it is free");
     machine.run(accounts::Close { account_id: id(1) }).expect("it exists");
     while scheduler::is_due(&machine.view, machine.now).expect("reads succeed") {
@@ -168,4 +191,32 @@ fn a_slug_is_reused_only_if_its_product_never_had_a_drop() {
         assert_eq!(slug_of(&machine, n).as_deref(), Some(expected));
     }
     assert_eq!((slug_of(&machine, 2), slug_of(&machine, 3).as_deref()), (None, Some("hat")));
+}
+
+#[test]
+fn drops_and_products_share_the_slugs_of_their_creator() {
+    let mut machine = shop(&["Nora"]);
+    create(&mut machine, 1, "Mug");
+    for (n, title) in [(1, "January kiln"), (2, "January Kiln!"), (3, "Mug"), (4, "🌵")] {
+        schedule(&mut machine, n, title);
+    }
+    let slugs: Vec<_> = (1..=4).filter_map(|n| slug_of_drop(&machine, n)).collect();
+    assert_eq!(slugs, ["january-kiln", "january-kiln-2", "mug-2", "drop-000004"]);
+    retitle_first_drop(&mut machine, "Winter kiln");
+    create(&mut machine, 2, "January kiln");
+    assert_eq!(slug_of_drop(&machine, 1).as_deref(), Some("winter-kiln"));
+    assert_eq!(slug_of(&machine, 2).as_deref(), Some("january-kiln-3"));
+    assert_eq!(owner_of(&machine, "january-kiln"), Some(SlugOwner::Drop(DropId::from_u128(1))));
+    assert_eq!(owner_of(&machine, "mug"), Some(SlugOwner::Product(ProductId::from_u128(1))));
+}
+
+#[test]
+fn drop_from_before_state_version_6_gets_its_slug_with_an_edit() {
+    let mut machine = Machine::with_product();
+    machine.run(members::ActivateVersion { version: 5 }).expect("the version is supported");
+    schedule(&mut machine, 1, "Kiln");
+    assert_eq!(slug_of_drop(&machine, 1), None);
+    machine.activate_latest_version();
+    machine.run(empty_edit()).expect("it is live");
+    assert_eq!(slug_of_drop(&machine, 1).as_deref(), Some("kiln"));
 }

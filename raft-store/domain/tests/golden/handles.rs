@@ -1,12 +1,13 @@
 //! One value of each type of the `handles` module, and its rows.
 
+use livedrop_domain::drops::{DropOptions, Schedule};
 use livedrop_domain::handles::{self, Handles, Set};
 use livedrop_domain::scheduler::Tick;
 use livedrop_domain::{AccountId, Command, MemView, Rejection, Reply, keys, members};
 
-use super::file::{check_bytes, hex};
+use super::file::{check, check_bytes, hex};
 use super::values::CREATOR;
-use livedrop_domain::state_machine::testing::Machine;
+use livedrop_domain::state_machine::testing::{self, Machine};
 
 pub fn commands() -> Vec<Command> {
     vec![Set { creator_id: CREATOR, handle: "ada".into(), name_keys: Some([1, 2]) }.into()]
@@ -35,4 +36,18 @@ pub fn shop() -> MemView {
 fn rows_of_handles_keep_their_keys_and_bytes() {
     let rows = shop().0.into_iter().filter(|(key, _)| (keys::HANDLE..=keys::SLUG_OF_PRODUCT[0]).contains(&key[0]));
     check_bytes("rows-of-handles.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
+}
+
+#[test]
+fn description_cover_and_slug_of_a_drop_keep_their_bytes() {
+    let options = DropOptions::default().description(Some("Wood fired".into())).cover_sku(Some("mug".into()));
+    check("drop-options-with-a-description.txt", vec![("and a cover", options)]);
+
+    let mut machine = Machine::with_product();
+    machine.run(members::ActivateVersion { version: 6 }).expect("the version is supported");
+    let options = DropOptions::default().title(Some("Kiln".into()));
+    machine.run(Schedule { options, ..testing::drop(1) }).expect("the creator is allowed");
+    let rows =
+        machine.view.0.into_iter().filter(|(key, _)| key[0] == keys::SLUG || key.starts_with(&keys::SLUG_OF_DROP));
+    check_bytes("rows-of-drop-slugs.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
 }

@@ -179,7 +179,12 @@ fn any_schedule() -> impl Strategy<Value = drops::Schedule> {
             12..=14 => drop = carts::with_cart(drop),
             15 | 16 => drop.options.waiting_room = Some(flaw == 15),
             17 => drop.options = drop.options.shares(Some(drops::Shares::Everybody)).limit_per_card(Some(true)),
-            18 => drop.options.shares = Some(drops::Shares::Nobody),
+            18 => {
+                drop.options.shares = Some(drops::Shares::Nobody);
+                drop.options.title = Some("Winter kiln".into());
+                drop.options.description = Some("Fired with wood.\nEach piece is different.".into());
+                drop.options.cover_sku = Some("s".into());
+            }
             _ => {}
         }
         drops::Schedule { draw: draw.map(Box::new), ..drop }
