@@ -17,7 +17,7 @@ impl Client {
         Ok(self.find(Call::new(op::FindCreatorLink::new(handle))).await?.map(|response| response.body))
     }
 
-    /// The product that has or had this handle and slug.
+    /// The product or drop that has or had this handle and slug.
     pub async fn find_product_link(&self, handle: &str, slug: &str) -> Result<Option<Link>, Error> {
         Ok(self.find(Call::new(op::FindProductLink::new(handle, slug))).await?.map(|response| response.body))
     }

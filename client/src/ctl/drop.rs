@@ -220,6 +220,12 @@ struct OptionFlags {
     /// A title, shown in place of the product's name; "" removes it
     #[arg(long, value_name = "TEXT")]
     title: Option<String>,
+    /// A few words about the drop, for its page and for link previews; "" removes them
+    #[arg(long, value_name = "TEXT")]
+    description: Option<String>,
+    /// The item whose picture stands for the drop; "" removes the choice
+    #[arg(long, value_name = "SKU")]
+    cover: Option<String>,
     /// Let buyers order several items at once; fixed once the drop opens
     #[arg(long)]
     cart: bool,
@@ -255,6 +261,8 @@ impl OptionFlags {
     fn into_options(self, currency: &str, zone: Option<&str>) -> Result<DropOptions, CommandError> {
         let OptionFlags {
             title,
+            description,
+            cover,
             cart,
             share_per_source,
             no_share_per_source,
@@ -271,6 +279,8 @@ impl OptionFlags {
         Ok(DropOptions {
             price: price.map_err(|why| CommandError::new(Exit::Usage, "--price is invalid", why, advice))?,
             title,
+            description,
+            cover_sku: cover,
             cart: cart.then_some(true),
             share_per_source: (share_per_source || no_share_per_source).then_some(share_per_source),
             limit_per_card: (limit_per_card || no_limit_per_card).then_some(limit_per_card),
@@ -524,6 +534,9 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
         ("hold", format!("{} s", drop.hold_seconds)),
     ];
     fields.extend(drop.title.iter().map(|title| ("title", title.clone())));
+    let description = drop.description.iter().flat_map(|description| description.lines());
+    fields.extend(description.map(|line| ("description", line.to_owned())));
+    fields.extend(drop.cover_sku.iter().map(|sku| ("cover", sku.clone())));
     fields.extend(drop.has_cart().then(|| ("cart", "yes".to_owned())));
     fields.extend(drop.offer_seconds.map(|seconds| ("offer", format!("{seconds} s"))));
     fields.extend(drop.verified_email.map(|_| ("buyers", "with a confirmed address".to_owned())));

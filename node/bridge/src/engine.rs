@@ -17,6 +17,9 @@ pub trait Engine: Send + Sync + 'static {
     /// The time that the cluster goes by, which a wrong system clock does not move.
     fn now(&self) -> Timestamp;
 
+    /// Whether drops can have a description and a cover, which need state version 6.
+    fn has_drop_presentation(&self) -> bool;
+
     /// The log index that this node has applied.
     fn applied(&self) -> u64;
 

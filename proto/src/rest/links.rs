@@ -1,4 +1,4 @@
-//! Readable links: `/@nora` for a creator, and `/@nora/heron-tee` for a product.
+//! Readable links: `/@nora` for a creator, and `/@nora/heron-tee` for a product or a drop.
 
 use bon::Builder;
 use serde::{Deserialize, Serialize};
@@ -16,17 +16,19 @@ pub const IDS_MAX: usize = 100;
 pub struct Link {
     /// `usr_…`, `prd_…` or `drp_…`
     pub id: String,
-    /// The path in the shop, not percent-encoded. It has the id if there is no readable link: for a drop that is not its
-    /// product's current or next one, for a creator who is not approved yet, and before state version 4.
+    /// The path in the shop, not percent-encoded. It has the id if there is no readable link: for a drop that has no
+    /// slug and is not its product's current or next one, for a creator who is not approved yet, and before state
+    /// version 4.
     #[schema(example = "/@nora/heron-tee")]
     pub path: String,
     /// `usr_…`
     pub creator_id: String,
     /// The creator's current handle.
     pub handle: Option<String>,
-    /// The product's current slug.
+    /// The current slug of the product, or of a drop that has its own.
     pub slug: Option<String>,
-    /// `drp_…`: for a product, the current or next drop, which its page shows.
+    /// `drp_…`: for a product, the current or next drop, which its page shows. For a drop that was found by its slug, that
+    /// drop.
     pub drop_id: Option<String>,
     /// `true` if that drop is only for people with a code, or for earlier followers; absent otherwise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

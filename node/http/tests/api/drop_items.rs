@@ -351,3 +351,43 @@ async fn a_cart_keeps_to_the_limits_and_is_paid_without_an_item_that_was_taken_d
     set("S", 0).await.expect(200);
     assert_eq!(pay("without").await.expect(202).json()["amount"], euros(12_800));
 }
+
+#[tokio::test]
+async fn description_and_cover_wait_for_state_version_6() {
+    let shop = Pottery::new().await;
+    let id = shop.kiln(json!({})).await;
+    for change in [json!({"description": "Wood fired."}), json!({"cover_sku": "bowl"})] {
+        shop.edit(&id, change).await.expect_problem(409, "wrong_status");
+    }
+}
+
+#[tokio::test]
+async fn description_and_cover_change_while_it_sells_and_are_duplicated() {
+    const PHOTO: &str = "https://images.example/jug.jpg";
+    let shop = Pottery::new().await;
+    shop.node.backend.activate_version(6);
+    let jug = product(&shop.node, &shop.creator, json!({"name": "Jug", "price": euros(900), "image_url": PHOTO})).await;
+    let listed = json!([{"sku": "mug", "stock": 1}, {"sku": "jug", "stock": 1, "product_id": jug}]);
+    shop.create(json!({"items": listed, "cover_sku": "vase"})).await.expect_invalid_fields(&["/cover_sku"]);
+    let created = shop.create(json!({"items": listed, "description": " Wood fired.\r\nOne of each. "})).await;
+    let id = created.expect(201).text_at("id");
+    assert_eq!(shop.read(&id).await.json().get("cover_url"), None);
+
+    shop.edit(&id, json!({"cover_sku": "vase"})).await.expect_invalid_fields(&["/cover_sku"]);
+    for invalid in ["é".repeat(2_001), "a\u{7}b".to_owned()] {
+        shop.edit(&id, json!({"description": invalid})).await.expect_invalid_fields(&["/description"]);
+    }
+    shop.edit(&id, json!({"cover_sku": "jug"})).await.expect(200);
+    let shown = |drop: &Value| json!([drop["description"], drop["cover_sku"], drop["cover_url"]]);
+    let expected = json!(["Wood fired.\nOne of each.", "jug", PHOTO]);
+    let list = shop.node.get("/v1/drops").send().await.expect(200).json();
+    assert_eq!(shown(&list["items"][0]), expected);
+
+    let duplicate = format!("/v1/drops/{id}/duplicate");
+    assert_eq!(shown(&shop.post(&duplicate, json!({})).await.expect(201).json()), expected);
+    let only_mugs = shop.post(&duplicate, json!({"items": [{"sku": "mug", "stock": 3}]})).await.expect(201);
+    assert_eq!(only_mugs.json().get("cover_sku"), None);
+
+    shop.edit(&id, json!({"description": "", "cover_sku": ""})).await.expect(200);
+    assert_eq!(shown(&shop.read(&id).await.json()), json!([null, null, null]));
+}

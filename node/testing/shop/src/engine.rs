@@ -52,6 +52,10 @@ impl Engine for FaultyEngine {
         self.engine.now()
     }
 
+    fn has_drop_presentation(&self) -> bool {
+        self.engine.has_drop_presentation()
+    }
+
     fn applied(&self) -> u64 {
         self.engine.applied()
     }

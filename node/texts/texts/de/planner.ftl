@@ -243,5 +243,6 @@ field-only-in-edition = gilt nur für eine zeitlich limitierte Edition
 field-price-currency = muss die Währung des Drops sein, also die seines Produkts beim Erstellen
 field-price-in = muss { $currency } sein, weil sich die Währung eines Drops nicht ändern lässt
 field-with-shipping = zusammen mit den Versandkosten { $why }
+field-cover-sku = muss einer der Artikel des Drops sein
 field-message-control = darf außer Zeilenumbrüchen und Tabulatoren keine Steuerzeichen enthalten
 detail-edition-no-quantity = Dieser Drop ist eine zeitlich limitierte Edition und hat keine Stückzahl, die sich ändern ließe.

@@ -243,5 +243,6 @@ field-only-in-edition = is only for a timed edition
 field-price-currency = must be the currency of the drop, which is that of its product when it is created
 field-price-in = must be { $currency }, because the currency of a drop cannot change
 field-with-shipping = together with a shipping rate { $why }
+field-cover-sku = must be one of the drop's items
 field-message-control = must have no control characters other than line breaks and tabs
 detail-edition-no-quantity = This drop is a timed edition, so it has no quantity to change.

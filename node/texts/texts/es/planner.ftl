@@ -243,5 +243,6 @@ field-only-in-edition = solo sirve para una edición por tiempo limitado
 field-price-currency = debe ser la moneda del drop, que es la de su producto al crearlo
 field-price-in = debe ser { $currency }, porque la moneda de un drop no se puede cambiar
 field-with-shipping = junto con una tarifa de envío: { $why }
+field-cover-sku = debe ser uno de los artículos del drop
 field-message-control = no debe tener caracteres de control, salvo saltos de línea y tabulaciones
 detail-edition-no-quantity = Este drop es una edición por tiempo limitado, así que no tiene una cantidad que cambiar.

@@ -243,5 +243,6 @@ field-only-in-edition = ne vaut que pour une édition limitée dans le temps
 field-price-currency = doit être la devise du drop, celle de son produit à sa création
 field-price-in = doit être { $currency }, car la devise d’un drop ne peut pas changer
 field-with-shipping = avec un tarif de livraison : { $why }
+field-cover-sku = doit être l’un des articles du drop
 field-message-control = ne doit contenir aucun caractère de contrôle, hormis les sauts de ligne et les tabulations
 detail-edition-no-quantity = Ce drop est une édition limitée dans le temps : il n’a pas de quantité à modifier.

@@ -31,6 +31,12 @@ pub struct NewDrop {
     /// Shown in place of the product's name.
     #[schema(max_length = 200, example = "Winter kiln")]
     pub title: Option<String>,
+    /// What the creator says about the drop as a whole, in plain text with line breaks.
+    #[schema(max_length = 2000)]
+    pub description: Option<String>,
+    /// The item whose picture stands for the drop on its page, on cards and in link previews.
+    #[schema(max_length = 64)]
+    pub cover_sku: Option<String>,
     /// `true`: an order can have several lines, which integrations must then read from its `lines`.
     pub cart: Option<bool>,
     /// In the past or absent: live at once. A time may name a time zone instead of an offset, such as
@@ -137,8 +143,9 @@ pub struct NewDrop {
 
 /// `PATCH /v1/drops/{id}`: what is given changes, the rest stays. Bounds as in [`NewDrop`].
 ///
-/// While the drop sells, `title`, `ends_at`, `hold_seconds`, `offer_seconds`, `low_stock_threshold` and
-/// `share_per_source` can change, `per_customer_limit` can be raised, and `ships_to` can gain countries.
+/// While the drop sells, `title`, `description`, `cover_sku`, `ends_at`, `hold_seconds`, `offer_seconds`,
+/// `low_stock_threshold` and `share_per_source` can change, `per_customer_limit` can be raised, and `ships_to` can gain
+/// countries.
 /// `message_after_payment` can change then, and on its own also after the end.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
@@ -154,6 +161,12 @@ pub struct ChangeDrop {
     /// An empty text removes it.
     #[schema(max_length = 200)]
     pub title: Option<String>,
+    /// An empty text removes it.
+    #[schema(max_length = 2000)]
+    pub description: Option<String>,
+    /// An empty text removes it.
+    #[schema(max_length = 64)]
+    pub cover_sku: Option<String>,
     /// Whether an order can have several lines.
     pub cart: Option<bool>,
     /// `drop_items` that have only a sku and a stock.
@@ -236,6 +249,15 @@ pub struct Drop {
     pub product: DropProduct,
     /// To show in place of the product's name.
     pub title: Option<String>,
+    /// What the creator says about the drop as a whole, in plain text with line breaks.
+    pub description: Option<String>,
+    /// The item that the creator has chosen for the cover.
+    pub cover_sku: Option<String>,
+    /// The picture of that item: a path in the shop, or the URL of a picture from elsewhere. Absent if the item has none,
+    /// is taken down or was removed, and in a drop without `item_summary`.
+    pub cover_url: Option<String>,
+    /// `pic_…`, if `cover_url` is an uploaded picture, for its other sizes.
+    pub cover_picture_id: Option<String>,
     /// `true` if an order can have several lines; absent otherwise.
     pub cart: Option<bool>,
     /// `usr_…`
@@ -425,6 +447,8 @@ drop_options! {
         timed_edition: bool,
         pickup: Pickup,
         title: String,
+        description: String,
+        cover_sku: String,
         cart: bool,
         waiting_room: bool,
         share_per_source: bool,
@@ -449,4 +473,6 @@ impl DropOptions {
     pub const ACCESS_CODE_LENGTH: RangeInclusive<usize> = 6..=64;
     /// In characters.
     pub const MESSAGE_LENGTH: RangeInclusive<usize> = 0..=2_000;
+    /// In characters.
+    pub const DESCRIPTION_LENGTH: RangeInclusive<usize> = 0..=2_000;
 }

@@ -20,12 +20,12 @@ operations! {
         200: "The creator's link.",
     }
 
-    /// Find a product by current or former handle and slug.
+    /// Find a product or a drop by current or former handle and slug.
     FindProductLink(handle: "Without `@`.", slug: "As in `heron-tee`.") {
         GET "/v1/links/{handle}/{slug}",
         tag: "products",
         response: links::Link,
-        200: "The product's link.",
+        200: "The link of the product or the drop.",
     }
 
     /// Read the caller's handle.

@@ -9,6 +9,8 @@ use super::api::{Api, SignedIn};
 use super::products::{DemoProduct, product};
 
 pub(super) const TITLE: &str = "Winter Kiln";
+const DESCRIPTION: &str = "Twelve pieces from the last wood firing of the year, which took three days and two nights.\n\
+    Each is thrown by hand, and there is only one of it.";
 
 pub(super) const PIECES: [DemoProduct; 12] = [
     piece("Speckled Mug", 4_200, "Holds 350 ml. Iron in the clay makes the spots."),
@@ -77,6 +79,7 @@ fn request(product_ids: Vec<String>) -> NewDrop {
     NewDrop::builder()
         .product_id(&product_ids[0])
         .title(TITLE)
+        .description(DESCRIPTION)
         .cart(true)
         .drop_items(product_ids.iter().enumerate().map(item).collect())
         .per_customer_limit(4)

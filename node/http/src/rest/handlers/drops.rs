@@ -3,6 +3,7 @@
 mod cache;
 pub mod calendar;
 pub mod checks;
+mod cover;
 pub mod defaults;
 pub mod duplicate;
 mod early;
@@ -51,6 +52,7 @@ use crate::rest::response::ApiResponse;
 use crate::rest::visibility::{Listing, Viewer, ensure_insider, private, visible_page};
 use cache::CachedDrop;
 pub use cache::ResponseCache;
+use cover::CoverPicture;
 pub use item_details::ItemCache;
 use item_details::Items;
 use livedrop_consensus::backend::read_state;
@@ -63,6 +65,7 @@ struct DropDetails {
     product: Product,
     /// Shown in place of `product` while that is taken down and other items are not.
     stand_in: Option<Product>,
+    cover: Option<CoverPicture>,
     /// Absent in lists, and for a drop without item terms.
     items: Option<Arc<Items>>,
     /// Has the counts of a waiting room too. Also absent until the first person enters.
@@ -198,7 +201,19 @@ fn load_details(state: &AppState, view: &dyn View, drop: Drop) -> Result<DropDet
         || state.doctor.as_ref().is_some_and(|doctor| doctor.has_paused(&drop));
     let stock = drops::stock(view, drop.id)?;
     let (checks, stand_in) = (checks::load(view, &drop)?, item_details::stand_in(view, &drop, &product)?);
-    Ok(DropDetails { drop, stock, product, stand_in, items: None, draw, room_key_hash, checks, paused_by_restore })
+    let cover = cover::load(view, &drop)?;
+    Ok(DropDetails {
+        drop,
+        stock,
+        product,
+        stand_in,
+        cover,
+        items: None,
+        draw,
+        room_key_hash,
+        checks,
+        paused_by_restore,
+    })
 }
 
 fn load_with_items(state: &AppState, view: &dyn View, drop: Drop, with_items: bool) -> Result<DropDetails, FatalError> {
@@ -219,7 +234,8 @@ fn details_after_change(
     };
     let ((draw, room_key_hash), (items, stand_in), checks, paused_by_restore) =
         read_state(&*state.backend, load)?.value;
-    Ok(DropDetails { drop, stock, product, stand_in, items, draw, room_key_hash, checks, paused_by_restore })
+    let cover = read_state(&*state.backend, |view| cover::load(view, &drop))?.value;
+    Ok(DropDetails { drop, stock, product, stand_in, cover, items, draw, room_key_hash, checks, paused_by_restore })
 }
 
 async fn load_product(state: &AppState, id: ProductId) -> Result<Product, Problem> {
@@ -244,6 +260,7 @@ impl DropDetails {
         parts.extend(self.checks.map(|checks| u8::from(checks.partial)));
         parts.extend_from_slice(&self.product.version.to_be_bytes());
         parts.extend(self.stand_in.iter().flat_map(|product| product.id.bytes()));
+        parts.extend(self.cover.iter().flat_map(|cover| cover.url.bytes()));
         parts.extend(self.items.iter().flat_map(|items| items.digest));
         weak_etag(self.drop.version, &parts)
     }
@@ -263,8 +280,18 @@ impl DropDetails {
     }
 
     fn shape_at(&self, server_time: String) -> models::Drop {
-        let DropDetails { drop, stock, product, stand_in, items, draw, room_key_hash, checks, paused_by_restore } =
-            self;
+        let DropDetails {
+            drop,
+            stock,
+            product,
+            stand_in,
+            cover,
+            items,
+            draw,
+            room_key_hash,
+            checks,
+            paused_by_restore,
+        } = self;
         let shown = stand_in.as_ref().unwrap_or(product);
         let terms = drop.terms.as_deref();
         let response = models::Drop::builder()
@@ -276,6 +303,8 @@ impl DropDetails {
                 price: format::money(drop.unit_price),
                 pictures: shown.pictures().iter().map(ToString::to_string).collect(),
             })
+            .maybe_cover_url(cover.as_ref().map(|cover| cover.url.clone()))
+            .maybe_cover_picture_id(cover.as_ref().and_then(|cover| cover.picture_id.clone()))
             .creator_id(drop.creator_id.to_string())
             .status(format::drop_status_shape(drop.status()))
             .starts_at(format::time(drop.starts_at))

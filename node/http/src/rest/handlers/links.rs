@@ -1,11 +1,11 @@
-//! Readable links: handles of creators and slugs of products.
+//! Readable links: handles of creators and slugs of products and drops.
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, HeaderValue, header};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::drops::{self, Phase};
-use livedrop_domain::handles::{self, HANDLE_MAX, HANDLE_MIN, HANDLES_MAX, Handles, Rejection, Set};
+use livedrop_domain::handles::{self, HANDLE_MAX, HANDLE_MIN, HANDLES_MAX, Handles, Rejection, Set, SlugOwner};
 use livedrop_domain::sellers::{self, Subject};
 use livedrop_domain::{AccountId, DropId, FatalError, ProductId, View, products};
 use livedrop_proto::input;
@@ -58,7 +58,7 @@ pub async fn find_creator(
     respond(&state, &headers, read.value, "creator", read.index).await
 }
 
-/// Find a product by current or former handle and slug.
+/// Find a product or a drop by current or former handle and slug.
 pub async fn find_product(
     State(state): State<AppState>,
     Path((handle, slug)): Path<(String, String)>,
@@ -66,7 +66,7 @@ pub async fn find_product(
 ) -> Result<ApiResponse<Link>, Problem> {
     let get = |view: &dyn View| {
         let Some(creator) = handles::creator_with(view, &handle)? else { return Ok(None) };
-        handles::product_with(view, creator, &slug)?.map_or(Ok(None), |id| of_product(view, id))
+        handles::slug_owner(view, creator, &slug)?.map_or(Ok(None), |owner| of_slug_owner(view, owner))
     };
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     respond(&state, &headers, read.value, "product", read.index).await
@@ -88,12 +88,16 @@ async fn respond(
     Ok(response.with(header::CACHE_CONTROL, HeaderValue::from_static(CACHE_SECOND)))
 }
 
-/// The id of the product or creator at a readable link, hidden or not.
+/// The id of the product, drop or creator at a readable link, hidden or not.
 pub fn subject_at(view: &dyn View, url: &str) -> Result<Option<String>, FatalError> {
     let Some((handle, slug)) = api::split_path(url) else { return Ok(None) };
     let Some(creator) = handles::creator_with(view, &handle)? else { return Ok(None) };
-    let product = slug.map(|slug| handles::product_with(view, creator, &slug)).transpose()?.flatten();
-    Ok(Some(product.map_or(creator.to_string(), |id| id.to_string())))
+    let owner = slug.map(|slug| handles::slug_owner(view, creator, &slug)).transpose()?.flatten();
+    Ok(Some(match owner {
+        Some(SlugOwner::Product(id)) => id.to_string(),
+        Some(SlugOwner::Drop(id)) => id.to_string(),
+        None => creator.to_string(),
+    }))
 }
 
 struct Found {
@@ -111,6 +115,17 @@ fn find(view: &dyn View, subject: Subject) -> Result<Option<Found>, FatalError> 
     }
 }
 
+/// Callers read `drop_id` to learn which drop a slug shows, so a drop's link names itself there.
+fn of_slug_owner(view: &dyn View, owner: SlugOwner) -> Result<Option<Found>, FatalError> {
+    match owner {
+        SlugOwner::Product(id) => of_product(view, id),
+        SlugOwner::Drop(id) => Ok(of_drop(view, id)?.map(|mut found| {
+            found.link.drop_id = Some(id.to_string());
+            found
+        })),
+    }
+}
+
 fn of_creator(view: &dyn View, id: AccountId) -> Result<Option<Found>, FatalError> {
     if accounts::get(view, id)?.is_none_or(|account| account.role != Role::Creator) {
         return Ok(None);
@@ -125,7 +140,7 @@ fn of_product(view: &dyn View, id: ProductId) -> Result<Option<Found>, FatalErro
     let Some(product) = products::get(view, id)? else { return Ok(None) };
     let creator_id = product.creator_id;
     let handle = handles::handles(view, creator_id)?.map(|handles| handles.current);
-    let slug = handles::slug(view, creator_id, id)?;
+    let slug = handles::slug(view, creator_id, SlugOwner::Product(id))?;
     let path = match (&handle, &slug) {
         (Some(handle), Some(slug)) => format!("/@{handle}/{slug}"),
         _ => format!("/products/{id}"),
@@ -151,6 +166,10 @@ fn of_product(view: &dyn View, id: ProductId) -> Result<Option<Found>, FatalErro
 
 fn of_drop(view: &dyn View, id: DropId) -> Result<Option<Found>, FatalError> {
     let Some(drop) = drops::get(view, id)? else { return Ok(None) };
+    if let Some(link) = own_link(view, &drop)? {
+        let is_hidden = sellers::is_drop_hidden(view, &drop)?;
+        return Ok(Some(Found { link, creator_id: drop.creator_id, is_hidden }));
+    }
     let Some(mut found) = of_product(view, drop.product_id)? else { return Ok(None) };
     let link = &mut found.link;
     link.id = id.to_string();
@@ -162,6 +181,23 @@ fn of_drop(view: &dyn View, id: DropId) -> Result<Option<Found>, FatalError> {
     }
     found.is_hidden |= sellers::is_drop_hidden(view, &drop)?;
     Ok(Some(found))
+}
+
+/// The link that is made from a drop's title. A drop whose title was removed has the link of its product again.
+fn own_link(view: &dyn View, drop: &drops::Drop) -> Result<Option<Link>, FatalError> {
+    if drop.options.title.is_none() {
+        return Ok(None);
+    }
+    let Some(slug) = handles::slug(view, drop.creator_id, SlugOwner::Drop(drop.id))? else { return Ok(None) };
+    let Some(Handles { current: handle, .. }) = handles::handles(view, drop.creator_id)? else { return Ok(None) };
+    let link = Link::builder()
+        .id(drop.id.to_string())
+        .path(format!("/@{handle}/{slug}"))
+        .creator_id(drop.creator_id.to_string())
+        .handle(handle)
+        .slug(slug)
+        .build();
+    Ok(Some(link))
 }
 
 /// Read the caller's handle.

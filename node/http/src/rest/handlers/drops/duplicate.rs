@@ -124,6 +124,10 @@ fn copy(
     let mut options = options::for_duplicate(original);
     options.pickup = request.pickup;
     options.price = options.price.filter(|_| cover == original.product_id);
+    options.cover_sku = options.cover_sku.filter(|sku| match &given {
+        Some(given) => given.iter().any(|item| item.sku == *sku),
+        None => totals.iter().any(|item| item.sku == *sku),
+    });
     if given.iter().flatten().any(|item| item.stock.is_some()) {
         options.timed_edition = None;
     }

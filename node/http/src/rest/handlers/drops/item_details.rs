@@ -55,7 +55,7 @@ impl Items {
     }
 }
 
-fn shape(terms: &ItemTerms, product: Option<&Product>, is_down: bool) -> ItemDetails {
+pub fn shape(terms: &ItemTerms, product: Option<&Product>, is_down: bool) -> ItemDetails {
     let pictures = product.map(Product::pictures).unwrap_or_default();
     let picture = terms.picture_id.filter(|id| pictures.contains(id)).or(pictures.first().copied());
     ItemDetails::builder()

@@ -43,6 +43,8 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         timed_edition,
         pickup,
         title,
+        description,
+        cover_sku,
         cart,
         waiting_room,
         share_per_source,
@@ -53,11 +55,16 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
     let options = DropOptions {
         // Left out and not refused, because a new drop gets it by default.
         offer_ms: offer_ms.filter(|_| state.is_active(Feature::OfferDuration)),
-        message_after_payment: message_after_payment.map(|typed| checked_message(validator, &typed)),
+        message_after_payment: message_after_payment
+            .map(|typed| checked_text(validator, &typed, ApiOptions::MESSAGE_LENGTH, "/message_after_payment")),
         price: price.and_then(|price| validator.price(&price, "/price", &state.payments)),
         timed_edition,
         pickup: pickup.map(|given| Box::new(pickup::checked(validator, given))),
         title: title.map(|typed| checked_title(validator, &typed)),
+        description: description
+            .map(|typed| checked_text(validator, &typed, ApiOptions::DESCRIPTION_LENGTH, "/description")),
+        // Checking it needs the items: see `cover`.
+        cover_sku,
         cart,
         // They need the products: see `items::terms`.
         item_terms: None,
@@ -91,6 +98,8 @@ fn to_api(drop: &Drop) -> ApiOptions {
         timed_edition,
         pickup,
         title,
+        description,
+        cover_sku,
         cart,
         item_terms: _,
         waiting_room,
@@ -115,6 +124,8 @@ fn to_api(drop: &Drop) -> ApiOptions {
         timed_edition: *timed_edition,
         pickup: pickup.as_deref().map(pickup::shape),
         title: title.clone(),
+        description: description.clone(),
+        cover_sku: cover_sku.clone(),
         cart: *cart,
         waiting_room: *waiting_room,
         share_per_source: shares.map(|shares| shares == Shares::Everybody),
@@ -151,6 +162,8 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
         timed_edition,
         pickup,
         title,
+        description,
+        cover_sku,
         cart,
         // Needs the entrants: see `waiting_room::shape`.
         waiting_room: _,
@@ -160,6 +173,8 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
     } = to_api(drop);
     response.share_per_source = share_per_source.or((drop.share_rule() == ShareRule::Everybody).then_some(true));
     response.title = title;
+    response.description = description;
+    response.cover_sku = cover_sku;
     response.cart = cart;
     response.pickup = pickup;
     response.own_price = price.map(|_| true);
@@ -188,13 +203,13 @@ fn checked_title(validator: &mut Validator, typed: &str) -> String {
     title.to_owned()
 }
 
-fn checked_message(validator: &mut Validator, typed: &str) -> String {
-    const POINTER: &str = "/message_after_payment";
-    let message = trim_invisible(typed).replace("\r\n", "\n");
-    validator.length(&message, ApiOptions::MESSAGE_LENGTH, POINTER);
-    let has_control = message.contains(|character| is_control(character) && !matches!(character, '\n' | '\t'));
-    validator.ensure(!has_control, POINTER, text("field-message-control"));
-    message
+/// Checks a plain text that may have several lines.
+fn checked_text(validator: &mut Validator, typed: &str, length: RangeInclusive<usize>, pointer: &str) -> String {
+    let lines = trim_invisible(typed).replace("\r\n", "\n");
+    validator.length(&lines, length, pointer);
+    let has_control = lines.contains(|character| is_control(character) && !matches!(character, '\n' | '\t'));
+    validator.ensure(!has_control, pointer, text("field-message-control"));
+    lines
 }
 
 fn checked_ms(
@@ -211,7 +226,7 @@ fn checked_ms(
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::drops::{HOLD_MS_RANGE, ITEMS_MAX, MESSAGE_MAX, OFFER_MS_RANGE, STOCK_MAX};
+    use livedrop_domain::drops::{DESCRIPTION_MAX, HOLD_MS_RANGE, ITEMS_MAX, MESSAGE_MAX, OFFER_MS_RANGE, STOCK_MAX};
     use serde_json::json;
     use utoipa::PartialSchema;
 
@@ -238,9 +253,11 @@ mod tests {
             assert_eq!(schema["properties"]["access_code"]["maxLength"], longest);
             assert_eq!(schema["properties"]["message_after_payment"]["maxLength"], MESSAGE_MAX);
             assert_eq!(schema["properties"]["title"]["maxLength"], TITLE_MAX);
+            assert_eq!(schema["properties"]["description"]["maxLength"], DESCRIPTION_MAX);
             assert_eq!(schema["properties"]["items"]["maxItems"], ITEMS_MAX);
         }
         assert_eq!(*ApiOptions::MESSAGE_LENGTH.end(), MESSAGE_MAX);
+        assert_eq!(*ApiOptions::DESCRIPTION_LENGTH.end(), DESCRIPTION_MAX);
         assert_eq!(livedrop_proto::rest::drops::Item::UNLIMITED, STOCK_MAX);
         assert_eq!(
             (livedrop_proto::rest::items::ITEMS_MAX, livedrop_proto::rest::items::TITLE_MAX),

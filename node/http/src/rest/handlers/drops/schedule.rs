@@ -94,6 +94,7 @@ pub(super) async fn schedule(
         .take()
         .and_then(|id| validator.require(id.parse().ok(), "/main_drop_id", text("field-main-drop")));
     validator.finish()?;
+    super::cover::ensure_among(&options, &items)?;
     if main_drop_id.is_some() {
         state.require(Feature::EarlyAccess)?;
     }
@@ -182,6 +183,10 @@ pub async fn edit(
     let Requested { hold_ms, mut options, terms } = options::from_api(&state, &mut validator, body.take_options())?;
     check_threshold(&mut validator, body.low_stock_threshold.unwrap_or_default());
     validator.finish()?;
+    match &items {
+        Some(items) => super::cover::ensure_among(&options, items)?,
+        None => super::cover::ensure_in_drop(&state, &options, drop_id, creator_id).await?,
+    }
     waiting_room::ensure_fits(&state, (drop_id, creator_id), &options).await?;
     let has_new_charges = !terms.is_empty() || options.price.is_some();
     let terms = if has_new_charges || items.is_some() {

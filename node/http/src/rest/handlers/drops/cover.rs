@@ -1,0 +1,71 @@
+//! The picture that stands for a drop: that of the item which its creator has chosen.
+//!
+//! The picture belongs to the item's product, so it is kept, replaced and taken down with that product.
+
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::drops::{self, Drop, DropOptions, NewItem};
+use livedrop_domain::{AccountId, DropId, FatalError, View, products};
+use livedrop_proto::input::is_displayable;
+use livedrop_texts::text;
+
+use super::item_details;
+use crate::rest::AppState;
+use crate::rest::problem::Problem;
+
+/// The width of the picture at `cover_url`, in pixels.
+const WIDTH: u32 = 960;
+
+pub struct CoverPicture {
+    pub url: String,
+    /// Absent for a picture from elsewhere.
+    pub picture_id: Option<String>,
+}
+
+/// `None` unless the chosen item is in the drop, has a picture, and is not taken down.
+pub fn load(view: &dyn View, drop: &Drop) -> Result<Option<CoverPicture>, FatalError> {
+    let Some(sku) = &drop.options.cover_sku else { return Ok(None) };
+    let Some(index) = drop.item_terms().iter().position(|terms| terms.sku == *sku) else { return Ok(None) };
+    if drops::is_item_taken_down(view, drop, index)? {
+        return Ok(None);
+    }
+    let terms = &drop.item_terms()[index];
+    let product = products::get(view, terms.product_id)?;
+    let item = item_details::shape(terms, product.as_ref(), false);
+    let url = match &item.picture_id {
+        Some(id) => Some(format!("/pictures/{id}/{WIDTH}")),
+        None => item.image_url.filter(|url| is_displayable(url)),
+    };
+    Ok(url.map(|url| CoverPicture { url, picture_id: item.picture_id }))
+}
+
+/// Rejects a cover that is none of the items of the same request.
+pub fn ensure_among(options: &DropOptions, items: &[NewItem]) -> Result<(), Problem> {
+    let is_known = chosen(options).is_none_or(|sku| items.iter().any(|item| item.sku == sku));
+    if is_known { Ok(()) } else { Err(unknown_item()) }
+}
+
+/// Rejects a cover that is none of the items that the drop has. The command rejects a drop that is not the creator's.
+pub async fn ensure_in_drop(
+    state: &AppState,
+    options: &DropOptions,
+    drop_id: DropId,
+    creator_id: AccountId,
+) -> Result<(), Problem> {
+    let Some(sku) = chosen(options) else { return Ok(()) };
+    // The item may just have been added on another node.
+    state.backend.linearizable().await?;
+    let is_missing = |view: &dyn View| {
+        let is_own = drops::get(view, drop_id)?.is_some_and(|drop| drop.creator_id == creator_id);
+        Ok(is_own && drops::stock(view, drop_id)?.item(sku).is_none())
+    };
+    if read_state(&*state.backend, is_missing)?.value { Err(unknown_item()) } else { Ok(()) }
+}
+
+/// An empty sku removes the cover.
+fn chosen(options: &DropOptions) -> Option<&str> {
+    options.cover_sku.as_deref().filter(|sku| !sku.is_empty())
+}
+
+fn unknown_item() -> Problem {
+    Problem::field("/cover_sku", text("field-cover-sku"))
+}
