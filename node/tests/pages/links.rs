@@ -1,7 +1,7 @@
 //! Readable links, in the pages and in the API.
 
 use http::{StatusCode, header};
-use livedrop_test_shop::{Options, Shop, text_at};
+use livedrop_test_shop::{Options, Shop, euros, text_at};
 use serde_json::{Value, json};
 
 use super::browser::Browser;
@@ -149,4 +149,30 @@ async fn a_list_of_links_takes_only_a_hundred_ids() {
     for ids in [String::new(), "ord_low".to_owned(), ["usr_mira"; 101].join(",")] {
         assert_eq!(shop.try_call("", &format!("GET /v1/links?ids={ids}"), Value::Null).await.0, 422, "{ids}");
     }
+}
+
+#[tokio::test]
+async fn a_drop_has_a_link_from_its_title_and_a_preview_from_its_description_and_cover() {
+    let shop = sample_shop().await;
+    add_product(&shop, "mug", "Ash Mug").await;
+    let jug = json!({"name": "Jug", "price": euros(900), "image_url": "https://images.example/jug.jpg"});
+    shop.add_product("mira", "prd_jug", jug).await;
+    let terms = json!({
+        "title": "January kiln", "description": "Wood fired.\nOne of each.", "cover_sku": "jug",
+        "stock": null, "per_customer_limit": 0, "low_stock_threshold": 0,
+        "items": [{"sku": "mug", "stock": 1}, {"sku": "jug", "stock": 1, "product_id": "prd_jug"}],
+    });
+    add_drop_of(&shop, "kiln", "prd_mug", terms).await;
+    let mut visitor = Browser::new(&shop);
+    for url in ["/@mira/january-kiln", "/drops/drp_kiln"] {
+        let page = visitor.get(url).await.text;
+        assert!(page.contains(&canonical("/@mira/january-kiln")), "{page}");
+        assert!(page.contains("Wood fired. One of each.\">"), "{page}");
+        assert!(page.contains("og:image\" content=\"https://images.example/jug.jpg\""), "{page}");
+    }
+
+    let (status, _) = shop.try_call("mira", "PATCH /v1/drops/drp_kiln", json!({"title": "Winter kiln"})).await;
+    assert_eq!(status, 200);
+    assert_eq!(path_of(&shop, "drp_kiln").await, "/@mira/winter-kiln");
+    assert_eq!(shop.get("", "/v1/links/mira/january-kiln").await["path"], "/@mira/winter-kiln");
 }

@@ -142,6 +142,10 @@ impl ApiClient {
         }
     }
 
+    pub fn has_drop_presentation(&self) -> bool {
+        self.api.engine.has_drop_presentation()
+    }
+
     /// See [`Engine::now`].
     pub fn now(&self) -> jiff::Timestamp {
         self.api.engine.now()

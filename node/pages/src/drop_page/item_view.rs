@@ -104,6 +104,8 @@ fn narrow(listing: &Listing, product: &Product, indexes: &[usize]) -> Drop {
     drop.product = DropProduct { id, name, image_url, pictures, price: listing.items[indexes[0]].price.clone() };
     if listing.tiles.len() > 1 {
         (drop.title, drop.set_aside) = (None, None);
+        drop.description = None;
+        drop.cover_url = None;
     }
     if drop.status == DropStatus::Live && drop.items.iter().all(|item| item.available == 0) {
         drop.status = DropStatus::SoldOut;

@@ -116,7 +116,7 @@ impl PublicPart {
         let title = t("product-title").with("name", shown.name()).with("creator", listing.creator_name());
         let path = part.map(|item| Choice { sku: Some(item.sku.clone()), quantity: None }.url(&drop.id));
         let mut preview = LinkPreview::for_drop(branding, shown, product, creator.as_ref(), now);
-        if !details.describes_page {
+        if !details.describes_page && shown.description.is_none() {
             preview.remove_product_description();
         }
         let live = live::stream_url(view.is_open().then_some(drop.id.as_str()));

@@ -39,7 +39,7 @@ pub async fn show_creator(context: RequestContext, Path(handle): Path<String>) -
     }
 }
 
-/// Shows the product's current or next drop, else the product.
+/// Shows the drop that has the slug. For a product it shows the current or next drop, else the product.
 pub async fn show_product(
     context: RequestContext,
     Path((handle, slug)): Path<(String, String)>,

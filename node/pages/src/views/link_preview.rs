@@ -111,26 +111,27 @@ impl LinkPreview {
             Some(end) => text("edition-preview").with("time", moment(drop, end, now)),
             None => text("preview-pieces").with("count", stock),
         };
-        let pieces = pieces.with("creator", creator);
+        let own_words = drop.description.as_deref().map(beginning);
+        let about = own_words.clone().unwrap_or_else(|| pieces.with("creator", creator).to_string());
         let named = |id| text(id).with("name", name).to_string();
         let priced = format!("{name} · {}", view.price_text());
         // `PreOrder` would claim that it can be ordered now.
         let (title, description, availability) = match drop.status {
             DropStatus::Upcoming => {
                 let opens = text("preview-opens").with("time", moment(drop, &drop.starts_at, now));
-                (priced, format!("{opens} {pieces}"), "OutOfStock")
+                (priced, format!("{opens} {about}"), "OutOfStock")
             }
             DropStatus::Live => match view.awaited_draw() {
                 Some(draw) => {
                     let closes = text("preview-draw").with("time", moment(drop, &draw.closes_at, now));
-                    (priced, format!("{closes} {pieces}"), "LimitedAvailability")
+                    (priced, format!("{closes} {about}"), "LimitedAvailability")
                 }
                 None => {
                     let availability = if drop.access.is_some() { "LimitedAvailability" } else { "InStock" };
-                    (priced, format!("{} {pieces}", t("preview-on-sale")), availability)
+                    (priced, format!("{} {about}", t("preview-on-sale")), availability)
                 }
             },
-            DropStatus::Paused => (named("preview-paused"), format!("{pieces} {}", t("preview-resumes")), "OutOfStock"),
+            DropStatus::Paused => (named("preview-paused"), format!("{about} {}", t("preview-resumes")), "OutOfStock"),
             DropStatus::SoldOut => {
                 let gone = text("preview-gone").with("count", stock).with("creator", creator);
                 (named("preview-sold-out"), gone.to_string(), "SoldOut")
@@ -142,7 +143,7 @@ impl LinkPreview {
             DropStatus::Cancelled => (named("preview-cancelled"), t("preview-called-off").to_owned(), "Discontinued"),
         };
         let preview = LinkPreview::new(branding, &format!("/drops/{}", drop.id), "product", title, description);
-        let preview = preview.with_photo([ProductImage::of(product)]);
+        let preview = preview.with_photo(ProductImage::cover_of(drop).into_iter().chain([ProductImage::of(product)]));
         let mut offer = json!({
             "@type": "Offer",
             "price": format::plain_amount(&view.price),
@@ -156,8 +157,8 @@ impl LinkPreview {
             offer["lowPrice"] = offer["price"].clone();
             offer["highPrice"] = json!(format::plain_amount(price_bounds(drop).1));
         }
-        let mut data =
-            json!({"@type": "Product", "name": name, "description": beginning(&product.description), "offers": offer});
+        let description = own_words.unwrap_or_else(|| beginning(&product.description));
+        let mut data = json!({"@type": "Product", "name": name, "description": description, "offers": offer});
         if let Some(end) = &drop.ends_at {
             data["offers"]["availabilityEnds"] = json!(end);
         }

@@ -38,9 +38,22 @@ impl<'a> ProductImage<'a> {
         ProductImage { id, name, tags, image_url: image_url.as_deref(), more_image_urls: &[], pictures }
     }
 
+    /// The cover of a drop, or else the picture of its product.
     pub fn of_drop(drop: &'a Drop) -> Self {
         let DropProduct { id, name, image_url, pictures, .. } = &drop.product;
-        ProductImage { id, name, tags: &[], image_url: image_url.as_deref(), more_image_urls: &[], pictures }
+        let image_url = image_url.as_deref();
+        let of_product = ProductImage { id, name, tags: &[], image_url, more_image_urls: &[], pictures };
+        ProductImage::cover_of(drop).unwrap_or(of_product)
+    }
+
+    /// The cover that the creator has chosen for a drop.
+    pub fn cover_of(drop: &'a Drop) -> Option<Self> {
+        Some(ProductImage {
+            name: drop.name(),
+            image_url: Some(drop.cover_url.as_deref()?),
+            pictures: drop.cover_picture_id.as_slice(),
+            ..ProductImage::unknown(&drop.product.id)
+        })
     }
 
     /// For a product of which only the id is known.

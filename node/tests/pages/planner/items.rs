@@ -209,6 +209,24 @@ async fn items_are_edited_until_the_opening_and_no_older_form_wipes_their_terms(
 }
 
 #[tokio::test]
+async fn description_and_cover_are_set_and_removed_before_and_after_the_opening() {
+    for starts_at in [Some(LATER), None] {
+        let shop = sample_shop().await;
+        add_kiln(&shop, starts_at).await;
+        let mut mira = Browser::signed_in(&shop, "mira").await;
+        for (description, cover, expected) in
+            [("Wood <fired>", "bowl", json!(["Wood <fired>", "bowl"])), ("", "", json!([null, null]))]
+        {
+            let page = mira.get(EDITOR).await;
+            let saved = fill(&mut mira, &page, EDITOR, &[("description", description), ("cover", cover)]).await;
+            assert_eq!(saved.location(), "/studio/drops/drp_kiln?saved=1", "{}", saved.text);
+            let drop = shop.get("", "/v1/drops/drp_kiln").await;
+            assert_eq!(json!([drop["description"], drop["cover_sku"]]), expected);
+        }
+    }
+}
+
+#[tokio::test]
 async fn items_and_countries_are_added_while_it_sells() {
     let shop = sample_shop().await;
     add_kiln(&shop, None).await;

@@ -237,6 +237,8 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
     let selling = |items: Vec<NewDropItem>| {
         let mut drop = terms.clone();
         drop.low_stock_threshold = units(&items) / 10;
+        // A rerun may have left out the item, and early access may not have it.
+        drop.cover_sku.take_if(|sku| items.iter().all(|item| item.sku != *sku));
         drop.drop_items = drop.skus.is_none().then_some(items);
         drop
     };

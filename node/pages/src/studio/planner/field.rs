@@ -80,6 +80,19 @@ fields! {
         send: |checker, options| options.title = checker.given(Field::Title).map(str::to_owned),
         remove: Some(|options| options.title = Some(String::new())),
     }
+    Description = "description" {
+        api_name: Some("description"),
+        stored: |drop| drop.description.clone(),
+        send: |checker, options| options.description = checker.given(Field::Description).map(str::to_owned),
+        remove: Some(|options| options.description = Some(String::new())),
+    }
+    /// The sku of the item whose picture stands for the drop.
+    Cover = "cover" {
+        api_name: Some("cover_sku"),
+        stored: |drop| drop.cover_sku.clone(),
+        send: |checker, options| options.cover_sku = checker.given(Field::Cover).map(str::to_owned),
+        remove: Some(|options| options.cover_sku = Some(String::new())),
+    }
     /// `on` if an order can have several items.
     Cart = "cart" {
         stored: |drop| drop.has_cart().then(|| "on".to_owned()),

@@ -6,6 +6,7 @@
 
 pub mod add;
 mod check;
+mod cover;
 pub mod create;
 pub mod defaults;
 pub mod drafts;

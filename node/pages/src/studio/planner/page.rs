@@ -7,6 +7,7 @@ use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::OwnDrops;
 
+use super::cover::{self, CoverChoice};
 use super::field::Field;
 use super::finder::Finder;
 use super::form::PlanForm;
@@ -66,6 +67,9 @@ struct PlannerPage<'a> {
     /// Only a new drop has one.
     summary: Option<Summary>,
     offers_defaults: bool,
+    /// Whether drops can have a description and a cover.
+    has_presentation: bool,
+    covers: Vec<CoverChoice<'a>>,
     /// Whether the shop has waiting rooms and shares per source.
     has_rooms: bool,
     /// Whether shares per source can apply to the drop, so that they can be switched off.
@@ -145,6 +149,8 @@ pub async fn render(
         draw_delay: duration(context.draw_delay_s()),
         summary: drop.is_none().then(|| Summary::of(form, currency, context.now())),
         offers_defaults: matches!(purpose, Purpose::Create { has_defaults: false }),
+        has_presentation: context.api().has_drop_presentation(),
+        covers: cover::choices(form, drop),
         has_rooms,
         offers_venue: has_rooms && (!is_selling || drop.is_some_and(has_shares)),
         offers_modes: drop.is_none_or(|drop| has_rooms && drop.draw.is_none() && drop.main_drop_id.is_none()),
