@@ -2,22 +2,22 @@
 
 checks-title = Prüfungen
 checks-account = Das Limit gilt pro Konto.
-checks-mailbox = Käufer brauchen eine bestätigte E-Mail-Adresse. Das Limit gilt pro Konto und pro Postfach.
-checks-card = Käufer brauchen eine bestätigte E-Mail-Adresse. Das Limit gilt pro Konto, pro Postfach und pro Zahlungskarte.
+checks-mailbox = Zum Kaufen brauchst du eine bestätigte E-Mail-Adresse. Das Limit gilt pro Konto und pro Postfach.
+checks-card = Zum Kaufen brauchst du eine bestätigte E-Mail-Adresse. Das Limit gilt pro Konto, Postfach und Zahlungskarte.
 checks-card-only = Das Limit gilt pro Konto und pro Zahlungskarte.
-checks-partial = Diese Prüfungen haben erst während des Verkaufs begonnen. Frühere Bestellungen und Teilnahmen zählten nur pro Konto.
+checks-partial = Diese Prüfungen wurden erst während des Verkaufs eingeführt. Davor galt das Limit für Bestellungen und Teilnahmen nur pro Konto.
 checks-unverifiable = Außenstehende können diese Prüfungen nicht nachvollziehen, weil die Daten dafür privat sind.
-checks-draw-account = Jedes Konto kann einmal teilnehmen. Postfächer und Karten werden nicht verglichen.
-checks-draw-mailbox = Jedes Postfach kann einmal teilnehmen, mit bestätigter E-Mail-Adresse. Sobald die Liste feststeht, wird niemand mehr daraus entfernt.
-checks-draw-card-only = Jedes Konto kann einmal teilnehmen. Postfächer werden nicht verglichen.
+checks-draw-account = Pro Konto ist eine Teilnahme möglich. Postfächer und Karten werden nicht abgeglichen.
+checks-draw-mailbox = Pro Postfach ist eine Teilnahme möglich, mit bestätigter E-Mail-Adresse. Sobald die Liste feststeht, wird niemand mehr gestrichen.
+checks-draw-card-only = Pro Konto ist eine Teilnahme möglich. Postfächer werden nicht abgeglichen.
 checks-draw-card = Wer gewinnt und mit seiner Karte das Limit schon erreicht hat, kann mit einer anderen zahlen. Sonst rückt die nächste Person nach.
 card-is-shared = Klappt; dieselbe Karte für alle Konten
-order-card-limit = Diese Karte hat das Limit für diesen Drop erreicht. Es wurde nichts abgebucht. Bitte verwende eine andere Karte
+order-card-limit = Mit dieser Karte ist das Limit für diesen Drop schon erreicht. Es wurde nichts abgebucht. Bitte verwende eine andere Karte
 order-card-required = Dieser Drop kann nur mit Karte bezahlt werden. Es wurde nichts abgebucht
 problem-mailbox_limit_reached = Limit pro Postfach erreicht
 detail-mailbox-limit = Das Limit ist { $limit } pro Postfach, und Varianten einer E-Mail-Adresse wie name+tag@ zählen als eine. Wenn du in einem anderen Konto eine unbezahlte Bestellung hast, bezahle oder storniere sie dort.
-detail-mailbox-waiting = Dein Postfach steht schon auf der Warteliste: Varianten einer E-Mail-Adresse wie name+tag@ zählen als eine. Verwende das Konto, das schon wartet, oder verlasse dort zuerst die Warteliste.
-detail-mailbox-entered = Dein Postfach nimmt schon an dieser Verlosung teil: Varianten einer E-Mail-Adresse wie name+tag@ zählen als eine. Verwende das Konto, das schon teilnimmt, oder zieh dort zuerst die Teilnahme zurück.
+detail-mailbox-waiting = Du stehst mit diesem Postfach schon auf der Warteliste: Varianten einer E-Mail-Adresse wie name+tag@ zählen als eine. Melde dich mit dem anderen Konto an, oder verlasse dort zuerst die Warteliste.
+detail-mailbox-entered = Du nimmst mit diesem Postfach schon an der Verlosung teil: Varianten einer E-Mail-Adresse wie name+tag@ zählen als eine. Melde dich mit dem anderen Konto an, oder zieh dort zuerst die Teilnahme zurück.
 field-protected-needs-limit = muss bei einem geschützten Drop mindestens 1 sein
 field-protected-needs-email = kann bei einem geschützten Drop nicht false sein
 

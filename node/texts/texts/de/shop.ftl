@@ -192,7 +192,7 @@ alerts-iphone = Tippe auf dem iPhone auf „Teilen“, dann auf <b>Zum Home-Bild
 
 ## Was ein Drop verspricht
 
-drop-made-by = Gemacht von
+drop-made-by = Von
 drop-quantity = Stückzahl
 drop-quantity-no-limit = { $count }, kein Limit pro Person
 drop-quantity-limit = { $count }, höchstens { $limit } pro Person
@@ -204,7 +204,7 @@ drop-postage = Versand
 drop-ships-by = Versand bis
 drop-ships-later = { $day }, später als versprochen: { $reason }
 drop-how = So geht’s
-drop-how-first = Verkauft wird in der Reihenfolge der Bestellungen.
+drop-how-first = Wer zuerst bestellt, bekommt den Artikel.
 drop-how-draw = Alle, die rechtzeitig teilnehmen, haben die gleiche Chance. Wer gezogen wird, kann zuerst kaufen. Wer nicht bezahlt, macht Platz für die nächste Person.
 drop-how-held = Was du bestellst, ist reserviert, bis die Zeit zum Bezahlen abläuft.
 # The next ones stand side by side in one line, below the buttons.

@@ -187,7 +187,7 @@ drop-was-drawn = En el sorteo te tocó el puesto { $place }.
 drop-draw-open = Todos los que participan hasta { $time } tienen las mismas posibilidades. <a href="/drops/{ $drop }/draw">Cómo funciona el sorteo</a>
 drop-draw-closed = Sorteo: { $time }. <a href="/drops/{ $drop }/draw">Cómo funciona el sorteo</a>
 drop-drawn = Sorteado: { $time }. <a href="/drops/{ $drop }/draw">Comprobar el sorteo</a>
-drop-draw-failed = No se ha sorteado nada. <a href="/drops/{ $drop }/draw">Ver por qué</a>
+drop-draw-failed = El sorteo no se ha celebrado. <a href="/drops/{ $drop }/draw">Ver por qué</a>
 
 ## Antes de que empiece, y quién puede comprar
 
@@ -238,11 +238,11 @@ drop-ships-by = Fecha límite de envío
 drop-ships-later = { $day }, más tarde de lo prometido: { $reason }
 drop-how = Cómo funciona
 drop-how-first = Por orden de llegada.
-drop-how-draw = Todos los que participan a tiempo tienen las mismas posibilidades. A quien le toca puede comprar primero, y quien no paga deja su sitio al siguiente.
-drop-how-held = Las unidades que estás pagando quedan reservadas hasta que se acabe el tiempo.
+drop-how-draw = Todos los que se apuntan a tiempo tienen las mismas posibilidades. Los ganadores compran primero y, si alguno no paga, el turno pasa al siguiente.
+drop-how-held = Tus artículos quedan reservados mientras completas la compra.
 # The next ones stand side by side in one line, below the buttons.
 terms-postage = más { $price } de gastos de envío ({ $places })
-terms-postage-from = más { $price } de gastos de envío ({ $places }), más altos a otros países
+terms-postage-from = más { $price } de gastos de envío ({ $places }), con recargo para otros países
 terms-free-postage = envío gratis ({ $places })
 terms-free-postage-from = envío gratis ({ $places }), de pago a otros países
 terms-ships-by = se envía como muy tarde el { $day }

@@ -177,7 +177,7 @@ drop-was-drawn = Votre rang au tirage au sort : { $place }.
 drop-draw-open = Clôture des participations : { $time }. Tous ont la même chance. <a href="/drops/{ $drop }/draw">Comment marche le tirage</a>
 drop-draw-closed = Tirage au sort : { $time }. <a href="/drops/{ $drop }/draw">Comment marche le tirage</a>
 drop-drawn = Tirage au sort : { $time }. <a href="/drops/{ $drop }/draw">Vérifier le tirage</a>
-drop-draw-failed = Rien n'a été tiré au sort. <a href="/drops/{ $drop }/draw">Voir pourquoi</a>
+drop-draw-failed = Le tirage au sort n'a pas eu lieu. <a href="/drops/{ $drop }/draw">Voir pourquoi</a>
 
 ## Avant l'ouverture, et qui peut acheter
 
@@ -214,7 +214,7 @@ alerts-iphone = Sur un iPhone, touchez Partager, puis <b>Sur l'écran d'accueil<
 drop-made-by = Créé par
 drop-quantity = Quantité
 drop-quantity-no-limit = { $count }, sans limite par personne
-drop-quantity-limit = { $count }, au plus { $limit } par personne
+drop-quantity-limit = { $count }, { $limit } maximum par personne
 drop-set-aside =
     { $count ->
         [one] { $count } autre mis de côté par <bdi>{ $creator }</bdi>
@@ -228,11 +228,11 @@ drop-ships-by = Expédié d'ici au
 drop-ships-later = { $day }, plus tard que promis : { $reason }
 drop-how = Déroulement
 drop-how-first = Premier arrivé, premier servi.
-drop-how-draw = Tous ceux qui participent à temps ont la même chance. Ceux que le sort désigne achètent en premier. Qui ne paie pas laisse la place au suivant.
-drop-how-held = Ce que vous êtes en train de payer reste réservé jusqu'à la fin du compte à rebours.
+drop-how-draw = Tous les inscrits ont les mêmes chances. Les gagnants achètent en premier. Si l'un d'eux ne paie pas, sa place revient à la personne suivante.
+drop-how-held = Vos articles restent réservés le temps de régler votre commande.
 # The next ones stand side by side in one line, below the buttons.
 terms-postage = plus { $price } de frais de port ({ $places })
-terms-postage-from = plus { $price } de frais de port ({ $places }), davantage pour les autres pays
+terms-postage-from = plus { $price } de frais de port ({ $places }), tarif supérieur pour les autres pays
 terms-free-postage = port gratuit ({ $places })
 terms-free-postage-from = port gratuit ({ $places }), payant pour les autres pays
 terms-ships-by = expédié d'ici au { $day }
