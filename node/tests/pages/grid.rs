@@ -97,6 +97,22 @@ async fn the_countdown_shows_every_item_and_caches_can_share_it() {
 }
 
 #[tokio::test]
+async fn the_creators_words_come_before_the_terms_and_the_grid() {
+    let shop = kiln(json!({"description": "Fired <twice>.\nOne of each.", "per_customer_limit": 2})).await;
+    let page = stranger(&shop).get(PAGE).await.text;
+    let mut rest = page.split_once("Winter kiln</h1>").expect("the page has its title").1;
+    for part in ["Fired &#60;twice&#62;.<br>One of each.", "Read more", "<details>", "Limit 2 per", "class=\"tiles\""] {
+        rest = rest.split_once(part).unwrap_or_else(|| panic!("no {part} in\n{rest}")).1;
+    }
+    let bowl = stranger(&shop).get("/@mira/tide-bowl").await.text;
+    assert!(!bowl.contains("class=\"words\""), "an item's view has the description of its product");
+
+    let shop = kiln(json!({"description": "One of each."})).await;
+    let page = stranger(&shop).get(PAGE).await.text;
+    assert!(page.contains("One of each.</p>") && !page.contains(">Read more<"), "{page}");
+}
+
+#[tokio::test]
 async fn a_stranger_fills_one_order_without_javascript() {
     let shop = kiln(json!({})).await;
     let mut kim = stranger(&shop);

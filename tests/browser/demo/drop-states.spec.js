@@ -8,6 +8,7 @@ import {
   expectNothingMoves,
 } from "../support/first-screen.js";
 import { expect, test } from "../support/fixtures.js";
+import { photograph } from "../support/photos.js";
 import { capture, PHONE } from "../support/selling.js";
 import { mailedCode, reserveButton, signIn, signInAs, watchDrop } from "../support/steps.js";
 
@@ -25,18 +26,6 @@ const countdown = (page) => page.locator(".state [role=timer]");
 const sizes = (stock) => ["S", "M", "L"].map((sku) => ({ sku, stock }));
 const open = (seller, drop) => seller("PATCH", `/v1/drops/${drop.id}`, { starts_at: fromNow(1_500) });
 const hold = (buyer, drop, fields) => placeOrder(buyer, drop.id, { payment_method: undefined, ...fields });
-
-/** Uploads a photo of one of the demo's drawings, and returns its id. */
-async function photograph(newVisitor, seller, viewport, motif) {
-  const page = await newVisitor({ viewport });
-  await page.goto("/robots.txt");
-  await page.setContent(
-    `<body style="margin: 0"><img src="${nodes[0]}/art/${motif}" style="display: block; width: 100vw; height: 100vh; object-fit: cover">`,
-  );
-  const { id } = await seller("POST", "/v1/pictures", await page.screenshot({ type: "jpeg" }));
-  await page.context().close();
-  return id;
-}
 
 /** Returns a function that creates a product with a photo of this size, and a drop of it. */
 async function dropsWith(newVisitor, seller, viewport, name) {

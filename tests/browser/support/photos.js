@@ -1,7 +1,7 @@
-// Waiting for a node to convert a photo.
+// Uploading photos, and waiting for a node to convert them.
 import { expect } from "@playwright/test";
 
-import { TIMEOUT_MS } from "./environment.js";
+import { nodes, TIMEOUT_MS } from "./environment.js";
 
 /** Nodes convert photos at a low priority, which takes long on a busy machine. */
 export const CONVERSION = { timeout: 5 * TIMEOUT_MS };
@@ -21,4 +21,16 @@ export async function expectPhoto(page) {
   const photos = page.locator("main img[src*='/pictures/']");
   expect(await photos.count(), "photos on the page").toBeGreaterThan(0);
   await expect(photos.first()).toBeVisible();
+}
+
+/** Uploads a photo of one of the demo's drawings, and returns its id. */
+export async function photograph(newVisitor, seller, viewport, motif) {
+  const page = await newVisitor({ viewport });
+  await page.goto("/robots.txt");
+  await page.setContent(
+    `<body style="margin: 0"><img src="${nodes[0]}/art/${motif}" style="display: block; width: 100vw; height: 100vh; object-fit: cover">`,
+  );
+  const { id } = await seller("POST", "/v1/pictures", await page.screenshot({ type: "jpeg" }));
+  await page.context().close();
+  return id;
 }

@@ -7,6 +7,7 @@ use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
 
+use super::tile_shape::TileShape;
 use super::{grid, items};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -24,6 +25,7 @@ pub struct Listing {
     pub items: Vec<ItemDetails>,
     /// The indexes of the items on each tile of the grid.
     pub tiles: Vec<Vec<usize>>,
+    pub tile_shape: TileShape,
     /// Absent once the account is closed; buyers still look at past drops.
     pub creator: Option<Creator>,
     /// The id of a drop in which some can buy the same product already, and who they are.
@@ -55,9 +57,22 @@ impl Listing {
         let (path, creator_path) = (links.path(&drop.id), links.path(&drop.creator_id));
         let items = items::details(&drop);
         let tiles = grid::tiles(&items);
+        let tile_shape = TileShape::of(context, &items, &tiles);
         let product = product?;
         let shape = Shape::of(context, &product);
-        Ok(Listing { drop, product, items, tiles, creator: creator?, early_access, rerun, shape, path, creator_path })
+        Ok(Listing {
+            drop,
+            product,
+            items,
+            tiles,
+            tile_shape,
+            creator: creator?,
+            early_access,
+            rerun,
+            shape,
+            path,
+            creator_path,
+        })
     }
 
     pub fn has_items(&self) -> bool {

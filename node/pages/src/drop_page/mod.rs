@@ -14,6 +14,7 @@ mod cart_bar;
 mod code_form;
 mod dock;
 mod grid;
+mod intro;
 mod item_view;
 mod items;
 mod listing;
@@ -23,6 +24,7 @@ mod purchase_form;
 mod room_choices;
 mod room_standing;
 mod shared_drop;
+mod tile_shape;
 mod visitor;
 
 pub use cart_bar::CartBar;

@@ -5,6 +5,8 @@ use askama::filters::Safe;
 use jiff::Timestamp;
 use livedrop_proto::rest::models::Product;
 
+use super::intro::{Intro, Words, is_long_title};
+use super::tile_shape::TileShape;
 use super::{ItemView, Listing};
 use crate::branding::Branding;
 use crate::live;
@@ -30,8 +32,11 @@ pub struct PublicPart {
     pub title: Safe<String>,
     pub preview: Safe<String>,
     pub gallery: Safe<String>,
-    /// Name, price and stock, above the purchase form.
+    pub tile_shape: TileShape,
+    /// Name, price and stock, above the purchase form. For a grid it is the `Intro`, with the words and the conditions.
     pub summary: Safe<String>,
+    /// The drop's description, on the page of a drop without a grid.
+    pub words: Safe<String>,
     /// How the waiting room or the draw goes, below the form.
     pub conditions: Safe<String>,
     /// The description and the facts.
@@ -46,6 +51,7 @@ pub struct PublicPart {
 struct Summary<'a> {
     drop: &'a DropView,
     name: &'a str,
+    has_long_name: bool,
     /// The view of one of several products, which has its own price and a way back.
     part: Option<&'a ItemView>,
     /// Shipping and tax in one line; empty without them.
@@ -89,7 +95,14 @@ impl PublicPart {
         let is_grid = listing.has_items() && item.is_none();
         let is_one_of_several = listing.items.iter().any(|item| item.product_id == product.id)
             && listing.items.iter().any(|item| item.product_id != product.id);
-        let summary = Summary { drop: &view, name: shown.name(), part, terms: sale_terms::summary(drop, now) };
+        let is_only_product = !is_grid && part.is_none();
+        let name = shown.name();
+        let terms = sale_terms::summary(drop, now);
+        let summary = if is_grid {
+            render(&Intro::new(listing, &view, terms))
+        } else {
+            render(&Summary { drop: &view, name, has_long_name: is_long_title(name), part, terms })
+        };
         let conditions = Conditions { drop: &view };
         let gallery = Gallery::new(ProductImage::of(product), item.map_or(listing.shape, |item| item.shape));
         let quantity = match drop.per_customer_limit {
@@ -113,7 +126,7 @@ impl PublicPart {
             slots: open_slots.into_iter().map(|slot| format::slot(sale_terms::zone(drop), slot)).collect(),
             checks: checks::describe(drop),
         };
-        let title = t("product-title").with("name", shown.name()).with("creator", listing.creator_name());
+        let title = t("product-title").with("name", name).with("creator", listing.creator_name());
         let path = part.map(|item| Choice { sku: Some(item.sku.clone()), quantity: None }.url(&drop.id));
         let mut preview = LinkPreview::for_drop(branding, shown, product, creator.as_ref(), now);
         if !details.describes_page && shown.description.is_none() {
@@ -126,8 +139,10 @@ impl PublicPart {
             title: Safe(title.to_string()),
             preview: preview.at(path.as_deref().unwrap_or(&listing.path)).html(),
             gallery: Safe(if is_grid { String::new() } else { gallery.to_string() }),
-            summary: Safe(render(&summary)),
-            conditions: Safe(render(&conditions)),
+            tile_shape: listing.tile_shape,
+            summary: Safe(summary),
+            words: Safe(if is_only_product { render(&Words::new(drop)) } else { String::new() }),
+            conditions: Safe(if is_grid { String::new() } else { render(&conditions) }),
             details: Safe(render(&details)),
             live: live.map(|url| [url.as_str(), items, room].concat()),
             reload_after_s: reload_after_s(&view, now),
@@ -136,7 +151,8 @@ impl PublicPart {
 
     /// The memory that it holds.
     pub fn bytes(&self) -> usize {
-        let parts = [&self.title, &self.preview, &self.gallery, &self.summary, &self.conditions, &self.details];
+        let parts =
+            [&self.title, &self.preview, &self.gallery, &self.summary, &self.words, &self.conditions, &self.details];
         parts.iter().map(|html| html.0.capacity()).sum()
     }
 }

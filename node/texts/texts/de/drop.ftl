@@ -1,5 +1,14 @@
 ### Die Seite eines Drops: Fotos, das Kaufformular und die Ergebnisse von Verlosungen.
 
+## Der Anfang der Seite
+
+drop-read-more = Weiterlesen
+drop-read-less = Weniger anzeigen
+drop-terms-plain = Ablauf
+drop-terms-shipping = Versand und Ablauf
+drop-terms-pickup = Abholung und Ablauf
+drop-all-details = Alle Details
+
 ## Fotos
 
 gallery-photos = Fotos
@@ -10,7 +19,7 @@ gallery-zoom = Vergrößern
 
 drop-options = Varianten
 drop-email = E-Mail
-drop-prepare = Bereite schon alles vor. Zum Start aktualisiert sich diese Seite.
+drop-prepare = Du kannst schon alles ausfüllen. Zum Start aktualisiert sich die Seite von selbst.
 drop-verify = E-Mail-Adresse bestätigen
 drop-verify-why = Für diesen Drop brauchst du eine bestätigte E-Mail-Adresse. Bestätige sie jetzt, dann geht es zum Start schneller.
 drop-email-code = Bestätigungscode
@@ -26,7 +35,7 @@ drop-at-limit = Du hast die Höchstmenge pro Person erreicht.
 item-at-limit = Höchstmenge erreicht
 drop-has-access = Du hast Zugang zu diesem Drop.
 drop-rerun-soon = <a href="/drops/{ $drop }">Der nächste Drop</a> startet: { $time }.
-drop-rerun-open = In <a href="/drops/{ $drop }">einem anderen Drop</a> läuft der Verkauf.
+drop-rerun-open = Jetzt in <a href="/drops/{ $drop }">einem anderen Drop</a> erhältlich.
 live-upcoming = Der Drop startet bald.
 
 ## Ergebnisse einer Verlosung
@@ -34,7 +43,7 @@ live-upcoming = Der Drop startet bald.
 drop-won = Du hast gewonnen!
 drop-lost = Diesmal leider nicht. Du stehst auf der Warteliste.
 drop-lost-in-line = Diesmal leider nicht, du stehst an { $place } Stelle der Warteliste.
-drop-offers-pending = Wir benachrichtigen noch, wer gewonnen hat. Schau gleich wieder vorbei.
+drop-offers-pending = Die Gewinner werden gerade benachrichtigt. Schau gleich wieder vorbei.
 inbox-draw-won = Du hast bei der Verlosung von <b dir="auto">{ $product }</b> gewonnen
 inbox-draw-lost = Diesmal leider nicht: Du wurdest für <b dir="auto">{ $product }</b> nicht gezogen
 inbox-draw-in-line = Diesmal leider nicht, du stehst an { $place } Stelle der Warteliste für <b dir="auto">{ $product }</b>

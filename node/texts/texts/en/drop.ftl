@@ -1,5 +1,14 @@
 ### The page of a drop: photos, the purchase form, and the results of draws.
 
+## The top of the page
+
+drop-read-more = Read more
+drop-read-less = Show less
+drop-terms-plain = Terms of this drop
+drop-terms-shipping = Shipping and terms
+drop-terms-pickup = Pickup and terms
+drop-all-details = All details
+
 ## Photos
 
 gallery-photos = Photos

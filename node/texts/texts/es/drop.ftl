@@ -1,5 +1,14 @@
 ### La página de un drop: fotos, formulario de compra y resultados de los sorteos.
 
+## El principio de la página
+
+drop-read-more = Leer más
+drop-read-less = Mostrar menos
+drop-terms-plain = Condiciones
+drop-terms-shipping = Envío y condiciones
+drop-terms-pickup = Recogida y condiciones
+drop-all-details = Todos los detalles
+
 ## Fotos
 
 gallery-photos = Fotos
@@ -10,7 +19,7 @@ gallery-zoom = Ampliar
 
 drop-options = Opciones
 drop-email = Correo electrónico
-drop-prepare = Prepáralo ya. Esta página se actualiza cuando empiece el drop.
+drop-prepare = Ya puedes dejarlo todo listo. La página se actualizará sola cuando empiece el drop.
 drop-verify = Confirmar el correo
 drop-verify-why = Este drop requiere un correo confirmado. Confírmalo ahora para ahorrar tiempo cuando empiece.
 drop-email-code = Código de confirmación
@@ -32,8 +41,8 @@ live-upcoming = El drop empieza pronto.
 ## Resultados de un sorteo
 
 drop-won = ¡Has ganado!
-drop-lost = Esta vez no. Estás en la lista de espera.
-drop-lost-in-line = Esta vez no, tienes el puesto { $place } en la lista de espera.
+drop-lost = Esta vez no ha habido suerte. Estás en la lista de espera.
+drop-lost-in-line = Esta vez no ha habido suerte. Ocupas el puesto { $place } de la lista de espera.
 drop-offers-pending = Aún estamos avisando a los ganadores. Vuelve en un momento.
 inbox-draw-won = Has ganado el sorteo de <b dir="auto">{ $product }</b>
 inbox-draw-lost = Esta vez no te ha tocado <b dir="auto">{ $product }</b>
@@ -70,7 +79,7 @@ embed-some-free-shipping = Envío gratis a algunos países
 
 edition-name = Edición por tiempo limitado
 edition-stock = Edición por tiempo limitado · ventas: <strong>{ $count }</strong>
-edition-sold = Vendido: { $count }
+edition-sold = Ventas: { $count }
 edition-badge = Ventas: { $count } · fin en { $time }
 edition-how = No hay una cantidad fija: está a la venta hasta que termine el drop.
 edition-preview = Una edición por tiempo limitado de { $creator }. Fin: { $time }.

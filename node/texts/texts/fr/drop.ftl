@@ -1,5 +1,14 @@
 ### La page d'un drop : photos, formulaire d'achat et résultats des tirages au sort.
 
+## Le haut de la page
+
+drop-read-more = Lire la suite
+drop-read-less = Réduire
+drop-terms-plain = Modalités
+drop-terms-shipping = Livraison et modalités
+drop-terms-pickup = Retrait et modalités
+drop-all-details = Tous les détails
+
 ## Photos
 
 # As in English
@@ -35,7 +44,7 @@ live-upcoming = Le drop ouvre bientôt.
 drop-won = Vous avez gagné !
 drop-lost = Pas cette fois. Vous êtes sur la liste d'attente.
 drop-lost-in-line = Pas cette fois. Votre rang sur la liste d'attente : { $place }.
-drop-offers-pending = Nous prévenons encore les gagnants. Revenez dans un instant.
+drop-offers-pending = Nous sommes en train de prévenir les gagnants. Revenez dans un instant.
 inbox-draw-won = Vous avez gagné le tirage au sort : <b dir="auto">{ $product }</b>
 inbox-draw-lost = Pas cette fois : le sort ne vous a pas désigné pour <b dir="auto">{ $product }</b>
 inbox-draw-in-line = Pas cette fois. Votre rang sur la liste d'attente pour <b dir="auto">{ $product }</b> : { $place }
@@ -71,7 +80,7 @@ embed-some-free-shipping = Livraison gratuite dans certains pays
 
 edition-name = Édition limitée dans le temps
 edition-stock = Édition limitée dans le temps · ventes : <strong>{ $count }</strong>
-edition-sold = Vendu : { $count }
+edition-sold = Ventes : { $count }
 edition-badge = Ventes : { $count } · encore { $time }
 edition-how = Il n’y a pas de quantité fixe : la vente dure jusqu’à la fin du drop.
 edition-preview = Une édition limitée dans le temps de { $creator }. Fin : { $time }.

@@ -1,0 +1,70 @@
+// What a stranger sees first when a creator posts the link of a drop with many items.
+import { fromNow, SHIPS_TO } from "../support/api.js";
+import { expectFirstScreen, expectInView } from "../support/first-screen.js";
+import { expect, test } from "../support/fixtures.js";
+import { photograph } from "../support/photos.js";
+import { PHONE } from "../support/selling.js";
+
+const PORTRAIT = { width: 600, height: 800 };
+const LANGUAGES = ["en", "de", "fr", "es"];
+const PIECES = ["Ash mug", "Wheel-thrown serving bowl with wood ash glaze", "Tall vase", "Milk jug", "Cup", "Teapot"];
+const TITLE = "The winter firing: thirty wood-fired pieces from the new kiln by the harbour";
+const LAST_WORDS = "Everything is safe in the dishwasher.";
+const DESCRIPTION = `Three days of stoking, a week of cooling, and the best ash glaze that I have had in years.
+Each piece is one of a kind.\n\n${"The clay comes from the cliff behind the workshop. ".repeat(3)}\n\n${LAST_WORDS}`;
+
+async function createKiln(newVisitor, seller) {
+  const items = [];
+  for (const [index, name] of PIECES.entries()) {
+    const motif = `${["cup", "vessel", "pot"][index % 3]}/${index}`;
+    const pictures = [await photograph(newVisitor, seller, PORTRAIT, motif)];
+    const price = { amount: 4_200 + 600 * index, currency: "EUR" };
+    const product = await seller("POST", "/v1/products", { name, price, pictures });
+    items.push({ sku: `piece-${index}`, stock: 1, product_id: product.id });
+  }
+  return seller("POST", "/v1/drops", {
+    product_id: items[0].product_id,
+    title: TITLE,
+    description: DESCRIPTION,
+    cover_sku: "piece-4",
+    cart: true,
+    items,
+    ships_to: SHIPS_TO,
+    tax_percent: "19",
+    waiting_room: true,
+    starts_at: fromNow(20 * 60_000),
+  });
+}
+
+test("the first screen of a grid has a whole photo with its price in every language", async ({ newVisitor, nora }) => {
+  const drop = await createKiln(newVisitor, nora);
+  for (const locale of LANGUAGES) {
+    const page = await newVisitor({ ...PHONE, locale });
+    await page.goto(`/drops/${drop.id}`);
+    await expect(page.locator("html")).toHaveAttribute("lang", locale);
+    const tile = page.locator(".tile").first();
+    const photo = tile.locator("img");
+    const heading = page.getByRole("heading", { level: 1 });
+    await expect.poll(() => photo.evaluate((image) => image.naturalWidth)).toBeGreaterThan(0);
+    await expectFirstScreen(page, `first-screen-${locale}`, page.locator(".maker"), heading, tile.getByText("42"));
+    await expect(page.getByText("Three days of stoking")).toBeInViewport();
+
+    const bar = await page.locator(".dock").boundingBox();
+    const frame = await photo.boundingBox();
+    expect(bar.height, "the bar takes at most a fifth").toBeLessThanOrEqual(Math.ceil(PHONE.viewport.height / 5));
+    expect(frame.y + frame.height, "the photo ends above the bar").toBeLessThanOrEqual(bar.y);
+    expect(frame.width / frame.height, "the photo is not cut").toBeCloseTo(PORTRAIT.width / PORTRAIT.height, 1);
+    await expect(page.getByRole("timer").filter({ visible: true })).toHaveCount(1);
+    const mainButtons = page.locator(".dock :is(button, .button):not(.secondary, .plain)");
+    await expect(mainButtons.filter({ visible: true })).toHaveCount(1);
+  }
+
+  const page = await newVisitor({ ...PHONE, javaScriptEnabled: false });
+  await page.goto(`/drops/${drop.id}`);
+  await expect(page.getByText(LAST_WORDS)).not.toBeInViewport();
+  await page.getByText("Read more").tap();
+  await expectInView(page.getByText(LAST_WORDS), "the end of the description");
+  await page.getByText("Show less").tap();
+  await page.getByText("Shipping and terms").tap();
+  await expectInView(page.getByText("includes 19% tax"), "shipping and tax");
+});
