@@ -128,6 +128,10 @@
     if (target instanceof HTMLAnchorElement && target.href) location.assign(target.href);
   });
 
+  // The live updates say that the browser has no session. That is news only to a page with the menu of an account.
+  const leave = () => location.assign(`/sign-in?signed_out=true&next=${encodeURIComponent(location.pathname)}`);
+  if (all("details.me").length) document.addEventListener("signed-out", leave, { capture: true, once: true });
+
   document.addEventListener("submit", (event) => {
     const form = /** @type {HTMLFormElement} */ (event.target);
     // A search changes the URL without a new page.

@@ -33,6 +33,7 @@ mod rendering;
 mod reports;
 mod room_order;
 mod sample_shop;
+mod second_device;
 mod shared_addresses;
 mod shares;
 mod storefront;

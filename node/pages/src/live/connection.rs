@@ -15,7 +15,7 @@ use serde::Deserialize;
 use tokio::time::{Instant, interval_at};
 use tokio_stream::wrappers::{IntervalStream, WatchStream};
 
-use super::{items, order};
+use super::{items, order, session};
 use crate::serving::request_context::RequestContext;
 use crate::{Pages, ops, studio};
 
@@ -81,12 +81,18 @@ pub async fn follow(
         sources.extend((params.items && place == 0).then(|| items::follow(item_updates)));
         sources.extend((params.room && place == 0).then(|| pages.0.room_feeds.follow(&context, id)).flatten());
     }
+    let needs_session = params.room || order.is_some();
+    let signed_out = needs_session.then(|| session::signed_out_event(&context)).flatten();
+    sources.extend(needs_session.then(|| session::watch(&context)).flatten());
     let beats =
         IntervalStream::new(interval_at(Instant::now() + HEARTBEAT, HEARTBEAT)).map(|_| Some(KEEP_ALIVE)).boxed();
     let all = select_all(sources.into_iter().chain(order).chain(numbers).chain(cluster).chain([beats]));
-    // When one source ends the node is stopping: the page reconnects to another one.
+    // When one source ends, the node is stopping or the access token is no longer valid, and the page reconnects.
     let chunks = all.take_while(|chunk| std::future::ready(chunk.is_some())).filter_map(std::future::ready);
-    let chunks = stream::iter([RETRY]).chain(chunks).filter(|chunk| std::future::ready(!chunk.is_empty()));
+    let chunks = stream::iter([RETRY])
+        .chain(stream::iter(signed_out))
+        .chain(chunks)
+        .filter(|chunk| std::future::ready(!chunk.is_empty()));
     let mut response = Body::from_stream(chunks.map(Ok::<_, Infallible>)).into_response();
     let headers = response.headers_mut();
     headers.insert(CONTENT_TYPE, HeaderValue::from_static(MEDIA_TYPE));

@@ -12,6 +12,7 @@ mod drops;
 mod items;
 mod order;
 mod room;
+mod session;
 
 pub use connection::{follow, stream_url};
 pub use drops::{DropFeeds, sse_message};

@@ -30,6 +30,8 @@ struct SignInPage<'a> {
     wrong: Option<&'static str>,
     /// Whether the visitor has just chosen a new password.
     has_new_password: bool,
+    /// Whether the visitor comes from a page whose session has ended.
+    was_signed_out: bool,
     demo_accounts: Vec<DemoAccount>,
 }
 
@@ -50,6 +52,7 @@ pub struct NextParams {
 pub struct SignInParams {
     next: Option<String>,
     new_password: Option<String>,
+    signed_out: Option<String>,
     /// Given if people who are signed in have to prove who they are.
     again: Option<String>,
 }
@@ -76,9 +79,15 @@ pub async fn show(context: RequestContext, demo: Demo, Query(params): Query<Sign
         return Ok(Page::redirect(next));
     }
     let email = account.map_or("", |account| account.email.as_str());
-    let has_new_password = params.new_password.is_some();
-    let demo_accounts = demo_accounts(demo);
-    Page::render(&SignInPage { frame: context.frame(), next, email, wrong: None, has_new_password, demo_accounts })
+    Page::render(&SignInPage {
+        frame: context.frame(),
+        next,
+        email,
+        wrong: None,
+        has_new_password: params.new_password.is_some(),
+        was_signed_out: params.signed_out.is_some(),
+        demo_accounts: demo_accounts(demo),
+    })
 }
 
 pub async fn submit(
@@ -116,6 +125,7 @@ fn render_refused(
         email,
         wrong: Some(wrong),
         has_new_password: false,
+        was_signed_out: false,
         demo_accounts: demo_accounts(demo),
     };
     Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)

@@ -335,6 +335,7 @@ ledger-back-part = Zurückgekommen: { $count }, davon an die Warteliste gegangen
 ## Anmelden
 
 sign-in-title = Anmelden
+sign-in-signed-out = Du wurdest auf diesem Gerät abgemeldet, vielleicht weil du dich auf einem anderen angemeldet hast. Deinen Platz oder deine Reservierung verlierst du dadurch nicht. Melde dich an, um hier weiterzumachen.
 sign-in-new-password = Melde dich mit deinem neuen Passwort an.
 sign-in-again = Bist du es?
 sign-in-again-why = Melde dich noch einmal an, um weiterzumachen. Das schützt dein Konto.

@@ -338,6 +338,7 @@ ledger-back-part = { $count } became available again, and { $offered } went to t
 ## Signing in
 
 sign-in-title = Sign in
+sign-in-signed-out = You were signed out on this device, perhaps because you signed in on another one. That does not cost you your place or your reservation. Sign in to continue here.
 sign-in-new-password = Sign in with your new password.
 sign-in-again = Confirm it's you
 sign-in-again-why = For your security, sign in again to continue.

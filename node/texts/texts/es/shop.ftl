@@ -383,6 +383,7 @@ ledger-back-part = Volvieron: { $count }. Pasaron a la lista de espera: { $offer
 ## Iniciar sesión
 
 sign-in-title = Iniciar sesión
+sign-in-signed-out = Se ha cerrado tu sesión en este dispositivo, quizá porque has iniciado sesión en otro. No pierdes por ello tu puesto ni tu reserva. Inicia sesión para continuar aquí.
 sign-in-new-password = Inicia sesión con tu nueva contraseña.
 sign-in-again = ¿Eres tú?
 sign-in-again-why = Vuelve a iniciar sesión para seguir. Así proteges tu cuenta.

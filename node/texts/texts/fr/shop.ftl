@@ -366,6 +366,7 @@ ledger-back-part =
 ## Se connecter
 
 sign-in-title = Se connecter
+sign-in-signed-out = Votre session a été fermée sur cet appareil, peut-être parce que vous en avez ouvert une sur un autre. Cela ne vous fait perdre ni votre place ni votre réservation. Connectez-vous pour continuer ici.
 sign-in-new-password = Connectez-vous avec votre nouveau mot de passe.
 sign-in-again = C'est bien vous ?
 sign-in-again-why = Reconnectez-vous pour continuer. Cela protège votre compte.
