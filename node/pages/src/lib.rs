@@ -191,6 +191,7 @@ fn routes() -> Router<Pages> {
         .route("/orders/{id}/address", get(orders::actions::back).post(orders::actions::set_address))
         .route("/orders/{id}/pay", get(orders::actions::back).post(orders::actions::pay))
         .route("/orders/{id}/lines", get(orders::actions::back).post(orders::actions::set_line))
+        .route("/orders/{id}/again", get(orders::actions::back).post(orders::reserve_again::submit))
         .route("/orders/{id}/cancel", get(orders::actions::back).post(orders::actions::cancel))
         .route(
             "/orders/{id}/email",

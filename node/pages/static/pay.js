@@ -12,6 +12,10 @@
   const asked = new Set();
   /** Whether a line is being changed, or a token created. Neither may begin during the other. */
   let isBusy = false;
+  /** When the page last showed lines that the buyer had not asked for. */
+  let surprisedAt = 0;
+  /** A press that comes sooner after that was meant for the former total. */
+  const READING_MS = 2_000;
 
   /** @param {string} id @param {Document} page */
   const part = (id, page = document) => /** @type {HTMLElement} */ (page.getElementById(id));
@@ -22,6 +26,8 @@
   const amountOf = (page = document) => Number(part("totals", page).dataset.amount);
   /** Identifies the lines of a page, if they are those of a cart. @param {Document} page */
   const cartOf = (page = document) => page.querySelector("#totals [name=cart]")?.getAttribute("value");
+  /** @param {Document} page */
+  const isExpired = (page = document) => Boolean(part("again", page));
   const orderUrl = () => form().action.replace(/\/\w+$/, "");
   const formBody = () => new URLSearchParams(/** @type {any} */ (new FormData(form())));
 
@@ -57,8 +63,19 @@
   /** The lists of the address have what the server has selected. @returns {NodeListOf<HTMLInputElement>} */
   const textFields = () => part("address").querySelectorAll("input:not([type=hidden])");
 
+  /** Exchanges the payment for the button that reserves again. The other fields stay as they are. @param {Document} page */
+  const showExpiry = (page) => {
+    const isNews = !isExpired();
+    for (const id of ["heading", "hold", "item", "totals"]) part(id).replaceWith(part(id, page));
+    for (const gone of document.querySelectorAll("#decline, #wallets, #payment, #order > form.more")) gone.remove();
+    if (isNews) part("announcements").textContent = part("heading").textContent;
+  };
+
   /** Shows the lines and the total of another version of the page. @param {Document} page */
   const showTotals = (page) => {
+    if (isExpired(page)) return showExpiry(page);
+    // A response from before the expiry has come late.
+    if (isExpired()) return;
     // Shipping or a line makes a free order cost something, or the reverse.
     if (part("totals", page).dataset.method !== part("totals").dataset.method) {
       form().action = `${orderUrl()}/address`;
@@ -69,6 +86,8 @@
     const canPay = part("pay") && !part("pay").hidden;
     for (const id of ["item", "totals"]) part(id).replaceWith(part(id, page));
     if (canPay) part("pay").hidden = false;
+    part("cart-news").textContent = part("cart-news", page).textContent;
+    if (part("cart-news").textContent) surprisedAt = Date.now();
     onNewTotal();
   };
 
@@ -112,6 +131,26 @@
     showTotals(await readPage(response));
     const isRefused = part("item").querySelector("[role=alert]");
     ((!isRefused && button.id && part(button.id)) || part("item")).focus();
+  };
+
+  /** Shows that a line was added elsewhere, as by the waitlist, or that the hold has ended. @returns {Promise<void>} */
+  const followOrder = async () => {
+    while (isBusy) await new Promise((resolve) => setTimeout(resolve, 100));
+    if (!form()) return location.assign(location.pathname);
+    const state = () => [cartOf(), field("country")?.value].join();
+    const before = state();
+    const body = formBody();
+    body.set("update", "");
+    const response = await fetch(`${orderUrl()}/address`, { method: "POST", body });
+    if (!response.ok) return;
+    // The order has no checkout any more, as when its drop has ended.
+    const page = await readPage(response).catch(() => location.assign(orderUrl()));
+    if (!page) return;
+    if (isBusy || state() !== before) return followOrder();
+    if (cartOf(page) === cartOf() && isExpired(page) === isExpired()) return;
+    const focused = document.activeElement?.id;
+    showTotals(page);
+    if (focused) part(focused)?.focus({ preventScroll: true });
   };
 
   /** Shows what is wrong with address or pickup, or that the cart or its total has changed. The card field stays. */
@@ -363,7 +402,7 @@
       if (event.target !== form()) return;
       const button = /** @type {HTMLButtonElement | null} */ (event.submitter);
       if (isBusy) return event.preventDefault();
-      if (button?.name === "more") return;
+      if (button?.name === "more" || button?.id === "again") return;
       if (button?.name === "quantity") {
         event.preventDefault();
         isBusy = true;
@@ -378,6 +417,10 @@
         isBusy = false;
         return;
       }
+      if (Date.now() - surprisedAt < READING_MS) {
+        event.preventDefault();
+        return part("item").focus();
+      }
       if (!part("card-field") || field("payment_method")?.value) {
         // The order has the address from now on.
         if (cartOf()) sessionStorage.removeItem(DRAFT);
@@ -390,12 +433,25 @@
       isBusy = true;
       const token = await createCardToken?.().catch((error) => say(error.message));
       isBusy = false;
-      part("pay").toggleAttribute("disabled", false);
+      part("pay")?.toggleAttribute("disabled", false);
       // The total may have changed after the press, if the country was changed just before.
       if (token && field("total")?.value === total && cartOf() === cart) pay(token);
     },
     true,
   );
+
+  // If this fails, the server shows the change at the next press instead of charging.
+  document.addEventListener("checkout-changed", () => followOrder().catch(() => {}), true);
+
+  // A phone's keyboard moves the visible part of the page away from the edge that the timer sticks to.
+  const keepTimerInView = () => {
+    const top = visualViewport?.scale === 1 ? visualViewport.offsetTop : 0;
+    document.documentElement.style.setProperty("--view-top", `${top}px`);
+  };
+  for (const type of ["scroll", "resize"]) visualViewport?.addEventListener(type, keepTimerInView);
+
+  // The response to "Reserve again" has the URL of the expired order.
+  if (form() && location.pathname.endsWith("/again")) history.replaceState(null, "", orderUrl());
 
   // A page from the back/forward cache has a token that was used, and its order may be paid.
   window.addEventListener("pageshow", ({ persisted }) => {

@@ -31,6 +31,7 @@ mod previews;
 mod protected;
 mod rendering;
 mod reports;
+mod reserving_again;
 mod room_order;
 mod sample_shop;
 mod second_device;

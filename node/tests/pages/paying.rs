@@ -162,10 +162,23 @@ async fn paying_after_the_hold_has_expired_charges_nothing_and_says_so() {
     let (shop, mut ada) = reserved().await;
     let shown = ada.get(PAGE).await;
     shop.advance(601_000);
-    assert_eq!(submit(&mut ada, &shown, "pay", &DRESDEN).await.location(), PAGE);
-    let page = ada.get(PAGE).await.text;
+    let page = submit(&mut ada, &shown, "pay", &DRESDEN).await.text;
     assert!(page.contains("Order expired") && page.contains("you were not charged"), "{page}");
     assert_eq!(order(&shop).await["payment"], Value::Null);
+}
+
+#[tokio::test]
+async fn the_creator_stays_in_the_header_and_the_confirmation_leads_back_to_the_drop() {
+    let (_, mut at_checkout) = reserved().await;
+    let (_, mut after_payment) = paid().await;
+    let checkout = at_checkout.get(PAGE).await.text;
+    let confirmation = after_payment.get(PAGE).await.text;
+    for page in [&checkout, &confirmation] {
+        let (header, _) = page.split_once("<main").expect("a page has one");
+        assert!(header.contains("<a class=\"maker\"") && header.contains("<bdi>Mira"), "{page}");
+    }
+    assert_eq!(checkout.matches("<time role=\"timer\"").count(), 1, "{checkout}");
+    assert!(confirmation.contains("href=\"/drops/drp_live\">Back to the drop</a>"), "{confirmation}");
 }
 
 #[tokio::test]

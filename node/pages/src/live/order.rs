@@ -10,10 +10,17 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{OrderStatus, ReadOrder};
 
 use super::drops::sse_message;
+use crate::orders::cart;
 use crate::orders::checkout::Input;
 use crate::orders::show::{OrderFragment, was_sent};
+use crate::orders::timeline::may_be_charged;
 use crate::serving::request_context::RequestContext;
 use crate::t;
+
+/// The event for `pay.js`, which then asks for the checkout with what was typed.
+const CHECKOUT_CHANGED: Bytes = Bytes::from_static(b"event: checkout-changed\ndata:\n\n");
+/// In the version of a reserved order, it separates the part for hold and payment from the part for the lines.
+const SEPARATOR: char = '-';
 
 #[derive(Template)]
 #[template(path = "fragments/order.html")]
@@ -41,11 +48,24 @@ pub fn order_version(order: &Order) -> String {
         _ => serde_json::to_vec(order),
     };
     hasher.write(&shown.expect("API types serialize to JSON"));
-    format!("{:x}", hasher.finish())
+    match order.status {
+        OrderStatus::Reserved => format!("{:x}{SEPARATOR}{}", hasher.finish(), cart::version(order)),
+        _ => format!("{:x}", hasher.finish()),
+    }
 }
 
-/// The order's HTML fragment, whenever it differs from the version that is shown. Ends when the API does not respond or
-/// the access token has expired: the page then reconnects with a new one.
+/// Whether a page has a checkout whose form must stay, because only the lines have changed or the hold has ended.
+fn keeps_checkout(shown: &str, order: &Order) -> bool {
+    let Some((hold_and_payment, _)) = shown.split_once(SEPARATOR) else { return false };
+    match order.status {
+        OrderStatus::Reserved => order_version(order).starts_with(hold_and_payment),
+        OrderStatus::Expired => !may_be_charged(order),
+        _ => false,
+    }
+}
+
+/// The order's HTML fragment or an event for its checkout, whenever it differs from the version that is shown. Ends when the
+/// API does not respond or the access token has expired: the page then reconnects with a new one.
 pub fn follow(context: RequestContext, order_id: &str, shown: String) -> BoxStream<'static, Option<Bytes>> {
     let order_id = order_id.to_owned();
     let poller = OrderPoller { context, order_id, shown, last: None, etag: String::new() };
@@ -72,9 +92,13 @@ impl OrderPoller {
             if version == self.shown {
                 continue;
             }
-            let announcement = announcement(before.as_ref(), &order);
-            let order = OrderFragment::load(&self.context, order, Input::default()).await.ok()?;
-            let update = sse_message(&OrderUpdate { order, announcement });
+            let update = if keeps_checkout(&self.shown, &order) {
+                CHECKOUT_CHANGED
+            } else {
+                let announcement = announcement(before.as_ref(), &order);
+                let order = OrderFragment::load(&self.context, order, Input::default()).await.ok()?;
+                sse_message(&OrderUpdate { order, announcement })
+            };
             // The browser sends the id when it reconnects.
             let id = format!("id: {version}\n");
             self.shown = version;

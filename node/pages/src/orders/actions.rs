@@ -19,7 +19,7 @@ use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 
 /// The field with the [version](cart::version) of the lines that the form has shown.
-const CART: &str = "cart";
+pub(super) const CART: &str = "cart";
 
 /// Saves the address or the pickup. With the field `update` it shows the form for the selected country instead. With
 /// `check` it only says whether the form could be paid, which the script asks before it asks Stripe for a token.
@@ -53,7 +53,7 @@ pub async fn set_address(
             Err(PageError::Refused(problem)) if problem.code == code::SHARED_PARCEL => {
                 return show_again(&context, &id, typed, Some(Refusal::Other(problem.detail))).await;
             }
-            Err(error) => return back_to_order(&id, Err(error)),
+            Err(error) => return back_to_checkout(&context, &id, typed, Err(error)).await,
         },
     };
     if wrong.is_empty() { Ok(to_order(&id)) } else { ask_again(&context, &id, typed, wrong).await }
@@ -86,7 +86,7 @@ pub async fn pay(
         Err(PageError::Refused(problem)) if problem.code == code::ITEM_UNAVAILABLE => {
             show_again(&context, &id, typed, Some(Refusal::Other(problem.detail))).await
         }
-        result => back_to_order(&id, result),
+        result => back_to_checkout(&context, &id, typed, result).await,
     }
 }
 
@@ -98,7 +98,7 @@ async fn prepare(context: &RequestContext, id: &str, typed: &TypedAddress) -> Re
     let order = context.api().get(op::ReadOrder::new(id)).await?;
     // A form that is sent again, as after the back button, must not change the address of a paid order.
     if order.status != OrderStatus::Reserved {
-        return Ok(Some(to_order(id)));
+        return show_with_typed(context, &order, typed.clone()).await.map(Some);
     }
     if typed.get(CART).is_some_and(|shown| *shown != cart::version(&order)) {
         return show_again(context, id, typed.clone(), Some(Refusal::NewLines)).await.map(Some);
@@ -109,7 +109,7 @@ async fn prepare(context: &RequestContext, id: &str, typed: &TypedAddress) -> Re
     match save_address(context, id, typed).await {
         Ok(wrong) if wrong.is_empty() => Ok(None),
         Ok(wrong) => ask_again(context, id, typed.clone(), wrong).await.map(Some),
-        Err(error) => back_to_order(id, Err(error)).map(Some),
+        Err(error) => back_to_checkout(context, id, typed.clone(), Err(error)).await.map(Some),
     }
 }
 
@@ -124,7 +124,7 @@ pub async fn set_line(
     context: RequestContext,
     Path(id): Path<String>,
     Query(LineParams { sku }): Query<LineParams>,
-    Form(typed): Form<TypedAddress>,
+    Form(mut typed): Form<TypedAddress>,
 ) -> Result<Page, PageError> {
     context.require_account()?;
     if typed.contains_key("more") {
@@ -134,11 +134,15 @@ pub async fn set_line(
     let Some((sku, quantity)) = sku.or_else(|| typed.get("sku").cloned()).zip(quantity) else {
         return Err(PageError::InvalidForm("`sku` and `quantity` are needed".to_owned()));
     };
+    // A change that the buyer has asked for is no news to them.
+    typed.remove(CART);
     let refusal =
         match context.api().request(op::SetOrderLine::new(&id, &sku, LineQuantity::new(quantity))).send().await {
             Ok(order) if order.status == OrderStatus::Cancelled => return Ok(to_drop(&order)),
             Ok(_) => None,
-            Err(error) if error.code() == Some(code::HOLD_ENDED) => return Ok(to_order(&id)),
+            Err(error) if error.code() == Some(code::HOLD_ENDED) => {
+                return back_to_checkout(&context, &id, typed, Err(error)).await;
+            }
             Err(PageError::Refused(problem)) if matches!(problem.status, 403 | 409 | 422 | 429) => {
                 Some(Refusal::Other(problem.detail))
             }
@@ -195,15 +199,32 @@ async fn save_address(context: &RequestContext, id: &str, typed: &TypedAddress) 
 }
 
 /// The order as it is now, with what was typed.
-async fn show_again(
+pub(super) async fn show_again(
     context: &RequestContext,
     id: &str,
     typed: TypedAddress,
     refusal: Option<Refusal>,
 ) -> Result<Page, PageError> {
     let status = if refusal.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
-    let typed = has_address(&typed).then_some((typed, Vec::new()));
-    render_page(context, id, status, Input { typed, refusal, ..Input::default() }).await
+    render_page(context, id, status, Input { refusal, ..input_of(typed) }).await
+}
+
+/// Shows an order that a form could not change. If it is still unpaid, the address or the pickup stays in the form.
+async fn show_with_typed(context: &RequestContext, order: &Order, typed: TypedAddress) -> Result<Page, PageError> {
+    if has_address(&typed) && is_unpaid(order) {
+        return render_page(context, &order.id, StatusCode::CONFLICT, input_of(typed)).await;
+    }
+    Ok(to_order(&order.id))
+}
+
+/// Whether the order's page can have a checkout.
+pub(super) fn is_unpaid(order: &Order) -> bool {
+    matches!(order.status, OrderStatus::Reserved | OrderStatus::Expired)
+}
+
+fn input_of(typed: TypedAddress) -> Input {
+    let shown_lines = typed.get(CART).cloned();
+    Input { typed: has_address(&typed).then_some((typed, Vec::new())), shown_lines, ..Input::default() }
 }
 
 async fn ask_again(
@@ -216,12 +237,27 @@ async fn ask_again(
     render_page(context, id, StatusCode::UNPROCESSABLE_ENTITY, input).await
 }
 
-fn to_order(id: &str) -> Page {
+pub(super) fn to_order(id: &str) -> Page {
     Page::redirect(&format!("/orders/{id}"))
 }
 
 fn to_drop(order: &Order) -> Page {
     Page::redirect(&format!("/drops/{}", order.drop_id))
+}
+
+/// As [`back_to_order`], but keeps what was typed if the hold has ended in the meantime.
+async fn back_to_checkout(
+    context: &RequestContext,
+    id: &str,
+    typed: TypedAddress,
+    result: Result<Order, PageError>,
+) -> Result<Page, PageError> {
+    let code = result.as_ref().err().and_then(PageError::code);
+    if !matches!(code, Some(code::HOLD_ENDED | code::WRONG_STATUS)) {
+        return back_to_order(id, result);
+    }
+    let order = context.api().get(op::ReadOrder::new(id)).await?;
+    show_with_typed(context, &order, typed).await
 }
 
 /// Redirects to the order. If its status has changed in the meantime, the page shows that.

@@ -5,10 +5,12 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::{Drop, Order};
+use livedrop_proto::rest::orders::OrderStatus;
 
 pub struct Cart {
     /// Identifies the lines that the page shows. Absent if the drop has no cart, so that they cannot change.
     pub version: Option<String>,
+    is_reserved: bool,
     taken_down: BTreeSet<String>,
     /// The skus of which the buyer may ask for one more unit.
     available: BTreeSet<String>,
@@ -22,13 +24,14 @@ impl Cart {
         let available = drop.items.iter().filter(|item| is_on_sale && item.available > 0).map(|item| &item.sku);
         Cart {
             version: drop.has_cart().then(|| version(order)),
+            is_reserved: order.status == OrderStatus::Reserved,
             taken_down: taken_down.filter(|sku| skus.contains(sku)).cloned().collect(),
             available: available.filter(|sku| skus.contains(sku)).cloned().collect(),
         }
     }
 
     pub fn can_change(&self) -> bool {
-        self.version.is_some()
+        self.version.is_some() && self.is_reserved
     }
 
     /// Whether a line keeps the order from being paid.
@@ -41,7 +44,7 @@ impl Cart {
     }
 
     pub fn has_more_of(&self, sku: &str) -> bool {
-        self.available.contains(sku) && !self.is_taken_down(sku)
+        self.is_reserved && self.available.contains(sku) && !self.is_taken_down(sku)
     }
 }
 

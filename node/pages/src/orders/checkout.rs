@@ -1,10 +1,12 @@
-//! The checkout of a reserved order: address or pickup, payment and summary in one form.
+//! The checkout of a reserved order: address or pickup, payment and summary in one form. An expired order keeps the form,
+//! without the payment, so that what was typed is not lost.
 
 use livedrop_proto::input::country::OTHER;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::delivery::ReadAddress;
 use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_texts::{Language, Value};
 
 use super::cart::Cart;
@@ -35,6 +37,8 @@ pub struct Input {
     pub likely_countries: Vec<String>,
     /// Why the request has not done what it asked for.
     pub refusal: Option<Refusal>,
+    /// The [version](super::cart::version) of the lines that the submitted form has shown.
+    pub shown_lines: Option<String>,
 }
 
 #[derive(Clone)]
@@ -77,7 +81,7 @@ pub struct Checkout {
     pub method: PaymentMethod,
     /// The test card that was chosen.
     pub chosen_method: String,
-    /// The idempotency key of the payment.
+    /// The idempotency key of the payment, or of reserving again.
     pub key: String,
     pub seller: SellerView,
     /// Path and title of the shop's terms and withdrawal policy.
@@ -124,6 +128,13 @@ impl Checkout {
         rows.extend(ships_by.map(|day| (t("checkout-ships-by").to_owned(), format::day(now, day))));
 
         let cart = Cart::new(order, drop);
+        let method = if order.status == OrderStatus::Expired {
+            PaymentMethod::Expired
+        } else if cart.is_blocked() {
+            PaymentMethod::Blocked
+        } else {
+            PaymentMethod::new(context, order, drop, &total)
+        };
         let until = &order.hold_expires_at;
         let legal_pages = context.branding().contract_pages(Language::current());
         Ok(Checkout {
@@ -134,10 +145,7 @@ impl Checkout {
             },
             can_switch: ships && (has_slots || pickup.is_some()),
             pickup,
-            method: match cart.is_blocked() {
-                true => PaymentMethod::Blocked,
-                false => PaymentMethod::new(context, order, drop, &total),
-            },
+            method,
             chosen_method: chosen_method.unwrap_or_default(),
             key: random_token(),
             seller: SellerView::of(drop).unwrap_or_else(|| SellerView::named(&names.seller(&order.id, ""))),
@@ -149,6 +157,10 @@ impl Checkout {
             total,
             rows,
         })
+    }
+
+    pub fn is_expired(&self) -> bool {
+        matches!(self.method, PaymentMethod::Expired)
     }
 
     /// Whether a test card is checked: the chosen one, else the first.

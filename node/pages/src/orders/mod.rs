@@ -2,7 +2,7 @@
 
 pub mod actions;
 pub mod card_payments;
-mod cart;
+pub mod cart;
 pub mod checkout;
 mod confirmation;
 pub mod countries;
@@ -13,10 +13,11 @@ mod payment_method;
 mod pickup;
 mod postage;
 pub mod receipt;
+pub mod reserve_again;
 pub mod show;
 #[cfg(test)]
 pub mod testing;
-mod timeline;
+pub mod timeline;
 pub mod withdrawal;
 
 use livedrop_proto::rest::Money;

@@ -17,6 +17,8 @@ pub enum PaymentMethod {
     Elsewhere,
     /// An item is no longer for sale.
     Blocked,
+    /// The time to pay has run out, so the units have to be reserved again first.
+    Expired,
 }
 
 /// What Stripe's script needs.
@@ -74,6 +76,7 @@ impl PaymentMethod {
             PaymentMethod::Test(_) => "test",
             PaymentMethod::Elsewhere => "elsewhere",
             PaymentMethod::Blocked => "blocked",
+            PaymentMethod::Expired => "expired",
         }
     }
 

@@ -6,6 +6,7 @@ use http::header::ACCEPT_LANGUAGE;
 use http::{HeaderMap, StatusCode};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::accounts::Role;
+use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
@@ -14,13 +15,14 @@ use livedrop_proto::rest::problem::code;
 use livedrop_texts::Value;
 use serde::Deserialize;
 
-use super::cart::Cart;
-use super::checkout::{Checkout, Input, likely_countries};
+use super::cart::{self, Cart};
+use super::checkout::{Checkout, Input, Refusal, likely_countries};
 use super::confirmation::Confirmation;
 use super::lines::{LineView, Pictures, is_partly_withdrawn};
 use super::names::NameLookup;
 use super::payment_method::PaymentMethod;
 use super::receipt::has_receipt;
+use super::reserve_again;
 use super::timeline::{Step, decline_reason, may_be_charged, steps};
 use crate::account::connect::ConnectParams;
 use crate::live::order_version;
@@ -30,7 +32,8 @@ use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::t;
-use crate::views::seller;
+use crate::views::masthead::Masthead;
+use crate::views::{links, seller};
 
 #[derive(Template)]
 #[template(path = "orders/show.html")]
@@ -42,9 +45,30 @@ struct OrderPage {
     /// Whether browsers without scripts reload the page. It has no form then, which that would empty.
     reloads: bool,
     /// Whether it has a checkout, or may get one again after a decline.
-    may_be_paid: bool,
+    may_have_checkout: bool,
     /// The URL of Stripe's script.
     card_script: Option<&'static str>,
+    /// Without one, the header has the shop's name.
+    creator: Option<LinkedCreator>,
+}
+
+impl OrderPage {
+    fn masthead(&self) -> Option<Masthead<'_>> {
+        self.creator.as_ref().map(|linked| Masthead { creator: &linked.creator, url: &linked.path })
+    }
+}
+
+struct LinkedCreator {
+    creator: Creator,
+    path: String,
+}
+
+impl LinkedCreator {
+    /// Does not fail, because an order must be shown even if its creator cannot be read.
+    async fn load(context: &RequestContext, id: &str) -> Option<Self> {
+        let (creator, path) = tokio::join!(context.api().get(op::ReadCreator::new(id)), links::path(context, id));
+        Some(LinkedCreator { creator: creator.ok()?, path })
+    }
 }
 
 /// The part of the page that is updated.
@@ -60,12 +84,16 @@ pub struct OrderFragment {
     lines: Vec<LineView>,
     /// Why the last form has not done what it asked for.
     refusal: Option<String>,
+    /// Whether the lines have changed since the buyer saw them, and no refusal says so.
+    has_new_lines: bool,
+    /// Absent if the drop cannot be read.
+    creator_id: Option<String>,
     total: String,
     /// What is being refunded, or was.
     refund: String,
     /// The rest of the hold, which counts down.
     timer: Value,
-    /// While it can be paid. A reserved order has none if its drop is taken down.
+    /// While it can be paid or reserved again. A reserved order has none if its drop is taken down.
     checkout: Option<Checkout>,
     /// Why the last payment was declined, if another card may be tried.
     decline: Option<&'static str>,
@@ -92,9 +120,14 @@ impl OrderFragment {
             tokio::join!(NameLookup::load(context, &ids), api.get_optional(op::ReadDrop::new(&order.drop_id)));
         let (names, drop) = (names?, drop?);
         let lines = Pictures::of(&drop).views(&order.drop_id, &names.lines(&order));
-        let refusal = input.refusal.clone();
+        let has_new_lines = input.shown_lines.as_ref().is_some_and(|shown| *shown != cart::version(&order));
+        let refusal = match &input.refusal {
+            // A pick from the waitlist has joined the order between the check of its lines and the payment.
+            Some(Refusal::NewTotal) if has_new_lines => Some(Refusal::NewLines),
+            other => other.clone(),
+        };
         let (checkout, confirmation) = match (order.status, &drop) {
-            (OrderStatus::Reserved, Some(drop)) => {
+            (status, Some(drop)) if status == OrderStatus::Reserved || reserve_again::is_offered(&order, drop) => {
                 (Some(Checkout::load(context, &order, drop, &names, &lines, input).await?), None)
             }
             (OrderStatus::Confirmed, _) => {
@@ -102,7 +135,8 @@ impl OrderFragment {
             }
             _ => (None, None),
         };
-        let has_won = checkout.is_some()
+        let is_reserved = order.status == OrderStatus::Reserved;
+        let has_won = is_reserved
             && drop.as_ref().is_some_and(|drop| drop.draw.is_some())
             && crate::views::draw_result::was_drawn(context, &order.drop_id).await;
         let was_declined = order.payment.as_ref().is_some_and(|payment| payment.declined.is_some());
@@ -117,10 +151,12 @@ impl OrderFragment {
             name: names.product(&order.id, drop.as_ref().map_or("", Drop::name)),
             lines,
             refusal: refusal.as_ref().map(|refusal| refusal.message(&total)),
+            has_new_lines: has_new_lines && refusal.is_none(),
+            creator_id: drop.as_ref().map(|drop| drop.creator_id.clone()),
             total,
             refund: format::money(&refund_amount(&order)),
             timer: time_left(now, until),
-            decline: (was_declined && refusal.is_none()).then(|| decline_reason(&order)),
+            decline: (is_reserved && was_declined && refusal.is_none()).then(|| decline_reason(&order)),
             card_key: context.card_payments().map(CardPayments::key),
             is_taken_down: drop.as_ref().is_none_or(is_taken_down),
             stripe_account: drop.and_then(|drop| drop.stripe_account),
@@ -138,6 +174,10 @@ impl OrderFragment {
     /// The URL of the order's page, or of something under it.
     fn url(&self, rest: &str) -> String {
         format!("/orders/{}{rest}", self.order.id)
+    }
+
+    fn drop_url(&self) -> String {
+        format!("/drops/{}", self.order.drop_id)
     }
 
     /// Where the buttons of a line are posted.
@@ -249,13 +289,19 @@ pub(super) async fn render_page(
         return Err(PageError::not_found());
     }
     let may_be_paid = matches!(order.status, OrderStatus::Reserved | OrderStatus::Paying);
+    let fragment = OrderFragment::load(context, order, input).await?;
+    let creator = match &fragment.creator_id {
+        Some(creator_id) => LinkedCreator::load(context, creator_id).await,
+        None => None,
+    };
     let page = OrderPage {
         frame: context.frame(),
-        version: order_version(&order),
-        reloads: matches!(order.status, OrderStatus::Paying | OrderStatus::Refunding),
-        may_be_paid,
+        version: order_version(&fragment.order),
+        reloads: matches!(fragment.order.status, OrderStatus::Paying | OrderStatus::Refunding),
+        may_have_checkout: may_be_paid || fragment.checkout.is_some(),
         card_script: context.card_payments().filter(|_| may_be_paid).map(CardPayments::script),
-        fragment: OrderFragment::load(context, order, input).await?,
+        creator,
+        fragment,
     };
     Page::render_with_status(status, &page)
 }

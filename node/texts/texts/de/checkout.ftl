@@ -69,7 +69,8 @@ checkout-one-more = Eins mehr
 checkout-one-fewer = Eins weniger
 checkout-remove = Entfernen
 checkout-continue = Weiter einkaufen
-checkout-new-lines = Dein Warenkorb wurde in einem anderen Tab oder Fenster geändert, und der Gesamtbetrag ist jetzt { $total }. Es wurde noch nichts abgebucht. Prüfe die Artikel und bezahle dann.
+checkout-new-lines = Dein Warenkorb hat sich geändert, und der Gesamtbetrag ist jetzt { $total }. Es wurde noch nichts abgebucht. Prüfe die Artikel und bezahle dann.
+checkout-cart-news = Dein Warenkorb hat sich geändert. Neuer Gesamtbetrag: { $total }
 checkout-cart-changed = Dein Warenkorb hat sich geändert, und es wurde nichts abgebucht. Prüfe die Artikel und bezahle dann.
 checkout-not-for-sale = Nicht mehr erhältlich
 checkout-blocked-cart = Etwas in deinem Warenkorb wird nicht mehr verkauft. Entferne es, um fortzufahren. Deine anderen Artikel bleiben reserviert.
@@ -83,3 +84,11 @@ order-units-withdrawn = { $count } widerrufen
 withdrawal-units = Menge, die du zurückgibst
 withdrawal-units-error = Wähle mindestens einen Artikel und nicht mehr, als du hast.
 withdrawal-statement-chosen = Hiermit widerrufe ich den Vertrag über diese Artikel der Bestellung.
+
+## Reserving again after the time to pay has run out
+
+again-button = Erneut reservieren
+again-nothing = Wir konnten nichts erneut reservieren.
+again-none = Wir konnten { $item } nicht erneut reservieren.
+again-fewer = { $item }: Wir konnten nur { $count } von { $wanted } erneut reservieren.
+again-sold-out = Davon ist gerade nichts mehr frei.

@@ -68,7 +68,8 @@ checkout-one-more = One more
 checkout-one-fewer = One fewer
 checkout-remove = Remove
 checkout-continue = Continue shopping
-checkout-new-lines = Your cart was changed in another tab or window, and your total is now { $total }. You have not been charged. Check the items, then pay.
+checkout-new-lines = Your cart has changed, and your total is now { $total }. You have not been charged. Check the items, then pay.
+checkout-cart-news = Your cart has changed. New total: { $total }
 checkout-cart-changed = Your cart has changed, and you have not been charged. Check the items, then pay.
 checkout-not-for-sale = No longer for sale
 checkout-blocked-cart = Something in your cart is no longer for sale. Remove it to continue. Your other items stay reserved.
@@ -82,3 +83,11 @@ order-units-withdrawn = { $count } withdrawn
 withdrawal-units = Quantity to return
 withdrawal-units-error = Choose at least one item, and no more than you have.
 withdrawal-statement-chosen = I hereby withdraw from the contract for these items of the order.
+
+## Reserving again after the time to pay has run out
+
+again-button = Reserve again
+again-nothing = Nothing could be reserved again.
+again-none = { $item } could not be reserved again.
+again-fewer = { $item }: only { $count } of { $wanted } could be reserved again.
+again-sold-out = There are none left right now.

@@ -68,7 +68,8 @@ checkout-one-more = Uno más
 checkout-one-fewer = Uno menos
 checkout-remove = Quitar
 checkout-continue = Seguir comprando
-checkout-new-lines = Tu carrito ha cambiado en otra pestaña o ventana, y el total es ahora { $total }. Aún no se te ha cobrado nada. Revisa los artículos y paga.
+checkout-new-lines = Tu carrito ha cambiado, y el total es ahora { $total }. Aún no se te ha cobrado nada. Revisa los artículos y paga.
+checkout-cart-news = Tu carrito ha cambiado. Nuevo total: { $total }
 checkout-cart-changed = Tu carrito ha cambiado y no se te ha cobrado nada. Revisa los artículos y paga.
 checkout-not-for-sale = Ya no está a la venta
 checkout-blocked-cart = Algo de tu carrito ya no está a la venta. Quítalo para continuar. Tus otros artículos siguen reservados.
@@ -82,3 +83,11 @@ order-units-withdrawn = Desistimiento: { $count }
 withdrawal-units = Cantidad que devuelves
 withdrawal-units-error = Elige al menos un artículo, y no más de los que tienes.
 withdrawal-statement-chosen = Por la presente comunico que desisto del contrato de estos artículos del pedido.
+
+## Reserving again after the time to pay has run out
+
+again-button = Volver a reservar
+again-nothing = No hemos podido volver a reservar nada.
+again-none = No hemos podido volver a reservar { $item }.
+again-fewer = { $item }: solo hemos podido reservar { $count } de { $wanted }.
+again-sold-out = Ahora mismo no quedan más unidades.

@@ -68,7 +68,8 @@ checkout-one-more = Un de plus
 checkout-one-fewer = Un de moins
 checkout-remove = Retirer
 checkout-continue = Continuer mes achats
-checkout-new-lines = Votre panier a été modifié dans un autre onglet ou une autre fenêtre, et le total est maintenant de { $total }. Rien n'a encore été débité. Vérifiez les articles, puis payez.
+checkout-new-lines = Votre panier a changé, et le total est maintenant de { $total }. Rien n'a encore été débité. Vérifiez les articles, puis payez.
+checkout-cart-news = Votre panier a changé. Nouveau total : { $total }
 checkout-cart-changed = Votre panier a changé, et rien n'a été débité. Vérifiez les articles, puis payez.
 checkout-not-for-sale = N'est plus en vente
 checkout-blocked-cart = Un article de votre panier n'est plus en vente. Retirez-le pour continuer. Vos autres articles restent réservés.
@@ -82,3 +83,11 @@ order-units-withdrawn = Rétractation : { $count }
 withdrawal-units = Quantité à retourner
 withdrawal-units-error = Choisissez au moins un article, et pas plus que vous n'en avez.
 withdrawal-statement-chosen = Je vous notifie par la présente ma rétractation du contrat portant sur ces articles de la commande.
+
+## Reserving again after the time to pay has run out
+
+again-button = Réserver à nouveau
+again-nothing = Nous n'avons rien pu réserver à nouveau.
+again-none = Nous n'avons pas pu réserver à nouveau { $item }.
+again-fewer = { $item } : nous n'avons pu en réserver que { $count } sur { $wanted }.
+again-sold-out = Il n'en reste plus pour le moment.

@@ -1,0 +1,52 @@
+// The checkout on a phone, while its order grows, expires and is reserved again.
+import { createDrop, placeOrder, SHIPS_TO } from "../support/api.js";
+import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
+import { scaled } from "../support/environment.js";
+import { expect, test } from "../support/fixtures.js";
+import { capture, PHONE, payTotal } from "../support/selling.js";
+import { idInUrl, payButton, signInAs } from "../support/steps.js";
+
+/** Long enough to load the checkout and type into it. */
+const HOLD_SECONDS = Math.ceil(scaled(20));
+
+test("a hold expires while the buyer types, and is taken again", async ({ newVisitor, nora, ada }) => {
+  const page = await newVisitor(PHONE);
+  await signInAs(page, "buyer");
+  const items = ["S", "M"].map((sku) => ({ sku, stock: 5 }));
+  const drop = await createDrop(nora, { items, cart: true, ships_to: SHIPS_TO, hold_seconds: HOLD_SECONDS });
+  const order = await placeOrder(ada, drop.id, { sku: "S", payment_method: undefined });
+  await page.goto(`/orders/${order.id}`);
+  // The demo's buyer may have an address from an earlier order.
+  for (const known of await page.locator(".known summary").all()) await known.click();
+  const field = (name) => page.locator(`#checkout [name=${name}]`);
+  const typed = { name: "Mara Lind", line1: "Hauptstraße 5", postal_code: "01067", city: "Dres" };
+  for (const [name, value] of Object.entries(typed)) await field(name).fill(value);
+
+  await ada("PUT", `/v1/orders/${order.id}/lines/M`, { quantity: 1 });
+  await expect(page.getByText("Your cart has changed. New total: €52.90")).toBeInViewport({ ratio: 1 });
+  await expect(payButton(page)).toHaveText("Pay €52.90");
+  await capture(page, "checkout-grown");
+
+  const again = page.getByRole("button", { name: "Reserve again" });
+  await expect(again).toBeInViewport({ ratio: 1 });
+  await expect(field("city"), "the buyer can go on typing").toBeFocused();
+  await page.keyboard.type("den");
+  await expect(payButton(page)).toHaveCount(0);
+  await capture(page, "checkout-expired");
+  expect([...(await accessibilityViolations(page)), ...(await horizontalScroll(page))]).toEqual([]);
+
+  await nora("PATCH", `/v1/drops/${drop.id}`, { hold_seconds: 600 });
+  await again.click();
+  await expect(page.getByRole("heading", { name: "Reserved for you" })).toBeVisible();
+  await expect.poll(() => idInUrl(page)).toMatch(/^ord_/);
+  expect(idInUrl(page)).not.toBe(order.id);
+  for (const [name, value] of Object.entries({ ...typed, city: "Dresden" }))
+    await expect(field(name)).toHaveValue(value);
+
+  await payButton(page).scrollIntoViewIfNeeded();
+  await expect(page.getByRole("timer")).toBeInViewport({ ratio: 1 });
+  await capture(page, "checkout-pay");
+  await payTotal(page, "€52.90");
+  await expect(page.locator("header .maker")).toContainText("Nora");
+  await expect(page.getByRole("link", { name: "Back to the drop" })).toHaveAttribute("href", `/drops/${drop.id}`);
+});
