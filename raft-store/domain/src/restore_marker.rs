@@ -147,6 +147,7 @@ mod tests {
             order_id,
             is_unconfirmed: None,
             sources: None,
+            picks: None,
         };
         machine.run(waitlist::Command::Join(join)).expect("it is sold out");
         restore(&mut machine);

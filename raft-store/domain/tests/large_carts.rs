@@ -168,6 +168,7 @@ fn join(waiter: usize, item: usize) -> Command {
         order_id: OrderId::from_u128(id),
         sources: None,
         is_unconfirmed: None,
+        picks: None,
     };
     join.into()
 }

@@ -49,6 +49,7 @@ pub(super) fn announce(
 
 #[cfg(test)]
 mod tests {
+    use crate::drops;
     use std::collections::BTreeSet;
 
     use super::*;

@@ -46,6 +46,7 @@ impl Machine {
             is_returning: buyer == 2,
             choices: None,
             sources: None,
+            picks: None,
         };
         self.run(Command::Enter(enter)).map(|reply| match reply {
             messages::Reply::Draws(Reply::Entered(entrant)) => entrant,
@@ -108,7 +109,7 @@ impl Machine {
 
 /// The sources of a buyer with a public mail provider.
 pub fn network(n: u8) -> Sources {
-    Sources { network: Some(Digest([n; 16])), domain: None }
+    Sources { network: Some(Digest([n; 16])), domain: None, site: None }
 }
 
 impl Machine {
@@ -136,6 +137,7 @@ impl Machine {
             is_returning: false,
             choices: Some(skus[1..].iter().map(|sku| (*sku).into()).collect()),
             sources: sources.map(Box::new),
+            picks: None,
         }
     }
 

@@ -241,6 +241,7 @@ fn full_draw_and_taken_order_id_are_rejected() {
         is_returning,
         choices: None,
         sources: None,
+        picks: None,
     };
     assert_eq!(machine.run_unchecked(Command::Enter(enter)), Err(Rejection::Full.into()));
 }

@@ -224,6 +224,7 @@ mod tests {
             is_returning: false,
             choices: None,
             prices: None,
+            picks: None,
         };
         let alias = "als_6EME3RMCTB4G26KMASZY20PS1M".parse().expect("it is an id");
         assert_eq!(entrant.line(alias), "als_6EME3RMCTB4G26KMASZY20PS1M 0 1 in mail");

@@ -72,6 +72,7 @@ mod tests {
             order_id,
             is_unconfirmed: None,
             sources: None,
+            picks: None,
         };
         assert_eq!(machine.run(join), Err(waitlist::Rejection::UnitsAvailable.into()));
         machine.now = ENDS_AT;

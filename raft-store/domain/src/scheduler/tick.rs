@@ -651,6 +651,7 @@ mod tests {
                 order_id,
                 is_unconfirmed: None,
                 sources: None,
+                picks: None,
             };
             machine.run_unchecked(waitlist::Command::Join(join)).expect("it is sold out");
         }

@@ -105,6 +105,7 @@ fn drops_that_ticks_have_not_reached_neither_sell_nor_make_offers() {
                 order_id,
                 is_unconfirmed: None,
                 sources: None,
+                picks: None,
             })
             .expect("sold out");
         take(&mut machine, subject);

@@ -385,13 +385,13 @@ mod tests {
                 is_unconfirmed: None,
                 sources: None,
             };
-            let waitlist_entry = WaitlistEntry { item: 0, sequence, offered: None };
+            let waitlist_entry = WaitlistEntry { item: 0, sequence, offered: None, list: None };
             machine.view.0.insert(waiter_key(id, 0, sequence), codec::encode(&waiter));
             machine.view.0.insert(entry_key(id, account_id).to_vec(), codec::encode(&waitlist_entry));
             waiters += 1;
         }
         machine.change_waitlist(|waitlist| {
-            *waitlist = Waitlist { waiting: waiters, first: 0, next, is_irregular: None, parked: None }
+            *waitlist = Waitlist { waiting: waiters, first: 0, next, is_irregular: None, parked: None, kept: None }
         });
         machine
     }

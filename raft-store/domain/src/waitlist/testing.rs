@@ -24,6 +24,7 @@ impl Machine {
             order_id: OrderId::from_u128(order),
             is_unconfirmed: None,
             sources: None,
+            picks: None,
         })
         .into()
     }

@@ -221,7 +221,17 @@ impl Sale {
             }
             88..114 => {
                 let sku = Some(sku);
-                waitlist::Join { drop_id, account_id, sku, quantity, order_id, sources, is_unconfirmed: None }.into()
+                waitlist::Join {
+                    drop_id,
+                    account_id,
+                    sku,
+                    quantity,
+                    order_id,
+                    sources,
+                    is_unconfirmed: None,
+                    picks: None,
+                }
+                .into()
             }
             114..134 => {
                 let choices = self.dice.one_in(2).then(|| vec![self.dice.pick(&SKUS).to_owned()]);
@@ -236,6 +246,7 @@ impl Sale {
                     is_returning: false,
                     choices,
                     sources,
+                    picks: None,
                 };
                 enter.into()
             }
@@ -256,7 +267,9 @@ impl Sale {
     fn sources(&mut self) -> Option<Box<Sources>> {
         let network = Some(Digest([self.dice.pick(&[1, 1, 2]); 16]));
         let domain = self.dice.one_in(3).then_some(Digest([3; 16]));
-        self.dice.pick(&[None, Some(Sources { network, domain }), Some(Sources { network, domain })]).map(Box::new)
+        self.dice
+            .pick(&[None, Some(Sources { network, domain, site: None }), Some(Sources { network, domain, site: None })])
+            .map(Box::new)
     }
 
     fn recent_order(&mut self, drop_id: DropId) -> Option<Order> {

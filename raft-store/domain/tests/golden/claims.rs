@@ -52,8 +52,16 @@ pub fn shop() -> MemView {
             .into(),
     );
     let (order_id, account_id) = (OrderId::from_u128(2), AccountId::from_u128(3));
-    let join =
-        waitlist::Join { drop_id, account_id, sku: None, quantity: 1, order_id, is_unconfirmed: None, sources: None };
+    let join = waitlist::Join {
+        drop_id,
+        account_id,
+        sku: None,
+        quantity: 1,
+        order_id,
+        is_unconfirmed: None,
+        sources: None,
+        picks: None,
+    };
     commands.push(waitlist::Command::Join(join).into());
     let mut entry = BatchBuilder::new();
     for command in commands {

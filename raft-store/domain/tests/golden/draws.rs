@@ -85,6 +85,7 @@ pub fn enter() -> Enter {
         is_returning: false,
         choices: None,
         sources: None,
+        picks: None,
     }
 }
 
@@ -101,6 +102,7 @@ pub fn entrant() -> Entrant {
         is_returning: false,
         choices: None,
         prices: None,
+        picks: None,
     }
 }
 

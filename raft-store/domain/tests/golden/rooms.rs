@@ -12,7 +12,7 @@ use crate::golden;
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::values::{self, BUYER, DROP, NOW, ORDER};
 
-const SOURCES: Sources = Sources { network: Some(Digest([0xc2; 16])), domain: Some(Digest([0xc3; 16])) };
+const SOURCES: Sources = Sources { network: Some(Digest([0xc2; 16])), domain: Some(Digest([0xc3; 16])), site: None };
 
 pub fn rejections() -> Vec<Rejection> {
     vec![
@@ -40,17 +40,33 @@ fn waiting_rooms_keep_their_bytes() {
 fn sources_keep_their_bytes() {
     let sources = || Some(Box::new(SOURCES));
     let (drop_id, account_id, order_id) = (DROP, BUYER, ORDER);
-    let join =
-        Join { drop_id, account_id, sku: None, quantity: 2, order_id, sources: sources(), is_unconfirmed: Some(true) };
+    let join = Join {
+        drop_id,
+        account_id,
+        sku: None,
+        quantity: 2,
+        order_id,
+        sources: sources(),
+        is_unconfirmed: Some(true),
+        picks: None,
+    };
     let commands: Vec<(&str, Command)> = vec![
         ("order", PlaceOrder { sources: sources(), ..values::place() }.into()),
         ("join", join.into()),
         ("enter", Enter { choices: Some(vec!["large".into()]), sources: sources(), ..golden::draws::enter() }.into()),
     ];
     check("commands-with-sources.txt", commands);
-    let unpaid = Some(Box::new(Unpaid { sources: Some(SOURCES), is_of_limited_drop: true }));
+    let unpaid = Some(Box::new(Unpaid {
+        sources: Some(SOURCES),
+        is_of_limited_drop: true,
+        is_excused: None,
+        removed_late: None,
+    }));
     check("unpaid-orders.txt", vec![("with sources", Order { unpaid, ..values::order() })]);
-    check("usage-of-sources.txt", vec![("all counts", SourceUsage { orders: 2, units: 5, paid: 1, lapses: 3 })]);
+    check(
+        "usage-of-sources.txt",
+        vec![("all counts", SourceUsage { orders: 2, units: 5, paid: 1, lapses: 3, is_site: None })],
+    );
 }
 
 /// An opened room in which two of a source have offers and a third is passed over, and a draw with an entrant.

@@ -46,7 +46,7 @@ pub fn events() -> Vec<domain::Event> {
     let (drop_id, creator_id, account_id, order_id) = (DROP, CREATOR, BUYER, ORDER);
     let expires_at = NOW.after_ms(600_000);
     vec![
-        Event::Offered { drop_id, creator_id, account_id, order_id, quantity: 2, expires_at }.into(),
+        Event::Offered { drop_id, creator_id, account_id, order_id, quantity: 2, expires_at, turn: None }.into(),
         Event::NotDrawn { drop_id, creator_id, account_id }.into(),
     ]
 }
@@ -60,6 +60,7 @@ fn join() -> Join {
         order_id: ORDER,
         is_unconfirmed: None,
         sources: None,
+        picks: None,
     }
 }
 
@@ -84,7 +85,7 @@ pub fn waiter() -> Waiter {
 }
 
 pub fn waitlist_entry() -> WaitlistEntry {
-    WaitlistEntry { item: 1, sequence: 41, offered: None }
+    WaitlistEntry { item: 1, sequence: 41, offered: None, list: None }
 }
 
 pub fn offered_entry() -> WaitlistEntry {
@@ -92,7 +93,7 @@ pub fn offered_entry() -> WaitlistEntry {
 }
 
 pub fn waitlist() -> Waitlist {
-    Waitlist { waiting: 3, first: 41, next: 45, is_irregular: None, parked: None }
+    Waitlist { waiting: 3, first: 41, next: 45, is_irregular: None, parked: None, kept: None }
 }
 
 /// A drop of one unit with three waiters: the first was offered it; the drop has ended, and the next tick will remove
@@ -112,6 +113,7 @@ pub fn log_entry() -> Vec<u8> {
             order_id,
             is_unconfirmed: None,
             sources: None,
+            picks: None,
         })
         .into()
     };

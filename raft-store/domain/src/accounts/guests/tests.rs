@@ -189,6 +189,7 @@ fn free_drops_and_draws_need_a_confirmed_address() {
         is_returning: false,
         choices: None,
         sources: None,
+        picks: None,
     });
     assert_eq!(drawn.run(enter.clone()), Err(draws::Rejection::EmailNotVerified.into()));
     confirm(&mut drawn, EMAIL).unwrap();

@@ -37,6 +37,7 @@ fn join(machine: &Machine, buyer: u128, sources: Sources) -> Join {
         order_id,
         sources: Some(Box::new(sources)),
         is_unconfirmed: None,
+        picks: None,
     }
 }
 

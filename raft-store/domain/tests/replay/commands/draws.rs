@@ -32,6 +32,7 @@ pub fn draw_commands() -> BoxedStrategy<AnyCommand> {
                 is_returning,
                 choices,
                 sources,
+                picks: None,
             };
             AnyCommand::from(Command::Enter(enter))
         },

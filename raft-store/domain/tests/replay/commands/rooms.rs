@@ -32,7 +32,7 @@ const CROWD: u128 = 16;
 pub fn sources() -> impl Strategy<Value = Option<Box<Sources>>> {
     let digest = |first: u8| prop_oneof![3 => Just(Digest([first; 16])), 1 => Just(Digest([first + 1; 16]))];
     let both = (option::weighted(0.9, digest(1)), option::weighted(0.4, digest(3)));
-    option::weighted(0.8, both.prop_map(|(network, domain)| Box::new(Sources { network, domain })))
+    option::weighted(0.8, both.prop_map(|(network, domain)| Box::new(Sources { network, domain, site: None })))
 }
 
 /// The shop and its first entrants. The room may have a cart, a limit, protections, early access, or no price.
@@ -111,7 +111,7 @@ pub fn room_commands() -> BoxedStrategy<Command> {
         16 => enter(),
         14 => (order(), option::of(any::<bool>())).prop_map(|(order, is_unconfirmed)| {
             let (drop_id, account_id, sku, quantity, order_id, sources) = order;
-            waitlist::Join { drop_id, account_id, sku: Some(sku), quantity, order_id, sources, is_unconfirmed }.into()
+            waitlist::Join { drop_id, account_id, sku: Some(sku), quantity, order_id, sources, is_unconfirmed, picks: None,}.into()
         }),
         12 => order().prop_map(|(drop_id, buyer_id, sku, quantity, order_id, sources)| {
             PlaceOrder { order_id, buyer_id, drop_id, sku: Some(sku), quantity, sources }.into()
@@ -157,6 +157,7 @@ fn enter() -> impl Strategy<Value = Command> {
                 is_returning,
                 choices,
                 sources,
+                picks: None,
             }
             .into()
         },

@@ -12,7 +12,7 @@ pub fn waitlist_commands() -> BoxedStrategy<AnyCommand> {
     prop_oneof![
         9 => (drop_id(), waiter(), option::weighted(0.3, sku()), quantity, offered_id(), rooms::sources()).prop_map(
             |(drop_id, account_id, sku, quantity, order_id, sources)| {
-                Command::Join(Join { drop_id, account_id, sku, quantity, order_id, is_unconfirmed: None, sources }).into()
+                Command::Join(Join { drop_id, account_id, sku, quantity, order_id, is_unconfirmed: None, sources, picks: None,}).into()
             }
         ),
         2 => (drop_id(), waiter()).prop_map(|(drop_id, account_id)| Command::Leave(Leave { drop_id, account_id }).into()),
