@@ -133,8 +133,8 @@ pub static TOO_MANY_UNPAID_HOLDS: ErrorCode = code(
     409,
     named::TOO_MANY_UNPAID_HOLDS,
     "problem-too_many_unpaid_holds",
-    "At least two holds of this account ended unpaid while the drop was sold out. `Retry-After` says when it may \
-     order from this drop again, with a new idempotency key.",
+    "At least two holds of this account kept a sold-out item for half their time, and ended unpaid. `Retry-After` says \
+     when it may order from this drop again, with a new idempotency key.",
 );
 pub static TOO_MANY_DECLINES: ErrorCode = code(
     409,
@@ -147,8 +147,21 @@ pub static SHARE_REACHED: ErrorCode = code(
     409,
     named::SHARE_REACHED,
     "problem-share_reached",
-    "One network or email domain holds at most a tenth of a drop's units unpaid, but always two orders. Join the \
-     waitlist, which offers units as those orders are paid or end. For a line of a cart, try again later.",
+    "One network or email domain holds at most a tenth of a drop's units unpaid, or one customer's limit plus one if that \
+     is more. Join the waitlist, which offers units as those orders are paid or end.",
+);
+pub static ENTRANTS_FIRST: ErrorCode = code(
+    409,
+    named::ENTRANTS_FIRST,
+    "problem-entrants_first",
+    "For two minutes after the opening or the draw, what is left is only for its entrants. Join the waitlist, or try again \
+     after `Retry-After`.",
+);
+pub static PICKS_CHANGED: ErrorCode = code(
+    409,
+    named::PICKS_CHANGED,
+    "problem-picks_changed",
+    "The list of picks has another `picks_version` than the request names. Nothing was changed. Read it and try again.",
 );
 pub static TOO_MANY_UNPAID: ErrorCode = code(
     409,
@@ -175,8 +188,8 @@ pub static ALREADY_WAITING: ErrorCode = code(
     409,
     named::ALREADY_WAITING,
     "problem-already_waiting",
-    "The entry on the waitlist is for another variant or for fewer units. To change it, leave the waitlist and join again at \
-     its end. Pay for or cancel an offer of another variant first.",
+    "The pick waits for fewer units: remove it and add it again, at the end. Or the drop has no cart, and the caller waits \
+     for another variant or has an offer of one.",
 );
 pub static LINE_FULL: ErrorCode = code(
     409,
@@ -437,6 +450,8 @@ pub static ALL: [&ErrorCode; 71] = [
     &TOO_MANY_UNPAID_HOLDS,
     &TOO_MANY_DECLINES,
     &SHARE_REACHED,
+    &ENTRANTS_FIRST,
+    &PICKS_CHANGED,
     &TOO_MANY_UNPAID,
     &HAS_ENTRANTS,
     &UNITS_AVAILABLE,

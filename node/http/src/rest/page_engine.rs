@@ -1,16 +1,16 @@
 //! The typed calls of pages. They use the code of the handlers, without JSON or the router.
 
-mod room;
+mod picks;
 
 use bytes::Bytes;
 use http::{Extensions, HeaderMap};
 use livedrop_bridge::engine::{
-    Allowance, Call, Engine, Participation, Pending, Reply, RoomEntry, SignedIn, UnpaidLine, UnpaidOrder,
+    Allowance, Call, Engine, Participation, Pending, Picks, Reply, SignedIn, UnpaidLine, UnpaidOrder,
 };
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::notifications::InboxQuery;
-use livedrop_domain::{AccountId, FatalError, View, accounts, follows, messaging, orders, pictures};
+use livedrop_domain::{AccountId, FatalError, View, accounts, draws, follows, messaging, orders, pictures, waitlist};
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
 use livedrop_texts::text;
@@ -18,16 +18,16 @@ use livedrop_texts::text;
 use super::context::{Context, RequestId};
 use super::handlers::accounts::{account_shape, load_account};
 use super::handlers::messaging::channels_shape;
-use super::handlers::{self, draws, inbox, waitlist};
+use super::handlers::{self, inbox};
 use super::middleware::identity::{Caller, identify};
 use super::middleware::rate_limit::RateLimiter;
 use super::problem::Problem;
 use super::web::INTERNAL_CLIENT;
 use super::{AppState, consistency};
 use crate::auth::ApiKeyToken;
-use room::FoundRoomEntry;
+use picks::{COUNTED_IN_ROOM, Lookup};
 
-/// An unpaid order is looked for among this many of the buyer's newest.
+/// Unpaid orders are looked for among this many of the buyer's newest.
 const ORDERS_SEARCHED: usize = 20;
 /// The same in a drop without a limit, which does not record who has an order at all.
 const ORDERS_SEARCHED_WITHOUT_LIMIT: usize = 5;
@@ -74,45 +74,46 @@ impl PageEngine {
         consistency::wait_for(state, call.min_index).await?;
         // Loading the key reads the state, which must not happen within another read.
         let key = state.statement_key().ok();
-        let Versioned { value: (mut participation, entry, room), index } = read_state(&*state.backend, |view| {
-            let Some(drop) = drops::get(view, drop_id)? else { return Ok(Default::default()) };
-            let entry = match key.filter(|_| drop.draw.is_some()).map(|key| key.alias(drop_id, account)) {
-                Some(alias) => draws::load_entry(view, drop_id, alias)?.map(|entry| (alias, entry)),
-                None => None,
+        let Versioned { value: found, index } = read_state(&*state.backend, |view| {
+            let Some(drop) = drops::get(view, drop_id)? else { return Ok(None) };
+            let lookup = Lookup {
+                drop_id,
+                account_id: account,
+                alias: key.filter(|_| drop.has_entrants()).map(|key| key.alias(drop_id, account)),
+                seed: if drop.has_entrants() { handlers::draws::load_seed(view, &drop)? } else { None },
+                counted: if drop.has_room() { COUNTED_IN_ROOM } else { waitlist::COUNTED_MAX },
             };
-            let room = match key.filter(|_| drop.has_room()) {
-                Some(key) => room::load(view, drop_id, key.alias(drop_id, account), !drop.awaits_room())?,
-                None => None,
-            };
-            Ok((read_participation(view, &drop, account, room.as_ref())?, entry, room))
+            Ok(Some((read_participation(view, &drop, &lookup)?, lookup)))
         })?;
-        if let Some((alias, entry)) = entry {
-            participation.entry = entry.for_page(state, drop_id, alias).await?;
-        }
-        if let Some(room) = room {
-            participation.room = Some(room.for_page(state, drop_id).await?);
+        let Some((mut participation, lookup)) = found else {
+            return Ok(Versioned { value: Participation::default(), index });
+        };
+        if let Some(picks) = &mut participation.picks {
+            lookup.add_drawn_places(state, picks).await?;
         }
         Ok(Versioned { value: participation, index })
     }
 
-    async fn room_entry(
+    async fn room_picks(
         &self,
         drop_id: &str,
         account_id: &str,
         has_opened: bool,
-    ) -> Result<Versioned<Option<RoomEntry>>, Problem> {
+    ) -> Result<Versioned<Option<Picks>>, Problem> {
         let state = &self.state;
-        let (Ok(drop_id), Ok(account)) = (drop_id.parse(), account_id.parse()) else {
+        let (Ok(drop_id), Ok(account_id)) = (drop_id.parse(), account_id.parse()) else {
             return Ok(Versioned { value: None, index: state.backend.applied() });
         };
-        let alias = state.statement_key()?.alias(drop_id, account);
-        let Versioned { value: found, index } =
-            read_state(&*state.backend, |view| room::load(view, drop_id, alias, has_opened))?;
-        let value = match found {
-            Some(found) => Some(found.for_page(state, drop_id).await?),
-            None => None,
-        };
-        Ok(Versioned { value, index })
+        let alias = Some(state.statement_key()?.alias(drop_id, account_id));
+        let Versioned { value: (mut picks, lookup), index } = read_state(&*state.backend, |view| {
+            let seed = has_opened.then(|| draws::room_key(view, drop_id)).transpose()?;
+            let lookup = Lookup { drop_id, account_id, alias, seed, counted: COUNTED_IN_ROOM };
+            Ok((lookup.read(view)?, lookup))
+        })?;
+        if let Some(picks) = &mut picks {
+            lookup.add_drawn_places(state, picks).await?;
+        }
+        Ok(Versioned { value: picks, index })
     }
 
     async fn order(&self, call: Call<'_>, key: &str, order: PlaceOrder) -> Result<Versioned<String>, Problem> {
@@ -166,6 +167,10 @@ impl Engine for PageEngine {
         self.state.is_active(livedrop_domain::Feature::WaitingRooms)
     }
 
+    fn has_picks(&self) -> bool {
+        self.state.is_active(livedrop_domain::Feature::Picks)
+    }
+
     fn picture_size(&self, picture_id: &str) -> Option<(u32, u32)> {
         let id = picture_id.parse().ok()?;
         let file = read_state(&*self.state.backend, |view| pictures::get(view, id)).ok()?.value?.file?;
@@ -183,19 +188,19 @@ impl Engine for PageEngine {
     fn is_room_settled(&self, drop_id: &str) -> bool {
         let Ok(drop_id) = drop_id.parse() else { return false };
         let is_settled =
-            |view: &dyn View| drops::get(view, drop_id)?.map_or(Ok(false), |drop| room::is_settled(view, &drop));
+            |view: &dyn View| drops::get(view, drop_id)?.map_or(Ok(false), |drop| picks::is_settled(view, &drop));
         read_state(&*self.state.backend, is_settled).is_ok_and(|read| read.value)
     }
 
-    fn read_room_entry<'a>(
+    fn read_room_picks<'a>(
         &'a self,
         drop_id: &'a str,
         account_id: &'a str,
         has_opened: bool,
-    ) -> Pending<'a, Option<RoomEntry>> {
+    ) -> Pending<'a, Option<Picks>> {
         Box::pin(async move {
             let call = Call { token: "", min_index: None, extensions: &Extensions::new() };
-            self.reply(call, self.room_entry(drop_id, account_id, has_opened).await)
+            self.reply(call, self.room_picks(drop_id, account_id, has_opened).await)
         })
     }
 
@@ -205,12 +210,8 @@ impl Engine for PageEngine {
 }
 
 /// Everything but the entry in a draw or a waiting room.
-fn read_participation(
-    view: &dyn View,
-    drop: &Drop,
-    account: AccountId,
-    room: Option<&FoundRoomEntry>,
-) -> Result<Participation, FatalError> {
+fn read_participation(view: &dyn View, drop: &Drop, lookup: &Lookup) -> Result<Participation, FatalError> {
+    let account = lookup.account_id;
     let units = match drop.per_customer_limit {
         0 => None,
         limit => Some(limit.saturating_sub(drops::units_of(view, drop.limit_drop_id(), account)?)),
@@ -220,27 +221,27 @@ fn read_participation(
         units,
         items_at_limit: drops::items_at_limit(view, drop, account)?,
     };
+    let picks = lookup.read(view)?;
     if drop.phase == Phase::Scheduled {
         let follows = follows::edge(view, account, drop.creator_id)?.is_some();
         let channels = follows.then(|| messaging::channels(view, account)).transpose()?;
         let channels = channels.as_ref().map(channels_shape);
-        return Ok(Participation { channels, allowance, ..Participation::default() });
+        return Ok(Participation { picks, channels, allowance, ..Participation::default() });
     }
-    // An entrant's place is known without counting the waitlist.
-    let entry = match room.is_some_and(FoundRoomEntry::is_waiting) {
-        true => None,
-        false => waitlist::read_entry(view, drop.id, account)?,
-    };
-    let is_passed_over = entry.as_ref().is_some_and(|entry| entry.passed_over);
-    let waiting = entry.map(|entry| entry.place);
-    let is_room_settled = room.is_some() && room::is_settled(view, drop)?;
+    let is_room_settled = drop.has_room() && picks.is_some() && picks::is_settled(view, drop)?;
+    let mut unpaid = unpaid_orders(view, drop, account)?;
     // An offered order is as old as the place in line, so it may be far down in the list.
-    let offered = waiting.as_ref().and_then(|place| place.order_id.as_ref()?.parse().ok());
-    let order = match newest_unpaid(view, drop, account)? {
-        Some(order) => Some(order),
-        None => offered.map(|id| orders::get(view, id)).transpose()?.flatten().filter(is_unpaid),
-    };
-    let unpaid_order = order.map(|order| UnpaidOrder {
+    let offered = picks.as_ref().and_then(|picks| picks.offer.as_ref()?.order_id.parse().ok());
+    if let Some(id) = offered.filter(|id| unpaid.iter().all(|order| order.id != *id)) {
+        unpaid.extend(orders::get(view, id)?.filter(is_unpaid));
+    }
+    unpaid.sort_by_key(|order| std::cmp::Reverse(order.placed_index));
+    let unpaid_orders = unpaid.iter().map(unpaid_shape).collect();
+    Ok(Participation { unpaid_orders, picks, is_room_settled, allowance, channels: None })
+}
+
+fn unpaid_shape(order: &orders::Order) -> UnpaidOrder {
+    UnpaidOrder {
         id: order.id.to_string(),
         quantity: order.units(),
         lines: order
@@ -249,18 +250,19 @@ fn read_participation(
             .collect(),
         is_paying: order.status == orders::Status::Paying,
         hold_expires_at: format::time(order.held_until()),
-    });
-    Ok(Participation { unpaid_order, waiting, is_passed_over, is_room_settled, allowance, ..Participation::default() })
+    }
 }
 
-fn newest_unpaid(view: &dyn View, drop: &Drop, account: AccountId) -> Result<Option<orders::Order>, FatalError> {
+fn unpaid_orders(view: &dyn View, drop: &Drop, account: AccountId) -> Result<Vec<orders::Order>, FatalError> {
     let searched = match drop.per_customer_limit {
         0 => ORDERS_SEARCHED_WITHOUT_LIMIT,
         // Nearly everybody at an opening has nothing, and this lookup costs much less than a scan.
-        _ if drops::units_of(view, drop.limit_drop_id(), account)? == 0 => return Ok(None),
+        _ if drops::units_of(view, drop.limit_drop_id(), account)? == 0 => return Ok(Vec::new()),
         _ => ORDERS_SEARCHED,
     };
-    orders::find_recent(view, account, searched, |order| order.drop_id == drop.id && is_unpaid(order))
+    let mut recent = orders::recent(view, account, searched)?;
+    recent.retain(|order| order.drop_id == drop.id && is_unpaid(order));
+    Ok(recent)
 }
 
 fn is_unpaid(order: &orders::Order) -> bool {

@@ -507,6 +507,7 @@ fn order(rejection: orders::Rejection) -> Problem {
         LimitReached { limit } => limit_reached(limit),
         MailboxLimitReached { limit } => mailbox_limit(text("detail-mailbox-limit").with("limit", limit)),
         MustWait { wait_ms } => must_wait(&error_codes::TOO_MANY_UNPAID_HOLDS, text("detail-unpaid-holds"), wait_ms),
+        EntrantsFirst { wait_ms } => must_wait(&error_codes::ENTRANTS_FIRST, text("detail-entrants-first"), wait_ms),
         ShareReached => Problem::new(&error_codes::SHARE_REACHED, text("detail-share-reached")),
         TooManyUnpaid { limit } => {
             Problem::new(&error_codes::TOO_MANY_UNPAID, text("detail-too-many-unpaid").with("limit", limit))
@@ -564,6 +565,10 @@ fn waitlist(rejection: waitlist::Rejection) -> Problem {
         LimitReached { limit } => limit_reached(limit),
         MailboxLimitReached { limit } => mailbox_limit(text("detail-mailbox-limit").with("limit", limit)),
         MailboxWaiting => mailbox_limit(text("detail-mailbox-waiting")),
+        BadPicks => Problem::field("/picks", text("field-picks").with("most", waitlist::PICKS_MAX)),
+        UnknownPick { index } => Problem::field(format!("/picks/{index}/sku"), text("field-variant-needed")),
+        UnavailablePick { index } => Problem::field(format!("/picks/{index}/sku"), text("field-pick-withdrawn")),
+        PicksChanged => Problem::new(&error_codes::PICKS_CHANGED, text("detail-picks-changed")),
         UnitsAvailable => Problem::new(&error_codes::UNITS_AVAILABLE, text("detail-units-available")),
         LineFull => {
             Problem::new(&error_codes::LINE_FULL, text("detail-line-full").with("most", waitlist::WAITLIST_MAX))
@@ -594,7 +599,7 @@ fn draw(rejection: draws::Rejection) -> Problem {
         Full => Problem::new(&error_codes::LINE_FULL, text("detail-draw-full").with("most", draws::ENTRANTS_MAX)),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-entry-unknown")),
         MailboxEntered => mailbox_limit(text("detail-mailbox-entered")),
-        BadChoices => super::handlers::draws::choices::invalid(),
+        BadChoices => super::handlers::picks::invalid_choices(),
         WrongRound => Problem::field("/signature", text("field-draw-round")),
     }
 }

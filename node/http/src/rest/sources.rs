@@ -9,7 +9,7 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use livedrop_config::{IpNetwork, Limits};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Account};
-use livedrop_domain::claims::Sources;
+use livedrop_domain::claims::{self, Sources};
 use livedrop_domain::drops::{self, Phase, ShareRule};
 use livedrop_domain::{AccountId, DropId, FatalError, Feature, Timestamp, View};
 use quick_cache::sync::Cache;
@@ -39,6 +39,7 @@ impl AppState {
             return Ok(None);
         }
         let is_active = self.is_active(Feature::WaitingRooms);
+        let counts_sites = self.is_active(Feature::Picks);
         let read = |view: &dyn View| {
             let Some(drop) = drops::get(view, drop_id)? else { return Ok(None) };
             let rule = if is_active { drop.share_rule() } else { ShareRule::Nobody };
@@ -53,13 +54,17 @@ impl AppState {
             if matches!(rule, ShareRule::Guests) && account.as_ref().is_some_and(|account| !account.is_guest()) {
                 return Ok(None);
             }
-            let network = policy.network(context.client).map(|network| network.octets());
+            let network = policy.network(context.client);
             let domain = account.as_ref().and_then(confirmed_email).and_then(|email| policy.domain(email));
             if network.is_none() && domain.is_none() {
                 return Ok(None);
             }
-            let network = network.as_ref().map(|octets| &octets[..]);
-            Ok(Some(Box::new(Sources::of(view, drop_id, network, domain.as_deref())?)))
+            let octets = network.map(|network| network.octets());
+            let mut sources = Sources::of(view, drop_id, octets.as_ref().map(|octets| &octets[..]), domain.as_deref())?;
+            if let Some(site) = network.and_then(site_of).filter(|_| counts_sites) {
+                sources = sources.with_site(view, drop_id, &site.octets())?;
+            }
+            Ok(Some(Box::new(sources)))
         };
         Ok(read_state(&*self.backend, read)?.value)
     }
@@ -133,7 +138,8 @@ impl SourcePolicy {
         (!is_exempt).then(|| network_of(client))
     }
 
-    /// The registrable domain of an email address, unless it is exempt.
+    /// The registrable domain of an email address, unless it is exempt. At a provider that gives each user a subdomain, it is
+    /// that subdomain.
     fn domain(&self, email: &str) -> Option<String> {
         let (_, written) = email.rsplit_once('@')?;
         // Lower case, and one spelling of an international name.
@@ -143,9 +149,19 @@ impl SourcePolicy {
         let is_below = |domain: &String| {
             host.strip_suffix(domain.as_str()).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
         };
-        let is_exempt = mail_providers::is_public(registrable) || self.exempt_domains.iter().any(is_below);
-        (!is_exempt).then(|| registrable.to_owned())
+        if self.exempt_domains.iter().any(is_below) {
+            return None;
+        }
+        if !mail_providers::is_public(registrable) {
+            return Some(registrable.to_owned());
+        }
+        claims::user_subdomain(host).map(str::to_owned)
     }
+}
+
+/// The /48 of an IPv6 network, which is what a tunnel or a company gets.
+fn site_of(network: Ipv6Addr) -> Option<Ipv6Addr> {
+    network.to_ipv4_mapped().is_none().then(|| Ipv6Addr::from_bits(network.to_bits() >> 80 << 80))
 }
 
 /// An IPv4 address in its mapped form, or the /56 of an IPv6 address, which is what providers give one household.

@@ -255,7 +255,22 @@ detail-no-ledger = Dieser Drop hat kein Bestandsbuch: Er wurde angelegt, bevor d
 detail-limit = Pro Person gibt es höchstens { $limit }.
 detail-sold-out = Es sind nicht mehr genug Stücke da.
 detail-order-unknown = Vielleicht ist die Bestellung angekommen. Such sie mit ihrem Idempotency-Key.
-detail-already-waiting = Du stehst schon für eine andere Variante oder für weniger Stück auf der Warteliste, oder du hast ein Angebot für eine andere.
+detail-already-waiting = Du stehst schon für weniger Stück auf der Warteliste, oder bei diesem Drop kannst du nur auf einen Artikel zugleich warten.
+problem-entrants_first = Wer teilgenommen hat, wählt zuerst
+detail-entrants-first = Wer vor dem Start dabei war, wählt zuerst. Du kannst dich jetzt anstellen oder in { $minutes ->
+        [one] einer Minute
+       *[other] { $minutes } Minuten
+    } kaufen, was übrig ist.
+problem-picks_changed = Deine Auswahl hat sich geändert
+detail-picks-changed = Deine Auswahl wurde inzwischen geändert, vielleicht auf einem anderen Gerät. Diese Anfrage hat nichts daran geändert.
+field-picks = muss 1 bis { $most } verschiedene Artikel nennen
+field-pick-repeated = steht schon in der Liste; gib stattdessen eine Menge an
+field-pick-withdrawn = wird nicht mehr angeboten
+field-picks-version = muss die picks_version einer Antwort sein oder "0"
+field-not-with-picks = geht nicht zusammen mit picks
+field-only-with-picks = geht nur zusammen mit picks
+field-up-to-needs-cart = muss 1 sein, weil dieser Drop keinen Warenkorb hat
+field-choices-on-waitlist = gilt nur für Teilnahmen; nimm picks
 detail-units-available = Es sind noch Stücke da. Bestell einfach.
 detail-line-full = Auf die Warteliste einer Variante passen höchstens { $most } Leute.
 detail-time-not-set-back = Die Zeit ist bestätigt, aber noch nicht zurückgestellt. Sende die Anfrage noch einmal.

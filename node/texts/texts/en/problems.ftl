@@ -232,7 +232,22 @@ detail-no-ledger = This drop has no ledger: it was created before the shop kept 
 detail-limit = The limit is { NUMBER($limit, useGrouping: "false") } per customer.
 detail-sold-out = There are not enough units left.
 detail-order-unknown = The order may have been placed. Look it up by its idempotency key.
-detail-already-waiting = You are on the waitlist for another variant or for fewer units, or have an offer of another one.
+detail-already-waiting = You are on the waitlist for fewer units, or this drop lets you wait for only one item at a time.
+problem-entrants_first = Entrants choose first
+detail-entrants-first = Those who joined before the opening choose first. You can queue now, or buy what is left in { $minutes ->
+        [one] a minute
+       *[other] { $minutes } minutes
+    }.
+problem-picks_changed = Your picks have changed
+detail-picks-changed = Your picks were changed in the meantime, perhaps on another device. They are unchanged by this request.
+field-picks = must be 1 to { $most } different items
+field-pick-repeated = is already in the list; give it a quantity instead
+field-pick-withdrawn = is no longer offered
+field-picks-version = must be the picks_version of a response, or "0"
+field-not-with-picks = cannot be given together with picks
+field-only-with-picks = can only be given together with picks
+field-up-to-needs-cart = must be 1, because this drop has no cart
+field-choices-on-waitlist = is only for entries; use picks
 detail-units-available = Units are available. Place an order instead.
 detail-line-full = The waitlist of a variant has at most { NUMBER($most, useGrouping: "false") } entries.
 detail-time-not-set-back = The time is confirmed, but has not been set back yet. Send the request again.

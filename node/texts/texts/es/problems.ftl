@@ -255,7 +255,22 @@ detail-no-ledger = Este drop no tiene registro de existencias: se creó antes de
 detail-limit = El límite es de { $limit } por persona.
 detail-sold-out = No quedan suficientes unidades.
 detail-order-unknown = Puede que el pedido se haya hecho. Búscalo con su Idempotency-Key.
-detail-already-waiting = Ya estás en la lista de espera de otra variante o de menos unidades, o tienes una oferta de otra.
+detail-already-waiting = Ya estás en la lista de espera por menos unidades, o en este drop solo puedes esperar un artículo a la vez.
+problem-entrants_first = Primero eligen quienes se apuntaron
+detail-entrants-first = Primero eligen quienes se apuntaron antes de la apertura. Puedes ponerte a la cola o comprar lo que quede dentro de { $minutes ->
+        [one] un minuto
+       *[other] { $minutes } minutos
+    }.
+problem-picks_changed = Tu selección ha cambiado
+detail-picks-changed = Tu selección ha cambiado entretanto, quizá en otro dispositivo. Esta solicitud no la ha modificado.
+field-picks = debe indicar de 1 a { $most } artículos distintos
+field-pick-repeated = ya está en la lista; indica una cantidad
+field-pick-withdrawn = ya no se ofrece
+field-picks-version = debe ser la picks_version de una respuesta, o "0"
+field-not-with-picks = no se puede indicar junto con picks
+field-only-with-picks = solo se puede indicar junto con picks
+field-up-to-needs-cart = debe ser 1, porque este drop no tiene carrito
+field-choices-on-waitlist = solo vale para las inscripciones; usa picks
 detail-units-available = Quedan unidades. Haz un pedido directamente.
 detail-line-full = La lista de espera de una variante admite como máximo { $most } personas.
 detail-time-not-set-back = La hora está confirmada, pero aún no se ha atrasado. Vuelve a enviar la solicitud.

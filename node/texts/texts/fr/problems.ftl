@@ -256,7 +256,22 @@ detail-no-ledger = Ce drop n'a pas de registre du stock : il a été créé ava
 detail-limit = La limite est de { $limit } par personne.
 detail-sold-out = Il ne reste pas assez d'exemplaires.
 detail-order-unknown = La commande a peut-être été passée. Cherchez-la avec son Idempotency-Key.
-detail-already-waiting = Vous êtes déjà sur la liste d'attente pour une autre variante ou pour moins d'exemplaires, ou vous avez une offre pour une autre.
+detail-already-waiting = Vous êtes déjà sur la liste d'attente pour moins d'exemplaires, ou ce drop ne permet d'attendre qu'un article à la fois.
+problem-entrants_first = Priorité aux personnes inscrites
+detail-entrants-first = Les personnes inscrites avant l'ouverture choisissent d'abord. Vous pouvez prendre place dans la file, ou acheter ce qui reste dans { $minutes ->
+        [one] une minute
+       *[other] { $minutes } minutes
+    }.
+problem-picks_changed = Votre sélection a changé
+detail-picks-changed = Votre sélection a été modifiée entre-temps, peut-être sur un autre appareil. Cette requête n'y a rien changé.
+field-picks = doit nommer de 1 à { $most } articles différents
+field-pick-repeated = figure déjà dans la liste ; indiquez plutôt une quantité
+field-pick-withdrawn = n'est plus proposé
+field-picks-version = doit être la picks_version d'une réponse, ou "0"
+field-not-with-picks = ne peut pas être indiqué avec picks
+field-only-with-picks = ne peut être indiqué qu'avec picks
+field-up-to-needs-cart = doit être 1, car ce drop n'a pas de panier
+field-choices-on-waitlist = ne vaut que pour les inscriptions ; utilisez picks
 detail-units-available = Il reste des exemplaires. Vous pouvez commander.
 detail-line-full = La liste d'attente d'une variante compte au plus { $most } personnes.
 detail-time-not-set-back = L'heure est confirmée, mais n'a pas encore été corrigée. Renvoyez la requête.

@@ -2,7 +2,7 @@
 
 use super::Raw;
 use crate::rest::list::Page;
-use crate::rest::{List, checks, delivery, draws, drops, entries, models, room_file, waitlist};
+use crate::rest::{List, checks, delivery, draws, drops, entries, models, room_file};
 
 operations! {
     /// Enter the waiting room or the draw of a drop.

@@ -3,7 +3,7 @@
 
 /// Providers that deliver `anything@NAME.PROVIDER` to the user NAME. Digests depend on this list, so a change needs a new
 /// state version. The last one is reserved for examples.
-const SUBDOMAIN_PROVIDERS: [&str; 12] = [
+const SUBDOMAIN_PROVIDERS: [&str; 8] = [
     "fastmail.com",
     "fastmail.fm",
     "mozmail.com",
@@ -11,20 +11,19 @@ const SUBDOMAIN_PROVIDERS: [&str; 12] = [
     "anonaddy.me",
     "addy.io",
     "33mail.com",
-    "aleeas.com",
-    "slmail.me",
-    "8shield.net",
-    "8alias.com",
     "example.com",
 ];
+
+/// `NAME.PROVIDER`, if a domain in lower case is at or below a user's subdomain of such a provider.
+pub fn user_subdomain(domain: &str) -> Option<&str> {
+    let below = SUBDOMAIN_PROVIDERS.iter().find_map(|provider| domain.strip_suffix(provider)?.strip_suffix('.'))?;
+    Some(&domain[below.rfind('.').map_or(0, |dot| dot + 1)..])
+}
 
 /// [`canonical`], with a user's subdomain at a provider as that user. Since state version 6.
 pub(super) fn canonical_user(email: &str) -> Vec<u8> {
     let domain = email.rsplit_once('@').map_or("", |(_, domain)| domain).trim_end_matches('.').to_ascii_lowercase();
-    let user = SUBDOMAIN_PROVIDERS.iter().find_map(|provider| {
-        let subdomain = domain.strip_suffix(provider)?.strip_suffix('.')?;
-        Some(format!("{}@{provider}", subdomain.rsplit('.').next()?))
-    });
+    let user = user_subdomain(&domain).map(|subdomain| subdomain.replacen('.', "@", 1));
     canonical(user.as_deref().unwrap_or(email))
 }
 

@@ -28,7 +28,7 @@ pub use count::card_digest;
 pub(crate) use count::{
     Mailbox, claim_card, derive_key, is_active, prepare_cards, release, release_card, without_mailbox,
 };
-pub use mailbox::canonical as canonical_mailbox;
+pub use mailbox::{canonical as canonical_mailbox, user_subdomain};
 pub(crate) use retention::{advance, begin_step, delete_places};
 pub(crate) use sources::{
     HoldChange, count_hold, delete_sources, exceeded_share, has_lapsed_often, has_sources, remaining_share,

@@ -173,8 +173,12 @@ impl Entrant {
 
     /// Whether one of their choices costs more than when they last entered.
     pub fn has_price_risen(&self, drop: &Drop) -> bool {
-        let mut then = self.items().zip(self.prices.iter().flatten());
-        then.any(|(item, price)| drop.product_and_price(item.into()).1.amount > *price)
+        (0..self.items().count()).any(|index| self.has_price_risen_at(drop, index))
+    }
+
+    pub fn has_price_risen_at(&self, drop: &Drop, index: usize) -> bool {
+        let then = self.items().zip(self.prices.iter().flatten()).nth(index);
+        then.is_some_and(|(item, price)| drop.product_and_price(item.into()).1.amount > *price)
     }
 
     /// The line in the published list: `als_… ITEM QUANTITY STANDING`, then `mail` for a confirmed address and `bought`

@@ -57,7 +57,7 @@ pub(crate) use parcel::{ensure_parcel_open, set_destination};
 pub(crate) use rewind::rewind_holds;
 pub use stats::{DropStats, MinuteBucket, minute_buckets, stats};
 pub(crate) use sweep::{cost, sweep_buyer, sweep_drop};
-pub use table::{Position, find_recent, get, of_buyer, of_drop};
+pub use table::{Position, get, of_buyer, of_drop, recent};
 pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule_hold_check};
 pub(crate) use transitions::{
     UnitsAfterRefund, begin_payment, begin_refund, complete_refund, confirm, mark_shipped, record_correction,

@@ -103,21 +103,10 @@ pub(super) fn of_buyer_within(
     Ok(orders)
 }
 
-/// The first of a buyer's `limit` most recent orders that is `wanted`. Only for reads: see [`View::recent`].
-pub fn find_recent(
-    view: &dyn View,
-    buyer: AccountId,
-    limit: usize,
-    wanted: impl Fn(&Order) -> bool,
-) -> Result<Option<Order>, FatalError> {
+/// At most `limit` of a buyer's most recent orders. Only for reads: see [`View::recent`].
+pub fn recent(view: &dyn View, buyer: AccountId, limit: usize) -> Result<Vec<Order>, FatalError> {
     let group = keys::of_id(keys::ORDER_BY_BUYER, buyer.bytes());
-    for (row, _) in view.recent(&group, limit)? {
-        let order = get_indexed(view, keys::id_at(&row, group.len()))?;
-        if wanted(&order) {
-            return Ok(Some(order));
-        }
-    }
-    Ok(None)
+    view.recent(&group, limit)?.iter().map(|(row, _)| get_indexed(view, keys::id_at(row, group.len()))).collect()
 }
 
 /// The position of an order within its drop: the log index of its entry, and its ordinal in that entry.

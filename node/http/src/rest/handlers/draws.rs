@@ -1,7 +1,6 @@
 //! Entering and leaving a draw or a waiting room, the file with which anybody can repeat a draw, and the beacon that
 //! decides it.
 
-pub mod choices;
 mod places;
 
 use std::fmt::Write;
@@ -9,21 +8,20 @@ use std::future::ready;
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, Uri};
-use livedrop_bridge::engine::Entry;
 use livedrop_domain::draws::{self, Draw, Enter, Entrant, EntrantStatus, Stage};
 use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::orders::{self, Status};
-use livedrop_domain::waitlist::QUANTITY_MAX;
-use livedrop_domain::{AccountId, AliasId, DropId, FatalError, Feature, View, accounts};
+use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View, accounts};
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::DrawFile;
 use livedrop_proto::rest::draws as api;
-use livedrop_proto::rest::entries::{DropEntry, NewEntry};
+use livedrop_proto::rest::entries::{DropEntry, NewEntry, Pick};
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::text;
 
 use super::drops::{checks, parse_id};
+use super::picks::{self, Asked};
 use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::consistency;
@@ -31,7 +29,7 @@ use crate::rest::context::Context;
 use crate::rest::error_codes;
 use crate::rest::ids;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::problem::{Problem, from_to};
+use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_schema::format;
@@ -52,38 +50,42 @@ pub async fn enter(
     Json(body): Json<NewEntry>,
 ) -> Result<ApiResponse<DropEntry>, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
-    let quantity = body.quantity.unwrap_or(1);
-    if !(1..=QUANTITY_MAX).contains(&quantity) {
-        return Err(Problem::field("/quantity", from_to(1, QUANTITY_MAX)));
-    }
-    let has_choices = body.choices.is_some();
-    let choices::Choices { first: sku, further: choices } = choices::checked(body.sku, body.choices)?;
-    if choices.is_some() {
-        state.require(Feature::WaitingRooms)?;
-    }
     // The sources depend on the drop, which a node that lags may not have yet.
-    let has_room = has_room(&state, drop_id).await?;
+    let drop = load_drop(&state, drop_id).await?;
+    let has_choices = body.choices.is_some();
+    let Asked { sku, quantity, choices, picks } = picks::checked(&state, body, drop.has_cart())?;
     let alias = state.statement_key()?.alias(drop_id, account_id);
     let get = |view: &dyn View| Ok((accounts::is_email_verified(view, account_id)?, has_bought(view, account_id)?));
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let (is_verified, is_returning) = read.value;
     let order_id = ids::order(state.now());
     let sources = state.sources(&context, account_id, drop_id)?;
-    let enter =
-        Enter { drop_id, alias, account_id, sku, quantity, order_id, is_verified, is_returning, choices, sources };
+    let enter = Enter {
+        drop_id,
+        alias,
+        account_id,
+        sku,
+        quantity,
+        order_id,
+        is_verified,
+        is_returning,
+        choices,
+        sources,
+        picks,
+    };
     let (_, index) = state.propose(&context.request_id, enter).await.map_err(|problem| match problem.code().name {
         // The state machine calls the first choice `sku`.
-        code::INVALID_REQUEST if has_choices => choices::invalid(),
-        _ if has_room => reworded_for_room(problem),
+        code::INVALID_REQUEST if has_choices => picks::invalid_choices(),
+        _ if drop.has_room() => reworded_for_room(problem),
         _ => problem,
     })?;
     let read = consistency::read_own_change(&state, index, |view| load_entry(view, drop_id, alias)).await?;
     entry_response(&state, drop_id, alias, read).await
 }
 
-async fn has_room(state: &AppState, drop_id: DropId) -> Result<bool, Problem> {
+pub async fn load_drop(state: &AppState, drop_id: DropId) -> Result<Drop, Problem> {
     let drop = consistency::read_existing(state, |view| drops::get(view, drop_id)).await?;
-    Ok(drop.ok_or_else(|| Problem::not_found("drop"))?.has_room())
+    drop.ok_or_else(|| Problem::not_found("drop"))
 }
 
 /// The state machine rejects entries of waiting rooms as those of draws.
@@ -126,7 +128,7 @@ pub async fn leave(
     let command = draws::Leave { drop_id, alias, account_id };
     match state.propose(&context.request_id, command).await {
         Ok((_, index)) => Ok(ApiResponse::no_content().at(index)),
-        Err(problem) if problem.code().name == code::DRAW_CLOSED && has_room(&state, drop_id).await? => {
+        Err(problem) if problem.code().name == code::DRAW_CLOSED && load_drop(&state, drop_id).await?.has_room() => {
             Err(problem.with_detail(text("detail-room-closed-leave")))
         }
         Err(problem) => Err(problem),
@@ -239,30 +241,31 @@ pub async fn hand_in(
 }
 
 /// An entry with what its response needs besides.
-pub struct FoundEntry {
+struct FoundEntry {
     entrant: Entrant,
-    sku: String,
-    /// All skus in order of preference, beginning with `sku`.
-    choices: Vec<String>,
-    price_has_risen: bool,
+    /// At least one.
+    picks: Vec<Pick>,
+    up_to: u32,
     /// Decides the places, once there has been a draw or the waiting room has closed.
     seed: Option<[u8; 32]>,
 }
 
-pub fn load_entry(view: &dyn View, drop_id: DropId, alias: AliasId) -> Result<Option<FoundEntry>, FatalError> {
+fn load_entry(view: &dyn View, drop_id: DropId, alias: AliasId) -> Result<Option<FoundEntry>, FatalError> {
     let Some(entrant) = draws::entrant(view, drop_id, alias)? else { return Ok(None) };
     let Some(drop) = drops::get(view, drop_id)? else { return Ok(None) };
-    let stock = drops::stock(view, drop_id)?.0;
-    let no_variant = || FatalError::new("reading an entrant", format!("{drop_id} has no such variant"));
-    let sku_of = |item: u16| stock.get(usize::from(item)).map(|item| item.sku.clone()).ok_or_else(no_variant);
-    let sku = sku_of(entrant.item)?;
-    let choices = entrant.items().map(sku_of).collect::<Result<Vec<_>, _>>()?;
-    let price_has_risen = entrant.status == EntrantStatus::In && entrant.has_price_risen(&drop);
-    Ok(Some(FoundEntry { entrant, sku, choices, price_has_risen, seed: load_seed(view, &drop)? }))
+    let stock = drops::stock(view, drop_id)?;
+    let wanted = entrant.wanted();
+    let mut picks = Vec::with_capacity(wanted.picks.len());
+    for (index, pick) in wanted.picks.iter().enumerate() {
+        let mut shape = picks::shape(&drop, &stock, pick)?;
+        shape.price_has_risen = entrant.status == EntrantStatus::In && entrant.has_price_risen_at(&drop, index);
+        picks.push(shape);
+    }
+    Ok(Some(FoundEntry { entrant, picks, up_to: wanted.up_to, seed: load_seed(view, &drop)? }))
 }
 
 /// What decides the places; `None` while they are unknown or secret.
-fn load_seed(view: &dyn View, drop: &Drop) -> Result<Option<[u8; 32]>, FatalError> {
+pub fn load_seed(view: &dyn View, drop: &Drop) -> Result<Option<[u8; 32]>, FatalError> {
     if drop.has_room() {
         return (!drop.awaits_room()).then(|| draws::room_key(view, drop.id)).transpose();
     }
@@ -276,12 +279,6 @@ impl FoundEntry {
         let Some(seed) = self.seed.filter(|_| self.entrant.status == EntrantStatus::In) else { return Ok(None) };
         Ok(Some(state.drop_caches().places.number(state, drop_id, &seed, (alias, self.entrant.item)).await?))
     }
-
-    /// What a drop's page shows of it; `None` for an entrant who takes no part any more.
-    pub async fn for_page(self, state: &AppState, drop_id: DropId, alias: AliasId) -> Result<Option<Entry>, Problem> {
-        let place = self.place(state, drop_id, alias).await?;
-        Ok((self.entrant.status == EntrantStatus::In).then_some(Entry { sku: self.sku, place }))
-    }
 }
 
 async fn entry_response(
@@ -292,7 +289,8 @@ async fn entry_response(
 ) -> Result<ApiResponse<DropEntry>, Problem> {
     let found = read.value.ok_or_else(|| Problem::missing("detail-no-draw-entry").at(read.index))?;
     let place = found.place(state, drop_id, alias).await?;
-    let FoundEntry { entrant, sku, choices, price_has_risen, .. } = found;
+    let FoundEntry { entrant, picks, up_to, .. } = found;
+    let sku = picks[0].sku.clone();
     let statement = || api::Statement {
         iss: state.public_url.clone(),
         kind: api::StatementKind::Entry,
@@ -315,7 +313,15 @@ async fn entry_response(
         place,
         statement,
     };
-    let entry = DropEntry::builder().entry(entry).choices(choices).price_has_risen(price_has_risen).build();
+    let version = if entrant.status == EntrantStatus::In { entrant.index } else { 0 };
+    let entry = DropEntry::builder()
+        .entry(entry)
+        .choices(picks.iter().map(|pick| pick.sku.clone()).collect())
+        .price_has_risen(picks.iter().any(|pick| pick.price_has_risen))
+        .picks(picks)
+        .up_to(up_to)
+        .picks_version(version.to_string())
+        .build();
     Ok(ApiResponse::ok(&entry).at(read.index))
 }
 

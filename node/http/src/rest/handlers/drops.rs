@@ -273,7 +273,7 @@ impl DropDetails {
     fn shape_for_manager(&self, now: Timestamp) -> models::Drop {
         let mut response = self.shape(now);
         if let Some(items) = &self.items {
-            response.item_details = items.shape(&self.drop, true);
+            response.item_details = items.shape(&self.drop, &self.stock, true);
         }
         response.message_after_payment.clone_from(&self.drop.options.message_after_payment);
         response
@@ -310,7 +310,7 @@ impl DropDetails {
             .starts_at(format::time(drop.starts_at))
             .maybe_ends_at(Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time))
             .items(stock.0.iter().map(item_shape).collect())
-            .item_details(items.as_ref().map(|items| items.shape(drop, false)).unwrap_or_default())
+            .item_details(items.as_ref().map(|items| items.shape(drop, stock, false)).unwrap_or_default())
             .maybe_item_summary(item_details::summary(drop, stock))
             .per_customer_limit(drop.per_customer_limit)
             .hold_seconds(options::seconds(drop.hold_ms))
@@ -322,6 +322,7 @@ impl DropDetails {
             .maybe_seller_details(drop.seller_details.as_deref().map(super::seller_details::shape))
             .maybe_checks(*checks)
             .maybe_draw(draw_shape(drop, draw.as_ref()))
+            .maybe_entrants_first_until(waiting_room::head_start_end(drop))
             .maybe_waiting_room(room_key_hash.map(|hash| waiting_room::shape(drop, draw.as_ref(), &hash)))
             .maybe_set_aside(drop.set_aside)
             .maybe_main_drop_id(drop.main_drop_id.map(|id| id.to_string()))

@@ -30,6 +30,7 @@ pub mod own_data;
 pub mod own_followers;
 pub mod passkeys;
 pub mod payments;
+pub mod picks;
 pub mod pictures;
 pub mod product_batches;
 pub mod products;

@@ -1,47 +1,53 @@
-//! Waitlists of sold-out drops.
+//! The picks that wait for units of a drop.
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, Uri};
 use livedrop_consensus::backend::read_state;
+use livedrop_domain::drops::Stock;
 use livedrop_domain::orders::Order;
-use livedrop_domain::waitlist::{self, Join, Leave, Position, QUANTITY_MAX, WaitlistStatus};
+use livedrop_domain::waitlist::{self, COUNTED_MAX, Join, Leave, Position, WaitlistStatus};
 use livedrop_domain::{AccountId, DropId, FatalError, Feature, View, accounts, drops};
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::entries::WaitlistEntry;
+use livedrop_proto::rest::entries::{NewEntry, WaitlistEntry};
 use livedrop_proto::rest::waitlist as api;
+use livedrop_texts::text;
 
+use super::draws::load_drop;
 use super::drops::parse_id;
+use super::picks::{self, Asked};
 use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::ids;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::problem::{Problem, from_to};
+use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use livedrop_schema::format;
 
-/// Join the waitlist of a sold-out drop.
+/// Join the waitlist, or change the picks that wait there.
 pub async fn join(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
-    Json(body): Json<api::JoinWaitlist>,
+    Json(body): Json<NewEntry>,
 ) -> Result<ApiResponse<WaitlistEntry>, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
-    let quantity = body.quantity.unwrap_or(1);
-    if !(1..=QUANTITY_MAX).contains(&quantity) {
-        return Err(Problem::field("/quantity", from_to(1, QUANTITY_MAX)));
+    if body.choices.is_some() {
+        return Err(Problem::field("/choices", text("field-choices-on-waitlist")));
     }
+    // Only a wish for several picks needs the drop.
+    let has_cart = body.up_to <= Some(1) || load_drop(&state, drop_id).await?.has_cart();
+    let Asked { sku, quantity, picks, .. } = picks::checked(&state, body, has_cart)?;
     let sources = state.sources(&context, account_id, drop_id)?;
     let is_unconfirmed = is_unconfirmed(&state, account_id)?.then_some(true);
     let order_id = ids::order(state.now());
-    let join = Join { drop_id, account_id, sku: body.sku, quantity, order_id, sources, is_unconfirmed };
+    let join = Join { drop_id, account_id, sku: sku.clone(), quantity, order_id, sources, is_unconfirmed, picks };
     let (_, index) = state.propose(&context.request_id, join).await?;
     // The position, or an offer that was made meanwhile, is read from the state.
-    let read =
-        consistency::read_own_change(&state, index, |view| read_place_or_order(view, drop_id, account_id)).await?;
+    let asked = Lookup { drop_id, account_id, sku: sku.as_deref(), has_just_joined: true };
+    let read = consistency::read_own_change(&state, index, |view| asked.read(view)).await?;
     let place = read.value.ok_or_else(|| not_waiting().at(read.index))?;
     Ok(ApiResponse::ok(&place).at(read.index))
 }
@@ -64,7 +70,8 @@ pub async fn read(
     headers: HeaderMap,
 ) -> Result<ApiResponse<WaitlistEntry>, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
-    let get = |view: &dyn View| read_entry(view, drop_id, account_id);
+    let lookup = Lookup { drop_id, account_id, sku: None, has_just_joined: false };
+    let get = |view: &dyn View| lookup.read(view);
     let read =
         consistency::read(&state, &headers, consistency::requested(&uri)?, Consistency::Linearizable, get).await?;
     let place = read.value.ok_or_else(|| not_waiting().at(read.index))?;
@@ -87,60 +94,89 @@ fn not_waiting() -> Problem {
     Problem::missing("detail-no-waitlist-entry")
 }
 
-/// The position or the open offer of an account.
-pub fn read_entry(view: &dyn View, drop_id: DropId, account: AccountId) -> Result<Option<WaitlistEntry>, FatalError> {
-    let Some(status) = waitlist::status(view, drop_id, account)? else { return Ok(None) };
-    Ok(Some(match status {
-        WaitlistStatus::Waiting { item, quantity, position, is_passed_over } => {
-            // Waitlists are limited to far fewer entries.
-            let clamp = |number: u64| Some(u32::try_from(number).unwrap_or(u32::MAX));
-            let (position, position_at_least) = match position {
-                Position::Exact(position) => (clamp(position), None),
-                Position::AtLeast(position) => (None, clamp(position)),
-            };
-            let place = api::WaitlistPlace {
-                drop_id: drop_id.to_string(),
-                sku: sku_of(view, drop_id, item)?,
-                quantity,
-                status: api::WaitlistStatus::Waiting,
-                position,
-                position_at_least,
-                order_id: None,
-                offer_expires_at: None,
-            };
-            WaitlistEntry::builder().place(place).passed_over(is_passed_over).build()
-        }
-        WaitlistStatus::Offered(order) => offer_shape(&order),
-    }))
+/// Whose entry is read.
+struct Lookup<'a> {
+    drop_id: DropId,
+    account_id: AccountId,
+    /// The item that the place is about, if the request has named one.
+    sku: Option<&'a str>,
+    /// An account that has just joined may have got a free order, which was confirmed at once.
+    has_just_joined: bool,
 }
 
-/// As [`read_entry`], for an account that has just joined: if units were available, it already has an order.
-fn read_place_or_order(
-    view: &dyn View,
-    drop_id: DropId,
-    account: AccountId,
-) -> Result<Option<WaitlistEntry>, FatalError> {
-    match read_entry(view, drop_id, account)? {
-        Some(place) => Ok(Some(place)),
-        None => Ok(waitlist::confirmed_offer(view, drop_id, account)?.as_ref().map(offer_shape)),
+impl Lookup<'_> {
+    /// The picks that wait, with the open offer or else the position.
+    fn read(&self, view: &dyn View) -> Result<Option<WaitlistEntry>, FatalError> {
+        let Lookup { drop_id, account_id, .. } = *self;
+        let Some(list) = waitlist::list_of(view, drop_id, account_id)? else { return Ok(None) };
+        let Some(drop) = drops::get(view, drop_id)? else { return Ok(None) };
+        let stock = drops::stock(view, drop_id)?;
+        let item = self.sku.and_then(|sku| stock.index_of(Some(sku))).map(|item| item as u16);
+        let status = match waitlist::status_of_item(view, drop_id, account_id, item)? {
+            None if self.has_just_joined => {
+                waitlist::confirmed_offer(view, drop_id, account_id)?.map(WaitlistStatus::Offered)
+            }
+            status => status,
+        };
+        let Some(status) = status else { return Ok(None) };
+        let is_passed_over = matches!(status, WaitlistStatus::Waiting { is_passed_over: true, .. });
+        let mut picks = Vec::new();
+        for pick in list.waiting() {
+            let position = match status {
+                WaitlistStatus::Waiting { item, position, .. } if item == pick.item => Some(position),
+                _ => waitlist::standing(view, drop_id, pick, COUNTED_MAX)?.map(|standing| standing.position),
+            };
+            let mut shape = picks::shape(&drop, &stock, pick)?;
+            shape.offered = Some(pick.offered);
+            shape.position = position.and_then(exact);
+            picks.push(shape);
+        }
+        let entry = WaitlistEntry::builder()
+            .place(self.place(&stock, &status))
+            .passed_over(is_passed_over)
+            .picks(picks)
+            .up_to(list.up_to())
+            .picks_version(list.version.to_string());
+        Ok(Some(entry.build()))
+    }
+
+    fn place(&self, stock: &Stock, status: &WaitlistStatus) -> api::WaitlistPlace {
+        match status {
+            WaitlistStatus::Offered(order) => self.offered(order),
+            WaitlistStatus::Waiting { item, quantity, position, .. } => api::WaitlistPlace {
+                drop_id: self.drop_id.to_string(),
+                sku: stock.0.get(usize::from(*item)).map(|item| item.sku.clone()).unwrap_or_default(),
+                quantity: *quantity,
+                status: api::WaitlistStatus::Waiting,
+                position: exact(*position),
+                position_at_least: match position {
+                    Position::Exact(_) => None,
+                    Position::AtLeast(least) => u32::try_from(*least).ok(),
+                },
+                order_id: None,
+                offer_expires_at: None,
+            },
+        }
+    }
+
+    fn offered(&self, order: &Order) -> api::WaitlistPlace {
+        let line = self.sku.and_then(|sku| order.line(sku));
+        api::WaitlistPlace {
+            drop_id: self.drop_id.to_string(),
+            sku: line.map_or(&*order.sku, |line| line.sku).to_owned(),
+            quantity: line.map_or(order.quantity, |line| line.quantity),
+            status: api::WaitlistStatus::Offered,
+            position: None,
+            position_at_least: None,
+            order_id: Some(order.id.to_string()),
+            offer_expires_at: Some(format::time(order.held_until())),
+        }
     }
 }
 
-fn offer_shape(order: &Order) -> WaitlistEntry {
-    let place = api::WaitlistPlace {
-        drop_id: order.drop_id.to_string(),
-        sku: order.sku.clone(),
-        quantity: order.quantity,
-        status: api::WaitlistStatus::Offered,
-        position: None,
-        position_at_least: None,
-        order_id: Some(order.id.to_string()),
-        offer_expires_at: Some(format::time(order.held_until())),
-    };
-    WaitlistEntry::builder().place(place).build()
-}
-
-fn sku_of(view: &dyn View, drop_id: DropId, item: u16) -> Result<String, FatalError> {
-    let item = drops::stock(view, drop_id)?.0.into_iter().nth(item.into());
-    Ok(item.ok_or_else(|| FatalError::new("reading a waitlist entry", format!("{drop_id} has no such variant")))?.sku)
+fn exact(position: Position) -> Option<u32> {
+    match position {
+        Position::Exact(position) => u32::try_from(position).ok(),
+        Position::AtLeast(_) => None,
+    }
 }

@@ -15,9 +15,9 @@ use crate::rest::AppState;
 use crate::rest::problem::Problem;
 use livedrop_consensus::backend::read_state;
 
-/// The largest draw takes 40 MB, with five choices for each entrant. Many drops open on the same hour, and one that is
+/// The largest draw takes 80 MB, with ten picks for each entrant. Many drops open on the same hour, and one that is
 /// not cached costs a scan of its entrants.
-const CACHED_BYTES: u64 = 64 << 20;
+const CACHED_BYTES: u64 = 128 << 20;
 /// An estimate, to size the cache.
 const CACHED_DROPS: usize = 256;
 /// Estimated overhead per drop.

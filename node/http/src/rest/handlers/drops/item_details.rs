@@ -42,10 +42,11 @@ impl Items {
     }
 
     /// Only a manager of the drop sees what was taken down.
-    pub fn shape(&self, drop: &Drop, is_for_manager: bool) -> Vec<ItemDetails> {
+    pub fn shape(&self, drop: &Drop, stock: &Stock, is_for_manager: bool) -> Vec<ItemDetails> {
         let mut details = self.details.clone();
         for (index, item) in details.iter_mut().enumerate() {
-            item.waitlisted = drop.is_waitlisted(index);
+            let available = stock.0.get(index).map_or(0, |counts| counts.available);
+            item.waitlisted = drop.is_waitlisted(index) || drop.kept_units(index) >= available.max(1);
             if item.taken_down && !is_for_manager {
                 item.name.clear();
                 (item.variant, item.picture_id, item.image_url) = (None, None, None);

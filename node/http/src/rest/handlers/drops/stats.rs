@@ -79,7 +79,7 @@ pub async fn read(
 #[derive(Default)]
 struct Waiting {
     people: u64,
-    /// A person counts for each of their choices.
+    /// A person counts for each of their picks.
     per_item: Vec<u64>,
 }
 
@@ -92,7 +92,7 @@ fn count_waiting(view: &dyn View, drop: &Drop, items: usize) -> Result<Waiting, 
     }
     let people = match drop.awaits_room() && drop.stage() != Stage::Ended {
         true => draws::get(view, drop.id)?.map_or(0, |counts| counts.entrants),
-        false => per_item.iter().sum(),
+        false => per_item.iter().sum::<u64>().saturating_sub(waitlist::further_places(view, drop.id)?),
     };
     Ok(Waiting { people, per_item })
 }

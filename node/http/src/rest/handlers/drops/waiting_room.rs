@@ -61,3 +61,8 @@ pub fn shape(drop: &Drop, counts: Option<&Draw>, key_hash: &[u8; 32]) -> Waiting
         .key_hash(format::hex(key_hash))
         .build()
 }
+
+/// Until when only entrants can buy.
+pub fn head_start_end(drop: &Drop) -> Option<String> {
+    drop.head_start.filter(|_| drop.stage() == drops::Stage::Live).map(|head_start| format::time(head_start.ends_at))
+}

@@ -117,11 +117,12 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&WRONG_STATUS, "the sum is more than `max_amount`. Nothing was refunded.")
         .rejects_with(422, "`invalid_request`, also if an order is not of this drop. Nothing was refunded.");
     routes
-        .add::<op::EnterWaitlist, _>(waitlist::join)
+        .add::<op::WaitForPicks, _>(waitlist::join)
         .scope(Right::Buy)
         .rejects(&[
             &UNITS_AVAILABLE,
             &ALREADY_WAITING,
+            &PICKS_CHANGED,
             &LIMIT_REACHED,
             &MAILBOX_LIMIT_REACHED,
             &TOO_MANY_UNPAID_HOLDS,
@@ -146,6 +147,7 @@ pub fn register(routes: &mut Registry) {
         .needs(Feature::Draws)
         .rejects(&[
             &DRAW_CLOSED,
+            &PICKS_CHANGED,
             &DROP_PAUSED,
             &DROP_ENDED,
             &LIMIT_REACHED,

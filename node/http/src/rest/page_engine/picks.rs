@@ -1,0 +1,126 @@
+//! What a drop's page shows a buyer of their picks. Every open stream of a waiting room reads this, so it reads little.
+
+use livedrop_bridge::engine::{Offer, OfferState, Pick, PickState, Picks, Standing};
+use livedrop_domain::draws::{self, Entrant, EntrantStatus};
+use livedrop_domain::drops::{Drop, Phase};
+use livedrop_domain::orders::{self, Order, Status};
+use livedrop_domain::waitlist::{self, PickList, Position};
+use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View};
+use livedrop_schema::format;
+
+use crate::rest::AppState;
+use crate::rest::problem::Problem;
+
+/// How many waiters are counted for the position of an entrant of a waiting room, all of whom ask at the same moment.
+pub const COUNTED_IN_ROOM: usize = 10;
+
+/// Whose picks are read.
+pub struct Lookup {
+    pub drop_id: DropId,
+    pub account_id: AccountId,
+    /// Present if the drop has a waiting room or a draw.
+    pub alias: Option<AliasId>,
+    /// What has decided the places of the entrants; absent until then.
+    pub seed: Option<[u8; 32]>,
+    /// How many waiters are counted for the position of an entrant.
+    pub counted: usize,
+}
+
+pub fn is_settled(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
+    Ok(drop.phase == Phase::Live && !waitlist::is_offering(view, drop)?)
+}
+
+impl Lookup {
+    /// The picks, without the places that chance gave them. Those are looked up afterwards, outside of the read.
+    pub fn read(&self, view: &dyn View) -> Result<Option<Picks>, FatalError> {
+        let entrant = self.alias.map(|alias| draws::entrant(view, self.drop_id, alias)).transpose()?.flatten();
+        let entrant = entrant.filter(|entrant| entrant.status == EntrantStatus::In);
+        if self.alias.is_some() && self.seed.is_none() {
+            return Ok(entrant.map(|entrant| of_entrant(&entrant, true)));
+        }
+        match waitlist::list_of(view, self.drop_id, self.account_id)? {
+            Some(list) => self.of_list(view, &list).map(Some),
+            None => Ok(entrant.map(|entrant| of_entrant(&entrant, false))),
+        }
+    }
+
+    fn of_list(&self, view: &dyn View, list: &PickList) -> Result<Picks, FatalError> {
+        let counted = if list.rank.is_some() { self.counted } else { waitlist::COUNTED_MAX };
+        let mut picks = Vec::with_capacity(list.picks.len());
+        for pick in &list.picks {
+            let standing = waitlist::standing(view, self.drop_id, pick, counted)?;
+            let has_first_place = list.last_offer.is_none() && pick.sequence == list.rank.map(|rank| rank.place);
+            picks.push(Pick {
+                item: pick.item.into(),
+                quantity: pick.quantity,
+                offered: pick.offered,
+                price_at_entry: None,
+                state: standing.map_or(PickState::Ended, |standing| waiting(standing, has_first_place)),
+            });
+        }
+        let offer = list.last_offer.map(|id| orders::get(view, id)).transpose()?.flatten();
+        Ok(Picks {
+            picks,
+            up_to: list.up_to(),
+            version: list.version,
+            is_pending: false,
+            is_entrant: list.rank.is_some(),
+            offer: offer.as_ref().map(offer_of),
+        })
+    }
+
+    /// Fills in the places that `read` has left at 0.
+    pub async fn add_drawn_places(&self, state: &AppState, picks: &mut Picks) -> Result<(), Problem> {
+        let (Some(alias), Some(seed)) = (self.alias, &self.seed) else { return Ok(()) };
+        for pick in &mut picks.picks {
+            if let PickState::Waiting(Standing { drawn_place: Some(place), .. }) = &mut pick.state {
+                *place =
+                    state.drop_caches().places.number(state, self.drop_id, seed, (alias, pick.item as u16)).await?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The picks of an entry: before the opening or the draw, or after the entrant has lost their place.
+fn of_entrant(entrant: &Entrant, is_pending: bool) -> Picks {
+    let wanted = entrant.wanted();
+    let pick = |(index, pick): (usize, &waitlist::Pick)| Pick {
+        item: pick.item.into(),
+        quantity: pick.quantity,
+        offered: 0,
+        price_at_entry: entrant.prices.as_ref().and_then(|prices| prices.get(index)).copied(),
+        state: if is_pending { PickState::Entered } else { PickState::Ended },
+    };
+    Picks {
+        picks: wanted.picks.iter().enumerate().map(pick).collect(),
+        up_to: if is_pending { wanted.up_to } else { 0 },
+        version: if is_pending { entrant.index } else { 0 },
+        is_pending,
+        is_entrant: true,
+        offer: None,
+    }
+}
+
+fn waiting(standing: waitlist::Standing, has_first_place: bool) -> PickState {
+    let (Position::Exact(position) | Position::AtLeast(position)) = standing.position;
+    PickState::Waiting(Standing {
+        position,
+        is_exact: matches!(standing.position, Position::Exact(_)),
+        drawn_place: has_first_place.then_some(0),
+        is_source_full: standing.is_source_full,
+        is_at_limit: standing.is_at_limit,
+    })
+}
+
+fn offer_of(order: &Order) -> Offer {
+    let state = match order.status {
+        Status::Reserved | Status::Paying => OfferState::Held {
+            skus: order.lines().map(|line| line.sku.to_owned()).collect(),
+            hold_expires_at: format::time(order.held_until()),
+        },
+        Status::Expired | Status::Cancelled | Status::Failed => OfferState::Lapsed,
+        Status::Confirmed | Status::Refunding | Status::Refunded => OfferState::Ordered,
+    };
+    Offer { order_id: order.id.to_string(), state }
+}
