@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use data_encoding::HEXLOWER;
 use livedrop_domain::draws::{self, Draw, Enter, Entrant, EntrantStatus, HandIn, Leave, Stage};
 use livedrop_domain::drops::{self, DrawTerms, NewItem, Schedule};
-use livedrop_domain::orders::Status;
-use livedrop_domain::waitlist::{self, WaitlistStatus};
+use livedrop_domain::orders::{self, Order, Status};
+use livedrop_domain::waitlist;
 use livedrop_domain::{AccountId, AliasId, Event, FatalError, OrderId, ProductId, Reply, Timestamp, View, event_log};
 use livedrop_proto::rest::draws::DrawProof;
 use livedrop_proto::{beacon, proof};
@@ -23,6 +23,8 @@ use crate::room;
 const SECRET: u64 = 7;
 /// More than there are buyers.
 const ENTRANTS_MAX: usize = 1_000;
+/// More than a buyer places in a run.
+const ORDERS_MAX: usize = 1_000;
 
 /// A draw that begins at once, and whose beacon comes about when the faults end.
 pub fn schedule(now: u64, creator_id: AccountId, product_id: ProductId, random: &mut SeededRng) -> drops::Command {
@@ -75,6 +77,7 @@ pub fn enter(account_id: AccountId, order_id: OrderId, quantity: u32) -> draws::
         is_returning: false,
         choices: None,
         sources: None,
+        picks: None,
     })
 }
 
@@ -101,12 +104,18 @@ fn alias(account: AccountId) -> AliasId {
     AliasId::from_u128(u128::from(random.next_u64()) << 64 | u128::from(random.next_u64()))
 }
 
-/// The order that a buyer is offered, as a node knows it.
+/// An order that a buyer is offered, as a node knows it. A buyer who got their units one by one can have two, and the
+/// waitlist names only the later one. Offers last longer than the holds of purchases.
 pub fn offer_to(node: &Node, buyer: AccountId) -> Option<OrderId> {
-    match node.reader()?.try_read(|view| waitlist::status(view, DRAW, buyer)).ok()?? {
-        WaitlistStatus::Offered(order) => (order.status == Status::Reserved).then_some(order.id),
-        WaitlistStatus::Waiting { .. } => None,
-    }
+    let reader = node.reader()?;
+    // Few buyers have had an offer, and this read costs less than their orders.
+    reader.try_read(|view| waitlist::offer_of(view, DRAW, buyer)).ok()??;
+    let is_open_offer = |order: &Order| {
+        let duration_ms = order.hold_expires_at.since_ms(order.created_at);
+        order.drop_id == DRAW && order.status == Status::Reserved && duration_ms >= waitlist::OFFER_MIN_MS
+    };
+    let placed = reader.try_read(|view| orders::of_buyer(view, buyer, None, ORDERS_MAX)).ok()?;
+    placed.into_iter().find(is_open_offer).map(|order| order.id)
 }
 
 /// Whether the draw is complete or has failed, if there is one.
@@ -142,8 +151,10 @@ pub fn check(view: &dyn View, decided: &[DecidedRequest]) -> Result<(), Violatio
     let drawn = order.iter().filter_map(|line| line.split(' ').next());
     let drawn: Vec<_> = drawn.filter_map(|alias| accounts.get(alias)).map(|entrant| entrant.account_id).collect();
     let offered = events.iter().filter_map(|event| match event {
-        Event::Waitlist(waitlist::Event::Offered { drop_id, account_id, .. }) => {
-            (*drop_id == DRAW).then_some(*account_id)
+        Event::Waitlist(waitlist::Event::Offered { drop_id, account_id, quantity, turn, .. }) => {
+            // The rest of a pick is a further offer at the same place.
+            let is_first = turn.is_none_or(|turn| turn.offered == *quantity);
+            (*drop_id == DRAW && is_first).then_some(*account_id)
         }
         _ => None,
     });
