@@ -7,7 +7,7 @@ use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::push_service::PushService;
 use livedrop_harness::relay::{Relay, Upstream};
 use livedrop_scenarios::{
-    come_back, many_followers, many_items, many_pages, opening, push, reach, search, sign_in_rush, slow_disk,
+    come_back, many_followers, many_items, many_pages, opening, picks, push, reach, search, sign_in_rush, slow_disk,
 };
 
 use crate::seed;
@@ -40,6 +40,14 @@ async fn every_entrant_of_a_waiting_room_gets_a_true_result() {
 async fn the_results_of_a_room_with_choices_are_true_though_the_leader_dies() {
     run_opening("the_results_of_a_room_with_choices_are_true_though_the_leader_dies", opening::Sale::Pieces, true)
         .await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_script_gets_only_its_turns_and_the_leftovers_of_a_room_with_picks() {
+    let mut seed = seed("a_script_gets_only_its_turns_and_the_leftovers_of_a_room_with_picks");
+    let size = picks::Parameters { entrants: 12, drops: 2 };
+    let run = async |cluster: &mut Cluster| picks::run(cluster, &mut seed, size).await;
+    Cluster::with(picks::options(Options::three().with_slow_elections()), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -41,6 +41,7 @@ pub mod metrics;
 pub mod opening;
 pub mod payment_rush;
 pub mod payments;
+pub mod picks;
 pub mod picture_uploads;
 pub mod pictures;
 pub mod private_metrics;

@@ -3,7 +3,7 @@
 //! The script has many accounts on a few mailboxes, and a few cards. It always acts before the ordinary buyers, tries
 //! all its cards, keeps the holds that it cannot pay, and joins the waitlist. Some of its accounts never pay. The run
 //! has rounds: everybody acts, and then the clocks move until the unpaid holds have expired. The reseller
-//! of a waiting [`room`] has a mailbox for each account.
+//! of a waiting [`room`] uses no tags in its email addresses.
 
 mod buyer;
 pub mod room;

@@ -394,16 +394,29 @@ enum Scenario {
         #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(5..))]
         accounts: u32,
     },
-    /// A reseller in a waiting room, with a leader crash: from one network, with one email domain, and with neither.
+    /// A reseller in a waiting room, with a leader crash: from one network, with one email domain, with one subdomain at a
+    /// mail provider, and with none of them. Then forty entrants on one network, against latecomers.
     ResellerInRoom {
         #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(16..))]
         units: u32,
         /// Ordinary buyers, a fifth of them behind one IP address; at least twice as many as there are units.
         #[arg(long, default_value_t = 300)]
         buyers: usize,
-        /// The reseller's accounts, each with its own mailbox. They share three cards.
+        /// The reseller's accounts, each with its own confirmed email address.
         #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(5..))]
         accounts: u32,
+        /// The cards that those accounts share. Without any, the reseller never pays.
+        #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u8).range(..=3))]
+        cards: u8,
+    },
+    /// Waiting rooms for thirty one-off pieces: entrants with several picks, and scripts that press Add on everything.
+    Picks {
+        /// The sizes of the crowd, each on a cluster of its own.
+        #[arg(long, value_delimiter = ',', default_value = "12,120", value_parser = clap::value_parser!(u16).range(2..))]
+        entrants: Vec<u16>,
+        /// The drops for each size.
+        #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u16).range(1..))]
+        drops: u16,
     },
     /// Event streams, read while nodes are killed, with changing follows and absences longer than the retention.
     Streams {
@@ -580,7 +593,8 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::Pictures { pictures: 10_000, reads: 1_000, rounds: 5 },
         Scenario::Draw { entrants: 1_000_000, rounds: 5 },
         Scenario::Reseller { units: 100, buyers: 300, accounts: 1_000 },
-        Scenario::ResellerInRoom { units: 100, buyers: 300, accounts: 1_000 },
+        Scenario::ResellerInRoom { units: 100, buyers: 300, accounts: 1_000, cards: 0 },
+        Scenario::Picks { entrants: vec![12, 120], drops: 20 },
         Scenario::Waitlist { units: 10, waiting_buyers: 30, rate: 1_000 },
         Scenario::Membership { transfers: 50 },
         Scenario::InterruptedChanges,

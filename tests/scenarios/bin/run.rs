@@ -15,13 +15,13 @@ use livedrop_harness::rng::SeededRng;
 use livedrop_scenarios::earnings::{Mode, carts};
 use livedrop_scenarios::load_balancer::Balancer;
 use livedrop_scenarios::membership_change::Victim;
-use livedrop_scenarios::reseller::room::Common;
+use livedrop_scenarios::reseller::room::{Common, one_network};
 use livedrop_scenarios::{
     Report, addresses, blackout, catch_up, closing, come_back, cpu_starvation, crash_matrix, disk_corruption, draw,
     draw_load, earnings, failover, http_cache, interrupted_changes, kubernetes, large_room, large_studio,
     load_balancer, lost_entries, mail, mail_quota, many_followers, many_items, many_pages, membership, memory_plateau,
-    opening, payment_rush, payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds, reseller,
-    restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load, sell_out, sign_in_load,
+    opening, payment_rush, payments, picks, pictures, push, quorum, race, rate_limits, reach, rejected_refunds,
+    reseller, restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load, sell_out, sign_in_load,
     sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
 };
 
@@ -328,14 +328,31 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
                 reports.push(Cluster::with(options, run).await?);
             }
         }
-        Scenario::ResellerInRoom { units, buyers, accounts } => {
-            for common in [Common::Network, Common::Domain, Common::Nothing] {
+        Scenario::ResellerInRoom { units, buyers, accounts, cards } => {
+            for common in [Common::Network, Common::Domain, Common::Subdomain, Common::Nothing] {
                 let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
                 let options = reseller::room::options(options.clone(), &gateway, folder.path())?;
-                let (units, reseller_accounts) = (units as usize, accounts as usize);
-                let size = reseller::room::Parameters { units, ordinary_buyers: buyers, reseller_accounts, common };
+                let size = reseller::room::Parameters {
+                    units: units as usize,
+                    ordinary_buyers: buyers,
+                    reseller_accounts: accounts as usize,
+                    reseller_cards: cards.into(),
+                    common,
+                };
                 let run = async |cluster: &mut Cluster| reseller::room::run(cluster, &gateway, seed, size).await;
                 reports.push(Cluster::with(options, run).await?);
+            }
+            let gateway = Gateway::start().await?;
+            let folder = tempfile::tempdir()?;
+            let options = reseller::room::options(options, &gateway, folder.path())?;
+            let run = async |cluster: &mut Cluster| one_network::run(cluster, &gateway, seed).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::Picks { entrants, drops } => {
+            for entrants in entrants {
+                let size = picks::Parameters { entrants: entrants.into(), drops: drops.into() };
+                let run = async |cluster: &mut Cluster| picks::run(cluster, seed, size).await;
+                reports.push(Cluster::with(picks::options(options.clone()), run).await?);
             }
         }
         Scenario::Waitlist { units, waiting_buyers, rate } => {

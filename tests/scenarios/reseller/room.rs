@@ -1,8 +1,10 @@
 //! A reseller against ordinary buyers in the waiting room of a protected drop, with the leader killed during the payments.
 //!
-//! Each of the reseller's accounts has a confirmed mailbox. The reseller pays until its cards are refused, and lets its
-//! other holds lapse. Ordinary buyers pay as soon as they have a hold, and a fifth of them share one IP address. The
-//! clocks move by a hold time whenever only the reseller's holds are left.
+//! Each of the reseller's accounts has a confirmed address. The reseller pays until its cards are refused, if it has any,
+//! and lets its other holds lapse. Ordinary buyers pay as soon as they have a hold, and a fifth of them share one IP
+//! address. The clocks move by a hold time whenever only the reseller's holds are left.
+
+pub mod one_network;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
@@ -21,9 +23,7 @@ use livedrop_harness::workload::shop::Shop;
 use serde_json::json;
 
 use super::buyer::{Buyer, Sale};
-use super::{
-    CARDS, CONCURRENCY, HOLD, ROUND, charges, check_books, kill_leader_when, open_drop, refusals, server_time,
-};
+use super::{CONCURRENCY, HOLD, ROUND, charges, check_books, kill_leader_when, open_drop, refusals, server_time};
 use crate::Report;
 
 /// The first of the IP addresses that the nodes are told, as by a proxy. The range is reserved for benchmarks.
@@ -32,12 +32,16 @@ const FIRST_ADDRESS: Ipv4Addr = Ipv4Addr::new(198, 18, 0, 1);
 /// smaller share it takes longer until its lapsed holds put it behind the others.
 const HOLD_TIMES_MAX: usize = 3;
 const LARGE_DROP: usize = 100;
+/// The shop treats `example.com` as a provider that gives each user a subdomain.
+const SUBDOMAIN: &str = "kim.example.com";
 
 /// What the reseller's accounts have in common.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Common {
     Network,
     Domain,
+    /// A user's subdomain at a public mail provider, which is one mailbox.
+    Subdomain,
     Nothing,
 }
 
@@ -47,6 +51,8 @@ pub struct Parameters {
     pub units: usize,
     pub ordinary_buyers: usize,
     pub reseller_accounts: usize,
+    /// Without any, the reseller never pays.
+    pub reseller_cards: usize,
     pub common: Common,
 }
 
@@ -56,12 +62,15 @@ enum Group {
     /// Ordinary buyers behind one IP address.
     Campus,
     Others,
+    /// They do not join the room.
+    Latecomers,
 }
 
 struct Person {
     account: ImportedAccount,
     group: Group,
     address: Ipv4Addr,
+    has_entered: bool,
     buyer: Buyer,
 }
 
@@ -78,14 +87,15 @@ pub fn options(options: Options, gateway: &Gateway, folder: &Path) -> Result<Opt
 
 /// Needs a cluster with these [`options`].
 pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &mut SeededRng, size: Parameters) -> Result<Report> {
-    let Parameters { units, ordinary_buyers, reseller_accounts, common } = size;
+    let Parameters { units, ordinary_buyers, reseller_accounts, reseller_cards, common } = size;
     let mut report = Report::new(&format!(
-        "waiting room for {units} protected units: {ordinary_buyers} buyers, and a reseller whose {reseller_accounts} \
-         accounts have {} in common",
+        "waiting room for {units} protected units: {ordinary_buyers} buyers, and a reseller with {reseller_cards} cards \
+         whose {reseller_accounts} accounts have {} in common",
         match common {
             Common::Network => "a network",
             Common::Domain => "an email domain",
-            Common::Nothing => "only their cards",
+            Common::Subdomain => "a subdomain at a mail provider",
+            Common::Nothing => "no source",
         }
     ));
     ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
@@ -120,14 +130,20 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &mut SeededRng,
     for (group, name) in
         [(Group::Reseller, "the reseller"), (Group::Campus, "behind one address"), (Group::Others, "other buyers")]
     {
-        let (entrants, bought, held) = (of(group).count(), bought(group), held(group));
+        let entrants = of(group).filter(|person| person.has_entered).count();
+        let bought = bought(group);
+        let held = held(group);
         report.add_line(format!("{name}: {entrants} entrants, {bought} units bought, at most {held} held at a time"));
     }
     report.add_line(format!("{} holds were never paid; sold out after {hold_times} hold times", lapsed.len()));
     report.add_line(format!("units sold at the opening and after each hold time: {sold:?}"));
 
-    let share = (units / 10).max(2);
-    ensure!(bought(Group::Reseller) <= CARDS, "the reseller has more units than cards");
+    let share = share(units);
+    if common == Common::Subdomain {
+        let entries = of(Group::Reseller).filter(|person| person.has_entered).count();
+        ensure!(entries == 1, "one mailbox has {entries} entries");
+    }
+    ensure!(bought(Group::Reseller) <= reseller_cards, "the reseller has more units than cards");
     ensure!(held(Group::Campus) <= share, "one address has held {} units", held(Group::Campus));
     if common != Common::Nothing {
         ensure!(held(Group::Reseller) <= share, "the reseller has held {} units", held(Group::Reseller));
@@ -143,6 +159,15 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &mut SeededRng,
     Ok(report)
 }
 
+/// The units that one source may hold unpaid: a tenth, or the limit of one plus one.
+fn share(units: usize) -> usize {
+    (units / 10).max(2)
+}
+
+fn address(network: usize) -> Ipv4Addr {
+    Ipv4Addr::from_bits(FIRST_ADDRESS.to_bits() + network as u32)
+}
+
 /// The reseller's accounts come first. A domain of one's own stands for a public mail provider: neither is shared.
 fn cast(number: usize, mut account: ImportedAccount, size: Parameters) -> Person {
     let group = match number.checked_sub(size.reseller_accounts) {
@@ -155,11 +180,14 @@ fn cast(number: usize, mut account: ImportedAccount, size: Parameters) -> Person
         Group::Campus => size.reseller_accounts,
         _ => number,
     };
-    let domain = if group == Group::Reseller && size.common == Common::Domain { 0 } else { number };
-    account.name = format!("fan-{number}@domain-{domain}.example");
-    let cards = if group == Group::Reseller { 0..CARDS } else { number..number + 1 };
+    account.name = match (group, size.common) {
+        (Group::Reseller, Common::Domain) => format!("fan-{number}@reseller.example"),
+        (Group::Reseller, Common::Subdomain) => format!("fan-{number}@{SUBDOMAIN}"),
+        _ => format!("fan-{number}@domain-{number}.example"),
+    };
+    let cards = if group == Group::Reseller { 0..size.reseller_cards } else { number..number + 1 };
     let buyer = Buyer::new(0, cards.map(|card| card_number(card as u32)).collect());
-    Person { account, group, address: Ipv4Addr::from_bits(FIRST_ADDRESS.to_bits() + network as u32), buyer }
+    Person { account, group, address: address(network), has_entered: false, buyer }
 }
 
 impl Person {
@@ -182,7 +210,7 @@ impl Person {
     }
 }
 
-/// Schedules the drop, lets everybody join, and moves the clocks to the opening.
+/// Schedules the drop, lets everybody but the latecomers join, and moves the clocks to the opening.
 async fn fill_room(
     cluster: &mut Cluster,
     gateway: &Gateway,
@@ -202,10 +230,14 @@ async fn fill_room(
     let join = async |person: &mut Person| {
         let shop = person.visit(&shop).await?;
         person.buyer.enter(&Sale { shop: &shop, gateway, drop_id: &drop_id }).await?;
-        ensure!(person.buyer.refusals.is_empty(), "{} cannot join: {:?}", person.account.name, person.buyer.refusals);
+        let refused = &person.buyer.refusals;
+        person.has_entered = refused.is_empty();
+        let is_same_mailbox = person.account.name.ends_with(SUBDOMAIN) && *refused == ["mailbox_limit_reached"];
+        ensure!(person.has_entered || is_same_mailbox, "{} cannot join: {refused:?}", person.account.name);
         Ok(())
     };
-    stream::iter(people).map(join).buffer_unordered(CONCURRENCY).try_collect::<()>().await?;
+    let entrants = people.iter_mut().filter(|person| person.group != Group::Latecomers);
+    stream::iter(entrants).map(join).buffer_unordered(CONCURRENCY).try_collect::<()>().await?;
     cluster.set_clocks(since_epoch() + ROUND)?;
     Ok((shop, drop_id))
 }
@@ -248,11 +280,11 @@ async fn sell(
     }
 }
 
-/// Waits until the unsold units are all held, by orders that are not over.
-async fn wait_holds(sale: &Sale<'_>, unsold: usize, is_over: impl Fn(&str) -> bool) -> Result<Holds> {
+/// Waits until exactly this many units are held, by orders that are not over.
+async fn wait_holds(sale: &Sale<'_>, units: usize, is_over: impl Fn(&str) -> bool) -> Result<Holds> {
     let Sale { shop, drop_id, .. } = sale;
     let mut nodes = shop.urls.iter().cycle();
-    wait::until_every(wait::PROGRAM_INTERVAL, "all unsold units to be held", STATE_TIMEOUT, async || {
+    wait::until_every(wait::PROGRAM_INTERVAL, "the next holds", STATE_TIMEOUT, async || {
         let url = format!("{}/v1/drops/{drop_id}/orders", nodes.next().context("a cluster has nodes")?);
         let mut holds = Holds::new();
         for order in shop.api.list(&url, Some(&shop.creator)).await? {
@@ -262,7 +294,7 @@ async fn wait_holds(sale: &Sale<'_>, unsold: usize, is_over: impl Fn(&str) -> bo
                 holds.insert(text("buyer_id")?.to_owned(), text("id")?.to_owned());
             }
         }
-        ensure!(holds.len() == unsold, "{} of {unsold} are held", holds.len());
+        ensure!(holds.len() == units, "{} units are held, and not {units}", holds.len());
         Ok(holds)
     })
     .await
