@@ -15,11 +15,11 @@ fn after(ms: u64) -> String {
 }
 
 /// One unit of each of these items.
-fn items(skus: &[&str]) -> Value {
+pub fn items(skus: &[&str]) -> Value {
     skus.iter().map(|sku| json!({"sku": sku, "stock": 1})).collect()
 }
 
-fn room(skus: &[&str]) -> Value {
+pub fn room(skus: &[&str]) -> Value {
     json!({"items": items(skus), "waiting_room": true, "starts_at": after(START_MS)})
 }
 
@@ -29,11 +29,11 @@ impl Shop {
         self.node.post("/v1/drops", body).token(&self.creator).send().await
     }
 
-    async fn add_drop(&self, body: Value) -> String {
+    pub async fn add_drop(&self, body: Value) -> String {
         self.create(body).await.expect(201).text_at("id")
     }
 
-    async fn add_buyer(&self, name: &str) -> String {
+    pub async fn add_buyer(&self, name: &str) -> String {
         self.node.account(name, "buyer").await
     }
 
@@ -41,15 +41,15 @@ impl Shop {
         self.node.call(method, &format!("/v1/drops/{drop}/entry")).token(token)
     }
 
-    async fn enter(&self, drop: &str, token: &str, body: Value) -> TestResponse {
+    pub async fn enter(&self, drop: &str, token: &str, body: Value) -> TestResponse {
         self.entry("PUT", drop, token).json(body).send().await
     }
 
-    async fn read_drop(&self, drop: &str, suffix: &str, token: &str) -> TestResponse {
+    pub async fn read_drop(&self, drop: &str, suffix: &str, token: &str) -> TestResponse {
         self.node.get(&format!("/v1/drops/{drop}{suffix}")).token(token).send().await
     }
 
-    fn open_drops(&self) {
+    pub fn open_drops(&self) {
         self.node.backend.advance(START_MS);
         self.node.backend.advance(1);
     }

@@ -36,6 +36,7 @@ mod orders;
 mod own_account;
 mod passkeys;
 mod payments;
+mod picks;
 mod pickup;
 mod pictures;
 mod planning;

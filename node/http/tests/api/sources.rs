@@ -115,6 +115,16 @@ async fn an_ipv6_56_is_one_network_and_the_own_machine_none() {
 }
 
 #[tokio::test]
+async fn an_ipv6_48_has_twice_the_share_of_a_network() {
+    let (shop, _outbox) = selling(shared()).await;
+    shop.node.backend.activate_version(6);
+    let tunnel =
+        ["2001:db8:0:100::1", "2001:db8:0:200::1", "2001:db8:0:300::1", "2001:db8:0:400::1", "2001:db8:0:500::1"];
+    assert_eq!(shop.guests_order_from("tunnel", &tunnel).await, [201, 201, 201, 201, 409]);
+    assert_eq!(shop.guests_order_from("other", &["2001:db8:1::1"]).await, [201]);
+}
+
+#[tokio::test]
 async fn a_domain_counts_confirmed_addresses_on_all_networks() {
     let (shop, _outbox) = selling(shared()).await;
     for number in 1..=3 {
