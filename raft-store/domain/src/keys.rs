@@ -245,6 +245,10 @@ pub const CONDUCT: u8 = 0xc8;
 pub const PICKS_REVIEW: u8 = 0xc9;
 /// `drop` → the number of waiting picks that are not their buyer's first. Since state version 6.
 pub const FURTHER_PLACES: u8 = 0xca;
+/// `drop, reason (1 byte), number` → how far its waiters or buyers have been told of a change. Since state version 6.
+pub const ANNOUNCEMENT: u8 = 0xcb;
+/// `drop, account` → the picks whose loss the waiter was told of. Since state version 6.
+pub const KNOWN_LOSS: u8 = 0xcc;
 
 /// `kind (1 byte), id` of a drop, a product or a creator → its takedown.
 pub const TAKEDOWN: u8 = 0xa0;

@@ -72,6 +72,9 @@ fn cancel_from(tx: &mut Tx, entry: &Entry, command: ChangeStatus, phases: &[Phas
         {
             cancel_any(tx, entry, early_id)?;
         }
+        if drop.phase != Phase::Ended {
+            super::announcements::after_end(tx, drop);
+        }
         drop.phase = Phase::Cancelled;
         if stock.0.iter().any(|item| item.held + item.sold > 0) {
             cancellation::begin_cancellation(tx, drop.id);

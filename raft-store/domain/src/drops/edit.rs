@@ -65,6 +65,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
             super::waitlist_link::schedule_review_of_all(tx, entry, id)?;
         }
     }
+    super::announcements::after_edit(tx, entry, &before, &drop)?;
     tx.emit(edited_event(&before, &drop, state_version));
     Ok(Reply::Changed(drop, stock))
 }

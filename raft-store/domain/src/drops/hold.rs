@@ -182,8 +182,8 @@ pub(crate) fn note_wait(tx: &mut Tx, before: &Drop, until: Timestamp) {
 /// If the units are not held.
 pub(crate) fn sell_held(tx: &mut Tx, id: DropId, sku: &str, quantity: u32) -> Result<(), FatalError> {
     let moved = i64::from(quantity);
-    change_counts(tx, id, sku, |counts| counts.shift(0, -moved, moved))?;
-    Ok(())
+    let item = change_counts(tx, id, sku, |counts| counts.shift(0, -moved, moved))?;
+    super::announcements::after_units_left(tx, id, item)
 }
 
 /// Makes units of a buyer available again, and reduces their counts for the limits. Emits `Restocked` if a live drop was
@@ -329,6 +329,7 @@ pub(super) fn withdraw(tx: &mut Tx, entry: &Entry, command: Withdraw) -> Result<
     tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });
     if has_started {
         raise_stock_alerts(tx, entry, &drop, false, left);
+        super::announcements::after_units_left(tx, drop_id, index as u16)?;
     }
     let drop = table::get(tx, drop_id)?.unwrap_or(drop);
     Ok(Reply::Changed(drop, stock))

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use super::takedown::{self, Fence};
 use super::{Drop, Event, ItemTerms, table, waitlist_link};
+use crate::notifications::Reason;
 use crate::transaction::Tx;
 use crate::{Entry, FatalError, ProductId, View};
 
@@ -69,6 +70,9 @@ pub(crate) fn set_items_taken_down(
     drop.sold_out = left == 0;
     drop.low_stock_notified &= left <= drop.low_stock_threshold;
     table::put(tx, &drop, Some(before));
+    if !down.is_empty() {
+        super::announcements::to_waiters(tx, &drop, Reason::PicksGone)?;
+    }
     if stops_holds {
         takedown::begin_cancelling_payments(tx, drop.id);
     }

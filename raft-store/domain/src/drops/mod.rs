@@ -26,6 +26,7 @@
 
 mod add_items;
 mod after_payment;
+mod announcements;
 mod cache;
 mod cancellation;
 mod change_status;
@@ -55,6 +56,7 @@ mod types;
 mod waitlist_link;
 
 pub use after_payment::message_for;
+pub(crate) use announcements::{Announcement, Progress, first_announcement};
 pub(crate) use cache::{DecodedDropCache, get as get_cached, write_stock};
 pub(crate) use cancellation::{pending_cancellations, save_cancellation_progress};
 pub(crate) use change_status::cancel_any;

@@ -6,6 +6,7 @@
 
 use super::{Drop, Event, ItemTerms, Phase, Stock, TakedownMark, cache, change_status, direct, item_takedown, table};
 use crate::keys;
+use crate::notifications::Reason;
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
 use crate::{AccountId, DropId, Entry, FatalError, ProductId, View, state_version};
@@ -99,6 +100,7 @@ pub(crate) fn set_taken_down(tx: &mut Tx, entry: &Entry, before: &Drop, is_down:
     let mut drop = Drop { version: entry.index, ..before.clone() };
     if is_down {
         stop(tx, &mut drop, &stock);
+        super::announcements::to_waiters(tx, &drop, Reason::DropTakenDown)?;
     } else {
         if !drop.item_terms().iter().any(ItemTerms::is_taken_down) {
             tx.delete(payments_key(drop.id));

@@ -40,5 +40,6 @@ pub(super) fn end(tx: &mut Tx, entry: &Entry, drop: &mut Drop) {
     drop.phase = Phase::Ended;
     drop.version = entry.index;
     waitlist_link::notify_drop_over(tx, drop);
+    super::announcements::after_end(tx, drop);
     tx.emit(Event::Ended { drop_id: drop.id, creator_id: drop.creator_id });
 }

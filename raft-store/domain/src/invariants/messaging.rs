@@ -13,9 +13,7 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     let mut expiries: BTreeSet<_> = messaging::all_expiries(view)?.into_iter().collect();
     for mail in messaging::mails(view, None, usize::MAX)? {
         let what = match () {
-            () if due.remove(&mail.id) != mail.due_at.map(|at| (mail.kind.urgency(), at)) => {
-                "does not match the due index"
-            }
+            () if due.remove(&mail.id) != mail.due_at.map(|at| (mail.urgency(), at)) => "does not match the due index",
             () if !expiries.remove(&(mail.created_at.after_ms(RETENTION_MS), mail.id)) => "never expires",
             () => continue,
         };

@@ -114,6 +114,9 @@ pub struct NewMail {
     /// What a mail about a takedown is about. Since state version 4.
     #[n(4)]
     pub subject: Option<crate::sellers::Subject>,
+    /// What a [`Kind::Update`] says. Since state version 6.
+    #[n(5)]
+    pub reason: Option<crate::notifications::Reason>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -13,7 +13,7 @@ fn mail_key(id: MailId) -> [u8; 17] {
 
 fn due_key(mail: &Mail) -> Option<Vec<u8>> {
     let due_at = mail.due_at?.0.to_be_bytes();
-    Some(key(keys::MAIL_DUE, &[&[mail.kind.urgency()], &due_at, &mail.id.bytes()]))
+    Some(key(keys::MAIL_DUE, &[&[mail.urgency()], &due_at, &mail.id.bytes()]))
 }
 
 fn expiry_key(at: Timestamp, index: u64) -> [u8; 17] {

@@ -17,7 +17,7 @@ pub(super) const RETRY_MS: u64 = 1_000;
 /// A receipt for the first follower.
 pub(super) fn receipt(n: u128) -> NewMail {
     let (id, order_id) = (MailId::from_u128(n), Some(OrderId::from_u128(n)));
-    NewMail { id, kind: Kind::Receipt, account_id: FOLLOWER, order_id, subject: None }
+    NewMail { id, kind: Kind::Receipt, account_id: FOLLOWER, order_id, subject: None, reason: None }
 }
 
 impl Machine {

@@ -5,6 +5,7 @@ use std::fmt;
 use minicbor::{Decode, Encode};
 
 use crate::accounts::{Account, FORMER_EMAIL_MS};
+use crate::notifications::Reason;
 use crate::shipping::SealedAddress;
 use crate::{AccountId, DAY_MS, DropId, Entry, InvitationId, MailId, OrderId, ReportId, Timestamp};
 
@@ -129,11 +130,14 @@ pub enum Kind {
     /// To the creator: an operator has recorded a payout.
     #[n(33)]
     Payout,
+    /// To a buyer: their place, hold or pickup has ended or moved, for the mail's [`Reason`]. Since state version 6.
+    #[n(34)]
+    Update,
 }
 
 impl Kind {
     /// By number.
-    pub const ALL: [Kind; 34] = [
+    pub const ALL: [Kind; 35] = [
         Kind::VerifyEmail,
         Kind::ResetPassword,
         Kind::SignInCode,
@@ -168,10 +172,11 @@ impl Kind {
         Kind::Rerun,
         Kind::Dispute,
         Kind::Payout,
+        Kind::Update,
     ];
 
-    /// The values of [`Kind::urgency`] in the order of sending. They are stored, so a new one cannot renumber the others.
-    pub(super) const URGENCIES: [u8; 5] = [0, 1, 2, 4, 3];
+    /// The values of [`Mail::urgency`] in the order of sending. They are stored, so a new one cannot renumber the others.
+    pub(super) const URGENCIES: [u8; 7] = [0, 5, 1, 2, 4, 6, 3];
 
     pub const fn name(self) -> &'static str {
         match self {
@@ -198,6 +203,7 @@ impl Kind {
             Kind::PaymentAccount => "payment_account",
             Kind::Dispute => "dispute",
             Kind::Payout => "payout",
+            Kind::Update => "update",
             Kind::Takedown => "takedown",
             Kind::Restored => "takedown_lifted",
             Kind::SellerDecision => "seller_decision",
@@ -225,7 +231,7 @@ impl Kind {
             Kind::ResetPassword | Kind::SignInCode | Kind::NewEmail | Kind::LostFactor => 0,
             Kind::EmailChanged | Kind::SignInChanged => 0,
             Kind::PaymentAccount | Kind::Dispute | Kind::Payout => 1,
-            Kind::Delayed => 4,
+            Kind::Delayed | Kind::Update => 4,
             Kind::Rerun => 3,
             Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue => 1,
             Kind::VerifyEmail | Kind::WaitlistOffer => 1,
@@ -343,9 +349,30 @@ pub struct Mail {
     /// The abuse report that has the recipient's address. `account_id` is zero then. Since state version 4.
     #[n(11)]
     pub report_id: Option<ReportId>,
+    /// What a [`Kind::Update`] says. Since state version 6, like the next one.
+    #[n(12)]
+    pub reason: Option<Reason>,
+    /// Present for an offer, which may last only minutes.
+    #[n(13)]
+    pub goes_first: Option<bool>,
 }
 
 impl Mail {
+    /// That of its kind, but 5 for offers, which only codes pass, and 6 for bulk updates, which pass only news.
+    pub fn urgency(&self) -> u8 {
+        match self.kind {
+            _ if self.goes_first.is_some() => 5,
+            Kind::Update if self.is_bulk() => 6,
+            kind => kind.urgency(),
+        }
+    }
+
+    /// Whether it may go to so many people that it must leave the relay's quota to codes, offers and receipts.
+    pub fn is_bulk(&self) -> bool {
+        let is_about_order = |reason| matches!(reason, Reason::HoldCancelled | Reason::PickupRemoved);
+        self.kind == Kind::Invitation || self.reason.is_some_and(|reason| !is_about_order(reason))
+    }
+
     /// A mail that is due at once.
     pub(super) fn new(entry: &Entry, id: MailId, kind: Kind, account_id: AccountId) -> Mail {
         Mail {
@@ -356,6 +383,8 @@ impl Mail {
             invitation_id: None,
             report_id: None,
             subject: None,
+            reason: None,
+            goes_first: None,
             state: MailState::Pending,
             tries: 0,
             due_at: Some(entry.now),

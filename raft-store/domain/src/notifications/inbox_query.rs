@@ -2,8 +2,8 @@ use std::collections::BTreeMap;
 use std::vec::IntoIter;
 
 use super::types::Recipient;
-use super::{Inbox, Kind, Notification, Position, table};
-use crate::{AccountId, FatalError, View, event_log, follows, shipping};
+use super::{Inbox, Kind, Notification, Position, Reason, table};
+use crate::{AccountId, Event, FatalError, View, drops, event_log, follows, shipping, waitlist};
 
 /// The maximum number of notifications scanned for a page, including filtered ones.
 const SCANNED_MAX: usize = 1_000;
@@ -78,7 +78,7 @@ impl InboxQuery {
             }
             self.scanned += 1;
             let Some((position, notification)) = self.merge.pop(view)? else { return Ok(Some(self.page(None))) };
-            if is_enabled(&self.inbox, &notification) {
+            if is_enabled(&self.inbox, &notification) && !self.repeats(position, &notification.event) {
                 if self.notifications.len() == self.limit {
                     return Ok(Some(self.page(self.notifications.last().map(|(position, _)| *position))));
                 }
@@ -87,6 +87,28 @@ impl InboxQuery {
             self.next = Some(position);
         }
         Ok(None)
+    }
+
+    /// Whether a newer notification on this page has the same news: a follower with a place is told of a change once, and
+    /// the items that join an order in one log entry are one offer.
+    fn repeats(&self, (index, _): Position, event: &Event) -> bool {
+        use drops::Event::{Cancelled, Edited};
+        use waitlist::Event::Offered;
+        self.notifications.iter().any(|((newer_index, _), newer)| match (&newer.event, event) {
+            (Event::Notifications(super::Event::ForBuyer { reason, drop_id, .. }), Event::Drops(of_drop)) => {
+                match of_drop {
+                    Cancelled { drop_id: id, .. } => {
+                        id == drop_id && matches!(reason, Reason::DropCancelled | Reason::DrawCalledOff)
+                    }
+                    Edited { drop_id: id, starts_at: Some(_), .. } => id == drop_id && *reason == Reason::StartMoved,
+                    _ => false,
+                }
+            }
+            (Event::Waitlist(Offered { order_id, .. }), Event::Waitlist(Offered { order_id: id, .. })) => {
+                id == order_id && *newer_index == index
+            }
+            _ => false,
+        })
     }
 
     fn page(&mut self, next: Option<Position>) -> Page {

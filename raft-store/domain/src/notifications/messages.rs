@@ -2,9 +2,9 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Inbox, Kind, Position};
+use super::{Inbox, Kind, Position, Reason};
 use crate::typed::replies;
-use crate::{AccountId, DropId};
+use crate::{AccountId, DropId, OrderId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {
@@ -67,5 +67,19 @@ pub enum Event {
         drop_id: DropId,
         #[n(2)]
         creator_id: AccountId,
+    },
+    /// A buyer is told that their place or order has ended or moved. Streams and webhooks do not show it. Since state
+    /// version 6.
+    #[n(1)]
+    ForBuyer {
+        #[n(0)]
+        reason: Reason,
+        #[n(1)]
+        drop_id: DropId,
+        #[n(2)]
+        account_id: AccountId,
+        /// Absent if it is about a place.
+        #[n(3)]
+        order_id: Option<OrderId>,
     },
 }

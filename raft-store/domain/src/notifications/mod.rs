@@ -12,18 +12,28 @@
 //!
 //! Notifications are derived from the events of an entry at its end, and are part of its hash: there is no command for
 //! them.
+//!
+//! When a buyer's place, hold or pickup ends or moves without their doing, they get one [`Event::ForBuyer`] with a
+//! [`Reason`], from which their email follows too. Ticks emit these for the many waiters of a drop, a bounded number each.
 
+mod announce;
 mod expire;
 mod inbox;
 mod inbox_query;
+mod losses;
 mod messages;
+mod reason;
 mod record;
 mod table;
 mod types;
 
+pub(crate) use announce::continue_announcement;
 pub(crate) use expire::{expire, forget, split_keys};
 pub use inbox_query::{InboxQuery, Page};
+pub(crate) use losses::{delete_known_losses, has_known_losses, tell_of_end};
 pub use messages::{Command, Event, MarkRead, Rejection, Reply, SetPreferences};
+pub use reason::Reason;
+pub(crate) use reason::tell_of_released_hold;
 pub(crate) use record::record;
 pub(crate) use table::{all, all_expiries, all_inboxes, first_expired, list_until};
 pub use table::{inbox, wants};

@@ -67,10 +67,25 @@ pub enum Kind {
     ShipmentUndone,
     #[n(22)]
     AddressCorrected,
+    /// See [`Reason`](super::Reason). Since state version 6, like the next ones.
+    #[n(23)]
+    PlaceCancelled,
+    #[n(24)]
+    PlaceEnded,
+    #[n(25)]
+    DrawCalledOff,
+    #[n(26)]
+    PlaceMoved,
+    #[n(27)]
+    PlaceSuspended,
+    #[n(28)]
+    PlaceLost,
+    #[n(29)]
+    PickupRemoved,
 }
 
 /// Every kind, by number.
-pub const KINDS: [Kind; 23] = [
+pub const KINDS: [Kind; 30] = [
     Kind::DropScheduled,
     Kind::DropLive,
     Kind::DropLowStock,
@@ -94,6 +109,13 @@ pub const KINDS: [Kind; 23] = [
     Kind::ShipmentCorrected,
     Kind::ShipmentUndone,
     Kind::AddressCorrected,
+    Kind::PlaceCancelled,
+    Kind::PlaceEnded,
+    Kind::DrawCalledOff,
+    Kind::PlaceMoved,
+    Kind::PlaceSuspended,
+    Kind::PlaceLost,
+    Kind::PickupRemoved,
 ];
 
 /// Who may read a notification.
@@ -125,6 +147,9 @@ impl Kind {
             FirstSale | AllSold | ShipmentsDue => Some(Feature::CreatorAlerts),
             DrawLost => Some(Feature::DrawResults),
             ShipmentCorrected | ShipmentUndone | AddressCorrected => Some(Feature::ShipmentCorrections),
+            PlaceCancelled | PlaceEnded | DrawCalledOff | PlaceMoved | PlaceSuspended | PlaceLost | PickupRemoved => {
+                Some(Feature::Picks)
+            }
         }
     }
 }
@@ -153,6 +178,7 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
         Event::Orders(Order::PartiallyRefunded { order, .. }) => {
             Some((Kind::OrderPartiallyRefunded, Recipient::Account(order.buyer_id)))
         }
+        Event::Waitlist(waitlist::Event::Offered { turn: Some(waitlist::Turn { is_news: false, .. }), .. }) => None,
         Event::Waitlist(waitlist::Event::Offered { account_id, .. }) => {
             Some((Kind::WaitlistOffered, Recipient::Account(*account_id)))
         }
@@ -171,6 +197,9 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
         Event::Drops(Paused { .. } | Ended { .. }) => None,
         Event::Notifications(super::Event::ForCreator { kind, creator_id, .. }) => {
             Some((*kind, Recipient::Account(*creator_id)))
+        }
+        Event::Notifications(super::Event::ForBuyer { reason, account_id, .. }) => {
+            reason.kind().map(|kind| (kind, Recipient::Account(*account_id)))
         }
         Event::Accounts(_) | Event::Products(_) | Event::Payments(_) | Event::Webhooks(_) => None,
         Event::Sellers(_) | Event::Follows(_) | Event::Draws(_) => None,

@@ -99,6 +99,7 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
 /// Ends an unpaid order as `Cancelled`, `Expired` or `Failed`, releases its units and emits the event.
 pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, order: Order, status: Status) -> Result<Order, FatalError> {
     conduct::record_unpaid_end(tx, entry, &order)?;
+    crate::notifications::tell_of_released_hold(tx, &order, status)?;
     let kept = usize::from(order.has_several_lines() && fault_injection::is_active(Bug::LineNotReleased));
     let held: Vec<ItemUnits> =
         order.lines().skip(kept).map(|line| ItemUnits { sku: line.sku, quantity: line.quantity }).collect();

@@ -197,9 +197,9 @@ pub fn is_due(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
     Ok(is_due_besides_draws(view, now, now)? || is_draw_due(view, now)?)
 }
 
-/// Whether a step of a draw is due. Those can wait for purchases.
+/// Whether a step of a draw or of an announcement is due. Those can wait for purchases.
 pub fn is_draw_due(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
-    Ok(!draws::due(view, now, 1)?.is_empty())
+    Ok(!draws::due(view, now, 1)?.is_empty() || drops::first_announcement(view)?.is_some())
 }
 
 /// Whether other work is due, if the [`deletion_time`] is `deleting`.

@@ -17,7 +17,7 @@ const SHARES: usize = 8;
 const WAITLISTS_AT_ONCE: usize = 16;
 /// The number of disabled accounts whose units are released in turn.
 const ACCOUNTS_AT_ONCE: usize = 16;
-/// The maximum number of entrants of draws in one tick: purchases wait for it, some milliseconds.
+/// The maximum number of entrants of draws and recipients of announcements in one tick: purchases wait for it, some milliseconds.
 const ENTRANTS_PER_TICK: usize = 250;
 
 type Task = fn(&mut Sweep, &Tick) -> Result<(), FatalError>;
@@ -27,7 +27,7 @@ const TASKS: [Task; 20] = [
     |sweep, _| sweep.drops(),
     |sweep, _| sweep.takedowns(),
     |sweep, _| sweep.waitlists().and_then(|()| sweep.reviews()),
-    |sweep, _| sweep.draws(),
+    |sweep, _| sweep.draws().and_then(|()| sweep.announcements()),
     |sweep, _| sweep.holds(),
     |sweep, _| sweep.cancelled_drops(),
     |sweep, _| sweep.disabled_accounts(),
@@ -92,7 +92,7 @@ struct Sweep<'s, 't> {
     reserve: usize,
     /// Measures the work that is not paid for yet.
     meter: Meter,
-    /// How many entrants of draws may still be processed.
+    /// How many entrants of draws and recipients of announcements may still be processed.
     entrants: usize,
     progress: SweepProgress,
 }
@@ -167,6 +167,18 @@ impl Sweep<'_, '_> {
             self.entrants -= done;
             self.spend(done);
             self.offer_freed_units()?;
+        }
+        Ok(())
+    }
+
+    fn announcements(&mut self) -> Result<(), FatalError> {
+        while self.tx.has_picks && self.budget.min(self.entrants) > 0 {
+            let done = notifications::continue_announcement(self.tx, self.budget.min(self.entrants))?;
+            if done == 0 {
+                break;
+            }
+            self.entrants = self.entrants.saturating_sub(done);
+            self.spend(done);
         }
         Ok(())
     }

@@ -3,7 +3,7 @@ use super::{Sequence, Waiter, parked_waiters, picks, table};
 use crate::budget::Meter;
 use crate::drops::Drop;
 use crate::transaction::Tx;
-use crate::{Entry, FatalError, claims};
+use crate::{Entry, FatalError, claims, notifications};
 
 /// The number of waiters read at a time.
 const PAGE_SIZE: usize = 256;
@@ -42,6 +42,7 @@ pub(super) fn close(tx: &mut Tx, entry: &Entry, drop: &Drop, limit: usize) -> Re
         done += meter.cost(tx, 0);
         tx.flush();
     }
+    done += notifications::delete_known_losses(tx, drop.id, limit.saturating_sub(done))?;
     Ok(done + claims::delete_sources(tx, drop.id, limit.saturating_sub(done))?)
 }
 
@@ -51,6 +52,7 @@ fn remove(tx: &mut Tx, lists: &mut Lists, spot: (u16, Sequence), waiter: &Waiter
     if tx.has_picks
         && let Some(list) = picks::list_of(tx, drop_id, waiter.account_id)?
     {
+        notifications::tell_of_end(tx, lists.drop(), waiter.account_id, &list)?;
         return picks::end_picks(tx, lists, waiter.account_id, &list, |_| true);
     }
     lists.remove(tx, spot, waiter)?;

@@ -42,7 +42,9 @@ pub(crate) fn process_due(tx: &mut Tx, entry: &Entry, id: DropId, limit: usize) 
 
 /// Whether a drop that is over still has waiters or sources.
 pub(crate) fn needs_closing(view: &dyn View, id: DropId) -> Result<bool, FatalError> {
-    Ok(!table::waitlists(view, id, 1)?.is_empty() || claims::has_sources(view, id)?)
+    Ok(!table::waitlists(view, id, 1)?.is_empty()
+        || claims::has_sources(view, id)?
+        || crate::notifications::has_known_losses(view, id)?)
 }
 
 /// Marks whether the waitlists of a drop are due for the next tick.

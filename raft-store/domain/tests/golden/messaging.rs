@@ -93,7 +93,7 @@ pub fn request_mail_to_another_address() -> RequestMail {
 
 fn enqueue() -> Enqueue {
     let (id, account_id, order_id) = (MailId::of_event(NOW, (6, 1)), BUYER, Some(ORDER));
-    let mails = vec![NewMail { id, kind: Kind::Receipt, account_id, order_id, subject: None }];
+    let mails = vec![NewMail { id, kind: Kind::Receipt, account_id, order_id, subject: None, reason: None }];
     let broadcasts = vec![NewBroadcast { drop_id: DROP, creator_id: CREATOR, kind: Kind::Opening, by_mail: true }];
     Enqueue { from: Some(0), through: 6, mails, broadcasts }
 }
@@ -151,6 +151,8 @@ pub fn mail() -> Mail {
         invitation_id: Some(INVITATION),
         report_id: None,
         subject: None,
+        reason: None,
+        goes_first: None,
         state: MailState::Sending,
         tries: 2,
         due_at: Some(NOW.after_ms(120_000)),

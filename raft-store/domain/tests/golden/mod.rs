@@ -36,6 +36,7 @@ mod sellers;
 mod shipping;
 mod state;
 mod studio;
+mod updates;
 mod values;
 mod variants;
 mod versions;
@@ -153,6 +154,7 @@ fn events_keep_their_bytes() {
         studio::events(),
         sales::events(),
         carts::events(),
+        updates::events(),
     ];
     let all = [values::events(), modules.concat()].concat();
     check("events.txt", variants::events(all));

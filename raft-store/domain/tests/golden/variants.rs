@@ -544,6 +544,7 @@ variants! { events of Event:
     Event::Payments(payments::Event::DisputeChanged { .. }) => "payments::DisputeChanged",
     Event::Payments(payments::Event::PaidOut { .. }) => "payments::PaidOut",
     Event::Orders(orders::Event::Changed(_)) => "orders::Changed",
+    Event::Notifications(notifications::Event::ForBuyer { .. }) => "notifications::ForBuyer",
 }
 
 variants! { roles of Role:
@@ -737,4 +738,11 @@ variants! { notice_kinds of notifications::Kind:
     notifications::Kind::ShipmentCorrected => "shipment corrected",
     notifications::Kind::ShipmentUndone => "shipment undone",
     notifications::Kind::AddressCorrected => "address corrected",
+    notifications::Kind::PlaceCancelled => "place cancelled",
+    notifications::Kind::PlaceEnded => "place ended",
+    notifications::Kind::DrawCalledOff => "draw called off",
+    notifications::Kind::PlaceMoved => "place moved",
+    notifications::Kind::PlaceSuspended => "place suspended",
+    notifications::Kind::PlaceLost => "place lost",
+    notifications::Kind::PickupRemoved => "pickup removed",
 }

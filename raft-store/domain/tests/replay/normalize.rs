@@ -111,7 +111,7 @@ fn row(view: &MemView, key: &[u8], value: &[u8]) -> Vec<u8> {
         keys::SALE => map_row(value, |sale: Sale| Sale { changed_index: 0, ..sale }),
         keys::ADDRESS => map_row(value, |stored: StoredAddress| StoredAddress { version: 0, ..stored }),
         // The progress is a log index and an ordinal.
-        keys::DROP_CANCELLATION | keys::CLAIMS_DUE => vec![],
+        keys::DROP_CANCELLATION | keys::CLAIMS_DUE | keys::ANNOUNCEMENT => vec![],
         _ if key.starts_with(&keys::TAKEDOWN_PAYMENTS) => vec![],
         keys::MEMBER => map_row(value, member),
         keys::WEBHOOK_ENDPOINT => map_row(value, endpoint),

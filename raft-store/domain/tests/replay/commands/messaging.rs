@@ -8,6 +8,7 @@ use livedrop_domain::messaging::{
     NextRange, RecordMail, RemoveDevices, ReportBounces, RequestMail, Resend, ResumeInvitations, SetChannels,
     SetCreatorChannels, SignInByCode,
 };
+use livedrop_domain::notifications::Reason;
 use livedrop_domain::shipping::SealedAddress;
 use livedrop_domain::{AccountId, Command as AnyCommand, InvitationId, MailId, SessionId};
 use proptest::collection::vec;
@@ -48,8 +49,18 @@ fn mail_commands() -> BoxedStrategy<Command> {
 
 fn enqueue() -> BoxedStrategy<Command> {
     let from = prop_oneof![9 => Just(Some(CURRENT_VERSION)), 1 => option::of(1..9_u64)];
-    let mail = (mail_id(), select(Kind::ALL[3..7].to_vec()), account(), option::of(order_id()))
-        .prop_map(|(id, kind, account_id, order_id)| NewMail { id, kind, account_id, order_id, subject: None });
+    let mail = (mail_id(), select(Kind::ALL[3..7].to_vec()), account(), option::of(order_id())).prop_map(
+        |(id, kind, account_id, order_id)| NewMail { id, kind, account_id, order_id, subject: None, reason: None },
+    );
+    let update = (mail_id(), account(), select(Reason::ALL.to_vec())).prop_map(|(id, account_id, reason)| NewMail {
+        id,
+        kind: Kind::Update,
+        account_id,
+        order_id: None,
+        subject: None,
+        reason: Some(reason),
+    });
+    let mail = prop_oneof![4 => mail, 1 => update];
     let broadcast = (drop_id(), super::creator(), news(), any::<bool>())
         .prop_map(|(drop_id, creator_id, kind, by_mail)| NewBroadcast { drop_id, creator_id, kind, by_mail });
     (from, 0..4_u64, vec(mail, 0..3), vec(broadcast, 0..3))

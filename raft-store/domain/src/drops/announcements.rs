@@ -1,0 +1,141 @@
+//! Changes that the waiters, entrants or buyers of a drop have yet to be told of. Since state version 6.
+//!
+//! A command stores one row, however many people there are. Ticks tell them: see `notifications::continue_announcement`.
+
+use minicbor::{Decode, Encode};
+
+use super::{Drop, Item, Slot, cache};
+use crate::notifications::Reason;
+use crate::transaction::{self, Tx};
+use crate::view::ScanOrder;
+use crate::{AccountId, AliasId, DropId, Entry, FatalError, View, codec, keys};
+
+/// An announcement that has not begun collects the slots of further edits, up to this many.
+const SLOTS_MAX: usize = 1_000;
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub(crate) struct Announcement {
+    #[n(0)]
+    pub drop_id: DropId,
+    #[n(1)]
+    pub reason: Reason,
+    /// The pickup times that were removed.
+    #[n(2)]
+    pub slots: Vec<Slot>,
+    /// Absent until it has begun.
+    #[n(3)]
+    pub progress: Option<Progress>,
+}
+
+/// Who was looked at last.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub(crate) enum Progress {
+    #[n(0)]
+    Waiter(#[n(0)] AccountId),
+    #[n(1)]
+    Entrant(#[n(0)] AliasId),
+    #[n(2)]
+    Order {
+        #[n(0)]
+        index: u64,
+        #[n(1)]
+        ordinal: u32,
+    },
+}
+
+impl Item {
+    /// Whether no unit is free, and none can come back from a hold.
+    pub(crate) fn is_gone(&self) -> bool {
+        self.available == 0 && self.held == 0
+    }
+}
+
+impl Drop {
+    pub fn offers_slot(&self, slot: Slot) -> bool {
+        self.pickup().is_some_and(|pickup| pickup.slots.contains(&slot))
+    }
+}
+
+fn prefix(drop: DropId, reason: Reason) -> Vec<u8> {
+    keys::key(keys::ANNOUNCEMENT, &[&drop.bytes(), &[reason as u8]])
+}
+
+fn key(drop: DropId, reason: Reason, number: u64) -> Vec<u8> {
+    [prefix(drop, reason), number.to_be_bytes().to_vec()].concat()
+}
+
+fn has_rows(view: &dyn View, prefix: &[u8]) -> Result<bool, FatalError> {
+    Ok(!view.scan(prefix, &keys::prefix_end(prefix), ScanOrder::Forward, 1)?.is_empty())
+}
+
+/// Joins an announcement with this reason that has not begun, so a drop has at most two of each.
+fn add(tx: &mut Tx, drop_id: DropId, reason: Reason, slots: &[Slot]) -> Result<(), FatalError> {
+    let prefix = prefix(drop_id, reason);
+    let mut announcement = Announcement { drop_id, reason, slots: slots.to_vec(), progress: None };
+    let mut number = 0;
+    if let Some((row, bytes)) = transaction::rows_before(tx, &prefix, None, 1)?.pop() {
+        let last: Announcement = codec::decode(&bytes, "an announcement")?;
+        let short_key = || FatalError::new("reading announcements", "a key without a number");
+        number = keys::u64_at(&row, prefix.len()).ok_or_else(short_key)?;
+        if last.progress.is_some() {
+            number += 1;
+        } else {
+            announcement.slots.extend(last.slots.into_iter().filter(|slot| !slots.contains(slot)));
+            announcement.slots.truncate(SLOTS_MAX);
+        }
+    }
+    tx.put(key(drop_id, reason, number), &announcement);
+    Ok(())
+}
+
+/// Announces a change to all who have a place in the drop, if there may be any.
+pub(super) fn to_waiters(tx: &mut Tx, drop: &Drop, reason: Reason) -> Result<(), FatalError> {
+    let table = if drop.awaits_draw() { keys::DRAW_ENTRANT } else { keys::WAITLIST };
+    if tx.has_picks && has_rows(tx, &keys::of_id(table, drop.id.bytes()))? {
+        add(tx, drop.id, reason, &[])?;
+    }
+    Ok(())
+}
+
+/// Announces the end of a drop that awaits its draw. Other waiters are told as the waitlists are closed.
+pub(super) fn after_end(tx: &mut Tx, drop: &Drop) {
+    if tx.has_picks && drop.awaits_draw() {
+        let reason = Reason::DrawCalledOff;
+        tx.put(key(drop.id, reason, 0), &Announcement { drop_id: drop.id, reason, slots: Vec::new(), progress: None });
+    }
+}
+
+/// Announces a loss if the last units of an item with waiters have just been sold or withdrawn.
+pub(super) fn after_units_left(tx: &mut Tx, id: DropId, item: u16) -> Result<(), FatalError> {
+    if !tx.has_picks || !cache::stock(tx, id)?.0.get(usize::from(item)).is_some_and(Item::is_gone) {
+        return Ok(());
+    }
+    // The drop does not know of waiters who are parked.
+    if tx.get(&keys::key(keys::WAITLIST, &[&id.bytes(), &item.to_be_bytes()]))?.is_some() {
+        add(tx, id, Reason::PicksGone, &[])?;
+    }
+    Ok(())
+}
+
+/// Announces a new start, and the removal of pickup times that are not over yet.
+pub(super) fn after_edit(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &Drop) -> Result<(), FatalError> {
+    if drop.starts_at != before.starts_at {
+        to_waiters(tx, drop, Reason::StartMoved)?;
+    }
+    let slots = before.pickup().into_iter().flat_map(|pickup| pickup.slots.iter().copied());
+    let removed: Vec<Slot> = slots.filter(|slot| slot.ends_at > entry.now && !drop.offers_slot(*slot)).collect();
+    if !tx.has_picks || removed.is_empty() {
+        return Ok(());
+    }
+    // Early access has the pickup times of its main drop.
+    for id in [Some(drop.id), drop.early_drop_id].into_iter().flatten() {
+        add(tx, id, Reason::PickupRemoved, &removed)?;
+    }
+    Ok(())
+}
+
+/// The announcement that ticks continue next, with its key.
+pub(crate) fn first_announcement(view: &dyn View) -> Result<Option<(Vec<u8>, Announcement)>, FatalError> {
+    let row = view.scan(&[keys::ANNOUNCEMENT], &[keys::ANNOUNCEMENT + 1], ScanOrder::Forward, 1)?.pop();
+    row.map(|(key, bytes)| Ok((key, codec::decode(&bytes, "an announcement")?))).transpose()
+}

@@ -1,0 +1,100 @@
+//! Goes through the waiters, entrants or orders of a drop with an announcement, as far as the budget of a tick allows.
+
+use super::reason::{tell_buyer, tell_waiter};
+use super::{Reason, losses};
+use crate::draws::{self, EntrantStatus};
+use crate::drops::{self, Announcement, Drop, Phase, Progress, Stage};
+use crate::orders::{self, Order, Status};
+use crate::transaction::Tx;
+use crate::{FatalError, waitlist};
+
+/// One part of an announcement.
+struct Step {
+    cost: usize,
+    /// Absent after the last recipient.
+    progress: Option<Progress>,
+}
+
+/// Continues the first announcement for at most `limit` recipients. Returns the cost, or 0 if there is no announcement.
+/// Earlier writes are flushed: only for ticks.
+pub(crate) fn continue_announcement(tx: &mut Tx, limit: usize) -> Result<usize, FatalError> {
+    let Some((key, announcement)) = drops::first_announcement(tx)? else { return Ok(0) };
+    let missing = || FatalError::new("announcing a change", format!("{} does not exist", announcement.drop_id));
+    let drop = drops::get_cached(tx, announcement.drop_id)?.ok_or_else(missing)?;
+    let step = if !is_still_true(tx, &drop, announcement.reason)? {
+        Step { cost: 0, progress: None }
+    } else if announcement.reason == Reason::PickupRemoved {
+        tell_buyers(tx, &drop, &announcement, limit)?
+    } else if drop.awaits_draw() || matches!(announcement.progress, Some(Progress::Entrant(_))) {
+        tell_entrants(tx, &announcement, limit)?
+    } else {
+        tell_waiters(tx, &drop, &announcement, limit)?
+    };
+    match step.progress {
+        Some(progress) => tx.put(key, &Announcement { progress: Some(progress), ..announcement }),
+        None => tx.delete(key),
+    }
+    Ok(step.cost.max(1))
+}
+
+/// Those who have not heard of a change yet hear only of the later one that has made it pointless.
+fn is_still_true(tx: &Tx, drop: &Drop, reason: Reason) -> Result<bool, FatalError> {
+    Ok(match reason {
+        Reason::StartMoved => drop.stage() != Stage::Ended,
+        Reason::DropTakenDown => drop.stage() != Stage::Ended && drop.takedown.is_some(),
+        Reason::PicksGone => drop.is_after_entries() && !drop.awaits_draw() && !drops::is_taken_down(tx, drop)?,
+        Reason::PickupRemoved => drop.phase != Phase::Cancelled,
+        _ => true,
+    })
+}
+
+fn tell_waiters(tx: &mut Tx, drop: &Drop, announcement: &Announcement, limit: usize) -> Result<Step, FatalError> {
+    let after = match announcement.progress {
+        Some(Progress::Waiter(account)) => Some(account),
+        _ => None,
+    };
+    let stock = drops::stock(tx, drop.id)?;
+    let page = waitlist::accounts(tx, drop.id, after, limit)?;
+    for (account, _) in page.iter().filter(|(_, awaited)| awaited.is_some()) {
+        match announcement.reason {
+            Reason::PicksGone => losses::tell_if_lost(tx, drop, &stock, *account)?,
+            reason => tell_waiter(tx, drop.id, *account, reason)?,
+        }
+        // Reads search all pending writes.
+        tx.flush();
+    }
+    let last = page.last().filter(|_| page.len() == limit);
+    Ok(Step { cost: page.len(), progress: last.map(|(account, _)| Progress::Waiter(*account)) })
+}
+
+fn tell_entrants(tx: &mut Tx, announcement: &Announcement, limit: usize) -> Result<Step, FatalError> {
+    let after = match announcement.progress {
+        Some(Progress::Entrant(alias)) => Some(alias),
+        _ => None,
+    };
+    let page = draws::entrants(tx, announcement.drop_id, after, limit)?;
+    for (_, entrant) in page.iter().filter(|(_, entrant)| entrant.status == EntrantStatus::In) {
+        tell_waiter(tx, announcement.drop_id, entrant.account_id, announcement.reason)?;
+    }
+    let last = page.last().filter(|_| page.len() == limit);
+    Ok(Step { cost: page.len(), progress: last.map(|(alias, _)| Progress::Entrant(*alias)) })
+}
+
+/// Reserved orders are left out, since the checkout asks for another time.
+fn tell_buyers(tx: &mut Tx, drop: &Drop, announcement: &Announcement, limit: usize) -> Result<Step, FatalError> {
+    let before = match announcement.progress {
+        Some(Progress::Order { index, ordinal }) => Some((index, ordinal)),
+        _ => None,
+    };
+    let visit = |tx: &mut Tx, order: Order| {
+        let is_removed = order.slot().is_some_and(|slot| announcement.slots.contains(&slot) && !drop.offers_slot(slot));
+        let is_owed = matches!(order.status, Status::Paying | Status::Confirmed) && !order.is_handed_over();
+        if is_removed && is_owed { tell_buyer(tx, &order, Reason::PickupRemoved) } else { Ok(()) }
+    };
+    let swept = orders::sweep_drop(tx, drop.id, before, limit, visit)?;
+    let progress = swept.stopped_at.map(|(index, ordinal)| Progress::Order { index, ordinal });
+    Ok(Step { cost: swept.cost, progress })
+}
+
+#[cfg(test)]
+mod tests;
