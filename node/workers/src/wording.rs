@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use livedrop_domain::accounts::Account;
-use livedrop_domain::drops::Drop;
+use livedrop_domain::drops::{Drop, Slot};
 use livedrop_domain::{FatalError, Timestamp, View, products};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::money::minor_digits;
@@ -21,6 +21,12 @@ pub fn language_of(account: &Account) -> Language {
 pub fn moment(at: Timestamp, drop: &Drop, style: TimeStyle) -> String {
     let (zone, place) = time_zone(drop);
     format!("{} ({place})", livedrop_texts::time(&instant(at).to_zoned(zone), style))
+}
+
+/// The day and the hours of a slot, in the time zone of the drop.
+pub fn pickup_time(slot: Slot, drop: &Drop) -> String {
+    let (zone, place) = time_zone(drop);
+    format!("{} ({place})", livedrop_texts::period(&instant(slot.starts_at).to_zoned(zone), instant(slot.ends_at)))
 }
 
 pub fn instant(at: Timestamp) -> jiff::Timestamp {

@@ -33,8 +33,8 @@ struct NotificationView {
     product: ProductSummary,
     /// What has happened to the product, with markup.
     text: String,
-    /// What the creator says about it.
-    reason: Option<String>,
+    /// What the creator says about it, or the items of an offer.
+    detail: Option<String>,
     address: String,
     ago: String,
     read: bool,
@@ -61,7 +61,10 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
         NotificationView {
             text: sentence.with("product", name_of(&product)).html(),
             product,
-            reason: notification.reason.clone(),
+            detail: match &notification.order_id {
+                Some(order_id) if notification.kind == "waitlist.offered" => names.several_items(order_id),
+                _ => notification.reason.clone(),
+            },
             address: match &notification.order_id {
                 Some(order) => format!("/orders/{order}"),
                 None if notification.kind == "seller.shipments_due" => {
@@ -126,6 +129,13 @@ fn describe(kind: &str) -> &'static str {
         "seller.first_sale" => "inbox-seller-first-sale",
         "seller.all_sold" => "inbox-seller-all-sold",
         "seller.shipments_due" => "inbox-seller-shipments-due",
+        "place.cancelled" => "inbox-place-cancelled",
+        "place.ended" => "inbox-place-ended",
+        "place.draw_called_off" => "inbox-place-draw-called-off",
+        "place.moved" => "inbox-place-moved",
+        "place.suspended" => "inbox-place-suspended",
+        "place.lost" => "inbox-place-lost",
+        "pickup.removed" => "inbox-pickup-removed",
         _ => "inbox-update",
     }
 }

@@ -45,6 +45,16 @@ impl NameLookup {
         lines
     }
 
+    /// `1 × Mug · 2 × Hoodie, M`, if the order has more than one line.
+    pub fn several_items(&self, order_id: &str) -> Option<String> {
+        let lines = &self.0.get(order_id).filter(|names| names.lines.len() > 1)?.lines;
+        let label = |line: &OrderLine| {
+            let names: Vec<&str> = line.product.iter().chain(&line.variant).map(String::as_str).collect();
+            format!("{} × {}", line.quantity, names.join(", "))
+        };
+        Some(lines.iter().map(label).collect::<Vec<_>>().join(" · "))
+    }
+
     /// The name of the account that has placed an order, if it has one.
     pub fn buyer(&self, order_id: &str) -> Option<&str> {
         self.0.get(order_id)?.buyer_name.as_deref()

@@ -19,7 +19,7 @@ use super::guests::{press, stranger};
 
 const OF_ORDERS: &[Kind] =
     &[Receipt, Delayed, AddressCorrected, Shipped, ShipmentChanged, WithdrawalReceived, Refunded];
-const OF_TURNS: &[Kind] = &[WaitlistOffer, Rerun, Draw];
+const OF_TURNS: &[Kind] = &[WaitlistOffer, Rerun, Draw, Update];
 const OF_FOLLOWERS: &[Kind] = &[VerifyEmail, Invitation, Opening, Reminder, WaitlistOffer];
 const OF_ACCOUNTS: &[Kind] = &[SignInCode, SignInChanged, NewEmail, EmailChanged, ResetPassword, LostFactor];
 const OF_SALES: &[Kind] =
@@ -194,6 +194,9 @@ async fn offers_lead_to_the_checkout() {
         shop.call("", "POST /v1/drops/drp_draw/beacon", json!({"signature": signature})).await;
         shop.take_draw_steps();
         reader.expect(WaitlistOffer, "lou", "You won the draw").await;
+        shop.call("mira", "POST /v1/drops/drp_draw/cancel", json!({})).await;
+        shop.take_draw_steps();
+        assert_has(&reader.expect(Update, "lou", "Moon Lamp").await, &["Reservation cancelled"]);
         assert_read(&reader, OF_TURNS);
     }
 }

@@ -22,7 +22,7 @@ mail-lost-subject = Zwei-Faktor-Authentifizierung ausschalten
 mail-lost-text = Kein Zugriff mehr auf deinen zweiten Faktor? Nach diesem Link reicht wieder dein Passwort. Deine Authenticator-App wird entfernt, deine Passkeys bleiben. Der Link gilt eine Stunde.
 mail-lost-button = Jetzt ausschalten
 mail-lost-reason = Diese E-Mail wurde mit deinem Passwort angefordert. Warst du das nicht? Dann öffne den Link nicht und ändere dein Passwort.
-mail-code-subject = Dein Anmeldecode
+mail-code-subject = { $code } ist dein Anmeldecode
 mail-code-text = Gib diesen Code auf der Seite ein, auf der du ihn angefordert hast. Er gilt 10 Minuten.
 mail-code-unconfirmed = Deine E-Mail-Adresse ist noch nicht bestätigt, das Konto könnte also jemand anderes erstellt haben. Auf einem Gerät, auf dem du nicht angemeldet bist, entfernt der Code Passwort, Passkeys und API-Schlüssel und meldet alle anderen Geräte ab. Ein neues Passwort kannst du in den Einstellungen festlegen.
 mail-code-reason = Du hast keinen Code angefordert? Dann kannst du diese E-Mail ignorieren. Gib den Code nie weiter.
@@ -58,6 +58,13 @@ mail-offer-text =
        *[other] { $count } Stück { $product } sind bis { $time } für dich reserviert.
     }
 mail-offer-next = Danach ist die nächste Person auf der Warteliste dran.
+mail-offer-items = Diese Artikel sind bis { $time } für dich reserviert.
+mail-offer-minutes =
+    { $count ->
+        [one] Ab dem Versand dieser E-Mail bleibt dir etwa { $count } Minute.
+       *[other] Ab dem Versand dieser E-Mail bleiben dir { $count } Minuten.
+    } Danach ist die nächste Person auf der Warteliste dran.
+mail-offer-part = { $product }: bisher { $offered } von { $wanted }. Für den Rest behältst du deinen Platz.
 mail-offer-button = Zur Kasse
 mail-offer-reason = Du erhältst diese E-Mail, weil du auf der Warteliste stehst.
 mail-room-turn = Du bist dem Warteraum beigetreten und jetzt dran.
@@ -174,3 +181,33 @@ push-sold-out-text = Du kannst dich auf die Warteliste setzen.
 detail-no-bounce-secret = Dieser Shop nimmt keine Webhooks seines Mailservers an: mail.bounce_secret_file ist nicht gesetzt.
 detail-bad-bounce-secret = Sende das Passwort aus mail.bounce_secret_file per HTTP-Basic-Authentifizierung.
 detail-bounce-format = Der Inhalt ist kein Webhook von Postmark, SendGrid oder Amazon SES.
+
+## Wenn ein Platz, eine Reservierung oder eine Abholung endet oder sich ändert
+
+mail-place-reason = Du erhältst diese E-Mail, weil du auf diesen Drop gewartet hast.
+mail-place-cancelled-subject = Abgesagt: { $product }
+mail-place-cancelled-text = { $product } wurde abgesagt. Damit entfällt auch dein Platz.
+mail-place-ended-subject = Beendet: { $product }
+mail-place-ended-text = { $product } ist beendet. Damit entfällt auch dein Platz.
+mail-place-lost-subject = Leider vergriffen: { $product }
+mail-place-lost-text = Worauf du bei { $product } noch gewartet hast, ist vergriffen. Falls vor dem Ende des Drops etwas nachkommt, gilt dein Platz weiter.
+mail-place-moved-subject = Neuer Termin: { $product }
+mail-place-moved-text = Der Start von { $product } wurde verlegt. Neuer Termin: { $time }. Du behältst deinen Platz.
+mail-place-suspended-subject = Verkauf gestoppt: { $product }
+mail-place-suspended-text = Der Shop hat den Verkauf von { $product } gestoppt. Falls er weitergeht, behältst du deinen Platz.
+mail-hold-expired-subject = Reservierung abgelaufen: { $product }
+mail-hold-expired-text = Deine Reservierung von { $product } ist abgelaufen, bevor die Bestellung abgeschlossen war.
+mail-hold-cancelled-subject = Reservierung storniert: { $product }
+mail-hold-cancelled-text = Deine Reservierung von { $product } wurde vom Verkäufer oder vom Shop storniert.
+mail-hold-drop-cancelled-text = Der Drop wurde abgesagt. Damit entfällt auch deine Reservierung von { $product }.
+mail-pickup-removed-subject = Abholzeit geändert: { $product } (Bestellung { $reference })
+mail-pickup-removed-text = Die Abholzeit, die du für { $product } gewählt hast, wird nicht mehr angeboten: { $time }.
+mail-pickup-removed-next = Deine Bestellung bleibt bestehen. Bitte vereinbare mit dem Verkäufer eine andere Zeit.
+mail-pickup-offered = Jetzt angeboten
+inbox-place-cancelled = <b dir="auto">{ $product }</b> wurde abgesagt; dein Platz entfällt
+inbox-place-ended = <b dir="auto">{ $product }</b> ist beendet; dein Platz entfällt
+inbox-place-draw-called-off = <b dir="auto">{ $product }</b> wird nicht verlost
+inbox-place-moved = <b dir="auto">{ $product }</b> hat einen neuen Termin; du behältst deinen Platz
+inbox-place-suspended = Der Shop hat den Verkauf von <b dir="auto">{ $product }</b> gestoppt
+inbox-place-lost = Worauf du bei <b dir="auto">{ $product }</b> gewartet hast, ist vergriffen
+inbox-pickup-removed = Deine Abholzeit für <b dir="auto">{ $product }</b> wird nicht mehr angeboten

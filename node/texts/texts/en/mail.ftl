@@ -22,7 +22,7 @@ mail-lost-subject = Turn off two-factor authentication
 mail-lost-text = Lost access to your second factor? Use this link to sign in with just your password again. It removes your authenticator app and keeps your passkeys. The link expires in one hour.
 mail-lost-button = Turn it off
 mail-lost-reason = This email was requested with your password. If that wasn't you, don't open the link, and change your password.
-mail-code-subject = Your sign-in code
+mail-code-subject = { $code } is your sign-in code
 mail-code-text = Enter this code on the page where you requested it. It expires in 10 minutes.
 mail-code-unconfirmed = Your email address isn't confirmed yet, so someone else may have created this account. Using the code on a device where you are not signed in removes its password, passkeys and API keys, and signs out all other devices. You can set a new password in your settings.
 mail-code-reason = If you didn't request this code, you can ignore this email. Never share the code with anyone.
@@ -57,6 +57,13 @@ mail-offer-text =
        *[other] We've reserved { $count } × { $product } for you until { $time }.
     }
 mail-offer-next = After that, the offer goes to the next person in line.
+mail-offer-items = We've reserved these items for you until { $time }.
+mail-offer-minutes =
+    { $count ->
+        [one] You have about { $count } minute from when this email was sent.
+       *[other] You have { $count } minutes from when this email was sent.
+    } After that, the offer goes to the next person in line.
+mail-offer-part = { $product }: { $offered } of { $wanted } so far. You keep your place for the rest.
 mail-offer-button = Go to checkout
 mail-offer-reason = You are receiving this email because you joined the waitlist.
 mail-room-turn = You joined the waiting room, and it's your turn.
@@ -173,3 +180,33 @@ push-sold-out-text = You can join the waitlist.
 detail-no-bounce-secret = This shop takes no webhooks from its mail relay: mail.bounce_secret_file is not set.
 detail-bad-bounce-secret = Send the password of mail.bounce_secret_file with HTTP Basic authentication.
 detail-bounce-format = The body is not a webhook of Postmark, SendGrid or Amazon SES.
+
+## When a place, a hold or a pickup ends or moves
+
+mail-place-reason = You are receiving this email because you were waiting for this drop.
+mail-place-cancelled-subject = Cancelled: { $product }
+mail-place-cancelled-text = { $product } was cancelled, so you are no longer in line.
+mail-place-ended-subject = Ended: { $product }
+mail-place-ended-text = { $product } has ended, so you are no longer in line.
+mail-place-lost-subject = No longer available: { $product }
+mail-place-lost-text = What you were still waiting for in { $product } is gone. If more becomes available before the drop ends, your place still counts.
+mail-place-moved-subject = New start time: { $product }
+mail-place-moved-text = The start of { $product } has moved to { $time }. You keep your place.
+mail-place-suspended-subject = Taken off sale: { $product }
+mail-place-suspended-text = The shop has taken { $product } off sale. If it comes back, you keep your place.
+mail-hold-expired-subject = Reservation expired: { $product }
+mail-hold-expired-text = Your reservation of { $product } expired before the order was completed.
+mail-hold-cancelled-subject = Reservation cancelled: { $product }
+mail-hold-cancelled-text = The seller or the shop has cancelled your reservation of { $product }.
+mail-hold-drop-cancelled-text = The drop was cancelled, and with it your reservation of { $product }.
+mail-pickup-removed-subject = Pickup time changed: { $product } (order { $reference })
+mail-pickup-removed-text = The seller no longer offers the pickup time that you chose for { $product }: { $time }.
+mail-pickup-removed-next = Your order still stands. Please contact the seller to agree on another time.
+mail-pickup-offered = Now offered
+inbox-place-cancelled = <b dir="auto">{ $product }</b> was cancelled, so you are no longer in line
+inbox-place-ended = <b dir="auto">{ $product }</b> has ended, so you are no longer in line
+inbox-place-draw-called-off = The draw for <b dir="auto">{ $product }</b> won't take place
+inbox-place-moved = <b dir="auto">{ $product }</b> has a new start time; you keep your place
+inbox-place-suspended = The shop has taken <b dir="auto">{ $product }</b> off sale
+inbox-place-lost = What you were waiting for in <b dir="auto">{ $product }</b> is gone
+inbox-pickup-removed = Your pickup time for <b dir="auto">{ $product }</b> is no longer offered

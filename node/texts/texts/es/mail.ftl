@@ -22,7 +22,7 @@ mail-lost-subject = Desactiva la autenticación en dos pasos
 mail-lost-text = ¿Has perdido tu segundo factor? Con este enlace volverá a bastar tu contraseña. Se quitará tu app de autenticación y se conservarán tus llaves de acceso. El enlace caduca en una hora.
 mail-lost-button = Desactivar
 mail-lost-reason = Este correo se ha pedido con tu contraseña. Si no fuiste tú, no abras el enlace y cambia la contraseña.
-mail-code-subject = Tu código para iniciar sesión
+mail-code-subject = { $code } es tu código para iniciar sesión
 mail-code-text = Introduce este código en la página donde lo pediste. Caduca en 10 minutos.
 mail-code-unconfirmed = Tu correo aún no está confirmado, así que otra persona puede haber creado esta cuenta. Al usar el código en un dispositivo sin tu sesión se eliminan su contraseña, sus llaves de acceso y sus claves de API, y se cierran las demás sesiones. Puedes elegir otra contraseña en tus ajustes.
 mail-code-reason = Si no has pedido este código, ignora este correo. No lo compartas con nadie.
@@ -58,6 +58,13 @@ mail-offer-text =
        *[other] Tienes { $count } unidades de { $product } reservadas hasta el { $time }.
     }
 mail-offer-next = Después le toca a la siguiente persona de la lista.
+mail-offer-items = Tienes estos artículos reservados hasta el { $time }.
+mail-offer-minutes =
+    { $count ->
+        [one] Te queda alrededor de { $count } minuto desde el envío de este correo.
+       *[other] Te quedan { $count } minutos desde el envío de este correo.
+    } Después le toca a la siguiente persona de la lista.
+mail-offer-part = { $product }: { $offered } de { $wanted } por ahora. Conservas tu puesto para el resto.
 mail-offer-button = Ir al pago
 mail-offer-reason = Recibes este correo porque estás en la lista de espera.
 mail-room-turn = Entraste en la sala de espera y es tu turno.
@@ -182,3 +189,33 @@ push-sold-out-text = Puedes entrar en la lista de espera.
 detail-no-bounce-secret = Esta tienda no acepta webhooks de su servidor de correo: falta mail.bounce_secret_file.
 detail-bad-bounce-secret = Envía la contraseña de mail.bounce_secret_file con autenticación HTTP Basic.
 detail-bounce-format = El cuerpo no es un webhook de Postmark, SendGrid ni Amazon SES.
+
+## Cuando un puesto, una reserva o una recogida termina o cambia
+
+mail-place-reason = Recibes este correo porque estabas esperando este drop.
+mail-place-cancelled-subject = Drop cancelado: { $product }
+mail-place-cancelled-text = El drop { $product } se ha cancelado, así que ya no estás en la cola.
+mail-place-ended-subject = Drop terminado: { $product }
+mail-place-ended-text = El drop { $product } ha terminado, así que ya no estás en la cola.
+mail-place-lost-subject = Ya no está disponible: { $product }
+mail-place-lost-text = Lo que aún esperabas de { $product } ya no está disponible. Si hay más unidades antes de que termine el drop, conservas tu puesto.
+mail-place-moved-subject = Nueva hora de inicio: { $product }
+mail-place-moved-text = El inicio de { $product } pasa al { $time }. Conservas tu puesto.
+mail-place-suspended-subject = Venta suspendida: { $product }
+mail-place-suspended-text = La tienda ha suspendido la venta de { $product }. Si se reanuda, conservas tu puesto.
+mail-hold-expired-subject = Reserva caducada: { $product }
+mail-hold-expired-text = Tu reserva de { $product } caducó antes de que se completara el pedido.
+mail-hold-cancelled-subject = Reserva cancelada: { $product }
+mail-hold-cancelled-text = El vendedor o la tienda ha cancelado tu reserva de { $product }.
+mail-hold-drop-cancelled-text = El drop se ha cancelado, y con él tu reserva de { $product }.
+mail-pickup-removed-subject = Cambio en la recogida: { $product } (pedido { $reference })
+mail-pickup-removed-text = La hora de recogida que elegiste para { $product } ya no se ofrece: { $time }.
+mail-pickup-removed-next = Tu pedido sigue en pie. Ponte en contacto con el vendedor para acordar otra hora.
+mail-pickup-offered = Horario disponible
+inbox-place-cancelled = El drop <b dir="auto">{ $product }</b> se ha cancelado; ya no estás en la cola
+inbox-place-ended = El drop <b dir="auto">{ $product }</b> ha terminado; ya no estás en la cola
+inbox-place-draw-called-off = No hay sorteo de <b dir="auto">{ $product }</b>
+inbox-place-moved = El drop <b dir="auto">{ $product }</b> tiene nueva hora de inicio; conservas tu puesto
+inbox-place-suspended = La tienda ha suspendido la venta de <b dir="auto">{ $product }</b>
+inbox-place-lost = Lo que esperabas de <b dir="auto">{ $product }</b> ya no está disponible
+inbox-pickup-removed = Tu hora de recogida de <b dir="auto">{ $product }</b> ya no se ofrece

@@ -22,7 +22,7 @@ mail-lost-subject = Désactivez l'authentification à deux facteurs
 mail-lost-text = Vous n'avez plus accès à votre second facteur ? Avec ce lien, votre mot de passe suffira de nouveau. Votre application d'authentification sera retirée et vos clés d'accès conservées. Le lien expire dans une heure.
 mail-lost-button = Désactiver
 mail-lost-reason = Cet e-mail a été demandé avec votre mot de passe. Si ce n'était pas vous, n'ouvrez pas le lien et changez de mot de passe.
-mail-code-subject = Votre code de connexion
+mail-code-subject = { $code } est votre code de connexion
 mail-code-text = Saisissez ce code sur la page où vous l'avez demandé. Il expire dans 10 minutes.
 mail-code-unconfirmed = Votre adresse e-mail n'est pas encore confirmée : quelqu'un d'autre a pu créer ce compte. Sur un appareil où vous n'êtes pas connecté, le code supprime son mot de passe, ses clés d'accès et ses clés d'API, et déconnecte les autres appareils. Vous pourrez choisir un mot de passe dans vos réglages.
 mail-code-reason = Si vous n'avez pas demandé ce code, ignorez cet e-mail. Ne le communiquez à personne.
@@ -57,6 +57,13 @@ mail-offer-text =
        *[other] { $product } : { $count } exemplaires vous sont réservés jusqu'au { $time }.
     }
 mail-offer-next = Ensuite, ce sera le tour de la personne suivante.
+mail-offer-items = Ces articles vous sont réservés jusqu'au { $time }.
+mail-offer-minutes =
+    { $count ->
+        [one] Il vous reste environ { $count } minute à compter de l'envoi de cet e-mail.
+       *[other] Il vous reste { $count } minutes à compter de l'envoi de cet e-mail.
+    } Ensuite, ce sera le tour de la personne suivante.
+mail-offer-part = { $product } : { $offered } sur { $wanted } pour l'instant. Vous gardez votre place pour le reste.
 mail-offer-button = Passer au paiement
 mail-offer-reason = Vous recevez cet e-mail parce que vous êtes sur la liste d'attente.
 mail-room-turn = Vous avez rejoint la salle d’attente, et c’est votre tour.
@@ -177,3 +184,33 @@ push-sold-out-text = Vous pouvez rejoindre la liste d'attente.
 detail-no-bounce-secret = Cette boutique n'accepte pas les webhooks de son relais : mail.bounce_secret_file n'est pas défini.
 detail-bad-bounce-secret = Envoyez le mot de passe de mail.bounce_secret_file par authentification HTTP Basic.
 detail-bounce-format = Le corps n'est pas un webhook de Postmark, SendGrid ou Amazon SES.
+
+## Quand une place, une réservation ou un retrait prend fin ou change
+
+mail-place-reason = Vous recevez cet e-mail parce que vous attendiez ce drop.
+mail-place-cancelled-subject = Drop annulé : { $product }
+mail-place-cancelled-text = Le drop { $product } a été annulé. Votre attente prend donc fin.
+mail-place-ended-subject = Drop terminé : { $product }
+mail-place-ended-text = Le drop { $product } est terminé. Votre attente prend donc fin.
+mail-place-lost-subject = Plus disponible : { $product }
+mail-place-lost-text = Ce que vous attendiez encore dans le drop { $product } n'est plus disponible. En cas de réassort avant la fin du drop, votre place reste valable.
+mail-place-moved-subject = Nouvel horaire : { $product }
+mail-place-moved-text = L'ouverture du drop { $product } est déplacée au { $time }. Vous gardez votre place.
+mail-place-suspended-subject = Vente suspendue : { $product }
+mail-place-suspended-text = La boutique a suspendu la vente du drop { $product }. Si elle reprend, vous gardez votre place.
+mail-hold-expired-subject = Réservation expirée : { $product }
+mail-hold-expired-text = Votre réservation de { $product } a expiré avant que la commande soit finalisée.
+mail-hold-cancelled-subject = Réservation annulée : { $product }
+mail-hold-cancelled-text = Le vendeur ou la boutique a annulé votre réservation de { $product }.
+mail-hold-drop-cancelled-text = Le drop a été annulé, et avec lui votre réservation de { $product }.
+mail-pickup-removed-subject = Créneau de retrait modifié : { $product } (commande { $reference })
+mail-pickup-removed-text = Le créneau de retrait que vous avez choisi pour { $product } n'est plus proposé : { $time }.
+mail-pickup-removed-next = Votre commande reste valable. Contactez le vendeur pour convenir d'un autre créneau.
+mail-pickup-offered = Créneau proposé
+inbox-place-cancelled = Le drop <b dir="auto">{ $product }</b> a été annulé ; votre attente prend fin
+inbox-place-ended = Le drop <b dir="auto">{ $product }</b> est terminé ; votre attente prend fin
+inbox-place-draw-called-off = Pas de tirage au sort pour <b dir="auto">{ $product }</b>
+inbox-place-moved = Le drop <b dir="auto">{ $product }</b> change d'horaire ; vous gardez votre place
+inbox-place-suspended = La boutique a suspendu la vente du drop <b dir="auto">{ $product }</b>
+inbox-place-lost = Ce que vous attendiez dans le drop <b dir="auto">{ $product }</b> n'est plus disponible
+inbox-pickup-removed = Votre créneau de retrait pour <b dir="auto">{ $product }</b> n'est plus proposé

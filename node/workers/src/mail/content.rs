@@ -20,6 +20,7 @@ mod rerun;
 mod sellers;
 mod shipped;
 mod sign_in;
+mod update;
 
 use askama::Template;
 use jiff::tz::TimeZone;
@@ -143,6 +144,7 @@ pub fn content(view: &dyn View, mail: &Mail, now: Timestamp) -> Addressed {
         Kind::SignInChanged => Writer::ToAccount(sign_in::methods_changed),
         Kind::Invitation => Writer::ToOtherAddress(invitation::content),
         Kind::Rerun => Writer::ToAccount(rerun::content),
+        Kind::Update => Writer::ToAccount(update::content),
 
         Kind::WaitlistOffer => Writer::AboutOrder(offer::content),
         Kind::Receipt => Writer::AboutOrder(receipt::content),
@@ -214,9 +216,14 @@ fn date(day: u32) -> String {
 }
 
 /// `2 × Hoodie, M`.
-pub(super) fn line_label(units: u32, line: &OrderLine) -> String {
+pub(crate) fn line_label(units: u32, line: &OrderLine) -> String {
+    format!("{units} × {}", item_label(line))
+}
+
+/// `Hoodie, M`.
+fn item_label(line: &OrderLine) -> String {
     let variant = line.variant.as_deref().map(|variant| format!(", {}", name(variant))).unwrap_or_default();
-    format!("{units} × {}{variant}", name(line.product.as_deref().unwrap_or_default()))
+    format!("{}{variant}", name(line.product.as_deref().unwrap_or_default()))
 }
 
 /// `Friday, 5 March, 18:00 (Europe/Berlin)`, in the time zone of the drop.

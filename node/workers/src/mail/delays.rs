@@ -25,6 +25,7 @@ pub fn mails(
             account_id: order.buyer_id,
             order_id: Some(order.id),
             subject: None,
+            reason: None,
         }));
         match page.last() {
             Some((last, _)) if page.len() == ORDERS_PER_READ => before = Some(*last),

@@ -1,9 +1,11 @@
 //! Turns events into mails and broadcasts: reads the event log from the cursor on.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use livedrop_domain::event_log::EntryRecord;
 use livedrop_domain::messaging::{self, AddKeys, BATCH_MAX, Enqueue, Kind, NewBroadcast, NewMail};
+use livedrop_domain::notifications::Reason;
 use livedrop_domain::{
     AccountId, DAY_MS, DropId, Event, FatalError, Feature, MailId, OrderId, Timestamp, View, accounts, draws, drops,
     event_log, notifications, orders, sellers, waitlist,
@@ -25,6 +27,8 @@ const REMINDER_INTERVAL: Duration = Duration::from_secs(10);
 const REMINDERS_MAX: usize = 1_000;
 /// A search ends between two start times, so it also takes so many drops that start with its last one.
 const SAME_START_MAX: usize = 10_000;
+/// The message about an offer waits at most so long for the further rounds that fill its order.
+const ROUNDS_WAIT_MS: u64 = 10_000;
 
 /// What follows from the next events.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -166,11 +170,14 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
         return Ok(MessageBatch { commands: vec![first], through, ..MessageBatch::default() });
     };
     let start = seen.max(from);
-    let EventLogPage { floor, records, .. } = read_event_log(backend, start, ENTRIES_PER_READ)?.value;
+    let EventLogPage { floor, mut records, .. } = read_event_log(backend, start, ENTRIES_PER_READ)?.value;
+    records.truncate(settled_entries(backend, &records)?);
+    let tells_buyers = backend.is_active(Feature::Picks);
     let (mut mails, mut broadcasts, mut sells_again) = (Vec::<NewMail>::new(), Vec::new(), false);
     let mut sold = BTreeMap::new();
     let mut offers = Vec::new();
     for (index, entry) in &records {
+        let mut offered = BTreeSet::new();
         for (ordinal, event) in (0..).zip(&entry.events) {
             if let Some((drop_id, creator_id, kind)) = broadcast_of(backend, event)? {
                 let new = NewBroadcast { drop_id, creator_id, kind, by_mail };
@@ -194,8 +201,15 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
             {
                 mails.extend(reruns::mails(backend, *drop_id, entry.at)?);
             }
-            if let Event::Waitlist(waitlist::Event::Offered { order_id, .. }) = event {
+            if let Event::Waitlist(waitlist::Event::Offered { order_id, turn, .. }) = event {
+                // The message names all items of the order, so further turns need none of their own.
+                if turn.is_some_and(|turn| !turn.is_news) || !offered.insert(*order_id) {
+                    continue;
+                }
                 offers.push(*order_id);
+            }
+            if by_mail && tells_buyers {
+                mails.extend(update_of(event, MailId::of_event(entry.at, (*index, ordinal))));
             }
             sells_again |= matches!(event, Event::Drops(drops::Event::Restocked { .. }));
             let Some((kind, account_id, order_id)) = mail_of(event).filter(|_| by_mail) else { continue };
@@ -209,7 +223,7 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
             };
             if !is_needless {
                 let (id, subject) = (MailId::of_event(entry.at, (*index, ordinal)), subject_of(event));
-                mails.push(NewMail { id, kind, account_id, order_id, subject });
+                mails.push(NewMail { id, kind, account_id, order_id, subject, reason: None });
             }
         }
     }
@@ -231,6 +245,50 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
         offers,
         missed: floor.saturating_sub(start + 1),
     })
+}
+
+/// The number of entries before the first with an offer whose order may still grow, because its drop is serving rounds.
+fn settled_entries(backend: &dyn Backend, records: &[(u64, EntryRecord)]) -> Result<usize, FatalError> {
+    let now = backend.now();
+    let mut settled = BTreeSet::new();
+    for (count, (_, entry)) in records.iter().enumerate() {
+        for event in &entry.events {
+            let Event::Waitlist(waitlist::Event::Offered { drop_id, turn: Some(_), .. }) = event else { continue };
+            if now.since_ms(entry.at) < ROUNDS_WAIT_MS
+                && settled.insert(*drop_id)
+                && read_state(backend, |view| is_filling_carts(view, *drop_id))?.value
+            {
+                return Ok(count);
+            }
+        }
+    }
+    Ok(records.len())
+}
+
+fn is_filling_carts(view: &dyn View, id: DropId) -> Result<bool, FatalError> {
+    let drop = drops::get(view, id)?.filter(|drop| drop.has_cart());
+    drop.map_or(Ok(false), |drop| waitlist::is_offering(view, &drop))
+}
+
+/// The mail to a buyer whose place, hold or pickup has ended or moved with this event.
+fn update_of(event: &Event, id: MailId) -> Option<NewMail> {
+    let update = |reason, drop_id, account_id, order_id| NewMail {
+        id,
+        kind: Kind::Update,
+        account_id,
+        order_id,
+        subject: Some(sellers::Subject::Drop(drop_id)),
+        reason: Some(reason),
+    };
+    match event {
+        Event::Notifications(notifications::Event::ForBuyer { reason, drop_id, account_id, order_id }) => {
+            Some(update(*reason, *drop_id, *account_id, *order_id))
+        }
+        Event::Orders(orders::Event::Expired(order)) => {
+            Some(update(Reason::HoldExpired, order.drop_id, order.buyer_id, Some(order.order_id)))
+        }
+        _ => None,
+    }
 }
 
 /// Splits messages into commands of moderate size. Only the last one moves the cursor: if it fails, the others are
@@ -322,7 +380,8 @@ fn broadcast_of(backend: &dyn Backend, event: &Event) -> Result<Option<(DropId, 
         Event::Draws(draws::Event::Closed { drop_id, creator_id, .. })
         | Event::Waitlist(waitlist::Event::NotDrawn { drop_id, creator_id, .. }) => (drop_id, creator_id, Kind::Draw),
         Event::Drops(Drop::Ended { drop_id, creator_id } | Drop::Cancelled { drop_id, creator_id })
-            if read_state(backend, |view| has_failed_draw(view, *drop_id))?.value =>
+            if !backend.is_active(Feature::Picks)
+                && read_state(backend, |view| has_failed_draw(view, *drop_id))?.value =>
         {
             (drop_id, creator_id, Kind::Draw)
         }
@@ -331,7 +390,7 @@ fn broadcast_of(backend: &dyn Backend, event: &Event) -> Result<Option<(DropId, 
     Ok(Some((*drop_id, *creator_id, kind)))
 }
 
-/// Whether a drop is over before its draw, and people have entered it.
+/// Whether a drop is over before its draw, and people have entered it. Since state version 6 they get updates instead.
 fn has_failed_draw(view: &dyn View, drop: DropId) -> Result<bool, FatalError> {
     let awaits_draw = drops::get(view, drop)?.is_some_and(|drop| drop.awaits_draw());
     Ok(awaits_draw && draws::get(view, drop)?.is_some_and(|draw| draw.entrants > 0))
@@ -401,6 +460,7 @@ mod tests {
             account_id: CREATOR,
             order_id: None,
             subject: None,
+            reason: None,
         };
         let commands = commands(7, through, (0..mails).map(mail).collect(), vec![]);
         commands.into_iter().map(|command| (command.through, command.mails.len())).collect()
@@ -423,6 +483,7 @@ mod tests {
             account_id: CREATOR,
             order_id: None,
             subject: None,
+            reason: None,
         };
         let closed = NewBroadcast { drop_id, creator_id: CREATOR, kind, by_mail: true };
         let sizes = |mails: usize, broadcasts: usize| -> Vec<(u64, usize)> {

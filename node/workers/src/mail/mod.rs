@@ -45,6 +45,7 @@ use livedrop_domain::Timestamp;
 use livedrop_proto::rest::messaging::{MailTested, OutboxMail};
 use livedrop_texts::Language;
 
+pub(crate) use self::content::line_label;
 pub use self::worker::MailWorker;
 
 use self::allowance::Quota;

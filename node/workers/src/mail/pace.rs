@@ -18,6 +18,7 @@ pub enum Priority {
     Orders,
     /// Openings and reminders.
     News,
+    /// All bulk mails: also updates to those who wait, and expired holds.
     Invitations,
 }
 

@@ -39,6 +39,7 @@ pub fn mails(backend: &dyn Backend, scheduled: DropId, at: Timestamp) -> Result<
                 account_id: *account,
                 order_id: None,
                 subject: Some(sellers::Subject::Drop(scheduled)),
+                reason: None,
             }));
             match page.last() {
                 Some((last, _)) if page.len() == WAITERS_PER_READ => after = Some(*last),

@@ -4,6 +4,7 @@ mod reruns;
 mod rooms;
 mod strangers;
 mod texts;
+mod updates;
 
 use anyhow::Context;
 use livedrop_config::Mail as Config;

@@ -7,6 +7,7 @@ use std::sync::{Mutex, PoisonError};
 
 use livedrop_domain::claims::canonical_mailbox;
 use livedrop_domain::messaging::{Kind, Mail};
+use livedrop_domain::notifications::Reason;
 use livedrop_domain::{AccountId, DAY_MS, FatalError, HOUR_MS, MailId, Timestamp, View, accounts, orders};
 use quick_cache::sync::Cache;
 
@@ -15,18 +16,20 @@ const MAILBOXES_MAX: usize = 100_000;
 /// A day allows this many times the mails of an hour.
 const HOURS_PER_DAY: usize = 3;
 
-/// Each has a limit of its own, so that a flood of tags or invitations does not keep a code from the owner.
+/// Each has a limit of its own, so that a flood of tags, invitations or updates does not keep a code from the owner.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 enum Group {
     Plain,
     Tagged,
     Invitations,
+    Updates,
 }
 
 impl Group {
     fn of(mail: &Mail, to: &str) -> Self {
         match mail.kind {
             Kind::Invitation => Group::Invitations,
+            Kind::Update => Group::Updates,
             _ if to.contains('+') => Group::Tagged,
             _ => Group::Plain,
         }
@@ -34,7 +37,7 @@ impl Group {
 
     fn per_hour(self) -> usize {
         match self {
-            Group::Plain => 10,
+            Group::Plain | Group::Updates => 10,
             Group::Tagged | Group::Invitations => 5,
         }
     }
@@ -89,6 +92,7 @@ impl UnprovenMailboxes {
 /// Whether a stranger can cause the mail without paying. Abuse reports have their own quota per mailbox.
 fn costs_nothing(view: &dyn View, mail: &Mail) -> Result<bool, FatalError> {
     Ok(match mail.order_id {
+        _ if mail.reason.is_some_and(|reason| reason != Reason::PickupRemoved) => true,
         Some(id) => orders::get(view, id)?.is_some_and(|order| order.amount().amount == 0),
         None => mail.kind.is_on_request() || matches!(mail.kind, Kind::SignInChanged | Kind::Invitation),
     })
@@ -125,6 +129,8 @@ mod tests {
                 created_at: now,
                 answer: None,
                 subject: None,
+                reason: None,
+                goes_first: None,
                 report_id: None,
             };
             let to = ["mara@gmail.com", "M.a.ra@googlemail.com"][n as usize % 2];

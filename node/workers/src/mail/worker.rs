@@ -390,7 +390,7 @@ impl MailSender {
             limit = PROBE_SEARCH_MAX;
         }
         let due = read_state(backend, |view| messaging::due_mails(view, now, limit))?.value;
-        let is_ours = |mail: &Mail| (mail.kind == Kind::Invitation) == (self.priority == Priority::Invitations);
+        let is_ours = |mail: &Mail| mail.is_bulk() == (self.priority == Priority::Invitations);
         let mut due: Vec<Mail> =
             due.into_iter().filter(|mail| is_ours(mail) && !self.open.contains(&mail.id)).collect();
         if is_down {
@@ -471,7 +471,7 @@ impl MailSender {
 
 /// Sends a mail that was begun.
 async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Connection, mail: Mail) -> Done {
-    let priority = if mail.kind == Kind::Invitation { Priority::Invitations } else { Priority::Orders };
+    let priority = if mail.is_bulk() { Priority::Invitations } else { Priority::Orders };
     let (delivery, connection) = match worker.write(&mail).await {
         Ok(Some(outgoing)) => {
             let (delivery, connection) = mailer.send(connection, &outgoing).await;

@@ -5,14 +5,19 @@ use http::{HeaderMap, HeaderName, HeaderValue};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{Broadcast, Kind};
 use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::{FatalError, HOUR_MS, Timestamp, View, accounts, names};
+use livedrop_domain::{FatalError, HOUR_MS, Timestamp, View, accounts};
 use livedrop_proto::input::single_line;
+use livedrop_schema::order_json::{named_lines, order_name};
 use livedrop_texts::{Language, TimeStyle, t, text};
 use serde_json::{Value, json};
 
 use crate::announcements::Subject;
 use crate::creator_alerts;
+use crate::mail::line_label;
 use crate::wording::{Prices, drop_name, moment};
+
+/// The longest list of items, in characters. A push service takes 4 KB.
+const BODY_MAX: usize = 500;
 
 /// The same for all devices whose owners read one language.
 pub struct Message {
@@ -96,12 +101,18 @@ impl Message {
             Status::Confirmed if order.amount().amount == 0 => text("push-confirmed"),
             _ => return Ok(None),
         };
-        let product = single_line(&names::product(view, order, order.product_id)?);
+        let mut body = body.to_string();
+        if order.has_several_lines() {
+            let lines = named_lines(view, order, drop)?;
+            let items: Vec<String> = lines.iter().map(|line| line_label(line.quantity, line)).collect();
+            body = format!("{body} · {}", items.join(" · ")).chars().take(BODY_MAX).collect();
+        }
+        let product = single_line(&order_name(view, order, drop)?);
         let title = text("mail-offer-subject").with("product", product).to_string();
         // With the tag of the drop, later news of it would replace this on the screen.
         let id = order.id.to_string();
         let url = format!("/orders/{id}");
-        let content = json!({ "title": title, "body": body.to_string(), "url": url, "tag": id, "silent": false });
+        let content = json!({ "title": title, "body": body, "url": url, "tag": id, "silent": false });
         Ok(Some(Message::new(&content, until.since_ms(now).div_ceil(1_000), "high")))
     }
 

@@ -122,7 +122,8 @@ fn preferences_of(inbox: &Inbox) -> api::Preferences {
     }
 }
 
-/// The name of a kind, the same as in streams and webhooks. Only the inbox has the `seller.` kinds.
+/// The name of a kind, the same as in streams and webhooks. Only the inbox has the `seller.`, `place.` and `pickup.`
+/// kinds.
 pub fn kind_name(kind: Kind) -> &'static str {
     match kind {
         Kind::DropScheduled => "drop.scheduled",
@@ -148,6 +149,13 @@ pub fn kind_name(kind: Kind) -> &'static str {
         Kind::FirstSale => "seller.first_sale",
         Kind::AllSold => "seller.all_sold",
         Kind::ShipmentsDue => "seller.shipments_due",
+        Kind::PlaceCancelled => "place.cancelled",
+        Kind::PlaceEnded => "place.ended",
+        Kind::DrawCalledOff => "place.draw_called_off",
+        Kind::PlaceMoved => "place.moved",
+        Kind::PlaceSuspended => "place.suspended",
+        Kind::PlaceLost => "place.lost",
+        Kind::PickupRemoved => "pickup.removed",
     }
 }
 
@@ -162,6 +170,7 @@ fn notification_shape(
     let kind = match &notice.event {
         Event::Waitlist(waitlist::Event::NotDrawn { .. }) => kind_name(Kind::DrawLost),
         Event::Notifications(notifications::Event::ForCreator { kind, .. }) => kind_name(*kind),
+        Event::Notifications(notifications::Event::ForBuyer { reason, .. }) => kind_name(reason.kind()?),
         event => event_schema::kind(event)?,
     };
     let (drop_id, order_id, creator_id) = match &notice.event {
@@ -189,6 +198,7 @@ fn notification_shape(
         ) => (&order.drop_id, Some(order.order_id), None),
         Event::Waitlist(waitlist::Event::NotDrawn { drop_id, .. }) => (drop_id, None, None),
         Event::Notifications(notifications::Event::ForCreator { drop_id, .. }) => (drop_id, None, None),
+        Event::Notifications(notifications::Event::ForBuyer { drop_id, order_id, .. }) => (drop_id, *order_id, None),
         Event::Waitlist(waitlist::Event::Offered { drop_id, order_id, .. }) => (drop_id, Some(*order_id), None),
         _ => return None,
     };
@@ -228,8 +238,9 @@ mod tests {
 
     #[test]
     fn kinds_have_the_same_names_as_in_streams_and_webhooks() {
-        let mut public =
-            KINDS.map(kind_name).into_iter().filter(|name| !name.starts_with("seller.") && *name != "draw.lost");
+        let only_in_inbox = ["seller.", "place.", "pickup.", "draw.lost"];
+        let is_public = |name: &&str| !only_in_inbox.iter().any(|start| name.starts_with(start));
+        let mut public = KINDS.map(kind_name).into_iter().filter(is_public);
         assert!(public.all(|name| event_schema::KINDS.contains(&name)));
     }
 }

@@ -19,15 +19,14 @@ pub(super) fn story(
 ) -> Result<Option<Story>, FatalError> {
     let drop = announced.drop;
     let (Some(terms), Some(draw)) = (&drop.draw, draws::get(view, drop.id)?) else { return Ok(None) };
-    let failure = match (draw.stage, drop.phase) {
-        (Stage::Drawn, _) => return result(view, announced, &draw, broadcast, entrant),
-        (Stage::Late, _) => Some("late"),
-        (Stage::NoBeacon, _) => Some("silent"),
-        (_, Phase::Cancelled) => Some("cancelled"),
-        (_, Phase::Ended) => Some("ended"),
-        _ => None,
-    };
-    if let Some(failure) = failure {
+    if draw.stage == Stage::Drawn {
+        return result(view, announced, &draw, broadcast, entrant);
+    }
+    if let Some(failure) = failure(draw.stage, drop.phase) {
+        // Each entrant gets an update instead.
+        if Feature::Picks.is_active(view)? {
+            return Ok(None);
+        }
         let why = announced.say("mail-no-draw-text").with("why", failure);
         return Ok(Some(for_entrants(announced, "mail-no-draw-subject", vec![why])));
     }
@@ -40,6 +39,17 @@ pub(super) fn story(
         announced.say("mail-closed-keep"),
     ];
     Ok(Some(for_entrants(announced, "mail-closed-subject", paragraphs)))
+}
+
+/// Why a draw does not take place, as `mail-no-draw-text` names it.
+pub(super) fn failure(stage: Stage, phase: Phase) -> Option<&'static str> {
+    match (stage, phase) {
+        (Stage::Late, _) => Some("late"),
+        (Stage::NoBeacon, _) => Some("silent"),
+        (_, Phase::Cancelled) => Some("cancelled"),
+        (_, Phase::Ended) => Some("ended"),
+        _ => None,
+    }
 }
 
 /// `None` for a winner, and in a broadcast that began before the results: they have their own.

@@ -3,12 +3,18 @@
 use livedrop_domain::draws::Entrant;
 use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::{FatalError, View, names};
+use livedrop_domain::{FatalError, MINUTE_MS, View, waitlist};
+use livedrop_proto::rest::lines::OrderLine;
+use livedrop_schema::order_json::named_lines;
 use livedrop_texts::{t, text};
 
 use super::order_mails::OrderMail;
-use super::{MailContent, Occasion, Written, moment, name};
+use super::{MailContent, Occasion, Written, item_label, line_label, moment};
 use crate::announcements::entrant;
+use crate::wording::money;
+
+/// For a longer offer the time of day says more than the minutes.
+const MINUTES_MAX: u64 = 120;
 
 pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     let Occasion { view, now, .. } = *occasion;
@@ -17,27 +23,54 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     }
     let Some(about) = OrderMail::read(view, order)? else { return Ok(None) };
     let until = moment(order.held_until(), &about.drop);
-    let held = text("mail-offer-text").with("count", order.units()).with("product", &about.product).with("time", until);
-    let paragraphs = vec![held.to_string(), t("mail-offer-next").to_owned()];
+    let lines = named_lines(view, order, &about.drop)?;
+    let mut rows = Vec::new();
+    let held = if order.has_several_lines() {
+        rows.extend(lines.iter().map(|line| (line_label(line.quantity, line), money(&line.amount()))));
+        text("mail-offer-items")
+    } else {
+        text("mail-offer-text").with("count", order.units()).with("product", &about.product)
+    };
+    let mut paragraphs = vec![held.with("time", until).to_string(), time_left(order.held_until().since_ms(now))];
+    paragraphs.extend(partial_picks(view, order, &lines)?);
     let mut content = MailContent {
         button: Some((t("mail-offer-button"), format!("/orders/{}", order.id))),
         reason: t("mail-offer-reason").to_owned(),
-        ..about.content("mail-offer-subject", paragraphs, Vec::new())
+        ..about.content("mail-offer-subject", paragraphs, rows)
     };
     match entrant(view, order.drop_id, order.buyer_id)?.filter(|entry| entry.order_id == order.id) {
         Some(entry) if about.drop.has_room() => reword_for_room(view, &mut content, &about.drop, &entry, order)?,
-        Some(_) => reword_for_draw(view, &mut content, order)?,
+        Some(_) => reword_for_draw(&mut content, &about.product),
         None => {}
     }
     Ok(Some(content))
 }
 
-fn reword_for_draw(view: &dyn View, content: &mut MailContent, order: &Order) -> Result<(), FatalError> {
-    let product = name(&names::product(view, order, order.product_id)?);
-    content.subject = text("mail-won-subject").with("product", &product).to_string();
+fn time_left(left_ms: u64) -> String {
+    match left_ms / MINUTE_MS {
+        minutes if minutes > MINUTES_MAX => t("mail-offer-next").to_owned(),
+        minutes => text("mail-offer-minutes").with("count", minutes.max(1)).to_string(),
+    }
+}
+
+/// A sentence for each pick of which the order has only a part, while the buyer waits for the rest.
+fn partial_picks(view: &dyn View, order: &Order, lines: &[OrderLine]) -> Result<Vec<String>, FatalError> {
+    let Some(list) = waitlist::list_of(view, order.drop_id, order.buyer_id)? else { return Ok(Vec::new()) };
+    let mut sentences = Vec::new();
+    for pick in list.waiting().filter(|pick| pick.order_id == Some(order.id)) {
+        let stock = drops::stock(view, order.drop_id)?;
+        let Some(item) = stock.0.get(usize::from(pick.item)) else { continue };
+        let Some(line) = lines.iter().find(|line| line.sku == item.sku) else { continue };
+        let sentence = text("mail-offer-part").with("product", item_label(line));
+        sentences.push(sentence.with("offered", pick.offered).with("wanted", pick.quantity).to_string());
+    }
+    Ok(sentences)
+}
+
+fn reword_for_draw(content: &mut MailContent, product: &str) {
+    content.subject = text("mail-won-subject").with("product", product).to_string();
     content.paragraphs.insert(0, text("mail-won-text").with("product", product).to_string());
     content.reason = t("mail-draw-reason").to_owned();
-    Ok(())
 }
 
 /// Adds to the mail about an offer why it came, and how it differs from what the entrant asked for.

@@ -8,7 +8,7 @@ use livedrop_proto::input::single_line;
 use livedrop_proto::rest::models::Receipt;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::order_json::{message_of, receipt_shape};
-use livedrop_texts::{TimeStyle, decimal, period, t, text};
+use livedrop_texts::{TimeStyle, decimal, t, text};
 
 use super::order_mails::{OrderMail, row};
 use super::{MailContent, Occasion, Written, date, line_label, quoted};
@@ -71,9 +71,7 @@ fn delivery_rows(order: &Order, drop: &Drop) -> Vec<(String, String)> {
         rows.push(row(t("mail-receipt-joins"), order_reference(&first.to_string())));
     }
     if let Some((slot, pickup)) = order.slot().zip(drop.pickup()) {
-        let (zone, zone_name) = livedrop_schema::format::time_zone(drop);
-        let when = period(&wording::instant(slot.starts_at).to_zoned(zone), wording::instant(slot.ends_at));
-        rows.push(row(t("pickup-title"), format!("{when} ({zone_name})")));
+        rows.push(row(t("pickup-title"), wording::pickup_time(slot, drop)));
         rows.push(row(t("pickup-place"), single_line(&pickup.place)));
     }
     rows

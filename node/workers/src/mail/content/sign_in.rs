@@ -2,7 +2,7 @@
 
 use livedrop_domain::accounts;
 use livedrop_domain::messaging::{self, Kind};
-use livedrop_texts::t;
+use livedrop_texts::{t, text};
 
 use super::{MailContent, Occasion, Written, name};
 use crate::mail::links::Purpose;
@@ -45,16 +45,16 @@ pub(super) fn code(occasion: &Occasion) -> Written {
     let Some(requests) = requests.filter(|requests| requests.is_valid(Kind::SignInCode, account, now)) else {
         return Ok(None);
     };
-    let code = requests.code();
+    let code = format!("{:03} {:03}", requests.code() / 1_000, requests.code() % 1_000);
     let mut paragraphs = vec![t("mail-code-text").to_owned()];
     if account.email_verified_at.is_none() && !account.is_guest() {
         // See `accounts::sign_in_by_mail`.
         paragraphs.push(t("mail-code-unconfirmed").to_owned());
     }
     Ok(Some(MailContent {
-        subject: t("mail-code-subject").to_owned(),
+        subject: text("mail-code-subject").with("code", &code).to_string(),
         paragraphs,
-        code: Some(format!("{:03} {:03}", code / 1_000, code % 1_000)),
+        code: Some(code),
         reason: t("mail-code-reason").to_owned(),
         ..MailContent::default()
     }))

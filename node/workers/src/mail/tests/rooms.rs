@@ -93,6 +93,7 @@ async fn the_winner_gets_a_mail_and_a_push_and_the_loser_neither() {
     assert_eq!(written.subject, "It's your turn: Lamp");
     assert_eq!(written.paragraphs[0], "You joined the waiting room, and it's your turn.");
     assert!(written.paragraphs[1].ends_with("17:15 (UTC).") && written.reason.contains("waiting room"), "{written:?}");
+    assert!(written.paragraphs[2].contains("10 minutes"), "{written:?}");
     assert_eq!(written.paragraphs.len(), 3, "it is the first choice, at the same price");
 }
 

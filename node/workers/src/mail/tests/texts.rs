@@ -70,6 +70,8 @@ pub(super) fn mail(kind: Kind, account_id: AccountId, order_id: Option<OrderId>)
         invitation_id: None,
         report_id: None,
         subject: None,
+        reason: None,
+        goes_first: None,
         state: MailState::Sending,
         tries: 1,
         due_at: None,
@@ -441,7 +443,7 @@ fn a_mail_for_an_account_has_a_link_or_a_code() {
     let code = mail(Kind::SignInCode, buyer(1), None);
     request(&backend, Kind::SignInCode, buyer(1));
     expect![[r#"
-        Your sign-in code
+        076 673 is your sign-in code
 
         Hi Ben,
 
@@ -454,7 +456,7 @@ fn a_mail_for_an_account_has_a_link_or_a_code() {
     .assert_eq(&text(&backend, &code).unwrap());
     request(&backend, Kind::SignInCode, stranger);
     expect![[r#"
-        Your sign-in code
+        076 673 is your sign-in code
 
         Hello,
 

@@ -1,0 +1,93 @@
+//! The mail to a buyer whose place, hold or pickup has ended or moved without their doing.
+
+use livedrop_domain::drops::{self, Drop, Phase, Stage};
+use livedrop_domain::messaging::{self, Channel, Kind};
+use livedrop_domain::notifications::Reason;
+use livedrop_domain::orders::{self, Order, Status};
+use livedrop_domain::{View, accounts, draws, sellers};
+use livedrop_texts::{t, text};
+
+use super::order_mails::{OrderMail, row};
+use super::{MailContent, Occasion, Written, draw_news, moment, name};
+use crate::wording::{drop_name, pickup_time};
+
+/// `None` if it is no longer true, or the account has switched off the mails about offers or draws.
+pub(super) fn content(occasion: &Occasion) -> Written {
+    let Occasion { view, mail, account, .. } = *occasion;
+    let (Some(reason), Some(sellers::Subject::Drop(id))) = (mail.reason, mail.subject) else { return Ok(None) };
+    let Some(drop) = drops::get(view, id)? else { return Ok(None) };
+    let setting = match reason {
+        Reason::PickupRemoved => None,
+        Reason::DrawCalledOff => Some(Kind::Draw),
+        _ => Some(Kind::WaitlistOffer),
+    };
+    let channels = messaging::channels(view, account.id)?;
+    if setting.is_some_and(|kind| !channels.wants(Channel::Mail, kind)) {
+        return Ok(None);
+    }
+    let content = match mail.order_id.map(|id| orders::get(view, id)).transpose()?.flatten() {
+        Some(order) if reason == Reason::PickupRemoved => about_pickup(view, &order)?,
+        Some(order) => about_hold(view, &order, reason)?,
+        None => about_place(view, &drop, reason)?,
+    };
+    Ok(content.map(|content| MailContent { is_optional: setting.is_some(), ..content }))
+}
+
+fn about_place(view: &dyn View, drop: &Drop, reason: Reason) -> Written {
+    let mut product = name(&drop_name(view, drop)?);
+    if drop.is_early_access() {
+        product = text("inbox-early-access").with("product", product).to_string();
+    }
+    let is_over = drop.stage() == Stage::Ended;
+    let (subject, sentence) = match reason {
+        Reason::DropCancelled => ("mail-place-cancelled-subject", text("mail-place-cancelled-text")),
+        Reason::DropEnded => ("mail-place-ended-subject", text("mail-place-ended-text")),
+        Reason::PicksGone => ("mail-place-lost-subject", text("mail-place-lost-text")),
+        Reason::StartMoved if !is_over => {
+            ("mail-place-moved-subject", text("mail-place-moved-text").with("time", moment(drop.starts_at, drop)))
+        }
+        Reason::DropTakenDown if !is_over && drop.takedown.is_some() => {
+            ("mail-place-suspended-subject", text("mail-place-suspended-text"))
+        }
+        Reason::DrawCalledOff => {
+            let stage = draws::get(view, drop.id)?.unwrap_or_default().stage;
+            let Some(why) = draw_news::failure(stage, drop.phase) else { return Ok(None) };
+            let Some(creator) = accounts::get(view, drop.creator_id)? else { return Ok(None) };
+            let sentence = text("mail-no-draw-text").with("why", why).with("creator", name(&creator.display_name));
+            ("mail-no-draw-subject", sentence)
+        }
+        _ => return Ok(None),
+    };
+    let has_page = !sellers::is_drop_hidden(view, drop)?;
+    Ok(Some(MailContent {
+        subject: text(subject).with("product", &product).to_string(),
+        paragraphs: vec![sentence.with("product", &product).to_string()],
+        button: has_page.then(|| (t("mail-news-button"), format!("/drops/{}", drop.id))),
+        reason: t("mail-place-reason").to_owned(),
+        ..MailContent::default()
+    }))
+}
+
+fn about_hold(view: &dyn View, order: &Order, reason: Reason) -> Written {
+    let Some(about) = OrderMail::read(view, order)? else { return Ok(None) };
+    let (subject, sentence) = match reason {
+        Reason::HoldExpired => ("mail-hold-expired-subject", "mail-hold-expired-text"),
+        _ if about.drop.phase == Phase::Cancelled => ("mail-hold-cancelled-subject", "mail-hold-drop-cancelled-text"),
+        _ => ("mail-hold-cancelled-subject", "mail-hold-cancelled-text"),
+    };
+    let paragraphs = vec![text(sentence).with("product", &about.product).to_string()];
+    Ok(Some(about.content(subject, paragraphs, Vec::new())))
+}
+
+fn about_pickup(view: &dyn View, order: &Order) -> Written {
+    let Some(about) = OrderMail::read(view, order)? else { return Ok(None) };
+    let drop = &about.drop;
+    let is_owed = matches!(order.status, Status::Paying | Status::Confirmed) && !order.is_handed_over();
+    let Some(slot) = order.slot().filter(|slot| is_owed && !drop.offers_slot(*slot)) else { return Ok(None) };
+    let removed =
+        text("mail-pickup-removed-text").with("product", &about.product).with("time", pickup_time(slot, drop));
+    let paragraphs = vec![removed.to_string(), t("mail-pickup-removed-next").to_owned()];
+    let slots = drop.pickup().into_iter().flat_map(|pickup| &pickup.slots);
+    let rows = slots.map(|slot| row(t("mail-pickup-offered"), pickup_time(*slot, drop))).collect();
+    Ok(Some(about.content("mail-pickup-removed-subject", paragraphs, rows)))
+}
