@@ -147,7 +147,7 @@ async fn an_added_pick_passes_nobody_and_costs_no_place() {
 async fn picks_wait_for_the_upgrade_and_earlier_entrants_keep_their_places() {
     let shop = Shop::with_mail(5).await;
     let drop = shop.add_drop(room(&PIECES)).await;
-    shop.enter(&drop, &shop.buyer, picks(&["mug"])).await.expect_problem(409, "upgrade_pending");
+    shop.enter(&drop, &shop.buyer, picks(&["mug"])).await.expect_problem(409, "wrong_status");
     shop.enter(&drop, &shop.buyer, json!({"choices": ["jug", "mug"]})).await.expect(200);
     shop.node.backend.activate_version(6);
     shop.open_drops();
