@@ -71,28 +71,50 @@
 
   // The bar
 
-  const showBar = (/** @type {HTMLElement} */ next) => {
+  const OWNERS = "[data-item], [data-line], [data-pick]";
+  const itemOf = (/** @type {HTMLElement | null | undefined} */ owner) =>
+    owner?.dataset.item ?? owner?.dataset.line ?? owner?.dataset.pick;
+  const isVisible = (/** @type {Element | null} */ element) => element instanceof HTMLElement && !!element.offsetParent;
+
+  /** Sets the field that tells the server which picks this page shows. */
+  const notePicks = () => {
+    const [current] = /** @type {HTMLInputElement[]} */ (all("#picks [name=picks_shown]"));
+    for (const field of all("#buy [name=picks_shown]")) field.setAttribute("value", current?.value ?? "");
+    return current?.value;
+  };
+
+  /** `pressedItem` gets the focus if that was in a field which is gone, as after a stranger's first press. */
+  const showBar = (/** @type {HTMLElement} */ next, pressedItem = "") => {
     const focused = document.activeElement;
-    const owner = /** @type {HTMLElement | null} */ (focused?.closest("[data-item], [data-line]") ?? null);
-    next.querySelector("details")?.toggleAttribute("open", !!find("#cart details[open]"));
-    const scrolled = find("#cart ul")?.scrollTop ?? 0;
+    const owner = /** @type {HTMLElement | null} */ (focused?.closest(OWNERS) ?? null);
+    const list = focused?.closest("#cart details")?.id;
+    for (const { id } of all("#cart details[open]")) next.querySelector(`#${id}`)?.setAttribute("open", "");
+    const scrolled = find("#cart [open] ul")?.scrollTop ?? 0;
     bar().replaceChildren(...next.children);
-    find("#cart ul")?.scrollTo(0, scrolled);
+    find("#cart [open] ul")?.scrollTo(0, scrolled);
+    notePicks();
     for (const controls of all("#items .mine")) controls.remove();
-    for (const line of all("#cart [data-line]")) {
-      const controls = line.querySelector(".mine")?.cloneNode(true);
-      if (controls) find(`.pick[data-item="${line.dataset.line}"]`)?.append(controls);
+    for (const row of all("#cart :is([data-line], [data-pick])")) {
+      const controls = row.querySelector(".mine")?.cloneNode(true);
+      if (controls) find(`.pick[data-item="${itemOf(row)}"]:not(:has(.mine))`)?.append(controls);
     }
     if (!find("#cart [name=email]")) all("form.buy .field:has([name=email])").at(0)?.remove();
     const asked = find("#cart [autofocus]");
     if (asked) return asked.focus();
-    if (!owner || /** @type {HTMLElement} */ (focused).offsetParent) return;
-    // The button that was pressed has been replaced.
-    const { item, line } = owner.dataset;
-    const buttons = all(`[data-${item ? "item" : "line"}="${item ?? line}"] button`).filter((one) => one.offsetParent);
-    const same = buttons.find((button) => button.className === focused?.className);
-    const successor = same ?? buttons.at(-1);
-    (!successor || successor.matches(":disabled") ? find("#cart summary") : successor)?.focus({ preventScroll: true });
+    if (focused === document.body || isVisible(focused)) return;
+    // What had the focus has been replaced or hidden.
+    const item = itemOf(owner) ?? pressedItem;
+    const rows = list ? `#${list} :is([data-line="${item}"], [data-pick="${item}"])` : `[data-item="${item}"]`;
+    const buttons = all(`${rows} button:enabled`).filter(isVisible);
+    const successor = buttons.find((button) => button.className === focused?.className) ?? buttons.at(-1);
+    (successor ?? find(`#${list} summary`) ?? find("#cart summary"))?.focus({ preventScroll: true });
+  };
+
+  /** Tells screen readers what the bar has now. A notice announces itself. */
+  const announce = () => {
+    if (find("#cart .notice")) return;
+    const words = all("#cart summary b").map((part) => part.textContent);
+    find("#announcements")?.replaceChildren(words.join(". ") || (bar().dataset.empty ?? ""));
   };
 
   const showNotice = (text = "") => {
@@ -102,17 +124,17 @@
     );
   };
 
-  const heldNow = () => all("#cart :is([data-line], .held > a)").reduce((text, one) => text + one.textContent, "");
+  const heldNow = () => all("#cart :is([data-line], [data-pick], .held > a)").reduce((text, one) => text + one.textContent, "");
 
   const refresh = async () => {
     const query = new URLSearchParams();
-    const order = find("#cart .held")?.dataset.order;
+    const order = find("#cart [data-order]")?.dataset.order;
     if (order) query.set("order", order);
     if (shown) query.set("shown", shown);
     const response = await fetch(`${url}?${query}`, { headers, cache: "no-store" });
     const next = parse(await response.text()).getElementById("cart");
     // What is being typed or read stays, unless there is a cart to show or it has gone.
-    if (!next || (!order && !next.querySelector(".held"))) return;
+    if (!next || (!find("#cart .held") && !next.querySelector(".held"))) return;
     const [before, notice] = [heldNow(), find("#cart .notice")];
     showBar(next);
     if (notice && heldNow() === before) form().prepend(notice);
@@ -133,6 +155,7 @@
 
   const tabs = new BroadcastChannel(url);
   tabs.onmessage = () => enqueue(refresh);
+  document.addEventListener("standing-changed", () => enqueue(refresh));
   const refreshInView = () => !document.hidden && !waiting && enqueue(refresh);
   document.addEventListener("visibilitychange", () => find("#cart .held") && refreshInView());
   addEventListener("pageshow", ({ persisted }) => persisted && refreshInView());
@@ -142,17 +165,23 @@
   }, 3_000);
 
   const send = async (/** @type {Press} */ { item, step, fields }) => {
-    // Earlier presses may have changed the line since this one was made.
-    const line = find(`#cart [data-line="${item}"]`);
-    if (step ? !line : line) return;
-    const button = /** @type {HTMLButtonElement | null | undefined} */ (step ? line?.querySelector(step) : null);
+    // Earlier presses may have changed the line or the picks since this one was made.
+    const isPickEdit = ["choose", "unchoose", "prefer", "pick_quantity", "up_to"].some((name) => fields.has(name));
+    const line = `#cart [data-line="${item}"]`;
+    if (!isPickEdit && (step ? !find(line) : find(line))) return;
+    const order = fields.get("line")?.split(":")[0];
+    const button = /** @type {HTMLButtonElement | null} */ (step ? find(`${line} ${step}[value^="${order}:"]`) : null);
     if (button) fields.set("line", button.value);
+    const picks = notePicks();
+    if (picks !== undefined) fields.set("picks_shown", picks);
     try {
       const response = await fetch(url, { method: "POST", headers, body: fields });
       const next = parse(await response.text()).getElementById("cart");
-      if (next) showBar(next);
-      else if (response.ok) location.assign(response.url);
-      else throw new Error(response.statusText);
+      if (!next && !response.ok) throw new Error(response.statusText);
+      if (!next) return location.assign(response.url);
+      showBar(next, item);
+      announce();
+      if (notePicks() !== picks && (picks || notePicks())) document.dispatchEvent(new Event("picks-edited"));
       tabs.postMessage("changed");
     } catch {
       showNotice(bar().dataset.failed);
@@ -177,6 +206,12 @@
       setTimeout(() => chosen.click());
       return;
     }
+    // The Enter key presses the first button beside the email address, which may belong to an earlier status.
+    if (button?.matches(".asks > .when") && !isVisible(button)) {
+      event.preventDefault();
+      setTimeout(() => all("#cart .asks > button").find(isVisible)?.click());
+      return;
+    }
     const action = button?.hasAttribute("formaction") ? button.formAction : source.action;
     // While an access code is asked for, a press changes more than the bar.
     if (action.split("#")[0] !== url || find("#field-code")) {
@@ -191,11 +226,11 @@
     const fields = new URLSearchParams();
     for (const [name, value] of new FormData(source)) fields.append(name, String(value));
     if (button?.name) fields.set(button.name, button.value);
-    const owner = /** @type {HTMLElement | null | undefined} */ (button?.closest("[data-item], [data-line]"));
+    const owner = /** @type {HTMLElement | null | undefined} */ (button?.closest(OWNERS));
     const step = [".less", ".plus"].find((selector) => button?.matches(selector));
     owner?.classList.add("busy");
     enqueue(async () => {
-      const item = owner?.dataset.item ?? owner?.dataset.line;
+      const item = itemOf(owner);
       await send({ item, step, fields }).finally(() => owner?.classList.remove("busy"));
     });
   };

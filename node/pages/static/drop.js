@@ -95,7 +95,7 @@
       await sleep(1_000);
       if (!isDue()) continue;
       // Entrants of a waiting room need not hurry, so they wait out a slow opening.
-      await sleep((document.querySelector("#room .when") ? 30_000 : 3_000) + Math.random() * spread);
+      await sleep((document.querySelector("#room .entered") ? 30_000 : 3_000) + Math.random() * spread);
       if (isDue()) await showOpening().catch(() => {});
       spread = Math.min(2 * spread, 60_000);
     }
@@ -116,14 +116,18 @@
     standing().replaceWith(next);
     document.getElementById("actions")?.replaceChildren(...(page.getElementById("actions")?.children ?? []));
     document.getElementById("announcements")?.replaceChildren(words(next));
+    document.dispatchEvent(new Event("standing-changed"));
     showResult();
   };
+  // Before the opening, the stream of the waiting room reports it.
+  document.addEventListener("picks-edited", () => countdown() || refreshStanding().catch(() => {}));
   const refreshInView = () =>
     standing().dataset.refresh && !document.hidden ? refreshStanding().catch(() => {}) : null;
   document.addEventListener("visibilitychange", refreshInView);
   const follow = async () => {
-    while (standing().dataset.refresh) {
-      await sleep(Number(standing().dataset.refresh) * 1_000 + Math.random() * 2_000);
+    // A visitor can join the waitlist from the grid at any time.
+    while (standing().dataset.refresh || document.getElementById("cart")) {
+      await sleep(Number(standing().dataset.refresh || 3) * 1_000 + Math.random() * 2_000);
       await refreshInView();
     }
   };

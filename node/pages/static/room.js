@@ -7,11 +7,11 @@
   // The event comes before the result is shown. A page that links to the order already was opened by somebody who knows.
   const showResult = (/** @type {Event} */ event) => {
     const order = /** @type {CustomEvent} */ (event).detail.data;
-    for (const choice of document.querySelectorAll("[data-choice]")) choice.remove();
-    if (order && !hasLeft && !find(`#room [href="${order}"]`)) {
-      hasLeft = true;
-      location.assign(order);
-    }
+    if (!order || hasLeft) return;
+    // A further turn may have added a line to the order that the bar shows.
+    if (find(`.dock [href="${order}"]`)) return document.dispatchEvent(new Event("standing-changed"));
+    hasLeft = true;
+    location.assign(order);
   };
   document.addEventListener("result", showResult, true);
 

@@ -40,7 +40,7 @@ async fn a_draw_is_entered_and_left_without_scripts() {
 
     let mut ada = Browser::signed_in(&shop, "ada").await;
     assert_eq!(ada.submit_form(PAGE, "/drops/drp_live/enter", &[]).await.location(), PAGE);
-    assert_eq!(shop.count_requests(r#"PUT /v1/drops/drp_live/entry {"quantity":1}"#), 1);
+    assert_eq!(shop.count_requests(r#"PUT /v1/drops/drp_live/entry {"picks":[{"sku":"default","quantity":1}]"#), 1);
     // The page may still be open when the draw has taken place.
     assert_contains(&ada.get(PAGE).await, &["You're in the draw.", "See your result"]);
     assert_eq!(ada.submit_form(PAGE, "/drops/drp_live/quit", &[]).await.location(), PAGE);
@@ -72,7 +72,7 @@ async fn entrants_read_their_result_on_the_page_and_in_the_inbox() {
         assert_eq!(notifications.to_string().matches("draw.lost").count(), usize::from(place > 1));
         if place == 3 {
             browser.submit_form(PAGE, "/drops/drp_live/leave", &[]).await;
-            assert_contains(&browser.get(PAGE).await, &["You were drawn 3rd."]);
+            assert_contains(&browser.get(PAGE).await, &["You're no longer in line."]);
             assert_contains(&browser.get("/inbox").await, &["Not this time: you weren't drawn"]);
         }
         places.push(place);

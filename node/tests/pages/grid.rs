@@ -91,6 +91,8 @@ async fn the_countdown_shows_every_item_and_caches_can_share_it() {
     let page = stranger(&shop).get(PAGE).await;
     assert!(page.header(header::CACHE_CONTROL).starts_with("public"));
     assert_has(&page.text, &["Winter kiln</h1>", "Winter kiln · from €20", "Tide &#60;Bowl&#62;", "field-cart-email"]);
+    assert_has(&page.text, &["formaction=\"/creators/usr_mira/follow\">Remind me"]);
+    assert!(!page.text.contains("Tell me when it opens"), "the bar has one button");
     assert_eq!((page.text.matches("<li id=\"item-").count(), page.text.matches("class=\"pick\"").count()), (3, 4));
     assert_has(pick(&page, 3), &["€22", "30 available"]);
     assert!(!page.text.contains("Hand-thrown"), "the mug's description is not the drop's");
@@ -164,7 +166,7 @@ async fn a_lost_race_tells_a_cart_from_a_sale_and_keeps_the_rest() {
     assert_has(&too_many.text, &["at most 3 of Heron Tee · M"]);
 
     send(&mut ben, "/drops/drp_kiln/wait", &[("sku", "mug")], false).await;
-    assert_has(&ben.get(PAGE).await.text, &["on the waitlist", "For <bdi>Ash Mug</bdi>"]);
+    assert_has(&ben.get(PAGE).await.text, &["You're next for <bdi>Ash Mug</bdi>.", "other items are available."]);
 }
 
 #[tokio::test]
@@ -186,7 +188,7 @@ async fn a_limit_a_second_tab_and_a_payment_leave_the_cart_as_it_is() {
     // The newest order is found by its id, which is random within a millisecond.
     shop.advance(1);
     let second = add(&mut tab, "tee-m").await;
-    assert_has(&second.text, &["in a new cart"]);
+    assert_has(&second.text, &["in a new cart", "3 items", "In 2 orders", &format!("href=\"/orders/{order}\"")]);
     assert_ne!(order_id(&second), order);
     assert_eq!(held(&shop).await, [1, 0, 1, 1]);
 }
@@ -235,12 +237,15 @@ async fn a_timed_edition_with_prices_by_size_is_one_press_from_the_checkout() {
 }
 
 #[tokio::test]
-async fn a_draw_is_entered_on_the_view_of_an_item() {
+async fn a_draw_takes_picks_from_the_grid_and_from_the_view_of_an_item() {
     let shop = kiln(json!({"mode": "draw", "draw_at": "2026-11-23T13:30:00Z", "per_customer_limit": 1})).await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
-    assert_has(pick(&ada.get(PAGE).await, 2), &["class=\"enter\"", "3 available"]);
+    assert_has(pick(&ada.get(PAGE).await, 2), &["class=\"enter small\"", "3 available"]);
     send(&mut ada, "/drops/drp_kiln/enter", &[("sku", "tee-m")], false).await;
-    assert_has(&ada.get(PAGE).await.text, &["in the draw for <bdi>Heron Tee · M</bdi>"]);
+    send(&mut ada, CART, &[("choose", "mug")], false).await;
+    let page = ada.get(PAGE).await.text;
+    assert_has(&page, &["You're in the draw.", "1. <bdi>Heron Tee · M</bdi>", "2. <bdi>Ash Mug</bdi>"]);
+    assert!(!page.contains("How many of these"), "the limit is one");
 }
 
 #[tokio::test]

@@ -16,7 +16,9 @@ const FORMS: [(bool, &str); 2] = [(false, "/drops/drp_live/buy"), (true, "/drops
 #[tokio::test]
 async fn a_buyer_over_the_share_joins_the_waitlist_although_units_are_for_sale() {
     for (has_cart, form) in FORMS {
-        let shop = shop_with_terms(json!({"stock": 10, "share_per_source": true, "cart": has_cart})).await;
+        let shop =
+            shop_with_terms(json!({"stock": 10, "per_customer_limit": 1, "share_per_source": true, "cart": has_cart}))
+                .await;
         // All three have confirmed an address at one domain.
         shop.reserve("ada", "ord_1", "drp_live", 1).await;
         shop.reserve("ben", "ord_2", "drp_live", 1).await;
@@ -27,7 +29,7 @@ async fn a_buyer_over_the_share_joins_the_waitlist_although_units_are_for_sale()
         let (_, offer) = refused.text.split_once(&format!(" action=\"{WAIT}\"")).expect("the waitlist is offered");
         assert_has(offer.split("</form>").next().unwrap(), &["name=\"sku\" value=\"default\""]);
         assert_eq!(press(&mut fan, WAIT, &[("sku", "default")]).await.location(), PAGE);
-        assert_has(&fan.get(PAGE).await.text, &["You're on the waitlist", "Others were served before you"]);
+        assert_has(&fan.get(PAGE).await.text, &["You're on the waitlist", "Others are served before you"]);
         shop.pay("ada", "ord_1").await;
         assert_has(&fan.get(PAGE).await.text, &["It's your turn."]);
     }

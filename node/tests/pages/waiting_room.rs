@@ -1,7 +1,7 @@
-//! The waiting room on a drop's page: joining, choices, and the result on the page and in its stream.
+//! The waiting room on a drop's page: joining, picks, and the result on the page and in its stream.
 
 use http::header;
-use livedrop_test_shop::{Shop, euros};
+use livedrop_test_shop::{Fault, Shop, euros};
 use serde_json::{Value, json};
 
 use super::browser::{Browser, Updates};
@@ -13,7 +13,8 @@ const ENTER: &str = "/drops/drp_room/enter";
 const CART: &str = "/drops/drp_room/cart";
 const ENTRY: &str = "/v1/drops/drp_room/entry";
 const OPENING: &str = "2026-11-23T13:40:00Z";
-const WAITING: &str = "Not yet. You're on the waitlist.";
+const WAITING: &str = "You're on the waitlist";
+const PIECES: [&str; 11] = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k"];
 const TO_CHECKOUT: &str = "event: result\ndata: /orders/ord_";
 
 /// A shop with `drp_room`, whose room is open. It sells one unit, unless `terms` say otherwise.
@@ -30,17 +31,17 @@ fn sizes() -> Value {
     json!({"stock": null, "items": [{"sku": "S", "stock": 1}, {"sku": "M", "stock": 1}]})
 }
 
-/// Six one-off pieces, `a` to `f`, with a cart.
+/// Eleven one-off pieces, `a` to `k`, with a cart.
 async fn shop_with_grid() -> Shop {
     let shop = sample_shop().await;
     let mut items = Vec::new();
-    for sku in ["a", "b", "c", "d", "e", "f"] {
+    for sku in PIECES {
         add_product(&shop, &format!("piece{sku}"), &format!("Piece {sku}")).await;
         items.push(json!({"sku": sku, "stock": 1, "product_id": format!("prd_piece{sku}")}));
     }
     let terms = json!({
         "title": "Kiln", "cart": true, "stock": null, "items": items, "per_customer_limit": 0, "low_stock_threshold": 0,
-        "waiting_room": true, "starts_at": OPENING,
+        "waiting_room": true, "starts_at": OPENING, "share_per_source": false,
     });
     add_drop_of(&shop, "room", "prd_piecea", terms).await;
     shop
@@ -101,7 +102,7 @@ async fn a_stranger_joins_with_a_code_and_the_public_page_stays_shared() {
     let joined = go_on(&mut kim, &asked, ENTER, &[("sku", "M"), ("email_code", &shop.mailed_code("kim"))]).await;
     assert_eq!(joined.location(), PAGE);
     let page = kim.get(PAGE).await.text;
-    assert_has(&page, &["You're in the waiting room.", "Your choice: <bdi>M</bdi>", "value=\"M\" required checked"]);
+    assert_has(&page, &["You're in the waiting room.", "Your pick: <bdi>M</bdi>", "value=\"M\" required checked"]);
     assert!(!page.contains("Join the waitlist"), "{page}");
     assert_has(&stranger(&shop).get(PAGE).await.text, &["1 waiting."]);
 }
@@ -112,16 +113,19 @@ async fn an_entrant_hears_of_a_higher_price_and_a_later_start_and_can_change_or_
     let mut ada = Browser::signed_in(&shop, "ada").await;
     let mut second_device = watch(&mut ada).await;
     assert_eq!(press(&mut ada, ENTER, &[("sku", "S")]).await.location(), PAGE);
-    second_device.read_until("Your choice: <bdi>S</bdi>").await;
+    second_device.read_until("Your pick: <bdi>S</bdi>").await;
 
     shop.call("mira", "PATCH /v1/drops/drp_room", json!({"price": euros(5_500)})).await;
     second_device.read_until("has risen from €49 to €55.").await;
     shop.call("mira", "PATCH /v1/drops/drp_room", json!({"starts_at": "2026-11-23T16:00:00Z"})).await;
     assert_has(
         &ada.get(PAGE).await.text,
-        &["The waiting room opens", "You're in the waiting room.", "Change my choice"],
+        &["The waiting room opens", "You're in the waiting room.", "Add to my picks"],
     );
     assert_eq!(press(&mut ada, ENTER, &[("sku", "M")]).await.location(), PAGE);
+    assert_eq!(shop.get("ada", ENTRY).await["choices"], json!(["S", "M"]));
+    second_device.read_until("Make first pick: M").await;
+    press(&mut ada, CART, &[("unchoose", "S")]).await;
     assert_eq!(shop.get("ada", ENTRY).await["choices"], json!(["M"]));
     let refused = press(&mut Browser::signed_in(&shop, "ben").await, ENTER, &[("sku", "M")]).await;
     assert_has(&refused.text, &["open yet."]);
@@ -153,18 +157,17 @@ async fn open_streams_get_the_result_without_a_request_and_so_do_later_ones() {
         results.reverse();
     }
     assert_has(&results[0], &[TO_CHECKOUT, "It's your turn."]);
-    assert_has(&results[1], &["event: result\ndata:\n", WAITING, "you came 2nd", "goes to the next in line"]);
+    assert_has(&results[1], &["event: result\ndata:\n", WAITING, "goes to the next in line"]);
 
     let [(_, winner, won), (_, loser, lost)] = &mut visitors[..] else { unreachable!() };
     let page = winner.get(PAGE).await.text;
     assert_eq!(page.matches("Go to checkout").count(), 1, "{page}");
     watch(winner).await.read_until(TO_CHECKOUT).await;
     let page = loser.get(PAGE).await.text;
-    assert_has(&page, &[WAITING, "you came 2nd", "href=\"/drops/drp_room/draw\">Check the order"]);
+    assert_has(&page, &[WAITING, "href=\"/drops/drp_room/draw\">Check the order"]);
     assert!(!page.contains("http-equiv=\"refresh\""), "{page}");
     watch(loser).await.read_until(WAITING).await;
-    let late = press(loser, ENTER, &[]).await;
-    assert_has(&late.text, &["The waiting room has closed", WAITING]);
+    assert_eq!(press(loser, ENTER, &[]).await.location(), PAGE, "a late press keeps the place");
 
     // The offer moves on, which changes no count.
     let hold_seconds = shop.get("", "/v1/drops/drp_room").await["hold_seconds"].as_u64().unwrap();
@@ -185,7 +188,7 @@ async fn an_entrant_who_leaves_and_joins_again_is_an_ordinary_waiter() {
     shop.call(loser, "DELETE /v1/drops/drp_room/waitlist", Value::Null).await;
     shop.call(loser, "PUT /v1/drops/drp_room/waitlist", json!({})).await;
     let page = Browser::signed_in(&shop, loser).await.get(PAGE).await.text;
-    assert!(page.contains("1st in line") && !page.contains("you came") && !page.contains("your network"), "{page}");
+    assert!(page.contains("1st in line") && !page.contains("your network"), "{page}");
 }
 
 #[tokio::test]
@@ -257,26 +260,28 @@ async fn a_waiter_keeps_their_place_in_a_pause_and_is_told_of_the_end() {
 }
 
 #[tokio::test]
-async fn each_press_on_the_grid_changes_one_choice() {
+async fn each_press_on_the_grid_changes_one_pick() {
     let shop = shop_with_grid().await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
-    assert_has(&ada.get(PAGE).await.text, &["Choose up to 5 items", "aria-label=\"Choose: Piece f\""]);
+    assert_has(&ada.get(PAGE).await.text, &["Pick up to 10 items", "aria-label=\"Choose: Piece f\""]);
     let choices = || async { shop.get("ada", ENTRY).await["choices"].take() };
     for sku in ["c", "a", "c", "e", "b"] {
         assert_eq!(press(&mut ada, CART, &[("choose", sku)]).await.location(), PAGE);
     }
     // The view of an item adds too.
-    assert_has(&ada.get("/drops/drp_room?sku=d").await.text, &["Add to my choices"]);
+    assert_has(&ada.get("/drops/drp_room?sku=d").await.text, &["Add to my picks"]);
     assert_eq!(press(&mut ada, ENTER, &[("sku", "d")]).await.location(), PAGE);
-    assert_has(&press(&mut ada, CART, &[("choose", "f")]).await.text, &["Remove one first.", "Your choices: 5 of 5"]);
     assert_eq!(choices().await, json!(["c", "a", "e", "b", "d"]));
+    assert_eq!(shop.get("ada", ENTRY).await["up_to"], 5);
 
+    press(&mut ada, CART, &[("up_to", "2")]).await;
     press(&mut ada, CART, &[("prefer", "e")]).await;
+    assert_eq!(shop.get("ada", ENTRY).await["up_to"], 2);
     for sku in ["a", "b", "d"] {
         press(&mut ada, CART, &[("unchoose", sku)]).await;
     }
     assert_eq!(choices().await, json!(["e", "c"]));
-    assert_has(&ada.get(PAGE).await.text, &["1. <bdi>Piece e</bdi>", "Choice 2", "Make first choice: Piece c"]);
+    assert_has(&ada.get(PAGE).await.text, &["1. <bdi>Piece e</bdi>", "Pick 2", "Make first pick: Piece c"]);
     for sku in ["e", "c"] {
         press(&mut ada, CART, &[("unchoose", sku)]).await;
     }
@@ -284,24 +289,102 @@ async fn each_press_on_the_grid_changes_one_choice() {
 }
 
 #[tokio::test]
-async fn the_grid_remembers_a_strangers_choice_while_it_asks_for_the_code() {
+async fn a_wrong_pick_is_explained_and_changes_nothing() {
+    let shop = shop_with_grid().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    for sku in &PIECES[..10] {
+        press(&mut ada, CART, &[("choose", *sku)]).await;
+    }
+    for (field, message) in [
+        (("choose", "k"), "Remove one first."),
+        (("choose", "teapot"), "available in this drop."),
+        (("pick_quantity", "11:a"), "Choose a number from 1 to 10."),
+        (("up_to", "none"), "Choose a number from 1 to 10."),
+    ] {
+        assert_has(&press(&mut ada, CART, &[field]).await.text, &[message, "10 picks"]);
+    }
+
+    shop.call("ops", "PUT /v1/admin/takedowns/prd_pieceb", json!({"ground": "illegal", "reason": "A copy."})).await;
+    assert_eq!(press(&mut ada, CART, &[("unchoose", "j")]).await.location(), PAGE);
+    assert_has(&ada.get(PAGE).await.text, &["Your pick number 2 has been withdrawn", "9 picks"]);
+}
+
+#[tokio::test]
+async fn two_devices_add_to_one_list() {
+    let shop = shop_with_grid().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let stale = ada.get(PAGE).await;
+    shop.call("ada", &format!("PUT {ENTRY}"), json!({"picks": [{"sku": "a"}]})).await;
+    shop.inject(Fault::Refuse(409, "picks_changed").on("PUT /v1/drops/drp_room/entry").times(1));
+    let merged = go_on(&mut ada, &stale, CART, &[("choose", "b")]).await;
+    assert_has(&merged.text, &["perhaps on another device", "1. <bdi>Piece a</bdi>", "2. <bdi>Piece b</bdi>"]);
+    assert_eq!(go_on(&mut ada, &merged, CART, &[("choose", "c")]).await.location(), PAGE);
+}
+
+#[tokio::test]
+async fn the_grid_remembers_a_strangers_pick_while_it_asks_for_the_code() {
     let shop = shop_with_grid().await;
     let mut kim = stranger(&shop);
     let asked = press(&mut kim, CART, &[("choose", "b"), ("email", "kim@demo.example")]).await;
     shop.send_mails().await;
     assert_eq!(go_on(&mut kim, &asked, CART, &[("email_code", &shop.mailed_code("kim"))]).await.location(), PAGE);
-    assert_has(&kim.get(PAGE).await.text, &["Your choice: <bdi>Piece b</bdi>"]);
+    press(&mut kim, CART, &[("choose", "c")]).await;
+    assert_has(&kim.get(PAGE).await.text, &["1. <bdi>Piece b</bdi>", "2 picks"]);
 
     shop.advance_to(OPENING);
     let page = kim.get(PAGE).await.text;
-    assert_has(&page, &["It's your turn.", "For <bdi>Piece b</bdi>", "In your cart"]);
-    assert!(!page.contains("name=\"choose\""), "{page}");
-    assert_has(&press(&mut kim, CART, &[("choose", "a")]).await.text, &["The waiting room has closed"]);
+    assert_has(&page, &["It's your turn.", "2 items", "In your cart"]);
+    assert_eq!(page.matches("href=\"/orders/ord_").count(), 1, "{page}");
+}
+
+#[tokio::test]
+async fn a_pick_that_arrives_after_the_opening_is_reserved_or_waits() {
+    let shop = shop_with_grid().await;
+    shop.call("ben", &format!("PUT {ENTRY}"), json!({"picks": [{"sku": "a"}]})).await;
+    shop.advance_to(OPENING);
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    for sku in ["a", "b"] {
+        assert_eq!(press(&mut ada, CART, &[("choose", sku)]).await.location(), PAGE);
+    }
+    assert_has(&ada.get(PAGE).await.text, &["You're next for <bdi>Piece a</bdi>.", "1 pick", "1 item ·"]);
+}
+
+#[tokio::test]
+async fn a_loser_chooses_again_while_a_latecomer_can_only_queue() {
+    let shop = shop_with_grid().await;
+    for name in ["ada", "ben"] {
+        shop.call(name, &format!("PUT {ENTRY}"), json!({"picks": [{"sku": "a"}]})).await;
+    }
+    shop.advance_to(OPENING);
+    let mut loser = Browser::signed_in(&shop, if place(&shop, "ada").await == 2 { "ada" } else { "ben" }).await;
+    assert_has(&loser.get(PAGE).await.text, &["for <bdi>Piece a</bdi>.", "10 other items", "data-entrant"]);
+    assert_eq!(press(&mut loser, CART, &[("sku", "b")]).await.location(), PAGE);
+
+    let mut fan = Browser::signed_in(&shop, "fan").await;
+    let refused = press(&mut fan, CART, &[("sku", "c")]).await.text;
+    assert_has(&refused, &["state live entrants-first", "choose first", "form=\"waitlist\""]);
+    assert_eq!(press(&mut fan, CART, &[("choose", "c")]).await.location(), PAGE);
+    assert_has(&fan.get(PAGE).await.text, &["for <bdi>Piece c</bdi>."]);
+}
+
+#[tokio::test]
+async fn a_pick_that_is_served_in_part_says_so() {
+    let shop = shop_with_room(json!({"stock": 5, "per_customer_limit": 0, "share_per_source": false})).await;
+    shop.advance_to(OPENING);
+    for (name, order, units) in [("ben", "ord_1", 4), ("fan", "ord_2", 1)] {
+        shop.sign_in(name).await;
+        shop.reserve(name, order, "drp_room", units).await;
+    }
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    press(&mut ada, "/drops/drp_room/wait", &[("quantity", "5")]).await;
+    shop.call("fan", "POST /v1/orders/ord_2/cancel", Value::Null).await;
+    shop.advance(1);
+    assert_has(&ada.get(PAGE).await.text, &["1 of 5 is reserved; you keep your place for the rest."]);
 }
 
 #[tokio::test]
 async fn an_entrant_who_was_passed_over_is_told_so() {
-    let shop = shop_with_room(json!({"stock": 3})).await;
+    let shop = shop_with_room(json!({"stock": 3, "per_customer_limit": 1})).await;
     let names = ["ada", "ben", "fan"];
     for name in names {
         entrant(&shop, name).await;
@@ -309,6 +392,6 @@ async fn an_entrant_who_was_passed_over_is_told_so() {
     shop.advance_to(OPENING);
     for name in names {
         let page = Browser::signed_in(&shop, name).await.get(PAGE).await.text;
-        assert_eq!(page.contains("Others were served before you"), place(&shop, name).await == 3, "{page}");
+        assert_eq!(page.contains("Others are served before you"), place(&shop, name).await == 3, "{page}");
     }
 }

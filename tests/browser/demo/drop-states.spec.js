@@ -170,7 +170,7 @@ test("a waiting room, before and after joining", async ({ newVisitor, nora }) =>
   await expectFirstScreen(guest, "room-code", guest.getByLabel("Confirmation code"), button(guest, "Continue"));
   await guest.getByLabel("Confirmation code").fill(await mailedCode(nodes[0], email));
   await button(guest, "Continue").click();
-  await expectFirstScreen(guest, "room-joined", "You're in the waiting room.", "Your choice: M", countdown(guest));
+  await expectFirstScreen(guest, "room-joined", "You're in the waiting room.", "Your pick: M", countdown(guest));
   await member.goto(`/drops/${drop.id}?sku=M`);
   await join(member).click();
   await expectInView(member.getByText("You're in the waiting room."), "the member has joined");
@@ -184,7 +184,7 @@ test("a waiting room, before and after joining", async ({ newVisitor, nora }) =>
   const isAtCheckout = (page) => page.url().includes("/orders/");
   await expect.poll(() => [guest, member].filter(isAtCheckout).length).toBe(1);
   const [winner, loser] = isAtCheckout(guest) ? [guest, member] : [member, guest];
-  await expectFirstScreen(loser, "room-lost", "Not yet.", "you came 2nd", button(loser, "Leave waitlist"));
+  await expectFirstScreen(loser, "room-lost", "You're on the waitlist", button(loser, "Leave waitlist"));
   await winner.goto(`/drops/${drop.id}`);
   await expectFirstScreen(winner, "room-won", "It's your turn.", link(winner, "Go to checkout"));
 });

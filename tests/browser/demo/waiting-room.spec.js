@@ -3,9 +3,9 @@ import { createDrop, fromNow } from "../support/api.js";
 import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
 import { nodes } from "../support/environment.js";
 import { expect } from "../support/fixtures.js";
-import { capture, PHONE } from "../support/selling.js";
+import { addButton, capture, expectInCart, PHONE } from "../support/selling.js";
 import { openPopup, test } from "../support/sites.js";
-import { isLiveStreamOf, mailedCode, payButton } from "../support/steps.js";
+import { isLiveStreamOf, mailedCode, pay, payButton } from "../support/steps.js";
 
 const MINUTE = 60_000;
 const newEmail = () => `${crypto.randomUUID()}@example.com`;
@@ -20,7 +20,7 @@ const audit = async (page) =>
 async function confirm(page, email, drop) {
   await page.getByLabel("Code").fill(await mailedCode(nodes[0], email));
   await Promise.all([page.waitForResponse(isLiveStreamOf(drop.id)), button(page, "Continue").click()]);
-  await expect(page.getByText("You're in the waiting room.").filter({ visible: true })).toBeInViewport();
+  await expect(page.getByText("You're in the waiting room.").filter({ visible: true }).first()).toBeInViewport();
 }
 
 test("a waiting room takes one stranger to the checkout and shows another their place", async ({
@@ -70,7 +70,7 @@ test("a waiting room takes one stranger to the checkout and shows another their 
   const winner = pages.find(isAtCheckout);
   const loser = pages.find((page) => page !== winner);
   await expect(payButton(winner)).toBeVisible();
-  await expect(standing(loser)).toContainText("you came 2nd");
+  await expect(standing(loser)).toContainText("You're on the waitlist");
   await expect(loser.getByRole("link", { name: "Check the order" })).toBeVisible();
   expect(requests.get(loser)).toEqual([]);
   await capture(winner, "room-won");
@@ -83,38 +83,107 @@ test("a waiting room takes one stranger to the checkout and shows another their 
   await expect(winner).toHaveURL(new RegExp(drop.id));
 });
 
-test("choices on a grid are made in place, and a phone that was locked still gets to the checkout", async ({
-  newVisitor,
-  nora,
-}) => {
+async function createKiln(seller, startsIn = 20 * MINUTE) {
   const items = [];
   for (const sku of ["Mug", "Bowl", "Vase", "Jug"]) {
-    const product = await nora("POST", "/v1/products", { name: sku, price: { amount: 4_200, currency: "EUR" } });
+    const product = await seller("POST", "/v1/products", { name: sku, price: { amount: 4_200, currency: "EUR" } });
     items.push({ sku, stock: 1, product_id: product.id });
   }
-  const room = { waiting_room: true, starts_at: fromNow(20 * MINUTE) };
-  const drop = await nora("POST", "/v1/drops", {
-    product_id: items[0].product_id,
-    title: "Kiln",
-    cart: true,
-    items,
-    ...room,
-  });
-  const page = await newVisitor(PHONE);
-  await page.goto(`/drops/${drop.id}`);
-  await capture(page, "room-grid");
+  const room = { waiting_room: true, starts_at: fromNow(startsIn), per_customer_limit: 10 };
+  return seller("POST", "/v1/drops", { product_id: items[0].product_id, title: "Kiln", cart: true, items, ...room });
+}
+
+/** Joins the waiting room from the grid, as a stranger. */
+async function join(page, drop, item) {
   const email = newEmail();
-  await button(page, "Choose: Bowl").click();
+  await button(page, `Choose: ${item}`).click();
   await page.getByLabel("Email").fill(email);
   await button(page, "Continue").click();
   await confirm(page, email, drop);
+}
+
+async function expectBarAtRest(page, name) {
+  const { height } = await page.locator(".dock").boundingBox();
+  expect.soft(height, name).toBeLessThanOrEqual(Math.ceil(PHONE.viewport.height / 5));
+  await capture(page, name);
+}
+
+test("a stranger follows a day ahead, joins, gets three pieces and pays once", async ({ newVisitor, nora }) => {
+  const drop = await createKiln(nora, 24 * 60 * MINUTE);
+  const page = await newVisitor(PHONE);
+  const email = newEmail();
+  await page.goto(`/drops/${drop.id}`);
+  await expect(page.locator(".dock :is(button, .button)").filter({ visible: true })).toHaveText(["Remind me"]);
+  await expectBarAtRest(page, "picks-day-ahead");
+  await page.getByLabel("Email").fill(email);
+  await page.getByLabel("Email").press("Enter");
+  await expect(page.getByRole("heading", { name: "You're following" })).toBeVisible();
+
+  await nora("PATCH", `/v1/drops/${drop.id}`, { starts_at: fromNow(20 * MINUTE) });
+  await page.getByRole("link", { name: "Continue" }).click();
+  await button(page, "Choose: Mug").click();
+  await page.getByLabel("Code").fill(await mailedCode(nodes[0], email));
+  await button(page, "Continue").click();
+  await expect(page.locator("#cart summary")).toContainText("1 pick");
+  await button(page, "Choose: Bowl").click();
+  await button(page, "Choose: Vase").press("Enter");
+  await expect(page.locator("#announcements")).toHaveText("3 picks");
+  await expect(page.locator("#item-2 button:focus")).toBeVisible();
+  await expectBarAtRest(page, "picks-three");
+
+  await openSoon(nora, drop);
+  await expect(payButton(page)).toContainText("€126");
+  await capture(page, "picks-checkout");
+  await pay(page);
+  const { items } = await nora("GET", `/v1/drops/${drop.id}`);
+  expect(items.map((item) => item.sold)).toEqual([1, 1, 1, 0]);
+});
+
+test("a loser finds another piece while a latecomer can only queue", async ({ newVisitor, nora }) => {
+  const drop = await createKiln(nora);
+  const pages = [await newVisitor(PHONE), await newVisitor(PHONE)];
+  for (const page of pages) {
+    await page.goto(`/drops/${drop.id}`);
+    await join(page, drop, "Mug");
+  }
+  await openSoon(nora, drop);
+  const isAtCheckout = (page) => page.url().includes("/orders/");
+  await expect.poll(() => pages.filter(isAtCheckout).length).toBe(1);
+  const loser = pages.find((page) => !isAtCheckout(page));
+  await expect(standing(loser)).toContainText("You're next for Mug.");
+  await expect(loser.getByText("3 other items are available.")).toBeVisible();
+  await expectBarAtRest(loser, "picks-lost");
+  await audit(loser);
+
+  const latecomer = await newVisitor(PHONE);
+  await latecomer.goto(`/drops/${drop.id}`);
+  await expect(latecomer.getByText("choose first")).toBeVisible();
+  await expect(button(latecomer, "Waitlist: Bowl")).toBeVisible();
+  await expect(addButton(latecomer, "Bowl")).toBeHidden();
+  await capture(latecomer, "picks-latecomer");
+
+  await addButton(loser, "Bowl").click();
+  await expectInCart(loser, 1);
+  await expect(loser.getByRole("timer").filter({ visible: true })).toHaveCount(1);
+  await expectBarAtRest(loser, "picks-found");
+});
+
+test("picks on a grid are made in place, and a phone that was locked still gets to the checkout", async ({
+  newVisitor,
+  nora,
+}) => {
+  const drop = await createKiln(nora);
+  const page = await newVisitor(PHONE);
+  await page.goto(`/drops/${drop.id}`);
+  await capture(page, "room-grid");
+  await join(page, drop, "Bowl");
 
   await button(page, "Choose: Vase").click();
-  await expect(page.getByText("Your choices: 2 of 5")).toBeVisible();
+  await expect(page.locator("#cart summary")).toContainText("2 picks");
   await button(page, "Choose: Jug").click();
-  await page.locator("#items").getByRole("button", { name: "Make first choice: Jug" }).click();
+  await page.locator("#items").getByRole("button", { name: "Make first pick: Jug" }).click();
   await page.locator("#items").getByRole("button", { name: "Remove: Bowl" }).click();
-  await expect(standing(page).locator("li")).toHaveText(["1. Jug", "2. Vase"]);
+  await expect(page.locator("#cart-picks bdi")).toHaveText(["Jug", "Vase"]);
   await expect(page.locator("#item-3"), "a press keeps the place in the grid").toBeInViewport();
   await capture(page, "room-grid-chosen");
   await page.locator("#cart summary").click();

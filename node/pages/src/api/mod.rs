@@ -20,7 +20,7 @@ use livedrop_texts::Language;
 use serde::de::DeserializeOwned;
 use tower::ServiceExt;
 
-use crate::engine::{Call, Engine, Participation, Reply, RoomEntry, SignedIn};
+use crate::engine::{Call, Engine, Participation, Picks, Reply, SignedIn};
 use crate::serving::error_page::PageError;
 
 /// The two ways to the API of this node.
@@ -155,6 +155,11 @@ impl ApiClient {
         self.api.engine.has_waiting_rooms()
     }
 
+    /// See [`Engine::has_picks`].
+    pub fn has_picks(&self) -> bool {
+        self.api.engine.has_picks()
+    }
+
     /// See [`Engine::picture_size`].
     pub fn picture_size(&self, picture_id: &str) -> Option<(u32, u32)> {
         self.api.engine.picture_size(picture_id)
@@ -170,14 +175,14 @@ impl ApiClient {
         self.result_of(false, self.api.engine.read_participation(self.call(), drop_id).await)
     }
 
-    /// See [`Engine::read_room_entry`].
-    pub async fn read_room_entry(
+    /// See [`Engine::read_room_picks`].
+    pub async fn read_room_picks(
         &self,
         drop_id: &str,
         account_id: &str,
         has_opened: bool,
-    ) -> Result<Option<RoomEntry>, PageError> {
-        self.result_of(false, self.api.engine.read_room_entry(drop_id, account_id, has_opened).await)
+    ) -> Result<Option<Picks>, PageError> {
+        self.result_of(false, self.api.engine.read_room_picks(drop_id, account_id, has_opened).await)
     }
 
     /// See [`Engine::place_order`].

@@ -43,33 +43,47 @@ impl Buttons {
             statuses,
             url: action.url(&drop.id),
             label: t(label),
-            is_secondary: visitor.unpaid_order.is_some(),
+            is_secondary: !visitor.unpaid_orders.is_empty(),
             note,
         };
         let note = |id: &'static str| crate::t(id).to_owned();
         let (action, label) = if drop.has_cart() { (Action::Cart, "cart-add") } else { (Action::Buy, "drop-reserve") };
         let mut main = vec![button("live in-stock", action, label, terms(drop))];
         let mut aside = Vec::new();
-        if !visitor.is_in_line() {
+        let has_options = listing.drop.items.len() > 1;
+        let is_picked = item.is_some_and(|item| drop.items.len() == 1 && visitor.has_picked(item.index));
+        if visitor.can_wait(&listing.drop) && !is_picked {
             let mut note = note("drop-wait-order");
             if most_units(drop, view) > PLACE_MAX {
                 note = format!("{note} {}", text("drop-wait-most").with("count", PLACE_MAX));
             }
-            main.push(button("sold-out waitlist", Action::Wait, "drop-wait", note));
+            if visitor.is_on_waitlist() && !view.has_items {
+                aside.push(button("sold-out waitlist", Action::Wait, "picks-add", note));
+            } else {
+                main.push(button("sold-out waitlist", Action::Wait, "drop-wait", note));
+            }
         }
-        if drop.draw.is_some() {
+        let enter = |statuses, label, why| button(statuses, Action::Enter, label, note(why));
+        if visitor.has_pending_entry() {
+            // An entry in the waiting room can still be changed when the drop is postponed.
+            let statuses = if drop.draw.is_some() { "entering" } else { "upcoming" };
+            if drop.draw.is_some() {
+                // After the draw, the button of an open page leads to the result.
+                main.clear();
+            }
+            if view.has_items && !is_picked {
+                main.push(enter(statuses, "picks-add", "picks-change-note"));
+            } else if has_options && !view.has_items {
+                aside.push(enter(statuses, "picks-add", "picks-change-note"));
+            } else if has_fields {
+                aside.push(enter(statuses, "picks-change", "picks-change-note"));
+            }
+        } else if drop.draw.is_some() {
             let price = item.map_or_else(|| view.price_text(), |item| item.price.clone());
             let note = text("drop-pay-if-drawn").with("price", price).to_string();
             main.push(button("entering", Action::Enter, "drop-enter", note));
-        }
-        // An entry in the waiting room can still be changed when the drop is postponed.
-        let enter = |statuses, label, why| button(statuses, Action::Enter, label, note(why));
-        match visitor.pending_entry() {
-            _ if view.awaited_room().is_none() => {}
-            None => main.push(enter("entering", "room-page-join", "room-page-join-note")),
-            Some(_) if view.has_items => main.push(enter("upcoming", "room-page-add", "room-page-change-note")),
-            Some(_) if has_fields => aside.push(enter("upcoming", "room-page-change", "room-page-change-note")),
-            Some(_) => {}
+        } else if view.awaited_room().is_some() {
+            main.push(enter("entering", "room-page-join", "room-page-join-note"));
         }
         let is_confirmed = context.account().is_some_and(|account| account.email_verified_at.is_some());
         let is_guest = context.account().is_none_or(|account| account.is_guest());

@@ -1,4 +1,4 @@
-//! The part of the dock for a drop with items: what the visitor holds, the result of their last press, and the fields by
+//! The part of the dock for a drop with items: what the visitor holds or has picked, the result of their last press, and the fields by
 //! which a stranger says who they are. Its form is also that of the grid's buttons.
 
 use std::collections::HashMap;
@@ -9,16 +9,15 @@ use livedrop_proto::rest::Money;
 use livedrop_proto::rest::items::ItemDetails;
 
 use super::dock::deadline;
+use super::pick_list::PickList;
 use super::purchase_form::hidden_fields;
-use super::room_choices::RoomChoices;
-use super::{Listing, Visitor, items};
-use crate::engine::UnpaidOrder;
+use super::{Listing, PICKS_SHOWN, Visitor, items, list_fingerprint};
 use crate::render::format;
 use crate::render::html::HtmlText;
 use crate::serving::request_context::RequestContext;
 use crate::shop::actions::needs_confirmed_email;
 use crate::shop::feedback::{Action, CartFeedback, Choice, Feedback};
-use crate::views::drop_view::render;
+use crate::views::drop_view::{DropView, render};
 
 /// The pictures that fit into the closed bar of a phone.
 const PICTURES_MAX: usize = 3;
@@ -37,11 +36,16 @@ pub struct CartBar<'a> {
     /// The indexes of the items outside of the cart whose product's limit is reached, and what the grid shows for them.
     full_items: Vec<usize>,
     full_html: String,
-    choices: Option<RoomChoices>,
-    /// The fields with which a buyer whose source holds its share joins the waitlist.
+    pick_list: Option<PickList>,
+    /// The id of the text that says where the picks are until the opening or the draw.
+    entered: &'static str,
+    is_entrant: bool,
+    /// The fields with which a buyer who has to let others go first joins the waitlist.
     waitlist: Option<Vec<(&'static str, String)>>,
     wait_url: String,
     asks_for_email: bool,
+    /// Where the email address is sent while there is nothing to join or to buy yet, to follow the creator.
+    pub follow_url: Option<String>,
     /// Whether to offer the confirmation of the visitor's address during the countdown.
     offers_confirmation: bool,
     is_signed_in: bool,
@@ -51,8 +55,10 @@ pub struct CartBar<'a> {
 
 impl HtmlSafe for CartBar<'_> {}
 
+/// All unpaid orders. The timer and the button are those of the most urgent one.
 struct Held {
     order_id: String,
+    other_order_ids: Vec<String>,
     units: u32,
     subtotal: String,
     deadline: HtmlText,
@@ -113,7 +119,18 @@ impl<'a> CartBar<'a> {
         // The purchase form has these, on an item's view and for an access code.
         let has_form = shown.is_some() || feedback.code.is_some() || (listing.has_code() && account.is_none());
         let identifies = !has_form && context.offers_guests() && !visitor.is_creator;
-        let held = visitor.unpaid_order.as_ref().map(|order| Held::new(context, listing, visitor, order));
+        let held = Held::new(context, listing, visitor);
+        let asks_for_email = account.is_none() && (identifies || cart.email_error.is_some());
+        let view = DropView::new(drop, context.now());
+        let is_early = view.class() == "upcoming" && !view.is_room_open();
+        let offers_follow = asks_for_email && identifies && is_early && cart.code.is_none();
+        if offers_follow {
+            hidden.push(("next", format!("/drops/{}", drop.id)));
+        }
+        let picks = visitor.picks.as_ref();
+        if account.is_some() {
+            hidden.push((PICKS_SHOWN, list_fingerprint(picks)));
+        }
         let is_held = |index: &usize| held.iter().flat_map(|held| &held.lines).any(|line| line.index == *index);
         let full_items = visitor.allowance.items_at_limit.iter().copied().filter(|index| !is_held(index)).collect();
         let is_unconfirmed = account.is_some_and(|account| account.email_verified_at.is_none());
@@ -126,10 +143,13 @@ impl<'a> CartBar<'a> {
             is_at_limit: visitor.is_at_limit(shown.and_then(|sku| listing.shown_item(sku))),
             full_items,
             full_html: render(&FullItem),
-            choices: visitor.pending_entry().map(|entry| RoomChoices::new(listing, entry)),
+            pick_list: picks.and_then(|picks| PickList::new(drop, Some(listing), picks, visitor.has_picks)),
+            entered: if drop.draw.is_some() { "drop-entered" } else { "room-page-entered" },
+            is_entrant: visitor.is_entrant(),
             waitlist,
             wait_url: Action::Wait.url(&drop.id),
-            asks_for_email: account.is_none() && (identifies || cart.email_error.is_some()),
+            asks_for_email,
+            follow_url: offers_follow.then(|| format!("/creators/{}/follow", drop.creator_id)),
             offers_confirmation: identifies && is_unconfirmed && needs_confirmed_email(drop),
             is_signed_in: account.is_some(),
             has_outbox: context.has_outbox(),
@@ -137,21 +157,24 @@ impl<'a> CartBar<'a> {
         }
     }
 
-    /// The HTML of the visitor's lines or choices, by the indexes of their items.
+    /// The HTML of the visitor's picks and lines, by the indexes of their items. Of two for one item, the last counts.
     pub fn controls(&self) -> impl Iterator<Item = (usize, &str)> {
         let lines = self.held.iter().flat_map(|held| &held.lines).map(|line| (line.index, line.controls.as_str()));
         let full = self.full_items.iter().map(|index| (*index, self.full_html.as_str()));
-        lines.chain(full).chain(self.choices.iter().flat_map(RoomChoices::controls))
+        self.pick_list.iter().flat_map(PickList::controls).chain(full).chain(lines)
     }
 }
 
 impl Held {
-    fn new(context: &RequestContext, listing: &Listing, visitor: &Visitor, order: &UnpaidOrder) -> Self {
+    fn new(context: &RequestContext, listing: &Listing, visitor: &Visitor) -> Option<Self> {
         let drop = &listing.drop;
+        let orders = &visitor.unpaid_orders;
+        let urgent = orders.iter().min_by_key(|order| (order.is_paying, format::parse_time(&order.hold_expires_at)))?;
         let by_sku: HashMap<&str, (usize, &ItemDetails)> =
             listing.items.iter().enumerate().map(|(index, item)| (item.sku.as_str(), (index, item))).collect();
         let money = |amount| format::money(&Money { amount, currency: drop.product.price.currency.clone() });
-        let lines = order.lines.iter().filter_map(|line| {
+        let all_lines = orders.iter().rev().flat_map(|order| order.lines.iter().map(move |line| (order, line)));
+        let lines = all_lines.filter_map(|(order, line)| {
             let (index, item) = *by_sku.get(line.sku.as_str())?;
             let label = items::label(item);
             let controls = render(&LineControls {
@@ -174,15 +197,17 @@ impl Held {
                 controls,
             })
         });
-        Held {
-            order_id: order.id.clone(),
-            units: order.quantity,
-            subtotal: money(order.lines.iter().map(|line| line.amount).sum()),
-            deadline: deadline(context, order),
-            expires_at: order.hold_expires_at.clone(),
-            is_paying: order.is_paying,
+        let others = orders.iter().filter(|order| order.id != urgent.id);
+        Some(Held {
+            order_id: urgent.id.clone(),
+            other_order_ids: others.map(|order| order.id.clone()).collect(),
+            units: orders.iter().map(|order| order.quantity).sum(),
+            subtotal: money(orders.iter().flat_map(|order| &order.lines).map(|line| line.amount).sum()),
+            deadline: deadline(context, urgent),
+            expires_at: urgent.hold_expires_at.clone(),
+            is_paying: urgent.is_paying,
             lines: lines.collect(),
-        }
+        })
     }
 
     /// Those of the newest lines.

@@ -6,20 +6,18 @@ use askama::filters::HtmlSafe;
 use jiff::Timestamp;
 use livedrop_proto::rest::drops::DropAccess;
 use livedrop_proto::rest::models::Drop;
-use livedrop_proto::rest::waitlist::WaitlistPlace;
 use livedrop_texts::Value;
 
 use super::buttons::Button;
 use super::code_form::CodeForm;
-use super::{CartBar, ItemView, Listing, RoomFragment, RoomStanding, Visitor, items};
+use super::{CartBar, ItemView, Listing, Standing, StandingFragment, Visitor};
 use crate::engine::UnpaidOrder;
 use crate::render::format;
 use crate::render::html::{HtmlText, t};
 use crate::render::layout::Frame;
 use crate::serving::request_context::RequestContext;
 use crate::shop::feedback::Feedback;
-use crate::views::draw_result::position_in_line;
-use crate::views::drop_view::DropView;
+use crate::views::drop_view::{DropView, render};
 
 /// An offer to an unconfirmed address lasts as long as a hold, or this long if that is more.
 const OFFER_MIN_S: u32 = 600;
@@ -35,16 +33,10 @@ pub struct Dock<'a> {
     cart: Option<&'a CartBar<'a>>,
     code_form: Option<CodeForm<'a>>,
     hold: Option<Hold>,
-    /// For everybody who is signed in, if the drop has a waiting room: they may join on another device.
-    room: Option<RoomStanding>,
+    /// HTML, for everybody who is signed in: they may join on another device.
+    standing: Option<String>,
     /// How long an offer lasts at most while the waiter's address is unconfirmed, if that is less than usual.
     short_offer_minutes: Option<u32>,
-    /// The place on the waitlist or the result of the draw.
-    standing: Option<Standing>,
-    /// The item that the visitor waits for, if the drop has several.
-    awaited: Option<String>,
-    /// The item or size that the visitor has entered the draw for, if there is a choice.
-    entered: Option<String>,
     refresh_after_s: Option<i64>,
     /// Who may buy, if that is not everybody and the visitor is not known to be among them.
     restriction: Option<HtmlText>,
@@ -71,12 +63,6 @@ struct Hold {
     checkout_url: String,
 }
 
-struct Standing {
-    headline: HtmlText,
-    explanation: HtmlText,
-    is_waiting: bool,
-}
-
 impl<'a> Dock<'a> {
     /// It has no buttons yet.
     pub fn new(
@@ -89,14 +75,11 @@ impl<'a> Dock<'a> {
     ) -> Self {
         let drop = DropView::new(&listing.drop, context.now());
         let is_signed_in = context.account().is_some();
-        let label = |sku: &str| listing.items.iter().find(|item| item.sku == sku).map(items::label);
-        // The cart bar shows an order, but not that it is an offer.
-        let hold = visitor.unpaid_order.as_ref().filter(|order| !listing.has_items() || is_offer(visitor, order));
-        let has_room = listing.drop.waiting_room.is_some() && is_signed_in;
-        let room = has_room.then(|| visitor.room_standing(&listing.drop));
-        let hold = hold.filter(|order| room.as_ref().and_then(RoomStanding::order_id) != Some(&order.id));
+        let standing = is_signed_in.then(|| visitor.standing(&listing.drop));
+        let offer_id = standing.as_ref().and_then(Standing::order_id);
+        // The cart bar shows the orders of a drop with items.
+        let hold = visitor.unpaid_orders.iter().find(|order| cart.is_none() && offer_id != Some(order.id.as_str()));
         let frame = context.frame();
-        let entry = visitor.entry.as_ref().filter(|_| drop.has_sizes());
         let access = listing.drop.access.as_ref().filter(|_| drop.is_open() && feedback.code.is_none());
         let is_admitted = visitor.allowance.has_access == Some(true);
         let is_refused = visitor.allowance.has_access == Some(false);
@@ -105,16 +88,13 @@ impl<'a> Dock<'a> {
         Dock {
             short_offer_minutes: short_offer_minutes(&listing.drop).filter(|_| frame.has_unconfirmed_address()),
             frame,
-            room,
             listing,
             visitor,
             feedback,
             cart,
             code_form: CodeForm::new(context, &drop.id, item, feedback),
-            hold: hold.map(|order| Hold::new(context, visitor, order)),
-            standing: Standing::new(&drop, visitor),
-            awaited: visitor.waiting.as_ref().and_then(|place| label(&place.sku)),
-            entered: entry.map(|entry| label(&entry.sku).unwrap_or_else(|| entry.sku.clone())),
+            hold: hold.map(|order| Hold::new(context, order)),
+            standing: standing.as_ref().map(|standing| render(&StandingFragment::new(context, &drop.id, standing))),
             refresh_after_s: visitor.refresh_after_s(context.now()),
             restriction: access.filter(|_| !is_admitted).map(|access| who_may_buy("drop-only-for", listing, access)),
             has_access: access.is_some() && is_admitted,
@@ -130,8 +110,10 @@ impl<'a> Dock<'a> {
         }
     }
 
-    fn room_html(&self) -> Option<RoomFragment<'_>> {
-        Some(RoomFragment::new(&self.frame, &self.drop.id, self.room.as_ref()?))
+    /// The cart bar has the button for a stranger on a grid, beside its field.
+    fn has_follow_button(&self) -> bool {
+        let is_known = self.visitor.notified_by.is_some() || self.visitor.has_pending_entry();
+        self.offers_notification && !is_known && self.cart.is_none_or(|cart| cart.follow_url.is_none())
     }
 
     /// The cart bar says it for a drop with items, since a press there can change it.
@@ -158,18 +140,10 @@ fn short_offer_minutes(drop: &Drop) -> Option<u32> {
 }
 
 impl Hold {
-    fn new(context: &RequestContext, visitor: &Visitor, order: &UnpaidOrder) -> Self {
-        let headline = match (is_offer(visitor, order), &visitor.entry) {
-            (true, Some(_)) => t("drop-won"),
-            (true, None) => t("shop-your-turn"),
-            (false, _) => t("drop-in-checkout").with("count", order.quantity),
-        };
+    fn new(context: &RequestContext, order: &UnpaidOrder) -> Self {
+        let headline = t("drop-in-checkout").with("count", order.quantity);
         Hold { headline, deadline: deadline(context, order), checkout_url: format!("/orders/{}", order.id) }
     }
-}
-
-fn is_offer(visitor: &Visitor, order: &UnpaidOrder) -> bool {
-    visitor.waiting.as_ref().is_some_and(|place| place.order_id.as_ref() == Some(&order.id))
 }
 
 /// How long an order is held.
@@ -182,33 +156,4 @@ pub fn deadline_at(now: Timestamp, until: &str) -> HtmlText {
         Some(date) => t("drop-held-until").with("time", format::near_as(until, &date)),
         None => t("drop-held-for").with("time", format::timer(until, format::countdown(now, until))),
     }
-}
-
-impl Standing {
-    fn new(drop: &DropView, visitor: &Visitor) -> Option<Self> {
-        let drawn_as = visitor.entry.as_ref().and_then(|entry| entry.place);
-        let (headline, explanation) = match (&visitor.waiting, drawn_as) {
-            // The hold says it.
-            (Some(WaitlistPlace { order_id: Some(_), .. }), _) => return None,
-            (Some(place), Some(_)) if has_units_to_offer(drop, place) => {
-                (t("drop-draw-over"), t("drop-offers-pending"))
-            }
-            (Some(place), Some(_)) => match position_in_line(place) {
-                Some(position) => (t("drop-lost-in-line").with("place", position), t("drop-moves-up")),
-                None => (t("drop-lost"), t("drop-moves-up")),
-            },
-            (Some(place), None) => match position_in_line(place) {
-                Some(position) => (t("drop-waiting-as").with("place", position), t("drop-at-your-turn")),
-                None => (t("drop-waiting"), t("drop-at-your-turn")),
-            },
-            (None, Some(place)) => (t("drop-draw-over"), t("drop-was-drawn").with("place", format::ordinal(place))),
-            (None, None) => return None,
-        };
-        Some(Standing { headline, explanation, is_waiting: visitor.waiting.is_some() })
-    }
-}
-
-/// Offers take a moment after a large draw, and wait while a drop is paused. Until then an entrant has not lost.
-fn has_units_to_offer(drop: &DropView, place: &WaitlistPlace) -> bool {
-    drop.items.iter().any(|item| item.sku == place.sku && item.held + item.sold < item.stock)
 }

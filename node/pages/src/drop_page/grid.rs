@@ -33,9 +33,10 @@ struct GridTemplate<'a> {
     action_url: String,
     /// The id of the text on the buttons.
     action: &'static str,
-    has_draw: bool,
-    /// Where a choice for the waiting room is sent, until the drop opens.
-    room_url: Option<String>,
+    /// Where a pick is sent.
+    pick_url: String,
+    /// Whether the drop has a draw, or a waiting room and is still to open.
+    takes_entries: bool,
 }
 
 /// The items that have the same product and picture: the sizes of a shirt share a tile, the colours of a yarn do not.
@@ -53,7 +54,6 @@ struct Pick<'a> {
     index: usize,
     sku: &'a str,
     label: String,
-    query: String,
     /// Only beside other items.
     variant: Option<&'a str>,
     /// Only if the others have another.
@@ -85,7 +85,6 @@ impl<'a> Tile<'a> {
                 index: *index,
                 sku: &item.sku,
                 label: items::label(item),
-                query: items::query(item),
                 variant: (!is_alone).then(|| item.variant.as_deref().unwrap_or(&item.sku)),
                 price: prices_differ.then(|| format::money(&item.price)),
                 availability: Availability::of(&listing.drop, *index),
@@ -113,8 +112,8 @@ impl Grid {
             page_url: format!("/drops/{}", drop.id),
             action_url: action.url(&drop.id),
             action: words,
-            has_draw: drop.draw.is_some(),
-            room_url: awaits_room(drop).then(|| Action::Cart.url(&drop.id)),
+            pick_url: Action::Cart.url(&drop.id),
+            takes_entries: drop.draw.is_some() || awaits_room(drop),
         });
         Grid { parts: html.split(GAP).map(str::to_owned).collect(), gaps: listing.tiles.concat() }
     }

@@ -39,7 +39,7 @@ impl<'a> Panel<'a> {
     ) -> Self {
         let mut dock = Dock::new(context, listing, item, visitor, feedback, cart);
         let is_grid = listing.has_items() && item.is_none();
-        let can_choose = dock.drop.is_open() && !is_grid && !visitor.awaits_draw() && feedback.code.is_none();
+        let can_choose = dock.drop.is_open() && !is_grid && feedback.code.is_none();
         let has_form = can_choose || dock.asks_for_access_code;
         let form = has_form.then(|| PurchaseForm::new(context, listing, item, &dock.drop, visitor, feedback));
         let has_fields = form.as_ref().is_some_and(|form| form.has_fields);

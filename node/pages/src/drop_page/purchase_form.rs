@@ -4,7 +4,7 @@ use askama::Template;
 use askama::filters::{HtmlSafe, Safe};
 use livedrop_proto::rest::models::Drop;
 
-use super::{ItemView, Listing, Visitor};
+use super::{ItemView, Listing, PICKS_SHOWN, Visitor, list_fingerprint, open_picks};
 use crate::serving::request_context::{RequestContext, random_token};
 use crate::shop::feedback::{Action, Feedback};
 use crate::views::drop_view::DropView;
@@ -26,7 +26,7 @@ pub struct PurchaseForm<'a> {
     asks_for_email: bool,
     /// Whether there is anything to fill in.
     pub has_fields: bool,
-    /// A visitor who is in line sees the form only while other sizes are on sale, or their entry can be changed.
+    /// A visitor who can wait for nothing more sees the form only while other sizes are on sale, or their entry can be changed.
     is_waiting: bool,
     hidden: Vec<(&'static str, String)>,
 }
@@ -73,10 +73,11 @@ impl<'a> PurchaseForm<'a> {
         // The quantity of a cart's line includes the units that it has.
         let allowed = visitor.allowance.units.filter(|_| !drop.has_cart()).unwrap_or(u32::MAX);
         let most = most_units(drop, view).min(allowed);
-        let entry = visitor.pending_entry();
+        let mut pending = visitor.picks.iter().filter(|picks| picks.is_pending).flat_map(open_picks);
+        let entry = pending.find(|pick| item.is_none_or(|item| item.index == pick.item));
         let chosen = feedback.choice.quantity.or(entry.map(|entry| entry.quantity)).unwrap_or(1).clamp(1, most.max(1));
         let quantity = (most > 1 && !is_grid && !visitor.is_creator).then_some(Quantity { chosen, most });
-        let entered = entry.and_then(|entry| listing.drop.items.get(*entry.choices.first()?));
+        let entered = entry.and_then(|entry| listing.drop.items.get(entry.item));
         let selected = feedback.choice.sku.as_deref().or(entered.map(|item| item.sku.as_str()));
         let sizes = match item {
             Some(item) => Some(Safe(item.options_html(listing, selected))),
@@ -88,6 +89,9 @@ impl<'a> PurchaseForm<'a> {
             hidden.push(("quantity", "1".to_owned()));
         }
         hidden.extend(item.map(|item| ("shown", item.sku.clone())));
+        if context.account().is_some() && listing.drop.items.len() > 1 {
+            hidden.push((PICKS_SHOWN, list_fingerprint(visitor.picks.as_ref())));
+        }
         let has_options = sizes.is_some() && (item.is_none() || drop.items.len() > 1);
         PurchaseForm {
             feedback,
@@ -96,7 +100,7 @@ impl<'a> PurchaseForm<'a> {
             sizes,
             quantity,
             asks_for_email,
-            is_waiting: visitor.is_in_line(),
+            is_waiting: !visitor.can_wait(&listing.drop),
             hidden,
         }
     }

@@ -3,10 +3,9 @@
 use jiff::Timestamp;
 use livedrop_proto::rest::messaging::Channels;
 use livedrop_proto::rest::models::Drop;
-use livedrop_proto::rest::waitlist::WaitlistPlace;
 
-use super::RoomStanding;
-use crate::engine::{Allowance, Entry, Participation, RoomEntry, RoomOutcome, UnpaidOrder};
+use super::{Standing, open_picks};
+use crate::engine::{Allowance, OfferState, Participation, PickState, Picks, UnpaidOrder};
 use crate::render::format;
 use crate::serving::request_context::RequestContext;
 
@@ -18,12 +17,14 @@ const REFRESH_MAX_S: i64 = 600;
 #[derive(Default)]
 pub struct Visitor {
     pub is_creator: bool,
-    pub unpaid_order: Option<UnpaidOrder>,
-    pub waiting: Option<WaitlistPlace>,
-    pub is_passed_over: bool,
-    pub entry: Option<Entry>,
-    pub room: Option<RoomEntry>,
+    /// Newest first.
+    pub unpaid_orders: Vec<UnpaidOrder>,
+    pub picks: Option<Picks>,
     is_room_settled: bool,
+    /// Whether the live stream tells of their place, as it does for an entrant of a waiting room.
+    has_live_place: bool,
+    /// Whether the API takes a list of picks, and not only `choices` or one `sku`.
+    pub has_picks: bool,
     /// For a follower before the opening: the id of the text that says how they will be notified.
     pub notified_by: Option<&'static str>,
     pub allowance: Allowance,
@@ -37,17 +38,15 @@ impl Visitor {
             return Visitor { is_creator: true, ..Visitor::default() };
         }
         let participation = context.api().read_participation(&drop.id).await.unwrap_or_default();
-        let Participation { unpaid_order, waiting, is_passed_over, room, is_room_settled, entry, channels, allowance } =
-            participation;
+        let Participation { unpaid_orders, picks, is_room_settled, channels, allowance } = participation;
         let gets_mail = context.sends_mail() && account.email_verified_at.is_some();
         let notified_by = channels.map(|channels| notified_by(&channels, gets_mail));
         Visitor {
             is_creator: false,
-            unpaid_order,
-            waiting,
-            is_passed_over,
-            entry,
-            room,
+            unpaid_orders,
+            has_live_place: drop.waiting_room.is_some() && picks.as_ref().is_some_and(|picks| picks.is_entrant),
+            has_picks: context.api().has_picks(),
+            picks,
             is_room_settled,
             notified_by,
             allowance,
@@ -61,31 +60,62 @@ impl Visitor {
 
     /// When a hold or a place on the waitlist may have changed. The live updates are everybody's, and tell of neither.
     pub fn refresh_after_s(&self, now: Timestamp) -> Option<i64> {
-        let waiting = self.waiting.as_ref().filter(|place| place.order_id.is_none());
-        let moved = waiting.map(|place| place.position.map_or(REFRESH_MAX_S, |at| REFRESH_PER_PLACE_S * i64::from(at)));
-        let expires_at = self.unpaid_order.as_ref().and_then(|order| format::parse_time(&order.hold_expires_at));
+        let position = self.positions().min().filter(|_| !self.has_live_place);
+        let moved = position.map(|at| REFRESH_PER_PLACE_S.saturating_mul(i64::try_from(at).unwrap_or(i64::MAX)));
+        let expires_at = self.unpaid_orders.iter().filter_map(|order| format::parse_time(&order.hold_expires_at)).min();
         let expired = expires_at.map(|at| at.as_second() - now.as_second() + 1);
         moved.into_iter().chain(expired).min().map(|seconds| seconds.clamp(REFRESH_PER_PLACE_S, REFRESH_MAX_S))
     }
 
-    /// Whether the visitor is on the waitlist or in the waiting room, or has an open offer.
+    /// The least that each pick's position on the waitlist can be.
+    fn positions(&self) -> impl Iterator<Item = u64> {
+        self.picks.iter().flat_map(open_picks).filter_map(|pick| match &pick.state {
+            PickState::Waiting(standing) => Some(standing.position),
+            PickState::Entered | PickState::Ended => None,
+        })
+    }
+
+    pub fn is_on_waitlist(&self) -> bool {
+        self.positions().next().is_some()
+    }
+
+    /// Whether the visitor is in a waiting room or a draw that is still to come.
+    pub fn has_pending_entry(&self) -> bool {
+        self.picks.as_ref().is_some_and(|picks| picks.is_pending)
+    }
+
+    /// Whether the visitor may buy while what is left is only for entrants.
+    pub fn is_entrant(&self) -> bool {
+        self.picks.as_ref().is_some_and(|picks| picks.is_entrant || picks.is_pending)
+    }
+
+    fn has_open_offer(&self) -> bool {
+        let offer = self.picks.as_ref().and_then(|picks| picks.offer.as_ref());
+        offer.is_some_and(|offer| matches!(offer.state, OfferState::Held { .. }))
+    }
+
+    /// Whether the visitor has an open pick or an open offer.
     pub fn is_in_line(&self) -> bool {
-        let waits = |entry: &RoomEntry| matches!(entry.outcome, RoomOutcome::Pending | RoomOutcome::Waiting { .. });
-        self.waiting.is_some() || self.room.as_ref().is_some_and(waits)
+        self.has_pending_entry() || self.is_on_waitlist() || self.has_open_offer()
     }
 
-    /// The entry in a waiting room, while it can be changed.
-    pub fn pending_entry(&self) -> Option<&RoomEntry> {
-        self.room.as_ref().filter(|entry| matches!(entry.outcome, RoomOutcome::Pending))
+    /// Whether the waitlist takes a first or a further pick. Without a cart a buyer has one offer at a time.
+    pub fn can_wait(&self, drop: &Drop) -> bool {
+        let takes_more = self.has_picks && drop.items.len() > 1 && (drop.has_cart() || !self.has_open_offer());
+        !self.is_in_line() || takes_more
     }
 
-    pub fn room_standing(&self, drop: &Drop) -> RoomStanding {
-        RoomStanding::new(Some(drop), self.is_room_settled, self.room.as_ref())
+    pub fn has_picked(&self, item: usize) -> bool {
+        self.picks.iter().flat_map(open_picks).any(|pick| pick.item == item)
     }
 
-    /// Whether the visitor has entered a draw that is still to come.
-    pub fn awaits_draw(&self) -> bool {
-        self.entry.as_ref().is_some_and(|entry| entry.place.is_none())
+    /// The units of an item in all unpaid orders.
+    pub fn held_units(&self, sku: &str) -> u32 {
+        self.unpaid_orders.iter().map(|order| order.units_of(sku)).sum()
+    }
+
+    pub fn standing(&self, drop: &Drop) -> Standing {
+        Standing::new(Some(drop), self.is_room_settled, self.picks.as_ref(), self.has_picks)
     }
 }
 

@@ -200,7 +200,7 @@ fn has_same_terms(before: &DropView, now: &DropView) -> bool {
         let sizes = drop.items.iter().filter(|_| !drop.has_items);
         let sizes_on_sale: Vec<bool> = sizes.map(|item| item.available > 0).collect();
         let draw = drop.draw.as_ref().map(|draw| (draw.status, draw.closes_at.clone()));
-        let status = (drop.class(), drop.is_room_open());
+        let status = (drop.class(), drop.is_room_open(), drop.entrants_first_until.is_some());
         (status, drop.price.amount, drop.starts_at.clone(), drop.ends_at.clone(), sizes_on_sale, draw)
     };
     terms(before) == terms(now)

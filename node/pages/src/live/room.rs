@@ -24,7 +24,7 @@ use tokio::time::{Instant, sleep};
 
 use super::drops::sse_message;
 use crate::api::{ApiClient, ApiHandle};
-use crate::drop_page::{RoomFragment, RoomStanding};
+use crate::drop_page::{Standing, StandingFragment};
 use crate::serving::request_context::RequestContext;
 
 /// How often to look whether the opening is complete. The results are sent as soon as it is.
@@ -57,7 +57,7 @@ struct Snapshot {
 #[derive(Template)]
 #[template(ext = "html", source = r##"<hx-partial hx-target="#room" hx-swap="outerMorph">{{ room }}</hx-partial>"##)]
 struct RoomUpdate<'a> {
-    room: RoomFragment<'a>,
+    room: StandingFragment<'a>,
 }
 
 impl RoomFeeds {
@@ -146,7 +146,7 @@ struct Follower {
     drop_id: String,
     account_id: String,
     snapshots: watch::Receiver<Latest>,
-    shown: Option<RoomStanding>,
+    shown: Option<Standing>,
 }
 
 impl Follower {
@@ -156,12 +156,14 @@ impl Follower {
             let Some(snapshot) = self.snapshots.borrow_and_update().clone() else { continue };
             let room = snapshot.drop.as_ref().and_then(|drop| drop.waiting_room.as_ref());
             let has_opened = room.is_some_and(|room| room.closed_at.is_some());
-            let entry = self.context.api().read_room_entry(&self.drop_id, &self.account_id, has_opened).await.ok()?;
-            let standing = RoomStanding::new(snapshot.drop.as_ref(), snapshot.is_settled, entry.as_ref());
+            let api = self.context.api();
+            let picks = api.read_room_picks(&self.drop_id, &self.account_id, has_opened).await.ok()?;
+            let standing = Standing::new(snapshot.drop.as_ref(), snapshot.is_settled, picks.as_ref(), api.has_picks());
             if self.shown.as_ref() == Some(&standing) {
                 continue;
             }
-            let update = sse_message(&RoomUpdate { room: RoomFragment::new(&self.context, &self.drop_id, &standing) });
+            let update =
+                sse_message(&RoomUpdate { room: StandingFragment::new(&self.context, &self.drop_id, &standing) });
             let message = [result_event(&standing).as_bytes(), &update].concat();
             self.shown = Some(standing);
             return Some(message.into());
@@ -170,11 +172,11 @@ impl Follower {
 }
 
 /// The event for `room.js`, with the URL of the order if there is one. Empty while there is no result.
-fn result_event(standing: &RoomStanding) -> String {
+fn result_event(standing: &Standing) -> String {
     match standing.order_id() {
         Some(order_id) => format!("event: result\ndata: /orders/{order_id}\n\n"),
-        None if standing.awaits_result() || *standing == RoomStanding::Outside => String::new(),
-        None => "event: result\ndata:\n\n".to_owned(),
+        None if standing.has_result() => "event: result\ndata:\n\n".to_owned(),
+        None => String::new(),
     }
 }
 

@@ -45,8 +45,8 @@ pub async fn submit(
     let drop = context.api().get_optional(op::ReadDrop::new(&expired.drop_id)).await?;
     let Some(drop) = drop.filter(|drop| is_offered(&expired, drop)) else { return Ok(to_order(&id)) };
 
-    let open = context.api().read_participation(&drop.id).await?.unpaid_order;
-    let open = open.filter(|open| can_continue(open, &expired, &drop, context.now()));
+    let open = context.api().read_participation(&drop.id).await?.unpaid_orders;
+    let open = open.into_iter().find(|open| can_continue(open, &expired, &drop, context.now()));
     if let Some(paying) = open.as_ref().filter(|open| open.is_paying) {
         return Ok(to_order(&paying.id));
     }

@@ -15,7 +15,7 @@ pub fn t(id: &'static str) -> HtmlText {
 /// A text of `node/texts` as HTML: its markup is kept, and the values of its variables are escaped.
 ///
 /// It is safe in an element and, if it has no markup, in an attribute in double quotes.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum HtmlText {
     /// The id of a text without variables, which is written without formatting or allocation.
     Fixed(&'static str),

@@ -110,8 +110,8 @@ pub async fn render(
 /// The URL of a form is no page to reload, and one with an anchor may only scroll. An entrant gets their result from both.
 fn refresh(context: &RequestContext, shared: &SharedDrop, visitor: &Visitor) -> Option<String> {
     let drop = &shared.listing.drop;
-    let awaits_result = visitor.room_standing(drop).awaits_result();
-    let in_line = visitor.waiting.as_ref().and(visitor.refresh_after_s(context.now()));
+    let awaits_result = visitor.standing(drop).awaits_result();
+    let in_line = visitor.refresh_after_s(context.now()).filter(|_| visitor.is_in_line());
     let in_line = in_line.map(|seconds| seconds.max(WAITER_RELOAD_MIN_S));
     let seconds = shared.public.reload_after_s.or(awaits_result.then_some(RELOAD_MIN_S)).or(in_line)?;
     match awaits_result {
@@ -129,7 +129,7 @@ pub async fn express(context: RequestContext, Path(id): Path<String>) -> Result<
     let visitor = Visitor::load(&context, &listing.drop).await;
     let feedback = Feedback { choice: Choice::from_url(context.address()), ..Feedback::default() };
     // A visitor who has closed the checkout and presses again gets back to it, and no second order.
-    let sites = listing.creator.as_ref().filter(|_| visitor.unpaid_order.is_none());
+    let sites = listing.creator.as_ref().filter(|_| visitor.unpaid_orders.is_empty());
     Page::render(&ExpressPage {
         frame: context.frame(),
         masthead: listing.masthead(),

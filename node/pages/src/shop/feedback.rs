@@ -22,7 +22,7 @@ pub struct Feedback {
     pub access_code: String,
     /// Whether to offer a link that confirms the visitor's email address.
     pub needs_confirmation: bool,
-    /// What was refused because the visitor's source holds its share. The waitlist takes them for it.
+    /// What was refused because the visitor's source holds its share, or entrants go first. The waitlist takes them for it.
     pub over_share: Option<Choice>,
     /// Whether to link to the visitor's unpaid orders.
     pub links_unpaid: bool,
@@ -43,8 +43,10 @@ pub struct CartFeedback {
     pub code: Option<CodeStep>,
     /// What to add once the visitor is known, as `QUANTITY:SKU`.
     pub pending: Option<String>,
-    /// The sku to choose for the waiting room once the visitor is known.
+    /// The sku to pick once the visitor is known.
     pub pending_choice: Option<String>,
+    /// Whether the list of picks is open, because the notice is about it.
+    pub shows_picks: bool,
 }
 
 /// The size and quantity that the visitor has selected.
@@ -106,7 +108,7 @@ pub enum Action {
     /// Confirms the email address before the drop opens.
     Verify,
     Unlock,
-    /// Adds an item to the cart, or changes one of its lines or a choice for the waiting room.
+    /// Adds an item to the cart, or changes one of its lines or the picks.
     Cart,
 }
 

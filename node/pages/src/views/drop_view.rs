@@ -42,6 +42,10 @@ pub struct DropView {
     pub draw: Option<DrawView>,
     /// Cards do not know it.
     pub room: Option<WaitingRoom>,
+    /// Until when what is left is only for the entrants of the waiting room or the draw.
+    pub entrants_first_until: Option<String>,
+    /// How many items with details can be bought.
+    pub free_items: usize,
     now: Timestamp,
     /// Only its creator and operators see such a drop.
     pub is_taken_down: bool,
@@ -117,6 +121,8 @@ impl DropView {
     pub fn new(drop: &Drop, now: Timestamp) -> Self {
         let (price, highest) = price_bounds(drop);
         let items = drop.items.iter().zip(&drop.item_details);
+        let free =
+            items.clone().filter(|(item, details)| item.available > 0 && !details.taken_down && !details.waitlisted);
         DropView {
             is_taken_down: drop.taken_down,
             id: drop.id.clone(),
@@ -132,6 +138,8 @@ impl DropView {
             is_edition: drop.is_timed_edition(),
             draw: drop.draw.as_ref().map(DrawView::new),
             room: drop.waiting_room.clone(),
+            entrants_first_until: drop.entrants_first_until.clone(),
+            free_items: free.count(),
             now,
         }
     }
@@ -171,6 +179,8 @@ impl DropView {
             is_edition,
             draw,
             room: None,
+            entrants_first_until: None,
+            free_items: 0,
             now,
         })
     }

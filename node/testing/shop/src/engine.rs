@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use livedrop_bridge::engine::{Call, Engine, Participation, Pending, Reply, RoomEntry, SignedIn, Timestamp};
+use livedrop_bridge::engine::{Call, Engine, Participation, Pending, Picks, Reply, SignedIn, Timestamp};
 use livedrop_http::rest::PageEngine;
 use livedrop_proto::rest::orders::PlaceOrder;
 
@@ -64,6 +64,10 @@ impl Engine for FaultyEngine {
         self.engine.has_waiting_rooms()
     }
 
+    fn has_picks(&self) -> bool {
+        self.engine.has_picks()
+    }
+
     fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn> {
         self.call("GET /v1/me".into(), String::new(), self.engine.read_account(call, checks_inbox))
     }
@@ -80,13 +84,13 @@ impl Engine for FaultyEngine {
         self.engine.is_room_settled(drop_id)
     }
 
-    fn read_room_entry<'a>(
+    fn read_room_picks<'a>(
         &'a self,
         drop_id: &'a str,
         account_id: &'a str,
         has_opened: bool,
-    ) -> Pending<'a, Option<RoomEntry>> {
-        self.engine.read_room_entry(drop_id, account_id, has_opened)
+    ) -> Pending<'a, Option<Picks>> {
+        self.engine.read_room_picks(drop_id, account_id, has_opened)
     }
 
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {

@@ -5,15 +5,14 @@
 item-price-from = ab { $price }
 item-available = Verfügbar
 item-stock = { $count } verfügbar
-item-in-other-cart = In einem Warenkorb
-item-reserved = Von jemandem reserviert
+item-in-other-cart = In einem anderen Warenkorb
+item-reserved = Schon reserviert
 item-for-waitlist = Für die Warteliste reserviert
 item-sold = Verkauft
 item-unavailable = Nicht verfügbar
 item-not-found = Dieser Artikel ist in diesem Drop nicht erhältlich.
 item-add = Hinzufügen
 item-waitlist = Warteliste
-item-awaited = Für <bdi>{ $item }</bdi>
 item-back = Alle Artikel von <bdi>{ $title }</bdi>
 
 ## The cart bar
@@ -29,8 +28,12 @@ cart-reserved = { $count } für dich reserviert
 cart-remove = Entfernen
 cart-less = Eins weniger
 cart-more = Eins mehr
-cart-email-why = um für dich zu reservieren
-cart-how = Dein Warenkorb ist ab dem ersten Artikel { $minutes } min lang reserviert.
+cart-your-email = Deine E-Mail-Adresse
+cart-remind = Erinnere mich
+cart-empty = Nichts ist reserviert oder ausgewählt.
+cart-orders = In { $count } Bestellungen
+cart-other-order = Zur anderen Bestellung
+cart-how = Dein Warenkorb ist ab dem ersten Artikel { $minutes } Min. reserviert. Weitere Artikel verlängern das nicht.
 cart-shipping-grows = weitere Artikel können den Versand erhöhen
 cart-shipping-rates = { $first }. Jeder weitere Artikel: { $further }
 

@@ -4,58 +4,82 @@
 
 room-page-opens = Der Warteraum öffnet: { $time }.
 room-page-open = Der Warteraum ist offen.
-room-page-count = Im Warteraum: { $count }.
-room-page-fair = Tritt bis zum Start des Drops bei. Die Reihenfolge wird gemischt, früh beizutreten bringt also keinen Vorteil.
-room-page-pick = Wähle bis zu { $count } Artikel, den liebsten zuerst. Du bekommst den ersten, der noch verfügbar ist.
-room-page-how = Wer beim Start im Warteraum ist, kommt in gemischter Reihenfolge dran. Alle anderen kommen danach.
-room-page-join = Dem Warteraum beitreten
-room-page-join-note = Der Beitritt ist kostenlos. Du zahlst nur, wenn du dran bist und den Kauf abschließt.
-room-page-change = Auswahl ändern
-room-page-change-note = Eine Änderung wirkt sich nicht auf deinen Platz in der Reihenfolge aus.
-room-page-add = Zur Auswahl hinzufügen
-room-page-choose = Wählen
-room-page-choice = Wahl { $number }
-room-page-choices = Deine Auswahl: { $count } von { $most }
-room-page-prefer = Zur ersten Wahl machen
-room-page-too-many = Du kannst bis zu { $count } Artikel wählen. Entferne zuerst einen.
-room-page-ready = Du bist angemeldet. Wähle einen Artikel, um beizutreten, solange der Warteraum offen ist.
+room-page-count =
+    { $count ->
+        [one] { $count } Person wartet.
+       *[other] { $count } Leute warten.
+    }
+room-page-fair = Du kannst bis zum Start dazukommen. Die Reihenfolge wird ausgelost, früh da zu sein bringt also keinen Vorteil.
+room-page-pick = Wähle bis zu { $count } Artikel, deinen Favoriten zuerst.
+room-page-how = Wer beim Start im Warteraum ist, kommt in ausgeloster Reihenfolge dran, mit einem Artikel pro Runde. Alle anderen kommen danach.
+room-page-join = In den Warteraum
+room-page-join-note = Das kostet nichts. Du zahlst nur, wenn du dran bist und den Kauf abschließt.
+room-page-ready = Du bist angemeldet. Sobald der Warteraum offen ist, wählst du einen Artikel und bist dabei.
 room-page-not-open = Der Warteraum ist noch nicht offen.
 room-page-closed = Der Warteraum ist geschlossen, deshalb wurde nichts geändert.
 room-page-entered = Du bist im Warteraum.
 room-page-stay = Zum Start musst du nichts drücken. Lass diese Seite offen, um dein Ergebnis zu sehen.
-room-page-chosen = Deine Wahl: <bdi>{ $item }</bdi>
-room-page-quantity = Menge: bis zu { $count }
-room-page-price-risen = Der Preis für <bdi>{ $item }</bdi> ist von { $before } auf { $price } gestiegen.
 room-page-leave = Warteraum verlassen
-embed-room-join = Dem Warteraum beitreten
+embed-room-join = In den Warteraum
 embed-room-opens-in = Warteraum öffnet in { $time }
 embed-sale-in = Verkauf startet in { $time }
 embed-sale = Verkaufsstart: { $time }
 embed-room-opens = Der Warteraum öffnet: { $time }
-embed-room-fair = Die Reihenfolge wird gemischt, früh beizutreten bringt also keinen Vorteil.
+embed-room-fair = Die Reihenfolge wird ausgelost, früh da zu sein bringt also keinen Vorteil.
 
-## Das Ergebnis. { $place } ist eine Ordnungszahl, wie „14.“.
+## Das Ergebnis
 
-room-page-shuffled = Der Warteraum kam zuerst dran, in gemischter Reihenfolge. <a href="/drops/{ $drop }/draw">Reihenfolge prüfen</a>
+room-page-shuffled = Wer im Warteraum war, kam zuerst dran, in ausgeloster Reihenfolge. <a href="/drops/{ $drop }/draw">Reihenfolge prüfen</a>
 room-page-offering = Der Drop ist gestartet.
-room-page-offering-note = Die Artikel werden in der gemischten Reihenfolge reserviert. Dein Ergebnis folgt gleich.
+room-page-offering-note = Gleich siehst du dein Ergebnis.
 room-page-paused = Du behältst deinen Platz, solange der Drop pausiert ist.
-room-page-ordered = Du warst dran und hast bestellt.
-room-page-lapsed = Du warst dran, aber diese Reservierung ist beendet.
-room-page-waiting = Noch nicht. Du stehst auf der Warteliste.
-room-page-place = Dein Platz nach dem Mischen: { $place } · Stück im Drop: { $stock }
-room-page-place-for = Dein Platz unter allen, die <bdi>{ $item }</bdi> gewählt haben: { $place } · Stück davon: { $stock }
+room-page-ordered = Du hast bestellt.
+room-page-lapsed = Du warst dran, aber die Reservierung gilt nicht mehr.
 room-page-some-unpaid = Was nicht rechtzeitig bezahlt wird, geht an die nächste Person. Wir benachrichtigen dich, wenn du dran bist.
-room-page-far = Du kommst wohl nicht dran: Vor dir lagen viel mehr Leute, als es unbezahlte Stücke gibt. Falls doch, benachrichtigen wir dich.
-room-page-all-sold = Alles, was du gewählt hast, ist verkauft. Du kommst nur dran, wenn Stücke zurückkommen oder hinzukommen.
+room-page-far = Es wird wohl nicht reichen: Vor dir waren viel mehr Leute, als noch Artikel unbezahlt sind. Falls doch, sagen wir dir Bescheid.
+room-page-all-sold = Alles, was du gewählt hast, ist verkauft. Du kommst nur dran, wenn etwas zurückgegeben oder nachgelegt wird.
 room-page-out = Du stehst nicht mehr auf der Warteliste.
 room-page-ended = Der Drop ist beendet. Du wartest nicht mehr.
 room-page-cancelled = Der Drop wurde abgesagt. Du wartest nicht mehr.
 room-page-unavailable = Dieser Drop wurde gesperrt. Solange er gesperrt ist, wird nichts vergeben.
 
+## Die Auswahl im Warteraum, in einer Verlosung oder auf der Warteliste. { $place } ist eine Ordnungszahl, wie „14.“.
+
+picks-choose = Wählen
+picks-add = Zur Auswahl hinzufügen
+picks-change = Menge ändern
+picks-change-note = Wann du drankommst, hängt nicht davon ab, ob du deine Auswahl änderst.
+picks-number = { $number }. Wahl
+picks-count = { $count } Artikel gewählt
+picks-only = Deine Wahl: <bdi>{ $item }</bdi>
+picks-quantity = Menge: bis zu { $count }
+picks-prefer = Zur ersten Wahl machen
+picks-how-many = Wie viele davon möchtest du?
+picks-want-fewer = Ich möchte weniger davon
+picks-want-more = Ich möchte mehr davon
+picks-too-many = Du kannst bis zu { $count } Artikel wählen. Entferne zuerst einen.
+picks-out-of-range = Wähle eine Zahl von 1 bis { $count }.
+picks-no-option = Wähle zuerst eine Variante.
+picks-merged = Deine Auswahl hatte sich inzwischen geändert, vielleicht auf einem anderen Gerät. So sieht sie jetzt aus.
+picks-fixed = Diese Auswahl lässt sich nicht mehr ändern. Du behältst deinen Platz.
+picks-withdrawn = Deine { $number }. Wahl wurde aus dem Verkauf genommen. Für den Rest deiner Auswahl ändert sich nichts.
+picks-price-risen = <bdi>{ $item }</bdi> kostet jetzt { $price } statt { $before }.
+picks-next-for = Für <bdi>{ $item }</bdi> stehst du ganz oben auf der Warteliste.
+picks-place-for = Für <bdi>{ $item }</bdi> wartest du an { $place } Stelle.
+picks-waiting-for = Du stehst auf der Warteliste für <bdi>{ $item }</bdi>.
+picks-others-available =
+    { $count ->
+        [one] { $count } anderer Artikel ist noch zu haben.
+       *[other] { $count } andere Artikel sind noch zu haben.
+    }
+picks-in-part = <bdi>{ $item }</bdi>: { $count } von { $wanted } für dich reserviert. Für den Rest behältst du deinen Platz.
+picks-others-kept = Für den Rest deiner Auswahl stehst du weiter auf der Warteliste.
+picks-at-limit = Andere kommen vor dir dran, solange du dein Limit erreicht hast oder nach unbezahlten Reservierungen warten musst. Du behältst deinen Platz.
+picks-entrants-first = Wer vorab dabei war, wählt zuerst (bis { $time }). Du kannst dich auf die Warteliste setzen.
+
 ## Anteile und unbezahlte Bestellungen
 
 share-page-reached = Käufer in deinem Netzwerk oder mit deiner E-Mail-Domain haben ihren Anteil an diesem Drop schon reserviert und noch nicht bezahlt. Auf der Warteliste kommst du dran, sobald sie bezahlen, solange der Vorrat reicht.
-share-page-passed-over = Andere kamen vor dir dran, weil Käufer in deinem Netzwerk oder mit deiner E-Mail-Domain ihren Anteil an diesem Drop reserviert und noch nicht bezahlt hatten. Du stehst weiter auf der Warteliste.
+share-page-passed-over = Andere kommen vor dir dran, solange Käufer in deinem Netzwerk oder mit deiner E-Mail-Domain ihren Anteil an diesem Drop nicht bezahlt haben. Du behältst deinen Platz.
 share-page-unpaid = Unbezahlte Bestellungen ansehen
 share-page-unconfirmed = Bestätige jetzt deine E-Mail-Adresse. Sonst hast du womöglich nur { $minutes } Min. zum Bezahlen, wenn du dran bist.

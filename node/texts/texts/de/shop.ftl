@@ -148,13 +148,10 @@ drop-leave = Warteliste verlassen
 drop-enter = Teilnehmen
 drop-pay-if-drawn = Die Teilnahme ist kostenlos. Du zahlst { $price } nur, wenn du gewinnst.
 drop-entered = Du nimmst teil.
-drop-entered-for = Du nimmst teil, für <bdi>{ $sku }</bdi>.
 drop-if-drawn = Wenn du gezogen wirst, reservieren wir für dich und sagen dir Bescheid.
 drop-leave-draw = Nicht mehr teilnehmen
 drop-draw-over = Die Verlosung ist vorbei.
 drop-see-place = Ergebnis ansehen
-drop-moves-up = Du rückst auf, wenn andere nicht bezahlen.
-drop-was-drawn = Du wurdest als { $place } gezogen.
 drop-draw-open = Teilnahme bis { $time }. Alle haben die gleiche Chance. <a href="/drops/{ $drop }/draw">So läuft die Verlosung</a>
 drop-draw-closed = Verlosung: { $time }. <a href="/drops/{ $drop }/draw">So läuft die Verlosung</a>
 drop-drawn = Verlost: { $time }. <a href="/drops/{ $drop }/draw">Verlosung prüfen</a>

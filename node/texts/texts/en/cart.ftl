@@ -13,7 +13,6 @@ item-unavailable = Not available
 item-not-found = This item isn't available in this drop.
 item-add = Add
 item-waitlist = Waitlist
-item-awaited = For <bdi>{ $item }</bdi>
 item-back = All items of <bdi>{ $title }</bdi>
 
 ## The cart bar
@@ -33,8 +32,12 @@ cart-reserved = { $count } reserved for you
 cart-remove = Remove
 cart-less = One less
 cart-more = One more
-cart-email-why = to reserve items for you
-cart-how = Your cart is reserved for { $minutes } min from its first item.
+cart-your-email = Your email address
+cart-remind = Remind me
+cart-empty = Nothing is reserved or picked.
+cart-orders = In { $count } orders
+cart-other-order = View your other order
+cart-how = Your cart is reserved for { $minutes } min from its first item. Adding more doesn't extend that.
 cart-shipping-grows = further items can add to shipping
 cart-shipping-rates = { $first }. Each further item: { $further }
 

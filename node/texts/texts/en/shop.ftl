@@ -151,13 +151,10 @@ drop-leave = Leave waitlist
 drop-enter = Enter the draw
 drop-pay-if-drawn = Free to enter. You pay { $price } only if you win.
 drop-entered = You're in the draw.
-drop-entered-for = You're in the draw for <bdi>{ $sku }</bdi>.
 drop-if-drawn = If you win, we'll reserve your items and notify you.
 drop-leave-draw = Leave the draw
 drop-draw-over = The draw is complete.
 drop-see-place = See your result
-drop-moves-up = You move up if a winner doesn't pay in time.
-drop-was-drawn = You were drawn { $place }.
 drop-draw-open = Everyone who enters by { $time } has the same chance. <a href="/drops/{ $drop }/draw">How the draw works</a>
 drop-draw-closed = Winners are drawn { $time }. <a href="/drops/{ $drop }/draw">How the draw works</a>
 drop-drawn = Drawn { $time }. <a href="/drops/{ $drop }/draw">Verify the draw</a>

@@ -4,16 +4,19 @@
 
 item-price-from = desde { $price }
 item-available = Disponible
-item-stock = Unidades: { $count }
+item-stock =
+    { $count ->
+        [one] { $count } disponible
+       *[other] { $count } disponibles
+    }
 item-in-other-cart = En otro carrito
-item-reserved = Alguien lo ha reservado
+item-reserved = Ya reservado
 item-for-waitlist = Reservado para la lista de espera
 item-sold = Vendido
 item-unavailable = No disponible
 item-not-found = Este artículo no está disponible en este drop.
 item-add = Añadir
 item-waitlist = Lista de espera
-item-awaited = Para <bdi>{ $item }</bdi>
 item-back = Todos los artículos de <bdi>{ $title }</bdi>
 
 ## The cart bar
@@ -29,12 +32,20 @@ cart-checkout = Pagar
 cart-view-order = Ver pedido
 cart-paying = Pago en curso
 cart-yours = En tu carrito
-cart-reserved = Reservado para ti: { $count }
+cart-reserved =
+    { $count ->
+        [one] { $count } reservado para ti
+       *[other] { $count } reservados para ti
+    }
 cart-remove = Quitar
 cart-less = Uno menos
 cart-more = Uno más
-cart-email-why = para reservarte artículos
-cart-how = Tu carrito queda reservado { $minutes } min desde el primer artículo.
+cart-your-email = Tu correo electrónico
+cart-remind = Avísame
+cart-empty = No hay nada reservado ni elegido.
+cart-orders = En { $count } pedidos
+cart-other-order = Ver tu otro pedido
+cart-how = Tu carrito queda reservado { $minutes } min desde el primer artículo. Añadir más no alarga el plazo.
 cart-shipping-grows = los artículos adicionales pueden aumentar el envío
 cart-shipping-rates = { $first }. Cada artículo adicional: { $further }
 
@@ -44,7 +55,7 @@ cart-ready = Has iniciado sesión. Mientras el drop esté a la venta, reservas u
 cart-no-quantity = Indica una cantidad de 1 o más.
 cart-has-already = De este artículo ya has reservado { $count }.
 cart-lost-to-cart = Alguien se te ha adelantado y ha reservado { $item }. Puede quedar libre si no paga.
-cart-lost-sold = Se ha agotado: { $item }.
+cart-lost-sold = { $item } se ha agotado.
 cart-no-more = No quedan más unidades de { $item }. Las tuyas siguen reservadas.
 cart-only-so-many = Ahora puedes llevarte como máximo { $count } de { $item }. Elige menos.
 cart-back-again = { $item } no estaba disponible hace un momento. Inténtalo de nuevo.

@@ -4,47 +4,37 @@
 
 room-page-opens = La sala de espera abre: { $time }.
 room-page-open = La sala de espera está abierta.
-room-page-count = En espera: { $count }.
-room-page-fair = Entra antes de que empiece el drop. El orden se mezcla, así que entrar pronto no da ventaja.
-room-page-pick = Elige hasta { $count } artículos, primero tu favorito. Recibes el primero que siga disponible.
-room-page-how = Quienes están en la sala de espera al inicio tienen su turno en un orden mezclado. Los demás van después.
+room-page-count =
+    { $count ->
+        [one] Hay { $count } persona esperando.
+       *[other] Hay { $count } personas esperando.
+    }
+room-page-fair = Puedes entrar hasta que empiece el drop. Los turnos se sortean, así que llegar pronto no da ventaja.
+room-page-pick = Elige hasta { $count } artículos, empezando por tu favorito.
+room-page-how = Quienes están en la sala de espera al inicio reciben un artículo por ronda, en un orden sorteado. Los demás van después.
 room-page-join = Entrar en la sala de espera
 room-page-join-note = Entrar es gratis. Solo pagas si llega tu turno y completas la compra.
-room-page-change = Cambiar mi elección
-room-page-change-note = Cambiar tu elección no afecta a tu puesto en el orden.
-room-page-add = Añadir a mis opciones
-room-page-choose = Elegir
-room-page-choice = Opción { $number }
-room-page-choices = Tus opciones: { $count } de { $most }
-room-page-prefer = Poner como primera opción
-room-page-too-many = Puedes elegir hasta { $count } artículos. Quita uno primero.
-room-page-ready = Has iniciado sesión. Elige un artículo para entrar mientras la sala de espera esté abierta.
+room-page-ready = Has iniciado sesión. Con la sala de espera abierta, elige un artículo para entrar.
 room-page-not-open = La sala de espera aún no está abierta.
 room-page-closed = La sala de espera ha cerrado, así que no se ha cambiado nada.
 room-page-entered = Estás en la sala de espera.
 room-page-stay = No tienes que pulsar nada al inicio. Deja esta página abierta para ver tu resultado.
-room-page-chosen = Tu elección: <bdi>{ $item }</bdi>
-room-page-quantity = Cantidad: hasta { $count }
-room-page-price-risen = El precio de <bdi>{ $item }</bdi> ha subido de { $before } a { $price }.
 room-page-leave = Salir de la sala de espera
 embed-room-join = Entrar en la sala de espera
 embed-room-opens-in = La sala de espera abre en { $time }
 embed-sale-in = La venta empieza en { $time }
 embed-sale = La venta empieza el { $time }
 embed-room-opens = La sala de espera abre: { $time }
-embed-room-fair = El orden se mezcla, así que entrar pronto no da ventaja.
+embed-room-fair = Los turnos se sortean, así que llegar pronto no da ventaja.
 
-## El resultado. { $place } es un ordinal, como «14.º».
+## El resultado
 
-room-page-shuffled = La sala de espera fue primero, en un orden mezclado. <a href="/drops/{ $drop }/draw">Comprobar el orden</a>
+room-page-shuffled = Quienes estaban en la sala de espera fueron primero, en un orden sorteado. <a href="/drops/{ $drop }/draw">Comprobar el orden</a>
 room-page-offering = El drop ha empezado.
-room-page-offering-note = Los artículos se están reservando en el orden mezclado. Tu resultado llega en un momento.
+room-page-offering-note = Enseguida verás tu resultado.
 room-page-paused = Conservas tu puesto mientras el drop está en pausa.
-room-page-ordered = Llegó tu turno y has hecho tu pedido.
+room-page-ordered = Ya has hecho tu pedido.
 room-page-lapsed = Llegó tu turno, pero esa reserva ha terminado.
-room-page-waiting = Todavía no. Estás en la lista de espera.
-room-page-place = Tu puesto tras la mezcla: { $place }. Unidades del drop: { $stock }.
-room-page-place-for = Tu puesto entre quienes eligieron <bdi>{ $item }</bdi>: { $place }. Unidades: { $stock }.
 room-page-some-unpaid = Lo que no se paga a tiempo pasa al siguiente. Te avisaremos si llega tu turno.
 room-page-far = Es poco probable que llegue tu turno: tenías delante a muchas más personas que unidades sin pagar. Te avisaremos si llega.
 room-page-all-sold = Todo lo que elegiste está vendido. Tu turno solo puede llegar si se devuelven o se añaden unidades.
@@ -53,9 +43,47 @@ room-page-ended = El drop ha terminado. Ya no estás en espera.
 room-page-cancelled = El drop se ha cancelado. Ya no estás en espera.
 room-page-unavailable = Este drop se ha retirado. No se reparte nada a menos que se restablezca.
 
+## La selección, en la sala de espera, en un sorteo o en la lista de espera. { $place } es un ordinal, como «14.º».
+
+picks-choose = Elegir
+picks-add = Añadir a mi selección
+picks-change = Cambiar la cantidad
+picks-change-note = Cambiar tu selección no afecta a tu turno.
+picks-number = Opción { $number }
+picks-count =
+    { $count ->
+        [one] { $count } artículo elegido
+       *[other] { $count } artículos elegidos
+    }
+picks-only = Tu elección: <bdi>{ $item }</bdi>
+picks-quantity = Cantidad: hasta { $count }
+picks-prefer = Poner como primera opción
+picks-how-many = ¿Cuántos de estos quieres?
+picks-want-fewer = Quiero menos
+picks-want-more = Quiero más
+picks-too-many = Puedes elegir hasta { $count } artículos. Quita uno primero.
+picks-out-of-range = Elige un número del 1 al { $count }.
+picks-no-option = Elige primero una opción.
+picks-merged = Tu selección había cambiado mientras tanto, quizá en otro dispositivo. Así queda ahora.
+picks-fixed = Esta selección ya no se puede cambiar. Conservas tu puesto.
+picks-withdrawn = Tu opción { $number } se ha retirado de la venta. El resto de tu selección no cambia.
+picks-price-risen = El precio de <bdi>{ $item }</bdi> ha subido de { $before } a { $price }.
+picks-next-for = Encabezas la lista de espera de <bdi>{ $item }</bdi>.
+picks-place-for = Estás en el { $place } puesto de la lista de espera de <bdi>{ $item }</bdi>.
+picks-waiting-for = Estás en la lista de espera de <bdi>{ $item }</bdi>.
+picks-others-available =
+    { $count ->
+        [one] Queda { $count } artículo más.
+       *[other] Quedan otros { $count } artículos.
+    }
+picks-in-part = <bdi>{ $item }</bdi>: te hemos reservado { $count } de { $wanted }. Conservas tu puesto para el resto.
+picks-others-kept = Sigues en la lista de espera para el resto de tu selección.
+picks-at-limit = Otros pasan antes que tú mientras estés en tu límite o tengas que esperar por reservas sin pagar. Conservas tu puesto.
+picks-entrants-first = Quienes se apuntaron antes eligen primero (hasta { $time }). Puedes unirte a la lista de espera.
+
 ## Cuotas y pedidos sin pagar
 
 share-page-reached = Los compradores de tu red o de tu dominio de correo ya tienen reservada su cuota de este drop sin pagar. En la lista de espera tendrás tu turno a medida que paguen, mientras queden unidades.
-share-page-passed-over = Otros han pasado antes que tú, porque los compradores de tu red o de tu dominio de correo reservaron su cuota de este drop sin pagarla aún. Sigues en la lista de espera.
+share-page-passed-over = Otros pasan antes que tú mientras los compradores de tu red o de tu dominio de correo no paguen su parte de este drop. Conservas tu puesto.
 share-page-unpaid = Ver tus pedidos sin pagar
 share-page-unconfirmed = Confirma ahora tu dirección de correo. Si no, puede que solo tengas { $minutes } min para pagar cuando llegue tu turno.

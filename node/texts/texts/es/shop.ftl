@@ -177,13 +177,10 @@ drop-leave = Salir de la lista
 drop-enter = Participar
 drop-pay-if-drawn = Participar es gratis. Solo pagas { $price } si ganas.
 drop-entered = Ya participas.
-drop-entered-for = Ya participas en el sorteo de <bdi>{ $sku }</bdi>.
 drop-if-drawn = Si te toca, te reservaremos las unidades y te avisaremos.
 drop-leave-draw = Salir del sorteo
 drop-draw-over = El sorteo ya se ha celebrado.
 drop-see-place = Ver tu resultado
-drop-moves-up = Avanzas cuando otros no pagan.
-drop-was-drawn = En el sorteo te tocó el puesto { $place }.
 drop-draw-open = Todos los que participan hasta { $time } tienen las mismas posibilidades. <a href="/drops/{ $drop }/draw">Cómo funciona el sorteo</a>
 drop-draw-closed = Sorteo: { $time }. <a href="/drops/{ $drop }/draw">Cómo funciona el sorteo</a>
 drop-drawn = Sorteado: { $time }. <a href="/drops/{ $drop }/draw">Comprobar el sorteo</a>

@@ -6,14 +6,13 @@ item-price-from = à partir de { $price }
 item-available = Disponible
 item-stock = { $count } en stock
 item-in-other-cart = Dans un autre panier
-item-reserved = Réservé par quelqu'un
-item-for-waitlist = Gardé pour la liste d'attente
+item-reserved = Déjà réservé
+item-for-waitlist = Réservé à la liste d'attente
 item-sold = Vendu
 item-unavailable = Indisponible
 item-not-found = Cet article n'est pas disponible dans ce drop.
 item-add = Ajouter
 item-waitlist = Liste d'attente
-item-awaited = Pour <bdi>{ $item }</bdi>
 item-back = Tous les articles de <bdi>{ $title }</bdi>
 
 ## The cart bar
@@ -29,12 +28,20 @@ cart-checkout = Commander
 cart-view-order = Voir la commande
 cart-paying = Paiement en cours
 cart-yours = Dans votre panier
-cart-reserved = Réservé pour vous : { $count }
+cart-reserved =
+    { $count ->
+        [one] { $count } réservé pour vous
+       *[other] { $count } réservés pour vous
+    }
 cart-remove = Retirer
 cart-less = Un de moins
 cart-more = Un de plus
-cart-email-why = pour réserver vos articles
-cart-how = Votre panier est réservé { $minutes } min à partir du premier article.
+cart-your-email = Votre adresse e-mail
+cart-remind = Me prévenir
+cart-empty = Aucun article n'est réservé ni choisi.
+cart-orders = En { $count } commandes
+cart-other-order = Voir votre autre commande
+cart-how = Votre panier est réservé pendant { $minutes } min dès le premier article. Les suivants ne prolongent pas ce délai.
 cart-shipping-grows = les articles supplémentaires peuvent augmenter les frais d'envoi
 cart-shipping-rates = { $first }. Chaque article supplémentaire : { $further }
 
@@ -42,11 +49,11 @@ cart-shipping-rates = { $first }. Chaque article supplémentaire : { $further }
 
 cart-ready = Votre session est ouverte. Pendant la vente, un seul geste réserve un article.
 cart-no-quantity = Indiquez une quantité d'au moins 1.
-cart-has-already = Vous avez déjà réservé cet article (quantité : { $count }).
+cart-has-already = Vous en avez déjà réservé { $count }.
 cart-lost-to-cart = Quelqu'un a été plus rapide et a réservé { $item }. L'article peut revenir s'il n'est pas payé.
-cart-lost-sold = Épuisé : { $item }.
+cart-lost-sold = { $item } : il n'en reste plus.
 cart-no-more = Il ne reste plus d'autre exemplaire de { $item }. Les vôtres restent réservés.
-cart-only-so-many = Pour { $item }, la quantité disponible est de { $count } pour l'instant. Réduisez la vôtre.
+cart-only-so-many = { $item } : vous pouvez en avoir { $count } au maximum pour l'instant. Réduisez la quantité.
 cart-back-again = { $item } n'était pas disponible à l'instant. Réessayez.
 cart-locked = Cette commande est en cours de paiement : ses articles ne peuvent plus être modifiés.
 cart-new-while-paying = Votre autre commande est en cours de paiement : cet article est dans un nouveau panier.

@@ -4,58 +4,86 @@
 
 room-page-opens = Ouverture de la salle d'attente : { $time }.
 room-page-open = La salle d'attente est ouverte.
-room-page-count = En attente : { $count }.
-room-page-fair = Entrez avant l'ouverture du drop. L'ordre est mélangé : entrer tôt ne donne aucun avantage.
-room-page-pick = Choisissez jusqu'à { $count } articles, votre préféré d'abord. Vous obtenez le premier encore disponible.
-room-page-how = Ceux qui sont dans la salle d'attente à l'ouverture passent dans un ordre mélangé. Les autres viennent ensuite.
+room-page-count =
+    { $count ->
+        [one] { $count } personne attend.
+       *[other] { $count } personnes attendent.
+    }
+room-page-fair = Vous pouvez entrer jusqu'à l'ouverture. L'ordre de passage est tiré au sort : inutile d'arriver tôt.
+room-page-pick = Choisissez jusqu'à { $count } articles, en commençant par votre préféré.
+room-page-how = Les personnes en salle d'attente à l'ouverture sont servies dans un ordre tiré au sort, à raison d'un article par tour. Les autres passent ensuite.
 room-page-join = Entrer en salle d'attente
 room-page-join-note = C'est gratuit. Vous ne payez que si votre tour vient et que vous validez l'achat.
-room-page-change = Modifier mon choix
-room-page-change-note = Modifier votre choix ne change pas votre rang dans l'ordre.
-room-page-add = Ajouter à mes choix
-room-page-choose = Choisir
-room-page-choice = Choix { $number }
-room-page-choices = Vos choix : { $count } sur { $most }
-room-page-prefer = Mettre en premier choix
-room-page-too-many = Vous pouvez choisir jusqu'à { $count } articles. Retirez-en un d'abord.
-room-page-ready = Votre session est ouverte. Choisissez un article pour entrer tant que la salle d'attente est ouverte.
+room-page-ready = Votre session est ouverte. Dès que la salle d'attente est ouverte, choisissez un article pour y entrer.
 room-page-not-open = La salle d'attente n'est pas encore ouverte.
 room-page-closed = La salle d'attente est fermée : rien n'a été modifié.
 room-page-entered = Vous êtes dans la salle d'attente.
 room-page-stay = Vous n'aurez rien à faire à l'ouverture. Gardez cette page ouverte pour voir votre résultat.
-room-page-chosen = Votre choix : <bdi>{ $item }</bdi>
-room-page-quantity = Quantité : jusqu'à { $count }
-room-page-price-risen = <bdi>{ $item }</bdi> : le prix est passé de { $before } à { $price }.
 room-page-leave = Quitter la salle d'attente
 embed-room-join = Entrer en salle d'attente
 embed-room-opens-in = La salle d'attente ouvre dans { $time }
 embed-sale-in = Début de la vente dans { $time }
 embed-sale = Début de la vente : { $time }
 embed-room-opens = Ouverture de la salle d'attente : { $time }
-embed-room-fair = L'ordre est mélangé : entrer tôt ne donne aucun avantage.
+embed-room-fair = L'ordre de passage est tiré au sort : inutile d'arriver tôt.
 
-## Le résultat. { $place } est un ordinal, comme « 14e ».
+## Le résultat
 
-room-page-shuffled = La salle d'attente est passée en premier, dans un ordre mélangé. <a href="/drops/{ $drop }/draw">Vérifier l'ordre</a>
+room-page-shuffled = Les personnes en salle d'attente ont été servies en premier, dans un ordre tiré au sort. <a href="/drops/{ $drop }/draw">Vérifier l'ordre</a>
 room-page-offering = Le drop est ouvert.
-room-page-offering-note = Les articles sont réservés dans l'ordre mélangé. Votre résultat arrive dans un instant.
-room-page-paused = Vous gardez votre rang pendant que le drop est en pause.
-room-page-ordered = Votre tour est venu et vous avez commandé.
+room-page-offering-note = Votre résultat arrive dans un instant.
+room-page-paused = Vous gardez votre place pendant que le drop est en pause.
+room-page-ordered = Vous avez passé commande.
 room-page-lapsed = Votre tour est venu, mais cette réservation a pris fin.
-room-page-waiting = Pas encore. Vous êtes sur la liste d'attente.
-room-page-place = Votre rang après le mélange : { $place }. Exemplaires du drop : { $stock }.
-room-page-place-for = Votre rang parmi ceux qui ont choisi <bdi>{ $item }</bdi> : { $place }. Exemplaires : { $stock }.
 room-page-some-unpaid = Ce qui n'est pas payé à temps passe au suivant. Nous vous préviendrons si votre tour vient.
-room-page-far = Votre tour est peu probable : bien plus de personnes vous précédaient qu'il n'y a d'exemplaires impayés. Nous vous préviendrons s'il vient.
+room-page-far = Vos chances sont minces : bien plus de personnes vous précédaient qu'il ne reste d'articles impayés. Nous vous préviendrons si votre tour vient.
 room-page-all-sold = Tout ce que vous avez choisi est vendu. Votre tour ne viendra que si des exemplaires sont rendus ou ajoutés.
 room-page-out = Vous n'êtes plus sur la liste d'attente.
 room-page-ended = Le drop est terminé. Vous n'êtes plus en attente.
 room-page-cancelled = Le drop a été annulé. Vous n'êtes plus en attente.
 room-page-unavailable = Ce drop a été retiré. Rien n'est attribué tant qu'il n'est pas rétabli.
 
+## Les choix, en salle d'attente, pour un tirage ou sur la liste d'attente. { $place } est un ordinal, comme « 14e ».
+
+picks-choose = Choisir
+picks-add = Ajouter à ma sélection
+picks-change = Modifier la quantité
+picks-change-note = Modifier votre sélection ne change rien à votre tour.
+picks-number = Choix { $number }
+picks-count =
+    { $count ->
+        [one] { $count } article choisi
+       *[other] { $count } articles choisis
+    }
+picks-only = Votre choix : <bdi>{ $item }</bdi>
+picks-quantity = Quantité : jusqu'à { $count }
+picks-prefer = Mettre en premier choix
+picks-how-many = Combien en voulez-vous ?
+picks-want-fewer = J'en veux moins
+picks-want-more = J'en veux plus
+picks-too-many = Vous pouvez choisir jusqu'à { $count } articles. Retirez-en d'abord un.
+picks-out-of-range = Choisissez un nombre entre 1 et { $count }.
+picks-no-option = Choisissez d'abord une option.
+picks-merged = Votre sélection avait changé entre-temps, peut-être sur un autre appareil. La voici à jour.
+picks-fixed = Cette sélection ne peut plus être modifiée. Vous gardez votre place.
+picks-withdrawn = Votre choix n° { $number } a été retiré de la vente. Rien ne change pour le reste de votre sélection.
+picks-price-risen = <bdi>{ $item }</bdi> : le prix est passé de { $before } à { $price }.
+picks-next-for = Vous êtes en tête de liste pour <bdi>{ $item }</bdi>.
+picks-place-for = Vous êtes { $place } sur la liste d'attente pour <bdi>{ $item }</bdi>.
+picks-waiting-for = Vous êtes sur la liste d'attente pour <bdi>{ $item }</bdi>.
+picks-others-available =
+    { $count ->
+        [one] { $count } autre article est disponible.
+       *[other] { $count } autres articles sont disponibles.
+    }
+picks-in-part = <bdi>{ $item }</bdi> : nous vous en avons réservé { $count } sur { $wanted }. Vous gardez votre place pour le reste.
+picks-others-kept = Vous restez sur la liste d'attente pour le reste de votre sélection.
+picks-at-limit = D'autres passent avant vous tant que votre limite est atteinte ou que vous devez patienter après des réservations impayées. Vous gardez votre place.
+picks-entrants-first = Les inscrits choisissent en premier (fin : { $time }). La liste d'attente vous est ouverte.
+
 ## Parts et commandes impayées
 
 share-page-reached = Des acheteurs de votre réseau ou de votre domaine de messagerie ont déjà réservé leur part de ce drop sans l'avoir payée. Sur la liste d'attente, votre tour viendra à mesure qu'ils paient, s'il reste des exemplaires.
-share-page-passed-over = D'autres sont passés avant vous, car des acheteurs de votre réseau ou de votre domaine de messagerie avaient réservé leur part de ce drop sans l'avoir payée. Vous restez sur la liste d'attente.
+share-page-passed-over = D'autres passent avant vous tant que des acheteurs de votre réseau ou de votre domaine de messagerie n'ont pas payé leur part de ce drop. Vous gardez votre place.
 share-page-unpaid = Voir vos commandes impayées
 share-page-unconfirmed = Confirmez votre adresse e-mail maintenant. Sinon, vous pourriez n'avoir que { $minutes } min pour payer quand votre tour viendra.

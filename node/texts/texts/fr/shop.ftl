@@ -167,13 +167,10 @@ drop-leave = Quitter la liste d'attente
 drop-enter = Participer au tirage
 drop-pay-if-drawn = La participation est gratuite. Vous ne payez { $price } que si vous gagnez.
 drop-entered = Vous participez.
-drop-entered-for = Vous participez pour <bdi>{ $sku }</bdi>.
 drop-if-drawn = Si le sort vous désigne, nous réserverons vos exemplaires et vous préviendrons.
 drop-leave-draw = Ne plus participer
 drop-draw-over = Le tirage au sort a eu lieu.
 drop-see-place = Voir votre résultat
-drop-moves-up = Vous avancez quand d'autres ne paient pas.
-drop-was-drawn = Votre rang au tirage au sort : { $place }.
 drop-draw-open = Clôture des participations : { $time }. Tous ont la même chance. <a href="/drops/{ $drop }/draw">Comment marche le tirage</a>
 drop-draw-closed = Tirage au sort : { $time }. <a href="/drops/{ $drop }/draw">Comment marche le tirage</a>
 drop-drawn = Tirage au sort : { $time }. <a href="/drops/{ $drop }/draw">Vérifier le tirage</a>

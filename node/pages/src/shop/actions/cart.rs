@@ -1,4 +1,4 @@
-//! The cart: the visitor's newest reserved order of a drop. The first press places it, and later ones set its lines.
+//! The cart: the visitor's newest reserved order of a drop that is not being paid. The first press places it, and later ones set its lines.
 //!
 //! `cart.js` gets the cart bar as the response. Without it, a press leads back to the page.
 
@@ -13,9 +13,9 @@ use serde::Deserialize;
 use super::drop::Press;
 use super::identify::{Prompt, send_code};
 use super::intent::Intent;
+use super::picks::{self, Outcome, PickEdit};
 use super::public_form::browser_key;
 use super::refusal::offer_way_out;
-use super::room::{self, ChoiceEdit};
 use crate::drop_page::{Availability, CartBar, ItemState, Listing, SharedDrop, Visitor, item_label};
 use crate::engine::UnpaidOrder;
 use crate::forms::form::UploadForm;
@@ -52,14 +52,20 @@ pub async fn carry_out(context: &RequestContext, press: &Press) -> Result<Page, 
     if notice.is_none() && !context.wants_fragment() {
         return Ok(Page::redirect(&press.page_url()));
     }
-    let cart = CartFeedback { notice, is_accepted: true, ..CartFeedback::default() };
+    let shows_picks = press.edit.is_some() && notice.is_some();
+    let cart = CartFeedback { notice, is_accepted: true, shows_picks, ..CartFeedback::default() };
     respond(context, &press.drop_id, StatusCode::OK, feedback(press.shown.clone(), cart)).await
 }
 
 /// Returns what the visitor should know beyond what the cart then shows.
 async fn change(context: &RequestContext, press: &Press) -> Result<Option<String>, PageError> {
     if let Some(edit) = press.edit {
-        return room::edit(context, press, edit).await;
+        let outcome = picks::edit(context, press, edit).await;
+        // An item that is picked while it is for sale, as with a code that was typed across the opening, goes into the cart.
+        let is_for_sale = outcome.as_ref().is_err_and(|error| error.code() == Some(code::UNITS_AVAILABLE));
+        if !is_for_sale || !SharedDrop::get(context, &press.drop_id).await?.listing.drop.has_cart() {
+            return outcome.map(Outcome::notice);
+        }
     }
     // Without an item, the visitor has only said who they are.
     let Some(sku) = &press.choice.sku else {
@@ -67,21 +73,23 @@ async fn change(context: &RequestContext, press: &Press) -> Result<Option<String
         return Ok(Some(t(if has_room { "room-page-ready" } else { "cart-ready" }).to_owned()));
     };
     let quantity = press.choice.quantity.unwrap_or(1);
-    let cart = context.api().read_participation(&press.drop_id).await?.unpaid_order;
+    let orders = context.api().read_participation(&press.drop_id).await?.unpaid_orders;
     let set_line = |order: &UnpaidOrder| {
         context.api().request(op::SetOrderLine::new(&order.id, sku, LineQuantity::new(quantity))).execute()
     };
     if let Some(shown_id) = &press.order_id {
-        return match cart.filter(|order| order.id == *shown_id) {
+        return match orders.iter().find(|order| order.id == *shown_id) {
             Some(order) if order.is_paying => Ok(Some(t("cart-locked").to_owned())),
-            Some(order) => set_line(&order).await.map(|()| None),
+            Some(order) => set_line(order).await.map(|()| None),
             None => Ok(Some(what_became_of(context, shown_id).await.to_owned())),
         };
     }
     if quantity == 0 {
         return Ok(Some(t("cart-no-quantity").to_owned()));
     }
-    let notice = match &cart {
+    let cart = orders.iter().find(|order| order.units_of(sku) >= quantity);
+    let cart = cart.or_else(|| orders.iter().find(|order| !order.is_paying)).or(orders.first());
+    let notice = match cart {
         None => None,
         // Another tab has added it, or this press has arrived before.
         Some(order) if order.units_of(sku) >= quantity => {
@@ -124,15 +132,18 @@ async fn refuse(context: &RequestContext, press: &Press, error: PageError) -> Re
             let visitor = Visitor::load(context, &shared.listing.drop).await;
             feedback.cart = explain_shortage(&shared.listing, &visitor, &press.choice);
         }
-        Some(code::SHARE_REACHED | code::TOO_MANY_UNPAID) => {
-            let visitor = Visitor::load(context, &SharedDrop::get(context, &press.drop_id).await?.listing.drop).await;
+        Some(code::SHARE_REACHED | code::TOO_MANY_UNPAID | code::ENTRANTS_FIRST) => {
+            let shared = SharedDrop::get(context, &press.drop_id).await?;
+            let drop = &shared.listing.drop;
+            let visitor = Visitor::load(context, drop).await;
             // The quantity of a line includes the units that it has.
             let quantity = press.choice.quantity.filter(|_| press.order_id.is_none());
-            offer_way_out(&mut feedback, &visitor, &Choice { sku: press.choice.sku.clone(), quantity }, &error);
+            offer_way_out(&mut feedback, drop, &visitor, &Choice { sku: press.choice.sku.clone(), quantity }, &error);
             feedback.cart.notice = Some(error.message());
         }
         Some(code::DROP_NOT_OPEN | code::DRAW_CLOSED) if press.edit.is_some() => {
-            feedback.cart.notice = room::refusal(&SharedDrop::get(context, &press.drop_id).await?.listing.drop, &error);
+            let shared = SharedDrop::get(context, &press.drop_id).await?;
+            feedback.cart.notice = picks::room_refusal(&shared.listing.drop, &error).or_else(|| Some(error.message()));
         }
         Some(code::HOLD_ENDED) => feedback.cart.notice = Some(t("cart-expired").to_owned()),
         // The outcome is not known, or the visitor has to sign in.
@@ -151,7 +162,7 @@ fn explain_shortage(listing: &Listing, visitor: &Visitor, choice: &Choice) -> Ca
     let Some(index) = listing.shown_item(sku) else {
         return CartFeedback { notice: Some(t("item-not-found").to_owned()), ..CartFeedback::default() };
     };
-    let own = u64::from(visitor.unpaid_order.as_ref().map_or(0, |order| order.units_of(sku)));
+    let own = u64::from(visitor.held_units(sku));
     let most = own + listing.drop.items.get(index).map_or(0, |item| item.available);
     let (notice, can_wait) = match Availability::of(&listing.drop, index).state {
         ItemState::Free if most >= u64::from(choice.quantity.unwrap_or(1)) => (text("cart-back-again"), false),
@@ -163,7 +174,7 @@ fn explain_shortage(listing: &Listing, visitor: &Visitor, choice: &Choice) -> Ca
     let item_url = Choice { sku: choice.sku.clone(), quantity: None }.url(&listing.drop.id);
     CartFeedback {
         notice: Some(notice.with("item", item_label(&listing.items[index])).to_string()),
-        waitlist_url: (can_wait && !visitor.is_in_line()).then_some(item_url),
+        waitlist_url: (can_wait && visitor.can_wait(&listing.drop) && !visitor.has_picked(index)).then_some(item_url),
         ..CartFeedback::default()
     }
 }
@@ -174,7 +185,7 @@ pub async fn ask(context: &RequestContext, press: &Press, prompt: Prompt) -> Res
     let Prompt { email, awaits_code, error } = prompt;
     let sku = press.choice.sku.as_ref().filter(|_| press.order_id.is_none() && press.edit.is_none());
     let pending = sku.map(|sku| format!("{}:{sku}", press.choice.quantity.unwrap_or(1)));
-    let pending_choice = press.choice.sku.clone().filter(|_| press.edit == Some(ChoiceEdit::Add) && awaits_code);
+    let pending_choice = press.choice.sku.clone().filter(|_| press.edit == Some(PickEdit::Add) && awaits_code);
     let mut cart = CartFeedback { email, pending, pending_choice, ..CartFeedback::default() };
     if awaits_code {
         let sign_in_url = Intent::Drop(press.clone()).sign_in_url(context);
@@ -208,7 +219,7 @@ pub async fn show_cart(
     context.ensure_known()?;
     let mut cart = CartFeedback::default();
     if let Some(shown_id) = order.filter(|_| context.account().is_some())
-        && context.api().read_participation(&id).await?.unpaid_order.is_none()
+        && context.api().read_participation(&id).await?.unpaid_orders.is_empty()
     {
         cart.notice = Some(what_became_of(&context, &shown_id).await.to_owned());
     }

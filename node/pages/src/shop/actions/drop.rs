@@ -1,20 +1,21 @@
 //! The forms of a drop's page.
 
 use axum::extract::Path;
-use livedrop_proto::rest::draws::{EnterDraw, Unlock};
+use http::StatusCode;
+use livedrop_proto::rest::draws::Unlock;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::waitlist::JoinWaitlist;
+use livedrop_proto::rest::problem::code;
 use serde::{Deserialize, Serialize};
 
 use super::cart;
-use super::identify::{Credentials, Identity, identify, request_confirmation};
+use super::identify::{Credentials, Identity, identify};
 use super::intent::Intent;
+use super::picks::{self, Outcome, PickEdit};
 use super::public_form::{PublicForm, browser_key};
 use super::refusal::{render_notice, render_prompt, render_refusal};
 use super::reserve::reserve;
-use super::room::{self, ChoiceEdit};
-use crate::drop_page::SharedDrop;
+use crate::drop_page::{PICKS_SHOWN, SharedDrop};
 use crate::forms::email_typos::ASKED_EMAIL;
 use crate::forms::form::{EmptyForm, Form};
 use crate::render::layout::Page;
@@ -40,9 +41,12 @@ pub struct Press {
     /// For the cart: the order whose line is to have the chosen quantity; absent to add an item.
     #[serde(default)]
     pub order_id: Option<String>,
-    /// For the cart bar: what to do with the item among the choices for a waiting room, instead of reserving it.
+    /// For the cart bar: what to do with the picks, instead of reserving the item.
     #[serde(default)]
-    pub edit: Option<ChoiceEdit>,
+    pub edit: Option<PickEdit>,
+    /// The fingerprint of the picks that the page showed.
+    #[serde(default)]
+    pub picks_shown: Option<String>,
 }
 
 impl Press {
@@ -107,8 +111,8 @@ async fn submit(
     let choice = Choice { sku: field("sku"), quantity };
     let (choice, order_id) =
         if action == Action::Cart { cart::read_choice(&form.fields, choice) } else { (choice, None) };
-    let (edit, choice) = match ChoiceEdit::read(&form.fields).filter(|_| action == Action::Cart) {
-        Some((edit, sku)) => (Some(edit), Choice { sku: Some(sku), quantity: None }),
+    let (edit, choice) = match PickEdit::read(&form.fields, quantity).filter(|_| action == Action::Cart) {
+        Some((edit, choice)) => (Some(edit), choice),
         None => (None, choice),
     };
     let credentials = Credentials {
@@ -132,6 +136,7 @@ async fn submit(
         shown: field("shown"),
         order_id,
         edit,
+        picks_shown: field(PICKS_SHOWN),
     };
     let needs_proof = match action {
         Action::Verify => true,
@@ -164,50 +169,41 @@ pub async fn carry_out(context: &RequestContext, press: &Press) -> Result<Page, 
             return Box::pin(render_refusal(context, &Press { action: Action::Unlock, ..press.clone() }, error)).await;
         }
     }
-    if press.action == Action::Cart {
-        return Box::pin(cart::carry_out(context, press)).await;
+    match press.action {
+        Action::Buy => check_out(context, press).await,
+        Action::Cart => Box::pin(cart::carry_out(context, press)).await,
+        Action::Enter | Action::Wait => Box::pin(add_pick(context, press)).await,
+        Action::Verify | Action::Unlock => Ok(Page::redirect(&press.page_url())),
     }
-    if press.action == Action::Enter {
-        return Box::pin(enter_drop(context, press)).await;
-    }
-    match next_url(context, press).await {
-        Ok(url) => Ok(Page::redirect(&url)),
+}
+
+async fn check_out(context: &RequestContext, press: &Press) -> Result<Page, PageError> {
+    match reserve(context, press).await {
+        Ok(order_id) => Ok(Page::redirect(&format!("/orders/{order_id}"))),
         Err(error) => Box::pin(render_refusal(context, press, error)).await,
     }
 }
 
-/// The view of an item adds a choice for the waiting room. Other forms replace the entry.
-async fn enter_drop(context: &RequestContext, press: &Press) -> Result<Page, PageError> {
-    let (id, Choice { sku, quantity }) = (&press.drop_id, press.choice.clone());
-    let shared = SharedDrop::get(context, id).await?;
-    let notice = match shared.listing.has_items() && shared.listing.drop.waiting_room.is_some() {
-        true => room::edit(context, press, ChoiceEdit::Add).await,
-        false => {
-            context.api().request(op::EnterDraw::new(id, EnterDraw { sku, quantity })).execute().await.map(|()| None)
-        }
-    };
-    match notice {
-        Ok(None) => Ok(Page::redirect(&format!("/drops/{id}"))),
-        Ok(Some(notice)) => render_notice(context, id, press.choice.clone(), notice).await,
-        Err(error) => render_refusal(context, press, error).await,
-    }
-}
-
-async fn next_url(context: &RequestContext, press: &Press) -> Result<String, PageError> {
-    let (api, id, Choice { sku, quantity }) = (context.api(), &press.drop_id, press.choice.clone());
-    match press.action {
-        Action::Buy => return Ok(format!("/orders/{}", reserve(context, press).await?)),
-        Action::Verify | Action::Unlock | Action::Cart | Action::Enter => return Ok(press.page_url()),
-        Action::Wait => {
-            let place = api.request(op::JoinWaitlist::new(id, JoinWaitlist { sku, quantity })).send().await?;
-            // Units became available at that moment.
-            if let Some(order_id) = place.order_id {
-                return Ok(format!("/orders/{order_id}"));
+/// Adds what the purchase form has selected to the visitor's picks.
+async fn add_pick(context: &RequestContext, press: &Press) -> Result<Page, PageError> {
+    let id = &press.drop_id;
+    let outcome = match picks::edit(context, press, PickEdit::Add).await {
+        Ok(Outcome::Offered(order_id)) => return Ok(Page::redirect(&format!("/orders/{order_id}"))),
+        Ok(outcome) => outcome,
+        // The drop has opened while the visitor typed their code, and the item is for sale.
+        Err(error) if press.action == Action::Enter && error.code() == Some(code::UNITS_AVAILABLE) => {
+            if SharedDrop::get(context, id).await?.listing.drop.has_cart() {
+                return cart::carry_out(context, &Press { action: Action::Cart, ..press.clone() }).await;
             }
-            request_confirmation(context).await;
+            return check_out(context, &Press { action: Action::Buy, ..press.clone() }).await;
         }
+        Err(error) => return render_refusal(context, press, error).await,
+    };
+    let status = if matches!(outcome, Outcome::Refused(_)) { StatusCode::CONFLICT } else { StatusCode::OK };
+    match outcome.notice() {
+        Some(notice) => render_notice(context, id, status, press.choice.clone(), notice).await,
+        None => Ok(Page::redirect(&format!("/drops/{id}"))),
     }
-    Ok(format!("/drops/{id}"))
 }
 
 /// Leaves the waiting room or the draw.

@@ -13,10 +13,10 @@ mod drop;
 pub mod follow;
 mod identify;
 mod intent;
+mod picks;
 mod public_form;
 mod refusal;
 mod reserve;
-mod room;
 
 pub use cart::show_cart;
 pub use drop::{buy, change_cart, enter, leave, needs_confirmed_email, quit, unlock, verify, wait};

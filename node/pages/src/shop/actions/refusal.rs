@@ -8,17 +8,19 @@ use livedrop_proto::rest::problem::code;
 use super::drop::Press;
 use super::identify::{Prompt, send_code};
 use super::intent::Intent;
-use super::room;
+use super::picks::room_refusal;
 use crate::drop_page::{Listing, PLACE_MAX, SharedDrop, Visitor, item_label};
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::shop::drop::render;
-use crate::shop::feedback::{Action, Choice, CodeStep, Feedback, LatePress};
+use crate::shop::feedback::{Action, CartFeedback, Choice, CodeStep, Feedback, LatePress};
 use crate::{t, text};
 
 /// The problems that are shown on the drop's page. Others get the error page.
-const ABOUT_THE_DROP: [&str; 19] = [
+const ABOUT_THE_DROP: [&str; 21] = [
+    code::ENTRANTS_FIRST,
+    code::PICKS_CHANGED,
     code::SHARE_REACHED,
     code::TOO_MANY_UNPAID,
     code::PRODUCT_LIMIT_REACHED,
@@ -85,9 +87,9 @@ pub async fn render_refusal(context: &RequestContext, press: &Press, error: Page
     if !shows_reason(&shared.listing.drop, &press.choice, &error) {
         shared = SharedDrop::latest(context, &press.drop_id).await?;
     }
-    let room_notice = room::refusal(&shared.listing.drop, &error).filter(|_| press.action == Action::Enter);
+    let room_notice = room_refusal(&shared.listing.drop, &error).filter(|_| press.action == Action::Enter);
     feedback.notice = room_notice.or(Some(notice));
-    offer_way_out(&mut feedback, &visitor, &press.choice, &error);
+    offer_way_out(&mut feedback, &shared.listing.drop, &visitor, &press.choice, &error);
     feedback.needs_access_code = press.action == Action::Unlock || error.code() == Some(code::ACCESS_NEEDED);
     feedback.needs_confirmation = error.code() == Some(code::EMAIL_NOT_VERIFIED);
     if let PageError::Refused(problem) = error
@@ -119,9 +121,9 @@ fn only_this_is_gone(listing: &Listing, choice: &Choice) -> Option<String> {
         .then(|| text("drop-size-gone").with("item", name).to_string())
 }
 
-/// Adds what the visitor can do about a share or about too many unpaid orders.
-pub fn offer_way_out(feedback: &mut Feedback, visitor: &Visitor, choice: &Choice, error: &PageError) {
-    let can_wait = error.code() == Some(code::SHARE_REACHED) && !visitor.is_in_line();
+/// Adds what the visitor can do about a share, about entrants going first, or about too many unpaid orders.
+pub fn offer_way_out(feedback: &mut Feedback, drop: &Drop, visitor: &Visitor, choice: &Choice, error: &PageError) {
+    let can_wait = matches!(error.code(), Some(code::SHARE_REACHED | code::ENTRANTS_FIRST)) && visitor.can_wait(drop);
     let quantity = choice.quantity.map(|quantity| quantity.min(PLACE_MAX));
     feedback.over_share = can_wait.then(|| Choice { sku: choice.sku.clone(), quantity });
     feedback.links_unpaid = error.code() == Some(code::TOO_MANY_UNPAID);
@@ -142,19 +144,21 @@ fn shows_reason(drop: &Drop, choice: &Choice, error: &PageError) -> bool {
 /// Shows the drop's current state with the reason why the API refused a form that has no fields.
 pub async fn render_problem(context: &RequestContext, drop_id: &str, error: PageError) -> Result<Page, PageError> {
     let notice = message(&error)?;
-    let room_notice = room::refusal(&SharedDrop::get(context, drop_id).await?.listing.drop, &error);
-    render_notice(context, drop_id, Choice::default(), room_notice.unwrap_or(notice)).await
+    let room_notice = room_refusal(&SharedDrop::get(context, drop_id).await?.listing.drop, &error);
+    render_notice(context, drop_id, StatusCode::CONFLICT, Choice::default(), room_notice.unwrap_or(notice)).await
 }
 
 pub async fn render_notice(
     context: &RequestContext,
     drop_id: &str,
+    status: StatusCode,
     choice: Choice,
     notice: String,
 ) -> Result<Page, PageError> {
-    let feedback = Feedback { notice: Some(notice), choice, ..Feedback::default() };
+    let cart = CartFeedback { shows_picks: true, ..CartFeedback::default() };
+    let feedback = Feedback { notice: Some(notice), choice, cart, ..Feedback::default() };
     let shared = SharedDrop::latest(context, drop_id).await?;
-    render(context, &shared, &Visitor::load(context, &shared.listing.drop).await, StatusCode::CONFLICT, &feedback).await
+    render(context, &shared, &Visitor::load(context, &shared.listing.drop).await, status, &feedback).await
 }
 
 fn message(error: &PageError) -> Result<String, PageError> {
