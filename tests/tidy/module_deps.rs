@@ -31,7 +31,7 @@ pub const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("follows", &["accounts"]),
     ("waitlist", &["accounts", "claims", "drops", "orders", "payments"]),
     ("draws", &["claims", "accounts", "drops", "orders", "waitlist"]),
-    ("notifications", &["accounts", "follows", "drops", "orders", "shipping", "waitlist"]),
+    ("notifications", &["accounts", "follows", "draws", "drops", "orders", "shipping", "waitlist"]),
     ("messaging", &["sellers", "accounts", "follows", "notifications", "draws", "drops", "orders", "shipping"]),
     ("reports", &["messaging", "sellers", "shipping"]),
     ("withdrawals", &["drops", "messaging", "orders", "payments", "shipping"]),

@@ -63,6 +63,7 @@ pub mod state_version;
 mod time;
 mod transaction;
 mod typed;
+mod updates;
 pub mod view;
 pub mod waitlist;
 pub mod webhooks;

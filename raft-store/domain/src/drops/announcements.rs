@@ -5,8 +5,8 @@
 use minicbor::{Decode, Encode};
 
 use super::{Drop, Item, Slot, cache};
-use crate::notifications::Reason;
 use crate::transaction::{self, Tx};
+use crate::updates::Reason;
 use crate::view::ScanOrder;
 use crate::{AccountId, AliasId, DropId, Entry, FatalError, View, codec, keys};
 

@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 
 use super::takedown::{self, Fence};
 use super::{Drop, Event, ItemTerms, table, waitlist_link};
-use crate::notifications::Reason;
 use crate::transaction::Tx;
+use crate::updates::Reason;
 use crate::{Entry, FatalError, ProductId, View};
 
 impl Drop {

@@ -6,8 +6,8 @@
 
 use super::{Drop, Event, ItemTerms, Phase, Stock, TakedownMark, cache, change_status, direct, item_takedown, table};
 use crate::keys;
-use crate::notifications::Reason;
 use crate::transaction::{self, Tx};
+use crate::updates::Reason;
 use crate::view::ScanOrder;
 use crate::{AccountId, DropId, Entry, FatalError, ProductId, View, state_version};
 

@@ -1,11 +1,10 @@
 //! Goes through the waiters, entrants or orders of a drop with an announcement, as far as the budget of a tick allows.
 
-use super::reason::{tell_buyer, tell_waiter};
-use super::{Reason, losses};
 use crate::draws::{self, EntrantStatus};
 use crate::drops::{self, Announcement, Drop, Phase, Progress, Stage};
 use crate::orders::{self, Order, Status};
 use crate::transaction::Tx;
+use crate::updates::{self, Reason};
 use crate::{FatalError, waitlist};
 
 /// One part of an announcement.
@@ -57,8 +56,8 @@ fn tell_waiters(tx: &mut Tx, drop: &Drop, announcement: &Announcement, limit: us
     let page = waitlist::accounts(tx, drop.id, after, limit)?;
     for (account, _) in page.iter().filter(|(_, awaited)| awaited.is_some()) {
         match announcement.reason {
-            Reason::PicksGone => losses::tell_if_lost(tx, drop, &stock, *account)?,
-            reason => tell_waiter(tx, drop.id, *account, reason)?,
+            Reason::PicksGone => waitlist::tell_if_lost(tx, drop, &stock, *account)?,
+            reason => updates::tell(tx, drop.id, *account, None, reason)?,
         }
         // Reads search all pending writes.
         tx.flush();
@@ -74,7 +73,7 @@ fn tell_entrants(tx: &mut Tx, announcement: &Announcement, limit: usize) -> Resu
     };
     let page = draws::entrants(tx, announcement.drop_id, after, limit)?;
     for (_, entrant) in page.iter().filter(|(_, entrant)| entrant.status == EntrantStatus::In) {
-        tell_waiter(tx, announcement.drop_id, entrant.account_id, announcement.reason)?;
+        updates::tell(tx, announcement.drop_id, entrant.account_id, None, announcement.reason)?;
     }
     let last = page.last().filter(|_| page.len() == limit);
     Ok(Step { cost: page.len(), progress: last.map(|(alias, _)| Progress::Entrant(*alias)) })
@@ -89,7 +88,10 @@ fn tell_buyers(tx: &mut Tx, drop: &Drop, announcement: &Announcement, limit: usi
     let visit = |tx: &mut Tx, order: Order| {
         let is_removed = order.slot().is_some_and(|slot| announcement.slots.contains(&slot) && !drop.offers_slot(slot));
         let is_owed = matches!(order.status, Status::Paying | Status::Confirmed) && !order.is_handed_over();
-        if is_removed && is_owed { tell_buyer(tx, &order, Reason::PickupRemoved) } else { Ok(()) }
+        if is_removed && is_owed {
+            updates::tell(tx, drop.id, order.buyer_id, Some(order.id), Reason::PickupRemoved)?;
+        }
+        Ok(())
     };
     let swept = orders::sweep_drop(tx, drop.id, before, limit, visit)?;
     let progress = swept.stopped_at.map(|(index, ordinal)| Progress::Order { index, ordinal });

@@ -245,3 +245,19 @@ impl Inbox {
         self.read_through.is_some_and(|through| position <= through)
     }
 }
+
+impl super::Reason {
+    /// Its kind in the inbox. The end of a hold has none, because the order's own event is there.
+    pub fn kind(self) -> Option<Kind> {
+        match self {
+            Self::DropCancelled => Some(Kind::PlaceCancelled),
+            Self::DropEnded => Some(Kind::PlaceEnded),
+            Self::DrawCalledOff => Some(Kind::DrawCalledOff),
+            Self::StartMoved => Some(Kind::PlaceMoved),
+            Self::DropTakenDown => Some(Kind::PlaceSuspended),
+            Self::PicksGone => Some(Kind::PlaceLost),
+            Self::HoldCancelled | Self::HoldExpired => None,
+            Self::PickupRemoved => Some(Kind::PickupRemoved),
+        }
+    }
+}

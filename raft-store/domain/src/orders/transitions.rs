@@ -7,6 +7,7 @@ use crate::claims::HoldChange;
 use crate::drops::{ItemUnits, ReturnFrom};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
+use crate::updates::{self, Reason};
 use crate::{Entry, FatalError, Money, claims, drops};
 
 /// Sets when a reserved order is picked up. It is not shipped then.
@@ -99,7 +100,7 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
 /// Ends an unpaid order as `Cancelled`, `Expired` or `Failed`, releases its units and emits the event.
 pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, order: Order, status: Status) -> Result<Order, FatalError> {
     conduct::record_unpaid_end(tx, entry, &order)?;
-    crate::notifications::tell_of_released_hold(tx, &order, status)?;
+    tell_of_released_hold(tx, &order, status)?;
     let kept = usize::from(order.has_several_lines() && fault_injection::is_active(Bug::LineNotReleased));
     let held: Vec<ItemUnits> =
         order.lines().skip(kept).map(|line| ItemUnits { sku: line.sku, quantity: line.quantity }).collect();
@@ -240,4 +241,16 @@ pub(crate) fn complete_refund(
     }
     tx.emit(Event::Refunded(summary(&order)));
     Ok(order)
+}
+
+/// Tells the buyer of an unpaid order that is about to get this status, if somebody else has cancelled it.
+fn tell_of_released_hold(tx: &mut Tx, order: &Order, status: Status) -> Result<(), FatalError> {
+    if !tx.has_picks || status != Status::Cancelled {
+        return Ok(());
+    }
+    let is_excused = order.unpaid.as_ref().is_some_and(|unpaid| unpaid.is_excused.is_some());
+    if is_excused || drops::get_cached(tx, order.drop_id)?.is_some_and(|drop| drop.phase == drops::Phase::Cancelled) {
+        updates::tell(tx, order.drop_id, order.buyer_id, Some(order.id), Reason::HoldCancelled)?;
+    }
+    Ok(())
 }

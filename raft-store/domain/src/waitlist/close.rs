@@ -1,9 +1,9 @@
 use super::lists::Lists;
-use super::{Sequence, Waiter, parked_waiters, picks, table};
+use super::{Sequence, Waiter, losses, parked_waiters, picks, table};
 use crate::budget::Meter;
 use crate::drops::Drop;
 use crate::transaction::Tx;
-use crate::{Entry, FatalError, claims, notifications};
+use crate::{Entry, FatalError, claims};
 
 /// The number of waiters read at a time.
 const PAGE_SIZE: usize = 256;
@@ -42,7 +42,7 @@ pub(super) fn close(tx: &mut Tx, entry: &Entry, drop: &Drop, limit: usize) -> Re
         done += meter.cost(tx, 0);
         tx.flush();
     }
-    done += notifications::delete_known_losses(tx, drop.id, limit.saturating_sub(done))?;
+    done += losses::delete_known_losses(tx, drop.id, limit.saturating_sub(done))?;
     Ok(done + claims::delete_sources(tx, drop.id, limit.saturating_sub(done))?)
 }
 
@@ -52,7 +52,7 @@ fn remove(tx: &mut Tx, lists: &mut Lists, spot: (u16, Sequence), waiter: &Waiter
     if tx.has_picks
         && let Some(list) = picks::list_of(tx, drop_id, waiter.account_id)?
     {
-        notifications::tell_of_end(tx, lists.drop(), waiter.account_id, &list)?;
+        losses::tell_of_end(tx, lists.drop(), waiter.account_id, &list)?;
         return picks::end_picks(tx, lists, waiter.account_id, &list, |_| true);
     }
     lists.remove(tx, spot, waiter)?;

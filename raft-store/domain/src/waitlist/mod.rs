@@ -27,6 +27,7 @@ mod close;
 mod entrants;
 mod join;
 mod lists;
+mod losses;
 mod messages;
 mod offer;
 mod parked;
@@ -40,6 +41,7 @@ mod wanted;
 
 pub(crate) use entrants::{RankedEntrant, add_entrants, expire_head_start};
 pub(crate) use join::{leave_next, remove_waiter};
+pub(crate) use losses::tell_if_lost;
 pub use messages::{Command, Event, Join, Leave, Rejection, Reply, Turn};
 pub(crate) use offer::{can_offer, has_offers_to_make, needs_closing, offer_freed_units, process_due};
 pub(crate) use parked::all_parked;

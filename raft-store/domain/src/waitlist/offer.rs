@@ -2,7 +2,7 @@
 
 use super::close::close;
 use super::lists::Lists;
-use super::{OFFER_MIN_MS, Sequence, Waiter, before_picks, entrants, places, review, table, turn};
+use super::{OFFER_MIN_MS, Sequence, Waiter, before_picks, entrants, losses, places, review, table, turn};
 use crate::drops::{self, Drop, Phase, Stage};
 use crate::fault_injection::{self, Bug};
 use crate::orders::Order;
@@ -44,7 +44,7 @@ pub(crate) fn process_due(tx: &mut Tx, entry: &Entry, id: DropId, limit: usize) 
 pub(crate) fn needs_closing(view: &dyn View, id: DropId) -> Result<bool, FatalError> {
     Ok(!table::waitlists(view, id, 1)?.is_empty()
         || claims::has_sources(view, id)?
-        || crate::notifications::has_known_losses(view, id)?)
+        || losses::has_known_losses(view, id)?)
 }
 
 /// Marks whether the waitlists of a drop are due for the next tick.

@@ -2,12 +2,11 @@
 
 use minicbor::{Decode, Encode};
 
-use super::Reason;
-use super::reason::tell_waiter;
+use super::{PickList, list_of};
 use crate::drops::{Drop, Phase, Stock};
 use crate::transaction::{self, Tx};
+use crate::updates::{self, Reason};
 use crate::view::ScanOrder;
-use crate::waitlist::{self, PickList};
 use crate::{AccountId, DropId, FatalError, Timestamp, View, keys};
 
 /// What a waiter knows to be gone. It does not cover a later pick or a later place.
@@ -30,34 +29,34 @@ fn is_known(view: &dyn View, drop: DropId, account: AccountId, list: &PickList) 
 }
 
 /// Tells a waiter whose waiting picks are all sold, withdrawn or taken down.
-pub(super) fn tell_if_lost(tx: &mut Tx, drop: &Drop, stock: &Stock, account: AccountId) -> Result<(), FatalError> {
-    let Some(list) = waitlist::list_of(tx, drop.id, account)? else { return Ok(()) };
+pub(crate) fn tell_if_lost(tx: &mut Tx, drop: &Drop, stock: &Stock, account: AccountId) -> Result<(), FatalError> {
+    let Some(list) = list_of(tx, drop.id, account)? else { return Ok(()) };
     let is_gone = |item: usize| drop.is_item_marked(item) || stock.0.get(item).is_some_and(|item| item.is_gone());
     if !list.waiting().all(|pick| is_gone(pick.item.into())) || is_known(tx, drop.id, account, &list)? {
         return Ok(());
     }
     let known = KnownLoss { joined_at: list.joined_at, items: list.waiting().map(|pick| pick.item).collect() };
     tx.put(key(drop.id, account), &known);
-    tell_waiter(tx, drop.id, account, Reason::PicksGone)
+    updates::tell(tx, drop.id, account, None, Reason::PicksGone)
 }
 
 /// Tells a waiter who is about to be removed from a drop that is over.
-pub(crate) fn tell_of_end(tx: &mut Tx, drop: &Drop, account: AccountId, list: &PickList) -> Result<(), FatalError> {
+pub(super) fn tell_of_end(tx: &mut Tx, drop: &Drop, account: AccountId, list: &PickList) -> Result<(), FatalError> {
     // Not all entrants of an undecided draw are in the waitlists, so they have an announcement instead.
     if drop.awaits_draw() || is_known(tx, drop.id, account, list)? {
         return Ok(());
     }
     let reason = if drop.phase == Phase::Cancelled { Reason::DropCancelled } else { Reason::DropEnded };
-    tell_waiter(tx, drop.id, account, reason)
+    updates::tell(tx, drop.id, account, None, reason)
 }
 
-pub(crate) fn has_known_losses(view: &dyn View, drop: DropId) -> Result<bool, FatalError> {
+pub(super) fn has_known_losses(view: &dyn View, drop: DropId) -> Result<bool, FatalError> {
     let prefix = keys::of_id(keys::KNOWN_LOSS, drop.bytes());
     Ok(!view.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, 1)?.is_empty())
 }
 
 /// Deletes at most `limit` rows of a drop whose waiters are removed, and returns how many.
-pub(crate) fn delete_known_losses(tx: &mut Tx, drop: DropId, limit: usize) -> Result<usize, FatalError> {
+pub(super) fn delete_known_losses(tx: &mut Tx, drop: DropId, limit: usize) -> Result<usize, FatalError> {
     if !tx.has_picks || limit == 0 {
         return Ok(0);
     }

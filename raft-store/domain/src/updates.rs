@@ -1,0 +1,68 @@
+//! Why a buyer's place, hold or pickup has ended or moved without their doing. Since state version 6.
+//!
+//! Drops, orders and waitlists each know some of the reasons, and all tell buyers through this file.
+
+use minicbor::{Decode, Encode};
+
+use crate::transaction::Tx;
+use crate::{AccountId, DropId, FatalError, OrderId, accounts, notifications};
+
+/// The numbers are stored, also in keys.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[cbor(index_only)]
+pub enum Reason {
+    #[n(0)]
+    DropCancelled,
+    #[n(1)]
+    DropEnded,
+    /// The drop is over, and its draw has not taken place.
+    #[n(2)]
+    DrawCalledOff,
+    /// The drop opens earlier or later. Places are kept.
+    #[n(3)]
+    StartMoved,
+    /// Places are kept, since the takedown may be lifted.
+    #[n(4)]
+    DropTakenDown,
+    /// No unit that the buyer waits for is free or held. Their place is kept, since the seller may add units.
+    #[n(5)]
+    PicksGone,
+    /// The seller or the shop has cancelled an unpaid order.
+    #[n(6)]
+    HoldCancelled,
+    /// Only emails have this reason. It follows from `orders::Event::Expired`.
+    #[n(7)]
+    HoldExpired,
+    /// The pickup time of a paid order is no longer offered.
+    #[n(8)]
+    PickupRemoved,
+}
+
+impl Reason {
+    /// By number.
+    pub const ALL: [Reason; 9] = [
+        Reason::DropCancelled,
+        Reason::DropEnded,
+        Reason::DrawCalledOff,
+        Reason::StartMoved,
+        Reason::DropTakenDown,
+        Reason::PicksGone,
+        Reason::HoldCancelled,
+        Reason::HoldExpired,
+        Reason::PickupRemoved,
+    ];
+}
+
+/// Tells a buyer about their place, or about an order, unless the account is disabled.
+pub(crate) fn tell(
+    tx: &mut Tx,
+    drop_id: DropId,
+    account_id: AccountId,
+    order_id: Option<OrderId>,
+    reason: Reason,
+) -> Result<(), FatalError> {
+    if !accounts::is_marked_disabled(tx, account_id)? {
+        tx.emit(notifications::Event::ForBuyer { reason, drop_id, account_id, order_id });
+    }
+    Ok(())
+}
