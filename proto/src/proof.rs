@@ -225,10 +225,12 @@ mod tests {
     }
 
     #[test]
-    fn a_draw_may_have_further_choices() {
-        let draw = with_entries(|entries| entries[1].push_str(" choices=1"));
-        let order = check_draw(&draw).expect("the root fits");
-        assert!(order.len() == 4 && order.contains(&"als_1Z3E5R7T9YBXQ2W4N6MKJ8HGFD 0 2 in choices=1"), "{order:?}");
+    fn a_draw_may_have_choices_and_picks() {
+        for picks in [" choices=1", " choices=1 quantities=3 up_to=2", " up_to=1"] {
+            let draw = with_entries(|entries| entries[1].push_str(picks));
+            let order = check_draw(&draw).expect("the root fits");
+            assert!(order.len() == 4 && order.contains(&draw.entries[1].as_str()), "{order:?}");
+        }
     }
 
     #[test]

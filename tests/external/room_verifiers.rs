@@ -1,6 +1,7 @@
 //! The three verifiers of a waiting room, on the same files: the script of the page, the one in the documentation, and
 //! that of `livedropctl`.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 
@@ -11,13 +12,16 @@ use serde::Deserialize;
 use super::package::successful_output;
 
 const TEST: &str = "three_verifiers_reject_the_same_changed_orders_of_waiting_rooms";
-const ROOMS: usize = 40;
+const ROOMS: usize = 120;
+/// The number of rules that `tools/draws/shop.mjs` can break.
+const CHANGES: usize = 6;
 
 /// What `tools/draws/rooms.mjs` says about a room that it has made up.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct Verdict {
-    is_changed: bool,
+    /// The rule that the shop has broken, if any.
+    change: Option<String>,
     /// By the script of the page.
     is_accepted: bool,
 }
@@ -35,10 +39,12 @@ async fn verifiers_agree() {
     node.arg(tests.join("tools/draws/rooms.mjs")).arg(scripts.join("draw.js")).arg(folder.path());
     let verdicts: Vec<Verdict> =
         serde_json::from_str(&successful_output(node.arg(ROOMS.to_string()).output())).unwrap();
-    assert!(verdicts.iter().filter(|verdict| verdict.is_changed).count() > ROOMS / 4, "too few orders were changed");
+    let changes: BTreeSet<&str> = verdicts.iter().filter_map(|verdict| verdict.change.as_deref()).collect();
+    assert_eq!(changes.len(), CHANGES, "a rule was never broken: {changes:?}");
 
-    for (number, Verdict { is_changed, is_accepted }) in verdicts.into_iter().enumerate() {
-        assert_eq!(is_accepted, !is_changed, "the page, room {number}");
+    for (number, Verdict { change, is_accepted }) in verdicts.into_iter().enumerate() {
+        let is_changed = change.is_some();
+        assert_eq!(is_accepted, !is_changed, "the page, room {number}: {change:?}");
 
         let files = ["room", "ledger"].map(|name| folder.path().join(format!("{name}-{number}.json")));
         let room = serde_json::from_slice(&std::fs::read(&files[0]).unwrap()).unwrap();

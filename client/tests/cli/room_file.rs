@@ -40,7 +40,8 @@ async fn a_waiting_room_is_verified_without_a_node() {
     let all = format!("draw verify {room} --ledger {ledger} --key-hash {key_hash} --statement {statement}");
     let all = shell.run(&all).await;
     let own = format!("your entry: {alias} 0 1 in");
-    for words in ["entries: 2", "as announced", "passed over: 0", &own, "in order; entrants with an offer: 1"] {
+    let offers = "in order; entrants with an offer: 1";
+    for words in ["entries: 2", "as announced", "passed over: 0", &own, offers, "in every round"] {
         assert!(all.code == 0 && all.stderr.contains(words), "{words}: {all:?}");
     }
 
@@ -64,4 +65,15 @@ async fn a_waiting_room_is_verified_without_a_node() {
         assert!(ended.code == code && ended.stdout.is_empty() && ended.stderr.contains(words), "{words}: {ended:?}");
     }
     assert_eq!(cluster.requests().len(), requests);
+}
+
+/// In this room, a partial offer has ended a wait, an entrant has left, and another has joined the waitlist again.
+#[tokio::test]
+async fn the_files_of_version_0_4_0_are_still_verified() {
+    let cluster = Cluster::with_nodes(1).await;
+    let shell = cluster.shell();
+    let room = shell.file("room.json", include_str!("../../../tests/tools/draws/0.4.0/room.json"));
+    let ledger = shell.file("ledger.json", include_str!("../../../tests/tools/draws/0.4.0/ledger.json"));
+    let ended = shell.run(&format!("draw verify {} --ledger {}", room.display(), ledger.display())).await;
+    assert!(ended.code == 0 && ended.stderr.contains("in order; entrants with an offer: 5"), "{ended:?}");
 }

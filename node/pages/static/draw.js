@@ -56,9 +56,12 @@
   const orderOf = async (entries, seed) => {
     const people = [];
     for (const line of entries) {
-      const [name, variant, , standing] = line.split(" ");
-      const further = line.match(/ choices=(\S+)/)?.[1].split(",") ?? [];
-      if (standing === "in") people.push({ name, variant, choices: [variant, ...further] });
+      const [name, variant, quantity, standing] = line.split(" ");
+      if (standing !== "in") continue;
+      const field = (key) => line.split(` ${key}=`)[1]?.split(" ")[0].split(",") ?? [];
+      const quantities = [quantity, ...field("quantities")];
+      const picks = [variant, ...field("choices")].map((item, at) => ({ item, missing: Number(quantities[at] ?? quantity) }));
+      people.push({ name, variant, picks, upTo: field("up_to")[0] });
     }
     const hashes = new DataView((await hashAll(people.length, (index) => [seed, text(people[index].name)])).buffer);
     people.forEach((person, index) => { person.at = hashes.getBigUint64(index * 32) >> 1n; });
@@ -66,42 +69,77 @@
     return people.sort((one, other) => (isBefore(one, other) ? -1 : 1));
   };
 
-  // Nobody gets a variant while an earlier entrant waits for it. Returns the number of entrants with an offer, or the first
-  // line that breaks the rule and whom it skips. A rank is an index in `order`.
+  // Nobody gets an item while an entrant waits for it who has had fewer turns, or as many and has an earlier rank. Returns the
+  // number of entrants with an offer, or a line that breaks the rules and whom it skips.
   const compareOffers = (order, exempt, changes) => {
-    const ranks = new Map(order.map(({ name }, rank) => [name, rank]));
-    const wishes = order.map(({ name, choices }) => (exempt.has(name) ? [] : choices));
-    // For each variant, the earliest entrant is last.
+    const entrants = new Map();
     const queues = {};
-    for (let rank = order.length - 1; rank >= 0; rank--) {
-      for (const variant of wishes[rank]) (queues[variant] ??= []).push(rank);
+    for (const [rank, person] of order.entries()) {
+      const entrant = { ...person, rank, turns: 0, isExempt: exempt.has(person.name) };
+      entrants.set(entrant.name, entrant);
+      for (const pick of entrant.picks) (queues[pick.item] ??= { places: [], head: 0 }).places.push({ entrant, pick, round: 0 });
     }
+    // The round in which an entrant can get these units. The rest of a pick keeps its round.
+    const roundFor = ({ turns, upTo = 1 }, pick, units) =>
+      pick?.missing >= units ? pick.begunIn ?? (turns < upTo ? turns : undefined) : undefined;
+    // The first place at which an entrant is certain to wait. An entry without `up_to` may be of version 0.4.0, which kept no
+    // place for the rest of a pick.
+    const firstFor = (item) => {
+      for (const queue = queues[item]; queue?.places[queue.head]; queue.head++) {
+        const { entrant, pick, round } = queue.places[queue.head];
+        if (entrant.isExempt || (!entrant.upTo && "begunIn" in pick)) continue;
+        const now = roundFor(entrant, pick, 1);
+        if (now === round) return { entrant, round };
+        if (now > round) queue.places.push({ entrant, pick, round: round + 1 });
+      }
+    };
+    const free = {};
+    // The picks that a turn should have served instead.
+    const betterPicks = ({ picks, upTo }, chosen, units) => picks.filter((pick, at) => {
+      const isPartial = units < chosen.missing;
+      const isWhole = free[pick.item] >= pick.missing;
+      if (pick === chosen || "begunIn" in pick) return false;
+      return at < picks.indexOf(chosen) ? isWhole || (isPartial && free[pick.item] > 0) : upTo && isPartial && isWhole;
+    });
     const logEntries = new Map();
     for (const change of changes) {
       if (!logEntries.has(change.index)) logEntries.set(change.index, []);
       logEntries.get(change.index).push(change);
     }
     const served = new Set();
-    // The lines of one log entry count together, since they are sorted by kind and not by time.
+    // Only the offers of a log entry are in the order of time. The rest is taken in the order that favours the shop.
     for (const logEntry of logEntries.values()) {
-      const takers = logEntry.filter(({ takes }) => takes);
-      const preferredBy = {};
-      const takerRanks = takers.map(({ kind, variant, name }) => {
-        const rank = ranks.get(name);
-        if (kind !== "offered" || rank === undefined || served.has(rank)) return Infinity;
-        served.add(rank);
-        // If the entry also frees units, a better choice may have come back after an entrant took a worse one.
-        for (const better of takers.length === logEntry.length ? wishes[rank] : []) {
-          if (better === variant) break;
-          preferredBy[better] = Math.min(preferredBy[better] ?? rank, rank);
+      const lastTaken = {};
+      for (const { line, kind, item, units, takes } of logEntry) {
+        if (kind === "stocked") free[item] = units;
+        if (kind === "set_aside") free[item] -= units;
+        if (takes) lastTaken[item] = line;
+      }
+      for (const { line, item, units, name } of logEntry.filter(({ kind }) => kind === "offered")) {
+        const entrant = entrants.get(name);
+        const pick = entrant?.picks.find((other) => other.item === item);
+        const round = pick && roundFor(entrant, pick, units);
+        const first = firstFor(item);
+        const isInTurn = !first || round < first.round || (round === first.round && entrant.rank <= first.entrant.rank);
+        if (!isInTurn) return { line, skipped: first.entrant.name };
+        if (entrant) served.add(name);
+        if (round !== undefined && !("begunIn" in pick)) {
+          // The ledger does not show that an item is taken down. One that this log entry hands out is not.
+          const better = !entrant.isExempt && betterPicks(entrant, pick, units).find((other) => lastTaken[other.item]);
+          if (better) return { line: Math.max(line, lastTaken[better.item]), skipped: name };
+          pick.begunIn = round;
+          // An exempt entrant may have given this pick up and got it as a latecomer, which costs no turn.
+          if (first || !entrant.isExempt) entrant.turns++;
         }
-        return rank;
-      });
-      for (const [at, { line, variant }] of takers.entries()) {
-        const queue = queues[variant] ?? [];
-        while (served.has(queue.at(-1))) queue.pop();
-        const first = Math.min(queue.at(-1) ?? Infinity, preferredBy[variant] ?? Infinity);
-        if (first < takerRanks[at]) return { line, skipped: order[first].name };
+        if (round !== undefined) pick.missing -= units;
+        free[item] -= units;
+      }
+      for (const { line, kind, item, units } of logEntry) {
+        if (kind === "restocked" || kind === "given_back") free[item] += units;
+        if (kind !== "held") continue;
+        free[item] -= units;
+        const first = firstFor(item);
+        if (first) return { line, skipped: first.entrant.name };
       }
     }
     return { served: served.size };
@@ -138,7 +176,7 @@
   const checkPlace = (order, skus, id) => {
     const own = order.find(({ name }) => name === alias);
     if (!own) return;
-    const found = order.filter(({ choices }) => choices.includes(own.variant)).indexOf(own) + 1;
+    const found = order.filter(({ picks }) => picks.some(({ item }) => item === own.variant)).indexOf(own) + 1;
     const isSame = !place || found === Number(place);
     const values = { place: ordinal(found), size: skus[own.variant] };
     const sentence = t(skus.length > 1 ? `${id}-for` : id, values);
@@ -174,8 +212,8 @@
   const checkOffers = async (room, order, { lines, root }) => {
     if (toHex(await rootOf(lines)) !== root) return say(false, t("shuffle-finds-other-ledger"));
     const changes = lines.map((line, at) => {
-      const [index, , kind, variant, , name] = line.split(" ");
-      return { line: at + 1, index, kind, variant, name, takes: kind === "offered" || kind === "held" };
+      const [index, , kind, item, units, name] = line.split(" ");
+      return { line: at + 1, index, kind, item, units: Number(units), name, takes: kind === "offered" || kind === "held" };
     });
     // A cache may still have the room's file from before the last offers.
     if (changes.some(({ takes, index }) => takes && BigInt(index) > BigInt(room.through))) {

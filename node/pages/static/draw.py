@@ -1,4 +1,5 @@
 import hashlib, json, sys
+from collections import defaultdict, deque
 
 def sha(*parts): return hashlib.sha256(b"".join(parts)).digest()
 
@@ -9,35 +10,78 @@ def tree(lines):  # RFC 6962, section 2.1
 
 def note(*words): print(*words, file=sys.stderr)
 
-def check_offers(room, order, ledger):  # nobody gets a variant while an earlier entrant waits for it
+LATE = float("inf")  # the round of latecomers and purchases
+
+class Entrant:
+    def __init__(self, rank, line, exempt):
+        self.alias, item, units, *rest = line.split()
+        fields = {name: value.split(",") for name, _, value in (word.partition("=") for word in rest)}
+        items = [item, *fields.get("choices", [])]
+        self.missing = dict(zip(items, map(int, [units, *fields.get("quantities", [units] * len(items))])))
+        self.up_to = int(fields.get("up_to", [1])[0])
+        self.may_be_old = "up_to" not in fields  # 0.4.0 offered part of a first choice, and kept no place for the rest
+        self.is_exempt = self.alias in exempt
+        self.rank, self.turns, self.begun_in = rank, 0, {}
+
+    def round_for(self, item, units):  # the rest of a pick keeps its round
+        if units > self.missing.get(item, 0): return LATE
+        return self.begun_in.get(item, self.turns if self.turns < self.up_to else LATE)
+
+    def waits_in(self, item):
+        return LATE if self.is_exempt or self.may_be_old and item in self.begun_in else self.round_for(item, 1)
+
+    def better_items(self, item, units, free):  # what this turn should have served instead
+        is_partial, is_earlier = units < self.missing[item], True
+        for other, missing in self.missing.items():
+            if other == item: is_earlier = False
+            elif other in self.begun_in: continue
+            elif is_earlier and free[other] >= (1 if is_partial else missing): yield other
+            elif is_partial and not self.may_be_old and free[other] >= missing: yield other
+
+def check_offers(room, order, ledger):  # each item goes to the entrant with the fewest turns, then the earliest rank
     if ledger["drop_id"] != room["drop_id"]: sys.exit("this is the ledger of another drop")
     if tree(ledger["lines"]).hex() != ledger["root"]: sys.exit("the ledger was changed")
-    exempt, ranks, choices, queues, log = set(room["passed_over"]), {}, {}, {}, {}
-    for rank, (alias, first, *rest) in reversed(list(enumerate(map(str.split, order)))):
-        further = rest[-1].removeprefix("choices=").split(",") if rest[-1].startswith("choices=") else []
-        ranks[alias], choices[alias] = rank, [] if alias in exempt else [first, *further]
-        for variant in choices[alias]: queues.setdefault(variant, []).append(alias)
-    for index, _, kind, variant, _, alias in map(str.split, ledger["lines"]):
-        log.setdefault(int(index), []).append((kind, variant, alias))
-    served = set()
-    for index, changes in log.items():
-        takers, preferred_by = [], {}
-        only_takes = all(kind in ("offered", "held") for kind, _, _ in changes)
-        for kind, variant, alias in changes:
-            if kind == "offered" and alias in ranks and alias not in served:
-                served.add(alias)
-                takers.append((variant, ranks[alias]))
-                for better in choices[alias] if only_takes else []:
-                    if better == variant: break
-                    preferred_by[better] = min(preferred_by.get(better, len(order)), ranks[alias])
-            elif kind in ("offered", "held"): takers.append((variant, len(order)))
-        if takers and index > int(room["through"]): sys.exit("the ledger is newer: download the waiting room again")
-        for variant, rank in takers:
-            queue = queues.get(variant, [])
-            while queue and queue[-1] in served: queue.pop()
-            first = min(ranks[queue[-1]] if queue else rank, preferred_by.get(variant, rank))
-            if first < rank: sys.exit(f"the order was changed: log entry {index} passes {order[first].split()[0]}")
-    note("the ledger follows the order; entrants with an offer:", len(served))
+    exempt, entrants, served = set(room["passed_over"]), {}, set()
+    queues, log, free = defaultdict(deque), defaultdict(list), defaultdict(int)
+    for rank, line in enumerate(order):
+        entrant = entrants[line.split()[0]] = Entrant(rank, line, exempt)
+        for item in entrant.missing: queues[item].append((0, entrant))
+    for index, _, kind, item, units, alias in map(str.split, ledger["lines"]):
+        log[int(index)].append((kind, item, int(units), alias))
+
+    def fail(entrant): sys.exit(f"the order was changed: log entry {index} passes {entrant.alias}")
+
+    def check_place(item, place):  # returns whether an entrant waits for the item
+        queue = queues[item]
+        while queue and queue[0][1].waits_in(item) != queue[0][0]:
+            turns, entrant = queue.popleft()
+            if entrant.waits_in(item) != LATE: queue.append((turns + 1, entrant))
+        if queue and (queue[0][0], queue[0][1].rank) < place: fail(queue[0][1])
+        return bool(queue)
+
+    for index, changes in log.items():  # only offers are in the order of time; the rest is taken in the shop's favour
+        on_sale = {item for kind, item, _, _ in changes if kind in ("offered", "held")}  # others may be taken down
+        if on_sale and index > int(room["through"]): sys.exit("the ledger is newer: download the waiting room again")
+        for kind, item, units, _ in changes:
+            if kind == "stocked": free[item] = units
+            if kind == "set_aside": free[item] -= units
+        for _, item, units, alias in (change for change in changes if change[0] == "offered"):
+            entrant = entrants.get(alias)
+            place = (entrant.round_for(item, units), entrant.rank) if entrant else (LATE, 0)
+            is_contested = check_place(item, place)
+            if entrant: served.add(alias)
+            if place[0] != LATE and item not in entrant.begun_in:
+                if not entrant.is_exempt and on_sale.intersection(entrant.better_items(item, units, free)): fail(entrant)
+                entrant.begun_in[item] = entrant.turns
+                if is_contested or not entrant.is_exempt: entrant.turns += 1  # else they may have got it as a latecomer
+            if place[0] != LATE: entrant.missing[item] -= units
+            free[item] -= units
+        for kind, item, units, _ in changes:
+            if kind in ("restocked", "given_back"): free[item] += units
+            if kind == "held":
+                free[item] -= units
+                check_place(item, (LATE, 0))
+    note("the ledger follows the order in every round; entrants with an offer:", len(served))
 
 draw = json.load(open(sys.argv[1]))
 root = tree(draw["entries"])

@@ -110,8 +110,8 @@ pub struct DrawEntry {
 
 /// `GET /v1/drops/{id}/draw`: everything that is needed to verify a draw.
 ///
-/// Entries with `in` are sorted by the first 8 bytes of SHA-256(seed, alias), without the last bit, and each variant is
-/// given out in this order. The seed is SHA-256(drop id, root, SHA-256(signature)).
+/// Entries with `in` are sorted by the first 8 bytes of SHA-256(seed, alias), without the last bit, and in this order each
+/// entrant is offered one pick in each round. The seed is SHA-256(drop id, root, SHA-256(signature)).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DrawProof {
     /// `drp_…`
@@ -133,8 +133,9 @@ pub struct DrawProof {
     pub statement: String,
     /// The key that it is signed with: the 32 bytes of Ed25519, base64url without padding.
     pub statement_key: String,
-    /// `ALIAS VARIANT QUANTITY STANDING`, then `mail` with a confirmed address and `bought` after an earlier purchase;
-    /// ordered by alias.
+    /// `ALIAS VARIANT QUANTITY STANDING`, then `mail` with a confirmed address, `bought` after an earlier purchase, and
+    /// `choices=` with the further variants in order of preference; ordered by alias. A list of picks adds `quantities=`
+    /// for the further variants, and `up_to=`. Without these, the entrant wants `QUANTITY` units of one of the variants.
     #[schema(example = json!(["als_6EME3RMCTB4G26KMASZY20PS1M 0 1 in mail"]))]
     pub entries: Vec<String>,
 }
@@ -165,7 +166,8 @@ pub struct StockLedger {
     /// Units that the creator took off sale.
     pub set_aside: u64,
     /// `INDEX TIME KIND VARIANT QUANTITY ALIAS`, in the order of the log; `-` without an alias. `KIND` is `stocked`,
-    /// `restocked`, `given_back`, `held`, `offered` or `set_aside`.
+    /// `restocked`, `given_back`, `held`, `offered` or `set_aside`. The `offered` lines of one log entry are in the order of
+    /// the turns.
     #[schema(example = json!(["48190 2027-03-05T17:00:00.412Z held 0 1 als_6EME3RMCTB4G26KMASZY20PS1M"]))]
     pub lines: Vec<String>,
     /// The root hash of `lines`, 64 hex digits.

@@ -13,7 +13,7 @@ pub const STATEMENT_KIND: &str = "waiting_room";
 /// `GET /v1/drops/{id}/waiting_room`: everything that is needed to verify the order of a waiting room.
 ///
 /// Entries with `in` are sorted by the first 8 bytes of SHA-256(key, alias), without the last bit. In this order, each
-/// entrant is offered the first of their choices that is available.
+/// entrant is offered one pick in each round: the first that is free in full, or else what there is of one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
 #[non_exhaustive]
@@ -37,8 +37,9 @@ pub struct RoomFile {
     pub skus: Vec<String>,
     // The server streams the two lists, and computes the fields after them meanwhile.
     /// `ALIAS VARIANT QUANTITY STANDING`, then `mail` with a confirmed address, `bought` after an earlier purchase, and
-    /// `choices=` with the further variants in order of preference; ordered by alias.
-    #[schema(example = json!(["als_6EME3RMCTB4G26KMASZY20PS1M 0 1 in mail choices=3,5"]))]
+    /// `choices=` with the further variants in order of preference; ordered by alias. A list of picks adds `quantities=`
+    /// for the further variants, and `up_to=`. Without these, the entrant wants `QUANTITY` units of one of the variants.
+    #[schema(example = json!(["als_6EME3RMCTB4G26KMASZY20PS1M 0 1 in mail choices=3,5 quantities=1,2 up_to=2"]))]
     pub entries: Vec<String>,
     /// The aliases of the entrants whom others were allowed to pass, in order. This is the shop's own statement:
     /// outsiders cannot verify the reasons. A later file may have more.

@@ -1,13 +1,14 @@
 // node rooms.mjs SCRIPT FOLDER COUNT   makes up waiting rooms and their ledgers, and has the script of the page check them.
-// Writes room-N.json and ledger-N.json, and prints a JSON list of { isChanged, isAccepted }.
+// The first room is a real one of version 0.4.0. Writes room-N.json and ledger-N.json, and prints a JSON list of
+// { change, isAccepted }.
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { runInNewContext } from "node:vm";
+import { CHANGES, SKUS, sell } from "./shop.mjs";
 
 const [script, folder, count] = process.argv.slice(2);
-const SKUS = ["S", "M", "L"];
-const ENTRANTS = 12;
+const ENTRANTS = 8;
 
 const sha = (...parts) => parts.reduce((hash, part) => hash.update(part), createHash("sha256")).digest();
 
@@ -17,51 +18,46 @@ function tree(lines) {
   return sha("\x01", tree(lines.slice(0, half)), tree(lines.slice(half)));
 }
 
-/** The entrants in their order. Their choices follow from the key. */
-function rankedEntrants(key) {
+/** Returns a function that gives whole numbers below its argument. They follow from the key. */
+function randomNumbers(key) {
+  let calls = 0;
+  return (below) => sha(key, String(calls++)).readUInt32BE() % below;
+}
+
+/** The entrants in their order. Those without `upTo` have entered with choices. */
+function rankedEntrants(key, random, isOld) {
   const entrants = Array.from({ length: ENTRANTS }, (_, number) => {
     const alias = `als_${String(number).padStart(26, "0")}`;
-    const [first, length, luck] = sha("choices", key, alias);
-    const choices = Array.from({ length: 1 + (length % 3) }, (_, at) => (first + at) % SKUS.length);
-    return { alias, choices, isPassedOver: luck < 40 };
+    const hasList = !isOld && random(4) > 0;
+    const first = random(SKUS.length);
+    const units = 1 + random(2);
+    const picks = Array.from({ length: 1 + random(4) }, (_, at) => ({
+      item: (first + at) % SKUS.length,
+      units: hasList ? 1 + random(2) : units,
+    }));
+    return { alias, picks, upTo: hasList ? 1 + random(picks.length) : undefined };
   });
   return entrants.sort((one, other) => Buffer.compare(sha(key, one.alias), sha(key, other.alias)));
 }
 
-/** The opening offers two units of each variant. Then one winner gives theirs back. */
-function sell(waiting) {
-  const available = SKUS.map(() => 2);
-  const lines = SKUS.map((_, variant) => `1 - stocked ${variant} 2 -`);
-  const winners = new Map();
-  const offer = (index) => {
-    for (const { alias, choices } of waiting.filter(({ alias }) => !winners.has(alias))) {
-      const variant = choices.find((choice) => available[choice] > 0);
-      if (variant === undefined) continue;
-      available[variant] -= 1;
-      winners.set(alias, variant);
-      lines.push(`${index} - offered ${variant} 1 ${alias}`);
-    }
-  };
-  offer(10);
-  const [[alias, variant]] = [...winners].sort();
-  available[variant] += 1;
-  lines.push(`20 - given_back ${variant} 1 ${alias}`);
-  offer(20);
-  const items = SKUS.map((sku, at) => ({ sku, stock: 2, available: available[at], held: 0, sold: 2 - available[at] }));
-  return { items, lines, root: tree(lines).toString("hex") };
+function entryLine({ alias, picks: [first, ...further], upTo }) {
+  const words = [alias, first.item, first.units, "in", "mail"];
+  if (further.length) words.push(`choices=${further.map(({ item }) => item)}`);
+  if (further.length && upTo) words.push(`quantities=${further.map(({ units }) => units)}`);
+  if (upTo) words.push(`up_to=${upTo}`);
+  return words.join(" ");
 }
 
-/** In every second room, the shop serves the last entrant first. */
+/** In every second room, the shop breaks a rule if it has the opportunity. */
 function makeFiles(number) {
   const key = sha(`room ${number}`);
-  const entrants = rankedEntrants(key);
-  const waiting = entrants.filter(({ isPassedOver }) => !isPassedOver);
-  const sales = sell(number % 2 ? [waiting.at(-1), ...waiting.slice(0, -1)] : waiting);
-  const line = ({ alias, choices: [first, ...further] }) =>
-    `${alias} ${first} 1 in mail${further.length ? ` choices=${further}` : ""}`;
-  const entries = entrants.map(line).sort();
-  const passedOver = entrants.flatMap(({ alias, isPassedOver }) => (isPassedOver ? [alias] : [])).sort();
-  const common = { drop_id: "drp_1", through: "20", skus: SKUS, statement: "", statement_key: "" };
+  const random = randomNumbers(key);
+  const isOld = number % 7 === 0;
+  const entrants = rankedEntrants(key, random, isOld);
+  const plannedChange = number % 2 ? CHANGES[(number >> 1) % CHANGES.length] : undefined;
+  const { items, lines, passedOver, change } = sell(entrants, { random, isOld, plannedChange });
+  const entries = entrants.map(entryLine).sort();
+  const common = { drop_id: "drp_1", through: "1000", skus: SKUS, statement: "", statement_key: "" };
   const room = {
     ...common,
     closed_at: "2027-03-05T17:00:00.000Z",
@@ -72,10 +68,15 @@ function makeFiles(number) {
     root: tree(entries).toString("hex"),
     passed_over_root: tree(passedOver).toString("hex"),
   };
-  const isChanged = `${sales.lines.toSorted()}` !== `${sell(waiting).lines.toSorted()}`;
-  const { alias, choices } = entrants.at(-1);
-  const place = entrants.filter((entrant) => entrant.choices.includes(choices[0])).length;
-  return { files: { room, ledger: { ...common, set_aside: 0, ...sales } }, visitor: { alias, place }, isChanged };
+  const ledger = { ...common, set_aside: 0, items, lines, root: tree(lines).toString("hex") };
+  const { alias, picks } = entrants.at(-1);
+  const place = entrants.filter((entrant) => entrant.picks.some(({ item }) => item === picks[0].item)).length;
+  return { files: { room, ledger }, visitor: { alias, place }, change };
+}
+
+function releasedFiles() {
+  const read = (name) => JSON.parse(readFileSync(new URL(`0.4.0/${name}.json`, import.meta.url), "utf8"));
+  return { files: { room: read("room"), ledger: read("ledger") }, visitor: {} };
 }
 
 /** Presses the button of a page that has only what the script uses. Each text is its id. */
@@ -113,9 +114,9 @@ async function isAcceptedByPage(files, visitor) {
 
 const verdicts = [];
 for (let number = 0; number < Number(count); number++) {
-  const { files, visitor, isChanged } = makeFiles(number);
+  const { files, visitor, change } = number ? makeFiles(number) : releasedFiles();
   for (const name of ["room", "ledger"])
     writeFileSync(join(folder, `${name}-${number}.json`), JSON.stringify(files[name]));
-  verdicts.push({ isChanged, isAccepted: await isAcceptedByPage(files, visitor) });
+  verdicts.push({ change, isAccepted: await isAcceptedByPage(files, visitor) });
 }
 console.log(JSON.stringify(verdicts));

@@ -38,7 +38,7 @@ pub struct VerifyArgs {
     /// For a waiting room: the hash of its key, as `drop show` printed it before the opening
     #[arg(long, value_name = "HEX", value_parser = parse_hex::<32>, conflicts_with = "beacon_key")]
     key_hash: Option<[u8; 32]>,
-    /// For a waiting room: the file of `drop ledger --file`, whose offers must follow the order
+    /// For a waiting room: the file of `drop ledger --file`, whose offers must follow the order in every round
     #[arg(long, value_name = "FILE", conflicts_with = "beacon_key")]
     ledger: Option<PathBuf>,
 }
@@ -126,6 +126,7 @@ fn check_draw<'a>(draw: &'a DrawProof, args: &VerifyArgs) -> Result<Vec<&'a str>
         let entry = proof::find_entry(draw, &open(token, &draw.statement_key, &draw.drop_id)?)?;
         print_note(&format!("your entry: {}", entry.escape_debug()));
     }
+    print_note("offers: not checked, as a draw's file does not say who was passed over");
     Ok(order)
 }
 
@@ -171,6 +172,7 @@ fn check_room<'a>(
     }
     let checked = proof::check_offers(room, ledger)?;
     print_note(&format!("offers: in order; entrants with an offer: {}", checked.served));
+    print_note("checked: in every round, each entrant's turn and best free pick, and that latecomers came last");
     Ok(order)
 }
 

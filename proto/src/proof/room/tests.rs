@@ -24,7 +24,11 @@ fn to_hex(bytes: &[u8]) -> String {
 
 /// By rank, the entrants want variant 0 or 1, only 0, 0 or 1, and only 1.
 fn room(passed_over: &[usize]) -> RoomFile {
-    let wishes = ["0 1 in mail choices=1", "0 1 in", "0 1 in choices=1", "1 1 in mail bought"];
+    room_with(["0 1 in mail choices=1", "0 1 in", "0 1 in choices=1", "1 1 in mail bought"], passed_over)
+}
+
+/// `wishes` are the entries by rank, without their aliases.
+fn room_with(wishes: [&str; 4], passed_over: &[usize]) -> RoomFile {
     let mut entries: Vec<String> = RANKED.iter().zip(wishes).map(|(alias, wish)| format!("{alias} {wish}")).collect();
     entries.push(format!("{LEFT} 1 1 left"));
     entries.sort();
@@ -49,8 +53,13 @@ fn room(passed_over: &[usize]) -> RoomFile {
 
 /// Each variant has one unit, in lines 1 and 2. Sums and root fit, as if the shop had sold in this way.
 fn ledger(changes: &[Line]) -> StockLedger {
-    let mut items = ["M", "L"].map(|sku| Item { sku: sku.to_owned(), stock: 1, available: 1, held: 0, sold: 0 });
-    let mut lines = vec!["1 - stocked 0 1 -".to_owned(), "1 - stocked 1 1 -".to_owned()];
+    ledger_with(1, changes)
+}
+
+/// As [`ledger`], with this many units of each variant.
+fn ledger_with(stock: u64, changes: &[Line]) -> StockLedger {
+    let mut items = ["M", "L"].map(|sku| Item { sku: sku.to_owned(), stock, available: stock, held: 0, sold: 0 });
+    let mut lines = vec![format!("1 - stocked 0 {stock} -"), format!("1 - stocked 1 {stock} -")];
     for &(index, kind, variant, rank) in changes {
         lines.push(format!("{index} - {kind} {variant} 1 {}", RANKED.get(rank).unwrap_or(&"als_7")));
         let item = &mut items[variant];
@@ -147,6 +156,80 @@ fn a_changed_order_is_rejected_unless_the_entrant_was_passed_over() {
         assert_eq!(check_offers(&room(&[]), &ledger), Err(overtaken), "{changes:?}");
         assert_eq!(check_offers(&room(&[skipped]), &ledger).map(|checked| checked.passed_over), Ok(1), "{changes:?}");
     }
+}
+
+const BOTH: &str = "0 1 in choices=1 quantities=1 up_to=2";
+const EITHER: &str = "0 1 in choices=1 quantities=1 up_to=1";
+const FIRST_ONLY: &str = "0 1 in up_to=1";
+const SECOND_ONLY: &str = "1 1 in up_to=1";
+
+/// The rank of the entrant whom the ledger passes, if any.
+fn skipped_rank(room: &RoomFile, ledger: &StockLedger) -> Option<usize> {
+    match check_offers(room, ledger) {
+        Ok(_) => None,
+        Err(RoomError::Overtaken { alias, .. }) => RANKED.iter().position(|ranked| *ranked == alias),
+        Err(other) => panic!("{other}"),
+    }
+}
+
+#[test]
+fn everybody_gets_a_first_pick_before_anybody_gets_a_second() {
+    let wishes = [BOTH, FIRST_ONLY, BOTH, SECOND_ONLY];
+    let room = room_with(wishes, &[]);
+    let first_round = [(10, "offered", 0, 0), (10, "offered", 0, 1), (10, "offered", 1, 2), (10, "offered", 1, 3)];
+    // Rank 0 waits for variant 1 in the second round, and rank 2 for variant 0.
+    for (variant, rank, skipped) in [(1, 0, None), (0, 2, None), (1, OUTSIDER, Some(0)), (0, 0, Some(2))] {
+        let later = [(20, "restocked", variant, OUTSIDER), (20, "offered", variant, rank)];
+        let ledger = ledger_with(2, &[&first_round[..], &later].concat());
+        assert_eq!(skipped_rank(&room, &ledger), skipped, "{later:?}");
+    }
+
+    let second_helping = ledger_with(2, &[(10, "offered", 0, 0), (10, "offered", 1, 0)]);
+    assert_eq!(skipped_rank(&room, &second_helping), Some(2));
+    assert_eq!(skipped_rank(&room_with(wishes, &[0]), &second_helping), Some(2), "being passed over gives no right");
+    assert_eq!(skipped_rank(&room_with(wishes, &[2, 3]), &second_helping), None);
+}
+
+#[test]
+fn a_pick_beyond_up_to_comes_after_all_entrants() {
+    let ledger = ledger_with(2, &[(10, "offered", 0, 0), (10, "offered", 0, 1), (10, "offered", 1, 0)]);
+    assert_eq!(skipped_rank(&room_with([BOTH, BOTH, FIRST_ONLY, FIRST_ONLY], &[]), &ledger), None);
+    assert_eq!(skipped_rank(&room_with([EITHER, BOTH, FIRST_ONLY, FIRST_ONLY], &[]), &ledger), Some(1));
+    assert_eq!(skipped_rank(&room_with([EITHER, EITHER, FIRST_ONLY, FIRST_ONLY], &[]), &ledger), None, "nobody waits");
+}
+
+#[test]
+fn the_rest_of_a_pick_keeps_its_place_unless_the_entry_may_be_older() {
+    for (wish, rank, skipped) in
+        [("0 2 in up_to=1", 0, None), ("0 2 in up_to=1", 1, Some(0)), ("0 2 in", 0, None), ("0 2 in", 1, None)]
+    {
+        let room = room_with([wish, FIRST_ONLY, FIRST_ONLY, FIRST_ONLY], &[]);
+        let ledger = ledger(&[(10, "offered", 0, 0), (20, "restocked", 0, OUTSIDER), (20, "offered", 0, rank)]);
+        assert_eq!(skipped_rank(&room, &ledger), skipped, "{wish}, rank {rank}");
+    }
+}
+
+#[test]
+fn a_turn_serves_the_first_pick_that_is_free_in_full() {
+    let check = |wish: &str, changes: &[Line]| {
+        skipped_rank(&room_with([wish, FIRST_ONLY, SECOND_ONLY, SECOND_ONLY], &[]), &ledger(changes))
+    };
+    let takes_first = [(10, "offered", 0, 0), (10, "offered", 1, 2)];
+    let takes_second = [(10, "offered", 1, 0), (10, "offered", 0, 1)];
+    let second_fits = "0 2 in choices=1 quantities=1 up_to=1";
+    let neither_fits = "0 2 in choices=1 quantities=2 up_to=1";
+    assert_eq!(check(EITHER, &takes_second), Some(0));
+    assert_eq!(check(second_fits, &takes_second), None);
+    assert_eq!(check(second_fits, &takes_first), Some(0));
+    assert_eq!(check(neither_fits, &takes_first), None);
+    assert_eq!(check(neither_fits, &takes_second), Some(0));
+    assert_eq!(check(EITHER, &[(10, "offered", 1, 0), (20, "offered", 0, 1)]), None, "it may have been taken down");
+}
+
+#[test]
+fn a_pick_that_was_given_up_and_got_later_costs_no_turn() {
+    let room = room_with([BOTH, SECOND_ONLY, SECOND_ONLY, SECOND_ONLY], &[0]);
+    assert_eq!(skipped_rank(&room, &ledger(&[(10, "offered", 0, 0), (20, "offered", 1, 0)])), None);
 }
 
 #[test]
