@@ -16,7 +16,7 @@ impl Client {
         Ok(self.execute(Call::new(op::EnterDrop::new(drop, entry.clone()))).await?.body)
     }
 
-    /// This account's entry with its choices, and its place once everybody has one; `None` if it has not entered.
+    /// This account's entry with its picks, and its place once everybody has one; `None` if it has not entered.
     pub async fn drop_entry(&self, drop: &str) -> Result<Option<DropEntry>, Error> {
         Ok(self.find(Call::new(op::ReadEntry::new(drop))).await?.map(|answer| answer.body))
     }
@@ -26,7 +26,14 @@ impl Client {
         Ok(self.execute(Call::new(op::EnterWaitlist::new(drop, join.clone()))).await?.body)
     }
 
-    /// As [`waitlist_place`](Client::waitlist_place), with whether this account is passed over.
+    /// Joins the waitlist with a list of picks, or replaces the list. A pick that waits already keeps its place.
+    ///
+    /// Refused as [`join_waitlist`](Client::join_waitlist) is, and with `picks_changed` if `picks_version` is out of date.
+    pub async fn wait_for_picks(&self, drop: &str, picks: &NewEntry) -> Result<WaitlistEntry, Error> {
+        Ok(self.execute(Call::new(op::WaitForPicks::new(drop, picks.clone()))).await?.body)
+    }
+
+    /// As [`waitlist_place`](Client::waitlist_place), with the picks and whether this account is passed over.
     pub async fn waitlist_entry(&self, drop: &str) -> Result<Option<WaitlistEntry>, Error> {
         Ok(self.find(Call::new(op::ReadWaitlistEntry::new(drop))).await?.map(|answer| answer.body))
     }

@@ -41,7 +41,7 @@ pub struct BuyArgs {
 }
 
 /// A sku may contain `=` too, so only a number after the last one is a quantity.
-fn parse_line(text: &str) -> Result<(String, u32), String> {
+pub fn parse_line(text: &str) -> Result<(String, u32), String> {
     let with_units = text.rsplit_once('=').and_then(|(sku, units)| Some((sku, units.parse().ok()?)));
     match with_units.unwrap_or((text, 1)) {
         ("", _) => Err("the sku is empty".to_owned()),

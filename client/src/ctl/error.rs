@@ -171,6 +171,10 @@ fn advice_on(code: &str, status: u16) -> &'static str {
         }
         (code::DRAW_ONLY, _) => "enter with `livedropctl draw enter`",
         (code::SHARE_REACHED, _) => "wait for your turn with `livedropctl waitlist join`",
+        (code::ENTRANTS_FIRST, _) => "queue with `livedropctl waitlist join`, or repeat it in two minutes",
+        (code::PICKS_CHANGED, _) => {
+            "read the list with `livedropctl draw show` or `livedropctl waitlist show`, then repeat with its --picks-version"
+        }
         (code::TOO_MANY_UNPAID, _) => "find them with `livedropctl order list`",
         (code::ACCESS_NEEDED, _) => "if you have its code, open it with `livedropctl drop unlock`",
         (code::EMAIL_TAKEN, _) => "sign in to that account, or use another email address",

@@ -44,6 +44,7 @@ mod order;
 mod output;
 mod payments;
 mod peers;
+mod picks;
 mod pickup;
 mod product;
 mod prompt;

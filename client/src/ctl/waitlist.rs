@@ -2,39 +2,36 @@
 
 use clap::{Args, Subcommand};
 use livedrop_proto::rest::entries::WaitlistEntry;
-use livedrop_proto::rest::waitlist::{JoinWaitlist, WaitlistStatus};
+use livedrop_proto::rest::waitlist::WaitlistStatus;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
+use super::picks::{self, PickArgs};
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Join the waitlist of a sold-out drop; safe to repeat
+    /// Join the waitlist of a sold-out drop, or change your picks; safe to repeat
     Join(JoinWaitlistArgs),
     /// Leave the waitlist; an offer stays, and can be cancelled like any order
     Leave { drop: String },
-    /// Show your position, or the offer you received
+    /// Show your picks and your position, or the offer you received
     Show { drop: String },
 }
 
 #[derive(Debug, Args)]
 pub struct JoinWaitlistArgs {
     drop: String,
-    /// The variant; needed when there are several
-    #[arg(long)]
-    sku: Option<String>,
-    /// The maximum number of units that you want
-    #[arg(long, default_value_t = 1)]
-    quantity: u32,
+    #[command(flatten)]
+    wanted: PickArgs,
 }
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     match command {
-        Command::Join(JoinWaitlistArgs { drop, sku, quantity }) => {
-            let (what, request) =
-                (format!("you cannot join the waitlist of {drop}"), JoinWaitlist { sku, quantity: Some(quantity) });
+        Command::Join(JoinWaitlistArgs { drop, wanted }) => {
+            let what = format!("you cannot join the waitlist of {drop}");
+            let request = wanted.into_request();
             let position =
-                context.signed_in(&what, async |client| client.enter_waitlist(&drop, &request).await).await?;
+                context.signed_in(&what, async |client| client.wait_for_picks(&drop, &request).await).await?;
             show(context, &position)?;
         }
         Command::Leave { drop } => {
@@ -72,6 +69,7 @@ fn show(context: &Context, found: &WaitlistEntry) -> Result<(), CommandError> {
     }
     fields.extend(entry.order_id.clone().map(|id| ("order", id)));
     fields.extend(entry.offer_expires_at.clone().map(|at| ("pay before", at)));
+    fields.extend(picks::fields(&found.picks, found.up_to, &found.picks_version));
     Ok(context.output.record(found, fields)?)
 }
 

@@ -133,7 +133,8 @@ export function sell(entrants, { random, isOld, plannedChange }) {
       record("given_back", hold.item, hold.units, hold.alias);
     },
     function purchase(item) {
-      if (free(item) && !everybody.some((buyer) => waitsFor(buyer, item))) record("held", item, 1, any(everybody).alias);
+      if (free(item) && !everybody.some((buyer) => waitsFor(buyer, item)))
+        record("held", item, 1, any(everybody).alias);
     },
     function joinWaitlist(item) {
       join(any(everybody), item);

@@ -1,30 +1,27 @@
 //! `draw enter`, and how entries and waiting rooms are shown.
 
 use clap::Args;
-use livedrop_proto::rest::entries::{DropEntry, NewEntry, WaitingRoom};
+use livedrop_proto::rest::entries::{DropEntry, WaitingRoom};
 
 use crate::ctl::context::Context;
 use crate::ctl::error::CommandError;
 use crate::ctl::output::print_note;
+use crate::ctl::picks::{self, PickArgs};
 
 #[derive(Debug, Args)]
 pub struct EnterArgs {
     drop: String,
-    /// The variant; needed when there are several
-    #[arg(long)]
-    sku: Option<String>,
+    #[command(flatten)]
+    wanted: PickArgs,
     /// In place of --sku: up to five variants in order of preference; you get the first that is still available
-    #[arg(long = "choice", value_name = "SKU", conflicts_with = "sku")]
+    #[arg(long = "choice", value_name = "SKU", conflicts_with_all = ["sku", "picks", "up_to", "picks_version"])]
     choices: Vec<String>,
-    /// The maximum number of units that you want
-    #[arg(long, default_value_t = 1)]
-    quantity: u32,
 }
 
 pub async fn enter(context: &Context, args: EnterArgs) -> Result<(), CommandError> {
-    let EnterArgs { drop, sku, choices, quantity } = args;
-    let choices = Some(choices).filter(|choices| !choices.is_empty());
-    let request = NewEntry::builder().maybe_sku(sku).maybe_choices(choices).quantity(quantity).build();
+    let EnterArgs { drop, wanted, choices } = args;
+    let mut request = wanted.into_request();
+    request.choices = Some(choices).filter(|choices| !choices.is_empty());
     let what = format!("you cannot enter {drop}");
     let entry = context.signed_in(&what, async |client| client.enter_drop(&drop, &request).await).await?;
     context.output.record(&entry, fields(&entry))?;
@@ -40,10 +37,14 @@ pub async fn find(context: &Context, drop: &str, what: &str) -> Result<Option<Dr
     context.signed_in(what, async |client| client.drop_entry(drop).await).await
 }
 
-pub fn fields(DropEntry { entry, choices, price_has_risen, .. }: &DropEntry) -> Vec<(&'static str, String)> {
+pub fn fields(found: &DropEntry) -> Vec<(&'static str, String)> {
+    let DropEntry { entry, choices, price_has_risen, .. } = found;
     let mut fields = vec![("you are", entry.alias.clone()), ("sku", entry.sku.clone())];
-    fields.extend(choices.iter().skip(1).map(|sku| ("otherwise", sku.clone())));
+    if found.up_to <= 1 {
+        fields.extend(choices.iter().skip(1).map(|sku| ("otherwise", sku.clone())));
+    }
     fields.push(("units", entry.quantity.to_string()));
+    fields.extend(picks::fields(&found.picks, found.up_to, &found.picks_version));
     fields.push(("standing", entry.standing.clone()));
     fields.extend(price_has_risen.then(|| ("price", "has risen since you entered".to_owned())));
     fields.extend(entry.place.map(|place| ("place", place.to_string())));
