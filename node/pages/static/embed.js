@@ -32,6 +32,7 @@
    * @property {{ postage: Money }[]} [ships_to]
    * @property {{ status: string }} [draw]
    * @property {{ opens_at: string }} [waiting_room]
+   * @property {string} [entrants_first_until]
    * @property {string} [ships_by]
    * @property {string} status
    * @property {string} starts_at
@@ -272,6 +273,11 @@
       : describeTime(opens_at, "embed-room-opens-in", "embed-room-opens");
   };
 
+  const showHeadStart = (/** @type {Drop} */ { entrants_first_until }) => {
+    if (!entrants_first_until || !isOnSale()) return;
+    room.textContent = describeTime(entrants_first_until, "embed-entrants-first", "embed-entrants-first");
+  };
+
   const show = (/** @type {Drop} */ drop) => {
     const { product, items, status } = drop;
     const source = product.pictures ? `${shop}/pictures/${product.pictures[0]}/960` : product.image_url;
@@ -309,6 +315,7 @@
     else if (isOnSale() && !sellsHere()) button.textContent = t("embed-all-items");
     else button.textContent = t(isOnSale() ? "embed-reserve" : "embed-draw");
     showRoom(drop);
+    showHeadStart(drop);
     if (!root.firstChild) root.append(form);
   };
 
@@ -372,7 +379,9 @@
     // Caches may respond with what was true a moment before the change.
     if (!drop || Date.parse(drop.server_time) < changedAt) read();
     else if (drop.status === "upcoming" && Date.parse(drop.starts_at) <= now()) read();
-    else if (drop.status === "upcoming" || (drop.timed_edition && isOnSale())) show(drop);
+    else if (isOnSale() && drop.entrants_first_until && Date.parse(drop.entrants_first_until) <= now()) read();
+    else if (drop.status === "upcoming" || (isOnSale() && (drop.timed_edition || drop.entrants_first_until)))
+      show(drop);
   }, 1_000);
   read();
 

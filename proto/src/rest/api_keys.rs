@@ -37,7 +37,8 @@ pub struct NewApiKey {
     /// The rate limit in requests per minute, at most an account's rate limit.
     #[schema(minimum = 1)]
     pub per_minute: Option<u32>,
-    /// For a creator's website: the key can only place orders for that creator's drops.
+    /// For a creator's website: the key can only place orders, and manage entries and waitlist places, in that creator's
+    /// drops.
     pub site: Option<KeySite>,
 }
 
@@ -69,7 +70,7 @@ pub struct ApiKey {
     /// To the hour; absent before its first use.
     #[schema(format = DateTime)]
     pub last_used_at: Option<String>,
-    /// `usr_…`: it only places orders for drops of this creator.
+    /// `usr_…`: it only orders, enters and waits in drops of this creator.
     pub creator_id: Option<String>,
     /// The key itself, for `Authorization: Bearer …`. Only in the response that creates it.
     pub key: Option<String>,

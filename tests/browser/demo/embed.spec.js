@@ -117,3 +117,18 @@ test("an embed counts down to its waiting room, and leads there", async ({ page,
   const popup = await openPopup(page, /^Waiting room opens in /);
   await expect(popup.getByRole("heading", { name: drop.product.name })).toBeVisible();
 });
+
+test("an embed says when what is left is only for entrants", async ({ page, nora, site }) => {
+  const drop = await embed(nora, site, { cart: true });
+  const until = Date.now() + 8_000;
+  // A real head start lasts two minutes.
+  await page.route(`**/v1/drops/${drop.id}`, async (route) => {
+    const response = await route.fetch();
+    const entrants_first_until = Date.now() < until ? new Date(until).toISOString() : undefined;
+    await route.fulfill({ response, json: { ...(await response.json()), entrants_first_until } });
+  });
+  await page.goto(site.origin);
+  const notice = page.getByText("Only people who entered can buy for now");
+  await expect(notice).toBeVisible();
+  await expect(notice).toHaveCount(0, { timeout: 15_000 });
+});

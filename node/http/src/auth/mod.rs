@@ -65,7 +65,7 @@ pub struct KeyScope {
     /// A bit for each [`Right`].
     pub rights: u32,
     pub per_minute: u32,
-    /// It only places orders for drops of this creator.
+    /// It only orders, enters and waits in drops of this creator.
     pub creator_id: Option<AccountId>,
 }
 

@@ -263,8 +263,9 @@ async fn invalid_fields_of_a_key_are_named() {
 }
 
 #[tokio::test]
-async fn the_key_of_a_site_only_places_orders_for_its_creator() {
-    let node = upgraded();
+async fn the_key_of_a_site_refusal_and_queues_for_its_creator() {
+    let node = Node::new();
+    node.backend.activate_version(6);
     let (cora, oz) = (node.account("cora", "creator").await, node.account("oz", "creator").await);
     let bo = node.account("bo", "buyer").await;
     let (of_cora, of_oz) = (node.drop(&cora, json!({"stock": 5})).await, node.drop(&oz, json!({"stock": 5})).await);
@@ -281,11 +282,27 @@ async fn the_key_of_a_site_only_places_orders_for_its_creator() {
     assert_eq!((&made["name"], &made["creator_id"]), (&json!(origin), &json!(cora_id)));
     let key = text(&made, "key");
     let order = node.buy(&key, &of_cora, 1, "of-cora").send().await.expect(201).text_at("id");
-    let only_orders = json!("This key only places orders for drops of one creator.");
+    let refusal =
+        json!("This key only places orders and joins waiting rooms, draws and waitlists, in the drops of one creator.");
     let elsewhere = node.buy(&key, &of_oz, 1, "of-oz").send().await.expect_problem(403, "missing_right");
-    assert_eq!(elsewhere["detail"], only_orders);
+    assert_eq!(elsewhere["detail"], refusal);
     let cancel = node.call("POST", &format!("/v1/orders/{order}/cancel")).token(&key);
-    assert_eq!(cancel.send().await.expect_problem(403, "missing_right")["detail"], only_orders);
+    assert_eq!(cancel.send().await.expect_problem(403, "missing_right")["detail"], refusal);
+
+    let sold_out = node.drop(&cora, json!({"stock": 1})).await;
+    node.buy(&oz, &sold_out, 1, "the-last").send().await.expect(201);
+    let waitlist = format!("/v1/drops/{sold_out}/waitlist");
+    let picks = json!({"picks": [{"quantity": 1}]});
+    node.call("PUT", &waitlist).json(picks.clone()).token(&key).send().await.expect(200);
+    assert_eq!(node.get(&waitlist).token(&key).send().await.expect(200).json()["position"], json!(1));
+    node.call("DELETE", &waitlist).token(&key).send().await.expect(204);
+    node.get(&format!("/v1/drops/{of_cora}/entry")).token(&key).send().await.expect(404);
+    for list in ["entry", "waitlist"] {
+        let path = format!("/v1/drops/{of_oz}/{list}");
+        for request in [node.call("PUT", &path).json(picks.clone()), node.get(&path), node.call("DELETE", &path)] {
+            assert_eq!(request.token(&key).send().await.expect_problem(403, "missing_right")["detail"], refusal);
+        }
+    }
 }
 
 #[tokio::test]

@@ -127,7 +127,7 @@ account-keys-read = Deine Bestellungen und Benachrichtigungen ansehen
 account-keys-buy = Für dich bestellen
 account-keys-sell = Deine Produkte und Drops verwalten
 account-keys-fulfil = Lieferadressen ansehen und Bestellungen versenden
-account-keys-site = Auf dieser Website für dich bestellen
+account-keys-site = Auf dieser Website für dich bestellen und anstehen
 account-keys-days = Gültigkeit in Tagen (optional)
 account-keys-per-minute = Anfragen pro Minute (optional)
 account-keys-create = Schlüssel erstellen
@@ -255,7 +255,7 @@ account-invited-ended = Du kannst jedem Creator auf seiner Seite folgen.
 
 account-connect-title = Auf { $site } kaufen
 account-connect = Auf <bdi>{ $site }</bdi> kaufen?
-account-connect-lead = <bdi>{ $site }</bdi> darf dann Drops von <bdi>{ $creator }</bdi> für dich bestellen. Du bezahlst hier.
+account-connect-lead = <bdi>{ $site }</bdi> darf dann Drops von <bdi>{ $creator }</bdi> für dich bestellen und deine Wünsche für deren Warteräume, Verlosungen und Wartelisten sehen und ändern. Du bezahlst hier.
 account-connect-allow = Erlauben
 account-connect-end = Du kannst das jederzeit in deinen <a href="/settings/keys">Einstellungen</a> beenden.
 account-connect-wait = Einen Moment

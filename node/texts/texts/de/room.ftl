@@ -23,6 +23,7 @@ room-page-leave = Warteraum verlassen
 embed-room-join = In den Warteraum
 embed-room-opens-in = Warteraum öffnet in { $time }
 embed-sale-in = Verkauf startet in { $time }
+embed-entrants-first = Im Moment kann nur kaufen, wer teilgenommen hat. Was übrig bleibt, gibt es spätestens in { $time } für alle.
 embed-sale = Verkaufsstart: { $time }
 embed-room-opens = Der Warteraum öffnet: { $time }
 embed-room-fair = Die Reihenfolge wird ausgelost, früh da zu sein bringt also keinen Vorteil.

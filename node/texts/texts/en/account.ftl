@@ -123,7 +123,7 @@ account-keys-read = View your orders and notifications
 account-keys-buy = Place orders for you
 account-keys-sell = Manage your products and drops
 account-keys-fulfil = View shipping addresses and ship orders
-account-keys-site = Place orders for you on this site
+account-keys-site = Order and queue for you on this site
 account-keys-days = Expires after days (optional)
 account-keys-per-minute = Requests per minute (optional)
 account-keys-create = Create key
@@ -251,7 +251,7 @@ account-invited-ended = You can follow creators on their pages.
 
 account-connect-title = Buy on { $site }
 account-connect = Buy on <bdi>{ $site }</bdi>?
-account-connect-lead = <bdi>{ $site }</bdi> will be able to reserve <bdi>{ $creator }</bdi>'s drops for you. You always pay here.
+account-connect-lead = <bdi>{ $site }</bdi> will be able to reserve <bdi>{ $creator }</bdi>'s drops for you. It can also see and change your picks for their waiting rooms, draws and waitlists. You always pay here.
 account-connect-allow = Allow
 account-connect-end = You can remove its access at any time in your <a href="/settings/keys">settings</a>.
 account-connect-wait = One moment

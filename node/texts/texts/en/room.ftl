@@ -19,6 +19,7 @@ room-page-leave = Leave the waiting room
 embed-room-join = Join the waiting room
 embed-room-opens-in = Waiting room opens in { $time }
 embed-sale-in = Sale starts in { $time }
+embed-entrants-first = Only people who entered can buy for now. What's left is open to everyone within { $time }.
 embed-sale = Sale starts { $time }
 embed-room-opens = The waiting room opens { $time }
 embed-room-fair = The order is random, so joining early gives no advantage.

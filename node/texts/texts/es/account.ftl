@@ -123,7 +123,7 @@ account-keys-read = Ver tus pedidos y notificaciones
 account-keys-buy = Hacer pedidos por ti
 account-keys-sell = Gestionar tus productos y drops
 account-keys-fulfil = Ver direcciones de envío y enviar pedidos
-account-keys-site = Hacer pedidos por ti en esta web
+account-keys-site = Hacer pedidos y guardar turno por ti en esta web
 account-keys-days = Días de validez (opcional)
 account-keys-per-minute = Solicitudes por minuto (opcional)
 account-keys-create = Crear la clave
@@ -251,7 +251,7 @@ account-invited-ended = Puedes seguir a los creadores en sus páginas.
 
 account-connect-title = Comprar en { $site }
 account-connect = ¿Comprar en <bdi>{ $site }</bdi>?
-account-connect-lead = <bdi>{ $site }</bdi> podrá hacer por ti pedidos de los drops de <bdi>{ $creator }</bdi>. Pagas aquí.
+account-connect-lead = <bdi>{ $site }</bdi> podrá hacer por ti pedidos de los drops de <bdi>{ $creator }</bdi>, y ver y cambiar tu selección en sus salas de espera, sorteos y listas de espera. Pagas aquí.
 account-connect-allow = Permitir
 account-connect-end = Puedes retirar este permiso cuando quieras en tus <a href="/settings/keys">ajustes</a>.
 account-connect-wait = Un momento

@@ -23,6 +23,7 @@ room-page-leave = Salir de la sala de espera
 embed-room-join = Entrar en la sala de espera
 embed-room-opens-in = La sala de espera abre en { $time }
 embed-sale-in = La venta empieza en { $time }
+embed-entrants-first = De momento solo pueden comprar quienes han participado. Lo que quede se abrirá a todo el mundo en { $time } como máximo.
 embed-sale = La venta empieza el { $time }
 embed-room-opens = La sala de espera abre: { $time }
 embed-room-fair = Los turnos se sortean, así que llegar pronto no da ventaja.

@@ -124,7 +124,7 @@ account-keys-read = Voir vos commandes et notifications
 account-keys-buy = Passer des commandes pour vous
 account-keys-sell = Gérer vos produits et vos drops
 account-keys-fulfil = Voir les adresses de livraison et expédier les commandes
-account-keys-site = Commander pour vous sur ce site
+account-keys-site = Commander et vous inscrire en file d'attente sur ce site
 account-keys-days = Validité en jours (facultatif)
 account-keys-per-minute = Requêtes par minute (facultatif)
 account-keys-create = Créer la clé
@@ -252,7 +252,7 @@ account-invited-ended = Vous pouvez suivre les créateurs sur leurs pages.
 
 account-connect-title = Acheter sur { $site }
 account-connect = Acheter sur <bdi>{ $site }</bdi> ?
-account-connect-lead = <bdi>{ $site }</bdi> pourra commander pour vous les drops que propose <bdi>{ $creator }</bdi>. Vous payez ici.
+account-connect-lead = <bdi>{ $site }</bdi> pourra commander pour vous les drops que propose <bdi>{ $creator }</bdi>, ainsi que voir et modifier vos choix pour leurs salles d'attente, tirages au sort et listes d'attente. Vous payez ici.
 account-connect-allow = Autoriser
 account-connect-end = Vous pourrez y mettre fin à tout moment dans vos <a href="/settings/keys">réglages</a>.
 account-connect-wait = Un instant

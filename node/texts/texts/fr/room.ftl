@@ -23,6 +23,7 @@ room-page-leave = Quitter la salle d'attente
 embed-room-join = Entrer en salle d'attente
 embed-room-opens-in = La salle d'attente ouvre dans { $time }
 embed-sale-in = Début de la vente dans { $time }
+embed-entrants-first = Pour l'instant, seuls les participants peuvent acheter. Le reste sera ouvert à tous dans { $time } au plus tard.
 embed-sale = Début de la vente : { $time }
 embed-room-opens = Ouverture de la salle d'attente : { $time }
 embed-room-fair = L'ordre de passage est tiré au sort : inutile d'arriver tôt.

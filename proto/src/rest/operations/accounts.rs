@@ -83,7 +83,7 @@ operations! {
     /// Create an API key.
     ///
     /// Clients send it as `Authorization: Bearer ldk_…`. Its scopes (`rights`) limit what it can do. It is shown only once.
-    /// Needs a sign-in within the last hour, except for a key with a `site`, which can only place orders.
+    /// Needs a sign-in within the last hour, except for a key with a `site`, which only buys from one creator.
     CreateApiKey {
         POST "/v1/me/api_keys",
         tag: "accounts",

@@ -267,7 +267,7 @@ pub struct ApiKey {
     /// To the hour.
     #[n(7)]
     pub last_used_at: Option<Timestamp>,
-    /// It only places orders for drops of this creator.
+    /// It only orders, enters and waits in drops of this creator.
     #[n(8)]
     pub creator_id: Option<AccountId>,
 }

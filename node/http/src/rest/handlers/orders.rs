@@ -18,10 +18,9 @@ use std::borrow::Cow;
 
 use axum::extract::{OriginalUri, State};
 use http::{HeaderMap, StatusCode, header};
-use livedrop_domain::drops;
 use livedrop_domain::orders::{Order, PlaceOrder, QUANTITY_MAX};
 use livedrop_domain::payments::{self, Payment};
-use livedrop_domain::{AccountId, DropId, Feature, OrderId};
+use livedrop_domain::{DropId, Feature, OrderId};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use serde::Deserialize;
@@ -33,7 +32,7 @@ use crate::rest::middleware::identity::Caller;
 use crate::rest::middleware::rights;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::{ApiResponse, CommitInfo, Rendered};
-use crate::rest::{AppState, body, consistency, ids};
+use crate::rest::{AppState, body, ids};
 use livedrop_schema::order_json::write_order;
 use livedrop_schema::text::Text;
 
@@ -113,7 +112,7 @@ async fn propose_purchase(
     }
     let drop_id: DropId = body.drop_id.parse().map_err(|_| Problem::not_found("drop"))?;
     if let Some(creator_id) = caller.0.key.and_then(|key| key.creator_id) {
-        ensure_sold_by(state, creator_id, drop_id).await?;
+        rights::ensure_sold_by(state, creator_id, drop_id).await?;
     }
     let order_id = ids::order(context.arrived_at);
     let sources = state.sources(context, buyer_id, drop_id)?;
@@ -137,15 +136,6 @@ async fn propose_purchase(
     // The write path may have retried this very request. Then this is the first response and not a replay.
     let commit = CommitInfo { replayed: commit.replayed && order.id != order_id, ..commit };
     Ok((order, payment, commit))
-}
-
-/// Rejects a key that only buys from one creator if the drop is of another one.
-async fn ensure_sold_by(state: &AppState, creator_id: AccountId, drop_id: DropId) -> Result<(), Problem> {
-    match consistency::read_existing(state, |view| drops::get(view, drop_id)).await? {
-        Some(drop) if drop.creator_id == creator_id => Ok(()),
-        Some(_) => Err(rights::only_orders()),
-        None => Err(Problem::not_found("drop")),
-    }
 }
 
 pub(super) fn order_response(

@@ -163,7 +163,7 @@ async fn identify_request(state: &AppState, parts: &Parts) -> Result<Identity, P
         Some(identity) => identity,
         None => identify(state, bearer(&parts.headers)?).await?,
     };
-    rights::ensure(&identity, &parts.method, parts.extensions.get())?;
+    rights::ensure(state, &identity, parts).await?;
     let is_taken_down = identity.role == Role::Creator && takedown::is_taken_down(state, identity.account_id)?;
     Ok(Identity { is_taken_down, ..identity })
 }

@@ -2,13 +2,15 @@
 
 use axum::extract::MatchedPath;
 use http::Method;
+use http::request::Parts;
 use livedrop_domain::accounts::Right;
+use livedrop_domain::{AccountId, DropId, drops};
 use livedrop_texts::text;
 
 use crate::auth::Identity;
-use crate::rest::error_codes;
 use crate::rest::problem::Problem;
 use crate::rest::routes::ROUTES;
+use crate::rest::{AppState, consistency, error_codes};
 
 /// The scope of purchases. They bypass the router, and check it without a lookup.
 pub const PURCHASE: Right = Right::Buy;
@@ -19,13 +21,34 @@ pub fn needed(method: &Method, template: &str) -> Option<Right> {
 }
 
 /// Rejects with 403 `missing_right` unless the caller is a person, or a key that may do this.
-pub fn ensure(identity: &Identity, method: &Method, route: Option<&MatchedPath>) -> Result<(), Problem> {
+pub async fn ensure(state: &AppState, identity: &Identity, request: &Parts) -> Result<(), Problem> {
     let Some(key) = identity.key else { return Ok(()) };
-    match route.and_then(|route| needed(method, route.as_str())) {
+    let template = request.extensions.get::<MatchedPath>().map_or("", MatchedPath::as_str);
+    let policy = ROUTES.table.policy(&request.method, template);
+    if let Some(creator_id) = key.creator_id.filter(|_| policy.allows_site_keys) {
+        let drop_id = drop_in_path(template, request.uri.path()).ok_or_else(|| Problem::not_found("drop"))?;
+        return ensure_sold_by(state, creator_id, drop_id).await;
+    }
+    match policy.scope {
         None => Err(Problem::new(&error_codes::MISSING_RIGHT, text("detail-no-keys-here"))),
         Some(right) if !key.has(right) => Err(lacking(right)),
-        Some(_) if key.creator_id.is_some() => Err(only_orders()),
+        Some(_) if key.creator_id.is_some() => Err(not_for_site_keys()),
         Some(_) => Ok(()),
+    }
+}
+
+/// The drop that a path has in the place of its template's `{id}`.
+fn drop_in_path(template: &str, path: &str) -> Option<DropId> {
+    let (_, id) = template.rsplit('/').zip(path.rsplit('/')).find(|(name, _)| *name == "{id}")?;
+    id.parse().ok()
+}
+
+/// Rejects a key that only buys from one creator if the drop is of another one.
+pub async fn ensure_sold_by(state: &AppState, creator_id: AccountId, drop_id: DropId) -> Result<(), Problem> {
+    match consistency::read_existing(state, |view| drops::get(view, drop_id)).await? {
+        Some(drop) if drop.creator_id == creator_id => Ok(()),
+        Some(_) => Err(not_for_site_keys()),
+        None => Err(Problem::not_found("drop")),
     }
 }
 
@@ -44,7 +67,7 @@ pub fn ensure_purchase(identity: &Identity) -> Result<(), Problem> {
 }
 
 /// The problem of a key for the drops of one creator that was used for something else.
-pub fn only_orders() -> Problem {
+fn not_for_site_keys() -> Problem {
     Problem::new(&error_codes::MISSING_RIGHT, text("detail-key-of-site"))
 }
 

@@ -43,6 +43,12 @@ impl Declaration {
         self
     }
 
+    /// Opens a route under `/v1/drops/{id}` to the key of a creator's site, for that creator's drops.
+    pub fn site_keys(&mut self) -> &mut Self {
+        self.policy.allows_site_keys = true;
+        self
+    }
+
     /// Accepts larger bodies than the configured limit.
     pub fn body_limit(&mut self, limit: BodyLimit) -> &mut Self {
         self.policy.body_limit = limit;

@@ -119,6 +119,7 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::WaitForPicks, _>(waitlist::join)
         .scope(Right::Buy)
+        .site_keys()
         .rejects(&[
             &UNITS_AVAILABLE,
             &ALREADY_WAITING,
@@ -138,12 +139,18 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::ReadWaitlistEntry, _>(waitlist::read)
         .scope(Right::Read)
+        .site_keys()
         .cors_any_origin()
         .rejects_if(&NOT_FOUND, "not on the waitlist.");
-    routes.add::<op::LeaveWaitlist, _>(waitlist::leave).scope(Right::Buy).rejects_if(&NOT_FOUND, "the id is invalid.");
+    routes
+        .add::<op::LeaveWaitlist, _>(waitlist::leave)
+        .scope(Right::Buy)
+        .site_keys()
+        .rejects_if(&NOT_FOUND, "the id is invalid.");
     routes
         .add::<op::EnterDrop, _>(draws::enter)
         .scope(Right::Buy)
+        .site_keys()
         .needs(Feature::Draws)
         .rejects(&[
             &DRAW_CLOSED,
@@ -162,11 +169,13 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::ReadEntry, _>(draws::read)
         .scope(Right::Read)
+        .site_keys()
         .cors_any_origin()
         .rejects_if(&NOT_FOUND, "the caller has not entered.");
     routes
         .add::<op::LeaveDraw, _>(draws::leave)
         .scope(Right::Buy)
+        .site_keys()
         .needs(Feature::Draws)
         .rejects(&[&DRAW_CLOSED])
         .rejects_if(&NOT_FOUND, "no such drop.");
