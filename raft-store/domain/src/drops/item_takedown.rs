@@ -12,7 +12,7 @@ use crate::{Entry, FatalError, ProductId, View};
 
 impl Drop {
     /// Whether the item at this index in the stock is marked as taken down.
-    pub(crate) fn is_item_marked(&self, item: usize) -> bool {
+    pub fn is_item_marked(&self, item: usize) -> bool {
         self.item_terms().get(item).is_some_and(ItemTerms::is_taken_down)
     }
 }

@@ -437,7 +437,7 @@ impl Stock {
     }
 
     /// The index of a variant. The sku may be omitted if there is only one variant.
-    pub(crate) fn index_of(&self, sku: Option<&str>) -> Option<usize> {
+    pub fn index_of(&self, sku: Option<&str>) -> Option<usize> {
         match (sku, &self.0[..]) {
             (None, [_]) => Some(0),
             (None, _) => None,

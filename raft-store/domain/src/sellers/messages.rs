@@ -120,6 +120,7 @@ pub struct CancelDrop {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[expect(clippy::large_enum_variant, reason = "these commands are rare, and a reply is not kept")]
 pub enum Reply {
     #[n(0)]
     Account(#[n(0)] Account),

@@ -171,7 +171,7 @@ impl Rejection {
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Event {
-    /// Units were reserved for the next waiter. Since state version 6 they may have joined an existing order.
+    /// Units were reserved for the next waiter. They may have joined an existing order.
     #[n(0)]
     Offered {
         #[n(0)]

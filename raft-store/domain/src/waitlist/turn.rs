@@ -87,6 +87,10 @@ impl FirstWaiter<'_> {
         for (index, pick) in self.list.picks.iter().enumerate() {
             let units = self.units_for(tx, lists, pick)?;
             if units == 0 {
+                // The ledger does not show takedowns, so verifiers take such an item for free.
+                if pick.sequence.is_some() && self.drop.is_item_marked(pick.item.into()) {
+                    picks::note_exception(tx, self.drop, self.account_id, self.sequence);
+                }
                 continue;
             }
             let offer = WaitlistOffer {
