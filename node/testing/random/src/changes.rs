@@ -1,14 +1,13 @@
-//! The units that buyers got or gave up in a step, from the views before and after it.
+//! The units that buyers got in a step, from the views before and after it.
 
 use livedrop_proto::rest::orders::OrderStatus;
 
 use crate::actors::Act;
 use crate::people::Person;
-use crate::steps::{Checkout, Label, Sku, Step, Visit};
+use crate::steps::{Checkout, Label, Sku, Step, Version, Visit};
 use crate::view::{OrderView, View};
 
-/// Units of one item that have entered or left an order.
-#[derive(Clone)]
+/// Units of one item that have entered an order.
 pub struct Movement {
     pub drop: Label,
     pub buyer: Person,
@@ -23,13 +22,17 @@ pub struct Changes {
     pub taken: Vec<Movement>,
     /// What the shop has reserved for those who wait.
     pub offered: Vec<Movement>,
-    /// Held units that were given back without being paid.
-    pub released: Vec<Movement>,
+    /// The buyer who may have changed their list of picks, and its drop.
+    editor: Option<(Person, Label)>,
 }
 
 impl Changes {
     pub fn between(before: &View, after: &View, step: &Step, act: &Act) -> Changes {
         let mut changes = Changes::default();
+        if let Step::Visit { buyer, drop, action } = step {
+            let keeps_list = matches!(action, Visit::Order { .. } | Visit::SendPicks { version: Version::Stale, .. });
+            changes.editor = (act.refusal.is_none() && !keeps_list).then_some((*buyer, *drop));
+        }
         for drop in after.drops.values() {
             for order in &drop.orders {
                 let earlier = before.order(&order.id);
@@ -45,13 +48,16 @@ impl Changes {
                         changes.taken.push(movement);
                     } else if has_gained {
                         changes.offered.push(movement);
-                    } else if has < had {
-                        changes.released.push(movement);
                     }
                 }
             }
         }
         changes
+    }
+
+    /// Whether the step was a request of this buyer that may have changed their list of picks in this drop.
+    pub fn has_edited(&self, buyer: Person, drop: Label) -> bool {
+        self.editor == Some((buyer, drop))
     }
 }
 

@@ -2,8 +2,13 @@
 //!
 //! A refunded unit counts here although it may have been restocked, so the shop allows at least this much.
 
+use livedrop_proto::rest::orders::OrderStatus;
+
 use crate::people::Person;
 use crate::view::{DropView, OrderView, View};
+
+/// A source keeps its places until this many of its holds have ended unpaid.
+const LAPSES_TOLERATED: usize = 3;
 
 /// A buyer in a drop and its early access, which share their limits.
 pub struct Allowance<'a> {
@@ -35,14 +40,27 @@ impl Allowance<'_> {
         units + of_product.map(|line| line.quantity).sum::<u32>() <= limit
     }
 
-    /// Whether the buyer's network may hold its share of the drop unpaid, so that the buyer has to wait for it.
-    pub fn may_have_full_source(&self) -> bool {
-        let has_shares = self.drop.share_per_source.unwrap_or_else(|| {
+    /// Whether so many further units may be more than the buyer's source can hold unpaid. A tenth of the stock may allow
+    /// more.
+    pub fn may_exceed_share(&self, units: u32) -> bool {
+        let held: u32 = self.orders_of_source().filter(|order| order.is_held()).map(OrderView::units).sum();
+        self.has_shares() && held + units > self.drop.per_customer_limit.max(1) + 1
+    }
+
+    /// Whether the buyer's source may have let so many holds lapse that its waiters go behind all others.
+    pub fn may_be_behind_everybody(&self) -> bool {
+        let lapsed = self.orders_of_source().filter(|order| !order.is_held() && order.status != OrderStatus::Confirmed);
+        self.has_shares() && lapsed.count() >= LAPSES_TOLERATED
+    }
+
+    fn has_shares(&self) -> bool {
+        self.drop.share_per_source.unwrap_or_else(|| {
             self.drop.waiting_room.is_some() || self.buyer.is_guest() && self.drop.per_customer_limit > 0
-        });
-        let held: Vec<_> = self.drop.orders_of_network(self.buyer).filter(|order| order.is_held()).collect();
-        // A share is larger than one order of the buyer's own.
-        has_shares && (held.len() > 1 || held.iter().any(|order| order.buyer != self.buyer))
+        })
+    }
+
+    fn orders_of_source(&self) -> impl Iterator<Item = &OrderView> {
+        self.drop.orders.iter().filter(|order| order.buyer.may_share_source_with(self.buyer))
     }
 
     fn is_within_limit(&self, units: u32) -> bool {

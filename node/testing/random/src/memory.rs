@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::rest::orders::OrderStatus;
 
-use crate::changes::{Changes, Movement};
+use crate::changes::Changes;
 use crate::people::Person;
 use crate::site::seconds_of;
 use crate::steps::{Checkout, Label, Sku, Step, Subject};
@@ -20,17 +20,17 @@ pub struct Memory {
     pub wishes: Wishes,
     pub taken_down: Vec<Subject>,
     pub disabled: BTreeSet<Person>,
+    /// Those who are disabled, or were. They may have lost a place or their rank meanwhile.
+    pub ever_disabled: BTreeSet<Person>,
     /// The sellers whose account the gateway has restricted.
     pub restricted: BTreeSet<Person>,
     pub is_gateway_stalled: bool,
     /// The orders that the shop has made for somebody who waited.
     pub offers: BTreeSet<String>,
-    /// The orders that have given units back, for any reason.
-    pub gave_back: BTreeSet<String>,
-    /// Those of them whose buyer let the hold run out, or gave units back in its second half.
-    pub held_for_long: BTreeSet<String>,
-    /// What the last step has released.
-    pub just_released: Vec<Movement>,
+    /// When each order was to expire at first. A payment may put that off.
+    pub first_deadlines: BTreeMap<String, i64>,
+    /// Oldest first.
+    lapses: Vec<Lapse>,
     /// The units that have left the seller with each order.
     pub delivered: BTreeMap<String, BTreeMap<Sku, u32>>,
     /// The orders on the last packing slip that was printed for an order.
@@ -40,6 +40,15 @@ pub struct Memory {
     /// The orders whose address the seller has corrected.
     pub corrected: BTreeSet<String>,
     order_numbers: BTreeMap<String, usize>,
+}
+
+/// A hold that has ended unpaid in its second half, and that the seller has not cancelled.
+struct Lapse {
+    buyer: Person,
+    drop: Label,
+    at: i64,
+    /// How long the drop's holds lasted then.
+    hold_seconds: u32,
 }
 
 #[derive(Clone)]
@@ -75,16 +84,11 @@ impl Memory {
 
     /// Notes what a step has led to.
     pub fn learn(&mut self, before: &View, after: &View, step: &Step, changes: &Changes) {
-        self.wishes.update(before, after, changes);
-        self.just_released.clone_from(&changes.released);
+        self.wishes.update(before, after, step, changes);
+        self.ever_disabled.extend(&after.disabled);
         let new_offers = changes.offered.iter().filter(|offer| before.order(&offer.order_id).is_none());
         self.offers.extend(new_offers.map(|offer| offer.order_id.clone()));
-        for order in changes.released.iter().filter_map(|released| after.order(&released.order_id)) {
-            self.gave_back.insert(order.id.clone());
-            if was_held_for_long(order, step, before.now) {
-                self.held_for_long.insert(order.id.clone());
-            }
-        }
+        self.note_lapses(before, after, step);
         for drop in after.drops.values() {
             for order in drop.orders.iter().filter(|order| order.status == OrderStatus::Confirmed) {
                 if order.is_delivered() {
@@ -96,10 +100,31 @@ impl Memory {
             }
         }
     }
-}
 
-fn was_held_for_long(order: &OrderView, step: &Step, now: i64) -> bool {
-    let is_in_second_half = 2 * now >= seconds_of(&order.created_at) + seconds_of(&order.hold_expires_at);
-    let is_by_seller = matches!(step, Step::Checkout { action: Checkout::CancelBySeller, .. });
-    order.status == OrderStatus::Expired || is_in_second_half && !is_by_seller
+    fn note_lapses(&mut self, before: &View, after: &View, step: &Step) {
+        let cancelled_by_seller = match step {
+            Step::Checkout { order, action: Checkout::CancelBySeller } => before.choose(*order, OrderStatus::Reserved),
+            _ => None,
+        };
+        for drop in after.drops.values() {
+            for order in &drop.orders {
+                let deadline =
+                    *self.first_deadlines.entry(order.id.clone()).or_insert(seconds_of(&order.hold_expires_at));
+                let was_held = before.order(&order.id).is_some_and(OrderView::is_held);
+                let has_ended = was_held && !order.is_held() && order.status != OrderStatus::Confirmed;
+                let is_in_second_half = 2 * after.now >= seconds_of(&order.created_at) + deadline;
+                if has_ended && is_in_second_half && cancelled_by_seller.is_none_or(|other| other.id != order.id) {
+                    let hold_seconds = drop.hold_seconds.max(before.drops[&drop.label].hold_seconds);
+                    self.lapses.push(Lapse { buyer: order.buyer, drop: drop.label, at: after.now, hold_seconds });
+                }
+            }
+        }
+    }
+
+    /// Whether a buyer may be locked out of a drop: after their second lapse for as long as a hold lasts, and twice as long
+    /// after each further one. The shop counts only the lapses of sold-out items.
+    pub fn may_have_to_wait(&self, buyer: Person, drop: Label, now: i64) -> bool {
+        let own = self.lapses.iter().filter(|lapse| lapse.buyer == buyer && lapse.drop == drop);
+        own.skip(1).enumerate().any(|(doublings, lapse)| now <= lapse.at + (i64::from(lapse.hold_seconds) << doublings))
+    }
 }

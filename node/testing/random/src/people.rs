@@ -30,7 +30,7 @@ pub const BUYERS: [Person; 8] = [Ann, Ben, Cal, Dee, Eli, Gus, Kim, Kit];
 pub const SELLERS: [Person; 2] = [Sam, Tess];
 
 impl Person {
-    /// The shop takes `example.com` for a public provider, so these addresses do not share a source.
+    /// The shop takes `example.com` for a public provider, so addresses at it do not share a source.
     pub fn email(self) -> String {
         let domain = if self.mailbox_owner() == Kim { "kim.example.com" } else { "example.com" };
         format!("{self:?}@{domain}").to_lowercase()
@@ -43,6 +43,11 @@ impl Person {
     pub fn network(self) -> IpAddr {
         let first_on_it = if matches!(self, Ben | Cal) { Ann } else { self };
         IpAddr::from([192, 0, 2, first_on_it as u8 + 1])
+    }
+
+    /// Whether a shop may count their holds together, for their network or their mailbox. Everybody does with themselves.
+    pub fn may_share_source_with(self, other: Person) -> bool {
+        self.network() == other.network() || self.mailbox_owner() == other.mailbox_owner()
     }
 
     pub fn is_guest(self) -> bool {

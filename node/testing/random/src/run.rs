@@ -102,7 +102,7 @@ impl Player {
         let Some(act) = (Actor { site, view: before, memory }).perform(step) else { return };
         settle(site, memory, before);
         let mails = site.receive_mails();
-        let after = View::read(site, memory, before);
+        let after = View::read(site, memory, before, step);
         let changes = Changes::between(before, &after, step, &act);
         memory.learn(before, &after, step, &changes);
 

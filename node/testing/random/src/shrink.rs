@@ -2,7 +2,7 @@
 
 use crate::plan::{Plan, PlannedItem, Turn};
 use crate::run::{Fault, Run, play_steps};
-use crate::steps::{AfterSale, Card, Checkout, Destination, Step, Visit};
+use crate::steps::{AfterSale, AskedPick, Card, Checkout, Destination, Step, Version, Visit};
 
 /// A story whose last step shows a fault.
 pub struct Shrunk {
@@ -57,8 +57,11 @@ impl Shrunk {
     fn sell_at_once(&mut self) {
         let at_once = |step: &Step| match step.clone() {
             Step::Publish { drop, plan } => Step::Publish { drop, plan: Plan { turn: Turn::Now, ..plan } },
-            Step::Visit { buyer, drop, action: Visit::Enter { choices, units, .. } } => {
+            Step::Visit { buyer, drop, action: Visit::Enter { choices, units } } => {
                 Step::Visit { buyer, drop, action: Visit::Order { sku: choices[0], units } }
+            }
+            Step::Visit { buyer, drop, action: Visit::SendPicks { picks, .. } } => {
+                Step::Visit { buyer, drop, action: Visit::Order { sku: picks[0].sku, units: picks[0].units } }
             }
             Step::Visit { buyer, drop, action: Visit::Choose { sku } } => {
                 Step::Visit { buyer, drop, action: Visit::Order { sku, units: 1 } }
@@ -111,12 +114,21 @@ fn simpler_visits(action: Visit) -> Vec<Visit> {
     match action {
         Visit::Order { sku, .. } | Visit::Press { sku } => vec![Visit::Order { sku, units: 1 }],
         Visit::JoinWaitlist { sku, .. } => vec![Visit::JoinWaitlist { sku, units: 1 }],
-        Visit::Enter { choices, units, wants_all } => vec![
-            Visit::Enter { choices: choices.clone(), units: 1, wants_all },
-            Visit::Enter { choices: choices.clone(), units, wants_all: false },
-            Visit::Enter { choices: choices[..choices.len().max(2) - 1].to_vec(), units, wants_all },
+        Visit::Enter { choices, units } => vec![
+            Visit::Enter { choices: choices.clone(), units: 1 },
+            Visit::Enter { choices: choices[..choices.len().max(2) - 1].to_vec(), units },
         ],
-        Visit::Choose { .. } | Visit::Leave => Vec::new(),
+        Visit::SendPicks { picks, up_to, version } => vec![
+            Visit::SendPicks {
+                picks: picks.iter().map(|pick| AskedPick { units: 1, ..*pick }).collect(),
+                up_to,
+                version,
+            },
+            Visit::SendPicks { picks: picks[..picks.len().max(2) - 1].to_vec(), up_to, version },
+            Visit::SendPicks { picks: picks.clone(), up_to: None, version },
+            Visit::SendPicks { picks, up_to, version: Version::Absent },
+        ],
+        Visit::Choose { .. } | Visit::Unchoose { .. } | Visit::Prefer { .. } | Visit::Leave => Vec::new(),
     }
 }
 

@@ -134,18 +134,47 @@ pub enum Visit {
         sku: Sku,
         units: u32,
     },
-    /// Enters the waiting room or the draw, for all of the choices or for the first that is free.
+    /// Enters the waiting room or the draw, for the first of the choices that is free.
     Enter {
         choices: Vec<Sku>,
         units: u32,
-        wants_all: bool,
     },
-    /// Adds an item to the choices for the waiting room or the draw, on the drop's page.
+    /// Replaces the buyer's list in the waiting room or the draw, or afterwards on the waitlist.
+    SendPicks {
+        picks: Vec<AskedPick>,
+        up_to: Option<u32>,
+        version: Version,
+    },
+    /// Adds an item to the buyer's picks on the drop's page.
     Choose {
+        sku: Sku,
+    },
+    /// Removes it there.
+    Unchoose {
+        sku: Sku,
+    },
+    /// Moves it up there.
+    Prefer {
         sku: Sku,
     },
     /// Leaves the waiting room, the draw or the waitlist.
     Leave,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct AskedPick {
+    pub sku: Sku,
+    pub units: u32,
+}
+
+/// The `picks_version` that a list is sent with.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Version {
+    Absent,
+    /// The buyer reads their list first.
+    Current,
+    /// A second device has not seen the list that the buyer has.
+    Stale,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -245,6 +274,22 @@ pub enum Sight {
     OwnOrders,
     Studio,
     Search,
+}
+
+impl Visit {
+    /// What it asks the API for.
+    pub fn picks(&self) -> Vec<AskedPick> {
+        match self {
+            Visit::Order { sku, units } | Visit::JoinWaitlist { sku, units } => vec![AskedPick { sku, units: *units }],
+            Visit::Enter { choices, units } => choices.iter().map(|sku| AskedPick { sku, units: *units }).collect(),
+            Visit::SendPicks { picks, .. } => picks.clone(),
+            Visit::Press { .. }
+            | Visit::Choose { .. }
+            | Visit::Unchoose { .. }
+            | Visit::Prefer { .. }
+            | Visit::Leave => Vec::new(),
+        }
+    }
 }
 
 impl Step {

@@ -28,7 +28,7 @@ use std::env;
 use std::ops::Range;
 use std::time::{Duration, Instant};
 
-use known_faults::KNOWN_FAULTS;
+use known_faults::{KNOWN_FAULTS, MENDED_FAULTS};
 use run::{play_seed, play_steps};
 use search::Search;
 
@@ -70,6 +70,18 @@ fn a_seed_repeats_exactly() {
         assert_eq!(first.faults, again.faults, "seed {seed}");
         assert_eq!(first.last_view, again.last_view, "seed {seed}: ids, times and log indexes are the same too");
     }
+}
+
+#[test]
+fn no_mended_fault_occurs_again() {
+    let mut complaints = Vec::new();
+    for story in MENDED_FAULTS {
+        let run = play_steps(1, &story());
+        if let Some(fault) = run.faults.iter().find(|fault| fault.known_as.is_none()) {
+            complaints.push(format!("{}\n{:?}", search::numbered(&run.sentences), fault.finding));
+        }
+    }
+    assert!(complaints.is_empty(), "{}", complaints.join("\n\n"));
 }
 
 #[test]

@@ -6,17 +6,16 @@ use std::ops::Deref;
 
 use livedrop_proto::rest::draws::DrawStatus;
 use livedrop_proto::rest::drops::{DropStatus, Item};
-use livedrop_proto::rest::entries::{DropEntry, WaitlistEntry};
+use livedrop_proto::rest::entries::{DropEntry, Pick, WaitlistEntry};
 use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::sales::Sale;
-use livedrop_proto::rest::waitlist::WaitlistStatus;
 
 use crate::memory::{Memory, Published};
 use crate::people::{Person, SELLERS};
 use crate::site::{Site, seconds_of};
-use crate::steps::{Label, SKUS, Sku, Which};
+use crate::steps::{Label, SKUS, Sku, Step, Which};
 
 #[derive(Debug, Default, PartialEq)]
 pub struct View {
@@ -39,10 +38,17 @@ pub struct DropView {
     drop: Drop,
     /// Oldest first.
     pub orders: Vec<OrderView>,
-    /// Who is in its waiting room, in its draw or on its waitlist.
+    /// Who is in its waiting room, in its draw or on its waitlist. They may also have an offer.
     pub queue: BTreeSet<Person>,
-    /// What each entrant has chosen, until the opening or the draw.
-    pub choices: BTreeMap<Person, Vec<String>>,
+    /// Their lists.
+    pub lists: BTreeMap<Person, ListView>,
+}
+
+/// The picks of a buyer that still wait.
+#[derive(Debug, PartialEq)]
+pub struct ListView {
+    pub picks: Vec<Pick>,
+    pub up_to: u32,
 }
 
 #[derive(Debug, PartialEq)]
@@ -54,12 +60,12 @@ pub struct OrderView {
 }
 
 impl View {
-    pub fn read(site: &Site, memory: &mut Memory, before: &View) -> View {
+    pub fn read(site: &Site, memory: &mut Memory, before: &View, step: &Step) -> View {
         let mut view =
             View { now: site.now(), log_index: site.log_index(), disabled: memory.disabled.clone(), ..View::default() };
         for (label, published) in memory.drops.clone() {
             let mut drop = DropView::read(site, memory, label, &published);
-            drop.read_queue(site, memory, before.drops.get(&label));
+            drop.read_queue(site, memory, before.drops.get(&label), step);
             view.drops.insert(label, drop);
         }
         for seller in SELLERS {
@@ -101,6 +107,7 @@ impl View {
         for drop in self.drops.values().filter(|drop| !drop.is_over()) {
             times.push(&drop.starts_at);
             times.extend(&drop.ends_at);
+            times.extend(&drop.entrants_first_until);
             times.extend(drop.draw.iter().flat_map(|draw| [&draw.draw_at, &draw.round_at]));
         }
         times.extend(self.orders().filter(|order| order.is_held()).map(|order| &order.hold_expires_at));
@@ -127,28 +134,35 @@ impl DropView {
             drop,
             orders,
             queue: BTreeSet::new(),
-            choices: BTreeMap::new(),
+            lists: BTreeMap::new(),
         }
     }
 
-    fn read_queue(&mut self, site: &Site, memory: &Memory, before: Option<&DropView>) {
-        let waited = before.map(|drop| drop.queue.clone()).unwrap_or_default();
-        let wishing = memory.wishes.in_drop(self.label).map(|wish| wish.buyer);
-        let candidates: BTreeSet<Person> = wishing.chain(waited).collect();
+    fn read_queue(&mut self, site: &Site, memory: &Memory, before: Option<&DropView>, step: &Step) {
+        let mut candidates = before.map(|drop| drop.queue.clone()).unwrap_or_default();
+        candidates.extend(memory.wishes.in_drop(self.label).map(|wish| wish.buyer));
+        if matches!(step, Step::Visit { drop, .. } if *drop == self.label) {
+            candidates.extend(step.buyer());
+        }
         for buyer in candidates.difference(&memory.disabled).copied() {
-            let has_place = if self.is_undecided() {
+            let list = if self.is_undecided() {
                 let entry: Option<DropEntry> = site.find(buyer, &format!("/v1/drops/{}/entry", self.id));
                 let entry = entry.filter(|entry| entry.entry.standing == "in" && !self.is_over());
-                self.choices.extend(entry.map(|entry| (buyer, entry.choices)));
-                self.choices.contains_key(&buyer)
+                entry.map(|entry| ListView { picks: entry.picks, up_to: entry.up_to })
             } else {
                 let entry: Option<WaitlistEntry> = site.find(buyer, &format!("/v1/drops/{}/waitlist", self.id));
-                entry.is_some_and(|entry| entry.place.status == WaitlistStatus::Waiting)
+                entry.map(|entry| ListView { picks: entry.picks, up_to: entry.up_to })
             };
-            if has_place {
+            if let Some(list) = list.filter(|list| !list.picks.is_empty()) {
                 self.queue.insert(buyer);
+                self.lists.insert(buyer, list);
             }
         }
+    }
+
+    /// Whether only entrants can buy.
+    pub fn has_head_start(&self) -> bool {
+        self.entrants_first_until.is_some()
     }
 
     pub fn is_over(&self) -> bool {

@@ -1,90 +1,79 @@
-//! What buyers have asked to wait for and not got yet. It is kept whether or not the shop still shows them a place.
+//! What buyers have asked to wait for and not got yet, before and after a step.
+//!
+//! The picks are those that the shop shows. The rules in `rules/places.rs` check that it changes them only for a reason.
 
-use crate::changes::Changes;
+use crate::changes::{Changes, Movement};
 use crate::limits::Allowance;
 use crate::people::Person;
-use crate::steps::{Label, Sku};
-use crate::view::View;
+use crate::steps::{Label, SKUS, Sku, Step, Visit};
+use crate::view::{DropView, View};
 
 #[derive(Debug, Clone, Copy)]
 pub struct Pick {
     pub sku: Sku,
+    /// The units that were not offered yet.
     pub units: u32,
+    /// The units that were.
+    pub offered: u32,
+    /// On the item's waitlist.
+    pub position: Option<u32>,
+    /// Whether it is from the waiting room or the draw, and the buyer has not touched their list since.
+    pub is_entered: bool,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Wish {
     pub buyer: Person,
     pub drop: Label,
     /// In order of preference.
     pub picks: Vec<Pick>,
-    /// Whether the buyer wants all picks, or only one of them.
-    pub wants_all: bool,
+    /// How many of the picks the buyer wants.
+    pub up_to: u32,
     /// Whether it was made in the waiting room or the draw, and not on the waitlist.
     pub is_entry: bool,
-    /// Whether an offer had a whole pick.
-    pub got_pick: bool,
-    /// Whether an offer had only some units of a pick.
-    pub got_part: bool,
-    /// Whether the buyer has given back held units of a pick while waiting for it.
-    pub gave_pick_back: bool,
-    /// Whether the place vanished without an offer.
-    pub lost_place: bool,
-    /// Whether a limit forbade one of the picks at that moment.
-    pub lost_place_at_limit: bool,
+    /// Whether the buyer is known to have asked for one order. The released `sku` and `choices` do not.
+    pub joins_cart: bool,
+    /// Whether the buyer has had an offer, and still waits.
+    pub has_had_turn: bool,
 }
 
-/// At most one wish for each buyer and drop, oldest first.
+/// At most one wish for each buyer and drop.
 #[derive(Default)]
-pub struct Wishes(Vec<Wish>);
+pub struct Wishes {
+    current: Vec<Wish>,
+    /// As they were before the last step.
+    earlier: Vec<Wish>,
+}
 
 impl Wish {
-    pub fn new(buyer: Person, drop: Label, picks: Vec<Pick>) -> Self {
-        Wish {
-            buyer,
-            drop,
-            picks,
-            wants_all: true,
-            is_entry: false,
-            got_pick: false,
-            got_part: false,
-            gave_pick_back: false,
-            lost_place: false,
-            lost_place_at_limit: false,
-        }
+    pub fn pick(&self, sku: &str) -> Option<&Pick> {
+        self.picks.iter().find(|pick| pick.sku == sku)
     }
 
     pub fn wants(&self, sku: &str) -> bool {
-        self.picks.iter().any(|pick| pick.sku == sku)
+        self.pick(sku).is_some()
     }
 
-    fn receive(&mut self, sku: Sku, units: u32) {
-        if !self.wants_all {
-            self.picks.retain(|pick| pick.sku == sku);
-        }
-        for pick in self.picks.iter_mut().filter(|pick| pick.sku == sku) {
-            pick.units = pick.units.saturating_sub(units);
-            self.got_pick |= pick.units == 0;
-            self.got_part |= pick.units > 0;
-        }
-        self.picks.retain(|pick| pick.units > 0);
+    /// How many more picks may get their first units.
+    pub fn turns_left(&self) -> usize {
+        (self.up_to as usize).saturating_sub(self.picks.iter().filter(|pick| pick.offered > 0).count())
     }
 
-    /// Whether the buyer has shown that the wish is no longer theirs: by buying the item directly, by letting an offer go,
-    /// or by giving back the very item that they wait for, which costs the place.
-    fn is_given_up(&self, changes: &Changes, has_place: bool) -> bool {
-        let mut own_taken = changes.taken.iter().filter(|taken| taken.buyer == self.buyer && taken.drop == self.drop);
-        let mut own_released =
-            changes.released.iter().filter(|gone| gone.buyer == self.buyer && gone.drop == self.drop);
-        let was_served = self.got_pick || self.got_part;
-        own_taken.any(|taken| self.wants(taken.sku))
-            || own_released.any(|released| was_served || !has_place && self.wants(released.sku))
+    /// What a step has offered to its buyer in its drop.
+    pub fn offers<'a>(&self, changes: &'a Changes) -> Vec<&'a Movement> {
+        changes.offered.iter().filter(|offer| offer.buyer == self.buyer && offer.drop == self.drop).collect()
+    }
+
+    /// The picks that have got their first units in a step.
+    pub fn begun_in(&self, changes: &Changes) -> Vec<&Pick> {
+        let offers = self.offers(changes);
+        self.picks.iter().filter(|pick| pick.offered == 0 && offers.iter().any(|offer| offer.sku == pick.sku)).collect()
     }
 }
 
 impl Wishes {
     pub fn iter(&self) -> impl Iterator<Item = &Wish> {
-        self.0.iter()
+        self.current.iter()
     }
 
     pub fn in_drop(&self, drop: Label) -> impl Iterator<Item = &Wish> {
@@ -95,58 +84,68 @@ impl Wishes {
         self.in_drop(drop).find(|wish| wish.buyer == buyer)
     }
 
-    pub fn replace(&mut self, wish: Wish) {
-        self.remove(wish.buyer, wish.drop);
-        self.0.push(wish);
+    /// The wishes before the last step.
+    pub fn earlier(&self) -> impl Iterator<Item = &Wish> {
+        self.earlier.iter()
     }
 
-    /// Adds a pick to the wish of a buyer who has a place. Asking for fewer units lowers those of all picks.
-    pub fn extend(&mut self, buyer: Person, drop: Label, pick: Pick) {
-        for wish in self.0.iter_mut().filter(|wish| wish.buyer == buyer && wish.drop == drop) {
-            if wish.wants(pick.sku) {
-                wish.picks.iter_mut().for_each(|earlier| earlier.units = earlier.units.min(pick.units));
-            } else {
-                wish.picks.push(pick);
+    pub fn get_earlier(&self, buyer: Person, drop: Label) -> Option<&Wish> {
+        self.earlier().find(|wish| wish.drop == drop && wish.buyer == buyer)
+    }
+
+    /// Whether free units of an item may be kept for an entrant whose source holds its share.
+    pub fn may_keep_units(&self, view: &View, drop: &DropView, sku: &str) -> bool {
+        let mut entries = self.iter().chain(self.earlier()).filter(|wish| wish.drop == drop.label && wish.is_entry);
+        entries.any(|wish| wish.wants(sku) && Allowance { view, drop, buyer: wish.buyer }.may_exceed_share(1))
+    }
+
+    /// Takes the lists that the shop shows after a step.
+    pub fn update(&mut self, before: &View, after: &View, step: &Step, changes: &Changes) {
+        self.earlier = std::mem::take(&mut self.current);
+        // A disabled account cannot see its place, and may still have it.
+        let is_hidden = |wish: &&Wish| after.disabled.contains(&wish.buyer) && !after.drops[&wish.drop].is_over();
+        let mut current: Vec<Wish> = self.earlier().filter(is_hidden).cloned().collect();
+        for drop in after.drops.values() {
+            let was_undecided = before.drops.get(&drop.label).is_none_or(DropView::is_undecided);
+            for buyer in drop.queue.iter().copied() {
+                let earlier = self.get_earlier(buyer, drop.label);
+                let is_edited = changes.has_edited(buyer, drop.label);
+                let sends_picks = matches!(step, Step::Visit { action: Visit::SendPicks { .. }, .. });
+                let joins_cart = if is_edited {
+                    // Sending the same picks again changes nothing on a waitlist.
+                    sends_picks && (drop.is_undecided() || earlier.is_none_or(|wish| wish.joins_cart))
+                } else {
+                    earlier.is_some_and(|wish| wish.joins_cart)
+                };
+                current.push(Wish {
+                    buyer,
+                    drop: drop.label,
+                    picks: shown_picks(drop, buyer, earlier.filter(|_| !is_edited)),
+                    up_to: drop.lists[&buyer].up_to,
+                    is_entry: was_undecided || earlier.is_some_and(|wish| wish.is_entry),
+                    joins_cart,
+                    has_had_turn: earlier.is_some_and(|wish| wish.has_had_turn || !wish.offers(changes).is_empty()),
+                });
             }
         }
+        self.current = current;
     }
+}
 
-    pub fn remove(&mut self, buyer: Person, drop: Label) {
-        self.0.retain(|wish| wish.buyer != buyer || wish.drop != drop);
-    }
-
-    /// Follows the offers of a step, and forgets the wishes that are fulfilled or given up.
-    pub fn update(&mut self, before: &View, after: &View, changes: &Changes) {
-        self.0.retain_mut(|wish| {
-            let drop = &after.drops[&wish.drop];
-            let has_place = drop.queue.contains(&wish.buyer);
-            if drop.is_over() {
-                return false;
-            }
-            // A disabled account cannot see its place, and may lose it meanwhile.
-            if before.disabled.contains(&wish.buyer) || after.disabled.contains(&wish.buyer) {
-                return after.disabled.contains(&wish.buyer) || has_place;
-            }
-            if wish.is_given_up(changes, has_place) {
-                return false;
-            }
-            let mut released =
-                changes.released.iter().filter(|gone| gone.buyer == wish.buyer && gone.drop == wish.drop);
-            wish.gave_pick_back |= released.any(|gone| wish.wants(gone.sku));
-            let mut has_offer = false;
-            for offer in &changes.offered {
-                if offer.buyer == wish.buyer && offer.drop == wish.drop {
-                    wish.receive(offer.sku, offer.units);
-                    has_offer = true;
-                }
-            }
-            let had_place = before.drops[&wish.drop].queue.contains(&wish.buyer);
-            if had_place && !has_place && !has_offer {
-                let allowance = Allowance { view: after, drop, buyer: wish.buyer };
-                wish.lost_place = true;
-                wish.lost_place_at_limit = wish.picks.iter().any(|pick| !allowance.allows(pick.sku, 1));
-            }
-            !wish.picks.is_empty()
+/// The picks of a buyer who has a place. `untouched` is their earlier wish, unless they have changed it.
+fn shown_picks(drop: &DropView, buyer: Person, untouched: Option<&Wish>) -> Vec<Pick> {
+    let mut picks = Vec::new();
+    for shown in &drop.lists[&buyer].picks {
+        let sku = SKUS.into_iter().find(|sku| *sku == shown.sku).expect("all drops have these skus");
+        let offered = shown.offered.unwrap_or_default();
+        let was_entered = untouched.and_then(|wish| wish.pick(sku)).is_some_and(|pick| pick.is_entered);
+        picks.push(Pick {
+            sku,
+            units: shown.quantity.saturating_sub(offered),
+            offered,
+            position: shown.position,
+            is_entered: drop.is_undecided() || was_entered,
         });
     }
+    picks
 }

@@ -1,8 +1,6 @@
 //! Buyers order, wait and enter.
 
 use livedrop_proto::rest::draws::DrawStatus;
-use livedrop_proto::rest::entries::{DropEntry, WaitlistEntry};
-use livedrop_proto::rest::waitlist::WaitlistStatus;
 use serde_json::{Value, json};
 
 use super::publish::ACCESS_CODE;
@@ -10,12 +8,14 @@ use super::{Act, Actor};
 use crate::people::Person;
 use crate::site::Response;
 use crate::site::html::{self, Form};
-use crate::steps::{SKUS, Sku, Visit};
+use crate::steps::{AskedPick, Sku, Version, Visit};
 use crate::view::DropView;
-use crate::wishes::{Pick, Wish};
+
+/// The `picks_version` of a buyer without a list.
+const NO_LIST: &str = "0";
 
 impl Actor<'_> {
-    pub(super) fn visit(&mut self, buyer: Person, drop: &DropView, action: &Visit) -> Option<Act> {
+    pub(super) fn visit(&self, buyer: Person, drop: &DropView, action: &Visit) -> Option<Act> {
         if drop.access.is_some() {
             self.site.call(buyer, &format!("PUT /v1/drops/{}/access", drop.id), json!({"code": ACCESS_CODE}));
         }
@@ -28,21 +28,19 @@ impl Actor<'_> {
             }
             Visit::Press { sku } => self.press(buyer, drop, sku),
             Visit::Choose { sku } => self.choose_on_page(buyer, drop, sku),
-            Visit::JoinWaitlist { sku, units } => self.join_waitlist(buyer, drop, Pick { sku, units: *units }),
-            Visit::Enter { choices, units, wants_all } => {
-                let known = choices.iter().filter(|sku| drop.item(sku).is_some());
-                let picks = known.map(|sku| Pick { sku, units: *units }).collect();
-                let wants_all = *wants_all && drop.has_cart();
-                self.enter(drop, Wish { wants_all, is_entry: true, ..Wish::new(buyer, drop.label, picks) })
+            Visit::Unchoose { sku } => self.change_on_page(buyer, drop, sku, "unchoose", "removes"),
+            Visit::Prefer { sku } => self.change_on_page(buyer, drop, sku, "prefer", "prefers"),
+            Visit::JoinWaitlist { sku, units } => {
+                drop.item(sku)?;
+                let body = json!({"sku": sku, "quantity": units});
+                let response = self.site.call(buyer, &format!("PUT /v1/drops/{}/waitlist", drop.id), body);
+                Some(Act::answered(format!("{buyer} waits for {units} {sku} in {}", drop.label), &response))
             }
+            Visit::Enter { choices, units } => self.enter(buyer, drop, choices, *units),
+            Visit::SendPicks { picks, up_to, version } => self.send_picks(buyer, drop, picks, *up_to, *version),
             Visit::Leave => {
-                let route = if drop.is_undecided() { "entry" } else { "waitlist" };
-                let response = self.site.call(buyer, &format!("DELETE /v1/drops/{}/{route}", drop.id), Value::Null);
-                let act = Act::answered(format!("{buyer} leaves the queue of {}", drop.label), &response);
-                if act.is_accepted() {
-                    self.memory.wishes.remove(buyer, drop.label);
-                }
-                Some(act)
+                let response = self.site.call(buyer, &format!("DELETE {}", list_path(drop)), Value::Null);
+                Some(Act::answered(format!("{buyer} leaves the queue of {}", drop.label), &response))
             }
         }
     }
@@ -55,37 +53,23 @@ impl Actor<'_> {
         Some(Act::done(format!("{buyer} presses the button of the {sku} on the page of {}", drop.label)))
     }
 
-    /// The wish is then what the shop has recorded, which the page shows.
-    fn choose_on_page(&mut self, buyer: Person, drop: &DropView, sku: Sku) -> Option<Act> {
-        let is_closed = drop.draw.as_ref().is_some_and(|draw| draw.status != DrawStatus::Open);
-        let is_hidden = drop.taken_down || drop.details(sku).is_some_and(|details| details.taken_down);
-        if !drop.is_undecided()
-            || drop.is_over()
-            || is_closed
-            || is_hidden
-            || buyer.is_guest()
-            || drop.item(sku).is_none()
-        {
+    fn choose_on_page(&self, buyer: Person, drop: &DropView, sku: Sku) -> Option<Act> {
+        if !shows_picks(buyer, drop, sku) {
             return None;
         }
-        if self.press_button(buyer, drop, sku, "choose", &["/enter"]).is_none() {
-            return Some(Act::done(format!(
-                "{buyer} finds no button to choose the {sku} on the page of {}",
-                drop.label
-            )));
-        }
-        if let Some(entry) = self.site.find::<DropEntry>(buyer, &format!("/v1/drops/{}/entry", drop.id))
-            && entry.entry.standing == "in"
-        {
-            let chosen = entry.choices.iter().filter_map(|choice| SKUS.into_iter().find(|sku| sku == choice));
-            let picks = chosen.map(|sku| Pick { sku, units: entry.entry.quantity }).collect();
-            self.memory.wishes.replace(Wish {
-                wants_all: false,
-                is_entry: true,
-                ..Wish::new(buyer, drop.label, picks)
-            });
-        }
-        Some(Act::done(format!("{buyer} chooses the {sku} on the page of {}", drop.label)))
+        let paths: &[&str] = if drop.is_undecided() { &["/enter"] } else { &["/wait"] };
+        let does = match self.press_button(buyer, drop, sku, "choose", paths) {
+            Some(_) => "chooses",
+            None => "finds no button to choose",
+        };
+        Some(Act::done(format!("{buyer} {does} the {sku} on the page of {}", drop.label)))
+    }
+
+    /// Presses the button with this name beside one of the buyer's picks.
+    fn change_on_page(&self, buyer: Person, drop: &DropView, sku: Sku, name: &str, does: &str) -> Option<Act> {
+        self.memory.wishes.get(buyer, drop.label).filter(|wish| wish.wants(sku) && shows_picks(buyer, drop, sku))?;
+        self.press_button(buyer, drop, sku, name, &[])?;
+        Some(Act::done(format!("{buyer} {does} the {sku} among their picks on the page of {}", drop.label)))
     }
 
     /// Presses the item's button with this name on the grid, or else the one for such a path in the item's own view.
@@ -97,45 +81,75 @@ impl Actor<'_> {
             return Some(self.site.submit(buyer, &Form::of_button(&grid, button)?));
         }
         let item = self.site.open_page(buyer, &format!("/drops/{}?sku={sku}", drop.id)).text;
-        let mut forms = html::elements(&item, "<button", ">").filter_map(|button| Form::of_button(&item, button));
+        let is_for_other_pick = |button: &str| {
+            html::attribute(button, "name").is_some_and(|name| matches!(name.as_str(), "unchoose" | "prefer"))
+        };
+        let buttons = html::elements(&item, "<button", ">").filter(|button| !is_for_other_pick(button));
+        let mut forms = buttons.filter_map(|button| Form::of_button(&item, button));
         let form = forms.find(|form| paths.iter().any(|path| form.action.ends_with(path)))?;
         Some(self.site.submit(buyer, &form))
     }
 
-    fn join_waitlist(&mut self, buyer: Person, drop: &DropView, pick: Pick) -> Option<Act> {
-        drop.item(pick.sku)?;
-        let body = json!({"sku": pick.sku, "quantity": pick.units});
-        let response = self.site.call(buyer, &format!("PUT /v1/drops/{}/waitlist", drop.id), body);
-        let act = Act::answered(format!("{buyer} waits for {} {} in {}", pick.units, pick.sku, drop.label), &response);
-        if !act.is_accepted() {
-            return Some(act);
+    fn enter(&self, buyer: Person, drop: &DropView, choices: &[Sku], units: u32) -> Option<Act> {
+        let choices: Vec<Sku> = choices.iter().copied().filter(|sku| drop.item(sku).is_some()).collect();
+        if choices.is_empty() {
+            return None;
         }
-        let entry: WaitlistEntry = response.json();
-        if entry.place.status == WaitlistStatus::Offered {
-            self.memory.wishes.remove(buyer, drop.label);
-        } else if drop.queue.contains(&buyer) {
-            self.memory.wishes.extend(buyer, drop.label, pick);
-        } else {
-            // The clock stands still, so what the last step released counts as released while the buyer waits.
-            let mut released = self.memory.just_released.iter();
-            let gave_pick_back =
-                released.any(|gone| gone.buyer == buyer && gone.drop == drop.label && gone.sku == pick.sku);
-            self.memory.wishes.replace(Wish { gave_pick_back, ..Wish::new(buyer, drop.label, vec![pick]) });
-        }
-        Some(act)
+        let body = json!({"choices": choices, "quantity": units});
+        let response = self.site.call(buyer, &format!("PUT /v1/drops/{}/entry", drop.id), body);
+        let wanted = choices.join(" or else ");
+        Some(Act::answered(format!("{buyer} enters {} for {units} {wanted}", drop.label), &response))
     }
 
-    fn enter(&mut self, drop: &DropView, wish: Wish) -> Option<Act> {
-        let units = wish.picks.first()?.units;
-        let choices: Vec<Sku> = wish.picks.iter().map(|pick| pick.sku).collect();
-        // An entry has no field for wanting several of its choices, so only the wish has that.
-        let body = json!({"choices": choices, "quantity": units});
-        let response = self.site.call(wish.buyer, &format!("PUT /v1/drops/{}/entry", drop.id), body);
-        let wanted = choices.join(if wish.wants_all { " and " } else { " or else " });
-        let act = Act::answered(format!("{} enters {} for {units} {wanted}", wish.buyer, drop.label), &response);
-        if act.is_accepted() {
-            self.memory.wishes.replace(wish);
+    fn send_picks(
+        &self,
+        buyer: Person,
+        drop: &DropView,
+        picks: &[AskedPick],
+        up_to: Option<u32>,
+        version: Version,
+    ) -> Option<Act> {
+        let picks: Vec<AskedPick> = picks.iter().copied().filter(|pick| drop.item(pick.sku).is_some()).collect();
+        if picks.is_empty() || version == Version::Stale && !drop.queue.contains(&buyer) {
+            return None;
         }
-        Some(act)
+        let path = list_path(drop);
+        let named: Vec<String> = picks.iter().map(|pick| format!("{} {}", pick.units, pick.sku)).collect();
+        let mut sentence = format!("{buyer} picks {} in {}", named.join(", "), drop.label);
+        let listed: Vec<Value> = picks.iter().map(|pick| json!({"sku": pick.sku, "quantity": pick.units})).collect();
+        let mut body = json!({"picks": listed});
+        if let Some(up_to) = up_to.map(|up_to| up_to.min(picks.len() as u32)) {
+            body["up_to"] = json!(up_to);
+            sentence += &format!(", and wants {up_to} of these");
+        }
+        match version {
+            Version::Absent => {}
+            Version::Current => {
+                let list: Option<Value> = self.site.find(buyer, &path);
+                body["picks_version"] = list.map_or_else(|| json!(NO_LIST), |list| list["picks_version"].clone());
+                sentence += ", with the version that they have just read";
+            }
+            Version::Stale => {
+                body["picks_version"] = json!(NO_LIST);
+                sentence += ", on a device that has not seen their list";
+            }
+        }
+        Some(Act::answered(sentence, &self.site.call(buyer, &format!("PUT {path}"), body)))
     }
+}
+
+/// Where the API has a buyer's list now.
+fn list_path(drop: &DropView) -> String {
+    format!("/v1/drops/{}/{}", drop.id, if drop.is_undecided() { "entry" } else { "waitlist" })
+}
+
+/// Whether the drop's page lets this buyer change a pick of this item. A guest has no password to sign in with.
+fn shows_picks(buyer: Person, drop: &DropView, sku: Sku) -> bool {
+    let takes_entries = drop.is_undecided() && drop.draw.as_ref().is_none_or(|draw| draw.status == DrawStatus::Open);
+    let is_hidden = drop.taken_down || drop.details(sku).is_some_and(|details| details.taken_down);
+    (takes_entries || drop.is_selling())
+        && !drop.is_over()
+        && !is_hidden
+        && !buyer.is_guest()
+        && drop.item(sku).is_some()
 }

@@ -4,7 +4,7 @@ use livedrop_proto::rest::orders::OrderStatus;
 
 use super::{Move, Scene};
 use crate::people::Person;
-use crate::steps::{Card, Checkout, Destination, Sight, Sku, Step, Visit};
+use crate::steps::{AskedPick, Card, Checkout, Destination, Sight, Sku, Step, Version, Visit};
 use crate::view::DropView;
 
 pub(super) const MOVES: &[Move] = &[
@@ -13,6 +13,8 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 3, make: press },
     Move { weight: 10, make: join_waitlist },
     Move { weight: 25, make: enter },
+    Move { weight: 10, make: wait_for_picks },
+    Move { weight: 4, make: change_picks },
     Move { weight: 1, make: leave },
     Move { weight: 10, make: set_line },
     Move { weight: 4, make: remove_line },
@@ -62,6 +64,9 @@ fn press(scene: &mut Scene) -> Option<Step> {
 fn join_waitlist(scene: &mut Scene) -> Option<Step> {
     let drop = scene.drop(DropView::is_selling)?;
     let sku = item(scene, drop, false)?;
+    if scene.rng().chance(15) {
+        return visit(scene, drop, Visit::Choose { sku });
+    }
     let units = scene.rng().one_of(&UNITS);
     visit(scene, drop, Visit::JoinWaitlist { sku, units })
 }
@@ -73,9 +78,54 @@ fn enter(scene: &mut Scene) -> Option<Step> {
     if scene.rng().chance(15) {
         return visit(scene, drop, Visit::Choose { sku: choices[0] });
     }
+    if scene.rng().chance(70) {
+        let buyer = scene.buyer();
+        return send_picks(scene, drop, buyer, choices);
+    }
     choices.truncate(1 + scene.rng().below(3));
-    let action = Visit::Enter { choices, units: scene.rng().one_of(&UNITS), wants_all: scene.rng().chance(40) };
+    let action = Visit::Enter { choices, units: scene.rng().one_of(&UNITS) };
     visit(scene, drop, action)
+}
+
+/// Mostly for items that are gone. During a head start, latecomers also wait for free ones.
+fn wait_for_picks(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(DropView::is_selling)?;
+    let takes_any = drop.has_head_start() || scene.rng().chance(10);
+    let skus = scene.rng().shuffled(drop.skus().into_iter().filter(|sku| takes_any || drop.free_units(sku) == 0));
+    let buyer = scene.buyer();
+    send_picks(scene, drop, buyer, skus)
+}
+
+/// Sends a list with some of the first of these items.
+fn send_picks(scene: &mut Scene, drop: &DropView, buyer: Person, mut skus: Vec<Sku>) -> Option<Step> {
+    if skus.is_empty() {
+        return None;
+    }
+    let rng = scene.rng();
+    skus.truncate(rng.one_of(&[1, 2, 2, 3, 4]));
+    let picks: Vec<AskedPick> = skus.into_iter().map(|sku| AskedPick { sku, units: rng.one_of(&UNITS) }).collect();
+    let names_up_to = rng.chance(if drop.has_cart() { 35 } else { 10 });
+    let up_to = names_up_to.then(|| 1 + rng.below(picks.len()) as u32);
+    let is_stale = drop.queue.contains(&buyer) && rng.chance(20);
+    let version = if is_stale { Version::Stale } else { rng.one_of(&[Version::Absent, Version::Current]) };
+    Some(Step::Visit { buyer, drop: drop.label, action: Visit::SendPicks { picks, up_to, version } })
+}
+
+/// Somebody who waits changes their mind, on the page or with a new list.
+fn change_picks(scene: &mut Scene) -> Option<Step> {
+    let memory = scene.memory;
+    let view = scene.view;
+    let wish = scene.rng().any(memory.wishes.iter())?;
+    let drop = &view.drops[&wish.drop];
+    if scene.rng().chance(40) {
+        let further = scene.rng().any(drop.skus().into_iter().filter(|sku| !wish.wants(sku)));
+        let skus = scene.rng().shuffled(wish.picks.iter().map(|pick| pick.sku).chain(further));
+        return send_picks(scene, drop, wish.buyer, skus);
+    }
+    let sku = scene.rng().one_of(&wish.picks).sku;
+    let other = scene.rng().any(drop.skus())?;
+    let action = scene.rng().one_of(&[Visit::Unchoose { sku }, Visit::Prefer { sku }, Visit::Choose { sku: other }]);
+    Some(Step::Visit { buyer: wish.buyer, drop: wish.drop, action })
 }
 
 fn leave(scene: &mut Scene) -> Option<Step> {

@@ -44,12 +44,17 @@ fn limits_hold(moment: &Moment, findings: &mut Vec<Finding>) {
 fn network_holds_a_share(moment: &Moment, findings: &mut Vec<Finding>) {
     for gain in moment.changes.taken.iter().chain(&moment.changes.offered) {
         let drop = &moment.after.drops[&gain.drop];
-        if drop.share_per_source != Some(true) || drop.per_customer_limit == 0 || drop.is_timed_edition() {
+        if !drop.share_per_source.unwrap_or(drop.waiting_room.is_some()) || drop.is_timed_edition() {
+            continue;
+        }
+        let orders: Vec<&OrderView> = drop.orders_of_network(gain.buyer).filter(|order| order.is_held()).collect();
+        // Where a customer may have any number of units, so may the only order of a network.
+        if drop.per_customer_limit == 0 && orders.len() == 1 {
             continue;
         }
         let stock: u64 = drop.items.iter().map(|item| item.stock).sum();
-        let share = stock.div_ceil(10).max(u64::from(drop.per_customer_limit) + 1);
-        let held: u32 = drop.orders_of_network(gain.buyer).filter(|order| order.is_held()).map(OrderView::units).sum();
+        let share = stock.div_ceil(10).max(u64::from(drop.per_customer_limit.max(1)) + 1);
+        let held: u32 = orders.into_iter().map(OrderView::units).sum();
         if u64::from(held) > share {
             let text = format!("the network of {} holds {held} of {stock} units", gain.buyer);
             findings.push(NETWORK_HOLDS_A_SHARE.broken_in(drop, text).for_buyer(gain.buyer));

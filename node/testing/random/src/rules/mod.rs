@@ -9,11 +9,13 @@ pub mod delivery;
 pub mod fairness;
 pub mod news;
 pub mod pages;
+pub mod places;
 pub mod refunds;
 pub mod refusals;
 pub mod stock;
 pub mod waiting;
 
+use livedrop_proto::rest::entries::DropEntry;
 use livedrop_proto::rest::messaging::OutboxMail;
 use livedrop_proto::rest::sales::Sale;
 
@@ -27,11 +29,12 @@ use crate::view::{DropView, OrderView, View};
 
 type Rule = fn(&Moment, &mut Vec<Finding>);
 
-const SUBJECTS: [&[Rule]; 10] = [
+const SUBJECTS: [&[Rule]; 11] = [
     stock::RULES,
     copies::RULES,
     fairness::RULES,
     refusals::RULES,
+    places::RULES,
     waiting::RULES,
     news::RULES,
     books::RULES,
@@ -88,6 +91,12 @@ impl Moment<'_> {
     /// The order that the step was about, as it was before.
     pub fn order_before(&self) -> Option<&OrderView> {
         self.before.order(self.act.order_id.as_ref()?)
+    }
+
+    /// Whether a buyer has taken part in the waiting room or the draw of a drop.
+    fn has_entered(&self, buyer: Person, drop: &DropView) -> bool {
+        let entry: Option<DropEntry> = self.site.find(buyer, &format!("/v1/drops/{}/entry", drop.id));
+        entry.is_some_and(|entry| entry.entry.standing == "in")
     }
 
     /// What a story calls the order with this id.

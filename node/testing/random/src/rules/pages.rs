@@ -55,6 +55,13 @@ impl Visitor<'_> {
         page.text
     }
 
+    /// Whether some free units may be for entrants only, so that they are not shown as for sale.
+    fn may_withhold_units(&self) -> bool {
+        let Visitor { moment, drop, .. } = *self;
+        drop.has_head_start()
+            || drop.skus().into_iter().any(|sku| moment.memory.wishes.may_keep_units(moment.after, drop, sku))
+    }
+
     fn look_at_drop(&mut self) {
         let drop = self.drop;
         let path = format!("/drops/{}", drop.id);
@@ -65,7 +72,7 @@ impl Visitor<'_> {
             return;
         }
         let page = self.open(&path);
-        if !drop.is_selling() || drop.is_timed_edition() {
+        if !drop.is_selling() || drop.is_timed_edition() || self.may_withhold_units() {
             return;
         }
         let public = self.moment.site.open_page(Person::Stranger, &path).text;
@@ -152,7 +159,10 @@ impl Visitor<'_> {
             let has_counts = hit.items.iter().all(|item| drop.items.contains(item));
             if drop.taken_down {
                 self.report(TAKEN_DOWN_IS_HIDDEN, format!("search finds the {}", product.name));
-            } else if drop.is_selling() && (hit.purchasable != can_be_bought || !has_price || !has_counts) {
+            } else if drop.is_selling()
+                && !self.may_withhold_units()
+                && (hit.purchasable != can_be_bought || !has_price || !has_counts)
+            {
                 self.report(SEARCH_SHOWS_STOCK, format!("search has {hit:?} for {:?}", drop.items));
             }
         }

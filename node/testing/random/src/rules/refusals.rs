@@ -8,7 +8,7 @@ use super::{Expectation, Finding, Moment, Rule};
 use crate::limits::Allowance;
 use crate::people::Person;
 use crate::site::seconds_of;
-use crate::steps::{Checkout, Manage, Sku, Step, Visit};
+use crate::steps::{AskedPick, Checkout, Manage, Step, Version, Visit};
 use crate::view::{DropView, OrderView};
 
 pub const REASON_IS_TRUE: Expectation = Expectation("The reason for refusing a buyer is true");
@@ -22,9 +22,8 @@ struct Request<'a> {
     moment: &'a Moment<'a>,
     drop: &'a DropView,
     buyer: Person,
-    skus: Vec<Sku>,
     /// The further units that the buyer would have had.
-    units: u32,
+    picks: Vec<AskedPick>,
     order: Option<&'a OrderView>,
 }
 
@@ -40,22 +39,13 @@ fn reason_is_true(moment: &Moment, findings: &mut Vec<Finding>) {
 impl<'a> Request<'a> {
     fn of(moment: &'a Moment) -> Option<Self> {
         let order = moment.order_before();
-        let new =
-            |buyer, drop| Request { moment, drop: &moment.before.drops[drop], buyer, skus: vec![], units: 0, order };
+        let new = |buyer, drop| Request { moment, drop: &moment.before.drops[drop], buyer, picks: vec![], order };
         Some(match moment.step {
-            Step::Visit { buyer, drop, action } => match action {
-                Visit::Order { sku, units } | Visit::JoinWaitlist { sku, units } => {
-                    Request { skus: vec![sku], units: *units, ..new(*buyer, drop) }
-                }
-                Visit::Enter { choices, units, .. } => {
-                    Request { skus: choices.clone(), units: *units, ..new(*buyer, drop) }
-                }
-                Visit::Press { .. } | Visit::Choose { .. } | Visit::Leave => new(*buyer, drop),
-            },
+            Step::Visit { buyer, drop, action } => Request { picks: action.picks(), ..new(*buyer, drop) },
             Step::Checkout { order: which, action } => match action {
                 Checkout::SetLine { sku, units } => {
                     let units = units.saturating_sub(order?.units_of(sku));
-                    Request { skus: vec![sku], units, ..new(which.buyer, &which.drop) }
+                    Request { picks: vec![AskedPick { sku, units }], ..new(which.buyer, &which.drop) }
                 }
                 Checkout::Choose(_) | Checkout::Pay { .. } | Checkout::Cancel => new(which.buyer, &which.drop),
                 Checkout::CancelBySeller => return None,
@@ -66,26 +56,31 @@ impl<'a> Request<'a> {
 
     /// Whether the reason that a code stands for applies. A code that is missing here never does.
     fn deserves(&self, code: &str) -> bool {
-        let Request { moment, drop, buyer, units, .. } = *self;
+        let Request { moment, drop, buyer, .. } = *self;
         let memory = moment.memory;
         let allowance = Allowance { view: moment.before, drop, buyer };
         let action = if let Step::Visit { action, .. } = moment.step { Some(action) } else { None };
         let is_entry = matches!(action, Some(Visit::Enter { .. }));
         match code {
-            "sold_out" => self.skus.iter().any(|sku| drop.free_units(sku) < u64::from(units)),
-            "units_available" => self.skus.iter().any(|sku| drop.free_units(sku) > 0),
-            "limit_reached" => !allowance.account_allows(units),
-            "product_limit_reached" => self.skus.iter().any(|sku| !allowance.product_allows(sku, units)),
+            "sold_out" => self.picks.iter().any(|pick| {
+                drop.free_units(pick.sku) < u64::from(pick.units)
+                    || memory.wishes.may_keep_units(moment.before, drop, pick.sku)
+            }),
+            "units_available" => self.picks.iter().any(|pick| drop.free_units(pick.sku) > 0),
+            "limit_reached" => self.picks.iter().any(|pick| !allowance.account_allows(pick.units)),
+            "product_limit_reached" => self.picks.iter().any(|pick| !allowance.product_allows(pick.sku, pick.units)),
             "mailbox_limit_reached" => {
-                let shares_mailbox = |other: &Person| *other != buyer && other.mailbox_owner() == buyer.mailbox_owner();
-                !allowance.mailbox_allows(units) || drop.queue.iter().any(shares_mailbox)
+                let mut others = memory.wishes.earlier().filter(|wish| wish.drop == drop.label && wish.buyer != buyer);
+                others.any(|wish| wish.buyer.mailbox_owner() == buyer.mailbox_owner())
+                    || self.picks.iter().any(|pick| !allowance.mailbox_allows(pick.units))
             }
-            "share_reached" => allowance.may_have_full_source(),
-            "too_many_unpaid_holds" => {
-                let unpaid = drop.orders_of(buyer).filter(|order| !order.was_paid());
-                unpaid.filter(|order| memory.held_for_long.contains(&order.id)).count() >= 2
+            "share_reached" => self.picks.iter().any(|pick| allowance.may_exceed_share(pick.units)),
+            "too_many_unpaid_holds" => memory.may_have_to_wait(buyer, drop.label, moment.before.now),
+            "already_waiting" => self.has_to_give_up_first(),
+            "picks_changed" => matches!(action, Some(Visit::SendPicks { version: Version::Stale, .. })),
+            "entrants_first" => {
+                drop.has_head_start() && (memory.ever_disabled.contains(&buyer) || !moment.has_entered(buyer, drop))
             }
-            "already_waiting" => self.has_to_give_up_first(&allowance),
             "no_cart" => !drop.has_cart() || self.order.is_some_and(|order| memory.offers.contains(&order.id)),
             // The parcel that it was to join may be gone, which the response explains.
             "amount_changed" => self
@@ -109,7 +104,8 @@ impl<'a> Request<'a> {
             "not_found" => drop.taken_down || action == Some(&Visit::Leave) && !drop.queue.contains(&buyer),
             "invalid_request" => {
                 let slot = drop.pickup.as_ref().and_then(|pickup| pickup.slots.last());
-                self.order.is_some() && slot.is_some_and(|slot| seconds_of(&slot.ends_at) <= moment.before.now)
+                let is_too_late = slot.is_some_and(|slot| seconds_of(&slot.ends_at) <= moment.before.now);
+                self.order.is_some() && is_too_late || action.is_some_and(|action| self.has_bad_picks(action))
             }
             "address_required" => {
                 let chosen = self.order.and_then(|order| order.pickup.as_ref()?.slot.as_ref());
@@ -125,17 +121,24 @@ impl<'a> Request<'a> {
         }
     }
 
-    /// A buyer waits in one place. With a cart that place takes several items, as far as the limits allow.
-    fn has_to_give_up_first(&self, allowance: &Allowance) -> bool {
-        let offers = &self.moment.memory.offers;
-        let has_offer = self.drop.orders_of(self.buyer).any(|order| order.is_held() && offers.contains(&order.id));
-        let wish = self.moment.memory.wishes.get(self.buyer, self.drop.label);
-        let Some(wish) = wish.filter(|_| self.drop.queue.contains(&self.buyer)) else {
-            return has_offer || self.drop.queue.contains(&self.buyer);
+    /// A list is for one item without a cart, and cannot have an item that is taken down.
+    fn has_bad_picks(&self, action: &Visit) -> bool {
+        let Visit::SendPicks { picks, up_to, .. } = action else { return false };
+        let drop = self.drop;
+        let is_taken_down = |pick: &AskedPick| drop.details(pick.sku).is_some_and(|details| details.taken_down);
+        up_to.is_some_and(|up_to| up_to > 1) && !drop.has_cart() || drop.taken_down || picks.iter().any(is_taken_down)
+    }
+
+    /// A pick that waits cannot grow. Without a cart, a buyer has one place or one offer at a time.
+    fn has_to_give_up_first(&self) -> bool {
+        let memory = self.moment.memory;
+        let has_offer =
+            self.drop.orders_of(self.buyer).any(|order| order.is_held() && memory.offers.contains(&order.id));
+        let wish = memory.wishes.get_earlier(self.buyer, self.drop.label);
+        let is_raised = |asked: &AskedPick| {
+            wish.and_then(|wish| wish.pick(asked.sku)).is_some_and(|pick| asked.units > pick.units + pick.offered)
         };
-        let wanted: u32 = wish.picks.iter().map(|pick| pick.units).sum();
-        let is_further = |sku: &Sku| !wish.wants(sku) && allowance.allows(sku, wanted + self.units);
-        !(self.drop.has_cart() && self.skus.iter().all(is_further))
+        self.picks.iter().any(is_raised) || !self.drop.has_cart() && (has_offer || wish.is_some())
     }
 }
 

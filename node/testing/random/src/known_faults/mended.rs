@@ -1,0 +1,203 @@
+//! Short stories of faults that the shop has had. None of them may give a finding.
+
+use super::stories::{
+    A, B, OPENING, PAY, ann_checks_out, ann_in, ann_orders_in, ann_pays, ann_sets, look, manage, mugs, order, pieces,
+    publish, visit,
+};
+use crate::people::Person::{self, *};
+use crate::plan::{Plan, Turn};
+use crate::steps::{AskedPick, Checkout, Manage, Operate, Sight, Sku, Step, Subject, Version, Visit, Which};
+
+pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
+    entrant_wants_two_items,
+    units_come_back_one_by_one,
+    first_choice_is_at_its_limit,
+    waiter_lets_two_holds_go,
+    waiter_gives_the_item_back,
+    entrants_share_a_network,
+    entrant_chooses_twice_on_the_page,
+    buyer_waits_for_two_items,
+    buyer_pays_two_carts,
+    buyer_changes_their_mind_twice,
+    hold_is_shortened,
+    network_holds_two_orders,
+    one_person_has_two_addresses,
+    room_is_cancelled,
+    draw_is_cancelled,
+    room_is_postponed,
+    room_is_taken_down,
+    pickup_is_moved,
+    buyer_has_a_cart_and_an_offer,
+    waiter_has_two_choices,
+    entrants_want_the_same_items,
+    latecomer_wants_what_is_left,
+    two_devices_edit_one_list,
+];
+
+fn room(plan: Plan) -> Step {
+    publish(Plan { turn: Turn::WaitingRoom, ..plan })
+}
+
+fn wait_for(buyer: Person, sku: Sku) -> Step {
+    visit(buyer, Visit::JoinWaitlist { sku, units: 1 })
+}
+
+fn enter(buyer: Person, choices: &[Sku]) -> Step {
+    visit(buyer, Visit::Enter { choices: choices.to_vec(), units: 1 })
+}
+
+fn pick(buyer: Person, skus: &[Sku], version: Version) -> Step {
+    let picks = skus.iter().map(|sku| AskedPick { sku, units: 1 }).collect();
+    visit(buyer, Visit::SendPicks { picks, up_to: None, version })
+}
+
+fn entrant_wants_two_items() -> Vec<Step> {
+    vec![room(pieces()), pick(Ann, &["mug", "bowl"], Version::Absent), OPENING]
+}
+
+fn units_come_back_one_by_one() -> Vec<Step> {
+    vec![
+        publish(mugs(1)),
+        order(Ann, "mug"),
+        visit(Dee, Visit::JoinWaitlist { sku: "mug", units: 2 }),
+        manage(Manage::Restock { sku: "mug", units: 1 }),
+        manage(Manage::Restock { sku: "mug", units: 1 }),
+    ]
+}
+
+fn first_choice_is_at_its_limit() -> Vec<Step> {
+    vec![
+        room(Plan { limits_first_product: true, ..pieces() }),
+        enter(Ann, &["mug", "bowl"]),
+        manage(Manage::AddEarlyAccess { early: B, skus: vec!["mug"] }),
+        ann_orders_in(B),
+        ann_pays(B),
+        OPENING,
+    ]
+}
+
+fn waiter_lets_two_holds_go() -> Vec<Step> {
+    let hold = [order(Ann, "bowl"), Step::Wait { seconds: 600 }];
+    let waiting = [
+        publish(pieces()),
+        order(Dee, "mug"),
+        Step::Checkout { order: Which { buyer: Dee, ..ann_in(A) }, action: PAY },
+        wait_for(Ann, "mug"),
+    ];
+    [&waiting[..], &hold, &hold, &[manage(Manage::Restock { sku: "mug", units: 1 }), Step::Wait { seconds: 900 }]]
+        .concat()
+}
+
+fn waiter_gives_the_item_back() -> Vec<Step> {
+    vec![
+        publish(mugs(1)),
+        order(Ann, "mug"),
+        wait_for(Dee, "mug"),
+        wait_for(Ann, "mug"),
+        ann_checks_out(Checkout::Cancel),
+        Step::Checkout { order: Which { buyer: Dee, ..ann_in(A) }, action: Checkout::Cancel },
+    ]
+}
+
+fn entrants_share_a_network() -> Vec<Step> {
+    let entries = [Ann, Ben, Cal].map(|buyer| enter(buyer, &["mug"]));
+    [&[room(mugs(3))], &entries[..], &[OPENING, order(Dee, "mug")]].concat()
+}
+
+fn entrant_chooses_twice_on_the_page() -> Vec<Step> {
+    let choose = |sku| visit(Ann, Visit::Choose { sku });
+    vec![publish(Plan { turn: Turn::Draw, ..pieces() }), choose("mug"), choose("bowl")]
+}
+
+fn buyer_waits_for_two_items() -> Vec<Step> {
+    vec![publish(pieces()), order(Ann, "mug"), ann_sets("bowl", 1), wait_for(Dee, "mug"), wait_for(Dee, "bowl")]
+}
+
+fn buyer_pays_two_carts() -> Vec<Step> {
+    let cart = |sku| [order(Ann, sku), ann_sets("jar", 1), ann_sets("jar", 0), ann_pays(A)];
+    [&[publish(pieces())], &cart("mug")[..], &cart("bowl"), &[order(Ann, "vase")]].concat()
+}
+
+fn buyer_changes_their_mind_twice() -> Vec<Step> {
+    vec![
+        publish(pieces()),
+        order(Ann, "mug"),
+        ann_sets("mug", 0),
+        order(Ann, "bowl"),
+        ann_sets("bowl", 0),
+        order(Ann, "jar"),
+    ]
+}
+
+fn hold_is_shortened() -> Vec<Step> {
+    let plan = Plan { hold_seconds: 900, ..pieces() };
+    vec![publish(plan), order(Ann, "mug"), manage(Manage::SetHold { seconds: 300 }), ann_sets("bowl", 1)]
+}
+
+fn network_holds_two_orders() -> Vec<Step> {
+    let two = Visit::Order { sku: "mug", units: 2 };
+    vec![publish(Plan { limit: 2, has_shares: true, ..mugs(5) }), visit(Ann, two.clone()), visit(Ben, two)]
+}
+
+fn one_person_has_two_addresses() -> Vec<Step> {
+    vec![publish(Plan { limit: 1, is_protected: true, ..mugs(2) }), order(Kim, "mug"), order(Kit, "mug")]
+}
+
+fn room_is_cancelled() -> Vec<Step> {
+    vec![room(mugs(1)), enter(Ann, &["mug"]), manage(Manage::Cancel)]
+}
+
+fn draw_is_cancelled() -> Vec<Step> {
+    vec![publish(Plan { turn: Turn::Draw, ..mugs(1) }), enter(Eli, &["mug"]), manage(Manage::Cancel)]
+}
+
+fn room_is_postponed() -> Vec<Step> {
+    vec![room(mugs(1)), enter(Ann, &["mug"]), manage(Manage::Postpone)]
+}
+
+fn room_is_taken_down() -> Vec<Step> {
+    vec![room(mugs(1)), enter(Ann, &["mug"]), Step::Operate(Operate::TakeDown(Subject::Drop(A)))]
+}
+
+fn pickup_is_moved() -> Vec<Step> {
+    let plan = Plan { pickup_place: Some("the market"), ..mugs(1) };
+    vec![publish(plan), order(Ann, "mug"), ann_pays(A), manage(Manage::MovePickup)]
+}
+
+fn buyer_has_a_cart_and_an_offer() -> Vec<Step> {
+    vec![
+        publish(pieces()),
+        order(Dee, "mug"),
+        wait_for(Ann, "mug"),
+        order(Ann, "bowl"),
+        manage(Manage::Restock { sku: "mug", units: 1 }),
+        look(Sight::DropPage),
+    ]
+}
+
+fn waiter_has_two_choices() -> Vec<Step> {
+    let entries = [Ann, Dee, Kim].map(|buyer| enter(buyer, &["mug", "bowl"]));
+    [&[room(pieces())], &entries[..], &[OPENING, look(Sight::Studio)]].concat()
+}
+
+fn entrants_want_the_same_items() -> Vec<Step> {
+    let entries = [Ann, Dee, Kim].map(|buyer| pick(buyer, &["mug", "bowl", "vase", "jar"], Version::Current));
+    [&[room(pieces())], &entries[..], &[OPENING]].concat()
+}
+
+fn latecomer_wants_what_is_left() -> Vec<Step> {
+    vec![
+        room(pieces()),
+        pick(Ann, &["mug"], Version::Absent),
+        pick(Dee, &["mug"], Version::Absent),
+        OPENING,
+        order(Kim, "bowl"),
+        pick(Kim, &["bowl"], Version::Absent),
+        order(Dee, "vase"),
+        Step::Wait { seconds: 120 },
+    ]
+}
+
+fn two_devices_edit_one_list() -> Vec<Step> {
+    vec![room(pieces()), pick(Ann, &["mug", "bowl"], Version::Current), pick(Ann, &["vase"], Version::Stale), OPENING]
+}
