@@ -220,3 +220,6 @@ fn reply(list: &PickList, asked: Option<u16>) -> Reply {
         (None, None) => Reply::Left,
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -283,3 +283,6 @@ impl FirstWaiter<'_> {
         lists.park(tx, (self.item, self.sequence), &parked)
     }
 }
+
+#[cfg(test)]
+mod tests;

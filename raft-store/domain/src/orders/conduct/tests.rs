@@ -1,5 +1,5 @@
 use super::*;
-use crate::orders::{Rejection, Status};
+use crate::orders::{Rejection, Status, testing};
 use crate::payments::{self, CancelHold, DECLINES_PER_ORDER, Outcome, Pay, PaymentTerms};
 use crate::state_machine::testing::{Machine, drop, payment_terms};
 use crate::{OrderId, members};
@@ -109,4 +109,61 @@ fn the_creator_and_operators_cancel_unpaid_orders_only() {
     let status = Status::Confirmed;
     assert_eq!(machine.run(cancel(3, creator)), Err(payments::Rejection::WrongStatus { status }.into()));
     assert_eq!(machine.counts(), (4, 0, 1));
+}
+
+/// Lets buyer 1 hold a unit twice for this long, and ends each hold with `end`. Returns whether they can order then.
+fn after_two_holds(stock: u64, held_ms: u64, end: fn(&mut Machine, u128)) -> Result<(), crate::Rejection> {
+    let mut machine = shop(6, stock);
+    for order in [1, 2] {
+        machine.place(order, 1, 1).expect("the account does not wait");
+        machine.now.0 += held_ms;
+        end(&mut machine, order);
+    }
+    machine.place(3, 1, 1).map(|_| ())
+}
+
+#[test]
+fn from_version_6_on_only_the_second_half_of_a_sold_out_hold_counts() {
+    let hold_ms = drop(1).hold_ms;
+    let cancel = |machine: &mut Machine, order: u128| {
+        machine.cancel(order, 1).expect("it is reserved");
+    };
+    assert_eq!(after_two_holds(1, hold_ms / 2 - 1, cancel), Ok(()));
+    assert_eq!(after_two_holds(1, hold_ms / 2, cancel), must_wait(hold_ms));
+    assert_eq!(after_two_holds(1, hold_ms, |machine, _| machine.tick()), must_wait(hold_ms));
+    assert_eq!(after_two_holds(2, hold_ms, |machine, _| machine.tick()), Ok(()));
+}
+
+#[test]
+fn a_hold_that_the_creator_cancels_does_not_count() {
+    let cancel = |machine: &mut Machine, order: u128| {
+        let cancel = CancelHold { order_id: OrderId::from_u128(order), creator_id: Some(drop(1).creator_id) };
+        machine.run(payments::Command::CancelHold(cancel)).expect("it is the creator's drop");
+    };
+    assert_eq!(after_two_holds(1, drop(1).hold_ms - 1, cancel), Ok(()));
+}
+
+#[test]
+fn a_removed_item_counts_only_if_it_was_held_for_long_and_the_order_ends_unpaid() {
+    let hold_ms = drop(1).hold_ms;
+    let half_ms = hold_ms / 2;
+    for (held_ms, is_paid, expected) in
+        [(half_ms, false, must_wait(hold_ms)), (half_ms, true, Ok(())), (0, false, Ok(()))]
+    {
+        let mut machine = testing::shop(testing::cart(3));
+        for order in [1, 2] {
+            // Only `a` is sold out.
+            testing::fill(&mut machine, order, 1, &["b"]);
+            testing::set(&mut machine, order, "a", 3).expect("there are three");
+            machine.now.0 += held_ms;
+            testing::set(&mut machine, order, "a", 0).expect("it is reserved");
+            machine.now.0 += half_ms - held_ms;
+            if is_paid {
+                testing::charge(&mut machine, order, 1);
+            } else {
+                machine.cancel(order, 1).expect("it is reserved");
+            }
+        }
+        assert_eq!(machine.place_sku(3, 1, Some("c"), 1).map(|_| ()), expected);
+    }
 }

@@ -1,11 +1,11 @@
 use super::*;
 use crate::accounts::{self, Role};
-use crate::drops::{NewItem, NewTerms, Schedule};
+use crate::drops::{Edit, NewItem, NewTerms, Schedule};
 use crate::orders::testing::{cart, charge, counts, fill, lines, set, shop};
 use crate::orders::{MovementKind, PlaceOrder, late_purchase, movements, stats};
 use crate::payments::{self, Outcome, Pay, PayAmount, PaymentTerms, PlaceAndPay, PlaceAndPayAmount};
 use crate::sellers::{Ground, Subject, TakeDown};
-use crate::state_machine::testing::{Machine, account, change_status, drop, payment_terms};
+use crate::state_machine::testing::{Machine, account, change_status, drop, empty_edit, payment_terms};
 use crate::{HOUR_MS, OrderId, ProductId};
 
 fn refused<T>(why: Rejection) -> Result<T, crate::Rejection> {
@@ -203,6 +203,16 @@ fn removed_line_is_offered_and_the_long_hold_of_an_offer_takes_no_other_items() 
     assert_eq!(machine.order(102), offer);
     machine.now.0 += HOUR_MS - drop(1).hold_ms;
     set(&mut machine, 102, "c", 1).expect("a new order would be held as long");
+}
+
+#[test]
+fn a_shortened_hold_keeps_carts_open() {
+    let mut machine = shop(Schedule { hold_ms: 15 * drop(1).hold_ms, ..cart(3) });
+    let before = fill(&mut machine, 1, 1, &["a"]);
+    machine.run(Edit { hold_ms: Some(drop(1).hold_ms), ..empty_edit() }).expect("it can change while selling");
+    let after = set(&mut machine, 1, "b", 1).expect("the cart is open");
+    assert_eq!(lines(&after), [("a", 1), ("b", 1)]);
+    assert_eq!(after.hold_expires_at, before.hold_expires_at);
 }
 
 #[test]
