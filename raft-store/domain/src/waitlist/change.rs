@@ -30,7 +30,8 @@ pub(super) fn replace(tx: &mut Tx, entry: &Entry, drop: &Drop, command: &Join) -
         orders::ensure_access(tx, drop, account_id).map_err(Rejection::of_admission)?;
         return Ok(reply(&list, asked));
     }
-    if let Some(request) = &command.picks {
+    // A list without open picks is not shown, so its buyer has read that there is none.
+    if let Some(request) = command.picks.as_ref().filter(|request| request.version != Some(0) || !current.is_empty()) {
         request.ensure_version(before.as_ref().map_or(0, |before| before.version))?;
     }
     let mailbox = admit(tx, entry, drop, command, &list, &added)?;
