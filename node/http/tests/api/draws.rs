@@ -159,6 +159,7 @@ async fn a_large_draw_is_read_in_parts() {
             is_returning: false,
             choices: None,
             sources: None,
+            picks: None,
         }));
     }
     enter(&node, &drop, &bo).await;

@@ -59,6 +59,7 @@ impl Shop {
                 is_returning: false,
                 choices: Some(choices.take((n / 3 % 3) as usize).collect()),
                 sources: n.is_multiple_of(2).then(|| Box::new(campus)),
+                picks: None,
             }));
         }
     }

@@ -44,6 +44,7 @@ pub fn entry(backend: &FakeBackend, drop_id: DropId, account_id: AccountId) -> E
         is_returning: false,
         choices: None,
         sources: None,
+        picks: None,
     }
 }
 

@@ -12,8 +12,16 @@ fn sold_out() -> FakeBackend {
     place(&backend, 1, 100);
     for n in [2, 3] {
         let (account_id, order_id) = (buyer(n), OrderId::from_u128(n));
-        let join =
-            Join { drop_id: DROP, account_id, sku: None, quantity: 1, order_id, sources: None, is_unconfirmed: None };
+        let join = Join {
+            drop_id: DROP,
+            account_id,
+            sku: None,
+            quantity: 1,
+            order_id,
+            sources: None,
+            is_unconfirmed: None,
+            picks: None,
+        };
         backend.execute(livedrop_domain::waitlist::Command::Join(join));
     }
     backend
