@@ -153,7 +153,8 @@ mod tests {
     #[test]
     fn reply_of_another_command_is_an_error() {
         let left = replayed(Ok(Reply::from(waitlist::Reply::Left)));
-        assert!(left.clone().typed::<waitlist::Join>().is_err(), "a command of the same module");
+        let waiting = replayed(Ok(Reply::from(waitlist::Reply::Waiting { item: 0, sequence: 0, quantity: 1 })));
+        assert!(waiting.typed::<waitlist::Leave>().is_err(), "a command of the same module");
         assert!(left.typed::<draws::Leave>().is_err(), "a command of another module");
     }
 }

@@ -6,6 +6,7 @@ use std::ops::Range;
 use minicbor::{Decode, Encode};
 
 use super::{Drop, Event, table};
+use crate::time::Rewind;
 use crate::transaction::{self, Tx};
 use crate::{AccountId, DropId, Entry, FatalError, MINUTE_MS, Timestamp, View, keys};
 
@@ -65,4 +66,18 @@ pub(crate) fn end_head_start(tx: &mut Tx, entry: &Entry, before: &Drop) {
             items: None,
         });
     }
+}
+
+/// Gives each head start the time that it had left, when the time is set back.
+pub(crate) fn rewind_head_starts(tx: &mut Tx, entry: &Entry, rewind: Rewind) -> Result<(), FatalError> {
+    for id in table::due(tx, Timestamp::NEVER, usize::MAX)? {
+        if let Some(before) = table::get(tx, id)?
+            && let Some(head_start) = before.head_start
+        {
+            let head_start = Some(HeadStart { ends_at: rewind.deadline(head_start.ends_at), ..head_start });
+            table::put(tx, &Drop { head_start, version: entry.index, ..before.clone() }, Some(&before));
+            tx.flush();
+        }
+    }
+    Ok(())
 }

@@ -36,7 +36,7 @@ mod stats;
 mod sweep;
 mod table;
 #[cfg(test)]
-mod testing;
+pub(crate) mod testing;
 mod transitions;
 mod types;
 mod unpaid;

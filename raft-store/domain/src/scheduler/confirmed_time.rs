@@ -10,8 +10,8 @@ use super::{LeaderClock, SweepProgress, jumps, sweep_progress, sweep_progress_ke
 use crate::time::Rewind;
 use crate::transaction::Tx;
 use crate::{
-    Entry, FatalError, HOUR_MS, MINUTE_MS, Timestamp, accounts, backups, draws, members, messaging, orders, payments,
-    waitlist, webhooks,
+    Entry, FatalError, HOUR_MS, MINUTE_MS, Timestamp, accounts, backups, draws, drops, members, messaging, orders,
+    payments, waitlist, webhooks,
 };
 
 /// A confirmation says nothing about a leader whose clock is further from it, as after a restart.
@@ -45,6 +45,7 @@ fn set_back(tx: &mut Tx, entry: &Entry, rewind: Rewind) -> Result<(), FatalError
     messaging::rewind(tx, rewind)?;
     webhooks::rewind(tx, rewind)?;
     draws::rewind(tx, rewind)?;
+    drops::rewind_head_starts(tx, entry, rewind)?;
     waitlist::rewind(tx, rewind)?;
     backups::rewind(tx, rewind)?;
     crate::https::rewind(tx, rewind)?;

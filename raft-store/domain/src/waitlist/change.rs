@@ -43,6 +43,7 @@ pub(super) fn replace(tx: &mut Tx, entry: &Entry, drop: &Drop, command: &Join) -
     if let Some(mailbox) = mailbox {
         mailbox.take_place(tx, entry, Place { account_id, alias: None });
     }
+    //DBG drops::stop_if_fenced(tx, entry, drop.id)?;
     let drop = super::table::existing_drop(tx, drop.id)?;
     let mut lists = Lists::new(&drop);
     for pick in list.picks.iter_mut().filter(|pick| added.contains(pick)) {
@@ -107,7 +108,10 @@ fn with_one_more(
         }
     }
     let joins_cart = before.is_some_and(|list| list.joins_cart && list.is_waiting());
-    Ok(Wanted { picks, up_to: if known.is_some() { up_to } else { up_to.min(turns_max(drop)) }, joins_cart })
+    // A new pick needs a turn. Whether the limit has room for it is up to its admission.
+    let begun = picks.iter().filter(|pick| pick.is_begun()).count() as u32;
+    let most = turns_max(drop).max(begun + 1);
+    Ok(Wanted { picks, up_to: if known.is_some() { up_to } else { up_to.min(most) }, joins_cart })
 }
 
 /// The new list. Its new picks have no places yet. Rejects: `AlreadyWaiting`.

@@ -409,9 +409,10 @@ mod tests {
         let machine = with_waitlist(5_000, |_| false);
         let scanned = machine.rows_scanned_by(|view| {
             let id = drop(1).drop_id;
-            assert_eq!(position(view, id, 0, 0).ok(), Some(Exact(1)));
-            assert_eq!(position(view, id, 0, 2_500).ok(), Some(Exact(2_501)));
-            assert_eq!(position(view, id, 0, 4_999).ok(), Some(Exact(5_000)));
+            let waitlist = get(view, id, 0).expect("in-memory reads do not fail");
+            for sequence in [0, 2_500, 4_999] {
+                assert_eq!(position(view, id, (0, sequence), &waitlist, COUNTED_MAX).ok(), Some(Exact(sequence + 1)));
+            }
         });
         assert_eq!(scanned, 0);
     }

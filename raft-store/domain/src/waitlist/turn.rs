@@ -147,7 +147,7 @@ impl FirstWaiter<'_> {
     fn new_order_id(&self, tx: &Tx, entry: &Entry) -> Result<OrderId, FatalError> {
         let mut id = self.list.order_id;
         while orders::is_taken(tx, id)? {
-            let hash = blake3::Hasher::new().update(&id.bytes()).update(&entry.index.to_be_bytes()).finalize();
+            let hash = blake3::hash(&id.bytes());
             let random = u128::from_be_bytes(*hash.as_bytes().first_chunk().expect("a hash has 32 bytes"));
             id = OrderId::from_u128(u128::from(entry.now.0) << 80 | random >> 48);
         }

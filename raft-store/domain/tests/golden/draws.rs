@@ -70,7 +70,7 @@ pub fn statuses() -> Vec<EntrantStatus> {
 
 pub fn change_kinds() -> Vec<ChangeKind> {
     use ChangeKind::*;
-    vec![Stocked, Restocked, SetAside, GivenBack, Offered, Held]
+    vec![Stocked, Restocked, SetAside, GivenBack, Offered, Held, OfferedToCart]
 }
 
 pub fn enter() -> Enter {

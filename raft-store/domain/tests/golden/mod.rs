@@ -26,6 +26,7 @@ mod members;
 mod messaging;
 mod money;
 mod notices;
+mod picks;
 mod pictures;
 mod planning;
 mod rooms;
@@ -136,6 +137,7 @@ fn rejections_keep_their_bytes() {
         carts::rejections(),
         rooms::rejections(),
         https::rejections(),
+        picks::rejections(),
     ];
     let all = [values::rejections(), modules.concat()].concat();
     check("rejections.txt", variants::rejections(all));

@@ -485,6 +485,11 @@ variants! { rejections of Rejection:
     Rejection::Orders(orders::Rejection::TooManyUnpaid { .. }) => "orders::TooManyUnpaid",
     Rejection::Https(https::Rejection::BadField) => "https::BadField",
     Rejection::Https(https::Rejection::OutOfOrder) => "https::OutOfOrder",
+    Rejection::Waitlist(waitlist::Rejection::BadPicks) => "waitlist::BadPicks",
+    Rejection::Waitlist(waitlist::Rejection::UnknownPick { .. }) => "waitlist::UnknownPick",
+    Rejection::Waitlist(waitlist::Rejection::UnavailablePick { .. }) => "waitlist::UnavailablePick",
+    Rejection::Waitlist(waitlist::Rejection::PicksChanged) => "waitlist::PicksChanged",
+    Rejection::Orders(orders::Rejection::EntrantsFirst { .. }) => "orders::EntrantsFirst",
 }
 
 variants! { events of Event:
@@ -712,6 +717,7 @@ variants! { change_kinds of drops::ChangeKind:
     drops::ChangeKind::GivenBack => "given back",
     drops::ChangeKind::Offered => "offered",
     drops::ChangeKind::Held => "held",
+    drops::ChangeKind::OfferedToCart => "offered to a cart",
 }
 
 variants! { notice_kinds of notifications::Kind:

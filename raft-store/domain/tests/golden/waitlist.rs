@@ -51,7 +51,7 @@ pub fn events() -> Vec<domain::Event> {
     ]
 }
 
-fn join() -> Join {
+pub fn join() -> Join {
     Join {
         drop_id: DROP,
         account_id: BUYER,

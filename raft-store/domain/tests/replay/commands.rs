@@ -43,6 +43,7 @@ use proptest::strategy::Union;
 pub use rooms::{room_commands, room_setup};
 pub use sandbox::intent;
 pub use shipping::paid_order;
+pub use waitlist::CURRENT_PICKS;
 pub use webhooks::endpoint;
 
 use crate::replay::payment_commands;

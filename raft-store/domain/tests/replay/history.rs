@@ -41,18 +41,24 @@ impl fmt::Debug for Proposal {
     }
 }
 
-/// A shop that is set up, followed by random proposals. One in five is about a waiting room.
+/// A shop that is set up, followed by random proposals. One in four is about a waiting room.
 pub fn history() -> impl Strategy<Value = Vec<Proposal>> {
     let later = commands().into_iter().map(|(weight, command)| (weight, vec(proposal(command), 1..60).boxed()));
     let shop = (setup_requests(), Union::new_weighted(later.collect()));
-    let room_setup = commands::room_setup()
+    prop_oneof![1 => shop.prop_map(after_setup), 9 => room_history()]
+}
+
+/// A history in which most commands are about the entrants and waiters of one drop.
+pub fn room_history() -> impl Strategy<Value = Vec<Proposal>> {
+    let setup = commands::room_setup()
         .prop_map(|commands| commands.into_iter().map(|command| TestRequest { idempotency: None, command }).collect());
-    let room = (room_setup, vec(proposal(commands::room_commands()), 1..60));
-    prop_oneof![4 => shop, 1 => room].prop_map(|(opening, later)| {
-        let mut history = vec![Proposal { later_ms: 0, blank_entries: 0, requests: opening }];
-        history.extend(later);
-        history
-    })
+    (setup, vec(proposal(commands::room_commands()), 1..60)).prop_map(after_setup)
+}
+
+fn after_setup((setup, later): (Vec<TestRequest>, Vec<Proposal>)) -> Vec<Proposal> {
+    let mut history = vec![Proposal { later_ms: 0, blank_entries: 0, requests: setup }];
+    history.extend(later);
+    history
 }
 
 /// Two creators with a product each, two buyers, two live drops of the first creator and one with a draw, a paid order,

@@ -87,6 +87,7 @@ fn drops(view: &MemView) -> CheckResult {
             },
             Phase::Ended | Phase::Cancelled => return None,
         };
+        let at = drop.head_start.map_or(at, |head_start| at.min(head_start.ends_at));
         (at != Timestamp::NEVER).then(|| [&at.0.to_be_bytes()[..], &drop.id.bytes()].concat())
     });
     assert_same_entries("drops that are due", due, index_entries(view, keys::DROP_DUE))?;
@@ -212,6 +213,7 @@ pub fn nothing_is_overdue(view: &MemView, now: Timestamp) -> CheckResult {
         prop_assert!(drop.phase != Phase::Scheduled || drop.starts_at > now, "{} has not started", drop.id);
         let over = matches!(drop.phase, Phase::Ended | Phase::Cancelled);
         prop_assert!(over || drop.ends_at > now, "{} has not ended", drop.id);
+        prop_assert!(over || drop.head_start.is_none_or(|it| it.ends_at > now), "{} is only for entrants", drop.id);
     }
     let due = [
         keys::HOLD_DUE,
@@ -222,6 +224,7 @@ pub fn nothing_is_overdue(view: &MemView, now: Timestamp) -> CheckResult {
         keys::MAIL_EXPIRY,
         keys::DRAW_DUE,
         keys::ACCOUNT_DUE,
+        keys::PICKS_REVIEW,
     ];
     for prefix in due {
         let first = rows(view, prefix).next().map(|(key, _)| keys::u64_at(key, 0).expect("a time"));

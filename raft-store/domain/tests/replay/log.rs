@@ -2,10 +2,11 @@
 
 use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::{
-    Command, Request, Timestamp, accounts, cdn, codec, drops, https, products, reports, webhooks, withdrawals,
+    Command, Request, Timestamp, accounts, cdn, codec, draws, drops, https, products, reports, waitlist, webhooks,
+    withdrawals,
 };
 
-use crate::replay::commands::CURRENT_VERSION;
+use crate::replay::commands::{CURRENT_PICKS, CURRENT_VERSION};
 use crate::replay::history::{Proposal, TestRequest};
 use crate::replay::replica::Replica;
 use crate::replay::targets::{resolve_messaging_target, resolve_order_target, resolve_shipping_target, resolve_target};
@@ -112,6 +113,15 @@ fn resolve_placeholders(replica: &Replica, now: Timestamp, command: &mut Command
         })) if *epoch == Some(CURRENT_VERSION) => {
             let account = accounts::get(&replica.view, *account_id).expect("in-memory reads do not fail");
             *epoch = account.and_then(|account| account.session_epoch);
+        }
+        Command::Waitlist(waitlist::Command::Join(waitlist::Join {
+            drop_id, account_id, picks: Some(picks), ..
+        }))
+        | Command::Draws(draws::Command::Enter(draws::Enter { drop_id, account_id, picks: Some(picks), .. }))
+            if picks.version == Some(CURRENT_PICKS) =>
+        {
+            let list = waitlist::list_of(&replica.view, *drop_id, *account_id).expect("in-memory reads do not fail");
+            picks.version = Some(list.map_or(0, |list| list.version));
         }
         Command::Orders(command) => resolve_order_target(replica, command),
         Command::Payments(command) => resolve_target(replica, command),

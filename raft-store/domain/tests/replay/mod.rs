@@ -21,15 +21,17 @@ use expect_test::expect_file;
 use livedrop_domain::orders::Order;
 use livedrop_domain::payments::{self, Payment};
 use livedrop_domain::scheduler::Tick;
-use livedrop_domain::waitlist::FIRST_BEHIND;
-use livedrop_domain::{Applied, Command, DAY_MS, Outcome, Rejection, Reply, Timestamp, invariants, keys, scheduler};
+use livedrop_domain::waitlist::{FIRST_BEHIND, Parked, Pick, WaitlistEntry};
+use livedrop_domain::{
+    Applied, Command, DAY_MS, Outcome, Rejection, Reply, Timestamp, codec, invariants, keys, scheduler,
+};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 
 use crate::proptest_config;
-use crate::replay::history::{TestRequest, history};
+use crate::replay::history::{TestRequest, history, room_history};
 use crate::replay::ledgers::Ledgers;
 use crate::replay::log::{Leader, LogEntry, log_of, play, rebatch};
 use crate::replay::replica::Replica;
@@ -133,13 +135,13 @@ proptest! {
     }
 
     #[test]
-    fn waitlists_are_served_in_order_and_never_bypassed(history in history()) {
+    fn waitlists_are_served_in_order_and_never_bypassed(history in prop_oneof![history(), room_history()]) {
         let mut replica = Replica::default();
+        let mut waitlists = waitlist_order::Waitlists::default();
         for entry in rebatch(&log_of(history), &[1]) {
-            let before = waitlist_order::Waitlists::of(&replica.view);
             replica.apply(std::slice::from_ref(&entry));
             let applied = replica.applied.last().expect("an entry was applied");
-            before.check(&replica.view, &entry.requests[0].command, applied)?;
+            waitlists = waitlists.follow(&replica.view, &entry.requests[0].command, applied)?;
         }
     }
 
@@ -173,6 +175,7 @@ fn generated_histories_cover_every_command_reply_rejection_event_and_stage() {
                 covered.insert(format!("command {}", variant_name(command)));
             }
             covered.extend(uses_of_shares(&leader.replica).map(|what| format!("share {what}")));
+            covered.extend(uses_of_picks(&leader.replica).map(|what| format!("picks {what}")));
             for (payment, order) in payments_of(&leader.replica) {
                 covered.insert(format!("payment {:?} {:?}", payment.stage, order.status));
                 covered.extend(uses_of_carts(&order, &payment).map(|what| format!("cart {what} {:?}", order.status)));
@@ -198,6 +201,23 @@ fn uses_of_shares(replica: &Replica) -> impl Iterator<Item = &'static str> {
             "with a waiter behind all others",
             rows(keys::WAITLIST_WAITER).any(|key| keys::u64_at(key, 19) >= Some(FIRST_BEHIND)),
         ),
+    ];
+    uses.into_iter().filter_map(|(what, is_used)| is_used.then_some(what))
+}
+
+fn uses_of_picks(replica: &Replica) -> impl Iterator<Item = &'static str> {
+    let rows = |table: u8| replica.view.0.range(vec![table]..vec![table + 1]).map(|(_, row)| row);
+    let parked = || rows(keys::PARKED_WAITER).map(|row| codec::decode::<Parked>(row, "a row").expect("it is valid"));
+    let entries =
+        rows(keys::WAITLIST_ENTRY).map(|row| codec::decode::<WaitlistEntry>(row, "a row").expect("it is valid"));
+    let lists: Vec<_> = entries.filter_map(|entry| entry.list).collect();
+    let uses = [
+        ("with a pick at a limit", parked().any(|parked| parked.source.is_none())),
+        ("with units kept for an entrant", parked().any(|parked| parked.kept.is_some())),
+        ("with a review that waits for its time", rows(keys::PICKS_REVIEW).next().is_some()),
+        ("with a pick that waits for its rest", lists.iter().any(|list| list.waiting().any(Pick::is_begun))),
+        ("in a third round", lists.iter().any(|list| list.rank.is_some_and(|rank| rank.turns == 3))),
+        ("in a further order", lists.iter().any(|list| list.last_offer.is_some_and(|id| id.bytes()[..6] != [0; 6]))),
     ];
     uses.into_iter().filter_map(|(what, is_used)| is_used.then_some(what))
 }

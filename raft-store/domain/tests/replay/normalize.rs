@@ -26,11 +26,12 @@ use livedrop_domain::products::Product;
 use livedrop_domain::profiles::Profile;
 use livedrop_domain::sales::Sale;
 use livedrop_domain::shipping::StoredAddress;
+use livedrop_domain::waitlist::{PickList, WaitlistEntry};
 use livedrop_domain::webhooks::Endpoint;
 use livedrop_domain::{
     AccountId, Command, Event, MemView, Outcome, Rejection, Reply, accounts, codec, draws, drops, follows,
     idempotency_record, keys, members, notifications, orders, payments, products, profiles, sellers, shipping,
-    webhooks,
+    waitlist, webhooks,
 };
 
 use crate::replay::log::LogEntry;
@@ -45,6 +46,11 @@ pub fn without_versioned_requests(mut log: Vec<LogEntry>) -> Vec<LogEntry> {
             Command::Shipping(shipping::Command::Retain(_)) => false,
             Command::Drops(drops::Command::Edit(edit)) => {
                 edit.expected_version = None;
+                true
+            }
+            Command::Waitlist(waitlist::Command::Join(waitlist::Join { picks: Some(picks), .. }))
+            | Command::Draws(draws::Command::Enter(draws::Enter { picks: Some(picks), .. })) => {
+                picks.version = None;
                 true
             }
             _ => true,
@@ -125,6 +131,10 @@ fn row(view: &MemView, key: &[u8], value: &[u8]) -> Vec<u8> {
         keys::DRAW => map_row(value, |draw: Draw| Draw { sealed_index: draw.sealed_index.map(|_| 0), ..draw }),
         keys::CONDUCT => conduct(value),
         keys::DRAW_ENTRANT => map_row(value, entrant),
+        keys::WAITLIST_ENTRY => map_row(value, |entry: WaitlistEntry| WaitlistEntry {
+            list: entry.list.map(|list| Box::new(PickList { version: 0, ..*list })),
+            ..entry
+        }),
         // The key of each notification, up to the log index.
         keys::NOTIFICATION_EXPIRY => value.chunks(29).flat_map(|name| &name[..17]).copied().collect(),
         _ => value.to_vec(),

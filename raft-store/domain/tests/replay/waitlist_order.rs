@@ -1,209 +1,393 @@
-//! Checks that waitlists are served in order: nobody gets units before an earlier waiter who wants them, unless a source of
-//! that waiter holds its share. The shares are counted here, from the orders.
+//! Checks that picks are served in order, and that none is lost: nobody gets units before an earlier waiter who wants them,
+//! unless a share, a limit or a wait holds that waiter back. The shares are counted here, from the orders.
+
+mod shares;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use livedrop_domain::claims::{self, Digest, Sources};
-use livedrop_domain::drops::{Drop, Phase, ShareRule};
+use livedrop_domain::drops::{Drop, Phase, Stage};
 use livedrop_domain::orders::Order;
-use livedrop_domain::waitlist::{self, FIRST_BEHIND, Parked, Sequence, Waiter, WaitlistEntry};
+use livedrop_domain::waitlist::{self, FIRST_AFTER_DRAW, FIRST_BEHIND, Parked, PickList, Sequence, Waiter};
 use livedrop_domain::{
-    AccountId, Applied, Command, DropId, Event, MemView, OrderId, Reply, codec, draws, drops, keys, orders, payments,
+    AccountId, Applied, Command, DropId, Event, Feature, MemView, Reply, accounts, claims, codec, draws, drops, keys,
+    orders, payments,
 };
 use proptest::prelude::*;
 
+use self::shares::{Unpaid, digests};
+
 type CheckResult = Result<(), TestCaseError>;
 
-/// The waiters and the unpaid orders of a state.
+const READS: &str = "in-memory reads do not fail";
+/// The places of the later rounds of entrants.
+const LATER_ROUNDS: std::ops::Range<Sequence> = FIRST_AFTER_DRAW + (1 << 57)..FIRST_AFTER_DRAW + (1 << 61);
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct PickId {
+    drop: DropId,
+    account: AccountId,
+    item: u16,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct Place {
+    sequence: Sequence,
+    waiter: Waiter,
+    /// Whether it is parked because of the buyer's own limit or wait.
+    is_at_limit: bool,
+    kept: u64,
+}
+
+/// The waiting picks and the unpaid orders of a state.
+#[derive(Default)]
 pub struct Waitlists {
-    /// Each waiter, parked or not, with its sequence number and the variants that it wants.
-    waiters: BTreeMap<(DropId, AccountId), (Sequence, Vec<u16>, Waiter)>,
+    has_picks: bool,
+    /// Each waiting pick, parked or not.
+    places: BTreeMap<PickId, Place>,
+    lists: BTreeMap<(DropId, AccountId), PickList>,
     unpaid: Unpaid,
 }
 
-/// The drop, the sources and the units of each unpaid order that has sources.
-#[derive(Clone)]
-struct Unpaid(BTreeMap<OrderId, (DropId, Sources, u32)>);
+/// An entry with one command, and the states around it.
+struct Step<'a> {
+    before: &'a Waitlists,
+    after: &'a Waitlists,
+    /// The rows after the entry.
+    view: &'a MemView,
+    /// Absent if it was rejected or replayed.
+    command: Option<&'a Command>,
+    applied: &'a Applied,
+}
 
 impl Waitlists {
-    pub fn of(view: &MemView) -> Waitlists {
-        let mut waiters = BTreeMap::new();
+    /// Checks an entry with one command, and returns the waitlists after it.
+    pub fn follow(&self, view: &MemView, command: &Command, applied: &Applied) -> Result<Waitlists, TestCaseError> {
+        let after = self.next(view);
+        let outcome = &applied.outcomes[0];
+        let reply = outcome.result.as_ref().ok().filter(|_| !outcome.replayed);
+        let step = Step { before: self, after: &after, view, command: reply.map(|_| command), applied };
+        step.check_offers()?;
+        step.check_places()?;
+        step.check_free_units()?;
+        if let Some(Reply::Orders(orders::Reply::Placed(order)) | Reply::Payments(payments::Reply::Placed(order, _))) =
+            reply
+        {
+            step.check_purchase(order)?;
+        }
+        if let Some(Command::Draws(draws::Command::Enter(enter))) = step.command {
+            step.check_rank(enter)?;
+        }
+        Ok(after)
+    }
+
+    fn next(&self, view: &MemView) -> Waitlists {
+        let mut places = BTreeMap::new();
+        let mut lists = BTreeMap::new();
         for (key, row) in rows(view, keys::WAITLIST_WAITER).chain(rows(view, keys::PARKED_WAITER)) {
             let drop = DropId::from_bytes(keys::id_at(key, 1).expect("a drop"));
-            let item = u16::from_be_bytes(key[17..19].try_into().expect("a variant"));
-            let waiter = if key[0] == keys::PARKED_WAITER { decode::<Parked>(row).waiter } else { decode(row) };
-            let sequence = keys::u64_at(key, 19).expect("a sequence number");
-            waiters.insert((drop, waiter.account_id), (sequence, waiter.items(item), waiter));
+            let item = u16::from_be_bytes(key[17..19].try_into().expect("an item"));
+            let parked: Option<Parked> = (key[0] == keys::PARKED_WAITER).then(|| decode(row));
+            let place = Place {
+                sequence: keys::u64_at(key, 19).expect("a sequence number"),
+                is_at_limit: parked.as_ref().is_some_and(|parked| parked.source.is_none()),
+                kept: parked.as_ref().and_then(|parked| parked.kept).unwrap_or_default().into(),
+                waiter: parked.map_or_else(|| decode(row), |parked| parked.waiter),
+            };
+            let account = place.waiter.account_id;
+            lists.entry((drop, account)).or_insert_with(|| list_of(view, drop, account).expect("a waiter has picks"));
+            places.insert(PickId { drop, account, item }, place);
         }
-        let unpaid = rows(view, keys::ORDER).filter_map(|(_, row)| Unpaid::entry(&decode(row)));
-        Waitlists { waiters, unpaid: Unpaid(unpaid.collect()) }
+        let has_picks = Feature::Picks.is_active(view).expect(READS);
+        Waitlists { has_picks, places, lists, unpaid: self.unpaid.next(view, has_picks) }
     }
 
-    /// Checks an entry with one command against the waitlists before it.
-    pub fn check(&self, view: &MemView, command: &Command, applied: &Applied) -> CheckResult {
-        let after = Waitlists::of(view);
-        self.check_offers(&after, view, applied)?;
-        self.check_sequences(&after, view)?;
-        after.check_free_units(view, applied)?;
-        let outcome = &applied.outcomes[0];
-        match (command, outcome.result.as_ref().ok().filter(|_| !outcome.replayed)) {
-            (
-                _,
-                Some(Reply::Orders(orders::Reply::Placed(order)) | Reply::Payments(payments::Reply::Placed(order, _))),
-            ) => self.check_purchase(view, order),
-            (Command::Draws(draws::Command::Enter(enter)), Some(_)) => self.check_rank(&after, view, enter),
-            _ => Ok(()),
-        }
+    fn waiting_for(&self, drop: DropId, item: u16) -> impl Iterator<Item = (&PickId, &Place)> {
+        self.places.iter().filter(move |(id, _)| id.drop == drop && id.item == item)
     }
 
-    fn check_offers(&self, after: &Waitlists, view: &MemView, applied: &Applied) -> CheckResult {
-        // Whoever was offered units or still waits was waiting at each earlier offer, at this sequence number or before it.
-        let mut waiting = self.waiters.clone();
-        waiting.retain(|(drop, account), (sequence, _, waiter)| {
-            let entry = view.0.get(&keys::of_ids(keys::WAITLIST_ENTRY, drop.bytes(), account.bytes())[..]);
-            let entry = entry.map(|row| decode::<WaitlistEntry>(row));
-            *sequence = entry.map_or(*sequence, |entry| entry.sequence);
-            entry.is_some_and(|entry| entry.offered.is_none_or(|order| order == waiter.order_id))
-        });
-        // The tick that ends a draw also puts its entrants into the waitlists.
-        let drawn = applied.events.iter().filter_map(|event| match event {
-            Event::Draws(draws::Event::Drawn { drop_id, .. }) => Some(*drop_id),
-            _ => None,
-        });
-        let drawn: BTreeSet<DropId> = drawn.collect();
-        let mut unpaid = self.unpaid.clone();
-        for (index, event) in applied.events.iter().enumerate() {
-            let Event::Orders(event) = event else { continue };
-            if let orders::Event::Reserved(summary) = event
-                && applied.events.iter().any(|event| is_offer_of(event, summary.order_id))
-                && !drawn.contains(&summary.drop_id)
-            {
-                let (drop, order) = (drop_of(view, summary.drop_id), order_of(view, summary.order_id));
-                let item = item_of(view, drop.id, &order.sku);
-                let offered = waiting.remove(&(drop.id, order.buyer_id));
-                let (sequence, items, _) = offered.ok_or_else(|| TestCaseError::fail("an offer without waiting"))?;
-                prop_assert!(items.contains(&item), "{} is offered what they did not choose", order.buyer_id);
-                for (earlier, wanted, waiter) in of_drop(&waiting, drop.id) {
-                    let is_skipped = *earlier < sequence && wanted.contains(&item);
-                    prop_assert!(!is_skipped || unpaid.blocks(view, &drop, waiter), "{waiter:?} was skipped");
+    fn kept_units(&self, drop: DropId, item: u16) -> u64 {
+        self.waiting_for(drop, item).map(|(_, place)| place.kept).sum()
+    }
+}
+
+impl Step<'_> {
+    /// The pick that an event has served.
+    fn served_by(&self, event: &Event) -> Option<PickId> {
+        let Event::Waitlist(waitlist::Event::Offered { drop_id, account_id, order_id, turn, .. }) = event else {
+            return None;
+        };
+        let item_of_order = || item_of(self.view, *drop_id, &order_of(self.view, *order_id).sku);
+        Some(PickId { drop: *drop_id, account: *account_id, item: turn.map_or_else(item_of_order, |turn| turn.item) })
+    }
+
+    fn has_turn(&self, id: PickId) -> bool {
+        let mut served = self.applied.events.iter().filter_map(|event| self.served_by(event));
+        served.any(|served| served.drop == id.drop && served.account == id.account)
+    }
+
+    fn has_joined(&self, id: PickId) -> bool {
+        matches!(self.command, Some(Command::Waitlist(waitlist::Command::Join(join)))
+            if join.drop_id == id.drop && join.account_id == id.account)
+    }
+
+    /// The tick that ends a draw also puts its entrants into the waitlists.
+    fn has_drawn(&self, drop: DropId) -> bool {
+        let is_drawn = |event| matches!(event, &Event::Draws(draws::Event::Drawn { drop_id, .. }) if drop_id == drop);
+        self.applied.events.iter().any(is_drawn)
+    }
+
+    fn check_offers(&self) -> CheckResult {
+        let mut unpaid = self.before.unpaid.clone();
+        let mut before_offer = unpaid.clone();
+        let mut served: Vec<PickId> = Vec::new();
+        for (index, event) in self.applied.events.iter().enumerate() {
+            if let Event::Orders(event) = event {
+                if matches!(event, orders::Event::Reserved(_) | orders::Event::Changed(_)) {
+                    before_offer = unpaid.clone();
                 }
-                if !applied.events[index..].iter().any(frees_units) {
-                    let mut preferred = items.iter().take_while(|choice| **choice != item);
-                    prop_assert!(!preferred.any(|it| is_free(view, &drop, *it)), "{order:?} is not the first choice");
-                }
+                unpaid.follow(&self.after.unpaid, self.view, event)?;
             }
-            unpaid.follow(after, view, event)?;
+            let Some(id) = self.served_by(event) else { continue };
+            let later = &self.applied.events[index + 1..];
+            let has_waited = self.before.places.contains_key(&id) || self.has_joined(id) || self.has_drawn(id.drop);
+            prop_assert!(has_waited, "{id:?} is offered without waiting");
+            self.check_turn(id, &served, &before_offer, later)?;
+            if !has_turn_in(&served, id) && !later.iter().any(frees_units) {
+                self.check_preference(id)?;
+            }
+            served.push(id);
         }
         Ok(())
     }
 
-    /// A waiter keeps its sequence number, unless a source has let three holds lapse.
-    fn check_sequences(&self, after: &Waitlists, view: &MemView) -> CheckResult {
-        for (key @ (drop, _), (sequence, _, waiter)) in &after.waiters {
-            if self.waiters.get(key).is_none_or(|(before, ..)| before == sequence) || drop_of(view, *drop).awaits_room()
-            {
+    /// Whoever was ahead of a served pick was held back.
+    fn check_turn(&self, id: PickId, served: &[PickId], unpaid: &Unpaid, later: &[Event]) -> CheckResult {
+        let drop = drop_of(self.view, id.drop);
+        let sequence = self.earliest_place(&drop, id, served);
+        for (other, place) in self.latest_places(id, served, later) {
+            if other.account == id.account || place.sequence >= sequence {
                 continue;
             }
-            let usages = claims::all_sources(view).expect("in-memory reads do not fail");
-            let has_lapsed = usages.iter().any(|(of, source, usage)| {
-                of == drop && digests(waiter.sources).any(|own| own == *source) && usage.lapses >= 3
-            });
-            prop_assert!(*sequence >= FIRST_BEHIND && has_lapsed, "{waiter:?} has lost its place");
-        }
-        Ok(())
-    }
-
-    /// Units stay free only if the sources of all who want them hold their share.
-    fn check_free_units(&self, view: &MemView, applied: &Applied) -> CheckResult {
-        for ((drop, _), (_, items, waiter)) in &self.waiters {
-            let drop = drop_of(view, *drop);
-            let is_selling = drop.phase == Phase::Live && drop.ends_at > applied.at && !drop.awaits_draw();
-            if is_selling
-                && !waitlist::is_offering(view, &drop).expect("in-memory reads do not fail")
-                && items.iter().any(|item| is_free(view, &drop, *item))
-            {
-                prop_assert!(self.unpaid.blocks(view, &drop, waiter), "{waiter:?} is not offered free units");
+            let was_at_limit = self.before.places.get(&other).is_some_and(|place| place.is_at_limit);
+            // Units that go back later in the entry may have ended the limit.
+            let may_have_limit = self.after.has_picks && has_limits(&drop) && later.iter().any(frees_units);
+            let is_held_back =
+                place.is_at_limit || was_at_limit || may_have_limit || unpaid.blocks(self.view, &drop, &place.waiter);
+            prop_assert!(is_held_back, "{id:?} has passed {place:?}");
+            if self.after.has_picks && is_of_entrant(&drop, place.sequence) {
+                let is_published = waitlist::was_passed_over(self.view, drop.id, other.account).expect(READS);
+                prop_assert!(is_published, "no verifier could tell why {id:?} has passed {place:?}");
             }
         }
         Ok(())
     }
 
-    /// A purchase must not take units that are reserved for a waitlist.
-    fn check_purchase(&self, view: &MemView, order: &Order) -> CheckResult {
-        let (drop, item) = (drop_of(view, order.drop_id), item_of(view, order.drop_id, &order.sku));
+    /// A pick that is served after these others had this place or a later one.
+    fn earliest_place(&self, drop: &Drop, id: PickId, served: &[PickId]) -> Sequence {
+        let places = || self.before.waiting_for(id.drop, id.item).map(|(_, place)| place.sequence);
+        let end = || places().filter(|sequence| *sequence < FIRST_BEHIND).max().map_or(0, |last| last + 1);
+        let rank = || list_of(self.view, id.drop, id.account).and_then(|list| list.rank).map_or(0, |rank| rank.place);
+        let first = match self.before.places.get(&id) {
+            Some(place) => place.sequence,
+            None if self.has_joined(id) => return end(),
+            None => rank(),
+        };
+        // The first units of a pick move the buyer's picks without units.
+        let is_begun = |id: &PickId| {
+            let list = self.before.lists.get(&(id.drop, id.account));
+            list.and_then(|list| list.pick(id.item)).is_some_and(waitlist::Pick::is_begun)
+        };
+        let own = served.iter().filter(|other| other.drop == id.drop && other.account == id.account);
+        let rounds: BTreeSet<&PickId> = own.take_while(|other| **other != id).filter(|it| !is_begun(it)).collect();
+        let is_from_entry = |other: &&PickId| {
+            self.before.places.get(other).map_or(!self.has_joined(id), |place| is_of_entrant(drop, place.sequence))
+        };
+        match rounds.into_iter().filter(is_from_entry).count() as u64 {
+            _ if is_begun(&id) => first,
+            0 if first < FIRST_BEHIND || !has_turn_in(served, id) => first,
+            _ if first >= FIRST_BEHIND => end(),
+            turns if first < FIRST_AFTER_DRAW && drop.has_entrants() => FIRST_AFTER_DRAW + (turns << 57) + (first >> 6),
+            _ => first,
+        }
+    }
+
+    /// The picks that were waiting for the item of an offer, each with a place that it had then or got later.
+    fn latest_places(&self, id: PickId, served: &[PickId], later: &[Event]) -> Vec<(PickId, Place)> {
+        let mut places = Vec::new();
+        for (other, place) in self.after.waiting_for(id.drop, id.item) {
+            // A turn brings back the picks that have gone behind all others, until they are first again.
+            if self.has_turn(*other) && self.has_lapsed(id.drop, place) {
+                continue;
+            }
+            let before = self.before.places.get(other).map_or(0, |before| before.sequence);
+            places.push((*other, Place { sequence: place.sequence.max(before), ..place.clone() }));
+        }
+        let mut served = served.to_vec();
+        for other in later.iter().filter_map(|event| self.served_by(event)) {
+            if other.drop == id.drop
+                && other.item == id.item
+                && !has_turn_in(&served, other)
+                && let Some(place) = self.before.places.get(&other).filter(|place| !self.has_lapsed(id.drop, place))
+            {
+                places.push((other, place.clone()));
+            }
+            served.push(other);
+        }
+        places
+    }
+
+    /// An entrant gets the first pick that is free in full, unless the list of those who were passed over has them.
+    fn check_preference(&self, id: PickId) -> CheckResult {
+        let drop = drop_of(self.view, id.drop);
+        let Some(place) = self.before.places.get(&id).filter(|place| is_of_entrant(&drop, place.sequence)) else {
+            return Ok(());
+        };
+        let list = &self.before.lists[&(id.drop, id.account)];
+        let is_exception =
+            self.after.has_picks && waitlist::was_passed_over(self.view, id.drop, id.account).expect(READS);
+        if is_exception || self.has_joined(id) || list.pick(id.item).is_some_and(waitlist::Pick::is_begun) {
+            return Ok(());
+        }
+        for pick in list.waiting().take_while(|pick| pick.item != id.item) {
+            let needed = if self.after.has_picks { pick.quantity.into() } else { 1 };
+            let is_free = free_units(self.view, &drop, pick.item) >= needed;
+            prop_assert!(!is_free || pick.sequence != Some(place.sequence), "{id:?} is served in place of {pick:?}");
+        }
+        Ok(())
+    }
+
+    /// Whether one of a waiter's sources has let three holds lapse.
+    fn has_lapsed(&self, drop: DropId, place: &Place) -> bool {
+        claims::all_sources(self.view).expect(READS).iter().any(|(of, source, usage)| {
+            *of == drop && digests(place.waiter.sources).any(|own| own == *source) && usage.lapses >= 3
+        })
+    }
+
+    /// A pick keeps its place until the buyer has a turn, and ends only for a reason.
+    fn check_places(&self) -> CheckResult {
+        for (id, before) in &self.before.places {
+            let drop = drop_of(self.view, id.drop);
+            match self.after.places.get(id) {
+                _ if drop.awaits_room() || drop.stage() == Stage::Ended => {}
+                Some(after) if after.sequence == before.sequence => {}
+                Some(after) if after.sequence >= FIRST_BEHIND => {
+                    prop_assert!(self.has_lapsed(id.drop, before), "{before:?} has gone behind all others");
+                }
+                Some(_) => {
+                    let pick = self.before.lists[&(id.drop, id.account)].pick(id.item).expect("it waits");
+                    prop_assert!(self.has_turn(*id) && !pick.is_begun(), "{before:?} has lost its place");
+                }
+                // Before picks, a limit or a wait removes a waiter.
+                None => prop_assert!(!self.after.has_picks || self.may_end(*id), "{id:?} is lost"),
+            }
+        }
+        Ok(())
+    }
+
+    fn may_end(&self, id: PickId) -> bool {
+        use orders::Event::{Cancelled, Changed, Expired, Failed};
+        let list = list_of(self.view, id.drop, id.account);
+        let pick = list.as_ref().and_then(|list| list.pick(id.item));
+        let is_served = self.has_turn(id) && pick.is_some_and(|pick| pick.missing() == 0);
+        let has_enough = self.has_turn(id) && list.as_ref().is_some_and(|list| list.turns_left == 0);
+        let has_given_back = self.applied.events.iter().any(|event| match event {
+            Event::Orders(Cancelled(order) | Expired(order) | Failed(order)) => {
+                let order = order_of(self.view, order.order_id);
+                let is_own = order.drop_id == id.drop && order.buyer_id == id.account;
+                is_own && order.lines().any(|line| item_of(self.view, id.drop, line.sku) == id.item)
+            }
+            Event::Orders(Changed(order)) => {
+                order.buyer_id == id.account
+                    && matches!(self.command, Some(Command::Orders(orders::Command::SetLine(_))))
+            }
+            _ => false,
+        });
+        let has_left = matches!(self.command, Some(Command::Waitlist(waitlist::Command::Leave(leave)))
+            if leave.drop_id == id.drop && leave.account_id == id.account);
+        let account = accounts::get(self.view, id.account).expect(READS);
+        let is_gone = account.is_some_and(|account| account.disabled_at.is_some());
+        is_served || has_enough || has_given_back || has_left || self.has_joined(id) || is_gone
+    }
+
+    /// Units stay free only if all who want them are held back.
+    fn check_free_units(&self) -> CheckResult {
+        for (id, place) in &self.after.places {
+            let drop = drop_of(self.view, id.drop);
+            let is_selling = drop.phase == Phase::Live && drop.ends_at > self.applied.at && !drop.awaits_draw();
+            let free = free_units(self.view, &drop, id.item);
+            if !is_selling || free == 0 || waitlist::is_offering(self.view, &drop).expect(READS) {
+                continue;
+            }
+            let is_for_entrants = drop.head_start.is_some() || free <= self.after.kept_units(id.drop, id.item);
+            let is_held_back = is_for_entrants && !is_of_entrant(&drop, place.sequence)
+                || place.is_at_limit && self.is_at_limit(&drop, *id)
+                || self.after.unpaid.blocks(self.view, &drop, &place.waiter);
+            prop_assert!(is_held_back, "{place:?} is not offered free units");
+        }
+        Ok(())
+    }
+
+    /// Whether a limit forbids a pick, or a tick will look at it again.
+    fn is_at_limit(&self, drop: &Drop, id: PickId) -> bool {
+        let units = drops::units_of(self.view, drop.limit_drop_id(), id.account).expect(READS);
+        let full_items = drops::items_at_limit(self.view, drop, id.account).expect(READS);
+        let mut reviews = rows(self.view, keys::PICKS_REVIEW).filter(|(key, _)| key[9..25] == drop.id.bytes());
+        // The review of all accounts begins after 0, which is no real id.
+        let is_never_reviewed = id.account == AccountId::from_u128(0);
+        // Only the first accounts of a history share mailboxes.
+        let shares_mailbox = drop.limits_mailboxes() && id.account <= AccountId::from_u128(4);
+        (1..=units).contains(&drop.per_customer_limit)
+            || full_items.contains(&id.item.into())
+            || reviews.any(|(key, is_for_rest)| decode::<bool>(is_for_rest) || key[25..] == id.account.bytes())
+            || is_never_reviewed
+            || shares_mailbox
+    }
+
+    /// A purchase must not take units that are reserved for a waitlist, or for entrants.
+    fn check_purchase(&self, order: &Order) -> CheckResult {
+        let drop = drop_of(self.view, order.drop_id);
+        let item = item_of(self.view, drop.id, &order.sku);
         prop_assert!(!drop.awaits_room(), "{} was sold before the opening", order.sku);
-        for (_, _, waiter) in of_drop(&self.waiters, drop.id).filter(|(_, items, _)| items.contains(&item)) {
-            prop_assert!(self.unpaid.blocks(view, &drop, waiter), "{} was sold although {waiter:?} waits", order.sku);
+        if drop.head_start.is_some() {
+            let rank = list_of(self.view, drop.id, order.buyer_id).and_then(|list| list.rank);
+            prop_assert!(rank.is_some(), "{} was sold to a latecomer during the head start", order.sku);
+        }
+        let left = free_units(self.view, &drop, item);
+        prop_assert!(left >= self.before.kept_units(drop.id, item), "{} was sold although it is kept", order.sku);
+        for (_, place) in self.before.waiting_for(drop.id, item) {
+            let is_held_back = place.is_at_limit
+                || drop.head_start.is_some() && !is_of_entrant(&drop, place.sequence)
+                || self.before.unpaid.blocks(self.view, &drop, &place.waiter);
+            prop_assert!(is_held_back, "{} was sold although {place:?} waits", order.sku);
         }
         Ok(())
     }
 
     /// An entrant of a waiting room waits at the rank of their alias, which nothing shows yet.
-    fn check_rank(&self, after: &Waitlists, view: &MemView, enter: &draws::Enter) -> CheckResult {
-        let name = (enter.drop_id, enter.account_id);
-        let waiter = after.waiters.get(&name);
-        if !drop_of(view, enter.drop_id).has_room() || waiter.is_some() && waiter == self.waiters.get(&name) {
+    fn check_rank(&self, enter: &draws::Enter) -> CheckResult {
+        if !drop_of(self.view, enter.drop_id).has_room() {
             return Ok(());
         }
-        let key = draws::room_key(view, enter.drop_id).expect("in-memory reads do not fail");
-        prop_assert_eq!(waiter.map(|(sequence, ..)| *sequence), Some(draws::place(&key, enter.alias)));
-        prop_assert_eq!(waitlist::status(view, name.0, name.1).expect("in-memory reads do not fail"), None);
+        let rank = draws::place(&draws::room_key(self.view, enter.drop_id).expect(READS), enter.alias);
+        let list = self.after.lists.get(&(enter.drop_id, enter.account_id));
+        let is_ranked = list.is_some_and(|list| list.picks.iter().all(|pick| pick.sequence == Some(rank)));
+        prop_assert!(is_ranked, "{list:?} is not at {rank}");
+        prop_assert_eq!(waitlist::status(self.view, enter.drop_id, enter.account_id).expect(READS), None);
         Ok(())
     }
 }
 
-impl Unpaid {
-    fn entry(order: &Order) -> Option<(OrderId, (DropId, Sources, u32))> {
-        Some((order.id, (order.drop_id, order.unpaid.as_ref()?.sources?, order.units())))
-    }
-
-    /// Counts an event, and checks that it takes no source beyond its share.
-    fn follow(&mut self, after: &Waitlists, view: &MemView, event: &orders::Event) -> CheckResult {
-        use orders::Event::*;
-        match event {
-            Reserved(order) | Changed(order) => {
-                let Some(now @ (drop, sources, units)) = after.unpaid.0.get(&order.order_id).copied() else {
-                    return Ok(());
-                };
-                let has_grown = self.0.insert(order.order_id, now).is_none_or(|(.., before)| before < units);
-                for source in digests(Some(sources)).filter(|_| has_grown) {
-                    let (orders, units) = self.of(drop, source);
-                    let share = share_of(view, &drop_of(view, drop));
-                    prop_assert!(orders <= 2 || units <= share, "a source holds {units} units of {drop}");
-                }
-            }
-            Confirmed(order) | Cancelled(order) | Expired(order) | Failed(order) => {
-                self.0.remove(&order.order_id);
-            }
-            _ => {}
-        }
-        Ok(())
-    }
-
-    /// The orders and units of a source.
-    fn of(&self, drop: DropId, source: Digest) -> (usize, u64) {
-        let own = self.0.values().filter(|(of, all, _)| *of == drop && digests(Some(*all)).any(|one| one == source));
-        own.fold((0, 0), |(orders, sum), (.., units)| (orders + 1, sum + u64::from(*units)))
-    }
-
-    /// Whether the order that a waiter wants would take one of its sources beyond its share.
-    fn blocks(&self, view: &MemView, drop: &Drop, waiter: &Waiter) -> bool {
-        let mut held = digests(waiter.sources).map(|source| self.of(drop.id, source));
-        held.any(|(orders, units)| orders >= 2 && units + u64::from(waiter.quantity) > share_of(view, drop))
-    }
+/// Whether the buyer of a pick has had one of these turns.
+fn has_turn_in(served: &[PickId], id: PickId) -> bool {
+    served.iter().any(|other| other.drop == id.drop && other.account == id.account)
 }
 
-fn share_of(view: &MemView, drop: &Drop) -> u64 {
-    let stock = drops::stock(view, drop.id).expect("the drop has stock");
-    if drop.share_rule() == ShareRule::Nobody { u64::MAX } else { stock.0.iter().map(|it| it.stock).sum::<u64>() / 10 }
+fn is_of_entrant(drop: &Drop, sequence: Sequence) -> bool {
+    drop.has_entrants() && (sequence < FIRST_AFTER_DRAW || LATER_ROUNDS.contains(&sequence))
 }
 
-fn digests(sources: Option<Sources>) -> impl Iterator<Item = Digest> {
-    sources.into_iter().flat_map(|sources| [sources.network, sources.domain]).flatten()
-}
-
-fn is_offer_of(event: &Event, order: OrderId) -> bool {
-    matches!(event, Event::Waitlist(waitlist::Event::Offered { order_id, .. }) if *order_id == order)
+fn has_limits(drop: &Drop) -> bool {
+    drop.per_customer_limit > 0 || drop.item_terms().iter().any(|terms| terms.product_limit.is_some())
 }
 
 fn frees_units(event: &Event) -> bool {
@@ -211,27 +395,27 @@ fn frees_units(event: &Event) -> bool {
     matches!(event, Event::Orders(Cancelled(_) | Expired(_) | Failed(_)))
 }
 
-fn is_free(view: &MemView, drop: &Drop, item: u16) -> bool {
+fn free_units(view: &MemView, drop: &Drop, item: u16) -> u64 {
     let counts = &drops::stock(view, drop.id).expect("the drop has stock").0[usize::from(item)];
-    counts.available > 0 && drop.terms_of(&counts.sku).is_none_or(|terms| terms.taken_down.is_none())
+    if drop.terms_of(&counts.sku).is_none_or(|terms| terms.taken_down.is_none()) { counts.available } else { 0 }
 }
 
-fn of_drop<T>(waiters: &BTreeMap<(DropId, AccountId), T>, drop: DropId) -> impl Iterator<Item = &T> {
-    waiters.iter().filter(move |((of, _), _)| *of == drop).map(|(_, waiter)| waiter)
+fn list_of(view: &MemView, drop: DropId, account: AccountId) -> Option<PickList> {
+    waitlist::list_of(view, drop, account).expect(READS)
 }
 
 fn drop_of(view: &MemView, id: DropId) -> Drop {
-    drops::get(view, id).expect("in-memory reads do not fail").expect("the drop exists")
+    drops::get(view, id).expect(READS).expect("the drop exists")
 }
 
-fn order_of(view: &MemView, id: OrderId) -> Order {
-    orders::get(view, id).expect("in-memory reads do not fail").expect("an offer is an order")
+fn order_of(view: &MemView, id: livedrop_domain::OrderId) -> Order {
+    orders::get(view, id).expect(READS).expect("the order exists")
 }
 
-/// The index of a variant in the stock of its drop.
+/// The index of an item in the stock of its drop.
 fn item_of(view: &MemView, drop: DropId, sku: &str) -> u16 {
     let stock = drops::stock(view, drop).expect("the drop has stock");
-    stock.0.iter().position(|item| item.sku == sku).expect("the variant exists") as u16
+    stock.0.iter().position(|item| item.sku == sku).expect("the item exists") as u16
 }
 
 fn rows(view: &MemView, prefix: u8) -> impl Iterator<Item = (&Vec<u8>, &Vec<u8>)> {

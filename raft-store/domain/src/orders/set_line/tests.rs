@@ -157,6 +157,8 @@ fn items_cannot_be_hoarded_by_moving_them_from_cart_to_cart() {
     machine.now.0 += hold_ms - 1;
     fill(&mut machine, 3, 1, &["c"]);
     set(&mut machine, 2, "a", 0).expect("it is reserved");
+    // The removal counts now that the cart ends unpaid.
+    machine.cancel(2, 1).expect("it is reserved");
     assert_eq!(set(&mut machine, 3, "a", 1), refused(Rejection::MustWait { wait_ms: hold_ms }));
     assert_eq!(machine.place_sku(4, 1, Some("a"), 1), refused(Rejection::MustWait { wait_ms: hold_ms }));
     fill(&mut machine, 5, 2, &["a"]);
@@ -166,12 +168,13 @@ fn items_cannot_be_hoarded_by_moving_them_from_cart_to_cart() {
 fn swapping_items_in_one_cart_needs_no_wait_and_gains_no_time() {
     let (mut machine, hold_ms) = (shop(cart(1)), drop(1).hold_ms);
     fill(&mut machine, 1, 1, &["a"]);
+    machine.now.0 += hold_ms - 1;
     set(&mut machine, 1, "a", 0).expect("it is reserved");
     let placed = fill(&mut machine, 2, 1, &["b", "c"]);
     for _ in 0..3 {
         machine.now.0 += 1_000;
         set(&mut machine, 2, "c", 0).expect("it is reserved");
-        let order = set(&mut machine, 2, "c", 1).expect("the wait is for new orders");
+        let order = set(&mut machine, 2, "c", 1).expect("putting an item back is no offence");
         assert_eq!(order.held_until(), placed.held_until());
     }
     machine.now = placed.held_until();

@@ -169,3 +169,20 @@ fn passkey_and_app_that_were_used_in_the_wrong_time_still_work() {
         machine.run(accounts::SignInByProof { sign_in, proof }).expect("the proof is new");
     }
 }
+
+#[test]
+fn head_start_of_entrants_keeps_the_time_that_it_had_left() {
+    let mut machine = Machine::with_room(&[("a", 1), ("b", 1)]);
+    let right = machine.now;
+    for buyer in [1, 2] {
+        machine.choose(buyer, &["a"], None).expect("the room is open");
+    }
+    machine.now = right.after_ms(AHEAD_MS);
+    machine.tick();
+    confirm(&mut machine, right);
+    let wait_ms = crate::drops::HEAD_START_MS;
+    assert_eq!(machine.place_sku(3, 3, Some("b"), 1), Err(crate::orders::Rejection::EntrantsFirst { wait_ms }.into()));
+    machine.now = right.after_ms(wait_ms);
+    machine.tick();
+    machine.place_sku(3, 3, Some("b"), 1).expect("the head start is over");
+}

@@ -3,11 +3,12 @@
 use crate::claims::{self, Digest, Sources};
 use crate::draws::testing::network;
 use crate::drops::{self, DropOptions, Edit, NewItem, Schedule, Shares};
-use crate::orders::{PlaceOrder, Rejection, SetLine, Status};
+use crate::orders::{PlaceOrder, Rejection, SetLine, Status, testing};
 use crate::payments::Outcome;
+use crate::sellers::{Ground, Subject, TakeDown};
 use crate::state_machine::testing::{Machine, change_status, drop, empty_edit};
 use crate::waitlist::{self, Join, OFFER_MIN_MS, WaitlistStatus};
-use crate::{DAY_MS, OrderId, members};
+use crate::{DAY_MS, OrderId, ProductId, members};
 
 fn shop(stock: u64) -> Machine {
     let mut machine = Machine::with_product();
@@ -60,6 +61,8 @@ fn holders(machine: &Machine, buyers: &[u128]) -> Vec<u128> {
 /// A room of 30 units. The first `resellers` by rank share a network, and 30 others follow.
 fn opened(resellers: usize) -> (Machine, Vec<u128>, Vec<u128>) {
     let mut machine = Machine::with_room(&[("default", 30)]);
+    // Without a cart the entrants have no head start, so that latecomers are served at once.
+    machine.run(Edit { options: DropOptions::default().cart(Some(false)), ..empty_edit() }).expect("it is scheduled");
     let mut first = machine.by_rank(resellers as u128 + 30);
     let others = first.split_off(resellers);
     let entrants = first.iter().map(|buyer| (*buyer, Some(network(1)))).chain(others.iter().map(|it| (*it, None)));
@@ -257,4 +260,46 @@ fn waiter_with_unpaid_orders_in_five_drops_still_gets_an_offer() {
     machine.cancel(1, 2).expect("it is reserved");
     assert_eq!(holders(&machine, &[1]), [1]);
     machine.cancel(101, 1).expect("it is reserved");
+}
+
+#[test]
+fn changing_picks_brings_no_offer_of_an_item_that_is_being_taken_down() {
+    let mut room = Schedule { starts_at: Some(Machine::with_product().now.after_ms(1_000)), ..testing::cart(5) };
+    room.options.waiting_room = Some(true);
+    let mut machine = testing::shop(room);
+    // A takedown marks the newest drops at once, and leaves the oldest to ticks.
+    for n in 2..40 {
+        machine.run_unchecked(Schedule { drop_id: drop(n).drop_id, ..testing::cart(5) }).expect("the products exist");
+    }
+    let entrants = machine.by_rank(3);
+    for buyer in &entrants {
+        machine.choose(*buyer, &["b", "a"], None).expect("the room is open");
+    }
+    machine.now = machine.stored_drop().starts_at;
+    machine.tick_with(1);
+    let subject = Subject::Product(ProductId::from_u128(2));
+    machine.run(TakeDown { subject, ground: Ground::Terms, reason: "A copy".into() }).expect("operators can");
+    let picks = vec![waitlist::RequestedPick { sku: Some("b".into()), quantity: 1 }];
+    let picks = Some(Box::new(waitlist::PickRequest { picks, up_to: None, version: None }));
+    machine.run(Join { picks, ..join(&machine, entrants[2], network(1)) }).expect("the list has that item");
+    assert_eq!(machine.won(entrants[2]), None);
+}
+
+#[test]
+fn further_item_is_refused_while_picks_that_wait_for_their_rest_fill_the_limit() {
+    let mut machine = Machine::with_product();
+    machine.activate_latest_version();
+    let items = [("a", 1), ("b", 1), ("c", 1)].map(|(sku, stock)| NewItem { sku: sku.into(), stock }).into();
+    let options = DropOptions::default().cart(Some(true));
+    machine.run(Schedule { items, options, per_customer_limit: 2, ..drop(1) }).expect("the creator is allowed");
+    for (holder, sku) in [(7, "a"), (8, "b"), (9, "c")] {
+        machine.place_sku(holder, holder, Some(sku), 1).expect("there is one");
+    }
+    for sku in ["a", "b"] {
+        machine.join_sku(101, 1, Some(sku), 2).expect("it is sold out");
+    }
+    for holder in [7, 8] {
+        machine.cancel(holder, holder).expect("it is reserved");
+    }
+    assert_eq!(machine.join_sku(102, 1, Some("c"), 1), Err(waitlist::Rejection::LimitReached { limit: 2 }.into()));
 }

@@ -9,17 +9,19 @@ use proptest::option;
 use proptest::prelude::*;
 
 use super::rooms::{alias, sources};
+use super::waitlist::picks;
 use super::{buyer, offered_id, sku};
 
 const DRAWN: u128 = 6;
-const ROUND: u64 = 7;
+pub const ROUND: u64 = 7;
 
 pub fn draw_commands() -> BoxedStrategy<AnyCommand> {
     let quantity = prop_oneof![40 => 1..4_u32, 1 => Just(0), 1 => Just(QUANTITY_MAX + 1)];
     let order = (option::weighted(0.9, sku()), quantity, offered_id());
     let choices = option::weighted(0.3, sku().prop_map(|sku| vec![sku]));
-    let enter = (drop_id(), entrant(), order, any::<bool>(), choices, sources()).prop_map(
-        |(drop_id, account_id, (sku, quantity, order_id), is_known, choices, sources)| {
+    let picks = option::weighted(0.4, picks(&["s", "m"]));
+    let enter = (drop_id(), entrant(), order, any::<bool>(), choices, sources(), picks).prop_map(
+        |(drop_id, account_id, (sku, quantity, order_id), is_known, choices, sources, picks)| {
             let (alias, is_verified, is_returning) = (alias(account_id), is_known, !is_known);
             let enter = Enter {
                 drop_id,
@@ -32,7 +34,7 @@ pub fn draw_commands() -> BoxedStrategy<AnyCommand> {
                 is_returning,
                 choices,
                 sources,
-                picks: None,
+                picks,
             };
             AnyCommand::from(Command::Enter(enter))
         },
@@ -72,14 +74,18 @@ pub fn code() -> impl Strategy<Value = [u8; 16]> {
 
 /// Times are relative to the schedule. Some of them do not fit.
 pub fn draw_terms() -> impl Strategy<Value = DrawTerms> {
-    (1..20_000_u64, 0..100_000_u64).prop_map(|(closes_ms, gap_ms)| DrawTerms {
+    (1..20_000_u64, 0..100_000_u64).prop_map(|(closes_ms, gap_ms)| terms(closes_ms, gap_ms))
+}
+
+pub fn terms(closes_ms: u64, gap_ms: u64) -> DrawTerms {
+    DrawTerms {
         closes_at: Timestamp(closes_ms),
         round: ROUND,
         round_at: Timestamp(closes_ms + gap_ms),
         public_key: [8; 96],
         closed_at: None,
         drawn_at: None,
-    })
+    }
 }
 
 /// The drop that most of these commands are about.

@@ -1,10 +1,10 @@
-//! A shop whose first drop has a waiting room, and random commands around it. Its crowd has few sources, so that shares fill
-//! and sources let holds lapse.
+//! A shop whose first drop mostly has a waiting room, and random commands around it. Its crowd has few sources, so that shares
+//! fill and sources let holds lapse.
 
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::claims::{Digest, Sources};
-use livedrop_domain::drops::{self, ChangeStatus, DropOptions, Edit, NewItem, NewTerms, Schedule, Shares};
-use livedrop_domain::orders::{PlaceOrder, Unlock};
+use livedrop_domain::drops::{self, ChangeStatus, DropOptions, Edit, ItemTerms, NewItem, NewTerms, Schedule, Shares};
+use livedrop_domain::orders::{PlaceOrder, SetLine, Unlock};
 use livedrop_domain::state_machine::testing::empty_edit;
 use livedrop_domain::{
     AccountId, AliasId, Command, DropId, Feature, HOUR_MS, OrderId, Timestamp, draws, members, messaging, payments,
@@ -16,6 +16,7 @@ use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use proptest::strategy::Union;
 
+use super::waitlist::{activate_picks, picks};
 use super::{carts, create, euro_cents, modules, offered_id, register, sellers, sku, tick_command};
 use crate::replay::payment_commands;
 use crate::replay::targets::PLACEHOLDER_ID;
@@ -27,27 +28,32 @@ const EARLY: DropId = DropId::from_u128(2);
 const LIMITED_DROPS: std::ops::Range<u128> = 10..16;
 const CREATOR: AccountId = AccountId::from_u128(1);
 const CROWD: u128 = 16;
+/// Long enough for the ticks that seal a draw.
+const DRAW_GAP_MS: u64 = 6_000;
+const SKUS: [&str; 3] = ["s", "m", "xl"];
 
-/// One of two networks, and sometimes one of two domains.
+/// One of two networks, and sometimes one of two domains or one site.
 pub fn sources() -> impl Strategy<Value = Option<Box<Sources>>> {
     let digest = |first: u8| prop_oneof![3 => Just(Digest([first; 16])), 1 => Just(Digest([first + 1; 16]))];
-    let both = (option::weighted(0.9, digest(1)), option::weighted(0.4, digest(3)));
-    option::weighted(0.8, both.prop_map(|(network, domain)| Box::new(Sources { network, domain, site: None })))
+    let site = option::weighted(0.15, Just(Digest([5; 16])));
+    let all = (option::weighted(0.9, digest(1)), option::weighted(0.4, digest(3)), site);
+    option::weighted(0.8, all.prop_map(|(network, domain, site)| Box::new(Sources { network, domain, site })))
 }
 
-/// The shop and its first entrants. The room may have a cart, a limit, protections, early access, or no price.
+/// The shop and its first entrants. The room may have a cart, a limit, protections, early access, or no price. Sometimes
+/// the drop has a draw instead, or only waitlists.
 pub fn room_setup() -> impl Strategy<Value = Vec<Command>> {
     let stock = || prop_oneof![3 => 1..5_u64, 1 => 10..25_u64];
     let numbers =
         (1..12_000_u64, 1_000..8_000_u64, prop_oneof![Just(0), 1..5_u32], option::weighted(0.1, 20_000..90_000_u64));
-    let kinds = [0.3, 0.2, 0.2, 0.1, 0.1].map(prop::bool::weighted);
-    ((stock(), stock()), numbers, kinds, vec(enter(), 0..24)).prop_map(|((s, m), numbers, kinds, entrants)| {
+    let kinds = [0.7, 0.2, 0.2, 0.1, 0.1, 0.2, 0.15].map(prop::bool::weighted);
+    ([stock(), stock(), stock()], numbers, kinds, vec(enter(), 0..24)).prop_map(|(stocks, numbers, kinds, entrants)| {
         let (starts_ms, hold_ms, per_customer_limit, ends_ms) = numbers;
-        let [has_cart, is_protected, has_early_access, is_free, has_unpaid_orders] = kinds;
+        let [has_cart, is_protected, has_early_access, is_free, has_unpaid_orders, has_draw, is_open] = kinds;
         let mut room = Schedule {
             starts_at: Some(Timestamp(starts_ms)),
             ends_at: ends_ms.map(Timestamp),
-            items: [("s", s), ("m", m)].map(|(sku, stock)| NewItem { sku: sku.into(), stock }).into(),
+            items: SKUS.into_iter().zip(stocks).map(|(sku, stock)| NewItem { sku: sku.into(), stock }).collect(),
             per_customer_limit,
             hold_ms,
             low_stock_threshold: 1,
@@ -60,12 +66,19 @@ pub fn room_setup() -> impl Strategy<Value = Vec<Command>> {
             ..sample_shop::drop(1)
         };
         if has_cart {
-            room = carts::with_cart(room);
+            room = with_cart(room);
+        }
+        if has_draw || is_open {
+            room.options = DropOptions { waiting_room: None, shares: Some(Shares::Everybody), ..room.options };
+            room.starts_at = None;
+        }
+        if has_draw {
+            room.draw = Some(Box::new(super::draws::terms(starts_ms, DRAW_GAP_MS)));
         }
         let version = if hold_ms % 3 == 0 { Feature::WaitingRooms.version() } else { state_version::LATEST };
         let mut commands = shop(version, if is_free { 0 } else { 4_999 });
         commands.push(room.clone().into());
-        if has_early_access {
+        if has_early_access && room.starts_at.is_some() {
             commands.extend(early_access(room));
         }
         for n in LIMITED_DROPS.filter(|_| has_unpaid_orders) {
@@ -75,6 +88,15 @@ pub fn room_setup() -> impl Strategy<Value = Vec<Command>> {
         }
         commands.into_iter().chain(entrants).collect()
     })
+}
+
+/// The drop keeps its items. The third one is of the first product.
+fn with_cart(drop: Schedule) -> Schedule {
+    let items = drop.items.clone();
+    let mut drop = Schedule { items, ..carts::with_cart(drop) };
+    let terms = drop.options.item_terms.as_mut().expect("the items of a cart have terms");
+    terms.push(ItemTerms { sku: SKUS[2].into(), ..terms[0].clone() });
+    drop
 }
 
 /// Most of the crowd has a confirmed address, and two share a mailbox.
@@ -109,19 +131,24 @@ pub fn room_commands() -> BoxedStrategy<Command> {
         30 => tick_command(),
         20 => payment_commands::command().prop_map(Command::from),
         16 => enter(),
-        14 => (order(), option::of(any::<bool>())).prop_map(|(order, is_unconfirmed)| {
+        20 => (order(), option::of(any::<bool>()), option::of(picks(&SKUS))).prop_map(|(order, is_unconfirmed, picks)| {
             let (drop_id, account_id, sku, quantity, order_id, sources) = order;
-            waitlist::Join { drop_id, account_id, sku: Some(sku), quantity, order_id, sources, is_unconfirmed, picks: None,}.into()
+            let sku = Some(sku);
+            waitlist::Join { drop_id, account_id, sku, quantity, order_id, sources, is_unconfirmed, picks }.into()
         }),
         12 => order().prop_map(|(drop_id, buyer_id, sku, quantity, order_id, sources)| {
             PlaceOrder { order_id, buyer_id, drop_id, sku: Some(sku), quantity, sources }.into()
         }),
         4 => held().prop_map(|order_id| payments::Cancel { order_id, buyer_id: CREATOR }.into()),
         6 => carts::cart_commands(),
+        4 => (held(), sku(), 0..3_u32)
+            .prop_map(|(order_id, sku, quantity)| SetLine { order_id, buyer_id: CREATOR, sku, quantity }.into()),
+        5 => Just(draws::HandIn { drop_id: ROOM, round: super::draws::ROUND, signature: [9; 48] }.into()),
+        2 => activate_picks(),
         8 => Union::new_weighted(modules()),
         2 => account().prop_map(|account_id| draws::Leave { drop_id: ROOM, alias: alias(account_id), account_id }.into()),
         3 => account().prop_map(|account_id| waitlist::Leave { drop_id: ROOM, account_id }.into()),
-        3 => edit().prop_map(Command::from),
+        4 => edit().prop_map(Command::from),
         2 => (sku(), select(vec![1, 2, 30])).prop_map(|(sku, quantity)| {
             drops::Restock { drop_id: ROOM, creator_id: CREATOR, sku, quantity }.into()
         }),
@@ -139,8 +166,8 @@ fn enter() -> impl Strategy<Value = Command> {
         1 => vec(select(vec!["s", "m", "xl"]), 1..7),
     ];
     let order = (skus, prop_oneof![4 => Just(1), 1 => 2..4_u32], offered_id());
-    (drop_id(), account(), order, sources(), any::<bool>()).prop_map(
-        |(drop_id, account_id, order, sources, is_verified)| {
+    (drop_id(), account(), order, sources(), any::<bool>(), option::weighted(0.7, picks(&SKUS))).prop_map(
+        |(drop_id, account_id, order, sources, is_verified, picks)| {
             let (skus, quantity, order_id) = order;
             let further: Vec<String> = skus[1..].iter().map(|sku| (*sku).to_owned()).collect();
             let (alias, sku, choices) =
@@ -157,7 +184,7 @@ fn enter() -> impl Strategy<Value = Command> {
                 is_returning,
                 choices,
                 sources,
-                picks: None,
+                picks,
             }
             .into()
         },
@@ -176,7 +203,9 @@ fn edit() -> impl Strategy<Value = Edit> {
         2 => (items, 1..20_u64).prop_map(|(skus, stock)| {
             Edit { items: Some(skus.into_iter().map(|sku| NewItem { sku: sku.into(), stock }).collect()), ..empty_edit() }
         }),
-        1 => (0..6_u32).prop_map(|limit| Edit { per_customer_limit: Some(limit), ..empty_edit() }),
+        3 => (0..8_u32).prop_map(|limit| Edit { per_customer_limit: Some(limit), ..empty_edit() }),
+        1 => (1_000..20_000_u64).prop_map(|ms| Edit { hold_ms: Some(ms), ..empty_edit() }),
+        1 => any::<bool>().prop_map(move |has_cart| with(DropOptions::default().cart(Some(has_cart)))),
     ]
 }
 
