@@ -43,7 +43,7 @@ pub(super) fn replace(tx: &mut Tx, entry: &Entry, drop: &Drop, command: &Join) -
     if let Some(mailbox) = mailbox {
         mailbox.take_place(tx, entry, Place { account_id, alias: None });
     }
-    //DBG drops::stop_if_fenced(tx, entry, drop.id)?;
+    drops::stop_if_fenced(tx, entry, drop.id)?;
     let drop = super::table::existing_drop(tx, drop.id)?;
     let mut lists = Lists::new(&drop);
     for pick in list.picks.iter_mut().filter(|pick| added.contains(pick)) {

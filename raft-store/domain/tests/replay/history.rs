@@ -45,7 +45,7 @@ impl fmt::Debug for Proposal {
 pub fn history() -> impl Strategy<Value = Vec<Proposal>> {
     let later = commands().into_iter().map(|(weight, command)| (weight, vec(proposal(command), 1..60).boxed()));
     let shop = (setup_requests(), Union::new_weighted(later.collect()));
-    prop_oneof![1 => shop.prop_map(after_setup), 9 => room_history()]
+    prop_oneof![3 => shop.prop_map(after_setup), 1 => room_history()]
 }
 
 /// A history in which most commands are about the entrants and waiters of one drop.
