@@ -11,7 +11,7 @@ use livedrop_http::auth::ApiKeyToken;
 use livedrop_http::rest::testing::needed_right;
 use serde_json::{Value, json};
 
-use crate::fixture::Node;
+use crate::fixture::{Node, caller_limits, with_mail};
 use tonic::Code;
 
 /// Routes that must never get a scope, besides those of operators. A new route is closed without being listed.
@@ -263,8 +263,8 @@ async fn invalid_fields_of_a_key_are_named() {
 }
 
 #[tokio::test]
-async fn the_key_of_a_site_refusal_and_queues_for_its_creator() {
-    let node = Node::new();
+async fn the_key_of_a_site_only_orders_and_queues_for_its_creator() {
+    let (node, _outbox) = with_mail(caller_limits());
     node.backend.activate_version(6);
     let (cora, oz) = (node.account("cora", "creator").await, node.account("oz", "creator").await);
     let bo = node.account("bo", "buyer").await;

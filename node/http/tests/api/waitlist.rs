@@ -30,6 +30,8 @@ async fn a_waiting_account_sees_its_position_and_offer() {
         json!({
             "drop_id": drop, "sku": "default", "quantity": 1, "status": "waiting", "position": position,
             "position_at_least": null, "order_id": null, "offer_expires_at": null,
+            "picks": [{"sku": "default", "quantity": 1, "offered": 0, "position": position}], "up_to": 1,
+            "picks_version": "1",
         })
     };
     assert_eq!((join(&node, &drop, &bob).await, join(&node, &drop, &cleo).await), (waiting(1), waiting(2)));

@@ -57,7 +57,7 @@ impl Buttons {
             if most_units(drop, view) > PLACE_MAX {
                 note = format!("{note} {}", text("drop-wait-most").with("count", PLACE_MAX));
             }
-            if visitor.is_on_waitlist() && !view.has_items {
+            if (visitor.is_on_waitlist() || visitor.has_pending_entry()) && !view.has_items {
                 aside.push(button("sold-out waitlist", Action::Wait, "picks-add", note));
             } else {
                 main.push(button("sold-out waitlist", Action::Wait, "drop-wait", note));

@@ -270,7 +270,6 @@ field-picks-version = muss die picks_version einer Antwort sein oder "0"
 field-not-with-picks = geht nicht zusammen mit picks
 field-only-with-picks = geht nur zusammen mit picks
 field-up-to-needs-cart = muss 1 sein, weil dieser Drop keinen Warenkorb hat
-field-choices-on-waitlist = gilt nur für Teilnahmen; nimm picks
 detail-units-available = Es sind noch Stücke da. Bestell einfach.
 detail-line-full = Auf die Warteliste einer Variante passen höchstens { $most } Leute.
 detail-time-not-set-back = Die Zeit ist bestätigt, aber noch nicht zurückgestellt. Sende die Anfrage noch einmal.

@@ -247,7 +247,6 @@ field-picks-version = must be the picks_version of a response, or "0"
 field-not-with-picks = cannot be given together with picks
 field-only-with-picks = can only be given together with picks
 field-up-to-needs-cart = must be 1, because this drop has no cart
-field-choices-on-waitlist = is only for entries; use picks
 detail-units-available = Units are available. Place an order instead.
 detail-line-full = The waitlist of a variant has at most { NUMBER($most, useGrouping: "false") } entries.
 detail-time-not-set-back = The time is confirmed, but has not been set back yet. Send the request again.

@@ -270,7 +270,6 @@ field-picks-version = debe ser la picks_version de una respuesta, o "0"
 field-not-with-picks = no se puede indicar junto con picks
 field-only-with-picks = solo se puede indicar junto con picks
 field-up-to-needs-cart = debe ser 1, porque este drop no tiene carrito
-field-choices-on-waitlist = solo vale para las inscripciones; usa picks
 detail-units-available = Quedan unidades. Haz un pedido directamente.
 detail-line-full = La lista de espera de una variante admite como máximo { $most } personas.
 detail-time-not-set-back = La hora está confirmada, pero aún no se ha atrasado. Vuelve a enviar la solicitud.

@@ -24,8 +24,8 @@ fn reasons_and_their_mails_keep_their_bytes() {
     check("mails-to-buyers.txt", vec![("update", update), ("offer that goes first", offer)]);
 }
 
-#[test]
-fn rows_of_an_announcement_keep_their_keys_and_bytes() {
+/// A shop in which two of three waiters have been told of their loss.
+pub fn shop() -> Machine {
     let mut machine = Machine::with_drop(1);
     machine.activate_latest_version();
     machine.confirming(1, 9, 1);
@@ -34,7 +34,12 @@ fn rows_of_an_announcement_keep_their_keys_and_bytes() {
     }
     machine.report(1, Outcome::Succeeded).expect("the attempt is current");
     machine.tick_with(2);
-    let own = machine.view.0.into_iter().filter(|(key, _)| [keys::ANNOUNCEMENT, keys::KNOWN_LOSS].contains(&key[0]));
+    machine
+}
+
+#[test]
+fn rows_of_an_announcement_keep_their_keys_and_bytes() {
+    let own = shop().view.0.into_iter().filter(|(key, _)| [keys::ANNOUNCEMENT, keys::KNOWN_LOSS].contains(&key[0]));
     check_bytes("rows-of-announcements.txt", own.map(|(key, value)| (hex(&key), value)).collect());
 }
 

@@ -21,6 +21,18 @@ pub struct Asked {
     pub picks: Option<Box<PickRequest>>,
 }
 
+impl Asked {
+    /// Turns several choices into picks of which one is wanted, since the waitlist has no other form for them.
+    pub fn without_choices(self, state: &AppState) -> Result<Self, Problem> {
+        let Some(further) = self.choices else { return Ok(self) };
+        state.require(Feature::Picks)?;
+        let skus = self.sku.into_iter().chain(further);
+        let picks = skus.map(|sku| RequestedPick { sku: Some(sku), quantity: self.quantity }).collect();
+        let request = PickRequest { picks, up_to: Some(1), version: None };
+        Ok(Asked { sku: None, quantity: 1, choices: None, picks: Some(Box::new(request)) })
+    }
+}
+
 /// Checks all but the items, which the state machine finds.
 pub fn checked(state: &AppState, body: NewEntry, has_cart: bool) -> Result<Asked, Problem> {
     let Some(picks) = body.picks else { return checked_without_picks(state, body) };

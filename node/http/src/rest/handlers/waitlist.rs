@@ -10,7 +10,6 @@ use livedrop_domain::{AccountId, DropId, FatalError, Feature, View, accounts, dr
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::entries::{NewEntry, WaitlistEntry};
 use livedrop_proto::rest::waitlist as api;
-use livedrop_texts::text;
 
 use super::draws::load_drop;
 use super::drops::parse_id;
@@ -34,12 +33,9 @@ pub async fn join(
     Json(body): Json<NewEntry>,
 ) -> Result<ApiResponse<WaitlistEntry>, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
-    if body.choices.is_some() {
-        return Err(Problem::field("/choices", text("field-choices-on-waitlist")));
-    }
     // Only a wish for several picks needs the drop.
     let has_cart = body.up_to <= Some(1) || load_drop(&state, drop_id).await?.has_cart();
-    let Asked { sku, quantity, picks, .. } = picks::checked(&state, body, has_cart)?;
+    let Asked { sku, quantity, picks, .. } = picks::checked(&state, body, has_cart)?.without_choices(&state)?;
     let sources = state.sources(&context, account_id, drop_id)?;
     let is_unconfirmed = is_unconfirmed(&state, account_id)?.then_some(true);
     let order_id = ids::order(state.now());

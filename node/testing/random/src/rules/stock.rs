@@ -38,7 +38,11 @@ fn counts_match_orders(moment: &Moment, findings: &mut Vec<Finding>) {
 fn status_fits_stock(moment: &Moment, findings: &mut Vec<Finding>) {
     for drop in moment.after.drops.values().filter(|drop| drop.is_selling()) {
         let has_units = drop.skus().into_iter().any(|sku| drop.free_units(sku) > 0);
-        if has_units != (drop.status == DropStatus::Live) {
+        let may_be_kept =
+            |sku| drop.free_units(sku) == 0 || moment.memory.wishes.may_keep_units(moment.after, drop, sku);
+        let may_be_sold_out = drop.skus().into_iter().all(may_be_kept);
+        let fits = if drop.status == DropStatus::Live { has_units } else { may_be_sold_out };
+        if !fits {
             findings.push(STATUS_FITS_STOCK.broken_in(drop, format!("{:?} comes with {:?}", drop.status, drop.items)));
         }
     }
