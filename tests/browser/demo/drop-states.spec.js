@@ -51,7 +51,8 @@ test("from the countdown to the limit", async ({ newVisitor, nora, ada, ben }) =
   const creator = link(page, "Atelier Nora").first();
   const title = page.getByRole("heading", { level: 1 });
   await expectFirstScreen(page, "scheduled", creator, title, countdown(page), link(page, "Tell me when it opens"));
-  expect((await page.locator(".stage").boundingBox()).height, "a portrait photo is large").toBeGreaterThan(400);
+  const photo = await page.locator(".stage").boundingBox();
+  expect(photo.height, "a portrait photo fills half of the screen").toBeGreaterThan(page.viewportSize().height / 2);
   await expectFirstScreen(desktop, "scheduled-desktop", countdown(desktop));
   await page.emulateMedia({ colorScheme: "dark" });
   await capture(page, "scheduled-dark");
