@@ -69,7 +69,7 @@ export const addButton = (page, item) =>
   page.locator("#items").getByRole("button", { name: `Add: ${item}`, exact: true });
 
 export const expectInCart = (page, units) =>
-  expect(page.locator("#cart summary")).toContainText(units === 1 ? "1 item ·" : `${units} items ·`);
+  expect(page.locator("#cart summary").first()).toContainText(units === 1 ? "1 item ·" : `${units} items ·`);
 
 /** Holds a first item for a stranger, who confirms their email address as a protected drop asks. */
 export async function addAsStranger(page, item) {
