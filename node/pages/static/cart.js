@@ -74,7 +74,8 @@
   const OWNERS = "[data-item], [data-line], [data-pick]";
   const itemOf = (/** @type {HTMLElement | null | undefined} */ owner) =>
     owner?.dataset.item ?? owner?.dataset.line ?? owner?.dataset.pick;
-  const isVisible = (/** @type {Element | null} */ element) => element instanceof HTMLElement && !!element.offsetParent;
+  const isVisible = (/** @type {Element | null} */ element) =>
+    element instanceof HTMLElement && !!element.offsetParent && getComputedStyle(element).visibility === "visible";
 
   /** Sets the field that tells the server which picks this page shows. */
   const notePicks = () => {
@@ -207,9 +208,9 @@
       return;
     }
     // The Enter key presses the first button beside the email address, which may belong to an earlier status.
-    if (button?.matches(".asks > .when") && !isVisible(button)) {
+    if (button?.matches(".either > .when") && !isVisible(button)) {
       event.preventDefault();
-      setTimeout(() => all("#cart .asks > button").find(isVisible)?.click());
+      setTimeout(() => all("#cart .either > button").find(isVisible)?.click());
       return;
     }
     const action = button?.hasAttribute("formaction") ? button.formAction : source.action;

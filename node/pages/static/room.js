@@ -8,8 +8,10 @@
   const showResult = (/** @type {Event} */ event) => {
     const order = /** @type {CustomEvent} */ (event).detail.data;
     if (!order || hasLeft) return;
+    // The bar of a phone that was just unlocked can have the order before the entrant has seen any result.
+    const isKnown = find(`.dock [href="${order}"]`) && !find("#room .entered");
     // A further turn may have added a line to the order that the bar shows.
-    if (find(`.dock [href="${order}"]`)) return document.dispatchEvent(new Event("standing-changed"));
+    if (isKnown) return document.dispatchEvent(new Event("standing-changed"));
     hasLeft = true;
     location.assign(order);
   };
