@@ -62,7 +62,8 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &mut SeededRng)
 }
 
 /// The entrants come first.
-fn cast(number: usize, account: ImportedAccount) -> Person {
+fn cast(number: usize, mut account: ImportedAccount) -> Person {
+    account.name = format!("fan-{number}@domain-{number}.example");
     let buyer = Buyer::new(0, vec![card_number(number as u32)]);
     if number < ENTRANTS {
         Person { account, group: Group::Campus, address: address(0), has_entered: false, buyer }
