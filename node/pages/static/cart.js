@@ -125,7 +125,8 @@
     );
   };
 
-  const heldNow = () => all("#cart :is([data-line], [data-pick], .held > a)").reduce((text, one) => text + one.textContent, "");
+  const heldNow = () =>
+    all("#cart :is([data-line], [data-pick], .held > a)").reduce((text, one) => text + one.textContent, "");
 
   const refresh = async () => {
     const query = new URLSearchParams();
