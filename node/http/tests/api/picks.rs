@@ -127,6 +127,19 @@ async fn a_second_device_cannot_overwrite_a_list_that_it_has_not_seen() {
 }
 
 #[tokio::test]
+async fn an_entrant_whose_free_item_was_confirmed_has_no_list_to_overwrite() {
+    let shop = Shop::with_mail(6).await;
+    let free = json!({"amount": 0, "currency": "EUR"});
+    let items = json!([{"sku": "sticker", "stock": 1, "price": free}, {"sku": "mug", "stock": 1}]);
+    let drop = shop.add_drop(with(room(&[]), "items", items)).await;
+    shop.enter(&drop, &shop.buyer, picks(&["sticker"])).await.expect(200);
+    shop.open_drops();
+    shop.order_item(&drop, &shop.add_buyer("holder").await, "mug").await.expect(201);
+    shop.read_drop(&drop, "/waitlist", &shop.buyer).await.expect_problem(404, "not_found");
+    shop.wait_for(&drop, &shop.buyer, with(picks(&["mug"]), "picks_version", "0".into())).await.expect(200);
+}
+
+#[tokio::test]
 async fn an_added_pick_passes_nobody_and_costs_no_place() {
     let shop = Shop::with_mail(6).await;
     let drop = shop.add_drop(json!({"items": items(&PIECES), "cart": true})).await;

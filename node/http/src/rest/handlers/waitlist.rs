@@ -35,7 +35,12 @@ pub async fn join(
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     // Only a wish for several picks needs the drop.
     let has_cart = body.up_to <= Some(1) || load_drop(&state, drop_id).await?.has_cart();
-    let Asked { sku, quantity, picks, .. } = picks::checked(&state, body, has_cart)?.without_choices(&state)?;
+    let Asked { sku, quantity, mut picks, .. } = picks::checked(&state, body, has_cart)?.without_choices(&state)?;
+    if let Some(request) = picks.as_mut().filter(|request| request.version == Some(0)) {
+        // A list whose free offer was just confirmed is not shown, so the caller could not read its version.
+        let list = read_state(&*state.backend, |view| waitlist::list_of(view, drop_id, account_id))?.value;
+        request.version = Some(list.filter(|list| !list.is_waiting()).map_or(0, |list| list.version));
+    }
     let sources = state.sources(&context, account_id, drop_id)?;
     let is_unconfirmed = is_unconfirmed(&state, account_id)?.then_some(true);
     let order_id = ids::order(state.now());
