@@ -30,6 +30,8 @@ pub fn add_to(sale: &mut Schedule, random: &mut SeededRng) {
         picture_id: None,
         product_limit: is_second.then_some(SECOND_PRODUCT_LIMIT),
         taken_down: None,
+        postage: None,
+        no_shipping: None,
     });
     sale.items = ITEMS.map(|(sku, ..)| NewItem { sku: sku.into(), stock: random.in_range(2..20) }).into();
     (sale.options.cart, sale.options.item_terms) = (Some(true), Some(terms.into()));

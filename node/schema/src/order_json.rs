@@ -284,6 +284,8 @@ mod tests {
             claims: None,
             more_lines: None,
             withdrawn_units: None,
+            delivered_units: None,
+            no_shipping: None,
             placed_line: None,
             unpaid: None,
         }
@@ -343,6 +345,8 @@ mod tests {
                 refunded_units: Some(1),
                 restocked_units: None,
                 withdrawn_units: Some(2),
+                delivered_units: None,
+                no_shipping: None,
             };
             let joined = Some(Box::new(Shipping { ships_with: Some(OrderId::from_u128(5)), ..Shipping::default() }));
             let cart = Order { more_lines: Some(vec![second]), shipping: joined, ..placed.clone() };

@@ -27,6 +27,7 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/cart.ftl")),
             include_str!(concat!("../texts/", $folder, "/room.ftl")),
             include_str!(concat!("../texts/", $folder, "/lines.ftl")),
+            include_str!(concat!("../texts/", $folder, "/parcels.ftl")),
             include_str!(concat!("../texts/", $folder, "/orders.ftl")),
             include_str!(concat!("../texts/", $folder, "/checkout.ftl")),
             include_str!(concat!("../texts/", $folder, "/address.ftl")),

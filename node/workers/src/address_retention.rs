@@ -168,6 +168,8 @@ mod tests {
             claims: None,
             more_lines: None,
             withdrawn_units: None,
+            delivered_units: None,
+            no_shipping: None,
             placed_line: None,
             unpaid: None,
         }

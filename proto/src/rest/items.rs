@@ -41,13 +41,36 @@ pub struct NewDropItem {
     /// If several of them have one, it must be the same.
     #[schema(minimum = 1)]
     pub product_limit: Option<u32>,
+    /// What shipping each unit costs in place of the drop's rate, in the drop's currency. A destination that is dearer
+    /// than the drop's cheapest adds the difference, once per parcel.
+    pub postage: Option<Money>,
+    /// Whether it is neither shipped nor picked up, like a download. It cannot have `postage` then.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub no_shipping: bool,
 }
 
 impl NewDropItem {
     /// Whether it names more than a sku and a stock.
     pub fn has_terms(&self) -> bool {
-        let NewDropItem { sku: _, stock: _, product_id, price, variant, picture_id, product_limit } = self;
-        product_id.is_some() || price.is_some() || variant.is_some() || picture_id.is_some() || product_limit.is_some()
+        let NewDropItem {
+            sku: _,
+            stock: _,
+            product_id,
+            price,
+            variant,
+            picture_id,
+            product_limit,
+            postage,
+            no_shipping,
+        } = self;
+        product_id.is_some()
+            || price.is_some()
+            || variant.is_some()
+            || picture_id.is_some()
+            || product_limit.is_some()
+            || postage.is_some()
+            || *no_shipping
     }
 }
 
@@ -94,6 +117,13 @@ pub struct ItemDetails {
     pub image_url: Option<String>,
     /// The maximum number of units of its product that one customer may hold and buy.
     pub product_limit: Option<u32>,
+    /// What shipping each unit costs in place of the drop's rate. A destination that is dearer than the drop's cheapest
+    /// adds the difference, once per parcel.
+    pub postage: Option<Money>,
+    /// Whether it is neither shipped nor picked up, like a download.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub no_shipping: bool,
     /// Whether people wait for it, so that its available units are not for sale.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]

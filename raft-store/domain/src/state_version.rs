@@ -233,6 +233,10 @@ features! {
     /// An entry stays small however large its drops and carts are. A command writes a stock once, the budget of a tick
     /// counts lines and bytes, and a restock's event lists few items.
     BoundedEntries = 6,
+    /// Shipments name their lines, and lines count their delivered units. The orders in a parcel keep one address.
+    ShipmentLines = 6,
+    /// An item can have its own shipping amount, or need no shipping.
+    ItemShipping = 6,
     /// Waiters and entrants have a list of picks, which is served in rounds. A source's share is counted in units, and a
     /// buyer waits only after holds that they have kept for long.
     Picks = 6,

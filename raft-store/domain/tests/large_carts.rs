@@ -152,6 +152,8 @@ fn large_drop(stock: u64) -> Schedule {
         picture_id: None,
         product_limit: None,
         taken_down: None,
+        postage: None,
+        no_shipping: None,
     };
     let items = (0..ITEMS_MAX).map(|item| NewItem { sku: sku(item), stock }).collect();
     let options = drop(1).options.cart(Some(true)).item_terms(Some((0..ITEMS_MAX).map(terms).collect()));

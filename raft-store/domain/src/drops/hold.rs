@@ -22,6 +22,8 @@ pub(crate) struct HeldUnits {
     pub ships: bool,
     /// Whether it needs a slot instead.
     pub is_pickup_only: bool,
+    /// Whether the item needs neither, whatever its drop offers.
+    pub no_shipping: bool,
 }
 
 /// Units that a buyer was admitted to hold.
@@ -110,13 +112,15 @@ pub(super) fn hold_units(tx: &mut Tx, hold: &Hold, expires_at: Timestamp) -> Res
     let sku = counts.sku.clone();
     cache::put_stock(tx);
     let (product_id, unit_price) = drop.product_and_price(item);
+    let no_shipping = drop.item_terms().get(item).is_some_and(|terms| !terms.needs_shipping());
     Ok(HeldUnits {
         product_id,
         sku,
         unit_price,
         expires_at,
-        ships: drop.ships(),
-        is_pickup_only: drop.is_pickup_only(),
+        ships: drop.ships() && !no_shipping,
+        is_pickup_only: drop.is_pickup_only() && !no_shipping,
+        no_shipping,
     })
 }
 

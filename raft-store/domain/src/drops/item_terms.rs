@@ -37,11 +37,22 @@ pub struct ItemTerms {
     /// Whether its product is taken down. Absent for `false`, and in commands.
     #[n(6)]
     pub taken_down: Option<bool>,
+    /// What shipping each unit costs in place of the drop's rates, in minor units: see `orders/postage.rs`. Since state
+    /// version 6, like the next one.
+    #[n(7)]
+    pub postage: Option<u64>,
+    /// Whether it is neither shipped nor picked up, like a download. Absent for `false`.
+    #[n(8)]
+    pub no_shipping: Option<bool>,
 }
 
 impl ItemTerms {
     pub fn is_taken_down(&self) -> bool {
         self.taken_down == Some(true)
+    }
+
+    pub fn needs_shipping(&self) -> bool {
+        self.no_shipping.is_none()
     }
 
     /// Whether a command may have them.
@@ -50,6 +61,8 @@ impl ItemTerms {
             && self.variant.as_ref().is_none_or(|variant| variant.chars().count() <= TITLE_MAX)
             && self.product_limit != Some(0)
             && self.taken_down.is_none()
+            && self.postage.is_none_or(|postage| postage <= PRICE_MAX && self.needs_shipping())
+            && self.no_shipping != Some(false)
     }
 }
 
@@ -97,6 +110,8 @@ impl Drop {
             picture_id: None,
             product_limit: None,
             taken_down: None,
+            postage: None,
+            no_shipping: None,
         }
     }
 

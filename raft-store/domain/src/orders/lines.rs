@@ -21,6 +21,11 @@ pub struct Line<'a> {
     pub restocked_units: u32,
     /// The units that a withdrawal notice names; 0 if it is for the whole order.
     pub withdrawn_units: u32,
+    /// The units that were shipped or collected, also if they were refunded or restocked afterwards.
+    pub delivered_units: u32,
+    /// Whether its units are shipped or picked up. It is false for an item such as a download, and in a drop without
+    /// shipping and pickup.
+    pub needs_shipping: bool,
 }
 
 impl Line<'_> {
@@ -32,6 +37,16 @@ impl Line<'_> {
     /// The units that were not refunded.
     pub fn units_left(&self) -> u32 {
         self.quantity - self.refunded_units
+    }
+
+    /// The units that were neither delivered nor refunded. Refunds count against undelivered units first.
+    pub fn undelivered_units(&self) -> u32 {
+        self.units_left().saturating_sub(self.delivered_units)
+    }
+
+    /// The units that are still to be shipped or collected. The status of the order is not considered.
+    pub fn units_to_deliver(&self) -> u32 {
+        if self.needs_shipping { self.undelivered_units() } else { 0 }
     }
 }
 
@@ -52,9 +67,15 @@ pub struct StoredLine {
     pub restocked_units: Option<u32>,
     #[n(6)]
     pub withdrawn_units: Option<u32>,
+    /// Since state version 6, like the next one.
+    #[n(7)]
+    pub delivered_units: Option<u32>,
+    /// Whether its item needs no shipping. Absent for `false`.
+    #[n(8)]
+    pub no_shipping: Option<bool>,
 }
 
-/// Some units of one line, in a refund or a withdrawal notice.
+/// Some units of one line, in a shipment, a refund or a withdrawal notice.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct LineUnits {
     #[n(0)]
@@ -63,9 +84,18 @@ pub struct LineUnits {
     pub units: u32,
 }
 
+/// What the lines of an order have in common.
+#[derive(Clone, Copy)]
+struct Delivery {
+    /// Whether the order is shipped or picked up.
+    is_needed: bool,
+    /// Whether it was handed over before state version 6, when that was recorded only for whole orders.
+    is_whole: bool,
+}
+
 /// The fields that [`Order`] and [`StoredLine`] have in common, as a [`Line`].
 macro_rules! line {
-    ($stored:expr) => {
+    ($stored:expr, $delivery:expr) => {
         Line {
             product_id: $stored.product_id,
             sku: &$stored.sku,
@@ -74,6 +104,12 @@ macro_rules! line {
             refunded_units: $stored.refunded_units.unwrap_or_default(),
             restocked_units: $stored.restocked_units.unwrap_or_default(),
             withdrawn_units: $stored.withdrawn_units.unwrap_or_default(),
+            delivered_units: if $delivery.is_whole && $stored.no_shipping.is_none() {
+                $stored.quantity.saturating_sub($stored.restocked_units.unwrap_or_default())
+            } else {
+                $stored.delivered_units.unwrap_or_default()
+            },
+            needs_shipping: $delivery.is_needed && $stored.no_shipping.is_none(),
         }
     };
 }
@@ -81,7 +117,21 @@ macro_rules! line {
 impl Order {
     /// At least one, in the order in which they were added. Each sku occurs once.
     pub fn lines(&self) -> impl Iterator<Item = Line<'_>> + Clone {
-        std::iter::once(line!(self)).chain(self.more_lines.iter().flatten().map(|stored| line!(stored)))
+        let delivery = self.delivery();
+        let further = self.more_lines.iter().flatten().map(move |stored| line!(stored, delivery));
+        std::iter::once(line!(self, delivery)).chain(further)
+    }
+
+    fn delivery(&self) -> Delivery {
+        Delivery {
+            is_needed: self.shipping.is_some() || self.pickup.is_some(),
+            is_whole: self.is_handed_over() && !self.counts_delivered_units(),
+        }
+    }
+
+    /// Whether any line stores its delivered units.
+    pub(crate) fn counts_delivered_units(&self) -> bool {
+        self.delivered_units.is_some() || self.more_lines.iter().flatten().any(|line| line.delivered_units.is_some())
     }
 
     pub fn line(&self, sku: &str) -> Option<Line<'_>> {
@@ -90,9 +140,10 @@ impl Order {
 
     /// The line that it was placed with, which may have been changed or removed since.
     pub fn as_first_held(&self) -> Line<'_> {
+        let delivery = self.delivery();
         match &self.placed_line {
-            Some(placed) => line!(placed),
-            None => line!(self),
+            Some(placed) => line!(placed, delivery),
+            None => line!(self, delivery),
         }
     }
 
@@ -110,6 +161,11 @@ impl Order {
         self.lines().map(|line| line.units_left()).sum()
     }
 
+    /// The units of all lines that are still to be shipped or collected. Its status is not considered.
+    pub fn units_to_deliver(&self) -> u32 {
+        self.lines().map(|line| line.units_to_deliver()).sum()
+    }
+
     /// The price of all units, without postage.
     pub fn subtotal(&self) -> Money {
         Money { amount: self.lines().map(|line| line.amount().amount).sum(), ..self.unit_price }
@@ -125,6 +181,8 @@ impl Order {
             refunded_units: self.refunded_units,
             restocked_units: self.restocked_units,
             withdrawn_units: self.withdrawn_units,
+            delivered_units: self.delivered_units,
+            no_shipping: self.no_shipping,
         };
         std::iter::once(first).chain(self.more_lines.iter().flatten().cloned()).collect()
     }
@@ -141,6 +199,8 @@ impl Order {
             refunded_units: self.refunded_units,
             restocked_units: self.restocked_units,
             withdrawn_units: self.withdrawn_units,
+            delivered_units: self.delivered_units,
+            no_shipping: self.no_shipping,
         } = lines.remove(0);
         self.more_lines = Some(lines).filter(|lines| !lines.is_empty());
     }

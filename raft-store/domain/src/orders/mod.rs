@@ -176,6 +176,8 @@ fn reserve(
         claims,
         more_lines: None,
         withdrawn_units: None,
+        delivered_units: None,
+        no_shipping: held.no_shipping.then_some(true),
         placed_line: None,
         unpaid,
     };

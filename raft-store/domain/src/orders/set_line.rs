@@ -130,6 +130,8 @@ pub(super) fn add_held(
             refunded_units: None,
             restocked_units: None,
             withdrawn_units: None,
+            delivered_units: None,
+            no_shipping: held.no_shipping.then_some(true),
         });
     }
     store_line(tx, entry, order, lines, &held.sku, before + admitted.quantity)

@@ -66,6 +66,7 @@ pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalErro
         unpaid: None,
         more_lines: None,
         withdrawn_units: None,
+        delivered_units: None,
         ..order
     })
 }

@@ -16,6 +16,8 @@ pub fn cart(stock: u64) -> Schedule {
         picture_id: None,
         product_limit: None,
         taken_down: None,
+        postage: None,
+        no_shipping: None,
     };
     let skus = ["a", "b", "c"];
     let mut schedule = Schedule { items: skus.map(|sku| NewItem { sku: sku.into(), stock }).into(), ..drop(1) };

@@ -46,8 +46,8 @@ impl Status {
     }
 }
 
-/// `product_id`, `sku`, `quantity`, `unit_price` and the `_units` fields are those of the first line: read
-/// [`Order::lines`] instead.
+/// `product_id`, `sku`, `quantity`, `unit_price`, `no_shipping` and the `_units` fields are those of the first line:
+/// read [`Order::lines`] instead.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Order {
     #[n(0)]
@@ -110,6 +110,12 @@ pub struct Order {
     /// What it counts against until its hold ends. Never sent to clients.
     #[n(22)]
     pub unpaid: Option<Box<super::Unpaid>>,
+    /// The units that were shipped or collected. Since state version 6, like the next one.
+    #[n(23)]
+    pub delivered_units: Option<u32>,
+    /// Whether the item needs no shipping. Absent for `false`.
+    #[n(24)]
+    pub no_shipping: Option<bool>,
 }
 
 /// The pickup of an order. The buyer's name is stored in place of an address.
@@ -179,7 +185,7 @@ impl Order {
         self.pickup.as_ref()?.collected_at
     }
 
-    /// Whether its units have left the seller: shipped or collected.
+    /// Whether any of its units have left the seller: shipped or collected.
     pub fn is_handed_over(&self) -> bool {
         self.is_shipped() || self.collected_at().is_some()
     }
@@ -189,9 +195,10 @@ impl Order {
         self.shipping.as_ref().is_some_and(|shipping| shipping.shipped_at.is_some())
     }
 
-    /// Whether its buyer waits for a parcel: reserved, paying or confirmed, and not shipped.
+    /// Whether its buyer waits for a parcel: it is reserved, paying or confirmed, and a unit is still to be shipped.
     pub fn awaits_parcel(&self) -> bool {
         matches!(self.status, Status::Reserved | Status::Paying | Status::Confirmed)
-            && self.shipping.as_ref().is_some_and(|shipping| shipping.shipped_at.is_none())
+            && self.shipping.is_some()
+            && self.lines().any(|line| line.units_to_deliver() > 0)
     }
 }

@@ -161,6 +161,8 @@ impl Sale {
             picture_id: None,
             product_limit: (n == 2).then_some(3),
             taken_down: None,
+            postage: None,
+            no_shipping: None,
         };
         let item_terms = SKUS.into_iter().zip([1, 2, 2]).map(terms).collect();
         let shares = self.dice.one_in(2).then_some(Shares::Everybody);

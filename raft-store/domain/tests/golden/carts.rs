@@ -71,6 +71,8 @@ fn item_terms() -> ItemTerms {
         picture_id: Some(PictureId::from_u128(0x06f1)),
         product_limit: Some(2),
         taken_down: None,
+        postage: None,
+        no_shipping: None,
     }
 }
 
@@ -84,6 +86,8 @@ fn cart() -> Order {
         refunded_units: Some(3),
         restocked_units: Some(2),
         withdrawn_units: Some(1),
+        delivered_units: None,
+        no_shipping: None,
     };
     let placed_line = Some(Box::new(line.clone()));
     Order { more_lines: Some(vec![line]), withdrawn_units: Some(1), placed_line, ..values::order() }

@@ -708,6 +708,8 @@ pub fn order() -> Order {
         claims: None,
         more_lines: None,
         withdrawn_units: None,
+        delivered_units: None,
+        no_shipping: None,
         placed_line: None,
         unpaid: None,
     }

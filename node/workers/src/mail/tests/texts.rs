@@ -644,6 +644,8 @@ fn add_collection(backend: &FakeBackend) -> DropId {
             picture_id: None,
             product_limit: None,
             taken_down: None,
+            postage: None,
+            no_shipping: None,
         });
     let items = item_terms.iter().map(|terms| NewItem { sku: terms.sku.clone(), stock: 5 }).collect();
     let (title, item_terms) = (Some("Winter lights".to_owned()), Some(item_terms.into()));

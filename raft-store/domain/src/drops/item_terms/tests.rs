@@ -21,6 +21,8 @@ fn item(sku: &str, product: u128, amount: u64) -> ItemTerms {
         picture_id: None,
         product_limit: None,
         taken_down: None,
+        postage: None,
+        no_shipping: None,
     }
 }
 

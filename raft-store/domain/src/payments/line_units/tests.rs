@@ -25,6 +25,8 @@ fn paid_cart() -> Machine {
         picture_id: None,
         product_limit: None,
         taken_down: None,
+        postage: None,
+        no_shipping: None,
     });
     let options = DropOptions { cart: Some(true), item_terms: Some(item_terms.into()), ..DropOptions::default() };
     let items = prices.map(|(sku, _)| NewItem { sku: sku.into(), stock: 5 }).into();

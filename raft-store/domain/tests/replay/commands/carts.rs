@@ -26,7 +26,17 @@ pub fn second_product() -> Command {
 
 fn terms(sku: &str, product: u128, price: Money, product_limit: Option<u32>) -> ItemTerms {
     let product_id = ProductId::from_u128(product);
-    ItemTerms { sku: sku.into(), product_id, price, variant: None, picture_id: None, product_limit, taken_down: None }
+    ItemTerms {
+        sku: sku.into(),
+        product_id,
+        price,
+        variant: None,
+        picture_id: None,
+        product_limit,
+        taken_down: None,
+        postage: None,
+        no_shipping: None,
+    }
 }
 
 /// The drop with a cart, and the second product as its second item, which is sometimes free.

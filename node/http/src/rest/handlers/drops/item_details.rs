@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use livedrop_domain::drops::{self, Drop, ItemTerms, Stock};
 use livedrop_domain::products::{self, Product};
-use livedrop_domain::{DropId, FatalError, View, audit, sellers};
+use livedrop_domain::{DropId, FatalError, Money, View, audit, sellers};
 use livedrop_proto::rest::items::{ItemDetails, ItemSummary};
 use quick_cache::sync::Cache;
 
@@ -68,6 +68,8 @@ pub fn shape(terms: &ItemTerms, product: Option<&Product>, is_down: bool) -> Ite
         .maybe_picture_id(picture.map(|id| id.to_string()))
         .maybe_image_url(product.filter(|_| picture.is_none()).and_then(|product| product.image_url.clone()))
         .maybe_product_limit(terms.product_limit)
+        .maybe_postage(terms.postage.map(|amount| format::money(Money { amount, ..terms.price })))
+        .no_shipping(!terms.needs_shipping())
         .taken_down(is_down)
         .build()
 }
