@@ -232,7 +232,7 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
     let seller = names::seller(view, order, &drop)?;
     let lines = named_lines(view, order, &drop)?;
     let terms = drop.terms.unwrap_or_default();
-    let rate = terms.tax_rate(order.shipping.as_ref().and_then(|shipping| shipping.country));
+    let rate = terms.tax_rate(order.location());
     let kept = money(payment.amount.amount - payment.refunded());
     Ok(Receipt::builder()
         .order_id(order.id.to_string())
@@ -288,6 +288,7 @@ mod tests {
             no_shipping: None,
             placed_line: None,
             unpaid: None,
+            added_tax_rate: None,
         }
     }
 
@@ -311,6 +312,7 @@ mod tests {
             dispute: Some(Dispute::Open),
             units_restocked: None,
             card_check: None,
+            added_tax: None,
             declines: None,
             hold_on_decline: None,
             settlement: None,

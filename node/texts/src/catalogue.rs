@@ -31,6 +31,7 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/orders.ftl")),
             include_str!(concat!("../texts/", $folder, "/checkout.ftl")),
             include_str!(concat!("../texts/", $folder, "/address.ftl")),
+            include_str!(concat!("../texts/", $folder, "/tax.ftl")),
             include_str!(concat!("../texts/", $folder, "/pickup.ftl")),
             include_str!(concat!("../texts/", $folder, "/account.ftl")),
             include_str!(concat!("../texts/", $folder, "/studio.ftl")),

@@ -172,6 +172,7 @@ mod tests {
             no_shipping: None,
             placed_line: None,
             unpaid: None,
+            added_tax_rate: None,
         }
     }
 
@@ -222,7 +223,14 @@ mod tests {
         backend.activate_version(3);
         backend.add_product();
         let country: Country = "DE".parse().unwrap();
-        let ships_to = Some(vec![Destination { country, postage: 490, tax_rate: None, additional_postage: None }]);
+        let ships_to = Some(vec![Destination {
+            country,
+            postage: 490,
+            tax_rate: None,
+            additional_postage: None,
+            region: None,
+            not_shipped: None,
+        }]);
         let terms = Some(NewTerms { ships_to, ..NewTerms::default() });
         backend.execute(drops::Command::Schedule(Schedule { terms, ..livedrop_testing::drop(1) }));
         for order_id in [PAID, UNPAID] {
@@ -230,7 +238,7 @@ mod tests {
             backend.execute(orders::Command::Place(place));
             let address = keys.seal(order_id.bytes(), backend.now().day() + keys.keep_days(), b"Ada");
             let address = address.await.unwrap();
-            let set = SetAddress { order_id, buyer_id: BUYER, country, address, ships_with: None };
+            let set = SetAddress { order_id, buyer_id: BUYER, country, address, ships_with: None, region: None };
             backend.execute(shipping::Command::SetAddress(set));
         }
         let (gateway, method) = (Gateway::Sandbox, "pm_card_ok".to_owned());

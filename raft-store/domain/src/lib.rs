@@ -36,6 +36,7 @@ pub mod invariants;
 mod iso_code;
 pub mod keys;
 mod length;
+mod location;
 pub mod members;
 pub mod merkle;
 pub mod messages;
@@ -77,6 +78,7 @@ pub use id::{
 };
 pub use idempotency::idempotency_record;
 pub use iso_code::{Country, Currency, ParseCodeError};
+pub use location::{Location, ParseRegionError, Region};
 pub use messages::{Command, Event, Idempotency, OperatorIdentity, Outcome, Rejection, Reply, Request, request_id_of};
 pub use money::{Money, PRICE_MAX};
 pub use state_machine::{Applied, Entry, apply};

@@ -30,6 +30,24 @@ impl Money {
         // Never more than the amount itself.
         Money { amount: ((2 * amount * rate + with_tax) / (2 * with_tax)) as u64, ..self }
     }
+
+    /// The tax that is added to this amount, rounded half up to what the gateway can charge. `rate` is in thousandths of a
+    /// percent, and at most 100 %.
+    pub fn added_tax(self, rate: u32) -> Money {
+        let step = u128::from(amount_step(self.currency));
+        let divisor = 100_000 * step;
+        let steps = (2 * u128::from(self.amount) * u128::from(rate) + divisor) / (2 * divisor);
+        Money { amount: u64::try_from(steps * step).unwrap_or(u64::MAX), ..self }
+    }
+}
+
+/// Stripe moves only multiples of this many minor units.
+pub fn amount_step(currency: Currency) -> u64 {
+    match currency.as_str() {
+        "MGA" => 100,
+        "BHD" | "JOD" | "KWD" | "OMR" | "TND" => 10,
+        _ => 1,
+    }
 }
 
 #[cfg(test)]
@@ -41,6 +59,20 @@ mod tests {
         let money = Money { amount: u64::MAX, currency: Currency::EUR };
         assert_eq!(money.checked_mul(1), Some(money));
         assert_eq!(money.checked_mul(2), None);
+    }
+
+    #[test]
+    fn added_tax_is_rounded_half_up_to_what_can_be_charged() {
+        for (amount, currency, rate, tax) in [
+            (1_000, "USD", 7_250, 73),
+            (2_000, "USD", 7_250, 145),
+            (1_000, "USD", 8_875, 89),
+            (6, "USD", 7_250, 0),
+            (1_230, "KWD", 5_000, 60),
+        ] {
+            let money = Money { amount, currency: currency.parse().expect("three letters") };
+            assert_eq!(money.added_tax(rate).amount, tax, "{amount} {currency} with {rate}");
+        }
     }
 
     #[test]

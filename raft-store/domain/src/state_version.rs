@@ -233,6 +233,10 @@ features! {
     /// An entry stays small however large its drops and carts are. A command writes a stock once, the budget of a tick
     /// counts lines and bytes, and a restock's event lists few items.
     BoundedEntries = 6,
+    /// A destination can be a state or province, and can be excluded.
+    Regions = 6,
+    /// The tax of a drop can be added to its prices.
+    AddedTax = 6,
     /// Shipments name their lines, and lines count their delivered units. The orders in a parcel keep one address.
     ShipmentLines = 6,
     /// An item can have its own shipping amount, or need no shipping.

@@ -664,6 +664,7 @@ fn parcel(rejection: shipping::Rejection) -> Problem {
         NeedsNoParcel => Problem::new(&error_codes::WRONG_STATUS, text("detail-order-no-parcel")),
         ShipmentNotFound => Problem::missing("detail-no-shipment"),
         SharedParcel => Problem::new(&error_codes::SHARED_PARCEL, text("detail-shared-parcel")),
+        OtherRates => Problem::field("/region", text("field-region-stays")),
         DuplicateShipment => Problem::field("/number", text("field-shipment-exists")),
         TooManyCorrections => {
             let detail = text("detail-corrections-full").with("most", shipping::CORRECTIONS_MAX);

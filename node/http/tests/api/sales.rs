@@ -64,6 +64,7 @@ impl Seller {
                 country,
                 address: sealed.expect("a key"),
                 ships_with: None,
+                region: None,
             });
         }
         let (gateway, method) = (Gateway::Sandbox, "pm_card_ok".to_owned());

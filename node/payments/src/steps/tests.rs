@@ -115,6 +115,7 @@ fn payment(stage: Stage) -> Payment {
         dispute: None,
         units_restocked: None,
         card_check: None,
+        added_tax: None,
         declines: None,
         hold_on_decline: None,
         settlement: None,

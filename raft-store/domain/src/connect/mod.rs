@@ -19,8 +19,9 @@ mod types;
 #[cfg(test)]
 mod tests;
 
+pub use crate::money::amount_step;
 pub use messages::{BeginOnboarding, Command, RecordAccount, Rejection, RemindOfRefunds, Reply, ReportStatus, SetFee};
-pub use settlement::{SellerTerms, Settlement, amount_step, fee_basis_points, fee_share};
+pub use settlement::{SellerTerms, Settlement, fee_basis_points, fee_share};
 pub(crate) use settlement::{can_charge, note_payment, settlement};
 pub(crate) use table::all_sellers;
 pub use table::{account, account_of, accounts, seller};

@@ -5,8 +5,9 @@ use minicbor::{Decode, Encode};
 use super::onboarding::ensure_creator;
 use super::{FEE_BASIS_POINTS_MAX, Mode, Rejection, Reply, Seller, SetFee, table};
 use crate::error::ensure;
+use crate::money::amount_step;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Country, Currency, Entry, FatalError, Feature, Money, View};
+use crate::{AccountId, ApplyError, Country, Entry, FatalError, Feature, Money, View};
 
 /// 100 %.
 const WHOLE: u64 = 10_000;
@@ -49,15 +50,6 @@ impl Settlement {
 pub fn fee_share(amount: u64, part: u64, whole: u64) -> u64 {
     let share = (u128::from(amount) * u128::from(part.min(whole))).checked_div(whole.into());
     share.unwrap_or(0) as u64
-}
-
-/// Stripe moves only multiples of this many minor units.
-pub fn amount_step(currency: Currency) -> u64 {
-    match currency.as_str() {
-        "MGA" => 100,
-        "BHD" | "JOD" | "KWD" | "OMR" | "TND" => 10,
-        _ => 1,
-    }
 }
 
 /// The fee rate of a seller's next drop. `country` is that of the account that would be charged directly.

@@ -14,18 +14,21 @@ use crate::{AccountId, ApplyError, Currency, Entry, FatalError, Feature, View, k
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
 pub struct DropDefaults {
-    /// Each country once, ordered by country.
+    /// Each location once, ordered by location.
     #[n(0)]
     pub ships_to: Vec<Destination>,
     /// The currency of the shipping rates. Present exactly if there are any.
     #[n(1)]
     pub currency: Option<Currency>,
-    /// The included tax in thousandths of a percent, where a destination has none of its own.
+    /// The tax in thousandths of a percent, where a destination has none of its own.
     #[n(2)]
     pub tax_rate: Option<u32>,
     /// The seller text on receipts.
     #[n(3)]
     pub seller: Option<String>,
+    /// Whether the tax is added to prices. Absent for `false`. Since state version 6.
+    #[n(4)]
+    pub tax_added: Option<bool>,
 }
 
 fn key(creator: AccountId) -> [u8; 17] {
@@ -41,7 +44,9 @@ pub fn get(view: &dyn View, creator: AccountId) -> Result<DropDefaults, FatalErr
 pub(crate) fn apply(tx: &mut Tx, command: Command) -> Result<Reply, ApplyError> {
     let Command::Set(Set { creator_id, mut defaults }) = command;
     defaults.ships_to = drops::storable_destinations(tx, defaults.ships_to)?;
-    let DropDefaults { ships_to, currency, tax_rate, seller } = defaults.clone();
+    let can_add_tax = Feature::AddedTax.is_active(tx)?;
+    defaults.tax_added = defaults.tax_added.filter(|is_added| can_add_tax && *is_added);
+    let DropDefaults { ships_to, currency, tax_rate, seller, .. } = defaults.clone();
     let has_currency = currency.is_some() != ships_to.is_empty();
     let terms = SaleTerms { ships_to, tax_rate, seller, ..SaleTerms::default() };
     let is_valid = has_currency && drops::terms_are_well_formed(tx, &terms)?;
@@ -78,9 +83,17 @@ mod tests {
             postage: 490,
             tax_rate: None,
             additional_postage: None,
+            region: None,
+            not_shipped: None,
         };
         let ships_to = countries.iter().map(to).collect();
-        DropDefaults { ships_to, currency: Some(Currency::EUR), tax_rate: Some(19_000), seller: Some("Ada".into()) }
+        DropDefaults {
+            ships_to,
+            currency: Some(Currency::EUR),
+            tax_rate: Some(19_000),
+            seller: Some("Ada".into()),
+            tax_added: None,
+        }
     }
 
     fn set(machine: &mut Machine, defaults: DropDefaults) -> Result<DropDefaults, crate::Rejection> {

@@ -221,7 +221,7 @@ fn edited_event(before: &Drop, drop: &Drop, state_version: u32) -> Event {
     }
 }
 
-/// Whether the terms only add countries that could not be shipped to. The others keep their rates, also those that the
+/// Whether the terms only add countries or regions that could not be shipped to. The others keep their rates, also those that the
 /// rate for all other countries covers: receipts read the tax rate from the drop.
 fn only_adds_countries(view: &dyn View, drop: &Drop, new: &NewTerms) -> Result<bool, FatalError> {
     let (Some(old), Some(ships_to)) = (drop.terms.as_deref().filter(|_| drop.ships()), &new.ships_to) else {
@@ -231,8 +231,8 @@ fn only_adds_countries(view: &dyn View, drop: &Drop, new: &NewTerms) -> Result<b
     let ships_to = storable_destinations(view, ships_to.clone())?;
     Ok(sets_nothing_else
         && Feature::Carts.is_active(view)?
-        && old.ships_to.iter().all(|destination| ships_to.contains(destination))
-        && ships_to.iter().all(|to| old.destination(to.country).is_none_or(|known| known == to)))
+        && old.ships_to.iter().all(|destination| !destination.is_shipped() || ships_to.contains(destination))
+        && ships_to.iter().all(|to| old.destination(to.location()).is_none_or(|known| known == to)))
 }
 
 #[cfg(test)]

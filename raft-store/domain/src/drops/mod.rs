@@ -31,6 +31,7 @@ mod cache;
 mod cancellation;
 mod change_status;
 mod creator_index;
+mod destination;
 mod direct;
 mod draw_link;
 mod early;
@@ -62,6 +63,7 @@ pub(crate) use cancellation::{pending_cancellations, save_cancellation_progress}
 pub(crate) use change_status::cancel_any;
 pub(crate) use creator_index::creator_stage_key;
 pub use creator_index::list_of_creator;
+pub use destination::Destination;
 pub use direct::live_on_account;
 pub(crate) use direct::{is_payable, pause_on_account};
 pub(crate) use draw_link::{close_draw, fail_draw, finish_draw};
@@ -95,9 +97,9 @@ pub(crate) use takedown::{
 };
 pub(crate) use transitions::apply_schedule;
 pub use types::{
-    DESTINATIONS_MAX, DRAW_GAP_MAX_MS, Destination, DrawTerms, Drop, EVENT_ITEMS_MAX, HOLD_MS_RANGE, ITEMS_MAX,
-    ITEMS_MAX_WITHOUT_CARTS, Item, KeptUnits, Phase, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, SaleTerms, Stage, Status,
-    Stock, TAX_RATE_MAX, TERMS_TEXT_MAX, TakedownMark,
+    DESTINATIONS_MAX, DESTINATIONS_MAX_WITHOUT_REGIONS, DRAW_GAP_MAX_MS, DrawTerms, Drop, EVENT_ITEMS_MAX,
+    HOLD_MS_RANGE, ITEMS_MAX, ITEMS_MAX_WITHOUT_CARTS, Item, KeptUnits, Phase, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX,
+    SaleTerms, Stage, Status, Stock, TAX_RATE_MAX, TERMS_TEXT_MAX, TakedownMark,
 };
 pub(crate) use waitlist_link::{
     Review, free_units, free_waitlisted_units, hold_for_waitlist, queue_review, queue_waitlists, reconsider_shares,

@@ -220,6 +220,13 @@ drop_options! {
         changes_while_selling: true,
         is_valid: |sku| sku.chars().count() <= SKU_MAX,
     }
+    /// Whether the tax is added to prices and shipping rates. Read it through [`Drop::adds_tax`](super::Drop::adds_tax).
+    #[n(13)]
+    tax_added: bool {
+        feature: Feature::AddedTax,
+        changes_while_selling: false,
+        is_valid: |_| true,
+    }
 }
 
 /// When an option can be set.

@@ -1,8 +1,8 @@
 use std::collections::BTreeSet;
 
 use super::types::{
-    DESTINATIONS_MAX, HOLD_MS_RANGE, ITEMS_MAX, ITEMS_MAX_WITHOUT_CARTS, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX,
-    TAX_RATE_MAX, TERMS_TEXT_MAX, ZONE_MAX,
+    DESTINATIONS_MAX, DESTINATIONS_MAX_WITHOUT_REGIONS, HOLD_MS_RANGE, ITEMS_MAX, ITEMS_MAX_WITHOUT_CARTS,
+    SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, TAX_RATE_MAX, TERMS_TEXT_MAX, ZONE_MAX,
 };
 use super::{
     Destination, Drop, DropOptions, Event, NewItem, NewTerms, Phase, Rejection, Reply, SaleTerms, Schedule, item_terms,
@@ -174,16 +174,23 @@ pub(super) fn storable_terms(
     Ok((terms != SaleTerms::default()).then(|| Box::new(terms)))
 }
 
-/// Ordered by country. Older programs do not know `additional_postage`, so it counts only since state version 5.
+/// Ordered by location. Older programs do not know `additional_postage`, so it counts only since state version 5, and
+/// `region` and `not_shipped` since state version 6.
 pub(crate) fn storable_destinations(
     view: &dyn View,
     mut ships_to: Vec<Destination>,
 ) -> Result<Vec<Destination>, FatalError> {
     let is_known = Feature::Carts.is_active(view)?;
+    let has_regions = Feature::Regions.is_active(view)?;
     for destination in &mut ships_to {
+        destination.region = destination.region.filter(|_| has_regions);
+        destination.not_shipped = destination.not_shipped.filter(|is_excluded| has_regions && *is_excluded);
+        if !destination.is_shipped() {
+            *destination = Destination::excluded(destination.location());
+        }
         destination.additional_postage = destination.additional_postage.filter(|postage| is_known && *postage > 0);
     }
-    ships_to.sort_by_key(|destination| destination.country);
+    ships_to.sort_by_key(Destination::location);
     Ok(ships_to)
 }
 
@@ -192,12 +199,15 @@ pub(super) fn is_foreseeable(entry: &Entry, day: u32) -> bool {
     day <= entry.now.day().saturating_add(SHIPS_BY_DAYS_MAX)
 }
 
-/// Few enough destinations, each country once, with amounts, rates and texts in range.
+/// Few enough destinations, each location once and not all excluded, with amounts, rates and texts in range.
 pub(crate) fn terms_are_well_formed(view: &dyn View, terms: &SaleTerms) -> Result<bool, FatalError> {
     let ships_to = &terms.ships_to;
     let mut tax_rates = ships_to.iter().filter_map(|destination| destination.tax_rate).chain(terms.tax_rate);
-    let is_valid = ships_to.len() <= DESTINATIONS_MAX
-        && ships_to.is_sorted_by(|one, other| one.country < other.country)
+    let most = if Feature::Regions.is_active(view)? { DESTINATIONS_MAX } else { DESTINATIONS_MAX_WITHOUT_REGIONS };
+    let is_valid = ships_to.len() <= most
+        && ships_to.is_sorted_by(|one, other| one.location() < other.location())
+        && (ships_to.is_empty() || ships_to.iter().any(Destination::is_shipped))
+        && ships_to.iter().all(|to| to.region.is_none() || to.country != crate::Country::OTHER)
         && ships_to.iter().all(|to| to.postage.max(to.additional_postage.unwrap_or_default()) <= PRICE_MAX)
         && tax_rates.all(|rate| rate <= TAX_RATE_MAX);
     Ok(is_valid && length::each_at_most(view, TERMS_TEXT_MAX, terms.seller.as_deref())?)

@@ -2,9 +2,9 @@
 
 use minicbor::{Decode, Encode};
 
-use super::DropOptions;
+use super::{Destination, DropOptions};
 use crate::seller_details::SellerDetails;
-use crate::{AccountId, Country, DAY_MS, DropId, Money, ProductId, Timestamp};
+use crate::{AccountId, DAY_MS, DropId, Money, ProductId, Timestamp};
 
 /// The maximum number of items of a drop.
 pub const ITEMS_MAX: usize = 500;
@@ -22,7 +22,9 @@ pub const ZONE_MAX: usize = 64;
 /// The allowed range of `hold_ms`: from one second to one day.
 pub const HOLD_MS_RANGE: std::ops::RangeInclusive<u64> = 1_000..=DAY_MS;
 /// The maximum number of destinations of a drop.
-pub const DESTINATIONS_MAX: usize = 60;
+pub const DESTINATIONS_MAX: usize = 120;
+/// [`DESTINATIONS_MAX`] before state version 6.
+pub const DESTINATIONS_MAX_WITHOUT_REGIONS: usize = 60;
 /// The longest seller text and the longest reason of a delay, in characters.
 pub const TERMS_TEXT_MAX: usize = 500;
 /// How many days ahead the day of sending may be: twenty years. While a drop sells, it can only be moved to a later
@@ -220,7 +222,7 @@ impl DrawTerms {
 /// What buyers are promised besides the units. Stored from state version 3 on.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
 pub struct SaleTerms {
-    /// Empty: needs no parcel. Each country once, ordered by country.
+    /// Empty: needs no parcel. Each location once, ordered by location.
     #[n(0)]
     pub ships_to: Vec<Destination>,
     /// The day by which everything is sent: see [`Timestamp::day`].
@@ -229,7 +231,7 @@ pub struct SaleTerms {
     /// Why `ships_by` was moved last.
     #[n(2)]
     pub delay_reason: Option<String>,
-    /// The included tax in thousandths of a percent, where a destination has none of its own.
+    /// In thousandths of a percent: for orders without a parcel, and where a destination has none of its own.
     #[n(3)]
     pub tax_rate: Option<u32>,
     /// The seller as receipts name them: name, address, tax number. The creator's name if absent.
@@ -247,35 +249,6 @@ pub struct SaleTerms {
     /// Whether the limit also applies per card: see [`Drop::is_protected`]. Absent for `false`. Since state version 4.
     #[n(8)]
     pub per_card: Option<bool>,
-}
-
-/// A country that a drop ships to; [`Country::OTHER`] stands for every country without a destination of its own.
-#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
-pub struct Destination {
-    #[n(0)]
-    pub country: Country,
-    /// In minor units of the drop's currency.
-    #[n(1)]
-    pub postage: u64,
-    #[n(2)]
-    pub tax_rate: Option<u32>,
-    /// What each unit after the first adds to `postage`. Absent for 0. Since state version 5.
-    #[n(3)]
-    pub additional_postage: Option<u64>,
-}
-
-impl SaleTerms {
-    /// The destination for a country: its own, else [`Country::OTHER`].
-    pub fn destination(&self, country: Country) -> Option<&Destination> {
-        let of = |country| self.ships_to.iter().find(|destination| destination.country == country);
-        of(country).or_else(|| of(Country::OTHER))
-    }
-
-    /// The tax rate for a country, or for what needs no parcel.
-    pub fn tax_rate(&self, country: Option<Country>) -> Option<u32> {
-        let destination = country.and_then(|country| self.destination(country));
-        destination.and_then(|destination| destination.tax_rate).or(self.tax_rate)
-    }
 }
 
 impl Drop {
@@ -462,27 +435,5 @@ mod tests {
         item.shift(-3, 3, 0);
         item.shift(0, -2, 2);
         assert_eq!((item.stock, item.available, item.held, item.sold), (5, 2, 1, 2));
-    }
-
-    #[test]
-    fn country_without_a_destination_of_its_own_is_another_country() {
-        let country = |code: &str| code.parse::<Country>().expect("two letters");
-        let to = |code, postage, tax_rate| Destination {
-            country: country(code),
-            postage,
-            tax_rate,
-            additional_postage: None,
-        };
-        let terms = SaleTerms {
-            ships_to: vec![to("CH", 900, Some(0)), to("DE", 490, None), to("ZZ", 2_490, None)],
-            tax_rate: Some(19_000),
-            ..SaleTerms::default()
-        };
-        let postage = |terms: &SaleTerms, code| terms.destination(country(code)).map(|destination| destination.postage);
-        assert_eq!(["DE", "FR"].map(|code| postage(&terms, code)), [Some(490), Some(2_490)]);
-        assert_eq!(["CH", "FR"].map(|code| terms.tax_rate(Some(country(code)))), [Some(0), Some(19_000)]);
-        assert_eq!(terms.tax_rate(None), Some(19_000));
-        let only_germany = SaleTerms { ships_to: vec![to("DE", 490, None)], ..terms };
-        assert_eq!(postage(&only_germany, "FR"), None);
     }
 }

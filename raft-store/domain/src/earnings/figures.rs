@@ -65,5 +65,5 @@ pub fn figures_by_day(
 
 /// The rate that the seller has set for an order, in thousandths of a percent.
 pub fn tax_rate(drop: &Drop, order: &Order) -> Option<u32> {
-    drop.terms.as_ref()?.tax_rate(order.shipping.as_ref().and_then(|shipping| shipping.country))
+    drop.terms.as_ref()?.tax_rate(order.location())
 }

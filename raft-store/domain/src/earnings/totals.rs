@@ -4,9 +4,9 @@ use std::ops::AddAssign;
 
 use minicbor::{Decode, Encode};
 
+use crate::Timestamp;
 use crate::orders::Order;
 use crate::payments::{Payment, PaymentHistory, Refund};
-use crate::{Money, Timestamp};
 
 /// Sums of a period, in minor units. Those that a failed refund or a returned fee reduces can be negative.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
@@ -14,7 +14,7 @@ pub struct Totals {
     /// The number of orders that were paid.
     #[n(0)]
     pub orders: u64,
-    /// Without shipping.
+    /// Without shipping. Like `shipping`, it has the tax in it, whether that was included or added.
     #[n(1)]
     pub sales: i64,
     #[n(2)]
@@ -119,9 +119,17 @@ impl Sale<'_> {
             refunded_shipping += refund.shipping_part();
         }
         let charged = self.payment.amount;
-        let shipping = self.order.shipping.as_ref().map_or(0, |shipping| shipping.postage);
-        let kept = Money { amount: charged.amount.saturating_sub(refunded + disputed), ..charged };
-        let units = Money { amount: kept.amount.saturating_sub(shipping.saturating_sub(refunded_shipping)), ..kept };
+        let postage = self.order.shipping.as_ref().map_or(0, |shipping| shipping.postage);
+        let shipping = self.order.with_added_tax(postage);
+        let kept = charged.amount.saturating_sub(refunded + disputed);
+        let kept_shipping = shipping.saturating_sub(refunded_shipping);
+        let tax = self.order.tax_in(kept, self.tax_rate);
+        let revenue = if self.order.added_tax_rate.is_some() {
+            (kept - tax).saturating_sub(self.order.postage_in(kept_shipping))
+        } else {
+            let units = kept.saturating_sub(kept_shipping);
+            units - self.order.tax_in(units, self.tax_rate)
+        };
         let totals = Totals {
             orders: 1,
             sales: signed(charged.amount) - signed(shipping),
@@ -129,9 +137,9 @@ impl Sale<'_> {
             refunds: signed(refunded),
             disputes: signed(disputed),
             fee: signed(self.payment.fee()) - signed(self.payment.fee_for(returning_fee)),
-            tax: signed(kept.included_tax(self.tax_rate).amount),
+            tax: signed(tax),
             paid_directly: 0,
-            revenue: signed(units.amount - units.included_tax(self.tax_rate).amount),
+            revenue: signed(revenue),
         };
         Totals { paid_directly: if self.payment.account().is_some() { totals.net() } else { 0 }, ..totals }
     }

@@ -35,6 +35,7 @@ mod set_line;
 mod stats;
 mod sweep;
 mod table;
+mod tax;
 #[cfg(test)]
 pub(crate) mod testing;
 mod transitions;
@@ -154,7 +155,7 @@ fn reserve(
         Some(allowance) => allowance.take(tx, quantity)?,
         None => None,
     };
-    let order = Order {
+    let mut order = Order {
         id: request.order_id,
         buyer_id: request.buyer_id,
         drop_id: request.drop.id,
@@ -180,7 +181,9 @@ fn reserve(
         no_shipping: held.no_shipping.then_some(true),
         placed_line: None,
         unpaid,
+        added_tax_rate: None,
     };
+    order.update_tax(request.drop);
     table::insert(tx, entry, &order);
     tx.emit(Event::Reserved(summary(&order)));
     Ok(order)

@@ -6,7 +6,7 @@
 use super::{LeaveParcel, Order, Rejection, Shipping, Status, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Country, Entry, FatalError, OrderId, View, drops};
+use crate::{ApplyError, Country, Entry, FatalError, Location, OrderId, View, drops};
 
 /// The maximum number of orders that join one parcel.
 pub const JOINED_MAX: usize = 20;
@@ -19,25 +19,28 @@ pub(crate) fn set_destination(
     tx: &mut Tx,
     entry: &Entry,
     mut order: Order,
-    country: Country,
+    location: Location,
     ships_with: Option<OrderId>,
 ) -> Result<Order, FatalError> {
+    let Location { country, region } = location;
     if order.status == Status::Reserved {
         leave(tx, entry, &mut order)?;
         let ships_with = match ships_with {
             Some(first) => join(tx, entry, &order, country, first)?,
             None => None,
         };
-        order.shipping = Some(Box::new(Shipping { country: Some(country), ships_with, ..Shipping::default() }));
+        order.shipping = Some(Box::new(Shipping { country: Some(country), region, ships_with, ..Shipping::default() }));
         order.pickup = None;
         update_postage(tx, entry, &mut order)?;
+    } else if let Some(shipping) = &mut order.shipping {
+        shipping.region = region;
     }
     order.version = entry.index;
     table::put(tx, &order);
     Ok(order)
 }
 
-/// Computes the postage of a reserved order that has an address. The caller stores the order.
+/// Computes the postage of a reserved order that has an address, and the rate of added tax. The caller stores the order.
 pub(super) fn update_postage(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Result<(), FatalError> {
     if has_closed_parcel(tx, order)? {
         leave(tx, entry, order)?;
@@ -45,12 +48,17 @@ pub(super) fn update_postage(tx: &mut Tx, entry: &Entry, order: &mut Order) -> R
     let (drop, units) = (drops::get_cached(tx, order.drop_id)?, u64::from(order.units()));
     if let Some(shipping) = &mut order.shipping
         && let Some(country) = shipping.country
-        && let Some(rate) = drop.as_ref().and_then(|drop| drop.terms.as_ref()?.destination(country))
+        && let Some(rate) = drop
+            .as_ref()
+            .and_then(|drop| drop.terms.as_ref()?.destination(Location { country, region: shipping.region }))
     {
         let further = rate.additional_postage.unwrap_or_default();
         // Joining never costs more than a parcel of its own.
         let first = if shipping.ships_with.is_some() { further.min(rate.postage) } else { rate.postage };
         shipping.postage = first + further * (units - 1);
+    }
+    if let Some(drop) = &drop {
+        order.update_tax(drop);
     }
     Ok(())
 }

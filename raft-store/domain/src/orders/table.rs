@@ -53,6 +53,9 @@ pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalErro
     if let Some(placed) = order.placed_line.take() {
         order.set_lines(vec![*placed]);
     }
+    if ships {
+        order.added_tax_rate = None;
+    }
     Ok(Order {
         status: Status::Reserved,
         version: order.placed_index,

@@ -14,7 +14,8 @@ use crate::{Entry, FatalError, Money, claims, drops};
 pub(crate) fn set_slot(tx: &mut Tx, entry: &Entry, mut order: Order, slot: drops::Slot) -> Result<Order, FatalError> {
     parcel::leave(tx, entry, &mut order)?;
     let pickup = Box::new(Pickup { slot: Some(slot), collected_at: None });
-    let order = Order { shipping: None, pickup: Some(pickup), version: entry.index, ..order };
+    let mut order = Order { shipping: None, pickup: Some(pickup), version: entry.index, ..order };
+    parcel::update_postage(tx, entry, &mut order)?;
     table::put(tx, &order);
     Ok(order)
 }

@@ -5,7 +5,7 @@ use minicbor::{Decode, Encode};
 use super::StoredLine;
 use crate::claims::Claims;
 use crate::drops::Slot;
-use crate::{AccountId, Country, DropId, Money, OrderId, ProductId, Timestamp};
+use crate::{AccountId, Country, DropId, Money, OrderId, ProductId, Region, Timestamp};
 
 /// The maximum number of units of an order, in all its lines.
 pub const QUANTITY_MAX: u32 = 1_000;
@@ -116,6 +116,10 @@ pub struct Order {
     /// Whether the item needs no shipping. Absent for `false`.
     #[n(24)]
     pub no_shipping: Option<bool>,
+    /// The rate of the tax that is added to its units and its postage, in thousandths of a percent. Absent if prices include
+    /// the tax, if the rate is 0, and while the address is missing. Since state version 6.
+    #[n(25)]
+    pub added_tax_rate: Option<u32>,
 }
 
 /// The pickup of an order. The buyer's name is stored in place of an address.
@@ -146,6 +150,9 @@ pub struct Shipping {
     /// The orders whose `ships_with` is this one, also unpaid ones; absent without any. Since state version 5.
     #[n(4)]
     pub joined_by: Option<Vec<OrderId>>,
+    /// Present if the drop's rates depend on it. Since state version 6.
+    #[n(5)]
+    pub region: Option<Region>,
 }
 
 impl Order {
@@ -154,11 +161,10 @@ impl Order {
         self.extended_to.unwrap_or(self.hold_expires_at)
     }
 
-    /// The total price: all units and postage.
+    /// The total price: all units, postage and added tax.
     pub fn amount(&self) -> Money {
-        let units = self.subtotal();
-        let postage = self.shipping.as_ref().map_or(0, |shipping| shipping.postage);
-        Money { amount: units.amount + postage, ..units }
+        let net = self.amount_before_tax();
+        Money { amount: self.with_added_tax(net.amount), ..net }
     }
 
     /// Whether it cannot be paid before the buyer gives an address.

@@ -6,7 +6,7 @@ use crate::keys::{self, key};
 use crate::orders::Order;
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{ApplyError, Entry, FatalError, OrderId, View, drops};
+use crate::{ApplyError, Entry, FatalError, Money, OrderId, View, drops};
 
 impl Payment {
     /// The creator's account that is charged; `None` for the shop's own.
@@ -14,9 +14,10 @@ impl Payment {
         self.settlement.as_ref()?.stripe_account.as_deref()
     }
 
-    /// The platform's fee if the payment is charged, in minor units.
+    /// The platform's fee if the payment is charged, in minor units. Added tax is not the creator's, so it has no fee.
     pub fn fee(&self) -> u64 {
-        self.settlement.as_ref().map_or(0, |settlement| settlement.fee(self.amount))
+        let before_tax = Money { amount: self.amount.amount - self.added_tax.unwrap_or(0), ..self.amount };
+        self.settlement.as_ref().map_or(0, |settlement| settlement.fee(before_tax))
     }
 
     /// The part of the fee that completed refunds have returned.

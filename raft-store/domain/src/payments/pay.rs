@@ -102,6 +102,7 @@ pub(super) fn begin_payment(
         units_restocked: None,
         card_check: card::initial_check(tx, entry, &order)?,
         declines: before.as_ref().and_then(|before| before.declines),
+        added_tax: Some(order.added_tax()).filter(|tax| *tax > 0),
         settlement,
         hold_on_decline: hold_on_decline.then_some(true),
     };
@@ -134,10 +135,10 @@ pub(super) fn place_and_pay(
     ensure(order.pickup.is_none(), Rejection::SlotRequired)?;
     match expected {
         Some(amount) => ensure(amount == order.amount().amount, Rejection::AmountChanged)?,
-        // A client that knows nothing of item prices has shown the drop's.
+        // A client that knows nothing of item prices or added tax has shown the drop's price.
         None => {
             let drop = crate::drops::get_cached(tx, order.drop_id)?;
-            let is_as_shown = drop.is_none_or(|drop| drop.unit_price == order.unit_price);
+            let is_as_shown = drop.is_none_or(|drop| drop.unit_price == order.unit_price) && order.added_tax() == 0;
             ensure(is_as_shown || order.unit_price.amount == 0, orders::Rejection::AmountRequired)?;
         }
     }

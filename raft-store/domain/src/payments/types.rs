@@ -197,6 +197,9 @@ pub struct Payment {
     /// How many payments of its order were declined. Since state version 4.
     #[n(20)]
     pub declines: Option<u32>,
+    /// The part of `amount` that is added tax, on which there is no fee. Absent for 0. Since state version 6.
+    #[n(21)]
+    pub added_tax: Option<u64>,
 }
 
 /// A refund of a part of the charge.

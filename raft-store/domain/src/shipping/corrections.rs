@@ -111,19 +111,23 @@ pub(super) fn undo_shipment(tx: &mut Tx, entry: &Entry, command: UndoShipment) -
     Ok(Reply::Corrected)
 }
 
-/// Replaces the address of a paid order that is not shipped. The country stays, since shipping cost and tax were charged
-/// for it.
+/// Replaces the address of a paid order that is not shipped. The country and the rates stay, since shipping cost
+/// and tax were charged for them.
 ///
-/// Rejects, in this order: `NotFound`, `NeedsNoParcel`, `WrongStatus`, `AlreadySent`, `OtherCountry`, `AddressChanged`,
-/// `KeyDestroyed`, `BadField`, `TooManyCorrections`. Emits `AddressCorrected`.
+/// Rejects, in this order: `NotFound`, `NeedsNoParcel`, `WrongStatus`, `AlreadySent`, `OtherCountry`, `NotServed`,
+/// `OtherRates`, `AddressChanged`, `KeyDestroyed`, `BadField`, `TooManyCorrections`. Emits `AddressCorrected`.
 pub(super) fn correct_address(tx: &mut Tx, entry: &Entry, command: CorrectAddress) -> Result<Reply, ApplyError> {
-    let CorrectAddress { creator_id, order_id, country, address, replaces } = command;
-    let order = own_order(tx, creator_id, order_id)?;
+    let CorrectAddress { creator_id, order_id, country, address, replaces, region } = command;
+    let mut order = own_order(tx, creator_id, order_id)?;
     let shipping = order.shipping.as_deref().ok_or(Rejection::NeedsNoParcel)?;
     let charged = shipping.country.filter(|_| order.status == Status::Confirmed);
     let charged = charged.ok_or(Rejection::WrongStatus { status: order.status })?;
     ensure(shipping.shipped_at.is_none(), Rejection::AlreadySent)?;
     ensure(country == charged, Rejection::OtherCountry { country: charged })?;
+    let drop = drops::get_cached(tx, order.drop_id)?;
+    let terms = drop.as_ref().and_then(|drop| drop.terms.as_ref()).ok_or(Rejection::NotServed)?;
+    let location = terms.served_location(country, region).ok_or(Rejection::NotServed)?;
+    ensure(order.location().is_some_and(|paid_for| terms.charges_alike(paid_for, location)), Rejection::OtherRates)?;
     let before = table::address(tx, &order)?;
     ensure(before.as_ref().map(|stored| &stored.address) == replaces.as_ref(), Rejection::AddressChanged)?;
     ensure(address.day >= table::first_key_day(tx)?, Rejection::KeyDestroyed)?;
@@ -132,6 +136,9 @@ pub(super) fn correct_address(tx: &mut Tx, entry: &Entry, command: CorrectAddres
     record(tx, entry, order_id, earlier, CorrectionKind::Address)?;
     // No rejections from here on.
     table::put_address(tx, &order, before.as_ref(), Some(&StoredAddress { version: entry.index, address }));
+    if let Some(shipping) = &mut order.shipping {
+        shipping.region = location.region;
+    }
     orders::record_correction(tx, entry, order, Event::AddressCorrected);
     Ok(Reply::Corrected)
 }

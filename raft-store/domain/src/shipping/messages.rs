@@ -5,7 +5,7 @@ use minicbor::{Decode, Encode};
 use super::SealedAddress;
 use crate::orders::{Order, Status};
 use crate::typed::replies;
-use crate::{AccountId, Country, OrderId, Timestamp};
+use crate::{AccountId, Country, OrderId, Region, Timestamp};
 
 /// Since state version 3.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -46,6 +46,9 @@ pub struct SetAddress {
     /// can, and else pays the full rate. Since state version 5.
     #[n(4)]
     pub ships_with: Option<OrderId>,
+    /// Required if the drop's rates depend on it. Since state version 6.
+    #[n(5)]
+    pub region: Option<Region>,
 }
 
 /// Has a reserved order picked up, in place of an earlier slot or address.
@@ -134,6 +137,9 @@ pub struct CorrectAddress {
     /// The stored address, from which the node has found the new one to differ. The state machine cannot compare them.
     #[n(4)]
     pub replaces: Option<SealedAddress>,
+    /// Required if the drop's rates depend on it. Since state version 6.
+    #[n(5)]
+    pub region: Option<Region>,
 }
 
 /// Renews or deletes addresses whose key ends on `through` or before.
@@ -222,7 +228,7 @@ pub enum Rejection {
     },
     #[n(2)]
     NeedsNoParcel,
-    /// The drop does not ship there.
+    /// The drop does not ship there, or needs to know the region.
     #[n(3)]
     NotServed,
     /// After the payment was started, the address must stay in its country.
@@ -260,4 +266,7 @@ pub enum Rejection {
     /// The order shares its parcel with another one that is not shipped.
     #[n(14)]
     SharedParcel,
+    /// After the payment was started, the address must stay where shipping and tax are the same. Since state version 6.
+    #[n(15)]
+    OtherRates,
 }

@@ -4,13 +4,13 @@ use crate::orders::{self, Order, Shipping, Status};
 use crate::transaction::Tx;
 use crate::{ApplyError, Country, Entry, drops};
 
-/// Sets or replaces the address of an order. While it is reserved, the country decides the postage; once its payment
-/// was started, both stay. A reserved order that was to be picked up is shipped instead, if its drop ships.
+/// Sets or replaces the address of an order. While it is reserved, its location decides postage and tax; once its
+/// payment was started, they and the country stay. A reserved order that was to be picked up is shipped instead, if its drop ships.
 ///
 /// Rejects, in this order: `NotFound` (also for other buyers), `NeedsNoParcel`, `WrongStatus`, `AlreadySent`,
-/// `NotServed`, `OtherCountry`, `SharedParcel`, `KeyDestroyed`, `BadField`. Emits nothing.
+/// `NotServed`, `OtherCountry`, `OtherRates`, `SharedParcel`, `KeyDestroyed`, `BadField`. Emits nothing.
 pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Result<Reply, ApplyError> {
-    let SetAddress { order_id, buyer_id, country, address, ships_with } = command;
+    let SetAddress { order_id, buyer_id, country, address, ships_with, region } = command;
     let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
     let drop = drops::get_cached(tx, order.drop_id)?;
     let may_switch = order.pickup.is_some() && order.status == Status::Reserved;
@@ -19,10 +19,11 @@ pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Re
     let is_open = matches!(order.status, Status::Reserved | Status::Paying | Status::Confirmed);
     ensure(is_open, Rejection::WrongStatus { status: order.status })?;
     ensure(shipping.shipped_at.is_none(), Rejection::AlreadySent)?;
-    let terms = drop.as_ref().and_then(|drop| drop.terms.as_ref());
-    ensure(terms.and_then(|terms| terms.destination(country)).is_some(), Rejection::NotServed)?;
-    if let Some(charged) = shipping.country.filter(|_| order.status != Status::Reserved) {
-        ensure(country == charged, Rejection::OtherCountry { country: charged })?;
+    let terms = drop.as_ref().and_then(|drop| drop.terms.as_ref()).ok_or(Rejection::NotServed)?;
+    let location = terms.served_location(country, region).ok_or(Rejection::NotServed)?;
+    if let Some(charged) = order.location().filter(|_| order.status != Status::Reserved) {
+        ensure(country == charged.country, Rejection::OtherCountry { country: charged.country })?;
+        ensure(terms.charges_alike(charged, location), Rejection::OtherRates)?;
         ensure(!orders::same_parcel(tx, &order)?.iter().any(Order::awaits_parcel), Rejection::SharedParcel)?;
     }
     ensure(address.day >= table::first_key_day(tx)?, Rejection::KeyDestroyed)?;
@@ -30,7 +31,7 @@ pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Re
     // No rejections from here on.
     let (before, stored) = (table::address(tx, &order)?, StoredAddress { version: entry.index, address });
     table::put_address(tx, &order, before.as_ref(), Some(&stored));
-    Ok(Reply::AddressSet(orders::set_destination(tx, entry, order, country, ships_with)?))
+    Ok(Reply::AddressSet(orders::set_destination(tx, entry, order, location, ships_with)?))
 }
 
 #[cfg(test)]
@@ -75,7 +76,7 @@ mod tests {
         let address = SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
         let (order_id, buyer_id) = (OrderId::from_u128(1), machine.buyer(1));
         let country = "DE".parse().expect("two letters");
-        let mut command = SetAddress { order_id, buyer_id, country, address, ships_with: None };
+        let mut command = SetAddress { order_id, buyer_id, country, address, ships_with: None, region: None };
         change(&mut command);
         machine.run(Command::SetAddress(command))
     }

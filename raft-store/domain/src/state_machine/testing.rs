@@ -63,11 +63,25 @@ pub fn signing_key(id: &str) -> accounts::SigningKey {
     accounts::SigningKey { id: id.to_owned(), private, public, added_at: None, retires_at: None }
 }
 
+/// The location with a code such as `DE` or `US-CA`.
+pub fn location(code: &str) -> crate::Location {
+    let mut parts = code.split('-');
+    let country = parts.next().and_then(|country| country.parse().ok()).expect("two letters");
+    crate::Location { country, region: parts.next().map(|region| region.parse().expect("the code of a region")) }
+}
+
 /// Parcels to Germany for 4.90 and to other countries for 14.90, sent within twenty days, with 19 % tax.
 pub fn terms() -> NewTerms {
     let to = |country: &str, postage| {
         let country = country.parse().expect("two letters");
-        drops::Destination { country, postage, tax_rate: None, additional_postage: None }
+        drops::Destination {
+            country,
+            postage,
+            tax_rate: None,
+            additional_postage: None,
+            region: None,
+            not_shipped: None,
+        }
     };
     let (ships_to, seller) = (vec![to("ZZ", 1_490), to("DE", 490)], "Ada, 1 Lamp Street".to_owned());
     NewTerms {
@@ -158,7 +172,7 @@ impl Machine {
         let address = shipping::SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
         let (order_id, buyer_id) = (OrderId::from_u128(order), self.buyer(buyer));
         let country = country.parse().expect("two letters");
-        let set = shipping::SetAddress { order_id, buyer_id, country, address, ships_with: None };
+        let set = shipping::SetAddress { order_id, buyer_id, country, address, ships_with: None, region: None };
         self.run(shipping::Command::SetAddress(set)).map(|reply| match reply {
             Reply::Shipping(shipping::Reply::AddressSet(order)) => order,
             other => panic!("no address was set: {other:?}"),

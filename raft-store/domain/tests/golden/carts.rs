@@ -51,6 +51,7 @@ pub fn rejections() -> Vec<Rejection> {
         orders::Rejection::AmountRequired.into(),
         orders::Rejection::ParcelClosed.into(),
         shipping::Rejection::SharedParcel.into(),
+        shipping::Rejection::OtherRates.into(),
         payments::Rejection::LinesRequired.into(),
         payments::Rejection::BadLine(bad_line).into(),
         payments::Rejection::FreeUnits.into(),

@@ -168,6 +168,7 @@ pub fn payment() -> Payment {
         dispute: None,
         units_restocked: None,
         card_check: None,
+        added_tax: None,
         declines: None,
         hold_on_decline: None,
         settlement: None,

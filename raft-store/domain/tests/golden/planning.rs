@@ -30,10 +30,13 @@ fn defaults() -> DropDefaults {
             postage: 900,
             tax_rate: Some(0),
             additional_postage: None,
+            region: None,
+            not_shipped: None,
         }],
         currency: Some(Currency::EUR),
         tax_rate: Some(19_000),
         seller: Some("Small business".into()),
+        tax_added: None,
     }
 }
 

@@ -21,7 +21,7 @@ pub fn commands() -> Vec<Command> {
     vec![
         CorrectShipment { creator_id, shipment_id: 2, parcel: NewParcel { order_id, carrier, number, link } }.into(),
         UndoShipment { creator_id, order_id, shipment_id: 2 }.into(),
-        CorrectAddress { creator_id, order_id, country, replaces: Some(address.clone()), address }.into(),
+        CorrectAddress { creator_id, order_id, country, replaces: Some(address.clone()), address, region: None }.into(),
         ItemizedRefund {
             order_id,
             creator_id: Some(CREATOR),

@@ -61,7 +61,14 @@ fn sealed_address() -> SealedAddress {
 }
 
 pub fn set_address() -> SetAddress {
-    SetAddress { order_id: ORDER, buyer_id: BUYER, country: country(), address: sealed_address(), ships_with: None }
+    SetAddress {
+        order_id: ORDER,
+        buyer_id: BUYER,
+        country: country(),
+        address: sealed_address(),
+        ships_with: None,
+        region: None,
+    }
 }
 
 fn ship() -> Ship {
@@ -84,7 +91,14 @@ pub fn shipments() -> Vec<Shipment> {
 }
 
 pub fn sent_parcel() -> Shipping {
-    Shipping { country: Some(country()), postage: 1_490, shipped_at: Some(NOW), ships_with: None, joined_by: None }
+    Shipping {
+        country: Some(country()),
+        postage: 1_490,
+        shipped_at: Some(NOW),
+        ships_with: None,
+        joined_by: None,
+        region: None,
+    }
 }
 
 /// An order with all optional fields.

@@ -647,7 +647,14 @@ pub fn sale_terms() -> SaleTerms {
     SaleTerms {
         ships_to: vec![
             destination(),
-            Destination { country: Country::OTHER, postage: 2_490, tax_rate: None, additional_postage: None },
+            Destination {
+                country: Country::OTHER,
+                postage: 2_490,
+                tax_rate: None,
+                additional_postage: None,
+                region: None,
+                not_shipped: None,
+            },
         ],
         ships_by: Some(20_720),
         delay_reason: Some("The glass broke.".into()),
@@ -675,6 +682,8 @@ pub fn destination() -> Destination {
         postage: 1_490,
         tax_rate: Some(8_100),
         additional_postage: None,
+        region: None,
+        not_shipped: None,
     }
 }
 
@@ -712,6 +721,7 @@ pub fn order() -> Order {
         no_shipping: None,
         placed_line: None,
         unpaid: None,
+        added_tax_rate: None,
     }
 }
 

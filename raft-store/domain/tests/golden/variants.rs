@@ -475,6 +475,7 @@ variants! { rejections of Rejection:
     Rejection::Orders(orders::Rejection::AmountRequired) => "orders::AmountRequired",
     Rejection::Orders(orders::Rejection::ParcelClosed) => "orders::ParcelClosed",
     Rejection::Shipping(shipping::Rejection::SharedParcel) => "shipping::SharedParcel",
+    Rejection::Shipping(shipping::Rejection::OtherRates) => "shipping::OtherRates",
     Rejection::Payments(payments::Rejection::LinesRequired) => "payments::LinesRequired",
     Rejection::Payments(payments::Rejection::BadLine(_)) => "payments::BadLine",
     Rejection::Payments(payments::Rejection::FreeUnits) => "payments::FreeUnits",

@@ -28,7 +28,14 @@ fn shop() -> FakeBackend {
         hold_ms: DAY_MS,
         time_zone: Some("Europe/Berlin".into()),
         terms: Some(NewTerms {
-            ships_to: Some(vec![Destination { country, postage: 490, tax_rate: None, additional_postage: None }]),
+            ships_to: Some(vec![Destination {
+                country,
+                postage: 490,
+                tax_rate: None,
+                additional_postage: None,
+                region: None,
+                not_shipped: None,
+            }]),
             tax_rate: Some(19_000),
             seller: Some("Ada's Lamps\nHauptstraße 5".into()),
             ..NewTerms::default()
@@ -57,6 +64,7 @@ fn reserve(backend: &FakeBackend, n: u128) -> OrderId {
         country,
         address,
         ships_with: None,
+        region: None,
     }));
     order_id
 }

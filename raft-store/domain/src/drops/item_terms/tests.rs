@@ -183,6 +183,8 @@ fn only_new_countries_can_be_added_while_it_sells() {
         postage,
         tax_rate: None,
         additional_postage: None,
+        region: None,
+        not_shipped: None,
     };
     let shipping =
         |ships_to: &[Destination]| Some(NewTerms { ships_to: Some(ships_to.to_vec()), ..NewTerms::default() });

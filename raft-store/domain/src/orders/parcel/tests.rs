@@ -6,7 +6,14 @@ use crate::state_machine::testing::{Machine, drop, terms};
 
 /// Shipping costs 9 euros, and 2 for each further unit. Buyer 1 has paid order 1, to Germany.
 fn with_paid_order(has_cart: bool) -> Machine {
-    let rate = Destination { country: Country::OTHER, postage: 900, tax_rate: None, additional_postage: Some(200) };
+    let rate = Destination {
+        country: Country::OTHER,
+        postage: 900,
+        tax_rate: None,
+        additional_postage: Some(200),
+        region: None,
+        not_shipped: None,
+    };
     let mut schedule = Schedule { terms: Some(NewTerms { ships_to: Some(vec![rate]), ..terms() }), ..cart(9) };
     schedule.options.cart = has_cart.then_some(true);
     let mut machine = shop(schedule);
@@ -21,7 +28,7 @@ fn try_to_join(machine: &mut Machine, order: u128, country: &str, first: u128) -
     let (order_id, buyer_id) = (OrderId::from_u128(order), machine.order(order).buyer_id);
     let address = SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
     let (country, ships_with) = (country.parse().expect("two letters"), Some(OrderId::from_u128(first)));
-    machine.run(SetAddress { order_id, buyer_id, country, address, ships_with }).expect("it is reserved");
+    machine.run(SetAddress { order_id, buyer_id, country, address, ships_with, region: None }).expect("it is reserved");
     parcel_of(machine, order)
 }
 

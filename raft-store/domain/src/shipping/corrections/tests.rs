@@ -75,7 +75,8 @@ fn an_address_is_corrected_within_its_country_until_it_ships() {
     let stored = |machine: &Machine| shipping::address(&machine.view, &machine.order(1)).expect("readable");
     let (replaces, parse) = (stored(&machine).map(|it| it.address), |code: &str| code.parse().expect("two letters"));
     let address = SealedAddress { day: 99, key_id: [9; 8], sealed: vec![9] };
-    let command = CorrectAddress { creator_id: CREATOR, order_id: ORDER, country: parse("DE"), address, replaces };
+    let command =
+        CorrectAddress { creator_id: CREATOR, order_id: ORDER, country: parse("DE"), address, replaces, region: None };
     let abroad = CorrectAddress { country: parse("CH"), ..command.clone() };
     assert_eq!(machine.run(abroad), Err(Rejection::OtherCountry { country: parse("DE") }.into()));
     machine.run(command.clone()).expect("it is not shipped");

@@ -53,7 +53,7 @@ pub fn with_cart(drop: Schedule) -> Schedule {
 pub fn rates(countries: usize) -> Vec<Destination> {
     let to = |(country, postage): (&str, u64)| {
         let country = country.parse().expect("two letters");
-        Destination { country, postage, tax_rate: None, additional_postage: Some(150) }
+        Destination { country, postage, tax_rate: None, additional_postage: Some(150), region: None, not_shipped: None }
     };
     [("DE", 490), ("FR", 1_490), ("ZZ", 90)].into_iter().take(countries).map(to).collect()
 }
@@ -65,7 +65,14 @@ pub fn paid_cart() -> Vec<Command> {
         |order_id, quantity| PlaceOrder { order_id, buyer_id, drop_id, sku: Some("s".into()), quantity, sources: None };
     let line = SetLine { order_id: PAID, buyer_id, sku: "m".into(), quantity: 2 };
     let address = SealedAddress { day: 30, key_id: [30; 8], sealed: vec![9; 9] };
-    let join = SetAddress { order_id: later, buyer_id, country: rates(1)[0].country, address, ships_with: Some(PAID) };
+    let join = SetAddress {
+        order_id: later,
+        buyer_id,
+        country: rates(1)[0].country,
+        address,
+        ships_with: Some(PAID),
+        region: None,
+    };
     let paying =
         paid_order().into_iter().filter(|command| !matches!(command, Command::Orders(orders::Command::Place(_))));
     let filled: [Command; 2] = [place(PAID, 2).into(), line.into()];
@@ -82,7 +89,7 @@ pub fn cart_commands() -> BoxedStrategy<Command> {
         16 => (order_id(), buyer(), sku(), quantity)
             .prop_map(|(order_id, buyer_id, sku, quantity)| SetLine { order_id, buyer_id, sku, quantity }.into()),
         6 => (order_id(), buyer(), country(), address(), earlier).prop_map(|(order_id, buyer_id, country, address, first)| {
-            SetAddress { order_id, buyer_id, country, address, ships_with: Some(first) }.into()
+            SetAddress { order_id, buyer_id, country, address, ships_with: Some(first), region: None }.into()
         }),
         2 => (order_id(), buyer()).prop_map(|(order_id, buyer_id)| LeaveParcel { order_id, buyer_id }.into()),
         1 => creator().prop_map(|creator_id| {

@@ -15,9 +15,17 @@ pub fn drop_defaults_commands() -> BoxedStrategy<AnyCommand> {
             postage,
             tax_rate: None,
             additional_postage: Some(postage / 2),
+            region: None,
+            not_shipped: None,
         });
         let currency = postage.map(|_| Currency::EUR);
-        let defaults = DropDefaults { ships_to: ships_to.into_iter().collect(), currency, tax_rate, seller: None };
+        let defaults = DropDefaults {
+            ships_to: ships_to.into_iter().collect(),
+            currency,
+            tax_rate,
+            seller: None,
+            tax_added: None,
+        };
         AnyCommand::from(Command::Set(Set { creator_id, defaults }))
     };
     (creator(), option::of(0..999_u64), option::of(1..150_000_u32)).prop_map(set).boxed()

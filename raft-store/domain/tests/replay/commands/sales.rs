@@ -37,7 +37,7 @@ pub fn sales_commands() -> BoxedStrategy<Command> {
             .prop_map(|(creator_id, order_id, shipment_id)| UndoShipment { creator_id, order_id, shipment_id }.into()),
         2 => (creator(), order_id(), country(), address(), option::weighted(0.2, address())).prop_map(
             |(creator_id, order_id, country, address, replaces)| {
-                CorrectAddress { creator_id, order_id, country, address, replaces }.into()
+                CorrectAddress { creator_id, order_id, country, address, replaces, region: None }.into()
             }
         ),
         2 => (order_id(), buyer(), 1..4_u64, address()).prop_map(|(order_id, buyer_id, at, name)| {

@@ -25,7 +25,7 @@ pub fn shipping_commands() -> BoxedStrategy<AnyCommand> {
         .prop_map(|(order_id, version, address)| AddressChange { order_id, version, address });
     prop_oneof![
         12 => (order_id(), buyer(), country(), address()).prop_map(|(order_id, buyer_id, country, address)| {
-            Command::SetAddress(SetAddress { order_id, buyer_id, country, address, ships_with: None })
+            Command::SetAddress(SetAddress { order_id, buyer_id, country, address, ships_with: None, region: None })
         }),
         4 => (creator(), parcels).prop_map(|(creator_id, parcels)| Command::Ship(Ship { creator_id, parcels })),
         2 => (5..20_u32, vec(change, 0..4)).prop_map(|(through, changes)| Command::Retain(Retain { through, changes })),
@@ -44,7 +44,15 @@ pub fn paid_order() -> Vec<AnyCommand> {
     let report = |attempt, result| payments::Command::Report(Report { order_id, attempt, result }).into();
     vec![
         orders::Command::Place(place).into(),
-        Command::SetAddress(SetAddress { order_id, buyer_id, country: parse("DE"), address, ships_with: None }).into(),
+        Command::SetAddress(SetAddress {
+            order_id,
+            buyer_id,
+            country: parse("DE"),
+            address,
+            ships_with: None,
+            region: None,
+        })
+        .into(),
         payments::Command::Pay(Pay { order_id, buyer_id, terms }).into(),
         report(1, Outcome::Created { intent_id: "pi_1".into() }),
         report(2, Outcome::Succeeded),
@@ -58,6 +66,8 @@ pub fn terms() -> impl Strategy<Value = NewTerms> {
         postage,
         tax_rate: None,
         additional_postage: Some(postage / 10),
+        region: None,
+        not_shipped: None,
     };
     let all = vec![to(parse("DE"), 490), to(parse("FR"), 1_490), to(Country::OTHER, 0)];
     let repeated = vec![to(parse("DE"), 490), to(parse("DE"), 500)];

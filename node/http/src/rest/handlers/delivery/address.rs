@@ -103,7 +103,7 @@ async fn propose_address(
 ) -> Result<Outcome, Problem> {
     let ships_with = parcel_to_join(state, (order_id, buyer_id), country, address).await?;
     let address = seal_address(state, order_id, address).await?;
-    let command = SetAddress { order_id, buyer_id, country, address, ships_with };
+    let command = SetAddress { order_id, buyer_id, country, address, ships_with, region: None };
     let request = Request::new(context.request_id.as_str(), command);
     Ok(state.backend.proposer().propose_traced(request, context.request_id.span).await?)
 }

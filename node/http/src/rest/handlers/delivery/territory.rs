@@ -26,7 +26,7 @@ pub async fn locate(
         let order = orders::get(view, order_id)?.filter(|order| buyer.is_none_or(|id| id == order.buyer_id));
         let Some(order) = order else { return Ok(None) };
         let terms = drops::get(view, order.drop_id)?.and_then(|drop| drop.terms);
-        let is_served = terms.is_some_and(|terms| terms.destination(country).is_some());
+        let is_served = terms.is_some_and(|terms| terms.destination(country.into()).is_some());
         let charged = order.shipping.as_ref().and_then(|to| to.country).filter(|_| order.status != Status::Reserved);
         Ok(Some((is_served, charged, shipping::address(view, &order)?)))
     };

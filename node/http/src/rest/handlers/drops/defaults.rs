@@ -48,7 +48,8 @@ pub async fn set(
     validator.finish()?;
     require_features(&state, &ships_to)?;
     let seller = Some(seller.to_owned()).filter(|seller| !seller.is_empty());
-    let defaults = DropDefaults { ships_to, currency, tax_rate: tax_rate.filter(|rate| *rate > 0), seller };
+    let defaults =
+        DropDefaults { ships_to, currency, tax_rate: tax_rate.filter(|rate| *rate > 0), seller, tax_added: None };
     let (defaults, index) = state.propose(&context.request_id, Set { creator_id, defaults }).await?;
     Ok(ApiResponse::ok(&shape(defaults)).at(index))
 }
@@ -74,7 +75,7 @@ pub(super) async fn fill_in(
     Ok(())
 }
 
-fn shape(DropDefaults { ships_to, currency, tax_rate, seller }: DropDefaults) -> api::DropDefaults {
+fn shape(DropDefaults { ships_to, currency, tax_rate, seller, .. }: DropDefaults) -> api::DropDefaults {
     let rates = currency.map(|currency| rate_shapes(&ships_to, currency));
     let (ships_to, additional_postage) = split_rates(rates.unwrap_or_default());
     api::DropDefaults::builder()

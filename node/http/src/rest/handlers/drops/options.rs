@@ -71,6 +71,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         waiting_room,
         shares: share_per_source.map(|applies| if applies { Shares::Everybody } else { Shares::Nobody }),
         limit_per_card,
+        tax_added: None,
     };
     // Older nodes could not decode the command.
     for rule in options.rules() {
@@ -105,6 +106,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         waiting_room,
         shares,
         limit_per_card,
+        tax_added: _,
     } = &drop.options;
     let terms = drop.terms.as_deref();
     ApiOptions {

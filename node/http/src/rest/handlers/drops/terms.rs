@@ -142,7 +142,14 @@ fn checked_destination(
     let postage = check_postage(validator, postage, &format!("{pointer}/postage"));
     let tax_rate =
         tax_percent.as_deref().and_then(|text| checked_rate(validator, text, &format!("{pointer}/tax_percent")));
-    Some(Destination { country: country?, postage: postage?, tax_rate, additional_postage })
+    Some(Destination {
+        country: country?,
+        postage: postage?,
+        tax_rate,
+        additional_postage,
+        region: None,
+        not_shipped: None,
+    })
 }
 
 /// The day by which everything is sent.

@@ -96,7 +96,7 @@ async fn replace_address(
             break;
         }
         let address = seal_address(state, order_id, address).await?;
-        let command = CorrectAddress { creator_id, order_id, country, address, replaces };
+        let command = CorrectAddress { creator_id, order_id, country, address, replaces, region: None };
         let request = Request::new(context.request_id.as_str(), command);
         let outcome = state.backend.proposer().propose_traced(request, context.request_id.span).await?;
         index = outcome.index;

@@ -1,0 +1,1 @@
+field-region-stays = hat andere Versandkosten oder einen anderen Steuersatz, als für die Bestellung berechnet wurde

@@ -1,0 +1,1 @@
+field-region-stays = has another shipping cost or tax rate than the order was charged
