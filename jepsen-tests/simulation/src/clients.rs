@@ -445,5 +445,6 @@ pub fn sale(number: u64, random: &mut SeededRng) -> Schedule {
         draw: None,
         seller_terms: None,
         main_drop_id: None,
+        units_from: None,
     }
 }

@@ -53,6 +53,7 @@ pub fn schedule(now: u64, creator_id: AccountId, product_id: ProductId, random: 
         draw: Some(Box::new(draw)),
         seller_terms: None,
         main_drop_id: None,
+        units_from: None,
     })
 }
 

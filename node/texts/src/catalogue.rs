@@ -39,6 +39,7 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/dashboard.ftl")),
             include_str!(concat!("../texts/", $folder, "/planner.ftl")),
             include_str!(concat!("../texts/", $folder, "/planner_items.ftl")),
+            include_str!(concat!("../texts/", $folder, "/reruns.ftl")),
             include_str!(concat!("../texts/", $folder, "/earnings.ftl")),
             include_str!(concat!("../texts/", $folder, "/shared_addresses.ftl")),
             include_str!(concat!("../texts/", $folder, "/takedowns.ftl")),

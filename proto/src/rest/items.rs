@@ -24,8 +24,9 @@ pub struct NewDropItem {
     /// 1 to 64 characters, different for each item.
     #[schema(min_length = 1, max_length = 64, example = "L")]
     pub sku: String,
-    /// 1 to 1,000,000,000 units. Required, except in a timed edition, which has no quantities.
-    #[schema(minimum = 1, maximum = 1_000_000_000)]
+    /// Up to 1,000,000,000 units; 0 if another item has some. Required, except in a timed edition, which has no
+    /// quantities.
+    #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
     /// `prd_…`, one of the creator's own; the drop's product when absent. A draft is published by the drop.
     pub product_id: Option<String>,

@@ -36,6 +36,7 @@ pub mod list;
 pub mod messaging;
 pub mod models;
 pub mod money;
+pub mod moves;
 pub mod notifications;
 pub mod operations;
 pub mod order_reference;

@@ -118,7 +118,7 @@ impl DropDefaults {
     }
 }
 
-/// `POST /v1/drops/{id}/duplicate`: the dates of the new drop, which are never copied, and optionally its stock.
+/// `POST /v1/drops/{id}/duplicate`: the dates of the new drop, and optionally its stock.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
@@ -131,25 +131,29 @@ pub struct DuplicateDrop {
     /// After `starts_at`; absent: never. Required for a timed edition, unless `items` gives the new drop quantities.
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
-    /// When entries close. Required exactly if the original is a draw.
+    /// When entries close. Required exactly if the original is a draw, except with `shift_dates`.
     #[schema(format = DateTime)]
     pub draw_at: Option<String>,
     /// The ship-by date.
     #[schema(format = Date, example = "2027-03-14")]
     pub ships_by: Option<String>,
-    /// Required if the original has pickup, since slots are not copied. Without slots, the new drop has none.
+    /// Required if the original has pickup, except with `shift_dates`. Without slots, the new drop has none.
     pub pickup: Option<super::pickup::Pickup>,
     /// `drop_items` that have only a sku and a stock.
     #[serde(skip)]
     pub items: Option<Vec<NewItem>>,
     /// Other items or quantities. If all have only a `sku` and a `stock`, the original's items keep their product and
-    /// price. Absent: all units of the original and of its early access, sold or not.
+    /// price. Absent: the quantities that the original and its early access had, sold or not. A one-off piece is left
+    /// out if it has moved to another drop, or was delivered from an original that is cancelled.
     #[serde(rename = "items")]
     #[schema(min_items = 1, max_items = 500)]
     pub drop_items: Option<Vec<NewDropItem>>,
     /// `true`: only the units that were not sold. The original must be over and hold no units. Not with `items`, nor for
     /// a timed edition.
     pub unsold_only: Option<bool>,
+    /// `true`: absent dates are those of the original, moved as far as `starts_at` or else the first pickup slot is, by
+    /// the clock of the drop's time zone. Without both they move by whole weeks into the future.
+    pub shift_dates: Option<bool>,
 }
 
 impl DuplicateDrop {

@@ -11,6 +11,7 @@ mod follows;
 mod items;
 mod messaging;
 mod money;
+mod moves;
 mod notices;
 mod notifications;
 mod parcels;
@@ -138,6 +139,7 @@ pub fn check(view: &dyn View) -> Result<(), Violation> {
     claims::check(view)?;
     draws::check(view)?;
     early::check(view)?;
+    moves::check(view)?;
     earnings::check(view)?;
     sales::check(view)?;
     sellers::check(view)?;

@@ -46,7 +46,10 @@ pub fn get(view: &dyn View) -> Result<Option<RestoreMarker>, FatalError> {
 
 /// Whether the last restore has paused a drop, and nobody has changed it since. Reads nothing unless it is paused.
 pub fn has_paused(view: &dyn View, drop: &drops::Drop) -> Result<bool, FatalError> {
-    Ok(drop.phase == drops::Phase::Paused && get(view)?.is_some_and(|marker| marker.to == drop.version))
+    if drop.phase != drops::Phase::Paused {
+        return Ok(false);
+    }
+    Ok(drop.awaits_early_check.is_some() || get(view)?.is_some_and(|marker| marker.to == drop.version))
 }
 
 /// Deletes the members of the old cluster and writes the marker. Returns the number of deleted members.

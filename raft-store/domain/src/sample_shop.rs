@@ -54,5 +54,6 @@ pub fn drop(n: u128) -> Schedule {
         draw: None,
         seller_terms: None,
         main_drop_id: None,
+        units_from: None,
     }
 }

@@ -230,6 +230,9 @@ features! {
     LargeWebhooks = 6,
     /// A drop has a description, an item whose picture is its cover, and a slug that follows its title.
     DropPresentation = 6,
+    /// A new drop takes units from another one, and an item can have none. A cancelled drop keeps delivered units sold.
+    /// Early access follows the product limits of its main drop, and leaves it when it is cancelled before its start.
+    MovedUnits = 6,
     /// An entry stays small however large its drops and carts are. A command writes a stock once, the budget of a tick
     /// counts lines and bytes, and a restock's event lists few items.
     BoundedEntries = 6,

@@ -490,6 +490,17 @@ fn drop(rejection: drops::Rejection) -> Problem {
         ItemLimit { item } => Problem::field(format!("/items/{item}/product_limit"), text("field-item-limit")),
         TooManyItems => Problem::field("/items", text("field-items-full").with("most", drops::ITEMS_MAX)),
         HasEntrants => Problem::new(&error_codes::HAS_ENTRANTS, text("detail-has-entrants")),
+        BadSource => Problem::field("/units_from", text("field-units-from")),
+        UnitsGone { sku, left, moved_to } => {
+            let detail = match moved_to {
+                Some(id) => text("detail-units-moved").with("drop", id.to_string()),
+                None => text("detail-units-gone"),
+            };
+            Problem::new(&error_codes::SOLD_OUT, detail.with("sku", sku).with("left", left))
+        }
+        EarlyItemLimit { item } => {
+            Problem::field(format!("/items/{item}/product_limit"), text("field-early-item-limit"))
+        }
         BadDraw => Problem::field("/draw_at", text("field-draw-at")),
         TakenDown => Problem::new(&error_codes::TAKEN_DOWN, text("detail-taken-down")),
     }

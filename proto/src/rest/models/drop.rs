@@ -14,6 +14,7 @@ use crate::rest::draws::{DropDraw, DropMode};
 use crate::rest::drops::{DropAccess, DropProduct, DropStatus, Item, NewItem};
 use crate::rest::entries::WaitingRoom;
 use crate::rest::items::{self, AdditionalPostage, ItemDetails, ItemSummary, NewDropItem, ShippingRate};
+use crate::rest::moves::{UnitsElsewhere, UnitsFrom};
 use crate::rest::pickup::Pickup;
 use crate::rest::seller_details::SellerDetails;
 use crate::rest::widened::{one_json_field, split, take_either};
@@ -136,6 +137,9 @@ pub struct NewDrop {
     /// `followers_since`, and the same product, limit and protection. Leave out `ends_at`: it ends when the main drop
     /// opens or its draw closes, and unsold units then move there. The limit applies to both drops together.
     pub main_drop_id: Option<String>,
+    /// Takes units out of another drop, in the same step: what is left of one that is over, or for early access some or
+    /// all of its main drop's. If that drop has fewer, nothing is created, and the code is `sold_out`.
+    pub units_from: Option<UnitsFrom>,
     /// `true`: the creator's defaults (`/v1/me/drop_defaults`) apply where `ships_to`, `tax_percent` or `seller` is
     /// absent. Send an empty `ships_to` for a drop that is not shipped.
     pub use_defaults: Option<bool>,
@@ -346,6 +350,16 @@ pub struct Drop {
     pub early_drop_id: Option<String>,
     /// Units that have moved from this early access to the main drop; absent if there are none.
     pub moved_units: Option<u64>,
+    /// The available units of its early access. Those that are not bought there will be for sale here, so an item with
+    /// some is not sold out. Absent once they have moved.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub early_units: Vec<UnitsElsewhere>,
+    /// The units that later drops have taken with `units_from`, each item with the last of those drops. They no longer
+    /// count in `items`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub moved_items: Vec<UnitsElsewhere>,
     /// The creator's Stripe account that buyers pay, for the `stripeAccount` option of Stripe.js; absent if they pay the
     /// shop's.
     pub stripe_account: Option<String>,
@@ -456,7 +470,7 @@ drop_options! {
     }
     NewDrop also has {
         product_id, starts_at, ends_at, items, stock, per_customer_limit, low_stock_threshold, mode, draw_at,
-        main_drop_id, use_defaults, skus, drop_items,
+        main_drop_id, units_from, use_defaults, skus, drop_items,
     }
     ChangeDrop also has { starts_at, ends_at, items, drop_items, skus, per_customer_limit, low_stock_threshold }
 }

@@ -37,8 +37,10 @@ operations! {
     /// Schedule a new drop with the product, stock and terms of an existing one.
     ///
     /// It has the product's current price; `item_details` keep theirs, and those taken down or retired are left out.
-    /// Limits, shipping, tax, protection and who may buy are copied; dates are not. Early
-    /// access is not copied either: its units go into the new drop, to which `main_drop_id` can link a new one.
+    /// Limits, shipping, tax, protection and who may buy are copied; dates only with `shift_dates`. Early
+    /// access is not copied: its units go into the new drop, to which `main_drop_id` can link a new one.
+    ///
+    /// What is left of an original that is over moves to the new drop, as part of its stock.
     DuplicateDrop(id: "`drp_…`, in any status.") {
         POST "/v1/drops/{id}/duplicate",
         tag: "drops",

@@ -8,7 +8,9 @@ use super::{
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, connect, length};
+use crate::{ApplyError, Entry, Feature, connect, length};
+
+const NOT_CANCELLED: [Phase; 4] = [Phase::Scheduled, Phase::Live, Phase::Paused, Phase::Ended];
 
 /// Pauses the sale; held units stay held.
 ///
@@ -35,6 +37,7 @@ pub(super) fn resume(tx: &mut Tx, entry: &Entry, command: ChangeStatus) -> Resul
 
 pub(super) fn reopen(tx: &mut Tx, entry: &Entry, drop: &mut Drop, stock: &Stock) {
     drop.sold_out = drop.for_sale(stock) == 0;
+    drop.awaits_early_check = None;
     transitions::open(tx, entry, drop);
     waitlist_link::notify_units_freed(tx, drop);
 }
@@ -59,18 +62,37 @@ pub(super) fn cancel(tx: &mut Tx, entry: &Entry, command: ChangeStatus) -> Resul
 /// Like [`cancel`], for operators: any creator's drop, even after its end.
 pub(crate) fn cancel_any(tx: &mut Tx, entry: &Entry, drop_id: crate::DropId) -> Result<(Drop, Stock), ApplyError> {
     let creator_id = table::get(tx, drop_id)?.ok_or(Rejection::NotFound)?.creator_id;
-    let phases = [Phase::Scheduled, Phase::Live, Phase::Paused, Phase::Ended];
     let (Reply::Changed(drop, stock) | Reply::Scheduled(drop, stock)) =
-        cancel_from(tx, entry, ChangeStatus { drop_id, creator_id }, &phases)?;
+        cancel_from(tx, entry, ChangeStatus { drop_id, creator_id }, &NOT_CANCELLED)?;
     Ok((drop, stock))
 }
 
 fn cancel_from(tx: &mut Tx, entry: &Entry, command: ChangeStatus, phases: &[Phase]) -> Result<Reply, ApplyError> {
+    let before = of_creator(tx, command.drop_id, command.creator_id)?;
+    let reply = cancel_with_early_access(tx, entry, command, phases)?;
+    if let Some(main_id) = before.main_drop_id
+        && before.phase == Phase::Scheduled
+        && before.takedown.is_none()
+        && Feature::MovedUnits.is_active(tx)?
+    {
+        super::early::unlink(tx, entry, main_id)?;
+        return Ok(waitlist_link::refresh_reply(tx, reply)?);
+    }
+    Ok(reply)
+}
+
+fn cancel_with_early_access(
+    tx: &mut Tx,
+    entry: &Entry,
+    command: ChangeStatus,
+    phases: &[Phase],
+) -> Result<Reply, ApplyError> {
     change(tx, entry, command, phases, |tx, drop, stock| {
         if let Some(early_id) = drop.early_drop_id
             && super::early::get_linked(tx, early_id)?.phase != Phase::Cancelled
         {
-            cancel_any(tx, entry, early_id)?;
+            let early = ChangeStatus { drop_id: early_id, creator_id: drop.creator_id };
+            cancel_with_early_access(tx, entry, early, &NOT_CANCELLED)?;
         }
         if drop.phase != Phase::Ended {
             super::announcements::after_end(tx, drop);
@@ -126,6 +148,9 @@ fn change(
     apply(tx, &mut drop, &stock)?;
     drop.version = entry.index;
     table::put(tx, &drop, Some(&before));
+    if before.phase == Phase::Paused {
+        super::restore::after_early_check(tx, entry, &drop)?;
+    }
     Ok(Reply::Changed(drop, stock))
 }
 

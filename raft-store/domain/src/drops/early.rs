@@ -5,10 +5,13 @@
 //! show a move as `SetAside` in one drop and `Restocked` in the other, which released verifiers can check.
 //!
 //! Each has its own item terms, but the same sku means the same product in both.
+//!
+//! Since state version 6, early access that is cancelled before its start returns its units at once. It still names its
+//! main drop, which no longer names it.
 
 use std::collections::BTreeMap;
 
-use super::hold::reset_stock_alerts;
+use super::hold::{raise_stock_alerts, reset_stock_alerts};
 use super::schedule::items_max;
 use super::{
     ChangeKind, Drop, Event, Item, ItemTerms, Phase, Rejection, STOCK_MAX, Stage, Stock, item_terms, ledger, table,
@@ -16,7 +19,7 @@ use super::{
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, DropId, Entry, FatalError, Timestamp, View};
+use crate::{ApplyError, DropId, Entry, FatalError, Feature, Timestamp, View};
 
 impl Drop {
     /// Its main drop, or its early access.
@@ -58,6 +61,9 @@ pub(super) fn link(tx: &mut Tx, entry: &Entry, early: &mut Drop, stock: &Stock) 
     ensure(early.pickup().is_none() || early.pickup() == before.pickup(), Rejection::PickupFixed)?;
     early.options.pickup.clone_from(&before.options.pickup);
     early.options.limit_per_card = before.options.limit_per_card;
+    if Feature::MovedUnits.is_active(tx)? {
+        early.inherit_product_limits(stock, &before);
+    }
     let mut main = Drop { early_drop_id: Some(early.id), version: entry.index, ..before.clone() };
     extend_main_stock(tx, entry, &mut main, (early, stock), 0)?;
     table::put(tx, &main, Some(&before));
@@ -80,8 +86,8 @@ fn fits(early: &Drop, main: &Drop) -> bool {
 /// and the end of early access follow the main drop, and cannot be changed on their own. So does its price, unless it has
 /// its own.
 ///
-/// Rejects: `BadEarlyAccess`, `PickupFixed`, `SkuTaken`, `LimitNotRaised`, `HasEntrants`. Emits `Edited` for the linked drop if it
-/// changes.
+/// Rejects: `BadEarlyAccess`, `PickupFixed`, `SkuTaken`, `EarlyItemLimit`, `LimitNotRaised`, `HasEntrants`. Emits
+/// `Edited` for the linked drop if it changes.
 pub(super) fn follow_edit(
     tx: &mut Tx,
     entry: &Entry,
@@ -103,6 +109,9 @@ pub(super) fn follow_edit(
     add_missing_variants(tx, (edited, stock), (&before, &early_stock))?;
     let mut early = Drop { per_customer_limit: edited.per_customer_limit, ..before.clone() };
     early.follow_price(unedited, edited);
+    if early.stage() != Stage::Ended && Feature::MovedUnits.is_active(tx)? {
+        early.follow_product_limits(&early_stock, unedited, edited)?;
+    }
     early.options.pickup.clone_from(&edited.options.pickup);
     early.options.limit_per_card = edited.options.limit_per_card;
     super::pickup::ensure_same_place(&early, &before)?;
@@ -138,7 +147,7 @@ pub(super) fn follow_edit(
 }
 
 /// The index of each sku.
-fn indices(stock: &Stock) -> BTreeMap<String, usize> {
+pub(super) fn indices(stock: &Stock) -> BTreeMap<String, usize> {
     stock.0.iter().enumerate().map(|(index, item)| (item.sku.clone(), index)).collect()
 }
 
@@ -235,14 +244,15 @@ pub(super) fn incoming_units(view: &dyn View, main: &Drop, item: &Item) -> Resul
     Ok(table::stock(view, early_id)?.item(&item.sku).map_or(0, |from| movable(from, item)))
 }
 
-fn movable(from: &Item, to: &Item) -> u64 {
+pub(super) fn movable(from: &Item, to: &Item) -> u64 {
     from.available.min(STOCK_MAX - to.stock)
 }
 
 /// Once the main sale has started, ends early access and moves its available units. `drop` is either of the two; both
 /// are read again. Repeating it changes nothing.
 ///
-/// Emits `Ended`, `Edited` for both drops, and `Restocked` if the main drop was sold out.
+/// Emits `Ended`, `Edited` for both drops, `Restocked` if the main drop was sold out, and `SoldOut` if it has no
+/// units after all.
 pub(super) fn hand_over(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), FatalError> {
     let (main_id, early_id) = match (drop.main_drop_id, drop.early_drop_id) {
         (Some(main_id), _) => (main_id, drop.id),
@@ -251,7 +261,7 @@ pub(super) fn hand_over(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), F
     };
     let main = get_linked(tx, main_id)?;
     let is_selling = main.stage() == Stage::Live && main.early_access_ends_at() <= entry.now;
-    if !is_selling && main.stage() != Stage::Ended {
+    if main.early_drop_id != Some(early_id) || !is_selling && main.stage() != Stage::Ended {
         return Ok(());
     }
     let before = get_linked(tx, early_id)?;
@@ -265,6 +275,38 @@ pub(super) fn hand_over(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), F
     if early != before {
         table::put(tx, &early, Some(&before));
     }
+    // Early access may have had all units, and sold them.
+    let may_be_empty =
+        is_selling && main.phase == Phase::Live && !main.sold_out && Feature::MovedUnits.is_active(tx)?;
+    if may_be_empty && table::stock(tx, main_id)?.available() == 0 {
+        let main = get_linked(tx, main_id)?;
+        raise_stock_alerts(tx, entry, &main, false, 0);
+    }
+    Ok(())
+}
+
+/// Moves the available units of a drop's early access to the drop, if it has one. The early access must be over.
+pub(super) fn collect_units(tx: &mut Tx, entry: &Entry, main_id: DropId) -> Result<(), FatalError> {
+    let main = get_linked(tx, main_id)?;
+    let Some(early_id) = main.early_drop_id else { return Ok(()) };
+    let before = get_linked(tx, early_id)?;
+    let mut early = before.clone();
+    move_units(tx, entry, &mut early, &main)?;
+    if early != before {
+        table::put(tx, &early, Some(&before));
+    }
+    Ok(())
+}
+
+/// Returns the units of early access that was cancelled before its start, and lets the main drop change or get another
+/// one. Emits `Edited`.
+pub(super) fn unlink(tx: &mut Tx, entry: &Entry, main_id: DropId) -> Result<(), FatalError> {
+    collect_units(tx, entry, main_id)?;
+    let before = get_linked(tx, main_id)?;
+    let sold_out = before.for_sale(&table::stock(tx, main_id)?) == 0;
+    let main = Drop { early_drop_id: None, sold_out, version: entry.index, ..before.clone() };
+    table::put(tx, &main, Some(&before));
+    emit_edited(tx, &main, None);
     Ok(())
 }
 
@@ -302,7 +344,7 @@ fn move_units(tx: &mut Tx, entry: &Entry, early: &mut Drop, main: &Drop) -> Resu
     reset_stock_alerts(tx, entry, main, main.for_sale(&target))
 }
 
-fn emit_edited(tx: &mut Tx, drop: &Drop, items: Option<Vec<Item>>) {
+pub(super) fn emit_edited(tx: &mut Tx, drop: &Drop, items: Option<Vec<Item>>) {
     let (drop_id, creator_id) = (drop.id, drop.creator_id);
     let (starts_at, ends_at, per_customer_limit, hold_ms) = (None, None, None, None);
     tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });

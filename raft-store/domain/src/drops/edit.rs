@@ -1,4 +1,4 @@
-use super::schedule::{items_are_well_formed, storable_destinations, storable_terms, storable_time_zone};
+use super::schedule::{has_units, items_are_well_formed, storable_destinations, storable_terms, storable_time_zone};
 use super::types::HOLD_MS_RANGE;
 use super::{
     Drop, DropOptions, Edit, Event, NewItem, NewTerms, Phase, Rejection, Reply, Stock, after_payment, edition,
@@ -16,7 +16,7 @@ use crate::{ApplyError, Entry, FatalError, Feature, View, seller_details, state_
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `WrongCurrency`, those of
 /// [`item_terms::check`], `BadTerms`, `PickupFixed`, `BadPickup`, `LimitNotRaised`, `EndsTooEarly`, `BadDraw`, `BadEdition`,
-/// `BadEarlyAccess`, `SkuTaken`, `HasEntrants`.
+/// `BadEarlyAccess`, `SkuTaken`, `EarlyItemLimit`, `HasEntrants`.
 ///
 /// Emits `Edited`. A drop whose new start is not in the future opens with the next tick.
 pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Reply, ApplyError> {
@@ -48,6 +48,8 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
     item_terms::publish(tx, entry, &drafts)?;
     drop.low_stock_notified &= drop.for_sale(&stock) <= drop.low_stock_threshold;
     drop.sold_out &= drop.for_sale(&stock) == 0;
+    // A new stock begins a new ledger.
+    drop.moved_units.take_if(|_| has_new_stock);
     if tx.has_picks && has_started(&before) && drop.has_cart() && drop.hold_ms < before.hold_ms {
         drop.longer_holds_end_at = before.longer_holds_end_at.max(Some(entry.now.after_ms(before.hold_ms)));
     }
@@ -117,7 +119,9 @@ fn with_new_fields(
         ..before.clone()
     };
     let items_fit = command.items.as_deref().map_or(Ok(true), |items| items_are_well_formed(tx, items))?;
-    ensure(items_fit && HOLD_MS_RANGE.contains(&drop.hold_ms), Rejection::BadField)?;
+    // All units of a main drop can be in its early access.
+    let is_stocked = drop.early_drop_id.is_some() || command.items.as_deref().is_none_or(has_units);
+    ensure(items_fit && is_stocked && HOLD_MS_RANGE.contains(&drop.hold_ms), Rejection::BadField)?;
     Ok(drop)
 }
 

@@ -126,7 +126,7 @@ pub(super) fn hold_units(tx: &mut Tx, hold: &Hold, expires_at: Timestamp) -> Res
 
 /// Opens the drop if this is the first purchase, and emits `LowStock` and `SoldOut` once each. While units are kept for
 /// a draw, nothing is for sale, and how many there are is no news.
-fn raise_stock_alerts(tx: &mut Tx, entry: &Entry, before: &Drop, opens_now: bool, left: u64) {
+pub(super) fn raise_stock_alerts(tx: &mut Tx, entry: &Entry, before: &Drop, opens_now: bool, left: u64) {
     let threshold = before.low_stock_threshold;
     let gets_low = threshold != 0 && left <= threshold && !before.low_stock_notified && !before.awaits_draw();
     let sells_out = left == 0 && !before.sold_out;

@@ -74,6 +74,9 @@ pub struct Schedule {
     /// Makes it the early access of that drop. Since state version 4.
     #[n(14)]
     pub main_drop_id: Option<DropId>,
+    /// Since state version 6.
+    #[n(15)]
+    pub units_from: Option<Box<super::UnitsFrom>>,
 }
 
 /// Sale terms to set. Absent fields do not change. An empty `ships_to` or `seller`, a `ships_by`, `tax_rate` or
@@ -385,6 +388,26 @@ pub enum Rejection {
     /// People are in the waiting room, and the edit would cost them their place or their choices.
     #[n(31)]
     HasEntrants,
+    /// Units cannot come from that drop, or not for these items. Since state version 6, like the next two.
+    #[n(32)]
+    BadSource,
+    /// The drop that units would come from has fewer left.
+    #[n(33)]
+    UnitsGone {
+        #[n(0)]
+        sku: String,
+        #[n(1)]
+        left: u64,
+        /// The last rerun that took some.
+        #[n(2)]
+        moved_to: Option<DropId>,
+    },
+    /// Early access has orders of the product of the item at this index, so its limit can only be raised.
+    #[n(34)]
+    EarlyItemLimit {
+        #[n(0)]
+        item: u16,
+    },
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -43,6 +43,7 @@ mod item_takedown;
 mod item_terms;
 mod ledger;
 mod messages;
+mod moves;
 mod options;
 mod pickup;
 mod price;
@@ -82,6 +83,7 @@ pub use messages::{
     AddItems, Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, Pause, Rejection, Reply,
     Restock, Resume, Schedule, Withdraw,
 };
+pub use moves::{MovedItem, UnitsFrom, early_units};
 pub use options::{DESCRIPTION_MAX, DropOptions, MESSAGE_MAX, OFFER_MS_RANGE, OptionRule};
 pub use pickup::{PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
 pub use product_limit::{items_at_limit, product_units_of};

@@ -1,11 +1,12 @@
 //! The limit per customer of one product in a drop. Since state version 5.
 //!
 //! Units are counted for the items that have a limit, which cannot change once the drop has opened. Early access and
-//! its main drop share the counts, and each compares them with its own limit.
+//! its main drop share the counts, and each compares them with its own limit. Since state version 6 that of early
+//! access follows that of the main drop.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Drop, ItemTerms};
+use super::{Drop, ItemTerms, Rejection, Stock, item_terms};
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
@@ -15,6 +16,48 @@ impl Drop {
     /// The limit of the product of the item at this index in the stock.
     pub fn product_limit(&self, item: usize) -> Option<u32> {
         self.item_terms().get(item)?.product_limit
+    }
+
+    /// Gives the products of new early access that have no limit the one of its main drop.
+    pub(super) fn inherit_product_limits(&mut self, stock: &Stock, main: &Drop) {
+        let limits = item_terms::limits(main.item_terms());
+        for index in 0..stock.0.len() {
+            let limit = limits.get(&self.product_and_price(index).0).copied().flatten();
+            if limit.is_some() && self.product_limit(index).is_none() {
+                self.item_terms_mut(stock)[index].product_limit = limit;
+            }
+        }
+    }
+
+    /// Gives early access the limits that an edit of its main drop has changed. Units in orders were counted only under
+    /// a limit, and up to it. So a product with orders keeps a limit that is removed, and any other must be higher.
+    ///
+    /// Rejects: `EarlyItemLimit`.
+    pub(super) fn follow_product_limits(
+        &mut self,
+        stock: &Stock,
+        main_before: &Drop,
+        main: &Drop,
+    ) -> Result<(), Rejection> {
+        let old_limits = item_terms::limits(main_before.item_terms());
+        let new_limits = item_terms::limits(main.item_terms());
+        let ordered = stock.0.iter().enumerate().filter(|(_, item)| item.held + item.sold > 0);
+        let with_orders: BTreeSet<ProductId> = ordered.map(|(index, _)| self.product_and_price(index).0).collect();
+        for index in 0..stock.0.len() {
+            let (product, _) = self.product_and_price(index);
+            let limit = new_limits.get(&product).copied().flatten();
+            let own_limit = self.product_limit(index);
+            if limit == old_limits.get(&product).copied().flatten() || limit == own_limit {
+                continue;
+            }
+            if !with_orders.contains(&product) || own_limit.is_some() && limit > own_limit {
+                self.item_terms_mut(stock)[index].product_limit = limit;
+            } else if limit.is_some() {
+                let item = main.item_terms().iter().position(|terms| terms.product_id == product);
+                return Err(Rejection::EarlyItemLimit { item: item.unwrap_or_default() as u16 });
+            }
+        }
+        Ok(())
     }
 }
 

@@ -2,7 +2,8 @@
 //!
 //! A restore must write the same rows on every node, so it reads no clock and also pauses scheduled drops. The first
 //! ticks of the new cluster have a time: they schedule those again whose start is still ahead, and announce the others
-//! as paused.
+//! as paused. A main drop whose early access stays paused would get the units of that, so it opens paused unless the
+//! creator has dealt with the early access by then.
 
 use minicbor::{Decode, Encode};
 
@@ -87,7 +88,8 @@ pub(crate) fn finish_restore(tx: &mut Tx, entry: &Entry, limit: usize) -> Result
             let creator_id = before.creator_id;
             // A drop makes no offers when it opens, so it must have no waiters before.
             if was_scheduled && before.starts_at > entry.now && before.waitlisted_items.is_none() {
-                let drop = Drop { phase: Phase::Scheduled, version: entry.index, ..before.clone() };
+                let awaits_early_check = has_paused_early_access(tx, entry, &before)?.then_some(true);
+                let drop = Drop { phase: Phase::Scheduled, version: entry.index, awaits_early_check, ..before.clone() };
                 table::put(tx, &drop, Some(&before));
                 let (starts_at, ends_at, per_customer_limit, hold_ms, items) = (None, None, None, None, None);
                 tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });
@@ -98,4 +100,21 @@ pub(crate) fn finish_restore(tx: &mut Tx, entry: &Entry, limit: usize) -> Result
         tx.flush();
     }
     Ok(rows.len())
+}
+
+/// Whether the drop's early access is paused after its start.
+fn has_paused_early_access(view: &dyn View, entry: &Entry, drop: &Drop) -> Result<bool, FatalError> {
+    let Some(early_id) = drop.early_drop_id else { return Ok(false) };
+    let early = super::early::get_linked(view, early_id)?;
+    Ok(early.phase == Phase::Paused && early.starts_at <= entry.now && Feature::MovedUnits.is_active(view)?)
+}
+
+/// Lets a main drop open by itself again, after its paused early access was resumed, ended or cancelled.
+pub(super) fn after_early_check(tx: &mut Tx, entry: &Entry, early: &Drop) -> Result<(), FatalError> {
+    let Some(main_id) = early.main_drop_id else { return Ok(()) };
+    let before = super::early::get_linked(tx, main_id)?;
+    if before.awaits_early_check.is_some() {
+        table::put(tx, &Drop { awaits_early_check: None, version: entry.index, ..before.clone() }, Some(&before));
+    }
+    Ok(())
 }

@@ -6,7 +6,7 @@ use super::types::{
 };
 use super::{
     Destination, Drop, DropOptions, Event, NewItem, NewTerms, Phase, Rejection, Reply, SaleTerms, Schedule, item_terms,
-    ledger, table, transitions,
+    ledger, moves, table, transitions,
 };
 use crate::error::ensure;
 use crate::products;
@@ -20,12 +20,13 @@ use crate::{
 ///
 /// Rejects, in this order: `products::NotFound`, `products::Retired`, `BadField`, `BadTerms`, `EndsTooEarly`,
 /// `BadDraw`, `IdTaken`, `WrongCurrency`, those of [`item_terms::check`], `connect::Inactive`, `BadPickup`,
-/// `BadEdition`, `BadEarlyAccess`, `TakenDown`, `PickupFixed`, `SkuTaken`. Emits `Scheduled` or `Live`.
+/// `BadEdition`, `BadEarlyAccess`, `TakenDown`, `PickupFixed`, `SkuTaken`. Those of [`moves::check`] come before
+/// `BadEarlyAccess`. Emits `Scheduled` or `Live`.
 pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<Reply, ApplyError> {
     let product = products::for_sale_by(tx, command.product_id, command.creator_id)?;
     let starts_at = command.starts_at.unwrap_or(entry.now).max(entry.now);
     let ends_at = command.ends_at.unwrap_or(Timestamp::NEVER);
-    let items_fit = items_are_well_formed(tx, &command.items)?;
+    let items_fit = items_are_well_formed(tx, &command.items)? && has_units(&command.items);
     ensure(items_fit && HOLD_MS_RANGE.contains(&command.hold_ms), Rejection::BadField)?;
     let time_zone = storable_time_zone(tx, command.time_zone)?;
     let state_version = state_version::current(tx)?;
@@ -75,6 +76,8 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         head_start: None,
         kept_units: None,
         longer_holds_end_at: None,
+        moved_items: None,
+        awaits_early_check: None,
         settlement: None,
         draw,
     };
@@ -87,8 +90,15 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     super::edition::ensure_well_formed(&drop)?;
     super::room::ensure_well_formed(&drop)?;
     let stock = drop.new_stock(command.items.into_iter().map(|item| (item.sku, item.stock)));
+    let units_from = command.units_from.filter(|_| Feature::MovedUnits.is_in(state_version));
+    if let Some(from) = &units_from {
+        moves::check(tx, from, &drop, &stock)?;
+    }
     super::early::link(tx, entry, &mut drop, &stock)?;
     // No rejections from here on.
+    if let Some(from) = &units_from {
+        moves::take(tx, entry, from, &drop)?;
+    }
     products::publish(tx, entry, &product)?;
     item_terms::publish(tx, entry, &drafts)?;
     if starts_at == entry.now {
@@ -107,10 +117,15 @@ pub(super) fn items_max(view: &dyn View) -> Result<usize, FatalError> {
     Ok(if Feature::Carts.is_active(view)? { ITEMS_MAX } else { ITEMS_MAX_WITHOUT_CARTS })
 }
 
-/// At least one variant, with unique names and at least one unit each.
+pub(super) fn has_units(items: &[NewItem]) -> bool {
+    items.iter().any(|item| item.stock > 0)
+}
+
+/// At least one variant, with unique names. Before state version 6 each has at least one unit.
 pub(super) fn items_are_well_formed(view: &dyn View, items: &[NewItem]) -> Result<bool, FatalError> {
+    let fewest = u64::from(!Feature::MovedUnits.is_active(view)?);
     let is_valid = (1..=items_max(view)?).contains(&items.len())
-        && items.iter().all(|item| !item.sku.is_empty() && (1..=STOCK_MAX).contains(&item.stock))
+        && items.iter().all(|item| !item.sku.is_empty() && (fewest..=STOCK_MAX).contains(&item.stock))
         && items.iter().map(|item| &item.sku).collect::<BTreeSet<_>>().len() == items.len();
     Ok(is_valid && length::each_at_most(view, SKU_MAX, items.iter().map(|item| item.sku.as_str()))?)
 }

@@ -8,6 +8,9 @@ pub(crate) fn apply_schedule(tx: &mut Tx, entry: &Entry, id: DropId) -> Result<(
     let before = table::get(tx, id)?
         .ok_or_else(|| FatalError::new("applying the schedule of a drop", format!("{id} does not exist")))?;
     let mut drop = before.clone();
+    if drop.phase == Phase::Scheduled && drop.starts_at <= entry.now && drop.awaits_early_check.is_some() {
+        super::direct::pause(tx, entry, &mut drop);
+    }
     if drop.phase == Phase::Scheduled && drop.starts_at <= entry.now && drop.takedown.is_some() {
         drop.version = entry.index;
         super::takedown::pause(tx, &mut drop);

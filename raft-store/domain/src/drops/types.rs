@@ -153,7 +153,7 @@ pub struct Drop {
     /// The early access of this drop.
     #[n(26)]
     pub early_drop_id: Option<DropId>,
-    /// Units that have moved from this drop to its main drop.
+    /// Units that have moved from this drop to its main drop; since state version 6 also to its early access or a rerun.
     #[n(27)]
     pub moved_units: Option<u64>,
     /// When it was first live, if it has a waiting room. Since state version 5.
@@ -168,6 +168,13 @@ pub struct Drop {
     /// When the last order ends that was placed before the hold was shortened.
     #[n(31)]
     pub longer_holds_end_at: Option<Timestamp>,
+    /// What reruns have taken, ordered by item; absent if nothing.
+    #[n(32)]
+    pub moved_items: Option<Vec<super::MovedItem>>,
+    /// Present after a restore, until the creator resumes, ends or cancels its paused early access, or resumes this
+    /// drop. Units of that may have been sold after the backup, so this drop does not open by itself.
+    #[n(33)]
+    pub awaits_early_check: Option<bool>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]

@@ -10,6 +10,10 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
         let violation = |what| Err(Violation::EarlyAccess { drop: drop.id, what });
         let Some(linked) = drops::get(view, linked_id)? else { return violation("is linked to no drop") };
         let expected = (drop.early_drop_id.map(|_| drop.id), drop.main_drop_id.map(|_| drop.id));
+        let has_left = drop.main_drop_id.is_some() && linked.early_drop_id != Some(drop.id);
+        if has_left && drop.phase == Phase::Cancelled && stock.0.iter().all(|item| item.held + item.sold == 0) {
+            continue;
+        }
         if (linked.main_drop_id, linked.early_drop_id) != expected {
             return violation("is linked in one direction only");
         }

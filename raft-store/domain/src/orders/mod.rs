@@ -128,7 +128,7 @@ fn item_on_sale(tx: &mut Tx, entry: &Entry, drop: &Drop, sku: Option<&str>) -> R
             ensure(!drops::is_stopped(tx, drop)?, Rejection::Paused)?;
             // Only a tick opens a waiting room, so that its entrants are served first.
             ensure(drop.starts_at <= entry.now && !drop.has_room(), Rejection::NotOpen { opens_at: drop.starts_at })?;
-            ensure(drops::is_payable(tx, drop)?, Rejection::Paused)?;
+            ensure(drops::is_payable(tx, drop)? && drop.awaits_early_check.is_none(), Rejection::Paused)?;
         }
         Phase::Live => ensure(!drops::is_stopped(tx, drop)?, Rejection::Paused)?,
         Phase::Paused => return Err(Rejection::Paused.into()),

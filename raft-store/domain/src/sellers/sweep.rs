@@ -28,9 +28,16 @@ fn progress_key(subject: Subject) -> Vec<u8> {
 /// Whether the drop, its linked drop, its products or its creator give a reason to take it down.
 pub(crate) fn must_be_down(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
     Ok(is_down(view, Subject::Drop(drop.id))?
-        || drop.linked_drop_id().map_or(Ok(false), |id| is_down(view, Subject::Drop(id)))?
+        || is_linked_drop_down(view, drop)?
         || are_all_products_down(view, drop)?
         || is_down(view, Subject::Creator(drop.creator_id))?)
+}
+
+/// Early access that has left its main drop does not share its takedown.
+fn is_linked_drop_down(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
+    let Some(id) = drop.linked_drop_id() else { return Ok(false) };
+    Ok(is_down(view, Subject::Drop(id))?
+        && drops::get(view, id)?.is_some_and(|linked| linked.linked_drop_id() == Some(drop.id)))
 }
 
 fn are_all_products_down(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {

@@ -16,6 +16,9 @@ pub fn rejections() -> Vec<Rejection> {
         WrongCurrency.into(),
         BadPickup.into(),
         PickupFixed.into(),
+        BadSource.into(),
+        UnitsGone { sku: "mug".into(), left: 1, moved_to: Some(DropId::from_u128(9)) }.into(),
+        EarlyItemLimit { item: 2 }.into(),
     ]
 }
 
@@ -26,6 +29,18 @@ fn linked_drops_keep_their_bytes() {
     let main = Drop { early_drop_id: linked, ..values::drop() };
     check("linked-drops.txt", vec![("early access", early), ("its main drop", main)]);
     check("linked-schedules.txt", vec![("early access", Schedule { main_drop_id: linked, ..values::schedule() })]);
+}
+
+#[test]
+fn moved_units_keep_their_bytes() {
+    let drop_id = DropId::from_u128(9);
+    let moved_items = Some(vec![drops::MovedItem { item: 1, units: 2, drop_id }]);
+    let source = Drop { moved_units: Some(2), moved_items, ..values::drop() };
+    let restored = Drop { awaits_early_check: Some(true), ..values::drop() };
+    check("drops-with-moved-units.txt", vec![("after a rerun", source), ("after a restore", restored)]);
+    let items = vec![drops::NewItem { sku: "mug".into(), stock: 2 }];
+    let units_from = Some(Box::new(drops::UnitsFrom { drop_id, items }));
+    check("schedules-with-moved-units.txt", vec![("a rerun", Schedule { units_from, ..values::schedule() })]);
 }
 
 #[test]

@@ -344,6 +344,7 @@ pub fn schedule() -> Schedule {
         draw: None,
         seller_terms: None,
         main_drop_id: None,
+        units_from: None,
     }
 }
 
@@ -617,6 +618,8 @@ pub fn drop() -> Drop {
         head_start: None,
         kept_units: None,
         longer_holds_end_at: None,
+        moved_items: None,
+        awaits_early_check: None,
     }
 }
 

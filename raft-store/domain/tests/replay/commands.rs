@@ -218,6 +218,7 @@ pub fn schedule(n: u128) -> BoxedStrategy<drops::Schedule> {
             draw: None,
             seller_terms: None,
             main_drop_id: None,
+            units_from: None,
         })
         .boxed()
 }

@@ -11,6 +11,7 @@ mod edition;
 mod item_details;
 pub mod items;
 pub mod ledger;
+mod moves;
 mod options;
 pub mod orders;
 pub mod own;
@@ -39,6 +40,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::DropChecks;
 use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::models;
+use livedrop_proto::rest::moves::UnitsElsewhere;
 use livedrop_texts::text;
 
 use super::draws::draw_shape;
@@ -62,6 +64,7 @@ use livedrop_schema::format;
 struct DropDetails {
     drop: Drop,
     stock: Stock,
+    early_units: Vec<UnitsElsewhere>,
     product: Product,
     /// Shown in place of `product` while that is taken down and other items are not.
     stand_in: Option<Product>,
@@ -202,9 +205,11 @@ fn load_details(state: &AppState, view: &dyn View, drop: Drop) -> Result<DropDet
     let stock = drops::stock(view, drop.id)?;
     let (checks, stand_in) = (checks::load(view, &drop)?, item_details::stand_in(view, &drop, &product)?);
     let cover = cover::load(view, &drop)?;
+    let early_units = moves::load_early_units(view, &drop, &stock)?;
     Ok(DropDetails {
         drop,
         stock,
+        early_units,
         product,
         stand_in,
         cover,
@@ -235,7 +240,20 @@ fn details_after_change(
     let ((draw, room_key_hash), (items, stand_in), checks, paused_by_restore) =
         read_state(&*state.backend, load)?.value;
     let cover = read_state(&*state.backend, |view| cover::load(view, &drop))?.value;
-    Ok(DropDetails { drop, stock, product, stand_in, cover, items, draw, room_key_hash, checks, paused_by_restore })
+    let early_units = read_state(&*state.backend, |view| moves::load_early_units(view, &drop, &stock))?.value;
+    Ok(DropDetails {
+        drop,
+        stock,
+        early_units,
+        product,
+        stand_in,
+        cover,
+        items,
+        draw,
+        room_key_hash,
+        checks,
+        paused_by_restore,
+    })
 }
 
 async fn load_product(state: &AppState, id: ProductId) -> Result<Product, Problem> {
@@ -255,6 +273,9 @@ impl DropDetails {
         codec::encode_into(&self.stock, &mut parts);
         if let Some(draw) = &self.draw {
             codec::encode_into(draw, &mut parts);
+        }
+        for early in &self.early_units {
+            parts.extend(early.sku.bytes().chain(early.units.to_be_bytes()));
         }
         parts.extend(self.room_key_hash.iter().flatten());
         parts.extend(self.checks.map(|checks| u8::from(checks.partial)));
@@ -283,6 +304,7 @@ impl DropDetails {
         let DropDetails {
             drop,
             stock,
+            early_units,
             product,
             stand_in,
             cover,
@@ -327,7 +349,9 @@ impl DropDetails {
             .maybe_set_aside(drop.set_aside)
             .maybe_main_drop_id(drop.main_drop_id.map(|id| id.to_string()))
             .maybe_early_drop_id(drop.early_drop_id.map(|id| id.to_string()))
-            .maybe_moved_units(drop.moved_units)
+            .maybe_moved_units(drop.main_drop_id.and(drop.moved_units))
+            .early_units(early_units.clone())
+            .moved_items(moves::moved_items(drop, stock))
             .maybe_access(terms.and_then(terms::access_shape))
             .paused_by_restore(*paused_by_restore)
             .taken_down(drop.takedown.is_some())

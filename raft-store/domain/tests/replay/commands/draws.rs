@@ -114,6 +114,7 @@ pub fn drop_with_draw() -> impl Strategy<Value = Schedule> {
             draw: Some(Box::new(draw)),
             seller_terms: None,
             main_drop_id: None,
+            units_from: None,
         }
     })
 }

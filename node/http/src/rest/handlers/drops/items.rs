@@ -56,6 +56,7 @@ pub async fn add(
     let mut validator = Validator::default();
     let items = checked(&state, &mut validator, &body.items);
     check_quantities(&mut validator, &body.items, drop.is_timed_edition());
+    check_some_units(&state, &mut validator, &body.items);
     validator.finish()?;
     let has_terms = !drop.item_terms().is_empty();
     let sold: Vec<ProductId> = match has_terms {
@@ -79,15 +80,23 @@ pub fn check_count(state: &AppState, validator: &mut Validator, count: usize, po
 /// Checks skus and units. An item without units gets those of a timed edition: see [`check_quantities`].
 pub fn checked(state: &AppState, validator: &mut Validator, items: &[NewDropItem]) -> Vec<NewItem> {
     check_count(state, validator, items.len(), "/items");
+    let fewest = u64::from(!state.is_active(Feature::MovedUnits));
     let (mut skus, mut checked) = (BTreeSet::new(), Vec::new());
     for (index, item) in items.iter().enumerate().take(ITEMS_MAX) {
         validator.line(&item.sku, 1..=SKU_MAX, &pointer(index, "sku"));
         validator.ensure(skus.insert(&item.sku), &pointer(index, "sku"), text("field-unique"));
         let stock = item.stock.unwrap_or(STOCK_MAX);
-        validator.ensure((1..=STOCK_MAX).contains(&stock), &pointer(index, "stock"), from_to(1, STOCK_MAX));
+        validator.ensure((fewest..=STOCK_MAX).contains(&stock), &pointer(index, "stock"), from_to(fewest, STOCK_MAX));
         checked.push(NewItem { sku: item.sku.clone(), stock });
     }
     checked
+}
+
+/// Single items can have no units, but not all of them. Before state version 6, [`checked`] refuses each.
+pub fn check_some_units(state: &AppState, validator: &mut Validator, items: &[NewDropItem]) {
+    let is_empty = !items.is_empty() && items.iter().all(|item| item.stock == Some(0));
+    let is_refused = is_empty && state.is_active(Feature::MovedUnits);
+    validator.ensure(!is_refused, &pointer(0, "stock"), from_to(1, STOCK_MAX));
 }
 
 /// Items have a stock, except in a timed edition.

@@ -74,6 +74,7 @@ pub(super) async fn schedule(
         (given, _) if is_edition => edition::checked_new(state, &mut validator, &body, given),
         (Some(given), None) => {
             items::check_quantities(&mut validator, given, false);
+            items::check_some_units(state, &mut validator, given);
             items::checked(state, &mut validator, given)
         }
         (None, Some(stock)) => {
@@ -131,6 +132,7 @@ pub(super) async fn schedule(
     if code.is_some() {
         terms = Some(NewTerms { code, ..terms.unwrap_or_default() });
     }
+    let units_from = super::moves::checked(state, body.units_from, &items).await?;
     let seller_terms = connect::seller_terms(state, creator_id).await?;
     let command = Schedule {
         drop_id: ids::drop(state.now()),
@@ -148,6 +150,7 @@ pub(super) async fn schedule(
         draw,
         seller_terms,
         main_drop_id,
+        units_from,
     };
     let (scheduled, index) = idempotency.propose(state, context, creator_id, command).await?;
     let details = details_after_change(state, scheduled, product)?;
@@ -197,6 +200,9 @@ pub async fn edit(
         let (mut validator, is_edition) =
             (Validator::default(), options.timed_edition.unwrap_or(drop.is_timed_edition()));
         items::check_quantities(&mut validator, given.as_deref().unwrap_or_default(), is_edition);
+        if drop.early_drop_id.is_none() {
+            items::check_some_units(&state, &mut validator, given.as_deref().unwrap_or_default());
+        }
         validator.ensure(is_edition || !has_skus, "/skus", text("field-only-in-edition"));
         validator.finish()?;
         price::ensure_currency(options.price, drop.unit_price)?;

@@ -15,6 +15,8 @@ pub fn register(routes: &mut Registry) {
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
         .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&SOLD_OUT, "the drop of `units_from` has fewer units left.")
+        .rejects_if(&WRONG_STATUS, "the drop of `units_from` still sells.")
         .rejects_if(&NOT_FOUND, "no such product.");
     routes.add::<op::ListOwnDrops, _>(drops::own::list).scope(Right::Read);
     routes.add::<op::ListDrops, _>(drops::list).cors_any_origin();

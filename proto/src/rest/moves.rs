@@ -1,0 +1,34 @@
+//! Units that move from one drop to another.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::ToSchema;
+
+use super::drops::NewItem;
+
+/// The part of a new drop's stock that is taken out of another drop, so that no unit is in both.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct UnitsFrom {
+    /// `drp_…`: one of the creator's drops that is over. For early access, its main drop.
+    pub drop_id: String,
+    /// How many units of each sku are taken; the rest of the new drop's stock is new. When absent, the whole stock of
+    /// every item whose sku that drop has. A sku must mean the same product in both drops.
+    #[schema(max_items = 500)]
+    pub items: Option<Vec<NewItem>>,
+}
+
+/// Units of an item that are in another drop.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct UnitsElsewhere {
+    pub sku: String,
+    pub units: u64,
+    /// `drp_…`
+    pub drop_id: String,
+}
