@@ -26,6 +26,7 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/drop.ftl")),
             include_str!(concat!("../texts/", $folder, "/cart.ftl")),
             include_str!(concat!("../texts/", $folder, "/room.ftl")),
+            include_str!(concat!("../texts/", $folder, "/item_changes.ftl")),
             include_str!(concat!("../texts/", $folder, "/lines.ftl")),
             include_str!(concat!("../texts/", $folder, "/parcels.ftl")),
             include_str!(concat!("../texts/", $folder, "/orders.ftl")),

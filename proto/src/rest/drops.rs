@@ -109,7 +109,7 @@ pub struct DropProduct {
     /// Null without a picture.
     #[schema(required)]
     pub image_url: Option<String>,
-    /// The drop's unit price, which is fixed once it opens.
+    /// The drop's unit price, which is fixed once it opens. A price in `item_details` takes its place.
     pub price: Money,
     /// `pic_…`, the first is the main picture.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -86,15 +86,48 @@ impl From<NewItem> for NewDropItem {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct NewDropItems {
-    /// With skus that the drop does not have yet. A drop has at most 500 items.
-    #[schema(min_items = 1, max_items = 500)]
+    /// With skus that the drop does not have yet. A drop has at most 500 items. Required without `changes`.
+    #[serde(default)]
+    #[schema(max_items = 500)]
     pub items: Vec<NewDropItem>,
+    /// New prices and quantities of items that the drop has, each at most once.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 500)]
+    pub changes: Vec<ItemChange>,
 }
 
 impl NewDropItems {
     pub fn new(items: Vec<NewDropItem>) -> Self {
-        NewDropItems { items }
+        NewDropItems { items, changes: Vec::new() }
     }
+
+    pub fn with_changes(self, changes: Vec<ItemChange>) -> Self {
+        NewDropItems { changes, ..self }
+    }
+}
+
+/// What an item of a drop is to have. Absent fields do not change.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ItemChange {
+    #[schema(min_length = 1, max_length = 64, example = "L")]
+    pub sku: String,
+    /// Only while none of its units is held. It becomes the item's own price, in `item_details`, and those who wait for
+    /// the item are told. Orders keep their price. Early access and its main drop both get it, if they had the same.
+    pub price: Option<Money>,
+    /// The price that the seller saw. If the item has neither this nor `price`, the response is `item_changed`.
+    pub expected_price: Option<Money>,
+    /// All its units, including those that are held or sold, so that purchases in between do not matter. Not in a timed
+    /// edition.
+    #[schema(minimum = 0, maximum = 1_000_000_000)]
+    pub stock: Option<u64>,
+    /// The stock that the seller saw. If the item has neither this nor `stock`, the response is `item_changed`.
+    pub expected_stock: Option<u64>,
+    /// Only in a timed edition. An item that is off sale has no `available` units; those that are held can still be paid.
+    pub on_sale: Option<bool>,
 }
 
 /// What an item of a drop sells, and at what price.
@@ -110,7 +143,7 @@ pub struct ItemDetails {
     pub name: String,
     /// The size or other variant, to show after `name`.
     pub variant: Option<String>,
-    /// The unit price, which is fixed once the drop opens.
+    /// The unit price. The seller can correct it while none of its units is held.
     pub price: Money,
     /// `pic_…`: its own picture, or else the first of its product.
     pub picture_id: Option<String>,

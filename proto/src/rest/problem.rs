@@ -99,6 +99,8 @@ pub mod code {
     pub const ENTRANTS_FIRST: &str = "entrants_first";
     /// 409: the picks have been changed since the version in the request.
     pub const PICKS_CHANGED: &str = "picks_changed";
+    /// 409: an item does not have the `expected_price` or the `expected_stock`.
+    pub const ITEM_CHANGED: &str = "item_changed";
     /// 409: there is nothing to wait for, as units are for sale.
     pub const UNITS_AVAILABLE: &str = "units_available";
     /// 409: the account is already on the waiting list, for another variant or for fewer units.

@@ -36,11 +36,14 @@ pub enum Reason {
     /// The pickup time of a paid order is no longer offered.
     #[n(8)]
     PickupRemoved,
+    /// An item that the buyer has picked has another price. Their place is kept.
+    #[n(9)]
+    PriceChanged,
 }
 
 impl Reason {
     /// By number.
-    pub const ALL: [Reason; 9] = [
+    pub const ALL: [Reason; 10] = [
         Reason::DropCancelled,
         Reason::DropEnded,
         Reason::DrawCalledOff,
@@ -50,6 +53,7 @@ impl Reason {
         Reason::HoldCancelled,
         Reason::HoldExpired,
         Reason::PickupRemoved,
+        Reason::PriceChanged,
     ];
 }
 

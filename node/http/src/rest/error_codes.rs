@@ -163,6 +163,12 @@ pub static PICKS_CHANGED: ErrorCode = code(
     "problem-picks_changed",
     "The list of picks has another `picks_version` than the request names. Nothing was changed. Read it and try again.",
 );
+pub static ITEM_CHANGED: ErrorCode = code(
+    409,
+    named::ITEM_CHANGED,
+    "problem-item_changed",
+    "An item does not have the `expected_price` or the `expected_stock`. Nothing was changed. Read the drop and try again.",
+);
 pub static TOO_MANY_UNPAID: ErrorCode = code(
     409,
     named::TOO_MANY_UNPAID,
@@ -452,6 +458,7 @@ pub static ALL: [&ErrorCode; 73] = [
     &SHARE_REACHED,
     &ENTRANTS_FIRST,
     &PICKS_CHANGED,
+    &ITEM_CHANGED,
     &TOO_MANY_UNPAID,
     &HAS_ENTRANTS,
     &UNITS_AVAILABLE,

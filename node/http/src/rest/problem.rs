@@ -488,6 +488,7 @@ fn drop(rejection: drops::Rejection) -> Problem {
         ItemTakenDown { item } => Problem::field(format!("/items/{item}/product_id"), text("field-item-taken-down")),
         SkuTaken { item } => Problem::field(format!("/items/{item}/sku"), text("field-item-sku")),
         ItemLimit { item } => Problem::field(format!("/items/{item}/product_limit"), text("field-item-limit")),
+        ItemChange { sku, refusal } => item_change(&sku, refusal),
         TooManyItems => Problem::field("/items", text("field-items-full").with("most", drops::ITEMS_MAX)),
         HasEntrants => Problem::new(&error_codes::HAS_ENTRANTS, text("detail-has-entrants")),
         BadSource => Problem::field("/units_from", text("field-units-from")),
@@ -502,6 +503,18 @@ fn drop(rejection: drops::Rejection) -> Problem {
             Problem::field(format!("/items/{item}/product_limit"), text("field-early-item-limit"))
         }
         BadDraw => Problem::field("/draw_at", text("field-draw-at")),
+        TakenDown => Problem::new(&error_codes::TAKEN_DOWN, text("detail-taken-down")),
+    }
+}
+
+fn item_change(sku: &str, refusal: drops::ChangeRefusal) -> Problem {
+    use drops::ChangeRefusal::*;
+    let about = |id| text(id).with("sku", sku);
+    match refusal {
+        UnknownSku => Problem::field("/changes", about("field-change-sku")),
+        Changed => Problem::new(&error_codes::ITEM_CHANGED, about("detail-item-changed")),
+        Held => Problem::new(&error_codes::WRONG_STATUS, about("detail-item-held")),
+        TooFew { least } => Problem::new(&error_codes::SOLD_OUT, about("detail-item-too-few").with("least", least)),
         TakenDown => Problem::new(&error_codes::TAKEN_DOWN, text("detail-taken-down")),
     }
 }

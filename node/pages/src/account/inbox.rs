@@ -132,6 +132,7 @@ fn describe(kind: &str) -> &'static str {
         "place.cancelled" => "inbox-place-cancelled",
         "place.ended" => "inbox-place-ended",
         "place.draw_called_off" => "inbox-place-draw-called-off",
+        "place.price_changed" => "inbox-place-price-changed",
         "place.moved" => "inbox-place-moved",
         "place.suspended" => "inbox-place-suspended",
         "place.lost" => "inbox-place-lost",

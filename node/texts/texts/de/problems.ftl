@@ -240,7 +240,7 @@ detail-drop-status =
         [cancelled] Der Drop wurde abgesagt.
        *[ended] Der Drop ist beendet.
     }
-detail-drop-before-start = Start, Preis, Varianten, Versand, Steuer, Verkäufer und Zugang lassen sich nur vor dem Start ändern. Danach lassen sich Artikel hinzufügen, und bei einem Drop mit Versand Länder, die er noch nicht erreicht.
+detail-drop-before-start = Start, Varianten, Versand, Steuer, Verkäufer und Zugang lassen sich nur vor dem Start ändern. Danach lassen sich Artikel hinzufügen, und bei einem Drop mit Versand Länder, die er noch nicht erreicht.
 detail-drop-unknown = Vielleicht wurde der Drop angelegt. Sieh in der Liste der Drops nach.
 detail-withdraw-most = Höchstens { $available } Stück können aus dem Verkauf genommen werden.
 detail-drop-no-parcels = Für diesen Drop werden keine Pakete verschickt.

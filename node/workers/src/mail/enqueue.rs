@@ -608,6 +608,7 @@ mod tests {
             terms: None,
             options: Default::default(),
             seller_terms: None,
+            changes: None,
         }));
         assert_eq!(reminded(9 * DAY_MS - 1), []);
         assert_eq!(reminded(9 * DAY_MS), [DropId::from_u128(2)], "on the day before the new start");

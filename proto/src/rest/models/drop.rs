@@ -177,7 +177,8 @@ pub struct ChangeDrop {
     #[serde(skip)]
     pub items: Option<Vec<NewItem>>,
     /// Replaces all items. If all have only a `sku` and a `stock`, those of other products than the drop's keep their
-    /// product and price. To add some, use `POST /v1/drops/{id}/items`.
+    /// product and price. Once the drop has opened, it corrects the prices of the items that it names, and must leave all
+    /// else of them as it is. To add items or change their stock, use `POST /v1/drops/{id}/items`.
     #[serde(rename = "items")]
     #[schema(min_items = 1, max_items = 500)]
     pub drop_items: Option<Vec<NewDropItem>>,
@@ -187,7 +188,8 @@ pub struct ChangeDrop {
     #[schema(min_items = 1, max_items = 500)]
     pub skus: Option<Vec<String>>,
     /// In the drop's currency. Early access follows it, unless that has opened or has a price of its own. So do the
-    /// items of the drop's product that had the former price.
+    /// items of the drop's product that had the former price. Once the drop has opened, it becomes the own price of these
+    /// items, if none of their units is held.
     pub price: Option<Money>,
     /// An empty text removes it. Buyers see the new text with their orders, and are not notified.
     #[schema(max_length = 2000)]
@@ -340,7 +342,7 @@ pub struct Drop {
     /// `true` if one network or email domain holds at most a tenth of the units unpaid, and `false` if that was switched
     /// off. When absent, it applies to guests if there is a `per_customer_limit`.
     pub share_per_source: Option<bool>,
-    /// Units that the creator took off sale; absent if there are none.
+    /// Units that the creator took off sale; absent if there are none, and in a timed edition.
     pub set_aside: Option<u64>,
     /// Who may order, by a code or a date; absent without either.
     pub access: Option<DropAccess>,

@@ -49,9 +49,9 @@ operations! {
         201: "The new drop. `Location` has its URL.",
     }
 
-    /// Add items to a drop, until it ends.
+    /// Add items to a drop, and change the prices and quantities of those that it has, until it ends.
     ///
-    /// They are for sale at once if the drop is. Its other items stay as they are.
+    /// All of it is done, or nothing. New items and units are for sale at once if the drop is.
     AddDropItems(id: "`drp_…`") {
         POST "/v1/drops/{id}/items",
         tag: "drops",

@@ -18,7 +18,7 @@ use crate::{ApplyError, Entry, Feature, connect};
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `BadField`, `TooManyItems`, `SkuTaken`, `ItemLimit`, those of
 /// [`item_terms::check`], `connect::Inactive`, `BadEarlyAccess`. Emits `Edited`, and `Restocked` if it was sold out.
 pub(super) fn add_items(tx: &mut Tx, entry: &Entry, command: AddItems) -> Result<Reply, ApplyError> {
-    let AddItems { drop_id, creator_id, items, mut terms, seller_terms } = command;
+    let AddItems { drop_id, creator_id, items, mut terms, seller_terms, .. } = command;
     let before = of_creator(tx, drop_id, creator_id)?;
     let is_over = before.stage() == Stage::Ended || before.ends_at <= entry.now;
     ensure(!is_over, Rejection::WrongStatus { status: before.status() })?;

@@ -25,6 +25,9 @@ pub(crate) struct Announcement {
     /// Absent until it has begun.
     #[n(3)]
     pub progress: Option<Progress>,
+    /// The indices of the items that have a new price, in order.
+    #[n(6)]
+    pub items: Option<Vec<u16>>,
 }
 
 /// Who was looked at last.
@@ -41,6 +44,13 @@ pub(crate) enum Progress {
         #[n(1)]
         ordinal: u32,
     },
+}
+
+impl Announcement {
+    /// Whether it is for somebody who has picked this item.
+    pub fn concerns(&self, item: u16) -> bool {
+        self.items.as_ref().is_none_or(|items| items.binary_search(&item).is_ok())
+    }
 }
 
 impl Item {
@@ -70,8 +80,13 @@ fn has_rows(view: &dyn View, prefix: &[u8]) -> Result<bool, FatalError> {
 
 /// Joins an announcement with this reason that has not begun, so a drop has at most two of each.
 fn add(tx: &mut Tx, drop_id: DropId, reason: Reason, slots: &[Slot]) -> Result<(), FatalError> {
+    join(tx, Announcement { drop_id, reason, slots: slots.to_vec(), progress: None, items: None })
+}
+
+fn join(tx: &mut Tx, mut announcement: Announcement) -> Result<(), FatalError> {
+    let Announcement { drop_id, reason, .. } = announcement;
     let prefix = prefix(drop_id, reason);
-    let mut announcement = Announcement { drop_id, reason, slots: slots.to_vec(), progress: None };
+    let slots = announcement.slots.clone();
     let mut number = 0;
     if let Some((row, bytes)) = transaction::rows_before(tx, &prefix, None, 1)?.pop() {
         let last: Announcement = codec::decode(&bytes, "an announcement")?;
@@ -82,6 +97,11 @@ fn add(tx: &mut Tx, drop_id: DropId, reason: Reason, slots: &[Slot]) -> Result<(
         } else {
             announcement.slots.extend(last.slots.into_iter().filter(|slot| !slots.contains(slot)));
             announcement.slots.truncate(SLOTS_MAX);
+            if let Some(items) = &mut announcement.items {
+                items.extend(last.items.into_iter().flatten());
+                items.sort_unstable();
+                items.dedup();
+            }
         }
     }
     tx.put(key(drop_id, reason, number), &announcement);
@@ -90,18 +110,36 @@ fn add(tx: &mut Tx, drop_id: DropId, reason: Reason, slots: &[Slot]) -> Result<(
 
 /// Announces a change to all who have a place in the drop, if there may be any.
 pub(super) fn to_waiters(tx: &mut Tx, drop: &Drop, reason: Reason) -> Result<(), FatalError> {
-    let table = if drop.awaits_draw() { keys::DRAW_ENTRANT } else { keys::WAITLIST };
-    if tx.has_picks && has_rows(tx, &keys::of_id(table, drop.id.bytes()))? {
+    if may_have_places(tx, drop)? {
         add(tx, drop.id, reason, &[])?;
     }
     Ok(())
+}
+
+fn may_have_places(tx: &Tx, drop: &Drop) -> Result<bool, FatalError> {
+    let table = if drop.awaits_draw() { keys::DRAW_ENTRANT } else { keys::WAITLIST };
+    Ok(tx.has_picks && has_rows(tx, &keys::of_id(table, drop.id.bytes()))?)
+}
+
+/// Announces the new prices of these items to those who have picked one of them.
+pub(super) fn after_new_prices(tx: &mut Tx, drop: &Drop, items: &[u16]) -> Result<(), FatalError> {
+    if items.is_empty() || !may_have_places(tx, drop)? {
+        return Ok(());
+    }
+    let mut items = items.to_vec();
+    items.sort_unstable();
+    let reason = Reason::PriceChanged;
+    join(tx, Announcement { drop_id: drop.id, reason, slots: Vec::new(), progress: None, items: Some(items) })
 }
 
 /// Announces the end of a drop that awaits its draw. Other waiters are told as the waitlists are closed.
 pub(super) fn after_end(tx: &mut Tx, drop: &Drop) {
     if tx.has_picks && drop.awaits_draw() {
         let reason = Reason::DrawCalledOff;
-        tx.put(key(drop.id, reason, 0), &Announcement { drop_id: drop.id, reason, slots: Vec::new(), progress: None });
+        tx.put(
+            key(drop.id, reason, 0),
+            &Announcement { drop_id: drop.id, reason, slots: Vec::new(), progress: None, items: None },
+        );
     }
 }
 
@@ -117,8 +155,14 @@ pub(super) fn after_units_left(tx: &mut Tx, id: DropId, item: u16) -> Result<(),
     Ok(())
 }
 
-/// Announces a new start, and the removal of pickup times that are not over yet.
+/// Announces new prices in a waiting room, a new start, and the removal of pickup times that are not over yet.
 pub(super) fn after_edit(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &Drop) -> Result<(), FatalError> {
+    if tx.has_picks && drop.awaits_room() {
+        let count = cache::stock(tx, drop.id)?.0.len() as u16;
+        let price = |of: &Drop, item: u16| of.product_and_price(item.into()).1;
+        let repriced: Vec<u16> = (0..count).filter(|item| price(drop, *item) != price(before, *item)).collect();
+        after_new_prices(tx, drop, &repriced)?;
+    }
     if drop.starts_at != before.starts_at {
         to_waiters(tx, drop, Reason::StartMoved)?;
     }

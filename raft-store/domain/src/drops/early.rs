@@ -240,7 +240,8 @@ fn extend_main_stock(
 
 /// The units that a variant of a scheduled drop gets from early access when the drop opens.
 pub(super) fn incoming_units(view: &dyn View, main: &Drop, item: &Item) -> Result<u64, FatalError> {
-    let Some(early_id) = main.early_drop_id.filter(|_| main.phase == Phase::Scheduled) else { return Ok(0) };
+    let awaits_units = main.phase == Phase::Scheduled && !main.is_timed_edition();
+    let Some(early_id) = main.early_drop_id.filter(|_| awaits_units) else { return Ok(0) };
     Ok(table::stock(view, early_id)?.item(&item.sku).map_or(0, |from| movable(from, item)))
 }
 
@@ -311,6 +312,10 @@ pub(super) fn unlink(tx: &mut Tx, entry: &Entry, main_id: DropId) -> Result<(), 
 }
 
 fn move_units(tx: &mut Tx, entry: &Entry, early: &mut Drop, main: &Drop) -> Result<(), FatalError> {
+    // They would put a variant that is off sale back on sale.
+    if main.is_timed_edition() {
+        return Ok(());
+    }
     let (mut source, mut target) = (table::stock(tx, early.id)?, table::stock(tx, main.id)?);
     let (mut emptied, mut filled) = (Vec::new(), Vec::new());
     let to_indices = indices(&target);

@@ -2,10 +2,15 @@
 //!
 //! Each variant has the maximum stock. So purchases take their usual path, nothing sells out, nobody joins a waitlist,
 //! and no units move from early access. Clients that do not know timed editions read a very large drop.
+//!
+//! Since state version 6 a variant can be taken off sale. Its stock is then the units that are held or sold.
 
-use super::{Drop, Item, Rejection, STOCK_MAX, Stock};
+use std::rc::Rc;
+
+use super::{ChangeKind, Drop, Item, Rejection, STOCK_MAX, Stock, cache, ledger, table};
 use crate::error::ensure;
-use crate::{ApplyError, Timestamp};
+use crate::transaction::Tx;
+use crate::{ApplyError, Entry, FatalError, Timestamp};
 
 impl Drop {
     pub fn is_timed_edition(&self) -> bool {
@@ -21,6 +26,32 @@ impl Drop {
     pub(super) fn new_stock(&self, items: impl Iterator<Item = (String, u64)>) -> Stock {
         Stock(items.map(|(sku, units)| self.new_item(sku, units)).collect())
     }
+}
+
+/// Sets aside the units that have come back to variants which are off sale. Returns the drop as it is then.
+pub(super) fn keep_off_sale(tx: &mut Tx, entry: &Entry, before: Rc<Drop>) -> Result<Rc<Drop>, FatalError> {
+    if !before.is_timed_edition() {
+        return Ok(before);
+    }
+    let mut returned = Vec::new();
+    for (index, item) in (0..).zip(&mut cache::stock(tx, before.id)?.0) {
+        if item.stock < STOCK_MAX && item.available > 0 {
+            returned.push((index, item.available));
+            item.stock -= item.available;
+            item.available = 0;
+        }
+    }
+    if returned.is_empty() {
+        return Ok(before);
+    }
+    cache::put_stock(tx);
+    let mut drop = Drop::clone(&before);
+    for (index, units) in returned {
+        ledger::record(tx, entry, &drop, ChangeKind::SetAside, index, units, None);
+        *drop.set_aside.get_or_insert_default() += units;
+    }
+    table::put(tx, &drop, Some(&before));
+    Ok(Rc::new(drop))
 }
 
 /// Early access gets its end from the main drop. Rejects: `BadEdition`.

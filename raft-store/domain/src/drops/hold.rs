@@ -223,6 +223,7 @@ pub(crate) fn return_units(
             given_back.push(item);
         }
     }
+    let drop = super::edition::keep_off_sale(tx, entry, drop)?;
     waitlist_link::queue_limit_reviews(tx, &drop, buyer, &given_back)?;
     waitlist_link::notify_units_freed(tx, &drop);
     let left = drop.for_sale(cache::stock(tx, id)?);

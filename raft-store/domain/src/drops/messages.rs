@@ -145,9 +145,12 @@ pub struct Edit {
     /// For a free drop that gets a price or postage. Since state version 4.
     #[n(12)]
     pub seller_terms: Option<Box<crate::connect::SellerTerms>>,
+    /// Only once the drop has opened. Since state version 6.
+    #[n(13)]
+    pub changes: Option<Vec<super::ItemChange>>,
 }
 
-/// Adds items to a drop that has not ended.
+/// Adds items to a drop that has not ended, and changes those that it has.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct AddItems {
     #[n(0)]
@@ -162,6 +165,9 @@ pub struct AddItems {
     /// For a free drop that gets an item with a price.
     #[n(4)]
     pub seller_terms: Option<Box<crate::connect::SellerTerms>>,
+    /// Of the items that the drop has. With them, `items` may be empty. Since state version 6.
+    #[n(5)]
+    pub changes: Option<Vec<super::ItemChange>>,
 }
 
 /// Adds units of one variant.
@@ -407,6 +413,14 @@ pub enum Rejection {
     EarlyItemLimit {
         #[n(0)]
         item: u16,
+    },
+    /// One of the changes of items cannot be made, so none is. Since state version 6.
+    #[n(40)]
+    ItemChange {
+        #[n(0)]
+        sku: String,
+        #[n(1)]
+        refusal: super::ChangeRefusal,
     },
 }
 

@@ -29,6 +29,7 @@ mod after_payment;
 mod announcements;
 mod cache;
 mod cancellation;
+mod change_items;
 mod change_status;
 mod creator_index;
 mod destination;
@@ -61,6 +62,7 @@ pub use after_payment::message_for;
 pub(crate) use announcements::{Announcement, Progress, first_announcement};
 pub(crate) use cache::{DecodedDropCache, get as get_cached, write_stock};
 pub(crate) use cancellation::{pending_cancellations, save_cancellation_progress};
+pub use change_items::{ChangeRefusal, ItemChange};
 pub(crate) use change_status::cancel_any;
 pub(crate) use creator_index::creator_stage_key;
 pub use creator_index::list_of_creator;
@@ -126,7 +128,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
 fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     match command {
         Command::Schedule(command) => schedule::schedule(tx, entry, command),
-        Command::Edit(command) => edit::edit(tx, entry, command),
+        Command::Edit(command) => change_items::with_edit(tx, entry, command),
         Command::Restock(command) => hold::restock(tx, entry, command),
         Command::Pause(command) => change_status::pause(tx, entry, command),
         Command::Resume(command) => change_status::resume(tx, entry, command),
@@ -134,7 +136,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Cancel(command) => change_status::cancel(tx, entry, command),
         Command::Delay(command) => change_status::delay(tx, entry, command),
         Command::Withdraw(command) => hold::withdraw(tx, entry, command),
-        Command::AddItems(command) => add_items::add_items(tx, entry, command),
+        Command::AddItems(command) => change_items::with_new_items(tx, entry, command),
     }
 }
 

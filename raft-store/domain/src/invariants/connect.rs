@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Violation;
 use crate::drops::Phase;
 use crate::payments::Stage;
-use crate::{AccountId, View, connect, drops, orders, payments, sandbox};
+use crate::{AccountId, Feature, View, connect, drops, orders, payments, sandbox};
 
 pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     let accounts = connect::accounts(view, None, usize::MAX)?;
@@ -21,11 +21,17 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     for drop in all_drops.values() {
         ensure_owner(drop.stripe_account(), drop.creator_id)?;
     }
+    let has_corrections = Feature::ItemChanges.is_active(view)?;
     let all_payments = payments::all(view)?;
     let has_settlements = all_drops.values().any(|drop| drop.settlement.is_some());
     for payment in all_payments.iter().filter(|payment| has_settlements && payment.amount.amount > 0) {
         let drop = orders::get(view, payment.order_id)?.and_then(|order| all_drops.get(&order.drop_id));
-        if drop.is_none_or(|drop| drop.settlement != payment.settlement) {
+        // Corrections can make a drop free after a payment, and give it a price again.
+        let may_differ = has_corrections && drop.is_some_and(|drop| !drop.item_terms().is_empty());
+        if let Some(drop) = drop {
+            ensure_owner(payment.account(), drop.creator_id)?;
+        }
+        if !may_differ && drop.is_none_or(|drop| drop.settlement != payment.settlement) {
             return Err(Violation::Payment { order: payment.order_id, rule: "it has the account and fee of its drop" });
         }
     }

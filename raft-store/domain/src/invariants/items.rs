@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Violation;
 use super::money::units_state;
 use crate::drops::{Drop, Stock};
-use crate::orders::{LINES_MAX, Order, QUANTITY_MAX};
+use crate::orders::{LINES_MAX, Order, QUANTITY_MAX, Status};
 use crate::view::ScanOrder;
 use crate::{DropId, View, codec, drops, keys, orders, payments};
 
@@ -79,7 +79,10 @@ fn flaw_of_lines(order: &Order, drop: &Drop, stock: &Stock) -> Option<&'static s
     let (count, skus) = (order.lines().count(), order.lines().map(|line| line.sku).collect::<BTreeSet<_>>());
     let has_terms_of_items = order.lines().all(|line| {
         let item = stock.index_of(Some(line.sku));
-        item.is_some_and(|item| drop.product_and_price(item) == (line.product_id, line.unit_price))
+        // A price can be corrected while no unit is held, and then is the item's own.
+        let may_differ = !matches!(order.status, Status::Reserved | Status::Paying) && !drop.item_terms().is_empty();
+        let terms = item.map(|item| drop.product_and_price(item));
+        terms.is_some_and(|(product, price)| product == line.product_id && (may_differ || price == line.unit_price))
     });
     let rules = [
         (order.has_several_lines() == (count > 1), "stores an empty list of lines"),

@@ -5,7 +5,7 @@ use crate::drops::{self, Announcement, Drop, Phase, Progress, Stage};
 use crate::orders::{self, Order, Status};
 use crate::transaction::Tx;
 use crate::updates::{self, Reason};
-use crate::{FatalError, waitlist};
+use crate::{AccountId, FatalError, waitlist};
 
 /// One part of an announcement.
 struct Step {
@@ -39,7 +39,7 @@ pub(crate) fn continue_announcement(tx: &mut Tx, limit: usize) -> Result<usize, 
 /// Those who have not heard of a change yet hear only of the later one that has made it pointless.
 fn is_still_true(tx: &Tx, drop: &Drop, reason: Reason) -> Result<bool, FatalError> {
     Ok(match reason {
-        Reason::StartMoved => drop.stage() != Stage::Ended,
+        Reason::StartMoved | Reason::PriceChanged => drop.stage() != Stage::Ended,
         Reason::DropTakenDown => drop.stage() != Stage::Ended && drop.takedown.is_some(),
         Reason::PicksGone => drop.is_after_entries() && !drop.awaits_draw() && !drops::is_taken_down(tx, drop)?,
         Reason::PickupRemoved => drop.phase != Phase::Cancelled,
@@ -54,8 +54,10 @@ fn tell_waiters(tx: &mut Tx, drop: &Drop, announcement: &Announcement, limit: us
     };
     let stock = drops::stock(tx, drop.id)?;
     let page = waitlist::accounts(tx, drop.id, after, limit)?;
-    for (account, _) in page.iter().filter(|(_, awaited)| awaited.is_some()) {
+    for (account, awaited) in &page {
         match announcement.reason {
+            Reason::PriceChanged => tell_of_price(tx, announcement, *account)?,
+            _ if awaited.is_none() => {}
             Reason::PicksGone => waitlist::tell_if_lost(tx, drop, &stock, *account)?,
             reason => updates::tell(tx, drop.id, *account, None, reason)?,
         }
@@ -66,6 +68,18 @@ fn tell_waiters(tx: &mut Tx, drop: &Drop, announcement: &Announcement, limit: us
     Ok(Step { cost: page.len(), progress: last.map(|(account, _)| Progress::Waiter(*account)) })
 }
 
+/// Tells a buyer who waits for an item with a new price, or was offered it before the announcement reached them.
+fn tell_of_price(tx: &mut Tx, announcement: &Announcement, account: AccountId) -> Result<(), FatalError> {
+    let Some(list) = waitlist::list_of(tx, announcement.drop_id, account)? else { return Ok(()) };
+    for pick in list.picks.iter().filter(|pick| announcement.concerns(pick.item)) {
+        let offer = pick.order_id.map(|id| orders::get(tx, id)).transpose()?.flatten();
+        if pick.sequence.is_some() || offer.is_some_and(|order| order.status == Status::Reserved) {
+            return updates::tell(tx, announcement.drop_id, account, None, Reason::PriceChanged);
+        }
+    }
+    Ok(())
+}
+
 fn tell_entrants(tx: &mut Tx, announcement: &Announcement, limit: usize) -> Result<Step, FatalError> {
     let after = match announcement.progress {
         Some(Progress::Entrant(alias)) => Some(alias),
@@ -73,7 +87,9 @@ fn tell_entrants(tx: &mut Tx, announcement: &Announcement, limit: usize) -> Resu
     };
     let page = draws::entrants(tx, announcement.drop_id, after, limit)?;
     for (_, entrant) in page.iter().filter(|(_, entrant)| entrant.status == EntrantStatus::In) {
-        updates::tell(tx, announcement.drop_id, entrant.account_id, None, announcement.reason)?;
+        if entrant.items().any(|item| announcement.concerns(item)) {
+            updates::tell(tx, announcement.drop_id, entrant.account_id, None, announcement.reason)?;
+        }
     }
     let last = page.last().filter(|_| page.len() == limit);
     Ok(Step { cost: page.len(), progress: last.map(|(alias, _)| Progress::Entrant(*alias)) })

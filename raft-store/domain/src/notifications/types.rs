@@ -82,10 +82,13 @@ pub enum Kind {
     PlaceLost,
     #[n(29)]
     PickupRemoved,
+    /// See [`Reason::PriceChanged`](super::Reason::PriceChanged).
+    #[n(30)]
+    PlacePriceChanged,
 }
 
 /// Every kind, by number.
-pub const KINDS: [Kind; 30] = [
+pub const KINDS: [Kind; 31] = [
     Kind::DropScheduled,
     Kind::DropLive,
     Kind::DropLowStock,
@@ -116,6 +119,7 @@ pub const KINDS: [Kind; 30] = [
     Kind::PlaceSuspended,
     Kind::PlaceLost,
     Kind::PickupRemoved,
+    Kind::PlacePriceChanged,
 ];
 
 /// Who may read a notification.
@@ -146,6 +150,7 @@ impl Kind {
             OrderPartiallyRefunded => Some(Feature::PartialRefunds),
             FirstSale | AllSold | ShipmentsDue => Some(Feature::CreatorAlerts),
             DrawLost => Some(Feature::DrawResults),
+            PlacePriceChanged => Some(Feature::ItemChanges),
             ShipmentCorrected | ShipmentUndone | AddressCorrected => Some(Feature::ShipmentCorrections),
             PlaceCancelled | PlaceEnded | DrawCalledOff | PlaceMoved | PlaceSuspended | PlaceLost | PickupRemoved => {
                 Some(Feature::Picks)
@@ -253,6 +258,7 @@ impl super::Reason {
             Self::DropCancelled => Some(Kind::PlaceCancelled),
             Self::DropEnded => Some(Kind::PlaceEnded),
             Self::DrawCalledOff => Some(Kind::DrawCalledOff),
+            Self::PriceChanged => Some(Kind::PlacePriceChanged),
             Self::StartMoved => Some(Kind::PlaceMoved),
             Self::DropTakenDown => Some(Kind::PlaceSuspended),
             Self::PicksGone => Some(Kind::PlaceLost),

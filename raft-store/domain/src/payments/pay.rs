@@ -133,6 +133,9 @@ pub(super) fn place_and_pay(
     // The rejection rolls back the hold.
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
     ensure(order.pickup.is_none(), Rejection::SlotRequired)?;
+    // The node took the item for free, and its price was corrected meanwhile.
+    let was_free = terms.method == FREE_METHOD && order.amount().amount > 0 && Feature::ItemChanges.is_active(tx)?;
+    ensure(!was_free, Rejection::AmountChanged)?;
     match expected {
         Some(amount) => ensure(amount == order.amount().amount, Rejection::AmountChanged)?,
         // A client that knows nothing of item prices or added tax has shown the drop's price.

@@ -241,6 +241,7 @@ fn drop_event(view: &dyn View, command: &drops::Command) -> Result<AuditEvent, F
                 ("hold_ms", it.hold_ms.is_some()),
                 ("low_stock_threshold", it.low_stock_threshold.is_some()),
                 ("terms", it.terms.is_some() && Feature::SaleTerms.is_in(version)),
+                ("prices", it.changes.is_some() && Feature::ItemChanges.is_in(version)),
             ];
             let options = it.options.rules().map(|rule| (rule.name, rule.feature.is_in(version)));
             let fields = field_names(fields.into_iter().chain(options));
@@ -263,8 +264,13 @@ fn drop_event(view: &dyn View, command: &drops::Command) -> Result<AuditEvent, F
             event(Actor::Account(it.creator_id), Action::DropWithdrawn, it.drop_id, units)
         }
         AddItems(it) => {
-            let added = format!("items+{}", it.items.len());
-            event(Actor::Account(it.creator_id), Action::DropEdited, it.drop_id, added)
+            let mut detail = format!("items+{}", it.items.len());
+            if let Some(changes) = &it.changes
+                && Feature::ItemChanges.is_active(view)?
+            {
+                detail = format!("{detail} changed={}", changes.len());
+            }
+            event(Actor::Account(it.creator_id), Action::DropEdited, it.drop_id, detail)
         }
     })
 }

@@ -115,6 +115,7 @@ pub fn empty_edit() -> drops::Edit {
         terms: None,
         options: Default::default(),
         seller_terms: None,
+        changes: None,
     }
 }
 

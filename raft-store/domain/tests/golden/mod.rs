@@ -22,6 +22,7 @@ mod follows;
 mod guests;
 mod handles;
 mod https;
+mod item_changes;
 mod members;
 mod messaging;
 mod money;
@@ -138,6 +139,7 @@ fn rejections_keep_their_bytes() {
         rooms::rejections(),
         https::rejections(),
         picks::rejections(),
+        item_changes::rejections(),
     ];
     let all = [values::rejections(), modules.concat()].concat();
     check("rejections.txt", variants::rejections(all));

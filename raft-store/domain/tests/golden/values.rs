@@ -217,6 +217,7 @@ pub fn requests() -> Vec<(&'static str, Request)> {
         terms: None,
         options: Default::default(),
         seller_terms: None,
+        changes: None,
     };
     let (place, edit) = (orders::Command::Place(place()).into(), drops::Command::Edit(edit).into());
     vec![
@@ -423,6 +424,7 @@ fn edit_drop() -> drops::Edit {
         terms: None,
         options: Default::default(),
         seller_terms: None,
+        changes: None,
     }
 }
 

@@ -240,6 +240,7 @@ fn edit_of(drop: drops::Schedule, given: u8, expected_version: Option<u64>) -> d
         terms: drop.terms.filter(|_| is_given(6)),
         options: if is_given(7) { drop.options } else { drops::DropOptions::default() },
         seller_terms: None,
+        changes: None,
     }
 }
 

@@ -8,6 +8,7 @@ pub mod defaults;
 pub mod duplicate;
 mod early;
 mod edition;
+mod item_changes;
 mod item_details;
 pub mod items;
 pub mod ledger;
@@ -346,7 +347,7 @@ impl DropDetails {
             .maybe_draw(draw_shape(drop, draw.as_ref()))
             .maybe_entrants_first_until(waiting_room::head_start_end(drop))
             .maybe_waiting_room(room_key_hash.map(|hash| waiting_room::shape(drop, draw.as_ref(), &hash)))
-            .maybe_set_aside(drop.set_aside)
+            .maybe_set_aside(drop.set_aside.filter(|_| !drop.is_timed_edition()))
             .maybe_main_drop_id(drop.main_drop_id.map(|id| id.to_string()))
             .maybe_early_drop_id(drop.early_drop_id.map(|id| id.to_string()))
             .maybe_moved_units(drop.main_drop_id.and(drop.moved_units))

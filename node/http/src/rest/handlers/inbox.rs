@@ -152,6 +152,7 @@ pub fn kind_name(kind: Kind) -> &'static str {
         Kind::PlaceCancelled => "place.cancelled",
         Kind::PlaceEnded => "place.ended",
         Kind::DrawCalledOff => "place.draw_called_off",
+        Kind::PlacePriceChanged => "place.price_changed",
         Kind::PlaceMoved => "place.moved",
         Kind::PlaceSuspended => "place.suspended",
         Kind::PlaceLost => "place.lost",

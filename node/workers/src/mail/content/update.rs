@@ -4,12 +4,14 @@ use livedrop_domain::drops::{self, Drop, Phase, Stage};
 use livedrop_domain::messaging::{self, Channel, Kind};
 use livedrop_domain::notifications::Reason;
 use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::{View, accounts, draws, sellers};
+use livedrop_domain::{AccountId, View, accounts, draws, products, sellers, waitlist};
+use livedrop_schema::format;
 use livedrop_texts::{t, text};
 
 use super::order_mails::{OrderMail, row};
 use super::{MailContent, Occasion, Written, draw_news, moment, name};
-use crate::wording::{drop_name, pickup_time};
+use crate::announcements;
+use crate::wording::{drop_name, money, pickup_time};
 
 /// `None` if it is no longer true, or the account has switched off the mails about offers or draws.
 pub(super) fn content(occasion: &Occasion) -> Written {
@@ -28,6 +30,7 @@ pub(super) fn content(occasion: &Occasion) -> Written {
     let content = match mail.order_id.map(|id| orders::get(view, id)).transpose()?.flatten() {
         Some(order) if reason == Reason::PickupRemoved => about_pickup(view, &order)?,
         Some(order) => about_hold(view, &order, reason)?,
+        None if reason == Reason::PriceChanged => about_prices(view, &drop, account.id)?,
         None => about_place(view, &drop, reason)?,
     };
     Ok(content.map(|content| MailContent { is_optional: setting.is_some(), ..content }))
@@ -43,6 +46,7 @@ fn about_place(view: &dyn View, drop: &Drop, reason: Reason) -> Written {
         Reason::DropCancelled => ("mail-place-cancelled-subject", text("mail-place-cancelled-text")),
         Reason::DropEnded => ("mail-place-ended-subject", text("mail-place-ended-text")),
         Reason::PicksGone => ("mail-place-lost-subject", text("mail-place-lost-text")),
+        Reason::PriceChanged if !is_over => ("mail-place-price-subject", text("mail-place-price-text")),
         Reason::StartMoved if !is_over => {
             ("mail-place-moved-subject", text("mail-place-moved-text").with("time", moment(drop.starts_at, drop)))
         }
@@ -66,6 +70,25 @@ fn about_place(view: &dyn View, drop: &Drop, reason: Reason) -> Written {
         reason: t("mail-place-reason").to_owned(),
         ..MailContent::default()
     }))
+}
+
+/// Lists what the buyer's picks cost now.
+fn about_prices(view: &dyn View, drop: &Drop, account: AccountId) -> Written {
+    let Some(content) = about_place(view, drop, Reason::PriceChanged)? else { return Ok(None) };
+    let picked: Vec<u16> = match waitlist::list_of(view, drop.id, account)? {
+        Some(list) => list.picks.iter().map(|pick| pick.item).collect(),
+        None => announcements::entrant(view, drop.id, account)?.iter().flat_map(draws::Entrant::items).collect(),
+    };
+    let stock = drops::stock(view, drop.id)?;
+    let mut rows = Vec::new();
+    for index in picked.into_iter().map(usize::from).filter(|index| !drop.is_item_marked(*index)) {
+        let (product_id, price) = drop.product_and_price(index);
+        let Some((item, product)) = stock.0.get(index).zip(products::get(view, product_id)?) else { continue };
+        let variant = drop.variant_name(&item.sku).map(|variant| format!(", {}", name(variant))).unwrap_or_default();
+        rows.push((format!("{}{variant}", name(&product.name)), money(&format::money(price))));
+    }
+    // Without any, the buyer has left since.
+    Ok((!rows.is_empty()).then_some(MailContent { rows, ..content }))
 }
 
 fn about_hold(view: &dyn View, order: &Order, reason: Reason) -> Written {

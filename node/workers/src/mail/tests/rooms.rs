@@ -122,6 +122,7 @@ fn the_winner_is_told_of_another_choice_and_a_higher_price() {
         terms: None,
         options: drops::DropOptions { price, ..Default::default() },
         seller_terms: None,
+        changes: None,
     });
     backend.advance(START_MS);
     let texts = [1, 2].map(|n| {

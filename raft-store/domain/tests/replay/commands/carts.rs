@@ -104,6 +104,7 @@ pub fn cart_commands() -> BoxedStrategy<Command> {
             let (order_id, lines) = (PAID, Some(lines));
             withdrawals::Submit { order_id, content, buyer_mail_id: None, creator_mail_id: None, lines, sender_id: None }.into()
         }),
+        4 => change_items(),
         4 => prop_oneof![30 => add_items(), 1 => drop_id().prop_map(too_many_items)],
         1 => (drop_id(), 1..4_usize).prop_map(|(drop_id, countries)| {
             let terms = Some(NewTerms { ships_to: Some(rates(countries)), ..NewTerms::default() });
@@ -124,7 +125,29 @@ fn lines() -> impl Strategy<Value = Vec<LineUnits>> {
 fn too_many_items(drop_id: DropId) -> Command {
     let items: Vec<NewItem> = (0..drops::ITEMS_MAX).map(|n| NewItem { sku: n.to_string(), stock: 1 }).collect();
     let terms = items.iter().map(|item| terms(&item.sku, 1, euro_cents(700), None)).collect();
-    AddItems { drop_id, creator_id: AccountId::from_u128(1), items, terms, seller_terms: None }.into()
+    AddItems { drop_id, creator_id: AccountId::from_u128(1), items, terms, seller_terms: None, changes: None }.into()
+}
+
+/// New prices and quantities, alone or in an edit.
+fn change_items() -> impl Strategy<Value = Command> {
+    let price = option::of(select(vec![0, 700, 4_999_u64]));
+    let expected_stock = option::weighted(0.1, 0..6_u64);
+    let change = (sku(), price, option::of(0..6_u64), expected_stock, option::weighted(0.1, any::<bool>()));
+    let change = change.prop_map(|(sku, price, stock, expected_stock, on_sale)| drops::ItemChange {
+        sku,
+        price,
+        expected_price: None,
+        stock,
+        expected_stock,
+        on_sale,
+    });
+    (drop_id(), creator(), vec(change, 1..3), any::<bool>()).prop_map(|(drop_id, creator_id, changes, is_edit)| {
+        let changes = Some(changes);
+        if is_edit {
+            return drops::Edit { drop_id, creator_id, changes, ..empty_edit() }.into();
+        }
+        AddItems { drop_id, creator_id, items: Vec::new(), terms: Vec::new(), seller_terms: None, changes }.into()
+    })
 }
 
 /// Mostly valid, and sometimes free.
@@ -135,6 +158,6 @@ fn add_items() -> impl Strategy<Value = Command> {
     let item = (select(vec!["m", "xl", "xl"]), 1..4_u64, product, price, option::weighted(0.2, 1..4_u32));
     (drop_id(), creator(), item).prop_map(|(drop_id, creator_id, (sku, stock, product, price, limit))| {
         let (items, terms) = (vec![NewItem { sku: sku.into(), stock }], vec![terms(sku, product, price, limit)]);
-        AddItems { drop_id, creator_id, items, terms, seller_terms: None }.into()
+        AddItems { drop_id, creator_id, items, terms, seller_terms: None, changes: None }.into()
     })
 }

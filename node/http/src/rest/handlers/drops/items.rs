@@ -41,7 +41,7 @@ impl Cover {
     }
 }
 
-/// Add items to a drop.
+/// Add items to a drop, and change those that it has.
 pub async fn add(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
@@ -54,7 +54,9 @@ pub async fn add(
     state.backend.linearizable().await?;
     let drop = ensure_owner(read_state(&*state.backend, |view| drops::get(view, drop_id))?.value, creator_id)?;
     let mut validator = Validator::default();
-    let items = checked(&state, &mut validator, &body.items);
+    let changes = super::item_changes::checked(&state, &drop, &body.changes)?;
+    let has_only_changes = body.items.is_empty() && changes.is_some();
+    let items = if has_only_changes { Vec::new() } else { checked(&state, &mut validator, &body.items) };
     check_quantities(&mut validator, &body.items, drop.is_timed_edition());
     check_some_units(&state, &mut validator, &body.items);
     validator.finish()?;
@@ -67,7 +69,7 @@ pub async fn add(
     price::ensure_items_fit(&state, &terms, price::rates_of(&drop))?;
     let seller_terms = connect::seller_terms(&state, creator_id).await?;
     // Skus and their number are left to the domain: a repetition must get its first response.
-    let command = AddItems { drop_id, creator_id, items, terms, seller_terms };
+    let command = AddItems { drop_id, creator_id, items, terms, seller_terms, changes };
     drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
 }
 

@@ -177,7 +177,9 @@ pub async fn edit(
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
     let time_zone = zone_of(&state, &[&body.starts_at, &body.ends_at]);
-    let given = body.take_items();
+    let mut given = body.take_items();
+    let changes =
+        super::item_changes::take_corrections(&state, drop_id, creator_id, &mut body.price, &mut given).await?;
     let skus = body.skus.take();
     validator.ensure(given.is_none() || skus.is_none(), "/skus", text("field-skus-and-items"));
     let has_skus = skus.is_some();
@@ -233,9 +235,10 @@ pub async fn edit(
     let low_stock_threshold = body.low_stock_threshold.or((options.timed_edition == Some(true)).then_some(0));
     let is_other_offer =
         starts_at.is_some() || items.is_some() || terms.is_some() || !options.can_change_while_selling();
-    let seller_terms = match has_new_charges || options.item_terms.is_some() {
-        true => connect::seller_terms(&state, creator_id).await?,
-        false => None,
+    let seller_terms = if has_new_charges || options.item_terms.is_some() || changes.is_some() {
+        connect::seller_terms(&state, creator_id).await?
+    } else {
+        None
     };
     let command = Edit {
         drop_id,
@@ -251,6 +254,7 @@ pub async fn edit(
         terms,
         options,
         seller_terms,
+        changes,
     };
     let changed = super::status::propose_change(&state, &context.request_id, command).await;
     changed.map_err(|problem| match problem.code().name {

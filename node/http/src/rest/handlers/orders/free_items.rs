@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
-use livedrop_domain::{DropId, FatalError, View};
+use livedrop_domain::{DropId, FatalError, View, audit};
 use quick_cache::sync::Cache;
 
 /// Many more than are on sale at a time.
@@ -12,8 +12,14 @@ const CACHED_DROPS: usize = 4_096;
 
 /// Cache of the skus of each drop that are free, and need neither an address, a slot nor a checkout.
 ///
-/// An item that is added later is missing, so its orders are confirmed by paying. It is never taken for free.
-pub struct FreeItems(Cache<DropId, Arc<[String]>>);
+/// An item that is added or becomes free later is missing, so its orders are confirmed by paying. A free item can get a
+/// price, which extends the audit trail, so it counts as free only while the trail's head is the same.
+pub struct FreeItems(Cache<DropId, Arc<Known>>);
+
+struct Known {
+    audit_head: audit::Head,
+    skus: Vec<String>,
+}
 
 impl Default for FreeItems {
     fn default() -> Self {
@@ -27,17 +33,24 @@ impl FreeItems {
     pub fn contains(&self, backend: &dyn Backend, id: DropId, sku: Option<&str>) -> Result<bool, FatalError> {
         let has = |skus: &[String]| skus.iter().any(|free| sku.is_none_or(|sku| sku == free));
         if let Some(known) = self.0.get(&id) {
-            return Ok(has(&known));
+            if !has(&known.skus) {
+                return Ok(false);
+            }
+            if read_state(backend, audit::head)?.value == known.audit_head {
+                return Ok(true);
+            }
         }
         let read = |view: &dyn View| match drops::get(view, id)? {
-            Some(drop) => Ok(Some((drop.phase, free_skus(view, &drop)?))),
+            Some(drop) => {
+                Ok(Some((drop.phase, Known { audit_head: audit::head(view)?, skus: free_skus(view, &drop)? })))
+            }
             None => Ok(None),
         };
-        let Some((phase, skus)) = read_state(backend, read)?.value else { return Ok(false) };
-        let is_free = has(&skus);
+        let Some((phase, known)) = read_state(backend, read)?.value else { return Ok(false) };
+        let is_free = has(&known.skus);
         // Prices and terms can change until the drop starts.
         if phase != Phase::Scheduled {
-            self.0.insert(id, skus.into());
+            self.0.insert(id, Arc::new(known));
         }
         Ok(is_free)
     }

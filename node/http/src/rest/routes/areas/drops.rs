@@ -28,7 +28,10 @@ pub fn register(routes: &mut Registry) {
         .body_limit(BodyLimit::Table)
         .header(Header::new("If-Match").optional().about("The `ETag` of the version that was read."))
         .rejects(&[&CHANGED_SINCE, &HAS_ENTRANTS, &INVALID_REQUEST])
-        .rejects_if(&WRONG_STATUS, "the drop is over, or this can only change before it starts.");
+        .rejects_if(
+            &WRONG_STATUS,
+            "the drop is over, this can only change before it starts, or units of an item with a new price are held.",
+        );
     routes
         .add::<op::DuplicateDrop, _>(drops::duplicate::create)
         .scope(Right::Sell)
@@ -42,9 +45,10 @@ pub fn register(routes: &mut Registry) {
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
         .needs(Feature::Carts)
-        .rejects(&[&INVALID_REQUEST, &TAKEN_DOWN])
+        .rejects(&[&INVALID_REQUEST, &ITEM_CHANGED, &TAKEN_DOWN])
         .rejects_if(&NOT_FOUND, "no such drop.")
-        .rejects_if(&WRONG_STATUS, "the drop is over.");
+        .rejects_if(&SOLD_OUT, "a new `stock` is less than the units that are held or sold.")
+        .rejects_if(&WRONG_STATUS, "the drop is over, or units of an item with a new price are held.");
     routes.add::<op::ReadDropDefaults, _>(drops::defaults::read).scope(Right::Read);
     routes
         .add::<op::SetDropDefaults, _>(drops::defaults::set)

@@ -1,0 +1,43 @@
+//! Corrections of the prices and quantities of items.
+
+use livedrop_domain::drops::{self, ChangeRefusal, ItemChange};
+use livedrop_domain::{Command, Rejection};
+
+use crate::golden::file::check;
+use crate::golden::values::{self, CREATOR, DROP};
+
+pub fn rejections() -> Vec<Rejection> {
+    vec![drops::Rejection::ItemChange { sku: "mug".into(), refusal: ChangeRefusal::Held }.into()]
+}
+
+#[test]
+fn changes_of_items_keep_their_bytes() {
+    let change = ItemChange {
+        sku: "mug".into(),
+        price: Some(34_000),
+        expected_price: Some(3_400),
+        stock: Some(5),
+        expected_stock: Some(3),
+        on_sale: Some(true),
+    };
+    let changes = Some(vec![change]);
+    let alone = drops::AddItems {
+        drop_id: DROP,
+        creator_id: CREATOR,
+        items: Vec::new(),
+        terms: Vec::new(),
+        seller_terms: None,
+        changes: changes.clone(),
+    };
+    let edit = drops::Edit { changes, ..values::edit_in_a_time_zone() };
+    let commands: Vec<(&str, Command)> = vec![("without new items", alone.into()), ("in an edit", edit.into())];
+    check("commands-with-item-changes.txt", commands);
+    let refusals = vec![
+        ("unknown sku", ChangeRefusal::UnknownSku),
+        ("changed", ChangeRefusal::Changed),
+        ("held", ChangeRefusal::Held),
+        ("too few", ChangeRefusal::TooFew { least: 2 }),
+        ("taken down", ChangeRefusal::TakenDown),
+    ];
+    check("refusals-of-item-changes.txt", refusals);
+}
