@@ -54,7 +54,9 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 .signed_in("the fee cannot be set", async |client| client.set_creator_fee(&creator, percent).await)
                 .await?
         }
-        Command::Onboard { country } => return onboard(context, &country).await,
+        Command::Onboard { country } => {
+            return onboard(context, livedrop_proto::input::country::find(&country).unwrap_or(&country)).await;
+        }
         Command::Accounts(page) => return list_accounts(context, page).await,
     };
     context.output.record(&payments, fields(&payments))?;

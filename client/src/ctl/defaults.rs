@@ -21,8 +21,8 @@ pub enum Command {
 #[derive(Debug, Args)]
 #[command(group = ArgGroup::new("change").required(true).multiple(true))]
 pub struct SetArgs {
-    /// The countries with their shipping rates, such as "DE 4.90, EU 14.90, other 24.90"; replaces all, and "" removes
-    /// them
+    /// The countries and states with their shipping rates, such as "DE 4.90, EU 14.90, other 24.90" or "US 8, US-HI
+    /// none"; replaces all, and "" removes them
     #[arg(long, value_name = "LIST", group = "change")]
     ships_to: Option<String>,
     /// What each unit after the first adds, such as "DE 1.00, other 3.00"; replaces all, and "" removes them
@@ -31,12 +31,18 @@ pub struct SetArgs {
     /// The ISO 4217 currency of --ships-to [default: the currency of your current rates, or EUR]
     #[arg(long, value_name = "CODE", requires = "ships_to")]
     currency: Option<String>,
-    /// The tax rate of one destination, such as CH=0, EU=21 or other=0; can be repeated
+    /// The tax rate of one destination, such as CH=0, US-CA=7.25, EU=21 or other=0; can be repeated
     #[arg(long, value_name = "COUNTRY=PERCENT", group = "change")]
     country_tax: Vec<String>,
-    /// The tax that prices and shipping include in all other countries, such as 19; 0 removes it
+    /// The tax rate of pickups and all other destinations, such as 19; 0 removes it
     #[arg(long, value_name = "PERCENT", group = "change")]
     tax: Option<String>,
+    /// Add the tax to prices and shipping
+    #[arg(long, group = "change")]
+    tax_added: bool,
+    /// Undo --tax-added: prices and shipping include the tax
+    #[arg(long, group = "change", conflicts_with = "tax_added")]
+    tax_included: bool,
     /// A text for receipts, after your seller details; "" removes it
     #[arg(long, value_name = "TEXT", group = "change")]
     seller: Option<String>,
@@ -66,8 +72,8 @@ impl SetArgs {
             None => known_rates.clone(),
         };
         // New prices change neither the tax of a country nor, in the same currency, its rate for further units.
-        for to in &mut ships_to {
-            let known = known_rates.iter().find(|known| known.country == to.country);
+        for to in ships_to.iter_mut().filter(|to| !to.not_shipped) {
+            let known = known_rates.iter().find(|known| known.code() == to.code());
             to.tax_percent = known.and_then(|known| known.tax_percent.clone());
             let additional = known.and_then(|known| known.additional_postage.clone());
             to.additional_postage = additional.filter(|rate| rate.currency == currency);
@@ -79,6 +85,7 @@ impl SetArgs {
         Ok(NewDropDefaults::builder()
             .shipping_rates(ships_to)
             .maybe_tax_percent(self.tax.or(current.tax_percent))
+            .maybe_tax_added(self.tax_added.then_some(true).or(current.tax_added).filter(|_| !self.tax_included))
             .maybe_seller(self.seller.or(current.seller))
             .build())
     }
@@ -86,7 +93,7 @@ impl SetArgs {
 
 fn show(context: &Context, defaults: &DropDefaults) -> Result<Exit, CommandError> {
     let mut fields = shipping_rates::fields(&defaults.shipping_rates());
-    fields.extend(defaults.tax_percent.iter().map(|percent| ("tax", format!("{percent} % included"))));
+    fields.extend(shipping_rates::tax_field(defaults.tax_percent.as_deref(), defaults.tax_added == Some(true)));
     fields.extend(defaults.seller.iter().map(|seller| ("seller", seller.clone())));
     if fields.is_empty() && context.output.is_table() {
         print_note("you have no defaults: see `defaults set --help`");

@@ -46,7 +46,7 @@ pub struct NewAddressArgs {
     /// State or province, where addresses have one
     #[arg(long)]
     region: Option<String>,
-    /// The two-letter country code, such as DE
+    /// The country, such as DE or USA
     #[arg(long, required = false, value_name = "CODE")]
     country: String,
     /// The recipient's phone number, for the carrier
@@ -58,6 +58,7 @@ impl NewAddressArgs {
     pub fn into_address(self) -> ShippingAddress {
         let NewAddressArgs { name, line1, line2, postal_code, city, region, country, phone } = self;
         let postal_code = postal_code.unwrap_or_default();
+        let country = livedrop_proto::input::country::find(&country).map_or(country, str::to_owned);
         let mut address = ShippingAddress::from(Address { name, line1, line2, postal_code, city, region, country });
         address.phone = phone;
         address
@@ -162,6 +163,7 @@ pub async fn receipt(context: &Context, id: &str) -> Result<Exit, CommandError> 
         fields.extend(line(more.product.as_deref().unwrap_or_default(), &more.sku, more.quantity, &more.unit_price));
     }
     fields.extend(receipt.postage.iter().map(|postage| ("postage", money::show(postage))));
+    fields.extend(receipt.added_tax.iter().map(money::added_tax_field));
     fields.push(("amount", money::show(&receipt.amount)));
     fields.push(("refunded", money::show(&receipt.refunded)));
     if let (Some(tax), Some(percent)) = (&receipt.tax, &receipt.tax_percent) {

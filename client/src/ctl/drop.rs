@@ -126,14 +126,14 @@ pub struct CreateDropArgs {
     /// Notify followers when only this many units are left; 0 is never
     #[arg(long, default_value_t = 0, value_name = "UNITS")]
     low_stock_threshold: u64,
-    /// The countries that it ships to, with their shipping rates, such as "DE 4.90, EU 14.90, other 24.90" [default: no
-    /// shipping]
+    /// The countries and states that it ships to, with their shipping rates, such as "DE 4.90, EU 14.90, other 24.90" or
+    /// "US 8, US-HI none" [default: no shipping]
     #[arg(long, value_name = "LIST")]
     ships_to: Option<String>,
     /// What each unit after the first adds to the rates of --ships-to, such as "DE 1.00, other 3.00" [default: nothing]
     #[arg(long, value_name = "LIST", requires = "ships_to")]
     additional_shipping: Option<String>,
-    /// The tax rate of one destination of --ships-to, such as CH=0, EU=21 or other=0; can be repeated
+    /// The tax rate of one destination of --ships-to, such as CH=0, US-CA=7.25, EU=21 or other=0; can be repeated
     #[arg(long, value_name = "COUNTRY=PERCENT", requires = "ships_to")]
     country_tax: Vec<String>,
     /// Use your defaults where --ships-to, --tax or --seller is absent; --ships-to "" is for a drop that is not shipped
@@ -142,7 +142,7 @@ pub struct CreateDropArgs {
     /// The ship-by date, such as 2027-03-14
     #[arg(long, value_name = "DATE")]
     ships_by: Option<String>,
-    /// The tax rate included in price and shipping, in percent, such as 19
+    /// The tax rate of price and shipping in percent, such as 19, for pickups and destinations without their own
     #[arg(long, value_name = "PERCENT")]
     tax: Option<String>,
     /// The seller's name, address and tax number, for receipts and the drop's public page [default: your display name]
@@ -241,6 +241,12 @@ struct OptionFlags {
     /// Undo --limit-per-card
     #[arg(long, conflicts_with = "limit_per_card")]
     no_limit_per_card: bool,
+    /// Add the tax to prices and shipping; fixed once the drop opens
+    #[arg(long)]
+    tax_added: bool,
+    /// Undo --tax-added: prices and shipping include the tax
+    #[arg(long, conflicts_with = "tax_added")]
+    tax_included: bool,
     /// How long units are held for each new unpaid order
     #[arg(long, value_name = "SECONDS")]
     hold_seconds: Option<u32>,
@@ -268,6 +274,8 @@ impl OptionFlags {
             no_share_per_source,
             limit_per_card,
             no_limit_per_card,
+            tax_added,
+            tax_included,
             hold_seconds,
             offer_hours,
             price,
@@ -284,6 +292,7 @@ impl OptionFlags {
             cart: cart.then_some(true),
             share_per_source: (share_per_source || no_share_per_source).then_some(share_per_source),
             limit_per_card: (limit_per_card || no_limit_per_card).then_some(limit_per_card),
+            tax_added: (tax_added || tax_included).then_some(tax_added),
             message_after_payment,
             pickup: pickup.into_pickup(zone)?,
             hold_seconds,
@@ -430,9 +439,11 @@ async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandErro
     }
     let mut options = args.options.into_options(currency, zone)?;
     if let Some(typed) = &args.add_ships_to {
-        let (known, mut added) = (drop.shipping_rates(), shipping_rates::parse("--add-ships-to", typed, currency)?);
+        let mut known = drop.shipping_rates();
+        let mut added = shipping_rates::parse("--add-ships-to", typed, currency)?;
+        known.retain(|to| !to.not_shipped || added.iter().all(|new| new.code() != to.code()));
         shipping_rates::set_additional(&mut added, args.additional_shipping.as_deref().unwrap_or_default(), currency)?;
-        added.retain(|new| known.iter().all(|to| to.country != new.country));
+        added.retain(|new| known.iter().all(|to| to.code() != new.code()));
         if added.is_empty() {
             let why = "--add-ships-to names no new country";
             return Err(CommandError::new(Exit::Usage, what, why, "see its countries with `drop show`"));
@@ -567,7 +578,7 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     }
     fields.extend(drop.ships_by.iter().map(|day| ("ships by", day.clone())));
     fields.extend(drop.delay_reason.iter().map(|reason| ("delayed", reason.clone())));
-    fields.extend(drop.tax_percent.iter().map(|percent| ("tax", format!("{percent} % included"))));
+    fields.extend(shipping_rates::tax_field(drop.general_tax_percent(), drop.adds_tax()));
     fields.extend(drop.seller_details.iter().flat_map(super::seller_details::fields));
     fields.extend(drop.seller.iter().map(|seller| ("seller", seller.clone())));
     let message = drop.message_after_payment.iter().flat_map(|message| message.lines());

@@ -292,6 +292,7 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
         ("status", status_word(order.status).to_owned()),
         ("created at", order.created_at.clone()),
     ]);
+    fields.extend(order.added_tax.iter().map(money::added_tax_field));
     if matches!(order.status, OrderStatus::Reserved | OrderStatus::Paying) {
         fields.push(("held until", order.hold_expires_at.clone()));
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use livedrop_proto::input::country::{EU, OTHER};
-use livedrop_proto::input::parse_ships_to;
+use livedrop_proto::input::{find_place, parse_shipping_rates};
 use livedrop_proto::rest::items::ShippingRate;
 
 use super::error::{CommandError, Exit};
@@ -11,18 +11,17 @@ use super::money;
 
 /// Parses the list of a flag such as `--ships-to`.
 pub fn parse(flag: &str, typed: &str, currency: &str) -> Result<Vec<ShippingRate>, CommandError> {
-    let destinations = parse_ships_to(typed, currency).map_err(|why| {
+    parse_shipping_rates(typed, currency).map_err(|why| {
         let advice = format!("use the format {flag} \"DE 4.90, EU 14.90, other 24.90\"");
         CommandError::new(Exit::Usage, format!("{flag} is invalid"), why.to_string(), advice)
-    })?;
-    Ok(destinations.into_iter().map(ShippingRate::from).collect())
+    })
 }
 
 /// Applies `--additional-shipping`. The countries that it does not name have no rate for further units afterwards.
 pub fn set_additional(ships_to: &mut [ShippingRate], typed: &str, currency: &str) -> Result<(), CommandError> {
     const FLAG: &str = "--additional-shipping";
     let rates = parse(FLAG, typed, currency)?;
-    let is_shipped = |rate: &ShippingRate| ships_to.iter().any(|to| to.country == rate.country);
+    let is_shipped = |rate: &ShippingRate| ships_to.iter().any(|to| to.code() == rate.code() && !to.not_shipped);
     // `EU` also stands for the members that are not shipped to.
     let is_group = EU.iter().all(|member| rates.iter().any(|rate| rate.country == *member));
     let is_of_group = |rate: &ShippingRate| is_group && EU.contains(&rate.country.as_str());
@@ -35,14 +34,14 @@ pub fn set_additional(ships_to: &mut [ShippingRate], typed: &str, currency: &str
             "name countries that you ship to",
         ));
     }
-    for to in ships_to {
-        to.additional_postage = rates.iter().find(|rate| rate.country == to.country).map(|rate| rate.postage.clone());
+    for to in ships_to.iter_mut().filter(|to| !to.not_shipped) {
+        to.additional_postage = rates.iter().find(|rate| rate.code() == to.code()).map(|rate| rate.postage.clone());
     }
     Ok(())
 }
 
-fn name(rate: &ShippingRate) -> &str {
-    if rate.country == OTHER { "other" } else { &rate.country }
+fn name(rate: &ShippingRate) -> String {
+    if rate.country == OTHER { "other".to_owned() } else { rate.code() }
 }
 
 /// Applies each `--country-tax`. A country's own rate wins over the rate for `EU`, and an empty rate removes it.
@@ -58,16 +57,18 @@ pub fn set_taxes(ships_to: &mut [ShippingRate], flags: &[String]) -> Result<(), 
     }
     rates.sort_by_key(|(place, _)| place != "EU");
     for (place, rate) in rates {
-        let applies = |country: &str| match place.as_str() {
-            "EU" => EU.contains(&country),
-            "OTHER" => country == OTHER,
-            "UK" => country == "GB",
-            code => code == country,
+        let found = find_place(&place);
+        let applies = |to: &ShippingRate| {
+            let is_named = found.as_ref().is_some_and(|found| match found.country {
+                "EU" => EU.contains(&to.country.as_str()) && to.region.is_none(),
+                country => to.country == country && to.region == found.region,
+            });
+            is_named && !to.not_shipped
         };
-        if !ships_to.iter().any(|to| applies(&to.country)) {
+        if !ships_to.iter().any(applies) {
             return Err(invalid(format!("there is no shipping rate for {place}")));
         }
-        for to in ships_to.iter_mut().filter(|to| applies(&to.country)) {
+        for to in ships_to.iter_mut().filter(|to| applies(to)) {
             to.tax_percent = Some(rate.to_owned()).filter(|rate| !rate.is_empty());
         }
     }
@@ -77,12 +78,12 @@ pub fn set_taxes(ships_to: &mut [ShippingRate], flags: &[String]) -> Result<(), 
 /// One line for the countries that share their prices and a tax rate.
 pub fn fields(ships_to: &[ShippingRate]) -> Vec<(&'static str, String)> {
     let mut groups: BTreeMap<_, Vec<&ShippingRate>> = BTreeMap::new();
-    for to in ships_to {
+    for to in ships_to.iter().filter(|to| !to.not_shipped) {
         let additional = to.additional_postage.as_ref().map(|postage| postage.amount);
         groups.entry((to.postage.amount, additional, &to.tax_percent)).or_default().push(to);
     }
     let line = |group: Vec<&ShippingRate>| {
-        let names: Vec<&str> = group.iter().copied().map(name).collect();
+        let names: Vec<String> = group.iter().copied().map(name).collect();
         let ShippingRate { postage, additional_postage, tax_percent, .. } = group[0];
         let additional =
             additional_postage.as_ref().map(|rate| format!(" plus {} per further unit", money::show(rate)));
@@ -90,5 +91,14 @@ pub fn fields(ships_to: &[ShippingRate]) -> Vec<(&'static str, String)> {
         let price = money::show(postage) + &additional.unwrap_or_default();
         ("ships to", format!("{} for {price}{tax}", names.join(" ")))
     };
-    groups.into_values().map(line).collect()
+    let excluded: Vec<String> = ships_to.iter().filter(|to| to.not_shipped).map(name).collect();
+    let excluded = (!excluded.is_empty()).then(|| ("not shipped to", excluded.join(" ")));
+    groups.into_values().map(line).chain(excluded).collect()
+}
+
+/// The line for the general tax rate, and for whether tax is added.
+pub fn tax_field(percent: Option<&str>, is_added: bool) -> Option<(&'static str, String)> {
+    let how = if is_added { "added" } else { "included" };
+    let words = percent.map(|percent| format!("{percent} % {how}")).or_else(|| is_added.then(|| how.to_owned()));
+    words.map(|words| ("tax", words))
 }

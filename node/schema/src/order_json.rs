@@ -10,6 +10,7 @@ use livedrop_domain::shipping::Shipment;
 use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names};
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::carriers;
+use livedrop_proto::rest::destinations::AddedTax;
 use livedrop_proto::rest::lines::{self as api_lines, OrderLine};
 use livedrop_proto::rest::models::Receipt;
 use livedrop_proto::rest::orders as api;
@@ -37,6 +38,9 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
         write_line(json.raw(if index == 0 { "" } else { "," }), line);
     }
     json.raw(r#"],"amount":"#).money(order.amount());
+    if let Some(rate) = order.added_tax_rate {
+        json.raw(r#","added_tax":"#).value(&added_tax_at(order, rate));
+    }
     json.raw(r#","status":""#).raw(format::order_status(order.status));
     json.raw(r#"","created_at":""#).time(order.created_at);
     json.raw(r#"","hold_expires_at":""#).time(order.held_until());
@@ -68,6 +72,9 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
             None => json.raw("null"),
         };
         json.raw("}");
+        if let Some(region) = shipping.region {
+            json.raw(r#","shipping_region":"#).value(&region.as_str());
+        }
     }
     if let Some(first) = order.ships_with() {
         json.raw(r#","ships_with":""#).id(OrderId::PREFIX, first.bytes()).raw("\"");
@@ -223,6 +230,17 @@ fn payment_status(stage: Stage) -> api::PaymentStatus {
     }
 }
 
+fn added_tax_at(order: &Order, rate: u32) -> AddedTax {
+    let amount = format::money(Money { amount: order.added_tax(), ..order.unit_price });
+    AddedTax::builder().percent(format_percent(rate)).amount(amount).build()
+}
+
+/// The tax that `drop` has added to a paid order, also at a rate of 0.
+pub fn added_tax_shape(order: &Order, drop: &Drop) -> Option<AddedTax> {
+    let rate = drop.terms.as_ref().filter(|_| drop.adds_tax())?.tax_rate(order.location())?;
+    Some(added_tax_at(order, rate))
+}
+
 /// The receipt of an order that was paid.
 pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Result<Receipt, FatalError> {
     let money = |amount| Money { amount, ..payment.amount };
@@ -231,9 +249,10 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
     let (_, time_zone) = format::time_zone(&drop);
     let seller = names::seller(view, order, &drop)?;
     let lines = named_lines(view, order, &drop)?;
+    let added_tax = added_tax_shape(order, &drop);
     let terms = drop.terms.unwrap_or_default();
     let rate = terms.tax_rate(order.location());
-    let kept = money(payment.amount.amount - payment.refunded());
+    let kept = payment.amount.amount - payment.refunded();
     Ok(Receipt::builder()
         .order_id(order.id.to_string())
         .seller(seller)
@@ -247,7 +266,8 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
         .paid_at(format::time(payment.started_at))
         .time_zone(time_zone)
         .maybe_tax_percent(rate.map(format_percent))
-        .maybe_tax(rate.map(|rate| format::money(kept.included_tax(rate))))
+        .maybe_tax(rate.map(|rate| format::money(money(order.tax_in(kept, rate)))))
+        .maybe_added_tax(added_tax)
         .lines(lines)
         .maybe_drop_title(drop.options.title)
         .build())

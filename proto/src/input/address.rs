@@ -7,7 +7,8 @@ mod territory;
 
 use icu_normalizer::DecomposingNormalizerBorrowed;
 pub use label::{lines, place};
-pub use territory::{shares_postal_codes, territory};
+pub(super) use territory::territory_of_state;
+pub use territory::{remote_state, shares_postal_codes, territory};
 
 use super::{country, is_invisible, normalize_char};
 
@@ -99,7 +100,30 @@ impl Region {
             let folded = fold(typed);
             spellings::readings(country, &folded).into_iter().find_map(|name| Region::named(country, name))
         };
-        Region::named(country, typed).or_else(by_spelling)
+        let by_number = || {
+            let number = fold(typed);
+            let is_number = number.len() == 2 && number.bytes().all(|byte| byte.is_ascii_digit());
+            Region::all(country).find(|region| is_number && region.code() == number)
+        };
+        Region::named(country, typed).or_else(by_spelling).or_else(by_number)
+    }
+
+    /// The part of its ISO 3166-2 code after the country: `CA` for California.
+    #[doc(hidden)]
+    pub fn code(&self) -> String {
+        let is_code = |text: &&str| {
+            text.len() <= 3 && text.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
+        };
+        // The data has no codes for Japan, whose prefectures it lists by their numbers.
+        let number = || Region::all(self.country).take_while(|other| other.name != self.name).count() + 1;
+        let code = std::iter::once(self.written).chain(self.aliases.iter().copied()).find(is_code);
+        code.map_or_else(|| format!("{:02}", number()), str::to_owned)
+    }
+
+    /// Its name in Latin script.
+    #[doc(hidden)]
+    pub fn latin(&self) -> &'static str {
+        if self.latin_name.is_empty() { self.name } else { self.latin_name }
     }
 
     fn named(country: &str, typed: &str) -> Option<&'static Region> {
@@ -115,7 +139,7 @@ impl Region {
 }
 
 /// The letters and digits of a name, in lower case and without accents.
-fn fold(name: &str) -> String {
+pub(super) fn fold(name: &str) -> String {
     let decomposed = DecomposingNormalizerBorrowed::new_nfkd().normalize(name);
     decomposed.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }

@@ -6,54 +6,91 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 
 use super::country::{self, EU, OTHER};
+use super::place::{self, Place};
 use super::{InputError, normalize_char, parse_amount, trim_invisible, twice};
+use crate::rest::Money;
 use crate::rest::delivery::Destination;
+use crate::rest::items::ShippingRate;
+
+/// Stands for the members of the European Union that have no entry of their own.
+const UNION: &str = "EU";
 
 /// Parses countries with their postage: `DE 4.90, AT 9.90, EU 14.90, other 24.90`. A country's own entry goes before
 /// that of a group. An empty text is an empty list: no parcel is needed.
 pub fn parse_ships_to(text: &str, currency: &str) -> Result<Vec<Destination>, InputError> {
-    let (mut own, mut groups) = (BTreeMap::new(), Vec::new());
-    for entry in entries(text) {
-        let (place, amount) = entry.split_once([' ', '=', ':', '\t', '\u{a0}']).unwrap_or((entry.as_str(), ""));
-        let amount = trim_invisible(amount).trim_start_matches(['=', ':']);
-        if amount.is_empty() {
-            return Err(invalid!(
-                "input-postage",
-                "`{entry}` is not a country followed by its shipping rate; write it like DE 4.90",
-                entry
-            ));
+    let whole_country = |rate: ShippingRate| {
+        let entry = rate.code();
+        if rate.region.is_some() || rate.not_shipped {
+            return Err(no_postage(&entry));
         }
-        let postage = parse_amount(amount, currency)?;
-        let code = match place.to_uppercase().as_str() {
-            "EU" => {
-                groups.push(postage);
-                continue;
-            }
-            "OTHER" => OTHER.to_owned(),
-            "UK" => "GB".to_owned(),
-            code if code == OTHER || country::name(code).is_some() => code.to_owned(),
-            _ => {
-                return Err(invalid!(
-                    "input-country",
-                    "`{place}` is not the code of a country; write two letters, as DE, or EU, or other",
-                    place
-                ));
-            }
-        };
-        if own.insert(code, postage).is_some() {
+        Ok(Destination { country: rate.country, postage: rate.postage, tax_percent: None })
+    };
+    parse_shipping_rates(text, currency)?.into_iter().map(whole_country).collect()
+}
+
+/// Like [`parse_ships_to`], also with states and with places that are not shipped to: `US 8, US-AK 20, US-HI none`.
+#[doc(hidden)]
+pub fn parse_shipping_rates(text: &str, currency: &str) -> Result<Vec<ShippingRate>, InputError> {
+    let mut postages = BTreeMap::new();
+    for entry in entries(text) {
+        let (place, amount) = split_entry(&entry);
+        if amount.is_empty() {
+            return Err(no_postage(&entry));
+        }
+        let postage = if amount.eq_ignore_ascii_case("none") { None } else { Some(parse_amount(amount, currency)?) };
+        let found = find_place(place).ok_or_else(|| {
+            invalid!(
+                "input-country",
+                "`{place}` is not a country or a state; write it like DE, US-CA, EU or other",
+                place
+            )
+        })?;
+        if postages.insert(found, postage).is_some() {
             return Err(twice(place));
         }
     }
-    match &groups[..] {
-        [] => {}
-        [postage] => {
-            for code in EU {
-                own.entry(code.to_owned()).or_insert_with(|| postage.clone());
-            }
+    if let Some(postage) = postages.remove(&Place::country(UNION)) {
+        for member in EU {
+            postages.entry(Place::country(member)).or_insert_with(|| postage.clone());
         }
-        _ => return Err(twice("EU")),
     }
-    Ok(own.into_iter().map(|(country, postage)| Destination { country, postage, tax_percent: None }).collect())
+    let rate = |(place, postage): (Place, Option<Money>)| {
+        let rate =
+            ShippingRate::builder().country(place.country).maybe_region(place.region).not_shipped(postage.is_none());
+        rate.postage(postage.unwrap_or_else(|| Money { amount: 0, currency: currency.to_owned() })).build()
+    };
+    Ok(postages.into_iter().map(rate).collect())
+}
+
+/// The one place that a text of the command line means, which may also be `EU` or `other`.
+#[doc(hidden)]
+pub fn find_place(typed: &str) -> Option<Place> {
+    let find_country = |typed: &str| match typed.trim().to_uppercase().as_str() {
+        UNION => Some(UNION),
+        "OTHER" | OTHER => Some(OTHER),
+        _ => country::find(typed),
+    };
+    <[Place; 1]>::try_from(place::readings(typed, find_country)).ok().map(|[place]| place)
+}
+
+fn no_postage(entry: &str) -> InputError {
+    invalid!("input-postage", "`{entry}` is not a country followed by its shipping rate; write it like DE 4.90", entry)
+}
+
+/// The place and the amount of an entry. The place is the longest beginning that names one, or else the first word.
+fn split_entry(entry: &str) -> (&str, &str) {
+    /// More than the longest name has.
+    const WORDS_MAX: usize = 8;
+    let ends = entry.match_indices([' ', '=', ':', '\t', '\u{a0}']).map(|(at, _)| at);
+    let ends: Vec<usize> = ends.take(WORDS_MAX).collect();
+    // Names are compared without punctuation, so a longer beginning counts only if it ends with a word.
+    let is_place = |end: &&usize| {
+        let typed = &entry[..**end];
+        typed.ends_with(|letter: char| letter.is_alphabetic() || letter == '.') && find_place(typed).is_some()
+    };
+    let end = ends.iter().rev().find(is_place).or(ends.first());
+    let (place, amount) = entry.split_at(end.copied().unwrap_or(entry.len()));
+    (place, trim_invisible(trim_invisible(amount).trim_start_matches(['=', ':'])))
 }
 
 /// Splits a list at commas, semicolons and line breaks. What begins with a digit belongs to the amount before it, as in
@@ -122,12 +159,23 @@ mod tests {
     }
 
     #[test]
+    fn states_and_exclusions_are_read() {
+        let rates =
+            parse_shipping_rates("U.S. 8, New York $9, US-HI none, United Kingdom=20", "USD").expect("it is valid");
+        let show = |rate: &ShippingRate| format!("{} {} {}", rate.code(), rate.postage.amount, rate.not_shipped);
+        let shown: Vec<String> = rates.iter().map(show).collect();
+        assert_eq!(shown, ["GB 2000 false", "US 800 false", "US-HI 0 true", "US-NY 900 false"]);
+    }
+
+    #[test]
     fn destinations_that_are_not_understood_are_named() {
         for (text, why) in [
             ("DE", "`DE` is not a country followed by its shipping rate"),
             ("4.90", "is not a country"),
-            ("XX 5", "`XX` is not the code of a country"),
-            ("Germany 5", "`Germany` is not the code"),
+            ("XX 5", "`XX` is not a country or a state"),
+            ("WA 5", "`WA` is not a country or a state"),
+            ("US-HI 5", "`US-HI` is not a country followed by"),
+            ("US 5, USA 6", "`USA` is there twice"),
             ("DE 5, DE 6", "`DE` is there twice"),
             ("EU 5, EU 6", "`EU` is there twice"),
             ("DE 1,234", "may be 1234 or 1.234"),

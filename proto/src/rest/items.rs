@@ -180,7 +180,7 @@ pub struct ItemSummary {
     pub available: u64,
 }
 
-/// A country that a drop ships to, in a request.
+/// A country or a region with its rates, in a request. The most specific one applies to an address.
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
@@ -190,19 +190,27 @@ pub struct ShippingRate {
     /// ISO 3166-1, two upper-case letters. `ZZ` stands for every country that is not listed.
     #[schema(pattern = "^[A-Z]{2}$", example = "DE")]
     pub country: String,
-    /// The shipping cost of an order with one unit, in the currency of the product.
+    /// A state or province of `country`, by its name or by its code in ISO 3166-2, as `CA` for `US-CA`. Addresses in that
+    /// country must then name a valid one. Known for AU, BR, CA, ES, IN, IT, JP, MX and US.
+    #[schema(example = "CA")]
+    pub region: Option<String>,
+    /// Whether nothing is shipped there. Its rates are then ignored.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub not_shipped: bool,
+    /// The shipping cost of an order with one unit, in the currency of the product. Required unless `not_shipped`.
+    #[serde(default = "super::destinations::no_postage")]
     pub postage: Money,
     /// What each further unit adds; 0 when absent.
     pub additional_postage: Option<Money>,
-    /// The tax rate included in price and shipping for this country, in percent, such as `19` or `8.875`; the drop's
-    /// rate when absent.
+    /// The tax rate of price and shipping there, in percent, such as `19` or `8.875`; the drop's rate when absent.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
 }
 
 impl From<Destination> for ShippingRate {
     fn from(Destination { country, postage, tax_percent }: Destination) -> Self {
-        ShippingRate { country, postage, additional_postage: None, tax_percent }
+        ShippingRate { country, region: None, not_shipped: false, postage, additional_postage: None, tax_percent }
     }
 }
 
@@ -214,14 +222,4 @@ pub struct AdditionalPostage {
     /// As in `ships_to`.
     pub country: String,
     pub postage: Money,
-}
-
-/// The rates of a response, as a request takes them.
-pub(super) fn shipping_rates(ships_to: &[Destination], additional: &[AdditionalPostage]) -> Vec<ShippingRate> {
-    let rate = |destination: &Destination| {
-        let additional = additional.iter().find(|additional| additional.country == destination.country);
-        let additional_postage = additional.map(|additional| additional.postage.clone());
-        ShippingRate { additional_postage, ..destination.clone().into() }
-    };
-    ships_to.iter().map(rate).collect()
 }

@@ -19,6 +19,7 @@ pub mod connect;
 pub mod creators;
 pub mod delivery;
 mod deprecated;
+pub mod destinations;
 pub mod doctor;
 pub mod draws;
 pub mod drops;

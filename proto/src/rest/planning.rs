@@ -7,8 +7,9 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::Consistency;
 use super::delivery::Destination;
+use super::destinations::{self, DestinationRate};
 use super::drops::NewItem;
-use super::items::{self, AdditionalPostage, NewDropItem, ShippingRate};
+use super::items::{AdditionalPostage, NewDropItem, ShippingRate};
 use super::widened::{one_json_field, split, take_either};
 
 /// Whether a product is public.
@@ -55,13 +56,15 @@ pub struct NewDropDefaults {
     #[serde(skip)]
     #[builder(default)]
     pub ships_to: Vec<Destination>,
-    /// Shipping rates: each country once, all in one currency.
+    /// Shipping rates: each country or region once, all in one currency.
     #[serde(rename = "ships_to")]
-    #[schema(max_items = 60)]
+    #[schema(max_items = 120)]
     pub shipping_rates: Option<Vec<ShippingRate>>,
-    /// The tax that prices include, in percent, for countries without a rate of their own.
+    /// The tax rate in percent, for pickups and for destinations without a rate of their own.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
+    /// `true` if the tax is added to prices and shipping. Otherwise they include it.
+    pub tax_added: Option<bool>,
     /// A public text about the seller, for drop pages and receipts, after the creator's seller details.
     #[schema(max_length = 500)]
     pub seller: Option<String>,
@@ -105,16 +108,23 @@ pub struct DropDefaults {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub additional_postage: Vec<AdditionalPostage>,
-    /// The tax that prices include, in percent, for countries without a rate of their own.
+    /// All destinations, if one is a region or is not shipped to. `ships_to` is then only a summary by
+    /// country: it leaves out exclusions, and has the highest rate of a country that is served only in some regions.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub destinations: Vec<DestinationRate>,
+    /// The tax rate in percent, for pickups and for destinations without a rate of their own.
     pub tax_percent: Option<String>,
+    /// `true` if the tax is added to prices and shipping. Otherwise they include it.
+    pub tax_added: Option<bool>,
     /// A text about the seller for receipts, after the creator's seller details.
     pub seller: Option<String>,
 }
 
 impl DropDefaults {
-    /// `ships_to` together with `additional_postage`.
+    /// `destinations`, or else `ships_to` together with `additional_postage`.
     pub fn shipping_rates(&self) -> Vec<ShippingRate> {
-        items::shipping_rates(&self.ships_to, &self.additional_postage)
+        destinations::shipping_rates(&self.destinations, &self.ships_to, &self.additional_postage)
     }
 }
 

@@ -75,9 +75,13 @@ pub struct Sale {
     pub pickup: Option<SalePickup>,
     /// Where it is shipped to. Kept when the address is deleted.
     pub country: Option<String>,
+    /// The code of its state or province, if the drop's rates depend on that. Kept like `country`.
+    pub region: Option<String>,
     pub unit_price: Money,
-    /// What was charged: units and shipping.
+    /// What was charged: units, shipping and `added_tax`.
     pub amount: Money,
+    /// What was charged as tax, if the drop adds it to its prices. The `totals` for sales and shipping have it in them.
+    pub added_tax: Option<super::destinations::AddedTax>,
     /// `false` for the sandbox and for Stripe's test mode.
     pub livemode: bool,
     /// Whether it was paid with test money, and the shop takes real money now.

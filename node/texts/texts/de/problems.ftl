@@ -102,7 +102,7 @@ input-time-skipped = { $time } gibt es am { DATETIME($day) } in { $zone } nicht:
 input-time-twice = { $time } gibt es am { DATETIME($day) } in { $zone } zweimal, weil da die Uhren zurückgestellt werden; wähle eine andere Zeit
 input-day = „{ $text }“ ist kein Tag; schreib ihn so: 2027-03-14
 input-postage = „{ $entry }“ nennt kein Land mit seinen Versandkosten; schreib es so: DE 4,90
-input-country = „{ $place }“ ist kein Länderkürzel; schreib zwei Buchstaben wie DE, oder EU, oder other
+input-country = „{ $place }“ ist weder ein Land noch ein Bundesstaat; schreib es so: DE, US-CA, EU oder other
 
 ## Listen, die hochgeladen werden.
 
@@ -463,7 +463,7 @@ field-percent = muss ein Prozentsatz von 0 bis 100 sein, wie 19
 field-phone = muss eine Telefonnummer mit 5 bis 20 Ziffern sein
 field-country = muss ein Land nach ISO 3166-1 sein, wie DE
 field-destination = muss ein Land nach ISO 3166-1 sein, wie DE, oder ZZ für alle anderen
-field-destinations = darf höchstens { $most } Länder enthalten
+field-destinations = dürfen höchstens { $most } Länder und Regionen sein
 field-not-served = muss ein Land sein, in das der Drop verschickt wird
 field-country-stays = muss { $country } bleiben, sobald die Zahlung begonnen hat
 field-territory-stays = liegt in { $territory }, und das Land muss nach Beginn der Zahlung { $country } bleiben

@@ -102,7 +102,7 @@ input-time-skipped = there is no { $time } on { $day } in { $zone }: clocks are 
 input-time-twice = { $time } comes twice on { $day } in { $zone }, since clocks are put back then; choose another time
 input-day = `{ $text }` is not a day; write it like 2027-03-14
 input-postage = `{ $entry }` is not a country followed by its shipping rate; write it like DE 4.90
-input-country = `{ $place }` is not the code of a country; write two letters, as DE, or EU, or other
+input-country = `{ $place }` is not a country or a state; write it like DE, US-CA, EU or other
 
 ## Lists that are uploaded.
 
@@ -426,7 +426,7 @@ field-percent = must be a percentage from 0 to 100, such as 19
 field-phone = must be a phone number with 5 to 20 digits
 field-country = must be a country of ISO 3166-1, as DE
 field-destination = must be a country of ISO 3166-1, as DE, or ZZ for all others
-field-destinations = must be at most { $most } countries
+field-destinations = must be at most { $most } countries and regions
 field-not-served = must be one that the drop ships to
 field-country-stays = must stay { $country } after the payment was started
 field-territory-stays = is in { $territory }, and the country must stay { $country } after the payment was started

@@ -102,7 +102,7 @@ input-time-skipped = las { $time } no existen el { DATETIME($day) } en { $zone }
 input-time-twice = las { $time } se repiten el { DATETIME($day) } en { $zone }, porque se atrasan los relojes; elige otra hora
 input-day = «{ $text }» no es un día; escríbelo así: 2027-03-14
 input-postage = «{ $entry }» no indica un país y sus gastos de envío; escríbelo así: DE 4,90
-input-country = «{ $place }» no es el código de un país; escribe dos letras, como DE, o bien EU u other
+input-country = «{ $place }» no es un país ni un estado; escríbelo así: DE, US-CA, EU u other
 
 ## Las listas que se suben.
 
@@ -463,7 +463,7 @@ field-percent = debe ser un porcentaje de 0 a 100, como 19
 field-phone = debe ser un número de teléfono de 5 a 20 dígitos
 field-country = debe ser un país de ISO 3166-1, como DE
 field-destination = debe ser un país de ISO 3166-1, como DE, o ZZ para todos los demás
-field-destinations = debe tener como máximo { $most } países
+field-destinations = debe tener como máximo { $most } países y regiones
 field-not-served = debe ser uno al que se envíe el drop
 field-country-stays = debe seguir siendo { $country } una vez empezado el pago
 field-territory-stays = es de { $territory }, y el país debe seguir siendo { $country } una vez iniciado el pago

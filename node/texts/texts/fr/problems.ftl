@@ -102,7 +102,7 @@ input-time-skipped = { $time } n'existe pas le { DATETIME($day) } ({ $zone }) :
 input-time-twice = { $time } revient deux fois le { DATETIME($day) } ({ $zone }), car on recule alors les horloges ; choisissez une autre heure
 input-day = « { $text } » n'est pas une date ; écrivez par exemple 2027-03-14
 input-postage = « { $entry } » n'indique pas un pays et ses frais de port ; écrivez par exemple DE 4,90
-input-country = « { $place } » n'est pas le code d'un pays ; écrivez deux lettres, comme DE, ou EU, ou other
+input-country = « { $place } » n'est ni un pays ni un État ; écrivez par exemple DE, US-CA, EU ou other
 
 ## Les listes qui sont envoyées.
 
@@ -464,7 +464,7 @@ field-percent = doit être un pourcentage de 0 à 100, comme 19
 field-phone = doit être un numéro de téléphone de 5 à 20 chiffres
 field-country = doit être un pays d'ISO 3166-1, comme DE
 field-destination = doit être un pays d'ISO 3166-1, comme DE, ou ZZ pour tous les autres
-field-destinations = doit compter au plus { $most } pays
+field-destinations = doit compter au plus { $most } pays et régions
 field-not-served = doit être l'un des pays où le drop est expédié
 field-country-stays = doit rester { $country } une fois le paiement commencé
 field-territory-stays = relève de { $territory }, et le pays doit rester { $country } une fois le paiement commencé

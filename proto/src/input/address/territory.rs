@@ -1,6 +1,6 @@
 //! Places that have a country code of their own, but share the postal codes of another country.
 
-use super::to_ascii_forms;
+use super::{Region, to_ascii_forms};
 
 /// The beginnings of postal codes, each with its territory. The first match counts.
 type Beginnings = &'static [(&'static str, &'static str)];
@@ -37,6 +37,23 @@ fn shared_codes(country: &str) -> Option<&'static (&'static str, Beginnings)> {
 /// Whether a postal code can put an address of this country into another one.
 pub fn shares_postal_codes(country: &str) -> bool {
     shared_codes(country).is_some()
+}
+
+/// The country code of a region of the United States that is a territory.
+pub(in crate::input) fn territory_of_state(region: &Region) -> Option<&'static str> {
+    let (_, beginnings) = shared_codes(region.country).filter(|_| region.country == "US")?;
+    beginnings.iter().map(|(_, territory)| *territory).find(|territory| *territory == region.written)
+}
+
+/// The state that a postal code is in, if that is Alaska or Hawaii. Sellers often exclude these two or charge more for
+/// them, and carriers deliver by the postal code, whatever state an address names.
+#[doc(hidden)]
+pub fn remote_state(country: &str, postal_code: &str) -> Option<&'static str> {
+    match to_ascii_forms(postal_code).trim().get(..3).filter(|_| country == "US")? {
+        "967" | "968" => Some("HI"),
+        "995" | "996" | "997" | "998" | "999" => Some("AK"),
+        _ => None,
+    }
 }
 
 /// The territory that a postal code is in, such as `RE` for 97400 in France or in Réunion. `None` for the mainland. The

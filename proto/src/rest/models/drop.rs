@@ -10,10 +10,11 @@ use utoipa::ToSchema;
 use crate::rest::Money;
 use crate::rest::checks::DropChecks;
 use crate::rest::delivery::Destination;
+use crate::rest::destinations::{self, DestinationRate};
 use crate::rest::draws::{DropDraw, DropMode};
 use crate::rest::drops::{DropAccess, DropProduct, DropStatus, Item, NewItem};
 use crate::rest::entries::WaitingRoom;
-use crate::rest::items::{self, AdditionalPostage, ItemDetails, ItemSummary, NewDropItem, ShippingRate};
+use crate::rest::items::{AdditionalPostage, ItemDetails, ItemSummary, NewDropItem, ShippingRate};
 use crate::rest::moves::{UnitsElsewhere, UnitsFrom};
 use crate::rest::pickup::Pickup;
 use crate::rest::seller_details::SellerDetails;
@@ -85,9 +86,9 @@ pub struct NewDrop {
     /// `shipping_rates` without further-unit rates.
     #[serde(skip)]
     pub ships_to: Option<Vec<Destination>>,
-    /// The countries that it ships to, each once, at most 60. Absent or empty: no shipping.
+    /// The countries and regions that it ships to or excludes, each once, at most 120. Absent or empty: no shipping.
     #[serde(rename = "ships_to")]
-    #[schema(max_items = 60)]
+    #[schema(max_items = 120)]
     pub shipping_rates: Option<Vec<ShippingRate>>,
     /// Lets buyers pick up their orders, alone or beside `ships_to`. Without `ships_to` the drop ends with its last slot
     /// at the latest, and by default. Early access has the pickup of its main drop.
@@ -95,9 +96,12 @@ pub struct NewDrop {
     /// The ship-by date.
     #[schema(format = Date, example = "2027-03-14")]
     pub ships_by: Option<String>,
-    /// The tax that the price includes, in percent, as in `19`.
+    /// The tax rate in percent, as in `19`: for pickups, for orders without shipping, and for destinations without a rate
+    /// of their own.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
+    /// `true` adds the tax to prices and shipping, once an order's address or pickup is known. Otherwise they include it.
+    pub tax_added: Option<bool>,
     /// A public text about the seller, for the drop's page and receipts, after the creator's seller details. Without
     /// both, receipts name the creator.
     #[schema(max_length = 500)]
@@ -140,7 +144,7 @@ pub struct NewDrop {
     /// Takes units out of another drop, in the same step: what is left of one that is over, or for early access some or
     /// all of its main drop's. If that drop has fewer, nothing is created, and the code is `sold_out`.
     pub units_from: Option<UnitsFrom>,
-    /// `true`: the creator's defaults (`/v1/me/drop_defaults`) apply where `ships_to`, `tax_percent` or `seller` is
+    /// `true`: the creator's defaults (`/v1/me/drop_defaults`) apply where `ships_to`, the tax or `seller` is
     /// absent. Send an empty `ships_to` for a drop that is not shipped.
     pub use_defaults: Option<bool>,
 }
@@ -204,7 +208,7 @@ pub struct ChangeDrop {
     pub ships_to: Option<Vec<Destination>>,
     /// The countries that it ships to. Empty: no shipping. While the drop sells, it must repeat all its rates.
     #[serde(rename = "ships_to")]
-    #[schema(max_items = 60)]
+    #[schema(max_items = 120)]
     pub shipping_rates: Option<Vec<ShippingRate>>,
     /// Replaces place and slots; without slots it removes pickup. While the drop sells, only the slots can differ. Paid
     /// orders keep theirs.
@@ -215,6 +219,8 @@ pub struct ChangeDrop {
     /// `0` removes it.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
+    /// Whether the tax is added to prices and shipping. Fixed once the drop opens.
+    pub tax_added: Option<bool>,
     /// Public. An empty text removes it.
     #[schema(max_length = 500)]
     pub seller: Option<String>,
@@ -311,6 +317,11 @@ pub struct Drop {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub additional_postage: Vec<AdditionalPostage>,
+    /// All destinations, if one is a region or is not shipped to, or if tax is added. `ships_to` is then only a summary by
+    /// country: it leaves out exclusions, and has the highest rate of a country that is served only in some regions.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub destinations: Vec<DestinationRate>,
     /// Absent if orders cannot be picked up. Show its times in `time_zone`.
     pub pickup: Option<Pickup>,
     /// The ship-by date.
@@ -318,8 +329,14 @@ pub struct Drop {
     pub ships_by: Option<String>,
     /// Why `ships_by` was moved last.
     pub delay_reason: Option<String>,
-    /// The tax that the price includes, in percent, as in `19`, for countries without a rate of their own.
+    /// The tax that the price includes, in percent, as in `19`, for countries without a rate of their own. Absent, also in
+    /// `ships_to`, if `tax_added`.
     pub tax_percent: Option<String>,
+    /// `true` if tax is added to prices and shipping, at the rates of `destinations` and `added_tax_percent`; absent
+    /// otherwise.
+    pub tax_added: Option<bool>,
+    /// The rate that is added for pickups, for orders without shipping, and for destinations without a rate of their own.
+    pub added_tax_percent: Option<String>,
     /// The seller text on receipts, after `seller_details`. Without both, receipts name the creator.
     pub seller: Option<String>,
     /// The creator's seller details, copied when the drop was scheduled or last edited before it opened.
@@ -396,9 +413,19 @@ impl Drop {
         self.title.as_deref().unwrap_or(&self.product.name)
     }
 
-    /// `ships_to` together with `additional_postage`.
+    /// Whether tax is added to its prices and its shipping. Otherwise they include it.
+    pub fn adds_tax(&self) -> bool {
+        self.tax_added == Some(true)
+    }
+
+    /// `tax_percent` or `added_tax_percent`, as a request takes it.
+    pub fn general_tax_percent(&self) -> Option<&str> {
+        self.tax_percent.as_deref().or(self.added_tax_percent.as_deref())
+    }
+
+    /// `destinations`, or else `ships_to` together with `additional_postage`.
     pub fn shipping_rates(&self) -> Vec<ShippingRate> {
-        items::shipping_rates(&self.ships_to, &self.additional_postage)
+        destinations::shipping_rates(&self.destinations, &self.ships_to, &self.additional_postage)
     }
 }
 
@@ -453,6 +480,7 @@ drop_options! {
         offer_seconds: u32,
         ships_by: String,
         tax_percent: String,
+        tax_added: bool,
         seller: String,
         verified_email: bool,
         protected: bool,

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use crate::rest::destinations::AddedTax;
 use crate::rest::lines::OrderLine;
 use crate::rest::orders::{OrderShipping, OrderStatus, Payment};
 use crate::rest::pickup::OrderPickup;
@@ -34,8 +35,10 @@ pub struct Order {
     #[serde(default)]
     #[builder(default)]
     pub lines: Vec<OrderLine>,
-    /// The total for all lines, including shipping.
+    /// The total for all lines, including shipping and `added_tax`.
     pub amount: Money,
+    /// Present if the drop adds tax at a rate above 0, once the address is known or none is needed.
+    pub added_tax: Option<AddedTax>,
     pub status: OrderStatus,
     #[schema(format = DateTime)]
     pub created_at: String,
@@ -63,6 +66,8 @@ pub struct Order {
     pub withdrawn_at: Option<String>,
     /// Absent if the order needs no shipping.
     pub shipping: Option<OrderShipping>,
+    /// The code of the state or province that it is shipped to, if the drop's rates depend on that.
+    pub shipping_region: Option<String>,
     /// `ord_…`: the buyer's earlier order whose parcel this one joins, at the rate for further units.
     pub ships_with: Option<String>,
     /// Present if it is picked up, and then `shipping` is absent.

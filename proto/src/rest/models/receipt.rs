@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::rest::Money;
+use crate::rest::destinations::AddedTax;
 use crate::rest::lines::OrderLine;
 
 impl OrderLine {
@@ -50,7 +51,11 @@ pub struct Receipt {
     /// The tax in what was not refunded; null if the seller has set no rate.
     #[schema(required)]
     pub tax: Option<Money>,
-    /// All lines, with their names. Together with `postage` they add up to `amount`. Servers before 0.4.0 send none.
+    /// What was charged as tax, if the drop adds it to its prices.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub added_tax: Option<AddedTax>,
+    /// All lines, with their names. Together with `postage` and `added_tax` they add up to `amount`. Servers before 0.4.0
+    /// send none.
     #[serde(default)]
     #[builder(default)]
     pub lines: Vec<OrderLine>,

@@ -3,6 +3,7 @@
 pub mod address;
 pub mod pickup;
 pub mod recipient;
+pub mod region;
 pub mod territory;
 
 pub use address::{checked_address, decrypt, decrypt_with_phone, seal_address};

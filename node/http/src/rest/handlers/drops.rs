@@ -5,6 +5,7 @@ pub mod calendar;
 pub mod checks;
 mod cover;
 pub mod defaults;
+mod destinations;
 pub mod duplicate;
 mod early;
 mod edition;

@@ -34,7 +34,8 @@ pub enum BodyLimit {
     Configured,
     /// A product. Many clients write each letter of a description as `\u0436`, and an emoji as two such escapes.
     Product,
-    /// A refund or a withdrawal notice, which can name each line of an order by a sku with such escapes.
+    /// A refund or a withdrawal notice, which can name each line of an order by a sku with such escapes; or a
+    /// creator's default shipping rates.
     Lines,
     /// A table of shipments or people, a list of accounts, or a drop with all its items.
     Table,

@@ -1,7 +1,7 @@
 //! Shipping addresses.
 //!
 //! An address is encrypted before it is proposed, so the log and the state never have its text. The state machine knows
-//! the country, from which the shipping cost follows.
+//! the country, and the region where the rates depend on it.
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
@@ -9,7 +9,9 @@ use livedrop_domain::orders::{self, Order};
 use livedrop_domain::payments::Rehearsals;
 use livedrop_domain::sales::Dispatch;
 use livedrop_domain::shipping::{self, SealedAddress, SetAddress, StoredAddress};
-use livedrop_domain::{AccountId, Country, FatalError, Feature, OrderId, Outcome, Rejection, Request, View, payments};
+use livedrop_domain::{
+    AccountId, Country, FatalError, Feature, Location, OrderId, Outcome, Rejection, Request, View, payments,
+};
 use livedrop_proto::input::address::parse_phone;
 use livedrop_proto::input::{country, trim_invisible};
 use livedrop_proto::rest;
@@ -19,6 +21,7 @@ use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_texts::text;
 
 use super::recipient::Recipient;
+use super::region::location_of;
 use super::territory::locate;
 use super::{is_paid, parse_id, read_order};
 use crate::rest::body::{Json, Params};
@@ -40,10 +43,11 @@ pub async fn set_address(
     Json(body): Json<ShippingAddress>,
 ) -> Result<ApiResponse<rest::models::Order>, Problem> {
     let (order_id, buyer_id) = (parse_id(&id)?, caller.account_id());
-    let (address, country) = locate(&state, order_id, Some(buyer_id), checked_address(&state, body)?).await?;
-    let mut outcome = propose_address(&state, &context, (order_id, buyer_id), country, &address).await?;
+    let (mut address, country) = locate(&state, order_id, Some(buyer_id), checked_address(&state, body)?).await?;
+    let location = location_of(&state, order_id, Some(buyer_id), &mut address, country).await?;
+    let mut outcome = propose_address(&state, &context, (order_id, buyer_id), location, &address).await?;
     if outcome.result == Err(Rejection::Shipping(shipping::Rejection::KeyDestroyed)) {
-        outcome = propose_address(&state, &context, (order_id, buyer_id), country, &address).await?;
+        outcome = propose_address(&state, &context, (order_id, buyer_id), location, &address).await?;
     }
     let (order, index) = into_reply::<SetAddress>(Ok(outcome))?;
     let payment = consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value;
@@ -98,12 +102,12 @@ async fn propose_address(
     state: &AppState,
     context: &Context,
     (order_id, buyer_id): (OrderId, AccountId),
-    country: Country,
+    Location { country, region }: Location,
     address: &ShippingAddress,
 ) -> Result<Outcome, Problem> {
     let ships_with = parcel_to_join(state, (order_id, buyer_id), country, address).await?;
     let address = seal_address(state, order_id, address).await?;
-    let command = SetAddress { order_id, buyer_id, country, address, ships_with, region: None };
+    let command = SetAddress { order_id, buyer_id, country, address, ships_with, region };
     let request = Request::new(context.request_id.as_str(), command);
     Ok(state.backend.proposer().propose_traced(request, context.request_id.span).await?)
 }

@@ -3,13 +3,14 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::drop_defaults::{self, DropDefaults, Set};
-use livedrop_domain::drops::TERMS_TEXT_MAX;
-use livedrop_domain::{AccountId, Currency, View};
+use livedrop_domain::drops::{DropOptions, TERMS_TEXT_MAX};
+use livedrop_domain::{AccountId, Currency, Feature, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::{Consistency, planning as api};
 use livedrop_texts::text;
 
-use super::terms::{RequestedTerms, checked_destinations, checked_rate, rate_shapes, require_features, split_rates};
+use super::destinations::{RateFields, checked_destinations, rate_shapes, require_features};
+use super::terms::{RequestedTerms, checked_rate};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Seller;
@@ -38,7 +39,8 @@ pub async fn set(
 ) -> Result<ApiResponse<api::DropDefaults>, Problem> {
     let mut validator = Validator::default();
     let rates = body.take_rates();
-    let currency: Option<Currency> = rates.iter().find_map(|to| to.postage.currency.parse().ok());
+    let currency: Option<Currency> =
+        rates.iter().filter(|to| !to.not_shipped).find_map(|to| to.postage.currency.parse().ok());
     let ships_to = checked_destinations(&state, &mut validator, &rates, |validator, rate, pointer| {
         validator.shipping_rate(rate, pointer, currency, &state.payments)
     });
@@ -47,9 +49,12 @@ pub async fn set(
     validator.length(seller, 0..=TERMS_TEXT_MAX, "/seller");
     validator.finish()?;
     require_features(&state, &ships_to)?;
+    let tax_added = body.tax_added.filter(|is_added| *is_added);
+    if tax_added.is_some() {
+        state.require(Feature::AddedTax)?;
+    }
     let seller = Some(seller.to_owned()).filter(|seller| !seller.is_empty());
-    let defaults =
-        DropDefaults { ships_to, currency, tax_rate: tax_rate.filter(|rate| *rate > 0), seller, tax_added: None };
+    let defaults = DropDefaults { ships_to, currency, tax_rate: tax_rate.filter(|rate| *rate > 0), seller, tax_added };
     let (defaults, index) = state.propose(&context.request_id, Set { creator_id, defaults }).await?;
     Ok(ApiResponse::ok(&shape(defaults)).at(index))
 }
@@ -60,6 +65,7 @@ pub(super) async fn fill_in(
     creator_id: AccountId,
     currency: Currency,
     terms: &mut RequestedTerms,
+    options: &mut DropOptions,
 ) -> Result<(), Problem> {
     // A stale read would sell with the rates from before the creator's last change.
     let get = |view: &dyn View| drop_defaults::get(view, creator_id);
@@ -69,19 +75,22 @@ pub(super) async fn fill_in(
     }
     let defaults = shape(defaults);
     terms.ships_to = terms.ships_to.take().or(Some(defaults.shipping_rates()).filter(|rates| !rates.is_empty()));
-    let api::DropDefaults { tax_percent, seller, .. } = defaults;
+    let api::DropDefaults { tax_percent, tax_added, seller, .. } = defaults;
+    options.tax_added = options.tax_added.or(tax_added);
     terms.tax_percent = terms.tax_percent.take().or(tax_percent);
     terms.seller = terms.seller.take().or(seller);
     Ok(())
 }
 
-fn shape(DropDefaults { ships_to, currency, tax_rate, seller, .. }: DropDefaults) -> api::DropDefaults {
+fn shape(DropDefaults { ships_to, currency, tax_rate, seller, tax_added }: DropDefaults) -> api::DropDefaults {
     let rates = currency.map(|currency| rate_shapes(&ships_to, currency));
-    let (ships_to, additional_postage) = split_rates(rates.unwrap_or_default());
+    let RateFields { ships_to, additional_postage, destinations } = RateFields::new(rates.unwrap_or_default(), false);
     api::DropDefaults::builder()
         .ships_to(ships_to)
         .additional_postage(additional_postage)
         .maybe_tax_percent(tax_rate.map(input::format_percent))
+        .destinations(destinations)
+        .maybe_tax_added(tax_added)
         .maybe_seller(seller)
         .build()
 }

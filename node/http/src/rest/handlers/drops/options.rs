@@ -11,8 +11,9 @@ use livedrop_proto::rest::models::{self, DropOptions as ApiOptions};
 use livedrop_schema::format;
 use livedrop_texts::text;
 
+use super::destinations::{RateFields, rate_shapes};
 use super::pickup;
-use super::terms::{RequestedTerms, rate_shapes, split_rates};
+use super::terms::RequestedTerms;
 use crate::rest::AppState;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::validation::Validator;
@@ -33,6 +34,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         ships_to,
         ships_by,
         tax_percent,
+        tax_added,
         seller,
         verified_email,
         protected,
@@ -71,7 +73,8 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         waiting_room,
         shares: share_per_source.map(|applies| if applies { Shares::Everybody } else { Shares::Nobody }),
         limit_per_card,
-        tax_added: None,
+        // Prices include the tax in any case while the feature is not active.
+        tax_added: tax_added.filter(|is_added| *is_added || state.is_active(Feature::AddedTax)),
     };
     // Older nodes could not decode the command.
     for rule in options.rules() {
@@ -106,7 +109,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         waiting_room,
         shares,
         limit_per_card,
-        tax_added: _,
+        tax_added,
     } = &drop.options;
     let terms = drop.terms.as_deref();
     ApiOptions {
@@ -115,6 +118,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         ships_to: terms.filter(|_| drop.ships()).map(|terms| rate_shapes(&terms.ships_to, drop.unit_price.currency)),
         ships_by: terms.and_then(|terms| terms.ships_by).map(format_day),
         tax_percent: terms.and_then(|terms| terms.tax_rate).map(format_percent),
+        tax_added: *tax_added,
         seller: terms.and_then(|terms| terms.seller.clone()),
         verified_email: drop.needs_verified_email().then_some(true),
         protected: drop.is_protected().then_some(true),
@@ -152,6 +156,7 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
         ships_to,
         ships_by,
         tax_percent,
+        tax_added,
         seller,
         verified_email,
         protected,
@@ -182,9 +187,17 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
     response.own_price = price.map(|_| true);
     response.timed_edition = timed_edition;
     response.offer_seconds = offer_seconds;
-    (response.ships_to, response.additional_postage) = split_rates(ships_to.unwrap_or_default());
+    let rates = RateFields::new(ships_to.unwrap_or_default(), drop.adds_tax());
+    response.ships_to = rates.ships_to;
+    response.additional_postage = rates.additional_postage;
+    response.destinations = rates.destinations;
     response.ships_by = ships_by;
-    response.tax_percent = tax_percent;
+    response.tax_added = tax_added;
+    if drop.adds_tax() {
+        response.added_tax_percent = tax_percent;
+    } else {
+        response.tax_percent = tax_percent;
+    }
     response.seller = seller;
     response.verified_email = verified_email;
     response.protected = protected;

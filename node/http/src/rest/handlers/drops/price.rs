@@ -46,6 +46,7 @@ pub fn ensure_rates_fit(state: &AppState, rates: &[Destination], drop: &Drop) ->
 
 pub fn unfit_total(state: &AppState, price: Money, rates: &[Destination]) -> Option<Text> {
     let total = |to: &Destination| Money { amount: price.amount.saturating_add(to.postage), ..price };
-    let unfit = rates.iter().find_map(|to| state.payments.ensure_chargeable(total(to)).err())?;
+    let unfit =
+        rates.iter().filter(|to| to.is_shipped()).find_map(|to| state.payments.ensure_chargeable(total(to)).err())?;
     Some(text("field-with-shipping").with("why", amount_detail(&unfit)))
 }

@@ -110,7 +110,7 @@ pub(super) async fn schedule(
         return Err(Problem::not_found("product"));
     }
     if body.use_defaults == Some(true) {
-        super::defaults::fill_in(state, creator_id, product.price.currency, &mut terms).await?;
+        super::defaults::fill_in(state, creator_id, product.price.currency, &mut terms, &mut options).await?;
     }
     price::ensure_currency(options.price, product.price)?;
     let main = match main_drop_id {

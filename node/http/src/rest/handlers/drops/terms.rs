@@ -1,18 +1,17 @@
 //! The sale terms of a drop: where it is sent, by which day, who may buy, and what buyers read on receipts.
 
 use axum::extract::{Path, State};
-use livedrop_domain::drops::{DESTINATIONS_MAX, Destination, NewTerms, SHIPS_BY_DAYS_MAX, SaleTerms, TERMS_TEXT_MAX};
+use livedrop_domain::drops::{NewTerms, SHIPS_BY_DAYS_MAX, SaleTerms, TERMS_TEXT_MAX};
 use livedrop_domain::orders::Unlock;
-use livedrop_domain::{Country, Currency, Feature, Money, Timestamp};
-use livedrop_proto::input::{self, country};
-use livedrop_proto::rest;
-use livedrop_proto::rest::delivery as api;
+use livedrop_domain::{Feature, Money, Timestamp};
+use livedrop_proto::input;
 use livedrop_proto::rest::draws;
 use livedrop_proto::rest::drops::DropAccess;
-use livedrop_proto::rest::items::{AdditionalPostage, ShippingRate};
+use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::DropOptions;
 use livedrop_texts::text;
 
+use super::destinations::{checked_destinations, require_features};
 use super::parse_id;
 use crate::rest::AppState;
 use crate::rest::body::Json;
@@ -97,61 +96,6 @@ impl RequestedTerms {
     }
 }
 
-/// Older nodes would ship further units for nothing.
-pub(super) fn require_features(state: &AppState, ships_to: &[Destination]) -> Result<(), Problem> {
-    if ships_to.iter().any(|to| to.additional_postage.is_some()) { state.require(Feature::Carts) } else { Ok(()) }
-}
-
-/// Checks the field `/ships_to`. `check_postage` checks the rate for a first unit, and returns it in minor units.
-pub(super) fn checked_destinations(
-    state: &AppState,
-    validator: &mut Validator,
-    destinations: &[ShippingRate],
-    check_postage: impl Fn(&mut Validator, &rest::Money, &str) -> Option<u64>,
-) -> Vec<Destination> {
-    let fits = destinations.len() <= DESTINATIONS_MAX;
-    validator.ensure(fits, "/ships_to", text("field-destinations").with("most", DESTINATIONS_MAX));
-    let mut checked: Vec<Destination> = Vec::with_capacity(destinations.len());
-    for (at, destination) in destinations.iter().enumerate().take(DESTINATIONS_MAX) {
-        let pointer = format!("/ships_to/{at}");
-        let found = checked_destination(state, validator, destination, &pointer, &check_postage);
-        let is_new = |new: &Destination| checked.iter().all(|known| known.country != new.country);
-        let once = found.as_ref().is_none_or(is_new);
-        validator.ensure(once, &format!("{pointer}/country"), text("field-unique"));
-        checked.extend(found);
-    }
-    checked
-}
-
-fn checked_destination(
-    state: &AppState,
-    validator: &mut Validator,
-    destination: &ShippingRate,
-    pointer: &str,
-    check_postage: &impl Fn(&mut Validator, &rest::Money, &str) -> Option<u64>,
-) -> Option<Destination> {
-    let ShippingRate { country: code, postage, additional_postage, tax_percent, .. } = destination;
-    let country: Option<Country> = code.parse().ok();
-    let country = country.filter(|found| *found == Country::OTHER || country::name(code).is_some());
-    let country = validator.require(country, &format!("{pointer}/country"), text("field-destination"));
-    let currency: Option<Currency> = postage.currency.parse().ok();
-    let additional_postage = additional_postage.as_ref().and_then(|rate| {
-        validator.shipping_rate(rate, &format!("{pointer}/additional_postage"), currency, &state.payments)
-    });
-    let additional_postage = additional_postage.filter(|amount| *amount > 0);
-    let postage = check_postage(validator, postage, &format!("{pointer}/postage"));
-    let tax_rate =
-        tax_percent.as_deref().and_then(|text| checked_rate(validator, text, &format!("{pointer}/tax_percent")));
-    Some(Destination {
-        country: country?,
-        postage: postage?,
-        tax_rate,
-        additional_postage,
-        region: None,
-        not_shipped: None,
-    })
-}
-
 /// The day by which everything is sent.
 pub fn checked_day(validator: &mut Validator, typed: &str, now: Timestamp) -> Option<u32> {
     let day = validator.require(input::parse_day(typed).ok(), "/ships_by", text("field-day"))?;
@@ -207,29 +151,4 @@ pub fn access_shape(terms: &SaleTerms) -> Option<DropAccess> {
     let followers_since = terms.followers_since.map(format::time);
     let is_limited = terms.code.is_some() || followers_since.is_some();
     is_limited.then(|| DropAccess { code: terms.code.is_some(), followers_since })
-}
-
-/// Shipping rates as a request has them.
-pub fn rate_shapes(ships_to: &[Destination], currency: Currency) -> Vec<ShippingRate> {
-    let money = |amount| format::money(Money { amount, currency });
-    let rate = |to: &Destination| {
-        ShippingRate::builder()
-            .country(to.country.to_string())
-            .postage(money(to.postage))
-            .maybe_additional_postage(to.additional_postage.map(money))
-            .maybe_tax_percent(to.tax_rate.map(input::format_percent))
-            .build()
-    };
-    ships_to.iter().map(rate).collect()
-}
-
-/// Shipping rates as a response has them.
-pub fn split_rates(rates: Vec<ShippingRate>) -> (Vec<api::Destination>, Vec<AdditionalPostage>) {
-    let (mut ships_to, mut additional) = (Vec::with_capacity(rates.len()), Vec::new());
-    for ShippingRate { country, postage, additional_postage, tax_percent, .. } in rates {
-        let further = |postage| AdditionalPostage::builder().country(country.as_str()).postage(postage).build();
-        additional.extend(additional_postage.map(further));
-        ships_to.push(api::Destination { country, postage, tax_percent });
-    }
-    (ships_to, additional)
 }

@@ -4,7 +4,7 @@ use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::orders::{self, Status};
 use livedrop_domain::shipping::{self, CorrectAddress, CorrectShipment, UndoShipment};
-use livedrop_domain::{AccountId, Country, OrderId, Rejection, Request, View};
+use livedrop_domain::{AccountId, Location, OrderId, Rejection, Request, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery::{NewParcel, NewShipment};
 use livedrop_proto::rest::models::ShippingAddress;
@@ -13,6 +13,7 @@ use livedrop_proto::rest::sales as api;
 use super::{Reader, catch_up, parse_id, read_one};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
+use crate::rest::handlers::delivery::region::location_of;
 use crate::rest::handlers::delivery::territory::locate;
 use crate::rest::handlers::delivery::{checked_address, checked_parcel, decrypt_with_phone, seal_address};
 use crate::rest::middleware::identity::{Caller, Seller};
@@ -64,8 +65,9 @@ pub async fn correct_address(
     let checked = checked_address(&state, body)?;
     let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
     read_one(&state, reader, order_id).await?;
-    let (address, country) = locate(&state, order_id, None, checked).await?;
-    let destination = (&address, country);
+    let (mut address, country) = locate(&state, order_id, None, checked).await?;
+    let location = location_of(&state, order_id, None, &mut address, country).await?;
+    let destination = (&address, location);
     let mut index = replace_address(&state, &context, reader.creator_id, order_id, destination, index).await?;
     // A parcel has one address. If this fails halfway, the same request corrects the rest.
     let read =
@@ -84,7 +86,7 @@ async fn replace_address(
     context: &Context,
     creator_id: AccountId,
     order_id: OrderId,
-    (address, country): (&ShippingAddress, Country),
+    (address, Location { country, region }): (&ShippingAddress, Location),
     mut index: u64,
 ) -> Result<u64, Problem> {
     // A second try follows if the same request came twice at once, or a key has just ended.
@@ -96,7 +98,7 @@ async fn replace_address(
             break;
         }
         let address = seal_address(state, order_id, address).await?;
-        let command = CorrectAddress { creator_id, order_id, country, address, replaces, region: None };
+        let command = CorrectAddress { creator_id, order_id, country, address, replaces, region };
         let request = Request::new(context.request_id.as_str(), command);
         let outcome = state.backend.proposer().propose_traced(request, context.request_id.span).await?;
         index = outcome.index;

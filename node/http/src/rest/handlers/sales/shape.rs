@@ -14,7 +14,7 @@ use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::pickup::SalePickup;
 use livedrop_proto::rest::sales::{self as api, SaleEventKind as Kind};
 use livedrop_schema::format;
-use livedrop_schema::order_json::{dispute_shape, line_units_shape, named_lines, tracking_link};
+use livedrop_schema::order_json::{added_tax_shape, dispute_shape, line_units_shape, named_lines, tracking_link};
 
 use super::Reader;
 use super::drop_cache::DropCache;
@@ -88,6 +88,7 @@ struct Rows {
     drop_title: Option<String>,
     same_parcel: Vec<String>,
     tax_rate: Option<u32>,
+    added_tax: Option<livedrop_proto::rest::destinations::AddedTax>,
     livemode: bool,
     is_rehearsal: bool,
     dispatch: Dispatch,
@@ -135,6 +136,7 @@ impl Rows {
             drop_title: drop.options.title.clone(),
             same_parcel: same_parcel.map(|other| other.id.to_string()).collect(),
             tax_rate: earnings::tax_rate(drop, &order),
+            added_tax: added_tax_shape(&order, drop),
             livemode: sale.mode.is_live(&modes),
             is_rehearsal: sale.mode == Mode::Test && rehearsals.has(&payment),
             dispatch: Dispatch::of(&order, Some(&payment), rehearsals),
@@ -198,6 +200,8 @@ impl Rows {
             .amount(format::money(payment.amount))
             .livemode(self.livemode)
             .rehearsal(self.is_rehearsal)
+            .maybe_added_tax(self.added_tax)
+            .maybe_region(order.location().and_then(|to| to.region).map(|region| region.to_string()))
             .maybe_tax_percent(self.tax_rate.map(format_percent))
             .totals(totals_shape(sum(&sale.days)))
             .pending_refunds(money(payment.refund_requested() - payment.refunded()))

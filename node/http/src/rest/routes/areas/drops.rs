@@ -53,6 +53,7 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::SetDropDefaults, _>(drops::defaults::set)
         .scope(Right::Sell)
+        .body_limit(BodyLimit::Lines)
         .needs(Feature::DropDefaults)
         .rejects(&[&INVALID_REQUEST]);
     routes.add::<op::RestockDrop, _>(drops::status::restock).scope(Right::Sell);

@@ -1,0 +1,48 @@
+//! The state or province of an address, where the rates of its drop depend on it.
+
+use livedrop_domain::orders;
+use livedrop_domain::{AccountId, Country, Location, OrderId, Region, View, drops};
+use livedrop_proto::input::address;
+use livedrop_proto::rest::models::ShippingAddress;
+use livedrop_texts::text;
+
+use crate::rest::problem::Problem;
+use crate::rest::{AppState, consistency};
+
+/// The location of an address in `country`. If the rates depend on its region, it must name a valid one that is shipped
+/// to, and gets the spelling of labels for it. `buyer` is absent if the caller is known to have access to the order.
+pub async fn location_of(
+    state: &AppState,
+    order_id: OrderId,
+    buyer: Option<AccountId>,
+    address: &mut ShippingAddress,
+    country: Country,
+) -> Result<Location, Problem> {
+    let code = country.as_str();
+    if address::Region::all(code).next().is_none() {
+        return Ok(country.into());
+    }
+    let read = |view: &dyn View| {
+        let order = orders::get(view, order_id)?.filter(|order| buyer.is_none_or(|id| id == order.buyer_id));
+        order.map_or(Ok(None), |order| drops::get(view, order.drop_id))
+    };
+    let drop = consistency::read_existing(state, read).await?.ok_or_else(|| Problem::not_found("order"))?;
+    let Some(terms) = drop.terms.filter(|terms| terms.depends_on_region(country)) else {
+        return Ok(country.into());
+    };
+    let typed = address.region.as_deref().unwrap_or_default();
+    let named = address::Region::find(code, typed);
+    let named = named.ok_or_else(|| Problem::field("/region", text("field-region").with("country", code)))?;
+    if let Some(actual) = address::remote_state(code, &address.postal_code).filter(|actual| *actual != named.written) {
+        return Err(Problem::field("/region", text("field-region-of-postal-code").with("region", actual)));
+    }
+    let region: Region = named.code().parse().expect("regions have codes");
+    let location = Location { country, region: Some(region) };
+    if terms.destination(location).is_none() {
+        return Err(Problem::field("/region", text("field-region-not-served").with("region", named.latin())));
+    }
+    // A name in Latin script stays so.
+    let is_latin = !named.latin_name.is_empty() && address::is_latin(&address.line1);
+    address.region = Some(if is_latin { named.latin_name } else { named.written }.to_owned());
+    Ok(location)
+}

@@ -1,0 +1,146 @@
+//! The destinations of a drop or of a creator's defaults, in requests and responses.
+
+use livedrop_domain::drops::{DESTINATIONS_MAX, DESTINATIONS_MAX_WITHOUT_REGIONS, Destination};
+use livedrop_domain::{Country, Currency, Feature, Location, Money, Region};
+use livedrop_proto::input::place::Place;
+use livedrop_proto::input::{self, address, country};
+use livedrop_proto::rest;
+use livedrop_proto::rest::destinations::DestinationRate;
+use livedrop_proto::rest::items::{AdditionalPostage, ShippingRate};
+use livedrop_schema::format;
+use livedrop_texts::text;
+
+use super::terms::checked_rate;
+use crate::rest::AppState;
+use crate::rest::problem::Problem;
+use crate::rest::validation::Validator;
+
+/// Older nodes would ship further units for nothing, and take a region or an exclusion for the rate of a country.
+pub(super) fn require_features(state: &AppState, ships_to: &[Destination]) -> Result<(), Problem> {
+    if ships_to.iter().any(|to| to.additional_postage.is_some()) {
+        state.require(Feature::Carts)?;
+    }
+    if ships_to.iter().any(|to| to.region.is_some() || !to.is_shipped()) {
+        state.require(Feature::Regions)?;
+    }
+    Ok(())
+}
+
+/// Checks the field `/ships_to`. `check_postage` checks the rate for a first unit, and returns it in minor units.
+pub(super) fn checked_destinations(
+    state: &AppState,
+    validator: &mut Validator,
+    rates: &[ShippingRate],
+    check_postage: impl Fn(&mut Validator, &rest::Money, &str) -> Option<u64>,
+) -> Vec<Destination> {
+    let most = if state.is_active(Feature::Regions) { DESTINATIONS_MAX } else { DESTINATIONS_MAX_WITHOUT_REGIONS };
+    validator.ensure(rates.len() <= most, "/ships_to", text("field-destinations").with("most", most));
+    let is_any_shipped = rates.is_empty() || rates.iter().any(|rate| !rate.not_shipped);
+    validator.ensure(is_any_shipped, "/ships_to", text("field-destinations-all-excluded"));
+    let mut checked = Vec::with_capacity(rates.len());
+    let mut locations: Vec<Option<Location>> = Vec::with_capacity(rates.len());
+    for (at, rate) in rates.iter().enumerate().take(most) {
+        let pointer = format!("/ships_to/{at}");
+        let location = checked_location(validator, rate, &pointer);
+        if let Some(earlier) = locations.iter().position(|known| known.is_some() && *known == location) {
+            let field = if rate.region.is_some() { "region" } else { "country" };
+            let detail = text("field-destination-twice").with("place", rate.code());
+            let detail = detail.with("other", format!("/ships_to/{earlier}"));
+            validator.ensure(false, &format!("{pointer}/{field}"), detail);
+        }
+        locations.push(location);
+        if rate.not_shipped {
+            checked.extend(location.map(Destination::excluded));
+            continue;
+        }
+        if rate.postage.currency.is_empty() {
+            validator.ensure(false, &format!("{pointer}/postage"), text("field-postage-required"));
+            continue;
+        }
+        let currency: Option<Currency> = rate.postage.currency.parse().ok();
+        let additional_postage = rate.additional_postage.as_ref().and_then(|further| {
+            validator.shipping_rate(further, &format!("{pointer}/additional_postage"), currency, &state.payments)
+        });
+        let additional_postage = additional_postage.filter(|amount| *amount > 0);
+        let postage = check_postage(validator, &rate.postage, &format!("{pointer}/postage"));
+        let tax_rate = rate.tax_percent.as_deref();
+        let tax_rate = tax_rate.and_then(|typed| checked_rate(validator, typed, &format!("{pointer}/tax_percent")));
+        if let (Some(location), Some(postage)) = (location, postage) {
+            checked.push(Destination { tax_rate, additional_postage, ..Destination::new(location, postage) });
+        }
+    }
+    checked
+}
+
+fn checked_location(validator: &mut Validator, rate: &ShippingRate, pointer: &str) -> Option<Location> {
+    let country: Option<Country> = rate.country.parse().ok();
+    let country = country.filter(|found| *found == Country::OTHER || country::name(&rate.country).is_some());
+    let country = validator.require(country, &format!("{pointer}/country"), text("field-destination"))?;
+    let Some(typed) = &rate.region else { return Some(country.into()) };
+    let pointer = format!("{pointer}/region");
+    let detail = text("field-region").with("country", country.to_string());
+    let place = Place::of(validator.require(address::Region::find(&rate.country, typed), &pointer, detail)?);
+    let region: Option<Region> = place.region.and_then(|code| code.parse().ok());
+    let region = validator.require(region, &pointer, text("field-region-is-country").with("country", place.country))?;
+    Some(Location { country, region: Some(region) })
+}
+
+/// Shipping rates as a request has them.
+pub(super) fn rate_shapes(ships_to: &[Destination], currency: Currency) -> Vec<ShippingRate> {
+    let money = |amount| format::money(Money { amount, currency });
+    let rate = |to: &Destination| {
+        ShippingRate::builder()
+            .country(to.country.to_string())
+            .maybe_region(to.region.map(|region| region.to_string()))
+            .not_shipped(!to.is_shipped())
+            .postage(money(to.postage))
+            .maybe_additional_postage(to.additional_postage.map(money))
+            .maybe_tax_percent(to.tax_rate.map(input::format_percent))
+            .build()
+    };
+    ships_to.iter().map(rate).collect()
+}
+
+/// Shipping rates as a response has them.
+#[derive(Default)]
+pub(super) struct RateFields {
+    pub ships_to: Vec<rest::delivery::Destination>,
+    pub additional_postage: Vec<AdditionalPostage>,
+    pub destinations: Vec<DestinationRate>,
+}
+
+impl RateFields {
+    /// Earlier clients take a tax rate of `ships_to` for an included one, so it has none if `is_tax_added`.
+    pub fn new(rates: Vec<ShippingRate>, is_tax_added: bool) -> Self {
+        let mut fields = RateFields::default();
+        for of_country in rates.chunk_by(|one, other| one.country == other.country) {
+            let Some(rate) = summary_of_country(&rates, of_country) else { continue };
+            let country = of_country[0].country.clone();
+            let further = |postage| AdditionalPostage::builder().country(country.as_str()).postage(postage).build();
+            fields.additional_postage.extend(rate.additional_postage.clone().map(further));
+            let tax_percent = rate.tax_percent.clone().filter(|_| !is_tax_added);
+            fields.ships_to.push(rest::delivery::Destination { country, postage: rate.postage.clone(), tax_percent });
+        }
+        if is_tax_added || rates.iter().any(|rate| rate.region.is_some() || rate.not_shipped) {
+            fields.destinations = rates.into_iter().map(destination_shape).collect();
+        }
+        fields
+    }
+}
+
+/// The rate of a country as a whole, or else the highest of its regions. `None` if nothing is shipped there.
+fn summary_of_country<'a>(rates: &'a [ShippingRate], of_country: &'a [ShippingRate]) -> Option<&'a ShippingRate> {
+    let highest = || of_country.iter().filter(|rate| !rate.not_shipped).max_by_key(|rate| rate.postage.amount);
+    ShippingRate::find(rates, &of_country.first()?.country, None).or_else(highest)
+}
+
+fn destination_shape(rate: ShippingRate) -> DestinationRate {
+    DestinationRate::builder()
+        .country(rate.country)
+        .maybe_region(rate.region)
+        .not_shipped(rate.not_shipped)
+        .postage(rate.postage)
+        .maybe_additional_postage(rate.additional_postage)
+        .maybe_tax_percent(rate.tax_percent)
+        .build()
+}

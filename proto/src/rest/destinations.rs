@@ -1,0 +1,91 @@
+//! Destinations with states and exclusions, and tax that is added to prices.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::ToSchema;
+
+use super::Money;
+use super::delivery::Destination;
+use super::items::{AdditionalPostage, ShippingRate};
+use crate::input::country::OTHER;
+
+/// The maximum number of destinations of a drop.
+pub const DESTINATIONS_MAX: usize = 120;
+
+/// A country or a region with its rates. The most specific one applies to an address: that of its region, else that of
+/// its country, else `ZZ`.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct DestinationRate {
+    /// ISO 3166-1, two upper-case letters. `ZZ` stands for every country that is not listed.
+    pub country: String,
+    /// The code of a state or province in ISO 3166-2, as `CA` for `US-CA`. Absent for the whole country.
+    pub region: Option<String>,
+    /// Whether nothing is shipped there.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub not_shipped: bool,
+    /// The shipping cost of an order with one unit; 0 if `not_shipped`.
+    pub postage: Money,
+    /// What each further unit adds.
+    pub additional_postage: Option<Money>,
+    /// The tax rate of price and shipping there, in percent; the drop's rate when absent.
+    pub tax_percent: Option<String>,
+}
+
+/// The tax that was added to the lines and the shipping cost of an order. It is rounded once, half up.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct AddedTax {
+    #[schema(example = "7.25")]
+    pub percent: String,
+    pub amount: Money,
+}
+
+impl ShippingRate {
+    /// Its place by ISO 3166: `DE` or `US-CA`.
+    #[doc(hidden)]
+    pub fn code(&self) -> String {
+        self.region.as_ref().map_or_else(|| self.country.clone(), |region| format!("{}-{region}", self.country))
+    }
+
+    /// The most specific of `rates` for a country and the code of a region. `None` if nothing is shipped there.
+    #[doc(hidden)]
+    pub fn find<'a>(rates: &'a [ShippingRate], country: &str, region: Option<&str>) -> Option<&'a ShippingRate> {
+        let of = |country: &str, region: Option<&str>| {
+            rates.iter().find(|rate| rate.country == country && rate.region.as_deref() == region)
+        };
+        let found = of(country, region).or_else(|| of(country, None)).or_else(|| of(OTHER, None));
+        found.filter(|rate| !rate.not_shipped)
+    }
+}
+
+/// What a request has in place of a `postage` that it leaves out. No currency has this code.
+pub(super) fn no_postage() -> Money {
+    Money { amount: 0, currency: String::new() }
+}
+
+/// The rates of a response, as a request takes them.
+pub(super) fn shipping_rates(
+    destinations: &[DestinationRate],
+    ships_to: &[Destination],
+    additional: &[AdditionalPostage],
+) -> Vec<ShippingRate> {
+    let exact = |destination: DestinationRate| {
+        let DestinationRate { country, region, not_shipped, postage, additional_postage, tax_percent } = destination;
+        ShippingRate { country, region, not_shipped, postage, additional_postage, tax_percent }
+    };
+    let of_country = |destination: &Destination| {
+        let additional = additional.iter().find(|additional| additional.country == destination.country);
+        let additional_postage = additional.map(|additional| additional.postage.clone());
+        ShippingRate { additional_postage, ..destination.clone().into() }
+    };
+    match destinations {
+        [] => ships_to.iter().map(of_country).collect(),
+        _ => destinations.iter().cloned().map(exact).collect(),
+    }
+}
