@@ -11,6 +11,7 @@ use livedrop_proto::rest::checks::LedgerFile;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::{DelayDrop, DropStage, DropStatus, Item, ListDrops, NewItem, Restock, Withdraw};
 use livedrop_proto::rest::models::{ChangeDrop, Drop, DropOptions, NewDrop};
+use livedrop_proto::rest::moves::UnitsFrom;
 use livedrop_proto::rest::studio::OwnDrops;
 
 use super::cert::clock;
@@ -30,7 +31,8 @@ pub(super) const UNLIMITED: &str = "unlimited";
 pub enum Command {
     /// Schedule a drop of one or more products (their creator)
     Create(Box<CreateDropArgs>),
-    /// Run a drop again, with its product, stock and terms (its creator)
+    /// Run a drop again, with its product, stock and terms; what is left of it moves (its creator)
+    #[command(visible_alias = "run-again")]
     Duplicate(Box<super::duplicate::DuplicateDropArgs>),
     /// Show a drop and its stock
     #[command(aliases = ["s", "sh"])]
@@ -169,6 +171,9 @@ pub struct CreateDropArgs {
     /// Make it the early access of this drop: one limit for both, and unsold units move there when its sale starts
     #[arg(long, value_name = "DROP")]
     main_drop: Option<String>,
+    /// Take the units out of this drop: one that is over, or the main drop
+    #[arg(long, value_name = "DROP")]
+    units_from: Option<String>,
 }
 
 #[derive(Debug, Args)]
@@ -571,6 +576,7 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     fields.extend(drop.early_drop_id.iter().map(|id| ("early access", id.clone())));
     fields.extend(drop.main_drop_id.iter().map(|id| ("main drop", id.clone())));
     fields.extend(drop.moved_units.map(|units| ("moved to main drop", units.to_string())));
+    fields.extend(super::duplicate::fields(drop));
     fields.extend(shipping_rates::fields(&drop.shipping_rates()));
     if let Some(pickup) = &drop.pickup {
         fields.push(("pickup", pickup.place.clone()));
@@ -668,6 +674,7 @@ impl CreateDropArgs {
             .maybe_access_code(self.access_code)
             .maybe_followers_since(self.followers_since)
             .maybe_main_drop_id(self.main_drop)
+            .maybe_units_from(self.units_from.map(|id| UnitsFrom::builder().drop_id(id).build()))
             .maybe_use_defaults(self.defaults.then_some(true))
             .build()
             .with_options(self.options.into_options(&currency, zone.as_deref())?))

@@ -1,5 +1,7 @@
 //! `drop duplicate`
 
+use std::collections::BTreeMap;
+
 use clap::Args;
 use livedrop_proto::rest::drops::{DEFAULT_SKU, NewItem};
 use livedrop_proto::rest::models::Drop;
@@ -32,15 +34,29 @@ pub struct DuplicateDropArgs {
     /// A variant and its units, in place of the original's; can be repeated
     #[arg(long = "item", value_name = "SKU=UNITS", value_parser = parse_item)]
     items: Vec<NewItem>,
-    /// Copy only the units that were not sold; the original must be over
+    /// Take only the units that were not sold; the original must be over
     #[arg(long, conflicts_with_all = ["stock", "items"])]
     unsold_only: bool,
+    /// Move the original's other dates as far as the pickup or the start, or else by whole weeks
+    #[arg(long)]
+    shift_dates: bool,
     #[command(flatten)]
     pickup: super::pickup::PickupFlags,
 }
 
 pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, CommandError> {
-    let DuplicateDropArgs { id, starts_at, ends_at, draw_at, ships_by, stock, mut items, unsold_only, pickup } = args;
+    let DuplicateDropArgs {
+        id,
+        starts_at,
+        ends_at,
+        draw_at,
+        ships_by,
+        stock,
+        mut items,
+        unsold_only,
+        shift_dates,
+        pickup,
+    } = args;
     let what = format!("the drop {id} cannot be duplicated");
     let original = context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body;
     let zone = original.time_zone.as_deref();
@@ -54,6 +70,7 @@ pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, Com
         .maybe_pickup(pickup.into_pickup(zone)?)
         .maybe_items(Some(items).filter(|items| !items.is_empty()))
         .maybe_unsold_only(unsold_only.then_some(true))
+        .maybe_shift_dates(shift_dates.then_some(true))
         .build();
     if let Some(starts_at) = &request.starts_at {
         confirm_start(context, starts_at)?;
@@ -63,4 +80,17 @@ pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, Com
         print_note("early access was not copied: see `drop create --main-drop`");
     }
     Ok(drop)
+}
+
+/// The lines of `drop show` about its units in other drops.
+pub fn fields(drop: &Drop) -> Vec<(&'static str, String)> {
+    let mut fields = Vec::new();
+    for (label, items) in [("in early access", &drop.early_units), ("moved", &drop.moved_items)] {
+        let mut by_drop: BTreeMap<&str, u64> = BTreeMap::new();
+        for item in items {
+            *by_drop.entry(&item.drop_id).or_default() += item.units;
+        }
+        fields.extend(by_drop.into_iter().map(|(id, units)| (label, format!("{units} ({id})"))));
+    }
+    fields
 }

@@ -4,6 +4,7 @@
 pub mod engine;
 mod extensions;
 mod request_head;
+pub mod reruns;
 mod settings;
 
 pub use extensions::{ExistingDemoAccounts, ForwardedExtensions, OffersGuests, StoresPhoneNumbers, UnreadForm};

@@ -35,6 +35,8 @@ pub struct ListOwnProducts {
     /// Only drafts, or only published products.
     #[param(inline)]
     pub status: Option<ProductStatus>,
+    /// `true`: each product has `units`, which says how many are sold and which drops have the rest.
+    pub units: Option<bool>,
     /// The page size, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
     pub limit: Option<u32>,
@@ -161,8 +163,9 @@ pub struct DuplicateDrop {
     /// `true`: only the units that were not sold. The original must be over and hold no units. Not with `items`, nor for
     /// a timed edition.
     pub unsold_only: Option<bool>,
-    /// `true`: absent dates are those of the original, moved as far as `starts_at` or else the first pickup slot is, by
-    /// the clock of the drop's time zone. Without both they move by whole weeks into the future.
+    /// `true`: absent dates are those of the original, moved as far as the first pickup slot or else `starts_at` is,
+    /// by the clock of the drop's time zone. Without both they move by whole weeks into the future. An original that
+    /// opened at once and has no pickup just keeps its duration.
     pub shift_dates: Option<bool>,
 }
 

@@ -12,7 +12,7 @@ use super::{CartBar, Listing, PublicPart};
 use crate::serving::error_page::PageError;
 use crate::serving::page_cache::{Cacheable, Subject, estimate_bytes};
 use crate::serving::request_context::RequestContext;
-use crate::views::early_access::opened_main_drop;
+use crate::views::early_access::{opened_main_drop, with_early_units};
 
 pub struct SharedDrop {
     pub listing: Listing,
@@ -60,11 +60,12 @@ impl Cacheable for SharedDrop {
 }
 
 /// A drop as this node knows it, so that it can also be seen without a majority. One that this node does not know may
-/// be new.
+/// be new. It has the units that will come from its early access.
 pub async fn load_drop(context: &RequestContext, id: &str) -> Result<Drop, PageError> {
     let local = op::ReadDrop::new(id).with_query(ReadDrop::new(Some(Consistency::Local)));
-    match context.api().get_optional(local).await? {
-        Some(drop) => Ok(drop),
-        None => context.api().get(op::ReadDrop::new(id)).await,
-    }
+    let drop = match context.api().get_optional(local).await? {
+        Some(drop) => drop,
+        None => context.api().get(op::ReadDrop::new(id)).await?,
+    };
+    Ok(with_early_units(drop))
 }

@@ -21,6 +21,7 @@ use super::room;
 use crate::api::{ApiClient, ApiHandle};
 use crate::serving::error_page::PageError;
 use crate::views::drop_view::DropView;
+use crate::views::early_access::with_early_units;
 
 /// How long to wait before the API's event stream is opened again.
 const RETRY_DELAY: Duration = Duration::from_secs(1);
@@ -140,7 +141,7 @@ impl DropFeeds {
             // What the stream reports has already been applied on this node.
             let read = op::ReadDrop::new(drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
             let current = match self.0.api.get(read).await {
-                Ok(drop) => drop,
+                Ok(drop) => with_early_units(drop),
                 Err(PageError::Refused(problem)) if problem.status == 404 => return FeedEnd::Missing,
                 Err(_) => return FeedEnd::Retry,
             };

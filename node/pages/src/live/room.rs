@@ -111,6 +111,7 @@ impl RoomFeeds {
             if is_settled != was_settled || (applied != published && Instant::now() >= quiet_until && !is_opening) {
                 let read = op::ReadDrop::new(&drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
                 if let Ok(drop) = api.get_optional(read).await {
+                    let drop = drop.map(crate::views::early_access::with_early_units);
                     starts_at = drop.as_ref().and_then(|drop| drop.starts_at.parse().ok());
                     sender.send_replace(Some(Arc::new(Snapshot { drop, is_settled })));
                     published = applied;

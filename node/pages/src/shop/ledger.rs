@@ -32,6 +32,8 @@ struct LedgerPage {
     /// The main drop of an early access, and how many units have moved there.
     moved: Option<(String, u64)>,
     early_id: Option<String>,
+    /// The units that later drops have taken.
+    run_again: u64,
     /// Whether the shop has kept the ledger of this drop.
     has_file: bool,
     checks: Option<String>,
@@ -56,6 +58,7 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
         labels: drop.item_details.iter().map(item_label).collect(),
         stock: view.stock(),
         set_aside,
+        run_again: drop.moved_items.iter().map(|moved| moved.units).sum(),
         moved: drop.main_drop_id.zip(drop.moved_units),
         early_id: drop.early_drop_id,
         drop: view,

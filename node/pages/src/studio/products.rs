@@ -2,10 +2,12 @@
 
 use askama::Template;
 use axum::extract::Query;
+use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Product;
+use livedrop_proto::rest::moves::{ProductUnits, UnitsInDrop};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
-use livedrop_texts::t;
+use livedrop_texts::{t, text};
 use serde::{Deserialize, Serialize};
 
 use crate::render::format;
@@ -73,6 +75,35 @@ struct ProductRow {
     thumbnail: String,
     price: String,
     is_draft: bool,
+    /// Such as "2 sold". Absent while none are.
+    sold: Option<String>,
+    /// Whether units were sold, and no drop has any more.
+    is_sold: bool,
+    places: Vec<Place>,
+}
+
+/// A drop that has units of a product.
+struct Place {
+    drop_id: String,
+    text: String,
+}
+
+impl Place {
+    fn of(place: &UnitsInDrop) -> Self {
+        let said = match (place.units, place.status) {
+            (None, _) => text("catalog-in-edition"),
+            (Some(units), DropStatus::Upcoming) => text("catalog-planned").with("count", units),
+            (Some(units), DropStatus::Paused) => text("catalog-paused").with("count", units),
+            (Some(units), DropStatus::Live | DropStatus::SoldOut) => text("catalog-on-sale").with("count", units),
+            (Some(units), DropStatus::Ended | DropStatus::Cancelled) => text("catalog-left").with("count", units),
+        };
+        Place { drop_id: place.drop_id.clone(), text: said.with("drop", &place.name).to_string() }
+    }
+}
+
+fn sold_text(units: &ProductUnits) -> Option<String> {
+    let said = if units.partial { text("catalog-sold-at-least") } else { text("catalog-sold-units") };
+    (units.sold > 0).then(|| said.with("count", units.sold).to_string())
 }
 
 /// Whether it is a draft without a price, such as the planner makes of a photo.
@@ -108,6 +139,7 @@ async fn load(context: &RequestContext, params: ProductParams, path: &'static st
         .maybe_q(given(&params.q))
         .maybe_status(status)
         .maybe_cursor(given(&params.cursor))
+        .units(true)
         .limit(PAGE_SIZE)
         .build();
     let found = context.api().get(op::ListOwnProducts::new().with_query(query)).await?;
@@ -126,6 +158,9 @@ async fn load(context: &RequestContext, params: ProductParams, path: &'static st
             thumbnail: ProductImage::of(&product).url(160),
             price: format::money(&product.price),
             is_draft: product.draft,
+            sold: product.units.as_ref().and_then(sold_text),
+            is_sold: product.units.as_ref().is_some_and(|units| units.sold > 0 && units.drops.is_empty()),
+            places: product.units.iter().flat_map(|units| &units.drops).map(Place::of).collect(),
             name: product.name,
             id: product.id,
         }

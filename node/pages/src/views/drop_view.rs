@@ -46,6 +46,8 @@ pub struct DropView {
     pub entrants_first_until: Option<String>,
     /// How many items with details can be bought.
     pub free_items: usize,
+    /// Whether units can be bought in its early access, and so may be gone by its start.
+    pub has_early_units: bool,
     now: Timestamp,
     /// Only its creator and operators see such a drop.
     pub is_taken_down: bool,
@@ -140,6 +142,7 @@ impl DropView {
             room: drop.waiting_room.clone(),
             entrants_first_until: drop.entrants_first_until.clone(),
             free_items: free.count(),
+            has_early_units: !drop.early_units.is_empty(),
             now,
         }
     }
@@ -181,6 +184,7 @@ impl DropView {
             room: None,
             entrants_first_until: None,
             free_items: 0,
+            has_early_units: false,
             now,
         })
     }

@@ -23,6 +23,23 @@ pub fn view(drop: &Drop, stats: Option<&DropStats>, now: Timestamp) -> DropView 
     view
 }
 
+/// A drop as buyers can expect it: with the units that its early access has not sold yet.
+pub fn with_early_units(mut drop: Drop) -> Drop {
+    if drop.early_units.is_empty() {
+        return drop;
+    }
+    let early: HashMap<&str, u64> = drop.early_units.iter().map(|early| (early.sku.as_str(), early.units)).collect();
+    for item in &mut drop.items {
+        let units = early.get(item.sku.as_str()).copied().unwrap_or_default();
+        item.stock += units;
+        item.available += units;
+    }
+    if let Some(summary) = &mut drop.item_summary {
+        summary.available += early.values().sum::<u64>();
+    }
+    drop
+}
+
 /// The statistics of a drop, including its early access.
 pub async fn load_stats(
     context: &RequestContext,

@@ -167,6 +167,9 @@ pub struct Product {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub more_image_urls: Vec<String>,
+    /// Only in `GET /v1/me/products` with `units=true`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub units: Option<crate::rest::moves::ProductUnits>,
 }
 
 impl Product {

@@ -85,7 +85,7 @@ pub use messages::{
     AddItems, Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, Pause, Rejection, Reply,
     Restock, Resume, Schedule, Withdraw,
 };
-pub use moves::{MovedItem, UnitsFrom, early_units};
+pub use moves::{MovedItem, UnitsFrom, early_units, expected_stock};
 pub use options::{DESCRIPTION_MAX, DropOptions, MESSAGE_MAX, OFFER_MS_RANGE, OptionRule};
 pub use pickup::{PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
 pub use product_limit::{items_at_limit, product_units_of};
@@ -93,7 +93,7 @@ pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
 pub use room::{ROOM_MS, ShareRule, Shares};
 pub(crate) use schedule::{storable_destinations, terms_are_well_formed};
-pub use table::{Filter, get, list, of_product, starting, stock, units_of};
+pub use table::{Filter, get, ids_of_product, list, of_product, starting, stock, units_of};
 pub(crate) use table::{all, due, ensure_product_index, list_after, was_in_drop};
 pub use takedown::is_taken_down;
 pub(crate) use takedown::{

@@ -64,6 +64,23 @@ pub fn early_units(view: &dyn View, drop: &Drop, stock: &Stock) -> Result<Vec<u6
     Ok(units)
 }
 
+/// The stock of a drop as buyers can expect it: with the units of its early access that are not sold.
+pub fn expected_stock(view: &dyn View, drop: &Drop) -> Result<Stock, FatalError> {
+    let mut stock = table::stock(view, drop.id)?;
+    let may_get_units = drop.stage() != Stage::Ended && !drop.is_timed_edition();
+    let Some(early_id) = drop.early_drop_id.filter(|_| may_get_units) else { return Ok(stock) };
+    let indices = early::indices(&stock);
+    for from in &table::stock(view, early_id)?.0 {
+        if let Some(index) = indices.get(&from.sku) {
+            let item = &mut stock.0[*index];
+            item.stock += from.available + from.held;
+            item.available += from.available;
+            item.held += from.held;
+        }
+    }
+    Ok(stock)
+}
+
 /// Checks that a new drop, which is not stored yet, can take these units.
 ///
 /// Rejects, in this order: `BadSource`, `NoQuantity`, `WrongStatus`, and for the first flawed item `BadSource` or

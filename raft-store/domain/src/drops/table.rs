@@ -189,6 +189,13 @@ pub fn of_product(
     list(view, Filter { product: Some(product), ..Filter::default() }, before, limit)
 }
 
+/// The ids of at most `limit` drops of a product, newest first.
+pub fn ids_of_product(view: &dyn View, product: ProductId, limit: usize) -> Result<Vec<DropId>, FatalError> {
+    let prefix = keys::of_id(keys::DROP_BY_PRODUCT, product.bytes());
+    let rows = transaction::rows_before(view, &prefix, None, limit)?;
+    Ok(rows.iter().filter_map(|(row, _)| keys::id_at(row, prefix.len())).map(DropId::from_bytes).collect())
+}
+
 /// Whether there is a drop of a product, in any stage.
 pub(crate) fn was_in_drop(view: &dyn View, product: ProductId) -> Result<bool, FatalError> {
     Ok(!of_product(view, product, None, 1)?.is_empty())

@@ -7,6 +7,7 @@ use livedrop_domain::{ProductId, View};
 use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
 use livedrop_proto::rest::{self, Consistency, models};
 
+use super::product_units::UnitCounter;
 use super::products::product_shape;
 use crate::rest::body::Params;
 use crate::rest::middleware::identity::Seller;
@@ -31,10 +32,22 @@ pub async fn list(
     validator.length(text, 0..=NAME_MAX, "q");
     validator.finish()?;
     let wanted = CatalogQuery { creator, is_draft: query.status.map(|status| status == ProductStatus::Draft), text };
-    let find = |view: &dyn View| products::catalog(view, wanted, page.after.as_ref(), page.limit);
+    let find = |view: &dyn View| {
+        let (found, next) = products::catalog(view, wanted, page.after.as_ref(), page.limit)?;
+        let mut counter = UnitCounter::default();
+        let mut shapes = Vec::with_capacity(found.len());
+        for product in &found {
+            let mut shape = product_shape(product);
+            if query.units == Some(true) {
+                shape.units = Some(counter.count(view, product.id)?);
+            }
+            shapes.push(shape);
+        }
+        Ok((shapes, next))
+    };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, find).await?;
     let (found, next) = read.value;
-    Ok(private(page.respond_until(&uri, found.iter().map(product_shape).collect(), next)).at(read.index))
+    Ok(private(page.respond_until(&uri, found, next)).at(read.index))
 }
 
 impl Cursor for CatalogPosition {

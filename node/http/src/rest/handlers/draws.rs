@@ -253,7 +253,7 @@ struct FoundEntry {
 fn load_entry(view: &dyn View, drop_id: DropId, alias: AliasId) -> Result<Option<FoundEntry>, FatalError> {
     let Some(entrant) = draws::entrant(view, drop_id, alias)? else { return Ok(None) };
     let Some(drop) = drops::get(view, drop_id)? else { return Ok(None) };
-    let stock = drops::stock(view, drop_id)?;
+    let stock = drops::expected_stock(view, &drop)?;
     let wanted = entrant.wanted();
     let mut picks = Vec::with_capacity(wanted.picks.len());
     for (index, pick) in wanted.picks.iter().enumerate() {

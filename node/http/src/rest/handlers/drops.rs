@@ -24,6 +24,7 @@ pub mod refunds;
 pub mod room_file;
 pub mod schedule;
 pub mod shared_addresses;
+mod shifted_dates;
 pub mod stats;
 pub mod status;
 pub mod terms;

@@ -33,6 +33,7 @@ pub mod payments;
 pub mod picks;
 pub mod pictures;
 pub mod product_batches;
+mod product_units;
 pub mod products;
 pub mod profiles;
 pub mod sales;

@@ -111,7 +111,7 @@ impl Lookup<'_> {
         let Lookup { drop_id, account_id, .. } = *self;
         let Some(list) = waitlist::list_of(view, drop_id, account_id)? else { return Ok(None) };
         let Some(drop) = drops::get(view, drop_id)? else { return Ok(None) };
-        let stock = drops::stock(view, drop_id)?;
+        let stock = drops::expected_stock(view, &drop)?;
         let item = self.sku.and_then(|sku| stock.index_of(Some(sku))).map(|item| item as u16);
         let status = match waitlist::status_of_item(view, drop_id, account_id, item)? {
             None if self.has_just_joined => {

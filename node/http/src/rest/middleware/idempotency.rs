@@ -204,6 +204,13 @@ impl OptionalIdempotencyKey {
         OptionalIdempotencyKey(self.0.map(derive))
     }
 
+    /// Whether the account has used the key. Proposing then gets the first response, or is refused.
+    pub fn was_used(&self, state: &AppState, account: AccountId) -> Result<bool, Problem> {
+        let Some((digest, _)) = self.0 else { return Ok(false) };
+        let stored = digest.stored_digest(state, account)?;
+        Ok(read_state(&*state.backend, |view| idempotency_record(view, account, &stored))?.value.is_some())
+    }
+
     /// Proposes a command on behalf of an account.
     pub async fn propose<C: TypedCommand>(
         self,

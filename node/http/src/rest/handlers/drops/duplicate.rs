@@ -3,19 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::{Path, State};
-use livedrop_domain::drops::{self, Drop, Item, ItemTerms, Stage};
-use livedrop_domain::{FatalError, ProductId, View, sellers};
+use livedrop_domain::drops::{self, Drop, Item, Phase, Stage};
+use livedrop_domain::{FatalError, Feature, ProductId, View, sellers};
 use livedrop_proto::input::moment_with_zone;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::NewItem;
 use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models;
+use livedrop_proto::rest::moves::UnitsFrom;
 use livedrop_proto::rest::planning::DuplicateDrop;
 use livedrop_texts::text;
 
 use super::items::load_products;
 use super::schedule::{self, Copied};
-use super::{load_product, options, parse_id};
+use super::{load_product, options, parse_id, shifted_dates};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
@@ -35,35 +36,33 @@ pub async fn create(
 ) -> Result<ApiResponse<models::Drop>, Problem> {
     let id = parse_id(&id)?;
     let is_unsold_only = body.unsold_only == Some(true);
-    if is_unsold_only {
-        // A stale read would offer units again that were sold.
-        state.backend.linearizable().await?;
-    }
+    // A stale read would offer units again that were sold or have moved.
+    state.backend.linearizable().await?;
     let load = |view: &dyn View| {
         let Some(drop) = drops::get(view, id)? else { return Ok(None) };
-        let mut items = drops::stock(view, id)?.0;
-        if let Some(early_id) = drop.early_drop_id {
-            items.extend(drops::stock(view, early_id)?.0);
-        }
-        Ok(Some((withdrawn_products(view, &drop)?, drop, items)))
+        Ok(Some((withdrawn_products(view, &drop)?, load_units(view, &drop)?, drop)))
     };
-    let found = consistency::read_existing(&state, load).await?.filter(|(_, drop, _)| drop.creator_id == creator_id);
-    let (withdrawn, original, items) = found.ok_or_else(|| Problem::not_found("drop"))?;
+    let found = consistency::read_existing(&state, load).await?.filter(|(_, _, drop)| drop.creator_id == creator_id);
+    let (withdrawn, mut items, original) = found.ok_or_else(|| Problem::not_found("drop"))?;
     if let Some(main_id) = original.main_drop_id {
         let detail = text("detail-duplicate-early-access").with("drop", main_id.to_string());
         return Err(Problem::new(&error_codes::WRONG_STATUS, detail));
+    }
+    if idempotency.was_used(&state, creator_id)? {
+        // The first request has taken the units, and its repetition must get as far as the first response.
+        for item in &mut items {
+            item.available += std::mem::take(&mut item.moved);
+        }
     }
     let given = body.take_items();
     if is_unsold_only {
         ensure_final(&original, &items, given.is_some())?;
     }
-    let is_withdrawn = |terms: &&ItemTerms| withdrawn.contains(&terms.product_id);
-    let left_out: BTreeSet<&str> =
-        original.item_terms().iter().filter(is_withdrawn).map(|it| it.sku.as_str()).collect();
-    let mut totals = totals(items, is_unsold_only);
-    totals.retain(|total| !left_out.contains(total.sku.as_str()));
-    if totals.is_empty() && given.is_none() && (is_unsold_only || !left_out.is_empty()) {
-        return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-duplicate-nothing")));
+    items.retain(|item| !withdrawn.contains(&item.product_id));
+    let moves_units = state.is_active(Feature::MovedUnits);
+    let totals = totals(&original, &items, is_unsold_only, moves_units);
+    if given.is_none() && totals.iter().all(|total| total.stock == 0) {
+        return Err(nothing_left(&original));
     }
     let cover = if given.is_none() { cover_of(&original, &totals, &withdrawn) } else { original.product_id };
     let product = load_product(&state, cover).await?;
@@ -71,13 +70,71 @@ pub async fn create(
     if has_amounts && product.price.currency != original.unit_price.currency {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-duplicate-currency")));
     }
+    if body.shift_dates == Some(true) {
+        shifted_dates::fill_in(&mut body, &original, state.now());
+    }
     if original.pickup().is_some() && body.pickup.is_none() {
         return Err(Problem::field("/pickup", text("field-pickup-duplicate")));
     }
     let code = original.terms.as_ref().and_then(|terms| terms.code);
     let copied = Copied { code, item_terms: original.item_terms().to_vec() };
-    let request = copy(&original, cover, (totals, given), body);
+    let mut request = copy(&original, cover, (totals, given), body);
+    if moves_units && original.stage() == Stage::Ended {
+        request.units_from = Some(leftovers(&original, &items, &request));
+    }
     schedule::schedule(&state, creator_id, idempotency, &context, request, copied).await
+}
+
+/// The units of an item in a drop and its early access.
+struct ItemUnits {
+    sku: String,
+    product_id: ProductId,
+    stock: u64,
+    available: u64,
+    held: u64,
+    /// What reruns have taken. It is not part of `stock`.
+    moved: u64,
+}
+
+fn load_units(view: &dyn View, drop: &Drop) -> Result<Vec<ItemUnits>, FatalError> {
+    let early = drop.early_drop_id.map(|id| drops::stock(view, id)).transpose()?;
+    let early: BTreeMap<&str, &Item> = early.iter().flat_map(|stock| &stock.0).map(|it| (&*it.sku, it)).collect();
+    let mut all = Vec::new();
+    for (index, item) in drops::stock(view, drop.id)?.0.iter().enumerate() {
+        let parts = || std::iter::once(item).chain(early.get(item.sku.as_str()).copied());
+        all.push(ItemUnits {
+            sku: item.sku.clone(),
+            product_id: drop.product_and_price(index).0,
+            stock: parts().map(|part| part.stock).sum(),
+            available: parts().map(|part| part.available).sum(),
+            held: parts().map(|part| part.held).sum(),
+            moved: drop.moved_item(index).map_or(0, |moved| moved.units),
+        });
+    }
+    Ok(all)
+}
+
+fn nothing_left(original: &Drop) -> Problem {
+    let detail = match original.moved_items.iter().flatten().map(|moved| moved.drop_id).max() {
+        Some(id) => text("detail-duplicate-moved").with("drop", id.to_string()),
+        None => text("detail-duplicate-nothing"),
+    };
+    Problem::new(&error_codes::WRONG_STATUS, detail)
+}
+
+/// What is left of the original, as far as the new drop has the same items.
+fn leftovers(original: &Drop, items: &[ItemUnits], request: &models::NewDrop) -> UnitsFrom {
+    let left: BTreeMap<&str, &ItemUnits> = items.iter().map(|item| (item.sku.as_str(), item)).collect();
+    let wanted = request.drop_items.as_deref().unwrap_or_default();
+    // A list of only skus and units keeps the products of the original.
+    let keeps_products = !wanted.iter().any(NewDropItem::has_terms);
+    let taken = wanted.iter().filter_map(|item| {
+        let left = left.get(item.sku.as_str())?;
+        let product_id = item.product_id.as_ref().unwrap_or(&request.product_id);
+        let is_same = keeps_products || *product_id == left.product_id.to_string();
+        is_same.then_some(NewItem { sku: item.sku.clone(), stock: item.stock?.min(left.available) })
+    });
+    UnitsFrom::builder().drop_id(original.id.to_string()).items(taken.collect()).build()
 }
 
 /// The products of a drop with item terms that were retired or taken down since.
@@ -93,8 +150,8 @@ fn withdrawn_products(view: &dyn View, drop: &Drop) -> Result<BTreeSet<ProductId
     Ok(withdrawn)
 }
 
-/// Rejects unless it is known which units stay unsold. Otherwise both drops could sell the same piece.
-fn ensure_final(original: &Drop, items: &[Item], has_other_items: bool) -> Result<(), Problem> {
+/// Rejects unless it is known which units stay unsold.
+fn ensure_final(original: &Drop, items: &[ItemUnits], has_other_items: bool) -> Result<(), Problem> {
     if has_other_items || original.is_timed_edition() {
         return Err(Problem::field("/unsold_only", text("field-unsold-only")));
     }
@@ -155,17 +212,17 @@ fn copy(
         .with_options(options)
 }
 
-/// The units of each variant, in the order of their first appearance. Variants without units are left out.
-fn totals(items: Vec<Item>, is_unsold_only: bool) -> Vec<NewItem> {
-    let mut totals: Vec<NewItem> = Vec::new();
-    let mut indices = BTreeMap::new();
-    for Item { sku, stock, available, .. } in items {
-        let index = *indices.entry(sku.clone()).or_insert(totals.len());
-        if index == totals.len() {
-            totals.push(NewItem { sku, stock: 0 });
+/// The units of each item in the new drop. `keeps_skipped` lists an item that had no units in the original either.
+fn totals(original: &Drop, items: &[ItemUnits], is_unsold_only: bool, keeps_skipped: bool) -> Vec<NewItem> {
+    let mut totals = Vec::new();
+    for item in items {
+        let quantity = item.stock + item.moved;
+        // A cancelled drop keeps a piece sold if it was delivered.
+        let is_elsewhere = item.available == 0 && (item.moved > 0 || original.phase == Phase::Cancelled);
+        let stock = if is_unsold_only || quantity == 1 && is_elsewhere { item.available } else { quantity };
+        if stock > 0 || keeps_skipped && quantity == 0 && !is_unsold_only {
+            totals.push(NewItem { sku: item.sku.clone(), stock });
         }
-        totals[index].stock += if is_unsold_only { available } else { stock };
     }
-    totals.retain(|total| total.stock > 0);
     totals
 }

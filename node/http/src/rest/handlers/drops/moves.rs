@@ -33,6 +33,9 @@ pub async fn checked(
         None => items.iter().filter(|item| stock.item(&item.sku).is_some()).cloned().collect(),
     };
     taken.retain(|item| item.stock > 0);
+    if taken.is_empty() {
+        return Ok(None);
+    }
     if taken.len() > items.len() || taken.iter().any(|item| stock.item(&item.sku).is_none()) {
         return Err(unfit());
     }

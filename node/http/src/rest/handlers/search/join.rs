@@ -60,7 +60,7 @@ pub fn load_details(
     }
     let creator = accounts::get(view, product.creator_id)?;
     let drop = match current_drop(view, id)? {
-        Some(drop) => Some((drops::stock(view, drop.id)?, drop)).map(|(stock, drop)| (drop, stock)),
+        Some(drop) => Some((drops::expected_stock(view, &drop)?, drop)).map(|(stock, drop)| (drop, stock)),
         None => None,
     };
     Ok(Some(ProductDetails {

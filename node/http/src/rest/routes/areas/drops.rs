@@ -39,6 +39,7 @@ pub fn register(routes: &mut Registry) {
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_if(&WRONG_STATUS, "it is early access, the currency has changed, or no units are known to be left.")
+        .rejects_if(&SOLD_OUT, "another request has just taken what was left.")
         .rejects(&[&PRODUCT_RETIRED]);
     routes
         .add::<op::AddDropItems, _>(drops::items::add)
