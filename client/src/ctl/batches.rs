@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use futures_util::{StreamExt, TryStreamExt, stream};
 use indicatif::{ProgressBar, ProgressStyle};
+use livedrop_proto::input::InputError;
 use livedrop_proto::input::file::{Entry, EntryLocation};
 use serde::Serialize;
 
@@ -48,6 +49,15 @@ impl Progress {
     pub fn skip(&self, place: EntryLocation, why: &str) {
         self.skipped.set(self.skipped.get() + 1);
         self.note(place, why);
+    }
+
+    /// Reports an entry that is not imported. It counts as skipped unless nothing is wrong with it.
+    pub fn leave_out(&self, place: EntryLocation, why: &InputError) {
+        if why.is_deliberate_skip() {
+            self.note(place, &format!("skipped: {why}"));
+        } else {
+            self.skip(place, &why.to_string());
+        }
     }
 
     /// Says something about an entry that is no mistake.
@@ -132,8 +142,7 @@ fn batch<T: Serialize>(
                 batch.bytes += serde_json::to_vec(&item).map_or(0, |json| json.len());
                 batch.items.push((place, item));
             }
-            Err(why) if why.is_deliberate_skip() => progress.note(place, &format!("skipped: {why}")),
-            Err(why) => progress.skip(place, &why.to_string()),
+            Err(why) => progress.leave_out(place, &why),
         }
     }
     Some(batch).filter(|batch| batch.read > 0)
@@ -174,7 +183,6 @@ fn remove_rejected<T>(
 mod tests {
     use std::cell::RefCell;
 
-    use livedrop_proto::input::InputError;
     use livedrop_proto::rest::problem::FieldError;
 
     use super::super::error::ErrorReport;

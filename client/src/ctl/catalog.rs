@@ -5,11 +5,10 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use livedrop_proto::input::file::{Defaults, ListKind, ProductPlan};
 use livedrop_proto::input::format_variants;
+use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models::Product;
-use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
+use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::product_batches::ProductBatch;
-use livedrop_proto::rest::products::ListProducts;
-use livedrop_proto::rest::{Consistency, List};
 use serde::Serialize;
 
 use super::batches::Progress;
@@ -18,9 +17,7 @@ use super::error::{CommandError, Exit};
 use super::list_file::{self, ListArgs};
 use super::output::print_note;
 use super::{options, prompt};
-use crate::{Client, Error, IdempotencyKey};
-
-const UNLISTED: &str = "your products cannot be listed";
+use crate::IdempotencyKey;
 
 #[derive(Debug, Args)]
 pub struct ImportProductsArgs {
@@ -70,14 +67,9 @@ pub async fn import(
         return Err(CommandError::new(Exit::Usage, "the prices cannot be read", why, advice));
     }
     let entries = list.catalog(currency.as_deref());
-    let mut existing = published_products(context).await?;
-    let mut plan = ProductPlan::new(&entries, &existing, update, draft);
-    if plan.creates_products() {
-        existing.splice(..0, own_products(context, Some(ProductStatus::Draft)).await?);
-        plan = ProductPlan::new(&entries, &existing, update, draft);
-    }
+    let plan = ProductPlan::new(&entries, &own_products(context).await?, update, draft);
     let progress = Progress::new(plan.items.len());
-    plan.invalid.iter().for_each(|(place, why)| progress.skip(*place, &why.to_string()));
+    plan.invalid.iter().for_each(|(place, why)| progress.leave_out(*place, why));
     for entry in &entries {
         let notes = entry.result.iter().flat_map(|listed| &listed.notes);
         notes.for_each(|note| progress.note(entry.location, &note.to_string()));
@@ -111,32 +103,15 @@ pub async fn import(
     Ok(exit)
 }
 
-/// The account's products that are no drafts, newest first.
-async fn published_products(context: &Context) -> Result<Vec<Product>, CommandError> {
-    let creator_id = Some(context.signed_in(UNLISTED, async |client| client.me().await).await?.id);
-    let page = async |client: Client, cursor| {
-        let (creator_id, consistency) = (creator_id.clone(), Some(Consistency::Linearizable));
-        client.sales().products(&ListProducts { creator_id, tag: None, limit: Some(100), cursor, consistency }).await
-    };
-    all_pages(context, page).await
-}
-
-/// The account's products with this status, or all of them, newest first.
-async fn own_products(context: &Context, status: Option<ProductStatus>) -> Result<Vec<Product>, CommandError> {
-    let page = async |client: Client, cursor| {
-        let query = ListOwnProducts::builder().limit(100).maybe_cursor(cursor).maybe_status(status);
-        client.sales().own_products(&query.consistency(Consistency::Linearizable).build()).await
-    };
-    all_pages(context, page).await
-}
-
-async fn all_pages(
-    context: &Context,
-    read: impl AsyncFn(Client, Option<String>) -> Result<List<Product>, Error>,
-) -> Result<Vec<Product>, CommandError> {
-    let (mut all, mut cursor) = (Vec::new(), None);
+/// The account's products and drafts, newest first.
+async fn own_products(context: &Context) -> Result<Vec<Product>, CommandError> {
+    let mut all = Vec::new();
+    let mut cursor = None;
     loop {
-        let page = context.signed_in(UNLISTED, async |client| read(client, cursor.clone()).await).await?;
+        let query = ListOwnProducts::builder().limit(100).maybe_cursor(cursor).consistency(Consistency::Linearizable);
+        let query = query.build();
+        let what = "your products cannot be listed";
+        let page = context.signed_in(what, async |client| client.sales().own_products(&query).await).await?;
         all.extend(page.items);
         cursor = page.next_cursor;
         if cursor.is_none() {
@@ -146,7 +121,7 @@ async fn all_pages(
 }
 
 pub async fn export(context: &Context, ExportProductsArgs { file }: ExportProductsArgs) -> Result<Exit, CommandError> {
-    let products = own_products(context, None).await?;
+    let products = own_products(context).await?;
     let text = match context.output.0 {
         options::Format::Json => serde_json::to_string_pretty(&products).expect("the output can be serialized") + "\n",
         options::Format::Table => table(&products),
@@ -250,6 +225,7 @@ mod tests {
         products[0].safety_information = Some("- Hot.\n- Fragile <3.".to_owned());
         let variant = |name: &str, price| Variant::builder().name(name).maybe_price(price).build();
         products[1].variants = vec![variant("+1, red", None), variant("XL", Some(products[0].price.clone()))];
+        products[1].variants[0].image_url = Some("https://a.example/red?v=1".to_owned());
         products[1].image_url = Some("https://a.example/1".to_owned());
         products[1].more_image_urls = vec!["https://a.example/2".to_owned(), "https://a.example/3,4".to_owned()];
         let text = table(&products);

@@ -350,6 +350,9 @@ enum StatusFilter {
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     let drop = match command {
         Command::Create(args) => {
+            if let Some(path) = args.item_flags.file_to_preview()? {
+                return args.item_flags.preview(context, path, &args.currency(context).await?);
+            }
             let request = args.into_request(context).await?;
             if let Some(starts_at) = &request.starts_at {
                 confirm_start(context, starts_at)?;
@@ -375,7 +378,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Stats { id } => return drop_stats::show(context, &id).await,
         Command::List(args) => return list(context, args).await,
         Command::Edit(args) => edit(context, *args).await?,
-        Command::AddItems(args) => drop_items::add(context, args).await?,
+        Command::AddItems(args) => return drop_items::add(context, args).await,
         Command::Restock(UnitsArgs { id, quantity, sku }) => {
             let more = Restock { sku, quantity };
             let what = format!("units cannot be added to {id}");
@@ -536,7 +539,7 @@ fn price_range(drop: &Drop) -> String {
     }
 }
 
-fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
+pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     let limit = if drop.per_customer_limit == 0 { "none".to_owned() } else { drop.per_customer_limit.to_string() };
     let mut fields = vec![
         ("id", drop.id.clone()),
@@ -630,11 +633,15 @@ pub(super) fn parse_item(text: &str) -> Result<NewItem, String> {
 }
 
 impl CreateDropArgs {
+    /// Amounts are in the currency of the product.
+    async fn currency(&self, context: &Context) -> Result<String, CommandError> {
+        let what = "the drop cannot be created";
+        Ok(context.public(what, async |client| client.sales().product(&self.product).await).await?.body.price.currency)
+    }
+
     async fn into_request(self, context: &Context) -> Result<NewDrop, CommandError> {
-        // Amounts are in the currency of the product.
         let currency = if self.ships_to.is_some() || self.options.price.is_some() || self.item_flags.may_have_prices() {
-            let what = "the drop cannot be created";
-            context.public(what, async |client| client.sales().product(&self.product).await).await?.body.price.currency
+            self.currency(context).await?
         } else {
             String::new()
         };

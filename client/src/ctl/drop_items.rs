@@ -3,18 +3,16 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use livedrop_proto::input::parse_count;
+use livedrop_proto::input::file::{Defaults, ListKind};
 use livedrop_proto::rest::drops::NewItem;
 use livedrop_proto::rest::items::{ItemDetails, NewDropItem};
-use livedrop_proto::rest::models::Drop;
 
 use super::context::Context;
 use super::drop::parse_item;
 use super::error::{CommandError, Exit};
-use super::{money, text_file};
-
-/// The columns of a file of items, named as in the API.
-const COLUMNS: [&str; 7] = ["sku", "stock", "product_id", "price", "variant", "picture_id", "product_limit"];
+use super::list_file::{self, ListArgs};
+use super::money;
+use super::output::print_note;
 
 // Clap would use a doc comment as help text.
 #[derive(Debug, Args)]
@@ -22,7 +20,7 @@ pub struct ItemFlags {
     /// An item and its units; can be repeated
     #[arg(long = "item", value_name = "SKU=UNITS", value_parser = parse_item)]
     items: Vec<NewItem>,
-    /// A CSV file of items, with the columns sku and stock, and optionally product_id, price, variant, picture_id and
+    /// A CSV or JSON file of items, with the columns sku and stock, and optionally product_id, price, variant, picture_id and
     /// product_limit
     #[arg(long, value_name = "FILE", conflicts_with = "items")]
     items_file: Option<PathBuf>,
@@ -32,6 +30,8 @@ pub struct ItemFlags {
     /// The price of one item, such as XL=54.99; can be repeated [default: its product's]
     #[arg(long, value_name = "SKU=AMOUNT")]
     item_price: Vec<String>,
+    #[command(flatten)]
+    reading: ListArgs,
 }
 
 impl ItemFlags {
@@ -40,10 +40,24 @@ impl ItemFlags {
         self.items_file.is_some() || !self.item_price.is_empty()
     }
 
+    /// The file that is only to be shown, with `--dry-run`.
+    pub fn file_to_preview(&self) -> Result<Option<&Path>, CommandError> {
+        if self.items_file.is_none() && self.reading.is_any_given() {
+            let why = "--dry-run, --column and --encoding are about a file of items";
+            return Err(CommandError::new(Exit::Usage, "nothing was changed", why, "add --items-file"));
+        }
+        Ok(self.items_file.as_deref().filter(|_| self.reading.dry_run))
+    }
+
+    pub fn preview(&self, context: &Context, path: &Path, currency: &str) -> Result<Exit, CommandError> {
+        let list = list_file::open(path, &self.reading, ListKind::Items)?;
+        list_file::dry_run(context, &list, ListKind::Items, Defaults::currency(Some(currency)))
+    }
+
     /// `skus` are the items of a timed edition. `None` without any item.
     pub fn into_items(self, skus: Vec<String>, currency: &str) -> Result<Option<Vec<NewDropItem>>, CommandError> {
         let mut items: Vec<NewDropItem> = match &self.items_file {
-            Some(path) => read_file(path, currency)?,
+            Some(path) => read_file(path, &self.reading, currency)?,
             None => self.items.into_iter().map(NewDropItem::from).collect(),
         };
         items.extend(skus.into_iter().map(|sku| NewDropItem::builder().sku(sku).build()));
@@ -72,52 +86,33 @@ fn invalid(flag: &str, example: &str, why: String) -> CommandError {
     CommandError::new(Exit::Usage, format!("{flag} is invalid"), why, advice)
 }
 
-fn read_file(path: &Path, currency: &str) -> Result<Vec<NewDropItem>, CommandError> {
-    text_file::read(path).and_then(|text| parse_table(&text, currency)).map_err(|why| {
-        let advice = format!("name a CSV file whose header has some of these columns: {}", COLUMNS.join(", "));
-        CommandError::new(Exit::Usage, format!("{} cannot be read", path.display()), why, advice)
-    })
-}
-
-fn parse_table(text: &str, currency: &str) -> Result<Vec<NewDropItem>, String> {
-    // Spreadsheets write semicolons where the comma is the decimal separator.
-    let header = text.lines().next().unwrap_or_default().as_bytes();
-    let delimiter = [b';', b'\t'].into_iter().find(|byte| header.contains(byte)).unwrap_or(b',');
-    let mut reader = csv::ReaderBuilder::new().delimiter(delimiter).trim(csv::Trim::All).from_reader(text.as_bytes());
-    let names: Vec<String> = reader.headers().map_err(|why| why.to_string())?.iter().map(str::to_lowercase).collect();
-    for (at, name) in names.iter().enumerate() {
-        // Ignoring a misspelled `price` would sell the items at another one.
-        if !COLUMNS.contains(&name.as_str()) || names[..at].contains(name) {
-            return Err(format!("the column `{name}` is unknown, or there twice"));
-        }
-    }
+/// All items of a file, or an error: a drop that lacks some would open all the same.
+fn read_file(path: &Path, reading: &ListArgs, currency: &str) -> Result<Vec<NewDropItem>, CommandError> {
     let mut items = Vec::new();
-    for row in reader.records() {
-        let row = row.map_err(|why| why.to_string())?;
-        if row.iter().any(|cell| !cell.is_empty()) {
-            let cell =
-                |column: &str| row.get(names.iter().position(|name| name == column)?).filter(|it| !it.is_empty());
-            let line = row.position().map_or(0, csv::Position::line);
-            items.push(parse_row(COLUMNS.map(cell), currency).map_err(|why| format!("line {line}: {why}"))?);
+    let mut invalid_rows = 0;
+    for entry in list_file::open(path, reading, ListKind::Items)?.drop_items(currency) {
+        match entry.result {
+            Ok(item) => items.push(item),
+            Err(why) if why.is_deliberate_skip() => print_note(&format!("{}: skipped: {why}", entry.location)),
+            Err(why) => {
+                print_note(&format!("{}: {why}", entry.location));
+                invalid_rows += 1;
+            }
         }
     }
-    if items.is_empty() { Err("it has no items".to_owned()) } else { Ok(items) }
-}
-
-/// `cells` are in the order of [`COLUMNS`].
-fn parse_row(cells: [Option<&str>; 7], currency: &str) -> Result<NewDropItem, String> {
-    let [sku, stock, product_id, price, variant, picture_id, limit] = cells;
-    let count = |cell: Option<&str>| cell.map(parse_count).transpose().map_err(|why| why.to_string());
-    let limit = count(limit)?.map(u32::try_from).transpose().map_err(|_| "product_limit is too large")?;
-    Ok(NewDropItem::builder()
-        .sku(sku.ok_or("it has no sku")?)
-        .maybe_stock(count(stock)?)
-        .maybe_product_id(product_id)
-        .maybe_price(price.map(|typed| money::read(typed, currency)).transpose()?)
-        .maybe_variant(variant)
-        .maybe_picture_id(picture_id)
-        .maybe_product_limit(limit)
-        .build())
+    let why = match invalid_rows {
+        0 if !items.is_empty() => return Ok(items),
+        0 => "it has no items".to_owned(),
+        1 => "a row is invalid".to_owned(),
+        _ => format!("{invalid_rows} rows are invalid"),
+    };
+    let advice = "correct the file; --dry-run shows how it is read";
+    Err(CommandError::new(
+        Exit::Usage,
+        format!("{} was not used, and nothing was changed", path.display()),
+        why,
+        advice,
+    ))
 }
 
 #[derive(Debug, Args)]
@@ -131,13 +126,18 @@ pub struct AddItemsArgs {
 }
 
 /// `drop add-items`
-pub async fn add(context: &Context, AddItemsArgs { id, items, skus }: AddItemsArgs) -> Result<Drop, CommandError> {
+pub async fn add(context: &Context, AddItemsArgs { id, items, skus }: AddItemsArgs) -> Result<Exit, CommandError> {
     let what = format!("items cannot be added to {id}");
     let drop = context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body;
+    if let Some(path) = items.file_to_preview()? {
+        return items.preview(context, path, &drop.product.price.currency);
+    }
     let Some(items) = items.into_items(skus, &drop.product.price.currency)? else {
         return Err(CommandError::new(Exit::Usage, what, "no item is named", "add --item, --sku or --items-file"));
     };
-    context.signed_in(&what, async |client| client.sales().add_drop_items(&id, items.clone()).await).await
+    let drop = context.signed_in(&what, async |client| client.sales().add_drop_items(&id, items.clone()).await).await?;
+    super::drop::show(context, &drop)?;
+    Ok(Exit::Ok)
 }
 
 /// What an item sells, to follow its counts.
@@ -146,30 +146,4 @@ pub fn describe(item: &ItemDetails) -> String {
     let limit = item.product_limit.map(|limit| format!(", {limit} per customer")).unwrap_or_default();
     let state = if item.taken_down { ", taken down" } else { "" };
     format!("; {}{variant} ({}) for {}{limit}{state}", item.name, item.product_id, money::show(&item.price))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_table_is_read_as_a_spreadsheet_writes_it() {
-        let items = parse_table("SKU;Price;stock\r\nmug;64,50;1\r\n;;\r\ncup;;2\r\n", "EUR").expect("two items");
-        let read: Vec<_> = items.iter().map(|it| (it.price.as_ref().map(|price| price.amount), it.stock)).collect();
-        assert_eq!(read, [(Some(6_450), Some(1)), (None, Some(2))]);
-    }
-
-    #[test]
-    fn a_flaw_of_a_table_is_named() {
-        for (table, why) in [
-            ("sku,prise\nmug,5\n", "`prise`"),
-            ("sku,price,price\nmug,5,6\n", "`price`"),
-            ("sku,price\nmug,5\ncup,much\n", "line 3"),
-            ("sku,stock\n,5\n", "no sku"),
-            ("sku,stock\n", "no items"),
-        ] {
-            let error = parse_table(table, "EUR").expect_err("it is flawed");
-            assert!(error.contains(why), "{why} in {error}");
-        }
-    }
 }

@@ -25,6 +25,12 @@ pub struct ListArgs {
     pub dry_run: bool,
 }
 
+impl ListArgs {
+    pub fn is_any_given(&self) -> bool {
+        self.dry_run || self.encoding.is_some() || !self.column.is_empty()
+    }
+}
+
 fn parse_assignment(text: &str) -> Result<Assignment, &'static str> {
     let (heading, field) = text.rsplit_once('=').ok_or("it needs a heading and a field, as in Preis=price")?;
     Ok(Assignment::new(heading, field))

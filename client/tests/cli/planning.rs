@@ -87,12 +87,22 @@ async fn a_drop_of_many_items_is_made_from_a_file_extended_and_run_again() {
     let shell = cluster.shell();
     shell.run("product create --token ada --name Heron --price 5").await;
     shell.run("product create --token ada --name Otter --price 7").await;
-    let file = shell.file("items.csv", "sku,stock,product_id,price\nheron,1,,\notter,2,prd_2,8.50\n");
-    let rest = ["--ships-to", "DE 4", "--additional-shipping", "DE 1", "--items-file", file.to_str().expect("UTF-8")];
+    let file = shell.file("items.csv", "sku,stock,product_id,price\nheron,1,,\notter,2,prd_2,8.50\nTotal,3,,\n");
+    let path = file.to_str().expect("UTF-8");
+    let dry = shell.run_with("drop create --token ada --product prd_1 --dry-run --items-file", &[path]).await;
+    assert!(dry.code == 0 && dry.stderr.contains("2 to import, 1 to skip"), "{dry:?}");
+    assert_eq!(shell.run("drop create --token ada --product prd_1 --stock 1 --dry-run").await.code, 2);
+    assert!(cluster.list("/v1/drops").await.is_empty());
+    let rest = ["--ships-to", "DE 4", "--additional-shipping", "DE 1", "--items-file", path];
     let created = shell.run_with("drop create --token ada --product prd_1 --title Kiln --cart", &rest).await;
     for part in ["Kiln", "5.00 to 8.50 EUR", "Otter (prd_2) for 8.50 EUR", "DE for 4.00 EUR plus 1.00 EUR"] {
         assert!(created.stdout.contains(part), "{part} in {created:?}");
     }
+
+    assert!(!created.stdout.contains("Total:"), "{created:?}");
+    let repeated = shell.run_with("drop add-items drp_1 --token ada --items-file", &[path]).await;
+    assert_ne!(repeated.code, 0, "{repeated:?}");
+    assert!(shell.run("drop show drp_1").await.stdout.contains("2 available"));
 
     let add = "drop add-items drp_1 --token ada --item big=1 --item-product big=prd_2 --item-price";
     assert_eq!(shell.run(&format!("{add} small=9")).await.code, 2);

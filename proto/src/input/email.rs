@@ -7,6 +7,8 @@ use super::{InputError, trim_invisible};
 /// The maximum length of an address in bytes, before it is normalized. The time for a domain is quadratic in its
 /// length, and the input is untrusted.
 const EMAIL_BYTES_MAX: usize = 1_024;
+/// The most bytes between two dots of a domain (RFC 1035).
+const LABEL_MAX: usize = 63;
 
 /// Normalizes an address: the local part is composed (Unicode NFC) and keeps its case, the domain becomes lower-case
 /// ASCII (IDNA). Whether the address exists is not checked.
@@ -50,7 +52,10 @@ fn is_local_part(text: &str) -> bool {
 
 /// Whether the text may stand between the dots of a domain in ASCII.
 fn is_label(text: &str) -> bool {
-    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_'))
+    (1..=LABEL_MAX).contains(&text.len())
+        && !text.starts_with('-')
+        && !text.ends_with('-')
+        && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_'))
 }
 
 /// The address with its domain in Unicode.
@@ -117,6 +122,8 @@ mod tests {
             "ada@example,com",
             "ada@example..com",
             "ada@.",
+            "sam@-example.com",
+            "sam@example-.com",
         ] {
             assert!(normalize_email(wrong).is_err(), "{wrong}");
         }
@@ -141,6 +148,7 @@ mod tests {
     fn addresses_of_old_accounts_are_among_the_variants() {
         assert_eq!(email_variants("Ada@example.com "), ["Ada@example.com"]);
         assert_eq!(email_variants("nobody"), ["nobody"]);
+        assert_eq!(email_variants("sam@-example.com"), ["sam@-example.com"]);
         let spellings = email_variants("jürgen@käse.example");
         for stored in [
             "jürgen@käse.example",

@@ -145,9 +145,9 @@ pub struct ItemDetails {
     pub variant: Option<String>,
     /// The unit price. The seller can correct it while none of its units is held.
     pub price: Money,
-    /// `pic_…`: its own picture, or else the first of its product.
+    /// `pic_…`: its own picture, or else the first of its product. Absent if it shows the image of its variant.
     pub picture_id: Option<String>,
-    /// The product's image, if it has no uploaded picture.
+    /// Without `picture_id`: the image of its variant, or else one of its product that belongs to no other variant.
     pub image_url: Option<String>,
     /// The maximum number of units of its product that one customer may hold and buy.
     pub product_limit: Option<u32>,

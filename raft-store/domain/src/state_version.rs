@@ -232,6 +232,8 @@ features! {
     DropPresentation = 6,
     /// The prices and quantities of items change together, also after the opening, and an edition's item can go off sale.
     ItemChanges = 6,
+    /// A variant of a product has its own image.
+    VariantImages = 6,
     /// A new drop takes units from another one, and an item can have none. A cancelled drop keeps delivered units sold.
     /// Early access follows the product limits of its main drop, and leaves it when it is cancelled before its start.
     MovedUnits = 6,

@@ -13,6 +13,18 @@ use livedrop_schema::format;
 /// can have thousands, and its sender would get megabytes.
 pub const ERRORS_MAX: usize = 1_000;
 
+/// Whether nothing of a text can be seen: it has only spaces, the code points that Unicode ignores by default, and the
+/// blank of Braille. Control characters have an error of their own.
+pub fn is_blank(text: &str) -> bool {
+    text.chars().all(|letter| {
+        letter.is_whitespace() && !input::is_control(letter)
+            || matches!(letter, '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}')
+            || matches!(letter, '\u{180b}'..='\u{180f}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}')
+            || matches!(letter, '\u{2060}'..='\u{206f}' | '\u{2800}' | '\u{3164}' | '\u{fe00}'..='\u{fe0f}')
+            || matches!(letter, '\u{feff}' | '\u{ffa0}' | '\u{1d173}'..='\u{1d17a}' | '\u{e0000}'..='\u{e0fff}')
+    })
+}
+
 /// Collects the invalid fields of a request.
 #[derive(Default)]
 pub struct Validator(Vec<InvalidField>);
@@ -37,10 +49,12 @@ impl Validator {
         self.ensure(characters.contains(&typed.chars().count()), pointer, detail);
     }
 
-    /// As [`length`](Validator::length), for a text without line breaks and other control characters.
+    /// As [`length`](Validator::length), for a text without line breaks and other control characters. Unless it is
+    /// empty, something of it must be visible.
     pub fn line(&mut self, typed: &str, characters: std::ops::RangeInclusive<usize>, pointer: &str) {
         self.length(typed, characters, pointer);
         self.ensure(!typed.contains(input::is_control), pointer, text("field-control"));
+        self.ensure(typed.is_empty() || !is_blank(typed), pointer, text("field-blank"));
     }
 
     pub fn time(&mut self, input: Option<&str>, pointer: &str) -> Option<Timestamp> {

@@ -380,6 +380,7 @@ field-length =
     }
 field-bytes = darf höchstens { $most } Bytes haben
 field-control = darf keine Steuerzeichen enthalten
+field-blank = muss ein sichtbares Zeichen enthalten
 field-out-of-range = liegt außerhalb des Erlaubten
 field-is-out-of-range = liegt außerhalb des Erlaubten
 field-unique = darf nur einmal vorkommen

@@ -343,6 +343,7 @@ field-list = must be at most { NUMBER($most, useGrouping: "false") }
 field-length = must be { NUMBER($least, useGrouping: "false") } to { NUMBER($most, useGrouping: "false") } characters
 field-bytes = must have at most { NUMBER($most, useGrouping: "false") } bytes
 field-control = must have no control characters
+field-blank = must have a visible character
 field-out-of-range = a field is out of range
 field-is-out-of-range = is out of range
 field-unique = must be unique

@@ -380,6 +380,7 @@ field-length =
     }
 field-bytes = debe tener como máximo { $most } bytes
 field-control = no debe contener caracteres de control
+field-blank = debe contener algún carácter visible
 field-out-of-range = está fuera de los límites
 field-is-out-of-range = está fuera de los límites
 field-unique = solo debe aparecer una vez

@@ -381,6 +381,7 @@ field-length =
     }
 field-bytes = doit avoir au plus { $most } octets
 field-control = ne doit pas contenir de caractères de contrôle
+field-blank = doit contenir un caractère visible
 field-out-of-range = est hors limites
 field-is-out-of-range = est hors limites
 field-unique = ne doit figurer qu'une fois

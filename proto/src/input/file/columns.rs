@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use super::{
-    EncodingHint, ImportFile, InputError, Layout, Record, accounts, cell, normalize_column, parcels, people, products,
-    shortened,
+    EncodingHint, ImportFile, InputError, Layout, Record, accounts, cell, items, normalize_column, parcels, people,
+    products, shortened,
 };
 
 /// Marks the name of a column that was assigned by hand. No normalized name contains it.
@@ -25,6 +25,9 @@ pub enum ListKind {
     /// People to invite.
     People,
     Shipments,
+    /// The items of a drop. Only `livedropctl` reads them.
+    #[doc(hidden)]
+    Items,
 }
 
 /// The name of a field, and the normalized names of the columns that have it.
@@ -38,6 +41,7 @@ impl ListKind {
             ListKind::Followers => accounts::FOLLOWER_FIELDS,
             ListKind::People => people::FIELDS,
             ListKind::Shipments => parcels::FIELDS,
+            ListKind::Items => items::FIELDS,
         }
     }
 

@@ -13,11 +13,13 @@ mod columns;
 mod doubt;
 mod encoding;
 mod html;
+mod items;
 mod json;
 mod limits;
 mod parcels;
 mod people;
 mod preview;
+mod product_matching;
 mod product_plan;
 mod products;
 mod table;
@@ -298,6 +300,10 @@ fn cell(value: &str) -> Option<&str> {
     let value = trim_invisible(value);
     let quoted = value.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"')).filter(|text| !text.contains('"'));
     Some(quoted.unwrap_or(value)).filter(|text| !matches!(*text, "" | "NULL" | "\\N"))
+}
+
+fn total_row() -> InputError {
+    invalid!("input-skip-total", "it is the sum of other rows")
 }
 
 /// Whether the text has no replacement characters.

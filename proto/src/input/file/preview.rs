@@ -55,6 +55,10 @@ impl ImportFile {
             })),
             ListKind::Followers => Box::new(self.followers().map(|entry| row(entry.and_then(|id| Ok(vec![id]))))),
             ListKind::People => Box::new(self.subscribers().map(|entry| row(entry.and_then(|email| Ok(vec![email]))))),
+            ListKind::Items => {
+                let items = self.drop_items(defaults.currency.unwrap_or_default()).into_iter();
+                Box::new(items.map(|entry| row(entry.and_then(|item| Ok(super::items::describe(item))))))
+            }
             ListKind::Shipments => Box::new(self.parcels().map(|entry| {
                 row(entry.and_then(|parcel| {
                     let parcel = parcel.ok_or_else(not_shipped)?;
@@ -72,7 +76,9 @@ fn row(entry: Entry<Vec<String>>) -> PreviewRow {
 /// `A4 = 30.00, A1 = 145.00`
 fn first_variants(variants: &[NewVariant]) -> Option<String> {
     const SHOWN: usize = 4;
-    let first = format_variants(&variants[..variants.len().min(SHOWN)]).replace('\n', ", ");
+    let without_image = |variant: &NewVariant| NewVariant { image_url: None, ..variant.clone() };
+    let first: Vec<NewVariant> = variants.iter().take(SHOWN).map(without_image).collect();
+    let first = format_variants(&first).replace('\n', ", ");
     let more = if variants.len() > SHOWN { format!(", +{}", variants.len() - SHOWN) } else { String::new() };
     (!variants.is_empty()).then(|| first + &more)
 }

@@ -1,10 +1,8 @@
 //! Matches the products of a list with those that a creator has, so that an import can be repeated.
 
-use std::collections::{HashMap, HashSet, VecDeque};
-
+use super::product_matching::{Update, find_matches};
 use super::{CatalogProduct, Entry, EntryLocation, InputError};
-use crate::input::single_line;
-use crate::rest::models::{ChangeProduct, NewProduct, Product};
+use crate::rest::models::{NewProduct, Product};
 use crate::rest::product_batches::{BATCH_MAX, BatchItem};
 
 /// With the largest product after it, a batch stays below the nodes' limit of 1 MiB.
@@ -24,20 +22,12 @@ pub struct ProductPlan {
 }
 
 impl ProductPlan {
-    /// An entry matches the product with its id, or else the oldest one with its name that no other entry has matched.
-    /// `existing` is newest first. `update` changes products that differ, and `as_drafts` hides all new ones.
+    /// An entry matches the product with its id, or else the most similar one with its name that no other entry has
+    /// matched. `existing` has all products and drafts, newest first. `update` changes products that differ, and
+    /// `as_drafts` hides all new ones and publishes none.
     pub fn new(entries: &[Entry<CatalogProduct>], existing: &[Product], update: bool, as_drafts: bool) -> Self {
-        let named: HashSet<&str> =
-            entries.iter().filter_map(|entry| entry.result.as_ref().ok()?.id.as_deref()).collect();
-        let (mut by_id, mut by_name) = (HashMap::new(), HashMap::<String, VecDeque<&Product>>::new());
-        for product in existing.iter().rev() {
-            if named.contains(product.id.as_str()) {
-                by_id.insert(product.id.as_str(), product);
-            } else {
-                // An earlier version may have imported the name with its line breaks.
-                by_name.entry(single_line(&product.name)).or_default().push_back(product);
-            }
-        }
+        let listed: Vec<&CatalogProduct> = entries.iter().filter_map(|entry| entry.result.as_ref().ok()).collect();
+        let mut matches = find_matches(&listed, existing, as_drafts).into_iter();
         let mut plan = ProductPlan::default();
         for Entry { location, result, .. } in entries {
             let listed = match result {
@@ -47,19 +37,17 @@ impl ProductPlan {
                     continue;
                 }
             };
-            let with_id = listed.id.as_deref().and_then(|id| by_id.remove(id));
-            let Some(before) = with_id.or_else(|| by_name.get_mut(&single_line(&listed.product.name))?.pop_front())
-            else {
+            let Some(before) = matches.next().flatten() else {
                 let product = NewProduct { draft: listed.product.draft || as_drafts, ..listed.product.clone() };
                 plan.items.push((*location, BatchItem { id: listed.id.clone(), create: Some(product), change: None }));
                 continue;
             };
-            let change = difference(before, listed);
-            if change == ChangeProduct::default() {
+            let difference = Update { before, listed, as_drafts };
+            if difference.is_empty() {
                 plan.already += 1;
             } else if update {
-                plan.items
-                    .push((*location, BatchItem { id: Some(before.id.clone()), create: None, change: Some(change) }));
+                let change = Some(difference.to_change());
+                plan.items.push((*location, BatchItem { id: Some(before.id.clone()), create: None, change }));
             } else {
                 plan.different += 1;
             }
@@ -87,37 +75,6 @@ impl ProductPlan {
             Some(batch).filter(|batch| !batch.is_empty())
         })
     }
-}
-
-/// The changes that the file makes to a product. Empty fields and prices in doubt change nothing.
-fn difference(before: &Product, listed: &CatalogProduct) -> ChangeProduct {
-    let NewProduct {
-        name,
-        description,
-        image_url,
-        price,
-        tags,
-        safety_information,
-        draft,
-        variants,
-        more_image_urls,
-        ..
-    } = listed.product.clone();
-    // The product may be public, and then could be scheduled at a wrong price.
-    let (price, variants) =
-        if listed.is_price_in_doubt { (before.price.clone(), Vec::new()) } else { (price, variants) };
-    ChangeProduct::builder()
-        .maybe_safety_information(safety_information.filter(|new| Some(new) != before.safety_information.as_ref()))
-        .maybe_draft(Some(draft).filter(|new| listed.has_status && *new != before.draft))
-        .maybe_description(Some(description).filter(|new| !new.is_empty() && *new != before.description))
-        .maybe_image_url(image_url.filter(|new| Some(new) != before.image_url.as_ref()))
-        .maybe_more_image_urls(Some(more_image_urls).filter(|new| !new.is_empty() && *new != before.more_image_urls))
-        .maybe_variants(Some(variants).filter(|new| !new.is_empty() && *new != before.new_variants()))
-        .maybe_price(Some(price).filter(|new| *new != before.price))
-        // Compared as the text of a table cell.
-        .maybe_tags(Some(tags).filter(|new| !new.is_empty() && new.join(", ") != before.tags.join(", ")))
-        .maybe_name(Some(name).filter(|new| *new != before.name))
-        .build()
 }
 
 #[cfg(test)]
@@ -157,6 +114,27 @@ mod tests {
         let [(_, item)] = &updating.items[..] else { panic!("{updating:?}") };
         assert_eq!(item.change.as_ref().and_then(|change| change.variants.as_ref()).map(Vec::len), Some(2));
         assert_eq!(updating.already, 1);
+    }
+
+    #[test]
+    fn among_products_of_one_name_a_row_changes_the_most_similar() {
+        let mug = |id: &str, amount, description: &str, draft| Product {
+            price: Money { amount, currency: "EUR".to_owned() },
+            description: description.to_owned(),
+            draft,
+            ..product(id, "Mug")
+        };
+        let existing = [mug("prd_3", 300, "", false), mug("prd_2", 200, "Blue", false), mug("prd_1", 100, "", true)];
+        for (rows, changed) in [
+            ("Mug,3,,active\nMug,2,Blue,active\nMug,1,,archived", vec![]),
+            ("Mug,2,,active\nMug,1,,active", vec![]),
+            ("Mug,9,Blue,active", vec!["prd_2"]),
+            ("Mug,9,,active\nMug,8,,archived\nMug,2,Blue,active", vec!["prd_3", "prd_1"]),
+        ] {
+            let updating = plan(&format!("name,price,description,status\n{rows}\n"), &existing, true);
+            let ids: Vec<&str> = updating.items.iter().map(|(_, item)| item.id.as_deref().unwrap_or("new")).collect();
+            assert_eq!(ids, changed, "{rows}");
+        }
     }
 
     #[test]

@@ -2,12 +2,14 @@
 
 #![allow(deprecated, reason = "the released `ListedProduct` contains a `CreateProduct`")]
 
+mod by_name;
 mod columns;
 mod images;
 mod own_export;
 mod prices;
 mod rows;
 mod texts;
+mod unknown;
 
 use std::collections::HashMap;
 
@@ -18,8 +20,10 @@ use super::words::{is_no, is_one_of, is_yes};
 use super::{Entry, ImportFile, InputError, Record};
 use crate::rest::models::NewProduct;
 use crate::rest::products::CreateProduct;
+use by_name::ProductsByName;
 use columns::{
-    CURRENCY, DRAFT, HANDLE, ID, NAME, PARENT, PUBLISHED, SAFETY_INFORMATION, SKU, SQUARESPACE, STATUS, VISIBILITY,
+    ARCHIVED, CURRENCY, DRAFT, HANDLE, ID, NAME, PARENT, PUBLISHED, SAFETY_INFORMATION, SKU, SQUARESPACE, STATUS,
+    VISIBILITY,
 };
 use prices::Prices;
 use rows::ProductRows;
@@ -95,6 +99,7 @@ impl ImportFile {
     /// The products of a list, each with its variants. `currency` applies to prices without one.
     pub fn catalog(&self, currency: Option<&str>) -> Vec<Entry<CatalogProduct>> {
         let mut grouped = self.grouped_rows();
+        let unknown = unknown::Columns::of(self);
         grouped.sort_by_key(|entry| entry.position);
         let mut records = self.records();
         let (mut variants, most) = (0, UPLOAD_VARIANTS_MAX);
@@ -108,7 +113,9 @@ impl ImportFile {
                         most
                     ));
                 }
-                product(&own.result?, &rows, currency).inspect(|listed| variants += listed.product.variants.len())
+                let own = own.result?;
+                unknown.check(&own)?;
+                product(&own, &rows, currency).inspect(|listed| variants += listed.product.variants.len())
             })
         };
         grouped.into_iter().map(with_own_row).collect()
@@ -123,7 +130,19 @@ impl ImportFile {
     fn grouped_rows(&self) -> Vec<Entry<ProductRows>> {
         let (mut all, mut variants) = (Vec::<Entry<ProductRows>>::new(), Vec::new());
         let mut indexes: HashMap<String, usize> = HashMap::new();
+        let mut by_name = ProductsByName::default();
         for entry in self.records() {
+            if let Ok(record) = &entry.result
+                && let Some(found) = by_name.add(record, all.len())
+            {
+                if found.is_own_row {
+                    all[found.index].position = entry.position;
+                }
+                if let Ok(rows) = &mut all[found.index].result {
+                    rows.add(ProductRows::of_variant(record));
+                }
+                continue;
+            }
             let parent = entry.result.as_ref().ok().and_then(|record| parent_key(record, &indexes));
             let follows = |record: &Record| record.has(SQUARESPACE) && record.get(NAME).is_none();
             let previous = all.len().checked_sub(1).filter(|_| entry.result.as_ref().is_ok_and(follows));
@@ -207,6 +226,10 @@ fn product(record: &Record, rows: &ProductRows, currency: Option<&str>) -> Resul
         let text: String = value.chars().take(60).collect();
         notes.push(invalid!("input-note-draft", "it is imported as a draft, because its status is `{text}`", text));
     }
+    let is_archived = record.all(ARCHIVED).any(|value| !is_no(value));
+    if is_archived && hidden.is_none() {
+        notes.push(invalid!("input-note-archived", "it is imported as a draft, because it is archived or hidden"));
+    }
     let safety_information = record.get(SAFETY_INFORMATION).map(texts::without_formula_guard).transpose()?;
     let mut urls = images::usable(record, rows, &mut notes).into_iter();
     let product = NewProduct {
@@ -220,7 +243,10 @@ fn product(record: &Record, rows: &ProductRows, currency: Option<&str>) -> Resul
         pictures: Vec::new(),
         safety_information: safety_information.map(|text| text.replace("\r\n", "\n")),
         // Anything but a clear "no" keeps the product hidden.
-        draft: is_price_in_doubt || hidden.is_some() || record.get(DRAFT).is_some_and(|value| !is_no(value)),
+        draft: is_price_in_doubt
+            || hidden.is_some()
+            || is_archived
+            || record.get(DRAFT).is_some_and(|value| !is_no(value)),
     };
     let id = record.get(ID).filter(|id| id.starts_with("prd_")).map(str::to_owned);
     Ok(CatalogProduct { id, has_status: record.get(DRAFT).is_some(), is_price_in_doubt, product, notes })

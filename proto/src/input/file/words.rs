@@ -4,6 +4,26 @@ use super::normalize_column;
 
 const YES: &[&str] = &["yes", "y", "true", "t", "x", "on", "ja", "j", "wahr", "oui", "vrai", "sí", "si", "verdadero"];
 const NO: &[&str] = &["no", "false", "n", "f", "off", "nein", "falsch", "non", "faux", "falso"];
+const TOTAL: &[&str] = &[
+    "total",
+    "totals",
+    "subtotal",
+    "grandtotal",
+    "sum",
+    "summe",
+    "gesamt",
+    "gesamtsumme",
+    "gesamtergebnis",
+    "zwischensumme",
+    "insgesamt",
+    "somme",
+    "totaux",
+    "totalgénéral",
+    "soustotal",
+    "suma",
+    "totales",
+    "totalgeneral",
+];
 
 /// Whether a cell is one of these words, which are normalized like the names of columns.
 pub(super) fn is_one_of(value: &str, words: &[&str]) -> bool {
@@ -23,4 +43,9 @@ pub(super) fn is_yes(value: &str) -> bool {
 /// Whether a cell clearly means no.
 pub(super) fn is_no(value: &str) -> bool {
     number(value).map_or_else(|| is_one_of(value, NO), |number| number <= 0.0)
+}
+
+/// Whether a cell is what spreadsheets put before the sums below a table.
+pub(super) fn is_total(value: &str) -> bool {
+    is_one_of(value, TOTAL)
 }

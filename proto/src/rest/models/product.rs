@@ -69,6 +69,10 @@ pub struct NewVariant {
     /// In the product's currency. Absent if it costs what the product costs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub price: Option<Money>,
+    /// Its own image: an `https` URL of at most 500 characters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 500, format = "uri")]
+    pub image_url: Option<String>,
 }
 
 /// A size, a colour or a combination of a product. The studio's planner starts from them; in `POST /v1/drops`, give
@@ -81,11 +85,14 @@ pub struct Variant {
     /// Absent if it costs what the product costs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub price: Option<Money>,
+    /// Its own image, which the items of this variant show in drops.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub image_url: Option<String>,
 }
 
 impl From<Variant> for NewVariant {
-    fn from(Variant { name, price }: Variant) -> Self {
-        NewVariant { name, price }
+    fn from(Variant { name, price, image_url }: Variant) -> Self {
+        NewVariant { name, price, image_url }
     }
 }
 

@@ -27,7 +27,7 @@ pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Repl
         pictures: given_pictures(tx, command.pictures)?.filter(|pictures| !pictures.is_empty()),
         safety_information: storable_safety_information(tx, command.safety_information, None)?,
         draft: super::draft::storable(tx, command.draft, None)?,
-        variants: storable_list(tx, command.variants, None)?,
+        variants: storable_list(tx, super::given_variants(tx, command.variants)?, None)?,
         more_image_urls: storable_list(tx, command.more_image_urls, None)?,
     };
     ensure(product.is_well_formed(tx)?, Rejection::BadField)?;

@@ -1,6 +1,6 @@
 use super::{
-    Edit, Event, Product, Rejection, Reply, WasInDrop, draft, for_sale_by, given_pictures, storable_list,
-    storable_safety_information, table,
+    Edit, Event, Product, Rejection, Reply, WasInDrop, draft, for_sale_by, given_pictures, given_variants,
+    storable_list, storable_safety_information, table,
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -33,7 +33,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit, was_in_drop: WasIn
         pictures: given_pictures(tx, command.pictures)?.or(pictures).filter(|pictures| !pictures.is_empty()),
         safety_information: storable_safety_information(tx, command.safety_information, safety_information)?,
         draft: draft::storable(tx, command.draft, before.draft)?,
-        variants: storable_list(tx, command.variants, variants)?,
+        variants: storable_list(tx, given_variants(tx, command.variants)?, variants)?,
         more_image_urls: storable_list(tx, command.more_image_urls, more_image_urls)?,
         version: entry.index,
         ..before
@@ -154,7 +154,20 @@ mod tests {
     }
 
     fn variant(name: &str, amount: u64) -> Variant {
-        Variant { name: name.to_owned(), price: Some(Money { amount, ..product(1, 1).price }) }
+        Variant { name: name.to_owned(), price: Some(Money { amount, ..product(1, 1).price }), image_url: None }
+    }
+
+    #[test]
+    fn a_variant_has_its_own_image_since_state_version_6() {
+        let red = "https://a.example/red";
+        let variants = vec![Variant { image_url: Some(red.into()), ..variant("Red", 5) }, variant("Blue", 5)];
+        let edit = Edit { variants: Some(variants), image_url: Some(red.into()), ..empty_edit(0) };
+        let (mut machine, _) = with_product();
+        assert!(!edited(&mut machine, edit.clone()).expect("the edit is valid").has_variant_images());
+        machine.activate_latest_version();
+        let product = edited(&mut machine, edit).expect("the edit is valid");
+        assert_eq!(product.image_url_of("Red"), Some(red));
+        assert_eq!(product.image_url_of("Blue").or(product.shared_image_url()), None);
     }
 
     #[test]

@@ -27,7 +27,7 @@ pub(crate) use table::all;
 pub use table::{Filter, created_by, get, list};
 pub use types::{
     DESCRIPTION_MAX, IMAGE_URL_MAX, MORE_IMAGES_MAX, NAME_MAX, PICTURES_MAX, Product, SAFETY_INFORMATION_MAX, TAG_MAX,
-    TAGS_MAX, VARIANT_NAME_MAX, VARIANTS_MAX, Variant, is_tag,
+    TAGS_MAX, VARIANT_IMAGE_URL_MAX, VARIANT_NAME_MAX, VARIANTS_MAX, Variant, is_tag,
 };
 pub(crate) use word_index::{backfill, is_complete as is_word_index_complete, keys_of as word_keys, needs_backfill};
 
@@ -71,6 +71,17 @@ fn storable_list<T>(
 ) -> Result<Option<Vec<T>>, FatalError> {
     let given = if given.is_some() && !Feature::ProductVariants.is_active(view)? { None } else { given };
     Ok(given.or(before).filter(|list| !list.is_empty()))
+}
+
+/// The variants that a command names. Older programs do not know their images, so those count only since state version 6.
+fn given_variants(view: &dyn View, mut variants: Option<Vec<Variant>>) -> Result<Option<Vec<Variant>>, FatalError> {
+    let has_images = variants.iter().flatten().any(|variant| variant.image_url.is_some());
+    if has_images && !Feature::VariantImages.is_active(view)? {
+        for variant in variants.iter_mut().flatten() {
+            variant.image_url = None;
+        }
+    }
+    Ok(variants)
 }
 
 /// The product, if it is for sale and belongs to `creator`.

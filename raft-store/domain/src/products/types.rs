@@ -26,8 +26,11 @@ pub const MORE_IMAGES_MAX: usize = 24;
 pub const VARIANTS_MAX: usize = 250;
 /// The longest name of a variant, in characters. It fits into the SKU of a drop's item.
 pub const VARIANT_NAME_MAX: usize = 64;
+/// The longest image URL of a variant, in characters. It is shorter than others, because a product has many variants.
+pub const VARIANT_IMAGE_URL_MAX: usize = 500;
 
-/// A size, a colour or a combination such as `Black / M`. Drops are planned from variants, but do not refer to them.
+/// A size, a colour or a combination such as `Black / M`. Drops are planned from variants, and their items take
+/// only the image from the variant of the same name.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Variant {
     #[n(0)]
@@ -35,6 +38,9 @@ pub struct Variant {
     /// In the product's currency. Absent if it costs what the product costs.
     #[n(1)]
     pub price: Option<Money>,
+    /// Since state version 6.
+    #[n(2)]
+    pub image_url: Option<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -97,14 +103,30 @@ impl Product {
         self.more_image_urls.as_deref().unwrap_or_default()
     }
 
+    /// The image of the variant with this name, if it has its own.
+    pub fn image_url_of(&self, variant: &str) -> Option<&str> {
+        self.variants().iter().find(|known| known.name == variant)?.image_url.as_deref()
+    }
+
+    /// The first image that belongs to no variant, and so can stand for any of them.
+    pub fn shared_image_url(&self) -> Option<&str> {
+        let is_shared = |url: &&String| self.variants().iter().all(|variant| variant.image_url.as_ref() != Some(*url));
+        self.image_url.iter().chain(self.more_image_urls()).find(is_shared).map(String::as_str)
+    }
+
+    pub fn has_variant_images(&self) -> bool {
+        self.variants().iter().any(|variant| variant.image_url.is_some())
+    }
+
     fn has_valid_variants(&self) -> bool {
         let mut names = BTreeSet::new();
         let is_price = |price: Money| price.currency == self.price.currency && price.amount <= PRICE_MAX;
         self.variants().len() <= VARIANTS_MAX
-            && self.variants().iter().all(|Variant { name, price }| {
+            && self.variants().iter().all(|Variant { name, price, image_url }| {
                 (1..=VARIANT_NAME_MAX).contains(&name.chars().count())
                     && !name.contains(char::is_control)
                     && price.is_none_or(is_price)
+                    && image_url.as_ref().is_none_or(|url| (1..=VARIANT_IMAGE_URL_MAX).contains(&url.chars().count()))
                     && names.insert(name)
             })
     }

@@ -72,7 +72,7 @@ fn defaults_and_drafts_keep_their_bytes() {
 
 #[test]
 fn variants_and_more_images_keep_their_bytes() {
-    let variant = |name: &str, price| Variant { name: name.to_owned(), price };
+    let variant = |name: &str, price| Variant { name: name.to_owned(), price, image_url: None };
     let variants = || Some(vec![variant("A4", None), variant("A1", Some(values::product().price))]);
     let urls = || Some(vec!["https://example.com/side.png".to_owned()]);
     let product = Product { variants: variants(), more_image_urls: urls(), ..values::product() };
@@ -81,4 +81,6 @@ fn variants_and_more_images_keep_their_bytes() {
     check("new-products-with-variants.txt", vec![("new product", create)]);
     let edit = Edit { variants: variants(), more_image_urls: urls(), ..values::edit_with_pictures() };
     check("edits-of-variants.txt", vec![("edit", edit)]);
+    let red = Variant { image_url: Some("https://example.com/red.png".to_owned()), ..variant("Red", None) };
+    check("variants-with-images.txt", vec![("variant", red)]);
 }

@@ -259,7 +259,7 @@ fn product_commands() -> BoxedStrategy<Command> {
             let safety_information = price.map(|price| "!".repeat(price.amount as usize % 3));
             let draft = price.map(|price| price.amount % 2 == 0);
             let variants = price.map(|price| {
-                vec![products::Variant { name: "M".into(), price: Some(price) }; price.amount as usize % 3]
+                vec![products::Variant { name: "M".into(), price: Some(price), image_url: None }; price.amount as usize % 3]
             });
             let more_image_urls = price.map(|price| vec!["https://example.com/a".to_owned(); price.amount as usize % 2]);
             let edit = products::Edit {
@@ -287,7 +287,7 @@ pub fn create(n: u128, creator: u128, price: u64, tags: Vec<String>) -> Command 
         pictures: None,
         safety_information: None,
         draft: (price % 4 == 1).then_some(true),
-        variants: (price % 5 == 1).then(|| vec![products::Variant { name: "M".into(), price: None }]),
+        variants: (price % 5 == 1).then(|| vec![products::Variant { name: "M".into(), price: None, image_url: None }]),
         more_image_urls: (price % 5 == 2).then(|| vec!["https://example.com/a".to_owned()]),
     };
     products::Command::Create(create).into()

@@ -4,7 +4,7 @@ use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::products::{
     self, Create, DESCRIPTION_MAX, Edit, Filter, IMAGE_URL_MAX, MORE_IMAGES_MAX, NAME_MAX, PICTURES_MAX, Product,
-    Retire, SAFETY_INFORMATION_MAX, TAGS_MAX, VARIANT_NAME_MAX, VARIANTS_MAX, Variant, is_tag,
+    Retire, SAFETY_INFORMATION_MAX, TAGS_MAX, VARIANT_IMAGE_URL_MAX, VARIANT_NAME_MAX, VARIANTS_MAX, Variant, is_tag,
 };
 use livedrop_domain::sellers::is_product_hidden;
 use livedrop_domain::{AccountId, Currency, Feature, PictureId, ProductId, View};
@@ -26,7 +26,7 @@ use crate::rest::middleware::identity::Seller;
 use crate::rest::pagination::{PageRequest, Paged};
 use crate::rest::problem::{Problem, input_detail, list_of};
 use crate::rest::response::ApiResponse;
-use crate::rest::validation::Validator;
+use crate::rest::validation::{Validator, is_blank};
 use crate::rest::visibility::{Listing, Viewer, VisiblePage, ensure_insider, private, visible_page};
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
@@ -282,16 +282,22 @@ fn checked_more_images(state: &AppState, validator: &mut Validator, typed: &[Str
     validator.ensure(typed.len() <= MORE_IMAGES_MAX, "/more_image_urls", list_of(MORE_IMAGES_MAX));
     let mut urls = Vec::new();
     for (place, typed) in typed.iter().take(MORE_IMAGES_MAX).enumerate() {
-        let pointer = format!("/more_image_urls/{place}");
-        match input::parse_image_url(typed) {
-            Ok(url) => {
-                validator.length(&url, 1..=IMAGE_URL_MAX, &pointer);
-                urls.push(url);
-            }
-            Err(why) => validator.ensure(false, &pointer, input_detail(&why)),
-        }
+        urls.extend(checked_url(validator, typed, IMAGE_URL_MAX, &format!("/more_image_urls/{place}")));
     }
     Ok(urls)
+}
+
+fn checked_url(validator: &mut Validator, typed: &str, most: usize, pointer: &str) -> Option<String> {
+    match input::parse_image_url(typed) {
+        Ok(url) => {
+            validator.length(&url, 1..=most, pointer);
+            Some(url)
+        }
+        Err(why) => {
+            validator.ensure(false, pointer, input_detail(&why));
+            None
+        }
+    }
 }
 
 /// `currency` is the product's, if that is known.
@@ -303,6 +309,9 @@ fn checked_variants(
 ) -> Result<Vec<Variant>, Problem> {
     if !typed.is_empty() {
         state.require(Feature::ProductVariants)?;
+    }
+    if typed.iter().any(|variant| variant.image_url.is_some()) {
+        state.require(Feature::VariantImages)?;
     }
     validator.ensure(typed.len() <= VARIANTS_MAX, "/variants", list_of(VARIANTS_MAX));
     let mut variants: Vec<Variant> = Vec::new();
@@ -317,7 +326,9 @@ fn checked_variants(
             let detail = text("field-same-currency").with("currency", currency.to_string());
             validator.ensure(price.currency == currency, &format!("{pointer}/currency"), detail);
         }
-        variants.push(Variant { name, price });
+        let pointer = format!("/variants/{place}/image_url");
+        let image_url = variant.image_url.and_then(|url| checked_url(validator, &url, VARIANT_IMAGE_URL_MAX, &pointer));
+        variants.push(Variant { name, price, image_url });
     }
     Ok(variants)
 }
@@ -325,7 +336,8 @@ fn checked_variants(
 fn validate_tags(validator: &mut Validator, tags: &[String]) {
     validator.ensure(tags.len() <= TAGS_MAX, "/tags", list_of(TAGS_MAX));
     for (place, tag) in tags.iter().enumerate() {
-        validator.ensure(is_tag(tag) && !tag.contains(input::is_control), &format!("/tags/{place}"), text("field-tag"));
+        let is_valid = is_tag(tag) && !tag.contains(input::is_control) && !is_blank(tag);
+        validator.ensure(is_valid, &format!("/tags/{place}"), text("field-tag"));
     }
 }
 
@@ -362,7 +374,11 @@ fn checked_safety_information(
 
 pub(super) fn product_shape(product: &Product) -> models::Product {
     let variant = |variant: &Variant| {
-        models::Variant::builder().name(variant.name.clone()).maybe_price(variant.price.map(format::money)).build()
+        models::Variant::builder()
+            .name(variant.name.clone())
+            .maybe_price(variant.price.map(format::money))
+            .maybe_image_url(variant.image_url.clone())
+            .build()
     };
     models::Product::builder()
         .id(product.id.to_string())

@@ -42,7 +42,8 @@ pub(super) const PRICE: &[&str] = &[
     "precio",
     "precionormal",
 ];
-pub(super) const SALE_PRICE: &[&str] = &["saleprice", "angebotspreis", "tarifpromo", "preciorebajado"];
+pub(super) const SALE_PRICE: &[&str] =
+    &["saleprice", "onlinesaleprice", "angebotspreis", "tarifpromo", "preciorebajado"];
 pub(super) const CURRENCY: &[&str] =
     &["currency", "currencycode", "pricecurrency", "währung", "waehrung", "devise", "monnaie", "moneda", "divisa"];
 pub(super) const TAGS: &[&str] = &["tags", "schlagwörter", "schlagworte", "étiquettes", "etiquetas"];
@@ -70,9 +71,13 @@ pub(super) const IMAGE: &[&str] = &[
     "image9",
     "image10",
     "moreimageurls",
-    "variantimage",
-    "variantimageurl",
 ];
+pub(super) const VARIANT_IMAGE: &[&str] = &["variantimage", "variantimageurl"];
+/// The whole name of a row's variant, in Square and in spreadsheets. Rows with the same name are then one product.
+pub(super) const VARIATION: &[&str] = &["variationname", "variation", "variantname", "variant", "variante"];
+/// Only Square has it.
+pub(super) const SQUARE: &[&str] = &["variationname"];
+pub(super) const ARCHIVED: &[&str] = &["archived", "hidden", "archiviert", "archivé", "archivado"];
 /// Identifies a product in Shopify, Wix and Squarespace, where each variant has a row.
 pub(super) const HANDLE: &[&str] = &["handle", "urlhandle", "handleid", "productidnoneditable"];
 /// Only Squarespace has it. Its variants follow their product without naming it.
@@ -140,6 +145,7 @@ pub(super) const VISIBILITY: &[&str] = &[
     "visibilityincatalog",
     "visibilityincatalogue",
     "visible",
+    "squareonlineitemvisibility",
     "sichtbarkeit",
     "sichtbarkeitimkatalog",
     "visibilitédanslecatalogue",
@@ -174,6 +180,9 @@ pub const PRODUCT_COLUMNS: &[&[&str]] = &[
     ROW_TYPE,
     ON_SALE,
     DISCOUNT,
+    VARIANT_IMAGE,
+    VARIATION,
+    ARCHIVED,
 ];
 pub(in super::super) const FIELDS: &[Field] = &[
     ("id", ID),
@@ -190,9 +199,12 @@ pub(in super::super) const FIELDS: &[Field] = &[
     ("status", STATUS),
     ("published", PUBLISHED),
     ("visibility", VISIBILITY),
+    ("archived", ARCHIVED),
     ("safety_information", SAFETY_INFORMATION),
     ("draft", DRAFT),
     ("variants", VARIANTS),
+    ("variant", VARIATION),
+    ("variant_image", VARIANT_IMAGE),
     ("option", OPTION),
     ("surcharge", SURCHARGE),
     ("row_type", ROW_TYPE),

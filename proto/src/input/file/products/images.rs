@@ -8,19 +8,17 @@ use crate::input::parse_image_url;
 /// The limits of the API.
 pub(super) const IMAGES_MAX: usize = 25;
 const IMAGE_URL_MAX: usize = 2_000;
+const VARIANT_IMAGE_URL_MAX: usize = 500;
 
 /// Where Wix serves the images that its exports name.
 const WIX_MEDIA: &str = "https://static.wixstatic.com/media/";
 
 /// The images that pages can show, each once. `record` is the product's own row.
 pub(super) fn usable(record: &Record, rows: &ProductRows, notes: &mut Vec<InputError>) -> Vec<String> {
-    let is_wix = record.has(ROW_TYPE);
-    let lines = rows.images.iter().chain(&rows.more_images).flat_map(|cell| cell.lines());
-    let lists = lines.flat_map(|line| line.split(if is_wix { ";" } else { ", " }));
-    let (mut urls, mut unusable) = (Vec::new(), None);
-    for typed in lists.flat_map(split_urls).filter(|typed| !typed.is_empty()) {
-        let url = if is_wix && is_wix_name(typed) { Ok(format!("{WIX_MEDIA}{typed}")) } else { parse_image_url(typed) };
-        match url.ok().filter(|url| url.len() <= IMAGE_URL_MAX) {
+    let mut urls = Vec::new();
+    let mut unusable = None;
+    for typed in rows.images.iter().chain(&rows.more_images).flat_map(|cell| split_cell(record, cell)) {
+        match url(record, typed).filter(|url| url.len() <= IMAGE_URL_MAX) {
             Some(url) if urls.contains(&url) => {}
             Some(_) if urls.len() == IMAGES_MAX => {
                 let most = IMAGES_MAX;
@@ -36,6 +34,24 @@ pub(super) fn usable(record: &Record, rows: &ProductRows, notes: &mut Vec<InputE
         notes.push(invalid!("input-note-image", "an image is left out: `{text}` is not a usable https URL", text));
     }
     urls
+}
+
+/// The first image in the cell of a variant. [`usable`] reports one that cannot be shown.
+pub(super) fn of_variant(record: &Record, cell: &str) -> Option<String> {
+    split_cell(record, cell).find_map(|typed| url(record, typed)).filter(|url| url.len() <= VARIANT_IMAGE_URL_MAX)
+}
+
+fn split_cell<'a>(record: &Record, cell: &'a str) -> impl Iterator<Item = &'a str> + use<'a> {
+    let separator = if record.has(ROW_TYPE) { ";" } else { ", " };
+    let lists = cell.lines().flat_map(move |line| line.split(separator));
+    lists.flat_map(split_urls).filter(|typed| !typed.is_empty())
+}
+
+fn url(record: &Record, typed: &str) -> Option<String> {
+    if is_wix_name(typed) && record.has(ROW_TYPE) {
+        return Some(format!("{WIX_MEDIA}{typed}"));
+    }
+    parse_image_url(typed).ok()
 }
 
 /// Wix names a file by hexadecimal ids, as in `7ee6d5_6f58~mv2.jpg`. A name such as `mug.jpg` is not on its servers.

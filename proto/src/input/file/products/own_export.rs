@@ -33,6 +33,7 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
     struct ApiVariant {
         name: String,
         price: Option<ApiPrice>,
+        image_url: Option<String>,
     }
     #[derive(Deserialize)]
     struct ApiPrice(#[serde(deserialize_with = "minor_units")] Money);
@@ -54,8 +55,10 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
         more_image_urls,
         ..
     } = own;
-    let variants: Vec<NewVariant> =
-        variants.into_iter().map(|it| NewVariant { name: it.name, price: it.price.map(|price| price.0) }).collect();
+    let variants: Vec<NewVariant> = variants
+        .into_iter()
+        .map(|it| NewVariant { name: it.name, price: it.price.map(|price| price.0), image_url: it.image_url })
+        .collect();
     for text in [&name, &description]
         .into_iter()
         .chain(&tags)

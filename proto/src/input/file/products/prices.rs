@@ -2,10 +2,11 @@
 
 use std::collections::HashMap;
 
-use super::super::words::number;
+use super::super::words::{is_yes, number};
 use super::super::{InputError, Record, whole};
-use super::columns::{DISCOUNT, ETSY, OPTION, PARENT, PRICE, ROW_TYPE, VARIANTS};
-use super::rows::{OPTIONS_MAX, ProductRows, VariantRow, choice};
+use super::columns::{DISCOUNT, ETSY, OPTION, PARENT, ROW_TYPE, SQUARE, VARIANT_IMAGE, VARIANTS};
+use super::images;
+use super::rows::{OPTIONS_MAX, ProductRows, REGULAR, VariantRow, choice, is_grouped_by_name, price};
 use super::texts::without_formula_guard;
 use crate::input::{parse_amount, parse_variants, trim_invisible};
 use crate::rest::Money;
@@ -49,6 +50,9 @@ pub(super) fn read(
     if record.get(DISCOUNT).is_some_and(|value| number(value) != Some(0.0)) {
         notes.push(invalid!("input-note-discount", "its regular price is imported, without its discount"));
     }
+    if record.cells().any(|(heading, value)| heading.starts_with("modifierset") && is_yes(value)) {
+        notes.push(invalid!("input-note-modifiers", "its modifiers are left out, with what they cost"));
+    }
     Ok(prices)
 }
 
@@ -69,7 +73,7 @@ fn of_rows(
     currency: &str,
     notes: &mut Vec<InputError>,
 ) -> Result<Prices, InputError> {
-    let base = record.get(PRICE).map(|text| minor_units(text, currency)).transpose()?;
+    let base = price(record).map(|text| minor_units(text, currency)).transpose()?;
     let shown: Vec<&VariantRow> = rows.iter().filter(|row| !row.is_hidden).collect();
     let are_all_hidden = shown.is_empty() && !rows.is_empty();
     let shown = if are_all_hidden { rows.iter().collect() } else { shown };
@@ -85,19 +89,40 @@ fn of_rows(
     let differ = known().any(|amount| amount != lowest);
 
     let money = |amount| Money { amount, currency: currency.to_owned() };
-    let (mut variants, mut is_unclear) = (Vec::new(), are_all_hidden);
+    // A spreadsheet may have the product's image in only one of its rows.
+    let first_image = shown.iter().find_map(|row| row.image.as_ref());
+    let has_own_images = !is_grouped_by_name(record)
+        || record.has(VARIANT_IMAGE)
+        || shown.iter().any(|row| row.image.is_some() && row.image.as_ref() != first_image);
+    let mut variants = Vec::new();
+    let mut doubt = are_all_hidden.then(unclear_price);
     for (row, amount) in shown.iter().zip(&amounts) {
         // WooCommerce calls a variant `Shirt - M`.
         let label = row.label.as_deref().filter(|_| rows.len() > 1).unwrap_or_default();
         let label = label.strip_prefix(product_name).and_then(|rest| rest.strip_prefix(" - ")).unwrap_or(label);
         let name = if row.name.is_empty() { label } else { row.name.as_str() };
-        is_unclear |= differ && (name.is_empty() || amount.is_none());
-        // Big Cartel gives a product without options one with the product's name.
-        if !name.is_empty() && (rows.len() > 1 || name != product_name) {
-            variants.push(NewVariant { name: name.to_owned(), price: amount.filter(|_| differ).map(money) });
+        if name.is_empty() && differ {
+            doubt.get_or_insert_with(unclear_price);
+        } else if amount.is_none() && known().next().is_some() {
+            doubt.get_or_insert_with(|| no_price(name));
+        }
+        // Big Cartel and Square give a product without options one variant.
+        let is_placeholder = rows.len() == 1 && (name == product_name || name == REGULAR && record.has(SQUARE));
+        if !name.is_empty() && !is_placeholder {
+            let image = row.image.as_deref().filter(|_| has_own_images);
+            variants.push(NewVariant {
+                name: name.to_owned(),
+                price: amount.filter(|_| differ).map(money),
+                image_url: image.and_then(|cell| images::of_variant(record, cell)),
+            });
         }
     }
-    Ok(Prices { price: money(lowest), variants, doubt: is_unclear.then(unclear_price) })
+    Ok(Prices { price: money(lowest), variants, doubt })
+}
+
+fn no_price(variant: &str) -> InputError {
+    let text = shortened(variant);
+    invalid!("input-note-no-price", "it is imported as a draft, because its variant `{text}` has no price", text)
 }
 
 /// What a variant costs, if that is known. `inherits` gives the price of the product to one without its own.
@@ -149,7 +174,11 @@ fn combinations(record: &Record, columns: &[&str], separator: char) -> Vec<NewVa
         let longer = names.iter().flat_map(|name| choices.iter().map(move |last| shortened(&join(name, last))));
         names = longer.take(VARIANTS_MAX + 1).collect();
     }
-    names.into_iter().filter(|name| !name.is_empty()).map(|name| NewVariant { name, price: None }).collect()
+    names
+        .into_iter()
+        .filter(|name| !name.is_empty())
+        .map(|name| NewVariant { name, price: None, image_url: None })
+        .collect()
 }
 
 /// Leaves out the middle of a long name: variants differ at its beginning or its end.
@@ -166,7 +195,7 @@ fn shortened(name: &str) -> String {
 /// Makes the variants what the API accepts: short names, each once, and not too many.
 fn fit(prices: &mut Prices, notes: &mut Vec<InputError>) -> Result<(), InputError> {
     let mut known: HashMap<String, Option<Money>> = HashMap::new();
-    for NewVariant { name, price } in std::mem::take(&mut prices.variants) {
+    for NewVariant { name, price, image_url } in std::mem::take(&mut prices.variants) {
         let name = shortened(whole(&name)?);
         match known.get(&name) {
             Some(first) if *first == price => {}
@@ -178,7 +207,7 @@ fn fit(prices: &mut Prices, notes: &mut Vec<InputError>) -> Result<(), InputErro
             }
             None => {
                 known.insert(name.clone(), price.clone());
-                prices.variants.push(NewVariant { name, price });
+                prices.variants.push(NewVariant { name, price, image_url });
             }
         }
     }

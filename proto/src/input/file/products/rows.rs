@@ -7,13 +7,18 @@ use super::super::Record;
 use super::super::json::scalar;
 use super::super::words::{is_no, is_one_of, number};
 use super::columns::{
-    IMAGE, NAME, ON_SALE, OPTION, PARENT, PRICE, PUBLISHED, ROW_TYPE, SALE_PRICE, SKU, SURCHARGE, VISIBILITY,
+    HANDLE, IMAGE, NAME, ON_SALE, OPTION, PARENT, PRICE, PUBLISHED, ROW_TYPE, SALE_PRICE, SKU, SURCHARGE,
+    VARIANT_IMAGE, VARIATION, VISIBILITY,
 };
 use super::images::IMAGES_MAX;
 use super::texts;
 
 /// What Shopify calls the only variant of a product.
 const NO_VARIANT: &str = "Default Title";
+/// What Square calls it.
+pub(super) const REGULAR: &str = "Regular";
+/// What Square has in place of a price that is typed at each sale.
+const VARIABLE_PRICE: &[&str] = &["variable", "variabel"];
 /// The most options of a variant. No shop has more.
 pub(super) const OPTIONS_MAX: usize = 6;
 
@@ -35,6 +40,8 @@ pub(super) struct VariantRow {
     pub label: Option<String>,
     pub price: Option<String>,
     pub surcharge: Option<String>,
+    /// The cell with its own image.
+    pub image: Option<String>,
     pub is_hidden: bool,
 }
 
@@ -44,9 +51,8 @@ impl ProductRows {
         if let Some(json) = &record.json {
             // Shopify has `variants`, and `options` without prices. Big Cartel has `options`.
             let listed = json["variants"].as_array().or(json["options"].as_array());
-            rows.variants.extend(listed.into_iter().flatten().filter_map(json_variant));
-            let url = |image: &Value| ["secure_url", "url", "src"].iter().find_map(|name| scalar(&image[*name]));
-            rows.images.extend(json["images"].as_array().into_iter().flatten().filter_map(url));
+            rows.variants.extend(listed.into_iter().flatten().filter_map(|variant| json_variant(variant, json)));
+            rows.images.extend(json["images"].as_array().into_iter().flatten().filter_map(json_image));
         }
         // In Shopify and Squarespace, the row of a product is also that of its first variant.
         let lists_choices = record.has(ROW_TYPE) || texts::is_woocommerce(record) || record.has(PARENT);
@@ -75,6 +81,7 @@ impl ProductRows {
             images: Vec::from_iter(main.map(str::to_owned)),
             more_images: record
                 .all(IMAGE)
+                .chain(record.all(VARIANT_IMAGE))
                 .filter(|cell| Some(*cell) != main)
                 .take(IMAGES_MAX)
                 .map(str::to_owned)
@@ -94,36 +101,72 @@ fn owned(record: &Record, names: &[&str]) -> Option<String> {
     record.get(names).map(str::to_owned)
 }
 
+/// The price in a row, if it has one.
+pub(super) fn price(record: &Record) -> Option<&str> {
+    record.get(PRICE).filter(|price| !is_one_of(price, VARIABLE_PRICE))
+}
+
 /// None for a row that only has an image.
 fn variant(record: &Record) -> Option<VariantRow> {
-    let options = record
-        .all(OPTION)
-        .filter(|option| *option != NO_VARIANT)
-        .take(OPTIONS_MAX)
-        .map(|option| choice(record, option));
+    // Shopify lists the images of the product down the rows, whichever variants those have.
+    let is_image_own = record.has(ROW_TYPE) || record.has(PARENT) || is_grouped_by_name(record);
     let row = VariantRow {
-        name: options.collect::<Vec<_>>().join(" / "),
+        name: variant_name(record),
         label: record.get(NAME).filter(|_| record.has(PARENT)).or(record.get(SKU)).map(|it| texts::line(record, it)),
-        price: owned(record, PRICE),
+        price: price(record).map(str::to_owned),
         surcharge: owned(record, SURCHARGE),
+        image: owned(record, VARIANT_IMAGE).or_else(|| owned(record, IMAGE).filter(|_| is_image_own)),
         is_hidden: false,
     };
     (!row.name.is_empty() || row.price.is_some() || row.surcharge.is_some()).then_some(row)
 }
 
-/// The value of an option. Wix writes a colour before its name, as in `#000000:Black`, and WooCommerce a comma as `\,`.
-pub(super) fn choice(record: &Record, text: &str) -> String {
-    let is_colour =
-        |(code, _): &(&str, &str)| record.has(ROW_TYPE) && (code.starts_with('#') || code.starts_with("rgb"));
-    let text = text.split_once(':').filter(is_colour).map_or(text, |(_, name)| name);
-    texts::line(record, &text.replace(r"\,", ","))
+/// Whether the rows of a product have nothing in common but its name, as in Square.
+pub(super) fn is_grouped_by_name(record: &Record) -> bool {
+    record.has(VARIATION) && !record.has(HANDLE) && !record.has(PARENT)
 }
 
-fn json_variant(json: &Value) -> Option<VariantRow> {
+/// Empty if the row has no options.
+pub(super) fn variant_name(record: &Record) -> String {
+    let options = record.all(OPTION).filter(|option| *option != NO_VARIANT).take(OPTIONS_MAX);
+    let options: Vec<String> = options.map(|option| choice(record, option)).collect();
+    // Square names a variant after its options, unless the seller has named it.
+    let own = record.get(VARIATION).filter(|name| *name != NO_VARIANT && *name != options.join(", "));
+    match own {
+        Some(name) if options.is_empty() || name != REGULAR => texts::line(record, name),
+        _ => options.join(" / "),
+    }
+}
+
+/// The value of an option. Wix writes a colour before its name, and WooCommerce a comma as `\,`.
+pub(super) fn choice(record: &Record, text: &str) -> String {
+    let colour = text.split_once(':').filter(|(code, name)| record.has(ROW_TYPE) && is_colour(code, name));
+    texts::line(record, &colour.map_or(text, |(_, name)| name).replace(r"\,", ","))
+}
+
+/// Whether the parts around a colon are a colour of CSS and its name, as in `#000000:Black` and `black:Black`. Those of
+/// `16:9` and `Gold: 14k` are not.
+fn is_colour(code: &str, name: &str) -> bool {
+    let is_keyword = !code.is_empty() && code.bytes().all(|byte| byte.is_ascii_lowercase()) && !name.starts_with(' ');
+    let is_code = ["#", "rgb", "hsl"].iter().any(|begin| code.starts_with(begin));
+    !name.is_empty()
+        && (is_code || is_keyword || code.starts_with(char::is_alphabetic) && code.eq_ignore_ascii_case(name))
+}
+
+fn json_image(image: &Value) -> Option<String> {
+    ["secure_url", "url", "src"].iter().find_map(|name| scalar(&image[*name]))
+}
+
+fn json_variant(json: &Value, product: &Value) -> Option<VariantRow> {
     let name = json.as_str().or(json["name"].as_str()).or(json["title"].as_str())?;
     let name = if name == NO_VARIANT { String::new() } else { crate::input::single_line(name) };
     let price = json.get("price").filter(|price| !price.is_null());
     // A price in an unknown form is reported when it is parsed.
     let price = price.map(|price| scalar(price).unwrap_or_else(|| price.to_string()));
-    Some(VariantRow { name, price, ..VariantRow::default() })
+    // Shopify's shop has the image in the variant, and its admin API the id of one of the product's.
+    let image = json_image(&json["featured_image"]).or_else(|| {
+        let id = json.get("image_id").filter(|id| !id.is_null())?;
+        json_image(product["images"].as_array()?.iter().find(|image| image["id"] == *id)?)
+    });
+    Some(VariantRow { name, price, image, ..VariantRow::default() })
 }

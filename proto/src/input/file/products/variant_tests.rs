@@ -3,6 +3,7 @@
 use super::super::{Defaults, ListKind};
 use super::*;
 use crate::input::format_variants;
+use crate::rest::models::NewVariant;
 
 fn entries(text: &str) -> Vec<Result<CatalogProduct, InputError>> {
     let file = ImportFile::read(text.into(), PRODUCT_COLUMNS).expect("there is something in it");
@@ -16,7 +17,9 @@ fn read(text: &str) -> Vec<CatalogProduct> {
 /// The price and the variants of each product.
 fn prices(text: &str) -> Vec<String> {
     let describe = |CatalogProduct { product, .. }: CatalogProduct| {
-        let variants = format_variants(&product.variants).replace('\n', "|");
+        let without_image = |variant: &NewVariant| NewVariant { image_url: None, ..variant.clone() };
+        let variants: Vec<NewVariant> = product.variants.iter().map(without_image).collect();
+        let variants = format_variants(&variants).replace('\n', "|");
         format!("{}{}: {variants}", if product.draft { "draft " } else { "" }, product.price.decimal())
     };
     read(text).into_iter().map(describe).collect()
@@ -46,6 +49,65 @@ fn shopify_has_rows_for_variants_and_images() {
     assert_eq!(previewed, Some(Ok(["Sock", "9.00 EUR", "", "S, M"].map(str::to_owned).to_vec())));
     let released: Vec<bool> = file.products(Some("EUR")).iter().map(|entry| entry.result.is_ok()).collect();
     assert_eq!(released, [false, true, true], "the released reader has one price for a product");
+}
+
+#[test]
+fn a_variant_keeps_its_own_image() {
+    let json = |red: &str, blue: &str| {
+        format!(
+            r#"[{{"title":"Yarn","images":[{{"id":1,"src":"https://a.b/r"}},{{"id":2,"src":"https://a.b/b"}}],
+                "variants":[{{"title":"Red","price":"5",{red}}},{{"title":"Blue","price":"5",{blue}}}]}}]"#
+        )
+    };
+    for text in [
+        "Handle,Title,Option1 Value,Price,Image Src,Variant Image\n\
+         y,Yarn,Red,5,https://a.b/b,https://a.b/r\ny,,Blue,5,https://a.b/r,https://a.b/b\n",
+        "ID,Type,Name,Regular price,Parent,Attribute 1 value(s),Images\n1,variable,Yarn,,,\"Red, Blue\",https://a.b/r\n\
+         2,variation,Yarn - Red,5,id:1,Red,https://a.b/r\n3,variation,Yarn - Blue,5,id:1,Blue,https://a.b/b\n",
+        "handle,fieldType,name,media,price,productOptionChoices1\ny,PRODUCT,Yarn,,,red:Red;blue:Blue\n\
+         y,VARIANT,,https://a.b/r,5,red:Red\ny,VARIANT,,https://a.b/b,5,blue:Blue\n",
+        "Name,Variant,Price,Image\nYarn,Red,5,https://a.b/r\nYarn,Blue,5,https://a.b/b\n",
+        json(r#""featured_image":{"src":"https://a.b/r"}"#, r#""featured_image":{"src":"https://a.b/b"}"#).as_str(),
+        json(r#""image_id":1"#, r#""image_id":2"#).as_str(),
+    ] {
+        assert_eq!(format_variants(&read(text)[0].product.variants), "Red https://a.b/r\nBlue https://a.b/b", "{text}");
+    }
+    let shared = read("Name,Variant,Price,Image\nTee,S,5,https://a.b/tee\nTee,M,5,\n");
+    assert_eq!(format_variants(&shared[0].product.variants), "S\nM");
+}
+
+#[test]
+fn square_repeats_the_name_for_each_variation() {
+    let text = "Token,Item Name,Variation Name,Description,Square Online Item Visibility,Price,Archived,\
+                Option Value 1,Option Value 2,Modifier Set - Gift wrap\n\
+                A,Tee,\"L, Red\",,visible,22.00,N,L,Red,\n\
+                B,Mug,Regular,,visible,9.00,N,,,Y\n\
+                C,Tee,\"S, Red\",Cotton,visible,20.00,N,S,Red,\n\
+                D,Mug,Regular,,visible,12.00,N,,,\n\
+                E,Jug,Regular,,hidden,30.00,N,,,\n\
+                F,Jug,Large,,visible,40.00,Y,,,\n\
+                G,Bowl,Small,,visible,5.00,N,,,\n\
+                H,Bowl,Custom,,visible,variable,N,,,\n";
+    let tee = "20.00: L / Red = 22.00|S / Red = 20.00";
+    let expected = ["9.00: ", tee, "12.00: ", "draft 30.00: ", "draft 40.00: Large", "draft 5.00: Small|Custom"];
+    assert_eq!(prices(text), expected);
+    assert_eq!(read(text)[1].product.description, "Cotton");
+    let notes = notes(text).join("; ");
+    assert!(notes.contains("modifiers") && notes.contains("`Custom` has no price"), "{notes}");
+}
+
+#[test]
+fn a_row_that_would_be_half_understood_is_refused() {
+    for (text, why) in [
+        ("Name,Price,Web state\nMug,5,Hidden\n", "`webstate` may say that it is not for sale"),
+        ("Name,Price,Sell online\nMug,5,N\n", "`sellonline` may say"),
+        ("Name,Price,Size\nTee,5,S\nTee,6,M\n", "`M` may be one of its variants"),
+        ("Name,Price\nTotal,5\n", "the sum of other rows"),
+    ] {
+        let read = entries(text);
+        assert!(read.iter().all(|row| row.as_ref().is_err_and(|error| error.to_string().contains(why))), "{read:?}");
+    }
+    assert_eq!(prices("Name,Price,Size,Sell online\nTee,5,S,Y\nCap,6,M,Y\n"), ["5.00: ", "6.00: "]);
 }
 
 #[test]
@@ -132,6 +194,7 @@ fn a_price_that_is_zero_or_in_doubt_makes_a_draft() {
         ("a,Mug,,5,\na,,,6,", "draft 5.00: "),
         ("a,Mug,S,5,\na,,S,6,", "draft 5.00: S = 5.00"),
         ("a,Mug,S,5,\na,,M,6,\na,,L,,", "draft 5.00: S = 5.00|M = 6.00|L"),
+        ("a,Mug,S,5,\na,,M,,", "draft 5.00: S|M"),
         ("a,Gift,,0,false", "0.00: "),
     ] {
         let text = format!("Handle,Title,Option1 Value,Price,Draft\n{rows}\n");

@@ -58,7 +58,15 @@ impl Items {
 
 pub fn shape(terms: &ItemTerms, product: Option<&Product>, is_down: bool) -> ItemDetails {
     let pictures = product.map(Product::pictures).unwrap_or_default();
-    let picture = terms.picture_id.filter(|id| pictures.contains(id)).or(pictures.first().copied());
+    let variant = terms.variant.as_deref().unwrap_or(&terms.sku);
+    let own_url = product.and_then(|product| product.image_url_of(variant));
+    let first_picture = pictures.first().copied().filter(|_| own_url.is_none());
+    let picture = terms.picture_id.filter(|id| pictures.contains(id)).or(first_picture);
+    // An item that stands for the whole product may show any of its variants.
+    let product_url = product.and_then(|product| {
+        let is_variant = terms.variant.is_some() || product.variants().iter().any(|known| known.name == variant);
+        if is_variant { product.shared_image_url() } else { product.image_url.as_deref() }
+    });
     ItemDetails::builder()
         .sku(terms.sku.as_str())
         .product_id(terms.product_id.to_string())
@@ -66,7 +74,7 @@ pub fn shape(terms: &ItemTerms, product: Option<&Product>, is_down: bool) -> Ite
         .maybe_variant(terms.variant.clone())
         .price(format::money(terms.price))
         .maybe_picture_id(picture.map(|id| id.to_string()))
-        .maybe_image_url(product.filter(|_| picture.is_none()).and_then(|product| product.image_url.clone()))
+        .maybe_image_url(own_url.or(product_url).filter(|_| picture.is_none()))
         .maybe_product_limit(terms.product_limit)
         .maybe_postage(terms.postage.map(|amount| format::money(Money { amount, ..terms.price })))
         .no_shipping(!terms.needs_shipping())
