@@ -35,7 +35,7 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     json.raw(r#","unit_price":"#).money(order.unit_price);
     json.raw(r#","lines":["#);
     for (index, line) in order.lines().enumerate() {
-        write_line(json.raw(if index == 0 { "" } else { "," }), line);
+        write_line(json.raw(if index == 0 { "" } else { "," }), order, line);
     }
     json.raw(r#"],"amount":"#).money(order.amount());
     if let Some(rate) = order.added_tax_rate {
@@ -87,7 +87,7 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     json.into_bytes()
 }
 
-fn write_line(json: &mut Text, line: Line<'_>) {
+fn write_line(json: &mut Text, order: &Order, line: Line<'_>) {
     json.raw(r#"{"sku":"#).value(&line.sku);
     json.raw(r#","product_id":""#).id(ProductId::PREFIX, line.product_id.bytes());
     json.raw(r#"","quantity":"#).value(&line.quantity);
@@ -98,7 +98,18 @@ fn write_line(json: &mut Text, line: Line<'_>) {
     if line.withdrawn_units > 0 {
         json.raw(r#","withdrawn_units":"#).value(&line.withdrawn_units);
     }
+    if line.delivered_units > 0 {
+        json.raw(r#","delivered_units":"#).value(&line.delivered_units);
+    }
+    if is_left_out_of_delivery(order, line) {
+        json.raw(r#","no_shipping":true"#);
+    }
     json.raw("}");
+}
+
+/// An order that is neither shipped nor picked up does not repeat that in each line.
+fn is_left_out_of_delivery(order: &Order, line: Line<'_>) -> bool {
+    !line.needs_shipping && (order.shipping.is_some() || order.pickup.is_some())
 }
 
 /// The lines of an order of `drop`, with the names that their products had when it was placed. A full refund counts all
@@ -115,6 +126,8 @@ pub fn named_lines(view: &dyn View, order: &Order, drop: &Drop) -> Result<Vec<Or
             .unit_price(format::money(line.unit_price))
             .maybe_refunded_units(if_any(if is_refunded { line.quantity } else { line.refunded_units }))
             .maybe_withdrawn_units(if_any(line.withdrawn_units))
+            .maybe_delivered_units(if_any(line.delivered_units))
+            .no_shipping(is_left_out_of_delivery(order, line))
             .product(names::product(view, order, line.product_id)?)
             .maybe_variant(variant)
             .build())
@@ -148,6 +161,20 @@ pub fn order_name(view: &dyn View, order: &Order, drop: &Drop) -> Result<String,
 
 pub fn line_units_shape(lines: &[LineUnits]) -> Vec<api_lines::LineUnits> {
     lines.iter().map(|line| api_lines::LineUnits::new(line.sku.as_str(), line.units)).collect()
+}
+
+/// Whether the shipments of an order each have a part of it, so that it matters which units are in which.
+fn is_shipped_in_parts(order: &Order, shipments: &[Shipment]) -> bool {
+    let with_units = shipments.iter().filter(|sent| sent.lines.as_ref().is_some_and(|lines| !lines.is_empty())).count();
+    with_units > 1
+        || with_units == 1 && order.lines().any(|line| line.needs_shipping && line.delivered_units < line.quantity)
+}
+
+/// The units in each of the shipments of an order, if it is shipped in parts.
+pub fn shipment_lines(order: &Order, shipments: &[Shipment]) -> Vec<Vec<api_lines::LineUnits>> {
+    let is_in_parts = is_shipped_in_parts(order, shipments);
+    let lines = |sent: &Shipment| line_units_shape(sent.lines.as_deref().filter(|_| is_in_parts).unwrap_or_default());
+    shipments.iter().map(lines).collect()
 }
 
 /// An order within other JSON, such as a list.

@@ -304,7 +304,7 @@ mod tests {
         assert_eq!(readable(&backend, &keys).await, [PAID]);
         assert_eq!((keys.count(), keys.earliest_day()), (1, Some(day + 181)));
 
-        let parcel = NewParcel { order_id: PAID, carrier: "DHL".into(), number: None, link: None };
+        let parcel = NewParcel::new(PAID, "DHL", None);
         backend.execute(shipping::Command::Ship(Ship { creator_id: CREATOR, parcels: vec![parcel] }));
         backend.advance(91 * DAY_MS);
         apply_retention(&keys, &backend, true).await.unwrap();

@@ -69,7 +69,7 @@ pub struct Destination {
     pub tax_percent: Option<String>,
 }
 
-/// `POST /v1/orders/{id}/shipments`: a parcel that was sent.
+/// The tracking details of a parcel that was sent.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -107,7 +107,7 @@ pub struct ShipParcels {
     pub parcels: Vec<NewParcel>,
 }
 
-/// A parcel that was sent, in a list. Fields as in [`NewShipment`].
+/// A parcel with all that is still to be shipped of an order, in a list. Fields as in [`NewShipment`].
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

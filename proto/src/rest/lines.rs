@@ -26,6 +26,12 @@ pub struct OrderLine {
     pub refunded_units: Option<u32>,
     /// The units that a withdrawal notice names. Absent if it is for the whole order, or names none of this line.
     pub withdrawn_units: Option<u32>,
+    /// The units that were shipped or collected, also if they were refunded afterwards. Absent if there are none.
+    pub delivered_units: Option<u32>,
+    /// Whether it is neither shipped nor picked up, unlike other lines of its order.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub no_shipping: bool,
     /// The name that the product had when it was ordered. Absent in the `lines` of an order: receipts, sales, shipping
     /// lists and `GET /v1/order_names` have it.
     pub product: Option<String>,
@@ -42,6 +48,11 @@ impl OrderLine {
     /// The units that were not refunded.
     pub fn units_left(&self) -> u32 {
         self.quantity.saturating_sub(self.refunded_units.unwrap_or_default())
+    }
+
+    /// The units that are still to be shipped or collected, in an order that is shipped or picked up.
+    pub fn units_to_deliver(&self) -> u32 {
+        if self.no_shipping { 0 } else { self.units_left().saturating_sub(self.delivered_units.unwrap_or_default()) }
     }
 }
 
@@ -61,7 +72,7 @@ impl LineQuantity {
     }
 }
 
-/// Some units of one line, in a refund or a withdrawal notice.
+/// Some units of one line, in a shipment, a refund or a withdrawal notice.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]

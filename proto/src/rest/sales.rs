@@ -131,9 +131,10 @@ impl Sale {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Fulfillment {
+    /// Also if some of its units were shipped.
     ToShip,
     Shipped,
-    /// Its drop ships nothing, it is picked up, it was refunded before it was shipped, or it has a `shipping_hold`.
+    /// It has nothing to ship, it is picked up, it was refunded before it was shipped, or it has a `shipping_hold`.
     NotRequired,
     /// A value of a newer server.
     #[serde(skip_deserializing)]
@@ -170,6 +171,10 @@ pub struct SaleShipment {
     pub link: Option<String>,
     /// The link that the seller has entered.
     pub custom_link: Option<String>,
+    /// The units in it. Absent if the order was shipped in one piece, and for a mere further tracking number.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub lines: Vec<LineUnits>,
     #[schema(format = DateTime)]
     pub sent_at: String,
 }

@@ -216,15 +216,15 @@ fn row(product: &str, orders: &[Parcel]) -> String {
 /// The cells `product`, `sku` and `quantity`. Several lines are listed in the first two, and the last is their sum.
 fn contents(product: &str, orders: &[Parcel]) -> (String, String, u32) {
     let lines: Vec<&OrderLine> =
-        orders.iter().flat_map(|order| &order.lines).filter(|line| line.units_left() > 0).collect();
+        orders.iter().flat_map(|order| &order.lines).filter(|line| line.units_to_deliver() > 0).collect();
     match lines[..] {
         [] => (product.to_owned(), orders[0].sku.clone(), orders[0].quantity),
-        [line] => (line.product.as_deref().unwrap_or(product).to_owned(), line.sku.clone(), line.units_left()),
+        [line] => (line.product.as_deref().unwrap_or(product).to_owned(), line.sku.clone(), line.units_to_deliver()),
         _ => {
             let names: Vec<String> =
-                lines.iter().map(|line| format!("{} × {}", line.units_left(), line.name())).collect();
+                lines.iter().map(|line| format!("{} × {}", line.units_to_deliver(), line.name())).collect();
             let skus: Vec<&str> = lines.iter().map(|line| line.sku.as_str()).collect();
-            (names.join(", "), skus.join(", "), lines.iter().map(|line| line.units_left()).sum())
+            (names.join(", "), skus.join(", "), lines.iter().map(|line| line.units_to_deliver()).sum())
         }
     }
 }

@@ -17,6 +17,7 @@ mod order;
 mod parcel;
 mod product;
 mod receipt;
+mod shipment;
 mod shipping_address;
 
 #[doc(hidden)]
@@ -29,4 +30,5 @@ pub use product::{
     ProductBuilder, Variant, VariantBuilder,
 };
 pub use receipt::{Receipt, ReceiptBuilder};
+pub use shipment::{NewOrderShipment, NewOrderShipmentBuilder, Shipment, ShipmentBuilder};
 pub use shipping_address::{ShippingAddress, ShippingAddressBuilder};

@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 use crate::rest::delivery::Address;
 use crate::rest::lines::OrderLine;
 
-/// `GET /v1/drops/{id}/shipments`: an order that is paid and not sent.
+/// `GET /v1/drops/{id}/shipments`: an order that is paid and has units to ship.
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
@@ -18,9 +18,10 @@ pub struct Parcel {
     pub order_id: String,
     /// Of the first line.
     pub sku: String,
-    /// Units of the first line, without refunded ones.
+    /// Units of the first line, without refunded and delivered ones.
     pub quantity: u32,
-    /// All lines, with their names. Ship their units that were not refunded.
+    /// All lines, with their names. Ship their units that were neither refunded nor delivered, unless they have
+    /// `no_shipping`.
     #[serde(default)]
     #[builder(default)]
     pub lines: Vec<OrderLine>,

@@ -139,7 +139,8 @@ operations! {
 
     /// List the orders of a drop that are to be shipped, newest first.
     ///
-    /// These are paid, and neither shipped nor refunded. The drop must be the caller's own. A page may have fewer than
+    /// These are paid, and have units that are neither shipped nor refunded.
+    /// The drop must be the caller's own. A page may have fewer than
     /// `limit` entries although there is a next one. Unlike other lists it is linearizable, unless `consistency` is
     /// `local`. With `Accept: text/csv`, the response is the same as for `GET /v1/drops/{id}/shipments.csv`.
     ListParcels(id: "`drp_…`") {

@@ -1,7 +1,7 @@
 //! Released operations whose types cannot gain fields. Each calls the route of a wider operation, and reads a part of
 //! its response.
 
-use crate::rest::{draws, drops, entries, waitlist};
+use crate::rest::{List, delivery, draws, drops, entries, waitlist};
 
 operations! {
     /// [`EnterDrop`](super::EnterDrop) without choices.
@@ -29,6 +29,23 @@ operations! {
         query: drops::ReadDrop,
         response: drops::DropStats,
         200: "The statistics.",
+    }
+
+    /// [`RecordShipment`](super::RecordShipment) for all that is still to be shipped.
+    ShipOrder(id: "`ord_…`") {
+        POST "/v1/orders/{id}/shipments",
+        tag: "orders",
+        body: delivery::NewShipment,
+        response: List<delivery::Shipment>,
+        200: "All shipments of the order.",
+    }
+
+    /// [`ListOrderShipments`](super::ListOrderShipments) without `lines`.
+    ListShipments(id: "`ord_…`") {
+        GET "/v1/orders/{id}/shipments",
+        tag: "orders",
+        response: List<delivery::Shipment>,
+        200: "All parcels.",
     }
 
     /// [`WaitForPicks`](super::WaitForPicks) for one item.

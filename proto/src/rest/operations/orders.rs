@@ -45,22 +45,24 @@ operations! {
     /// Record a shipment.
     ///
     /// The same carrier and tracking number are recorded once, so the request can be repeated; a new link replaces the
-    /// recorded one. An order can have several shipments.
-    ShipOrder(id: "`ord_…`") {
+    /// recorded one. An order can have 20 shipments, and is to be shipped until they have all its units.
+    RecordShipment(id: "`ord_…`") {
         POST "/v1/orders/{id}/shipments",
         tag: "orders",
-        body: delivery::NewShipment,
-        response: List<delivery::Shipment>,
+        released_id: "ship_order",
+        body: models::NewOrderShipment,
+        response: List<models::Shipment>,
         200: "All shipments of the order.",
     }
 
     /// List the shipments of an order, oldest first.
     ///
     /// Only for the buyer, the creator of the drop and operators.
-    ListShipments(id: "`ord_…`") {
+    ListOrderShipments(id: "`ord_…`") {
         GET "/v1/orders/{id}/shipments",
         tag: "orders",
-        response: List<delivery::Shipment>,
+        released_id: "list_shipments",
+        response: List<models::Shipment>,
         200: "All parcels.",
     }
 

@@ -87,7 +87,8 @@ operations! {
 
     /// Undo a shipment that was recorded by mistake.
     ///
-    /// The buyer is told. Without another shipment, the order is to be shipped again. Undoing it again changes nothing.
+    /// The buyer is told. Its units are to be shipped again, unless the next shipment is only a further tracking number.
+    /// Undoing it again changes nothing.
     UndoShipment(id: "`ord_…`", shipment: "The `id` of one of its `shipments`.") {
         DELETE "/v1/me/sales/{id}/shipments/{shipment}",
         tag: "orders",

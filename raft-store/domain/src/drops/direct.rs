@@ -22,7 +22,8 @@ impl Drop {
             items => items.iter().any(|terms| terms.price.amount > 0),
         };
         let mut destinations = self.terms.iter().flat_map(|terms| &terms.ships_to);
-        has_price || destinations.any(|to| to.postage > 0 || to.additional_postage.is_some())
+        let has_own_postage = self.ships() && self.item_terms().iter().any(|terms| terms.postage > Some(0));
+        has_price || has_own_postage || destinations.any(|to| to.postage > 0 || to.additional_postage.is_some())
     }
 }
 

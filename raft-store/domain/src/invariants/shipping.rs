@@ -1,10 +1,10 @@
 //! Addresses match their index and belong to orders with a country or a slot, their keys still exist, and orders know
-//! whether they were sent.
+//! whether they were sent, and which units.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Violation;
-use crate::{OrderId, View, orders, shipping};
+use crate::{OrderId, View, drops, orders, shipping};
 
 pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     let first_day = shipping::first_key_day(view)?;
@@ -12,11 +12,14 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     for (buyer, id, stored) in shipping::all_addresses(view)? {
         let order = orders::get(view, id)?.filter(|order| order.buyer_id == buyer);
         let has_slot = order.as_ref().is_some_and(|order| order.slot().is_some());
+        // A cart that has lost its last physical item keeps its address until the key ends.
+        let drop = order.as_ref().map(|order| drops::get(view, order.drop_id)).transpose()?.flatten();
+        let may_be_left_over = drop.is_some_and(|drop| drop.item_terms().iter().any(|item| !item.needs_shipping()));
         let has_country = order.and_then(|order| order.shipping).is_some_and(|parcel| parcel.country.is_some());
         let what = match () {
             () if !by_day.remove(&(stored.address.day, buyer, id)) => "has an address that is not in the index",
             () if stored.address.day < first_day => "has an address whose key was destroyed",
-            () if !has_country && !has_slot => "has an address, but no country",
+            () if !has_country && !has_slot && !may_be_left_over => "has an address, but no country",
             () => continue,
         };
         return Err(Violation::Shipping { order: id, what });
@@ -29,9 +32,18 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
         if order.shipping.is_some() && order.pickup.is_some() {
             return Err(Violation::Shipping { order: order.id, what: "is both shipped and picked up" });
         }
-        let is_sent = order.shipping.is_some_and(|parcel| parcel.shipped_at.is_some());
-        if is_sent != sent.remove(&order.id).is_some_and(|shipments| !shipments.is_empty()) {
+        let shipments = sent.remove(&order.id).unwrap_or_default();
+        if order.is_shipped() == shipments.is_empty() {
             return Err(Violation::Shipping { order: order.id, what: "was sent, or not, unlike its shipments" });
+        }
+        if order.lines().any(|line| line.delivered_units > line.quantity) {
+            return Err(Violation::Shipping { order: order.id, what: "has more units delivered than ordered" });
+        }
+        let named = shipments.iter().flat_map(|shipment| shipment.lines.iter().flatten());
+        let in_shipments: u32 = named.map(|line| line.units).sum();
+        let counted = order.lines().filter(|_| order.counts_delivered_units()).map(|line| line.delivered_units);
+        if order.collected_at().is_none() && counted.sum::<u32>() != in_shipments {
+            return Err(Violation::Shipping { order: order.id, what: "has other units delivered than its shipments" });
         }
     }
     match sent.pop_first() {
@@ -51,7 +63,7 @@ mod tests {
     fn violation_after(bug: impl FnOnce(&mut Machine)) -> Option<&'static str> {
         let mut machine = Machine::with_parcels(5);
         let (order, _) = machine.paid_parcel(1, 1, 1);
-        let parcel = NewParcel { order_id: order.id, carrier: "DHL".into(), number: None, link: None };
+        let parcel = NewParcel::new(order.id, "DHL", None);
         let ship = Ship { creator_id: drop(1).creator_id, parcels: vec![parcel] };
         machine.run(Command::Ship(ship)).expect("it is confirmed");
         bug(&mut machine);

@@ -281,8 +281,7 @@ mod tests {
         };
         let bought = [Kind::DropDelayed, Kind::OrderConfirmed];
         assert_eq!([7, 8, 9].map(|buyer| kinds(&machine, buyer)), [bought.to_vec(), bought.to_vec(), vec![]]);
-        let parcel =
-            shipping::NewParcel { order_id: OrderId::from_u128(1), carrier: "DHL".into(), number: None, link: None };
+        let parcel = shipping::NewParcel::new(OrderId::from_u128(1), "DHL", None);
         let ship = shipping::Ship { creator_id: drop(1).creator_id, parcels: vec![parcel] };
         machine.run(shipping::Command::Ship(ship)).expect("it is confirmed");
         assert_eq!(

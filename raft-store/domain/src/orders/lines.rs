@@ -166,6 +166,46 @@ impl Order {
         self.lines().map(|line| line.units_to_deliver()).sum()
     }
 
+    /// The units of each line that are still to be shipped or collected, without lines that have none.
+    pub fn lines_to_deliver(&self) -> Vec<LineUnits> {
+        let open = self.lines().filter(|line| line.units_to_deliver() > 0);
+        open.map(|line| LineUnits { sku: line.sku.to_owned(), units: line.units_to_deliver() }).collect()
+    }
+
+    /// Whether any of its items is shipped or picked up, in a drop that offers that.
+    pub fn has_physical_items(&self) -> bool {
+        self.no_shipping.is_none() || self.more_lines.iter().flatten().any(|line| line.no_shipping.is_none())
+    }
+
+    /// Counts these units as delivered.
+    pub(crate) fn add_delivered(&mut self, lines: &[LineUnits]) {
+        self.change_delivered(lines, u32::saturating_add);
+    }
+
+    /// Counts these units as not delivered after all.
+    pub(crate) fn remove_delivered(&mut self, lines: &[LineUnits]) {
+        self.change_delivered(lines, u32::saturating_sub);
+    }
+
+    /// Counts no unit as delivered.
+    pub(crate) fn clear_delivered(&mut self) {
+        self.delivered_units = None;
+        for line in self.more_lines.iter_mut().flatten() {
+            line.delivered_units = None;
+        }
+    }
+
+    fn change_delivered(&mut self, lines: &[LineUnits], change: fn(u32, u32) -> u32) {
+        let mut stored = self.stored_lines();
+        for line in &mut stored {
+            if let Some(named) = lines.iter().find(|named| named.sku == line.sku) {
+                let units = change(line.delivered_units.unwrap_or_default(), named.units);
+                line.delivered_units = Some(units).filter(|units| *units > 0);
+            }
+        }
+        self.set_lines(stored);
+    }
+
     /// The price of all units, without postage.
     pub fn subtotal(&self) -> Money {
         Money { amount: self.lines().map(|line| line.amount().amount).sum(), ..self.unit_price }

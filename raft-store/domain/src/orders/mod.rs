@@ -30,6 +30,7 @@ mod messages;
 mod movements;
 mod offers;
 mod parcel;
+mod postage;
 mod rewind;
 mod set_line;
 mod stats;
@@ -54,7 +55,7 @@ pub use messages::{Command, Event, LeaveParcel, OrderSummary, PlaceOrder, Reject
 pub use movements::{LatePurchase, Movement, MovementKind, late_purchase, movements};
 pub(crate) use offers::{WaitlistOffer, admit_offer, hold_offer};
 pub use parcel::{JOINED_MAX, joinable_orders, same_parcel};
-pub(crate) use parcel::{ensure_parcel_open, set_destination};
+pub(crate) use parcel::{ensure_parcel_open, set_destination, split_parcel};
 pub(crate) use rewind::rewind_holds;
 pub use stats::{DropStats, MinuteBucket, minute_buckets, stats};
 pub(crate) use sweep::{cost, sweep_buyer, sweep_drop};

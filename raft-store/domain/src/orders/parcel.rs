@@ -1,19 +1,21 @@
-//! What shipping an order costs, and orders that share a parcel.
+//! Where the parcel of an order goes, and orders that share a parcel.
 //!
 //! In a drop with a cart, a reserved order can join the parcel of a confirmed one, and then pays the rate for further units
 //! only. Both orders store the link, from the address on, and lose it if the later one is never paid. Since state version 5.
+//!
+//! A parcel has one address: orders that do not get a new one are split off. Since state version 6.
 
-use super::{LeaveParcel, Order, Rejection, Shipping, Status, table};
+use super::{LeaveParcel, Order, Rejection, Shipping, Status, postage, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Country, Entry, FatalError, Location, OrderId, View, drops};
+use crate::{ApplyError, Country, Entry, FatalError, Feature, Location, OrderId, View, drops};
 
 /// The maximum number of orders that join one parcel.
 pub const JOINED_MAX: usize = 20;
 /// The number of a buyer's newest orders that are searched for a parcel to join.
 const ORDERS_SEARCHED: usize = 50;
 
-/// Sets where the parcel of an order goes. No parcel was sent yet. A reserved order gets its postage, and joins the parcel
+/// Sets where the units of an order go that are still to be shipped. A reserved order gets its postage, and joins the parcel
 /// of `ships_with` if it can.
 pub(crate) fn set_destination(
     tx: &mut Tx,
@@ -32,8 +34,11 @@ pub(crate) fn set_destination(
         order.shipping = Some(Box::new(Shipping { country: Some(country), region, ships_with, ..Shipping::default() }));
         order.pickup = None;
         update_postage(tx, entry, &mut order)?;
-    } else if let Some(shipping) = &mut order.shipping {
-        shipping.region = region;
+    } else {
+        if let Some(shipping) = &mut order.shipping {
+            shipping.region = region;
+        }
+        split_parcel(tx, entry, &mut order, |_| false)?;
     }
     order.version = entry.index;
     table::put(tx, &order);
@@ -45,22 +50,60 @@ pub(super) fn update_postage(tx: &mut Tx, entry: &Entry, order: &mut Order) -> R
     if has_closed_parcel(tx, order)? {
         leave(tx, entry, order)?;
     }
-    let (drop, units) = (drops::get_cached(tx, order.drop_id)?, u64::from(order.units()));
-    if let Some(shipping) = &mut order.shipping
-        && let Some(country) = shipping.country
-        && let Some(rate) = drop
-            .as_ref()
-            .and_then(|drop| drop.terms.as_ref()?.destination(Location { country, region: shipping.region }))
+    let Some(drop) = drops::get_cached(tx, order.drop_id)? else { return Ok(()) };
+    let first = order.ships_with().map(|id| linked(tx, id)).transpose()?;
+    if let Some(postage) = postage::of(&drop, order, first.as_ref())
+        && let Some(shipping) = &mut order.shipping
     {
-        let further = rate.additional_postage.unwrap_or_default();
-        // Joining never costs more than a parcel of its own.
-        let first = if shipping.ships_with.is_some() { further.min(rate.postage) } else { rate.postage };
-        shipping.postage = first + further * (units - 1);
+        shipping.postage = postage;
     }
-    if let Some(drop) = &drop {
-        order.update_tax(drop);
+    order.update_tax(&drop);
+    Ok(())
+}
+
+/// Starts or ends the delivery of a reserved order that has got its first physical item, or lost its last one. The caller
+/// stores the order.
+pub(super) fn switch_delivery(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Result<(), FatalError> {
+    leave(tx, entry, order)?;
+    let drop = drops::get_cached(tx, order.drop_id)?.filter(|_| order.has_physical_items());
+    order.shipping = drop.as_ref().is_some_and(|drop| drop.ships()).then(Box::default);
+    order.pickup = drop.as_ref().is_some_and(|drop| drop.is_pickup_only()).then(Box::default);
+    Ok(())
+}
+
+/// Makes two parcels of that of an order whose address changes: one for it and the orders that `follow` it there, and one
+/// for the others. All keep their postage. The caller stores the order.
+pub(crate) fn split_parcel(
+    tx: &mut Tx,
+    entry: &Entry,
+    order: &mut Order,
+    follow: fn(&Order) -> bool,
+) -> Result<(), FatalError> {
+    let others = same_parcel(tx, order)?;
+    if others.iter().all(follow) || !Feature::ShipmentLines.is_active(tx)? {
+        return Ok(());
+    }
+    let (mut moving, mut staying): (Vec<Order>, Vec<Order>) = others.into_iter().partition(follow);
+    link(moving.iter_mut().chain([order]).collect());
+    link(staying.iter_mut().collect());
+    for other in moving.into_iter().chain(staying) {
+        table::put(tx, &Order { version: entry.index, ..other });
     }
     Ok(())
+}
+
+/// Lets these orders join the oldest of them that was paid. Without one, each gets a parcel of its own.
+fn link(orders: Vec<&mut Order>) {
+    let paid = orders.iter().filter(|order| order.status.is_paid());
+    let first = paid.map(|order| order.id).min();
+    let later: Vec<OrderId> = orders.iter().map(|order| order.id).filter(|id| Some(*id) != first).collect();
+    for order in orders {
+        let is_first = first == Some(order.id);
+        if let Some(shipping) = &mut order.shipping {
+            shipping.ships_with = first.filter(|_| !is_first);
+            shipping.joined_by = (is_first && !later.is_empty()).then(|| later.clone());
+        }
+    }
 }
 
 /// The buyer's orders whose parcel a reserved order could join, oldest first. Addresses are encrypted, so the caller
@@ -143,7 +186,7 @@ fn can_join(order: &Order, country: Country, first: &Order) -> bool {
 
 /// Whether the parcel of an order is paid for and will still be sent.
 fn is_open(first: &Order) -> bool {
-    first.status == Status::Confirmed && first.awaits_parcel() && first.units_left() > 0 && first.withdrawn_at.is_none()
+    first.status == Status::Confirmed && first.awaits_parcel() && first.withdrawn_at.is_none()
 }
 
 fn has_closed_parcel(view: &dyn View, order: &Order) -> Result<bool, FatalError> {

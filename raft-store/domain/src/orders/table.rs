@@ -46,15 +46,22 @@ pub fn get(view: &dyn View, id: OrderId) -> Result<Option<Order>, FatalError> {
 pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalError> {
     let mut order =
         get(view, id)?.ok_or_else(|| FatalError::new("reading a placed order", format!("{id} does not exist")))?;
-    // The buyer may have chosen pickup instead of shipping since.
-    let is_pickup_only =
-        order.pickup.is_some() && crate::drops::get(view, order.drop_id)?.is_some_and(|drop| drop.is_pickup_only());
-    let ships = !is_pickup_only && (order.shipping.is_some() || order.pickup.is_some());
+    let has_physical_items = order.has_physical_items();
+    let is_delivered = order.shipping.is_some() || order.pickup.is_some();
     if let Some(placed) = order.placed_line.take() {
         order.set_lines(vec![*placed]);
     }
+    // Since then the buyer may have chosen pickup instead of shipping, or removed all that needed either.
+    let needs_drop = order.pickup.is_some() || !has_physical_items || order.no_shipping.is_some();
+    let drop = if needs_drop { crate::drops::get(view, order.drop_id)? } else { None };
+    let was_delivered = order.no_shipping.is_none()
+        && (is_delivered || drop.as_ref().is_some_and(|drop| drop.ships() || drop.is_pickup_only()));
+    let is_pickup_only = was_delivered && drop.as_ref().is_some_and(|drop| drop.is_pickup_only());
+    let ships = was_delivered && !is_pickup_only;
     if ships {
         order.added_tax_rate = None;
+    } else if let Some(drop) = &drop {
+        order.added_tax_rate = drop.added_tax_rate(None);
     }
     Ok(Order {
         status: Status::Reserved,

@@ -201,6 +201,11 @@ impl Order {
         self.shipping.as_ref().is_some_and(|shipping| shipping.shipped_at.is_some())
     }
 
+    /// Whether a parcel was sent, and no other one follows.
+    pub fn is_fully_shipped(&self) -> bool {
+        self.is_shipped() && self.units_to_deliver() == 0
+    }
+
     /// Whether its buyer waits for a parcel: it is reserved, paying or confirmed, and a unit is still to be shipped.
     pub fn awaits_parcel(&self) -> bool {
         matches!(self.status, Status::Reserved | Status::Paying | Status::Confirmed)

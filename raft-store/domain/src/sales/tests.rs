@@ -33,7 +33,7 @@ fn changed(machine: &Machine, cursor: &mut ChangePosition) -> usize {
 }
 
 fn ship(machine: &mut Machine, order: u128) {
-    let parcel = NewParcel { order_id: OrderId::from_u128(order), carrier: "DHL".into(), number: None, link: None };
+    let parcel = NewParcel::new(OrderId::from_u128(order), "DHL", None);
     machine.run(Ship { creator_id: CREATOR, parcels: vec![parcel] }).expect("it is valid");
 }
 

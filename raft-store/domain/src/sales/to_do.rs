@@ -1,6 +1,6 @@
 //! What a seller has to ship and to refund. Every list, file, count and reminder asks here.
 //!
-//! The stored lists know only the status of an order: [`Filter::ToShip`] has every confirmed one without a shipment.
+//! The stored lists know only the status of an order: [`Filter::ToShip`] has every confirmed one with units to ship.
 //! The rest is decided when they are read, because it also depends on whether the shop takes real money by now.
 
 use std::collections::BTreeSet;

@@ -26,7 +26,7 @@ pub enum Filter {
     All = 0,
     /// Not refunded in full.
     Confirmed = 1,
-    /// Confirmed and without a shipment. [`Dispatch`](super::Dispatch) says which of them are to be shipped.
+    /// Confirmed, with units that are still to be shipped. [`Dispatch`](super::Dispatch) says which of them are to be shipped.
     ToShip = 2,
     Shipped = 3,
     /// With a completed or pending refund, of all or of a part.

@@ -72,13 +72,14 @@ pub(super) fn correct_shipment(tx: &mut Tx, entry: &Entry, command: CorrectShipm
     let at = position(&earlier, &shipments, shipment_id)?;
     ensure(is_well_formed(tx, &parcel)?, Rejection::BadField)?;
     let NewParcel { carrier, number, link, .. } = parcel;
-    let corrected = Shipment { carrier, number, link, sent_at: shipments[at].sent_at };
+    let corrected = Shipment { carrier, number, link, ..shipments[at].clone() };
     if shipments.remove(at) == corrected {
         return Ok(Reply::Corrected);
     }
     ensure(order.status == Status::Confirmed, Rejection::WrongStatus { status: order.status })?;
     let is_same = |other: &Shipment| other.carrier == corrected.carrier && other.number == corrected.number;
-    ensure(!shipments.iter().any(is_same), Rejection::DuplicateShipment)?;
+    let differs_by_units = corrected.number.is_none() && corrected.lines.is_some();
+    ensure(differs_by_units || !shipments.iter().any(is_same), Rejection::DuplicateShipment)?;
     record(tx, entry, order.id, earlier, CorrectionKind::Shipment { id: shipment_id })?;
     // No rejections from here on.
     shipments.insert(at, corrected);
@@ -87,7 +88,8 @@ pub(super) fn correct_shipment(tx: &mut Tx, entry: &Entry, command: CorrectShipm
     Ok(Reply::Corrected)
 }
 
-/// Removes a shipment. Without another one, the order is to be shipped again. Undoing it again changes nothing.
+/// Removes a shipment, whose units are to be shipped again. If the next shipment is only a further tracking number, that one
+/// takes them over. Undoing it again changes nothing.
 ///
 /// Rejects, in this order: `NotFound`, `ShipmentNotFound`, `WrongStatus` (also if all units were refunded),
 /// `TooManyCorrections`. Emits `ShipmentUndone`.
@@ -98,11 +100,17 @@ pub(super) fn undo_shipment(tx: &mut Tx, entry: &Entry, command: UndoShipment) -
     if was_undone(&earlier, shipment_id) {
         return Ok(Reply::Corrected);
     }
-    let shipment = shipments.remove(position(&earlier, &shipments, shipment_id)?);
+    let at = position(&earlier, &shipments, shipment_id)?;
+    let shipment = shipments.remove(at);
+    let lines = shipment.lines.clone();
     ensure(order.status == Status::Confirmed, Rejection::WrongStatus { status: order.status })?;
     ensure(order.units_left() > 0, Rejection::WrongStatus { status: Status::Refunded })?;
     record(tx, entry, order_id, earlier, CorrectionKind::Undone { id: shipment_id, shipment })?;
     // No rejections from here on.
+    match shipments.get_mut(at).filter(|next| next.lines.as_ref().is_some_and(Vec::is_empty)) {
+        Some(next) => next.lines = lines,
+        None => order.remove_delivered(&lines.unwrap_or_default()),
+    }
     if let Some(shipping) = &mut order.shipping {
         shipping.shipped_at = shipments.first().map(|first| first.sent_at);
     }
@@ -111,7 +119,7 @@ pub(super) fn undo_shipment(tx: &mut Tx, entry: &Entry, command: UndoShipment) -
     Ok(Reply::Corrected)
 }
 
-/// Replaces the address of a paid order that is not shipped. The country and the rates stay, since shipping cost
+/// Replaces the address of a paid order that is not shipped in full. The country and the rates stay, since shipping cost
 /// and tax were charged for them.
 ///
 /// Rejects, in this order: `NotFound`, `NeedsNoParcel`, `WrongStatus`, `AlreadySent`, `OtherCountry`, `NotServed`,
@@ -122,7 +130,7 @@ pub(super) fn correct_address(tx: &mut Tx, entry: &Entry, command: CorrectAddres
     let shipping = order.shipping.as_deref().ok_or(Rejection::NeedsNoParcel)?;
     let charged = shipping.country.filter(|_| order.status == Status::Confirmed);
     let charged = charged.ok_or(Rejection::WrongStatus { status: order.status })?;
-    ensure(shipping.shipped_at.is_none(), Rejection::AlreadySent)?;
+    ensure(!order.is_fully_shipped(), Rejection::AlreadySent)?;
     ensure(country == charged, Rejection::OtherCountry { country: charged })?;
     let drop = drops::get_cached(tx, order.drop_id)?;
     let terms = drop.as_ref().and_then(|drop| drop.terms.as_ref()).ok_or(Rejection::NotServed)?;
@@ -139,6 +147,8 @@ pub(super) fn correct_address(tx: &mut Tx, entry: &Entry, command: CorrectAddres
     if let Some(shipping) = &mut order.shipping {
         shipping.region = location.region;
     }
+    // The node corrects the other paid orders that wait for this parcel. An unpaid one has the address that its buyer sees.
+    orders::split_parcel(tx, entry, &mut order, |other| other.status == Status::Confirmed && other.awaits_parcel())?;
     orders::record_correction(tx, entry, order, Event::AddressCorrected);
     Ok(Reply::Corrected)
 }

@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::SealedAddress;
-use crate::orders::{Order, Status};
+use crate::orders::{LineUnits, Order, Status};
 use crate::typed::replies;
 use crate::{AccountId, Country, OrderId, Region, Timestamp};
 
@@ -31,7 +31,7 @@ pub enum Command {
     SetCollected(#[n(0)] SetCollected),
 }
 
-/// Sets the address of an order, or replaces it until a parcel was sent.
+/// Sets the address of an order, or replaces it until all its units are shipped.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct SetAddress {
     #[n(0)]
@@ -98,6 +98,19 @@ pub struct NewParcel {
     /// Where the buyer can follow the parcel.
     #[n(3)]
     pub link: Option<String>,
+    /// The units in it; absent for all that are still to be shipped. Since state version 6, like the next one.
+    #[n(4)]
+    pub lines: Option<Vec<LineUnits>>,
+    /// The number of shipments that the order had. Without a tracking number, this parcel is none of those.
+    #[n(5)]
+    pub after: Option<u32>,
+}
+
+impl NewParcel {
+    /// A parcel without a link that has all that is still to be shipped.
+    pub fn new(order_id: OrderId, carrier: impl Into<String>, number: Option<String>) -> Self {
+        NewParcel { order_id, carrier: carrier.into(), number, link: None, lines: None, after: None }
+    }
 }
 
 /// Replaces carrier, number and link of a shipment.
@@ -214,6 +227,12 @@ pub enum ShipResult {
     /// The order has the maximum number of shipments: [`super::SHIPMENTS_MAX`].
     #[n(5)]
     TooMany,
+    /// It names a line twice, or units that are not to be shipped. Since state version 6, like the next one.
+    #[n(6)]
+    BadLines,
+    /// A shipment with other units has the same carrier and number.
+    #[n(7)]
+    NumberTaken,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

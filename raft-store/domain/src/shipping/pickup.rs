@@ -5,7 +5,7 @@ use super::{Rejection, Reply, SEALED_MAX, SetCollected, SetPickup, StoredAddress
 use crate::error::ensure;
 use crate::orders::{self, Status};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, drops};
+use crate::{ApplyError, Entry, Feature, drops};
 
 /// Sets the slot and the name of a reserved order. Both stay once its payment was started, since the seller prepares for
 /// each slot.
@@ -17,6 +17,7 @@ pub(super) fn set_pickup(tx: &mut Tx, entry: &Entry, command: SetPickup) -> Resu
     let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
     let drop = drops::get_cached(tx, order.drop_id)?;
     let terms = drop.as_ref().and_then(|drop| drop.pickup()).ok_or(Rejection::NoPickup)?;
+    ensure(order.has_physical_items(), Rejection::NoPickup)?;
     ensure(order.status == Status::Reserved, Rejection::WrongStatus { status: order.status })?;
     let slot = terms.slots.iter().find(|slot| slot.starts_at == starts_at && slot.ends_at > entry.now);
     let slot = *slot.ok_or(Rejection::SlotNotOffered)?;
@@ -34,11 +35,16 @@ pub(super) fn set_pickup(tx: &mut Tx, entry: &Entry, command: SetPickup) -> Resu
 /// Rejects, in this order: `NotFound`, `NoPickup`, `WrongStatus` (also if all units were refunded). Emits nothing.
 pub(super) fn set_collected(tx: &mut Tx, entry: &Entry, command: SetCollected) -> Result<Reply, ApplyError> {
     let SetCollected { creator_id, order_id, is_collected } = command;
-    let order = own_order(tx, creator_id, order_id)?;
+    let mut order = own_order(tx, creator_id, order_id)?;
     ensure(order.pickup.is_some(), Rejection::NoPickup)?;
     ensure(order.status == Status::Confirmed, Rejection::WrongStatus { status: order.status })?;
     if order.collected_at().is_some() != is_collected {
         ensure(order.units_left() > 0, Rejection::WrongStatus { status: Status::Refunded })?;
+        if !is_collected {
+            order.clear_delivered();
+        } else if Feature::ShipmentLines.is_active(tx)? {
+            order.add_delivered(&order.lines_to_deliver());
+        }
         orders::set_collected(tx, entry, order, is_collected);
     }
     Ok(Reply::Corrected)

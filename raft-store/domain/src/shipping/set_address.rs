@@ -1,6 +1,6 @@
 use super::{Rejection, Reply, SEALED_MAX, SetAddress, StoredAddress, table};
 use crate::error::ensure;
-use crate::orders::{self, Order, Shipping, Status};
+use crate::orders::{self, Order, Status};
 use crate::transaction::Tx;
 use crate::{ApplyError, Country, Entry, drops};
 
@@ -14,11 +14,11 @@ pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Re
     let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
     let drop = drops::get_cached(tx, order.drop_id)?;
     let may_switch = order.pickup.is_some() && order.status == Status::Reserved;
-    let switched = (may_switch && drop.as_ref().is_some_and(|drop| drop.ships())).then(Shipping::default);
-    let shipping = order.shipping.as_deref().or(switched.as_ref()).ok_or(Rejection::NeedsNoParcel)?;
+    let switches = may_switch && drop.as_ref().is_some_and(|drop| drop.ships());
+    ensure(order.shipping.is_some() || switches, Rejection::NeedsNoParcel)?;
     let is_open = matches!(order.status, Status::Reserved | Status::Paying | Status::Confirmed);
     ensure(is_open, Rejection::WrongStatus { status: order.status })?;
-    ensure(shipping.shipped_at.is_none(), Rejection::AlreadySent)?;
+    ensure(!order.is_fully_shipped(), Rejection::AlreadySent)?;
     let terms = drop.as_ref().and_then(|drop| drop.terms.as_ref()).ok_or(Rejection::NotServed)?;
     let location = terms.served_location(country, region).ok_or(Rejection::NotServed)?;
     if let Some(charged) = order.location().filter(|_| order.status != Status::Reserved) {

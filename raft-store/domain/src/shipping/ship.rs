@@ -1,8 +1,10 @@
+use std::collections::BTreeMap;
+
 use super::{NewParcel, PARCELS_MAX, Rejection, Reply, SHIPMENTS_MAX, Ship, ShipResult, Shipment, TRACKING_MAX, table};
 use crate::error::ensure;
-use crate::orders::{self, Status};
+use crate::orders::{self, LINES_MAX, LineUnits, Order, Status};
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, View, drops, length};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, View, drops, length};
 
 /// Records parcels that were sent. Each has its own result, and the same parcel is recorded once, so that a list can be
 /// imported again. A new link replaces the recorded one.
@@ -13,6 +15,9 @@ pub(super) fn ship(tx: &mut Tx, entry: &Entry, command: Ship) -> Result<Reply, A
     ensure((1..=PARCELS_MAX).contains(&parcels.len()), Rejection::BadField)?;
     for parcel in &parcels {
         ensure(is_well_formed(tx, parcel)?, Rejection::BadField)?;
+        // Older programs do not know the field.
+        let has_bad_count = parcel.lines.as_ref().is_some_and(|lines| !(1..=LINES_MAX).contains(&lines.len()));
+        ensure(!has_bad_count || !Feature::ShipmentLines.is_active(tx)?, Rejection::BadField)?;
     }
     // No rejections from here on.
     let results: Result<_, FatalError> =
@@ -26,33 +31,89 @@ pub(super) fn is_well_formed(view: &dyn View, parcel: &NewParcel) -> Result<bool
     Ok(!texts().any(|text| text.is_empty()) && length::each_at_most(view, TRACKING_MAX, texts().map(String::as_str))?)
 }
 
-fn record(tx: &mut Tx, entry: &Entry, creator: AccountId, parcel: NewParcel) -> Result<ShipResult, FatalError> {
-    let NewParcel { order_id, carrier, number, link } = parcel;
-    let Some(order) = orders::get(tx, order_id)? else { return Ok(ShipResult::NotFound) };
+fn record(tx: &mut Tx, entry: &Entry, creator: AccountId, mut parcel: NewParcel) -> Result<ShipResult, FatalError> {
+    let Some(mut order) = orders::get(tx, parcel.order_id)? else { return Ok(ShipResult::NotFound) };
     if drops::get_cached(tx, order.drop_id)?.is_none_or(|drop| drop.creator_id != creator) {
         return Ok(ShipResult::NotFound);
     }
-    let mut shipments = table::shipments(tx, order_id)?;
-    if let Some(at) = shipments.iter().position(|sent| sent.carrier == carrier && sent.number == number) {
-        if link.is_some() && shipments[at].link != link {
-            shipments[at].link = link;
-            tx.sale_changed(order_id);
-            table::put_shipments(tx, order_id, shipments);
+    let has_lines = Feature::ShipmentLines.is_active(tx)?;
+    if !has_lines {
+        parcel.lines = None;
+        parcel.after = None;
+    }
+    let mut shipments = table::shipments(tx, order.id)?;
+    if let Some(known) = find_known(&mut shipments, &order, &parcel) {
+        if !has_same_lines(known, &parcel) {
+            return Ok(ShipResult::NumberTaken);
+        }
+        if parcel.link.is_some() && known.link != parcel.link {
+            known.link = parcel.link;
+            tx.sale_changed(order.id);
+            table::put_shipments(tx, order.id, shipments);
         }
         return Ok(ShipResult::Known);
     }
-    Ok(match () {
-        () if order.shipping.is_none() => ShipResult::NeedsNoParcel,
-        () if order.status != Status::Confirmed => ShipResult::WrongStatus,
-        () if shipments.len() >= SHIPMENTS_MAX => ShipResult::TooMany,
-        () => {
-            shipments.push(Shipment { carrier, number, link, sent_at: entry.now });
-            table::put_shipments(tx, order_id, shipments);
-            orders::mark_shipped(tx, entry, order);
-            ShipResult::Recorded
-        }
-    })
+    if let Some(refusal) = refusal(&order, &shipments, &parcel) {
+        return Ok(refusal);
+    }
+    let NewParcel { carrier, number, link, lines, .. } = parcel;
+    let lines = has_lines.then(|| lines.unwrap_or_else(|| order.lines_to_deliver()));
+    order.add_delivered(lines.as_deref().unwrap_or_default());
+    shipments.push(Shipment { carrier, number, link, sent_at: entry.now, lines });
+    table::put_shipments(tx, order.id, shipments);
+    orders::mark_shipped(tx, entry, order);
+    Ok(ShipResult::Recorded)
 }
+
+/// The recorded shipment that a parcel repeats. A tracking number identifies it. An order can have several shipments by one
+/// carrier without a number, so these are told apart by their units, and by `after`.
+fn find_known<'a>(shipments: &'a mut [Shipment], order: &Order, parcel: &NewParcel) -> Option<&'a mut Shipment> {
+    let is_same = |sent: &Shipment| sent.carrier == parcel.carrier && sent.number == parcel.number;
+    if parcel.number.is_some() {
+        return shipments.iter_mut().find(|sent| is_same(sent));
+    }
+    // If the rest had been recorded, nothing would be left.
+    if parcel.lines.is_none() && order.units_to_deliver() > 0 {
+        return None;
+    }
+    let earlier = parcel.after.unwrap_or_default() as usize;
+    shipments.iter_mut().skip(earlier).find(|sent| is_same(sent) && has_same_lines(sent, parcel))
+}
+
+/// A parcel that names no lines matches any.
+fn has_same_lines(sent: &Shipment, parcel: &NewParcel) -> bool {
+    let (Some(sent), Some(named)) = (&sent.lines, &parcel.lines) else { return true };
+    sent.len() == named.len() && sent.iter().all(|line| named.contains(line))
+}
+
+fn refusal(order: &Order, shipments: &[Shipment], parcel: &NewParcel) -> Option<ShipResult> {
+    if order.shipping.is_none() {
+        Some(ShipResult::NeedsNoParcel)
+    } else if order.status != Status::Confirmed || !order.is_shipped() && !order.awaits_parcel() {
+        Some(ShipResult::WrongStatus)
+    } else if shipments.len() >= SHIPMENTS_MAX {
+        Some(ShipResult::TooMany)
+    } else if let Some(lines) = &parcel.lines {
+        refusal_of_lines(order, lines, shipments.len())
+    } else {
+        None
+    }
+}
+
+fn refusal_of_lines(order: &Order, lines: &[LineUnits], earlier_shipments: usize) -> Option<ShipResult> {
+    let mut unnamed: BTreeMap<&str, u32> = order.lines().map(|line| (line.sku, line.units_to_deliver())).collect();
+    for named in lines {
+        if !unnamed.remove(named.sku.as_str()).is_some_and(|open| (1..=open).contains(&named.units)) {
+            return Some(ShipResult::BadLines);
+        }
+    }
+    // The last shipment that an order can have must take the rest, which could not be shipped otherwise.
+    let leaves_units = lines.iter().map(|named| named.units).sum::<u32>() < order.units_to_deliver();
+    (leaves_units && earlier_shipments + 1 == SHIPMENTS_MAX).then_some(ShipResult::TooMany)
+}
+
+#[cfg(test)]
+mod line_tests;
 
 #[cfg(test)]
 mod tests {
@@ -63,8 +124,8 @@ mod tests {
     use crate::{OrderId, Rejection as AnyRejection, Reply as AnyReply};
 
     fn parcel(order: u128, number: &str) -> NewParcel {
-        let (order_id, link) = (OrderId::from_u128(order), Some("https://example.com/1".into()));
-        NewParcel { order_id, carrier: "DHL".into(), number: Some(number.into()), link }
+        let link = Some("https://example.com/1".into());
+        NewParcel { link, ..NewParcel::new(OrderId::from_u128(order), "DHL", Some(number.into())) }
     }
 
     fn ship(machine: &mut Machine, parcels: Vec<NewParcel>) -> Result<Vec<ShipResult>, AnyRejection> {

@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use crate::Timestamp;
+use crate::orders::LineUnits;
 
 /// The maximum number of parcels in one command.
 pub const PARCELS_MAX: usize = 50;
@@ -48,6 +49,10 @@ pub struct Shipment {
     pub link: Option<String>,
     #[n(3)]
     pub sent_at: Timestamp,
+    /// The units in it. Empty if it is only a further tracking number for an order that was shipped. Since state version
+    /// 6; an earlier shipment stands for the whole order.
+    #[n(4)]
+    pub lines: Option<Vec<LineUnits>>,
 }
 
 /// The stored row once a key was destroyed.

@@ -545,7 +545,7 @@ mod tests {
         let before = records(&machine).len();
         machine.set_address(1, 1, "DE").expect("nothing was sent");
         let (order_id, creator_id) = (OrderId::from_u128(1), drop(1).creator_id);
-        let parcel = shipping::NewParcel { order_id, carrier: "DHL".into(), number: None, link: None };
+        let parcel = shipping::NewParcel::new(order_id, "DHL", None);
         let ship = || shipping::Command::Ship(shipping::Ship { creator_id, parcels: vec![parcel.clone()] });
         machine.run(ship()).expect("there is one parcel");
         machine.run(ship()).expect("it is known");

@@ -105,6 +105,26 @@ fn items_keep_their_bytes() {
 }
 
 #[test]
+fn shipped_lines_and_own_shipping_keep_their_bytes() {
+    let items = vec![
+        ("with its own amount", ItemTerms { postage: Some(1_500), ..item_terms() }),
+        ("without shipping", ItemTerms { no_shipping: Some(true), ..item_terms() }),
+    ];
+    check("items-with-own-shipping.txt", items);
+    let mut order = Order { delivered_units: Some(1), no_shipping: Some(true), ..cart() };
+    for line in order.more_lines.iter_mut().flatten() {
+        line.delivered_units = Some(2);
+        line.no_shipping = Some(true);
+    }
+    check("orders-with-delivered-units.txt", vec![("in all lines", order)]);
+    let lines = Some(vec![LineUnits { sku: "mug".into(), units: 2 }]);
+    let shipment = shipping::Shipment { lines: lines.clone(), ..crate::golden::shipping::shipment() };
+    check("shipments-with-lines.txt", vec![("shipment", shipment)]);
+    let parcel = shipping::NewParcel { lines, after: Some(1), ..shipping::NewParcel::new(ORDER, "DHL", None) };
+    check("parcels-with-lines.txt", vec![("parcel", parcel)]);
+}
+
+#[test]
 fn lines_keep_their_bytes() {
     let with = |shipping: Shipping| Order { shipping: Some(shipping.into()), ..values::order() };
     let orders = vec![

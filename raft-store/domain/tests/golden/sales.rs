@@ -19,7 +19,12 @@ pub fn commands() -> Vec<Command> {
     let (country, address) = ("CH".parse().expect("two letters"), stored_address().address);
     let items = RefundItems { units: Some(2), shipping: true, amount: Some(3) };
     vec![
-        CorrectShipment { creator_id, shipment_id: 2, parcel: NewParcel { order_id, carrier, number, link } }.into(),
+        CorrectShipment {
+            creator_id,
+            shipment_id: 2,
+            parcel: NewParcel { link, ..NewParcel::new(order_id, carrier, number) },
+        }
+        .into(),
         UndoShipment { creator_id, order_id, shipment_id: 2 }.into(),
         CorrectAddress { creator_id, order_id, country, replaces: Some(address.clone()), address, region: None }.into(),
         ItemizedRefund {
@@ -76,7 +81,7 @@ pub fn shop() -> MemView {
         machine.place(order, 1, 1).expect("there are enough");
         machine.cancel(order, 1).expect("it is reserved");
     }
-    let parcel = |carrier: &str| NewParcel { order_id, carrier: carrier.into(), number: None, link: None };
+    let parcel = |carrier: &str| NewParcel::new(order_id, carrier, None);
     machine.run(shipping::Ship { creator_id, parcels: vec![parcel("DHL")] }).expect("it is valid");
     machine.run(CorrectShipment { creator_id, shipment_id: 1, parcel: parcel("UPS") }).expect("it exists");
     machine.run(accounts::Edit { account_id, display_name: Some("Kim".into()), language: None }).expect("it exists");

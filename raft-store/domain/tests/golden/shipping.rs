@@ -29,7 +29,7 @@ pub fn commands() -> Vec<domain::Command> {
 pub fn replies() -> Vec<domain::Reply> {
     vec![
         Reply::AddressSet(sent_order()).into(),
-        Reply::Shipped(ship_results()).into(),
+        Reply::Shipped(ship_results().into_iter().take(6).collect()).into(),
         Reply::Retained { first_day: 20_701 }.into(),
     ]
 }
@@ -49,7 +49,7 @@ pub fn rejections() -> Vec<domain::Rejection> {
 
 pub fn ship_results() -> Vec<ShipResult> {
     use ShipResult::*;
-    vec![Recorded, Known, NotFound, WrongStatus, NeedsNoParcel, TooMany]
+    vec![Recorded, Known, NotFound, WrongStatus, NeedsNoParcel, TooMany, BadLines, NumberTaken]
 }
 
 fn country() -> Country {
@@ -73,7 +73,7 @@ pub fn set_address() -> SetAddress {
 
 fn ship() -> Ship {
     let Shipment { carrier, number, link, .. } = shipment();
-    Ship { creator_id: CREATOR, parcels: vec![NewParcel { order_id: ORDER, carrier, number, link }] }
+    Ship { creator_id: CREATOR, parcels: vec![NewParcel { link, ..NewParcel::new(ORDER, carrier, number) }] }
 }
 
 pub fn stored_address() -> StoredAddress {
@@ -82,7 +82,7 @@ pub fn stored_address() -> StoredAddress {
 
 pub fn shipment() -> Shipment {
     let (number, link) = (Some("00340434".into()), Some("https://example.com/00340434".into()));
-    Shipment { carrier: "DHL".into(), number, link, sent_at: NOW }
+    Shipment { carrier: "DHL".into(), number, link, sent_at: NOW, lines: None }
 }
 
 /// Two shipments, one of them without optional fields.
@@ -118,7 +118,7 @@ pub fn log_entry() -> Vec<u8> {
     };
     let set = |order_id| Command::SetAddress(SetAddress { order_id, buyer_id: CREATOR, ..set_address() }).into();
     let report = |attempt, result| payments::Command::Report(Report { order_id: sent, attempt, result }).into();
-    let parcels = vec![NewParcel { order_id: sent, carrier: "DHL".into(), number: None, link: None }];
+    let parcels = vec![NewParcel::new(sent, "DHL", None)];
     let mut log_entry = BatchBuilder::new();
     for command in [
         members::Command::ActivateVersion(members::ActivateVersion { version: 3 }).into(),

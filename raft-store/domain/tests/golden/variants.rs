@@ -652,6 +652,8 @@ variants! { ship_results of shipping::ShipResult:
     shipping::ShipResult::WrongStatus => "wrong status",
     shipping::ShipResult::NeedsNoParcel => "needs no parcel",
     shipping::ShipResult::TooMany => "too many",
+    shipping::ShipResult::BadLines => "bad lines",
+    shipping::ShipResult::NumberTaken => "number taken",
 }
 
 variants! { sandbox_statuses of sandbox::Status:

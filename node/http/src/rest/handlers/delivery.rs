@@ -9,12 +9,13 @@ pub mod territory;
 pub use address::{checked_address, decrypt, decrypt_with_phone, seal_address};
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::orders::{self, Order, Status};
+use livedrop_domain::orders::{self, LINES_MAX, Order, Status};
 use livedrop_domain::shipping::{self, NewParcel, Ship, ShipResult, TRACKING_MAX};
 use livedrop_domain::{AccountId, FatalError, Feature, OrderId, View, drops, payments};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::delivery as api;
-use livedrop_proto::rest::{Consistency, List};
+use livedrop_proto::rest::lines::LineUnits;
+use livedrop_proto::rest::{Consistency, List, models};
 use livedrop_texts::{Text, text};
 
 use super::orders::read::may_see;
@@ -28,7 +29,7 @@ use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, error_codes};
 use livedrop_schema::format;
-use livedrop_schema::order_json::{receipt_shape, tracking_link};
+use livedrop_schema::order_json::{receipt_shape, shipment_lines, tracking_link};
 
 /// Record a shipment.
 pub async fn ship(
@@ -36,15 +37,27 @@ pub async fn ship(
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
-    Json(body): Json<api::NewShipment>,
-) -> Result<ApiResponse<List<api::Shipment>>, Problem> {
+    Json(body): Json<models::NewOrderShipment>,
+) -> Result<ApiResponse<List<models::Shipment>>, Problem> {
     let order_id = parse_id(&id)?;
-    let api::NewShipment { carrier, number, link } = body;
-    let parcel = checked_parcel(api::NewParcel { order_id: id, carrier, number, link })?;
+    let models::NewOrderShipment { carrier, number, link, lines, after, .. } = body;
+    let mut parcel = checked_parcel(api::NewParcel { order_id: id, carrier, number, link })?;
+    if let Some(lines) = lines {
+        state.require(Feature::ShipmentLines)?;
+        parcel.lines = Some(checked_lines(lines)?);
+        parcel.after = after;
+    }
+    let names_lines = parcel.lines.is_some();
     let (results, index) = propose_parcels(&state, &context, creator_id, vec![parcel]).await?;
     match results[..] {
         [ShipResult::Recorded | ShipResult::Known] => {}
         [] | [ShipResult::NotFound] => return Err(Problem::not_found("order").at(index)),
+        [ShipResult::BadLines] => return Err(Problem::field("/lines", text("field-shipment-lines")).at(index)),
+        [ShipResult::NumberTaken] => return Err(Problem::field("/number", text("field-shipment-exists")).at(index)),
+        [ShipResult::TooMany] if names_lines => {
+            let detail = text("detail-last-shipment").with("most", shipping::SHIPMENTS_MAX);
+            return Err(Problem::new(&error_codes::WRONG_STATUS, detail).at(index));
+        }
         [refused, ..] => {
             let detail = refused_parcel("detail-nothing-recorded", refused);
             return Err(Problem::new(&error_codes::WRONG_STATUS, detail).at(index));
@@ -61,7 +74,7 @@ pub async fn shipments(
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse<List<api::Shipment>>, Problem> {
+) -> Result<ApiResponse<List<models::Shipment>>, Problem> {
     let get = |view: &dyn View, order: &Order| shipping::shipments(view, order.id);
     let (order, sent, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
     Ok(shipments_response(&order, sent).at(index))
@@ -73,7 +86,7 @@ pub async fn receipt(
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse<livedrop_proto::rest::models::Receipt>, Problem> {
+) -> Result<ApiResponse<models::Receipt>, Problem> {
     let get = |view: &dyn View, order: &Order| match payments::get(view, order.id)? {
         Some(payment) if is_paid(order) => receipt_shape(view, order, &payment).map(Some),
         _ => Ok(None),
@@ -139,7 +152,16 @@ pub fn checked_parcel(parcel: api::NewParcel) -> Result<NewParcel, Problem> {
     };
     validator.ensure(link.as_ref().is_none_or(is_web), "/link", text("field-tracking-link"));
     validator.finish()?;
-    Ok(NewParcel { order_id: order_id.expect("invalid ids were rejected"), carrier, number, link })
+    Ok(NewParcel { link, ..NewParcel::new(order_id.expect("invalid ids were rejected"), carrier, number) })
+}
+
+/// Whether the order has these units to ship is left to the domain: a repetition must get its first response.
+fn checked_lines(lines: Vec<LineUnits>) -> Result<Vec<orders::LineUnits>, Problem> {
+    let has_long_sku = lines.iter().any(|named| named.sku.chars().count() > drops::SKU_MAX);
+    if has_long_sku || !(1..=LINES_MAX).contains(&lines.len()) {
+        return Err(Problem::field("/lines", text("field-shipment-lines")));
+    }
+    Ok(lines.into_iter().map(|named| orders::LineUnits { sku: named.sku, units: named.units }).collect())
 }
 
 /// Records parcels. Returns a result for each, and the log index.
@@ -158,17 +180,30 @@ pub fn refused_parcel(detail: &'static str, result: ShipResult) -> Text {
         ShipResult::NotFound => "order",
         ShipResult::WrongStatus => "status",
         ShipResult::NeedsNoParcel => "needless",
-        ShipResult::TooMany | ShipResult::Recorded | ShipResult::Known => "full",
+        // Only parcels that name their lines get the last two, and these have errors of their own.
+        ShipResult::TooMany
+        | ShipResult::Recorded
+        | ShipResult::Known
+        | ShipResult::BadLines
+        | ShipResult::NumberTaken => "full",
     };
     text(detail).with("why", why).with("most", shipping::SHIPMENTS_MAX)
 }
 
-fn shipments_response(order: &Order, sent: Vec<shipping::Shipment>) -> ApiResponse<List<api::Shipment>> {
-    let shipment = |sent: shipping::Shipment| api::Shipment {
-        link: tracking_link(order, &sent),
-        carrier: sent.carrier,
-        number: sent.number,
-        sent_at: format::time(sent.sent_at),
+fn shipments_response(order: &Order, sent: Vec<shipping::Shipment>) -> ApiResponse<List<models::Shipment>> {
+    let lines = shipment_lines(order, &sent);
+    let shipment = |(sent, lines): (shipping::Shipment, Vec<LineUnits>)| {
+        models::Shipment::builder()
+            .maybe_link(tracking_link(order, &sent))
+            .carrier(sent.carrier)
+            .maybe_number(sent.number)
+            .sent_at(format::time(sent.sent_at))
+            .lines(lines)
+            .build()
     };
-    ApiResponse::ok(&List { items: sent.into_iter().map(shipment).collect(), has_more: false, next_cursor: None })
+    ApiResponse::ok(&List {
+        items: sent.into_iter().zip(lines).map(shipment).collect(),
+        has_more: false,
+        next_cursor: None,
+    })
 }

@@ -159,8 +159,8 @@ fn a_mail_about_an_order_says_what_is_true_now() {
     "#]]
     .assert_eq(&about(Kind::Receipt).unwrap());
 
-    let (carrier, number, link) = ("DHL".into(), Some("0034".into()), Some("https://dhl.example/0034".into()));
-    let parcels = vec![NewParcel { order_id: order, carrier, number, link }];
+    let (carrier, number, link) = ("DHL", Some("0034".into()), Some("https://dhl.example/0034".into()));
+    let parcels = vec![NewParcel { link, ..NewParcel::new(order, carrier, number) }];
     backend.execute(shipping::Command::Ship(Ship { creator_id: CREATOR, parcels }));
     expect![[r#"
         Shipped: Lamp (order 0000-0001)
@@ -184,7 +184,7 @@ fn a_mail_about_an_order_says_what_is_true_now() {
     .assert_eq(&about(Kind::Shipped).unwrap());
 
     backend.activate_version(4);
-    let parcel = NewParcel { order_id: order, carrier: "UPS".into(), number: Some("1Z9".into()), link: None };
+    let parcel = NewParcel::new(order, "UPS", Some("1Z9".into()));
     backend.execute(shipping::CorrectShipment { creator_id: CREATOR, shipment_id: 1, parcel });
     for kind in [Kind::Shipped, Kind::ShipmentChanged] {
         let mail = about(kind).unwrap();

@@ -38,7 +38,7 @@ fn parcel_of(machine: &Machine, order: u128) -> (u64, Option<OrderId>) {
 }
 
 fn ship_first(machine: &mut Machine) {
-    let parcel = NewParcel { order_id: FIRST, carrier: "DHL".into(), number: None, link: None };
+    let parcel = NewParcel::new(FIRST, "DHL", None);
     machine.run(Ship { creator_id: drop(1).creator_id, parcels: vec![parcel] }).expect("it is confirmed");
 }
 
@@ -120,6 +120,45 @@ fn order_whose_parcel_has_left_is_not_charged_before_it_shows_the_full_rate() {
     assert_eq!(machine.pay(2, 1), Err(Rejection::ParcelClosed.into()));
     machine.run(leave).expect("it exists");
     assert_eq!(charge(&mut machine, 2, 1).amount().amount, 2_000 + 900);
+}
+
+fn correct_address(machine: &mut Machine, order: u128) {
+    let order = machine.order(order);
+    let stored = shipping::address(&machine.view, &order).expect("in-memory reads do not fail");
+    let command = shipping::CorrectAddress {
+        creator_id: drop(1).creator_id,
+        order_id: order.id,
+        country: "DE".parse().expect("two letters"),
+        address: SealedAddress { day: 30, key_id: [3; 8], sealed: vec![5; 60] },
+        replaces: stored.map(|stored| stored.address),
+        region: None,
+    };
+    machine.run(command).expect("it is not shipped");
+}
+
+#[test]
+fn unpaid_order_leaves_a_parcel_whose_address_is_corrected_and_keeps_its_total() {
+    let mut machine = with_paid_order(true);
+    fill(&mut machine, 2, 1, &["b"]);
+    try_to_join(&mut machine, 2, "DE", 1);
+    correct_address(&mut machine, 1);
+    assert_eq!(parcel_of(&machine, 2), (200, None));
+    assert!(machine.order(1).joined_by().is_empty());
+}
+
+#[test]
+fn shipped_order_leaves_a_parcel_whose_address_is_corrected_and_the_others_stay_together() {
+    let mut machine = with_paid_order(true);
+    for order in [2, 3] {
+        fill(&mut machine, order, 1, &["b"]);
+        try_to_join(&mut machine, order, "DE", 1);
+        charge(&mut machine, order, 1);
+    }
+    ship_first(&mut machine);
+    correct_address(&mut machine, 3);
+    assert!(machine.order(1).joined_by().is_empty());
+    assert_eq!(parcel_of(&machine, 2), (200, None));
+    assert_eq!(parcel_of(&machine, 3), (200, Some(OrderId::from_u128(2))));
 }
 
 #[test]

@@ -14,7 +14,7 @@ fn shop() -> Machine {
 }
 
 fn parcel(number: &str) -> NewParcel {
-    NewParcel { order_id: ORDER, carrier: "DHL".into(), number: Some(number.into()), link: None }
+    NewParcel::new(ORDER, "DHL", Some(number.into()))
 }
 
 fn ship(machine: &mut Machine, number: &str) {

@@ -118,7 +118,7 @@ fn paid_orders_are_listed_by_slot_and_are_no_parcels() {
     let creator_id = drop(1).creator_id;
     let counts = sales::counts(&machine.view, Scope::Creator(creator_id)).expect("reads succeed");
     assert_eq!(counts.of(Filter::ToShip), 1);
-    let parcels = vec![NewParcel { order_id: OrderId::from_u128(1), carrier: "DHL".into(), number: None, link: None }];
+    let parcels = vec![NewParcel::new(OrderId::from_u128(1), "DHL", None)];
     assert_eq!(machine.run(Ship { creator_id, parcels }), Ok(Reply::Shipped(vec![ShipResult::NeedsNoParcel]).into()));
     assert_eq!(collect(&mut machine, 3, true), Err(Rejection::NoPickup.into()));
     assert_eq!(collect(&mut machine, 4, true), Err(Rejection::WrongStatus { status: Status::Reserved }.into()));

@@ -45,7 +45,12 @@ pub fn with_cart(drop: Schedule) -> Schedule {
     let items = ["s", "m"].map(|sku| NewItem { sku: sku.into(), stock }).into();
     let limit = (stock % 2 == 1).then_some(3);
     let price = euro_cents(if stock % 5 == 4 { 0 } else { 900 });
-    let item_terms = vec![terms("s", 1, euro_cents(4_999), None), terms("m", SECOND, price, limit)];
+    let second = ItemTerms {
+        postage: stock.is_multiple_of(4).then_some(700),
+        no_shipping: (stock % 4 == 1).then_some(true),
+        ..terms("m", SECOND, price, limit)
+    };
+    let item_terms = vec![terms("s", 1, euro_cents(4_999), None), second];
     Schedule { items, options: drop.options.cart(Some(true)).item_terms(Some(item_terms)), ..drop }
 }
 
@@ -92,8 +97,8 @@ pub fn cart_commands() -> BoxedStrategy<Command> {
             SetAddress { order_id, buyer_id, country, address, ships_with: Some(first), region: None }.into()
         }),
         2 => (order_id(), buyer()).prop_map(|(order_id, buyer_id)| LeaveParcel { order_id, buyer_id }.into()),
-        1 => creator().prop_map(|creator_id| {
-            let parcel = shipping::NewParcel { order_id: PAID, carrier: "DHL".into(), number: None, link: None };
+        2 => (creator(), option::of(lines()), option::of(0..2_u32)).prop_map(|(creator_id, lines, after)| {
+            let parcel = shipping::NewParcel { lines, after, ..shipping::NewParcel::new(PAID, "DHL", None) };
             shipping::Ship { creator_id, parcels: vec![parcel] }.into()
         }),
         4 => refund.prop_map(|(order_id, creator_id, lines, shipping, restock)| {

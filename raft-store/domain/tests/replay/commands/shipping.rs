@@ -99,7 +99,7 @@ pub(super) fn parcel() -> impl Strategy<Value = NewParcel> {
     let carrier = prop_oneof![40 => Just("DHL"), 1 => Just("")];
     (order_id(), carrier, option::of(1..4_u8)).prop_map(|(order_id, carrier, number)| {
         let number = number.map(|number| number.to_string());
-        NewParcel { order_id, carrier: carrier.into(), number, link: None }
+        NewParcel::new(order_id, carrier, number)
     })
 }
 

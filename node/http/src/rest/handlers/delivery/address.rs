@@ -68,6 +68,8 @@ pub async fn address(
     if !is_paid(&order) && !may_see(&caller.0, &order) {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-address-later")).at(index));
     }
+    // A cart that has lost its last physical item may still have the address that was given for it.
+    let stored = stored.filter(|_| order.location().is_some());
     let stored = stored.filter(|_| !caller.0.is_taken_down || may_see(&caller.0, &order));
     let address =
         decrypt_with_phone(&state, order.id, stored).await?.ok_or_else(|| Problem::not_found("address").at(index))?;
@@ -144,7 +146,7 @@ async fn parcel_to_join(
 }
 
 /// Ignores case, spacing and the phone number, which differ when an address is typed again.
-fn is_same_recipient(one: &ShippingAddress, other: &ShippingAddress) -> bool {
+pub fn is_same_recipient(one: &ShippingAddress, other: &ShippingAddress) -> bool {
     let label = |to: &ShippingAddress| {
         let (line2, region) = (to.line2.as_deref().unwrap_or_default(), to.region.as_deref().unwrap_or_default());
         [&*to.name, &*to.line1, line2, &*to.postal_code, &*to.city, region, &*to.country]

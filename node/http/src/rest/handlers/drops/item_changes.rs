@@ -147,7 +147,7 @@ fn checked_price(
         return validator.require(None, &format!("{pointer}/currency"), detail);
     }
     let price = validator.price(given, pointer, &state.payments)?;
-    match price::unfit_total(state, price, price::rates_of(drop)) {
+    match price::unfit_total(state, price, price::rates_of(drop), None) {
         Some(detail) => validator.require(None, pointer, detail),
         None => Some(price.amount),
     }

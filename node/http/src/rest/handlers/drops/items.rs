@@ -7,7 +7,7 @@ use livedrop_domain::drops::{
     self, AddItems, Drop, ITEMS_MAX, ITEMS_MAX_WITHOUT_CARTS, ItemTerms, NewItem, SKU_MAX, STOCK_MAX,
 };
 use livedrop_domain::products::{self, Product};
-use livedrop_domain::{AccountId, FatalError, Feature, Money, PRICE_MAX, PictureId, ProductId, View};
+use livedrop_domain::{AccountId, FatalError, Feature, Money, PictureId, ProductId, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{NewDropItem, NewDropItems};
@@ -183,7 +183,7 @@ fn resolve(
                 picture_id: checked_picture(&mut validator, (index, item), product),
                 product_limit: item.product_limit,
                 taken_down: None,
-                postage: checked_postage(&mut validator, (index, item), cover),
+                postage: checked_postage(state, &mut validator, (index, item), cover),
                 no_shipping: item.no_shipping.then_some(true),
             },
         };
@@ -242,14 +242,16 @@ fn checked_price(
     validator.price(given, &pointer(index, "price"), &state.payments).unwrap_or(default)
 }
 
-fn checked_postage(validator: &mut Validator, (index, item): (usize, &NewDropItem), cover: Cover) -> Option<u64> {
+fn checked_postage(
+    state: &AppState,
+    validator: &mut Validator,
+    (index, item): (usize, &NewDropItem),
+    cover: Cover,
+) -> Option<u64> {
     let postage = item.postage.as_ref()?;
-    let currency = cover.price.currency;
-    let wrong_currency = text("field-item-price-currency").with("currency", currency.to_string());
-    validator.ensure(postage.currency == currency.as_str(), &pointer(index, "postage/currency"), wrong_currency);
-    validator.ensure(postage.amount <= PRICE_MAX, &pointer(index, "postage/amount"), from_to(0, PRICE_MAX));
-    validator.ensure(!item.no_shipping, &pointer(index, "postage"), text("field-postage-without-shipping"));
-    Some(postage.amount)
+    let pointer = pointer(index, "postage");
+    validator.ensure(!item.no_shipping, &pointer, text("field-postage-without-shipping"));
+    validator.shipping_rate(postage, &pointer, Some(cover.price.currency), &state.payments)
 }
 
 fn checked_variant(

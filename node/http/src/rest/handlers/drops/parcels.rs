@@ -25,6 +25,7 @@ use super::parse_id;
 use super::status::ensure_owner;
 use crate::rest::AppState;
 use crate::rest::context::Context;
+use crate::rest::handlers::delivery::address::is_same_recipient;
 use crate::rest::handlers::delivery::{checked_parcel, decrypt_with_phone, propose_parcels, refused_parcel};
 use crate::rest::handlers::sales::drop_cache::DropCache;
 use crate::rest::handlers::sales::named_orders;
@@ -167,7 +168,7 @@ async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec
         parcels.push(
             models::Parcel::builder()
                 .order_id(order.id.to_string())
-                .quantity(lines[0].units_left())
+                .quantity(lines[0].units_to_deliver())
                 .lines(lines)
                 .maybe_ships_with(order.ships_with().map(|first| first.to_string()))
                 .ordered_at(format::time(order.created_at))
@@ -205,7 +206,18 @@ pub fn read_parcels(view: &dyn View, orders: Vec<Order>) -> Result<Vec<Vec<Order
 pub async fn parcel_rows(state: &AppState, parcels: Vec<Vec<OrderToSend>>) -> Result<String, Problem> {
     let mut rows = String::new();
     for orders in parcels {
-        rows += &shipment_row(&parcel_shapes(state, orders).await?);
+        // Addresses differ while a correction has reached only some of the orders.
+        let mut left = parcel_shapes(state, orders).await?;
+        while let Some(first) = left.first() {
+            let address = first.address.clone().map(models::ShippingAddress::from);
+            let is_same = |order: &models::Parcel| match (&address, order.address.clone()) {
+                (Some(address), Some(other)) => is_same_recipient(address, &other.into()),
+                _ => true,
+            };
+            let (together, others): (Vec<_>, Vec<_>) = left.into_iter().partition(is_same);
+            rows += &shipment_row(&together);
+            left = others;
+        }
     }
     Ok(rows)
 }

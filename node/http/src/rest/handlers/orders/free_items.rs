@@ -57,8 +57,12 @@ impl FreeItems {
 }
 
 fn free_skus(view: &dyn View, drop: &Drop) -> Result<Vec<String>, FatalError> {
-    if drop.has_cart() || drop.ships() || drop.pickup().is_some() {
+    if drop.has_cart() {
         return Ok(Vec::new());
+    }
+    if drop.ships() || drop.pickup().is_some() {
+        let free = drop.item_terms().iter().filter(|item| item.price.amount == 0 && !item.needs_shipping());
+        return Ok(free.map(|item| item.sku.clone()).collect());
     }
     Ok(match drop.item_terms() {
         [] if drop.unit_price.amount == 0 => drops::stock(view, drop.id)?.0.into_iter().map(|item| item.sku).collect(),

@@ -14,7 +14,9 @@ use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::pickup::SalePickup;
 use livedrop_proto::rest::sales::{self as api, SaleEventKind as Kind};
 use livedrop_schema::format;
-use livedrop_schema::order_json::{added_tax_shape, dispute_shape, line_units_shape, named_lines, tracking_link};
+use livedrop_schema::order_json::{
+    added_tax_shape, dispute_shape, line_units_shape, named_lines, shipment_lines, tracking_link,
+};
 
 use super::Reader;
 use super::drop_cache::DropCache;
@@ -160,9 +162,9 @@ impl Rows {
             pickup.name = name;
         }
         let money = |amount| format::money(Money { amount, ..order.unit_price });
-        let fulfillment = match (self.dispatch, order.is_shipped()) {
-            (Dispatch::Due, _) => api::Fulfillment::ToShip,
-            (_, true) => api::Fulfillment::Shipped,
+        let fulfillment = match self.dispatch {
+            Dispatch::Due => api::Fulfillment::ToShip,
+            Dispatch::Nothing if order.is_shipped() => api::Fulfillment::Shipped,
             _ => api::Fulfillment::NotRequired,
         };
         let email = buyer.as_ref().map(|buyer| buyer.email.as_str()).filter(|_| order.status == Status::Confirmed);
@@ -208,7 +210,7 @@ impl Rows {
             .maybe_undeliverable_refund(Some(payment.undeliverable()).filter(|amount| *amount > 0).map(money))
             .refundable(money(payment.charged() - payment.refund_requested()))
             .refundable_shipping(money(payments::refundable_shipping(&order, &payment)))
-            .shipments(self.shipments.into_iter().map(|shipment| shipment_shape(&order, shipment)).collect())
+            .shipments(shipment_shapes(&order, self.shipments))
             .corrections_left(CORRECTIONS_MAX.saturating_sub(self.corrections.len()) as u32)
             .timeline(timeline)
             .build()
@@ -272,13 +274,20 @@ fn hold_shape(dispatch: Dispatch) -> Option<api::ShippingHold> {
     }
 }
 
-fn shipment_shape(order: &Order, (id, shipment): (u32, Shipment)) -> api::SaleShipment {
-    api::SaleShipment::builder()
-        .id(id)
-        .maybe_link(tracking_link(order, &shipment))
-        .sent_at(format::time(shipment.sent_at))
-        .carrier(shipment.carrier)
-        .maybe_number(shipment.number)
-        .maybe_custom_link(shipment.link)
-        .build()
+fn shipment_shapes(order: &Order, shipments: Vec<(u32, Shipment)>) -> Vec<api::SaleShipment> {
+    let (ids, shipments): (Vec<u32>, Vec<Shipment>) = shipments.into_iter().unzip();
+    let lines = shipment_lines(order, &shipments);
+    let mut shapes = Vec::with_capacity(ids.len());
+    for ((id, shipment), lines) in ids.into_iter().zip(shipments).zip(lines) {
+        let shape = api::SaleShipment::builder()
+            .id(id)
+            .maybe_link(tracking_link(order, &shipment))
+            .sent_at(format::time(shipment.sent_at))
+            .carrier(shipment.carrier)
+            .maybe_number(shipment.number)
+            .maybe_custom_link(shipment.link)
+            .lines(lines);
+        shapes.push(shape.build());
+    }
+    shapes
 }

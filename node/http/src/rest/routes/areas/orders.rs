@@ -175,13 +175,13 @@ pub fn register(routes: &mut Registry) {
         .needs(Feature::Shipping)
         .rejects_if(&NOT_FOUND, "there is none, or it was deleted.");
     routes
-        .add::<op::ShipOrder, _>(delivery::ship)
+        .add::<op::RecordShipment, _>(delivery::ship)
         .scope(Right::Fulfil)
         .body_limit(BodyLimit::Table)
         .needs(Feature::Shipping)
         .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the order is not paid, was refunded or needs no shipping.");
-    routes.add::<op::ListShipments, _>(delivery::shipments).scope(Right::Read).rejects(&[&NOT_FOUND]);
+    routes.add::<op::ListOrderShipments, _>(delivery::shipments).scope(Right::Read).rejects(&[&NOT_FOUND]);
     routes
         .add::<op::ReadOrderReceipt, _>(delivery::receipt)
         .scope(Right::Read)
