@@ -7,6 +7,7 @@ use livedrop_proto::rest::models::{Order, ShippingAddress};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::refunds::{NewRefund, OutsideRefund, QuoteRefund, RefundQuote};
 use livedrop_proto::rest::sales::{ByReference, Sale, SaleChanges, SalesQuery, SalesSummary, SummaryQuery};
+use livedrop_proto::rest::swaps::NewSwap;
 
 use crate::request::Call;
 use crate::{Answer, Client, Error, IdempotencyKey};
@@ -43,6 +44,11 @@ impl Client {
     /// once the order is shipped.
     pub async fn correct_address(&self, order: &str, address: &ShippingAddress) -> Result<Sale, Error> {
         Ok(self.execute(Call::new(op::CorrectAddress::new(order, address.clone()))).await?.body)
+    }
+
+    /// Swaps units of a paid order for another item of the same price, and tells the buyer.
+    pub async fn swap_item(&self, order: &str, swap: &NewSwap, key: &IdempotencyKey) -> Result<Sale, Error> {
+        Ok(self.execute(Call::new(op::SwapItem::new(order, swap.clone())).with_key(key)).await?.body)
     }
 
     /// Replaces carrier, number and link of a shipment, and tells the buyer.

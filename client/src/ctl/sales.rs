@@ -1,6 +1,7 @@
 //! `sales`
 
 mod print;
+mod swap;
 
 use std::path::{Path, PathBuf};
 
@@ -70,6 +71,8 @@ pub enum Command {
         #[command(flatten)]
         address: NewAddressArgs,
     },
+    /// Swap units for another item of the same price, such as another size, and tell the buyer
+    Swap(swap::SwapArgs),
     /// List your pickup slots with their totals per item; `sales list --pickup-at` lists the orders of one
     Pickups(super::pickup::SlotsArgs),
     /// Mark an order as collected
@@ -280,6 +283,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             });
             print::sale(context, &sale.await?)?;
         }
+        Command::Swap(args) => swap::run(context, args).await?,
         Command::Refund(args) => refund(context, args).await?,
         Command::SharedAddresses(page) => return shared_addresses::list_of(context, None, page).await,
         Command::RefundOrders(orders) => return shared_addresses::refund_of(context, None, orders).await,

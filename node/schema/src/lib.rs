@@ -5,4 +5,5 @@ pub mod event_schema;
 pub mod format;
 pub mod order_json;
 pub mod seller_contact;
+pub mod swaps;
 pub mod text;

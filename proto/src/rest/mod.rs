@@ -58,6 +58,7 @@ pub mod seller_details;
 pub mod sellers;
 pub mod shared_addresses;
 pub mod studio;
+pub mod swaps;
 pub mod waitlist;
 pub mod webhooks;
 mod wide;

@@ -8,6 +8,7 @@ use super::lines::{LineUnits, OrderLine};
 use super::models::ShippingAddress;
 use super::orders::{Dispute, OrderStatus};
 use super::pickup::SalePickup;
+use super::swaps::Swap;
 use super::{Consistency, Money};
 
 /// An order that was paid or is free, as its seller sees it. Product, `sku`, `quantity`, `refunded_units` and
@@ -101,7 +102,11 @@ pub struct Sale {
     /// The part of `refundable` that is shipping cost.
     pub refundable_shipping: Money,
     pub shipments: Vec<SaleShipment>,
-    /// How many more times a shipment or the address can be corrected, or a shipment be undone.
+    /// Oldest first. `lines` are as the swaps have left them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub swaps: Vec<Swap>,
+    /// How many more times a shipment or the address can be corrected, a shipment be undone, or an item be swapped.
     pub corrections_left: u32,
     /// Oldest first.
     pub timeline: Vec<SaleEvent>,

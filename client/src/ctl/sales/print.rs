@@ -67,6 +67,9 @@ pub fn sale(context: &Context, sale: &Sale) -> Result<(), CommandError> {
         ("shipment", format!("{}: {}", sent.id, joined(parts)))
     };
     fields.extend(sale.shipments.iter().map(shipment));
+    for swap in &sale.swaps {
+        fields.push(("swapped", format!("{} {} × {} for {}", swap.at, swap.units, swap.sku, swap.new_sku)));
+    }
     let event = |event: &SaleEvent| {
         let amount = event.amount.as_ref().map(money::show);
         let what = joined([

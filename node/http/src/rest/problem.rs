@@ -694,6 +694,7 @@ fn parcel(rejection: shipping::Rejection) -> Problem {
             let detail = text("detail-corrections-full").with("most", shipping::CORRECTIONS_MAX);
             Problem::new(&error_codes::WRONG_STATUS, detail)
         }
+        Swap(refusal) => super::handlers::sales::swaps::refusal(refusal),
         AddressChanged => Problem::new(&error_codes::WRONG_STATUS, text("detail-address-changed")),
         NoPickup => Problem::new(&error_codes::WRONG_STATUS, text("detail-no-pickup")),
         SlotNotOffered => Problem::field("/starts_at", text("field-slot-not-offered")),

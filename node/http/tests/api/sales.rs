@@ -3,6 +3,7 @@
 mod books;
 mod carts;
 mod search;
+mod swaps;
 
 use livedrop_domain::accounts::{Register, Role};
 use livedrop_domain::payments::{self as domain_payments, Gateway, Outcome, PaymentTerms};

@@ -124,6 +124,7 @@ fn describe(kind: &str) -> &'static str {
         "order.shipped" => "inbox-order-shipped",
         "order.shipment_corrected" => "inbox-shipment-corrected",
         "order.shipment_undone" => "inbox-shipment-undone",
+        "order.swapped" => "inbox-order-swapped",
         "order.address_corrected" => "inbox-address-corrected",
         "waitlist.offered" => "inbox-waitlist-offered",
         "seller.first_sale" => "inbox-seller-first-sale",

@@ -224,6 +224,12 @@ pub enum AfterSale {
         restock: bool,
     },
     CorrectAddress,
+    /// The seller swaps one unit for another item.
+    Swap {
+        sku: Sku,
+        new_sku: Sku,
+        restock: bool,
+    },
     PrintSlip,
     /// The seller ships the order with *Ship selected* in the studio, or marks it as collected.
     Deliver,

@@ -19,6 +19,7 @@ use super::guests::{press, stranger};
 
 const OF_ORDERS: &[Kind] =
     &[Receipt, Delayed, AddressCorrected, Shipped, ShipmentChanged, WithdrawalReceived, Refunded];
+const OF_SWAPS: &[Kind] = &[Receipt, Swapped];
 const OF_TURNS: &[Kind] = &[WaitlistOffer, Rerun, Draw, Update];
 const OF_FOLLOWERS: &[Kind] = &[VerifyEmail, Invitation, Opening, Reminder, WaitlistOffer];
 const OF_ACCOUNTS: &[Kind] = &[SignInCode, SignInChanged, NewEmail, EmailChanged, ResetPassword, LostFactor];
@@ -99,9 +100,25 @@ fn assert_read(reader: &Reader, kinds: &[Kind]) {
 
 #[test]
 fn every_kind_of_mail_is_in_a_test() {
-    let tested = [OF_ORDERS, OF_TURNS, OF_FOLLOWERS, OF_ACCOUNTS, OF_SALES, OF_OPERATORS, ONLY_PUSHED].concat();
+    let tested =
+        [OF_ORDERS, OF_SWAPS, OF_TURNS, OF_FOLLOWERS, OF_ACCOUNTS, OF_SALES, OF_OPERATORS, ONLY_PUSHED].concat();
     let untested: Vec<_> = Kind::ALL.iter().filter(|kind| !tested.contains(kind)).collect();
     assert!(untested.is_empty(), "no test opens the links of {untested:?}");
+}
+
+#[tokio::test]
+async fn mail_about_a_swap_names_both_sizes() {
+    let (shop, mut reader) = start_with(Buyer::Guest).await;
+    let items = [json!({"sku": "Small", "stock": 1}), json!({"sku": "Large", "stock": 1})];
+    shop.add_drop("mira", "drp_lamp", json!({"product_id": "prd_lamp", "items": items})).await;
+    let order =
+        shop.call("kim", "POST /v1/orders", json!({"drop_id": "drp_lamp", "sku": "Small", "quantity": 1})).await;
+    shop.name("ord_1", order["id"].as_str().unwrap());
+    shop.pay("kim", "ord_1").await;
+    reader.expect(Receipt, "kim", "Order confirmed").await;
+    shop.call("mira", "POST /v1/me/sales/ord_1/swaps", json!({"sku": "Small", "new_sku": "Large", "units": 1})).await;
+    reader.expect(Swapped, "kim", "Moon Lamp, Large instead of Moon Lamp, Small").await;
+    assert_read(&reader, OF_SWAPS);
 }
 
 #[tokio::test]

@@ -152,6 +152,7 @@ pub fn content(view: &dyn View, mail: &Mail, now: Timestamp) -> Addressed {
         Kind::Refunded => Writer::AboutOrder(refund::content),
         Kind::Delayed => Writer::AboutOrder(delay::content),
         Kind::ShipmentChanged => Writer::AboutOrder(corrections::shipment),
+        Kind::Swapped => Writer::AboutOrder(corrections::swap),
         Kind::AddressCorrected => Writer::AboutOrder(corrections::address),
 
         Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue => Writer::ToAccount(creator_alerts::content),

@@ -352,6 +352,7 @@ fn mail_of(event: &Event) -> Option<(Kind, AccountId, Option<OrderId>)> {
         Event::Orders(Order::Confirmed(order)) => (Kind::Receipt, order),
         Event::Orders(Order::Shipped(order)) => (Kind::Shipped, order),
         Event::Orders(Order::ShipmentCorrected(order) | Order::ShipmentUndone(order)) => (Kind::ShipmentChanged, order),
+        Event::Orders(Order::Swapped(order)) => (Kind::Swapped, order),
         Event::Orders(Order::AddressCorrected(order)) => (Kind::AddressCorrected, order),
         Event::Orders(Order::Refunded(order) | Order::PartiallyRefunded { order, .. }) => (Kind::Refunded, order),
         _ => return None,

@@ -2,7 +2,7 @@
 
 use super::Raw;
 use crate::rest::list::Page;
-use crate::rest::{List, delivery, models, refunds, sales};
+use crate::rest::{List, delivery, models, refunds, sales, swaps};
 
 operations! {
     /// List or search the paid orders of all the caller's drops, newest first.
@@ -69,6 +69,19 @@ operations! {
         PUT "/v1/me/sales/{id}/address",
         tag: "orders",
         body: models::ShippingAddress,
+        response: sales::Sale,
+        200: "The order.",
+    }
+
+    /// Swap units of a paid order for another item of the same price, such as another size.
+    ///
+    /// The item must be of the order's drop, and have units for sale. No money moves, and the buyer is told. Units that
+    /// were shipped are to be shipped again. Without a cart, all units of the order are swapped together. A swap counts as
+    /// one of the order's ten corrections.
+    SwapItem(id: "`ord_…`") {
+        POST "/v1/me/sales/{id}/swaps",
+        tag: "orders",
+        body: swaps::NewSwap,
         response: sales::Sale,
         200: "The order.",
     }

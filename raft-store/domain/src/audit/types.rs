@@ -130,6 +130,7 @@ actions! {
     100 ShipmentCorrected "order.shipment_corrected",
     101 ShipmentUndone "order.shipment_undone",
     102 AddressCorrected "order.address_corrected",
+    108 OrderSwapped "order.swapped",
     110 BouncesReported "mail.bounces_reported",
     111 InvitationsResumed "creator.invitations_resumed",
     120 TimeConfirmed "clock.confirmed",

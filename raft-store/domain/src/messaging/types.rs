@@ -133,11 +133,14 @@ pub enum Kind {
     /// To a buyer: their place, hold or pickup has ended or moved, for the mail's [`Reason`]. Since state version 6.
     #[n(34)]
     Update,
+    /// To the buyer: the seller has swapped units for another item. Since state version 6.
+    #[n(35)]
+    Swapped,
 }
 
 impl Kind {
     /// By number.
-    pub const ALL: [Kind; 35] = [
+    pub const ALL: [Kind; 36] = [
         Kind::VerifyEmail,
         Kind::ResetPassword,
         Kind::SignInCode,
@@ -173,6 +176,7 @@ impl Kind {
         Kind::Dispute,
         Kind::Payout,
         Kind::Update,
+        Kind::Swapped,
     ];
 
     /// The values of [`Mail::urgency`] in the order of sending. They are stored, so a new one cannot renumber the others.
@@ -190,6 +194,7 @@ impl Kind {
             Kind::Rerun => "rerun",
             Kind::ShipmentChanged => "shipment_changed",
             Kind::AddressCorrected => "address_corrected",
+            Kind::Swapped => "swapped",
             Kind::Refunded => "refunded",
             Kind::Opening => "opening",
             Kind::Reminder => "reminder",
@@ -238,7 +243,7 @@ impl Kind {
             Kind::Takedown | Kind::Restored | Kind::SellerDecision => 1,
             Kind::Receipt | Kind::Shipped | Kind::Refunded => 2,
             Kind::WithdrawalReceived | Kind::OrderWithdrawn | Kind::WithdrawalRevoked => 2,
-            Kind::ShipmentChanged | Kind::AddressCorrected => 2,
+            Kind::ShipmentChanged | Kind::AddressCorrected | Kind::Swapped => 2,
             Kind::ReportReceived | Kind::ReportDecided => 2,
             Kind::Opening | Kind::Reminder | Kind::SoldOut | Kind::Invitation | Kind::Draw => 3,
         }

@@ -67,6 +67,9 @@ pub enum Kind {
     ShipmentUndone,
     #[n(22)]
     AddressCorrected,
+    /// Since state version 6.
+    #[n(40)]
+    OrderSwapped,
     /// See [`Reason`](super::Reason). Since state version 6, like the next ones.
     #[n(23)]
     PlaceCancelled,
@@ -88,7 +91,7 @@ pub enum Kind {
 }
 
 /// Every kind, by number.
-pub const KINDS: [Kind; 31] = [
+pub const KINDS: [Kind; 32] = [
     Kind::DropScheduled,
     Kind::DropLive,
     Kind::DropLowStock,
@@ -120,6 +123,7 @@ pub const KINDS: [Kind; 31] = [
     Kind::PlaceLost,
     Kind::PickupRemoved,
     Kind::PlacePriceChanged,
+    Kind::OrderSwapped,
 ];
 
 /// Who may read a notification.
@@ -149,6 +153,7 @@ impl Kind {
             OrderShipped => Some(Feature::Shipping),
             OrderPartiallyRefunded => Some(Feature::PartialRefunds),
             FirstSale | AllSold | ShipmentsDue => Some(Feature::CreatorAlerts),
+            OrderSwapped => Some(Feature::Swaps),
             DrawLost => Some(Feature::DrawResults),
             PlacePriceChanged => Some(Feature::ItemChanges),
             ShipmentCorrected | ShipmentUndone | AddressCorrected => Some(Feature::ShipmentCorrections),
@@ -177,6 +182,7 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
             Some((Kind::ShipmentCorrected, Recipient::Account(order.buyer_id)))
         }
         Event::Orders(Order::ShipmentUndone(order)) => Some((Kind::ShipmentUndone, Recipient::Account(order.buyer_id))),
+        Event::Orders(Order::Swapped(order)) => Some((Kind::OrderSwapped, Recipient::Account(order.buyer_id))),
         Event::Orders(Order::AddressCorrected(order)) => {
             Some((Kind::AddressCorrected, Recipient::Account(order.buyer_id)))
         }

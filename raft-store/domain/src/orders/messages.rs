@@ -262,6 +262,9 @@ pub enum Event {
     /// A line of the reserved order was added, changed or removed. Since state version 5.
     #[n(14)]
     Changed(#[n(0)] OrderSummary),
+    /// The seller has swapped units of the paid order for another item. Since state version 6.
+    #[n(18)]
+    Swapped(#[n(0)] OrderSummary),
 }
 
 /// The order data that subscribers need for routing events.

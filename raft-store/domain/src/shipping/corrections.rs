@@ -41,6 +41,16 @@ pub enum CorrectionKind {
     },
     #[n(2)]
     Address,
+    /// Since state version 6.
+    #[n(6)]
+    Swap {
+        #[n(0)]
+        sku: String,
+        #[n(1)]
+        new_sku: String,
+        #[n(2)]
+        units: u32,
+    },
 }
 
 fn corrections_key(order: OrderId) -> [u8; 17] {
@@ -166,7 +176,7 @@ fn position(corrections: &[Correction], shipments: &[Shipment], id: u32) -> Resu
 }
 
 /// Rejects: `TooManyCorrections`.
-fn record(
+pub(super) fn record(
     tx: &mut Tx,
     entry: &Entry,
     order: OrderId,

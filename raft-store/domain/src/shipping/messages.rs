@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::SealedAddress;
+use super::{SealedAddress, Swap, SwapRefusal};
 use crate::orders::{LineUnits, Order, Status};
 use crate::typed::replies;
 use crate::{AccountId, Country, OrderId, Region, Timestamp};
@@ -24,6 +24,9 @@ pub enum Command {
     UndoShipment(#[n(0)] UndoShipment),
     #[n(5)]
     CorrectAddress(#[n(0)] CorrectAddress),
+    /// Since state version 6.
+    #[n(12)]
+    Swap(#[n(0)] Swap),
     /// Since state version 5, like the next one.
     #[n(6)]
     SetPickup(#[n(0)] SetPickup),
@@ -202,6 +205,7 @@ replies! {
     Retain(Retain) -> u32 { Reply::Retained { first_day } => first_day }
     CorrectShipment(CorrectShipment) -> () { Reply::Corrected => () }
     UndoShipment(UndoShipment) -> () { Reply::Corrected => () }
+    Swap(Swap) -> () { Reply::Corrected => () }
     CorrectAddress(CorrectAddress) -> () { Reply::Corrected => () }
     SetPickup(SetPickup) -> Order { Reply::AddressSet(order) => order }
     SetCollected(SetCollected) -> () { Reply::Corrected => () }
@@ -276,6 +280,9 @@ pub enum Rejection {
     /// The stored address is not the one that was to be replaced.
     #[n(11)]
     AddressChanged,
+    /// Since state version 6.
+    #[n(24)]
+    Swap(#[n(0)] SwapRefusal),
     /// The drop offers no pickup, or the order is not picked up. Since state version 5, like the next ones.
     #[n(12)]
     NoPickup,

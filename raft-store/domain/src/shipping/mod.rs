@@ -17,6 +17,7 @@ mod pickup;
 mod retain;
 mod set_address;
 mod ship;
+mod swap;
 mod table;
 mod types;
 
@@ -25,6 +26,7 @@ pub use messages::{
     AddressChange, Command, CorrectAddress, CorrectShipment, NewParcel, Rejection, Reply, Retain, SetAddress,
     SetCollected, SetPickup, Ship, ShipResult, UndoShipment,
 };
+pub use swap::{Swap, SwapRefusal};
 pub use table::{address, awaited_drops, due_addresses, first_key_day, latest_address, shipments};
 pub(crate) use table::{all_addresses, all_days, all_shipments};
 pub use types::{PARCELS_MAX, SEALED_MAX, SHIPMENTS_MAX, SealedAddress, Shipment, StoredAddress, TRACKING_MAX};
@@ -41,6 +43,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::CorrectAddress(command) => corrections::correct_address(tx, entry, command),
         Command::SetPickup(command) => pickup::set_pickup(tx, entry, command),
         Command::SetCollected(command) => pickup::set_collected(tx, entry, command),
+        Command::Swap(command) => swap::swap(tx, entry, command),
         Command::Retain(command) => retain::retain(tx, entry, command),
     }
 }

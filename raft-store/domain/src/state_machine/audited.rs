@@ -82,6 +82,10 @@ pub(super) fn event_for(
             let detail = format!("shipment={}", it.shipment_id);
             Some(event(Actor::Account(it.creator_id), Action::ShipmentUndone, it.order_id, detail))
         }
+        Command::Shipping(shipping::Command::Swap(it)) => {
+            let detail = format!("units={} restock={}", it.units, it.restock);
+            Some(event(Actor::Account(it.creator_id), Action::OrderSwapped, it.order_id, detail))
+        }
         Command::Shipping(shipping::Command::CorrectAddress(it)) => {
             Some(event(Actor::Account(it.creator_id), Action::AddressCorrected, it.order_id, ""))
         }

@@ -75,6 +75,7 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Shipping(shipping::Command::Ship(it)) => Some(it.creator_id),
         Command::Shipping(shipping::Command::CorrectShipment(it)) => Some(it.creator_id),
         Command::Shipping(shipping::Command::UndoShipment(it)) => Some(it.creator_id),
+        Command::Shipping(shipping::Command::Swap(it)) => Some(it.creator_id),
         Command::Shipping(shipping::Command::CorrectAddress(it)) => Some(it.creator_id),
         Command::Messaging(command) => messaging_actor(command),
         Command::Pictures(pictures::Command::Add(it)) => Some(it.creator_id),

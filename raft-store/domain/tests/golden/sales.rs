@@ -27,6 +27,7 @@ pub fn commands() -> Vec<Command> {
         .into(),
         UndoShipment { creator_id, order_id, shipment_id: 2 }.into(),
         CorrectAddress { creator_id, order_id, country, replaces: Some(address.clone()), address, region: None }.into(),
+        shipping::Swap { creator_id, order_id, sku: "m".into(), new_sku: "l".into(), units: 2, restock: true }.into(),
         ItemizedRefund {
             order_id,
             creator_id: Some(CREATOR),
@@ -52,6 +53,7 @@ pub fn rejections() -> Vec<Rejection> {
         shipping::Rejection::DuplicateShipment.into(),
         shipping::Rejection::TooManyCorrections.into(),
         shipping::Rejection::AddressChanged.into(),
+        shipping::Rejection::Swap(shipping::SwapRefusal::SoldOut { available: 1 }).into(),
         payments::Rejection::NoShippingLeft.into(),
         payments::Rejection::RefundableChanged.into(),
         payments::Rejection::RestockShipped.into(),
@@ -63,7 +65,12 @@ pub fn rejections() -> Vec<Rejection> {
 
 pub fn events() -> Vec<Event> {
     let order = OrderSummary { order_id: ORDER, drop_id: DropId::from_u128(1), buyer_id: BUYER, quantity: 2 };
-    let events = [orders::Event::ShipmentCorrected, orders::Event::ShipmentUndone, orders::Event::AddressCorrected];
+    let events = [
+        orders::Event::ShipmentCorrected,
+        orders::Event::ShipmentUndone,
+        orders::Event::AddressCorrected,
+        orders::Event::Swapped,
+    ];
     let undeliverable = payments::Event::RefundUndeliverable { order_id: ORDER, creator_id: CREATOR };
     let disputed = payments::Event::DisputeChanged { order_id: ORDER, creator_id: CREATOR };
     let of_money = [undeliverable, disputed, payments::Event::PaidOut { creator_id: CREATOR }];
@@ -129,6 +136,8 @@ fn rows_of_sales_keep_their_keys_and_bytes() {
     let undone = CorrectionKind::Undone { id: 2, shipment: shipment() };
     let kinds = [CorrectionKind::Shipment { id: 1 }, undone, CorrectionKind::Address];
     check("corrections.txt", vec![("corrections", Vec::from(kinds.map(|kind| Correction { at: NOW, kind })))]);
+    let kind = CorrectionKind::Swap { sku: "m".into(), new_sku: "l".into(), units: 2 };
+    check("swaps.txt", vec![("swap", Correction { at: NOW, kind })]);
     let refund = Refund { shipping: Some(490), ..money::refunded_payment().refunds.remove(0) };
     check("refunds-of-shipping.txt", vec![("refund", refund)]);
     let refund = Refund { undeliverable: Some(true), ..money::refunded_payment().refunds.remove(1) };

@@ -132,6 +132,9 @@ pub fn resolve_shipping_target(replica: &Replica, command: &mut shipping::Comman
         shipping::Command::UndoShipment(it) => {
             resolve_order(replica, &mut it.order_id, |order, _| order.is_shipped());
         }
+        shipping::Command::Swap(it) => {
+            resolve_order(replica, &mut it.order_id, |order, _| order.status == Status::Confirmed);
+        }
         shipping::Command::CorrectAddress(it) => {
             let order = resolve_order(replica, &mut it.order_id, |order, _| order.status == Status::Confirmed);
             let stored = order.and_then(|order| shipping::address(&replica.view, &order).expect("readable"));

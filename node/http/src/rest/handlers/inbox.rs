@@ -144,6 +144,7 @@ pub fn kind_name(kind: Kind) -> &'static str {
         Kind::OrderShipped => "order.shipped",
         Kind::ShipmentCorrected => "order.shipment_corrected",
         Kind::ShipmentUndone => "order.shipment_undone",
+        Kind::OrderSwapped => "order.swapped",
         Kind::AddressCorrected => "order.address_corrected",
         Kind::OrderPartiallyRefunded => "order.partially_refunded",
         Kind::FirstSale => "seller.first_sale",
@@ -195,6 +196,7 @@ fn notification_shape(
             | Order::ShipmentCorrected(order)
             | Order::ShipmentUndone(order)
             | Order::AddressCorrected(order)
+            | Order::Swapped(order)
             | Order::Shipped(order),
         ) => (&order.drop_id, Some(order.order_id), None),
         Event::Waitlist(waitlist::Event::NotDrawn { drop_id, .. }) => (drop_id, None, None),

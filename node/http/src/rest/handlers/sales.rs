@@ -8,6 +8,7 @@ mod search;
 mod selection;
 pub mod shape;
 pub mod summary;
+pub mod swaps;
 
 use axum::extract::{OriginalUri, Path, State};
 use http::HeaderMap;

@@ -14,6 +14,7 @@ mod refund_form;
 pub mod row;
 mod show;
 mod status;
+mod swap;
 mod timeline;
 mod unpaid;
 
@@ -25,6 +26,7 @@ pub fn routes() -> Routes {
         .route("/studio/orders/export", get(export::filtered))
         .route("/studio/orders/{id}", get(show::show))
         .route("/studio/orders/{id}/address", get(address::show).post(address::save))
+        .route("/studio/orders/{id}/swap", get(swap::show).post(swap::submit))
         .route("/studio/orders/{id}/cancel", post(cancel::submit))
         .route("/studio/orders/{id}/outside-refund", post(outside_refund::submit))
         .route("/studio/orders/{id}/refund", get(refund::show).post(refund::submit))

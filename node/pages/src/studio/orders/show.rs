@@ -85,7 +85,7 @@ pub async fn show(
         phone: sale.address.as_ref().and_then(|known| known.phone.clone()),
         shipments: sale.shipments.iter().map(|shipment| ShipmentView::new(&sale.id, shipment)).collect(),
         new_shipment,
-        timeline: timeline::entries(&sale.timeline),
+        timeline: timeline::entries(sale),
         order,
     })
 }
@@ -100,6 +100,7 @@ fn done(form: &str, order: &SellerOrder) -> Option<&'static str> {
         "ship" if order.is_shipped() => "sales-done-shipped",
         "shipment" if order.is_shipped() => "sales-done-shipment",
         "undo" => "sales-done-undone",
+        "swap" if !sale.swaps.is_empty() => "swap-done",
         "address" => "sales-done-address",
         "cancel" => match sale.status {
             OrderStatus::Cancelled => "sales-done-cancelled",

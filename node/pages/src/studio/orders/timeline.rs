@@ -1,6 +1,7 @@
 //! What has happened to an order, in words.
 
-use livedrop_proto::rest::sales::{SaleEvent, SaleEventKind};
+use livedrop_proto::rest::sales::{Sale, SaleEvent, SaleEventKind};
+use livedrop_proto::rest::swaps::Swap;
 
 use crate::render::format;
 use crate::t;
@@ -12,8 +13,16 @@ pub struct Entry {
 }
 
 /// Newest first.
-pub fn entries(events: &[SaleEvent]) -> Vec<Entry> {
-    events.iter().rev().filter_map(entry).collect()
+pub fn entries(sale: &Sale) -> Vec<Entry> {
+    let mut entries: Vec<Entry> = sale.timeline.iter().filter_map(entry).chain(sale.swaps.iter().map(swap)).collect();
+    entries.sort_by_key(|entry| entry.at.parse::<jiff::Timestamp>().ok());
+    entries.reverse();
+    entries
+}
+
+fn swap(swap: &Swap) -> Entry {
+    let items = crate::text("swap-made").with("count", swap.units).with("old", &swap.name).with("new", &swap.new_name);
+    Entry { title: t("swap-event"), detail: items.to_string(), at: swap.at.clone() }
 }
 
 fn entry(event: &SaleEvent) -> Option<Entry> {

@@ -47,6 +47,12 @@ impl Actor<'_> {
                 }
                 Some(act)
             }
+            AfterSale::Swap { sku, new_sku, restock } => {
+                let swap = json!({"sku": sku, "new_sku": new_sku, "units": 1, "restock": restock});
+                let response = self.site.call(seller, &format!("POST /v1/me/sales/{}/swaps", order.id), swap);
+                let restocks = if *restock { ", and restocks" } else { "" };
+                Some(Act::answered(format!("{seller} swaps 1 {sku} of {order} for a {new_sku}{restocks}"), &response))
+            }
             AfterSale::PrintSlip => self.print_slip(drop, order, sale),
             AfterSale::Deliver if sale.pickup.is_some() => {
                 let response = self.site.call(seller, &format!("PUT /v1/me/sales/{}/collected", order.id), Value::Null);

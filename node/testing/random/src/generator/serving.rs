@@ -11,6 +11,7 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 10, make: settle_withdrawal },
     Move { weight: 4, make: refund },
     Move { weight: 4, make: correct_address },
+    Move { weight: 4, make: swap },
     Move { weight: 5, make: print_slip },
     Move { weight: 5, make: deliver },
     Move { weight: 1, make: undo_delivery },
@@ -59,6 +60,13 @@ fn refund(scene: &mut Scene) -> Option<Step> {
 
 fn correct_address(scene: &mut Scene) -> Option<Step> {
     Some(Step::AfterSale { order: paid(scene, is_to_ship)?, action: AfterSale::CorrectAddress })
+}
+
+fn swap(scene: &mut Scene) -> Option<Step> {
+    let order = paid(scene, |_| true)?;
+    let sku = line(scene, order)?;
+    let new_sku = scene.rng().any(SKUS.into_iter().take(3).filter(|other| *other != sku))?;
+    Some(Step::AfterSale { order, action: AfterSale::Swap { sku, new_sku, restock: scene.rng().chance(50) } })
 }
 
 fn print_slip(scene: &mut Scene) -> Option<Step> {

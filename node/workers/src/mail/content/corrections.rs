@@ -1,11 +1,12 @@
-//! The mails to a buyer whose seller has corrected a shipment or the address. They say how the order stands now, which
-//! may be several corrections later.
+//! The mails to a buyer whose seller has corrected a shipment or the address, or swapped an item. They say how the order
+//! stands now, which may be several corrections later.
 
 use livedrop_domain::orders::{Order, Status};
 use livedrop_domain::{View, drops, shipping};
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::order_json::order_name;
 use livedrop_schema::seller_contact::seller_email;
+use livedrop_schema::swaps::named_swaps;
 use livedrop_texts::{t, text};
 
 use super::shipped::{shipment_row, tracking_links};
@@ -13,6 +14,17 @@ use super::{MailContent, Occasion, Written, name};
 
 pub(super) fn address(occasion: &Occasion, order: &Order) -> Written {
     correction(occasion.view, order, "mail-address-corrected-subject", "mail-address-corrected-text")
+}
+
+pub(super) fn swap(occasion: &Occasion, order: &Order) -> Written {
+    let view = occasion.view;
+    let content = correction(view, order, "mail-swapped-subject", "mail-swapped-text")?;
+    let Some((mut content, drop)) = content.zip(drops::get(view, order.drop_id)?) else { return Ok(None) };
+    for swap in named_swaps(view, order, &drop, &shipping::corrections(view, order.id)?)? {
+        let items = text("swap-made").with("count", swap.units).with("old", name(&swap.name));
+        content.rows.push((t("swap-event").to_owned(), items.with("new", name(&swap.new_name)).to_string()));
+    }
+    Ok(Some(content))
 }
 
 pub(super) fn shipment(occasion: &Occasion, order: &Order) -> Written {

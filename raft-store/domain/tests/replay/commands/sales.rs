@@ -2,13 +2,13 @@
 
 use livedrop_domain::drops::{PickupTerms, Slot};
 use livedrop_domain::payments::{ItemizedRefund, RefundItems};
-use livedrop_domain::shipping::{CorrectAddress, CorrectShipment, SetCollected, SetPickup, UndoShipment};
+use livedrop_domain::shipping::{CorrectAddress, CorrectShipment, SetCollected, SetPickup, Swap, UndoShipment};
 use livedrop_domain::{Command, Timestamp};
 use proptest::option;
 use proptest::prelude::*;
 
 use super::shipping::{address, country, order_id, parcel};
-use super::{buyer, creator};
+use super::{buyer, creator, sku};
 
 /// One slot that ends during a run, and one that does not.
 const SLOTS: [Slot; 2] = [
@@ -46,6 +46,11 @@ pub fn sales_commands() -> BoxedStrategy<Command> {
         1 => (creator(), order_id(), any::<bool>()).prop_map(|(creator_id, order_id, is_collected)| {
             SetCollected { creator_id, order_id, is_collected }.into()
         }),
+        3 => (creator(), order_id(), sku(), sku(), 0..3_u32, any::<bool>()).prop_map(
+            |(creator_id, order_id, sku, new_sku, units, restock)| {
+                Swap { creator_id, order_id, sku, new_sku, units, restock }.into()
+            }
+        ),
         3 => refund.prop_map(|(order_id, creator_id, items, restock, expected_refundable)| {
             ItemizedRefund { order_id, creator_id, items, restock, expected_refundable, lines: None }.into()
         }),

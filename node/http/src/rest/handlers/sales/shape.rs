@@ -13,10 +13,12 @@ use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::pickup::SalePickup;
 use livedrop_proto::rest::sales::{self as api, SaleEventKind as Kind};
+use livedrop_proto::rest::swaps::Swap;
 use livedrop_schema::format;
 use livedrop_schema::order_json::{
     added_tax_shape, dispute_shape, line_units_shape, named_lines, shipment_lines, tracking_link,
 };
+use livedrop_schema::swaps::named_swaps;
 
 use super::Reader;
 use super::drop_cache::DropCache;
@@ -102,6 +104,7 @@ struct Rows {
     pickup: Option<SalePickup>,
     shipments: Vec<(u32, Shipment)>,
     corrections: Vec<Correction>,
+    swaps: Vec<Swap>,
 }
 
 impl Rows {
@@ -130,11 +133,12 @@ impl Rows {
             let pickup = SalePickup::builder().place(terms.place.as_str()).time_zone(format::time_zone(drop).1);
             pickup.slot(format::slot(slot)).maybe_collected_at(order.collected_at().map(format::time)).build()
         });
-        let corrections = if ships { shipping::corrections(view, id)? } else { Vec::new() };
+        let corrections = shipping::corrections(view, id)?;
         let shipments = if order.is_shipped() { shipping::shipments(view, id)? } else { Vec::new() };
         let modes = if sale.mode == Mode::Assumed { StripeModes::read(view)? } else { StripeModes::default() };
         Ok(Some(Rows {
             lines: named_lines(view, &order, drop)?,
+            swaps: named_swaps(view, &order, drop, &corrections)?,
             drop_title: drop.options.title.clone(),
             same_parcel: same_parcel.map(|other| other.id.to_string()).collect(),
             tax_rate: earnings::tax_rate(drop, &order),
@@ -211,6 +215,7 @@ impl Rows {
             .refundable(money(payment.charged() - payment.refund_requested()))
             .refundable_shipping(money(payments::refundable_shipping(&order, &payment)))
             .shipments(shipment_shapes(&order, self.shipments))
+            .swaps(self.swaps)
             .corrections_left(CORRECTIONS_MAX.saturating_sub(self.corrections.len()) as u32)
             .timeline(timeline)
             .build()
@@ -246,6 +251,7 @@ impl Rows {
                     add(shipment.sent_at, Kind::Shipped, None, None, Some(shipment));
                     add(*at, Kind::ShipmentUndone, None, None, Some(shipment));
                 }
+                CorrectionKind::Swap { .. } => {}
                 CorrectionKind::Address => add(*at, Kind::AddressCorrected, None, None, None),
             }
         }

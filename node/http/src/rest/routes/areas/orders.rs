@@ -214,6 +214,14 @@ pub fn register(routes: &mut Registry) {
         .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the order was shipped or refunded, ships nothing, or has too many corrections.");
     routes
+        .add::<op::SwapItem, _>(sales::swaps::create)
+        .scope(Right::Sell)
+        .needs(Feature::Swaps)
+        .header(Header::idempotency_key())
+        .rejects(&[&IDEMPOTENCY_KEY_REQUIRED, &BAD_REQUEST, &NOT_FOUND, &INVALID_REQUEST, &IDEMPOTENCY_KEY_REUSED])
+        .rejects(&[&SOLD_OUT, &ITEM_UNAVAILABLE, &PRODUCT_LIMIT_REACHED])
+        .rejects_if(&WRONG_STATUS, "the order was refunded or withdrawn, or has too many corrections.");
+    routes
         .add::<op::CorrectShipment, _>(sales::corrections::correct_shipment)
         .scope(Right::Fulfil)
         .needs(Feature::ShipmentCorrections)
