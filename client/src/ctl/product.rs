@@ -46,7 +46,7 @@ pub enum Command {
     /// Replace the variants of a product; without any it has none (creators)
     Variants {
         id: String,
-        /// A name such as "Black / M", or with its own price A1=145.00
+        /// A name such as "Black / M", or with its own price A1=145.00; a URL at the end is its image
         #[arg(value_name = "VARIANT")]
         variants: Vec<String>,
     },
@@ -85,7 +85,7 @@ pub struct CreateProductArgs {
     /// The URL of a picture; can be repeated, and the first is the main picture
     #[arg(long = "image-url", value_name = "URL")]
     image_urls: Vec<String>,
-    /// A name such as "Black / M", or with its own price A1=145.00; can be repeated
+    /// A name such as "Black / M", or with its own price A1=145.00; a URL at the end is its image; can be repeated
     #[arg(long = "variant", value_name = "VARIANT")]
     variants: Vec<String>,
     /// A JPEG, PNG or WebP file to upload; can be repeated, and the first is the main picture
@@ -335,7 +335,8 @@ fn show(context: &Context, product: &Product) -> Result<(), CommandError> {
     ];
     fields.extend(product.more_image_urls.iter().map(|url| ("further image", url.clone())));
     let describe = |variant: &Variant| {
-        format!("{}: {}", variant.name, money::show(variant.price.as_ref().unwrap_or(&product.price)))
+        let image = variant.image_url.as_ref().map(|url| format!(", {url}")).unwrap_or_default();
+        format!("{}: {}{image}", variant.name, money::show(variant.price.as_ref().unwrap_or(&product.price)))
     };
     fields.extend(product.variants.iter().map(|variant| ("variant", describe(variant))));
     fields.extend(product.safety_information.clone().map(|text| ("safety information", text)));

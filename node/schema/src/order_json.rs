@@ -196,12 +196,19 @@ pub fn order_with_texts(order: &Order, payment: Option<&Payment>, texts: &[(&str
     RawValue::from_string(json).expect("an order is written as JSON")
 }
 
-/// The drop's message after payment, if this order is paid or free, and neither refunded in full nor charged back.
+/// The drop's message after payment, if this order is confirmed, and neither refunded in full nor charged back. Where
+/// some items cost money, the order must have one of those: a free sticker does not reveal what is for ticket holders.
 pub fn message_of(view: &dyn View, order: &Order, payment: Option<&Payment>) -> Result<Option<String>, FatalError> {
     if order.status != Status::Confirmed || payment.is_some_and(|payment| payment.dispute == Some(Dispute::Lost)) {
         return Ok(None);
     }
-    drops::get(view, order.drop_id)?.map_or(Ok(None), |drop| drops::message_for(view, &drop))
+    let is_free = |drop: &drops::Drop| match drop.item_terms() {
+        [] => drop.unit_price.amount == 0,
+        items => items.iter().all(|terms| terms.price.amount == 0),
+    };
+    let has_paid_item = order.lines().any(|line| line.unit_price.amount > 0 && line.units_left() > 0);
+    let drop = drops::get(view, order.drop_id)?.filter(|drop| has_paid_item || is_free(drop));
+    drop.map_or(Ok(None), |drop| drops::message_for(view, &drop))
 }
 
 fn payment_shape(payment: &Payment) -> api::Payment {

@@ -42,6 +42,8 @@ struct ItemOption<'a> {
     name: &'a str,
     /// Only if the others have another.
     price: Option<String>,
+    /// Its URL, only if the others have another.
+    picture: Option<String>,
     availability: Availability,
     is_selected: bool,
 }
@@ -63,6 +65,9 @@ impl ItemView {
         };
         let Some(mut product) = product else { return Ok(None) };
         product.pictures.sort_by_key(|id| Some(id) != item.picture_id.as_ref());
+        if item.picture_id.is_none() && (!has_one_tile || chosen.is_some()) {
+            lead_with(&mut product, item.image_url.as_deref());
+        }
         let is_of_product = |other: &usize| listing.items[*other].product_id == item.product_id;
         let indexes: Vec<usize> = (0..listing.items.len()).filter(is_of_product).collect();
         Ok(Some(ItemView {
@@ -81,6 +86,11 @@ impl ItemView {
     pub fn options_html(&self, listing: &Listing, selected: Option<&str>) -> String {
         let is_alone = self.indexes.len() == 1;
         let prices_differ = self.drop.item_details.windows(2).any(|pair| pair[0].price != pair[1].price);
+        let pictures_differ = self
+            .drop
+            .item_details
+            .windows(2)
+            .any(|pair| pair[0].picture_id != pair[1].picture_id || pair[0].image_url != pair[1].image_url);
         let options = self.indexes.iter().map(|index| {
             let item = &listing.items[*index];
             ItemOption {
@@ -88,12 +98,21 @@ impl ItemView {
                 sku: &item.sku,
                 name: item.variant.as_deref().unwrap_or(if is_alone { &item.name } else { &item.sku }),
                 price: prices_differ.then(|| format::money(&item.price)),
+                picture: pictures_differ.then(|| items::picture_url(item, 160)),
                 availability: Availability::of(&listing.drop, *index),
                 is_selected: is_alone || selected == Some(item.sku.as_str()),
             }
         });
         render(&Options { fingerprint: items::fingerprint(&listing.drop), options: options.collect() })
     }
+}
+
+/// Makes the image of a variant the first of its product. Without one, the images of the other variants are left out.
+fn lead_with(product: &mut Product, image_url: Option<&str>) {
+    let others = product.image_url.take().into_iter().chain(std::mem::take(&mut product.more_image_urls));
+    product.more_image_urls = others.filter(|url| image_url.is_some_and(|first| first != url)).collect();
+    product.image_url = image_url.map(str::to_owned);
+    product.pictures.clear();
 }
 
 fn narrow(listing: &Listing, product: &Product, indexes: &[usize]) -> Drop {

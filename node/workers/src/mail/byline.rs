@@ -1,5 +1,7 @@
 //! The creator's name and portrait, which lead the mails about their drops and orders.
 
+use icu_properties::props::{DefaultIgnorableCodePoint, ExtendedPictographic, GeneralCategory, GeneralCategoryGroup};
+use icu_properties::{CodePointMapData, CodePointSetData};
 use lettre::message::Mailbox;
 use livedrop_domain::messaging::Mail;
 use livedrop_domain::{AccountId, FatalError, View, accounts, drops, orders, profiles, sellers};
@@ -9,6 +11,7 @@ use super::content::name;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Byline {
+    pub creator_id: AccountId,
     pub name: String,
     /// The path of the picture.
     pub portrait: Option<String>,
@@ -24,7 +27,7 @@ impl Byline {
         }
         let picture = profiles::get(view, creator)?.picture;
         let portrait = picture.map(|id| format!("/pictures/{id}/{}", WIDTHS[0]));
-        Ok(Some(Byline { name: name(&account.display_name), portrait }))
+        Ok(Some(Byline { creator_id: creator, name: name(&account.display_name), portrait }))
     }
 
     /// The creator of the order or the drop that a mail is about, unless it goes to that creator.
@@ -41,13 +44,35 @@ impl Byline {
     }
 }
 
-/// The shop's address under another name. Signs are left out with which that name could pass for an address.
+/// The shop's address under another name. Signs are left out with which that name could pass for an address or for a
+/// verified sender: Gmail's sender guidelines forbid emojis and other characters that imitate graphics.
 pub fn sender(shop: &Mailbox, name: &str) -> Mailbox {
-    let is_plain = |letter: char| !letter.is_ascii() || letter.is_ascii_alphanumeric() || "-'&.!+".contains(letter);
-    let words: Vec<&str> = name.split(|letter| !is_plain(letter)).filter(|word| !word.is_empty()).collect();
+    let words = name.split(|letter| !is_of_word(letter));
+    // The selector or the joiner of an emoji is left over as a word of its own.
+    let is_visible = |letter| !CodePointSetData::new::<DefaultIgnorableCodePoint>().contains(letter);
+    let words: Vec<&str> = words.filter(|word| word.contains(is_visible)).collect();
     let named = Mailbox::new(Some(words.join(" ")), shop.email.clone());
     // The message builder reads the header back, and its failure would count as a wrong recipient.
     named.to_string().parse().unwrap_or_else(|_| shop.clone())
+}
+
+/// Whether a character is a letter, a digit, an accent, or punctuation that names have.
+fn is_of_word(letter: char) -> bool {
+    let category = CodePointMapData::<GeneralCategory>::new().get(letter);
+    let is_text = GeneralCategoryGroup::Letter.contains(category)
+        || matches!(
+            category,
+            GeneralCategory::DecimalNumber | GeneralCategory::NonspacingMark | GeneralCategory::SpacingMark
+        );
+    let is_picture =
+        CodePointSetData::new::<ExtendedPictographic>().contains(letter) || matches!(letter, '\u{fe0e}' | '\u{fe0f}');
+    // Persian and Indic scripts need the joiners within words.
+    is_text && !is_picture || "-'’&.!+·・\u{200c}\u{200d}".contains(letter)
+}
+
+/// The `List-Id` of a creator's news (RFC 2919), by which mail programs tell it from that of other creators.
+pub fn list_id(creator_id: AccountId, domain: &str) -> String {
+    format!("<{creator_id}.news.{domain}>")
 }
 
 #[cfg(test)]
@@ -55,11 +80,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_cannot_pass_for_an_address() {
+    fn a_name_cannot_pass_for_an_address_or_a_verified_sender() {
         let shop: Mailbox = "Shop <orders@shop.example>".parse().unwrap();
         for (name, shown) in [
             ("Zoë & Søn via Shop", "Zoë & Søn via Shop"),
             ("\"Bank\" <help@bank.example>, \\ via Shop", "Bank help bank.example via Shop"),
+            ("Kiln ✅ via Shop", "Kiln via Shop"),
+            ("✔\u{fe0f}Kiln ✓ ★ ℹ\u{fe0f} ® 👩\u{200d}🎨 🇩🇪 via Shop", "Kiln via Shop"),
+            ("L’Atelier मिट्टी via Shop", "L’Atelier मिट्टी via Shop"),
             ("陶芸 via Shop", "陶芸 via Shop"),
         ] {
             assert_eq!(sender(&shop, name), Mailbox::new(Some(shown.to_owned()), shop.email.clone()));

@@ -328,6 +328,9 @@ impl Mailer {
             message = message
                 .raw_header(header("List-Unsubscribe", format!("<{}{path}>", self.shop.public_url)))
                 .raw_header(header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click".to_owned()));
+            if let Some(byline) = &mail.content.byline {
+                message = message.raw_header(header("List-Id", byline::list_id(byline.creator_id, &connection.domain)));
+            }
         }
         let (text, html) = (mail.content.to_text(&self.shop), mail.content.to_html(&self.shop));
         Some(message.multipart(MultiPart::alternative_plain_html(text, html)).ok()?.formatted())

@@ -356,6 +356,7 @@ async fn each_follower_hears_once_of_an_opening() {
     let header = |name| messages[0].header(name).unwrap();
     assert_eq!(header("List-Unsubscribe-Post"), "List-Unsubscribe=One-Click");
     assert!(header("List-Unsubscribe").starts_with("<https://shop.example/leave/"));
+    assert!(header("List-Id").starts_with("<usr_") && header("List-Id").ends_with(".news.shop.example>"));
     assert_eq!(header("From").replace('"', ""), "Ada via Live Drops <news@shop.example>");
 }
 

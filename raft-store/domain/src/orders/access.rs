@@ -4,7 +4,7 @@ use super::{Rejection, Reply, Unlock};
 use crate::drops::{self, Drop};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, DropId, FatalError, View, accounts, follows, keys};
+use crate::{AccountId, ApplyError, DropId, FatalError, Feature, View, accounts, follows, keys};
 
 /// Whether an account may order.
 pub(super) enum Access {
@@ -21,7 +21,9 @@ fn access_key(drop: DropId, account: AccountId) -> [u8; 33] {
 
 /// Rejects with `EmailNotVerified` or `AccessNeeded` if an account may not wait for units of a drop.
 pub(crate) fn ensure_access(view: &dyn View, drop: &Drop, account: AccountId) -> Result<(), ApplyError> {
-    match check(view, drop, account, has_free_item(drop))? {
+    // A pick of a free item is checked when it is added.
+    let is_free = has_free_item(drop) && !Feature::Picks.is_active(view)?;
+    match check(view, drop, account, is_free)? {
         Access::Granted { .. } => Ok(()),
         Access::Denied(rejection) => Err(rejection.into()),
     }

@@ -906,7 +906,11 @@ fn the_creator_leads_the_mails_about_orders_but_not_in_the_name_of_the_shop() {
     assert_eq!(written(Kind::SignInCode, None).signature(&shop), "Live Drops");
 
     let mut html_by = |name: &str| {
-        receipt.byline = Some(byline::Byline { name: name.into(), portrait: Some("/pictures/pic_1/160".into()) });
+        receipt.byline = Some(byline::Byline {
+            creator_id: livedrop_domain::AccountId::from_u128(1),
+            name: name.into(),
+            portrait: Some("/pictures/pic_1/160".into()),
+        });
         receipt.to_html(&shop)
     };
     let html = html_by("<i>Ada");

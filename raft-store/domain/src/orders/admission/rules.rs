@@ -9,7 +9,7 @@ use crate::claims::{self, Mailbox, Sources};
 use crate::orders::access::{self, Access};
 use crate::orders::unpaid::Allowance;
 use crate::orders::{Rejection, UNPAID_DROPS_MAX, conduct, id_filter};
-use crate::{ApplyError, FatalError, accounts, drops};
+use crate::{ApplyError, FatalError, Feature, accounts, drops};
 
 /// Applies every rule to a request. The rejection is part of the state hash, so the order of released rules never changes.
 pub(super) fn apply_all(admission: &mut Admission) -> Result<(), ApplyError> {
@@ -49,10 +49,10 @@ const ACCESS: Rule =
 fn has_access(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
     let request = admission.request;
     let drop = request.drop;
+    let names_free_item = || request.items.iter().any(|item| drop.product_and_price(usize::from(*item)).1.amount == 0);
     let is_free = match request.kind {
-        RequestKind::Order | RequestKind::Line { .. } | RequestKind::Offer { .. } => {
-            request.items.iter().any(|item| drop.product_and_price(usize::from(*item)).1.amount == 0)
-        }
+        RequestKind::Order | RequestKind::Line { .. } | RequestKind::Offer { .. } => names_free_item(),
+        RequestKind::Waitlist if Feature::Picks.is_active(admission.tx)? => names_free_item(),
         RequestKind::Waitlist => access::has_free_item(drop),
         // Entering a waiting room costs no payment either.
         RequestKind::Entry { .. } => drop.has_room() || access::has_free_item(drop),

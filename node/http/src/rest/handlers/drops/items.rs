@@ -122,7 +122,8 @@ pub async fn terms(
     let given = given.filter(|given| given.iter().any(NewDropItem::has_terms));
     let kept: BTreeMap<&str, &ItemTerms> =
         known.iter().filter(|_| given.is_none()).map(|terms| (terms.sku.as_str(), terms)).collect();
-    if given.is_none() && items.iter().all(|item| !kept.contains_key(item.sku.as_str())) {
+    let is_plain = given.is_none() && items.iter().all(|item| !kept.contains_key(item.sku.as_str()));
+    if is_plain && !has_variant_images(state, cover.product_id, items)? {
         return Ok(None);
     }
     state.require(Feature::Carts)?;
@@ -131,6 +132,14 @@ pub async fn terms(
     // The products may just have been created or repriced on another node.
     state.backend.linearizable().await?;
     resolve(state, cover, &given, &kept, &[]).map(Some)
+}
+
+/// Whether the items are variants of a product whose variants have their own images. Only items with terms show those.
+fn has_variant_images(state: &AppState, product_id: ProductId, items: &[NewItem]) -> Result<bool, FatalError> {
+    let product = read_state(&*state.backend, |view| products::get(view, product_id))?.value;
+    Ok(product.filter(Product::has_variant_images).is_some_and(|product| {
+        product.variants().iter().any(|variant| items.iter().any(|item| item.sku == variant.name))
+    }))
 }
 
 /// The item terms of a main drop, in which the items at its own price have `price`, that of its early access.
