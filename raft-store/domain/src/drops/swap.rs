@@ -59,6 +59,12 @@ pub(crate) fn swap_items(tx: &mut Tx, entry: &Entry, id: DropId, swap: &ItemSwap
         super::table::put(tx, &Drop { set_aside, ..before.clone() }, Some(&before));
     }
 
+    if before.is_timed_edition() {
+        let drop = waitlist_link::get_existing(tx, id)?;
+        super::edition::keep_off_sale(tx, entry, drop)?;
+        returned = cache::stock(tx, id)?.0[usize::from(old_item)].clone();
+    }
+
     waitlist_link::queue_limit_reviews(tx, &before, buyer_id, &[])?;
     waitlist_link::notify_units_freed(tx, &before);
     announce(tx, entry, id, vec![returned, taken], new_item)?;
