@@ -30,6 +30,9 @@
    * @property {boolean} [timed_edition]
    * @property {number} per_customer_limit
    * @property {{ postage: Money }[]} [ships_to]
+   * @property {{ postage: Money, not_shipped?: boolean, tax_percent?: string }[]} [destinations]
+   * @property {boolean} [tax_added]
+   * @property {string} [added_tax_percent]
    * @property {{ status: string }} [draw]
    * @property {{ opens_at: string }} [waiting_room]
    * @property {string} [entrants_first_until]
@@ -151,13 +154,19 @@
     return (amount / 10 ** digits).toLocaleString(language, { style: "currency", currency, ...places });
   };
 
-  const describeShipping = (/** @type {Drop} */ { ships_to = [], additional_postage }) => {
-    const rates = ships_to.map(({ postage }) => postage).sort((one, other) => one.amount - other.amount);
+  const describeShipping = (/** @type {Drop} */ { ships_to = [], destinations, additional_postage }) => {
+    const served = destinations?.filter(({ not_shipped }) => !not_shipped) ?? ships_to;
+    const rates = served.map(({ postage }) => postage).sort((one, other) => one.amount - other.amount);
     if (!rates.length) return "";
     const isFlat = rates.every(({ amount }) => amount === rates[0].amount);
     if (additional_postage) return t("embed-shipping-from", money(rates[0]));
     if (!rates[0].amount) return t(isFlat ? "embed-free-shipping" : "embed-some-free-shipping");
     return t(isFlat ? "embed-shipping" : "embed-shipping-from", money(rates[0]));
+  };
+
+  const describeTax = (/** @type {Drop} */ { tax_added, added_tax_percent, destinations = [] }) => {
+    const hasRate = added_tax_percent || destinations.some(({ tax_percent }) => Number(tax_percent) > 0);
+    return tax_added && hasRate ? t("embed-plus-tax") : "";
   };
 
   const describePickup = (/** @type {Drop} */ { pickup, ships_to }) => {
@@ -292,7 +301,7 @@
       const sold = items.reduce((sum, item) => sum + item.sold, 0).toLocaleString(language);
       stock.textContent = `${t("embed-sold", sold)} · ${describeTime(drop.ends_at, "embed-ends-in", "embed-ends")}`;
     }
-    shipping.textContent = describeShipping(drop);
+    shipping.textContent = [describeShipping(drop), describeTax(drop)].filter(Boolean).join(" · ");
     shipsBy.textContent = describeShipsBy(drop);
     pickup.textContent = describePickup(drop);
     showItems(listed);

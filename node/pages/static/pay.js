@@ -1,4 +1,4 @@
-// The checkout: fields and total follow the country and the cart, and Stripe's card field and wallets turn a card into a
+// The checkout: fields and total follow the address and the cart, and Stripe's card field and wallets turn a card into a
 // token. Card numbers go to Stripe only. The server checks the address, and charges only what the form has shown.
 (() => {
   /** Stripe.js has no types here. @typedef {any} StripeObject */
@@ -24,6 +24,8 @@
   const field = (name) => /** @type {HTMLInputElement | null} */ (form().elements.namedItem(name));
   /** The total of a page, in Stripe's unit. @param {Document} page */
   const amountOf = (page = document) => Number(part("totals", page).dataset.amount);
+  /** The added tax in that total. @param {Document} page */
+  const taxOf = (page = document) => Number(part("totals", page).dataset.tax ?? 0);
   /** Identifies the lines of a page, if they are those of a cart. @param {Document} page */
   const cartOf = (page = document) => page.querySelector("#totals [name=cart]")?.getAttribute("value");
   /** @param {Document} page */
@@ -57,8 +59,8 @@
   /** @param {StripeObject} address */
   const loadWalletAddress = ({ country, postal_code, state }) => loadAddress({ country, postal_code, region: state });
 
-  /** Why the order cannot be shipped to the postal code of a page. @param {Document} page */
-  const refusalOf = (page) => part("field-postal_code-error", page)?.textContent;
+  /** Why the order cannot be shipped to the postal code or the state of a page. @param {Document} page */
+  const refusalOf = (page) => (part("field-postal_code-error", page) ?? part("field-region-error", page))?.textContent;
 
   /** The lists of the address have what the server has selected. @returns {NodeListOf<HTMLInputElement>} */
   const textFields = () => part("address").querySelectorAll("input:not([type=hidden])");
@@ -113,13 +115,16 @@
     if (field("country")?.value === country) show(page);
   };
 
-  /** @param {string} postalCode */
-  const changePostalCode = async (postalCode) => {
-    const country = field("country")?.value;
+  /** Follows a new postal code or state, which can change country, shipping and tax. @returns {Promise<void>} */
+  const changePlace = async () => {
+    const place = () => ["country", "region", "postal_code"].map((name) => field(name)?.value).join();
+    const before = place();
     const page = await loadAddress({});
-    if (field("postal_code")?.value !== postalCode || field("country")?.value !== country || isBusy) return;
-    const isMoved = /** @type {HTMLSelectElement} */ (part("field-country", page)).value !== country;
+    if (isBusy) return;
+    if (place() !== before) return changePlace();
+    const isMoved = /** @type {HTMLSelectElement} */ (part("field-country", page)).value !== field("country")?.value;
     if (isMoved || refusalOf(page) || refusalOf(document)) show(page);
+    else if (part("totals", page).textContent !== part("totals").textContent) showTotals(page);
   };
 
   /** Changes a line without a new page, which would empty the card field. @param {HTMLButtonElement} button */
@@ -190,6 +195,7 @@
       input.value = values[input.name];
       input.closest("details")?.setAttribute("open", "");
     }
+    if (field("by_region")) await changePlace();
   };
 
   /** @param {StripeObject} elements @param {object} params */
@@ -274,18 +280,22 @@
     let shown = amountOf();
     /** The lines that the page showed when the wallet was opened. */
     let cart = cartOf();
-    /** @param {number} amount */
-    const setTotal = (amount) => {
-      shown = amount;
-      return elements.update({ amount });
+    /** The added tax in `shown`. */
+    let tax = taxOf();
+    /** @param {Document} page */
+    const setTotal = (page = document) => {
+      shown = amountOf(page);
+      tax = taxOf(page);
+      return elements.update({ amount: shown });
     };
     const prices = () => {
       const subtotal = Number(part("totals").dataset.subtotal);
       const item = { name: data.item, amount: subtotal };
-      if (!ships) return { lineItems: [item] };
-      const amount = shown - subtotal;
+      const taxes = tax > 0 ? [{ name: data.tax, amount: tax }] : [];
+      if (!ships) return { lineItems: [item, ...taxes] };
+      const amount = shown - subtotal - tax;
       const shippingRates = [{ id: "shipping", displayName: data.shipping, amount }];
-      return { lineItems: [item, { name: data.shipping, amount }], shippingRates };
+      return { lineItems: [item, { name: data.shipping, amount }, ...taxes], shippingRates };
     };
     const wallets = elements.create("expressCheckout", {
       paymentMethods: { link: "never", paypal: "never", amazonPay: "never", klarna: "never" },
@@ -305,7 +315,7 @@
       if (!field("slot") || form().reportValidity()) event.resolve(prices());
       else event.reject();
     });
-    wallets.on("cancel", () => setTotal(amountOf()));
+    wallets.on("cancel", () => setTotal());
     wallets.on("shippingaddresschange", async (/** @type {StripeObject} */ event) => {
       const { country } = event.address;
       const page = countries.includes(country) && (await loadWalletAddress(event.address).catch(() => undefined));
@@ -317,7 +327,7 @@
         show(page);
         return event.reject();
       }
-      await setTotal(amountOf(page));
+      await setTotal(page);
       event.resolve(prices());
     });
     wallets.on("shippingratechange", (/** @type {StripeObject} */ event) => event.resolve(prices()));
@@ -376,7 +386,7 @@
       const setWalletTotal = mountWallets(place.dataset);
       onNewTotal = () => {
         card.update({ amount: amountOf() });
-        setWalletTotal(amountOf());
+        setWalletTotal();
       };
     }
   };
@@ -387,7 +397,10 @@
       changeCountry(target.value).catch(() => {});
     }
     if (target instanceof HTMLInputElement && target.matches("#checkout [data-decides-country]")) {
-      changePostalCode(target.value).catch(() => {});
+      changePlace().catch(() => {});
+    }
+    if (target instanceof HTMLSelectElement && target.matches("#checkout [name=region]") && field("by_region")) {
+      changePlace().catch(() => {});
     }
   });
 

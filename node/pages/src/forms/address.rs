@@ -18,6 +18,9 @@ use crate::orders::countries;
 /// The fields of a form as they were typed, by name. The names are those of the API.
 pub type TypedAddress = BTreeMap<String, String>;
 
+/// The hidden field of a form whose total depends on the state or province.
+pub const BY_REGION: &str = "by_region";
+
 /// The territory that the postal code is in, if the form names another country. The API stores the address there.
 pub fn other_territory(typed: &TypedAddress) -> Option<&'static str> {
     let country = typed.get("country")?.trim();

@@ -33,9 +33,11 @@ pub async fn set_address(
         return show_again(&context, &id, typed, None).await;
     }
     // The total of a cart depends on its lines, and on whether the address is that of an earlier order. That of any
-    // order depends on a postal code that is in another country. A slot may be gone.
-    let needs_saving =
-        typed.contains_key(CART) || pickup::is_submitted(&typed) || address::other_territory(&typed).is_some();
+    // order depends on a postal code that is in another country, and can depend on the state. A slot may be gone.
+    let needs_saving = typed.contains_key(CART)
+        || typed.contains_key(address::BY_REGION)
+        || pickup::is_submitted(&typed)
+        || address::other_territory(&typed).is_some();
     if typed.contains_key("check") && needs_saving {
         if let Some(page) = prepare(&context, &id, &typed).await? {
             return Ok(page);

@@ -22,6 +22,7 @@ use crate::serving::error_page::PageError;
 use crate::serving::request_context::{RequestContext, random_token};
 use crate::views::sale_terms;
 use crate::views::seller::SellerView;
+use crate::views::tax::{self, TaxRates};
 use crate::{t, text};
 
 /// What the request says about the form, beyond the stored order.
@@ -70,14 +71,16 @@ pub struct Checkout {
     pub can_switch: bool,
     /// The lines of a complete address from before, which stand in for the form until the buyer opens it.
     pub known_address: Vec<String>,
-    /// With shipping to the selected country.
+    /// With shipping and added tax for the selected country and state.
     pub total: Money,
     /// Labels and values of the summary, before the total.
     pub rows: Vec<(String, String)>,
     /// How the shipping cost comes about.
     pub shipping_note: Option<String>,
-    /// As in `includes 19% tax`.
+    /// As in `includes 19% tax`, or `plus tax` while the rate is not known.
     pub tax: Option<String>,
+    /// Whether the total has added tax in it, or may still get some, in words.
+    pub tax_note: Option<&'static str>,
     pub method: PaymentMethod,
     /// The test card that was chosen.
     pub chosen_method: String,
@@ -114,7 +117,8 @@ impl Checkout {
         };
         let known = address.as_ref().filter(|_| is_untouched).and_then(AddressForm::complete);
         let country = address.as_ref().map(AddressForm::country);
-        let shipping = country.and_then(|code| Postage::new(order, drop, code, joins.as_deref()));
+        let region = address.as_ref().and_then(AddressForm::deciding_region);
+        let shipping = country.and_then(|code| Postage::new(order, drop, code, region.as_deref(), joins.as_deref()));
 
         let mut total = super::subtotal(order);
         let mut rows: Vec<_> = lines.iter().map(|view| (view.label(), format::money(&view.amount))).collect();
@@ -122,6 +126,14 @@ impl Checkout {
             total.amount += shipping.amount.amount;
             let country = countries::name(code).unwrap_or(code);
             rows.push((t("order-shipping").to_owned(), format!("{} ({country})", format::money(&shipping.amount))));
+        }
+        let rates = drop.shipping_rates();
+        let possible = country.map(|code| sale_terms::possible_rates(&rates, code, region.as_deref()));
+        let tax_rates = TaxRates::new(drop, &possible.unwrap_or_default());
+        let added_tax = tax_rates.added_to(&total);
+        if let Some(added) = &added_tax {
+            total.amount += added.amount.amount;
+            rows.push((tax::label(added), format::money(&added.amount)));
         }
         let now = context.current_time();
         let ships_by = drop.ships_by.as_ref().filter(|_| pickup.is_none());
@@ -133,15 +145,16 @@ impl Checkout {
         } else if cart.is_blocked() {
             PaymentMethod::Blocked
         } else {
-            PaymentMethod::new(context, order, drop, &total)
+            PaymentMethod::new(context, order, drop, &total, added_tax.as_ref())
         };
         let until = &order.hold_expires_at;
         let legal_pages = context.branding().contract_pages(Language::current());
         Ok(Checkout {
             known_address: known.map(|known| address::lines(&known.postal())).unwrap_or_default(),
-            tax: match pickup {
-                Some(_) => sale_terms::tax_at(drop.tax_percent.as_deref()),
-                None => sale_terms::included_tax(drop, country),
+            tax: tax_rates.words().filter(|_| added_tax.is_none()),
+            tax_note: match added_tax {
+                Some(_) => Some(t("order-with-tax")),
+                None => (drop.adds_tax() && tax_rates.words().is_some()).then(|| t("terms-plus-tax")),
             },
             can_switch: ships && (has_slots || pickup.is_some()),
             pickup,
@@ -186,7 +199,8 @@ async fn address_form(
     let saved = known.as_ref().filter(|_| has_address).map(|known| known.postal());
     let is_just_saved = matches!(input.refusal, Some(Refusal::NewTotal));
     let mut served = countries::all();
-    served.retain(|(code, _)| sale_terms::destination(&drop.ships_to, code).is_some());
+    let rates = drop.shipping_rates();
+    served.retain(|(code, _)| !sale_terms::possible_rates(&rates, code, None).is_empty());
     let mut form = AddressForm::new(known, served);
     if !context.stores_phone_numbers() {
         form.hide_phone();
@@ -214,6 +228,7 @@ async fn address_form(
     if let Some(guess) = guesses.find(|code| form.offers(code)) {
         form.suggest("country", guess);
     }
+    form.set_rates(rates);
     let joins = match form.complete().filter(|_| drop.has_cart()) {
         Some(shown) if is_just_saved || saved == Some(shown.postal()) => order.ships_with.clone(),
         Some(shown) => expected_parcel(context, order, &shown).await?,

@@ -1,6 +1,7 @@
 //! How an order can be paid on its page.
 
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::destinations::AddedTax;
 use livedrop_proto::rest::models::{Drop, Order};
 
 use crate::orders::card_payments::CardField;
@@ -26,6 +27,8 @@ pub struct Card {
     pub field: CardField,
     /// The price of the units without shipping, in Stripe's unit.
     pub subtotal: u64,
+    /// The added tax, in Stripe's unit.
+    pub tax: u64,
     /// The creator's account that the script acts on.
     pub account: Option<String>,
     /// The buyer's email address and name, for Radar. The name is empty if it is not known.
@@ -50,7 +53,7 @@ const TEST_CARDS: [TestCard; 6] = [
 ];
 
 impl PaymentMethod {
-    pub fn new(context: &RequestContext, order: &Order, drop: &Drop, total: &Money) -> Self {
+    pub fn new(context: &RequestContext, order: &Order, drop: &Drop, total: &Money, tax: Option<&AddedTax>) -> Self {
         if total.amount == 0 {
             return PaymentMethod::Free;
         }
@@ -59,6 +62,7 @@ impl PaymentMethod {
             (Some(card_field), Some(account)) => PaymentMethod::Card(Card {
                 field: card_field,
                 subtotal: field(&super::subtotal(order)).map_or(0, |field| field.amount),
+                tax: tax.and_then(|tax| field(&tax.amount)).map_or(0, |field| field.amount),
                 account: drop.stripe_account.clone(),
                 email: account.email.clone(),
                 name: if account.is_guest() { String::new() } else { account.display_name.clone() },

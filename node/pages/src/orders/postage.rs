@@ -25,10 +25,11 @@ pub struct Postage {
 
 impl Postage {
     /// `None` if the drop does not ship to the country. `joins` is the order whose parcel this one joins.
-    pub fn new(order: &Order, drop: &Drop, country: &str, joins: Option<&str>) -> Option<Self> {
-        let to = sale_terms::destination(&drop.ships_to, country)?;
-        let further = drop.additional_postage.iter().find(|rate| rate.country == to.country);
-        let (first, further) = (to.postage.amount, further.map_or(0, |rate| rate.postage.amount));
+    /// Until a `region` on which the rates depend is known, the first possible rate stands in.
+    pub fn new(order: &Order, drop: &Drop, country: &str, region: Option<&str>, joins: Option<&str>) -> Option<Self> {
+        let rates = drop.shipping_rates();
+        let to = *sale_terms::possible_rates(&rates, country, region).first()?;
+        let (first, further) = (to.postage.amount, to.additional_postage.as_ref().map_or(0, |rate| rate.amount));
         let money = |amount| Money { amount, ..to.postage.clone() };
         let units = u64::from(super::units(&order.lines));
         let (amount, note) = match joins {
@@ -46,6 +47,7 @@ impl Postage {
         };
         // What the order has for this country and parcel is what will be charged.
         let saved = order.shipping.as_ref().filter(|saved| saved.country.as_deref() == Some(country));
+        let saved = saved.filter(|_| order.shipping_region.as_deref() == region);
         let amount =
             saved.filter(|_| order.ships_with.as_deref() == joins).map_or(amount, |saved| saved.postage.amount);
         let note = note.map(|note| note.with("further", format::money(&money(further))).to_string());

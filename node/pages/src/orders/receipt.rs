@@ -2,6 +2,7 @@
 
 use askama::Template;
 use axum::extract::Path;
+use livedrop_proto::rest::Money;
 use livedrop_proto::rest::models::{Order, Receipt};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
@@ -24,6 +25,14 @@ struct ReceiptPage {
     address: Vec<String>,
     /// When, where and by whom it is picked up; empty if it is not.
     pickup: Vec<String>,
+}
+
+impl ReceiptPage {
+    /// The tax in what was not refunded, unless the row of the added tax says the same.
+    fn kept_tax(&self) -> Option<&Money> {
+        let added = self.receipt.added_tax.as_ref().map(|added| &added.amount);
+        self.receipt.tax.as_ref().filter(|tax| Some(*tax) != added)
+    }
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {

@@ -201,6 +201,14 @@ impl OrderFragment {
     }
 
     /// Whether the total is one with shipping. The checkout may show another choice than the order has.
+    /// What the total says about tax that is added to the prices.
+    fn tax_note(&self) -> Option<&'static str> {
+        match &self.checkout {
+            Some(checkout) => checkout.tax_note,
+            None => self.order.added_tax.as_ref().map(|_| t("order-with-tax")),
+        }
+    }
+
     fn is_with_shipping(&self) -> bool {
         self.checkout.as_ref().map_or(self.order.shipping.is_some(), |checkout| checkout.address.is_some())
     }

@@ -13,3 +13,4 @@ pub mod product_image;
 pub mod product_lookup;
 pub mod sale_terms;
 pub mod seller;
+pub mod tax;

@@ -1,22 +1,30 @@
-//! What a drop promises besides its units, in words: postage, pickup, the day of sending, the included tax.
+//! What a drop promises besides its units, in words: postage, pickup, the day of sending, the tax.
 
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
+use livedrop_proto::input::address::Region;
 use livedrop_proto::input::country::{EU, OTHER};
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::delivery::Destination;
+use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::pickup::PickupSlot;
 
+use super::tax;
 use crate::orders::countries;
 use crate::render::format;
 use crate::{t, text};
 
-/// The destination for a country, if the drop is sent there.
-pub fn destination<'a>(ships_to: &'a [Destination], country: &str) -> Option<&'a Destination> {
-    let find = |code: &str| ships_to.iter().find(|to| to.country == code);
-    find(country).or_else(|| find(OTHER))
+/// Whether the rates of a country depend on the state or province.
+pub fn depends_on_region(rates: &[ShippingRate], country: &str) -> bool {
+    rates.iter().any(|rate| rate.country == country && rate.region.is_some())
+}
+
+/// The rates that can apply to an address: at most one, unless they depend on a `region` that is not known yet.
+pub fn possible_rates<'a>(rates: &'a [ShippingRate], country: &str, region: Option<&str>) -> Vec<&'a ShippingRate> {
+    let is_open = |rate: &&ShippingRate| region.is_none() && rate.country == country && rate.region.is_some();
+    let of_regions = rates.iter().filter(is_open).filter(|rate| !rate.not_shipped);
+    ShippingRate::find(rates, country, region).into_iter().chain(of_regions).collect()
 }
 
 /// All of it in one line: `plus €4.90 shipping (Germany) · ships by 14 March · includes 19% tax`.
@@ -26,8 +34,10 @@ pub fn summary(drop: &Drop, now: Timestamp) -> String {
     let pickup = drop.pickup.as_ref().filter(|_| !open_slots(drop, now).is_empty());
     let words = if drop.ships_to.is_empty() { "terms-pickup-only" } else { "terms-pickup-too" };
     let pickup = pickup.map(|pickup| text(words).with("place", &pickup.place).to_string());
-    let further = (!drop.additional_postage.is_empty()).then(|| t("cart-shipping-grows").to_owned());
-    let parts = [lowest_postage(&drop.ships_to), further, ships_by, pickup, included_tax(drop, None)];
+    let further = has_further_rates(drop).then(|| t("cart-shipping-grows").to_owned());
+    let rates = drop.shipping_rates();
+    let excluded = exclusions(&rates).map(|places| text("terms-not-shipped").with("places", places).to_string());
+    let parts = [lowest_postage(&rates), further, excluded, ships_by, pickup, tax::of_drop(drop)];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
@@ -42,99 +52,111 @@ pub fn zone(drop: &Drop) -> &str {
     drop.time_zone.as_deref().unwrap_or("UTC")
 }
 
+fn has_further_rates(drop: &Drop) -> bool {
+    !drop.additional_postage.is_empty() || drop.destinations.iter().any(|to| to.additional_postage.is_some())
+}
+
 /// `Germany €4.90; the rest of the EU €14.90`
-pub fn postage_list(ships_to: &[Destination]) -> String {
-    let places = postage_by_place(ships_to).into_iter();
+fn postage_list(rates: &[ShippingRate]) -> String {
+    let places = postage_by_place(rates).into_iter();
     let each = places.map(|(places, postage)| format!("{places} {}", format::money(postage)));
     each.collect::<Vec<_>>().join(t("list-separator"))
 }
 
-/// [`postage_list`], and what each further unit adds: `Germany €4.90. Each further item: Germany €1`.
+/// [`postage_list`], what each further unit adds, and what is excluded: `Germany €4.90. Each further item: Germany €1`.
 pub fn shipping_rates(drop: &Drop) -> String {
-    let first = postage_list(&drop.ships_to);
-    if drop.additional_postage.is_empty() {
-        return first;
+    let rates = drop.shipping_rates();
+    let mut list = postage_list(&rates);
+    if has_further_rates(drop) {
+        let mut further = rates.clone();
+        for rate in &mut further {
+            rate.postage.amount = rate.additional_postage.as_ref().map_or(0, |postage| postage.amount);
+        }
+        list = text("cart-shipping-rates").with("first", list).with("further", postage_list(&further)).to_string();
     }
-    let further = drop.shipping_rates().into_iter().map(|rate| Destination {
-        postage: rate.additional_postage.unwrap_or(Money { amount: 0, ..rate.postage }),
-        country: rate.country,
-        tax_percent: None,
-    });
-    let further = postage_list(&further.collect::<Vec<_>>());
-    text("cart-shipping-rates").with("first", first).with("further", further).to_string()
-}
-
-/// `includes 19% tax`, if the seller has set a rate: that of a country, or of all places that the drop is sent to.
-pub fn included_tax(drop: &Drop, country: Option<&str>) -> Option<String> {
-    let general = drop.tax_percent.as_deref();
-    let places: Vec<&Destination> = match country {
-        Some(country) => destination(&drop.ships_to, country).into_iter().collect(),
-        None => drop.ships_to.iter().collect(),
-    };
-    let mut rates: Vec<Option<&str>> = places.iter().map(|to| to.tax_percent.as_deref().or(general)).collect();
-    rates.extend((country.is_none() && drop.pickup.is_some()).then_some(general));
-    rates.sort_unstable();
-    rates.dedup();
-    match rates[..] {
-        [] | [_] => tax_at(rates.first().copied().unwrap_or(general)),
-        _ => Some(t("terms-tax").to_owned()),
+    match exclusions(&rates) {
+        Some(places) => text("terms-rates-except").with("rates", list).with("places", places).to_string(),
+        None => list,
     }
 }
 
-/// `includes 19% tax`, unless the rate is absent or zero.
-pub fn tax_at(rate: Option<&str>) -> Option<String> {
-    let rate = rate.filter(|rate| *rate != "0")?;
-    Some(text("terms-tax-rate").with("rate", format::decimal(rate)).to_string())
+/// The name of a country or of a region, such as `Hawaii`.
+fn place_name(rate: &ShippingRate) -> Option<&'static str> {
+    match &rate.region {
+        Some(code) => Region::find(&rate.country, code).map(Region::latin),
+        None => countries::name(&rate.country),
+    }
 }
 
-fn lowest_postage(ships_to: &[Destination]) -> Option<String> {
-    let by_place = postage_by_place(ships_to);
+/// The rate that would apply to the place of `rate` without it. `None` if nothing would be shipped there.
+fn wider_rate<'a>(rates: &'a [ShippingRate], rate: &ShippingRate) -> Option<&'a ShippingRate> {
+    let country = if rate.region.is_some() { rate.country.as_str() } else { OTHER };
+    ShippingRate::find(rates, country, None)
+}
+
+/// The places that are left out of a wider one: `Alaska, Hawaii`.
+fn exclusions(rates: &[ShippingRate]) -> Option<String> {
+    let excluded = rates.iter().filter(|rate| rate.not_shipped && wider_rate(rates, rate).is_some());
+    let names: Vec<&str> = excluded.filter_map(place_name).collect();
+    (!names.is_empty()).then(|| names.join(", "))
+}
+
+fn lowest_postage(rates: &[ShippingRate]) -> Option<String> {
+    let by_place = postage_by_place(rates);
     let (places, postage) = by_place.first()?;
+    let has_regions = rates.iter().any(|rate| rate.region.is_some());
     let terms = match (postage.amount, by_place.len()) {
         (0, 1) => text("terms-free-postage"),
+        (0, _) if has_regions => text("terms-free-postage-from-region"),
         (0, _) => text("terms-free-postage-from"),
         (_, 1) => text("terms-postage"),
+        _ if has_regions => text("terms-postage-from-region"),
         _ => text("terms-postage-from"),
     };
     Some(terms.with("places", places).with("price", format::money(postage)).to_string())
 }
 
-/// Countries with the same postage together, the cheapest first.
-fn postage_by_place(ships_to: &[Destination]) -> Vec<(String, &Money)> {
-    let mut groups: BTreeMap<u64, (&Money, Vec<&str>)> = BTreeMap::new();
-    for to in ships_to {
-        groups.entry(to.postage.amount).or_insert_with(|| (&to.postage, Vec::new())).1.push(&to.country);
+/// Places with the same postage together, the cheapest first. A region that costs the same as its country is not named.
+fn postage_by_place(rates: &[ShippingRate]) -> Vec<(String, &Money)> {
+    let mut groups: BTreeMap<u64, Vec<&ShippingRate>> = BTreeMap::new();
+    for rate in rates.iter().filter(|rate| !rate.not_shipped) {
+        if rate.region.is_none() || wider_rate(rates, rate).is_none_or(|wider| wider.postage != rate.postage) {
+            groups.entry(rate.postage.amount).or_default().push(rate);
+        }
     }
-    groups.into_values().map(|(postage, codes)| (place_names(&codes, ships_to), postage)).collect()
+    groups.into_values().map(|group| (place_names(&group, rates), &group[0].postage)).collect()
 }
 
-/// The names of some of the countries in `ships_to`. Many of the EU are named as a whole if all others are served, too.
-fn place_names(codes: &[&str], ships_to: &[Destination]) -> String {
-    let in_eu = codes.iter().filter(|code| EU.contains(code)).count();
-    let is_all_served = ships_to.iter().filter(|to| EU.contains(&to.country.as_str())).count() == EU.len();
-    let whole = match in_eu {
+/// The names of some of the places in `rates`. Many of the EU are named as a whole if all others are served, too.
+fn place_names(group: &[&ShippingRate], rates: &[ShippingRate]) -> String {
+    let is_member =
+        |rate: &ShippingRate| rate.region.is_none() && !rate.not_shipped && EU.contains(&rate.country.as_str());
+    let is_all_served = rates.iter().filter(|rate| is_member(rate)).count() == EU.len();
+    let whole = match group.iter().filter(|rate| is_member(rate)).count() {
         27 => Some(t("terms-eu")),
         // More than half, so that only one price can be that of the rest.
         14.. if is_all_served => Some(t("terms-rest-of-eu")),
         _ => None,
     };
-    let each = codes.iter().filter(|code| whole.is_none() || !EU.contains(code)).filter_map(|code| match *code {
-        OTHER if ships_to.len() == 1 => Some(t("terms-all-countries")),
+    let is_only_rate = rates.iter().filter(|rate| !rate.not_shipped).count() == 1;
+    let singles = group.iter().filter(|rate| whole.is_none() || !is_member(rate));
+    let each = singles.filter_map(|rate| match rate.country.as_str() {
+        OTHER if is_only_rate => Some(t("terms-all-countries")),
         OTHER => Some(t("terms-other-countries")),
-        code => countries::name(code),
+        _ => place_name(rate),
     });
     whole.into_iter().chain(each).collect::<Vec<_>>().join(", ")
 }
 
 #[cfg(test)]
 mod tests {
-    use livedrop_proto::input::parse_ships_to;
+    use livedrop_proto::input::parse_shipping_rates;
     use livedrop_texts::Language;
 
     use super::*;
 
-    fn ships_to(typed: &str) -> Vec<Destination> {
-        parse_ships_to(typed, "EUR").expect("the list is valid")
+    fn ships_to(typed: &str) -> Vec<ShippingRate> {
+        parse_shipping_rates(typed, "EUR").expect("the list is valid")
     }
 
     #[test]
@@ -146,6 +168,12 @@ mod tests {
                 "DE 4.90, AT 9.90, EU 14.90, other 24.90",
                 "plus €4.90 shipping (Germany), more for other countries",
                 "Germany €4.90; Austria €9.90; the rest of the EU €14.90; all other countries €24.90",
+            ),
+            ("US 8, US-CA 8, US-HI none", "plus €8 shipping (United States)", "United States €8"),
+            (
+                "US 8, US-AK 20",
+                "plus €8 shipping (United States), more for some places",
+                "United States €8; Alaska €20",
             ),
             ("EU 9, CH 9", "plus €9 shipping (the EU, Switzerland)", "the EU, Switzerland €9"),
         ] {
@@ -175,10 +203,21 @@ mod tests {
     }
 
     #[test]
-    fn a_country_without_an_entry_has_the_postage_of_all_others() {
-        let ships_to = ships_to("DE 4.90, other 24.90");
-        let postage = |country: &str| destination(&ships_to, country).map(|to| to.postage.amount);
-        assert_eq!((postage("DE"), postage("JP")), (Some(490), Some(2_490)));
-        assert_eq!(destination(&ships_to[..1], "JP"), None);
+    fn only_places_that_a_wider_rate_would_cover_are_named_as_excluded() {
+        assert_eq!(exclusions(&ships_to("US 8, US-HI none, RU none")).as_deref(), Some("Hawaii"));
+        assert_eq!(exclusions(&ships_to("other 8, RU none")).as_deref(), Some("Russia"));
+        assert_eq!(exclusions(&ships_to("US 8, other none")), None);
+    }
+
+    #[test]
+    fn several_rates_are_possible_until_the_state_is_known() {
+        let rates = ships_to("US 8, US-AK 20, US-HI none, other 30");
+        let postages = |country: &str, region: Option<&str>| -> Vec<u64> {
+            possible_rates(&rates, country, region).iter().map(|rate| rate.postage.amount).collect()
+        };
+        assert_eq!(postages("US", None), [800, 2_000]);
+        assert_eq!(postages("US", Some("OR")), [800]);
+        assert_eq!(postages("JP", None), [3_000]);
+        assert!(postages("US", Some("HI")).is_empty());
     }
 }

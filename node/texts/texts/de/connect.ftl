@@ -3,7 +3,7 @@
 problem-seller_account_inactive = Das Konto des Verkäufers kann keine Zahlungen annehmen
 connect-lead = Käufer zahlen direkt auf dein eigenes Stripe-Konto, und Stripe zahlt auf dein Bankkonto aus.
 connect-lead-shop = Käufer zahlen an den Shop, und sein Betreiber zahlt dich aus. Der Shop speichert keine Bankverbindung, teile deine also dem Betreiber mit.
-connect-fee = Die Gebühr des Shops beträgt { $percent } % jeder Zahlung, inklusive Versand und Steuer. Ein Drop behält die Gebühr, mit der er geplant wurde.
+connect-fee = Die Gebühr des Shops beträgt { $percent } % jeder Zahlung, mit Versand, aber ohne Steuer, die an der Kasse hinzukommt. Ein Drop behält die Gebühr, mit der er geplant wurde.
 connect-no-fee = Für deine nächsten Drops berechnet der Shop keine Gebühr.
 connect-fee-refunds = Stripe berechnet eigene Gebühren separat. Erstatte im Studio, um die Gebühr des Shops zurückzubekommen: Bei Erstattungen im Stripe-Dashboard und verlorenen Zahlungsanfechtungen bleibt sie fällig.
 connect-status-none = Zahlungen einrichten

@@ -72,6 +72,7 @@ embed-waitlist = Auf die Warteliste für eine ausverkaufte Variante
 embed-ships-by = Versand bis { $time }
 embed-shipping = Zzgl. { $price } Versand
 embed-shipping-from = Versand ab { $price }
+embed-plus-tax = Zzgl. Steuer
 embed-free-shipping = Kostenloser Versand
 embed-some-free-shipping = Kostenloser Versand in manche Länder
 

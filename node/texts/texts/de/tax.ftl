@@ -10,3 +10,20 @@ field-region-of-postal-code = muss { $region } sein, denn dort liegt die Postlei
 field-destination-twice = nennt denselben Ort wie { $other }: { $place }
 field-destinations-all-excluded = muss ein Ziel enthalten, an das versendet wird
 field-postage-required = ist erforderlich, außer wenn not_shipped true ist
+
+## What buyers read
+
+terms-plus-tax = zzgl. Steuer
+terms-plus-tax-rate = zzgl. { $rate } % Steuer
+terms-not-shipped = kein Versand: { $places }
+terms-rates-except = { $rates }. Kein Versand: { $places }
+terms-postage-from-region = zzgl. { $price } Versand ({ $places }), an manche Ziele mehr
+terms-free-postage-from-region = kostenloser Versand ({ $places }), an manche Ziele gegen Aufpreis
+order-tax = Steuer
+order-added-tax = Steuer ({ $rate } %)
+order-with-tax = mit Steuer
+receipt-tax-after-refunds = Steuer nach Erstattungen
+address-update-total = Gesamtbetrag aktualisieren
+address-region-not-served = Diese Bestellung kann nicht nach { $region } versendet werden.
+address-region-other-rates = Diese Bestellung kann nicht nach { $region } versendet werden: Versand und Steuer wurden für ein anderes Ziel berechnet.
+address-region-of-postal-code = Diese Postleitzahl liegt in { $region }.

@@ -3,7 +3,7 @@
 problem-seller_account_inactive = The seller's account cannot take payments
 connect-lead = Buyers pay directly into your own Stripe account, and Stripe pays out to your bank.
 connect-lead-shop = Buyers pay the shop, and its operator pays you. The shop does not store bank details, so give yours to the operator.
-connect-fee = The shop's fee is { $percent }% of each payment, including shipping and tax. A drop keeps the fee that it was scheduled with.
+connect-fee = The shop's fee is { $percent }% of each payment, including shipping, but not tax that is added at checkout. A drop keeps the fee that it was scheduled with.
 connect-no-fee = The shop charges no fee on your next drops.
 connect-fee-refunds = Stripe charges its own fees separately. Refund from the studio to get the shop's fee back: refunds in Stripe's dashboard and lost disputes do not return it.
 connect-status-none = Set up payments

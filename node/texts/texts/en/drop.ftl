@@ -72,6 +72,7 @@ embed-waitlist = Join the waitlist for a sold-out option
 embed-ships-by = Ships by { $time }
 embed-shipping = Plus { $price } shipping
 embed-shipping-from = Shipping from { $price }
+embed-plus-tax = Plus tax
 embed-free-shipping = Free shipping
 embed-some-free-shipping = Free shipping to some countries
 

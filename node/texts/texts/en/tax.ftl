@@ -10,3 +10,20 @@ field-region-of-postal-code = must be { $region }, where the postal code is
 field-destination-twice = names the same place as { $other }: { $place }
 field-destinations-all-excluded = must have a destination that is shipped to
 field-postage-required = is required unless not_shipped is true
+
+## What buyers read
+
+terms-plus-tax = plus tax
+terms-plus-tax-rate = plus { $rate }% tax
+terms-not-shipped = not shipped to { $places }
+terms-rates-except = { $rates }. Not shipped to { $places }
+terms-postage-from-region = plus { $price } shipping ({ $places }), more for some places
+terms-free-postage-from-region = free shipping ({ $places }), more for some places
+order-tax = Tax
+order-added-tax = Tax ({ $rate }%)
+order-with-tax = with tax
+receipt-tax-after-refunds = Tax after refunds
+address-update-total = Update the total
+address-region-not-served = This order cannot be shipped to { $region }.
+address-region-other-rates = This order cannot be shipped to { $region }: its shipping and tax were charged for another place.
+address-region-of-postal-code = This ZIP code is in { $region }.

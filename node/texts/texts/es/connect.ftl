@@ -3,7 +3,7 @@
 problem-seller_account_inactive = La cuenta del vendedor no puede aceptar pagos
 connect-lead = Los compradores pagan directamente a tu propia cuenta de Stripe, y Stripe transfiere el dinero a tu banco.
 connect-lead-shop = Los compradores pagan a la tienda, y su operador te paga a ti. La tienda no guarda datos bancarios, así que facilita los tuyos al operador.
-connect-fee = La comisión de la tienda es el { $percent } % de cada pago, con envío e impuestos incluidos. Un drop conserva la comisión con la que se programó.
+connect-fee = La comisión de la tienda es el { $percent } % de cada pago, con el envío, pero sin los impuestos que se añaden al pagar. Un drop conserva la comisión con la que se programó.
 connect-no-fee = La tienda no cobra comisión por tus próximos drops.
 connect-fee-refunds = Stripe cobra sus propias comisiones aparte. Reembolsa desde el estudio para recuperar la comisión de la tienda: no se devuelve con los reembolsos del panel de Stripe ni con las disputas perdidas.
 connect-status-none = Configura los pagos

@@ -72,6 +72,7 @@ embed-waitlist = Apuntarse a la lista de espera de una opción agotada
 embed-ships-by = Se envía como muy tarde el { $time }
 embed-shipping = Más { $price } de envío
 embed-shipping-from = Envío desde { $price }
+embed-plus-tax = Más impuestos
 embed-free-shipping = Envío gratis
 embed-some-free-shipping = Envío gratis a algunos países
 

@@ -10,3 +10,20 @@ field-region-of-postal-code = debe ser { $region }, a donde pertenece el código
 field-destination-twice = indica el mismo lugar que { $other }: { $place }
 field-destinations-all-excluded = debe incluir un destino al que se envíe
 field-postage-required = es obligatorio, salvo que not_shipped sea true
+
+## What buyers read
+
+terms-plus-tax = más impuestos
+terms-plus-tax-rate = más un { $rate } % de impuestos
+terms-not-shipped = sin envío a { $places }
+terms-rates-except = { $rates }. Sin envío a { $places }
+terms-postage-from-region = más { $price } de gastos de envío ({ $places }), con recargo para algunos destinos
+terms-free-postage-from-region = envío gratis ({ $places }), de pago a algunos destinos
+order-tax = Impuestos
+order-added-tax = Impuestos ({ $rate } %)
+order-with-tax = con impuestos
+receipt-tax-after-refunds = Impuestos tras los reembolsos
+address-update-total = Actualizar el total
+address-region-not-served = Este pedido no se puede enviar a { $region }.
+address-region-other-rates = Este pedido no se puede enviar a { $region }: el envío y los impuestos se cobraron para otro destino.
+address-region-of-postal-code = Este código postal es de { $region }.

@@ -3,7 +3,7 @@
 problem-seller_account_inactive = Le compte du vendeur ne peut pas accepter de paiements
 connect-lead = Les acheteurs paient directement sur votre propre compte Stripe, et Stripe verse l'argent sur votre compte bancaire.
 connect-lead-shop = Les acheteurs paient la boutique, et son exploitant vous reverse l'argent. La boutique ne conserve pas de coordonnées bancaires, donnez donc les vôtres à l'exploitant.
-connect-fee = La commission de la boutique est de { $percent } % de chaque paiement, livraison et taxes comprises. Un drop conserve la commission en vigueur lors de sa programmation.
+connect-fee = La commission de la boutique est de { $percent } % de chaque paiement, livraison comprise, hors taxe ajoutée au paiement. Un drop conserve la commission en vigueur lors de sa programmation.
 connect-no-fee = La boutique ne prélève aucune commission sur vos prochains drops.
 connect-fee-refunds = Stripe facture ses propres frais séparément. Remboursez depuis le studio pour récupérer la commission de la boutique : elle n'est pas rendue pour les remboursements faits dans le tableau de bord Stripe ni pour les litiges perdus.
 connect-status-none = Configurer les paiements

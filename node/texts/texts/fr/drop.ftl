@@ -73,6 +73,7 @@ embed-waitlist = Rejoindre la liste d'attente d'une variante épuisée
 embed-ships-by = Expédition d'ici au { $time }
 embed-shipping = Plus { $price } de frais de port
 embed-shipping-from = Frais de port à partir de { $price }
+embed-plus-tax = Taxe en sus
 embed-free-shipping = Livraison gratuite
 embed-some-free-shipping = Livraison gratuite dans certains pays
 

@@ -10,3 +10,20 @@ field-region-of-postal-code = doit être { $region }, dont relève le code posta
 field-destination-twice = désigne le même lieu que { $other } : { $place }
 field-destinations-all-excluded = doit contenir une destination desservie
 field-postage-required = est obligatoire, sauf si not_shipped vaut true
+
+## What buyers read
+
+terms-plus-tax = taxe en sus
+terms-plus-tax-rate = taxe de { $rate } % en sus
+terms-not-shipped = pas de livraison : { $places }
+terms-rates-except = { $rates }. Pas de livraison : { $places }
+terms-postage-from-region = plus { $price } de frais de port ({ $places }), tarif supérieur pour certaines destinations
+terms-free-postage-from-region = port gratuit ({ $places }), payant pour certaines destinations
+order-tax = Taxe
+order-added-tax = Taxe ({ $rate } %)
+order-with-tax = taxe comprise
+receipt-tax-after-refunds = Taxe après remboursements
+address-update-total = Mettre à jour le total
+address-region-not-served = Cette commande ne peut pas être expédiée à cette destination : { $region }.
+address-region-other-rates = Cette commande ne peut pas être expédiée à cette destination ({ $region }) : les frais de port et la taxe ont été facturés pour une autre.
+address-region-of-postal-code = Ce code postal relève de cet État : { $region }.

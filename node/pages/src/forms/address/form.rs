@@ -1,11 +1,13 @@
 //! The fields of an address form, with the labels and the order of the chosen country.
 
 use askama::Template;
-use livedrop_proto::input::address::{Format, Region, shares_postal_codes};
+use livedrop_proto::input::address::{Format, Region, remote_state, shares_postal_codes};
+use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::ShippingAddress;
 
 use super::{TypedAddress, check, other_territory};
 use crate::orders::countries;
+use crate::views::sale_terms::depends_on_region;
 use crate::{t, text};
 
 /// The fields of an address, without a `<form>` and a button.
@@ -20,6 +22,8 @@ pub struct AddressForm {
     has_phone: bool,
     /// Whether the postal code has changed the country.
     is_moved: bool,
+    /// Those of the drop, at the checkout. Empty once the order is paid.
+    rates: Vec<ShippingRate>,
 }
 
 impl askama::filters::HtmlSafe for AddressForm {}
@@ -54,7 +58,14 @@ impl AddressForm {
                 let optional = optional.into_iter().filter_map(|(name, value)| Some((name, value?)));
                 required.into_iter().chain(optional).map(|(name, value)| (name.to_owned(), value)).collect()
             });
-        AddressForm { typed: typed.unwrap_or_default(), wrong: Vec::new(), countries, has_phone: true, is_moved: false }
+        AddressForm {
+            typed: typed.unwrap_or_default(),
+            wrong: Vec::new(),
+            countries,
+            has_phone: true,
+            is_moved: false,
+            rates: Vec::new(),
+        }
     }
 
     /// A form for correcting an address, whose country cannot change.
@@ -79,6 +90,36 @@ impl AddressForm {
             Some(_) if !self.is_wrong("postal_code") => self.wrong.push("postal_code".to_owned()),
             _ => {}
         }
+    }
+
+    /// Marks a state that these rates exclude, or that the postal code contradicts. Call it when the fields have their values.
+    pub fn set_rates(&mut self, rates: Vec<ShippingRate>) {
+        self.rates = rates;
+        let is_refused = self.is_by_region() && self.region().is_some() && self.deciding_region().is_none();
+        if is_refused && !self.is_wrong("region") {
+            self.wrong.push("region".to_owned());
+        }
+    }
+
+    /// The code of the selected state or province, if the rates depend on it and the order can be shipped there.
+    pub fn deciding_region(&self) -> Option<String> {
+        let region = self.region().filter(|_| self.is_by_region() && self.state_of_postal_code().is_none())?;
+        Some(region.code())
+            .filter(|code| ShippingRate::find(&self.rates, self.country(), Some(code.as_str())).is_some())
+    }
+
+    fn is_by_region(&self) -> bool {
+        depends_on_region(&self.rates, self.country())
+    }
+
+    fn region(&self) -> Option<&'static Region> {
+        Region::find(self.country(), self.value("region"))
+    }
+
+    /// The state that the postal code is in, if that is known to be another than the selected one.
+    fn state_of_postal_code(&self) -> Option<&'static Region> {
+        let actual = Region::find(self.country(), remote_state(self.country(), self.value("postal_code"))?)?;
+        self.region().is_some_and(|selected| selected.written != actual.written).then_some(actual)
     }
 
     /// Fills in a field, unless it has a value.
@@ -148,18 +189,17 @@ impl AddressForm {
     /// Each region's value and name, and whether it is selected. Empty if the region is free text.
     fn region_options(&self) -> Vec<(&'static str, &'static str, bool)> {
         let country = self.country();
-        if !check::WITH_FIXED_REGIONS.contains(&country) {
+        if !check::WITH_FIXED_REGIONS.contains(&country) && !self.is_by_region() {
             return Vec::new();
         }
-        let selected = Region::find(country, self.value("region")).map(|region| region.written);
+        let selected = self.region().map(|region| region.written);
         let values = Region::all(country).map(|region| region.written);
         values.zip(self.regions()).map(|(value, name)| (value, name, Some(value) == selected)).collect()
     }
 
     /// The names of the country's regions.
     fn regions(&self) -> Vec<&'static str> {
-        let name = |region: &Region| if region.latin_name.is_empty() { region.name } else { region.latin_name };
-        Region::all(self.country()).map(name).collect()
+        Region::all(self.country()).map(Region::latin).collect()
     }
 
     fn field(&self, name: &'static str, is_required: bool) -> Field {
@@ -196,6 +236,16 @@ impl AddressForm {
             && let Some(territory) = other_territory(&self.typed).and_then(countries::name)
         {
             return text("address-territory-error").with("country", territory).to_string();
+        }
+        if name == "region"
+            && let Some(selected) = self.region()
+        {
+            let error = match self.state_of_postal_code() {
+                Some(actual) => text("address-region-of-postal-code").with("region", actual.latin()),
+                None if self.rates.is_empty() => text("address-region-other-rates").with("region", selected.latin()),
+                None => text("address-region-not-served").with("region", selected.latin()),
+            };
+            return error.to_string();
         }
         let error = match name {
             _ if value.is_empty() => text("address-missing").with("label", label),

@@ -138,9 +138,12 @@ fn sums(order: &SellerOrder) -> Vec<Sum> {
         Sum { label: label.to_owned(), amount: format!("{sign}{}", format::money(&money)), is_total }
     };
     let mut sums = Vec::new();
+    let added_tax = sale.added_tax.as_ref().map_or(0, |tax| tax.amount.amount);
     if sale.country.is_some() {
-        sums.push(line(t("sales-sum-shipping"), sale.amount.amount.saturating_sub(subtotal(order)).into(), false));
+        let postage = sale.amount.amount.saturating_sub(subtotal(order) + added_tax);
+        sums.push(line(t("sales-sum-shipping"), postage.into(), false));
     }
+    sums.extend(sale.added_tax.iter().map(|tax| line(&crate::views::tax::label(tax), added_tax.into(), false)));
     sums.push(line(t("sales-sum-total"), sale.amount.amount.into(), true));
     let deductions =
         [("sales-sum-refunded", totals.refunds), ("sales-sum-dispute", totals.disputes), ("sales-sum-fee", totals.fee)];
@@ -149,7 +152,11 @@ fn sums(order: &SellerOrder) -> Vec<Sum> {
     if order.is_sale && !deductions.is_empty() {
         sums.push(line(t("sales-sum-net"), totals.net.into(), true));
     }
-    if let Some(rate) = &sale.tax_percent {
+    if sale.added_tax.is_some() {
+        if i128::from(totals.tax) != i128::from(added_tax) && order.is_sale {
+            sums.push(line(t("receipt-tax-after-refunds"), totals.tax.into(), false));
+        }
+    } else if let Some(rate) = &sale.tax_percent {
         let label = text("sales-sum-tax").with("rate", format::decimal(rate)).to_string();
         sums.push(line(&label, totals.tax.into(), false));
     }

@@ -55,8 +55,12 @@ fn amount_rows(receipt: &Receipt) -> Vec<(String, String)> {
     let lines = receipt.lines.iter().map(|line| (line_label(line.quantity, line), money(&line.amount())));
     let mut rows: Vec<_> = lines.collect();
     rows.extend(receipt.postage.as_ref().map(|postage| row(t("mail-receipt-postage"), money(postage))));
+    if let Some(added) = &receipt.added_tax {
+        let label = text("order-added-tax").with("rate", decimal(&added.percent));
+        rows.push((label.to_string(), money(&added.amount)));
+    }
     rows.push(row(t("mail-receipt-total"), money(&receipt.amount)));
-    if let (Some(tax), Some(rate)) = (&receipt.tax, &receipt.tax_percent) {
+    if let (Some(tax), Some(rate), None) = (&receipt.tax, &receipt.tax_percent, &receipt.added_tax) {
         let label = text("mail-receipt-tax").with("percent", decimal(rate));
         rows.push((label.to_string(), money(tax)));
     }

@@ -1,0 +1,85 @@
+//! The tax of a drop in words, and what it adds to an order that is not saved yet.
+
+use livedrop_proto::input::parse_percent;
+use livedrop_proto::rest::Money;
+use livedrop_proto::rest::destinations::AddedTax;
+use livedrop_proto::rest::items::ShippingRate;
+use livedrop_proto::rest::models::Drop;
+
+use crate::render::format;
+use crate::{t, text};
+
+/// The different tax rates that can apply to an order. `None` stands for no tax.
+pub struct TaxRates<'a> {
+    is_added: bool,
+    percents: Vec<Option<&'a str>>,
+}
+
+impl<'a> TaxRates<'a> {
+    /// Those of some destinations. Without any, the drop's general rate applies, as for a pickup.
+    pub fn new(drop: &'a Drop, destinations: &[&'a ShippingRate]) -> Self {
+        let mut rates = TaxRates { is_added: drop.adds_tax(), percents: Vec::new() };
+        for destination in destinations {
+            rates.add(destination.tax_percent.as_deref().or(drop.general_tax_percent()));
+        }
+        if destinations.is_empty() {
+            rates.add(drop.general_tax_percent());
+        }
+        rates
+    }
+
+    fn add(&mut self, percent: Option<&'a str>) {
+        let percent = percent.filter(|percent| *percent != "0");
+        if !self.percents.contains(&percent) {
+            self.percents.push(percent);
+        }
+    }
+
+    /// `includes 19% tax` or `plus tax`. `None` if there is no tax.
+    pub fn words(&self) -> Option<String> {
+        match self.percents[..] {
+            [percent] => {
+                let id = if self.is_added { "terms-plus-tax-rate" } else { "terms-tax-rate" };
+                Some(text(id).with("rate", format::decimal(percent?)).to_string())
+            }
+            _ => Some(t(if self.is_added { "terms-plus-tax" } else { "terms-tax" }).to_owned()),
+        }
+    }
+
+    /// What is added to `net`, if the rate is known. The API computes the same when the address is saved, and another total
+    /// would be shown before anything is charged.
+    pub fn added_to(&self, net: &Money) -> Option<AddedTax> {
+        let [Some(percent)] = self.percents[..] else { return None };
+        let rate = parse_percent(percent).ok().filter(|_| self.is_added)?;
+        let amount = Money { amount: rounded_tax(net, rate), ..net.clone() };
+        Some(AddedTax::builder().percent(percent).amount(amount).build())
+    }
+}
+
+/// The tax of all places where a drop is shipped or picked up, in words.
+pub fn of_drop(drop: &Drop) -> Option<String> {
+    let destinations = drop.shipping_rates();
+    let served: Vec<&ShippingRate> = destinations.iter().filter(|rate| !rate.not_shipped).collect();
+    let mut rates = TaxRates::new(drop, &served);
+    if drop.pickup.is_some() {
+        rates.add(drop.general_tax_percent());
+    }
+    rates.words()
+}
+
+/// `Tax (7.25%)`
+pub fn label(tax: &AddedTax) -> String {
+    text("order-added-tax").with("rate", format::decimal(&tax.percent)).to_string()
+}
+
+/// Rounded half up to what cards can be charged in the currency. `rate` is in thousandths of a percent.
+fn rounded_tax(net: &Money, rate: u32) -> u64 {
+    let step: u128 = match net.currency.as_str() {
+        "MGA" => 100,
+        "BHD" | "JOD" | "KWD" | "OMR" | "TND" => 10,
+        _ => 1,
+    };
+    let divisor = 100_000 * step;
+    let steps = (2 * u128::from(net.amount) * u128::from(rate) + divisor) / (2 * divisor);
+    u64::try_from(steps * step).unwrap_or(u64::MAX)
+}
