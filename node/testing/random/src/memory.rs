@@ -59,14 +59,12 @@ pub struct Published {
     pub family: Label,
     /// The drop for which its units were made. An early access and a rerun sell from the shelf of another drop.
     pub shelf: Label,
-    /// The drop whose leftovers it sells.
-    pub rerun_of: Option<Label>,
 }
 
 impl Published {
     /// A drop with units of its own, which has yet to get its id.
     pub fn new(seller: Person, label: Label) -> Self {
-        Published { id: String::new(), seller, family: label, shelf: label, rerun_of: None }
+        Published { id: String::new(), seller, family: label, shelf: label }
     }
 }
 

@@ -79,15 +79,24 @@ pub enum Manage {
         early: Label,
         skus: Vec<Sku>,
     },
+    /// Gives the drop an early access that takes all its units, and opens now or before the drop does.
+    GiveFirstPick {
+        early: Label,
+        opens_now: bool,
+    },
     /// Sells what is left in a new drop.
     RunAgain {
         copy: Label,
     },
-    /// Makes the same quantities again, and sells them in a new drop.
+    /// The same in the studio.
+    RunAgainInStudio {
+        copy: Label,
+    },
+    /// Makes what is missing of the same quantities, and sells them in a new drop.
     Duplicate {
         copy: Label,
     },
-    /// The same in the studio, where the seller types only the dates that the planner leaves empty.
+    /// The same in the studio, where the seller types only a new pickup day, and makes no one-off piece again.
     DuplicateInStudio {
         copy: Label,
     },
@@ -118,6 +127,19 @@ pub enum Manage {
     Resume,
     End,
     Cancel,
+}
+
+impl Manage {
+    /// The new drop, if this runs one again.
+    pub fn copy(&self) -> Option<Label> {
+        match self {
+            Manage::RunAgain { copy }
+            | Manage::RunAgainInStudio { copy }
+            | Manage::Duplicate { copy }
+            | Manage::DuplicateInStudio { copy } => Some(*copy),
+            _ => None,
+        }
+    }
 }
 
 #[derive(Debug, Clone, PartialEq)]

@@ -101,6 +101,12 @@ impl View {
         self.drops.values().filter(move |drop| drop.family == family)
     }
 
+    /// The units of an item that a copy of the drop can take from it and its early access.
+    pub fn leftovers(&self, original: &DropView, sku: &str) -> u64 {
+        let parts = self.family(original).filter(|_| original.is_over() && !original.is_timed_edition());
+        parts.filter_map(|part| part.item(sku)).map(|item| item.available).sum()
+    }
+
     /// The next moment at which something opens, closes or expires.
     pub fn next_deadline(&self) -> Option<i64> {
         let mut times: Vec<&String> = Vec::new();

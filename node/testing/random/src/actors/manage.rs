@@ -3,7 +3,7 @@
 use livedrop_test_shop::{euros, text_at};
 use serde_json::{Value, json};
 
-use super::publish::pickup;
+use super::publish::{Quantities, pickup};
 use super::{Act, Actor};
 use crate::plan::{LEAD_SECONDS, PlannedItem};
 use crate::site::{seconds_of, time_text};
@@ -14,9 +14,11 @@ impl Actor<'_> {
     pub(super) fn manage(&mut self, drop: &DropView, action: &Manage) -> Option<Act> {
         Some(match action {
             Manage::AddEarlyAccess { early, skus } => self.add_early_access(drop, *early, skus)?,
+            Manage::GiveFirstPick { early, opens_now } => self.give_first_pick(drop, *early, *opens_now),
             Manage::RunAgain { copy } => self.run_again(drop, *copy),
+            Manage::RunAgainInStudio { copy } => self.copy_in_studio(drop, *copy, Quantities::Left)?,
             Manage::Duplicate { copy } => self.duplicate(drop, *copy),
-            Manage::DuplicateInStudio { copy } => self.duplicate_in_studio(drop, *copy)?,
+            Manage::DuplicateInStudio { copy } => self.copy_in_studio(drop, *copy, Quantities::SameButOneOffs)?,
             Manage::Restock { sku, units } => {
                 drop.item(sku)?;
                 let body = json!({"sku": sku, "quantity": units});

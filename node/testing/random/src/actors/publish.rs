@@ -18,6 +18,14 @@ const DAY_SECONDS: i64 = 86_400;
 /// How long a timed edition sells.
 const EDITION_SECONDS: i64 = 7_200;
 
+/// Which units a copy sells. Those that are not left of its original are newly made.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Quantities {
+    Left,
+    Same,
+    SameButOneOffs,
+}
+
 impl Actor<'_> {
     pub(super) fn publish(&mut self, label: Label, plan: &Plan) -> Act {
         let sentence = format!("{} publishes {label}: {plan}", plan.seller);
@@ -91,31 +99,36 @@ impl Actor<'_> {
             return None;
         }
         let item = |sku| if main.is_timed_edition() { json!({"sku": sku}) } else { json!({"sku": sku, "stock": 1}) };
-        let body = json!({
-            "main_drop_id": main.id,
-            "product_id": main.product.id,
-            "access_code": ACCESS_CODE,
-            "items": skus.iter().map(item).collect::<Vec<_>>(),
-            "timed_edition": main.is_timed_edition(),
-            "cart": main.has_cart(),
-            "per_customer_limit": main.per_customer_limit,
-            "protected": main.protected == Some(true),
-            "hold_seconds": main.hold_seconds,
-            "ships_to": main.shipping_rates(),
-        });
+        let body = early_access(main, skus.iter().map(item).collect());
         let response = self.site.call(main.seller, "POST /v1/drops", body);
-        self.adopt(early, Published { rerun_of: None, ..self.memory.drops[&main.label].clone() }, &response);
+        self.adopt(early, self.memory.drops[&main.label].clone(), &response);
         let units = skus.join(" and 1 ");
         let sentence = format!("{} opens {early} as early access to {}, with 1 {units}", main.seller, main.label);
         Some(Act::answered(sentence, &response))
+    }
+
+    pub(super) fn give_first_pick(&mut self, main: &DropView, early: Label, opens_now: bool) -> Act {
+        let stock = |stock| (!main.is_timed_edition()).then_some(stock);
+        let items = main.items.iter().map(|item| json!({"sku": item.sku, "stock": stock(item.stock)}));
+        let mut body = early_access(main, items.collect());
+        body["units_from"] = json!({"drop_id": main.id});
+        if !opens_now {
+            body["starts_at"] = json!(time_text(self.view.now + LEAD_SECONDS / 2));
+        }
+        let response = self.site.call(main.seller, "POST /v1/drops", body);
+        self.remember(early, self.memory.drops[&main.label].clone(), &response);
+        let when = if opens_now { "now" } else { "later" };
+        Act::answered(
+            format!("{} offers all of {} in the early access {early}, {when}", main.seller, main.label),
+            &response,
+        )
     }
 
     pub(super) fn run_again(&mut self, original: &DropView, copy: Label) -> Act {
         let mut body = self.dates_of_copy(original);
         body["unsold_only"] = json!(true);
         let response = self.site.call(original.seller, &format!("POST /v1/drops/{}/duplicate", original.id), body);
-        let earlier = self.memory.drops[&original.label].clone();
-        self.adopt(copy, Published { family: copy, rerun_of: Some(original.label), ..earlier }, &response);
+        self.adopt_copy(copy, original, Quantities::Left, &response);
         Act::answered(format!("{} sells what is left of {} as {copy}", original.seller, original.label), &response)
     }
 
@@ -123,31 +136,37 @@ impl Actor<'_> {
         let seller = original.seller;
         let body = self.dates_of_copy(original);
         let response = self.site.call(seller, &format!("POST /v1/drops/{}/duplicate", original.id), body);
-        self.adopt(copy, Published::new(seller, copy), &response);
+        self.adopt_copy(copy, original, Quantities::Same, &response);
         Act::answered(format!("{seller} makes everything of {} again, for {copy}", original.label), &response)
     }
 
-    pub(super) fn duplicate_in_studio(&mut self, original: &DropView, copy: Label) -> Option<Act> {
+    pub(super) fn copy_in_studio(&mut self, original: &DropView, copy: Label, quantities: Quantities) -> Option<Act> {
         let seller = original.seller;
         let is_plain =
             original.draw.is_none() && !original.is_timed_edition() && self.view.family(original).count() == 1;
         if !is_plain || original.taken_down {
             return None;
         }
-        let planner = self.site.open_page(seller, &format!("/studio/drops/new?from={}", original.id));
+        let choice = if quantities == Quantities::Left { "&unsold=1" } else { "" };
+        let planner = self.site.open_page(seller, &format!("/studio/drops/new?from={}{choice}", original.id));
+        // With nothing left, the studio leads on to the drop that has got the units.
+        if !planner.text.contains(&format!("name=\"from\" value=\"{}\"", original.id)) {
+            return None;
+        }
         let mut form = Form::find(&planner.text, "class", "planner columns")?;
         form.set("zone", "UTC");
         form.set("start", "now");
         if original.pickup.is_some() {
-            form.set("slot_day0", &time_text(self.view.now + DAY_SECONDS)[.."2026-11-17".len()]);
+            form.set("slot_day0", &time_text(self.view.now + 2 * DAY_SECONDS)[.."2026-11-17".len()]);
         }
         let page = self.site.submit(seller, &form);
-        let sentence = format!("{seller} duplicates {} in the studio, as {copy}", original.label);
+        let what = if quantities == Quantities::Left { "what is left" } else { "the same quantities" };
+        let sentence = format!("{seller} runs {} again in the studio, with {what}, as {copy}", original.label);
         let Some(id) = page.path.split(['/', '?']).find(|part| part.starts_with("drp_") && *part != original.id) else {
             return Some(Act::answered(sentence, &page));
         };
         let response = self.site.call(seller, &format!("GET /v1/drops/{id}"), Value::Null);
-        self.adopt(copy, Published::new(seller, copy), &response);
+        self.adopt_copy(copy, original, quantities, &response);
         Some(Act::done(sentence))
     }
 
@@ -169,19 +188,52 @@ impl Actor<'_> {
         dates
     }
 
-    /// Remembers the drop in a response, with the id that it got. Unless it is a rerun, its units are newly made.
+    /// Remembers the drop in a response, with the id that it got.
+    fn remember(&mut self, label: Label, origin: Published, response: &Response) -> Option<Drop> {
+        let drop: Drop = response.refusal().is_none().then(|| response.json())?;
+        self.memory.drops.insert(label, Published { id: drop.id.clone(), ..origin });
+        Some(drop)
+    }
+
+    /// Remembers a drop whose units are newly made.
     fn adopt(&mut self, label: Label, origin: Published, response: &Response) {
-        if response.refusal().is_some() {
-            return;
-        }
-        let drop: Drop = response.json();
-        let is_rerun = origin.rerun_of.is_some();
-        self.memory.drops.insert(label, Published { id: drop.id, ..origin });
-        for sku in SKUS.into_iter().filter(|_| !is_rerun) {
-            let stock = drop.items.iter().filter(|item| item.sku == sku).map(|item| item.stock).sum();
-            self.memory.make(label, sku, stock);
+        let Some(drop) = self.remember(label, origin, response) else { return };
+        for sku in SKUS {
+            self.memory.make(label, sku, stock_of(&drop, sku));
         }
     }
+
+    /// Remembers a copy, which sells from the shelf of its original.
+    fn adopt_copy(&mut self, copy: Label, original: &DropView, quantities: Quantities, response: &Response) {
+        let origin = Published { family: copy, ..self.memory.drops[&original.label].clone() };
+        let Some(drop) = self.remember(copy, origin, response) else { return };
+        for sku in SKUS {
+            let stock = stock_of(&drop, sku);
+            let is_made = quantities == Quantities::Same || quantities == Quantities::SameButOneOffs && stock > 1;
+            if is_made {
+                self.memory.make(copy, sku, stock.saturating_sub(self.view.leftovers(original, sku)));
+            }
+        }
+    }
+}
+
+fn stock_of(drop: &Drop, sku: Sku) -> u64 {
+    drop.items.iter().filter(|item| item.sku == sku).map(|item| item.stock).sum()
+}
+
+fn early_access(main: &DropView, items: Vec<Value>) -> Value {
+    json!({
+        "main_drop_id": main.id,
+        "product_id": main.product.id,
+        "access_code": ACCESS_CODE,
+        "items": items,
+        "timed_edition": main.is_timed_edition(),
+        "cart": main.has_cart(),
+        "per_customer_limit": main.per_customer_limit,
+        "protected": main.protected == Some(true),
+        "hold_seconds": main.hold_seconds,
+        "ships_to": main.shipping_rates(),
+    })
 }
 
 /// A pickup on the day after `now`, from nine to eleven. So drops of the same day have the same time.

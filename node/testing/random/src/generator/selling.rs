@@ -15,7 +15,8 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 10, make: publish },
     Move { weight: 10, make: add_early_access },
     Move { weight: 5, make: copy },
-    Move { weight: 1, make: duplicate_in_studio },
+    Move { weight: 2, make: copy_in_studio },
+    Move { weight: 2, make: cancel_unopened },
     Move { weight: 4, make: change_stock },
     Move { weight: 4, make: edit },
     Move { weight: 3, make: watch_queue },
@@ -64,6 +65,9 @@ fn publish(scene: &mut Scene) -> Option<Step> {
 
 fn add_early_access(scene: &mut Scene) -> Option<Step> {
     let main = scene.drop(|drop| drop.status == DropStatus::Upcoming && drop.early_drop_id.is_none())?;
+    if scene.rng().chance(40) {
+        return manage(main, Manage::GiveFirstPick { early: scene.new_label(), opens_now: scene.rng().chance(60) });
+    }
     let mut skus = scene.rng().shuffled(main.skus());
     skus.truncate(1 + scene.rng().below(SKUS.len()));
     manage(main, Manage::AddEarlyAccess { early: scene.new_label(), skus })
@@ -75,9 +79,15 @@ fn copy(scene: &mut Scene) -> Option<Step> {
     manage(original, if scene.rng().chance(75) { Manage::RunAgain { copy } } else { Manage::Duplicate { copy } })
 }
 
-fn duplicate_in_studio(scene: &mut Scene) -> Option<Step> {
+fn copy_in_studio(scene: &mut Scene) -> Option<Step> {
     let original = scene.drop(|_| true).filter(|_| open_drops(scene) < OPEN_DROPS_MAX)?;
-    manage(original, Manage::DuplicateInStudio { copy: scene.new_label() })
+    let copy = scene.new_label();
+    manage(original, scene.rng().one_of(&[Manage::RunAgainInStudio { copy }, Manage::DuplicateInStudio { copy }]))
+}
+
+/// Cancels early access before its start.
+fn cancel_unopened(scene: &mut Scene) -> Option<Step> {
+    manage(scene.drop(|drop| drop.status == DropStatus::Upcoming && drop.main_drop_id.is_some())?, Manage::Cancel)
 }
 
 fn change_stock(scene: &mut Scene) -> Option<Step> {

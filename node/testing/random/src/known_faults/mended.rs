@@ -6,9 +6,16 @@ use super::stories::{
 };
 use crate::people::Person::{self, *};
 use crate::plan::{Plan, Turn};
-use crate::steps::{AskedPick, Checkout, Manage, Operate, Sight, Sku, Step, Subject, Version, Visit, Which};
+use crate::steps::{
+    AfterSale, AskedPick, Checkout, Label, Manage, Operate, Sight, Sku, Step, Subject, Version, Visit, Which,
+};
 
 pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
+    drop_is_run_again_twice,
+    early_access_is_cancelled,
+    menu_is_duplicated,
+    shipped_piece_of_a_cancelled_drop_is_run_again,
+    subscriber_buys_the_only_piece,
     entrant_wants_two_items,
     units_come_back_one_by_one,
     first_choice_is_at_its_limit,
@@ -49,6 +56,54 @@ fn enter(buyer: Person, choices: &[Sku]) -> Step {
 fn pick(buyer: Person, skus: &[Sku], version: Version) -> Step {
     let picks = skus.iter().map(|sku| AskedPick { sku, units: 1 }).collect();
     visit(buyer, Visit::SendPicks { picks, up_to: None, version })
+}
+
+fn drop_is_run_again_twice() -> Vec<Step> {
+    let again = |copy| manage(Manage::RunAgain { copy });
+    vec![publish(mugs(1)), manage(Manage::End), again(B), again(Label('C'))]
+}
+
+fn early_access_is_cancelled() -> Vec<Step> {
+    vec![
+        publish(Plan { turn: Turn::Later, pickup_place: Some("the market"), ..mugs(1) }),
+        manage(Manage::AddEarlyAccess { early: B, skus: vec!["mug"] }),
+        ann_orders_in(B),
+        ann_pays(B),
+        Step::AfterSale { order: ann_in(B), action: AfterSale::Deliver },
+        Step::Manage { drop: B, action: Manage::Cancel },
+        OPENING,
+    ]
+}
+
+fn menu_is_duplicated() -> Vec<Step> {
+    vec![
+        publish(Plan { pickup_place: Some("the market"), ..pieces() }),
+        manage(Manage::EndIn { seconds: 3_600 }),
+        manage(Manage::DuplicateInStudio { copy: B }),
+    ]
+}
+
+fn shipped_piece_of_a_cancelled_drop_is_run_again() -> Vec<Step> {
+    vec![
+        publish(Plan { ships: true, ..pieces() }),
+        order(Ann, "mug"),
+        ann_pays(A),
+        Step::AfterSale { order: ann_in(A), action: AfterSale::Deliver },
+        manage(Manage::Cancel),
+        manage(Manage::DuplicateInStudio { copy: B }),
+        manage(Manage::RunAgain { copy: Label('C') }),
+    ]
+}
+
+fn subscriber_buys_the_only_piece() -> Vec<Step> {
+    vec![
+        room(mugs(1)),
+        manage(Manage::GiveFirstPick { early: B, opens_now: true }),
+        enter(Ben, &["mug"]),
+        ann_orders_in(B),
+        ann_pays(B),
+        OPENING,
+    ]
 }
 
 fn entrant_wants_two_items() -> Vec<Step> {

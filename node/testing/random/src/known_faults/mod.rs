@@ -6,11 +6,9 @@
 mod mended;
 mod stories;
 
-use livedrop_proto::rest::drops::DropStatus;
-
-use crate::rules::{Expectation, Finding, Moment, books, copies, delivery, pages, refunds, refusals, stock};
+use crate::rules::{Expectation, Finding, Moment, books, delivery, pages, refunds, refusals};
 use crate::steps::{AfterSale, Step};
-use crate::view::{DropView, OrderView};
+use crate::view::OrderView;
 
 pub use mended::MENDED_FAULTS;
 
@@ -28,34 +26,6 @@ pub const KNOWN_FAULTS: &[KnownFault] = &[
         breaks: &[pages::PICKUPS_HAVE_PLACES],
         explains: |_| Some(true),
         story: stories::seller_has_two_places,
-    },
-    KnownFault {
-        behaviour: "Running a drop again copies what is left, so that it can be offered twice",
-        breaks: &[stock::UNIT_IN_ONE_PLACE],
-        explains: |case| {
-            let originals = case.originals_of_reruns()?;
-            let repeats = |one: &&DropView| originals.iter().filter(|other| other.family == one.family).count() > 1;
-            Some(originals.iter().any(|one| repeats(one) || one.family != one.label))
-        },
-        story: stories::drop_is_run_again_twice,
-    },
-    KnownFault {
-        behaviour: "Cancelling a drop puts delivered units back, for its main drop or a rerun",
-        breaks: &[stock::UNIT_IN_ONE_PLACE],
-        explains: |case| {
-            let mut cancelled = case.shelf()?.into_iter().filter(|drop| drop.status == DropStatus::Cancelled);
-            Some(
-                cancelled
-                    .any(|drop| drop.orders.iter().any(|order| case.moment.memory.delivered.contains_key(&order.id))),
-            )
-        },
-        story: stories::early_access_is_cancelled,
-    },
-    KnownFault {
-        behaviour: "A duplicate loses the cutoff before its pickup",
-        breaks: &[copies::COPY_KEEPS_CUTOFF],
-        explains: |_| Some(true),
-        story: stories::menu_is_duplicated,
     },
     KnownFault {
         behaviour: "Prices cannot be corrected once a drop has opened",
@@ -128,19 +98,6 @@ impl<'a> Case<'a> {
 
     fn is_refused_with(&self, code: &str) -> bool {
         self.moment.act.refusal.as_deref() == Some(code)
-    }
-
-    /// The drops that sell the same units as that of the finding.
-    fn shelf(&self) -> Option<Vec<&'a DropView>> {
-        let shelf = self.finding.drop?;
-        let drops = self.moment.after.drops.values();
-        Some(drops.filter(|drop| self.moment.memory.drops[&drop.label].shelf == shelf).collect())
-    }
-
-    /// For each rerun among these, the drop that it copies.
-    fn originals_of_reruns(&self) -> Option<Vec<&'a DropView>> {
-        let originals = self.shelf()?.into_iter().filter_map(|drop| self.moment.memory.drops[&drop.label].rerun_of);
-        Some(originals.map(|label| &self.moment.after.drops[&label]).collect())
     }
 
     /// Whether the step has confirmed an order of the parcel of the finding.

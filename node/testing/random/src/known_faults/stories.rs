@@ -1,7 +1,7 @@
 //! A short story for each known fault. Random stories do not depend on them.
 
 use crate::people::Person::{self, *};
-use crate::plan::{LEAD_SECONDS, Plan, PlannedItem, Turn};
+use crate::plan::{LEAD_SECONDS, Plan, PlannedItem};
 use crate::steps::{AfterSale, Card, Checkout, Destination, Label, Manage, Refund, Sight, Sku, Step, Visit, Which};
 
 pub(super) const A: Label = Label('A');
@@ -73,31 +73,6 @@ pub fn seller_has_two_places() -> Vec<Step> {
         [Step::Publish { drop, plan }, ann_orders_in(drop), ann_pays(drop)]
     };
     [&sale(A, "the market")[..], &sale(B, "the workshop"), &[look(Sight::Studio)]].concat()
-}
-
-pub fn drop_is_run_again_twice() -> Vec<Step> {
-    let again = |copy| manage(Manage::RunAgain { copy });
-    vec![publish(mugs(1)), manage(Manage::End), again(B), again(Label('C'))]
-}
-
-pub fn early_access_is_cancelled() -> Vec<Step> {
-    vec![
-        publish(Plan { turn: Turn::Later, pickup_place: Some("the market"), ..mugs(1) }),
-        manage(Manage::AddEarlyAccess { early: B, skus: vec!["mug"] }),
-        ann_orders_in(B),
-        ann_pays(B),
-        Step::AfterSale { order: ann_in(B), action: AfterSale::Deliver },
-        Step::Manage { drop: B, action: Manage::Cancel },
-        OPENING,
-    ]
-}
-
-pub fn menu_is_duplicated() -> Vec<Step> {
-    vec![
-        publish(Plan { pickup_place: Some("the market"), ..pieces() }),
-        manage(Manage::EndIn { seconds: 3_600 }),
-        manage(Manage::DuplicateInStudio { copy: B }),
-    ]
 }
 
 pub fn price_is_wrong() -> Vec<Step> {

@@ -15,10 +15,7 @@ pub const RULES: &[Rule] = &[copy_keeps_terms];
 
 fn copy_keeps_terms(moment: &Moment, findings: &mut Vec<Finding>) {
     let Step::Manage { drop, action } = moment.step else { return };
-    let (Manage::RunAgain { copy } | Manage::Duplicate { copy } | Manage::DuplicateInStudio { copy }) = action else {
-        return;
-    };
-    let Some(copy) = moment.after.drops.get(copy) else { return };
+    let Some(copy) = action.copy().and_then(|copy| moment.after.drops.get(&copy)) else { return };
     let original = &moment.before.drops[drop];
     let expected = terms(original);
     let copied = terms(copy);
@@ -31,7 +28,8 @@ fn copy_keeps_terms(moment: &Moment, findings: &mut Vec<Finding>) {
             findings.push(COPY_KEEPS_TERMS.broken_in(copy, text));
         }
     }
-    if matches!(action, Manage::DuplicateInStudio { .. }) && has_cutoff(original) && !has_cutoff(copy) {
+    let is_in_studio = matches!(action, Manage::RunAgainInStudio { .. } | Manage::DuplicateInStudio { .. });
+    if is_in_studio && has_cutoff(original) && !has_cutoff(copy) {
         findings.push(COPY_KEEPS_CUTOFF.broken_in(copy, "orders are still taken when the pickup begins".to_owned()));
     }
 }
