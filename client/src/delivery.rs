@@ -21,7 +21,7 @@ impl Sales<'_> {
         self.set_shipping_address(order, &address.clone().into()).await
     }
 
-    /// Like [`set_address`](Self::set_address), with an optional phone number.
+    /// Like [`set_address`](Self::set_address), with an optional phone number and note.
     pub async fn set_shipping_address(self, order: &str, address: &ShippingAddress) -> Result<Order, Error> {
         Ok(self.client.execute(Call::new(op::SetOrderAddress::new(order, address.clone()))).await?.body)
     }
@@ -41,9 +41,9 @@ impl Client {
         Ok(self.find(Call::new(op::ReadOrderAddress::new(order))).await?.map(|answer| answer.body.into()))
     }
 
-    /// Like [`address`](Self::address), with the phone number.
+    /// Like [`address`](Self::address), with the phone number and the note.
     pub async fn shipping_address(&self, order: &str) -> Result<Option<ShippingAddress>, Error> {
-        let read = op::ReadOrderAddress::new(order).with_query(ReadAddress::with_phone());
+        let read = op::ReadOrderAddress::new(order).with_query(ReadAddress::with_phone_and_note());
         Ok(self.find(Call::new(read)).await?.map(|response| response.body))
     }
 

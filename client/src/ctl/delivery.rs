@@ -52,15 +52,19 @@ pub struct NewAddressArgs {
     /// The recipient's phone number, for the carrier
     #[arg(long)]
     phone: Option<String>,
+    /// The buyer's note to the seller; "" removes it
+    #[arg(long, value_name = "TEXT")]
+    buyer_note: Option<String>,
 }
 
 impl NewAddressArgs {
     pub fn into_address(self) -> ShippingAddress {
-        let NewAddressArgs { name, line1, line2, postal_code, city, region, country, phone } = self;
+        let NewAddressArgs { name, line1, line2, postal_code, city, region, country, phone, buyer_note } = self;
         let postal_code = postal_code.unwrap_or_default();
         let country = livedrop_proto::input::country::find(&country).map_or(country, str::to_owned);
         let mut address = ShippingAddress::from(Address { name, line1, line2, postal_code, city, region, country });
         address.phone = phone;
+        address.note = buyer_note;
         address
     }
 }
@@ -122,6 +126,7 @@ pub async fn address(context: &Context, AddressArgs { id, new }: AddressArgs) ->
         ("country", address.country.clone()),
     ];
     fields.extend(address.phone.clone().map(|phone| ("phone", phone)));
+    fields.extend(address.note.clone().map(|note| ("note", note)));
     context.output.record(&address, fields)?;
     Ok(Exit::Ok)
 }

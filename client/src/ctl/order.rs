@@ -42,7 +42,7 @@ pub enum Command {
     Pay(PayOrderArgs),
     /// Set the shipping address of an order; without flags, show it
     Address(delivery::AddressArgs),
-    /// Choose the pickup slot of a reserved order; without flags, show it
+    /// Choose or move the pickup slot of an order, as its buyer or seller; without flags, show it
     Pickup(super::pickup::ChoiceArgs),
     /// Record a shipment and notify the buyer (the drop's creator); without flags, list the shipments
     Ship(delivery::ShipArgs),

@@ -1,13 +1,17 @@
 //! Pickup: the flags of a drop, `order pickup` and `sales pickups`.
 
+use std::time::Duration;
+
 use clap::Args;
 use livedrop_proto::input::{self, moment_to_type, moment_with_zone, parse_timestamp};
-use livedrop_proto::rest::pickup::{Pickup, PickupChoice, PickupSlot, PickupsQuery};
+use livedrop_proto::rest::pickup::{Pickup, PickupChoice, PickupSlot, PickupsQuery, SalePickup};
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::order;
 use super::output::print_note;
+
+const DAY: Duration = Duration::from_secs(24 * 3_600);
 
 // Clap would use a doc comment as help text.
 #[derive(Debug, Args)]
@@ -15,7 +19,7 @@ pub struct PickupFlags {
     /// The public name of the place where orders can be picked up; "" is no pickup
     #[arg(long, value_name = "PLACE")]
     pickup: Option<String>,
-    /// A pickup slot, such as "2027-06-19T09:00[Europe/Berlin]..12:00"; repeat it for all slots
+    /// A pickup slot, such as "2027-06-19T09:00[Europe/Berlin]..12:00", or with ",20" at the end for at most 20 orders; repeat it for all slots
     #[arg(long, value_name = "START..END", requires = "pickup")]
     pickup_slot: Vec<String>,
 }
@@ -31,48 +35,80 @@ impl PickupFlags {
 }
 
 fn parse_slot(typed: &str, zone: Option<&str>) -> Result<PickupSlot, String> {
-    let (start, end) = typed.split_once("..").ok_or_else(|| format!("`{typed}` has no end"))?;
+    let (start, rest) = typed.split_once("..").ok_or_else(|| format!("`{typed}` has no end"))?;
+    let (end, capacity) = rest.rsplit_once(',').map_or((rest, None), |(end, capacity)| (end, Some(capacity)));
+    let parse_capacity =
+        |typed: &str| typed.trim().parse::<u32>().map_err(|_| format!("`{typed}` is no number of orders"));
+    let capacity = capacity.map(parse_capacity).transpose()?;
     let named = input::zone(start);
     let zone = named.as_deref().or(zone);
     let starts_at = parse_timestamp(start, zone).map_err(|why| why.to_string())?;
-    let end = match (end.contains('-'), zone) {
-        (true, _) => end.to_owned(),
-        (false, Some(zone)) => {
-            let local = moment_to_type(starts_at, zone);
-            format!("{}T{}", local.split('T').next().unwrap_or_default(), end.trim())
+    let ends_at = match zone {
+        _ if end.contains('-') => parse_timestamp(end, zone).map_err(|why| why.to_string())?,
+        Some(zone) => {
+            let on_day_of = |moment, time: &str| {
+                let local = moment_to_type(moment, zone);
+                let typed = format!("{}T{}", local.split('T').next().unwrap_or_default(), time.trim());
+                parse_timestamp(&typed, Some(zone)).map_err(|why| why.to_string())
+            };
+            let same_day = on_day_of(starts_at, end)?;
+            // 20:00 to 00:00 ends on the next day, which is counted from noon because days differ in length.
+            if same_day < starts_at { on_day_of(on_day_of(starts_at, "12:00")? + DAY, end)? } else { same_day }
         }
-        (false, None) => return Err(format!("`{end}` needs a day, or a start that names its time zone")),
+        None => return Err(format!("`{end}` needs a day, or a start that names its time zone")),
     };
-    let ends_at = parse_timestamp(&end, zone).map_err(|why| why.to_string())?;
     let start = zone.map_or_else(|| starts_at.to_string(), |zone| moment_with_zone(starts_at, zone));
-    Ok(PickupSlot::builder().starts_at(start).ends_at(ends_at.to_string()).build())
+    Ok(PickupSlot::builder().starts_at(start).ends_at(ends_at.to_string()).maybe_capacity(capacity).build())
+}
+
+/// A word for a list of sales.
+pub fn state(pickup: &SalePickup) -> &'static str {
+    match (&pickup.collected_at, &pickup.no_show_at) {
+        (Some(_), _) => "collected",
+        (None, Some(_)) => "no-show",
+        (None, None) => "pickup",
+    }
 }
 
 /// A slot in the format of `--pickup-slot`.
 pub fn show_slot(slot: &PickupSlot) -> String {
-    format!("{}..{}", slot.starts_at, slot.ends_at)
+    let capacity = slot.capacity.map(|capacity| format!(",{capacity}")).unwrap_or_default();
+    format!("{}..{}{capacity}", slot.starts_at, slot.ends_at)
 }
 
 #[derive(Debug, Args)]
 pub struct ChoiceArgs {
     id: String,
-    /// Who picks it up
+    /// Who picks it up; without it, the name stays
     #[arg(long, requires = "at")]
     name: Option<String>,
     /// The start of a slot, as `drop show` prints it
-    #[arg(long, value_name = "TIME", requires = "name")]
+    #[arg(long, value_name = "TIME")]
     at: Option<String>,
+    /// The buyer's note to the seller; "" removes it
+    #[arg(long, value_name = "TEXT", requires = "at")]
+    buyer_note: Option<String>,
 }
 
-pub async fn choose(context: &Context, ChoiceArgs { id, name, at }: ChoiceArgs) -> Result<Exit, CommandError> {
-    if let Some((name, at)) = name.zip(at) {
-        let choice = PickupChoice::builder().name(name).starts_at(at).build();
+pub async fn choose(context: &Context, args: ChoiceArgs) -> Result<Exit, CommandError> {
+    let ChoiceArgs { id, name, at, buyer_note } = args;
+    if let Some(at) = at {
+        let name = match name {
+            Some(name) => name,
+            None => {
+                let what = format!("the pickup of {id} needs --name");
+                context.signed_in(&what, async |client| client.pickup(&id).await).await?.name
+            }
+        };
+        let choice = PickupChoice::builder().name(name).starts_at(at).maybe_note(buyer_note).build();
         let what = format!("the pickup of {id} cannot be set");
         order::show(context, &context.signed_in(&what, async |client| client.set_pickup(&id, &choice).await).await?)?;
     } else {
         let what = format!("the pickup of {id} cannot be shown");
         let choice = context.signed_in(&what, async |client| client.pickup(&id).await).await?;
-        context.output.record(&choice, vec![("name", choice.name.clone()), ("slot", choice.starts_at.clone())])?;
+        let mut fields = vec![("name", choice.name.clone()), ("slot", choice.starts_at.clone())];
+        fields.extend(choice.note.clone().map(|note| ("note", note)));
+        context.output.record(&choice, fields)?;
     }
     Ok(Exit::Ok)
 }
@@ -94,10 +130,17 @@ pub async fn list(context: &Context, SlotsArgs { drop, from }: SlotsArgs) -> Res
     for totals in &found.slots {
         rows.extend(totals.items.iter().map(|item| {
             let (units, collected) = (item.units.to_string(), item.collected_units.to_string());
-            vec![totals.slot.starts_at.clone(), item.product.clone(), item.sku.clone(), units, collected]
+            vec![
+                totals.slot.starts_at.clone(),
+                item.product.clone(),
+                item.sku.clone(),
+                units,
+                collected,
+                totals.place.clone(),
+            ]
         }));
     }
-    context.output.list(&found, &["SLOT", "PRODUCT", "SKU", "UNITS", "COLLECTED"], rows)?;
+    context.output.list(&found, &["SLOT", "PRODUCT", "SKU", "UNITS", "COLLECTED", "PLACE"], rows)?;
     if let Some(from) = &found.next_from {
         print_note(&format!("more slots: --from {from}"));
     }
@@ -114,6 +157,8 @@ mod tests {
         let berlin = Ok("2027-06-19T07:00:00Z[Europe/Berlin]..2027-06-19T10:00:00Z".to_owned());
         assert_eq!(read("2027-06-19T09:00[Europe/Berlin]..12:00", None), berlin);
         assert_eq!(read("2027-06-19T09:00..2027-06-19T12:00", Some("Europe/Berlin")), berlin);
+        let evening = Ok("2027-06-19T18:00:00Z[Europe/Berlin]..2027-06-19T22:00:00Z,20".to_owned());
+        assert_eq!(read("2027-06-19T20:00[Europe/Berlin]..00:00,20", None), evening);
         for wrong in ["2027-06-19T09:00Z", "2027-06-19T09:00+02:00..12:00", "2027-06-19T09:00..12:00"] {
             assert!(read(wrong, None).is_err(), "{wrong}");
         }

@@ -83,6 +83,14 @@ pub enum Command {
         #[arg(long)]
         undo: bool,
     },
+    /// Close an order whose buyer has not come; its units stay sold, and its money stays paid
+    NoShow {
+        #[command(flatten)]
+        order: OrderArg,
+        /// Expect the buyer again
+        #[arg(long)]
+        undo: bool,
+    },
     /// Refund units, the shipping cost or any amount; without flags, all that is left
     // These abbreviations were unique in the release.
     #[command(aliases = ["r", "re", "ref", "refu", "refun"])]
@@ -284,6 +292,14 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             print::sale(context, &sale.await?)?;
         }
         Command::Swap(args) => swap::run(context, args).await?,
+        Command::NoShow { order, undo } => {
+            let id = order.id(context).await?;
+            let what = format!("{id} cannot be {}", if undo { "opened again" } else { "closed" });
+            let sale = context.signed_in(&what, async |client| {
+                if undo { client.undo_no_show(&id).await } else { client.mark_no_show(&id).await }
+            });
+            print::sale(context, &sale.await?)?;
+        }
         Command::Refund(args) => refund(context, args).await?,
         Command::SharedAddresses(page) => return shared_addresses::list_of(context, None, page).await,
         Command::RefundOrders(orders) => return shared_addresses::refund_of(context, None, orders).await,

@@ -81,6 +81,7 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     }
     if let Some(pickup) = &order.pickup {
         let shape = OrderPickup::builder().maybe_slot(pickup.slot.map(format::slot));
+        let shape = shape.maybe_no_show_at(pickup.no_show_at.map(format::time));
         json.raw(r#","pickup":"#).value(&shape.maybe_collected_at(pickup.collected_at.map(format::time)).build());
     }
     json.raw("}");
@@ -391,7 +392,7 @@ mod tests {
             let sent = Order { shipping: sent, refunded_units: Some(2), restocked_units: Some(1), ..placed.clone() };
             let waiting = Order { shipping: Some(Box::default()), ..placed.clone() };
             let slot = Some(drops::Slot { starts_at: placed.created_at, ends_at: placed.hold_expires_at });
-            let pickup = Some(Box::new(Pickup { slot, collected_at: Some(placed.created_at) }));
+            let pickup = Some(Box::new(Pickup { slot, collected_at: Some(placed.created_at), no_show_at: None }));
             let collected = Order { pickup, ..placed.clone() };
             let second = StoredLine {
                 product_id: ProductId::from_u128(4),

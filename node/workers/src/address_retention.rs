@@ -190,7 +190,7 @@ mod tests {
             (Expired, None, 191, None),
         ] {
             let slot = Some(drops::Slot { starts_at: at(199), ends_at: at(200) });
-            let pickup = Some(Box::new(orders::Pickup { slot, collected_at: collected.map(at) }));
+            let pickup = Some(Box::new(orders::Pickup { slot, collected_at: collected.map(at), no_show_at: None }));
             let order = Order { shipping: None, pickup, ..order(status, None) };
             assert_eq!(keep_until(&order, None, today, 90), until, "{status:?} {collected:?} {today}");
         }

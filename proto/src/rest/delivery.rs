@@ -45,11 +45,18 @@ pub struct ReadAddress {
     /// Includes `phone`. It is left out by default, because earlier clients reject addresses with unknown fields.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub with_phone: Option<bool>,
+    /// Includes the `note` of an order, which is left out for the same reason.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with_note: Option<bool>,
 }
 
 impl ReadAddress {
     pub fn with_phone() -> Self {
-        ReadAddress { with_phone: Some(true) }
+        ReadAddress { with_phone: Some(true), with_note: None }
+    }
+
+    pub fn with_phone_and_note() -> Self {
+        ReadAddress { with_phone: Some(true), with_note: Some(true) }
     }
 }
 

@@ -5,6 +5,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
+use super::lines::LineUnits;
+
 /// Where and when the orders of a drop can be picked up. All of it is public.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
@@ -22,9 +24,12 @@ impl Pickup {
     pub const SLOTS_MAX: usize = 50;
     /// In characters.
     pub const PLACE_MAX: usize = 100;
+    /// The largest capacity of a slot.
+    pub const CAPACITY_MAX: u32 = 1_000;
 }
 
-/// A period in which orders can be picked up. It takes any number of them.
+/// A period in which orders can be picked up.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
 #[non_exhaustive]
@@ -34,9 +39,17 @@ pub struct PickupSlot {
     pub starts_at: String,
     #[schema(format = DateTime)]
     pub ends_at: String,
+    /// How many held and paid orders it takes, with those of early access; any number when absent. Orders that it has
+    /// stay if this is lowered. The slot of an order does not repeat it.
+    #[schema(minimum = 1, maximum = 1000)]
+    pub capacity: Option<u32>,
+    /// Whether it has no room for the order. Only `GET /v1/orders/{id}/pickup/slots` has it.
+    #[schema(read_only)]
+    pub full: Option<bool>,
 }
 
 /// Who picks up an order, and when.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
 #[non_exhaustive]
@@ -47,6 +60,9 @@ pub struct PickupChoice {
     /// The start of one of the drop's slots.
     #[schema(format = DateTime)]
     pub starts_at: String,
+    /// The buyer's note to the seller, kept like the name. When absent, an earlier one stays; `""` removes it.
+    #[schema(max_length = 200, example = "My sister collects it")]
+    pub note: Option<String>,
 }
 
 /// The pickup of an order.
@@ -55,11 +71,14 @@ pub struct PickupChoice {
 #[builder(on(String, into))]
 #[non_exhaustive]
 pub struct OrderPickup {
-    /// Absent until the buyer has chosen one. It stays if the drop's slots change.
+    /// Absent until the buyer has chosen one. A paid order moves to another one if the drop no longer offers it.
     pub slot: Option<PickupSlot>,
     /// When the seller marked the order as collected.
     #[schema(format = DateTime)]
     pub collected_at: Option<String>,
+    /// When the seller closed the order because the buyer had not come.
+    #[schema(format = DateTime)]
+    pub no_show_at: Option<String>,
 }
 
 /// The pickup of a paid order, as its seller sees it.
@@ -77,6 +96,13 @@ pub struct SalePickup {
     pub name: Option<String>,
     #[schema(format = DateTime)]
     pub collected_at: Option<String>,
+    /// When the seller closed the order because the buyer had not come.
+    #[schema(format = DateTime)]
+    pub no_show_at: Option<String>,
+    /// What is or was handed over, without units that were refunded or withdrawn from. Empty for a no-show.
+    #[serde(default)]
+    #[builder(default)]
+    pub lines: Vec<LineUnits>,
 }
 
 /// Which slots are wanted.
@@ -92,6 +118,12 @@ pub struct PickupsQuery {
     /// Slots that start at this time or later; all when absent.
     #[param(example = "2026-11-28T00:00:00Z")]
     pub from: Option<String>,
+    /// Slots that start before this time.
+    #[param(example = "2026-11-29T00:00:00Z")]
+    pub before: Option<String>,
+    /// Slots that end after this time, which also finds those of several days that have begun.
+    #[param(example = "2026-11-28T00:00:00Z")]
+    pub ends_after: Option<String>,
 }
 
 /// Slots that have orders, earliest first.
@@ -106,23 +138,31 @@ pub struct Pickups {
     pub next_from: Option<String>,
 }
 
-/// The confirmed orders of the slots that start at one time, across drops.
+/// The confirmed orders of the slots that start at one time in one place, across drops. Orders that were withdrawn
+/// from are not counted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
 #[non_exhaustive]
 pub struct SlotTotals {
     /// With the latest end, if they differ.
     pub slot: PickupSlot,
+    #[serde(default)]
+    #[builder(default)]
+    pub place: String,
     /// That of the first order's drop, or `UTC`.
     pub time_zone: String,
     /// Including the collected ones.
     pub orders: u64,
     pub collected_orders: u64,
+    /// Orders that were closed because the buyer had not come. They are in no other count.
+    #[serde(default)]
+    #[builder(default)]
+    pub no_show_orders: u64,
     /// By product name and variant.
     pub items: Vec<ItemTotals>,
 }
 
-/// The units of one variant in a slot, without refunded ones.
+/// The units of one variant in a slot, without those that were refunded or withdrawn from.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
 #[non_exhaustive]

@@ -125,6 +125,8 @@ pub mod code {
     pub const ITEM_UNAVAILABLE: &str = "item_unavailable";
     /// 409: the order shares a parcel with another one, so only the seller can change its address.
     pub const SHARED_PARCEL: &str = "shared_parcel";
+    /// The pickup slot has as many orders as it takes.
+    pub const SLOT_FULL: &str = "slot_full";
     /// 409: the order needs an address before it can be paid.
     pub const ADDRESS_REQUIRED: &str = "address_required";
     /// 409: the e-mail address of the account is not confirmed.

@@ -72,6 +72,8 @@ pub struct Sale {
     /// Absent if nothing is shipped, after its retention, and if the account was closed and waits for no shipment. An
     /// API key needs the scope `fulfil`.
     pub address: Option<ShippingAddress>,
+    /// The buyer's note to the seller. It is shown and deleted like the address or the name for the pickup.
+    pub note: Option<String>,
     /// Present if it is picked up. Its `fulfillment` is then `not_required`.
     pub pickup: Option<SalePickup>,
     /// Where it is shipped to. Kept when the address is deleted.

@@ -15,6 +15,7 @@ mod moves;
 mod notices;
 mod notifications;
 mod parcels;
+mod pickups;
 mod pictures;
 mod products;
 mod sales;
@@ -92,6 +93,8 @@ pub enum Violation {
     Draw { drop: DropId, what: &'static str },
     #[error("the parcel of {order} {what}")]
     Shipping { order: OrderId, what: &'static str },
+    #[error("the booking or reminder {key:02x?} has no order with that slot")]
+    Pickup { key: Vec<u8> },
     #[error("{mail} {what}")]
     Mail { mail: MailId, what: &'static str },
     #[error("a broadcast of {drop} {what}")]
@@ -133,6 +136,7 @@ pub fn check(view: &dyn View) -> Result<(), Violation> {
     parcels::check(view)?;
     items::check(view)?;
     messaging::check(view)?;
+    pickups::check(view)?;
     pictures::check(view)?;
     products::check(view)?;
     notices::check(view)?;

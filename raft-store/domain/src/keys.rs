@@ -333,6 +333,11 @@ pub const SLUG_OF_DROP: [u8; 2] = [0xdf, 2];
 /// `time, account` of a guest that is closed then, unless it is confirmed or has bought something.
 pub const GUEST_EXPIRY: u8 = 0xd0;
 
+/// `drop, start of a slot, order` that is held or paid and is picked up then. Since state version 6.
+pub const PICKUP_BOOKING: u8 = 0xd6;
+/// `time, order` whose buyer is reminded of the pickup then. Since state version 6.
+pub const PICKUP_REMINDER: u8 = 0xd7;
+
 /// `order`, with its last 5 bytes first → where the paid order is listed, and what it adds to the sums.
 pub const SALE: u8 = 0xe0;
 /// `scope (1 byte and the id of a creator or a drop), list (1 byte), time, order`.

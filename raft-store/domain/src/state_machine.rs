@@ -65,6 +65,7 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
     tx.has_waiting_rooms = Feature::WaitingRooms.is_in(active.version);
     tx.has_bounded_entries = Feature::BoundedEntries.is_in(active.version);
     tx.has_picks = Feature::Picks.is_in(active.version);
+    tx.has_pickup_changes = Feature::PickupChanges.is_in(active.version);
     let mut outcomes = Vec::with_capacity(batch.requests.len());
     for request in batch.requests {
         outcomes.push(apply_request(&mut tx, &entry, codec::decode(request, "a request")?)?);

@@ -253,6 +253,10 @@ features! {
     /// Waiters and entrants have a list of picks, which is served in rounds. A source's share is counted in units, and a
     /// buyer waits only after holds that they have kept for long.
     Picks = 6,
+    /// Pickups are moved, reminded of, and closed as no-shows. A slot can have a capacity, and no hold outlasts the last.
+    PickupChanges = 6,
+    /// A sealed address or name may have a note from the buyer.
+    BuyerNotes = 6,
 }
 
 impl Feature {
@@ -319,6 +323,7 @@ pub(crate) fn activate(tx: &mut Tx, version: u32) -> Result<u32, FatalError> {
         tx.has_waiting_rooms = Feature::WaitingRooms.is_in(version);
         tx.has_bounded_entries = Feature::BoundedEntries.is_in(version);
         tx.has_picks = Feature::Picks.is_in(version);
+        tx.has_pickup_changes = Feature::PickupChanges.is_in(version);
     }
     if !Feature::SalesIndex.is_in(before) && Feature::SalesIndex.is_in(version) {
         crate::sales::skip_backfill_if_empty(tx)?;

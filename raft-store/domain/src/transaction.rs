@@ -56,6 +56,8 @@ pub struct Tx<'a> {
     pub(crate) has_bounded_entries: bool,
     /// Whether `Feature::Picks` is active.
     pub(crate) has_picks: bool,
+    /// Whether `Feature::PickupChanges` is active.
+    pub(crate) has_pickup_changes: bool,
     /// The time for the rest of the entry, if the current command has set it back.
     pub(crate) rewound_to: Option<Timestamp>,
     /// What `sales::update` has to index at the end of the entry.
@@ -112,6 +114,7 @@ impl<'a> Tx<'a> {
             has_waiting_rooms: false,
             has_bounded_entries: false,
             has_picks: false,
+            has_pickup_changes: false,
             rewound_to: None,
             sale_changes: Vec::new(),
             committed_sale_changes: 0,

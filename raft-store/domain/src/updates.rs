@@ -33,17 +33,23 @@ pub enum Reason {
     /// Only emails have this reason. It follows from `orders::Event::Expired`.
     #[n(7)]
     HoldExpired,
-    /// The pickup time of a paid order is no longer offered.
+    /// The pickup time of a paid order is no longer offered, and all others are over.
     #[n(8)]
     PickupRemoved,
     /// An item that the buyer has picked has another price. Their place is kept.
     #[n(9)]
     PriceChanged,
+    /// The seller has moved a paid order to another pickup time.
+    #[n(10)]
+    PickupMoved,
+    /// The pickup time of a paid order begins within a day.
+    #[n(11)]
+    PickupSoon,
 }
 
 impl Reason {
     /// By number.
-    pub const ALL: [Reason; 10] = [
+    pub const ALL: [Reason; 12] = [
         Reason::DropCancelled,
         Reason::DropEnded,
         Reason::DrawCalledOff,
@@ -54,7 +60,14 @@ impl Reason {
         Reason::HoldExpired,
         Reason::PickupRemoved,
         Reason::PriceChanged,
+        Reason::PickupMoved,
+        Reason::PickupSoon,
     ];
+
+    /// Whether it is about the pickup of a paid order.
+    pub fn is_about_pickup(self) -> bool {
+        matches!(self, Reason::PickupRemoved | Reason::PickupMoved | Reason::PickupSoon)
+    }
 }
 
 /// Tells a buyer about their place, or about an order, unless the account is disabled.

@@ -50,7 +50,9 @@ pub fn sale(context: &Context, sale: &Sale) -> Result<(), CommandError> {
         fields.push(("pickup", crate::ctl::pickup::show_slot(&pickup.slot)));
         fields.extend(pickup.name.clone().map(|name| ("pickup name", name)));
         fields.extend(pickup.collected_at.clone().map(|at| ("collected at", at)));
+        fields.extend(pickup.no_show_at.clone().map(|at| ("no-show at", at)));
     }
+    fields.extend(sale.note.clone().map(|note| ("note", note)));
     fields.push(("product", format!("{} × {}, {}", sale.quantity, sale.product, sale.sku)));
     for line in sale.lines.iter().skip(1) {
         let product = line.product.as_deref().unwrap_or_default();
@@ -136,9 +138,7 @@ fn status(sale: &Sale) -> String {
         sale.country
             .as_ref()
             .map(|_| sale.shipping_hold.map_or_else(|| words(sale.fulfillment), |_| "on hold".to_owned())),
-        sale.pickup
-            .as_ref()
-            .map(|pickup| if pickup.collected_at.is_some() { "collected" } else { "pickup" }.to_owned()),
+        sale.pickup.as_ref().map(|pickup| crate::ctl::pickup::state(pickup).to_owned()),
         sale.dispute.map(|dispute| format!("dispute {}", words(dispute))),
         sale.withdrawn_at
             .as_ref()

@@ -253,6 +253,12 @@ pub static SHARED_PARCEL: ErrorCode = code(
     "problem-shared_parcel",
     "The order is shipped together with another one. Ask the seller to change the address.",
 );
+pub static SLOT_FULL: ErrorCode = code(
+    409,
+    named::SLOT_FULL,
+    "problem-slot_full",
+    "The pickup slot has as many orders as it takes. `GET /v1/orders/{id}/pickup/slots` shows which have room.",
+);
 pub static ADDRESS_REQUIRED: ErrorCode = code(
     409,
     named::ADDRESS_REQUIRED,
@@ -475,6 +481,7 @@ pub static ALL: [&ErrorCode; 73] = [
     &PRODUCT_LIMIT_REACHED,
     &ITEM_UNAVAILABLE,
     &SHARED_PARCEL,
+    &SLOT_FULL,
     &EMAIL_NOT_VERIFIED,
     &DRAW_ONLY,
     &DRAW_CLOSED,

@@ -483,6 +483,7 @@ fn drop(rejection: drops::Rejection) -> Problem {
         WrongCurrency => Problem::field("/price/currency", text("field-price-currency")),
         BadPickup => Problem::field("/pickup/slots", text("field-pickup-last-slot")),
         PickupFixed => Problem::field("/pickup", text("field-pickup-fixed")),
+        NoSlotLeft => Problem::field("/pickup/slots", text("field-pickup-no-slot-left")),
         ItemProduct { item } => Problem::field(format!("/items/{item}/product_id"), text("field-item-product")),
         ItemCurrency { item } => Problem::field(format!("/items/{item}/product_id"), text("field-item-currency")),
         ItemTakenDown { item } => Problem::field(format!("/items/{item}/product_id"), text("field-item-taken-down")),
@@ -698,6 +699,10 @@ fn parcel(rejection: shipping::Rejection) -> Problem {
         AddressChanged => Problem::new(&error_codes::WRONG_STATUS, text("detail-address-changed")),
         NoPickup => Problem::new(&error_codes::WRONG_STATUS, text("detail-no-pickup")),
         SlotNotOffered => Problem::field("/starts_at", text("field-slot-not-offered")),
+        SlotFull => Problem::new(&error_codes::SLOT_FULL, text("detail-slot-full")),
+        SellerMoves => Problem::new(&error_codes::WRONG_STATUS, text("detail-pickup-seller-moves")),
+        AlreadyCollected => Problem::new(&error_codes::WRONG_STATUS, text("detail-pickup-collected")),
+        SlotNotBegun => Problem::new(&error_codes::WRONG_STATUS, text("detail-slot-not-begun")),
         AlreadySent => Problem::new(&error_codes::WRONG_STATUS, text("detail-order-sent")),
         NotServed => Problem::field("/country", text("field-not-served")),
         OtherCountry { country } => {

@@ -138,6 +138,8 @@ fn describe(kind: &str) -> &'static str {
         "place.suspended" => "inbox-place-suspended",
         "place.lost" => "inbox-place-lost",
         "pickup.removed" => "inbox-pickup-removed",
+        "pickup.moved" => "inbox-pickup-moved",
+        "pickup.soon" => "inbox-pickup-soon",
         _ => "inbox-update",
     }
 }

@@ -200,10 +200,13 @@ mail-hold-expired-text = Deine Reservierung von { $product } ist abgelaufen, bev
 mail-hold-cancelled-subject = Reservierung storniert: { $product }
 mail-hold-cancelled-text = Deine Reservierung von { $product } wurde vom Verkäufer oder vom Shop storniert.
 mail-hold-drop-cancelled-text = Der Drop wurde abgesagt. Damit entfällt auch deine Reservierung von { $product }.
-mail-pickup-removed-subject = Abholzeit geändert: { $product } (Bestellung { $reference })
+mail-pickup-changed-subject = Abholzeit geändert: { $product } (Bestellung { $reference })
 mail-pickup-removed-text = Die Abholzeit, die du für { $product } gewählt hast, wird nicht mehr angeboten: { $time }.
 mail-pickup-removed-next = Deine Bestellung bleibt bestehen. Bitte vereinbare mit dem Verkäufer eine andere Zeit.
-mail-pickup-offered = Jetzt angeboten
+mail-pickup-moved-text = Der Verkäufer hat deine Abholzeit für { $product } geändert. Sie ist jetzt: { $time }.
+mail-pickup-moved-next = Wenn dir das nicht passt, sieh in deiner Bestellung nach anderen Zeiten oder wende dich an den Verkäufer.
+mail-pickup-soon-subject = Erinnerung an die Abholung: { $product } (Bestellung { $reference })
+mail-pickup-soon-text = Zu dieser Zeit kannst du { $product } abholen: { $time }.
 inbox-place-cancelled = <b dir="auto">{ $product }</b> wurde abgesagt; dein Platz entfällt
 inbox-place-ended = <b dir="auto">{ $product }</b> ist beendet; dein Platz entfällt
 inbox-place-draw-called-off = <b dir="auto">{ $product }</b> wird nicht verlost
@@ -211,3 +214,5 @@ inbox-place-moved = <b dir="auto">{ $product }</b> hat einen neuen Termin; du be
 inbox-place-suspended = Der Shop hat den Verkauf von <b dir="auto">{ $product }</b> gestoppt
 inbox-place-lost = Worauf du bei <b dir="auto">{ $product }</b> gewartet hast, ist vergriffen
 inbox-pickup-removed = Deine Abholzeit für <b dir="auto">{ $product }</b> wird nicht mehr angeboten
+inbox-pickup-moved = Deine Abholzeit für <b dir="auto">{ $product }</b> hat sich geändert
+inbox-pickup-soon = Deine Abholung von <b dir="auto">{ $product }</b> steht bevor

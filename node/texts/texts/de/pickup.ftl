@@ -20,6 +20,7 @@ pickup-not-collected = Noch nicht als abgeholt markiert
 pickup-order-collected = Deine Bestellung ist abgeholt
 terms-pickup-only = nur Abholung: { $place }
 terms-pickup-too = oder Abholung: { $place }
+note-own = Deine Notiz
 
 ## Der Planer
 
@@ -59,10 +60,16 @@ detail-slot-required = Die Bestellung wird abgeholt. Vor der Zahlung braucht sie
 detail-no-pickup = Diese Bestellung ist nicht zur Abholung.
 detail-no-pickup-name = Die Bestellung hat keinen Namen für die Abholung, oder er wurde gelöscht.
 detail-pickup-name-later = Der Creator sieht den Namen, sobald die Bestellung bezahlt ist.
+detail-slot-not-begun = Die Abholzeit hat noch nicht begonnen, der Käufer kann also noch kommen.
+detail-pickup-collected = Die Bestellung ist schon als abgeholt markiert.
+detail-pickup-seller-moves = Die Abholzeit kann jetzt nur noch der Verkäufer ändern. Bitte wende dich an ihn.
+detail-slot-full = Diese Abholzeit ist ausgebucht. Wähle eine andere.
+problem-slot_full = Die Abholzeit ist ausgebucht
 field-slot-not-offered = muss der Beginn einer Abholzeit des Drops sein, die nicht vorbei ist
 field-slot-end = muss nach dem Beginn der Abholzeit liegen
 field-pickup-no-slots = braucht mindestens eine Abholzeit; um die Abholung zu entfernen, lass auch den Ort leer
 field-pickup-last-slot = die letzte Abholzeit muss nach dem Start des Drops enden und ohne Versand nicht vor seinem Ende
+field-pickup-no-slot-left = eine entfernte Abholzeit hat Bestellungen; behalte oder ergänze eine Zeit, die nicht vorbei ist, oder erstatte sie zuerst
 field-pickup-fixed = nach dem Start eines Drops oder seines Vorabzugangs lassen sich nur die Zeiten ändern, und nur im Haupt-Drop
 field-pickup-duplicate = ist nötig, weil die Abholzeiten des Originals nicht kopiert werden
 field-pickup-at-alone = lässt sich nur mit drop_id kombinieren

@@ -199,10 +199,13 @@ mail-hold-expired-text = Your reservation of { $product } expired before the ord
 mail-hold-cancelled-subject = Reservation cancelled: { $product }
 mail-hold-cancelled-text = The seller or the shop has cancelled your reservation of { $product }.
 mail-hold-drop-cancelled-text = The drop was cancelled, and with it your reservation of { $product }.
-mail-pickup-removed-subject = Pickup time changed: { $product } (order { $reference })
+mail-pickup-changed-subject = Pickup time changed: { $product } (order { $reference })
 mail-pickup-removed-text = The seller no longer offers the pickup time that you chose for { $product }: { $time }.
 mail-pickup-removed-next = Your order still stands. Please contact the seller to agree on another time.
-mail-pickup-offered = Now offered
+mail-pickup-moved-text = The seller has changed your pickup time for { $product }. It is now: { $time }.
+mail-pickup-moved-next = If that doesn't suit you, see your order for other times, or contact the seller.
+mail-pickup-soon-subject = Pickup reminder: { $product } (order { $reference })
+mail-pickup-soon-text = You can pick up { $product } at this time: { $time }.
 inbox-place-cancelled = <b dir="auto">{ $product }</b> was cancelled, so you are no longer in line
 inbox-place-ended = <b dir="auto">{ $product }</b> has ended, so you are no longer in line
 inbox-place-draw-called-off = The draw for <b dir="auto">{ $product }</b> won't take place
@@ -210,3 +213,5 @@ inbox-place-moved = <b dir="auto">{ $product }</b> has a new start time; you kee
 inbox-place-suspended = The shop has taken <b dir="auto">{ $product }</b> off sale
 inbox-place-lost = What you were waiting for in <b dir="auto">{ $product }</b> is gone
 inbox-pickup-removed = Your pickup time for <b dir="auto">{ $product }</b> is no longer offered
+inbox-pickup-moved = Your pickup time for <b dir="auto">{ $product }</b> has changed
+inbox-pickup-soon = Your pickup of <b dir="auto">{ $product }</b> is coming up

@@ -20,6 +20,7 @@ pickup-not-collected = Not marked as collected yet
 pickup-order-collected = Your order was collected
 terms-pickup-only = pickup only: { $place }
 terms-pickup-too = or pickup: { $place }
+note-own = Your note
 
 ## The planner
 
@@ -59,10 +60,16 @@ detail-slot-required = The order is picked up, and needs a name and a pickup slo
 detail-no-pickup = The order is not for pickup.
 detail-no-pickup-name = The order has no name for pickup, or it was deleted.
 detail-pickup-name-later = The creator can read the name once the order is paid.
+detail-slot-not-begun = The pickup time hasn't begun yet, so the buyer can still come.
+detail-pickup-collected = The order is already marked as collected.
+detail-pickup-seller-moves = Only the seller can change the pickup time now. Please contact them.
+detail-slot-full = This pickup time is full. Choose another one.
+problem-slot_full = The pickup time is full
 field-slot-not-offered = must be the start of one of the drop's pickup slots that is not over
 field-slot-end = must be after the start of the slot
 field-pickup-no-slots = needs at least one slot; to remove pickup, leave the place empty too
 field-pickup-last-slot = the last pickup slot must end after the drop opens and, without shipping, not before the drop ends
+field-pickup-no-slot-left = a removed pickup time has orders, so keep or add a time that is not over, or refund them first
 field-pickup-fixed = only the slots can change once a drop or its early access has opened, and only in the main drop
 field-pickup-duplicate = is required, because the slots of the original are not copied
 field-pickup-at-alone = can only be combined with drop_id

@@ -208,10 +208,13 @@ mail-hold-expired-text = Tu reserva de { $product } caducó antes de que se comp
 mail-hold-cancelled-subject = Reserva cancelada: { $product }
 mail-hold-cancelled-text = El vendedor o la tienda ha cancelado tu reserva de { $product }.
 mail-hold-drop-cancelled-text = El drop se ha cancelado, y con él tu reserva de { $product }.
-mail-pickup-removed-subject = Cambio en la recogida: { $product } (pedido { $reference })
+mail-pickup-changed-subject = Cambio en la recogida: { $product } (pedido { $reference })
 mail-pickup-removed-text = La hora de recogida que elegiste para { $product } ya no se ofrece: { $time }.
 mail-pickup-removed-next = Tu pedido sigue en pie. Ponte en contacto con el vendedor para acordar otra hora.
-mail-pickup-offered = Horario disponible
+mail-pickup-moved-text = El vendedor ha cambiado tu hora de recogida de { $product }. Ahora es: { $time }.
+mail-pickup-moved-next = Si no te viene bien, busca otra hora en tu pedido o ponte en contacto con el vendedor.
+mail-pickup-soon-subject = Recordatorio de recogida: { $product } (pedido { $reference })
+mail-pickup-soon-text = Puedes recoger { $product } a esta hora: { $time }.
 inbox-place-cancelled = El drop <b dir="auto">{ $product }</b> se ha cancelado; ya no estás en la cola
 inbox-place-ended = El drop <b dir="auto">{ $product }</b> ha terminado; ya no estás en la cola
 inbox-place-draw-called-off = No hay sorteo de <b dir="auto">{ $product }</b>
@@ -219,3 +222,5 @@ inbox-place-moved = El drop <b dir="auto">{ $product }</b> tiene nueva hora de i
 inbox-place-suspended = La tienda ha suspendido la venta de <b dir="auto">{ $product }</b>
 inbox-place-lost = Lo que esperabas de <b dir="auto">{ $product }</b> ya no está disponible
 inbox-pickup-removed = Tu hora de recogida de <b dir="auto">{ $product }</b> ya no se ofrece
+inbox-pickup-moved = Tu hora de recogida de <b dir="auto">{ $product }</b> ha cambiado
+inbox-pickup-soon = Se acerca tu recogida de <b dir="auto">{ $product }</b>

@@ -20,6 +20,7 @@ pickup-not-collected = Aún no se ha marcado como recogido
 pickup-order-collected = Tu pedido se ha recogido
 terms-pickup-only = solo recogida: { $place }
 terms-pickup-too = o recogida: { $place }
+note-own = Tu nota
 
 ## El planificador
 
@@ -59,10 +60,16 @@ detail-slot-required = El pedido es para recoger: antes de pagarlo hacen falta u
 detail-no-pickup = Este pedido no es para recoger.
 detail-no-pickup-name = El pedido no tiene nombre para la recogida, o se ha borrado.
 detail-pickup-name-later = El creador podrá leer el nombre cuando el pedido esté pagado.
+detail-slot-not-begun = La hora de recogida aún no ha empezado, así que el comprador todavía puede venir.
+detail-pickup-collected = El pedido ya está marcado como recogido.
+detail-pickup-seller-moves = Ahora solo el vendedor puede cambiar la hora de recogida. Ponte en contacto con él.
+detail-slot-full = Esta hora de recogida está completa. Elige otra.
+problem-slot_full = La hora de recogida está completa
 field-slot-not-offered = debe ser el inicio de una hora de recogida del drop que no haya pasado
 field-slot-end = debe ser posterior al inicio de la hora de recogida
 field-pickup-no-slots = necesita al menos una hora; para quitar la recogida, deja vacío también el lugar
 field-pickup-last-slot = la última hora de recogida debe terminar después del inicio del drop y, sin envío, no antes de su fin
+field-pickup-no-slot-left = una hora eliminada tiene pedidos; conserva o añade una hora que no haya pasado, o reembólsalos primero
 field-pickup-fixed = tras el inicio de un drop o de su acceso anticipado solo pueden cambiar las horas, y solo en el drop principal
 field-pickup-duplicate = es obligatorio, porque las horas de recogida del original no se copian
 field-pickup-at-alone = solo se puede combinar con drop_id

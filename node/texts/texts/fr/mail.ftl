@@ -203,10 +203,13 @@ mail-hold-expired-text = Votre réservation de { $product } a expiré avant que 
 mail-hold-cancelled-subject = Réservation annulée : { $product }
 mail-hold-cancelled-text = Le vendeur ou la boutique a annulé votre réservation de { $product }.
 mail-hold-drop-cancelled-text = Le drop a été annulé, et avec lui votre réservation de { $product }.
-mail-pickup-removed-subject = Créneau de retrait modifié : { $product } (commande { $reference })
+mail-pickup-changed-subject = Créneau de retrait modifié : { $product } (commande { $reference })
 mail-pickup-removed-text = Le créneau de retrait que vous avez choisi pour { $product } n'est plus proposé : { $time }.
 mail-pickup-removed-next = Votre commande reste valable. Contactez le vendeur pour convenir d'un autre créneau.
-mail-pickup-offered = Créneau proposé
+mail-pickup-moved-text = Le vendeur a modifié votre créneau de retrait pour { $product }. Le voici : { $time }.
+mail-pickup-moved-next = Si cela ne vous convient pas, cherchez un autre créneau dans votre commande ou contactez le vendeur.
+mail-pickup-soon-subject = Rappel de retrait : { $product } (commande { $reference })
+mail-pickup-soon-text = Vous pouvez retirer { $product } à ce moment : { $time }.
 inbox-place-cancelled = Le drop <b dir="auto">{ $product }</b> a été annulé ; votre attente prend fin
 inbox-place-ended = Le drop <b dir="auto">{ $product }</b> est terminé ; votre attente prend fin
 inbox-place-draw-called-off = Pas de tirage au sort pour <b dir="auto">{ $product }</b>
@@ -214,3 +217,5 @@ inbox-place-moved = Le drop <b dir="auto">{ $product }</b> change d'horaire ; v
 inbox-place-suspended = La boutique a suspendu la vente du drop <b dir="auto">{ $product }</b>
 inbox-place-lost = Ce que vous attendiez dans le drop <b dir="auto">{ $product }</b> n'est plus disponible
 inbox-pickup-removed = Votre créneau de retrait pour <b dir="auto">{ $product }</b> n'est plus proposé
+inbox-pickup-moved = Votre créneau de retrait pour <b dir="auto">{ $product }</b> a changé
+inbox-pickup-soon = Votre retrait de <b dir="auto">{ $product }</b> approche

@@ -20,6 +20,7 @@ pickup-not-collected = Pas encore marquée comme retirée
 pickup-order-collected = Votre commande a été retirée
 terms-pickup-only = retrait uniquement : { $place }
 terms-pickup-too = ou retrait : { $place }
+note-own = Votre note
 
 ## La programmation
 
@@ -59,10 +60,16 @@ detail-slot-required = La commande est à retirer : avant le paiement, il faut 
 detail-no-pickup = Cette commande n'est pas à retirer.
 detail-no-pickup-name = La commande n'a pas de nom pour le retrait, ou il a été supprimé.
 detail-pickup-name-later = Le créateur peut lire le nom une fois la commande payée.
+detail-slot-not-begun = Le créneau de retrait n'a pas encore commencé : l'acheteur peut encore venir.
+detail-pickup-collected = La commande est déjà marquée comme retirée.
+detail-pickup-seller-moves = Seul le vendeur peut encore modifier le créneau de retrait. Contactez-le.
+detail-slot-full = Ce créneau de retrait est complet. Choisissez-en un autre.
+problem-slot_full = Le créneau de retrait est complet
 field-slot-not-offered = doit être le début d'un créneau de retrait du drop qui n'est pas passé
 field-slot-end = doit suivre le début du créneau
 field-pickup-no-slots = demande au moins un créneau ; pour supprimer le retrait, laissez aussi le lieu vide
 field-pickup-last-slot = le dernier créneau doit finir après l'ouverture du drop et, sans livraison, pas avant sa fin
+field-pickup-no-slot-left = un créneau supprimé a des commandes ; gardez ou ajoutez un créneau qui n'est pas passé, ou remboursez-les d'abord
 field-pickup-fixed = après l'ouverture d'un drop ou de son accès anticipé, seuls les créneaux peuvent changer, et seulement dans le drop principal
 field-pickup-duplicate = est obligatoire, car les créneaux de l'original ne sont pas copiés
 field-pickup-at-alone = ne peut être combiné qu'avec drop_id

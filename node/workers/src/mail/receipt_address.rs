@@ -14,11 +14,11 @@ use super::content::MailContent;
 #[derive(Deserialize)]
 #[serde(untagged)]
 enum Recipient {
-    Pickup { pickup_name: String },
+    Pickup { pickup_name: String, note: Option<String> },
     Address(Box<ShippingAddress>),
 }
 
-/// Adds the shipping address, or the name for the pickup. The receipt does not wait for a key that cannot be had now.
+/// Adds the shipping address, or the name for the pickup, and the note. The receipt does not wait for a key that cannot be had now.
 pub async fn add(
     backend: &dyn Backend,
     keys: &AddressKeys,
@@ -34,14 +34,17 @@ pub async fn add(
         tracing::warn!(order = %order_id, %error, "a receipt is sent without its address");
         None
     });
-    let (label, value) = match plain.and_then(|plain| serde_json::from_slice(&plain).ok()) {
-        Some(Recipient::Pickup { pickup_name }) => ("mail-receipt-collector", pickup_name),
+    let (label, value, note) = match plain.and_then(|plain| serde_json::from_slice(&plain).ok()) {
+        Some(Recipient::Pickup { pickup_name, note }) => ("mail-receipt-collector", pickup_name, note),
         Some(Recipient::Address(stored)) => {
             let postal = stored.postal();
-            ("mail-receipt-address", address::lines(&postal, &postal.country).join(", "))
+            ("mail-receipt-address", address::lines(&postal, &postal.country).join(", "), stored.note)
         }
         None => return Ok(()),
     };
     receipt.rows.push((receipt.language.within(|| t(label)).to_owned(), single_line(&value)));
+    if let Some(note) = note {
+        receipt.rows.push((receipt.language.within(|| t("note-own")).to_owned(), single_line(&note)));
+    }
     Ok(())
 }

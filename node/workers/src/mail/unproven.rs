@@ -7,7 +7,6 @@ use std::sync::{Mutex, PoisonError};
 
 use livedrop_domain::claims::canonical_mailbox;
 use livedrop_domain::messaging::{Kind, Mail};
-use livedrop_domain::notifications::Reason;
 use livedrop_domain::{AccountId, DAY_MS, FatalError, HOUR_MS, MailId, Timestamp, View, accounts, orders};
 use quick_cache::sync::Cache;
 
@@ -92,7 +91,7 @@ impl UnprovenMailboxes {
 /// Whether a stranger can cause the mail without paying. Abuse reports have their own quota per mailbox.
 fn costs_nothing(view: &dyn View, mail: &Mail) -> Result<bool, FatalError> {
     Ok(match mail.order_id {
-        _ if mail.reason.is_some_and(|reason| reason != Reason::PickupRemoved) => true,
+        _ if mail.reason.is_some_and(|reason| !reason.is_about_pickup()) => true,
         Some(id) => orders::get(view, id)?.is_some_and(|order| order.amount().amount == 0),
         None => mail.kind.is_on_request() || matches!(mail.kind, Kind::SignInChanged | Kind::Invitation),
     })

@@ -71,7 +71,7 @@ pub(super) const FIELDS: &[Field] =
 /// postal code, city and region in one cell and in the country's order, because spreadsheets drop the leading zeros of a
 /// column of numbers.
 const HEADER: &str = "order_id,name,line1,line2,postal_code,city,region,country,country_name,place,product,sku,quantity,\
-                      ordered_at,carrier,tracking_number,tracking_link,withdrawn_at,phone,same_parcel\r\n";
+                      ordered_at,carrier,tracking_number,tracking_link,withdrawn_at,phone,same_parcel,note\r\n";
 
 impl ImportFile {
     /// The parcels of a list; `None` for a row without carrier and number, which is not sent yet. A row of several
@@ -210,7 +210,10 @@ fn row(product: &str, orders: &[Parcel]) -> String {
     let others = others.iter().map(|other| other.order_id.as_str()).collect::<Vec<_>>().join(" ");
     let (cells, ordered_at) = (cells.map(quoted_cell).join(","), quoted_cell(ordered_at));
     let (phone, others) = (phone.as_deref().map(phone_cell).unwrap_or_default(), optional(Some(&others)));
-    format!("{cells},{quantity},{ordered_at},,,,{withdrawn_at},{phone},{others}\r\n")
+    let mut notes: Vec<&str> = orders.iter().filter_map(|order| order.note.as_deref()).collect();
+    notes.dedup();
+    let note = optional(Some(&notes.join(" / ")));
+    format!("{cells},{quantity},{ordered_at},,,,{withdrawn_at},{phone},{others},{note}\r\n")
 }
 
 /// The cells `product`, `sku` and `quantity`. Several lines are listed in the first two, and the last is their sum.
@@ -307,16 +310,17 @@ mod tests {
         let rows = shipments_csv("Lantern", &[to_send(), Parcel { address: None, ..to_send() }], true);
         let lines: Vec<&str> = rows.split("\r\n").collect();
         assert!(
-            lines[0].starts_with("\u{feff}order_id,name,") && lines[0].ends_with(",withdrawn_at,phone,same_parcel"),
+            lines[0].starts_with("\u{feff}order_id,name,")
+                && lines[0].ends_with(",withdrawn_at,phone,same_parcel,note"),
             "{}",
             lines[0]
         );
         let expected = format!(
             "\"{ORDER}\",\"'=Ada\",\"Hauptstraße 5\",\"\",\"01067\",\"Dresden\",\"\",\"DE\",\"Germany\",\"01067 Dresden\",\
-             \"Lantern\",\"L \"\"large\"\"\",2,\"2027-03-01T18:00:00.000Z\",,,,,,"
+             \"Lantern\",\"L \"\"large\"\"\",2,\"2027-03-01T18:00:00.000Z\",,,,,,,"
         );
         assert_eq!(lines[1], expected);
-        assert_eq!(lines[0].split(',').count(), 20);
+        assert_eq!(lines[0].split(',').count(), 21);
         assert!(lines[2].contains(",\"\",\"\",\"Lantern\","), "the address was deleted: {}", lines[2]);
         assert_eq!((lines.len(), shipments_csv("Lantern", &[], false).as_str()), (4, ""));
     }
@@ -324,7 +328,7 @@ mod tests {
     #[test]
     fn the_export_is_imported_when_it_was_filled_in() {
         let export = shipments_csv("Lantern", &[to_send(), to_send()], true);
-        let filled = export.replacen(",,,,,,\r\n", ",DHL,00340434161094013461,https://dhl.example/1,,,\r\n", 1);
+        let filled = export.replacen(",,,,,,,\r\n", ",DHL,00340434161094013461,https://dhl.example/1,,,,\r\n", 1);
         let parcel = sent("DHL", Some("00340434161094013461"), Some("https://dhl.example/1"));
         assert_eq!(read(&filled), [("line 2".to_owned(), parcel), ("line 3".to_owned(), Ok(None))]);
     }

@@ -35,6 +35,8 @@ pub struct Parcel {
     pub address: Option<Address>,
     /// The recipient's phone number, if one was given. It is deleted with the address.
     pub phone: Option<String>,
+    /// The buyer's note to the seller. It is deleted with the address.
+    pub note: Option<String>,
     /// When a withdrawal notice was received. Such an order is usually refunded instead of shipped.
     #[schema(format = DateTime)]
     pub withdrawn_at: Option<String>,

@@ -39,10 +39,17 @@ pub struct ShippingAddress {
     /// For the carrier: 5 to 20 digits, with spaces and `+-./()`. Responses only have it with `with_phone=true`.
     #[schema(max_length = 32, example = "+49 351 1234567")]
     pub phone: Option<String>,
+    /// The buyer's note to the seller, kept like the address. When absent, an earlier one stays; `""` removes it.
+    /// `GET /v1/orders/{id}/address` has it with `with_note=true`, and a sale has it beside the address.
+    #[schema(max_length = 200, example = "Leave it with the neighbour")]
+    pub note: Option<String>,
 }
 
 impl ShippingAddress {
-    /// The address without the phone number.
+    /// The longest note, in characters. It is the same for a pickup.
+    pub const NOTE_MAX: usize = 200;
+
+    /// The address without the phone number and the note.
     pub fn postal(&self) -> Address {
         self.clone().into()
     }
@@ -50,7 +57,7 @@ impl ShippingAddress {
 
 impl From<Address> for ShippingAddress {
     fn from(Address { name, line1, line2, postal_code, city, region, country }: Address) -> Self {
-        ShippingAddress { name, line1, line2, postal_code, city, region, country, phone: None }
+        ShippingAddress { name, line1, line2, postal_code, city, region, country, phone: None, note: None }
     }
 }
 

@@ -3,10 +3,14 @@
 use crate::rest::{models, pickup, sales};
 
 operations! {
-    /// Choose the pickup slot of an order, and give a name.
+    /// Choose or move the pickup slot of an order, and give a name.
     ///
     /// For its buyer, while it is `reserved`. It replaces an earlier slot or shipping address, and removes the shipping
     /// cost. Setting an address has the order shipped again.
+    ///
+    /// Once it is `confirmed`, its buyer can move it until the drop ends, and the drop's creator until it is collected,
+    /// which tells the buyer. With the order's own slot, both change only the name and the note. A creator's API key
+    /// needs the scope `fulfil` instead of `buy`.
     SetOrderPickup(id: "`ord_…`") {
         PUT "/v1/orders/{id}/pickup",
         tag: "orders",
@@ -25,10 +29,22 @@ operations! {
         200: "The name and the slot.",
     }
 
+    /// List the pickup slots that an order can choose from.
+    ///
+    /// Those of its drop that are not over, each with `full`. For its buyer, the drop's creator and operators. An API key
+    /// needs the scope `buy` or `fulfil`.
+    ListOrderPickupSlots(id: "`ord_…`") {
+        GET "/v1/orders/{id}/pickup/slots",
+        tag: "orders",
+        response: pickup::Pickup,
+        200: "The place and the slots.",
+    }
+
     /// List the caller's pickup slots with their totals per item.
     ///
-    /// At most 20 slots that have confirmed orders, earliest first. Test orders in a shop that takes real money are not
-    /// counted. `GET /v1/me/sales?pickup_at=…` lists the orders of a slot.
+    /// The slots of at most 20 start times that have confirmed orders, earliest first, one for each place. Test orders in a
+    /// shop that takes real money are not counted.
+    /// `GET /v1/me/sales?pickup_at=…` lists the orders of a slot.
     ListPickups {
         GET "/v1/me/pickups",
         tag: "orders",
@@ -42,6 +58,25 @@ operations! {
     /// Also before or after its slot. The buyer is not notified, and repeating it changes nothing.
     MarkCollected(id: "`ord_…`") {
         PUT "/v1/me/sales/{id}/collected",
+        tag: "orders",
+        response: sales::Sale,
+        200: "The order.",
+    }
+
+    /// Close an order whose buyer has not come.
+    ///
+    /// Once its slot has begun. It leaves the totals of the slot. Its units stay sold and its money stays paid until it is
+    /// refunded. The buyer is not notified. Moving or collecting it opens it again.
+    MarkNoShow(id: "`ord_…`") {
+        PUT "/v1/me/sales/{id}/no-show",
+        tag: "orders",
+        response: sales::Sale,
+        200: "The order.",
+    }
+
+    /// Expect the buyer of a no-show again.
+    UndoNoShow(id: "`ord_…`") {
+        DELETE "/v1/me/sales/{id}/no-show",
         tag: "orders",
         response: sales::Sale,
         200: "The order.",

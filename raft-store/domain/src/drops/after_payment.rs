@@ -15,10 +15,14 @@ pub fn message_for(view: &dyn View, drop: &Drop) -> Result<Option<String>, Fatal
     Ok(message.filter(|_| is_shown))
 }
 
-/// Whether an edit sets the message and nothing else. `options` are those that the state version knows.
-pub(super) fn is_only_change(command: &Edit, options: &DropOptions) -> bool {
-    options.message_after_payment.is_some()
-        && options.rules().count() == 1
+/// Whether an edit sets only what still matters to those who have paid: the message and, once the sale is over, the
+/// pickup times. `options` are those that the state version knows.
+pub(super) fn is_only_change(tx: &Tx, entry: &Entry, drop: &Drop, command: &Edit, options: &DropOptions) -> bool {
+    let is_over = drop.phase == Phase::Ended || drop.ends_at <= entry.now;
+    let sets_times = options.pickup.is_some() && is_over && tx.has_pickup_changes;
+    let allowed = usize::from(options.message_after_payment.is_some()) + usize::from(sets_times);
+    allowed > 0
+        && options.rules().count() == allowed
         && command.starts_at.or(command.ends_at).is_none()
         && command.hold_ms.or(command.low_stock_threshold).is_none()
         && command.per_customer_limit.is_none()
@@ -26,10 +30,13 @@ pub(super) fn is_only_change(command: &Edit, options: &DropOptions) -> bool {
         && command.terms.is_none()
 }
 
-/// Changes only the message, in any phase: orders are often collected after the end. Emits `Edited`.
+/// Changes only the message or the pickup times, in any phase: orders are often collected after the end.
+///
+/// Rejects: `PickupFixed`, `NoSlotLeft`. Emits `Edited`.
 pub(super) fn change(tx: &mut Tx, entry: &Entry, before: &Drop, options: DropOptions) -> Result<Reply, ApplyError> {
     let stock = table::stock(tx, before.id)?;
     let drop = Drop { options: before.options.clone().changed_by(options), version: entry.index, ..before.clone() };
+    super::slot_changes::after_end(tx, entry, before, &drop)?;
     table::put(tx, &drop, Some(before));
     let (drop_id, creator_id) = (drop.id, drop.creator_id);
     let (starts_at, ends_at, per_customer_limit, hold_ms, items) = (None, None, None, None, None);

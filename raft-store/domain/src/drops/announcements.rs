@@ -4,7 +4,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Drop, Item, Slot, cache};
+use super::{Drop, Item, Slot, SlotChange, cache, slot_changes};
 use crate::transaction::{self, Tx};
 use crate::updates::Reason;
 use crate::view::ScanOrder;
@@ -19,9 +19,9 @@ pub(crate) struct Announcement {
     pub drop_id: DropId,
     #[n(1)]
     pub reason: Reason,
-    /// The pickup times that were removed.
+    /// The pickup times that were replaced or removed.
     #[n(2)]
-    pub slots: Vec<Slot>,
+    pub slots: Vec<SlotChange>,
     /// Absent until it has begun.
     #[n(3)]
     pub progress: Option<Progress>,
@@ -79,7 +79,7 @@ fn has_rows(view: &dyn View, prefix: &[u8]) -> Result<bool, FatalError> {
 }
 
 /// Joins an announcement with this reason that has not begun, so a drop has at most two of each.
-fn add(tx: &mut Tx, drop_id: DropId, reason: Reason, slots: &[Slot]) -> Result<(), FatalError> {
+fn add(tx: &mut Tx, drop_id: DropId, reason: Reason, slots: &[SlotChange]) -> Result<(), FatalError> {
     join(tx, Announcement { drop_id, reason, slots: slots.to_vec(), progress: None, items: None })
 }
 
@@ -95,7 +95,11 @@ fn join(tx: &mut Tx, mut announcement: Announcement) -> Result<(), FatalError> {
         if last.progress.is_some() {
             number += 1;
         } else {
-            announcement.slots.extend(last.slots.into_iter().filter(|slot| !slots.contains(slot)));
+            for earlier in last.slots.iter().filter(|earlier| slots.iter().all(|new| new.from != earlier.from)) {
+                // The time that took its place may have been replaced in turn.
+                let again = slots.iter().find(|new| Some(new.from) == earlier.to);
+                announcement.slots.push(SlotChange { from: earlier.from, to: again.map_or(earlier.to, |new| new.to) });
+            }
             announcement.slots.truncate(SLOTS_MAX);
             if let Some(items) = &mut announcement.items {
                 items.extend(last.items.into_iter().flatten());
@@ -155,7 +159,7 @@ pub(super) fn after_units_left(tx: &mut Tx, id: DropId, item: u16) -> Result<(),
     Ok(())
 }
 
-/// Announces new prices in a waiting room, a new start, and the removal of pickup times that are not over yet.
+/// Announces new prices in a waiting room, a new start, and pickup times whose orders have to move.
 pub(super) fn after_edit(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &Drop) -> Result<(), FatalError> {
     if tx.has_picks && drop.awaits_room() {
         let count = cache::stock(tx, drop.id)?.0.len() as u16;
@@ -166,14 +170,16 @@ pub(super) fn after_edit(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &Drop)
     if drop.starts_at != before.starts_at {
         to_waiters(tx, drop, Reason::StartMoved)?;
     }
-    let slots = before.pickup().into_iter().flat_map(|pickup| pickup.slots.iter().copied());
-    let removed: Vec<Slot> = slots.filter(|slot| slot.ends_at > entry.now && !drop.offers_slot(*slot)).collect();
-    if !tx.has_picks || removed.is_empty() {
+    let changes = slot_changes::between(before, drop, entry.now);
+    // Going through the orders also books those from before state version 6, which a first capacity has to count.
+    let has_capacities = |drop: &Drop| drop.pickup().is_some_and(|pickup| pickup.capacities.is_some());
+    let gets_capacities = has_capacities(drop) && !has_capacities(before);
+    if !tx.has_pickup_changes || changes.is_empty() && !gets_capacities {
         return Ok(());
     }
     // Early access has the pickup times of its main drop.
     for id in [Some(drop.id), drop.early_drop_id].into_iter().flatten() {
-        add(tx, id, Reason::PickupRemoved, &removed)?;
+        add(tx, id, Reason::PickupMoved, &changes)?;
     }
     Ok(())
 }

@@ -13,26 +13,28 @@ use crate::{ApplyError, Entry, FatalError, Feature, View, seller_details, state_
 /// some of its options can be changed, and its limit per customer be raised: orders and their terms stay as they are. So
 /// does its time zone, in which receipts are dated. A drop that has not started copies the seller details again.
 /// Since state version 5 countries can be added while it sells, and the message after payment be changed after the end.
+/// Since state version 6 so can the pickup times.
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `WrongCurrency`, those of
-/// [`item_terms::check`], `BadTerms`, `PickupFixed`, `BadPickup`, `LimitNotRaised`, `EndsTooEarly`, `BadDraw`, `BadEdition`,
-/// `BadEarlyAccess`, `SkuTaken`, `EarlyItemLimit`, `HasEntrants`.
+/// [`item_terms::check`], `BadTerms`, `PickupFixed`, `BadPickup`, `NoSlotLeft`, `LimitNotRaised`, `EndsTooEarly`,
+/// `BadDraw`, `BadEdition`, `BadEarlyAccess`, `SkuTaken`, `EarlyItemLimit`, `HasEntrants`.
 ///
 /// Emits `Edited`. A drop whose new start is not in the future opens with the next tick.
 pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Reply, ApplyError> {
     let before = of_creator(tx, command.drop_id, command.creator_id)?;
     let state_version = state_version::current(tx)?;
     let options = command.options.clone().known_in(state_version);
-    let changes_only_message = has_started(&before) && after_payment::is_only_change(&command, &options);
+    let concerns_only_buyers =
+        has_started(&before) && after_payment::is_only_change(tx, entry, &before, &command, &options);
     let is_allowed = !has_started(&before)
         || can_change_while_selling(tx, entry, &before, &command, &options)?
-        || changes_only_message && before.phase != Phase::Cancelled;
+        || concerns_only_buyers && before.phase != Phase::Cancelled;
     ensure(is_allowed, Rejection::WrongStatus { status: before.status() })?;
     let is_current = command.expected_version.is_none_or(|version| version == before.version);
     ensure(is_current, Rejection::ChangedSince { version: before.version })?;
     command.time_zone = storable_time_zone(tx, command.time_zone)?;
     ensure(options.are_valid(), Rejection::BadField)?;
-    if changes_only_message {
+    if concerns_only_buyers {
         return after_payment::change(tx, entry, &before, options);
     }
     let mut drop = with_new_fields(tx, entry, &before, &command, &options)?;
@@ -155,11 +157,13 @@ fn edit_item_terms(
     item_terms::check(tx, drop, drop.item_terms(), before.product_ids())
 }
 
-/// Merges the sale terms, and fits the end to the pickup. Rejects, in this order: `BadTerms`, `PickupFixed`, `BadPickup`.
+/// Merges the sale terms, and fits the end to the pickup. Rejects, in this order: `BadTerms`, `PickupFixed`, `BadPickup`,
+/// `NoSlotLeft`.
 fn edit_sale_terms(tx: &Tx, entry: &Entry, before: &Drop, drop: &mut Drop, command: &Edit) -> Result<(), ApplyError> {
     drop.terms = storable_terms(tx, entry, before.terms.as_deref(), command.terms.clone())?;
     super::pickup::ensure_same_place(drop, before)?;
-    super::pickup::fit_end(drop, command.ends_at.is_none().then_some(before))
+    super::pickup::fit_end(drop, command.ends_at.is_none().then_some(before))?;
+    super::slot_changes::ensure_slot_left(tx, entry, before, drop)
 }
 
 /// Sets the account that buyers pay if the drop begins or ceases to cost money, and copies the seller details.

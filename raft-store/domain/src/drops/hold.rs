@@ -85,7 +85,7 @@ pub(crate) fn hold(tx: &mut Tx, entry: &Entry, hold: &Hold) -> Result<HeldUnits,
         drop = &opened;
         opens_now = false;
     }
-    let held = hold_units(tx, hold, entry.now.after_ms(drop.hold_ms))?;
+    let held = hold_units(tx, hold, entry.now.after_ms(drop.payable_ms(tx, entry.now, drop.hold_ms)))?;
     let left = drop.for_sale(cache::stock(tx, drop.id)?);
     raise_stock_alerts(tx, entry, drop, opens_now, left);
     Ok(held)

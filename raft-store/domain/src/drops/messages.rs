@@ -357,6 +357,9 @@ pub enum Rejection {
     /// Pickup or its place would change after the opening, or differ from that of the main drop.
     #[n(24)]
     PickupFixed,
+    /// The edit removes a pickup time that has orders, and leaves none that is not over. Since state version 6.
+    #[n(45)]
+    NoSlotLeft,
     /// The product of the item at this index in the command does not exist, is retired, or belongs to another creator.
     /// Since state version 5, like the next ones.
     #[n(25)]

@@ -2,14 +2,17 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Drop, Rejection};
+use super::{Drop, DropOptions, Rejection};
 use crate::error::ensure;
-use crate::{ApplyError, Timestamp};
+use crate::transaction::Tx;
+use crate::{ApplyError, Feature, Timestamp};
 
 /// The maximum number of slots of a drop.
 pub const SLOTS_MAX: usize = 50;
 /// The longest name of a place, in characters.
 pub const PLACE_MAX: usize = 100;
+/// The largest capacity of a slot. Choosing a slot reads up to this many index rows.
+pub const CAPACITY_MAX: u32 = 1_000;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
 pub struct PickupTerms {
@@ -19,6 +22,9 @@ pub struct PickupTerms {
     /// Earliest first. No two have the same start, which identifies them.
     #[n(1)]
     pub slots: Vec<Slot>,
+    /// How many orders each slot takes, in the order of the slots. Absent if all take any number. Since state version 6.
+    #[n(2)]
+    pub capacities: Option<Vec<Option<u32>>>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
@@ -36,10 +42,35 @@ impl PickupTerms {
             && self.slots.is_sorted_by(|one, other| one.starts_at < other.starts_at)
             && self.place.chars().count() <= PLACE_MAX
             && self.place.is_empty() == self.slots.is_empty()
+            && self.capacities.as_ref().is_none_or(|capacities| {
+                capacities.len() == self.slots.len()
+                    && capacities.iter().flatten().all(|capacity| (1..=CAPACITY_MAX).contains(capacity))
+            })
+    }
+
+    /// How many orders the slot with this start takes, if that is limited.
+    pub fn capacity(&self, starts_at: Timestamp) -> Option<u32> {
+        let index = self.slots.iter().position(|slot| slot.starts_at == starts_at)?;
+        *self.capacities.as_ref()?.get(index)?
+    }
+
+    /// The slots that are not over, earliest first.
+    pub fn open_slots(&self, now: Timestamp) -> impl Iterator<Item = Slot> + '_ {
+        self.slots.iter().copied().filter(move |slot| slot.ends_at > now)
     }
 
     fn last_end(&self) -> Option<Timestamp> {
         self.slots.iter().map(|slot| slot.ends_at).max()
+    }
+}
+
+impl DropOptions {
+    /// Without capacities, if programs of this state version would not read them.
+    pub(super) fn with_capacities_of(mut self, version: u32) -> Self {
+        if let Some(pickup) = self.pickup.as_mut().filter(|_| !Feature::PickupChanges.is_in(version)) {
+            pickup.capacities = None;
+        }
+        self
     }
 }
 
@@ -51,6 +82,14 @@ impl Drop {
     /// Whether its orders are picked up, and never shipped.
     pub fn is_pickup_only(&self) -> bool {
         self.pickup().is_some() && !self.ships()
+    }
+
+    /// Shortens a hold or an offer that begins now, so that it ends while its order can still be picked up.
+    #[inline]
+    pub(crate) fn payable_ms(&self, tx: &Tx, now: Timestamp, wanted_ms: u64) -> u64 {
+        let pickup = self.pickup().filter(|_| tx.has_pickup_changes && !self.ships());
+        let last_end = pickup.and_then(PickupTerms::last_end).filter(|end| *end > now);
+        last_end.map_or(wanted_ms, |end| wanted_ms.min(end.since_ms(now)))
     }
 
     /// The latest end of the sale, if orders can only be picked up: later ones could not be paid.

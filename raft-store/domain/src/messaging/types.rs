@@ -374,7 +374,7 @@ impl Mail {
 
     /// Whether it may go to so many people that it must leave the relay's quota to codes, offers and receipts.
     pub fn is_bulk(&self) -> bool {
-        let is_about_order = |reason| matches!(reason, Reason::HoldCancelled | Reason::PickupRemoved);
+        let is_about_order = |reason: Reason| reason == Reason::HoldCancelled || reason.is_about_pickup();
         self.kind == Kind::Invitation || self.reason.is_some_and(|reason| !is_about_order(reason))
     }
 

@@ -2,10 +2,10 @@
 
 use crate::draws::{self, EntrantStatus};
 use crate::drops::{self, Announcement, Drop, Phase, Progress, Stage};
-use crate::orders::{self, Order, Status};
+use crate::orders::{self, Order};
 use crate::transaction::Tx;
 use crate::updates::{self, Reason};
-use crate::{AccountId, FatalError, waitlist};
+use crate::{AccountId, Entry, FatalError, shipping, waitlist};
 
 /// One part of an announcement.
 struct Step {
@@ -16,14 +16,14 @@ struct Step {
 
 /// Continues the first announcement for at most `limit` recipients. Returns the cost, or 0 if there is no announcement.
 /// Earlier writes are flushed: only for ticks.
-pub(crate) fn continue_announcement(tx: &mut Tx, limit: usize) -> Result<usize, FatalError> {
+pub(crate) fn continue_announcement(tx: &mut Tx, entry: &Entry, limit: usize) -> Result<usize, FatalError> {
     let Some((key, announcement)) = drops::first_announcement(tx)? else { return Ok(0) };
     let missing = || FatalError::new("announcing a change", format!("{} does not exist", announcement.drop_id));
     let drop = drops::get_cached(tx, announcement.drop_id)?.ok_or_else(missing)?;
     let step = if !is_still_true(tx, &drop, announcement.reason)? {
         Step { cost: 0, progress: None }
-    } else if announcement.reason == Reason::PickupRemoved {
-        tell_buyers(tx, &drop, &announcement, limit)?
+    } else if announcement.reason == Reason::PickupMoved {
+        move_pickups(tx, entry, &drop, &announcement, limit)?
     } else if drop.awaits_draw() || matches!(announcement.progress, Some(Progress::Entrant(_))) {
         tell_entrants(tx, &announcement, limit)?
     } else {
@@ -42,7 +42,7 @@ fn is_still_true(tx: &Tx, drop: &Drop, reason: Reason) -> Result<bool, FatalErro
         Reason::StartMoved | Reason::PriceChanged => drop.stage() != Stage::Ended,
         Reason::DropTakenDown => drop.stage() != Stage::Ended && drop.takedown.is_some(),
         Reason::PicksGone => drop.is_after_entries() && !drop.awaits_draw() && !drops::is_taken_down(tx, drop)?,
-        Reason::PickupRemoved => drop.phase != Phase::Cancelled,
+        Reason::PickupMoved => drop.phase != Phase::Cancelled,
         _ => true,
     })
 }
@@ -95,20 +95,18 @@ fn tell_entrants(tx: &mut Tx, announcement: &Announcement, limit: usize) -> Resu
     Ok(Step { cost: page.len(), progress: last.map(|(alias, _)| Progress::Entrant(*alias)) })
 }
 
-/// Reserved orders are left out, since the checkout asks for another time.
-fn tell_buyers(tx: &mut Tx, drop: &Drop, announcement: &Announcement, limit: usize) -> Result<Step, FatalError> {
+fn move_pickups(
+    tx: &mut Tx,
+    entry: &Entry,
+    drop: &Drop,
+    announcement: &Announcement,
+    limit: usize,
+) -> Result<Step, FatalError> {
     let before = match announcement.progress {
         Some(Progress::Order { index, ordinal }) => Some((index, ordinal)),
         _ => None,
     };
-    let visit = |tx: &mut Tx, order: Order| {
-        let is_removed = order.slot().is_some_and(|slot| announcement.slots.contains(&slot) && !drop.offers_slot(slot));
-        let is_owed = matches!(order.status, Status::Paying | Status::Confirmed) && !order.is_handed_over();
-        if is_removed && is_owed {
-            updates::tell(tx, drop.id, order.buyer_id, Some(order.id), Reason::PickupRemoved)?;
-        }
-        Ok(())
-    };
+    let visit = |tx: &mut Tx, order: Order| shipping::follow_slot_changes(tx, entry, drop, &announcement.slots, order);
     let swept = orders::sweep_drop(tx, drop.id, before, limit, visit)?;
     let progress = swept.stopped_at.map(|(index, ordinal)| Progress::Order { index, ordinal });
     Ok(Step { cost: swept.cost, progress })

@@ -88,10 +88,14 @@ pub enum Kind {
     /// See [`Reason::PriceChanged`](super::Reason::PriceChanged).
     #[n(30)]
     PlacePriceChanged,
+    #[n(32)]
+    PickupMoved,
+    #[n(33)]
+    PickupSoon,
 }
 
 /// Every kind, by number.
-pub const KINDS: [Kind; 32] = [
+pub const KINDS: [Kind; 34] = [
     Kind::DropScheduled,
     Kind::DropLive,
     Kind::DropLowStock,
@@ -124,6 +128,8 @@ pub const KINDS: [Kind; 32] = [
     Kind::PickupRemoved,
     Kind::PlacePriceChanged,
     Kind::OrderSwapped,
+    Kind::PickupMoved,
+    Kind::PickupSoon,
 ];
 
 /// Who may read a notification.
@@ -160,6 +166,7 @@ impl Kind {
             PlaceCancelled | PlaceEnded | DrawCalledOff | PlaceMoved | PlaceSuspended | PlaceLost | PickupRemoved => {
                 Some(Feature::Picks)
             }
+            PickupMoved | PickupSoon => Some(Feature::PickupChanges),
         }
     }
 }
@@ -270,6 +277,8 @@ impl super::Reason {
             Self::PicksGone => Some(Kind::PlaceLost),
             Self::HoldCancelled | Self::HoldExpired => None,
             Self::PickupRemoved => Some(Kind::PickupRemoved),
+            Self::PickupMoved => Some(Kind::PickupMoved),
+            Self::PickupSoon => Some(Kind::PickupSoon),
         }
     }
 }

@@ -22,6 +22,7 @@
 
 mod access;
 mod admission;
+mod bookings;
 mod conduct;
 mod id_filter;
 mod limits;
@@ -47,6 +48,7 @@ mod unpaid;
 pub(crate) use access::ensure_access;
 pub use access::has_access;
 pub(crate) use admission::{Admitted, Request, RequestKind, admit};
+pub(crate) use bookings::{expected_booking, first_due_reminder, reminder_key, update_booking};
 pub use conduct::{DECLINES_PER_HOUR, had_recent_decline, wait_after_declines};
 pub(crate) use conduct::{excuse, forget, may_be_of_stranger, record_decline, record_hand_over, rewind_conduct};
 pub(crate) use id_filter::{NewestOrderIds, is_taken};
@@ -65,8 +67,8 @@ pub use table::{Position, get, of_buyer, of_drop, recent};
 pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule_hold_check};
 pub(crate) use transitions::{
     UnitsAfterRefund, begin_payment, begin_refund, complete_refund, confirm, mark_shipped, record_correction,
-    record_refund, refund_units, release_units, report_partial_refund, reserve_again, revert_refund, set_collected,
-    set_slot, set_withdrawn,
+    record_refund, refund_units, release_units, renew, report_partial_refund, reserve_again, revert_refund,
+    set_collected, set_no_show, set_slot, set_withdrawn,
 };
 pub use types::{Order, Pickup, QUANTITY_MAX, Shipping, Status};
 pub(crate) use unpaid::all_unpaid;

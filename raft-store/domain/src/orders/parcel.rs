@@ -32,6 +32,7 @@ pub(crate) fn set_destination(
             None => None,
         };
         order.shipping = Some(Box::new(Shipping { country: Some(country), region, ships_with, ..Shipping::default() }));
+        super::bookings::leave_slot(tx, &order);
         order.pickup = None;
         update_postage(tx, entry, &mut order)?;
     } else {

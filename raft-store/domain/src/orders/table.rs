@@ -12,6 +12,7 @@ pub(super) fn order_key(id: OrderId) -> [u8; 17] {
 
 pub(super) fn put(tx: &mut Tx, order: &Order) {
     put_internal_change(tx, order);
+    super::bookings::update_booking(tx, order);
     if order.status.is_paid() {
         tx.sale_changed(order.id);
     }

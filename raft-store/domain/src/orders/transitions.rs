@@ -1,7 +1,8 @@
 //! Changes of orders, made by payments, parcels and ticks.
 
 use super::{
-    Event, LINES_MAX, LineUnits, Order, OrderSummary, Pickup, Status, conduct, parcel, stats, summary, table, unpaid,
+    Event, LINES_MAX, LineUnits, Order, OrderSummary, Pickup, Status, bookings, conduct, parcel, stats, summary, table,
+    unpaid,
 };
 use crate::claims::HoldChange;
 use crate::drops::{ItemUnits, ReturnFrom};
@@ -10,19 +11,36 @@ use crate::transaction::Tx;
 use crate::updates::{self, Reason};
 use crate::{Entry, FatalError, Money, claims, drops};
 
-/// Sets when a reserved order is picked up. It is not shipped then.
+/// Sets when an order that is not collected is picked up. It is not shipped then, and is no longer a no-show.
 pub(crate) fn set_slot(tx: &mut Tx, entry: &Entry, mut order: Order, slot: drops::Slot) -> Result<Order, FatalError> {
     parcel::leave(tx, entry, &mut order)?;
-    let pickup = Box::new(Pickup { slot: Some(slot), collected_at: None });
+    bookings::leave_slot(tx, &order);
+    let pickup = Box::new(Pickup { slot: Some(slot), ..Pickup::default() });
     let mut order = Order { shipping: None, pickup: Some(pickup), version: entry.index, ..order };
+    bookings::schedule_reminder(tx, entry, &order);
     parcel::update_postage(tx, entry, &mut order)?;
     table::put(tx, &order);
     Ok(order)
 }
 
+/// Gives an order a new version, because something that is stored beside it has changed.
+pub(crate) fn renew(tx: &mut Tx, entry: &Entry, order: Order) -> Order {
+    let order = Order { version: entry.index, ..order };
+    table::put(tx, &order);
+    order
+}
+
 /// Marks an order as collected now, or removes the mark.
 pub(crate) fn set_collected(tx: &mut Tx, entry: &Entry, order: Order, is_collected: bool) {
-    let pickup = Box::new(Pickup { slot: order.slot(), collected_at: is_collected.then_some(entry.now) });
+    let pickup =
+        Box::new(Pickup { slot: order.slot(), collected_at: is_collected.then_some(entry.now), no_show_at: None });
+    table::put(tx, &Order { pickup: Some(pickup), version: entry.index, ..order });
+}
+
+/// Closes an order that is not collected as a no-show, or opens it again.
+pub(crate) fn set_no_show(tx: &mut Tx, entry: &Entry, order: Order, is_no_show: bool) {
+    let pickup =
+        Box::new(Pickup { slot: order.slot(), collected_at: None, no_show_at: is_no_show.then_some(entry.now) });
     table::put(tx, &Order { pickup: Some(pickup), version: entry.index, ..order });
 }
 
@@ -93,6 +111,7 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
     let mut order = Order { status: Status::Confirmed, version: entry.index, ..order };
     unpaid::end(tx, &mut order, HoldChange::Paid)?;
     table::put(tx, &order);
+    bookings::schedule_reminder(tx, entry, &order);
     stats::record_sale(tx, entry, &order)?;
     tx.emit(Event::Confirmed(summary(&order)));
     Ok(order)

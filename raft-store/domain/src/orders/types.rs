@@ -125,11 +125,14 @@ pub struct Order {
 /// The pickup of an order. The buyer's name is stored in place of an address.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
 pub struct Pickup {
-    /// Absent until the buyer has chosen one. A copy, which stays if the drop's slots change.
+    /// Absent until the buyer has chosen one. A copy: ticks move a paid order when the drop's slots change.
     #[n(0)]
     pub slot: Option<Slot>,
     #[n(1)]
     pub collected_at: Option<Timestamp>,
+    /// When the seller stopped waiting for the buyer. Its units stay sold, and its money stays paid. Since state version 6.
+    #[n(2)]
+    pub no_show_at: Option<Timestamp>,
 }
 
 /// The parcel of an order.
@@ -189,6 +192,10 @@ impl Order {
 
     pub fn collected_at(&self) -> Option<Timestamp> {
         self.pickup.as_ref()?.collected_at
+    }
+
+    pub fn no_show_at(&self) -> Option<Timestamp> {
+        self.pickup.as_ref()?.no_show_at
     }
 
     /// Whether any of its units have left the seller: shipped or collected.

@@ -9,6 +9,7 @@ mod buyers;
 mod table;
 #[cfg(test)]
 mod tests;
+mod to_collect;
 mod to_do;
 mod types;
 mod update;
@@ -18,6 +19,7 @@ pub(crate) use backfill::{backfill, needs_backfill, skip_backfill_if_empty};
 pub(crate) use buyers::{continue_with_buyer, has_changed_buyers};
 pub(crate) use table::stored_rows;
 pub use table::{books, by_reference, changes, counts, get, list, pickups};
+pub use to_collect::{is_expected_for_pickup, pickup_units};
 pub use to_do::{Backlog, Dispatch, Hold, awaits_refund, backlog, has_due, open_withdrawals};
 pub use types::{ChangePosition, Counts, Filter, Mode, Position, Sale, Scope};
 pub(crate) use update::{Changed, expected_rows, update};

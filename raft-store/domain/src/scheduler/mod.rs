@@ -13,6 +13,7 @@ mod creator_indexes;
 mod forget;
 mod guests;
 mod jumps;
+mod pickup_reminders;
 mod release;
 mod tick;
 
@@ -211,6 +212,7 @@ pub fn is_due_besides_draws(view: &dyn View, now: Timestamp, deleting: Timestamp
         || drops::is_restore_unfinished(view)?
         || sellers::has_work(view)?
         || orders::first_due_hold(view, progress.holds, now)?.is_some()
+        || orders::first_due_reminder(view, now)?.is_some()
         || !drops::pending_cancellations(view, 1)?.is_empty()
         || !accounts::pending_releases(view, 1)?.is_empty()
         || !waitlist::due(view, 1)?.is_empty()

@@ -1,6 +1,6 @@
 use super::{
     SweepProgress, Tick, TickReport, backfill, claims_retention, confirmed_time, creator_indexes, forget, jumps,
-    release, sweep_progress, sweep_progress_key,
+    pickup_reminders, release, sweep_progress, sweep_progress_key,
 };
 use crate::budget::Meter;
 use crate::event_log::{self, Retention};
@@ -35,7 +35,7 @@ const TASKS: [Task; 20] = [
     |sweep, _| sweep.webhook_cleanups(),
     |sweep, _| sweep.expired_deliveries(),
     |sweep, _| sweep.sessions().and_then(|()| sweep.signing_keys()),
-    |sweep, _| sweep.expired_notifications(),
+    |sweep, _| sweep.expired_notifications().and_then(|()| sweep.pickup_reminders()),
     |sweep, _| sweep.expired_mails(),
     |sweep, _| sweep.expired_notices(),
     |sweep, _| sweep.guests().and_then(|()| sweep.accounts()),
@@ -173,12 +173,22 @@ impl Sweep<'_, '_> {
 
     fn announcements(&mut self) -> Result<(), FatalError> {
         while self.tx.has_picks && self.budget.min(self.entrants) > 0 {
-            let done = notifications::continue_announcement(self.tx, self.budget.min(self.entrants))?;
+            let done = notifications::continue_announcement(self.tx, self.entry, self.budget.min(self.entrants))?;
             if done == 0 {
                 break;
             }
             self.entrants = self.entrants.saturating_sub(done);
             self.spend(done);
+        }
+        Ok(())
+    }
+
+    fn pickup_reminders(&mut self) -> Result<(), FatalError> {
+        while self.tx.has_pickup_changes && self.budget > 0 {
+            match pickup_reminders::send_first(self.tx, self.entry)? {
+                0 => break,
+                done => self.spend(done),
+            }
         }
         Ok(())
     }

@@ -32,6 +32,11 @@ pub enum Command {
     SetPickup(#[n(0)] SetPickup),
     #[n(7)]
     SetCollected(#[n(0)] SetCollected),
+    /// Since state version 6, like the next one.
+    #[n(13)]
+    CorrectPickup(#[n(0)] CorrectPickup),
+    #[n(14)]
+    SetNoShow(#[n(0)] SetNoShow),
 }
 
 /// Sets the address of an order, or replaces it until all its units are shipped.
@@ -54,7 +59,8 @@ pub struct SetAddress {
     pub region: Option<Region>,
 }
 
-/// Has a reserved order picked up, in place of an earlier slot or address.
+/// Has a reserved order picked up, in place of an earlier slot or address. Since state version 6 it also moves a
+/// confirmed one.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct SetPickup {
     #[n(0)]
@@ -67,6 +73,31 @@ pub struct SetPickup {
     /// Who picks it up.
     #[n(3)]
     pub name: SealedAddress,
+}
+
+/// Moves the pickup of a confirmed order or corrects its name, for its seller.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct CorrectPickup {
+    #[n(0)]
+    pub creator_id: AccountId,
+    #[n(1)]
+    pub order_id: OrderId,
+    /// The start of one of the drop's slots, or of the order's own.
+    #[n(2)]
+    pub starts_at: Timestamp,
+    #[n(3)]
+    pub name: SealedAddress,
+}
+
+/// Closes an order whose buyer has not come, or undoes that.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct SetNoShow {
+    #[n(0)]
+    pub creator_id: AccountId,
+    #[n(1)]
+    pub order_id: OrderId,
+    #[n(2)]
+    pub is_no_show: bool,
 }
 
 /// Marks an order as collected, or undoes that.
@@ -209,6 +240,8 @@ replies! {
     CorrectAddress(CorrectAddress) -> () { Reply::Corrected => () }
     SetPickup(SetPickup) -> Order { Reply::AddressSet(order) => order }
     SetCollected(SetCollected) -> () { Reply::Corrected => () }
+    CorrectPickup(CorrectPickup) -> Order { Reply::AddressSet(order) => order }
+    SetNoShow(SetNoShow) -> () { Reply::Corrected => () }
 }
 
 /// What became of a parcel.
@@ -295,4 +328,15 @@ pub enum Rejection {
     /// After the payment was started, the address must stay where shipping and tax are the same. Since state version 6.
     #[n(15)]
     OtherRates,
+    /// The slot has as many orders as it takes. Since state version 6, like the next three.
+    #[n(20)]
+    SlotFull,
+    /// The drop has ended, or the order is closed as a no-show, so only the seller can move it.
+    #[n(21)]
+    SellerMoves,
+    #[n(22)]
+    AlreadyCollected,
+    /// The buyer can still come in time.
+    #[n(23)]
+    SlotNotBegun,
 }

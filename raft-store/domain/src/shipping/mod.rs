@@ -23,9 +23,10 @@ mod types;
 
 pub use corrections::{CORRECTIONS_MAX, Correction, CorrectionKind, corrections, shipment_ids};
 pub use messages::{
-    AddressChange, Command, CorrectAddress, CorrectShipment, NewParcel, Rejection, Reply, Retain, SetAddress,
-    SetCollected, SetPickup, Ship, ShipResult, UndoShipment,
+    AddressChange, Command, CorrectAddress, CorrectPickup, CorrectShipment, NewParcel, Rejection, Reply, Retain,
+    SetAddress, SetCollected, SetNoShow, SetPickup, Ship, ShipResult, UndoShipment,
 };
+pub(crate) use pickup::follow_slot_changes;
 pub use swap::{Swap, SwapRefusal};
 pub use table::{address, awaited_drops, due_addresses, first_key_day, latest_address, shipments};
 pub(crate) use table::{all_addresses, all_days, all_shipments};
@@ -44,6 +45,8 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::SetPickup(command) => pickup::set_pickup(tx, entry, command),
         Command::SetCollected(command) => pickup::set_collected(tx, entry, command),
         Command::Swap(command) => swap::swap(tx, entry, command),
+        Command::CorrectPickup(command) => pickup::correct_pickup(tx, entry, command),
+        Command::SetNoShow(command) => pickup::set_no_show(tx, entry, command),
         Command::Retain(command) => retain::retain(tx, entry, command),
     }
 }

@@ -72,6 +72,8 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Shipping(shipping::Command::SetAddress(it)) => Some(it.buyer_id),
         Command::Shipping(shipping::Command::SetPickup(it)) => Some(it.buyer_id),
         Command::Shipping(shipping::Command::SetCollected(it)) => Some(it.creator_id),
+        Command::Shipping(shipping::Command::CorrectPickup(it)) => Some(it.creator_id),
+        Command::Shipping(shipping::Command::SetNoShow(it)) => Some(it.creator_id),
         Command::Shipping(shipping::Command::Ship(it)) => Some(it.creator_id),
         Command::Shipping(shipping::Command::CorrectShipment(it)) => Some(it.creator_id),
         Command::Shipping(shipping::Command::UndoShipment(it)) => Some(it.creator_id),

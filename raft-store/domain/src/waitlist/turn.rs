@@ -81,7 +81,7 @@ impl FirstWaiter<'_> {
 
     /// Chooses the first pick that is admitted in full, or else the first that is admitted in part.
     fn decide(&self, tx: &mut Tx, entry: &Entry, lists: &mut Lists, waiter: &Waiter) -> Result<Decision, FatalError> {
-        let hold_ms = offer::duration_ms(tx, entry, self.drop, waiter)?;
+        let hold_ms = self.drop.payable_ms(tx, entry.now, offer::duration_ms(tx, entry, self.drop, waiter)?);
         let mut partial = None;
         let mut refusal = None;
         for (index, pick) in self.list.picks.iter().enumerate() {

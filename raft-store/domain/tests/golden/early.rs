@@ -16,6 +16,7 @@ pub fn rejections() -> Vec<Rejection> {
         WrongCurrency.into(),
         BadPickup.into(),
         PickupFixed.into(),
+        NoSlotLeft.into(),
         BadSource.into(),
         UnitsGone { sku: "mug".into(), left: 1, moved_to: Some(DropId::from_u128(9)) }.into(),
         EarlyItemLimit { item: 2 }.into(),
@@ -58,9 +59,17 @@ fn options_of_drops_keep_their_bytes() {
 #[test]
 fn pickups_keep_their_bytes() {
     let slot = drops::Slot { starts_at: values::NOW, ends_at: values::NOW.after_ms(3_600_000) };
-    let terms = drops::PickupTerms { place: "Market".into(), slots: vec![slot] };
-    let options = drops::DropOptions::default().pickup(Some(Box::new(terms)));
+    let terms = drops::PickupTerms { place: "Market".into(), slots: vec![slot], capacities: None };
+    let options = drops::DropOptions::default().pickup(Some(Box::new(terms.clone())));
     check("drops-with-pickup.txt", vec![("pickup", Drop { options, ..values::drop() })]);
-    let pickup = Some(Box::new(Pickup { slot: Some(slot), collected_at: Some(values::NOW) }));
+    check(
+        "pickup-capacities.txt",
+        vec![("capacity", drops::PickupTerms { capacities: Some(vec![Some(12)]), ..terms })],
+    );
+    check(
+        "no-shows.txt",
+        vec![("no-show", Pickup { slot: Some(slot), collected_at: None, no_show_at: Some(values::NOW) })],
+    );
+    let pickup = Some(Box::new(Pickup { slot: Some(slot), collected_at: Some(values::NOW), no_show_at: None }));
     check("orders-with-pickup.txt", vec![("collected", Order { pickup, ..values::order() })]);
 }

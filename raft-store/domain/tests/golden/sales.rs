@@ -39,6 +39,8 @@ pub fn commands() -> Vec<Command> {
         .into(),
         shipping::SetPickup { order_id, buyer_id: BUYER, starts_at: NOW, name: stored_address().address }.into(),
         shipping::SetCollected { creator_id, order_id, is_collected: true }.into(),
+        shipping::CorrectPickup { creator_id, order_id, starts_at: NOW, name: stored_address().address }.into(),
+        shipping::SetNoShow { creator_id, order_id, is_no_show: true }.into(),
         payments::RecordOutsideRefund { order_id, creator_id: Some(CREATOR), amount: 3 }.into(),
     ]
 }
@@ -60,6 +62,10 @@ pub fn rejections() -> Vec<Rejection> {
         payments::Rejection::SlotRequired.into(),
         shipping::Rejection::NoPickup.into(),
         shipping::Rejection::SlotNotOffered.into(),
+        shipping::Rejection::SlotFull.into(),
+        shipping::Rejection::SellerMoves.into(),
+        shipping::Rejection::AlreadyCollected.into(),
+        shipping::Rejection::SlotNotBegun.into(),
     ]
 }
 

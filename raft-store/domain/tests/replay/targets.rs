@@ -145,6 +145,12 @@ pub fn resolve_shipping_target(replica: &Replica, command: &mut shipping::Comman
                 resolve_order(replica, &mut it.order_id, |order, _| order.pickup.is_some() || order.shipping.is_some());
             it.buyer_id = order.map_or(it.buyer_id, |order| order.buyer_id);
         }
+        shipping::Command::CorrectPickup(it) => {
+            resolve_order(replica, &mut it.order_id, |order, _| order.slot().is_some());
+        }
+        shipping::Command::SetNoShow(it) => {
+            resolve_order(replica, &mut it.order_id, |order, _| order.slot().is_some());
+        }
         shipping::Command::SetCollected(it) => {
             resolve_order(replica, &mut it.order_id, |order, _| order.slot().is_some());
         }

@@ -158,6 +158,8 @@ pub fn kind_name(kind: Kind) -> &'static str {
         Kind::PlaceSuspended => "place.suspended",
         Kind::PlaceLost => "place.lost",
         Kind::PickupRemoved => "pickup.removed",
+        Kind::PickupMoved => "pickup.moved",
+        Kind::PickupSoon => "pickup.soon",
     }
 }
 

@@ -199,6 +199,8 @@ struct OwnOrder {
     address: Option<rest::models::ShippingAddress>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pickup_name: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    note: Option<String>,
     shipments: Vec<api::Shipment>,
     #[serde(skip_serializing_if = "Option::is_none")]
     withdrawal_notice: Option<rest::withdrawals::WithdrawalNotice>,
@@ -225,11 +227,14 @@ async fn own_orders(call: InternalCall) -> Result<ApiResponse<List<OwnOrder>>, P
             link: sent.link,
             sent_at: format::time(sent.sent_at),
         };
-        let (address, pickup_name) = Recipient::split(Recipient::decrypt(&call.state, order.id, address).await?);
+        let mut recipient = Recipient::decrypt(&call.state, order.id, address).await?;
+        let note = Recipient::take_note(&mut recipient);
+        let (address, pickup_name) = Recipient::split(recipient);
         let own = OwnOrder {
             order: embedded_order(&order, payment.as_ref()),
             address,
             pickup_name,
+            note,
             shipments: shipments.into_iter().map(shipment).collect(),
             withdrawal_notice: super::withdrawals::decrypt(&call.state, &order, notice).await?,
         };

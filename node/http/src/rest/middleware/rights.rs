@@ -31,7 +31,9 @@ pub async fn ensure(state: &AppState, identity: &Identity, request: &Parts) -> R
     }
     match policy.scope {
         None => Err(Problem::new(&error_codes::MISSING_RIGHT, text("detail-no-keys-here"))),
-        Some(right) if !key.has(right) => Err(lacking(right)),
+        Some(right) if !key.has(right) && !policy.other_scope.is_some_and(|other| key.has(other)) => {
+            Err(lacking(right))
+        }
         Some(_) if key.creator_id.is_some() => Err(not_for_site_keys()),
         Some(_) => Ok(()),
     }
@@ -56,6 +58,11 @@ pub async fn ensure_sold_by(state: &AppState, creator_id: AccountId, drop_id: Dr
 /// shown only to such callers.
 pub fn holds(identity: &Identity, right: Right) -> bool {
     identity.key.is_none_or(|key| key.has(right))
+}
+
+/// Rejects unless the caller [`holds`] the right.
+pub fn ensure_held(identity: &Identity, right: Right) -> Result<(), Problem> {
+    if holds(identity, right) { Ok(()) } else { Err(lacking(right)) }
 }
 
 /// As [`ensure`], for a purchase. Whose drops a key may buy is checked when the drop is known.

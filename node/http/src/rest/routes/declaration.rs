@@ -43,6 +43,12 @@ impl Declaration {
         self
     }
 
+    /// Also opens the route to API keys with this scope, for a route that buyers and sellers share.
+    pub fn or_scope(&mut self, scope: Right) -> &mut Self {
+        self.policy.other_scope = Some(scope);
+        self
+    }
+
     /// Opens a route under `/v1/drops/{id}` to the key of a creator's site, for that creator's drops.
     pub fn site_keys(&mut self) -> &mut Self {
         self.policy.allows_site_keys = true;

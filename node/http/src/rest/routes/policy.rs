@@ -14,6 +14,8 @@ use crate::rest::problem::Problem;
 pub struct Policy {
     /// The scope that an API key needs. With `None`, no key may authenticate here.
     pub scope: Option<Right>,
+    /// A scope that will do instead.
+    pub other_scope: Option<Right>,
     /// Whether the key of a creator's site may use it, if the `{id}` in the path is a drop of that creator.
     pub allows_site_keys: bool,
     pub body_limit: BodyLimit,

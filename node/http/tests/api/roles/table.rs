@@ -152,8 +152,11 @@ pub const TABLE: &[Row] = &[
     // The order is not paid.
     row("GET /v1/orders/{id}/address", "401 200 409 404 200", "401 404 404 404 404"),
     // The drops offer no pickup.
-    row("PUT /v1/orders/{id}/pickup", "401 409 404 404 404", "401 404 404 404 404"),
+    row("PUT /v1/orders/{id}/pickup", "401 409 409 404 404", "401 404 404 404 404"),
     row("GET /v1/orders/{id}/pickup", "401 409 409 404 409", "401 404 404 404 404"),
+    row("GET /v1/orders/{id}/pickup/slots", "401 409 409 404 409", "401 404 404 404 404"),
+    row("PUT /v1/me/sales/{id}/no-show", "401 403 409 404 403", "401 403 404 404 403"),
+    row("DELETE /v1/me/sales/{id}/no-show", "401 403 409 404 403", "401 403 404 404 403"),
     row("GET /v1/me/pickups", "401 403 200 200 403", ""),
     row("PUT /v1/me/sales/{id}/collected", "401 403 409 404 403", "401 403 404 404 403"),
     row("DELETE /v1/me/sales/{id}/collected", "401 403 409 404 403", "401 403 404 404 403"),

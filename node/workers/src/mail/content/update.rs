@@ -4,7 +4,8 @@ use livedrop_domain::drops::{self, Drop, Phase, Stage};
 use livedrop_domain::messaging::{self, Channel, Kind};
 use livedrop_domain::notifications::Reason;
 use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::{AccountId, View, accounts, draws, products, sellers, waitlist};
+use livedrop_domain::{AccountId, View, accounts, draws, products, sales, sellers, waitlist};
+use livedrop_proto::input::single_line;
 use livedrop_schema::format;
 use livedrop_texts::{t, text};
 
@@ -19,7 +20,7 @@ pub(super) fn content(occasion: &Occasion) -> Written {
     let (Some(reason), Some(sellers::Subject::Drop(id))) = (mail.reason, mail.subject) else { return Ok(None) };
     let Some(drop) = drops::get(view, id)? else { return Ok(None) };
     let setting = match reason {
-        Reason::PickupRemoved => None,
+        _ if reason.is_about_pickup() => None,
         Reason::DrawCalledOff => Some(Kind::Draw),
         _ => Some(Kind::WaitlistOffer),
     };
@@ -28,7 +29,7 @@ pub(super) fn content(occasion: &Occasion) -> Written {
         return Ok(None);
     }
     let content = match mail.order_id.map(|id| orders::get(view, id)).transpose()?.flatten() {
-        Some(order) if reason == Reason::PickupRemoved => about_pickup(view, &order)?,
+        Some(order) if reason.is_about_pickup() => about_pickup(view, &order, reason)?,
         Some(order) => about_hold(view, &order, reason)?,
         None if reason == Reason::PriceChanged => about_prices(view, &drop, account.id)?,
         None => about_place(view, &drop, reason)?,
@@ -102,15 +103,23 @@ fn about_hold(view: &dyn View, order: &Order, reason: Reason) -> Written {
     Ok(Some(about.content(subject, paragraphs, Vec::new())))
 }
 
-fn about_pickup(view: &dyn View, order: &Order) -> Written {
+/// Names the time that the order has when the mail is written, which may have changed again.
+fn about_pickup(view: &dyn View, order: &Order, reason: Reason) -> Written {
     let Some(about) = OrderMail::read(view, order)? else { return Ok(None) };
     let drop = &about.drop;
-    let is_owed = matches!(order.status, Status::Paying | Status::Confirmed) && !order.is_handed_over();
-    let Some(slot) = order.slot().filter(|slot| is_owed && !drop.offers_slot(*slot)) else { return Ok(None) };
-    let removed =
-        text("mail-pickup-removed-text").with("product", &about.product).with("time", pickup_time(slot, drop));
-    let paragraphs = vec![removed.to_string(), t("mail-pickup-removed-next").to_owned()];
-    let slots = drop.pickup().into_iter().flat_map(|pickup| &pickup.slots);
-    let rows = slots.map(|slot| row(t("mail-pickup-offered"), pickup_time(*slot, drop))).collect();
-    Ok(Some(about.content("mail-pickup-removed-subject", paragraphs, rows)))
+    let is_awaited = order.status == Status::Paying || sales::is_expected_for_pickup(view, order)?;
+    let Some((slot, terms)) = order.slot().filter(|_| is_awaited).zip(drop.pickup()) else { return Ok(None) };
+    let (subject, sentence, next) = match reason {
+        Reason::PickupSoon => ("mail-pickup-soon-subject", "mail-pickup-soon-text", None),
+        Reason::PickupMoved => {
+            ("mail-pickup-changed-subject", "mail-pickup-moved-text", Some("mail-pickup-moved-next"))
+        }
+        _ if drop.offers_slot(slot) => return Ok(None),
+        _ => ("mail-pickup-changed-subject", "mail-pickup-removed-text", Some("mail-pickup-removed-next")),
+    };
+    let sentence = text(sentence).with("product", &about.product).with("time", pickup_time(slot, drop));
+    let mut paragraphs = vec![sentence.to_string()];
+    paragraphs.extend(next.map(|id| t(id).to_owned()));
+    let rows = vec![row(t("pickup-place"), single_line(&terms.place))];
+    Ok(Some(about.content(subject, paragraphs, rows)))
 }

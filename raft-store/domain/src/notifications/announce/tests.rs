@@ -127,7 +127,7 @@ fn a_buyer_hears_of_a_cancelled_hold_unless_they_cancelled_it() {
 }
 
 #[test]
-fn only_buyers_of_a_removed_pickup_time_hear_of_it_and_only_once() {
+fn only_buyers_of_a_removed_pickup_time_are_moved_and_told() {
     let mut machine = Machine::with_product();
     machine.activate_latest_version();
     let slots = [1, 2, 3].map(|hour| {
@@ -135,7 +135,11 @@ fn only_buyers_of_a_removed_pickup_time_hear_of_it_and_only_once() {
         Slot { starts_at, ends_at: starts_at.after_ms(HOUR_MS / 2) }
     });
     let offering = |slots: &[Slot]| {
-        DropOptions::default().pickup(Some(Box::new(PickupTerms { place: "Market".into(), slots: slots.to_vec() })))
+        DropOptions::default().pickup(Some(Box::new(PickupTerms {
+            place: "Market".into(),
+            slots: slots.to_vec(),
+            capacities: None,
+        })))
     };
     machine.run(drops::Schedule { ends_at: None, options: offering(&slots), ..drop(1) }).expect("the creator may sell");
     for (n, slot) in (1..).zip(slots) {
@@ -150,8 +154,8 @@ fn only_buyers_of_a_removed_pickup_time_hear_of_it_and_only_once() {
         machine.run(drops::Edit { options: offering(&slots[first_kept..]), ..empty_edit() }).expect("slots can change");
         machine.settle(2);
     }
-    assert_eq!(told(&machine, 1), [Reason::PickupRemoved]);
-    assert_eq!(told(&machine, 2), [Reason::PickupRemoved]);
+    assert_eq!(told(&machine, 1), [Reason::PickupMoved, Reason::PickupMoved]);
+    assert_eq!(told(&machine, 2), [Reason::PickupMoved]);
     assert_eq!(told(&machine, 3), []);
 }
 

@@ -1,12 +1,13 @@
 use super::*;
-use crate::drops::{DropOptions, Edit, NewItem, NewTerms, PickupTerms, SLOTS_MAX, Schedule, Slot};
-use crate::orders::Order;
+use crate::drops::{DropOptions, Edit, NewItem, NewTerms, PickupTerms, SLOTS_MAX, Schedule};
 use crate::payments::{self, ItemizedRefund, Outcome, RefundItems};
 use crate::sales::{self, Filter, Scope};
-use crate::shipping::{NewParcel, SealedAddress, Ship, ShipResult, latest_address};
+use crate::shipping::{NewParcel, Ship, ShipResult, latest_address};
 use crate::state_machine::testing::{Machine, drop, empty_edit, terms};
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, OrderId, Rejection as AnyRejection, Timestamp};
+use crate::{AccountId, DropId, OrderId, Rejection as AnyRejection};
+
+mod changes;
 
 const fn slot(starts_at: u64, ends_at: u64) -> Slot {
     Slot { starts_at: Timestamp(starts_at), ends_at: Timestamp(ends_at) }
@@ -18,7 +19,11 @@ const SECOND: Slot = slot(5_000_000, 6_000_000);
 const THIRD: Slot = slot(7_000_000, 8_000_000);
 
 fn at(place: &str, slots: &[Slot]) -> DropOptions {
-    DropOptions::default().pickup(Some(Box::new(PickupTerms { place: place.into(), slots: slots.to_vec() })))
+    DropOptions::default().pickup(Some(Box::new(PickupTerms {
+        place: place.into(),
+        slots: slots.to_vec(),
+        capacities: None,
+    })))
 }
 
 fn change(place: &str, slots: &[Slot]) -> Edit {
@@ -112,9 +117,7 @@ fn paid_orders_are_listed_by_slot_and_are_no_parcels() {
     machine.paid_parcel(3, 3, 1);
     machine.place(4, 4, 1).expect("there are nine");
     choose(&mut machine, 4, FIRST).expect("it is offered");
-    machine.run(change("Market", &[THIRD])).expect("slots can change");
     assert_eq!(by_slot(&machine), [2, 1].map(OrderId::from_u128));
-    assert_eq!(machine.order(1).slot(), Some(SECOND));
     let creator_id = drop(1).creator_id;
     let counts = sales::counts(&machine.view, Scope::Creator(creator_id)).expect("reads succeed");
     assert_eq!(counts.of(Filter::ToShip), 1);

@@ -2,7 +2,9 @@
 
 use livedrop_domain::drops::{PickupTerms, Slot};
 use livedrop_domain::payments::{ItemizedRefund, RefundItems};
-use livedrop_domain::shipping::{CorrectAddress, CorrectShipment, SetCollected, SetPickup, Swap, UndoShipment};
+use livedrop_domain::shipping::{
+    CorrectAddress, CorrectPickup, CorrectShipment, SetCollected, SetNoShow, SetPickup, Swap, UndoShipment,
+};
 use livedrop_domain::{Command, Timestamp};
 use proptest::option;
 use proptest::prelude::*;
@@ -16,9 +18,9 @@ const SLOTS: [Slot; 2] = [
     Slot { starts_at: Timestamp(2), ends_at: Timestamp(1 << 42) },
 ];
 
-/// Pickup in the first `slots` slots.
+/// Pickup in the first `slots` slots, each for two orders.
 pub fn pickup(slots: usize) -> PickupTerms {
-    PickupTerms { place: "Market".into(), slots: SLOTS[..slots].to_vec() }
+    PickupTerms { place: "Market".into(), slots: SLOTS[..slots].to_vec(), capacities: Some(vec![Some(2); slots]) }
 }
 
 pub fn sales_commands() -> BoxedStrategy<Command> {
@@ -51,6 +53,12 @@ pub fn sales_commands() -> BoxedStrategy<Command> {
                 Swap { creator_id, order_id, sku, new_sku, units, restock }.into()
             }
         ),
+        1 => (creator(), order_id(), 1..4_u64, address()).prop_map(|(creator_id, order_id, at, name)| {
+            CorrectPickup { creator_id, order_id, starts_at: Timestamp(at), name }.into()
+        }),
+        1 => (creator(), order_id(), any::<bool>()).prop_map(|(creator_id, order_id, is_no_show)| {
+            SetNoShow { creator_id, order_id, is_no_show }.into()
+        }),
         3 => refund.prop_map(|(order_id, creator_id, items, restock, expected_refundable)| {
             ItemizedRefund { order_id, creator_id, items, restock, expected_refundable, lines: None }.into()
         }),

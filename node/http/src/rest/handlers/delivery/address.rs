@@ -20,7 +20,7 @@ use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_texts::text;
 
-use super::recipient::Recipient;
+use super::recipient::{Recipient, checked_note};
 use super::region::location_of;
 use super::territory::locate;
 use super::{is_paid, parse_id, read_order};
@@ -89,13 +89,18 @@ pub async fn latest_address(
         Some((order, stored)) => decrypt_with_phone(&state, order, Some(stored)).await?,
         None => None,
     };
-    let address = address.ok_or_else(|| Problem::not_found("address").at(read.index))?;
+    let mut address = address.ok_or_else(|| Problem::not_found("address").at(read.index))?;
+    // A note is about one order.
+    address.note = None;
     Ok(address_response(address, &query).at(read.index))
 }
 
 fn address_response(mut address: ShippingAddress, query: &api::ReadAddress) -> ApiResponse<ShippingAddress> {
     if query.with_phone != Some(true) {
         address.phone = None;
+    }
+    if query.with_note != Some(true) {
+        address.note = None;
     }
     ApiResponse::ok(&address)
 }
@@ -145,7 +150,7 @@ async fn parcel_to_join(
     Ok(None)
 }
 
-/// Ignores case, spacing and the phone number, which differ when an address is typed again.
+/// Ignores case, spacing, the phone number and the note, which differ when an address is typed again.
 pub fn is_same_recipient(one: &ShippingAddress, other: &ShippingAddress) -> bool {
     let label = |to: &ShippingAddress| {
         let (line2, region) = (to.line2.as_deref().unwrap_or_default(), to.region.as_deref().unwrap_or_default());
@@ -161,7 +166,7 @@ pub async fn seal_address(
     order_id: OrderId,
     address: &ShippingAddress,
 ) -> Result<SealedAddress, Problem> {
-    Recipient::Address(address.clone()).seal(state, order_id).await
+    Recipient::Address(Box::new(address.clone())).seal(state, order_id).await
 }
 
 /// Decrypts an address. `None` if there is none, as for a pickup, or if its key was destroyed.
@@ -202,6 +207,7 @@ pub fn checked_address(state: &AppState, body: ShippingAddress) -> Result<(Shipp
         .maybe_region(optional(body.region))
         .country(body.country)
         .maybe_phone(phone)
+        .maybe_note(checked_note(state, &mut validator, body.note.as_deref())?)
         .build();
     let (line2, region) = (address.line2.as_deref(), address.region.as_deref());
     for (pointer, typed, characters) in [

@@ -80,6 +80,9 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
     for rule in options.rules() {
         state.require(rule.feature)?;
     }
+    if options.pickup.as_ref().is_some_and(|pickup| pickup.capacities.is_some()) {
+        state.require(Feature::PickupChanges)?;
+    }
     let terms = RequestedTerms {
         ships_to,
         ships_by,

@@ -174,6 +174,7 @@ async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec
                 .ordered_at(format::time(order.created_at))
                 .maybe_withdrawn_at(order.withdrawn_at.filter(|_| is_withdrawn).map(format::time))
                 .maybe_address(address.as_ref().map(models::ShippingAddress::postal))
+                .maybe_note(address.as_ref().and_then(|address| address.note.clone()))
                 .maybe_phone(address.and_then(|address| address.phone))
                 .sku(order.sku)
                 .build(),

@@ -1,15 +1,16 @@
 //! The place and the slots of a drop's pickup, in requests and responses.
 
-use livedrop_domain::drops::{PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
+use livedrop_domain::drops::{CAPACITY_MAX, PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::pickup::Pickup;
 use livedrop_schema::format;
 use livedrop_texts::text;
 
-use crate::rest::problem::list_of;
+use crate::rest::problem::{from_to, list_of};
 use crate::rest::validation::Validator;
 
 const _: () = assert!(SLOTS_MAX == Pickup::SLOTS_MAX && PLACE_MAX == Pickup::PLACE_MAX);
+const _: () = assert!(CAPACITY_MAX == Pickup::CAPACITY_MAX);
 
 /// Checks the field `/pickup`, and sorts its slots.
 pub fn checked(validator: &mut Validator, given: Pickup) -> PickupTerms {
@@ -20,20 +21,27 @@ pub fn checked(validator: &mut Validator, given: Pickup) -> PickupTerms {
     }
     validator.line(&place, 1..=PLACE_MAX, "/pickup/place");
     validator.ensure(given.slots.len() <= SLOTS_MAX, "/pickup/slots", list_of(SLOTS_MAX));
-    let mut slots: Vec<Slot> = Vec::new();
+    let mut slots: Vec<(Slot, Option<u32>)> = Vec::new();
     for (at, slot) in given.slots.iter().enumerate().take(SLOTS_MAX) {
         let (start, end) = (format!("/pickup/slots/{at}/starts_at"), format!("/pickup/slots/{at}/ends_at"));
         let times = validator.time(Some(&slot.starts_at), &start).zip(validator.time(Some(&slot.ends_at), &end));
         let Some((starts_at, ends_at)) = times else { continue };
         validator.ensure(starts_at < ends_at, &end, text("field-slot-end"));
-        validator.ensure(slots.iter().all(|other| other.starts_at != starts_at), &start, text("field-unique"));
-        slots.push(Slot { starts_at, ends_at });
+        validator.ensure(slots.iter().all(|(other, _)| other.starts_at != starts_at), &start, text("field-unique"));
+        let fits = slot.capacity.is_none_or(|capacity| (1..=CAPACITY_MAX).contains(&capacity));
+        validator.ensure(fits, &format!("/pickup/slots/{at}/capacity"), from_to(1, CAPACITY_MAX));
+        slots.push((Slot { starts_at, ends_at }, slot.capacity));
     }
-    slots.sort_by_key(|slot| slot.starts_at);
-    PickupTerms { place, slots }
+    slots.sort_by_key(|(slot, _)| slot.starts_at);
+    let (slots, capacities): (Vec<_>, Vec<_>) = slots.into_iter().unzip();
+    PickupTerms { place, slots, capacities: Some(capacities).filter(|all| all.iter().any(Option::is_some)) }
 }
 
 pub fn shape(terms: &PickupTerms) -> Pickup {
-    let slots = terms.slots.iter().copied().map(format::slot).collect();
-    Pickup::builder().place(terms.place.as_str()).slots(slots).build()
+    let with_capacity = |slot: &Slot| {
+        let mut shape = format::slot(*slot);
+        shape.capacity = terms.capacity(slot.starts_at);
+        shape
+    };
+    Pickup::builder().place(terms.place.as_str()).slots(terms.slots.iter().map(with_capacity).collect()).build()
 }

@@ -69,7 +69,9 @@ pub async fn correct_address(
     let location = location_of(&state, order_id, None, &mut address, country).await?;
     let destination = (&address, location);
     let mut index = replace_address(&state, &context, reader.creator_id, order_id, destination, index).await?;
-    // A parcel has one address. If this fails halfway, the same request corrects the rest.
+    // A parcel has one address, but each order keeps its note. If this fails halfway, the same request corrects the rest.
+    address.note = None;
+    let destination = (&address, location);
     let read =
         |view: &dyn View| orders::get(view, order_id)?.map_or(Ok(Vec::new()), |it| orders::same_parcel(view, &it));
     let others = consistency::read_after(&state, index, read).await.map_err(Problem::after_change)?.value;
@@ -94,7 +96,7 @@ async fn replace_address(
         let read = |view: &dyn View| orders::get(view, order_id)?.map_or(Ok(None), |it| shipping::address(view, &it));
         let stored = consistency::read_after(state, index, read).await?.value;
         let replaces = stored.as_ref().map(|stored| stored.address.clone());
-        if decrypt_with_phone(state, order_id, stored).await?.as_ref() == Some(address) {
+        if decrypt_with_phone(state, order_id, stored).await?.is_some_and(|stored| is_unchanged(stored, address)) {
             break;
         }
         let address = seal_address(state, order_id, address).await?;
@@ -109,6 +111,12 @@ async fn replace_address(
         }
     }
     Ok(index)
+}
+
+/// A correction without a note keeps the stored one, and an empty one removes it.
+fn is_unchanged(mut stored: ShippingAddress, correction: &ShippingAddress) -> bool {
+    stored.note = correction.note.as_ref().map(|_| stored.note.take().unwrap_or_default());
+    stored == *correction
 }
 
 fn parse_shipment(id: &str) -> Result<u32, Problem> {

@@ -1,16 +1,16 @@
-//! A creator's orders that are picked up: their totals by slot, and marking them as collected.
+//! A creator's orders that are picked up: their totals by slot, and marking them as collected or as no-shows.
 
 use std::collections::BTreeMap;
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::drops::Slot;
-use livedrop_domain::orders::{self, Order};
-use livedrop_domain::payments::Rehearsals;
+use livedrop_domain::orders::{self, LineUnits, Order};
+use livedrop_domain::payments::{self, Rehearsals};
 use livedrop_domain::sales::{self, Position, Scope};
-use livedrop_domain::shipping::SetCollected;
+use livedrop_domain::shipping::{SetCollected, SetNoShow};
 use livedrop_domain::view::ScanOrder;
-use livedrop_domain::{FatalError, Timestamp, View};
+use livedrop_domain::{DAY_MS, FatalError, Timestamp, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::pickup::{ItemTotals, Pickups, PickupsQuery, SlotTotals};
@@ -30,10 +30,12 @@ use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 
-/// The most slots of a response.
-const SLOTS_MAX: usize = 20;
+/// The most start times of a response.
+const STARTS_MAX: usize = 20;
 /// After this many orders, a response begins no further slot.
 const ORDERS_MAX: usize = 5_000;
+/// Of slots that started this long before `ends_after`, one order is read to see whether they last for days.
+const LONG_AGO_MS: u64 = 2 * DAY_MS;
 
 /// List the caller's pickup slots with their totals per item.
 pub async fn list(
@@ -44,21 +46,36 @@ pub async fn list(
 ) -> Result<ApiResponse<Pickups>, Problem> {
     let mut validator = Validator::default();
     let from = validator.time(query.from.as_deref(), "from").unwrap_or(Timestamp(0));
+    let before = validator.time(query.before.as_deref(), "before").unwrap_or(Timestamp::NEVER);
+    let ends_after = validator.time(query.ends_after.as_deref(), "ends_after").unwrap_or(Timestamp(0));
     validator.finish()?;
     let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
     let scope = own_scope(&state, creator_id, query.drop_id.as_deref()).await?;
     let reading = state.begin_long_read().await?;
-    let mut tally = Tally { slots: Vec::new(), orders_read: 0, next: Some((from, NO_ORDER)), next_from: None };
+    let mut tally = Tally {
+        before,
+        ends_after,
+        slots: Vec::new(),
+        starts: 0,
+        orders_read: 0,
+        next: Some((from, NO_ORDER)),
+        next_from: None,
+    };
     while let Some(next) = tally.next.take() {
         tally = reading.step(move |view| tally.read_on(view, scope, next)).await?;
     }
+    tally.slots.sort_by(|one, other| (one.slot.starts_at, &one.place).cmp(&(other.slot.starts_at, &other.place)));
     let slots = tally.slots.into_iter().map(SlotTally::into_shape).collect();
     let pickups = Pickups::builder().slots(slots).maybe_next_from(tally.next_from.map(format::time)).build();
     Ok(ApiResponse::ok(&pickups).at(index))
 }
 
 struct Tally {
+    before: Timestamp,
+    ends_after: Timestamp,
     slots: Vec<SlotTally>,
+    /// The number of different starts among the slots.
+    starts: usize,
     orders_read: usize,
     /// The first order of the next step.
     next: Option<Position>,
@@ -68,49 +85,87 @@ struct Tally {
 
 impl Tally {
     fn read_on(mut self, view: &dyn View, scope: Scope, from: Position) -> Result<Self, FatalError> {
-        let range = from..(Timestamp::NEVER, NO_ORDER);
-        let mut found = sales::pickups(view, scope, range, ScanOrder::Forward, STEP_ORDERS + 1)?;
+        let end = (self.before, NO_ORDER);
+        if let Some(next) = self.after_long_past_slot(view, scope, from)? {
+            return Ok(Tally { next: Some(next), ..self });
+        }
+        let mut found = sales::pickups(view, scope, from..end, ScanOrder::Forward, STEP_ORDERS + 1)?;
         let next = if found.len() > STEP_ORDERS { found.pop() } else { None };
-        let (rehearsals, mut drops) = (Rehearsals::read(view)?, DropCache::default());
+        let rehearsals = Rehearsals::read(view)?;
+        let mut drops = DropCache::default();
         for (starts_at, id) in found {
             let is_new = self.slots.last().is_none_or(|last| last.slot.starts_at != starts_at);
-            if is_new && !self.slots.is_empty() && (self.slots.len() == SLOTS_MAX || self.orders_read >= ORDERS_MAX) {
+            if is_new && !self.slots.is_empty() && (self.starts == STARTS_MAX || self.orders_read >= ORDERS_MAX) {
                 self.next_from = Some(starts_at);
                 return Ok(self);
             }
             self.orders_read += 1;
             let Some(order) = orders::get(view, id)?.filter(|order| order.units_left() > 0) else { continue };
-            let Some(slot) = order.slot() else { continue };
-            if rehearsals.has_order(view, id)? {
+            let Some(slot) = order.slot().filter(|slot| slot.ends_at > self.ends_after) else { continue };
+            let payment = if order.withdrawn_at.is_some() { payments::get(view, id)? } else { None };
+            let units = sales::pickup_units(&order, payment.as_ref());
+            if units.is_empty() && order.no_show_at().is_none() || rehearsals.has_order(view, id)? {
                 continue;
             }
-            if is_new {
-                let time_zone = format::time_zone(drops.of(view, &order)?).1;
-                self.slots.push(SlotTally { slot, time_zone, orders: 0, collected: 0, items: BTreeMap::new() });
-            }
-            self.slots.last_mut().expect("the slot was added").add(&order, drops.named_lines(view, &order)?, slot);
+            self.starts += usize::from(is_new);
+            let drop = drops.of(view, &order)?;
+            let place = drop.pickup().map(|pickup| pickup.place.clone()).unwrap_or_default();
+            let tally = self.tally_of(slot, place, format::time_zone(drop).1);
+            tally.add(&order, drops.named_lines(view, &order)?, &units);
         }
         Ok(Tally { next, ..self })
+    }
+
+    /// Where to go on if the next slot ended long ago, so that a seller's history costs one order for each slot.
+    fn after_long_past_slot(
+        &self,
+        view: &dyn View,
+        scope: Scope,
+        from: Position,
+    ) -> Result<Option<Position>, FatalError> {
+        let long_ago = Timestamp(self.ends_after.0.saturating_sub(LONG_AGO_MS)).min(self.before);
+        let first = sales::pickups(view, scope, from..(long_ago, NO_ORDER), ScanOrder::Forward, 1)?.pop();
+        let Some((starts_at, id)) = first else { return Ok(None) };
+        let slot = orders::get(view, id)?.and_then(|order| order.slot());
+        Ok(slot.filter(|slot| slot.ends_at <= self.ends_after).map(|_| (starts_at.after_ms(1), NO_ORDER)))
+    }
+
+    fn tally_of(&mut self, slot: Slot, place: String, time_zone: String) -> &mut SlotTally {
+        let is_same = |tally: &SlotTally| tally.slot.starts_at == slot.starts_at && tally.place == place;
+        let index = self.slots.iter().rposition(is_same).unwrap_or(self.slots.len());
+        if index == self.slots.len() {
+            let items = BTreeMap::new();
+            self.slots.push(SlotTally { slot, place, time_zone, orders: 0, collected: 0, no_shows: 0, items });
+        }
+        let tally = &mut self.slots[index];
+        tally.slot.ends_at = tally.slot.ends_at.max(slot.ends_at);
+        tally
     }
 }
 
 struct SlotTally {
     slot: Slot,
+    place: String,
     time_zone: String,
     orders: u64,
     collected: u64,
+    no_shows: u64,
     /// By product id and sku.
     items: BTreeMap<(String, String), ItemTotals>,
 }
 
 impl SlotTally {
-    fn add(&mut self, order: &Order, lines: Vec<OrderLine>, slot: Slot) {
+    fn add(&mut self, order: &Order, lines: Vec<OrderLine>, to_hand_over: &[LineUnits]) {
+        if order.no_show_at().is_some() {
+            self.no_shows += 1;
+            return;
+        }
         let is_collected = order.collected_at().is_some();
-        self.slot.ends_at = self.slot.ends_at.max(slot.ends_at);
         self.orders += 1;
         self.collected += u64::from(is_collected);
-        for line in lines.into_iter().filter(|line| line.units_left() > 0) {
-            let units = u64::from(line.units_left());
+        for line in lines {
+            let Some(wanted) = to_hand_over.iter().find(|wanted| wanted.sku == line.sku) else { continue };
+            let units = u64::from(wanted.units);
             let item = self.items.entry((line.product_id.clone(), line.sku.clone())).or_insert_with(|| {
                 let item = ItemTotals::builder().product_id(line.product_id).sku(line.sku).maybe_variant(line.variant);
                 item.product(line.product.unwrap_or_default()).units(0).collected_units(0).build()
@@ -123,8 +178,15 @@ impl SlotTally {
     fn into_shape(self) -> SlotTotals {
         let mut items: Vec<ItemTotals> = self.items.into_values().collect();
         items.sort_by(|one, other| one.product.cmp(&other.product));
-        let totals = SlotTotals::builder().slot(format::slot(self.slot)).time_zone(self.time_zone);
-        totals.orders(self.orders).collected_orders(self.collected).items(items).build()
+        SlotTotals::builder()
+            .slot(format::slot(self.slot))
+            .place(self.place)
+            .time_zone(self.time_zone)
+            .orders(self.orders)
+            .collected_orders(self.collected)
+            .no_show_orders(self.no_shows)
+            .items(items)
+            .build()
     }
 }
 
@@ -159,6 +221,41 @@ async fn set_collected(
 ) -> Result<ApiResponse<Sale>, Problem> {
     let order_id = parse_id(id)?;
     let command = SetCollected { creator_id: reader.creator_id, order_id, is_collected };
+    let ((), index) = state.propose(&context.request_id, command).await?;
+    respond(state, reader, order_id, index).await
+}
+
+/// Close an order whose buyer has not come.
+pub async fn close(
+    State(state): State<AppState>,
+    seller: Seller,
+    caller: Caller,
+    Path(id): Path<String>,
+    context: Context,
+) -> Result<ApiResponse<Sale>, Problem> {
+    set_no_show(&state, Reader::new(seller, &caller), &id, &context, true).await
+}
+
+/// Expect the buyer of a no-show again.
+pub async fn reopen(
+    State(state): State<AppState>,
+    seller: Seller,
+    caller: Caller,
+    Path(id): Path<String>,
+    context: Context,
+) -> Result<ApiResponse<Sale>, Problem> {
+    set_no_show(&state, Reader::new(seller, &caller), &id, &context, false).await
+}
+
+async fn set_no_show(
+    state: &AppState,
+    reader: Reader,
+    id: &str,
+    context: &Context,
+    is_no_show: bool,
+) -> Result<ApiResponse<Sale>, Problem> {
+    let order_id = parse_id(id)?;
+    let command = SetNoShow { creator_id: reader.creator_id, order_id, is_no_show };
     let ((), index) = state.propose(&context.request_id, command).await?;
     respond(state, reader, order_id, index).await
 }

@@ -126,11 +126,14 @@ impl Rows {
             orders::same_parcel(view, &order)?.into_iter().filter(|other| other.status == Status::Confirmed);
         let buyer = accounts::get(view, order.buyer_id)?.filter(|buyer| buyer.closed_at.is_none());
         let ships = order.shipping.is_some();
-        let is_awaited = sale.is_in(Filter::ToShip) || sale.pickup_at.is_some() && order.collected_at().is_none();
+        let is_awaited = sale.is_in(Filter::ToShip)
+            || sale.pickup_at.is_some() && order.collected_at().or(order.no_show_at()).is_none();
         let shows_address =
             (ships || order.pickup.is_some()) && reader.sees_addresses && (buyer.is_some() || is_awaited);
         let pickup = order.slot().zip(drop.pickup()).map(|(slot, terms)| {
             let pickup = SalePickup::builder().place(terms.place.as_str()).time_zone(format::time_zone(drop).1);
+            let pickup = pickup.lines(line_units_shape(&sales::pickup_units(&order, Some(&payment))));
+            let pickup = pickup.maybe_no_show_at(order.no_show_at().map(format::time));
             pickup.slot(format::slot(slot)).maybe_collected_at(order.collected_at().map(format::time)).build()
         });
         let corrections = shipping::corrections(view, id)?;
@@ -158,9 +161,10 @@ impl Rows {
         }))
     }
 
-    fn into_shape(self, reader: Reader, recipient: Option<Recipient>) -> api::Sale {
+    fn into_shape(self, reader: Reader, mut recipient: Option<Recipient>) -> api::Sale {
         let timeline = self.timeline();
         let Rows { sale, order, payment, buyer, mut pickup, .. } = self;
+        let note = Recipient::take_note(&mut recipient);
         let (address, name) = Recipient::split(recipient);
         if let Some(pickup) = &mut pickup {
             pickup.name = name;
@@ -200,6 +204,7 @@ impl Rows {
             .maybe_buyer_name(buyer.as_ref().and_then(chosen_name))
             .maybe_buyer_email(email.filter(|email| reader.sees_addresses && !email.is_empty()))
             .maybe_address(address)
+            .maybe_note(note)
             .maybe_pickup(pickup)
             .maybe_country(country.map(|country| country.to_string()))
             .unit_price(format::money(order.unit_price))

@@ -144,9 +144,16 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::SetOrderPickup, _>(delivery::pickup::set)
         .scope(Right::Buy)
+        .or_scope(Right::Fulfil)
         .needs(Feature::Pickup)
-        .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
-        .rejects_if(&WRONG_STATUS, "the order is not reserved, or its drop offers no pickup.");
+        .rejects(&[&NOT_FOUND, &SLOT_FULL, &INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "its drop offers no pickup, or the caller can no longer move the order.");
+    routes
+        .add::<op::ListOrderPickupSlots, _>(delivery::pickup::slots)
+        .scope(Right::Buy)
+        .or_scope(Right::Fulfil)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, "its drop offers no pickup.");
     routes
         .add::<op::ReadOrderPickup, _>(delivery::pickup::read)
         .scope(Right::Fulfil)
@@ -163,6 +170,18 @@ pub fn register(routes: &mut Registry) {
         .needs(Feature::Pickup)
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "the order is not confirmed, or is not picked up.");
+    routes
+        .add::<op::MarkNoShow, _>(sales::pickups::close)
+        .scope(Right::Fulfil)
+        .needs(Feature::PickupChanges)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, "the order does not wait for its pickup, or its slot has not begun.");
+    routes
+        .add::<op::UndoNoShow, _>(sales::pickups::reopen)
+        .scope(Right::Fulfil)
+        .needs(Feature::PickupChanges)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, "the order is not confirmed, is not picked up, or was collected.");
     routes
         .add::<op::UndoCollected, _>(sales::pickups::undo)
         .scope(Right::Fulfil)
