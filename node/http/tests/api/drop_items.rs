@@ -1,5 +1,7 @@
 //! Tests of drops whose items have their own product, price and picture, and of rates for further units.
 
+mod reruns;
+
 use livedrop_proto::rest;
 use serde_json::{Value, json};
 

@@ -188,6 +188,11 @@ fn any_schedule() -> impl Strategy<Value = drops::Schedule> {
             }
             _ => {}
         }
+        if drop.hold_ms.is_multiple_of(3) {
+            let items = vec![NewItem { sku: "s".into(), stock: 1 + drop.hold_ms % 4 }];
+            let drop_id = DropId::from_u128(1 + u128::from(drop.hold_ms % 2));
+            drop.units_from = Some(Box::new(drops::UnitsFrom { drop_id, items }));
+        }
         drops::Schedule { draw: draw.map(Box::new), ..drop }
     })
 }

@@ -121,7 +121,10 @@ fn as_early_access(drop: drops::Schedule) -> Vec<Command> {
     let starts_at = Some(livedrop_domain::Timestamp(15_000));
     let main = drops::Schedule { drop_id: main_id, starts_at, ends_at: None, ..drop.clone() };
     let terms = Some(drops::NewTerms { code: Some(code), ..drop.terms.clone().unwrap_or_default() });
-    let early = drops::Schedule { main_drop_id: Some(main_id), ends_at: None, terms, ..drop };
+    let all_units = drops::UnitsFrom { drop_id: main_id, items: drop.items.clone() };
+    let takes_all = drop.hold_ms.is_multiple_of(3) && drop.options.timed_edition.is_none();
+    let units_from = takes_all.then(|| Box::new(all_units));
+    let early = drops::Schedule { main_drop_id: Some(main_id), ends_at: None, terms, units_from, ..drop };
     let unlock = |n| livedrop_domain::orders::Unlock { drop_id, account_id: AccountId::from_u128(n), code };
     let unlocks = (0..6).map(|n| livedrop_domain::orders::Command::Unlock(unlock(n)).into());
     [main, early].map(|drop| drops::Command::Schedule(drop).into()).into_iter().chain(unlocks).collect()

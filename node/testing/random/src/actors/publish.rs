@@ -209,7 +209,10 @@ impl Actor<'_> {
         let Some(drop) = self.remember(copy, origin, response) else { return };
         for sku in SKUS {
             let stock = stock_of(&drop, sku);
-            let is_made = quantities == Quantities::Same || quantities == Quantities::SameButOneOffs && stock > 1;
+            let is_sibling =
+                |other| original.item(other).is_some() && original.product_of(other) == original.product_of(sku);
+            let is_series = stock > 0 && SKUS.into_iter().any(|other| stock_of(&drop, other) > 1 && is_sibling(other));
+            let is_made = quantities == Quantities::Same || quantities == Quantities::SameButOneOffs && is_series;
             if is_made {
                 self.memory.make(copy, sku, stock.saturating_sub(self.view.leftovers(original, sku)));
             }

@@ -1,5 +1,7 @@
 //! Early access with its main drop. The machine checks the invariants after every command.
 
+mod moves;
+
 use crate::accounts::{self, Role};
 use crate::batch::BatchBuilder;
 use crate::drops::{self, ChangeStatus, Delay, Drop, Edit, NewItem, NewTerms, Phase, Rejection, Schedule};

@@ -317,3 +317,26 @@ fn item_that_is_added_to_a_timed_edition_has_no_quantity() {
     add(&mut machine, 1, &[item("vase", 3, 7_000)]).unwrap();
     assert_eq!(machine.place_sku(1, 1, Some("vase"), 100).unwrap().amount().amount, 700_000);
 }
+
+#[test]
+fn product_limits_of_the_main_drop_reach_its_early_access() {
+    let mut machine = shop_with(Schedule { starts_at: Some(OPENS_AT), ..selling(1, &mug_and_bowl()) });
+    machine.run(early_access(&mug_and_bowl())).unwrap();
+    let early_id = drop(2).drop_id;
+    let limit_mugs = |limit| {
+        let [mug, bowl] = mug_and_bowl();
+        Edit { options: options(&[limited(mug, limit), bowl]), ..empty_edit() }
+    };
+    machine.run(limit_mugs(2)).unwrap();
+    let buyer_id = machine.buyer(1);
+    machine
+        .run(orders::Command::Unlock(orders::Unlock { drop_id: early_id, account_id: buyer_id, code: [7; 16] }))
+        .unwrap();
+    let order_id = OrderId::from_u128(1);
+    let sku = Some("mug".into());
+    let order = PlaceOrder { order_id, buyer_id, drop_id: early_id, sku, quantity: 2, sources: None };
+    machine.run(orders::Command::Place(order)).unwrap();
+    assert_eq!(machine.run(limit_mugs(1)), Err(Rejection::EarlyItemLimit { item: 0 }.into()));
+    machine.run(limit_mugs(3)).unwrap();
+    assert_eq!(drops::get(&machine.view, early_id).unwrap().unwrap().product_limit(0), Some(3));
+}

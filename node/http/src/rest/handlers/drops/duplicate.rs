@@ -214,12 +214,15 @@ fn copy(
 
 /// The units of each item in the new drop. `keeps_skipped` lists an item that had no units in the original either.
 fn totals(original: &Drop, items: &[ItemUnits], is_unsold_only: bool, keeps_skipped: bool) -> Vec<NewItem> {
+    let in_series: BTreeSet<ProductId> =
+        items.iter().filter(|item| item.stock + item.moved > 1).map(|item| item.product_id).collect();
     let mut totals = Vec::new();
     for item in items {
         let quantity = item.stock + item.moved;
         // A cancelled drop keeps a piece sold if it was delivered.
         let is_elsewhere = item.available == 0 && (item.moved > 0 || original.phase == Phase::Cancelled);
-        let stock = if is_unsold_only || quantity == 1 && is_elsewhere { item.available } else { quantity };
+        let is_one_off = !in_series.contains(&item.product_id);
+        let stock = if is_unsold_only || is_one_off && is_elsewhere { item.available } else { quantity };
         if stock > 0 || keeps_skipped && quantity == 0 && !is_unsold_only {
             totals.push(NewItem { sku: item.sku.clone(), stock });
         }
