@@ -87,7 +87,6 @@
     id.value ||= crypto.getRandomValues(new Uint32Array(2)).join("-");
     const isKept = (name = "") => !["form_token", "press"].includes(name);
     const fields = [...new FormData(form)].filter(([name, value]) => typeof value === "string" && isKept(name));
-    fields.push(["subject", form.querySelector(".review h2")?.textContent ?? ""]);
     tryStorage(() => localStorage.setItem(prefix + id.value, JSON.stringify({ action, at: Date.now(), fields })));
   };
   // The server may have changed the rows.

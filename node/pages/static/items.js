@@ -6,7 +6,9 @@
   const uploads = /** @type {Uploads} */ (Reflect.get(window, "uploads"));
   const DRAFTS = "/studio/drops/drafts";
   // The parts of a row's hidden field, as in `items.rs`.
-  const PARTS = /** @type {const} */ (["product", "origin", "picture", "pictures", "image", "sku"]);
+  const PARTS = /** @type {const} */ (["product", "origin", "picture", "pictures", "image", "sku", "described"]);
+  // The columns that belong to a product, and not to each of its variants.
+  const SHARED = ["name", "description", "limit"];
   // What cameras and apps call their files says nothing about a piece.
   const CAMERA_NAME =
     /^(img|image|dsc|dji|pxl|mvimg|photo|foto|screenshot|whatsapp|signal)(?![a-z]{2})|\d{4}\D?\d|^\w?\d+$/i;
@@ -28,7 +30,7 @@
 
   const rows = () => all(list, ".piece");
   /** @type {(row: Element, column: string) => HTMLInputElement} */
-  const cell = (row, column) => /** @type {HTMLInputElement} */ (one(row, `[data-column=${column}] input`));
+  const cell = (row, column) => /** @type {HTMLInputElement} */ (one(row, `[data-column=${column}] [name]`));
   /** @param {Element} row */
   const hidden = (row) => /** @type {HTMLInputElement} */ (one(row, "[type=hidden]"));
   /** @param {Element} row */
@@ -60,13 +62,17 @@
   const renumber = () => {
     const seen = new Set();
     rows().forEach((row, index) => {
-      for (const input of /** @type {HTMLInputElement[]} */ (all(row, "input"))) {
-        input.name = input.name.replace(/\d*$/, String(index));
+      for (const input of /** @type {HTMLInputElement[]} */ (all(row, "input, textarea"))) {
+        if (input.type === "radio") input.value = String(index);
+        else input.name = input.name.replace(/\d*$/, String(index));
         input.ariaLabel &&= input.ariaLabel.replace(/\d*$/, String(index + 1));
       }
       const { product } = carried(row);
       row.classList.toggle("further", product !== "" && seen.has(product));
       seen.add(product);
+      // A description is submitted once. One with a placeholder is edited elsewhere.
+      const description = cell(row, "description");
+      description.disabled = row.classList.contains("further") || description.placeholder !== "";
       const count = picturesOf(row).length;
       if (count > 1) one(row, "a").dataset.count = String(count);
     });
@@ -191,11 +197,20 @@
         if (!added) return;
         carry(added, { ...carried(row), sku: "" });
         one(added, "a").replaceWith(one(row, "a").cloneNode(true));
-        for (const column of ["name", "price", "units", "limit"]) cell(added, column).value = cell(row, column).value;
+        for (const column of [...SHARED, "price", "units", "shipping"])
+          cell(added, column).value = cell(row, column).value;
+        cell(added, "description").placeholder = cell(row, "description").placeholder;
         cell(added, "name").readOnly = cell(row, "name").readOnly;
         row.after(added);
         for (const each of [row, added]) each.classList.add("varied");
         cell(cell(row, "variant").value ? added : row, "variant").focus();
+      },
+    },
+    limit: {
+      fits: () => !("limits" in table.dataset),
+      act: (row) => {
+        table.dataset.limits = "";
+        cell(family(row)[0], "limit").focus();
       },
     },
     picture: {
@@ -261,6 +276,11 @@
     row: /** @type {HTMLElement} */ (input.closest(".piece")),
     column: input.parentElement?.dataset.column ?? "",
   });
+  /** @param {HTMLInputElement} input */
+  const isTypedIn = (input) =>
+    !input.readOnly && !input.disabled && input.offsetParent && getComputedStyle(input).visibility !== "hidden";
+  /** @type {(target: EventTarget | null) => target is HTMLInputElement} */
+  const isCell = (target) => target instanceof Element && target.matches("[name^=item_]");
   /**
    * The cells of the same column in later rows that can be typed in.
    * @param {Element} input
@@ -268,15 +288,15 @@
   const below = (input) => {
     const { row, column } = placeOf(input);
     const cells = rows().map((other) => cell(other, column));
-    return cells.slice(rows().indexOf(row) + 1).filter((other) => !other.readOnly && other.offsetParent);
+    return cells.slice(rows().indexOf(row) + 1).filter((other) => isTypedIn(other));
   };
   /**
-   * Each row of a product has its name and limit, so that they stay when rows are moved or removed.
+   * Each row of a product has the shared columns, so that they stay when rows are moved or removed.
    * @type {(input: HTMLInputElement, value: string) => void}
    */
   const set = (input, value) => {
     const { row, column } = placeOf(input);
-    const isShared = row.classList.contains("varied") && ["name", "limit"].includes(column);
+    const isShared = row.classList.contains("varied") && SHARED.includes(column);
     for (const each of isShared ? family(row) : [row]) {
       if (cell(each, column).value !== value) cell(each, column).value = value;
     }
@@ -287,17 +307,19 @@
   /** @type {[HTMLInputElement, string][]} */
   let replaced = [];
   list.addEventListener("focusin", ({ target }) => {
-    if (!(target instanceof HTMLInputElement)) return;
+    if (!isCell(target)) return;
     source?.classList.remove("source");
     source = target;
     source.classList.add("source");
   });
   list.addEventListener("input", ({ target }) => {
-    if (target instanceof HTMLInputElement) set(target, target.value);
+    if (isCell(target)) set(target, target.value);
     undo.hidden = true;
   });
   list.addEventListener("keydown", (event) => {
-    if (event.key !== "Enter" || event.isComposing || !(event.target instanceof HTMLInputElement)) return;
+    if (event.key !== "Enter" || event.isComposing || !isCell(event.target)) return;
+    // Shift and Enter begin a new line of a description.
+    if (event.shiftKey && event.target.type === "textarea") return;
     event.preventDefault();
     const [next] = below(event.target);
     next?.focus();
@@ -339,11 +361,17 @@
     addPieces([undefined]);
     cell(rows()[rows().length - 1], "name").focus();
   });
+  one(table, "[value=variant]").addEventListener("click", (event) => {
+    event.preventDefault();
+    const row = rows()[rows().length - 1];
+    if (actions.variant.fits(row)) actions.variant.act(row);
+    renumber();
+  });
   form.querySelector("[name=find]")?.addEventListener("keydown", (event) => {
     if (/** @type {KeyboardEvent} */ (event).key === "Enter") one(form, "#finder button").click();
   });
   // Labels and hints name the currency, so the page is loaded again, by a button that asks for nothing else.
-  form.querySelector("[name=currency]")?.addEventListener("change", () => {
+  form.querySelector("select[name=currency]")?.addEventListener("change", () => {
     const button = Object.assign(document.createElement("button"), { name: "intent", value: "currency" });
     form.append(Object.assign(button, { hidden: true, formNoValidate: true }));
     form.requestSubmit(button);
@@ -368,6 +396,7 @@
   addEventListener("beforeunload", (event) => pending.size > 0 && event.preventDefault());
 
   rows().forEach(enhance);
+  for (const row of all(list, ".varied:not(.further)")) set(cell(row, "description"), cell(row, "description").value);
   renumber();
   /** @type {HTMLElement | null} */ (list.querySelector("[aria-invalid]"))?.focus();
 })();

@@ -1,9 +1,10 @@
 // Improves the drop planner and the defaults, which also work without it: rows are added and removed in place, times
-// are in the browser's time zone, and the summary follows the input.
+// are in the browser's time zone, and the limit and the summary follow the input.
 (() => {
   // @ts-expect-error `assets.rs` puts the texts here.
   const t = TEXTS(document.documentElement.lang);
   const SUMMARY_DELAY_MS = 500;
+  const LIMIT_MAX = 10;
   const form = /** @type {HTMLFormElement} */ (document.querySelector("form.planner"));
   /** @param {string} name */
   const field = (name) => /** @type {HTMLInputElement | null} */ (form.elements.namedItem(name));
@@ -76,32 +77,25 @@
   if (zone && "detect" in zone.dataset) zone.value = Intl.DateTimeFormat().resolvedOptions().timeZone || zone.value;
   showZone();
 
-  const [room, first] = ["room", "first"].map(
-    (value) => /** @type {HTMLInputElement | null} */ (form.querySelector(`[name=mode][value=${value}]`)),
-  );
-  // An edited drop keeps its waiting room if it opens now.
-  const keepsRoom = field("version") && room?.checked;
-  // Where there can be no waiting room, the next choice stands in for it and sends its value, which the server reads the
-  // same way. So the room comes back with a later start, also in a form that was restored.
-  const showRoom = () => {
-    if (!room || !first) return;
-    const wantsRoom = field("mode")?.value === "room";
-    room.disabled = !!form.querySelector(
-      `[name=edition]:checked${keepsRoom ? "" : ",[name=start][value=now]:checked"}`,
-    );
-    first.value = wantsRoom && room.disabled ? "room" : "first";
-    if (wantsRoom) (room.disabled ? first : room).checked = true;
+  // The same rule as in `demand.rs`, which applies it.
+  const showLimit = () => {
+    const limit = field("limit");
+    const demand = field("demand")?.value;
+    if (!limit || !demand) return;
+    const quantities = /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll("[name^=item_units]"));
+    const units = [...quantities].reduce((sum, { value }) => sum + Number(value.replace(/\D/g, "")), 0);
+    const share = /^(steady|first)/.test(demand) ? units / 4 : Math.min(units / 10, LIMIT_MAX);
+    const isEdition = form.querySelector("[name=edition]:checked");
+    limit.placeholder = String(isEdition ? LIMIT_MAX : Math.max(1, Math.floor(share)));
   };
-  showRoom();
 
   form.addEventListener("input", ({ target }) => {
-    const [starts, draws] = ["starts", "draws"].map(field);
-    if (target instanceof HTMLInputElement) {
-      // A time that its choice no longer needs would be refused.
-      if (starts && target.name === "start") starts.disabled = target.value === "now";
-      if (draws && target.name === "mode" && target.value !== "draw") draws.value = "";
+    const draws = field("draws");
+    // A time that the answer no longer needs would be refused.
+    if (draws && target instanceof HTMLInputElement && target.name === "demand" && !target.value.startsWith("draw")) {
+      draws.value = "";
     }
-    showRoom();
+    showLimit();
     showZone();
     clearTimeout(timer);
     if (document.getElementById("summary")) timer = setTimeout(loadSummary, SUMMARY_DELAY_MS);

@@ -151,8 +151,8 @@ mod tests {
     #[test]
     fn a_refusal_follows_the_name_of_its_field() {
         let why = parse_sizes("M 1, M 2").expect_err("M is there twice");
-        assert_eq!(wrong_input("planner-size")(why.clone()), format!("Size: {why}."));
-        let french = Language::French.within(|| refusal_of("planner-size", "M"));
-        assert_eq!(french, "Taille\u{a0}: M.");
+        assert_eq!(wrong_input("stock-variant")(why.clone()), format!("Variant: {why}."));
+        let french = Language::French.within(|| refusal_of("stock-variant", "M"));
+        assert_eq!(french, "Variante\u{a0}: M.");
     }
 }

@@ -4,14 +4,14 @@ use std::ops::RangeInclusive;
 
 use jiff::Timestamp;
 use livedrop_proto::input;
-use livedrop_proto::rest::Money;
 use livedrop_proto::rest::models::DropOptions;
 use livedrop_texts::{t, text};
 
 use super::field::{Field, MINUTE_SECONDS};
 use super::form::PlanForm;
+use super::items::{Cell, TABLE};
 use super::rates::Rates;
-use super::stock::{self, Stock};
+use super::stock::Stock;
 use crate::studio::field_errors::FieldErrors;
 
 /// Its methods return `None`, or a stand-in, for input that is empty or invalid: nothing is sent if there are errors.
@@ -46,9 +46,24 @@ impl<'a> Checker<'a> {
         self.count(field.name(), self.given(field)?, range).and_then(|count| count.try_into().ok())
     }
 
-    /// The limit per customer; 0 is none. Released forms that leave the field out mean 1.
+    /// The limit per customer; 0 is none.
     pub fn limit(&mut self) -> u32 {
-        self.small_count(Field::Limit, 0..=u64::from(u32::MAX)).unwrap_or(1)
+        let form = self.form;
+        let limit = self.small_count(Field::Limit, 0..=u64::from(u32::MAX)).unwrap_or_else(|| form.automatic_limit());
+        if limit == 0 && form.wants_protection() && form.demand().is_some() {
+            self.errors.add(Field::Limit.name(), t("planner-error-no-limit"));
+        }
+        limit
+    }
+
+    /// Records what contradicts a timed edition.
+    pub fn check_edition(&mut self) {
+        if !self.form.has(Field::Ends) {
+            self.errors.add(Field::Ends.name(), t("planner-error-edition-end"));
+        }
+        if self.form.is(Field::Mode, "draw") {
+            self.errors.add(Field::Edition.name(), t("planner-error-edition-draw"));
+        }
     }
 
     /// A duration that is typed as a whole number of units. Unit, range and result are in seconds.
@@ -91,11 +106,6 @@ impl<'a> Checker<'a> {
         self.errors.parsed(field, input::parse_percent(typed)).map(input::format_percent)
     }
 
-    pub fn price(&mut self) -> Option<Money> {
-        let typed = self.given(Field::Price)?;
-        self.errors.parsed(Field::Price.name(), input::parse_amount(typed, self.currency))
-    }
-
     pub fn tax(&mut self) -> Option<String> {
         self.percent(Field::Tax.name(), self.form.get(Field::Tax))
     }
@@ -120,7 +130,7 @@ impl<'a> Checker<'a> {
 
     /// Whether the drop is protected. That needs a limit.
     pub fn is_protected(&self, limit: u32) -> bool {
-        self.form.is(Field::Protection, "protected") && limit > 0
+        self.form.wants_protection() && limit > 0
     }
 }
 
@@ -128,9 +138,9 @@ impl<'a> Checker<'a> {
 pub fn field_of(form: &PlanForm, stock: &Stock, rates: &Rates, pointer: &[&str]) -> Option<String> {
     let (name, rest) = pointer.split_first()?;
     match *name {
-        "items" => Some(stock::field_of(form, stock, rest)),
-        "price" | "product_id" if form.has(Field::Items) => None,
-        "skus" => Some(stock::SIZES.id.to_owned()),
+        "items" => Some(stock.field_of(rest)),
+        "price" => stock.by_row().keys().next().map(|row| Cell::Price.field(*row)),
+        "skus" => Some(TABLE.to_owned()),
         "pickup" if matches!(rest, ["place"]) => Some(Field::Place.name().to_owned()),
         "pickup" if form.has(Field::Pickup) => Some(super::pickup::SLOTS.id.to_owned()),
         "ships_to" => Some(rates.field_of(form, rest)),

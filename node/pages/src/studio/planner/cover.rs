@@ -1,11 +1,10 @@
-//! The items that the planner offers for a drop's cover.
+//! The items that can be the cover of a drop that has opened. Until then it is chosen in the table.
 
-use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
 
 use super::field::Field;
 use super::form::PlanForm;
-use super::items::Cell;
+use crate::studio::wording::item_name;
 
 pub struct CoverChoice<'a> {
     pub sku: &'a str,
@@ -13,22 +12,13 @@ pub struct CoverChoice<'a> {
     pub is_selected: bool,
 }
 
-/// The items of a drop that has opened, or else the rows of the table. A row has no sku until it is in a drop, so a new
-/// table has no choices, and its first row stands for the drop.
-pub fn choices<'a>(form: &'a PlanForm, edited: Option<&'a Drop>) -> Vec<CoverChoice<'a>> {
-    let choice = |sku: &'a str, name: &str, variant: &str| CoverChoice {
-        sku,
-        label: if variant.is_empty() { name.to_owned() } else { format!("{name} · {variant}") },
-        is_selected: form.is(Field::Cover, sku),
-    };
-    match edited.filter(|drop| drop.status != DropStatus::Upcoming) {
-        Some(drop) => {
-            let shown = drop.item_details.iter().filter(|item| !item.taken_down);
-            shown.map(|item| choice(&item.sku, &item.name, item.variant.as_deref().unwrap_or_default())).collect()
-        }
-        None => {
-            let listed = form.items.iter().filter(|row| !row.sku.is_empty());
-            listed.map(|row| choice(&row.sku, row.get(Cell::Name), row.get(Cell::Variant))).collect()
-        }
-    }
+pub fn choices<'a>(form: &PlanForm, drop: &'a Drop) -> Vec<CoverChoice<'a>> {
+    let shown = drop.item_details.iter().enumerate().filter(|(_, item)| !item.taken_down);
+    shown
+        .map(|(index, item)| CoverChoice {
+            sku: &item.sku,
+            label: item_name(drop, index),
+            is_selected: form.is(Field::Cover, &item.sku),
+        })
+        .collect()
 }

@@ -7,22 +7,23 @@ use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::{DropStatus, ListDrops, OfProduct};
 use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models::{Drop, NewDrop, Product};
+use livedrop_proto::rest::moves::UnitsFrom;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::planning::{DropDefaults, NewDropDefaults};
+use livedrop_proto::rest::planning::NewDropDefaults;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::t;
 
 use super::check::{Checker, field_of};
+use super::demand::Lacks;
 use super::field::Field;
 use super::form::{PlanForm, submitted};
-use super::items::{ItemRow, Origin};
-use super::page::{self, Purpose};
+use super::items::{ItemRow, Origin, TABLE};
 use super::preview::Preview;
 use super::rates::Rates;
 use super::sources::{self, PICK, Units};
 use super::stock::{Stock, units};
 use super::summary::Summary;
-use super::{drafts, variants};
+use super::{drafts, page, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -30,12 +31,11 @@ use crate::serving::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::product::usual_currency;
 use crate::studio::products::{self, ProductParams};
-use crate::studio::wording::has_own_items;
 
 type Fields = Vec<(String, String)>;
 
-/// The form for `?product=`, for a table (`?items=on`, `?pick=`), or for a duplicate of `?from=`, with `&unsold=1` of what
-/// is left of it; without any of them, the picker. Other parameters fill in the fields of their name.
+/// The form with the products `?product=` or `?pick=`, an empty one for `?items=on`, or a duplicate of `?from=`, with
+/// `&unsold=1` of what is left of it; without any of them, the picker. Other parameters fill in the fields of their name.
 pub async fn show(
     context: RequestContext,
     Query(fields): Query<Fields>,
@@ -51,93 +51,71 @@ pub async fn show(
         }
         None => None,
     };
-    let copies_table = original.as_ref().is_some_and(|(drop, _)| has_own_items(drop));
-    if copies_table || given(Field::Items.name()).is_some() || given(PICK).is_some() {
-        return show_table(&context, &fields, original).await;
+    let mut products = sources::picked(&context, &fields).await?;
+    let product_id = given(Field::Product.name());
+    if let Some(id) = product_id {
+        let product = load_product(&context, id).await?;
+        if product.retired {
+            return products::pick(&context, params, true).await;
+        }
+        products.insert(0, product);
+    } else if original.is_none() && given(TABLE).is_none() && given(PICK).is_none() {
+        return products::pick(&context, params, false).await;
     }
-    let product_id = given(Field::Product.name()).or(original.as_ref().map(|(drop, _)| drop.product.id.as_str()));
-    let product = match product_id {
-        Some(id) => Some(load_product(&context, id).await?).filter(|product| !product.retired),
-        None => None,
+    // A drop of one product that had no price of its own runs again at that of the product.
+    let priced_product = match &original {
+        Some((drop, _)) if drop.item_details.is_empty() && drop.own_price.is_none() => {
+            Some(load_product(&context, &drop.product.id).await?)
+        }
+        _ => None,
     };
-    let Some(product) = product else { return products::pick(&context, params, product_id.is_some()).await };
-    let (defaults, currency) = (context.api().get(op::ReadDropDefaults::new()).await?, &product.price.currency);
-    let mut form = match &original {
-        Some((drop, early)) => PlanForm::copy_of(drop, early.as_ref(), currency),
-        None => PlanForm::new(&defaults, currency),
-    };
-    form.receive(&fields, currency, &[]);
-    variants::fill_in(&mut form, &product);
-    form.set(Field::Product, &product.id);
-    if !form.has(Field::Price) && !form.has(Field::Items) {
-        form.set(Field::Price, crate::render::format::plain_amount(&product.price));
-    }
-    show_new(&context, &defaults, Some(&product), form, &FieldErrors::default()).await
-}
-
-async fn show_table(
-    context: &RequestContext,
-    fields: &[(String, String)],
-    original: Option<(Drop, Option<Drop>)>,
-) -> Result<Page, PageError> {
     let defaults = context.api().get(op::ReadDropDefaults::new()).await?;
-    let products = sources::picked(context, fields).await?;
     let prices = [
-        original.as_ref().map(|(drop, _)| &drop.product.price),
         products.first().map(|product| &product.price),
+        priced_product.as_ref().map(|product| &product.price),
+        original.as_ref().map(|(drop, _)| &drop.product.price),
         defaults.ships_to.first().map(|to| &to.postage),
     ];
     let currency = match prices.into_iter().flatten().next() {
         Some(price) => price.currency.clone(),
-        None => usual_currency(context).await?,
+        None => usual_currency(&context).await?,
     };
-    let (mut form, rows) = match &original {
-        Some((drop, early)) => {
-            let units = if submitted(fields, "unsold").is_some() { Units::Unsold } else { Units::Again };
-            let rows = sources::rows_of(context, drop, early.as_ref(), units).await?;
-            (PlanForm::copy_of(drop, early.as_ref(), &currency), rows)
-        }
-        None => (PlanForm::new(&defaults, &currency), Vec::new()),
+    let mut form = match &original {
+        Some((drop, early)) => PlanForm::copy_of(drop, early.as_ref(), &currency),
+        None => PlanForm::new(&defaults, &currency),
     };
-    form.receive(fields, &currency, &[]);
-    form.begin_table(rows, &currency);
+    if let Some((drop, early)) = original.as_ref().filter(|_| product_id.is_none()) {
+        let units = if submitted(&fields, "unsold").is_some() { Units::Unsold } else { Units::Again };
+        form.items = sources::rows_of(&context, drop, early.as_ref(), units).await?;
+    }
+    if let Some(product) = priced_product.filter(|_| product_id.is_none()) {
+        variants::reprice(&mut form.items, &product);
+    }
     let mut errors = FieldErrors::default();
     sources::add_products(&mut form, &products, &currency, &mut errors);
-    show_new(context, &defaults, None, form, &errors).await
-}
-
-async fn show_new(
-    context: &RequestContext,
-    defaults: &DropDefaults,
-    product: Option<&Product>,
-    mut form: PlanForm,
-    errors: &FieldErrors,
-) -> Result<Page, PageError> {
-    if !context.sends_mail() {
-        form.set(Field::Protection, "");
-    }
-    form.offer_room(context.api().has_waiting_rooms());
-    page::render(context, purpose(defaults), product, &form, errors, None).await
+    // A link has no rows that could replace these.
+    let filled_in: Fields = fields.iter().filter(|(name, _)| name != TABLE).cloned().collect();
+    form.receive(&filled_in, &currency, &[]);
+    form.set(Field::Currency, &currency);
+    form.lacks = Lacks::of(&context);
+    page::render(&context, None, &form, &errors, None).await
 }
 
 pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: UploadForm) -> Result<Page, PageError> {
     context.require_creator()?;
-    let product = match submitted(&fields, Field::Items.name()) {
+    // The form of an earlier release has one product in place of the table.
+    let product = match submitted(&fields, TABLE) {
         Some("on") => None,
         _ => Some(load_product(&context, submitted(&fields, Field::Product.name()).unwrap_or_default()).await?),
     };
     let typed_currency = submitted(&fields, Field::Currency.name()).unwrap_or("EUR");
     let currency = product.as_ref().map_or(typed_currency, |product| product.price.currency.as_str());
     let mut form = PlanForm::empty();
+    form.items = product.as_ref().map(ItemRow::all_of).unwrap_or_default();
+    form.set(Field::Access, Field::Access.spec().initial);
     form.receive(&fields, currency, &[]);
     form.set(Field::Currency, currency);
-    form.offer_room(context.api().has_waiting_rooms());
-    if let Some(product) = &product {
-        variants::make_optional(&mut form, product);
-        if form.is(Field::Intent, Field::Items.name()) {
-            variants::spread(&mut form, product);
-        }
-    }
+    form.lacks = Lacks::of(&context);
     if form.is(Field::Intent, "summary") {
         return Page::render(&Summary::of(&form, currency, context.now()));
     }
@@ -151,13 +129,12 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
     let mut checker = Checker { errors, ..Checker::new(&form, currency, context.now()) };
     let mut preview = None;
     if form.is(Field::Intent, "preview") && !has_new_rows {
-        let Plan { stock, .. } = plan(&context, &mut checker, product.as_ref());
+        let Plan { stock, .. } = plan(&mut checker, None);
         preview = checker.errors.is_empty().then(|| Preview::of(&form, &stock));
-    } else if !is_unfinished && let Some(drop) = publish(&context, &mut checker, product.as_ref()).await? {
+    } else if !is_unfinished && let Some(drop) = publish(&context, &mut checker).await? {
         return Ok(Page::redirect(&format!("/studio/drops/{}?created=1", drop.id)));
     }
-    let defaults = context.api().get(op::ReadDropDefaults::new()).await?;
-    page::render(&context, purpose(&defaults), product.as_ref(), &form, &checker.errors, preview).await
+    page::render(&context, None, &form, &checker.errors, preview).await
 }
 
 /// The drop that has the products of this form's photos. A restored form has a new idempotency key, and must not put
@@ -173,10 +150,6 @@ async fn published_before(context: &RequestContext, form: &PlanForm) -> Result<O
     let found =
         drops.find(|drop| drop.status != DropStatus::Cancelled && drop.main_drop_id.is_none() && is_complete(drop));
     Ok(found.map(|drop| drop.id))
-}
-
-fn purpose(defaults: &DropDefaults) -> Purpose<'static> {
-    Purpose::Create { has_defaults: *defaults != DropDefaults::default() }
 }
 
 async fn load_product(context: &RequestContext, id: &str) -> Result<Product, PageError> {
@@ -205,41 +178,44 @@ struct Plan {
     rates: Rates,
 }
 
-/// Without a `product`, the first item stands for the drop.
-fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Product>) -> Plan {
+/// The first item stands for the drop. It needs no price of its own if it costs what `product` does.
+fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
     let form = checker.form;
-    if form.has(Field::Edition) {
+    let is_edition = form.has(Field::Edition);
+    if is_edition {
         checker.check_edition();
     }
-    let skus = (form.has(Field::Edition) && !form.has(Field::Items)).then(|| checker.edition());
-    let stock = if skus.is_some() { Stock::default() } else { checker.stock() };
-    let cover = stock.main.first().filter(|_| form.has(Field::Items));
-    let (rates, times, limit) = (checker.shipping(), checker.times(), checker.limit());
+    let stock = checker.listing(&[]);
+    let is_plain = variants::plain(&[&stock.main[..], &stock.early[..]].concat()).is_some();
+    let first = stock.main.first();
+    let rates = checker.shipping();
+    let times = checker.times();
+    let limit = checker.limit();
     let mut options = checker.options();
-    options.price = match cover {
-        Some(cover) => cover.price.clone(),
-        None => options.price.filter(|price| product.is_none_or(|product| *price != product.price)),
-    };
+    let price = first.and_then(|first| first.price.clone());
+    let product = product.filter(|product| first.is_some_and(|first| first.product_id.as_ref() == Some(&product.id)));
+    options.price = price.filter(|price| !is_plain || product.is_none_or(|product| *price != product.price));
+    options.cover_sku = stock.cover.clone();
+    options.cart = form.has_cart(stock.rows.len()).then_some(true);
     options.pickup = checker.pickup(&[]);
-    options.share_per_source = form.shares(limit).filter(|_| context.api().has_waiting_rooms());
-    options.limit_per_card = (limit > 0 && form.limits_cards() && context.api().has_waiting_rooms()).then_some(true);
+    options.share_per_source = form.shares(limit).filter(|_| !form.lacks.rooms);
+    options.limit_per_card = (limit > 0 && form.limits_cards() && !form.lacks.rooms).then_some(true);
     let terms = NewDrop::builder()
-        .product_id(cover.and_then(|cover| cover.product_id.as_deref()).unwrap_or(form.get(Field::Product)))
-        .maybe_timed_edition(form.has(Field::Edition).then_some(true))
-        .maybe_skus(skus)
+        .product_id(first.and_then(|first| first.product_id.as_deref()).unwrap_or_default())
+        .maybe_timed_edition(is_edition.then_some(true))
         .per_customer_limit(limit)
         .maybe_shipping_rates(Some(rates.ships_to.clone()).filter(|ships_to| !ships_to.is_empty()))
         .maybe_ships_by(checker.ships_by())
-        .maybe_verified_email(form.is(Field::Protection, "email").then_some(true))
+        .maybe_verified_email((form.is(Field::Protection, "email") && !form.lacks.mail).then_some(true))
         .maybe_protected(checker.is_protected(limit).then_some(true))
         .build()
         .with_options(options);
     let selling = |items: Vec<NewDropItem>| {
         let mut drop = terms.clone();
         drop.low_stock_threshold = units(&items) / 10;
-        // A rerun may have left out the item, and early access may not have it.
+        // Early access may not have the item.
         drop.cover_sku.take_if(|sku| items.iter().all(|item| item.sku != *sku));
-        drop.drop_items = drop.skus.is_none().then_some(items);
+        drop.drop_items = variants::plain(&items).filter(|_| is_plain).or(Some(items));
         drop
     };
     let mut main = selling(stock.main.clone());
@@ -250,9 +226,16 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
     main.waiting_room = form.has_room().then_some(true);
     main.mode = times.draws.map(|_| DropMode::Draw);
     main.draw_at = checker.with_zone(times.draws);
-    let mut early = form.is(Field::Access, "early").then(|| selling(stock.early.clone()));
+    let has_first_pick = stock.early.is_empty();
+    let early_items = if has_first_pick { &stock.main } else { &stock.early };
+    let mut early = form.is(Field::Access, "early").then(|| selling(early_items.clone()));
     if let Some(early) = &mut early {
         early.starts_at = checker.with_zone(times.early_starts);
+        // The id follows once the main drop exists.
+        early.units_from = has_first_pick.then(UnitsFrom::default);
+        if has_first_pick && form.lacks.moves {
+            checker.errors.add(Field::EarlyStarts.name(), t("planner-error-early-upgrade"));
+        }
         // Without its own, it follows the main drop's when they are corrected.
         (early.price, early.message_after_payment) = (None, None);
     }
@@ -268,13 +251,14 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
 }
 
 /// Schedules the drop and returns it, or records errors.
-async fn publish(
-    context: &RequestContext,
-    checker: &mut Checker<'_>,
-    product: Option<&Product>,
-) -> Result<Option<Drop>, PageError> {
-    let plan = plan(context, checker, product);
-    if checker.errors.is_empty() && checker.form.has(Field::Items) {
+async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<Option<Drop>, PageError> {
+    let product =
+        match checker.form.items.first().filter(|row| row.origin == Origin::Catalog && !row.product.is_empty()) {
+            Some(row) => context.api().get_optional(op::ReadProduct::new(&row.product)).await?,
+            None => None,
+        };
+    let plan = plan(checker, product.as_ref());
+    if checker.errors.is_empty() {
         drafts::complete(context, checker, &plan.stock).await?;
     }
     if !checker.errors.is_empty() {
@@ -308,6 +292,9 @@ async fn schedule(context: &RequestContext, plan: &Plan) -> Result<Drop, PageErr
         return Err(PageError::StaleForm);
     }
     early.main_drop_id = Some(main.id.clone());
+    if let Some(source) = &mut early.units_from {
+        source.drop_id.clone_from(&main.id);
+    }
     let created = api.request(op::CreateDrop::new(early)).idempotent_part("early").send().await;
     // The creator will try again, with another main drop. A reused key means that the early access exists.
     let is_refused = |error: &PageError| {

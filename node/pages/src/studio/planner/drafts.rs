@@ -76,7 +76,8 @@ async fn change_all(
     Ok(context.api().request(op::ApplyProductBatch::new(batch)).send().await?.failed)
 }
 
-/// Gives the drafts the names, prices and variants of their rows, in one request. Records what is refused.
+/// Gives the drafts the names, prices and variants of their rows, and all products their new descriptions, in one
+/// request. Records what is refused.
 pub async fn complete(context: &RequestContext, checker: &mut Checker<'_>, stock: &Stock) -> Result<(), PageError> {
     let rows = &checker.form.items;
     let items = stock.by_row();
@@ -94,6 +95,11 @@ pub async fn complete(context: &RequestContext, checker: &mut Checker<'_>, stock
         let variant =
             item.variant.as_deref().map(|name| NewVariant::builder().name(name).maybe_price(own_price).build());
         change.variants.get_or_insert_default().extend(variant);
+    }
+    for &first in firsts.values().filter(|first| !rows[**first].product.is_empty()) {
+        if let Some(description) = rows[first].new_description() {
+            by_row.entry(first).or_default().description = Some(description.to_owned());
+        }
     }
     if by_row.is_empty() {
         return Ok(());

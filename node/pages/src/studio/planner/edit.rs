@@ -5,21 +5,20 @@
 
 use axum::extract::Path;
 use jiff::Timestamp;
-use livedrop_proto::rest::drops::{DropStatus, Item};
-use livedrop_proto::rest::items::NewDropItem;
+use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::{ChangeDrop, Drop, DropOptions};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::t;
 
 use super::check::{Checker, field_of};
+use super::demand::Lacks;
 use super::field::Field;
 use super::form::{PlanForm, submitted};
-use super::page::{self, Purpose};
 use super::rates::Rates;
 use super::sources::{self, Units};
-use super::stock::{Stock, units, variant};
-use super::{drafts, turns, variants};
+use super::stock::{Stock, units};
+use super::{drafts, page, turns, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -54,9 +53,6 @@ pub async fn save(
     form.receive(&fields, currency, &drop.shipping_rates());
     let mut errors = FieldErrors::default();
     let is_upcoming = drop.status == DropStatus::Upcoming;
-    if is_upcoming && form.is(Field::Intent, Field::Items.name()) && !form.has(Field::Items) {
-        variants::spread(&mut form, &context.api().get(op::ReadProduct::new(&drop.product.id)).await?);
-    }
     let has_new_rows =
         is_upcoming && sources::update(&context, &mut form, (&fields, files), currency, &mut errors).await?;
     if form.press(&fields) || has_new_rows {
@@ -71,7 +67,9 @@ pub async fn save(
     if submitted(&fields, Field::Ends.name()).is_some() {
         change.ends_at = new_end(&mut checker, &current);
     }
-    if checker.errors.is_empty() && is_upcoming && form.has(Field::Items) && change.drop_items.is_some() {
+    // Setting units aside changes the ETag, but not the part of it that the API compares.
+    let is_stale = form.get(Field::Version) != current.get(Field::Version);
+    if checker.errors.is_empty() && is_upcoming && (!is_stale || change == ChangeDrop::default()) {
         drafts::complete(&context, &mut checker, &stock).await?;
     }
     let mut errors = checker.errors;
@@ -92,16 +90,16 @@ pub async fn save(
     if change == ChangeDrop::default() {
         return Ok(saved);
     }
-    // Setting units aside changes the ETag, but not the part of it that the API compares.
-    let has_stale_stock = change.drop_items.is_some() && form.get(Field::Version) != current.get(Field::Version);
+    let has_stale_stock = change.drop_items.is_some() && is_stale;
     // A value that the drop had when the form was filled in would look like a change.
     let version = form.get(Field::Version);
     let edit = |change| context.api().request(op::EditDrop::new(&id, change)).header("if-match", version).execute();
     let mut result = if has_stale_stock { None } else { Some(edit(change.clone()).await) };
     // The drop's count of entrants does not tell: those who have left keep their choices as well.
     let has_entrants = matches!(&result, Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS));
-    if has_entrants && change.drop_items.is_some() && turns::append_new_items(&mut stock.main, &drop) {
-        change.drop_items = Some(stock.main.clone());
+    if has_entrants && change.drop_items.as_mut().is_some_and(|items| turns::append_new_items(items, &drop)) {
+        // A refusal names an item by its position.
+        turns::append_new_items(&mut stock.main, &drop);
         result = Some(edit(change).await);
     }
     match result {
@@ -131,10 +129,11 @@ async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), Pa
     super::message::load(context, &mut drop).await?;
     let mut form = PlanForm::of(&drop, &drop.product.price.currency);
     form.set(Field::Version, version);
+    form.lacks = Lacks::of(context);
     if drop.status != DropStatus::Upcoming {
         // The rows are for further countries.
         form.rates.rows.clear();
-    } else if form.has(Field::Items) {
+    } else {
         form.items = sources::rows_of(context, &drop, None, Units::Stock).await?;
     }
     Ok((drop, form))
@@ -146,8 +145,7 @@ async fn render(
     form: &PlanForm,
     errors: &FieldErrors,
 ) -> Result<Page, PageError> {
-    let product = context.api().get(op::ReadProduct::new(&drop.product.id)).await?;
-    page::render(context, Purpose::Edit(drop), Some(&product), form, errors, None).await
+    page::render(context, Some(drop), form, errors, None).await
 }
 
 /// What differs from `current`, which is the form of `drop` as it is stored.
@@ -156,7 +154,7 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
     let is_new = |field: Field| form.get(field) != current.get(field);
     let limit = checker.limit();
     let mut change = ChangeDrop::default().with_options(checker.changed_options(current));
-    change.per_customer_limit = is_new(Field::Limit).then_some(limit);
+    change.per_customer_limit = (limit != drop.per_customer_limit).then_some(limit);
     // The API cannot remove it, so it gets the value that applies without one.
     if is_new(Field::Offer) && !form.has(Field::Offer) {
         let like_hold = checker.hold_seconds().max(*DropOptions::OFFER_SECONDS.start());
@@ -172,12 +170,16 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
         let starts = if form.is(Field::Start, "now") { Some(Timestamp::UNIX_EPOCH) } else { checker.start() };
         change.starts_at = checker.with_zone(starts);
     }
-    change.price = change.price.take().filter(|price| *price != drop.product.price);
-    if is_new(Field::Price) && !form.has(Field::Price) {
-        checker.errors.add(Field::Price.name(), t("planner-error-price"));
-    }
     change.timed_edition = is_new(Field::Edition).then_some(form.has(Field::Edition));
     let stock = change_items(checker, &mut change, current, drop);
+    let cover_row = form.items.iter().find(|row| row.is_cover && !row.sku.is_empty());
+    if let Some(sku) = stock.cover.as_ref().or(cover_row.map(|row| &row.sku)) {
+        change.cover_sku = Some(sku.clone()).filter(|sku| drop.cover_sku.as_ref() != Some(sku));
+    }
+    if is_new(Field::Cart) && form.has(Field::Cart) || change.drop_items.is_some() && !drop.has_cart() {
+        let has_cart = form.has_cart(change.drop_items.as_ref().map_or(drop.items.len(), Vec::len));
+        change.cart = Some(has_cart).filter(|has_cart| *has_cart != drop.has_cart());
+    }
     let (mut known, mut rates) = (drop.shipping_rates(), Rates::default());
     known.sort_by(|one, other| one.country.cmp(&other.country));
     if is_new(Field::Ships) || form.rates.rows != current.rates.rows {
@@ -224,45 +226,33 @@ fn new_end(checker: &mut Checker, current: &PlanForm) -> Option<String> {
 /// Puts new items or quantities into `change`, and returns them.
 fn change_items(checker: &mut Checker, change: &mut ChangeDrop, current: &PlanForm, drop: &Drop) -> Stock {
     let form = checker.form;
-    let is_new = |field: Field| form.get(field) != current.get(field);
-    let has_new_sizes = is_new(Field::HasSizes) || is_new(Field::Stock) || form.sizes.rows != current.sizes.rows;
-    let has_new_rows = is_new(Field::Items) || form.items != current.items;
-    // A form of an earlier version has the items as sizes with one price, which would replace their terms.
-    if current.has(Field::Items) && (has_new_sizes || change.price.is_some() || !form.has(Field::Items)) {
-        checker.errors.add_general(t("items-error-old-form"));
-        return Stock::default();
-    }
-    if !has_new_sizes && !has_new_rows && !is_new(Field::Edition) {
-        return Stock::default();
-    }
     let is_edition = form.has(Field::Edition);
+    let is_new_kind = is_edition != current.has(Field::Edition);
+    let has_same_rows = form.items.len() == current.items.len()
+        && form.items.iter().zip(&current.items).all(|(row, known)| row.sells_same(known));
+    if has_same_rows && !is_new_kind {
+        return Stock::default();
+    }
     if is_edition {
         checker.check_edition();
     }
-    if is_edition && !form.has(Field::Items) {
-        change.skus = Some(checker.edition()).filter(|skus| !skus.iter().eq(drop.items.iter().map(|item| &item.sku)));
-        return Stock::default();
+    let stock = checker.listing(&[]);
+    let before = Checker::new(current, checker.currency, checker.now).listing(&[]).main;
+    if stock.main == before && !is_new_kind {
+        return stock;
     }
-    let stock = checker.stock();
-    let before: Vec<NewDropItem> = if current.has(Field::Items) {
-        Checker::new(current, checker.currency, checker.now).stock().main
-    } else {
-        let with_units = |item: &Item| {
-            let mut before = variant(&item.sku);
-            before.stock = Some(item.stock);
-            before
-        };
-        drop.items.iter().filter(|item| item.stock > 0).map(with_units).collect()
-    };
-    if stock.main != before || is_new(Field::Edition) {
-        // A threshold that was chosen elsewhere stays.
-        let follows_stock = drop.is_timed_edition() || drop.low_stock_threshold == units(&before) / 10;
-        change.low_stock_threshold = (follows_stock && !is_edition).then(|| units(&stock.main) / 10);
-        change.drop_items = Some(stock.main.clone());
-        // Clients that know no items show the drop's price.
-        if let Some(cover) = stock.main.iter().find(|item| item.product_id.as_ref() == Some(&drop.product.id)) {
-            change.price = cover.price.clone().filter(|price| *price != drop.product.price);
+    // A threshold that was chosen elsewhere stays.
+    let follows_stock = drop.is_timed_edition() || drop.low_stock_threshold == units(&before) / 10;
+    let threshold = Some(units(&stock.main) / 10).filter(|threshold| *threshold != drop.low_stock_threshold);
+    change.low_stock_threshold = threshold.filter(|_| follows_stock && !is_edition);
+    // Clients that know no items show the drop's price.
+    let of_product = stock.main.iter().find(|item| item.product_id.as_ref() == Some(&drop.product.id));
+    change.price = of_product.and_then(|item| item.price.clone()).filter(|price| *price != drop.product.price);
+    change.drop_items = match variants::plain(&stock.main) {
+        Some(plain) if of_product.is_some() && drop.item_details.is_empty() => {
+            Some(plain).filter(|plain| variants::plain(&before).as_ref() != Some(plain))
         }
-    }
+        _ => Some(stock.main.clone()),
+    };
     stock
 }

@@ -4,7 +4,6 @@ use livedrop_proto::input::moment_to_type;
 use livedrop_proto::rest::models::{Drop, DropOptions};
 
 use super::check::Checker;
-use crate::studio::wording::has_own_items;
 use crate::views::sale_terms::zone as zone_of;
 
 pub const MINUTE_SECONDS: u32 = 60;
@@ -16,8 +15,6 @@ pub struct Spec {
     api_name: Option<&'static str>,
     /// Its value in the form of a new drop.
     pub initial: &'static str,
-    /// The value for which its section stays closed, besides the empty one.
-    pub usual: &'static str,
     /// Its value for a drop that is edited or duplicated.
     pub stored: fn(&Drop) -> Option<String>,
     /// Puts it into a request. Fields that depend on each other are read in `create.rs` and `edit.rs` instead.
@@ -27,8 +24,7 @@ pub struct Spec {
 }
 
 impl Spec {
-    const PLAIN: Spec =
-        Spec { api_name: None, initial: "", usual: "", stored: |_| None, send: |_, _| {}, remove: None };
+    const PLAIN: Spec = Spec { api_name: None, initial: "", stored: |_| None, send: |_, _| {}, remove: None };
 }
 
 /// Declares [`Field`]. Each has its name in the form, and the parts of its [`Spec`] that differ from the plain one.
@@ -68,9 +64,7 @@ fields! {
     Draft = "draft" {}
     /// The button that was pressed, unless it was the one that saves.
     Intent = "intent" {}
-    /// `on` if the form has a table of items in place of one product.
-    Items = "items" { stored: |drop| has_own_items(drop).then(|| "on".to_owned()) }
-    /// Of a new table. Otherwise the product or the drop has it.
+    /// Of a new drop. Otherwise the drop has it.
     Currency = "currency" {}
     /// The search for products to add to the table.
     Find = "find" {}
@@ -86,32 +80,20 @@ fields! {
         send: |checker, options| options.description = checker.given(Field::Description).map(str::to_owned),
         remove: Some(|options| options.description = Some(String::new())),
     }
-    /// The sku of the item whose picture stands for the drop.
+    /// The sku of the item whose picture stands for the drop, unless a row of the table is chosen.
     Cover = "cover" {
         api_name: Some("cover_sku"),
         stored: |drop| drop.cover_sku.clone(),
         send: |checker, options| options.cover_sku = checker.given(Field::Cover).map(str::to_owned),
         remove: Some(|options| options.cover_sku = Some(String::new())),
     }
-    /// `on` if an order can have several items.
-    Cart = "cart" {
-        stored: |drop| drop.has_cart().then(|| "on".to_owned()),
-        send: |checker, options| options.cart = checker.form.has(Field::Cart).then_some(true),
-        remove: Some(|options| options.cart = Some(false)),
-    }
-    /// Empty in a new drop: the product's.
-    Price = "price" {
-        api_name: Some("price"),
-        stored: |drop| Some(crate::render::format::plain_amount(&drop.product.price)),
-        send: |checker, options| options.price = checker.price(),
-    }
+    /// `on` or `off` where that differs from the rule that a drop with several items has a cart.
+    Cart = "cart" { stored: unusual_cart }
     /// `on` for a timed edition.
     Edition = "edition" { stored: |drop| drop.is_timed_edition().then(|| "on".to_owned()) }
-    HasSizes = "has_sizes" {}
-    Stock = "stock" {}
+    /// Empty while it follows the stock.
     Limit = "limit" {
         api_name: Some("per_customer_limit"),
-        initial: "1",
         stored: |drop| Some(drop.per_customer_limit.to_string()),
     }
     /// `yes` or `no`.
@@ -143,11 +125,8 @@ fields! {
         remove: Some(|options| options.message_after_payment = Some(String::new())),
     }
     SaveDefaults = "save_defaults" {}
-    /// `now` or `later`.
-    Start = "start" {
-        initial: "now",
-        stored: |_| Some("later".to_owned()),
-    }
+    /// `now` or `later`. The form of a new drop leaves it out: that opens now unless it has a time.
+    Start = "start" { stored: |_| Some("later".to_owned()) }
     Starts = "starts" {
         api_name: Some("starts_at"),
         stored: |drop| local_time(drop, &drop.starts_at),
@@ -158,11 +137,8 @@ fields! {
     }
     /// An IANA name.
     Zone = "zone" { stored: |drop| Some(zone_of(drop).to_owned()) }
-    /// `room`, `first` or `draw`. Empty in the released form, where it means `first`, and when a draw is edited.
-    Mode = "mode" {
-        initial: "room",
-        stored: |drop| drop.draw.is_none().then(|| if drop.waiting_room.is_some() { "room" } else { "first" }.to_owned()),
-    }
+    /// `room`, `draw`, or else first come, first served. The answer about demand sets it.
+    Mode = "mode" { stored: |drop| Some(mode_of(drop).to_owned()) }
     /// `on` if one source may hold any number of units.
     Venue = "venue" { stored: |drop| (drop.share_per_source == Some(false)).then(|| "on".to_owned()) }
     /// When the entries of a draw close.
@@ -170,35 +146,26 @@ fields! {
     /// `all`, `early`, or `only` for a drop that needs the code or a follow date.
     Access = "access" {
         initial: "all",
-        usual: "all",
         stored: |drop| Some(if drop.access.is_some() { "only" } else { "all" }.to_owned()),
     }
-    /// The part of the stock that is for early access.
-    Early = "early" {}
     EarlyStarts = "early_starts" {}
     Code = "code" { api_name: Some("access_code") }
     Since = "since" {
         api_name: Some("followers_since"),
         stored: follow_date,
     }
-    /// `protected`, `open`, or `email` for a drop that only needs a confirmed email address.
-    Protection = "protection" {
-        initial: "protected",
-        usual: "protected",
-        stored: |drop| Some(protection_of(drop).to_owned()),
-    }
+    /// `protected`, `email` for a drop that only needs a confirmed email address, or else open. The answer about demand
+    /// sets it.
+    Protection = "protection" { stored: |drop| Some(protection_of(drop).to_owned()) }
     /// In minutes.
     Hold = "hold" {
         api_name: Some("hold_seconds"),
-        initial: "10",
-        usual: "10",
         stored: |drop| Some(drop.hold_seconds.div_ceil(MINUTE_SECONDS).to_string()),
         send: |checker, options| options.hold_seconds = Some(checker.hold_seconds()),
     }
     /// In hours.
     Offer = "offer" {
         api_name: Some("offer_seconds"),
-        usual: "24",
         stored: |drop| Some(drop.offer_seconds?.div_ceil(HOUR_SECONDS).to_string()),
         send: |checker, options| {
             options.offer_seconds = checker.seconds(Field::Offer, HOUR_SECONDS, DropOptions::OFFER_SECONDS);
@@ -225,12 +192,29 @@ fn follow_date(drop: &Drop) -> Option<String> {
     local_time(drop, since)?.split('T').next().map(str::to_owned)
 }
 
-/// The choice that stands for a drop's protection. Without a limit it is the default, which applies once one is set.
+fn unusual_cart(drop: &Drop) -> Option<String> {
+    if drop.has_cart() {
+        return (drop.items.len() == 1).then(|| "on".to_owned());
+    }
+    (drop.items.len() > 1 || drop.cart == Some(false)).then(|| "off".to_owned())
+}
+
+fn mode_of(drop: &Drop) -> &'static str {
+    // A timed edition gets no waiting room, whatever the demand.
+    let is_edition_in_demand = drop.is_timed_edition() && drop.protected == Some(true);
+    if drop.draw.is_some() {
+        "draw"
+    } else if drop.waiting_room.is_some() || is_edition_in_demand {
+        "room"
+    } else {
+        "first"
+    }
+}
+
 fn protection_of(drop: &Drop) -> &'static str {
     match (drop.protected, drop.verified_email) {
         (Some(true), _) => "protected",
         (_, Some(true)) => "email",
-        _ if drop.per_customer_limit == 0 => "protected",
         _ => "open",
     }
 }

@@ -1,25 +1,21 @@
 //! The planner's input, as it was typed.
 
 use std::borrow::Borrow;
-use std::collections::BTreeMap;
 
-use livedrop_proto::rest::drops::{DEFAULT_SKU, Item};
 use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::planning::DropDefaults;
 
+use super::demand::{DEMAND, Lacks};
 use super::field::Field;
-use super::items::{self, ItemRow};
+use super::items::{self, ItemRow, TABLE};
 use super::rows::Rows;
-use super::{legacy, pickup, rates, stock};
-
-/// The limit per customer that a new table starts with: room for a mixed cart, but not for a whole kiln.
-const TABLE_LIMIT: u32 = 10;
+use super::{legacy, pickup, rates};
 
 #[derive(Clone)]
 pub struct PlanForm {
     values: [String; Field::ALL.len()],
-    pub sizes: Rows,
+    pub lacks: Lacks,
     pub items: Vec<ItemRow>,
     pub rates: Rows<4>,
     pub slots: Rows,
@@ -27,9 +23,9 @@ pub struct PlanForm {
 
 impl PlanForm {
     pub fn empty() -> Self {
-        let sizes = Rows::new(&stock::SIZES, stock::suggested_rows());
+        let lacks = Lacks::default();
         let (rates, slots) = (Rows::new(&rates::RATES, Vec::new()), Rows::new(&pickup::SLOTS, Vec::new()));
-        PlanForm { values: std::array::from_fn(|_| String::new()), sizes, items: Vec::new(), rates, slots }
+        PlanForm { values: std::array::from_fn(|_| String::new()), lacks, items: Vec::new(), rates, slots }
     }
 
     /// A new drop in `currency`. Whether it is shipped stays open, even if there are default rates.
@@ -45,13 +41,12 @@ impl PlanForm {
         form
     }
 
-    /// What a drop has, with its rates in `currency`.
+    /// What a drop has besides its items, with its rates in `currency`.
     pub fn of(drop: &Drop, currency: &str) -> Self {
         let mut form = PlanForm::empty();
         for &field in Field::ALL {
             form.set(field, (field.spec().stored)(drop).unwrap_or_default());
         }
-        form.set_stock(&drop.items, &[]);
         form.rates.rows = rates::rows_of(&drop.shipping_rates(), currency);
         form.slots.rows = pickup::rows_of(drop);
         form
@@ -66,18 +61,12 @@ impl PlanForm {
         for [day, ..] in &mut form.slots.rows {
             day.clear();
         }
-        if drop.own_price.is_none() || drop.product.price.currency != currency {
-            form.set(Field::Price, "");
-        }
         form.set(Field::From, &drop.id);
         form.set(Field::Zone, drop.time_zone.as_deref().unwrap_or_default());
         let needs_start = drop.waiting_room.is_some() || early.is_some() && drop.draw.is_none();
         form.set(Field::Start, if needs_start { "later" } else { "now" });
-        if drop.draw.is_some() {
-            form.set(Field::Mode, "draw");
-        }
+        form.recall_answer(drop, early);
         if let Some(early) = early {
-            form.set_stock(&drop.items, &early.items);
             form.set(Field::Access, "early");
             form.set(Field::Since, PlanForm::of(early, currency).get(Field::Since));
         }
@@ -87,17 +76,16 @@ impl PlanForm {
     /// Takes over the submitted fields. Fields that the form did not have keep their value. `known` has the rates of the
     /// drop that is edited.
     pub fn receive(&mut self, fields: &[(String, String)], currency: &str, known: &[ShippingRate]) {
-        // Browsers do not send a checkbox that is off.
-        if self.sizes.receive(fields) {
-            self.set(Field::HasSizes, "");
-        }
         if self.rates.receive(fields) {
             rates::keep_further(self, fields, currency, known);
         }
-        if submitted(fields, Field::Items.name()).is_some() {
+        if submitted(fields, TABLE).is_some() {
             self.items = items::receive(fields);
         }
         self.slots.receive(fields);
+        if let Some(answer) = submitted(fields, DEMAND) {
+            self.answer(answer);
+        }
         for (name, value) in fields {
             if let Some(field) = Field::named(name) {
                 self.set(field, value.replace("\r\n", "\n"));
@@ -109,7 +97,9 @@ impl PlanForm {
     /// Carries out the button that adds or pages rows, and returns whether one was pressed.
     pub fn press(&mut self, fields: &[(String, String)]) -> bool {
         let Some(intent) = submitted(fields, "intent") else { return false };
-        self.sizes.press(intent);
+        if intent == "variant" {
+            items::add_variant(&mut self.items);
+        }
         self.rates.press(intent);
         self.slots.press(intent);
         true
@@ -142,42 +132,13 @@ impl PlanForm {
         self.set(Field::Seller, defaults.seller.as_deref().unwrap_or_default());
     }
 
-    /// Replaces the one product with a table of items. A drop that is neither edited nor copied gets a cart.
-    pub fn begin_table(&mut self, rows: Vec<ItemRow>, currency: &str) {
-        self.items = rows;
-        self.set(Field::Items, "on");
-        self.set(Field::Currency, currency);
-        self.set(Field::Price, "");
-        if !self.has(Field::From) && !self.has(Field::Version) {
-            self.set(Field::Cart, "on");
-            if self.is(Field::Limit, Field::Limit.spec().initial) {
-                self.set(Field::Limit, TABLE_LIMIT);
-            }
-        }
+    pub fn opens_now(&self) -> bool {
+        self.is(Field::Start, "now") || !self.has(Field::Start) && !self.has(Field::Starts)
     }
 
-    /// The form has the total of each variant, and the part of it that is for early access.
-    fn set_stock(&mut self, main: &[Item], early: &[Item]) {
-        let is_edition = self.has(Field::Edition);
-        let parts: BTreeMap<&str, u64> = early.iter().map(|item| (item.sku.as_str(), item.stock)).collect();
-        let row = |item: &Item| {
-            if is_edition {
-                return [item.sku.clone(), String::new(), String::new()];
-            }
-            let part = parts.get(item.sku.as_str()).copied().unwrap_or_default();
-            [item.sku.clone(), (item.stock + part).to_string(), if part > 0 { part.to_string() } else { String::new() }]
-        };
-        match main {
-            [only] if only.sku == DEFAULT_SKU => {
-                let [_, total, part] = row(only);
-                self.set(Field::Stock, total);
-                self.set(Field::Early, part);
-            }
-            sizes => {
-                self.set(Field::HasSizes, "on");
-                self.sizes.rows = sizes.iter().map(row).collect();
-            }
-        }
+    /// Whether a drop with this many items gets a cart.
+    pub fn has_cart(&self, items: usize) -> bool {
+        !self.lacks.rooms && (self.is(Field::Cart, "on") || items > 1 && !self.is(Field::Cart, "off"))
     }
 }
 

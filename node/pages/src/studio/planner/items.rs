@@ -1,4 +1,4 @@
-//! The table of a drop with many items: a row for each product or variant, as it was typed.
+//! The table of a drop's items: a row for each product or variant, as it was typed.
 //!
 //! Unlike the other lists it shows all rows, because prices are compared and filled in down a column.
 
@@ -6,17 +6,20 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use askama::Template;
 use askama::filters::HtmlSafe;
-use livedrop_proto::rest::items::ITEMS_MAX;
+use livedrop_proto::rest::items::{ITEMS_MAX, ItemDetails};
 use livedrop_proto::rest::models::Product;
 use livedrop_texts::t;
 
+use super::descriptions;
 use crate::render::format::plain_amount;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::products;
 use crate::views::product_image::ProductImage;
 
-/// The key of errors of the table as a whole.
+/// The field that a form with the table has, and the key of errors of the table as a whole.
 pub const TABLE: &str = "items";
+/// The radio buttons that choose the cover. Their values are the indices of the rows.
+const COVER: &str = "cover_row";
 /// Longer image URLs are not shown, since the form carries them.
 const IMAGE_URL_MAX: usize = 250;
 
@@ -40,23 +43,38 @@ impl Origin {
 pub enum Cell {
     Name,
     Variant,
+    Description,
     Price,
     Units,
+    /// The units that only early access has. Only a copied drop or an earlier form has any.
     Early,
+    /// An amount in place of the drop's rate, or the word for an item that needs no shipping.
+    Shipping,
     Limit,
 }
 
 impl Cell {
-    const ALL: [Cell; 6] = [Cell::Name, Cell::Variant, Cell::Price, Cell::Units, Cell::Early, Cell::Limit];
+    const ALL: [Cell; 8] = [
+        Cell::Name,
+        Cell::Variant,
+        Cell::Description,
+        Cell::Price,
+        Cell::Units,
+        Cell::Early,
+        Cell::Shipping,
+        Cell::Limit,
+    ];
 
     /// The name of its column, the id of its label, and an attribute of its input.
     fn spec(self) -> (&'static str, &'static str, (&'static str, &'static str)) {
         match self {
             Cell::Name => ("name", "catalog-name", ("maxlength", "200")),
             Cell::Variant => ("variant", "stock-variant", ("maxlength", "64")),
+            Cell::Description => ("description", "items-description", ("maxlength", "20000")),
             Cell::Price => ("price", "catalog-price", ("inputmode", "decimal")),
             Cell::Units => ("units", "planner-quantity", ("inputmode", "numeric")),
             Cell::Early => ("early", "planner-early-part", ("inputmode", "numeric")),
+            Cell::Shipping => ("shipping", "items-shipping", ("list", "no-shipping")),
             Cell::Limit => ("limit", "items-limit", ("inputmode", "numeric")),
         }
     }
@@ -67,7 +85,7 @@ impl Cell {
     }
 }
 
-/// The name and the limit of a product are those of its first row.
+/// The name, the description and the limit of a product are those of its first row.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct ItemRow {
     /// Empty if its photo was not stored.
@@ -80,6 +98,11 @@ pub struct ItemRow {
     image: String,
     /// Empty until it is in a drop.
     pub sku: String,
+    /// The digest of the description that its product had.
+    pub described: String,
+    /// Whether the description is in its cell. An earlier form has none, and a long one leaves some out.
+    pub has_description: bool,
+    pub is_cover: bool,
     cells: [String; Cell::ALL.len()],
 }
 
@@ -93,10 +116,12 @@ impl ItemRow {
             origin: if is_unfinished { Origin::Draft } else { Origin::Catalog },
             pictures: product.pictures.clone(),
             image: image.filter(|url| product.pictures.is_empty() && url.len() <= IMAGE_URL_MAX).unwrap_or_default(),
+            described: descriptions::digest(&product.description),
+            has_description: true,
             ..ItemRow::default()
         };
         let price = if is_unfinished { String::new() } else { plain_amount(&product.price) };
-        row.with(Cell::Name, &product.name).with(Cell::Price, price)
+        row.with(Cell::Name, &product.name).with(Cell::Description, &product.description).with(Cell::Price, price)
     }
 
     /// A row for each variant of the product, or else one for itself.
@@ -121,9 +146,25 @@ impl ItemRow {
         self.cells[cell as usize].trim()
     }
 
-    pub fn with(mut self, cell: Cell, value: impl ToString) -> Self {
+    pub fn set(&mut self, cell: Cell, value: impl ToString) {
         self.cells[cell as usize] = value.to_string();
+    }
+
+    pub fn with(mut self, cell: Cell, value: impl ToString) -> Self {
+        self.set(cell, value);
         self
+    }
+
+    /// A row for another variant of its product, which has yet to be named.
+    pub fn sibling(&self) -> Self {
+        ItemRow { sku: String::new(), is_cover: false, ..self.clone() }.with(Cell::Variant, "").with(Cell::Early, "")
+    }
+
+    /// Whether both give the drop the same item. The description and the cover are no part of that.
+    pub fn sells_same(&self, other: &ItemRow) -> bool {
+        let has_same_cell = |cell: Cell| cell == Cell::Description || self.get(cell) == other.get(cell);
+        let is_same = self.product == other.product && self.sku == other.sku && self.picture == other.picture;
+        is_same && Cell::ALL.into_iter().all(has_same_cell)
     }
 
     pub fn image_url(&self, width: u32) -> String {
@@ -138,18 +179,30 @@ impl ItemRow {
     fn carried(&self) -> String {
         let origin = Origin::NAMES.into_iter().find(|(origin, _)| *origin == self.origin).map_or("", |(_, name)| name);
         let pictures = self.pictures.join(",");
-        [self.product.as_str(), origin, &self.picture, &pictures, &self.image, &self.sku].join("\t")
+        [self.product.as_str(), origin, &self.picture, &pictures, &self.image, &self.sku, &self.described].join("\t")
     }
 
     fn take_over(&mut self, carried: &str) {
-        let mut parts = carried.splitn(6, '\t').map(str::to_owned);
-        let [product, origin, picture, pictures, image, sku] =
+        let mut parts = carried.splitn(7, '\t').map(str::to_owned);
+        let [product, origin, picture, pictures, image, sku, described] =
             std::array::from_fn(|_| parts.next().unwrap_or_default());
         let origin = Origin::NAMES.into_iter().find(|(_, name)| *name == origin).map(|(origin, _)| origin);
         self.pictures = pictures.split(',').filter(|id| !id.is_empty()).map(str::to_owned).collect();
         self.origin = origin.unwrap_or_default();
-        (self.product, self.picture, self.image, self.sku) = (product, picture, image, sku);
+        self.product = product;
+        self.picture = picture;
+        self.image = image;
+        self.sku = sku;
+        self.described = described;
     }
+}
+
+/// What the cell for shipping shows for an item of a drop.
+pub fn shipping_of(item: &ItemDetails) -> String {
+    if item.no_shipping {
+        return t("items-no-shipping").to_owned();
+    }
+    item.postage.as_ref().map(plain_amount).unwrap_or_default()
 }
 
 /// The rows of a submitted table.
@@ -162,10 +215,29 @@ pub fn receive(fields: &[(String, String)]) -> Vec<ItemRow> {
         if column.is_empty() {
             rows.entry(index).or_default().take_over(value);
         } else if let Some(cell) = Cell::ALL.into_iter().find(|cell| column.strip_prefix('_') == Some(cell.spec().0)) {
-            rows.entry(index).or_default().cells[cell as usize] = value.replace(['\t', '\r', '\n'], " ");
+            let row = rows.entry(index).or_default();
+            if cell == Cell::Description {
+                row.set(cell, value.replace("\r\n", "\n"));
+                row.has_description = true;
+            } else {
+                row.set(cell, value.replace(['\t', '\r', '\n'], " "));
+            }
         }
     }
-    rows.into_values().collect()
+    let cover = super::form::submitted(fields, COVER).and_then(|index| index.parse::<usize>().ok());
+    if let Some(row) = cover.and_then(|index| rows.get_mut(&index)) {
+        row.is_cover = true;
+    }
+    let mut rows: Vec<ItemRow> = rows.into_values().collect();
+    descriptions::share(&mut rows);
+    rows
+}
+
+/// Adds a row for another variant of the last product, as `items.js` does in a browser with scripts.
+pub fn add_variant(rows: &mut Vec<ItemRow>) {
+    let last = rows.last().filter(|row| !row.product.is_empty() && rows.len() < ITEMS_MAX);
+    let added = last.map(ItemRow::sibling);
+    rows.extend(added);
 }
 
 #[derive(Template)]
@@ -173,13 +245,22 @@ pub fn receive(fields: &[(String, String)]) -> Vec<ItemRow> {
 pub struct ItemsView {
     /// The last one is blank: the model for the rows that `items.js` adds.
     rows: Vec<RowView>,
+    columns: Vec<ColumnView>,
     rows_max: usize,
     currency: String,
     has_bucket: bool,
+    offers_cover: bool,
+    /// Whether a product has a limit of its own. Otherwise `items.js` hides that column until it is asked for.
+    has_limits: bool,
     error: Option<String>,
 }
 
 impl HtmlSafe for ItemsView {}
+
+struct ColumnView {
+    name: &'static str,
+    label: &'static str,
+}
 
 struct RowView {
     /// Its index and its position. Both are empty in the model.
@@ -187,10 +268,12 @@ struct RowView {
     number: String,
     carried: String,
     product: String,
+    sku: String,
     image: String,
     /// Whether its product has an earlier row.
     is_further: bool,
     has_variant: bool,
+    is_cover: bool,
     cells: Vec<CellView>,
     error: String,
 }
@@ -200,6 +283,7 @@ struct CellView {
     label: &'static str,
     attribute: (&'static str, &'static str),
     value: String,
+    has_lines: bool,
     is_fixed: bool,
     is_invalid: bool,
 }
@@ -210,40 +294,69 @@ impl ItemsView {
         for row in rows.iter().filter(|row| !row.product.is_empty()) {
             *counts.entry(&row.product).or_default() += 1;
         }
-        let (model, mut seen) = (ItemRow::piece(String::new(), Vec::new()), BTreeSet::new());
+        let is_used = |cell: Cell| rows.iter().any(|row| !row.get(cell).is_empty());
+        let cells: Vec<Cell> = Cell::ALL.into_iter().filter(|cell| *cell != Cell::Early || is_used(*cell)).collect();
+        let undescribed = descriptions::left_out(rows);
+        let model = ItemRow::piece(String::new(), Vec::new());
+        let mut seen = BTreeSet::new();
         let indexed = rows.iter().enumerate().map(|(index, row)| (Some(index), row)).chain([(None, &model)]);
         let views = indexed.map(|(index, row)| {
             let error_of = |cell: Cell| index.and_then(|index| errors.of(&cell.field(index)));
+            let has_siblings = counts.get(row.product.as_str()).is_some_and(|count| *count > 1);
+            let is_further = has_siblings && !seen.insert(row.product.clone());
             let cell = |cell: Cell| {
                 let (column, label, attribute) = cell.spec();
+                let has_lines = cell == Cell::Description;
+                let is_left_out = has_lines && undescribed.contains(row.product.as_str());
+                let is_blank = is_left_out || has_lines && is_further;
                 CellView {
                     column,
                     label: t(label),
                     attribute,
-                    value: row.cells[cell as usize].clone(),
-                    is_fixed: cell == Cell::Name && row.origin == Origin::Catalog,
+                    value: if is_blank { String::new() } else { row.cells[cell as usize].clone() },
+                    has_lines,
+                    is_fixed: is_left_out || cell == Cell::Name && row.origin == Origin::Catalog,
                     is_invalid: error_of(cell).is_some(),
                 }
             };
-            let has_siblings = counts.get(row.product.as_str()).is_some_and(|count| *count > 1);
             RowView {
                 index: index.map(|index| index.to_string()).unwrap_or_default(),
                 number: index.map(|index| (index + 1).to_string()).unwrap_or_default(),
                 carried: row.carried(),
                 product: row.product.clone(),
+                sku: row.sku.clone(),
                 image: row.image_url(160),
-                is_further: has_siblings && !seen.insert(row.product.clone()),
+                is_further,
                 has_variant: has_siblings || !row.get(Cell::Variant).is_empty() || error_of(Cell::Variant).is_some(),
-                cells: Cell::ALL.map(cell).into(),
+                is_cover: row.is_cover,
+                cells: cells.iter().copied().map(cell).collect(),
                 error: Cell::ALL.into_iter().filter_map(error_of).collect::<Vec<_>>().join(" "),
             }
         });
+        let column = |cell: &Cell| {
+            let (name, label, _) = cell.spec();
+            ColumnView { name, label: t(label) }
+        };
         ItemsView {
             rows: views.collect(),
+            columns: cells.iter().map(column).collect(),
             rows_max: ITEMS_MAX,
             currency: currency.to_owned(),
             has_bucket,
+            offers_cover: false,
+            has_limits: is_used(Cell::Limit),
             error: errors.of(TABLE).map(str::to_owned),
         }
+    }
+
+    /// Lets the seller choose the cover among the rows. Until they do, it is the item with `sku`, if there is one.
+    pub fn with_cover(mut self, sku: &str) -> Self {
+        self.offers_cover = true;
+        if !sku.is_empty() && self.rows.iter().all(|row| !row.is_cover) {
+            for row in &mut self.rows {
+                row.is_cover = row.sku == sku;
+            }
+        }
+        self
     }
 }

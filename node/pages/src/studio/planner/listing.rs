@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::input::parse_amount;
+use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::NewDropItem;
-use livedrop_texts::t;
+use livedrop_texts::{Language, t, text};
 
 use super::check::Checker;
 use super::field::Field;
@@ -49,7 +50,7 @@ impl Checker<'_> {
                 self.errors.parsed(&Cell::Price.field(index), parse_amount(row.get(Cell::Price), self.currency));
             let limit = Some(form.items[first].get(Cell::Limit)).filter(|typed| !matches!(*typed, "" | "0"));
             let limit = limit.and_then(|typed| self.count(&Cell::Limit.field(first), typed, 1..=u64::from(u32::MAX)));
-            let item = NewDropItem::builder()
+            let mut item = NewDropItem::builder()
                 .sku(skus.of(row, name))
                 .product_id(row.product.as_str())
                 .maybe_price(price)
@@ -57,11 +58,15 @@ impl Checker<'_> {
                 .maybe_picture_id(Some(row.picture.as_str()).filter(|id| !id.is_empty()))
                 .maybe_product_limit(limit.and_then(|limit| u32::try_from(limit).ok()))
                 .build();
+            self.set_shipping(&mut item, index);
             stock.rows.insert(item.sku.clone(), index);
+            if row.is_cover {
+                stock.cover = Some(item.sku.clone());
+            }
             if is_edition {
                 stock.main.push(item);
-            } else if let Some(total) = self.quantity(&Cell::Units.field(index), row.get(Cell::Units), 0) {
-                self.split(&mut stock, item, total, (&Cell::Early.field(index), row.get(Cell::Early)));
+            } else {
+                self.add_units(&mut stock, &item, index);
             }
         }
         if products.values().all(|(_, count)| *count == 0) {
@@ -69,10 +74,30 @@ impl Checker<'_> {
         }
         if is_edition {
             stock.early.clone_from(&stock.main);
-        } else {
-            self.check_parts(&stock, TABLE);
+        } else if stock.main.is_empty() {
+            // Early access that has every unit has the first pick of all.
+            std::mem::swap(&mut stock.main, &mut stock.early);
         }
         stock
+    }
+
+    fn set_shipping(&mut self, item: &mut NewDropItem, index: usize) {
+        let form = self.form;
+        let typed = form.items[index].get(Cell::Shipping);
+        // The language can change while a form is open.
+        let is_word = |language: Language| language.within(|| t("items-no-shipping")).eq_ignore_ascii_case(typed);
+        if typed.is_empty() {
+            return;
+        }
+        if Language::ALL.into_iter().any(is_word) {
+            item.no_shipping = !form.is(Field::Ships, "no") || form.has(Field::Pickup);
+        } else if !form.is(Field::Ships, "no") {
+            item.postage = parse_amount(typed, self.currency).ok();
+            if item.postage.is_none() {
+                let reason = text("items-error-shipping").with("word", t("items-no-shipping"));
+                self.errors.add(&Cell::Shipping.field(index), reason);
+            }
+        }
     }
 }
 
@@ -102,6 +127,7 @@ impl Skus {
         }
         let cut = |text: &str, most: usize| text.chars().take(most).collect::<String>().trim().to_owned();
         let base = match row.get(Cell::Variant) {
+            "" if self.has_one_product => DEFAULT_SKU.to_owned(),
             "" => cut(name, SKU_MAX),
             variant if self.has_one_product => cut(variant, SKU_MAX),
             variant => {
@@ -124,6 +150,7 @@ pub fn cell_of(api_name: Option<&str>) -> Cell {
         Some("stock") => Cell::Units,
         Some("price") => Cell::Price,
         Some("variant") => Cell::Variant,
+        Some("postage" | "no_shipping") => Cell::Shipping,
         Some("product_limit") => Cell::Limit,
         _ => Cell::Name,
     }

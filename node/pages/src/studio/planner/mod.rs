@@ -1,6 +1,6 @@
 //! The form that plans a drop, duplicates one, or edits one.
 //!
-//! It is one page, for one product or for a table of items, and all its state is in its fields: the browser keeps
+//! It is one page with a table of items, and all its state is in its fields: the browser keeps
 //! unfinished plans (`drafts.js`), and the server only the products of their photos. Input is never guessed. A value that
 //! is missing, in the past or invalid is requested again, with the reason at its field.
 
@@ -9,13 +9,15 @@ mod check;
 mod cover;
 pub mod create;
 pub mod defaults;
+mod demand;
+mod descriptions;
 pub mod drafts;
 pub mod edit;
-mod edition;
 mod field;
 mod finder;
 mod form;
 mod items;
+mod kept;
 mod legacy;
 mod listing;
 mod message;

@@ -1,4 +1,4 @@
-//! Lists of rows in a form: sizes, shipping rates and pickup slots.
+//! Lists of rows in a form: shipping rates and pickup slots.
 
 use std::collections::BTreeMap;
 
@@ -37,15 +37,13 @@ pub struct Layout<const N: usize = 3> {
 pub struct Rows<const N: usize = 3> {
     layout: &'static Layout<N>,
     pub rows: Vec<Row<N>>,
-    /// What the form has filled into the first column by itself.
-    pub suggested: Vec<String>,
     /// The row that was just added.
     focus: Option<usize>,
 }
 
 impl<const N: usize> Rows<N> {
     pub fn new(layout: &'static Layout<N>, rows: Vec<Row<N>>) -> Self {
-        Rows { layout, rows, suggested: Vec::new(), focus: None }
+        Rows { layout, rows, focus: None }
     }
 
     /// The name of a cell's field.

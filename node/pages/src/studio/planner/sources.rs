@@ -11,7 +11,6 @@ use livedrop_proto::rest::operations as op;
 use livedrop_texts::text;
 
 use super::drafts;
-use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::items::{Cell, ItemRow, Origin, TABLE};
 use crate::render::format::plain_amount;
@@ -74,9 +73,6 @@ pub async fn update(
     currency: &str,
     errors: &mut FieldErrors,
 ) -> Result<bool, PageError> {
-    if !form.has(Field::Items) {
-        return Ok(false);
-    }
     let intent = submitted(fields, "intent").unwrap_or_default();
     let removed = intent.strip_prefix("remove-").and_then(|index| index.parse::<usize>().ok());
     if let Some(row) = removed.filter(|index| *index < form.items.len()).map(|index| form.items.remove(index))
@@ -162,6 +158,7 @@ pub async fn rows_of(
                 .with(Cell::Price, plain_amount(&details.price))
                 .with(Cell::Units, typed(total))
                 .with(Cell::Early, if part > 0 { typed(part) } else { String::new() })
+                .with(Cell::Shipping, super::items::shipping_of(details))
                 .with(Cell::Limit, details.product_limit.map(|limit| limit.to_string()).unwrap_or_default()),
         );
     }

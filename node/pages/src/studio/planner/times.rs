@@ -33,8 +33,8 @@ impl Checker<'_> {
         let mut early_starts = None;
         if self.form.is(Field::Access, "early") {
             early_starts = self.future_time(Field::EarlyStarts);
-            if self.form.is(Field::Start, "now") && !self.form.is(Field::Mode, "draw") {
-                self.errors.add(Field::Start.name(), t("planner-error-early-needs-later"));
+            if self.form.opens_now() && !self.form.is(Field::Mode, "draw") {
+                self.errors.add(Field::Starts.name(), t("planner-error-early-needs-later"));
             }
             self.ensure_order(early_starts, draws.or(starts), Field::EarlyStarts, "planner-error-early-too-late");
         }
@@ -44,12 +44,10 @@ impl Checker<'_> {
     pub fn start(&mut self) -> Option<Timestamp> {
         self.check_zone();
         match (self.form.get(Field::Start), self.form.has(Field::Starts)) {
-            ("later", true) => self.future_time(Field::Starts),
-            ("later", false) => self.refuse(Field::Starts, "planner-error-no-time"),
-            ("now", false) => None,
             // A sale that has opened cannot be taken back, so a leftover time is not ignored.
             ("now", true) => self.refuse(Field::Starts, "planner-error-now-and-time"),
-            _ => self.refuse(Field::Start, "planner-error-no-start"),
+            ("later", false) => self.refuse(Field::Starts, "planner-error-no-time"),
+            _ => self.future_time(Field::Starts),
         }
     }
 

@@ -7,9 +7,9 @@ use super::field::Field;
 use super::form::PlanForm;
 
 impl PlanForm {
-    /// Whether the drop gets a waiting room. That is the initial choice, so it yields where there can be none.
+    /// Whether the drop gets a waiting room. Where there can be none, it keeps the rest of its answer about demand.
     pub fn has_room(&self) -> bool {
-        self.is(Field::Mode, "room") && self.is(Field::Start, "later") && !self.has(Field::Edition)
+        self.is(Field::Mode, "room") && !self.opens_now() && !self.has(Field::Edition) && !self.lacks.rooms
     }
 
     /// Whether the choice is first come, first served. The released form sent nothing for it.
@@ -17,11 +17,8 @@ impl PlanForm {
         !matches!(self.get(Field::Mode), "room" | "draw")
     }
 
-    /// Takes back the choice of a waiting room in a shop that has none yet.
-    pub fn offer_room(&mut self, has_rooms: bool) {
-        if !has_rooms && self.is(Field::Mode, "room") {
-            self.set(Field::Mode, "first");
-        }
+    pub fn wants_protection(&self) -> bool {
+        self.is(Field::Protection, "protected") && !self.lacks.mail
     }
 
     /// Whether a limit applies per card, which costs buyers no step. Only one level of protection says otherwise.
