@@ -134,13 +134,9 @@ export async function recordAppearance(page, selector) {
 
 /** Publishes an unprotected drop that opens now and is not shipped, from the planner that the page shows. */
 export async function publishDrop(page, { quantity, limit = 1 }) {
-  await page.getByLabel("Quantity", { exact: true }).fill(String(quantity));
+  await page.getByLabel("Quantity 1", { exact: true }).fill(String(quantity));
   await page.getByLabel("Limit per customer").fill(String(limit));
   await page.getByRole("radio", { name: /^No, / }).check();
-  const protection = page.locator("details", { hasText: "Reseller protection" });
-  await protection.locator("summary").click();
-  // A shop that sends no email offers no protection.
-  for (const open of await protection.getByRole("radio", { name: /^Open/ }).all()) await open.check();
   await page.getByRole("button", { name: "Publish drop" }).click();
   await page.waitForURL(/studio\/drops\/drp_/);
 }

@@ -195,7 +195,7 @@ fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
     let price = first.and_then(|first| first.price.clone());
     let product = product.filter(|product| first.is_some_and(|first| first.product_id.as_ref() == Some(&product.id)));
     options.price = price.filter(|price| !is_plain || product.is_none_or(|product| *price != product.price));
-    options.cover_sku = stock.cover.clone();
+    options.cover_sku.clone_from(&stock.cover);
     options.cart = form.has_cart(stock.rows.len()).then_some(true);
     options.pickup = checker.pickup(&[]);
     options.share_per_source = form.shares(limit).filter(|_| !form.lacks.rooms);

@@ -1,0 +1,81 @@
+// Steps that fill in the planner, for stories of sellers who run one drop after another. Rows count from 1.
+import { expect } from "@playwright/test";
+
+import { cell } from "./selling.js";
+
+const COLUMNS = {
+  name: "Name",
+  variant: "Variant",
+  description: "Description",
+  price: "Price",
+  quantity: "Quantity",
+  shipping: "Shipping",
+};
+const ANSWERS = { steady: /^Steady/, rush: /^It may sell out/, draw: /^Far more people/ };
+
+const field = (page, label) => page.getByLabel(label, { exact: true });
+
+/** Opens a section that is closed. */
+async function unfold(page, summary) {
+  const section = page.locator("details", { has: page.locator("summary", { hasText: summary }) });
+  if ((await section.getAttribute("open")) === null) await section.locator("summary").click();
+}
+
+/** Opens the planner with a row for each variant of these products, or with an empty table. */
+export const openPlanner = (page, products = []) =>
+  page.goto(`/studio/drops/new?items=on${products.map(({ id }) => `&pick=${id}`).join("")}`);
+
+/** Fills in the cells of a row, by the keys of `COLUMNS`. `shipping` shows only once the drop ships. */
+export async function fillRow(page, row, values) {
+  for (const [key, value] of Object.entries(values)) await cell(page, COLUMNS[key], row).fill(String(value));
+}
+
+export async function fillRows(page, rows) {
+  for (const [index, values] of rows.entries()) await fillRow(page, index + 1, values);
+}
+
+/** Presses a button that adds a row, and returns the number of that row. */
+async function addRow(page, button) {
+  const rows = page.locator("#items .piece");
+  const count = (await rows.count()) + 1;
+  await page.locator("#items > .row").getByRole("button", { name: button }).click();
+  await expect(rows).toHaveCount(count);
+  await expect(page.locator("#items .piece.busy")).toHaveCount(0);
+  return count;
+}
+
+export async function addItem(page, values) {
+  await fillRow(page, await addRow(page, "Add item without photo"), values);
+}
+
+/** Divides the last row into sizes, such as `{ S: 4, M: 6 }`. */
+export async function addSizes(page, quantities) {
+  const first = await page.locator("#items .piece").count();
+  const sizes = Object.entries(quantities);
+  for (let added = 1; added < sizes.length; added += 1) await addRow(page, "Add size or variant");
+  for (const [index, [variant, quantity]] of sizes.entries()) await fillRow(page, first + index, { variant, quantity });
+}
+
+export const setTitle = (page, title) => field(page, "Title (optional)").fill(title);
+
+/** `answer` is `steady`, `rush` or `draw`. */
+export const expectDemand = (page, answer) => page.getByRole("radio", { name: ANSWERS[answer] }).check();
+
+export const setLimit = (page, limit) => field(page, "Limit per customer").fill(String(limit));
+
+/** Times are local, as in `2027-06-15T18:00`. */
+export async function setDates(page, { opens, entriesClose, ends }) {
+  if (opens !== undefined) await field(page, "Opens").fill(opens);
+  if (entriesClose !== undefined) await field(page, "Entries close").fill(entriesClose);
+  if (ends !== undefined) await field(page, "Ends").fill(ends);
+}
+
+export const shipNothing = (page) => page.getByRole("radio", { name: /^No, / }).check();
+
+/** Without `from`, subscribers can buy at once. */
+export async function letSubscribersPickFirst(page, { code, from = "" }) {
+  await unfold(page, "Early access for subscribers");
+  await page.getByRole("radio", { name: /^Subscribers first/ }).check();
+  await field(page, "Access code").fill(code);
+  await field(page, "Subscribers can buy from").fill(from);
+}
