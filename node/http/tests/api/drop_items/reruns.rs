@@ -4,7 +4,7 @@ use super::*;
 
 impl Pottery {
     async fn with_moves() -> Self {
-        let node = Node::new();
+        let (node, _outbox) = with_mail(caller_limits());
         node.backend.activate_version(6);
         Pottery::on(node).await
     }
