@@ -1,5 +1,8 @@
 //! Drafts, defaults and duplicates.
 
+use livedrop_test_shop::Import;
+use serde_json::Value;
+
 use crate::support::Cluster;
 
 #[tokio::test]
@@ -114,4 +117,20 @@ async fn a_drop_of_many_items_is_made_from_a_file_extended_and_run_again() {
     assert_eq!(shell.run("drop end drp_1 --yes --token ada").await.code, 0);
     let again = shell.run("drop duplicate drp_1 --unsold-only --token ada").await;
     assert!(again.stdout.contains("5.00 to 9.00 EUR"), "{again:?}");
+}
+
+#[tokio::test]
+async fn importing_products_again_changes_nothing() {
+    let cluster = Cluster::with_nodes(1).await;
+    let shell = cluster.shell();
+    let import = async |list: Import| {
+        let file = shell.file("products", &list.text);
+        let update = if list.update { "--update" } else { "" };
+        let draft = if list.as_drafts { "--draft" } else { "" };
+        let command = format!("product import --token ada --currency EUR -o json {update} {draft} {}", file.display());
+        let ended = shell.run(&command).await;
+        let sum: Value = serde_json::from_str(&ended.stdout).unwrap_or_else(|_| panic!("{ended:?}"));
+        sum["added"].as_u64().unwrap() + sum["changed"].as_u64().unwrap()
+    };
+    cluster.check_repeated_imports("ada", 0..40, import).await;
 }

@@ -12,6 +12,7 @@
 mod accounts;
 mod engine;
 mod faults;
+mod imports;
 mod members;
 mod names;
 mod node;
@@ -35,6 +36,7 @@ use tokio::net::TcpListener;
 
 pub use accounts::{PASSWORD, email};
 pub use faults::{Fault, INJECTED_REQUEST_ID, Injection};
+pub use imports::Import;
 pub use livedrop_workers::mail::links::Purpose;
 pub use members::Member;
 pub use sales::{euros, photo};

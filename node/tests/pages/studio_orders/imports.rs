@@ -1,5 +1,7 @@
 //! Imports in the studio: a preview first, with columns that can be assigned.
 
+use livedrop_test_shop::Import;
+
 use super::super::browser::Browser;
 use super::super::sample_shop::sample_shop;
 use super::{address, assert_page, buy, reference, shop_that_ships};
@@ -33,6 +35,22 @@ async fn products_are_previewed_assigned_and_imported_once() {
 }
 
 #[tokio::test]
+async fn importing_products_again_changes_nothing() {
+    let shop = sample_shop().await;
+    shop.add_account("otto", "creator").await;
+    let mut otto = Browser::signed_in(&shop, "otto").await;
+    let import = async |list: Import| {
+        let mut fields = vec![("table", list.text.as_str()), ("currency", "EUR"), ("step", "import")];
+        fields.extend(list.update.then_some(("update", "on")));
+        fields.extend(list.as_drafts.then_some(("drafts", "on")));
+        let page = otto.submit_form(PRODUCTS, PRODUCTS, &fields).await.text;
+        let count = |label: &str| page.split_once(label)?.1.split_once('.')?.0.parse::<u64>().ok();
+        count("Added: ").zip(count("Updated: ")).map_or_else(|| panic!("{page}"), |(added, updated)| added + updated)
+    };
+    shop.check_repeated_imports("otto", 40..240, import).await;
+}
+
+#[tokio::test]
 async fn previews_of_people_and_shipments_name_the_rows_that_are_left_out() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
@@ -63,8 +81,12 @@ async fn tracking_numbers_are_imported_by_the_number_on_the_slip() {
     let (url, fields) = ("/studio/shipping/import", [("table", table.as_str()), ("step", "import")]);
     let foreign = Browser::signed_in(&shop, "otto").await.submit_form(url, url, &fields).await;
     assert_eq!(foreign.text.matches("does not name exactly one").count(), 4, "{}", foreign.text);
-    assert_eq!(mira.submit_form(url, url, &fields).await.text.matches("does not name exactly one").count(), 1);
-    for (order, number) in [("ord_1", "A1"), ("ord_2", "B2"), ("ord_3", "B2")] {
-        assert_eq!(shop.get("ada", &format!("/v1/orders/{order}/shipments")).await["items"][0]["number"], number);
+    for _ in 0..2 {
+        assert_eq!(mira.submit_form(url, url, &fields).await.text.matches("does not name exactly one").count(), 1);
+        for (order, number) in [("ord_1", "A1"), ("ord_2", "B2"), ("ord_3", "B2")] {
+            let shipments = shop.get("ada", &format!("/v1/orders/{order}/shipments")).await;
+            assert_eq!(shipments["items"][0]["number"], number);
+            assert!(shipments["items"][1].is_null(), "{shipments}");
+        }
     }
 }
