@@ -41,6 +41,7 @@ mod storefront;
 mod studio;
 mod studio_orders;
 mod takedowns;
+mod variants_and_free_items;
 mod waiting_room;
 mod watching;
 mod withdrawals;
