@@ -54,6 +54,21 @@ impl Client {
         Ok(self.execute(call).await?.body)
     }
 
+    /// As [`Client::ship_order`], for some or all of the units of an order. It is to be shipped until none is left.
+    pub async fn record_shipment(
+        &self,
+        order: &str,
+        shipment: &models::NewOrderShipment,
+    ) -> Result<List<models::Shipment>, Error> {
+        let call = Call::new(op::RecordShipment::new(order, shipment.clone())).idempotent();
+        Ok(self.execute(call).await?.body)
+    }
+
+    /// As [`Client::shipments`], with the units in each.
+    pub async fn order_shipments(&self, order: &str) -> Result<List<models::Shipment>, Error> {
+        Ok(self.execute(Call::new(op::ListOrderShipments::new(order))).await?.body)
+    }
+
     /// The parcels that were sent for an order.
     pub async fn shipments(&self, order: &str) -> Result<List<Shipment>, Error> {
         Ok(self.execute(Call::new(op::ListShipments::new(order))).await?.body)

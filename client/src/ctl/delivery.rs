@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use livedrop_proto::input::file::{Defaults, Entry, ListKind, excel_rows};
 use livedrop_proto::input::{format_timestamp, parse_timestamp};
-use livedrop_proto::rest::delivery::{Address, NewShipment, ParcelError, ParcelsShipped, ShipParcels, Shipment};
-use livedrop_proto::rest::lines::OrderLine;
+use livedrop_proto::rest::delivery::{Address, ParcelError, ParcelsShipped, ShipParcels};
+use livedrop_proto::rest::lines::{LineUnits, OrderLine};
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::models::{Parcel, ShippingAddress};
+use livedrop_proto::rest::models::{NewOrderShipment, Parcel, Shipment, ShippingAddress};
 
 use super::batches::place_in_file;
 use super::context::Context;
@@ -16,6 +16,7 @@ use super::error::{CommandError, Exit};
 use super::list_file::{self, ListArgs};
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
+use super::sales::parse_line;
 use super::{catalog, money, order};
 
 /// The most parcels in one request.
@@ -81,6 +82,13 @@ pub struct ShipArgs {
     /// The tracking URL
     #[arg(long, value_name = "URL", requires = "carrier")]
     link: Option<String>,
+    /// Units of one item that are in the parcel; can be repeated [default: all that are still to be shipped]
+    #[arg(long = "line", value_name = "SKU=UNITS", requires = "carrier", value_parser = parse_line)]
+    lines: Vec<LineUnits>,
+    /// With --line and without --number: how many shipments the order has so far, so that this one is not taken for an
+    /// earlier one with the same units
+    #[arg(long, value_name = "COUNT", requires = "lines")]
+    after: Option<u32>,
 }
 
 #[derive(Debug, Args)]
@@ -131,21 +139,36 @@ pub async fn address(context: &Context, AddressArgs { id, new }: AddressArgs) ->
     Ok(Exit::Ok)
 }
 
-pub async fn ship(context: &Context, ShipArgs { id, carrier, number, link }: ShipArgs) -> Result<Exit, CommandError> {
+pub async fn ship(context: &Context, args: ShipArgs) -> Result<Exit, CommandError> {
+    let ShipArgs { id, carrier, number, link, lines, after } = args;
     let list = match carrier {
         Some(carrier) => {
-            let shipment = NewShipment { carrier, number, link };
+            let shipment = NewOrderShipment::builder()
+                .carrier(carrier)
+                .maybe_number(number)
+                .maybe_link(link)
+                .maybe_lines(Some(lines).filter(|lines| !lines.is_empty()))
+                .maybe_after(after)
+                .build();
             let what = format!("the shipment of {id} cannot be recorded");
-            context.signed_in(&what, async |client| client.ship_order(&id, &shipment).await).await?
+            context.signed_in(&what, async |client| client.record_shipment(&id, &shipment).await).await?
         }
         None => {
             let what = format!("the shipments of {id} cannot be listed");
-            context.signed_in(&what, async |client| client.shipments(&id).await).await?
+            context.signed_in(&what, async |client| client.order_shipments(&id).await).await?
         }
     };
     let text = |text: &Option<String>| text.clone().unwrap_or_else(|| "-".to_owned());
-    let row = |one: &Shipment| vec![one.sent_at.clone(), one.carrier.clone(), text(&one.number), text(&one.link)];
-    context.output.list(&list, &["SENT AT", "CARRIER", "NUMBER", "LINK"], list.items.iter().map(row).collect())?;
+    let is_in_parts = list.items.iter().any(|one| !one.lines.is_empty());
+    let row = |one: &Shipment| {
+        let mut cells = vec![one.sent_at.clone(), one.carrier.clone(), text(&one.number), text(&one.link)];
+        let units: Vec<String> = one.lines.iter().map(|line| format!("{} × {}", line.units, line.sku)).collect();
+        cells.extend(is_in_parts.then(|| units.join(", ")));
+        cells
+    };
+    let mut headings = vec!["SENT AT", "CARRIER", "NUMBER", "LINK"];
+    headings.extend(is_in_parts.then_some("UNITS"));
+    context.output.list(&list, &headings, list.items.iter().map(row).collect())?;
     Ok(Exit::Ok)
 }
 
@@ -178,11 +201,11 @@ pub async fn receipt(context: &Context, id: &str) -> Result<Exit, CommandError> 
     Ok(Exit::Ok)
 }
 
-/// What is left of an order with several lines: `2 × mug, 1 × vase`, and the sum of the units.
-pub fn units_left(lines: &[OrderLine]) -> Option<(String, u32)> {
-    let left = lines.iter().filter(|line| line.units_left() > 0);
-    let skus: Vec<String> = left.map(|line| format!("{} × {}", line.units_left(), line.sku)).collect();
-    (lines.len() > 1).then(|| (skus.join(", "), lines.iter().map(OrderLine::units_left).sum()))
+/// The `units` of an order with several lines: `2 × mug, 1 × vase`, and their sum.
+pub fn list_units(lines: &[OrderLine], units: fn(&OrderLine) -> u32) -> Option<(String, u32)> {
+    let left = lines.iter().filter(|line| units(line) > 0);
+    let skus: Vec<String> = left.map(|line| format!("{} × {}", units(line), line.sku)).collect();
+    (lines.len() > 1).then(|| (skus.join(", "), lines.iter().map(units).sum()))
 }
 
 /// `drop parcels`
@@ -205,7 +228,8 @@ async fn list(context: &Context, drop: &str, page: PageFlags) -> Result<Exit, Co
             None => ("-".to_owned(), "the address was deleted".to_owned()),
         };
         let withdrawn_at = one.withdrawn_at.clone().unwrap_or_else(|| "-".to_owned());
-        let (skus, units) = units_left(&one.lines).unwrap_or_else(|| (one.sku.clone(), one.quantity));
+        let (skus, units) =
+            list_units(&one.lines, OrderLine::units_to_deliver).unwrap_or_else(|| (one.sku.clone(), one.quantity));
         vec![one.order_id.clone(), skus, units.to_string(), one.ordered_at.clone(), to, name, withdrawn_at]
     };
     let rows = list.items.iter().map(row).collect();

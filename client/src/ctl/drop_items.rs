@@ -20,8 +20,8 @@ pub struct ItemFlags {
     /// An item and its units; can be repeated
     #[arg(long = "item", value_name = "SKU=UNITS", value_parser = parse_item)]
     items: Vec<NewItem>,
-    /// A CSV or JSON file of items, with the columns sku and stock, and optionally product_id, price, variant, picture_id and
-    /// product_limit
+    /// A CSV or JSON file of items, with the columns sku and stock, and optionally product_id, price, variant, picture_id,
+    /// product_limit and postage
     #[arg(long, value_name = "FILE", conflicts_with = "items")]
     items_file: Option<PathBuf>,
     /// The product of one item; can be repeated [default: the drop's]
@@ -30,6 +30,10 @@ pub struct ItemFlags {
     /// The price of one item, such as XL=54.99; can be repeated [default: its product's]
     #[arg(long, value_name = "SKU=AMOUNT")]
     item_price: Vec<String>,
+    /// What shipping each unit of one item costs, such as vase=15, or pattern=none if it needs no shipping; can be repeated
+    /// [default: the drop's rates]
+    #[arg(long, value_name = "SKU=AMOUNT")]
+    item_postage: Vec<String>,
     #[command(flatten)]
     reading: ListArgs,
 }
@@ -37,7 +41,7 @@ pub struct ItemFlags {
 impl ItemFlags {
     /// Whether [`into_items`](Self::into_items) needs the currency.
     pub fn may_have_prices(&self) -> bool {
-        self.items_file.is_some() || !self.item_price.is_empty()
+        self.items_file.is_some() || !self.item_price.is_empty() || !self.item_postage.is_empty()
     }
 
     /// The file that is only to be shown, with `--dry-run`.
@@ -69,6 +73,12 @@ impl ItemFlags {
             let invalid = |why: String| invalid("--item-price", "XL=54.99", why);
             let (item, amount) = named(&mut items, typed).map_err(invalid)?;
             item.price = Some(money::read(amount, currency).map_err(invalid)?);
+        }
+        for typed in &self.item_postage {
+            let invalid = |why: String| invalid("--item-postage", "vase=15", why);
+            let (item, amount) = named(&mut items, typed).map_err(invalid)?;
+            item.no_shipping = amount.eq_ignore_ascii_case("none");
+            item.postage = if item.no_shipping { None } else { Some(money::read(amount, currency).map_err(invalid)?) };
         }
         Ok(Some(items).filter(|items| !items.is_empty()))
     }
@@ -144,6 +154,11 @@ pub async fn add(context: &Context, AddItemsArgs { id, items, skus }: AddItemsAr
 pub fn describe(item: &ItemDetails) -> String {
     let variant = item.variant.as_ref().map(|variant| format!(", {variant}")).unwrap_or_default();
     let limit = item.product_limit.map(|limit| format!(", {limit} per customer")).unwrap_or_default();
+    let shipping = match &item.postage {
+        Some(postage) => format!(", shipping {}", money::show(postage)),
+        None if item.no_shipping => ", no shipping".to_owned(),
+        None => String::new(),
+    };
     let state = if item.taken_down { ", taken down" } else { "" };
-    format!("; {}{variant} ({}) for {}{limit}{state}", item.name, item.product_id, money::show(&item.price))
+    format!("; {}{variant} ({}) for {}{shipping}{limit}{state}", item.name, item.product_id, money::show(&item.price))
 }

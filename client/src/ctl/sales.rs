@@ -186,7 +186,7 @@ pub struct RefundArgs {
 }
 
 /// A sku may contain `=`, so the last one counts.
-fn parse_line(typed: &str) -> Result<LineUnits, &'static str> {
+pub fn parse_line(typed: &str) -> Result<LineUnits, &'static str> {
     let line = typed.rsplit_once('=').and_then(|(sku, units)| Some(LineUnits::new(sku, units.parse().ok()?)));
     line.filter(|line| line.units > 0).ok_or("write the sku and at least one unit, such as mug-1=2")
 }

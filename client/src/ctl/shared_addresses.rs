@@ -59,7 +59,8 @@ pub async fn list_of(context: &Context, drop: Option<&str>, page: PageFlags) -> 
             let address = &order.address;
             let line2 = address.line2.as_ref().map(|line| format!(", {line}")).unwrap_or_default();
             let first = || (order.product_name.clone().unwrap_or_default(), order.quantity);
-            let (product, units) = super::delivery::units_left(&order.lines).unwrap_or_else(first);
+            let (product, units) =
+                super::delivery::list_units(&order.lines, |line| line.units_left()).unwrap_or_else(first);
             rows.push(vec![
                 format!("{number}"),
                 order.order_id.clone(),

@@ -12,7 +12,7 @@ use livedrop_proto::rest::orders::{OrderStatus, ReadOrder};
 use super::drops::sse_message;
 use crate::orders::cart;
 use crate::orders::checkout::Input;
-use crate::orders::show::{OrderFragment, was_sent};
+use crate::orders::show::{OrderFragment, is_partly_sent, was_sent};
 use crate::orders::timeline::may_be_charged;
 use crate::serving::request_context::RequestContext;
 use crate::t;
@@ -109,9 +109,13 @@ impl OrderPoller {
 
 /// What screen readers say about a change. `before` is the order as it was read before, if it was.
 fn announcement(before: Option<&Order>, order: &Order) -> &'static str {
+    let is_fully_sent = |order: &Order| was_sent(order) && !is_partly_sent(order);
     let is_declined = order.payment.as_ref().is_some_and(|payment| payment.declined.is_some());
     match order.status {
-        OrderStatus::Confirmed if was_sent(order) && !before.is_some_and(was_sent) => t("live-order-sent"),
+        OrderStatus::Confirmed if is_partly_sent(order) && !before.is_some_and(was_sent) => {
+            t("order-has-partly-shipped")
+        }
+        OrderStatus::Confirmed if is_fully_sent(order) && !before.is_some_and(is_fully_sent) => t("live-order-sent"),
         // The address was changed, or a part was refunded.
         status if before.is_some_and(|before| before.status == status) => "",
         OrderStatus::Confirmed if order.amount.amount == 0 => t("order-is-confirmed"),

@@ -1,13 +1,13 @@
 //! What the page of a confirmed order says about its receipt, its shipment and its creator.
 
 use livedrop_proto::rest::creators::Creator;
-use livedrop_proto::rest::delivery::{ReadAddress, Shipment};
+use livedrop_proto::rest::delivery::ReadAddress;
 use livedrop_proto::rest::messaging::EmailStatus;
-use livedrop_proto::rest::models::{Drop, Order};
+use livedrop_proto::rest::models::{Drop, Order, Shipment};
 use livedrop_proto::rest::operations as op;
 
 use super::checkout::Input;
-use super::show::was_sent;
+use super::show::{awaits_parcel, was_sent};
 use crate::forms::address::{self, AddressForm};
 use crate::render::format;
 use crate::serving::error_page::PageError;
@@ -25,7 +25,7 @@ pub struct Confirmation {
     pub shipments: Vec<Shipment>,
     /// The lines of the address. Empty without shipping, and once the address was deleted.
     pub address: Vec<String>,
-    /// For changing the address, until the order is shipped.
+    /// For changing the address, until all of the order is shipped.
     pub form: Option<AddressForm>,
     /// When, where and by whom it is picked up; empty if it is not.
     pub pickup: Vec<String>,
@@ -47,7 +47,7 @@ impl Confirmation {
         };
         let shipments = async {
             match was_sent(order) {
-                true => api.get(op::ListShipments::new(id)).await.map(|list| list.items),
+                true => api.get(op::ListOrderShipments::new(id)).await.map(|list| list.items),
                 false => Ok(Vec::new()),
             }
         };
@@ -64,7 +64,7 @@ impl Confirmation {
 
         let lines = address.as_ref().map(|address| address::lines(&address.postal())).unwrap_or_default();
         // Shipping cost and tax depend on the country, so it cannot change.
-        let mut form = order.shipping.as_ref().filter(|_| !was_sent(order)).map(|shipping| {
+        let mut form = order.shipping.as_ref().filter(|_| awaits_parcel(order)).map(|shipping| {
             let mut country = super::countries::all();
             country.retain(|(code, _)| shipping.country.as_deref() == Some(*code));
             AddressForm::new(address, country)

@@ -71,6 +71,18 @@ pub fn is_partly_withdrawn(lines: &[OrderLine]) -> bool {
     lines.iter().any(|line| line.withdrawn_units.is_some())
 }
 
+/// Whether some units have left the seller, and others are still to follow.
+pub fn is_partly_delivered(lines: &[OrderLine]) -> bool {
+    lines.iter().any(|line| line.delivered_units.is_some()) && lines.iter().any(|line| line.units_to_deliver() > 0)
+}
+
+/// `2 × Heron Tee, L; 1 × Cap`, with the `units` of each line. Lines without any are left out.
+pub fn list_units(lines: &[LineView], units: impl Fn(&OrderLine) -> u32) -> String {
+    let named = lines.iter().filter(|view| units(&view.line) > 0);
+    let labels: Vec<String> = named.map(|view| format!("{} × {}", units(&view.line), view.name())).collect();
+    labels.join(crate::t("list-separator"))
+}
+
 /// The units of a line that are among `named`.
 pub fn units_in(named: &[LineUnits], line: &OrderLine) -> u32 {
     named.iter().find(|named| named.sku == line.sku).map_or(0, |named| named.units)

@@ -10,7 +10,7 @@ use livedrop_proto::rest::orders::OrderStatus;
 
 use super::lines::{LineView, Pictures};
 use super::names::NameLookup;
-use super::show::was_sent;
+use super::show::{is_partly_sent, was_sent};
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::render::pagination::{ListPage, PageParams};
@@ -71,6 +71,7 @@ fn refunded(order: &Order) -> Option<Money> {
 
 fn badge(order: &Order) -> (&'static str, &'static str) {
     match order.status {
+        OrderStatus::Confirmed if is_partly_sent(order) => (t("order-partly-sent"), "good"),
         OrderStatus::Confirmed if was_sent(order) => (t("order-sent"), "good"),
         OrderStatus::Confirmed if super::pickup::is_collected(order) => (t("pickup-collected"), "good"),
         OrderStatus::Confirmed if refunded(order).is_some() => (t("order-partly-refunded"), ""),

@@ -7,7 +7,7 @@ use http::{HeaderMap, StatusCode};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::accounts::Role;
 use livedrop_proto::rest::creators::Creator;
-use livedrop_proto::rest::models::{Drop, Order};
+use livedrop_proto::rest::models::{Drop, Order, Shipment};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
@@ -176,6 +176,16 @@ impl OrderFragment {
         format!("/orders/{}{rest}", self.order.id)
     }
 
+    /// Empty if the order was shipped in one piece.
+    fn contents(&self, shipment: &Shipment) -> String {
+        super::lines::list_units(&self.lines, |line| super::lines::units_in(&shipment.lines, line))
+    }
+
+    /// What follows in another parcel.
+    fn rest(&self) -> Option<String> {
+        is_partly_sent(&self.order).then(|| super::lines::list_units(&self.lines, |line| line.units_to_deliver()))
+    }
+
     fn drop_url(&self) -> String {
         format!("/drops/{}", self.order.drop_id)
     }
@@ -224,6 +234,7 @@ fn title(order: &Order, has_won: bool) -> &'static str {
         OrderStatus::Reserved if has_won => t("order-won"),
         OrderStatus::Reserved => t("order-held"),
         OrderStatus::Paying => t("order-awaits-bank"),
+        OrderStatus::Confirmed if is_partly_sent(order) => t("order-has-partly-shipped"),
         OrderStatus::Confirmed if was_sent(order) => t("order-has-shipped"),
         OrderStatus::Confirmed if super::pickup::is_collected(order) => t("pickup-order-collected"),
         OrderStatus::Confirmed => t("order-is-confirmed"),
@@ -255,6 +266,17 @@ fn refund_amount(order: &Order) -> Money {
 /// Whether a part of the order was shipped.
 pub fn was_sent(order: &Order) -> bool {
     order.shipping.as_ref().is_some_and(|shipping| shipping.shipped_at.is_some())
+}
+
+/// Whether a parcel was sent, and another one follows.
+pub fn is_partly_sent(order: &Order) -> bool {
+    was_sent(order) && super::lines::is_partly_delivered(&order.lines)
+}
+
+/// Whether a unit of the order is still to be shipped.
+pub fn awaits_parcel(order: &Order) -> bool {
+    let has_units = order.lines.iter().any(|line| line.units_to_deliver() > 0);
+    order.shipping.is_some() && has_units && (!was_sent(order) || is_partly_sent(order))
 }
 
 #[derive(Deserialize)]

@@ -59,6 +59,9 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
             }));
             if let Some(shipping) = &order.shipping {
                 steps.push(match &shipping.shipped_at {
+                    Some(_) if super::show::is_partly_sent(order) => {
+                        step("now", t("order-shipping"), t("order-partly-sent"))
+                    }
                     Some(at) => step("done", t("order-sent"), format::ago(now, at)),
                     None => step("now", t("order-shipping"), t("order-not-sent")),
                 });

@@ -3,3 +3,32 @@
 field-postage-without-shipping = muss bei einem Artikel ohne Versand leer bleiben
 field-shipment-lines = muss Stücke nennen, die noch zu verschicken sind, jeden Artikel einmal
 detail-last-shipment = Eine Bestellung kann { $most } Sendungen haben, und die letzte muss den ganzen Rest enthalten.
+
+## Die Seiten für Verkäufer.
+
+sales-status-partly-shipped = Teilweise verschickt
+sales-done-partly-shipped = Sendung gespeichert. Der Rest der Bestellung ist noch zu versenden.
+shipping-some-items = Nur einen Teil der Artikel verschicken
+shipping-units = In diesem Paket
+shipping-units-hint = Der Rest bleibt auf deiner Versandliste.
+shipping-units-open = { $count } zu versenden
+shipping-wrong-units = Gib an, wie viele Stück jedes Artikels in diesem Paket sind: insgesamt mindestens eines, und nicht mehr, als noch zu versenden sind.
+shipping-number-used = Ein früheres Paket dieser Bestellung hat diese Sendungsnummer.
+shipping-rest = Noch zu versenden:
+shipping-rest-of-order = Der Rest einer teilweise verschickten Bestellung
+shipping-slip-rest = Andere Artikel dieser Bestellung wurden schon verschickt.
+shipping-undo-units = Ihre Artikel sind dann wieder zu versenden.
+shipping-unselected = Diese Bestellungen gehören in dasselbe Paket, du hast sie aber nicht ausgewählt. Ohne Häkchen bleiben sie auf deiner Liste.
+item-needs-no-shipping = ohne Versand
+
+## Die Seiten und Mails für Käufer.
+
+order-has-partly-shipped = Ein Teil deiner Bestellung ist unterwegs
+order-partly-sent = Teilweise verschickt
+order-rest-follows = Folgt noch:
+mail-partly-shipped-subject = Teilweise verschickt: { $product } (Bestellung { $reference })
+mail-partly-shipped-text = Ein Teil deiner Bestellung ist unterwegs. Der Rest wird getrennt verschickt.
+mail-rest-shipped-text = Der Rest deiner Bestellung ist unterwegs.
+mail-shipped-in-parcel = In diesem Paket
+mail-shipped-follows = Folgt noch
+mail-delay-rest-text = Der Verkäufer will den Rest deiner Bestellung jetzt bis { $date } verschicken und nennt diesen Grund:

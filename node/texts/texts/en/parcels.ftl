@@ -3,3 +3,32 @@
 field-postage-without-shipping = must be left out for an item that needs no shipping
 field-shipment-lines = must name units that are still to be shipped, each item once
 detail-last-shipment = An order can have { $most } shipments, and the last of them must have all that is left.
+
+## The seller's pages.
+
+sales-status-partly-shipped = Partly shipped
+sales-done-partly-shipped = Shipment saved. The rest of the order is still to ship.
+shipping-some-items = Ship only some of the items
+shipping-units = In this parcel
+shipping-units-hint = The rest stays on your list to ship.
+shipping-units-open = { $count } to ship
+shipping-wrong-units = Enter how many of each item are in this parcel: at least one in all, and no more than are still to ship.
+shipping-number-used = An earlier parcel of this order has this tracking number.
+shipping-rest = Still to ship:
+shipping-rest-of-order = The rest of a partly shipped order
+shipping-slip-rest = Other items of this order were shipped earlier.
+shipping-undo-units = Its items go back to your list to ship.
+shipping-unselected = These orders belong in the same parcel, and you have not selected them. They stay on your list unless you tick them.
+item-needs-no-shipping = needs no shipping
+
+## The buyer's pages and emails.
+
+order-has-partly-shipped = Part of your order has shipped
+order-partly-sent = Partly shipped
+order-rest-follows = Still to come:
+mail-partly-shipped-subject = Partly shipped: { $product } (order { $reference })
+mail-partly-shipped-text = Part of your order is on its way. The rest will be shipped separately.
+mail-rest-shipped-text = The rest of your order is on its way.
+mail-shipped-in-parcel = In this parcel
+mail-shipped-follows = Still to come
+mail-delay-rest-text = The seller now expects to ship the rest of your order by { $date }, and gives this reason:

@@ -3,3 +3,32 @@
 field-postage-without-shipping = debe quedar vacío en un artículo sin envío
 field-shipment-lines = debe indicar unidades que aún estén por enviar, cada artículo una sola vez
 detail-last-shipment = Un pedido puede tener { $most } envíos, y el último debe incluir todo lo que queda.
+
+## Las páginas del vendedor.
+
+sales-status-partly-shipped = Enviado en parte
+sales-done-partly-shipped = Envío guardado. El resto del pedido sigue por enviar.
+shipping-some-items = Enviar solo algunos artículos
+shipping-units = En este paquete
+shipping-units-hint = El resto sigue en tus pedidos por enviar.
+shipping-units-open = { $count } por enviar
+shipping-wrong-units = Indica cuántas unidades de cada artículo van en este paquete: al menos una en total, y no más de las que quedan por enviar.
+shipping-number-used = Un paquete anterior de este pedido ya tiene este número de seguimiento.
+shipping-rest = Queda por enviar:
+shipping-rest-of-order = El resto de un pedido enviado en parte
+shipping-slip-rest = Otros artículos de este pedido ya se enviaron antes.
+shipping-undo-units = Sus artículos vuelven a quedar por enviar.
+shipping-unselected = Estos pedidos van en el mismo paquete, pero no los has seleccionado. Siguen en tu lista si no los marcas.
+item-needs-no-shipping = sin envío
+
+## Las páginas y los correos del comprador.
+
+order-has-partly-shipped = Una parte de tu pedido está en camino
+order-partly-sent = Enviado en parte
+order-rest-follows = Falta por enviar:
+mail-partly-shipped-subject = Enviado en parte: { $product } (pedido { $reference })
+mail-partly-shipped-text = Una parte de tu pedido está en camino. El resto se enviará por separado.
+mail-rest-shipped-text = El resto de tu pedido está en camino.
+mail-shipped-in-parcel = En este paquete
+mail-shipped-follows = Falta por enviar
+mail-delay-rest-text = El vendedor prevé ahora enviar el resto de tu pedido como muy tarde el { $date }, por este motivo:

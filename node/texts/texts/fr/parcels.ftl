@@ -3,3 +3,32 @@
 field-postage-without-shipping = doit rester vide pour un article sans expédition
 field-shipment-lines = doit indiquer des unités qui restent à expédier, chaque article une seule fois
 detail-last-shipment = Une commande peut avoir { $most } envois, et le dernier doit contenir tout le reste.
+
+## Les pages du vendeur.
+
+sales-status-partly-shipped = Expédiée en partie
+sales-done-partly-shipped = Envoi enregistré. Le reste de la commande est encore à expédier.
+shipping-some-items = N'expédier qu'une partie des articles
+shipping-units = Dans ce colis
+shipping-units-hint = Le reste demeure dans vos commandes à expédier.
+shipping-units-open = { $count } à expédier
+shipping-wrong-units = Indiquez la quantité de chaque article dans ce colis : au moins une unité en tout, et pas plus qu'il n'en reste à expédier.
+shipping-number-used = Un colis précédent de cette commande a déjà ce numéro de suivi.
+shipping-rest = Reste à expédier :
+shipping-rest-of-order = Le reste d'une commande expédiée en partie
+shipping-slip-rest = D'autres articles de cette commande ont déjà été expédiés.
+shipping-undo-units = Ses articles sont de nouveau à expédier.
+shipping-unselected = Ces commandes vont dans le même colis, mais vous ne les avez pas sélectionnées. Elles restent dans votre liste si vous ne les cochez pas.
+item-needs-no-shipping = sans expédition
+
+## Les pages et les e-mails de l'acheteur.
+
+order-has-partly-shipped = Une partie de votre commande est expédiée
+order-partly-sent = Expédiée en partie
+order-rest-follows = Reste à venir :
+mail-partly-shipped-subject = Expédition partielle : { $product } (commande { $reference })
+mail-partly-shipped-text = Une partie de votre commande est en route. Le reste sera expédié séparément.
+mail-rest-shipped-text = Le reste de votre commande est en route.
+mail-shipped-in-parcel = Dans ce colis
+mail-shipped-follows = Reste à venir
+mail-delay-rest-text = Le vendeur prévoit désormais d'expédier le reste de votre commande d'ici le { $date }, pour la raison suivante :

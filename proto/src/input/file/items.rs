@@ -17,6 +17,7 @@ const CURRENCY: &[&str] = &["currency", "währung", "devise", "moneda"];
 const VARIANT: &[&str] = &["variant", "variante"];
 const PICTURE_ID: &[&str] = &["pictureid"];
 const PRODUCT_LIMIT: &[&str] = &["productlimit"];
+const POSTAGE: &[&str] = &["postage", "shipping", "versand", "porto", "livraison", "envío"];
 
 /// They are named as in the API.
 pub(super) const FIELDS: &[Field] = &[
@@ -28,6 +29,7 @@ pub(super) const FIELDS: &[Field] = &[
     ("variant", VARIANT),
     ("picture_id", PICTURE_ID),
     ("product_limit", PRODUCT_LIMIT),
+    ("postage", POSTAGE),
 ];
 
 impl ImportFile {
@@ -92,6 +94,8 @@ fn item(record: &Record, currency: &str) -> Result<NewDropItem, InputError> {
     let text = |names: &[&str]| record.get(names).map(|cell| whole(cell).map(single_line)).transpose();
     let count = |names: &[&str]| record.get(names).map(parse_count).transpose();
     let limit = count(PRODUCT_LIMIT)?.map(u32::try_from).transpose();
+    let no_shipping = record.get(POSTAGE).is_some_and(|typed| typed.eq_ignore_ascii_case("none"));
+    let postage = record.get(POSTAGE).filter(|_| !no_shipping).map(|typed| parse_amount(typed, currency));
     Ok(NewDropItem::builder()
         .sku(text(SKU)?.ok_or_else(|| InputError::new("it has no sku"))?)
         .maybe_stock(count(STOCK)?)
@@ -100,6 +104,8 @@ fn item(record: &Record, currency: &str) -> Result<NewDropItem, InputError> {
         .maybe_variant(text(VARIANT)?)
         .maybe_picture_id(text(PICTURE_ID)?)
         .maybe_product_limit(limit.map_err(|_| InputError::new("its product_limit is too large"))?)
+        .maybe_postage(postage.transpose()?)
+        .no_shipping(no_shipping)
         .build())
 }
 
@@ -113,6 +119,8 @@ pub(super) fn describe(item: NewDropItem) -> Vec<String> {
         item.product_id,
         item.picture_id,
         item.product_limit.map(|limit| format!("limit {limit}")),
+        item.postage.map(|postage| format!("shipping {} {}", postage.decimal(), postage.currency)),
+        item.no_shipping.then(|| "no shipping".to_owned()),
     ];
     values.into_iter().flatten().collect()
 }
@@ -133,6 +141,12 @@ mod tests {
     fn a_table_is_read_as_a_spreadsheet_writes_it() {
         let text = "Spring kiln\r\n\r\nSKU;Price;Quantity;Notes\r\nmug;64,50 €;1;blue\r\n;;;\r\ncup;;2;\r\n";
         assert_eq!(read(text), ["mug|stock 1|64.50 EUR", "cup|stock 2"]);
+    }
+
+    #[test]
+    fn an_item_has_its_own_shipping_or_none() {
+        let rows = read("sku,Shipping\nvase,15\npattern,None\nmug,\n");
+        assert_eq!(rows, ["vase|shipping 15.00 EUR", "pattern|no shipping", "mug"]);
     }
 
     #[test]

@@ -14,6 +14,7 @@ use livedrop_proto::rest::sales::{
 use super::query::{order_url, unless_upgrading};
 use crate::forms::address;
 use crate::orders::names::NameLookup;
+use crate::orders::show::is_partly_sent;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::{t, text};
@@ -64,6 +65,7 @@ impl SellerOrder {
         self.sale.status == OrderStatus::Reserved
     }
 
+    /// Whether a parcel was sent, and no other one follows.
     pub fn is_shipped(&self) -> bool {
         self.sale.fulfillment == Fulfillment::Shipped
     }
@@ -188,7 +190,7 @@ fn as_sale(order: &Order, names: &NameLookup) -> Sale {
         _ => (sum(true), sum(false)),
     };
     let fulfillment = match &order.shipping {
-        Some(shipping) if shipping.shipped_at.is_some() => Fulfillment::Shipped,
+        Some(shipping) if shipping.shipped_at.is_some() && !is_partly_sent(order) => Fulfillment::Shipped,
         Some(_) if order.status == OrderStatus::Confirmed => Fulfillment::ToShip,
         _ => Fulfillment::NotRequired,
     };

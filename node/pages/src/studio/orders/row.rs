@@ -79,6 +79,11 @@ pub fn items_left(lines: &[OrderLine]) -> Vec<Item> {
     items(lines, lines.iter().map(OrderLine::units_left))
 }
 
+/// What was neither refunded nor delivered, and needs shipping.
+pub fn items_to_deliver(lines: &[OrderLine]) -> Vec<Item> {
+    items(lines, lines.iter().map(OrderLine::units_to_deliver))
+}
+
 pub fn product_with_variant(product: &str, variant: &str) -> String {
     if variant.is_empty() { product.to_owned() } else { format!("{product} · {variant}") }
 }

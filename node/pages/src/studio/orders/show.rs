@@ -39,9 +39,17 @@ struct OrderPage {
     address: Vec<String>,
     phone: Option<String>,
     shipments: Vec<ShipmentView>,
-    /// Given until the order is shipped.
+    /// Given until all of the order is shipped.
     new_shipment: Option<ShipmentFields>,
     timeline: Vec<timeline::Entry>,
+}
+
+impl OrderPage {
+    /// What is still to be shipped.
+    fn rest(&self) -> String {
+        let items = super::row::items_to_deliver(&self.order.sale.lines);
+        items.iter().map(super::row::Item::label).collect::<Vec<_>>().join(", ")
+    }
 }
 
 struct Sum {
@@ -67,7 +75,7 @@ pub async fn show(
     let pictures = Pictures::load(&context, [sale.drop_id.as_str()].into()).await;
     let same_parcel = order.same_parcel(&context).await?;
     let new_shipment = match order.is_unshipped() {
-        true => Some(ShipmentFields::new(last_carrier.name(&context).await, &same_parcel)),
+        true => Some(ShipmentFields::new(last_carrier.name(&context).await, &order, &same_parcel)),
         false => None,
     };
     let subject = format::percent_encode(&text("sales-mail-subject").with("reference", &sale.reference).to_string());
@@ -83,7 +91,7 @@ pub async fn show(
         email: sale.buyer_email.as_ref().map(email),
         address: sale.address.as_ref().map(|known| address::lines(&known.postal())).unwrap_or_default(),
         phone: sale.address.as_ref().and_then(|known| known.phone.clone()),
-        shipments: sale.shipments.iter().map(|shipment| ShipmentView::new(&sale.id, shipment)).collect(),
+        shipments: sale.shipments.iter().map(|shipment| ShipmentView::new(sale, shipment)).collect(),
         new_shipment,
         timeline: timeline::entries(sale),
         order,
@@ -98,7 +106,8 @@ fn done(form: &str, order: &SellerOrder) -> Option<&'static str> {
         "refund" if is_pending => "sales-done-refund-started",
         "refund" if sale.totals.refunds > 0 || sale.status == OrderStatus::Refunded => "sales-done-refunded",
         "ship" if order.is_shipped() => "sales-done-shipped",
-        "shipment" if order.is_shipped() => "sales-done-shipment",
+        "ship" if !sale.shipments.is_empty() => "sales-done-partly-shipped",
+        "shipment" if !sale.shipments.is_empty() => "sales-done-shipment",
         "undo" => "sales-done-undone",
         "swap" if !sale.swaps.is_empty() => "swap-done",
         "address" => "sales-done-address",

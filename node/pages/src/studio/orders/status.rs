@@ -34,6 +34,7 @@ impl Badge {
 pub fn badges(sale: &Sale) -> Vec<Badge> {
     let fulfillment = match sale.fulfillment {
         _ if sale.shipping_hold.is_some() => Some(Badge::new("sales-on-hold", "warning")),
+        Fulfillment::ToShip if !sale.shipments.is_empty() => Some(Badge::new("sales-status-partly-shipped", "warning")),
         Fulfillment::ToShip => Some(Badge::new("sales-status-to-ship", "warning")),
         Fulfillment::Shipped => Some(Badge::new("sales-status-shipped", "good")),
         _ => sale.pickup.as_ref().and_then(|pickup| match pickup.collected_at {

@@ -22,7 +22,7 @@ use crate::serving::request_context::RequestContext;
 use crate::studio::orders::row::OrderRow;
 use crate::{t, text};
 
-/// The hidden field that names an order in the parcel of a row.
+/// The field that names an order in the parcel of a row.
 const JOINED: &str = "joined";
 const JOINED_MAX: usize = 1_000;
 
@@ -37,6 +37,8 @@ struct BulkPage {
     rows: Vec<OrderRow>,
     /// The ids of the orders besides the first of each parcel.
     joined: Vec<String>,
+    /// The other orders of these parcels, which were not selected. They may have joined after the packing.
+    unselected: Vec<OrderRow>,
     /// The references of selected orders that no longer wait for a shipment.
     left_out: Vec<String>,
     refused: Refused,
@@ -97,14 +99,12 @@ pub async fn show(
     if selection.is_empty() {
         return Ok(Page::redirect(&selection.scope.url(PATH, &[("empty", "1")])));
     }
-    let mut selected = selection.load(&context).await?;
-    let missing = parcels::missing(&context, &selected.to_ship).await?;
-    selected.to_ship.extend(missing);
+    let selected = selection.load(&context).await?;
     let typed = Typed { carrier: last_carrier.name(&context).await, ..Typed::default() };
-    render(&context, StatusCode::OK, selection.scope, selected, typed, Refused::default())
+    render(&context, StatusCode::OK, selection.scope, selected, typed, Refused::default()).await
 }
 
-fn render(
+async fn render(
     context: &RequestContext,
     status: StatusCode,
     scope: Scope,
@@ -112,6 +112,7 @@ fn render(
     mut typed: Typed,
     mut refused: Refused,
 ) -> Result<Page, PageError> {
+    let unselected = parcels::missing(context, &selected.to_ship).await?;
     let parcels = parcels::group(selected.to_ship);
     // Another order of a parcel may be its first one now.
     for Parcel { first, others } in &parcels {
@@ -125,6 +126,7 @@ fn render(
     let page = BulkPage {
         frame: context.frame().with_linked_styles(),
         list_url: scope.url(PATH, &[]),
+        unselected: unselected.iter().map(|order| order.to_row(context.now())).collect(),
         left_out: selected.others.into_iter().map(|sale| sale.reference).collect(),
         joined: parcels.into_iter().flat_map(|parcel| parcel.others).map(|order| order.id).collect(),
         scope,
@@ -157,13 +159,13 @@ pub async fn submit(context: RequestContext, last_carrier: LastCarrier, form: Up
     let (scope, repeated) = (selection.scope, selected.others.iter().filter(|sale| typed.is_recorded(sale)).count());
     selected.others.retain(|sale| !typed.is_recorded(sale));
 
-    if let Some(refused) = check(&typed) {
-        return render(&context, StatusCode::UNPROCESSABLE_ENTITY, scope, selected, typed, refused);
+    if let Some(refused) = check(&typed, &selected.to_ship) {
+        return render(&context, StatusCode::UNPROCESSABLE_ENTITY, scope, selected, typed, refused).await;
     }
     // The seller decides again when some of the orders were shipped or refunded elsewhere.
     if !selected.others.is_empty() {
         let refused = Refused { summary: Some(t("shipping-changed").to_owned()), ..Refused::default() };
-        return render(&context, StatusCode::CONFLICT, scope, selected, typed, refused);
+        return render(&context, StatusCode::CONFLICT, scope, selected, typed, refused).await;
     }
     let parcel = |order: &OrderToShip| NewParcel {
         order_id: order.id.clone(),
@@ -177,7 +179,7 @@ pub async fn submit(context: RequestContext, last_carrier: LastCarrier, form: Up
         Err(error) => {
             let (status, errors) = FormErrors::of_refusal(error, &[])?;
             let refused = Refused { summary: errors.summary, ..Refused::default() };
-            return render(&context, status, scope, selected, typed, refused);
+            return render(&context, status, scope, selected, typed, refused).await;
         }
     };
 
@@ -191,14 +193,21 @@ pub async fn submit(context: RequestContext, last_carrier: LastCarrier, form: Up
         carrier: None,
     };
     selected.to_ship.retain(|order| refused.rows.contains_key(&order.id));
-    Ok(render(&context, StatusCode::CONFLICT, scope, selected, typed, refused)?.with_cookie(cookie))
+    Ok(render(&context, StatusCode::CONFLICT, scope, selected, typed, refused).await?.with_cookie(cookie))
 }
 
 /// Finds wrong input before anything is recorded.
-fn check(typed: &Typed) -> Option<Refused> {
+fn check(typed: &Typed, orders: &[OrderToShip]) -> Option<Refused> {
     let carrier = (typed.carrier.is_empty() || !is_one_line(&typed.carrier)).then(|| t("shipping-wrong-carrier"));
     let wrong = typed.numbers.iter().filter(|(_, number)| !is_one_line(number));
-    let rows: BTreeMap<_, _> = wrong.map(|(id, _)| (id.clone(), t("shipping-wrong-number").to_owned())).collect();
+    let mut rows: BTreeMap<_, _> = wrong.map(|(id, _)| (id.clone(), t("shipping-wrong-number").to_owned())).collect();
+    // The API would take it for the earlier parcel, and leave the rest to ship.
+    for order in orders {
+        let number = typed.number_in_parcel(&order.id, &order.same_parcel);
+        if order.used_numbers.iter().any(|used| Some(used.as_str()) == number) {
+            rows.insert(order.id.clone(), t("shipping-number-used").to_owned());
+        }
+    }
     let summary = Some(t("notice-check-fields").to_owned());
     (carrier.is_some() || !rows.is_empty()).then_some(Refused { summary, carrier, rows })
 }

@@ -12,13 +12,14 @@ use serde::Deserialize;
 use super::parcels;
 use super::queue::{self, BATCH, Scope};
 use super::shipment::ShipmentView;
+use crate::orders::lines::is_partly_delivered;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::orders::drop_picker::DropPicker;
 use crate::studio::orders::list::{Tab, read_counts};
 use crate::studio::orders::query::{read_up_to, url};
-use crate::studio::orders::row::OrderRow;
+use crate::studio::orders::row::{OrderRow, items};
 
 pub const PATH: &str = "/studio/shipping";
 const SHIPPED: &str = "shipped";
@@ -44,6 +45,8 @@ struct ShippingPage {
     to_ship: Vec<OrderRow>,
     /// By the id of an order to ship, the references of the others in its parcel.
     same_parcel: BTreeMap<String, String>,
+    /// The ids of the orders to ship of which a part was shipped.
+    partly_shipped: BTreeSet<String>,
     /// Each with its latest shipment.
     shipped: Vec<(OrderRow, ShipmentView)>,
     more: Option<String>,
@@ -56,6 +59,10 @@ impl ShippingPage {
     /// A page for the same drop.
     fn url_of(&self, page: &str) -> String {
         url(&format!("{PATH}/{page}"), &[("drop", &self.scope.drop)])
+    }
+
+    fn listed_ids(&self) -> String {
+        self.to_ship.iter().map(|row| row.id.as_str()).collect::<Vec<_>>().join(" ")
     }
 
     fn on_hold_url(&self) -> String {
@@ -84,12 +91,16 @@ pub async fn show(
     }
 
     let (mut to_ship, mut shipped, mut same_parcel) = (Vec::new(), Vec::new(), BTreeMap::new());
+    let mut partly_shipped = BTreeSet::new();
     let next_cursor = if params.status == SHIPPED {
         let list = |page| op::ListSales::new().with_query(page).with_extra_query(scope.to_query(SaleFilter::Shipped));
         let found = read_up_to(&context, list, &scope.cursor, BATCH).await?;
         for sale in &found.items {
-            let latest = sale.shipments.last().map(|shipment| ShipmentView::new(&sale.id, shipment));
-            shipped.extend(latest.map(|shipment| (OrderRow::new(sale, context.now()), shipment)));
+            let mut row = OrderRow::new(sale, context.now());
+            if is_partly_delivered(&sale.lines) {
+                row.items = items(&sale.lines, sale.lines.iter().map(|line| line.delivered_units.unwrap_or_default()));
+            }
+            shipped.extend(sale.shipments.last().map(|shipment| (row, ShipmentView::new(sale, shipment))));
         }
         found.next_cursor
     } else {
@@ -99,6 +110,9 @@ pub async fn show(
         let unlisted = parcels::missing(&context, &found.items).await?;
         let packed: BTreeSet<&String> = found.items.iter().chain(&unlisted).map(|order| &order.id).collect();
         for order in &found.items {
+            if is_partly_delivered(&order.lines) {
+                partly_shipped.insert(order.id.clone());
+            }
             let others = order.same_parcel.iter().filter(|id| packed.contains(id));
             let references: Vec<String> = others.map(|id| order_reference(id)).collect();
             if !references.is_empty() {
@@ -131,6 +145,7 @@ pub async fn show(
         picker,
         to_ship,
         same_parcel,
+        partly_shipped,
         shipped,
     })
 }

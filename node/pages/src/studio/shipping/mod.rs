@@ -3,6 +3,7 @@
 
 mod bulk;
 pub mod carrier;
+mod contents;
 mod files;
 mod list;
 mod parcels;

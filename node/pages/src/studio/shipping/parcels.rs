@@ -9,7 +9,7 @@ use super::queue::OrderToShip;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::orders::order::{SellerOrder, is_same_address};
-use crate::studio::orders::row::{OrderRow, items_left};
+use crate::studio::orders::row::{OrderRow, items_to_deliver};
 
 /// Orders that are packed together.
 pub struct Parcel {
@@ -27,7 +27,7 @@ impl Parcel {
         let references: Vec<String> = self.orders().map(|order| order_reference(&order.id)).collect();
         OrderRow {
             reference: references.join(" + "),
-            items: items_left(&self.orders().flat_map(|order| order.lines.clone()).collect::<Vec<_>>()),
+            items: items_to_deliver(&self.orders().flat_map(|order| order.lines.clone()).collect::<Vec<_>>()),
             ..self.first.to_row(now)
         }
     }

@@ -15,7 +15,7 @@ use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::orders::order::SellerOrder;
 use crate::studio::orders::query::{Found, given, read_up_to, unless_upgrading, url};
-use crate::studio::orders::row::{OrderRow, items_left};
+use crate::studio::orders::row::{OrderRow, items_to_deliver};
 
 /// The orders on a page of the list, and so the most that are selected at once.
 pub const BATCH: usize = 50;
@@ -61,6 +61,8 @@ pub struct OrderToShip {
     pub ordered_at: String,
     /// Withdrawn units that cost nothing. Others put the order on hold until they are refunded.
     pub withdrawn_lines: Vec<LineUnits>,
+    /// The tracking numbers of its earlier parcels.
+    pub used_numbers: Vec<String>,
 }
 
 impl OrderToShip {
@@ -74,6 +76,7 @@ impl OrderToShip {
             same_parcel: sale.same_parcel,
             ordered_at: sale.paid_at,
             withdrawn_lines: sale.withdrawn_lines.unwrap_or_default(),
+            used_numbers: sale.shipments.into_iter().filter_map(|shipment| shipment.number).collect(),
         }
     }
 
@@ -87,6 +90,7 @@ impl OrderToShip {
             same_parcel: Vec::new(),
             ordered_at: parcel.ordered_at,
             withdrawn_lines: Vec::new(),
+            used_numbers: Vec::new(),
         }
     }
 
@@ -95,7 +99,7 @@ impl OrderToShip {
             id: self.id.clone(),
             reference: order_reference(&self.id),
             buyer: self.buyer.clone(),
-            items: items_left(&self.lines),
+            items: items_to_deliver(&self.lines),
             country: self.address.as_ref().map(|address| address.country.clone()).unwrap_or_default(),
             age: format::ago(now, &self.ordered_at),
             ..OrderRow::default()
@@ -127,7 +131,7 @@ pub async fn read(context: &RequestContext, scope: &Scope, limit: usize) -> Resu
 pub struct Selection {
     pub scope: Scope,
     pub ids: Vec<String>,
-    /// Whether the box above all rows was ticked. Without a script it does not tick the others.
+    /// Whether the URL asks for the whole page of the list, as it is now.
     pub is_all: bool,
 }
 
@@ -143,16 +147,18 @@ impl Selection {
         let values = |name: &'static str| fields.iter().filter(move |(other, _)| other == name).map(|(_, value)| value);
         let value = |name| values(name).next().cloned().unwrap_or_default();
         let mut ids: Vec<String> = Vec::new();
-        for id in values("order") {
-            if !ids.contains(id) {
-                ids.push(id.clone());
+        // Without a script the box above all rows does not tick the others, so it has their ids.
+        let listed = values("all").flat_map(|all| all.split(' ')).filter(|id| id.starts_with("ord_"));
+        for id in values("order").map(String::as_str).chain(listed) {
+            if !ids.iter().any(|known| known == id) {
+                ids.push(id.to_owned());
             }
             if ids.len() > BATCH {
                 return Err(PageError::InvalidForm(crate::text("shipping-too-many").with("count", BATCH).to_string()));
             }
         }
         let scope = Scope { drop: value("drop"), q: value("q"), cursor: value("cursor") };
-        Ok(Selection { scope, ids, is_all: !value("all").is_empty() })
+        Ok(Selection { scope, ids, is_all: value("all") == "on" })
     }
 
     pub fn is_empty(&self) -> bool {

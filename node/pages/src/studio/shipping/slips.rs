@@ -10,7 +10,7 @@ use super::list::PATH;
 use super::parcels::{self, Parcel};
 use super::queue::{self, BATCH, OrderToShip, Scope, Selection};
 use crate::forms::address;
-use crate::orders::lines::{LineView, Pictures, units_in};
+use crate::orders::lines::{LineView, Pictures, is_partly_delivered, units_in};
 use crate::orders::names::NameLookup;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
@@ -46,24 +46,26 @@ struct Slip {
 
 struct SlipOrder {
     reference: String,
-    /// Without those that were refunded.
+    /// Those with units to ship.
     lines: Vec<LineView>,
+    /// Whether other units were shipped before.
+    is_rest: bool,
 }
 
 impl SlipOrder {
     fn new(order: &OrderToShip, pictures: &Pictures) -> Self {
         let mut lines = pictures.views(&order.drop_id, &order.lines);
-        lines.retain(|view| view.line.units_left() > 0);
+        lines.retain(|view| view.line.units_to_deliver() > 0);
         for view in &mut lines {
             view.line.withdrawn_units = Some(units_in(&order.withdrawn_lines, &view.line)).filter(|units| *units > 0);
         }
-        SlipOrder { reference: order_reference(&order.id), lines }
+        SlipOrder { reference: order_reference(&order.id), lines, is_rest: is_partly_delivered(&order.lines) }
     }
 }
 
 /// `2 × Heron Tee · L`
 fn label(view: &LineView) -> String {
-    format!("{} × {}", view.line.units_left(), product_with_variant(&view.product, &view.variant))
+    format!("{} × {}", view.line.units_to_deliver(), product_with_variant(&view.product, &view.variant))
 }
 
 /// The slips of the selected orders, or with `slips=page` or `slips=run` of all that are to be shipped.

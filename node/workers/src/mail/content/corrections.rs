@@ -4,12 +4,12 @@
 use livedrop_domain::orders::{Order, Status};
 use livedrop_domain::{View, drops, shipping};
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_schema::order_json::order_name;
+use livedrop_schema::order_json::{named_lines, order_name};
 use livedrop_schema::seller_contact::seller_email;
 use livedrop_schema::swaps::named_swaps;
 use livedrop_texts::{t, text};
 
-use super::shipped::{shipment_row, tracking_links};
+use super::shipped::{parcel_rows, tracking_links};
 use super::{MailContent, Occasion, Written, name};
 
 pub(super) fn address(occasion: &Occasion, order: &Order) -> Written {
@@ -36,7 +36,8 @@ pub(super) fn shipment(occasion: &Occasion, order: &Order) -> Written {
     };
     let Some(mut content) = content else { return Ok(None) };
     let shipments = shipping::shipments(view, order.id)?;
-    content.rows.extend(shipments.iter().map(shipment_row));
+    let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
+    content.rows.extend(parcel_rows(order, &named_lines(view, order, &drop)?, &shipments));
     content.links = tracking_links(order, &shipments);
     Ok(Some(content))
 }

@@ -16,7 +16,8 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     let Some(drop) = drops::get(view, order.drop_id)?.filter(|_| is_waiting) else { return Ok(None) };
     let delay = drop.terms.as_ref().and_then(|terms| terms.ships_by.zip(terms.delay_reason.as_ref()));
     let Some((ships_by, reason)) = delay else { return Ok(None) };
-    let mut paragraphs = vec![text("mail-delay-text").with("date", date(ships_by)).to_string()];
+    let news = if order.is_shipped() { text("mail-delay-rest-text") } else { text("mail-delay-text") };
+    let mut paragraphs = vec![news.with("date", date(ships_by)).to_string()];
     // The shop does not lend its name to what a seller writes about a drop that is taken down.
     if !drops::is_taken_down(view, &drop)? {
         paragraphs.extend(quoted(reason));

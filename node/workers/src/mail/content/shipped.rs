@@ -1,9 +1,10 @@
-//! The mail to a buyer whose order was shipped.
+//! The mail to a buyer whose order, or a part of it, was shipped.
 
 use livedrop_domain::orders::{Order, Status};
 use livedrop_domain::shipping::{self, Shipment};
 use livedrop_proto::input::single_line;
-use livedrop_schema::order_json::{named_lines, tracking_link};
+use livedrop_proto::rest::lines::OrderLine;
+use livedrop_schema::order_json::{named_lines, shipment_lines, tracking_link};
 use livedrop_texts::{t, text};
 
 use super::order_mails::{OrderMail, row};
@@ -16,20 +17,45 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
         return Ok(None);
     }
     let Some(about) = OrderMail::read(view, order)? else { return Ok(None) };
-    let mut rows: Vec<_> = shipments.iter().map(shipment_row).collect();
+    let lines = named_lines(view, order, &about.drop)?;
+    let mut rows = parcel_rows(order, &lines, &shipments);
+    let is_in_parts = rows.len() > shipments.len();
     // The subject names a single line.
-    if order.has_several_lines() {
-        let lines = named_lines(view, order, &about.drop)?;
-        let sent = lines.iter().filter(|line| line.units_left() > 0);
+    if order.has_several_lines() && !is_in_parts {
+        let sent = lines.iter().filter(|line| line.units_left() > 0 && !line.no_shipping);
         rows.extend(sent.map(|line| row(t("withdrawal-item"), line_label(line.units_left(), line))));
     }
+    let (subject, paragraph) = if order.awaits_parcel() {
+        ("mail-partly-shipped-subject", "mail-partly-shipped-text")
+    } else if shipments.len() > 1 && is_in_parts {
+        ("mail-shipped-subject", "mail-rest-shipped-text")
+    } else {
+        ("mail-shipped-subject", "mail-shipped-text")
+    };
     Ok(Some(MailContent {
         links: tracking_links(order, &shipments),
-        ..about.content("mail-shipped-subject", vec![t("mail-shipped-text").to_owned()], rows)
+        ..about.content(subject, vec![t(paragraph).to_owned()], rows)
     }))
 }
 
-pub(super) fn shipment_row(sent: &Shipment) -> (String, String) {
+/// A row for each shipment. If the order is shipped in parts, its units follow each, and those still to ship come last.
+pub(super) fn parcel_rows(order: &Order, lines: &[OrderLine], shipments: &[Shipment]) -> Vec<(String, String)> {
+    let mut rows = Vec::new();
+    for (sent, contents) in shipments.iter().zip(shipment_lines(order, shipments)) {
+        rows.push(shipment_row(sent));
+        for named in contents {
+            let line = lines.iter().find(|line| line.sku == named.sku);
+            rows.extend(line.map(|line| row(t("mail-shipped-in-parcel"), line_label(named.units, line))));
+        }
+    }
+    if !shipments.is_empty() {
+        let rest = lines.iter().filter(|line| line.units_to_deliver() > 0);
+        rows.extend(rest.map(|line| row(t("mail-shipped-follows"), line_label(line.units_to_deliver(), line))));
+    }
+    rows
+}
+
+fn shipment_row(sent: &Shipment) -> (String, String) {
     row(&sent.carrier, sent.number.clone().unwrap_or_else(|| t("mail-shipped-no-number").to_owned()))
 }
 
