@@ -46,9 +46,9 @@ pub fn readings(typed: &str, find_country: impl Fn(&str) -> Option<&'static str>
     }
 }
 
-/// Whether two names differ only in case, accents and punctuation.
-pub fn is_same_name(one: &str, other: &str) -> bool {
-    fold(one) == fold(other)
+/// A name without case, accents and punctuation, for comparing it.
+pub fn folded(name: &str) -> String {
+    fold(name)
 }
 
 #[cfg(test)]

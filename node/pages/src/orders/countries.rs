@@ -2,7 +2,10 @@
 
 mod names;
 
-use livedrop_proto::input::country;
+use std::collections::HashMap;
+use std::sync::LazyLock;
+
+use livedrop_proto::input::{country, place};
 use livedrop_texts::Language;
 
 /// The name of a country. There is none for unknown codes.
@@ -16,6 +19,15 @@ pub fn name(code: &str) -> Option<&'static str> {
 /// The code and the name of every country, by name.
 pub fn all() -> Vec<(&'static str, &'static str)> {
     translated().map_or_else(|| country::all().collect(), <[_]>::to_vec)
+}
+
+/// The code for a code, a name in any language of the shop, or a common spelling such as `USA`.
+pub fn find(typed: &str) -> Option<&'static str> {
+    static TRANSLATED: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
+        let translated = names::GERMAN.iter().chain(&names::FRENCH).chain(&names::SPANISH);
+        translated.map(|(code, name)| (place::folded(name), *code)).collect()
+    });
+    country::find(typed).or_else(|| TRANSLATED.get(&place::folded(typed)).copied())
 }
 
 fn translated() -> Option<&'static [(&'static str, &'static str)]> {

@@ -8,6 +8,7 @@ pub mod drops;
 pub mod earnings;
 mod field_errors;
 pub mod followers;
+mod home_country;
 pub mod invite;
 mod list_preview;
 pub mod navigation;

@@ -66,11 +66,15 @@ pub fn currencies(selected: &str) -> Vec<(&str, bool)> {
     other.into_iter().chain(CURRENCIES).map(|code| (code, code == selected)).collect()
 }
 
-/// The currency of the creator's newest product.
+/// The currency of the creator's newest product, or else of their country.
 pub async fn usual_currency(context: &RequestContext) -> Result<String, PageError> {
     let newest = op::ListOwnProducts::new().with_query(ListOwnProducts::builder().limit(1).build());
     let newest = context.api().get(newest).await?.items.pop();
-    Ok(newest.map_or_else(|| CURRENCIES[0].to_owned(), |product| product.price.currency))
+    if let Some(product) = newest {
+        return Ok(product.price.currency);
+    }
+    let of_country = super::home_country::load(context).await?.and_then(super::home_country::currency_of);
+    Ok(of_country.unwrap_or(CURRENCIES[0]).to_owned())
 }
 
 pub async fn show_new(context: RequestContext) -> Result<Page, PageError> {

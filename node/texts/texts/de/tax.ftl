@@ -27,3 +27,15 @@ address-update-total = Gesamtbetrag aktualisieren
 address-region-not-served = Diese Bestellung kann nicht nach { $region } versendet werden.
 address-region-other-rates = Diese Bestellung kann nicht nach { $region } versendet werden: Versand und Steuer wurden für ein anderes Ziel berechnet.
 address-region-of-postal-code = Diese Postleitzahl liegt in { $region }.
+
+## The planner
+
+planner-not-shipped = Kein Versand
+planner-tax-added = Steuer an der Kasse auf Preise und Versand aufschlagen
+planner-error-place-unclear = „{ $typed }“ kann „{ $one }“ oder „{ $other }“ bedeuten. Schreib den ganzen Namen.
+planner-error-all-excluded = Füge ein Ziel hinzu, an das du versendest.
+planner-error-pickup-tax = Gib den Steuersatz für Abholungen ein, oder 0 für keinen. Er gilt auch für Zeilen ohne Steuersatz; trag also 0 ein, wo keine Steuer anfällt.
+planner-error-row-tax = Gib den Steuersatz für dieses Ziel ein, oder 0 für keinen.
+planner-summary-tax-added = Steuer kommt an der Kasse hinzu
+planner-tax-added-hint = Sonst ist sie in deinen Preisen enthalten.
+planner-summary-not-shipped = Kein Versand: { $places }

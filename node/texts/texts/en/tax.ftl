@@ -27,3 +27,15 @@ address-update-total = Update the total
 address-region-not-served = This order cannot be shipped to { $region }.
 address-region-other-rates = This order cannot be shipped to { $region }: its shipping and tax were charged for another place.
 address-region-of-postal-code = This ZIP code is in { $region }.
+
+## The planner
+
+planner-not-shipped = Not shipped
+planner-tax-added = Add tax at checkout, on top of prices and shipping
+planner-error-place-unclear = “{ $typed }” can mean “{ $one }” or “{ $other }”. Write the full name.
+planner-error-all-excluded = Add a place that you do ship to.
+planner-error-pickup-tax = Enter the tax rate for pickups, or 0 for none. It also applies to rows without a tax rate, so enter 0 in those that have no tax.
+planner-error-row-tax = Enter the tax rate for this place, or 0 for none.
+planner-summary-tax-added = Tax added at checkout
+planner-tax-added-hint = Otherwise your prices include it.
+planner-summary-not-shipped = Not shipped to { $places }

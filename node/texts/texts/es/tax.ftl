@@ -27,3 +27,15 @@ address-update-total = Actualizar el total
 address-region-not-served = Este pedido no se puede enviar a { $region }.
 address-region-other-rates = Este pedido no se puede enviar a { $region }: el envío y los impuestos se cobraron para otro destino.
 address-region-of-postal-code = Este código postal es de { $region }.
+
+## The planner
+
+planner-not-shipped = Sin envío
+planner-tax-added = Añadir los impuestos al pagar, sobre los precios y el envío
+planner-error-place-unclear = «{ $typed }» puede ser «{ $one }» o «{ $other }». Escribe el nombre completo.
+planner-error-all-excluded = Añade un destino al que sí envíes.
+planner-error-pickup-tax = Escribe el impuesto de las recogidas, o 0 si no hay. También se aplica a las filas sin impuesto propio, así que pon 0 en las que no lo lleven.
+planner-error-row-tax = Escribe el impuesto de este destino, o 0 si no hay.
+planner-summary-tax-added = Impuestos añadidos al pagar
+planner-tax-added-hint = Si no, van incluidos en tus precios.
+planner-summary-not-shipped = Sin envío a { $places }

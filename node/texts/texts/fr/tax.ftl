@@ -27,3 +27,15 @@ address-update-total = Mettre à jour le total
 address-region-not-served = Cette commande ne peut pas être expédiée à cette destination : { $region }.
 address-region-other-rates = Cette commande ne peut pas être expédiée à cette destination ({ $region }) : les frais de port et la taxe ont été facturés pour une autre.
 address-region-of-postal-code = Ce code postal relève de cet État : { $region }.
+
+## The planner
+
+planner-not-shipped = Non livré
+planner-tax-added = Ajouter la taxe au paiement, en plus des prix et de la livraison
+planner-error-place-unclear = « { $typed } » peut désigner « { $one } » ou « { $other } ». Écrivez le nom complet.
+planner-error-all-excluded = Ajoutez une destination que vous livrez.
+planner-error-pickup-tax = Saisissez le taux de taxe des retraits, ou 0 pour aucun. Il vaut aussi pour les lignes sans taux : indiquez donc 0 dans celles qui ne sont pas taxées.
+planner-error-row-tax = Saisissez le taux de taxe de cette destination, ou 0 pour aucun.
+planner-summary-tax-added = Taxe ajoutée au paiement
+planner-tax-added-hint = Sinon, elle est incluse dans vos prix.
+planner-summary-not-shipped = Pas de livraison : { $places }

@@ -19,7 +19,7 @@ use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::items::{ItemRow, Origin, TABLE};
 use super::preview::Preview;
-use super::rates::Rates;
+use super::rates::{self, Rates};
 use super::sources::{self, PICK, Units};
 use super::stock::{Stock, units};
 use super::summary::Summary;
@@ -29,6 +29,7 @@ use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
+use crate::studio::home_country;
 use crate::studio::product::usual_currency;
 use crate::studio::products::{self, ProductParams};
 
@@ -84,6 +85,13 @@ pub async fn show(
         Some((drop, early)) => PlanForm::copy_of(drop, early.as_ref(), &currency),
         None => PlanForm::new(&defaults, &currency),
     };
+    form.lacks = Lacks::of(&context);
+    if original.is_none()
+        && defaults.ships_to.is_empty()
+        && let Some(country) = home_country::load(&context).await?.or(home_country::of_currency(&currency))
+    {
+        rates::start_from_home(&mut form, country, &defaults);
+    }
     if let Some((drop, early)) = original.as_ref().filter(|_| product_id.is_none()) {
         let units = if submitted(&fields, "unsold").is_some() { Units::Unsold } else { Units::Again };
         form.items = sources::rows_of(&context, drop, early.as_ref(), units).await?;
@@ -97,7 +105,6 @@ pub async fn show(
     let filled_in: Fields = fields.iter().filter(|(name, _)| name != TABLE).cloned().collect();
     form.receive(&filled_in, &currency, &[]);
     form.set(Field::Currency, &currency);
-    form.lacks = Lacks::of(&context);
     page::render(&context, None, &form, &errors, None).await
 }
 
@@ -311,9 +318,11 @@ async fn schedule(context: &RequestContext, plan: &Plan) -> Result<Drop, PageErr
 
 /// The drop exists by now, so a failure must not look like a refusal of the form. The next form offers this again.
 async fn save_defaults(context: &RequestContext, drop: NewDrop, rates: Rates) {
+    let has_rates = !rates.ships_to.is_empty() || drop.tax_percent.is_some();
     let defaults = NewDropDefaults::builder()
         .maybe_shipping_rates(Some(rates.ships_to).filter(|ships_to| !ships_to.is_empty()))
         .maybe_tax_percent(drop.tax_percent)
+        .maybe_tax_added(drop.tax_added.filter(|_| has_rates))
         .maybe_seller(drop.seller)
         .build();
     if defaults != NewDropDefaults::default()

@@ -7,9 +7,10 @@ use livedrop_proto::rest::planning::NewDropDefaults;
 use serde::Deserialize;
 
 use super::check::{Checker, field_of};
+use super::demand::Lacks;
 use super::field::Field;
 use super::form::{PlanForm, submitted};
-use super::rates::place_names;
+use super::places::place_names;
 use super::rows::RowsView;
 use super::stock::Stock;
 use crate::forms::form::UploadForm;
@@ -28,7 +29,7 @@ struct DefaultsPage<'a> {
     /// With whether each is selected.
     currencies: Vec<(&'a str, bool)>,
     rates: RowsView,
-    places: Vec<&'static str>,
+    places: Vec<String>,
     /// The legal name in the creator's seller details.
     legal_name: Option<String>,
     is_saved: bool,
@@ -48,6 +49,7 @@ pub async fn show(context: RequestContext, Query(params): Query<DefaultsParams>)
     };
     let mut form = PlanForm::empty();
     form.set_terms(&defaults, &currency);
+    form.lacks = Lacks::of(&context);
     render(&context, &form, &currency, &FieldErrors::default(), params.saved.is_some()).await
 }
 
@@ -56,6 +58,7 @@ pub async fn save(context: RequestContext, UploadForm { fields, .. }: UploadForm
     let (mut form, currency) = (PlanForm::empty(), submitted(&fields, "currency").unwrap_or("EUR"));
     let known = context.api().get(op::ReadDropDefaults::new()).await?.shipping_rates();
     form.receive(&fields, currency, &known);
+    form.lacks = Lacks::of(&context);
     if form.press(&fields) {
         return render(&context, &form, currency, &FieldErrors::default(), false).await;
     }
@@ -64,6 +67,7 @@ pub async fn save(context: RequestContext, UploadForm { fields, .. }: UploadForm
     let defaults = NewDropDefaults::builder()
         .shipping_rates(rates.ships_to.clone())
         .maybe_tax_percent(checker.tax())
+        .maybe_tax_added(form.has(Field::TaxAdded).then_some(true))
         .maybe_seller(checker.given(Field::Seller))
         .build();
     let mut errors = checker.errors;

@@ -56,6 +56,8 @@ pub struct Lacks {
     pub rooms: bool,
     /// State version 6 is not active, so no units can move to early access.
     pub moves: bool,
+    /// State version 6 is not active, so prices include their tax.
+    pub added_tax: bool,
     /// Without email, nobody can confirm an address.
     pub mail: bool,
 }
@@ -65,6 +67,7 @@ impl Lacks {
         Lacks {
             rooms: !context.api().has_waiting_rooms(),
             moves: !context.api().has_picks(),
+            added_tax: !context.api().has_picks(),
             mail: !context.sends_mail(),
         }
     }

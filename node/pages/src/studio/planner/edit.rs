@@ -188,6 +188,9 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
     }
     let has_new_times = form.slots.rows != current.slots.rows || is_upcoming && is_new(Field::Zone);
     let has_new_pickup = is_new(Field::Pickup) || form.has(Field::Pickup) && (is_new(Field::Place) || has_new_times);
+    if is_upcoming && (is_new(Field::Pickup) || is_new(Field::Tax)) {
+        checker.check_pickup_tax(change.shipping_rates.as_deref().unwrap_or(&known));
+    }
     if has_new_pickup && drop.main_drop_id.is_none() {
         change.pickup = Some(checker.pickup(&current.slots.rows).unwrap_or_default());
     }

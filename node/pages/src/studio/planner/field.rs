@@ -108,9 +108,16 @@ fields! {
     /// In percent.
     Tax = "tax" {
         api_name: Some("tax_percent"),
-        stored: |drop| drop.tax_percent.clone(),
+        stored: |drop| drop.general_tax_percent().map(str::to_owned),
         send: |checker, options| options.tax_percent = checker.tax(),
         remove: Some(|options| options.tax_percent = Some("0".to_owned())),
+    }
+    /// `on` if the tax is added to the prices.
+    TaxAdded = "tax_added" {
+        api_name: Some("tax_added"),
+        stored: |drop| drop.adds_tax().then(|| "on".to_owned()),
+        send: |checker, options| options.tax_added = checker.form.has(Field::TaxAdded).then_some(true),
+        remove: Some(|options| options.tax_added = Some(false)),
     }
     Seller = "seller" {
         api_name: Some("seller"),

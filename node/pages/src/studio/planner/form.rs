@@ -129,6 +129,7 @@ impl PlanForm {
     pub fn set_terms(&mut self, defaults: &DropDefaults, currency: &str) {
         self.rates.rows = rates::rows_of(&defaults.shipping_rates(), currency);
         self.set(Field::Tax, defaults.tax_percent.as_deref().unwrap_or_default());
+        self.set(Field::TaxAdded, if defaults.tax_added == Some(true) { "on" } else { "" });
         self.set(Field::Seller, defaults.seller.as_deref().unwrap_or_default());
     }
 

@@ -23,6 +23,7 @@ mod listing;
 mod message;
 mod page;
 mod pickup;
+mod places;
 mod preview;
 mod rates;
 mod rows;

@@ -1,7 +1,6 @@
 //! The page with the planner's form.
 
 use askama::Template;
-use livedrop_proto::input::country::OTHER;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
@@ -14,8 +13,9 @@ use super::finder::Finder;
 use super::form::PlanForm;
 use super::items::{ItemsView, Origin};
 use super::kept::{self, KeptOption};
+use super::places::place_names;
 use super::preview::Preview;
-use super::rates::{place_names, rows_of};
+use super::rates::fixed_places;
 use super::rows::RowsView;
 use super::summary::Summary;
 use crate::render::layout::{Frame, Page};
@@ -50,7 +50,7 @@ struct PlannerPage<'a> {
     fixed_countries: String,
     rates: RowsView,
     slots: RowsView,
-    places: Vec<&'static str>,
+    places: Vec<String>,
     /// How long after the closing of its entries a draw takes place.
     draw_delay: String,
     /// Only a new drop has one.
@@ -100,8 +100,6 @@ pub async fn render(
         if has_presentation { view.with_cover(form.get(Field::Cover)) } else { view }
     };
     let has_currency = drop.is_some() || form.items.iter().any(|row| row.origin == Origin::Catalog);
-    let extensible = drop.filter(|drop| is_selling && drop.ships_to.iter().all(|to| to.country != OTHER));
-    let fixed = extensible.map(|drop| rows_of(&drop.shipping_rates(), currency)).unwrap_or_default();
     let back_url = drop.map_or_else(|| "/studio/drops".to_owned(), |drop| format!("/studio/drops/{}", drop.id));
     let page = PlannerPage {
         frame: context.frame().with_linked_styles().without_live_updates(),
@@ -117,7 +115,7 @@ pub async fn render(
         finder,
         preview,
         warns_of_lines,
-        fixed_countries: fixed.into_iter().map(|[place, ..]| place).collect::<Vec<_>>().join(", "),
+        fixed_countries: drop.filter(|_| is_selling).map(fixed_places).unwrap_or_default(),
         rates: form.rates.view(errors),
         slots: form.slots.view(errors),
         places: place_names(),

@@ -1,25 +1,30 @@
-//! Shipping rates: a row for a country, for the European Union, or for the rest of the world.
+//! Shipping rates: a row for a state, for a country, for the European Union, or for the rest of the world.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::input::country::{EU, OTHER};
-use livedrop_proto::input::parse_amount;
+use livedrop_proto::input::place::{Place, folded};
+use livedrop_proto::input::{parse_amount, parse_percent};
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::destinations::DESTINATIONS_MAX;
 use livedrop_proto::rest::items::ShippingRate;
+use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::planning::DropDefaults;
 use livedrop_texts::{Language, t, text};
 
 use super::check::Checker;
 use super::field::Field;
 use super::form::PlanForm;
+use super::places::{self, PlaceFinder, UNION, find_country};
 use super::rows::{Column, Layout, Row};
-use crate::orders::countries;
 use crate::render::format::plain_amount;
+use crate::studio::home_country;
 
 pub static RATES: Layout<4> = Layout {
     id: "rates",
     columns: [
         Column { name: "country", label: "planner-destination", attribute: ("list", "countries") },
-        Column { name: "postage", label: "planner-rate", attribute: ("inputmode", "decimal") },
+        Column { name: "postage", label: "planner-rate", attribute: ("list", "not-shipped") },
         Column { name: "tax", label: "planner-rate-tax", attribute: ("inputmode", "decimal") },
         Column { name: FURTHER, label: "planner-rate-further", attribute: ("inputmode", "decimal") },
     ],
@@ -29,36 +34,21 @@ pub static RATES: Layout<4> = Layout {
 };
 
 const FURTHER: &str = "further";
-const DESTINATIONS_MAX: usize = 60;
-/// Stands for the members of the European Union that have no row of their own.
-const UNION: &str = "EU";
 
-/// The code and the name of everything that can be chosen, the regions first.
-fn places() -> Vec<(&'static str, &'static str)> {
-    [(UNION, t("planner-region-eu")), (OTHER, t("planner-region-other"))].into_iter().chain(countries::all()).collect()
-}
-
-/// The options of the country picker.
-pub fn place_names() -> Vec<&'static str> {
-    places().into_iter().map(|(_, name)| name).collect()
-}
-
-/// The code for a name or a code. Other languages count too, since the language can change while a form is open.
-fn find_place(typed: &str) -> Option<&'static str> {
-    let typed = typed.to_lowercase();
-    let wanted = if typed == "uk" { "gb" } else { &typed };
-    let is_meant = |(code, name): &(&str, &str)| code.eq_ignore_ascii_case(wanted) || name.to_lowercase() == wanted;
-    let mut languages = [Language::current()].into_iter().chain(Language::ALL);
-    languages.find_map(|language| language.within(places).into_iter().find(is_meant)).map(|(code, _)| code)
+/// Whether a rate says that nothing is shipped, in any language.
+fn means_not_shipped(typed: &str) -> bool {
+    let wanted = folded(typed);
+    let is_label = |language: Language| folded(language.within(|| t("planner-not-shipped"))) == wanted;
+    Language::ALL.into_iter().any(is_label)
 }
 
 /// The rows for these destinations. If they include the whole EU, one row stands for the members with the most frequent
 /// terms. Prices in another currency than `currency` are left blank.
 pub fn rows_of(ships_to: &[ShippingRate], currency: &str) -> Vec<Row<4>> {
-    let is_member = |to: &ShippingRate| EU.contains(&to.country.as_str());
+    let is_member = |to: &ShippingRate| to.region.is_none() && EU.contains(&to.country.as_str());
     let is_alike = |one: &ShippingRate, other: &ShippingRate| {
-        (&one.postage, &one.additional_postage, &one.tax_percent)
-            == (&other.postage, &other.additional_postage, &other.tax_percent)
+        (one.not_shipped, &one.postage, &one.additional_postage, &one.tax_percent)
+            == (other.not_shipped, &other.postage, &other.additional_postage, &other.tax_percent)
     };
     let members: Vec<&ShippingRate> = ships_to.iter().filter(|to| is_member(to)).collect();
     let frequency = |to: &ShippingRate| members.iter().filter(|other| is_alike(to, other)).count();
@@ -68,14 +58,32 @@ pub fn rows_of(ships_to: &[ShippingRate], currency: &str) -> Vec<Row<4>> {
     let mut rows: Vec<_> = ships_to.iter().filter(has_row).map(|to| (to.country.as_str(), to)).collect();
     rows.extend(union.map(|to| (UNION, to)));
     rows.sort_by_key(|(code, _)| (*code == OTHER, *code == UNION));
-    let places = places();
     let row = |(code, to): (&str, &ShippingRate)| {
-        let name = places.iter().find(|(known, _)| *known == code).map_or(code, |(_, name)| *name);
         let typed = |price: &Money| if price.currency == currency { plain_amount(price) } else { String::new() };
         let further = to.additional_postage.as_ref().map(typed).unwrap_or_default();
-        [name.to_owned(), typed(&to.postage), to.tax_percent.clone().unwrap_or_default(), further]
+        let rate = if to.not_shipped { t("planner-not-shipped").to_owned() } else { typed(&to.postage) };
+        [places::name(code, to.region.as_deref()), rate, to.tax_percent.clone().unwrap_or_default(), further]
     };
     rows.into_iter().map(row).collect()
+}
+
+/// Lets the form of a seller without default rates begin with their country, and with tax as shops there state it.
+pub fn start_from_home(form: &mut PlanForm, country: &str, defaults: &DropDefaults) {
+    form.rates.rows = vec![[places::name(country, None), String::new(), String::new(), String::new()]];
+    if defaults.tax_percent.is_none() && home_country::adds_tax(country) && !form.lacks.added_tax {
+        form.set(Field::TaxAdded, "on");
+    }
+}
+
+/// The names of the places that a drop which has opened ships to. Empty if no place can be added.
+pub fn fixed_places(drop: &Drop) -> String {
+    let mut rates = drop.shipping_rates();
+    if rates.iter().any(|to| to.country == OTHER) && rates.iter().all(|to| !to.not_shipped) {
+        return String::new();
+    }
+    rates.retain(|to| !to.not_shipped);
+    let names: Vec<String> = rows_of(&rates, "").into_iter().map(|[place, ..]| place).collect();
+    names.join(t("list-separator"))
 }
 
 /// A form of an earlier version lacks the rate for further units. Its rows get those of `known`.
@@ -85,15 +93,15 @@ pub fn keep_further(form: &mut PlanForm, fields: &[(String, String)], currency: 
     {
         return;
     }
-    let singles =
-        known.iter().filter_map(|to| Some((to.country.as_str(), plain_amount(to.additional_postage.as_ref()?))));
+    let countries = known.iter().filter(|to| to.region.is_none());
+    let singles = countries.filter_map(|to| Some((to.country.as_str(), plain_amount(to.additional_postage.as_ref()?))));
     let mut by_place: BTreeMap<&str, String> = singles.collect();
     let has_row: BTreeSet<&str> =
-        form.rates.filled().take(DESTINATIONS_MAX).filter_map(|(_, [place, ..])| find_place(place)).collect();
+        form.rates.filled().take(DESTINATIONS_MAX).filter_map(|(_, [place, ..])| find_country(place)).collect();
     // That form's row of the Union may stand for members whose rates for further units differ.
-    let union = form.rates.filled().take(DESTINATIONS_MAX).find(|(_, [place, ..])| find_place(place) == Some(UNION));
+    let union = form.rates.filled().take(DESTINATIONS_MAX).find(|(_, [place, ..])| find_country(place) == Some(UNION));
     if let Some([price, tax]) = union.map(|(_, [_, price, tax, _])| [price.to_owned(), tax.to_owned()]) {
-        let usual = rows_of(known, currency).into_iter().find(|[place, ..]| find_place(place) == Some(UNION));
+        let usual = rows_of(known, currency).into_iter().find(|[place, ..]| find_country(place) == Some(UNION));
         let usual = usual.map(|[.., further]| further).unwrap_or_default();
         for member in EU.into_iter().filter(|member| !has_row.contains(member)) {
             if by_place.get(member).map_or("", String::as_str) != usual && known.iter().any(|to| to.country == member) {
@@ -103,14 +111,14 @@ pub fn keep_further(form: &mut PlanForm, fields: &[(String, String)], currency: 
         by_place.insert(UNION, usual);
     }
     for [place, .., further] in form.rates.rows.iter_mut().take(DESTINATIONS_MAX) {
-        *further = find_place(place.trim()).and_then(|code| by_place.get(code)).cloned().unwrap_or_default();
+        *further = find_country(place.trim()).and_then(|code| by_place.get(code)).cloned().unwrap_or_default();
     }
 }
 
 /// Validated rates.
 #[derive(Default)]
 pub struct Rates {
-    /// Ordered by country.
+    /// Ordered by country and region.
     pub ships_to: Vec<ShippingRate>,
     /// The row of each destination that has one.
     rows: Vec<Option<usize>>,
@@ -120,7 +128,11 @@ impl Checker<'_> {
     /// The rates of a drop, which must say whether it is shipped.
     pub fn shipping(&mut self) -> Rates {
         match self.form.get(Field::Ships) {
-            "yes" if self.form.rates.filled().next().is_some() => return self.rates(),
+            "yes" if self.form.rates.filled().next().is_some() => {
+                let rates = self.rates();
+                self.check_pickup_tax(&rates.ships_to);
+                return rates;
+            }
             "yes" => self.errors.add(&self.form.rates.field(0, 0), t("planner-error-no-rates")),
             "no" => {}
             _ => self.errors.add(Field::Ships.name(), t("planner-error-ships")),
@@ -128,66 +140,141 @@ impl Checker<'_> {
         Rates::default()
     }
 
-    pub fn rates(&mut self) -> Rates {
-        self.rates_beside(&[])
+    /// The general rate is also that of pickups. It is easily forgotten if the rows have their own.
+    pub fn check_pickup_tax(&mut self, ships_to: &[ShippingRate]) {
+        if self.form.has(Field::Pickup) && !self.form.has(Field::Tax) && ships_to.iter().any(has_own_tax) {
+            self.errors.add(Field::Tax.name(), t("planner-error-pickup-tax"));
+        }
     }
 
-    /// The rows together with the rates of a drop that has opened, which no row can change.
+    pub fn rates(&mut self) -> Rates {
+        let rates = self.rates_beside(&[]);
+        let form = self.form;
+        if !rates.ships_to.is_empty() && rates.ships_to.iter().all(|rate| rate.not_shipped) && self.errors.is_empty() {
+            self.errors.add(RATES.id, t("planner-error-all-excluded"));
+        }
+        // Sales tax is usually due in one state only. The general rate must not reach the others by an oversight.
+        if has_general_tax(form) && rates.ships_to.iter().any(|rate| rate.region.is_some() && has_own_tax(rate)) {
+            let without_tax = rates
+                .ships_to
+                .iter()
+                .zip(&rates.rows)
+                .filter(|(rate, _)| !rate.not_shipped && rate.tax_percent.is_none());
+            for row in without_tax.filter_map(|(_, row)| *row).collect::<BTreeSet<usize>>() {
+                self.errors.add(&form.rates.field(row, 2), t("planner-error-row-tax"));
+            }
+        }
+        rates
+    }
+
+    /// The rows together with the rates of a drop that has opened. Rows can only add places that it does not ship to.
     pub fn rates_beside(&mut self, fixed: &[ShippingRate]) -> Rates {
         let form = self.form;
-        let (mut by_place, mut seen) = (BTreeMap::new(), Vec::new());
-        for (row, [place, price, tax, further]) in form.rates.filled().take(DESTINATIONS_MAX + 1) {
-            let [place_field, price_field, tax_field, further_field] =
-                [0, 1, 2, 3].map(|column| form.rates.field(row, column));
-            let code = find_place(place);
-            if code.is_none() {
-                self.errors.add(&place_field, t("planner-error-country"));
-            } else if seen.contains(&code) {
-                self.errors.add(&place_field, t("planner-error-country-twice"));
-            }
-            seen.push(code);
-            if price.is_empty() {
-                self.errors.add(&price_field, t("planner-error-rate"));
-            }
-            let postage = self.errors.parsed(&price_field, parse_amount(price, self.currency));
-            let tax_percent = self.percent(&tax_field, tax);
-            let further = Some(further).filter(|typed| !typed.is_empty());
-            let further =
-                further.and_then(|typed| self.errors.parsed(&further_field, parse_amount(typed, self.currency)));
-            if let (Some(code), Some(postage)) = (code, postage) {
-                let rate = ShippingRate::builder()
-                    .country(code)
-                    .postage(postage)
-                    .maybe_additional_postage(further.filter(|further| further.amount > 0))
-                    .maybe_tax_percent(tax_percent)
-                    .build();
-                by_place.insert(code, (Some(row), rate));
-            }
-        }
+        let rows: Vec<(usize, [&str; 4])> = form.rates.filled().take(DESTINATIONS_MAX + 1).collect();
+        let typed_places = rows.iter().map(|(_, [place, ..])| *place);
+        let fixed_countries = fixed.iter().map(|rate| rate.country.as_str());
+        let named = typed_places.chain(fixed_countries).chain(home_country::of_currency(self.currency));
+        let finder = PlaceFinder::new(named, form.has(Field::TaxAdded));
+        let mut by_place: BTreeMap<String, PlacedRate> = BTreeMap::new();
         for rate in fixed {
-            if let Some((Some(row), typed)) = by_place.insert(rate.country.as_str(), (None, rate.clone()))
-                && typed != *rate
-            {
+            by_place.insert(rate.code(), PlacedRate { row: None, rate: rate.clone() });
+        }
+        let mut seen: BTreeMap<Place, usize> = BTreeMap::new();
+        for &(row, cells) in &rows {
+            let place = self.place_of_row(&finder, row, &mut seen);
+            let Some(rate) = self.rate_of_row(row, cells, place) else { continue };
+            let served = ShippingRate::find(fixed, &rate.country, rate.region.as_deref());
+            if rate.country != UNION && served.is_some_and(|served| *served != rate) {
                 self.errors.add(&form.rates.field(row, 0), t("planner-error-rate-fixed"));
             }
+            by_place.insert(rate.code(), PlacedRate { row: Some(row), rate });
         }
-        if let Some((row, union)) = by_place.remove(UNION) {
+        if let Some(union) = by_place.remove(UNION) {
             for member in EU {
-                let mut rate = union.clone();
+                let mut rate = union.rate.clone();
                 member.clone_into(&mut rate.country);
-                by_place.entry(member).or_insert((row, rate));
+                by_place.entry(member.to_owned()).or_insert(PlacedRate { row: union.row, rate });
             }
         }
-        if by_place.len().max(seen.len()) > DESTINATIONS_MAX {
+        if by_place.len().max(rows.len()) > DESTINATIONS_MAX {
             self.errors.add(RATES.id, text("planner-error-many-rates").with("most", DESTINATIONS_MAX));
         }
         let mut rates = Rates::default();
-        for (row, rate) in by_place.into_values() {
+        for PlacedRate { row, rate } in by_place.into_values() {
             rates.ships_to.push(rate);
             rates.rows.push(row);
         }
         rates
     }
+
+    /// The place of a row, unless an earlier row has it. `seen` has those rows by their places.
+    fn place_of_row(&mut self, finder: &PlaceFinder, row: usize, seen: &mut BTreeMap<Place, usize>) -> Option<Place> {
+        let rates = &self.form.rates;
+        let field = rates.field(row, 0);
+        let typed = rates.rows[row][0].trim();
+        let place = match finder.find(typed) {
+            Ok(place) => place,
+            Err(message) => {
+                self.errors.add(&field, message);
+                return None;
+            }
+        };
+        let first = *seen.entry(place.clone()).or_insert(row);
+        if first == row {
+            return Some(place);
+        }
+        let message = text("planner-error-country-twice").with("typed", typed).with("row", row + 1);
+        self.errors.add(&field, message.with("other", rates.rows[first][0].trim()).with("other_row", first + 1));
+        None
+    }
+
+    /// Checks the amounts of a row, also if its place is invalid.
+    fn rate_of_row(&mut self, row: usize, cells: [&str; 4], place: Option<Place>) -> Option<ShippingRate> {
+        let [_, price, tax, further] = cells;
+        let [price_field, tax_field, further_field] = [1, 2, 3].map(|column| self.form.rates.field(row, column));
+        let at = |place: Place| ShippingRate::builder().country(place.country).maybe_region(place.region);
+        if means_not_shipped(price) {
+            let nothing = Money { amount: 0, currency: self.currency.to_owned() };
+            return Some(at(place?).not_shipped(true).postage(nothing).build());
+        }
+        // The message of the parser would not mention the third possibility.
+        if !price.chars().any(char::is_numeric) {
+            self.errors.add(&price_field, t("planner-error-rate"));
+        }
+        let postage = self.errors.parsed(&price_field, parse_amount(price, self.currency));
+        let tax_percent = self.percent(&tax_field, tax);
+        let further = Some(further).filter(|typed| !typed.is_empty());
+        let further = further.and_then(|typed| self.errors.parsed(&further_field, parse_amount(typed, self.currency)));
+        let rate = at(place?).postage(postage?).maybe_tax_percent(tax_percent);
+        Some(rate.maybe_additional_postage(further.filter(|further| further.amount > 0)).build())
+    }
+}
+
+struct PlacedRate {
+    /// Absent for a rate that the drop has already.
+    row: Option<usize>,
+    rate: ShippingRate,
+}
+
+/// `Not shipped to Hawaii, United States`, for the summary of a form.
+pub fn excluded_places(ships_to: &[ShippingRate]) -> Option<String> {
+    let excluded = ships_to.iter().filter(|to| to.not_shipped);
+    let names: Vec<String> = excluded.map(|to| places::name(&to.country, to.region.as_deref())).collect();
+    (!names.is_empty())
+        .then(|| text("planner-summary-not-shipped").with("places", names.join(t("list-separator"))).to_string())
+}
+
+/// Whether the form has any tax rate above 0.
+pub fn has_tax(form: &PlanForm, ships_to: &[ShippingRate]) -> bool {
+    has_general_tax(form) || ships_to.iter().any(has_own_tax)
+}
+
+fn has_general_tax(form: &PlanForm) -> bool {
+    parse_percent(form.get(Field::Tax)).is_ok_and(|rate| rate > 0)
+}
+
+fn has_own_tax(rate: &ShippingRate) -> bool {
+    rate.tax_percent.as_deref().is_some_and(|percent| percent != "0")
 }
 
 impl Rates {

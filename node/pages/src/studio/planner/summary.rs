@@ -36,7 +36,9 @@ impl Summary {
         let counted = |id, count: u64| (count > 0).then(|| text(id).with("count", count).to_string());
         let when = |is_so: bool, id| is_so.then(|| t(id).to_owned());
         let at = |id, at: Option<Timestamp>| Some(text(id).with("time", local_time(at?, form.zone())).to_string());
-        let is_worldwide = rates.ships_to.iter().any(|to| to.country == livedrop_proto::input::country::OTHER);
+        let served = rates.ships_to.iter().filter(|to| !to.not_shipped);
+        let countries: std::collections::BTreeSet<&str> = served.map(|to| to.country.as_str()).collect();
+        let is_worldwide = countries.contains(livedrop_proto::input::country::OTHER);
         let prices: Vec<_> = stock.main.iter().chain(&stock.early).filter_map(|item| item.price.clone()).collect();
         let lines = [
             counted("items-count", items as u64).filter(|_| items > 1),
@@ -54,7 +56,12 @@ impl Summary {
             hold.map(|seconds| text("planner-summary-hold").with("time", duration(seconds.into())).to_string()),
             when(form.is(Field::Ships, "no"), "planner-summary-no-shipping"),
             when(is_worldwide, "planner-summary-worldwide")
-                .or_else(|| counted("planner-summary-countries", rates.ships_to.len() as u64)),
+                .or_else(|| counted("planner-summary-countries", countries.len() as u64)),
+            super::rates::excluded_places(&rates.ships_to),
+            when(
+                form.has(Field::TaxAdded) && super::rates::has_tax(form, &rates.ships_to),
+                "planner-summary-tax-added",
+            ),
             counted("planner-summary-slots", slots as u64),
             when(form.opens_now(), "planner-summary-now"),
             at("planner-summary-opens", times.starts),

@@ -118,6 +118,8 @@ pub(super) async fn schedule(
         None => None,
     };
     let main = main.filter(|main| main.product_id == product_id);
+    // Early access shares its prices with the main drop, so they mean the same there.
+    options.tax_added = options.tax_added.or(main.as_ref().and_then(|main| main.options.tax_added));
     let unit_price = options.price.or(main.as_ref().and_then(|main| main.options.price)).unwrap_or(product.price);
     if let Err(unfit) = state.payments.ensure_chargeable(unit_price) {
         let detail = text("field-price-of-product").with("why", amount_detail(&unfit));
