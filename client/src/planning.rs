@@ -1,7 +1,7 @@
 //! Preparing drops: a creator's own products, the defaults of new drops, duplicating a drop, and adding items.
 
 use livedrop_proto::rest::List;
-use livedrop_proto::rest::items::{NewDropItem, NewDropItems};
+use livedrop_proto::rest::items::{ItemChange, NewDropItem, NewDropItems};
 use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::{DropDefaults, DuplicateDrop, ListOwnProducts, NewDropDefaults};
@@ -30,6 +30,13 @@ impl Sales<'_> {
         let key = IdempotencyKey::random();
         let call = Call::new(op::AddDropItems::new(id, NewDropItems::new(items))).with_new_key(&key);
         Ok(self.client.execute(call).await?.body)
+    }
+
+    /// Changes the prices and quantities of a drop's items: all of them, or none.
+    pub async fn change_drop_items(self, id: &str, changes: Vec<ItemChange>) -> Result<Drop, Error> {
+        let key = IdempotencyKey::random();
+        let body = NewDropItems::new(Vec::new()).with_changes(changes);
+        Ok(self.client.execute(Call::new(op::AddDropItems::new(id, body)).with_new_key(&key)).await?.body)
     }
 
     /// Schedules a new drop like the drop `id`, exactly once even if the request is retried.

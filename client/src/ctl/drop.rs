@@ -18,6 +18,7 @@ use super::cert::clock;
 use super::context::Context;
 use super::drop_items::{self, AddItemsArgs, ItemFlags};
 use super::error::{CommandError, ErrorContext, Exit};
+use super::item_changes;
 use super::output::print_note;
 use super::pickup::{PickupFlags, show_slot};
 use super::product::{PageFlags, print_next_cursor};
@@ -48,13 +49,13 @@ pub enum Command {
     // The aliases in this list are abbreviations that were unique in the release.
     #[command(alias = "l")]
     List(ListDropsArgs),
-    /// Change a drop; its start time and price cannot change once it is live (its creator)
+    /// Change a drop or correct its prices; its start time cannot change once it is live (its creator)
     Edit(Box<EditDropArgs>),
     /// Add items to a drop, until it ends (its creator)
     AddItems(AddItemsArgs),
-    /// Add units (its creator)
+    /// Add units, or put an item of a timed edition back on sale (its creator)
     Restock(UnitsArgs),
-    /// Take available units off sale (its creator)
+    /// Take available units, or an item of a timed edition, off sale (its creator)
     Withdraw(UnitsArgs),
     /// Postpone the ship-by date, and notify the buyers of unshipped orders (its creator)
     #[command(alias = "d")]
@@ -189,6 +190,9 @@ pub struct EditDropArgs {
     /// The maximum number of units per customer; it can only be raised while the drop is live
     #[arg(long, value_name = "UNITS")]
     per_customer_limit: Option<u32>,
+    /// The new price of one item, such as vase=340, while none of its units is held; can be repeated
+    #[arg(long, value_name = "SKU=AMOUNT")]
+    item_price: Vec<String>,
     #[command(flatten)]
     options: OptionFlags,
     /// Require a confirmed email address, and apply the limit per mailbox and per card; only before the start
@@ -258,7 +262,8 @@ struct OptionFlags {
     /// How long each new waitlist offer lasts, up to a week; initially a day, if the shop sends email
     #[arg(long, value_name = "HOURS", value_parser = hours_within(DropOptions::OFFER_SECONDS))]
     offer_hours: Option<u32>,
-    /// The unit price, such as 49.99, in the product's currency; initially the product's, and fixed once the drop opens
+    /// The unit price, such as 49.99, in the product's currency; initially the product's. Once the drop is live,
+    /// it changes only while no unit is held
     #[arg(long, value_name = "AMOUNT")]
     price: Option<String>,
     /// A text that only buyers who have paid can read, such as a pickup address; "" removes it
@@ -316,9 +321,9 @@ fn hours_within(seconds: RangeInclusive<u32>) -> RangedI64ValueParser<u32> {
 #[derive(Debug, Args)]
 pub struct UnitsArgs {
     id: String,
-    /// The number of units
+    /// The number of units; needed except in a timed edition
     #[arg(long)]
-    quantity: u64,
+    quantity: Option<u64>,
     /// The variant; needed when there are several
     #[arg(long)]
     sku: Option<String>,
@@ -379,12 +384,18 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::List(args) => return list(context, args).await,
         Command::Edit(args) => edit(context, *args).await?,
         Command::AddItems(args) => return drop_items::add(context, args).await,
-        Command::Restock(UnitsArgs { id, quantity, sku }) => {
+        Command::Restock(UnitsArgs { id, quantity: None, sku }) => {
+            item_changes::set_on_sale(context, &id, sku, true).await?
+        }
+        Command::Withdraw(UnitsArgs { id, quantity: None, sku }) => {
+            item_changes::set_on_sale(context, &id, sku, false).await?
+        }
+        Command::Restock(UnitsArgs { id, quantity: Some(quantity), sku }) => {
             let more = Restock { sku, quantity };
             let what = format!("units cannot be added to {id}");
             context.signed_in(&what, async |client| client.sales().restock(&id, &more).await).await?
         }
-        Command::Withdraw(UnitsArgs { id, quantity, sku }) => {
+        Command::Withdraw(UnitsArgs { id, quantity: Some(quantity), sku }) => {
             let units = Withdraw { sku, quantity };
             let what = format!("units of {id} cannot be taken off sale");
             context.signed_in(&what, async |client| client.sales().withdraw(&id, &units).await).await?
@@ -467,7 +478,8 @@ async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandErro
         .maybe_waiting_room((args.waiting_room || args.no_waiting_room).then_some(args.waiting_room))
         .build()
         .with_options(options);
-    context.signed_in(&what, async |client| client.sales().edit_drop(&id, &change).await).await
+    let prices = item_changes::prices(&args.item_price, currency)?;
+    item_changes::edit(context, &what, &drop, change, prices).await
 }
 
 /// A start in the past opens the drop at once, and is usually a mistake, such as last year's date in January.
@@ -607,7 +619,8 @@ pub fn show_ledger(context: &Context, file: &LedgerFile) -> Result<(), CommandEr
 }
 
 fn edition_field(item: &Item) -> (&'static str, String) {
-    ("stock", format!("{}: {UNLIMITED}, {} held, {} sold", item.sku, item.held, item.sold))
+    let supply = if item.available == 0 { "off sale" } else { UNLIMITED };
+    ("stock", format!("{}: {supply}, {} held, {} sold", item.sku, item.held, item.sold))
 }
 
 fn stock_field(item: &Item) -> (&'static str, String) {

@@ -32,6 +32,7 @@ mod follow;
 mod handle;
 mod hash;
 mod inbox;
+mod item_changes;
 mod key;
 mod list_file;
 mod local_node;

@@ -76,7 +76,7 @@ pub async fn run(context: &Context, args: SearchArgs) -> Result<Exit, CommandErr
 
 fn row(found: &FoundProduct) -> Vec<String> {
     let (status, price, available) = match &found.drop {
-        Some(drop) if drop.items.iter().all(|item| item.stock == livedrop_proto::rest::drops::Item::UNLIMITED) => {
+        Some(drop) if drop.items.iter().any(|item| item.stock == livedrop_proto::rest::drops::Item::UNLIMITED) => {
             (drop.status, &drop.price, super::drop::UNLIMITED.to_owned())
         }
         Some(drop) => (drop.status, &drop.price, drop.items.iter().map(|item| item.available).sum::<u64>().to_string()),
