@@ -20,6 +20,9 @@ pub trait Engine: Send + Sync + 'static {
     /// Whether drops can have a description and a cover, which need state version 6.
     fn has_drop_presentation(&self) -> bool;
 
+    /// Whether the prices and quantities of a drop's items can be changed together, which needs state version 6.
+    fn has_item_changes(&self) -> bool;
+
     /// The log index that this node has applied.
     fn applied(&self) -> u64;
 

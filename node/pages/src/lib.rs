@@ -225,19 +225,16 @@ fn routes() -> Router<Pages> {
         .route("/studio/drops", get(studio::drops::show))
         .route("/studio/drops/new", get(studio::planner::create::show).post(studio::planner::create::create))
         .route("/studio/drops/{id}/edit", get(studio::planner::edit::show).post(studio::planner::edit::save))
-        .route("/studio/drops/{id}/add", get(studio::planner::add::show).post(studio::planner::add::save))
-        .route("/studio/drops/{id}/items", get(studio::drop::items::show))
+        .route("/studio/drops/{id}/items", get(studio::drop::items::show).post(studio::drop::items::save))
+        .route("/studio/drops/{id}/add", get(studio::drop::items::redirect).post(studio::drop::items::redirect))
+        .route("/studio/drops/{id}/restock", get(studio::drop::items::redirect).post(studio::drop::items::redirect))
+        .route("/studio/drops/{id}/withdraw", get(studio::drop::items::redirect).post(studio::drop::items::redirect))
         .route("/studio/drops/drafts", post(studio::planner::drafts::serve))
         .route("/studio/defaults", get(studio::planner::defaults::show).post(studio::planner::defaults::save))
         .route("/studio/drops/{id}", get(studio::drop::show))
-        .route("/studio/drops/{id}/restock", get(studio::drop::stock::show_restock).post(studio::drop::stock::restock))
         .route("/studio/drops/{id}/times", post(studio::planner::edit::save))
         .route("/studio/drops/{id}/plan", post(studio::planner::edit::save))
         .route("/studio/drops/{id}/rules", post(studio::planner::edit::save))
-        .route(
-            "/studio/drops/{id}/withdraw",
-            get(studio::drop::stock::show_withdraw).post(studio::drop::stock::withdraw),
-        )
         .route("/studio/drops/{id}/delay", get(studio::drop::delay::show).post(studio::drop::delay::submit))
         .route("/studio/drops/{id}/share", get(studio::drop::share::show))
         .route("/studio/drops/{id}/qr.svg", get(studio::drop::share::qr_svg))

@@ -20,6 +20,12 @@
   /** @type {Map<string, { state: string, text: string }>} */
   const latest = new Map();
   let fingerprint = find("#items")?.dataset.fingerprint;
+  // The prices that the visitor can see. A new bar has those of the moment, which the grid may not show yet.
+  const pricesIn = (/** @type {Document} */ page) => page.querySelector("#picks [name=prices]")?.getAttribute("value");
+  let prices = pricesIn(document);
+  const notePrices = () => {
+    for (const field of all("[name=prices]")) field.setAttribute("value", prices ?? "");
+  };
   const isCurrent = () => [undefined, fingerprint].includes(find("#items")?.dataset.fingerprint);
 
   const showAvailability = () => {
@@ -33,6 +39,22 @@
     }
   };
 
+  /** Replaces the items by those of the present page, unless a cache has answered with others than the `wanted` ones. */
+  const loadItems = async (wanted = "") => {
+    const address = url.slice(0, -"/cart".length) + (shown ? `?${new URLSearchParams({ sku: shown })}` : "");
+    const response = await fetch(address, { cache: "no-store" }).catch(() => null);
+    const page = parse(await response?.text().catch(() => ""));
+    const [former, items] = [find("#items"), page.getElementById("items")];
+    if (!items || (wanted && items.dataset.fingerprint !== wanted)) return;
+    if (items.tagName !== former?.tagName) return location.assign(pageUrl);
+    const selected = /** @type {HTMLInputElement | null} */ (former.querySelector(":checked"))?.value;
+    former.replaceWith(items);
+    prices = pricesIn(page);
+    notePrices();
+    for (const input of items.querySelectorAll("input")) input.checked ||= input.value === selected;
+    find(".price")?.replaceChildren(page.querySelector(".price")?.textContent ?? "");
+  };
+
   // Items were added or edited. Pages ask at different moments, and again while a cache has the former page.
   let isReloading = false;
   const reloadItems = async () => {
@@ -40,16 +62,7 @@
     isReloading = true;
     for (let spread = 2_000; !isCurrent(); spread = Math.min(2 * spread, 60_000)) {
       await new Promise((resolve) => setTimeout(resolve, Math.random() * spread));
-      const address = url.slice(0, -"/cart".length) + (shown ? `?${new URLSearchParams({ sku: shown })}` : "");
-      const response = await fetch(address, { cache: "no-store" }).catch(() => null);
-      const page = parse(await response?.text().catch(() => ""));
-      const [former, items] = [find("#items"), page.getElementById("items")];
-      if (!items || items.dataset.fingerprint !== fingerprint) continue;
-      if (items.tagName !== former?.tagName) return location.assign(pageUrl);
-      const selected = /** @type {HTMLInputElement | null} */ (former.querySelector(":checked"))?.value;
-      former.replaceWith(items);
-      for (const input of items.querySelectorAll("input")) input.checked ||= input.value === selected;
-      find(".price")?.replaceChildren(page.querySelector(".price")?.textContent ?? "");
+      await loadItems(fingerprint);
     }
     isReloading = false;
     showAvailability();
@@ -94,6 +107,7 @@
     bar().replaceChildren(...next.children);
     find("#cart [open] ul")?.scrollTo(0, scrolled);
     notePicks();
+    notePrices();
     for (const controls of all("#items .mine")) controls.remove();
     for (const row of all("#cart :is([data-line], [data-pick])")) {
       const controls = row.querySelector(".mine")?.cloneNode(true);
@@ -181,7 +195,11 @@
       const next = parse(await response.text()).getElementById("cart");
       if (!next && !response.ok) throw new Error(response.statusText);
       if (!next) return location.assign(response.url);
+      const present = next.querySelector("[name=prices]")?.getAttribute("value");
+      // A refusal may be about a new price, which the next press must show and state, also without live updates.
+      const isStale = response.status === 409 && present !== prices;
       showBar(next, item);
+      if (isStale) await loadItems();
       announce();
       if (notePicks() !== picks && (picks || notePicks())) document.dispatchEvent(new Event("picks-edited"));
       tabs.postMessage("changed");

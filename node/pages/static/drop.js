@@ -83,7 +83,7 @@
     // Reloading would discard what the visitor has typed.
     const page = await load(`/drops/${dropId}`);
     if (!countdown()) return;
-    for (const part of page.querySelectorAll(".state, .price, .stock, #room")) {
+    for (const part of page.querySelectorAll(".state, .price, .stock, #room, #buy [name=prices]")) {
       document.getElementById(part.id)?.replaceWith(part);
     }
   };

@@ -420,7 +420,10 @@
   // In a message, because a URL would keep the email address in the history and in logs.
   addEventListener("message", ({ origin, source, data }) => {
     if (origin !== shop || !waiting || source !== waiting || data !== "livedrop:ready") return;
-    waiting.postMessage({ email: email.value }, shop);
+    waiting.postMessage(
+      { email: email.value, price: drop?.item_details ? undefined : drop?.product.price.amount },
+      shop,
+    );
     waiting = null;
   });
 })();

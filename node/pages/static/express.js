@@ -11,6 +11,9 @@
     if (field instanceof HTMLInputElement) field.value = data.email;
     // An order shows the seller who the buyer is. A site must not place one for an account that it does not know.
     if (accountEmail !== undefined && accountEmail.toLowerCase() !== data.email.toLowerCase()) return;
+    // The visitor has seen the price of the embed, and not yet that of this window.
+    const prices = form.elements.namedItem("prices");
+    if (prices instanceof HTMLInputElement && Number.isInteger(data.price)) prices.value = String(data.price);
     const reserve = /** @type {HTMLButtonElement | null} */ (document.querySelector(".in-stock button"));
     if (reserve?.offsetParent) reserve.click();
   });

@@ -167,6 +167,10 @@ impl Engine for PageEngine {
         self.state.is_active(livedrop_domain::Feature::WaitingRooms)
     }
 
+    fn has_item_changes(&self) -> bool {
+        self.state.is_active(Feature::ItemChanges)
+    }
+
     fn has_picks(&self) -> bool {
         self.state.is_active(livedrop_domain::Feature::Picks)
     }

@@ -155,6 +155,11 @@ impl ApiClient {
         self.api.engine.has_waiting_rooms()
     }
 
+    /// See [`Engine::has_item_changes`].
+    pub fn has_item_changes(&self) -> bool {
+        self.api.engine.has_item_changes()
+    }
+
     /// See [`Engine::has_picks`].
     pub fn has_picks(&self) -> bool {
         self.api.engine.has_picks()

@@ -103,6 +103,7 @@ impl Availability {
         let awaits_draw =
             drop.draw.as_ref().is_some_and(|draw| matches!(draw.status, DrawStatus::Open | DrawStatus::Closed));
         let text = match drop.status {
+            _ if drop.is_timed_edition() && item.available == 0 => return said(ItemState::Sold, "item-unavailable"),
             _ if drop.is_timed_edition() => String::new(),
             _ if item.available == 0 => {
                 return match (item.held, item.sold) {

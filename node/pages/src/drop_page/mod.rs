@@ -23,6 +23,7 @@ mod pick_list;
 mod public_part;
 mod purchase_form;
 mod shared_drop;
+pub mod shown_prices;
 mod standing;
 mod tile_shape;
 mod visitor;

@@ -4,7 +4,7 @@ use askama::Template;
 use askama::filters::{HtmlSafe, Safe};
 use livedrop_proto::rest::models::Drop;
 
-use super::{ItemView, Listing, PICKS_SHOWN, Visitor, list_fingerprint, open_picks};
+use super::{ItemView, Listing, PICKS_SHOWN, Visitor, list_fingerprint, open_picks, shown_prices};
 use crate::serving::request_context::{RequestContext, random_token};
 use crate::shop::feedback::{Action, Feedback};
 use crate::views::drop_view::DropView;
@@ -29,6 +29,9 @@ pub struct PurchaseForm<'a> {
     /// A visitor who can wait for nothing more sees the form only while other sizes are on sale, or their entry can be changed.
     is_waiting: bool,
     hidden: Vec<(&'static str, String)>,
+    drop_id: String,
+    /// See [`shown_prices`].
+    prices: String,
 }
 
 impl HtmlSafe for PurchaseForm<'_> {}
@@ -102,6 +105,8 @@ impl<'a> PurchaseForm<'a> {
             asks_for_email,
             is_waiting: !visitor.can_wait(&listing.drop),
             hidden,
+            drop_id: drop.id.clone(),
+            prices: shown_prices::write(&listing.drop),
         }
     }
 }

@@ -15,7 +15,7 @@ use crate::render::pagination::{ListPage, PageParams};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::serving::request_context::local_redirect;
-use crate::studio::drop::items::{ItemParams, ItemTable, Reader};
+use crate::studio::drop::items::table::{ItemParams, ItemTable, Listed};
 
 /// A drop, with what cancelling it would refund.
 pub(super) struct DropRow {
@@ -75,7 +75,7 @@ pub async fn items(
 ) -> Result<Page, PageError> {
     require_operator(&context)?;
     let drop = context.api().get(op::ReadDrop::new(&id)).await?;
-    let table = ItemTable::load(&context, &drop, params, Reader::Operator).await?;
+    let table = ItemTable::for_operator(&Listed::load(&context, &drop).await?, &params);
     Page::render(&ItemsPage { frame: context.frame(), section: "/ops/takedowns", drop, table })
 }
 

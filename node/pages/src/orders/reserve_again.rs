@@ -17,6 +17,7 @@ use super::timeline::may_be_charged;
 use crate::engine::UnpaidOrder;
 use crate::forms::address::TypedAddress;
 use crate::forms::form::Form;
+use crate::render::format;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -72,7 +73,8 @@ pub async fn submit(
     }
     let names = NameLookup::load(&context, &[id.as_str()]).await?;
     let wanted = Pictures::default().views(&drop.id, &names.lines(&expired));
-    let missing: Vec<String> = wanted.iter().filter_map(|view| shortfall(view, &order)).collect();
+    let mut missing: Vec<String> = wanted.iter().filter_map(|view| shortfall(view, &order)).collect();
+    missing.extend(wanted.iter().filter_map(|view| new_price(view, &order)));
     let refusal = (!missing.is_empty()).then(|| Refusal::Other([missing, reasons].concat().join(" ")));
     show_again(&context, &new_id, typed, refusal).await
 }
@@ -164,6 +166,14 @@ fn shortfall(wanted: &LineView, order: &Order) -> Option<String> {
         _ => return None,
     };
     Some(message.with("item", wanted.name()).to_string())
+}
+
+/// Says so if the seller has corrected the price since the order expired.
+fn new_price(wanted: &LineView, order: &Order) -> Option<String> {
+    let before = &wanted.line.unit_price;
+    let line = order.lines.iter().find(|line| line.sku == wanted.line.sku && line.unit_price != *before)?;
+    let message = text("again-new-price").with("item", wanted.name()).with("price", format::money(&line.unit_price));
+    Some(message.with("before", format::money(before)).to_string())
 }
 
 fn units_of(order: &Order, sku: &str) -> u32 {

@@ -8,7 +8,6 @@ pub mod live;
 mod numbers;
 pub mod share;
 pub mod status;
-pub mod stock;
 pub mod unchecked;
 
 use askama::Template;

@@ -20,7 +20,7 @@ pub struct DropRow {
     pub name: String,
     pub thumbnail: String,
     pub state: DropState,
-    /// `Opens 3 March`, or the day on which it opened.
+    /// `Opens 3 March`, or the day on which it opened, and its end while that is to come.
     pub when: String,
     /// How many items it has, if they have their own products or prices.
     pub items: Option<usize>,
@@ -68,13 +68,20 @@ impl DropRow {
         };
         let view = early_access::view(drop, stats.as_ref(), context.now());
         let summary = revenue::of_drop(context, &drop.id).await?;
-        let day = format::day(context.now(), &date_of(drop));
+        let day_of = |at: &str| format::day(context.now(), &date_of(drop, at));
+        let mut when = day_of(&drop.starts_at);
+        if view.class() == "upcoming" {
+            when = text("drops-opens").with("day", when).to_string();
+        }
+        if let Some(end) = drop.ends_at.as_deref().filter(|_| view.is_open()) {
+            when = format!("{when} · {}", text("drops-ends").with("day", day_of(end)));
+        }
         Ok(DropRow {
             id: drop.id.clone(),
             name: drop_name(drop),
             thumbnail: ProductImage::of_drop(drop).url(160),
             state: DropState::of(&view),
-            when: if view.class() == "upcoming" { text("drops-opens").with("day", day).to_string() } else { day },
+            when,
             items: drop.item_summary.as_ref().map(|_| drop.items.len()),
             sold: view.sold(),
             stock: view.stock(),
@@ -84,8 +91,8 @@ impl DropRow {
     }
 }
 
-/// The day of the opening, in the time zone that it was scheduled in.
-fn date_of(drop: &Drop) -> String {
+/// The day of a time, in the time zone that the drop was scheduled in.
+fn date_of(drop: &Drop, at: &str) -> String {
     let zone = drop.time_zone.as_deref().and_then(find_time_zone).unwrap_or(TimeZone::UTC);
-    format::parse_time(&drop.starts_at).map(|at| at.to_zoned(zone).date().to_string()).unwrap_or_default()
+    format::parse_time(at).map(|at| at.to_zoned(zone).date().to_string()).unwrap_or_default()
 }

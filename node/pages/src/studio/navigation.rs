@@ -15,7 +15,7 @@ const SECTIONS: [(&str, &str); 8] = [
     (FIRST_SETTING, "studio-nav-settings"),
 ];
 
-const SETTINGS: [(&str, &str); 8] = [
+const SETTINGS: [(&str, &str); 7] = [
     (FIRST_SETTING, "studio-nav-profile"),
     ("/studio/seller-details", "studio-nav-seller-details"),
     ("/studio/payments", "studio-nav-payouts"),
@@ -23,7 +23,6 @@ const SETTINGS: [(&str, &str); 8] = [
     ("/studio/notifications", "alerts-title"),
     ("/studio/site", "studio-nav-site"),
     ("/studio/webhooks", "studio-nav-webhooks"),
-    ("/studio/takedowns", "takedown-list-title"),
 ];
 
 const OVERVIEW: &str = "/studio";

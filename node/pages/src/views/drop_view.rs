@@ -166,7 +166,7 @@ impl DropView {
             round_at: String::new(),
             entrants: 0,
         });
-        let is_edition = ends_at.is_some() && draw.is_none() && items.iter().all(|item| item.stock == Item::UNLIMITED);
+        let is_edition = ends_at.is_some() && draw.is_none() && items.iter().any(|item| item.stock == Item::UNLIMITED);
         Some(DropView {
             is_taken_down: false,
             id,

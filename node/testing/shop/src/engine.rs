@@ -64,6 +64,10 @@ impl Engine for FaultyEngine {
         self.engine.has_waiting_rooms()
     }
 
+    fn has_item_changes(&self) -> bool {
+        self.engine.has_item_changes()
+    }
+
     fn has_picks(&self) -> bool {
         self.engine.has_picks()
     }

@@ -112,11 +112,10 @@ watch-in-room = Im Warteraum
 watch-room-opens = Warteraum öffnet
 watch-waiting-for = Wartende: { $count } · verfügbar: { $available }
 watch-waiting = Wartende: { $count }
-watch-choices-note = Wer mehrere Artikel gewählt hat, zählt bei jedem, bekommt aber höchstens einen.
+watch-choices-note = Wer mehrere Artikel gewählt hat, zählt bei jedem.
 watch-to-ship = Zu versenden
 watch-units-chart = Verkaufte Stück pro Minute
 watch-revenue-chart = Umsatz pro Tag
-watch-variants = Varianten
 watch-more-variants = { $count } weitere
 # As in English
 watch-details = Details
@@ -171,12 +170,7 @@ embed-example-note = Bearbeite diese Seite, wie du willst. Der Drop erscheint an
 
 ## Einen laufenden Drop ändern
 
-stock-add = Bestand erhöhen
-stock-add-note = Neue Stücke werden zuerst der Warteliste angeboten, falls es eine gibt.
-stock-set-aside = Bestand zurücklegen
-stock-set-aside-note = Nimm unverkaufte Stücke aus dem Verkauf, etwa für Freunde oder als Ersatz. Käufer sehen, wie viele du zurücklegst. Um sie später zu verkaufen, erhöhe den Bestand.
 stock-variant = Variante
-stock-quantity = Menge
 stock-available = { $count } verfügbar
 delay-title = Versand verschieben
 delay-promised = Du hast den Versand bis { $day } zugesagt.

@@ -1,12 +1,35 @@
-### Preise und Stückzahlen eines veröffentlichten Drops.
+### Preise und Mengen eines veröffentlichten Drops.
 
 problem-item_changed = Der Artikel hat sich geändert
-detail-item-changed = Preis oder Stückzahl von „{ $sku }“ wurden inzwischen geändert. Es wurde nichts gespeichert.
+detail-item-changed = Preis oder Menge von „{ $sku }“ wurden inzwischen geändert. Es wurde nichts gespeichert.
 detail-item-held = „{ $sku }“ ist zum bisherigen Preis reserviert. Der Preis lässt sich ändern, sobald die Bestellung bezahlt, storniert oder abgelaufen ist. Es wurde nichts gespeichert.
-detail-item-too-few = Die Stückzahl von „{ $sku }“ schließt Verkauftes und Reserviertes ein und muss daher mindestens { $least } sein. Es wurde nichts gespeichert.
-detail-item-only-price = Der Drop ist gestartet, daher kann eine Änderung nur Preise korrigieren, und „{ $sku }“ ist neu oder weicht in mehr ab. Neue Artikel und Stückzahlen gehen über /items des Drops. Es wurde nichts gespeichert.
+detail-item-too-few = Die Menge von „{ $sku }“ schließt Verkauftes und Reserviertes ein und muss daher mindestens { $least } sein. Es wurde nichts gespeichert.
+detail-item-only-price = Der Drop ist gestartet, daher kann eine Änderung nur Preise korrigieren, und „{ $sku }“ ist neu oder weicht in mehr ab. Neue Artikel und Mengen gehen über /items des Drops. Es wurde nichts gespeichert.
 field-change-sku = nennt „{ $sku }“, das kein Artikel des Drops ist
 field-price-of-no-item = ist der Preis keines Artikels; nenne die Artikel, die du korrigieren willst
 mail-place-price-subject = Neuer Preis: { $product }
 mail-place-price-text = Bei { $product } hat sich ein Preis geändert. So viel kostet deine Auswahl jetzt. Du behältst deinen Platz und zahlst nur, wenn du den Kauf abschließt.
 inbox-place-price-changed = Etwas aus deiner Auswahl bei <b dir="auto">{ $product }</b> hat einen neuen Preis; du behältst deinen Platz
+drop-price-changed = Der Preis hat sich geändert: { $item } kostet jetzt { $price } statt { $before }. Drücke noch einmal, wenn du den neuen Preis annimmst.
+again-new-price = { $item } kostet jetzt { $price } statt { $before }.
+drop-ends-at = Ende: { $time }
+drops-ends = Ende: { $day }
+mail-news-ends = Ende des Verkaufs: { $time }.
+table-title = Artikel und Preise
+table-sales = Verkäufe nach Artikel
+table-quantity = Menge
+table-on-sale = Im Verkauf
+table-unsold = { $count } nicht verkauft
+table-own-shipping = { $amount } Versand pro Stück
+table-no-shipping = braucht keinen Versand
+table-quantity-note = Die Menge schließt Verkauftes ein. Erhöhe sie, um mehr zu verkaufen, zuerst an die Warteliste. Senke sie, um etwas zurückzulegen; Käufer sehen, wie viel.
+table-price-note = Ein neuer Preis gilt für neue Bestellungen, und wer auf den Artikel wartet, erfährt davon.
+table-early-note = Die Zahlen schließen den <a href="/studio/drops/{ $drop }/items">Vorabzugang</a> ein.
+table-closed = Dieser Drop ist nicht mehr im Verkauf, daher wurde nichts gespeichert.
+table-item-removed = Ein Artikel, den du geändert hast, ist nicht mehr im Drop. Es wurde nichts gespeichert. Prüfe die anderen und speichere noch einmal.
+table-price-changed = Der Preis wurde auf { $price } geändert, während diese Seite offen war. Speichere noch einmal, um ihn durch deinen zu ersetzen.
+table-price-held = Jemand hat das für { $price } reserviert. Der Preis lässt sich ändern, sobald die Bestellung bezahlt, storniert oder abgelaufen ist. Pausiere den Drop, um neue Reservierungen zu verhindern.
+table-quantity-changed = Die Menge wurde auf { $count } geändert, während diese Seite offen war. Speichere noch einmal, um sie durch deine zu ersetzen.
+table-quantity-taken = Die Menge schließt Verkauftes und Reserviertes ein und muss daher mindestens { $count } sein.
+table-quantity-early = Für weniger als { $count } senke die Menge im Vorabzugang, wo diese Stücke liegen.
+table-quantity-most = Die Menge darf höchstens { $count } sein.

@@ -1,7 +1,6 @@
 ### Die Artikeltabelle im Drop-Planer und die Artikel eines Drops im Studio.
 
 items-title = Artikel
-items-item = Artikel
 items-count = { $count } Artikel
 items-start = Mit Fotos beginnen
 items-continue = Mit Auswahl fortfahren
@@ -56,12 +55,9 @@ script-draft-items = { $count } Artikel
 script-draft-continue = Fortsetzen
 script-draft-discard = Verwerfen
 script-draft-confirm = Deine Eingaben und die hinzugefügten Fotos verwerfen?
-items-add = Artikel hinzufügen
-items-add-to-drop = Zum Drop hinzufügen
-items-add-hint = Sie sind sofort öffentlich. Nach dem Start des Drops lassen sich ihre Preise nicht mehr korrigieren.
+items-add-hint = Neue Artikel sind öffentlich, sobald du speicherst.
 items-add-no-cart = Dieser Drop hat keinen Warenkorb, daher wird jeder Artikel einzeln bestellt.
 items-run-unsold = Mit unverkauften Artikeln wiederholen
-items-all = Preise und Bestand
 items-search = Name oder SKU
 items-none-found = Keine Artikel gefunden.
 items-reserved = { $count } reserviert
@@ -74,7 +70,7 @@ items-error-variant-twice = Diese Variante ist schon aufgeführt.
 items-error-no-photo = Dieses Foto wurde nicht hochgeladen. Wähle es erneut oder entferne die Zeile.
 items-error-currency = „{ $name }“ wurde nicht hinzugefügt, weil der Preis nicht in { $currency } ist.
 items-error-applicant = Du kannst keine weiteren Produkte anlegen, solange der Shop dich nicht als Verkäufer zugelassen hat.
-items-error-in-drop = Der Drop hat diesen Artikel schon. Erhöhe seinen Bestand auf der Seite des Drops.
+items-error-in-drop = Der Drop hat diesen Artikel schon. Ändere die Menge oben in seiner Zeile.
 planner-rate-further = Je weiteres
 planner-more-countries = Länder hinzufügen, mit Preisen in { $currency }
 planner-fixed-countries = Diese behalten ihre Preise: { $countries }.

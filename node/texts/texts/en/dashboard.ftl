@@ -111,11 +111,10 @@ watch-in-room = In the waiting room
 watch-room-opens = Waiting room opens
 watch-waiting-for = { $count } waiting · { $available } available
 watch-waiting = { $count } waiting
-watch-choices-note = People count for each item they chose, but get at most one of them.
+watch-choices-note = People count for each item that they picked.
 watch-to-ship = To ship
 watch-units-chart = Units sold per minute
 watch-revenue-chart = Revenue per day
-watch-variants = Variants
 watch-more-variants = { $count } more
 watch-details = Details
 watch-price = Price
@@ -168,12 +167,7 @@ embed-example-note = Edit this page as you like. The drop appears where the scri
 
 ## Changing a running drop
 
-stock-add = Add stock
-stock-add-note = New units are offered to the waitlist first, if there is one.
-stock-set-aside = Set stock aside
-stock-set-aside-note = Take unsold units off sale, for example for friends or replacements. Buyers see how many you set aside. To sell them later, add stock.
 stock-variant = Variant
-stock-quantity = Quantity
 stock-available = { $count } available
 delay-title = Delay shipping
 delay-promised = You promised to ship by { $day }.

@@ -10,3 +10,26 @@ field-price-of-no-item = is not the price of any item; name the items to correct
 mail-place-price-subject = New price: { $product }
 mail-place-price-text = A price has changed in { $product }. This is what your picks cost now. You keep your place, and pay nothing unless you check out.
 inbox-place-price-changed = Something you picked in <b dir="auto">{ $product }</b> has a new price; you keep your place
+drop-price-changed = The price has changed: { $item } now costs { $price } instead of { $before }. Press again if you want it at the new price.
+again-new-price = { $item } now costs { $price } instead of { $before }.
+drop-ends-at = ends { $time }
+drops-ends = Ends { $day }
+mail-news-ends = The sale ends { $time }.
+table-title = Items and prices
+table-sales = Sales by item
+table-quantity = Quantity
+table-on-sale = On sale
+table-unsold = { $count } unsold
+table-own-shipping = { $amount } shipping each
+table-no-shipping = needs no shipping
+table-quantity-note = A quantity includes what is sold. Raise it to sell more, to the waitlist first. Lower it to set some aside; buyers see how many.
+table-price-note = A new price is for new orders, and people who wait for the item are told.
+table-early-note = The figures include <a href="/studio/drops/{ $drop }/items">early access</a>.
+table-closed = This drop is no longer on sale, so nothing was saved.
+table-item-removed = An item that you changed is no longer in the drop. Nothing was saved. Check the others and save again.
+table-price-changed = The price was changed to { $price } while this page was open. Save again to replace it with yours.
+table-price-held = Somebody has reserved this for { $price }. The price can change once that order is paid, cancelled or expired. Pause the drop to stop new reservations.
+table-quantity-changed = The quantity was changed to { $count } while this page was open. Save again to replace it with yours.
+table-quantity-taken = The quantity includes what is sold or reserved, so it must be at least { $count }.
+table-quantity-early = For fewer than { $count }, lower the quantity in early access, which has these units.
+table-quantity-most = The quantity can be at most { $count }.

@@ -1,7 +1,6 @@
 ### The table of items in the drop planner, and the items of a drop in the studio.
 
 items-title = Items
-items-item = Item
 items-count = { $count ->
     [one] { $count } item
    *[other] { $count } items
@@ -58,12 +57,9 @@ script-draft-items = { $count } items
 script-draft-continue = Continue
 script-draft-discard = Discard
 script-draft-confirm = Discard what you entered, and the photos you added?
-items-add = Add items
-items-add-to-drop = Add to drop
-items-add-hint = They are public at once. Once the drop has opened, their prices can't be corrected.
+items-add-hint = New items are public as soon as you save.
 items-add-no-cart = This drop has no cart, so each item is ordered on its own.
 items-run-unsold = Run again with unsold items
-items-all = Prices and stock
 items-search = Name or SKU
 items-none-found = No items found.
 items-reserved = { $count } reserved
@@ -76,7 +72,7 @@ items-error-variant-twice = This variant is already listed.
 items-error-no-photo = This photo wasn't uploaded. Choose it again, or remove the row.
 items-error-currency = “{ $name }” wasn't added, because its price is not in { $currency }.
 items-error-applicant = You can't add more products unless the shop approves you as a seller.
-items-error-in-drop = The drop has this item already. Add stock to it on the drop's page.
+items-error-in-drop = The drop has this item already. Change its quantity in its row above.
 planner-rate-further = Each further
 planner-more-countries = Add countries, with rates in { $currency }
 planner-fixed-countries = These keep their rates: { $countries }.

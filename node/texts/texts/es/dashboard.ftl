@@ -112,11 +112,10 @@ watch-in-room = En la sala de espera
 watch-room-opens = Apertura de la sala de espera
 watch-waiting-for = { $count } en espera · quedan { $available }
 watch-waiting = { $count } en espera
-watch-choices-note = Cada persona cuenta en todos los artículos que eligió, y recibe como mucho uno.
+watch-choices-note = Cada persona cuenta en todos los artículos que eligió.
 watch-to-ship = Por enviar
 watch-units-chart = Unidades vendidas por minuto
 watch-revenue-chart = Ingresos por día
-watch-variants = Variantes
 watch-more-variants = { $count } más
 watch-details = Detalles
 watch-price = Precio
@@ -169,12 +168,7 @@ embed-example-note = Edita esta página como quieras. El drop aparece donde est�
 
 ## Cambiar un drop en curso
 
-stock-add = Añadir existencias
-stock-add-note = Las nuevas unidades se ofrecen primero a la lista de espera, si la hay.
-stock-set-aside = Apartar existencias
-stock-set-aside-note = Retira de la venta unidades sin vender, por ejemplo para amigos o reposiciones. Los compradores ven cuántas apartas. Para venderlas más tarde, añade existencias.
 stock-variant = Variante
-stock-quantity = Cantidad
 stock-available = Disponible: { $count }
 delay-title = Retrasar el envío
 delay-promised = Prometiste enviar antes del { $day }.

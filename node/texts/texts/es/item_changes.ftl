@@ -10,3 +10,26 @@ field-price-of-no-item = no es el precio de ningún artículo; indica los artíc
 mail-place-price-subject = Nuevo precio: { $product }
 mail-place-price-text = Ha cambiado un precio en { $product }. Esto es lo que cuesta ahora tu selección. Conservas tu puesto y solo pagas si completas la compra.
 inbox-place-price-changed = Algo de tu selección en <b dir="auto">{ $product }</b> tiene un nuevo precio; conservas tu puesto
+drop-price-changed = El precio ha cambiado: { $item } cuesta ahora { $price } en vez de { $before }. Vuelve a pulsar si aceptas el nuevo precio.
+again-new-price = { $item } cuesta ahora { $price } en vez de { $before }.
+drop-ends-at = fin: { $time }
+drops-ends = Fin: { $day }
+mail-news-ends = Fin de la venta: { $time }.
+table-title = Artículos y precios
+table-sales = Ventas por artículo
+table-quantity = Cantidad
+table-on-sale = A la venta
+table-unsold = { $count } sin vender
+table-own-shipping = { $amount } de envío por unidad
+table-no-shipping = no necesita envío
+table-quantity-note = La cantidad incluye lo vendido. Súbela para vender más, primero a la lista de espera. Bájala para apartar unidades; los compradores ven cuántas.
+table-price-note = Un precio nuevo vale para los pedidos nuevos, y se avisa a quienes esperan el artículo.
+table-early-note = Las cifras incluyen el <a href="/studio/drops/{ $drop }/items">acceso anticipado</a>.
+table-closed = Este drop ya no está a la venta, así que no se ha guardado nada.
+table-item-removed = Un artículo que has cambiado ya no está en el drop. No se ha guardado nada. Revisa los demás y vuelve a guardar.
+table-price-changed = El precio se cambió a { $price } mientras esta página estaba abierta. Vuelve a guardar para sustituirlo por el tuyo.
+table-price-held = Alguien lo ha reservado por { $price }. El precio se podrá cambiar cuando ese pedido se pague, se cancele o caduque. Pausa el drop para evitar nuevas reservas.
+table-quantity-changed = La cantidad se cambió a { $count } mientras esta página estaba abierta. Vuelve a guardar para sustituirla por la tuya.
+table-quantity-taken = La cantidad incluye lo vendido y lo reservado, así que debe ser al menos { $count }.
+table-quantity-early = Para menos de { $count }, baja la cantidad en el acceso anticipado, que tiene estas unidades.
+table-quantity-most = La cantidad puede ser como máximo { $count }.

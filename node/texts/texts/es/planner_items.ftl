@@ -1,7 +1,6 @@
 ### La tabla de artículos del planificador, y los artículos de un drop en el estudio.
 
 items-title = Artículos
-items-item = Artículo
 items-count = { $count ->
     [one] { $count } artículo
    *[other] { $count } artículos
@@ -58,12 +57,9 @@ script-draft-items = { $count } artículos
 script-draft-continue = Continuar
 script-draft-discard = Descartar
 script-draft-confirm = ¿Descartar lo que escribiste y las fotos que añadiste?
-items-add = Añadir artículos
-items-add-to-drop = Añadir al drop
-items-add-hint = Serán públicos de inmediato. Una vez empezado el drop, sus precios no se pueden corregir.
+items-add-hint = Los artículos nuevos son públicos en cuanto guardas.
 items-add-no-cart = Este drop no tiene carrito, así que cada artículo se pide por separado.
 items-run-unsold = Repetir con los artículos sin vender
-items-all = Precios y existencias
 items-search = Nombre o SKU
 items-none-found = No se han encontrado artículos.
 items-reserved = { $count } en reserva
@@ -76,7 +72,7 @@ items-error-variant-twice = Esta variante ya está en la lista.
 items-error-no-photo = Esta foto no se ha subido. Elígela de nuevo o quita la fila.
 items-error-currency = «{ $name }» no se ha añadido porque su precio no está en { $currency }.
 items-error-applicant = No puedes añadir más productos mientras la tienda no te apruebe como vendedor.
-items-error-in-drop = El drop ya tiene este artículo. Añade existencias en la página del drop.
+items-error-in-drop = El drop ya tiene este artículo. Cambia su cantidad arriba, en su fila.
 planner-rate-further = Cada extra
 planner-more-countries = Añadir países, con tarifas en { $currency }
 planner-fixed-countries = Estos mantienen sus tarifas: { $countries }.

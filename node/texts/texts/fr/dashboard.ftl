@@ -112,11 +112,10 @@ watch-in-room = Dans la salle d’attente
 watch-room-opens = Ouverture de la salle d’attente
 watch-waiting-for = { $count } en attente · { $available } en stock
 watch-waiting = { $count } en attente
-watch-choices-note = Chaque personne compte pour tous les articles choisis, et en obtient un au plus.
+watch-choices-note = Chaque personne compte pour tous les articles choisis.
 watch-to-ship = À expédier
 watch-units-chart = Exemplaires vendus par minute
 watch-revenue-chart = Chiffre d’affaires par jour
-watch-variants = Variantes
 watch-more-variants = { $count } de plus
 watch-details = Détails
 watch-price = Prix
@@ -169,12 +168,7 @@ embed-example-note = Modifiez cette page à votre guise. Le drop s’affiche à 
 
 ## Modifier un drop en cours
 
-stock-add = Ajouter du stock
-stock-add-note = Les nouveaux exemplaires sont d’abord proposés à la liste d’attente, s’il y en a une.
-stock-set-aside = Mettre du stock de côté
-stock-set-aside-note = Retirez des invendus de la vente, par exemple pour des proches ou des remplacements. Les acheteurs voient combien vous en mettez de côté. Pour les vendre plus tard, ajoutez du stock.
 stock-variant = Variante
-stock-quantity = Quantité
 stock-available = Disponible : { $count }
 delay-title = Reporter l’expédition
 delay-promised = Vous avez promis d’expédier d’ici au { $day }.

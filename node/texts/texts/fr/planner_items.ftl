@@ -1,7 +1,6 @@
 ### Le tableau des articles du planificateur, et les articles d’un drop dans le studio.
 
 items-title = Articles
-items-item = Article
 items-count = { $count ->
     [one] { $count } article
    *[other] { $count } articles
@@ -59,12 +58,9 @@ script-draft-items = { $count } articles
 script-draft-continue = Continuer
 script-draft-discard = Supprimer
 script-draft-confirm = Supprimer votre saisie et les photos ajoutées ?
-items-add = Ajouter des articles
-items-add-to-drop = Ajouter au drop
-items-add-hint = Ils sont publics immédiatement. Une fois le drop ouvert, leurs prix ne peuvent plus être corrigés.
+items-add-hint = Les nouveaux articles sont publics dès que vous enregistrez.
 items-add-no-cart = Ce drop n’a pas de panier : chaque article se commande séparément.
 items-run-unsold = Relancer avec les invendus
-items-all = Prix et stock
 items-search = Nom ou SKU
 items-none-found = Aucun article trouvé.
 items-reserved = { $count } en réservation
@@ -77,7 +73,7 @@ items-error-variant-twice = Cette variante figure déjà dans la liste.
 items-error-no-photo = Cette photo n’a pas été envoyée. Choisissez-la de nouveau ou retirez la ligne.
 items-error-currency = « { $name } » n’a pas été ajouté, car son prix n’est pas en { $currency }.
 items-error-applicant = Vous ne pouvez pas ajouter d’autres produits tant que la boutique ne vous a pas accepté comme vendeur.
-items-error-in-drop = Le drop a déjà cet article. Ajoutez-lui du stock sur la page du drop.
+items-error-in-drop = Le drop contient déjà cet article. Modifiez sa quantité dans sa ligne ci-dessus.
 planner-rate-further = Chaque ajout
 planner-more-countries = Ajouter des pays, avec des tarifs en { $currency }
 planner-fixed-countries = Ceux-ci gardent leurs tarifs : { $countries }.

@@ -157,6 +157,19 @@ async fn refuse(context: &RequestContext, press: &Press, error: PageError) -> Re
     respond(context, &press.drop_id, StatusCode::CONFLICT, feedback).await
 }
 
+/// Shows why nothing was done, and keeps the email address that a stranger has typed.
+pub async fn refuse_with(
+    context: &RequestContext,
+    press: &Press,
+    notice: String,
+    email: &str,
+) -> Result<Page, PageError> {
+    let cart = CartFeedback { notice: Some(notice), email: email.to_owned(), ..CartFeedback::default() };
+    let mut feedback = feedback(press.shown.clone(), cart);
+    email.clone_into(&mut feedback.email);
+    respond(context, &press.drop_id, StatusCode::CONFLICT, feedback).await
+}
+
 fn explain_shortage(listing: &Listing, visitor: &Visitor, choice: &Choice) -> CartFeedback {
     let sku = choice.sku.as_deref().unwrap_or_default();
     let Some(index) = listing.shown_item(sku) else {

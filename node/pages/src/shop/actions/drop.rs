@@ -8,13 +8,14 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::{Deserialize, Serialize};
 
-use super::cart;
 use super::identify::{Credentials, Identity, identify};
 use super::intent::Intent;
 use super::picks::{self, Outcome, PickEdit};
 use super::public_form::{PublicForm, browser_key};
 use super::refusal::{render_notice, render_prompt, render_refusal};
 use super::reserve::reserve;
+use super::{cart, new_price};
+use crate::drop_page::shown_prices::PRICES_SHOWN;
 use crate::drop_page::{PICKS_SHOWN, SharedDrop};
 use crate::forms::email_typos::ASKED_EMAIL;
 use crate::forms::form::{EmptyForm, Form};
@@ -47,12 +48,20 @@ pub struct Press {
     /// The fingerprint of the picks that the page showed.
     #[serde(default)]
     pub picks_shown: Option<String>,
+    /// The minor units that the page showed for the item.
+    #[serde(default)]
+    pub shown_price: Option<u64>,
 }
 
 impl Press {
     /// The access code as a hidden field, if one was typed.
     pub fn access_code_field(&self) -> Vec<(&'static str, String)> {
         if self.access_code.is_empty() { Vec::new() } else { vec![("code", self.access_code.clone())] }
+    }
+
+    /// The hidden field that has the price checked again after a mailed code was typed.
+    pub fn price_field(&self) -> Option<(&'static str, String)> {
+        self.shown_price.map(|price| (PRICES_SHOWN, price.to_string()))
     }
 
     /// The drop's page, with the same choice.
@@ -126,7 +135,7 @@ async fn submit(
         // A shared page has no key without JavaScript, and an embed's key is known to its site.
         false => browser_key(context, &[&key, &choice.url(&drop_id)]),
     };
-    let press = Press {
+    let mut press = Press {
         drop_id,
         action,
         choice,
@@ -137,7 +146,12 @@ async fn submit(
         order_id,
         edit,
         picks_shown: field(PICKS_SHOWN),
+        shown_price: None,
     };
+    press.shown_price = new_price::shown_price(context, &press, form.fields.field(PRICES_SHOWN)).await;
+    if let Some(page) = new_price::refusal(context, &press, form.fields.field("email").unwrap_or_default()).await? {
+        return Ok(page);
+    }
     let needs_proof = match action {
         Action::Verify => true,
         // For those who are signed in, the API decides. That saves the crowd a read.

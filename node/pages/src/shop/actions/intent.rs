@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::drop::{self, Press};
 use super::follow::{self, Follow};
+use super::new_price;
 use crate::render::format::percent_encode;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -52,7 +53,10 @@ pub async fn resume(context: RequestContext, Query(params): Query<ResumeParams>)
     let opened = sealed::open(context.csrf_token(), &params.intent);
     let intent = opened.and_then(|json| serde_json::from_str::<(i64, Intent)>(&json).ok());
     match intent.filter(|(expires_s, _)| context.now().as_second() < *expires_s) {
-        Some((_, Intent::Drop(press))) => drop::carry_out(&context, &press).await,
+        Some((_, Intent::Drop(press))) => match new_price::refusal(&context, &press, "").await? {
+            Some(page) => Ok(page),
+            None => drop::carry_out(&context, &press).await,
+        },
         Some((_, Intent::Follow(follow))) => follow::carry_out(&context, &follow).await,
         None => Ok(Page::redirect(local_redirect(params.page.as_deref()))),
     }

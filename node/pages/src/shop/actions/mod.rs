@@ -13,6 +13,7 @@ mod drop;
 pub mod follow;
 mod identify;
 mod intent;
+mod new_price;
 mod picks;
 mod public_form;
 mod refusal;

@@ -48,7 +48,8 @@ pub async fn render_prompt(context: &RequestContext, press: &Press, prompt: Prom
     let Prompt { email, awaits_code, error } = prompt;
     let mut feedback = Feedback { choice: press.choice.clone(), email, ..Feedback::default() };
     if awaits_code {
-        let hidden = press.access_code_field();
+        let mut hidden = press.access_code_field();
+        hidden.extend(press.price_field());
         let sign_in_url = Intent::Drop(press.clone()).sign_in_url(context);
         feedback.code = Some(CodeStep { action: press.action, error, hidden, sign_in_url });
     } else if context.account().is_some() {

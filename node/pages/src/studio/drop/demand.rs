@@ -7,8 +7,6 @@ use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
 
 use super::numbers::VARIANTS_MAX;
-use super::page_url;
-use crate::render::format;
 use crate::studio::wording::item_name;
 
 #[derive(Template)]
@@ -20,7 +18,7 @@ pub struct Demand {
     /// Whether there are several items to choose from.
     has_choices: bool,
     hidden_items: usize,
-    drop_url: String,
+    items_url: String,
 }
 
 impl askama::filters::HtmlSafe for Demand {}
@@ -29,28 +27,25 @@ struct Row {
     name: String,
     waiting: u64,
     available: u64,
-    restock_url: String,
 }
 
 impl Demand {
     /// `None` unless the drop has a waiting room and has yet to open. `is_plain`: it sells one product without variants.
     pub fn of(drop: &Drop, waiting_per_item: &[u64], is_plain: bool) -> Option<Self> {
         let room = drop.waiting_room.as_ref().filter(|_| drop.status == DropStatus::Upcoming && !drop.taken_down)?;
-        let drop_url = page_url(&drop.id);
         let mut items: Vec<_> = drop.items.iter().zip(waiting_per_item).enumerate().collect();
         items.sort_by_key(|(_, (item, waiting))| Reverse(waiting.saturating_sub(item.available)));
         let rows = items.into_iter().take(VARIANTS_MAX).map(|(index, (item, waiting))| Row {
             name: if is_plain { drop.name().to_owned() } else { item_name(drop, index) },
             waiting: *waiting,
             available: item.available,
-            restock_url: format!("{drop_url}/restock?sku={}", format::percent_encode(&item.sku)),
         });
         Some(Demand {
             entrants: room.entrants,
             rows: rows.collect(),
             has_choices: drop.items.len() > 1,
             hidden_items: drop.items.len().saturating_sub(VARIANTS_MAX),
-            drop_url,
+            items_url: super::items::url(&drop.id),
         })
     }
 }

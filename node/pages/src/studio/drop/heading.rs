@@ -5,7 +5,7 @@ use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
 use livedrop_texts::t;
 
-use super::page_url;
+use super::{items, page_url};
 use crate::render::layout::Frame;
 use crate::serving::request_context::RequestContext;
 use crate::studio::drop_row::DropState;
@@ -48,9 +48,7 @@ enum Action {
     EditMessage,
     Duplicate,
     RunUnsold,
-    AddItems,
-    Restock,
-    SetAside,
+    Items,
     Delay,
     Export,
     Pause,
@@ -70,8 +68,8 @@ impl Heading {
             state: DropState::of(&view),
             may_be_suspended: drop.stripe_account.is_some() && drop.status == DropStatus::Paused && !drop.taken_down,
             is_paused_by_restore: drop.paused_by_restore,
-            primary: primary.link(&drop.id),
-            others: others.map(|action| action.link(&drop.id)).collect(),
+            primary: primary.link(drop),
+            others: others.map(|action| action.link(drop)).collect(),
             version: format!("{}-{}", view.class(), primary as u8),
             drop: view,
         }
@@ -84,7 +82,7 @@ fn primary_action(drop: &Drop, to_ship: u64) -> Action {
         DropStatus::Upcoming | DropStatus::Live => Action::Share,
         DropStatus::Paused => Action::Resume,
         DropStatus::SoldOut | DropStatus::Ended if to_ship > 0 => Action::Ship,
-        DropStatus::SoldOut => Action::Restock,
+        DropStatus::SoldOut => Action::Items,
         DropStatus::Ended if has_leftovers(drop) => Action::RunUnsold,
         DropStatus::Ended | DropStatus::Cancelled => Action::Duplicate,
     }
@@ -108,11 +106,9 @@ fn possible_actions(drop: &Drop) -> impl Iterator<Item = Action> {
         (Action::Preview, true),
         (Action::Edit, is_public),
         (Action::EditMessage, drop.status == DropStatus::Ended && !drop.taken_down),
-        (Action::AddItems, is_public),
+        (Action::Items, true),
         (Action::RunUnsold, has_leftovers(drop) && !drop.taken_down),
         (Action::Duplicate, !drop.taken_down),
-        (Action::Restock, is_public && !drop.is_timed_edition()),
-        (Action::SetAside, is_open && !drop.is_timed_edition()),
         (Action::Ship, ships && may_have_orders),
         (Action::Pickups, drop.pickup.is_some() && may_have_orders),
         (Action::Delay, ships && may_have_orders),
@@ -125,7 +121,8 @@ fn possible_actions(drop: &Drop) -> impl Iterator<Item = Action> {
 }
 
 impl Action {
-    fn link(self, drop_id: &str) -> Link {
+    fn link(self, drop: &Drop) -> Link {
+        let drop_id = &drop.id;
         let below = |page: &str| format!("{}/{page}", page_url(drop_id));
         let (id, url) = match self {
             Action::ReadTakedown => ("watch-read-takedown", "/studio/takedowns".to_owned()),
@@ -137,9 +134,7 @@ impl Action {
             Action::EditMessage => ("planner-message", below("edit")),
             Action::Duplicate => ("watch-duplicate", format!("/studio/drops/new?from={drop_id}")),
             Action::RunUnsold => ("items-run-unsold", format!("/studio/drops/new?from={drop_id}&unsold=1")),
-            Action::AddItems => ("items-add", below("add")),
-            Action::Restock => ("stock-add", below("restock")),
-            Action::SetAside => ("stock-set-aside", below("withdraw")),
+            Action::Items => (items::title(drop), items::url(drop_id)),
             Action::Delay => ("delay-title", below("delay")),
             Action::Export => ("watch-export", below("buyers.csv")),
             Action::Pause => ("watch-pause", below("pause")),

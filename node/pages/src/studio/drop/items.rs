@@ -1,70 +1,63 @@
-//! All items of a drop with their prices and stock, paged and searched. Operators get the same list.
+//! The one table of a published drop: what each item has sold, its price and quantity to change, and rows to add.
+//!
+//! The page gets no live updates, so nothing changes under the cursor. Each row carries what it showed, and only what was
+//! typed over that is saved.
+
+mod edits;
+pub mod table;
 
 use askama::Template;
-use askama::filters::HtmlSafe;
+use aws_lc_rs::digest::SHA256;
 use axum::extract::{Path, Query};
-use livedrop_proto::rest::drops::{DropStatus, Item};
-use livedrop_proto::rest::entries::DetailedStats;
+use livedrop_proto::rest::drops::{DropStatus, Restock, Withdraw};
+use livedrop_proto::rest::items::{ItemChange, NewDropItem, NewDropItems};
 use livedrop_proto::rest::models::Drop;
-use serde::Deserialize;
+use livedrop_proto::rest::operations as op;
+use livedrop_texts::t;
 
-use super::{BackLink, load_own};
-use crate::render::format;
+use super::{BackLink, load_own, page_url, redirect_after_saving};
+use crate::forms::form::UploadForm;
 use crate::render::layout::{Frame, Page};
+use crate::serving::assets;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::studio::wording::{item_details, item_name};
-use crate::views::early_access;
-use crate::views::product_image::ProductImage;
-
-const PAGE_SIZE: usize = 100;
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-pub struct ItemParams {
-    q: String,
-    /// How many matching items come before the page.
-    skip: usize,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Reader {
-    Creator,
-    Operator,
-}
-
-#[derive(Template)]
-#[template(path = "studio/drop/item_table.html")]
-pub struct ItemTable {
-    path: String,
-    query: String,
-    is_edition: bool,
-    rows: Vec<Row>,
-    more: Option<String>,
-}
-
-impl HtmlSafe for ItemTable {}
-
-struct Row {
-    item: Item,
-    name: String,
-    /// Of its product.
-    url: String,
-    thumbnail: String,
-    price: String,
-    /// The people who wait for it.
-    waiting: u64,
-    is_taken_down: bool,
-    restock_url: Option<String>,
-}
+use crate::studio::field_errors::FieldErrors;
+use crate::studio::planner::add::{NewRows, NewRowsView};
+use edits::Edits;
+use table::{ItemParams, ItemTable, Listed};
 
 #[derive(Template)]
 #[template(path = "studio/drop/items.html")]
-struct ItemsPage {
+struct ItemsPage<'a> {
     frame: Frame,
+    title: &'static str,
     back: BackLink,
-    is_open: bool,
+    action: String,
+    errors: &'a FieldErrors,
     table: ItemTable,
+    /// Absent once nothing can change.
+    new_rows: Option<NewRowsView>,
+    notes: Vec<&'static str>,
+    early_id: Option<&'a str>,
+}
+
+pub fn url(drop_id: &str) -> String {
+    format!("{}/items", page_url(drop_id))
+}
+
+/// Whether its items can change.
+pub fn is_open(drop: &Drop) -> bool {
+    !matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled) && !drop.taken_down
+}
+
+/// The id of the page's title.
+pub fn title(drop: &Drop) -> &'static str {
+    if is_open(drop) { "table-title" } else { "table-sales" }
+}
+
+/// For the pages that the table has replaced. A form that is still open on one of them changes nothing.
+pub async fn redirect(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
+    Ok(Page::redirect(&url(&load_own(&context, &id).await?.id)))
 }
 
 pub async fn show(
@@ -73,59 +66,109 @@ pub async fn show(
     Query(params): Query<ItemParams>,
 ) -> Result<Page, PageError> {
     let drop = load_own(&context, &id).await?;
-    let table = ItemTable::load(&context, &drop, params, Reader::Creator).await?;
-    let frame = context.frame().with_linked_styles();
-    Page::render(&ItemsPage { frame, back: BackLink::to(&drop), is_open: is_open(&drop), table })
+    let listed = Listed::load(&context, &drop).await?;
+    render(&context, &listed, &params, &Edits::default(), &NewRows::receive(&drop, &[]), &FieldErrors::default()).await
 }
 
-fn is_open(drop: &Drop) -> bool {
-    !matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled) && !drop.taken_down
-}
-
-impl ItemTable {
-    /// The units include those of the drop's early access.
-    pub async fn load(
-        context: &RequestContext,
-        drop: &Drop,
-        ItemParams { q, skip }: ItemParams,
-        reader: Reader,
-    ) -> Result<Self, PageError> {
-        let DetailedStats { stats, waiting_per_item, .. } =
-            early_access::load_detailed_stats(context, drop, None).await?;
-        let (area, products) = match reader {
-            Reader::Creator => ("studio", "/studio/products"),
-            Reader::Operator => ("ops", "/ops/takedowns"),
-        };
-        let (path, wanted) = (format!("/{area}/drops/{}/items", drop.id), q.trim().to_lowercase());
-        let can_restock = reader == Reader::Creator && is_open(drop) && !drop.is_timed_edition();
-        let details = item_details(drop);
-        let named = stats.items.into_iter().zip(details.iter()).enumerate();
-        let named = named.map(|(index, (item, details))| (item_name(drop, index), item, details, index));
-        let mut found = named
-            .filter(|(name, item, ..)| [name, &item.sku].iter().any(|text| text.to_lowercase().contains(&wanted)))
-            .skip(skip);
-        let rows = found.by_ref().take(PAGE_SIZE).map(|(name, item, details, index)| {
-            let image = ProductImage {
-                name: &details.name,
-                image_url: details.image_url.as_deref(),
-                pictures: details.picture_id.as_slice(),
-                ..ProductImage::unknown(&details.product_id)
-            };
-            let is_plain = drop.item_details.is_empty() && details.variant.is_none();
-            Row {
-                name: if is_plain { details.name.clone() } else { name },
-                url: format!("{products}/{}", details.product_id),
-                thumbnail: image.url(160),
-                price: format::money(&details.price),
-                waiting: waiting_per_item.get(index).copied().filter(|_| is_open(drop)).unwrap_or_default(),
-                is_taken_down: details.taken_down,
-                restock_url: can_restock
-                    .then(|| format!("/studio/drops/{}/restock?sku={}", drop.id, format::percent_encode(&item.sku))),
-                item,
-            }
-        });
-        let rows = rows.collect();
-        let more = found.next().map(|_| format!("{path}?q={}&skip={}", format::percent_encode(&q), skip + PAGE_SIZE));
-        Ok(ItemTable { path, query: q, is_edition: drop.is_timed_edition(), rows, more })
+pub async fn save(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Query(params): Query<ItemParams>,
+    UploadForm { fields, files, .. }: UploadForm,
+) -> Result<Page, PageError> {
+    let drop = load_own(&context, &id).await?;
+    let listed = Listed::load(&context, &drop).await?;
+    let edits = Edits::receive(&fields, &drop);
+    let mut new_rows = NewRows::receive(&drop, &fields);
+    let mut errors = FieldErrors::default();
+    if !is_open(&drop) {
+        errors.add_general(t("table-closed"));
+        return render(&context, &listed, &params, &edits, &new_rows, &errors).await;
     }
+    // Also when only rows are added: the next page carries the present values, and would hide a conflict.
+    let changes = edits.check(&listed, &mut errors);
+    if new_rows.update(&context, &fields, files, &mut errors).await? {
+        return render(&context, &listed, &params, &edits, &new_rows, &errors).await;
+    }
+    let items = new_rows.check(&context, &mut errors).await?;
+    if errors.is_empty()
+        && let Err(error) = send(&context, &drop, items, &changes).await
+    {
+        errors.add_refusal(error, |pointer| match pointer {
+            ["changes", rest @ ..] => edits::field_of(&drop, &changes, rest),
+            _ => new_rows.field_of(pointer),
+        })?;
+    }
+    if errors.is_empty() {
+        return Ok(redirect_after_saving(&id));
+    }
+    render(&context, &listed, &params, &edits, &new_rows, &errors).await
+}
+
+/// Saves everything in one request. Until state version 6 is active, each quantity takes its own.
+async fn send(
+    context: &RequestContext,
+    drop: &Drop,
+    items: Vec<NewDropItem>,
+    changes: &[ItemChange],
+) -> Result<(), PageError> {
+    let api = context.api();
+    let (together, separate) = changes.split_at(if api.has_item_changes() { changes.len() } else { 0 });
+    if !items.is_empty() || !together.is_empty() {
+        let body = NewDropItems::new(items).with_changes(together.to_vec());
+        // The back button leads to a form whose key is used, and other input there is another request.
+        let part = digest(&format!("{body:?}"));
+        api.request(op::AddDropItems::new(&drop.id, body)).idempotent_part(&part).execute().await?;
+    }
+    for change in separate {
+        let Some((stock, before)) = change.stock.zip(change.expected_stock) else { continue };
+        let sku = Some(change.sku.clone());
+        let quantity = stock.abs_diff(before);
+        let part = digest(&format!("{change:?}"));
+        if stock > before {
+            api.request(op::RestockDrop::new(&drop.id, Restock { sku, quantity }))
+                .idempotent_part(&part)
+                .execute()
+                .await?;
+        } else {
+            let withdraw = op::WithdrawUnits::new(&drop.id, Withdraw { sku, quantity });
+            api.request(withdraw).idempotent_part(&part).execute().await?;
+        }
+    }
+    Ok(())
+}
+
+fn digest(request: &str) -> String {
+    assets::short_hash(aws_lc_rs::digest::digest(&SHA256, request.as_bytes()).as_ref())
+}
+
+async fn render(
+    context: &RequestContext,
+    listed: &Listed<'_>,
+    params: &ItemParams,
+    edits: &Edits,
+    new_rows: &NewRows<'_>,
+    errors: &FieldErrors,
+) -> Result<Page, PageError> {
+    let drop = listed.drop;
+    let new_rows = if is_open(drop) { Some(new_rows.view(context, errors).await?) } else { None };
+    let mut notes = Vec::new();
+    if !drop.is_timed_edition() {
+        notes.push(t("table-quantity-note"));
+    }
+    if context.api().has_item_changes() {
+        notes.push(t("table-price-note"));
+    }
+    let page = ItemsPage {
+        frame: context.frame().with_linked_styles().without_live_updates(),
+        title: t(title(drop)),
+        back: BackLink::to(drop),
+        action: params.url(&url(&drop.id)),
+        errors,
+        table: ItemTable::for_creator(context, listed, params, edits, errors),
+        new_rows,
+        notes,
+        early_id: drop.early_drop_id.as_deref().filter(|_| drop.status == DropStatus::Upcoming),
+    };
+    Page::render_with_status(errors.status(), &page)
 }

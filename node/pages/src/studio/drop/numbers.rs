@@ -31,7 +31,7 @@ pub struct Numbers {
     drop: DropView,
     /// The names of the first items. Empty if it sells one product without variants.
     names: Vec<String>,
-    has_products: bool,
+    table_title: &'static str,
     /// Takes the place of sales until a drop with a waiting room opens.
     demand: Option<Demand>,
     pub stats: DropStats,
@@ -62,7 +62,7 @@ impl Numbers {
         let named = if is_plain || demand.is_some() { 0 } else { drop.items.len().min(VARIANTS_MAX) };
         Ok(Numbers {
             names: (0..named).map(|index| item_name(drop, index)).collect(),
-            has_products: !drop.item_details.is_empty(),
+            table_title: t(super::items::title(drop)),
             drop: early_access::view(drop, Some(&stats), now),
             to_ship: summary.as_ref().map_or(0, |summary| summary.counts.to_ship),
             demand,

@@ -129,6 +129,8 @@ fn write_news(
     let Some(Story { mut subject, mut paragraphs, reason }) = story else { return Ok(None) };
     if drop.is_timed_edition() {
         paragraphs.push(announced.say("mail-edition-text").with("time", moment(drop.ends_at, &drop)));
+    } else if drop.ends_at != Timestamp::NEVER && broadcast.kind != Kind::Draw {
+        paragraphs.push(announced.say("mail-news-ends").with("time", moment(drop.ends_at, &drop)));
     }
     if !others.is_empty() {
         let mut names = Vec::new();

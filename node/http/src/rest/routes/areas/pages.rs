@@ -13,7 +13,7 @@ pub fn register(routes: &mut Registry) {
     routes.page(Method::POST, "/studio/products/{id}/retire").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/drops/new").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/drops/{id}/edit").body_limit(BodyLimit::Pictures);
-    routes.page(Method::POST, "/studio/drops/{id}/add").body_limit(BodyLimit::Pictures);
+    routes.page(Method::POST, "/studio/drops/{id}/items").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/products/import").body_limit(BodyLimit::Followers);
     routes.page(Method::POST, "/studio/tables/products").body_limit(BodyLimit::Followers);
     routes.page(Method::POST, "/studio/followers").body_limit(BodyLimit::Followers);

@@ -1,0 +1,236 @@
+//! The rows of the items that a drop has. Operators get the same, only to read.
+
+use askama::Template;
+use askama::filters::HtmlSafe;
+use livedrop_proto::rest::drops::Item;
+use livedrop_proto::rest::entries::DetailedStats;
+use livedrop_proto::rest::items::ItemDetails;
+use livedrop_proto::rest::models::Drop;
+use livedrop_texts::{t, text};
+use serde::Deserialize;
+
+use super::edits::{self, Edits};
+use super::is_open;
+use crate::render::format;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::studio::field_errors::FieldErrors;
+use crate::studio::wording::item_details;
+use crate::views::early_access;
+use crate::views::product_image::ProductImage;
+
+/// A longer table can be searched.
+const UNSEARCHED_MAX: usize = 30;
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct ItemParams {
+    q: String,
+}
+
+impl ItemParams {
+    pub fn url(&self, path: &str) -> String {
+        if self.q.is_empty() { path.to_owned() } else { format!("{path}?q={}", format::percent_encode(&self.q)) }
+    }
+}
+
+/// A drop's items as they are now.
+pub struct Listed<'a> {
+    pub drop: &'a Drop,
+    pub items: Vec<ListedItem>,
+}
+
+pub struct ListedItem {
+    pub index: usize,
+    pub details: ItemDetails,
+    /// The units in the drop itself.
+    pub own: Item,
+    /// With those of its early access, so that their move at the opening changes nothing.
+    pub counts: Item,
+    /// The stock in `counts`. In a timed edition it is 1 while the item is on sale, and else 0.
+    pub quantity: u64,
+    /// The people who wait for it.
+    waiting: u64,
+}
+
+impl<'a> Listed<'a> {
+    pub async fn load(context: &RequestContext, drop: &'a Drop) -> Result<Self, PageError> {
+        let DetailedStats { stats, waiting_per_item, .. } =
+            early_access::load_detailed_stats(context, drop, None).await?;
+        let mut items = Vec::with_capacity(drop.items.len());
+        for (index, (own, details)) in drop.items.iter().zip(item_details(drop).into_owned()).enumerate() {
+            let with_early = stats.items.get(index).filter(|it| it.sku == own.sku && drop.early_drop_id.is_some());
+            let counts = with_early.unwrap_or(own).clone();
+            items.push(ListedItem {
+                index,
+                details,
+                own: own.clone(),
+                quantity: if drop.is_timed_edition() { u64::from(own.available > 0) } else { counts.stock },
+                counts,
+                waiting: waiting_per_item.get(index).copied().filter(|_| is_open(drop)).unwrap_or_default(),
+            });
+        }
+        Ok(Listed { drop, items })
+    }
+}
+
+impl ListedItem {
+    fn name(&self) -> String {
+        match &self.details.variant {
+            _ if self.details.name.is_empty() => self.details.sku.clone(),
+            Some(variant) => format!("{} · {variant}", self.details.name),
+            None => self.details.name.clone(),
+        }
+    }
+
+    fn matches(&self, wanted: &str) -> bool {
+        [&self.name(), &self.details.sku].iter().any(|text| text.to_lowercase().contains(wanted))
+    }
+
+    /// `7 sold · 2 available · 1 reserved`
+    fn figures(&self, drop: &Drop, is_editable: bool) -> String {
+        let counted = |id, count: u64| text(id).with("count", count).to_string();
+        let mut parts = Vec::new();
+        if !is_editable {
+            parts.push(format::money(&self.details.price));
+        }
+        parts.push(counted("edition-sold", self.counts.sold));
+        if !drop.is_timed_edition() {
+            parts.push(counted(if is_open(drop) { "stock-available" } else { "table-unsold" }, self.counts.available));
+        }
+        parts.extend((self.counts.held > 0).then(|| counted("items-reserved", self.counts.held)));
+        parts.extend((self.waiting > 0).then(|| counted("watch-waiting", self.waiting)));
+        if self.details.no_shipping && (!drop.ships_to.is_empty() || drop.pickup.is_some()) {
+            parts.push(t("table-no-shipping").to_owned());
+        } else if let Some(postage) = self.details.postage.as_ref().filter(|_| !drop.ships_to.is_empty()) {
+            parts.push(text("table-own-shipping").with("amount", format::money(postage)).to_string());
+        }
+        parts.join(" · ")
+    }
+}
+
+#[derive(Template)]
+#[template(path = "studio/drop/item_table.html")]
+pub struct ItemTable {
+    /// The search has a form of its own, which the page puts outside of the table's.
+    pub search: Option<Search>,
+    is_edition: bool,
+    currency: String,
+    rows: Vec<Row>,
+}
+
+impl HtmlSafe for ItemTable {}
+
+#[derive(Template)]
+#[template(path = "studio/drop/item_search.html")]
+pub struct Search {
+    path: String,
+    query: String,
+}
+
+impl HtmlSafe for Search {}
+
+struct Row {
+    index: usize,
+    name: String,
+    /// Of its product.
+    url: String,
+    thumbnail: String,
+    figures: String,
+    is_taken_down: bool,
+    /// Absent if it cannot change.
+    cells: Option<Cells>,
+}
+
+struct Cells {
+    shown: String,
+    price: Input,
+    quantity: Input,
+    /// Prices, and an edition's items, can change once state version 6 is active.
+    is_only_quantity: bool,
+    error: String,
+}
+
+struct Input {
+    name: String,
+    value: String,
+    is_invalid: bool,
+}
+
+impl ItemTable {
+    pub fn for_operator(listed: &Listed, params: &ItemParams) -> Self {
+        let path = format!("/ops/drops/{}/items", listed.drop.id);
+        ItemTable::new(listed, params, path, "/ops/takedowns", |_| None)
+    }
+
+    pub(super) fn for_creator(
+        context: &RequestContext,
+        listed: &Listed,
+        params: &ItemParams,
+        edits: &Edits,
+        errors: &FieldErrors,
+    ) -> Self {
+        let drop = listed.drop;
+        let is_only_quantity = !context.api().has_item_changes();
+        let is_editable = is_open(drop) && !(is_only_quantity && drop.is_timed_edition());
+        let cells = |item: &ListedItem| {
+            let edit = edits.of(&item.details.sku);
+            let price_name = edits::price_field(item.index);
+            let units_name = edits::units_field(item.index);
+            let error = [&price_name, &units_name].map(|name| errors.of(name)).into_iter().flatten();
+            let error = error.collect::<Vec<_>>().join(" ");
+            let input = |name: String, typed: Option<&String>, present: String| Input {
+                is_invalid: errors.of(&name).is_some(),
+                name,
+                value: typed.cloned().unwrap_or(present),
+            };
+            let present_price = format::plain_amount(&item.details.price);
+            (is_editable && !item.details.taken_down).then(|| Cells {
+                shown: edits::shown(item),
+                price: input(price_name, edit.and_then(|edit| edit.price.as_ref()), present_price),
+                quantity: input(units_name, edit.and_then(|edit| edit.quantity.as_ref()), item.quantity.to_string()),
+                is_only_quantity,
+                error,
+            })
+        };
+        ItemTable::new(listed, params, super::url(&drop.id), "/studio/products", cells)
+    }
+
+    /// `products` is the path of the reader's pages about products.
+    fn new(
+        listed: &Listed,
+        params: &ItemParams,
+        path: String,
+        products: &str,
+        cells: impl Fn(&ListedItem) -> Option<Cells>,
+    ) -> Self {
+        let drop = listed.drop;
+        let wanted = params.q.trim().to_lowercase();
+        let rows = listed.items.iter().filter(|item| item.matches(&wanted)).map(|item| {
+            let details = &item.details;
+            let image = ProductImage {
+                name: &details.name,
+                image_url: details.image_url.as_deref(),
+                pictures: details.picture_id.as_slice(),
+                ..ProductImage::unknown(&details.product_id)
+            };
+            let cells = cells(item);
+            Row {
+                index: item.index,
+                name: item.name(),
+                url: format!("{products}/{}", details.product_id),
+                thumbnail: image.url(160),
+                figures: item.figures(drop, cells.is_some()),
+                is_taken_down: details.taken_down,
+                cells,
+            }
+        });
+        let has_search = listed.items.len() > UNSEARCHED_MAX || !wanted.is_empty();
+        ItemTable {
+            search: has_search.then(|| Search { path, query: params.q.clone() }),
+            is_edition: drop.is_timed_edition(),
+            currency: drop.product.price.currency.clone(),
+            rows: rows.collect(),
+        }
+    }
+}
