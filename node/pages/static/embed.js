@@ -19,6 +19,8 @@
    * @property {string | null} [image_url]
    * @property {boolean} [waitlisted]
    * @property {boolean} [taken_down]
+   * @property {Money} [postage]
+   * @property {boolean} [no_shipping]
    * @typedef {object} Drop
    * @property {string} [title]
    * @property {boolean} [cart]
@@ -154,10 +156,15 @@
     return (amount / 10 ** digits).toLocaleString(language, { style: "currency", currency, ...places });
   };
 
-  const describeShipping = (/** @type {Drop} */ { ships_to = [], destinations, additional_postage }) => {
+  const describeShipping = (/** @type {Drop} */ { ships_to = [], destinations, additional_postage, item_details }) => {
     const served = destinations?.filter(({ not_shipped }) => !not_shipped) ?? ships_to;
     const rates = served.map(({ postage }) => postage).sort((one, other) => one.amount - other.amount);
-    if (!rates.length) return "";
+    const shipped = item_details?.filter(({ no_shipping }) => !no_shipping);
+    if (!rates.length || shipped?.length === 0) return "";
+    if (shipped?.some(({ postage }) => postage)) {
+      const amounts = shipped.map(({ postage }) => postage ?? rates[0]);
+      return t("embed-shipping-from", money(amounts.sort((one, other) => one.amount - other.amount)[0]));
+    }
     const isFlat = rates.every(({ amount }) => amount === rates[0].amount);
     if (additional_postage) return t("embed-shipping-from", money(rates[0]));
     if (!rates[0].amount) return t(isFlat ? "embed-free-shipping" : "embed-some-free-shipping");

@@ -78,8 +78,8 @@
     if (isExpired(page)) return showExpiry(page);
     // A response from before the expiry has come late.
     if (isExpired()) return;
-    // Shipping or a line makes a free order cost something, or the reverse.
-    if (part("totals", page).dataset.method !== part("totals").dataset.method) {
+    // The order begins or ceases to cost something, or to need an address.
+    if (["method", "delivery"].some((name) => part("totals", page).dataset[name] !== part("totals").dataset[name])) {
       form().action = `${orderUrl()}/address`;
       form().append(Object.assign(document.createElement("input"), { type: "hidden", name: "update" }));
       form().submit();

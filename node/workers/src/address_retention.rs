@@ -73,9 +73,9 @@ async fn delete_due(keys: &AddressKeys, backend: &dyn Backend) -> anyhow::Result
             return Ok(());
         }
         let (mut changes, mut bytes, mut deleted) = (Vec::new(), 0, 0);
-        for (order, StoredAddress { version, address }, ships_by) in due {
+        for (order, StoredAddress { version, address }, days) in due {
             // An address whose key is lost cannot be renewed.
-            let renewed = match keep_until(&order, ships_by, today, keys.keep_days()) {
+            let renewed = match keep_until(&order, days, today, keys.keep_days()) {
                 Some(day) => match keys.unseal(order.id.bytes(), &address).await? {
                     Some(plain) => Some(keys.seal(order.id.bytes(), day, &plain).await?),
                     None => None,
@@ -101,31 +101,43 @@ async fn delete_due(keys: &AddressKeys, backend: &dyn Backend) -> anyhow::Result
     }
 }
 
-/// Addresses whose key has ended, with the day by which their parcels are promised.
-fn due_addresses(view: &dyn View, through: u32) -> Result<Vec<(Order, StoredAddress, Option<u32>)>, FatalError> {
-    let due = shipping::due_addresses(view, through, ADDRESSES_PER_READ)?.into_iter();
-    due.map(|(order, stored)| {
+/// The days that decide how long the address of an order is needed.
+#[derive(Clone, Copy, Default)]
+struct ShippingDays {
+    /// By when its parcels are promised.
+    promised: Option<u32>,
+    /// When the latest of them was sent.
+    last_sent: Option<u32>,
+}
+
+/// Addresses whose key has ended.
+fn due_addresses(view: &dyn View, through: u32) -> Result<Vec<(Order, StoredAddress, ShippingDays)>, FatalError> {
+    let mut due = Vec::new();
+    for (order, stored) in shipping::due_addresses(view, through, ADDRESSES_PER_READ)? {
         let terms = drops::get(view, order.drop_id)?.and_then(|drop| drop.terms);
-        Ok::<_, FatalError>((order, stored, terms.and_then(|terms| terms.ships_by)))
-    })
-    .collect()
+        let last = shipping::shipments(view, order.id)?.pop();
+        let days = ShippingDays {
+            promised: terms.and_then(|terms| terms.ships_by),
+            last_sent: last.map(|shipment| shipment.sent_at.day()),
+        };
+        due.push((order, stored, days));
+    }
+    Ok(due)
 }
 
 /// The last day on which the address of an order, or the name for its pickup, is needed; `None` if that is over.
-fn keep_until(order: &Order, ships_by: Option<u32>, today: u32, keep_days: u32) -> Option<u32> {
+fn keep_until(order: &Order, days: ShippingDays, today: u32, keep_days: u32) -> Option<u32> {
     if let Some(slot) = order.slot() {
         let is_awaited = matches!(order.status, Status::Reserved | Status::Paying | Status::Confirmed);
         let last_use = order.collected_at().or(is_awaited.then_some(slot.ends_at))?;
         // In steps, so that a slot in the far future gets no key that outlasts a refund.
         return Some(last_use.day().min(today) + keep_days).filter(|day| *day >= today);
     }
-    let shipped_at = order.shipping.as_ref().and_then(|shipping| shipping.shipped_at);
-    let promised = order.created_at.day().max(ships_by.unwrap_or_default());
-    match shipped_at {
-        Some(at) => Some(at.day() + keep_days).filter(|day| *day >= today),
-        None if order.awaits_parcel() && today <= promised.saturating_add(UNSENT_DAYS_MAX) => Some(today + keep_days),
-        None => None,
+    let promised = order.created_at.day().max(days.promised.unwrap_or_default());
+    if order.awaits_parcel() && today <= promised.saturating_add(UNSENT_DAYS_MAX) {
+        return Some(today + keep_days);
     }
+    Some(days.last_sent? + keep_days).filter(|day| *day >= today)
 }
 
 #[cfg(test)]
@@ -192,7 +204,11 @@ mod tests {
             let slot = Some(drops::Slot { starts_at: at(199), ends_at: at(200) });
             let pickup = Some(Box::new(orders::Pickup { slot, collected_at: collected.map(at), no_show_at: None }));
             let order = Order { shipping: None, pickup, ..order(status, None) };
-            assert_eq!(keep_until(&order, None, today, 90), until, "{status:?} {collected:?} {today}");
+            assert_eq!(
+                keep_until(&order, ShippingDays::default(), today, 90),
+                until,
+                "{status:?} {collected:?} {today}"
+            );
         }
     }
 
@@ -214,8 +230,12 @@ mod tests {
             (Expired, None, None, 191, None),
         ] {
             let case = format!("{status:?}, shipped {shipped:?}, promised {ships_by:?}, on day {today}");
-            assert_eq!(keep_until(&order(status, shipped), ships_by, today, 90), until, "{case}");
+            let days = ShippingDays { promised: ships_by, last_sent: shipped };
+            assert_eq!(keep_until(&order(status, shipped), days, today, 90), until, "{case}");
         }
+        let partly_shipped = Order { quantity: 2, delivered_units: Some(1), ..order(Status::Confirmed, Some(100)) };
+        let days = ShippingDays { promised: Some(200), last_sent: Some(100) };
+        assert_eq!(keep_until(&partly_shipped, days, 200, 90), Some(290));
     }
 
     /// Sells a drop that ships to Germany: one order is paid, the other not, and both have an address.

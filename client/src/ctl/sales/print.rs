@@ -66,7 +66,8 @@ pub fn sale(context: &Context, sale: &Sale) -> Result<(), CommandError> {
     fields.push(("refundable", money::show(&sale.refundable)));
     let shipment = |sent: &SaleShipment| {
         let parts = [Some(sent.carrier.clone()), sent.number.clone(), sent.link.clone()];
-        ("shipment", format!("{}: {}", sent.id, joined(parts)))
+        let units = (!sent.lines.is_empty()).then(|| line_units(&sent.lines));
+        ("shipment", format!("{}: {}", sent.id, joined(parts.into_iter().chain([units]))))
     };
     fields.extend(sale.shipments.iter().map(shipment));
     for swap in &sale.swaps {

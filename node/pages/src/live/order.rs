@@ -141,6 +141,9 @@ mod tests {
         let (country, postage) = (Some("DE".to_owned()), order.unit_price.clone());
         let shipping = OrderShipping { country, postage, shipped_at: shipped_at.map(str::to_owned) };
         order.shipping = Some(shipping);
+        for line in &mut order.lines {
+            line.delivered_units = shipped_at.map(|_| line.quantity);
+        }
         order
     }
 

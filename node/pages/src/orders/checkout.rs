@@ -107,18 +107,23 @@ impl Checkout {
         let is_untouched = input.typed.is_none() && input.country.is_none();
         let (ships, has_slots) =
             (!drop.ships_to.is_empty(), !sale_terms::open_slots(drop, context.current_time()).is_empty());
-        let (address, joins, pickup) = match pickup::is_chosen(order, drop, &input, has_slots) {
-            true => (None, None, Some(PickupForm::load(context, order, drop, input).await?)),
-            false if ships => {
-                let (form, joins) = address_form(context, order, drop, input).await?;
-                (Some(form), joins, None)
-            }
-            false => (None, None, None),
+        let needs_delivery = order.shipping.is_some() || order.pickup.is_some();
+        let (address, joins, pickup) = if needs_delivery && pickup::is_chosen(order, drop, &input, has_slots) {
+            (None, None, Some(PickupForm::load(context, order, drop, input).await?))
+        } else if needs_delivery && ships {
+            let (form, joins) = address_form(context, order, drop, input).await?;
+            (Some(form), joins, None)
+        } else {
+            (None, None, None)
         };
         let known = address.as_ref().filter(|_| is_untouched).and_then(AddressForm::complete);
         let country = address.as_ref().map(AddressForm::country);
         let region = address.as_ref().and_then(AddressForm::deciding_region);
-        let shipping = country.and_then(|code| Postage::new(order, drop, code, region.as_deref(), joins.as_deref()));
+        let joins = match joins {
+            Some(id) => context.api().get_optional(op::ReadOrder::new(&id)).await?,
+            None => None,
+        };
+        let shipping = country.and_then(|code| Postage::new(order, drop, code, region.as_deref(), joins.as_ref()));
 
         let mut total = super::subtotal(order);
         let mut rows: Vec<_> = lines.iter().map(|view| (view.label(), format::money(&view.amount))).collect();
@@ -136,7 +141,7 @@ impl Checkout {
             rows.push((tax::label(added), format::money(&added.amount)));
         }
         let now = context.current_time();
-        let ships_by = drop.ships_by.as_ref().filter(|_| pickup.is_none());
+        let ships_by = drop.ships_by.as_ref().filter(|_| pickup.is_none() && (needs_delivery || !ships));
         rows.extend(ships_by.map(|day| (t("checkout-ships-by").to_owned(), format::day(now, day))));
 
         let cart = Cart::new(order, drop);
@@ -170,6 +175,11 @@ impl Checkout {
             total,
             rows,
         })
+    }
+
+    /// Whether it asks for an address or a pickup.
+    pub fn has_delivery(&self) -> bool {
+        self.address.is_some() || self.pickup.is_some()
     }
 
     pub fn is_expired(&self) -> bool {

@@ -206,7 +206,7 @@ impl OrderFragment {
 
     /// Where the checkout is posted, unless its pay button says otherwise.
     fn form_action(&self) -> String {
-        let has_fields = self.checkout.as_ref().is_some_and(|form| form.address.is_some() || form.pickup.is_some());
+        let has_fields = self.checkout.as_ref().is_some_and(Checkout::has_delivery);
         self.url(if has_fields { "/address" } else { "/pay" })
     }
 
@@ -270,13 +270,12 @@ pub fn was_sent(order: &Order) -> bool {
 
 /// Whether a parcel was sent, and another one follows.
 pub fn is_partly_sent(order: &Order) -> bool {
-    was_sent(order) && super::lines::is_partly_delivered(&order.lines)
+    was_sent(order) && awaits_parcel(order)
 }
 
 /// Whether a unit of the order is still to be shipped.
 pub fn awaits_parcel(order: &Order) -> bool {
-    let has_units = order.lines.iter().any(|line| line.units_to_deliver() > 0);
-    order.shipping.is_some() && has_units && (!was_sent(order) || is_partly_sent(order))
+    order.shipping.is_some() && order.lines.iter().any(|line| line.units_to_deliver() > 0)
 }
 
 #[derive(Deserialize)]

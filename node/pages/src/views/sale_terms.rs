@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use livedrop_proto::input::address::Region;
 use livedrop_proto::input::country::{EU, OTHER};
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::items::ShippingRate;
+use livedrop_proto::rest::items::{ItemDetails, ShippingRate};
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::pickup::PickupSlot;
 
@@ -37,7 +37,11 @@ pub fn summary(drop: &Drop, now: Timestamp) -> String {
     let further = has_further_rates(drop).then(|| t("cart-shipping-grows").to_owned());
     let rates = drop.shipping_rates();
     let excluded = exclusions(&rates).map(|places| text("terms-not-shipped").with("places", places).to_string());
-    let parts = [lowest_postage(&rates), further, excluded, ships_by, pickup, tax::of_drop(drop)];
+    let (postage, further) = match lowest_of_items(drop, &rates) {
+        Some(postage) => (Some(postage), None),
+        None => (lowest_postage(&rates), further),
+    };
+    let parts = [postage, further, excluded, ships_by, pickup, tax::of_drop(drop)];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
@@ -74,6 +78,9 @@ pub fn shipping_rates(drop: &Drop) -> String {
         }
         list = text("cart-shipping-rates").with("first", list).with("further", postage_list(&further)).to_string();
     }
+    if let Some(items) = own_postage_list(drop).filter(|_| !list.is_empty()) {
+        list = text("terms-rates-of-items").with("rates", list).with("items", items).to_string();
+    }
     match exclusions(&rates) {
         Some(places) => text("terms-rates-except").with("rates", list).with("places", places).to_string(),
         None => list,
@@ -99,6 +106,35 @@ fn exclusions(rates: &[ShippingRate]) -> Option<String> {
     let excluded = rates.iter().filter(|rate| rate.not_shipped && wider_rate(rates, rate).is_some());
     let names: Vec<&str> = excluded.filter_map(place_name).collect();
     (!names.is_empty()).then(|| names.join(", "))
+}
+
+/// `shipping from €2, depending on the item`, if the drop ships and any item has an amount of its own.
+fn lowest_of_items(drop: &Drop, rates: &[ShippingRate]) -> Option<String> {
+    let usual =
+        rates.iter().filter(|rate| !rate.not_shipped).map(|rate| &rate.postage).min_by_key(|rate| rate.amount)?;
+    let shipped = || drop.item_details.iter().filter(|item| !item.no_shipping && !item.taken_down);
+    shipped().find(|item| item.postage.is_some())?;
+    let lowest = shipped().map(|item| item.postage.as_ref().unwrap_or(usual)).min_by_key(|postage| postage.amount)?;
+    Some(text("terms-postage-by-item").with("price", format::money(lowest)).to_string())
+}
+
+/// `Vase (€15); Pattern (needs no shipping)`, for the items that do not have the drop's rates. A product whose items all have the
+/// same is named once.
+fn own_postage_list(drop: &Drop) -> Option<String> {
+    let shown = || drop.item_details.iter().filter(|item| !item.taken_down);
+    let mut entries: Vec<String> = Vec::new();
+    for item in shown().filter(|item| item.postage.is_some() || item.no_shipping) {
+        let is_alike = |other: &ItemDetails| other.postage == item.postage && other.no_shipping == item.no_shipping;
+        let variants_differ = !shown().filter(|other| other.product_id == item.product_id).all(is_alike);
+        let variant = item.variant.as_ref().filter(|_| variants_differ);
+        let name = variant.map_or_else(|| item.name.clone(), |variant| format!("{}, {variant}", item.name));
+        let amount = item.postage.as_ref().map_or_else(|| t("item-needs-no-shipping").to_owned(), format::money);
+        let entry = format!("{name} ({amount})");
+        if !entries.contains(&entry) {
+            entries.push(entry);
+        }
+    }
+    (!entries.is_empty()).then(|| entries.join(t("list-separator")))
 }
 
 fn lowest_postage(rates: &[ShippingRate]) -> Option<String> {

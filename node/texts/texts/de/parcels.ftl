@@ -32,3 +32,10 @@ mail-rest-shipped-text = Der Rest deiner Bestellung ist unterwegs.
 mail-shipped-in-parcel = In diesem Paket
 mail-shipped-follows = Folgt noch
 mail-delay-rest-text = Der Verkäufer will den Rest deiner Bestellung jetzt bis { $date } verschicken und nennt diesen Grund:
+
+## Artikel mit eigenem Versand.
+
+terms-postage-by-item = Versand ab { $price }, je nach Artikel
+terms-rates-of-items = { $rates }. Artikel mit eigenem Versand, je Stück, bei teureren Zielen zuzüglich der Differenz: { $items }
+checkout-own-rates = Für manche dieser Artikel gelten eigene Versandkosten.
+checkout-joins-parcel-plain = Wird mit deiner Bestellung { $reference } verschickt, deshalb zahlst du nur den Versand, der hinzukommt. Nach der Zahlung kann nur der Verkäufer die Adresse ändern.

@@ -32,3 +32,10 @@ mail-rest-shipped-text = The rest of your order is on its way.
 mail-shipped-in-parcel = In this parcel
 mail-shipped-follows = Still to come
 mail-delay-rest-text = The seller now expects to ship the rest of your order by { $date }, and gives this reason:
+
+## Items with their own shipping.
+
+terms-postage-by-item = shipping from { $price }, depending on the item
+terms-rates-of-items = { $rates }. Items with their own shipping, per piece, plus the difference for dearer destinations: { $items }
+checkout-own-rates = Some of these items have their own shipping cost.
+checkout-joins-parcel-plain = Ships with your order { $reference }, so you pay only what these items add. After you pay, only the seller can change the address.

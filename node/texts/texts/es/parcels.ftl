@@ -32,3 +32,10 @@ mail-rest-shipped-text = El resto de tu pedido está en camino.
 mail-shipped-in-parcel = En este paquete
 mail-shipped-follows = Falta por enviar
 mail-delay-rest-text = El vendedor prevé ahora enviar el resto de tu pedido como muy tarde el { $date }, por este motivo:
+
+## Artículos con su propio envío.
+
+terms-postage-by-item = envío desde { $price }, según el artículo
+terms-rates-of-items = { $rates }. Artículos con su propio envío, por unidad, más la diferencia para destinos más caros: { $items }
+checkout-own-rates = Algunos de estos artículos tienen sus propios gastos de envío.
+checkout-joins-parcel-plain = Se envía con tu pedido { $reference }, así que solo pagas lo que añaden estos artículos. Después de pagar, solo el vendedor puede cambiar la dirección.

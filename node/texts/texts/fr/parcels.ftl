@@ -32,3 +32,10 @@ mail-rest-shipped-text = Le reste de votre commande est en route.
 mail-shipped-in-parcel = Dans ce colis
 mail-shipped-follows = Reste à venir
 mail-delay-rest-text = Le vendeur prévoit désormais d'expédier le reste de votre commande d'ici le { $date }, pour la raison suivante :
+
+## Les articles avec leurs propres frais de port.
+
+terms-postage-by-item = frais de port dès { $price }, selon l'article
+terms-rates-of-items = { $rates }. Articles avec leurs propres frais de port, par pièce, plus la différence pour les destinations plus chères : { $items }
+checkout-own-rates = Certains de ces articles ont leurs propres frais de port.
+checkout-joins-parcel-plain = Expédiée avec votre commande { $reference } : vous ne payez que le supplément pour ces articles. Après le paiement, seul le vendeur peut modifier l'adresse.

@@ -41,8 +41,10 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
         }
         let named = shipments.iter().flat_map(|shipment| shipment.lines.iter().flatten());
         let in_shipments: u32 = named.map(|line| line.units).sum();
-        let counted = order.lines().filter(|_| order.counts_delivered_units()).map(|line| line.delivered_units);
-        if order.collected_at().is_none() && counted.sum::<u32>() != in_shipments {
+        let delivered: u32 = order.lines().map(|line| line.delivered_units).sum();
+        // A swap takes delivered units back, and their shipment stays. A swapped order has its placed line.
+        let is_right = delivered == in_shipments || delivered < in_shipments && order.placed_line.is_some();
+        if !is_right && order.collected_at().is_none() && shipments.iter().all(|shipment| shipment.lines.is_some()) {
             return Err(Violation::Shipping { order: order.id, what: "has other units delivered than its shipments" });
         }
     }

@@ -199,8 +199,8 @@ impl Order {
         let mut stored = self.stored_lines();
         for line in &mut stored {
             if let Some(named) = lines.iter().find(|named| named.sku == line.sku) {
-                let units = change(line.delivered_units.unwrap_or_default(), named.units);
-                line.delivered_units = Some(units).filter(|units| *units > 0);
+                // A count of 0 stays, or an order with other shipments could be taken for one that was delivered whole.
+                line.delivered_units = Some(change(line.delivered_units.unwrap_or_default(), named.units));
             }
         }
         self.set_lines(stored);

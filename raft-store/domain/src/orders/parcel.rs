@@ -66,6 +66,7 @@ pub(super) fn update_postage(tx: &mut Tx, entry: &Entry, order: &mut Order) -> R
 /// stores the order.
 pub(super) fn switch_delivery(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Result<(), FatalError> {
     leave(tx, entry, order)?;
+    super::bookings::leave_slot(tx, order);
     let drop = drops::get_cached(tx, order.drop_id)?.filter(|_| order.has_physical_items());
     order.shipping = drop.as_ref().is_some_and(|drop| drop.ships()).then(Box::default);
     order.pickup = drop.as_ref().is_some_and(|drop| drop.is_pickup_only()).then(Box::default);

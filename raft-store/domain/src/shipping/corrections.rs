@@ -121,6 +121,9 @@ pub(super) fn undo_shipment(tx: &mut Tx, entry: &Entry, command: UndoShipment) -
         Some(next) => next.lines = lines,
         None => order.remove_delivered(&lines.unwrap_or_default()),
     }
+    if shipments.is_empty() {
+        order.clear_delivered();
+    }
     if let Some(shipping) = &mut order.shipping {
         shipping.shipped_at = shipments.first().map(|first| first.sent_at);
     }
