@@ -104,6 +104,7 @@ planner-summary-hold = { $time } zum Bezahlen
 
 planner-error-range = Gib eine ganze Zahl von { $least } bis { $most } ein.
 planner-error-quantity = Gib die Menge ein.
+planner-error-in-early-access = Der Vorabzugang hat { $count } davon, daher kann die Menge nicht kleiner sein.
 planner-error-no-limit = Bei so viel Nachfrage muss das Limit mindestens 1 sein.
 planner-error-ships = Wähle, ob du dieses Produkt versendest.
 planner-error-no-rates = Füge mindestens ein Land hinzu.

@@ -107,6 +107,7 @@ planner-summary-hold = { $time } to pay
 
 planner-error-range = Enter a whole number from { $least } to { $most }.
 planner-error-quantity = Enter the quantity.
+planner-error-in-early-access = Early access has { $count } of these, so the quantity cannot be lower.
 planner-error-no-limit = With this much demand, enter a limit of at least 1.
 planner-error-ships = Choose whether you ship this product.
 planner-error-no-rates = Add at least one country.

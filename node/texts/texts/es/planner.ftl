@@ -107,6 +107,7 @@ planner-summary-hold = { $time } para pagar
 
 planner-error-range = Escribe un número entero de { $least } a { $most }.
 planner-error-quantity = Escribe la cantidad.
+planner-error-in-early-access = El acceso anticipado tiene { $count }, así que la cantidad no puede ser menor.
 planner-error-no-limit = Con tanta demanda, escribe un límite de al menos 1.
 planner-error-ships = Elige si envías este producto.
 planner-error-no-rates = Añade al menos un país.

@@ -104,6 +104,7 @@ planner-summary-hold = { $time } pour payer
 
 planner-error-range = Saisissez un nombre entier de { $least } à { $most }.
 planner-error-quantity = Saisissez la quantité.
+planner-error-in-early-access = L’accès anticipé en compte { $count } : la quantité ne peut pas être inférieure.
 planner-error-no-limit = Avec une telle demande, saisissez une limite d’au moins 1.
 planner-error-ships = Indiquez si vous expédiez ce produit.
 planner-error-no-rates = Ajoutez au moins un pays.

@@ -15,6 +15,7 @@ use super::check::{Checker, field_of};
 use super::demand::Lacks;
 use super::field::Field;
 use super::form::{PlanForm, submitted};
+use super::items::{Cell, ItemRow};
 use super::rates::Rates;
 use super::sources::{self, Units};
 use super::stock::{Stock, units};
@@ -135,8 +136,22 @@ async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), Pa
         form.rates.rows.clear();
     } else {
         form.items = sources::rows_of(context, &drop, None, Units::Stock).await?;
+        add_early_units(context, &drop, &mut form.items).await?;
     }
     Ok((drop, form))
+}
+
+/// Makes the quantities include those of early access. A row with 0 would invite the seller to enter its piece again.
+async fn add_early_units(context: &RequestContext, drop: &Drop, rows: &mut [ItemRow]) -> Result<(), PageError> {
+    let Some(id) = drop.early_drop_id.as_ref().filter(|_| !drop.is_timed_edition()) else { return Ok(()) };
+    let early = context.api().get(op::ReadDrop::new(id)).await?;
+    for (row, item) in rows.iter_mut().zip(&drop.items) {
+        if let Some(part) = early.items.iter().find(|part| part.sku == item.sku && part.stock > 0) {
+            row.set(Cell::Units, item.stock + part.stock);
+            row.set(Cell::Early, part.stock);
+        }
+    }
+    Ok(())
 }
 
 async fn render(

@@ -46,7 +46,7 @@ pub enum Cell {
     Description,
     Price,
     Units,
-    /// The units that only early access has. Only a copied drop or an earlier form has any.
+    /// The part of the units that early access has. A new drop has it only from a copied one or an earlier form.
     Early,
     /// An amount in place of the drop's rate, or the word for an item that needs no shipping.
     Shipping,
@@ -132,7 +132,12 @@ impl ItemRow {
         }
         let variants = product.variants.iter().map(|variant| {
             let price = plain_amount(variant.price.as_ref().unwrap_or(&product.price));
-            row.clone().with(Cell::Variant, &variant.name).with(Cell::Price, price)
+            let mut own = row.clone().with(Cell::Variant, &variant.name).with(Cell::Price, price);
+            if let Some(url) = variant.image_url.as_ref().filter(|url| url.len() <= IMAGE_URL_MAX) {
+                own.image.clone_from(url);
+                own.pictures.clear();
+            }
+            own
         });
         variants.collect()
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use livedrop_proto::rest::items::NewDropItem;
-use livedrop_texts::t;
+use livedrop_texts::{t, text};
 
 use super::check::Checker;
 use super::field::Field;
@@ -51,14 +51,25 @@ impl Checker<'_> {
             self.errors.add(&Cell::Units.field(index), t("planner-error-quantity"));
         }
         let Some(total) = self.count(&Cell::Units.field(index), row.get(Cell::Units), 0..=STOCK_MAX) else { return };
-        let part = Some(row.get(Cell::Early)).filter(|typed| form.is(Field::Access, "early") && !typed.is_empty());
-        let early = part.and_then(|typed| self.count(&Cell::Early.field(index), typed, 0..=total)).unwrap_or(0);
-        for (items, units) in [(&mut stock.main, total - early), (&mut stock.early, early)] {
-            if units > 0 {
-                let mut part = item.clone();
-                part.stock = Some(units);
-                items.push(part);
-            }
+        let is_edited = form.has(Field::Version);
+        let is_split = is_edited || form.is(Field::Access, "early");
+        let part = Some(row.get(Cell::Early)).filter(|typed| is_split && !typed.is_empty());
+        let early = part.and_then(|typed| self.count(&Cell::Early.field(index), typed, 0..=STOCK_MAX)).unwrap_or(0);
+        let Some(rest) = total.checked_sub(early) else {
+            self.errors.add(&Cell::Units.field(index), text("planner-error-in-early-access").with("count", early));
+            return;
+        };
+        let with_units = |units: u64| {
+            let mut part = item.clone();
+            part.stock = Some(units);
+            part
+        };
+        // An edit changes only the main drop, which keeps the items whose units are all in early access.
+        if rest > 0 || is_edited && early > 0 && !form.lacks.moves {
+            stock.main.push(with_units(rest));
+        }
+        if early > 0 && !is_edited {
+            stock.early.push(with_units(early));
         }
     }
 }
