@@ -1,17 +1,20 @@
 // A potter publishes thirty one-off pieces, and a stranger on a phone buys three with one payment.
 import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
 import { expect, test } from "../support/fixtures.js";
+import { expectDemand, setLimit } from "../support/month.js";
 import * as selling from "../support/selling.js";
 import { isLiveStreamOf } from "../support/steps.js";
 
 const { addButton, capture, cell, expectInCart, PHONE } = selling;
 const PIECES = 30;
+const DESK = { width: 1280, height: 800 };
 
 const audit = async (page) =>
   expect([...(await accessibilityViolations(page)), ...(await horizontalScroll(page))]).toEqual([]);
 
 test("thirty pieces go from photos to a parcel", async ({ page: potter, newVisitor }) => {
   const photos = await selling.takePhotos(newVisitor, ["cup", "vessel", "pot"], PIECES);
+  await potter.setViewportSize(DESK);
   await selling.signUpAsSeller(potter, "Pottery");
   let screens = 1;
   potter.on("load", () => {
@@ -21,11 +24,20 @@ test("thirty pieces go from photos to a parcel", async ({ page: potter, newVisit
   for (let row = 1; row <= PIECES; row += 1) {
     await cell(potter, "Name", row).fill(`Piece ${row}`);
     await cell(potter, "Price", row).fill(String(40 + row));
+    await cell(potter, "Description", row).fill(`Stoneware with an ash glaze, fired with wood. ${8 + row} cm high.`);
   }
   await potter.getByLabel("Title (optional)").fill("Spring firing");
+  await expectDemand(potter, "rush");
+  await setLimit(potter, 4);
   await selling.shipToGermany(potter, "6.90", "1.50");
   await selling.waitForUploads(potter);
-  await capture(potter, "potter-table", { fullPage: true });
+  await capture(potter, "planner-thirty-desk", { fullPage: true });
+  const bottom = await potter.locator(".pieces").evaluate((table) => table.getBoundingClientRect().bottom + scrollY);
+  expect(bottom, "the end of the table on the page").toBeLessThanOrEqual(2 * DESK.height);
+  await potter.setViewportSize(PHONE.viewport);
+  await capture(potter, "planner-thirty-phone", { fullPage: true });
+  await audit(potter);
+  await potter.setViewportSize(DESK);
   await potter.getByRole("button", { name: "Preview" }).click();
   await expect(potter.locator("#preview")).toContainText("Piece 30");
   await capture(potter, "potter-preview");

@@ -1,7 +1,9 @@
 // From sign-up to a shared link, and the rerun of that drop.
 import { accessibilityViolations, overflow } from "../support/audits.js";
 import { expect, test } from "../support/fixtures.js";
+import * as month from "../support/month.js";
 import { CONVERSION, expectPhoto, expectPlannerAfterUpload } from "../support/photos.js";
+import { capture, signUpAsSeller } from "../support/selling.js";
 import { idInUrl, signInAs } from "../support/steps.js";
 
 const DESK = { viewport: { width: 1360, height: 900 } };
@@ -48,14 +50,18 @@ async function sellAndRerun(newVisitor, device) {
 
   await expectPlannerAfterUpload(page);
   await expect(page.getByRole("radio", { name: /^(Yes|No), /, checked: true })).toHaveCount(0);
-  await field(/has sizes/).check();
+  await capture(page, `planner-one-${device.viewport.width}`, { fullPage: true });
+  await press(button("Add size or variant"));
+  await field("Variant 1").fill("S");
   await field("Quantity 1").fill("40");
+  await field("Variant 2").fill("M");
   await field("Quantity 2").fill("60");
   await field(/Yes, ask/).check();
   await field("Country 1").fill("European Union");
   await field("Rate 1").fill("4.90");
   if (hasScripts) {
     await expect(page.locator("#summary")).toContainText("Ships to 27 countries");
+    await capture(page, `planner-sizes-${device.viewport.width}`, { fullPage: true });
     expect([...(await accessibilityViolations(page)), ...(await overflow(page))]).toEqual([]);
   }
   await press(button("Publish drop"));
@@ -64,7 +70,7 @@ async function sellAndRerun(newVisitor, device) {
   const firstId = idInUrl(page);
   const link = await page.locator("[data-copy^=http]").first().getAttribute("data-copy");
   if (hasScripts) await expect(button("Copy link").first()).toBeVisible();
-  expect({ screens: counts.screens.size, fields: counts.fields }).toEqual({ screens: 5, fields: 13 });
+  expect({ screens: counts.screens.size, fields: counts.fields }).toEqual({ screens: 5, fields: 14 });
 
   const stranger = await newVisitor(device);
   await stranger.goto(new URL(link).pathname, CONVERSION);
@@ -78,7 +84,7 @@ async function sellAndRerun(newVisitor, device) {
   await page.waitForURL(/drops\/new\?from=/);
   await press(button("Publish drop"));
   await page.waitForURL(CREATED);
-  expect({ presses: counts.presses, fields: counts.fields }).toEqual({ presses: 3, fields: 13 });
+  expect({ presses: counts.presses, fields: counts.fields }).toEqual({ presses: 3, fields: 14 });
   expect(idInUrl(page)).not.toBe(firstId);
   const [first, rerun] = [await readDrop(page, firstId), await readDrop(page, idInUrl(page))];
   expect(first.items.map(({ sku, stock }) => `${sku} ${stock}`)).toEqual(["S 40", "M 60"]);
@@ -109,34 +115,51 @@ test("the planner adds and removes rows in place and uses the local time zone", 
   }).toPass();
   await page.waitForURL(/product=/);
 
-  await page.getByLabel("has sizes").check();
-  await field("Quantity 1").fill("5");
-  await field("Quantity 2").fill("6");
+  await month.addSizes(page, { S: 50, M: 60, Kids: "some" });
   await field("Quantity 2").press("Enter");
-  await page.getByRole("button", { name: "Remove Size 1" }).click();
-  await page.getByRole("button", { name: "Add size" }).click();
-  await expect(field("Size 5")).toBeFocused();
-  await field("Size 5").fill("Kids");
-  await page.getByRole("radio", { name: /^No, / }).check();
-  await expect(page.getByRole("radio", { name: /^First come/ })).toBeChecked();
-  await page.getByRole("radio", { name: /^Later/ }).check();
-  await expect(page.getByRole("radio", { name: /^Waiting room/ })).toBeChecked();
+  await expect(field("Quantity 3")).toBeFocused();
+  await expect(field("Limit per customer")).toHaveAttribute("placeholder", "27");
+  await page.locator(".piece summary").first().click();
+  await page.getByRole("button", { name: "Remove", exact: true }).click();
+  await field("Description 1").fill("Waxed cotton");
+  await month.expectDemand(page, "rush");
+  await expect(field("Limit per customer")).toHaveAttribute("placeholder", "6");
+  await month.shipNothing(page);
   const year = new Date().getFullYear() + 1;
-  await field("Start date and time").fill(`${year}-06-15T18:00`);
+  await month.setDates(page, { opens: `${year}-06-15T18:00` });
   await expect(page.locator("#summary")).toContainText("18:00 in Asia/Tokyo");
   expect(page.url(), "neither Enter nor the row buttons submit the form").toContain("product=");
 
   await page.getByRole("button", { name: "Publish drop" }).click();
   await expect(page.locator("[aria-invalid]")).toBeFocused();
-  await page.keyboard.type("7");
+  await field("Quantity 2").fill("7");
   await page.getByRole("button", { name: "Publish drop" }).click();
   await page.waitForURL(CREATED);
   expect(await readDrop(page, idInUrl(page))).toMatchObject({
     starts_at: `${year}-06-15T09:00:00.000Z`,
     waiting_room: { entrants: 0 },
+    per_customer_limit: 6,
     items: [
-      { sku: "M", stock: 6 },
+      { sku: "M", stock: 60 },
       { sku: "Kids", stock: 7 },
     ],
   });
+  expect(await nora("GET", `/v1/products/${product.id}`)).toMatchObject({ description: "Waxed cotton" });
+});
+
+test("the empty planner shows at most 12 controls and has at most 25 settings", async ({ newVisitor }) => {
+  const page = await newVisitor(DESK);
+  await signUpAsSeller(page, "Pottery");
+  await month.openPlanner(page);
+  const controls = page.locator("form.planner").locator("input:not([type=hidden]), select, textarea");
+  // Each radio button is a control. A setting is a field, a group of radio buttons, or a list of rows.
+  const shown = await controls.filter({ visible: true }).evaluateAll((all) => all.map(({ name }) => name));
+  const settings = await controls.evaluateAll((all) => [
+    ...new Set(all.map((control) => control.closest(".rows, #items")?.id ?? control.name)),
+  ]);
+  await capture(page, "planner-empty-desk", { fullPage: true });
+  await page.setViewportSize(PHONE.viewport);
+  await capture(page, "planner-empty-phone", { fullPage: true });
+  expect(shown.length, shown.join()).toBeLessThanOrEqual(12);
+  expect(settings.length, settings.join()).toBeLessThanOrEqual(25);
 });

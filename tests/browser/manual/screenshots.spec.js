@@ -59,16 +59,11 @@ async function planPaperMoon(page) {
   await page.getByLabel("Price").fill("35");
   await page.getByRole("button", { name: "Continue to drop" }).click();
 
-  await page.getByLabel("Quantity", { exact: true }).fill("2");
-  await page.getByLabel("Limit per customer").fill("1");
+  await page.getByLabel("Quantity 1", { exact: true }).fill("2");
   await page.getByLabel("Yes, ask buyers for an address").check();
   await page.getByLabel("Country 1", { exact: true }).fill("Germany");
   await page.getByLabel("Rate 1", { exact: true }).fill("4.90");
-  await page.getByLabel("Later, with a countdown").check();
-  await page.getByLabel("Start date and time").fill(fromNow(120_000).slice(0, 16));
-  await page.getByRole("radio", { name: /^First come/ }).check();
-  await page.locator("summary", { hasText: "Reseller protection" }).click();
-  await page.getByRole("radio", { name: /^Open/ }).check();
+  await page.getByLabel("Opens", { exact: true }).fill(fromNow(120_000).slice(0, 16));
   await expect(page.locator("#summary")).toContainText("Ships to 1 country");
   await expect(page.locator("#summary")).not.toContainText("confirm their email address");
   await page.evaluate(() => window.scrollTo(0, 0));

@@ -2,6 +2,7 @@
 // Runs on a demo at NODES, and saves screenshots in SCREENSHOTS.
 import { fromNow } from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
+import * as month from "../support/month.js";
 import * as selling from "../support/selling.js";
 
 const { addButton, capture, cell, expectInCart, PHONE } = selling;
@@ -31,6 +32,8 @@ async function planItems({ page, newVisitor }, seller, motifs, products) {
 
 /** Publishes the drop, and fills a stranger's cart with one unit for each of `items`. Returns the checkout. */
 async function publishAndFillCart({ page, newVisitor }, name, [first, ...items]) {
+  await month.expectDemand(page, "rush");
+  await month.setLimit(page, 10);
   await capture(page, `${name}-table`, { fullPage: true });
   const dropId = await selling.publish(page);
   const buyer = await newVisitor(PHONE);
@@ -145,10 +148,9 @@ test("an artist sells a print in three sizes for 48 hours", async ({ page, newVi
     ["print"],
     [[{ Name: "Dunes", ...prints[0] }, ...prints.slice(1)]],
   );
-  await page.getByRole("checkbox", { name: "Timed edition" }).check();
-  const ends = page.getByLabel("End date and time");
-  if (!(await ends.isVisible())) await page.locator("summary", { hasText: "Set an end date" }).click();
-  await ends.fill(fromNow(2 * DAY_MS).slice(0, 16));
+  await page.locator("summary", { hasText: "Timed edition" }).click();
+  await page.getByRole("checkbox", { name: "Sell as many as are ordered" }).check();
+  await month.setDates(page, { ends: fromNow(2 * DAY_MS).slice(0, 16) });
   await sellAndShip({ page, newVisitor }, "artist", ["A4", "A2"], "€126");
 });
 

@@ -104,7 +104,7 @@ export async function pagesByRole({ nora, ada }) {
       `/studio/drops/${live.id}`,
       `/studio/drops/${upcoming.id}`,
       "/studio/drops/new",
-      `/studio/drops/new?product=${live.product.id}&has_sizes=on&ships=yes`,
+      `/studio/drops/new?product=${live.product.id}&ships=yes`,
       `/studio/drops/new?items=on&pick=${live.product.id}`,
       `/studio/drops/${live.id}/items`,
       `/studio/drops/${live.id}/add`,

@@ -8,36 +8,34 @@ use serde_json::{Value, json};
 
 use super::super::browser::{Browser, settings};
 use super::super::sample_shop::{add_drop, change_status, sample_shop};
-use super::{NEW_DROP, PLANNER, SIMPLE, assert_error, created_drop, fields_of, fill, submit, value_of};
-
-fn stock_of(drop: &Value) -> Value {
-    drop["items"].as_array().expect("it has items").iter().map(|item| json!([item["sku"], item["stock"]])).collect()
-}
+use super::{NEW_DROP, PLANNER, SIMPLE, assert_error, created_drop, fields_of, fill, stock_of, submit, value_of};
 
 #[tokio::test]
 async fn sizes_and_rates_are_rows_that_are_added_without_a_script() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let sizes = [("has_sizes", "on"), ("units0", "40"), ("units1", "60"), ("intent", "sizes-add")];
-    let page = submit(&mut mira, NEW_DROP, &sizes).await;
+    let page =
+        submit(&mut mira, NEW_DROP, &[("item_variant0", "S"), ("item_units0", "40"), ("intent", "variant")]).await;
     let germany = [("ships", "yes"), ("country0", "germany"), ("postage0", "4,90"), ("intent", "rates-add")];
-    let page = fill(&mut mira, &page, PLANNER, &[&germany[..], &[("size4", "Kids 8"), ("units4", "5")]].concat()).await;
+    let size = [("item_variant1", "Kids 8"), ("item_units1", "5")];
+    let page = fill(&mut mira, &page, PLANNER, &[&germany[..], &size].concat()).await;
     assert_eq!((page.status, value_of(&page, PLANNER, "country1")), (StatusCode::OK, String::new()));
     assert_eq!(shop.count("POST /v1/drops"), 0);
     let rest = [("country1", "European Union"), ("postage1", "9"), ("tax1", "21"), ("tax", "19"), ("limit", "2")];
-    let times = [("start", "later"), ("starts", "2026-11-24T18:00"), ("zone", "Europe/Berlin"), ("hold", "15")];
+    let times = [("starts", "2026-11-24T18:00"), ("zone", "Europe/Berlin")];
     let typed = [&rest[..], &times].concat();
     let (first, again) = (fill(&mut mira, &page, PLANNER, &typed).await, fill(&mut mira, &page, PLANNER, &typed).await);
     assert_eq!(first.location(), again.location(), "a form that is submitted twice acts once");
 
     let drop = created_drop(&shop, &first).await;
-    assert_eq!(stock_of(&drop), json!([["S", 40], ["M", 60], ["Kids 8", 5]]));
+    assert_eq!(stock_of(&drop), json!([["S", 40], ["Kids 8", 5]]));
+    assert!(drop["item_details"].is_null(), "the sizes of one product at one price need no terms of their own");
     let ships_to = drop["ships_to"].as_array().expect("it is shipped");
     assert_eq!(ships_to.len(), 27);
     assert!(ships_to.contains(&json!({"country": "DE", "postage": euros(490)})));
     assert!(ships_to.contains(&json!({"country": "FR", "postage": euros(900), "tax_percent": "21"})));
-    let terms = ["starts_at", "time_zone", "per_customer_limit", "hold_seconds", "tax_percent", "protected"];
-    let expected = json!(["2026-11-24T17:00:00.000Z", "Europe/Berlin", 2, 900, "19", true]);
+    let terms = ["starts_at", "time_zone", "per_customer_limit", "tax_percent", "cart"];
+    let expected = json!(["2026-11-24T17:00:00.000Z", "Europe/Berlin", 2, "19", true]);
     assert_eq!(json!(terms.map(|name| &drop[name])), expected);
 }
 
@@ -47,11 +45,11 @@ async fn a_refused_form_keeps_its_input_and_has_the_error_at_its_field() {
     let mut mira = Browser::signed_in(&shop, "mira").await;
     assert_error(&submit(&mut mira, NEW_DROP, &SIMPLE[..1]).await, "ships", "Choose whether you ship");
     type Fields = &'static [(&'static str, &'static str)];
-    let cases: [(Fields, &str, &str); 26] = [
-        (&[("stock", "")], "stock", "Enter the quantity"),
-        (&[("stock", "-4")], "stock", "whole number from 1 to"),
-        (&[("has_sizes", "on"), ("size0", "XS")], "units0", "Enter the quantity"),
-        (&[("has_sizes", "on"), ("units0", "1"), ("size1", "S"), ("units1", "1")], "size1", "already listed"),
+    let cases: [(Fields, &str, &str); 23] = [
+        (&[("item_units0", "")], "item_units0", "Enter the quantity"),
+        (&[("item_units0", "-4")], "item_units0", "whole number from 0 to"),
+        (&[("item_price0", "")], "item_price0", "Enter a price"),
+        (&[("demand", "rush"), ("limit", "0")], "limit", "at least 1"),
         (&[("limit", "two")], "limit", "whole number from 0 to"),
         (&[("hold", "0")], "hold", "from 1 to 1,440"),
         (&[("offer", "200")], "offer", "from 1 to 168"),
@@ -62,23 +60,16 @@ async fn a_refused_form_keeps_its_input_and_has_the_error_at_its_field() {
         (&[("ships", "yes"), ("country0", "DE"), ("postage0", "5"), ("ships_by", "2026-11-20")], "ships_by", "past"),
         // Only the API knows this limit.
         (&[("ships", "yes"), ("country0", "DE"), ("postage0", "5"), ("ships_by", "2072-01-01")], "ships_by", "too far"),
-        (&[("start", "later")], "starts", "Enter a date and time"),
-        (&[("start", "later"), ("starts", "2026-01-10T18:00")], "starts", "Sat 10 Jan 2026, 18:00 UTC is in the past"),
-        (&[("start", "later"), ("starts", "06/07/2027 18:00")], "starts", "is not a day and a time"),
-        (&[("starts", "2027-06-15T18:00")], "starts", "You chose to open now"),
-        (
-            &[("start", "later"), ("starts", "2027-06-15T18:00"), ("ends", "2027-06-14T18:00")],
-            "ends",
-            "after the start",
-        ),
+        (&[("starts", "2026-01-10T18:00")], "starts", "Sat 10 Jan 2026, 18:00 UTC is in the past"),
+        (&[("starts", "06/07/2027 18:00")], "starts", "is not a day and a time"),
+        (&[("starts", "2027-06-15T18:00"), ("ends", "2027-06-14T18:00")], "ends", "after the start"),
         (&[("zone", "Mars/Olympus")], "zone", "Enter a time zone"),
-        (&[("mode", "draw")], "draws", "Enter a date and time"),
-        (&[("draws", "2027-06-15T18:00")], "draws", "Choose the draw"),
-        (&[("mode", "draw"), ("draws", "2027-06-15T18:00"), ("ends", "2027-06-14T18:00")], "ends", "after the draw"),
-        (&[("access", "early"), ("early", "6"), ("code", "LANTERN")], "early", "from 0 to 5"),
+        (&[("demand", "draw")], "draws", "Enter a date and time"),
+        (&[("draws", "2027-06-15T18:00")], "draws", "Only a draw"),
+        (&[("demand", "draw"), ("draws", "2027-06-15T18:00"), ("ends", "2027-06-14T18:00")], "ends", "after the draw"),
+        (&[("access", "early")], "code", "Enter an access code"),
         (&[("access", "only"), ("code", "abc")], "code", "6 to 64"),
-        (&[("access", "early"), ("early", "5"), ("code", "LANTERN")], "early", "some of the 5 units, but not all"),
-        (&[("access", "early"), ("early", "2"), ("code", "LANTERN")], "start", "choose “Later”"),
+        (&[("access", "early"), ("code", "LANTERN")], "starts", "when it opens for everyone"),
     ];
     for (wrong, field, reason) in cases {
         let usual = SIMPLE.into_iter().filter(|(name, _)| wrong.iter().all(|(other, _)| other != name));
@@ -94,18 +85,13 @@ async fn a_refused_form_keeps_its_input_and_has_the_error_at_its_field() {
 }
 
 #[tokio::test]
-async fn a_drop_with_a_limit_is_protected_by_default_and_has_its_creators_time_zone() {
+async fn a_drop_that_opens_now_has_its_creators_time_zone() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    for (choice, expected) in [
-        (("zone", "Europe/Berlin"), json!(["live", true, "Europe/Berlin"])),
-        (("protection", "open"), json!(["live", null, null])),
-        (("limit", "0"), json!(["live", null, null])),
-    ] {
-        let created = submit(&mut mira, NEW_DROP, &[&SIMPLE[..], &[choice]].concat()).await;
-        let drop = created_drop(&shop, &created).await;
-        assert_eq!(json!([drop["status"], drop["protected"], drop["time_zone"]]), expected, "{choice:?}");
-    }
+    let created = submit(&mut mira, NEW_DROP, &[&SIMPLE[..], &[("zone", "Europe/Berlin")]].concat()).await;
+    let drop = created_drop(&shop, &created).await;
+    assert_eq!(json!([drop["status"], drop["time_zone"], drop["own_price"]]), json!(["live", "Europe/Berlin", null]));
+    assert_eq!(stock_of(&drop), json!([["default", 5]]));
 }
 
 #[tokio::test]
@@ -114,7 +100,7 @@ async fn the_summary_names_times_with_their_zone_and_the_form_the_delay_of_a_dra
     for (draw_delay_s, text) in [(600, "10 minutes later"), (10, "10 seconds later")] {
         let mut mira = Browser::with_settings(&shop, Settings { draw_delay_s, ..settings() }).sign_in("mira").await;
         assert!(mira.get(NEW_DROP).await.text.contains(text), "{text}");
-        let typed = [("start", "later"), ("starts", "2027-06-15T18:00"), ("zone", "Europe/Berlin"), ("stock", "5")];
+        let typed = [("starts", "2027-06-15T18:00"), ("zone", "Europe/Berlin"), ("item_units0", "5")];
         let summary = submit(&mut mira, NEW_DROP, &[&typed[..], &[("intent", "summary")]].concat()).await.text;
         let opens = "Opens Tue 15 Jun 2027, 18:00 in Europe/Berlin (UTC+02:00)";
         assert!(summary.starts_with("<ul") && summary.contains(opens) && summary.contains("5 units"), "{summary}");
@@ -125,10 +111,10 @@ async fn the_summary_names_times_with_their_zone_and_the_form_the_delay_of_a_dra
 async fn early_access_and_a_draw_are_scheduled_and_duplicated_together() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let stock = [("has_sizes", "on"), ("units0", "5"), ("early0", "5"), ("units1", "40"), ("early1", "10")];
+    let stock = [("item_units0", "40")];
     let access = [("access", "early"), ("code", "LANTERN"), ("since", "2026-11-01"), ("ships", "no")];
-    let times = [("start", "later"), ("starts", "2026-11-24T18:00"), ("zone", "Europe/Berlin")];
-    let typed = [&stock[..], &access, &times, &[("mode", "draw"), ("draws", "2026-11-27T18:00")]].concat();
+    let times = [("starts", "2026-11-24T18:00"), ("zone", "Europe/Berlin")];
+    let typed = [&stock[..], &access, &times, &[("demand", "draw"), ("draws", "2026-11-27T18:00")]].concat();
     // The draw comes ten seconds after closing.
     let refused = submit(&mut mira, NEW_DROP, &[&typed[..], &[("ends", "2026-11-27T18:00:05")]].concat()).await;
     assert_error(&refused, "ends", "Must be later than the draw");
@@ -137,14 +123,14 @@ async fn early_access_and_a_draw_are_scheduled_and_duplicated_together() {
     let main = created_drop(&shop, &submit(&mut mira, NEW_DROP, &typed).await).await;
     let early_id = main["early_drop_id"].as_str().expect("it has early access");
     let early = shop.get("mira", &format!("/v1/drops/{early_id}")).await;
-    assert_eq!([stock_of(&main), stock_of(&early)], [json!([["M", 30], ["S", 0]]), json!([["S", 5], ["M", 10]])]);
+    assert_eq!([stock_of(&main), stock_of(&early)], [json!([["default", 0]]), json!([["default", 40]])]);
     assert_eq!(main["draw"]["draw_at"], "2026-11-27T17:00:00.000Z");
     assert_eq!(early["status"], "live");
     assert_eq!(early["access"], json!({"code": true, "followers_since": "2026-11-01T22:59:59.000Z"}));
 
     let copy = mira.get(&format!("{PLANNER}?from={early_id}")).await;
-    let values = ["size0", "units0", "early0", "access", "since", "code", "mode", "draws"];
-    let expected = ["M", "40", "10", "early", "2026-11-01", "", "draw", ""];
+    let values = ["item_units0", "access", "since", "code", "demand", "limit"];
+    let expected = ["40", "early", "2026-11-01", "", "draw", ""];
     assert_eq!(values.map(|name| value_of(&copy, PLANNER, name)), expected);
 }
 
@@ -168,9 +154,6 @@ async fn a_duplicate_needs_one_press_and_a_private_drop_stays_private() {
 
     add_drop(&shop, "club", "Club Pin", json!({"access_code": "LANTERN"})).await;
     assert_error(&submit(&mut mira, "/studio/drops/new?from=drp_club", &[]).await, "code", "Enter an access code");
-    shop.call("mira", "DELETE /v1/products/prd_tee", Value::Null).await;
-    let picker = mira.get("/studio/drops/new?from=drp_tee").await.text;
-    assert!(picker.contains("was deleted") && picker.contains("product=prd_live&#38;from=drp_tee"), "{picker}");
 }
 
 #[tokio::test]
@@ -182,29 +165,12 @@ async fn the_longest_lists_are_shown_whole_and_stay_complete() {
     add_drop(&shop, "big", "Shoe", json!({"stock": null, "items": items, "ships_to": ships_to})).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let url = "/studio/drops/new?from=drp_big";
-    let refused = submit(&mut mira, url, &[("units3", "many"), ("units99", "1")]).await;
+    let refused = submit(&mut mira, url, &[("item_units3", "many"), ("item_units99", "1")]).await;
     assert!(fields_of(&refused, PLANNER).iter().any(|(name, _)| name == "postage59"));
-    assert_error(&refused, "units3", "whole number");
-    let copy = created_drop(&shop, &fill(&mut mira, &refused, PLANNER, &[("units3", "103")]).await).await;
+    assert_error(&refused, "item_units3", "whole number");
+    let copy = created_drop(&shop, &fill(&mut mira, &refused, PLANNER, &[("item_units3", "103")]).await).await;
     let original = shop.get("mira", "/v1/drops/drp_big").await;
     let mut expected = stock_of(&original);
     expected[99][1] = json!(1);
     assert_eq!((stock_of(&copy), &copy["ships_to"]), (expected, &original["ships_to"]));
-}
-
-#[tokio::test]
-async fn links_and_forms_of_the_released_planner_still_work() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let link = "/studio/drops/new?step=3&product=prd_live&sizes=S+40%2C+M+60&ships_to=CH+9%2C+other+24.90";
-    assert_eq!(value_of(&mira.get(link).await, PLANNER, "protection"), "open");
-    let from_link = submit(&mut mira, link, &[]).await;
-    let token = mira.get(NEW_DROP).await.hidden(PLANNER, "form_token");
-    let old = [("product", "prd_live"), ("sizes", "S 40, M 60"), ("ships_to", "CH 9, other 24.90"), ("start", "now")];
-    let from_form = mira.post(PLANNER, &[&old[..], &[("form_token", &token)]].concat()).await;
-    for response in [from_link, from_form] {
-        let drop = created_drop(&shop, &response).await;
-        assert_eq!(stock_of(&drop), json!([["S", 40], ["M", 60]]));
-        assert_eq!(drop["ships_to"][1], json!({"country": "ZZ", "postage": euros(2_490)}));
-    }
 }

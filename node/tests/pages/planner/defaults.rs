@@ -13,7 +13,7 @@ const DEFAULTS: &str = "/studio/defaults";
 async fn the_first_drop_saves_its_terms_and_the_next_one_still_asks_whether_it_is_shipped() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let answers = [("stock", "5"), ("ships", "yes")];
+    let answers = [("item_units0", "5"), ("ships", "yes")];
     let terms = [("country0", "European Union"), ("postage0", "9"), ("tax", "19"), ("seller", "No VAT ID")];
     let first = created_drop(&shop, &submit(&mut mira, NEW_DROP, &[&answers[..], &terms].concat()).await).await;
 
@@ -25,7 +25,8 @@ async fn the_first_drop_saves_its_terms_and_the_next_one_still_asks_whether_it_i
     for name in ["ships_to", "tax_percent", "seller"] {
         assert!(!first[name].is_null() && first[name] == second[name], "{name}");
     }
-    let pickup = created_drop(&shop, &submit(&mut mira, NEW_DROP, &[("stock", "5"), ("ships", "no")]).await).await;
+    let pickup =
+        created_drop(&shop, &submit(&mut mira, NEW_DROP, &[("item_units0", "5"), ("ships", "no")]).await).await;
     assert!(pickup["ships_to"].is_null());
 
     shop.call("mira", "PATCH /v1/products/prd_live", json!({"price": {"amount": 5_000, "currency": "JPY"}})).await;

@@ -18,16 +18,16 @@ async fn only_what_was_changed_is_sent_and_only_once() {
     let (page, saved) = (mira.get(PLANNED).await, "/studio/drops/drp_soon?saved=1");
     assert_eq!(fill(&mut mira, &page, PLANNED, &[]).await.location(), saved);
     assert_eq!(shop.count_requests("PATCH"), 0, "nothing has changed");
-    let typed = [("stock", "40"), ("ships", "yes"), ("country0", "Germany"), ("postage0", "4.90"), ("tax", "7")];
+    let typed = [("item_units0", "40"), ("ships", "yes"), ("country0", "Germany"), ("postage0", "4.90"), ("tax", "7")];
     for _ in 0..2 {
         assert_eq!(fill(&mut mira, &page, PLANNED, &typed).await.location(), saved);
     }
     let sent = r#"PATCH /v1/drops/drp_soon {"items":[{"sku":"default","stock":40}],"low_stock_threshold":4,"ships_to":[{"country":"DE","postage":{"amount":490,"currency":"EUR"}}],"tax_percent":"7"}"#;
     assert_eq!((shop.count_requests(sent), shop.count_requests("PATCH")), (1, 1), "{:?}", shop.requests());
 
-    let refused = submit(&mut mira, PLANNED, &[("stock", "100"), ("country0", "Atlantis")]).await;
+    let refused = submit(&mut mira, PLANNED, &[("item_units0", "100"), ("country0", "Atlantis")]).await;
     assert_error(&refused, "country0", "Choose a country");
-    assert_eq!((value_of(&refused, PLANNED, "stock"), shop.count_requests("PATCH")), ("100".to_owned(), 1));
+    assert_eq!((value_of(&refused, PLANNED, "item_units0"), shop.count_requests("PATCH")), ("100".to_owned(), 1));
 }
 
 #[tokio::test]
@@ -44,7 +44,7 @@ async fn an_outdated_form_is_refused_once_and_keeps_its_input() {
 
     let page = mira.get(PLANNED).await;
     shop.advance_to("2026-11-23T13:30:00Z");
-    let late = fill(&mut mira, &page, PLANNED, &[("stock", "7")]).await;
+    let late = fill(&mut mira, &page, PLANNED, &[("item_units0", "7")]).await;
     assert!(
         late.status == StatusCode::UNPROCESSABLE_ENTITY && late.text.contains("has opened in the"),
         "{}",
@@ -53,17 +53,33 @@ async fn an_outdated_form_is_refused_once_and_keeps_its_input() {
 }
 
 #[tokio::test]
-async fn the_protection_of_a_planned_drop_can_be_changed() {
+async fn an_edit_keeps_what_the_form_cannot_express_until_the_answer_is_changed() {
     let shop = sample_shop().await;
+    let items = json!([{"sku": "S", "stock": 4}, {"sku": "M", "stock": 6}]);
+    let options = json!({
+        "items": items,
+        "hold_seconds": 90,
+        "offer_seconds": 700,
+        "share_per_source": false,
+        "seller": "No VAT ID",
+        "verified_email": true,
+        "followers_since": "2026-11-01T10:00:00Z",
+    });
+    shop.call("mira", "PATCH /v1/drops/drp_soon", options).await;
+    let before = shop.get("", "/v1/drops/drp_soon").await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    assert_eq!(value_of(&mira.get(PLANNED).await, PLANNED, "protection"), "open");
-    for (choice, expected) in
-        [("protected", json!([true, true])), ("email", json!([null, true])), ("open", json!([null, null]))]
-    {
-        assert_eq!(submit(&mut mira, PLANNED, &[("protection", choice)]).await.status, StatusCode::SEE_OTHER);
+    let saved = submit(&mut mira, PLANNED, &[("item_units0", "40"), ("title", "Clocks")]).await;
+    assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
+    let after = shop.get("", "/v1/drops/drp_soon").await;
+    let rules = ["hold_seconds", "offer_seconds", "share_per_source", "per_customer_limit", "cart"];
+    for name in rules.into_iter().chain(["seller", "verified_email", "checks", "access"]) {
+        assert_eq!(after[name], before[name], "{name}");
+    }
+    for (answer, expected) in [("rush", json!([true, true])), ("steady", json!([null, null]))] {
+        assert_eq!(submit(&mut mira, PLANNED, &[("demand", answer)]).await.status, StatusCode::SEE_OTHER);
         let drop = shop.get("", "/v1/drops/drp_soon").await;
         assert_eq!(json!([drop["protected"], drop["verified_email"]]), expected);
-        assert_eq!(value_of(&mira.get(PLANNED).await, PLANNED, "protection"), choice);
+        assert_eq!(value_of(&mira.get(PLANNED).await, PLANNED, "demand"), answer);
     }
 }
 
@@ -86,7 +102,7 @@ async fn a_rescheduled_drop_keeps_its_time_zone() {
 async fn a_drop_that_sells_offers_only_its_rules() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    assert!(fields_of(&mira.get(LIVE).await, LIVE).iter().all(|(name, _)| name != "stock" && name != "ships"));
+    assert!(fields_of(&mira.get(LIVE).await, LIVE).iter().all(|(name, _)| name != "item_units0" && name != "ships"));
     let lowered = submit(&mut mira, LIVE, &[("limit", "0"), ("hold", "20")]).await;
     assert_error(&lowered, "limit", "while the drop sells");
     assert_eq!(value_of(&lowered, LIVE, "hold"), "20");

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::super::browser::{Browser, PageResponse};
 use super::super::sample_shop::{add_drop_of, change_status, sample_shop};
-use super::{NEW_DROP, PLANNER, assert_error, created_drop, fields_of, fill, submit, value_of};
+use super::{PLANNER, assert_error, created_drop, fields_of, fill, submit, value_of};
 
 const TABLE: &str = "/studio/drops/new?items=on";
 const DRAFTS: &str = "/studio/drops/drafts";
@@ -155,24 +155,52 @@ async fn a_product_keeps_the_prices_of_its_variants_also_as_a_timed_edition() {
     let drop = created_drop(&shop, &submit(&mut mira, "/studio/drops/new?product=prd_tee", &typed).await).await;
     let prices = [0, 1, 2].map(|item| &drop["item_details"][item]["price"]["amount"]);
     assert_eq!(json!([drop["timed_edition"], prices]), json!([true, [3_000, 3_000, 3_200]]));
-
-    let page = submit(&mut mira, NEW_DROP, &[("stock", "7"), ("price", "45"), ("intent", "items")]).await;
-    let values = ["item_name0", "item_price0", "item_units0"].map(|name| value_of(&page, PLANNER, name));
-    assert_eq!(values, ["Ceramic Moon Lamp", "45", "7"]);
+    assert_eq!(drop["per_customer_limit"], 10, "it has no stock that the limit could follow");
 }
 
 #[tokio::test]
-async fn early_access_gets_its_part_of_each_item() {
+async fn subscribers_get_the_first_pick_of_all_and_an_edit_adds_no_second_piece() {
     let shop = sample_shop().await;
     add_clothes(&shop).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let items = [("item_units0", "9"), ("item_units3", "4"), ("item_early3", "1"), ("ships", "no")];
-    let access = [("access", "early"), ("code", "LANTERN"), ("start", "later"), ("starts", "2026-11-24T18:00")];
+    let items = [("item_units0", "1"), ("item_units3", "4"), ("ships", "no")];
+    let access = [("access", "early"), ("code", "LANTERN"), ("starts", "2026-11-24T18:00")];
     let url = format!("{TABLE}&pick=prd_cap&pick=prd_tee");
     let main = created_drop(&shop, &submit(&mut mira, &url, &[&items[..], &access].concat()).await).await;
     let early = shop.get("mira", &format!("/v1/drops/{}", main["early_drop_id"].as_str().unwrap())).await;
-    assert_eq!(items_of(&main), json!([["Cap", null, 1_800, 9], ["Tee", "XL", 3_200, 3]]));
-    assert_eq!(items_of(&early), json!([["Tee", "XL", 3_200, 1]]));
+    assert_eq!(items_of(&early), json!([["Cap", null, 1_800, 1], ["Tee", "XL", 3_200, 4]]));
+
+    let id = main["id"].as_str().unwrap();
+    let editor = format!("/studio/drops/{id}/edit");
+    assert_eq!(value_of(&mira.get(&editor).await, &editor, "item_units1"), "4");
+    assert_error(&submit(&mut mira, &editor, &[("item_units1", "3")]).await, "item_units1", "early access");
+    let saved = submit(&mut mira, &editor, &[("item_price0", "19")]).await;
+    assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
+    let main = shop.get("mira", &format!("/v1/drops/{id}")).await;
+    assert_eq!(items_of(&main), json!([["Cap", null, 1_900, 0], ["Tee", "XL", 3_200, 0]]));
+}
+
+#[tokio::test]
+async fn a_row_has_its_description_its_shipping_and_the_cover() {
+    let shop = sample_shop().await;
+    add_clothes(&shop).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let page = mira.get(&format!("{TABLE}&pick=prd_cap&pick=prd_tee")).await;
+    shop.call("mira", "PATCH /v1/products/prd_cap", json!({"description": "Written in another tab"})).await;
+    let items = [("item_units0", "9"), ("item_units1", "4"), ("item_description1", "Cotton\r\n<soft>")];
+    let terms = [("ships", "yes"), ("country0", "DE"), ("postage0", "5"), ("cover_row", "1")];
+    let page = fill(&mut mira, &page, PLANNER, &[&items[..], &terms, &[("item_shipping0", "free")]].concat()).await;
+    assert_error(&page, "item_shipping0", "enter an amount");
+    let shipping = [("item_shipping0", "None"), ("item_shipping1", "2.50")];
+    let drop = created_drop(&shop, &fill(&mut mira, &page, PLANNER, &shipping).await).await;
+    let [cap, tee] = [0, 1].map(|index| &drop["item_details"][index]);
+    assert_eq!(json!([cap["no_shipping"], tee["postage"], drop["cover_sku"]]), json!([true, euros(250), "Tee / S"]));
+    for (product, description) in [("prd_cap", "Written in another tab"), ("prd_tee", "Cotton\n<soft>")] {
+        assert_eq!(shop.get("", &format!("/v1/products/{product}")).await["description"], description);
+    }
+    let copy = mira.get(&format!("{PLANNER}?from={}", drop["id"].as_str().unwrap())).await;
+    let values = ["item_shipping0", "item_shipping1", "cover_row"].map(|name| value_of(&copy, PLANNER, name));
+    assert_eq!(values, ["none", "2.50", "1"]);
 }
 
 #[tokio::test]
@@ -194,7 +222,7 @@ async fn items_are_edited_until_the_opening_and_no_older_form_wipes_their_terms(
     for (path, fields, status) in [
         ("plan", vec![("sizes", "cup 1, bowl 2"), ("stock", ""), ("ships_to", "DE 7")], StatusCode::SEE_OTHER),
         ("edit", [&rows[..], &rates, &[("units1", "2")]].concat(), StatusCode::SEE_OTHER),
-        ("edit", [&rows[..], &[("units1", "9")]].concat(), StatusCode::UNPROCESSABLE_ENTITY),
+        ("edit", [&rows[..], &[("units1", "many")]].concat(), StatusCode::UNPROCESSABLE_ENTITY),
     ] {
         let fields = [&fields[..], &[("form_token", &token)]].concat();
         let response = mira.post(&format!("/studio/drops/drp_kiln/{path}"), &fields).await;

@@ -2,6 +2,7 @@
 
 mod create;
 mod defaults;
+mod earlier_forms;
 mod edit;
 mod items;
 mod offers;
@@ -11,14 +12,14 @@ mod rooms;
 
 use http::StatusCode;
 use livedrop_test_shop::Shop;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::browser::{Browser, PageResponse};
 
 const PLANNER: &str = "/studio/drops/new";
 const NEW_DROP: &str = "/studio/drops/new?product=prd_live";
 /// The least that a new drop needs.
-const SIMPLE: [(&str, &str); 2] = [("stock", "5"), ("ships", "no")];
+const SIMPLE: [(&str, &str); 2] = [("item_units0", "5"), ("ships", "no")];
 
 /// What a browser sends for the form with this action, if nothing is changed.
 fn fields_of(page: &PageResponse, action: &str) -> Vec<(String, String)> {
@@ -37,7 +38,7 @@ fn fields_of(page: &PageResponse, action: &str) -> Vec<(String, String)> {
             Some("input") if !is_choice || tag.ends_with(" checked") => {
                 fields.extend(attribute("value").map(|value| (name, value)));
             }
-            Some("textarea") => fields.push((name, unescape(text))),
+            Some("textarea") if !tag.ends_with(" disabled") => fields.push((name, unescape(text))),
             Some("select") => select = name,
             Some("option") if tag.contains("selected") => fields.push((select.clone(), text.to_owned())),
             _ => {}
@@ -73,6 +74,11 @@ fn assert_error(page: &PageResponse, field: &str, reason: &str) {
     let after = page.text.split_once(&format!(" name=\"{field}\"")).map_or("", |(_, after)| after);
     let group = after.split("</div>").next().unwrap_or_default().split("</fieldset>").next().unwrap_or_default();
     assert!(group.contains("class=\"error\"") && group.contains(reason), "{reason} at {field} in\n{}", page.text);
+}
+
+/// The sku and the stock of each item.
+fn stock_of(drop: &Value) -> Value {
+    drop["items"].as_array().expect("it has items").iter().map(|item| json!([item["sku"], item["stock"]])).collect()
 }
 
 /// The drop that a form has created.

@@ -17,14 +17,17 @@ async fn a_corrected_price_reaches_those_who_watch_the_countdown_and_a_duplicate
     assert!(stranger.get("/drops/drp_soon").await.text.contains("€49"));
     let mut updates = stranger.connect("/live?drops=drp_soon").await;
     updates.read_until("€49").await;
-    assert_error(&submit(&mut mira, PLANNED, &[("price", "")]).await, "price", "Enter a price");
-    assert_eq!(submit(&mut mira, PLANNED, &[("price", "490")]).await.location(), "/studio/drops/drp_soon?saved=1");
+    assert_error(&submit(&mut mira, PLANNED, &[("item_price0", "")]).await, "item_price0", "Enter a price");
+    assert_eq!(
+        submit(&mut mira, PLANNED, &[("item_price0", "490")]).await.location(),
+        "/studio/drops/drp_soon?saved=1"
+    );
     updates.read_until("€490").await;
     assert!(mira.get("/drops/drp_soon").await.text.contains("€490"));
 
     for (drop, product, price) in [("drp_soon", "prd_soon", "490"), ("drp_live", "prd_live", "55")] {
         shop.call("mira", &format!("PATCH /v1/products/{product}"), json!({"price": euros(5_500)})).await;
-        assert_eq!(value_of(&mira.get(&format!("{PLANNER}?from={drop}")).await, PLANNER, "price"), price);
+        assert_eq!(value_of(&mira.get(&format!("{PLANNER}?from={drop}")).await, PLANNER, "item_price0"), price);
     }
 }
 
@@ -62,8 +65,8 @@ async fn a_planned_drop_becomes_a_timed_edition_and_gets_a_quantity_again() {
     let mut mira = Browser::signed_in(&shop, "mira").await;
     submit(&mut mira, PLANNED, &[("edition", "on")]).await;
     assert_eq!(shop.get("", "/v1/drops/drp_soon").await["timed_edition"], true);
-    assert_error(&submit(&mut mira, PLANNED, &[("edition", "")]).await, "stock", "Enter the quantity");
-    submit(&mut mira, PLANNED, &[("edition", ""), ("stock", "30")]).await;
+    assert_error(&submit(&mut mira, PLANNED, &[("edition", "")]).await, "item_units0", "Enter the quantity");
+    submit(&mut mira, PLANNED, &[("edition", ""), ("item_units0", "30")]).await;
     let drop = shop.get("", "/v1/drops/drp_soon").await;
     assert_eq!((drop.get("timed_edition"), &drop["items"][0]["stock"]), (None, &json!(30)));
 }

@@ -180,15 +180,16 @@ async fn the_form_shows_variants_and_images_and_an_edit_keeps_them() {
 }
 
 #[tokio::test]
-async fn a_link_with_a_price_fills_in_only_the_variants_that_have_it() {
+async fn a_link_with_a_price_leaves_variants_their_own() {
     let shop = sample_shop().await;
     let variants =
         json!([{"name": "A4", "price": euros(3_000)}, {"name": "A1", "price": euros(14_500)}, {"name": "A5"}]);
     shop.add_product("mira", "prd_print", json!({"name": "Print", "price": euros(3_000), "variants": variants})).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let page = mira.get("/studio/drops/new?product=prd_print&price=30").await;
-    assert_eq!(["size0", "size1"].map(|name| value_of(&page, PLANNER, name)), ["A4", "A5"]);
-    let drop = created_drop(&shop, &fill(&mut mira, &page, PLANNER, &[("units0", "5"), ("ships", "no")]).await).await;
+    assert_eq!(["item_price0", "item_price1"].map(|name| value_of(&page, PLANNER, name)), ["30", "145"]);
+    let typed = [("item_units0", "5"), ("ships", "no")];
+    let drop = created_drop(&shop, &fill(&mut mira, &page, PLANNER, &typed).await).await;
     assert_eq!((&drop["items"][0]["sku"], drop["items"].get(1)), (&json!("A4"), None));
 
     shop.call("mira", "PATCH /v1/products/prd_print", json!({"price": euros(14_500)})).await;

@@ -1,16 +1,17 @@
-//! The waiting room and shares per source in the planner, the editor and on the drop's page in the studio.
+//! What the expected demand sets in the planner and the editor, and the waiting room on the drop's page in the studio.
 
 use http::StatusCode;
+use livedrop_pages::Settings;
 use livedrop_test_shop::{Options, Shop};
 use serde_json::{Value, json};
 
-use super::super::browser::Browser;
+use super::super::browser::{Browser, PageResponse, settings};
 use super::super::sample_shop::{add_drop, sample_shop, shop_with_options};
-use super::{NEW_DROP, PLANNER, SIMPLE, created_drop, fields_of, fill, submit, value_of};
+use super::{NEW_DROP, PLANNER, SIMPLE, created_drop, fill, submit, value_of};
 
 type Fields = &'static [(&'static str, &'static str)];
 
-const LATER: Fields = &[("start", "later"), ("starts", "2026-11-23T13:30")];
+const LATER: Fields = &[("starts", "2026-11-23T13:30")];
 const PAGE: &str = "/studio/drops/drp_room";
 const EDITOR: &str = "/studio/drops/drp_room/edit";
 
@@ -34,37 +35,59 @@ async fn shop_with_entrants() -> Shop {
     shop
 }
 
+/// Saves `drp_room` with a new size in the first row, where the script can move it.
+async fn add_size_in_front(mira: &mut Browser, typed: &[(&str, &str)]) -> PageResponse {
+    let page = submit(mira, EDITOR, &[("intent", "variant")]).await;
+    let [small, medium, added] = ["item0", "item1", "item2"].map(|name| value_of(&page, EDITOR, name));
+    let rows = [("item0", added.as_str()), ("item1", small.as_str()), ("item2", medium.as_str())];
+    let sizes = [("item_variant0", "XS"), ("item_variant1", "S"), ("item_variant2", "M")];
+    fill(mira, &page, EDITOR, &[&rows[..], &sizes, typed].concat()).await
+}
+
 #[tokio::test]
-async fn a_scheduled_drop_has_a_waiting_room_and_shares_by_default() {
+async fn the_answer_about_demand_sets_turns_protection_and_limit() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let cases: [(Fields, Fields, Value); 9] = [
-        (LATER, &[], json!([true, true])),
-        (LATER, &[("limit", "0")], json!([true, true])),
-        (LATER, &[("venue", "on")], json!([true, false])),
-        (LATER, &[("mode", "first")], json!([false, true])),
-        // As the released form sent it.
-        (LATER, &[("mode", "")], json!([false, true])),
-        (LATER, &[("mode", "draw"), ("draws", "2026-11-24T18:00")], json!([false, true])),
-        (LATER, &[("edition", "on"), ("ends", "2026-11-24T18:00")], json!([false, true])),
-        (&[], &[], json!([false, true])),
-        (&[], &[("limit", "0")], json!([false, null])),
+    let rush: Fields = &[("demand", "rush")];
+    let cases: [(Fields, Fields, Value); 7] = [
+        (LATER, &[], json!([false, false, null, 15])),
+        (LATER, &[("limit", "0")], json!([false, false, null, 0])),
+        (LATER, rush, json!([true, false, true, 6])),
+        (LATER, &[("demand", "rush"), ("limit", "2")], json!([true, false, true, 2])),
+        (
+            LATER,
+            &[("demand", "rush"), ("edition", "on"), ("ends", "2026-11-24T18:00")],
+            json!([false, false, true, 10]),
+        ),
+        (&[], rush, json!([false, false, true, 6])),
+        (&[], &[("demand", "draw"), ("draws", "2026-11-24T18:00")], json!([false, true, true, 6])),
     ];
-    for (start, typed, expected) in cases {
-        let typed = [&SIMPLE[..], start, typed].concat();
+    for (start, answer, expected) in cases {
+        let typed = [&[("item_units0", "60"), ("ships", "no")][..], start, answer].concat();
         let summary = submit(&mut mira, NEW_DROP, &[&typed[..], &[("intent", "summary")]].concat()).await.text;
         assert_eq!(expected[0], summary.contains("Waiting room"), "{typed:?}");
         let drop = created_drop(&shop, &submit(&mut mira, NEW_DROP, &typed).await).await;
-        assert_eq!(rules_of(&drop), expected, "{typed:?}");
+        let [has_room, has_draw] = ["waiting_room", "draw"].map(|name| drop[name].is_object());
+        assert_eq!(json!([has_room, has_draw, drop["protected"], drop["per_customer_limit"]]), expected, "{typed:?}");
     }
+}
+
+#[tokio::test]
+async fn a_shop_without_email_sets_the_rest_of_an_answer() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::with_settings(&shop, Settings { mail: false, ..settings() }).sign_in("mira").await;
+    assert!(!mira.get(NEW_DROP).await.text.contains("confirm their email address"));
+    let created = submit(&mut mira, NEW_DROP, &[&SIMPLE[..], LATER, &[("demand", "rush")]].concat()).await;
+    let drop = created_drop(&shop, &created).await;
+    assert_eq!((rules_of(&drop), drop.get("protected")), (json!([true, true]), None));
 }
 
 #[tokio::test]
 async fn the_limit_of_an_open_drop_and_of_its_early_access_applies_per_card() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let early: Fields = &[("access", "early"), ("early", "2"), ("code", "LANTERN")];
-    let typed = [&SIMPLE[..], LATER, early, &[("protection", "open")]].concat();
+    let early: Fields = &[("access", "early"), ("code", "LANTERN")];
+    let typed = [&SIMPLE[..], LATER, early].concat();
     let main = created_drop(&shop, &submit(&mut mira, NEW_DROP, &typed).await).await;
     let early = shop.get("mira", &format!("/v1/drops/{}", main["early_drop_id"].as_str().unwrap())).await;
     for drop in [&main, &early] {
@@ -78,15 +101,15 @@ async fn the_limit_of_an_open_drop_and_of_its_early_access_applies_per_card() {
 async fn early_access_has_shares_but_no_room_and_a_duplicate_keeps_the_choice() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let typed = [&SIMPLE[..], LATER, &[("access", "early"), ("early", "2"), ("code", "LANTERN")]].concat();
+    let typed = [&SIMPLE[..], LATER, &[("access", "early"), ("demand", "rush"), ("code", "LANTERN")]].concat();
     let main = created_drop(&shop, &submit(&mut mira, NEW_DROP, &typed).await).await;
     let early = shop.get("mira", &format!("/v1/drops/{}", main["early_drop_id"].as_str().unwrap())).await;
     assert_eq!([rules_of(&main), rules_of(&early)], [json!([true, true]), json!([false, true])]);
 
     add_drop(&shop, "room", "Vase", json!({"starts_at": "2026-11-23T13:30:00Z", "waiting_room": true})).await;
-    for (id, expected) in [("drp_room", ["room", "later"]), ("drp_soon", ["first", "now"])] {
-        let copy = mira.get(&format!("{PLANNER}?from={id}")).await;
-        assert_eq!(["mode", "start"].map(|name| value_of(&copy, PLANNER, name)), expected);
+    let planned = main["id"].as_str().unwrap();
+    for (id, expected) in [(planned, "rush"), ("drp_room", "room-open"), ("drp_soon", "steady")] {
+        assert_eq!(value_of(&mira.get(&format!("{PLANNER}?from={id}")).await, PLANNER, "demand"), expected);
     }
 }
 
@@ -95,9 +118,8 @@ async fn neither_is_offered_or_sent_before_state_version_5() {
     let shop = shop_with_options(Options { state_version: 4, ..Options::default() }).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let page = mira.get(NEW_DROP).await;
-    assert_eq!(value_of(&page, PLANNER, "mode"), "first");
-    assert!(!page.text.contains("Waiting room") && fields_of(&page, PLANNER).iter().all(|(name, _)| name != "venue"));
-    let created = fill(&mut mira, &page, PLANNER, &[&SIMPLE[..], LATER, &[("mode", "room")]].concat()).await;
+    assert!(!page.text.contains("waiting room"));
+    let created = fill(&mut mira, &page, PLANNER, &[&SIMPLE[..], LATER, &[("demand", "rush")]].concat()).await;
     assert_eq!(rules_of(&created_drop(&shop, &created).await), json!([false, null]));
 }
 
@@ -106,8 +128,8 @@ async fn the_choice_is_edited_until_the_opening_and_shares_also_while_selling() 
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     for (id, typed, expected) in [
-        ("drp_soon", ("mode", "room"), json!([true, true])),
-        ("drp_soon", ("mode", "first"), json!([false, true])),
+        ("drp_soon", ("demand", "rush"), json!([true, true])),
+        ("drp_soon", ("demand", "steady"), json!([false, true])),
         ("drp_live", ("venue", "on"), json!([false, false])),
         ("drp_live", ("hold", "15"), json!([false, false])),
         ("drp_live", ("venue", ""), json!([false, true])),
@@ -122,15 +144,12 @@ async fn the_choice_is_edited_until_the_opening_and_shares_also_while_selling() 
 async fn an_edit_keeps_the_entrants_or_says_why_it_cannot() {
     let shop = shop_with_entrants().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    for typed in [("mode", "first"), ("units0", "0"), ("protection", "protected")] {
-        let refused = submit(&mut mira, EDITOR, &[typed, ("price", "55")]).await;
+    for typed in [("demand", "steady"), ("item_units0", "0"), ("demand", "rush")] {
+        let refused = submit(&mut mira, EDITOR, &[typed, ("item_price1", "55")]).await;
         assert!(refused.text.contains("people have joined the waiting room"), "{typed:?}: {}", refused.text);
-        assert_eq!([typed.0, "price"].map(|name| value_of(&refused, EDITOR, name)), [typed.1, "55"]);
+        assert_eq!([typed.0, "item_price1"].map(|name| value_of(&refused, EDITOR, name)), [typed.1, "55"]);
     }
-    // A new size in the first row.
-    let sizes = [("size0", "XS"), ("size1", "S"), ("units1", "3"), ("size2", "M"), ("units2", "4")];
-    let typed = [&sizes[..], &[("price", "55"), ("starts", "2026-11-23T13:40")]].concat();
-    let saved = submit(&mut mira, EDITOR, &typed).await;
+    let saved = add_size_in_front(&mut mira, &[("item_price1", "55"), ("starts", "2026-11-23T13:40")]).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
     let drop = shop.get("", "/v1/drops/drp_room").await;
     assert_eq!((skus_of(&drop), &drop["waiting_room"]["entrants"]), (vec!["S", "M", "XS"], &json!(2)));
@@ -164,8 +183,7 @@ async fn a_variant_can_be_added_after_all_entrants_have_left() {
         shop.call(buyer, "DELETE /v1/drops/drp_room/entry", Value::Null).await;
     }
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let sizes = [("size0", "XS"), ("size1", "S"), ("units1", "3"), ("size2", "M"), ("units2", "4")];
-    let saved = submit(&mut mira, EDITOR, &sizes).await;
+    let saved = add_size_in_front(&mut mira, &[]).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
     assert_eq!(skus_of(&shop.get("", "/v1/drops/drp_room").await), ["S", "M", "XS"]);
 }
