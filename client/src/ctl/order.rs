@@ -329,7 +329,9 @@ fn units(order: &Order) -> u32 {
 
 fn line_words(line: &OrderLine) -> String {
     let refunded = line.refunded_units.map(|units| format!(", {units} refunded")).unwrap_or_default();
-    format!("{} × {} at {}{refunded}", line.quantity, line.sku, money::show(&line.unit_price))
+    let delivered = line.delivered_units.filter(|units| *units > 0);
+    let delivered = delivered.map(|units| format!(", {units} delivered")).unwrap_or_default();
+    format!("{} × {} at {}{refunded}{delivered}", line.quantity, line.sku, money::show(&line.unit_price))
 }
 
 fn payment_words(payment: &Payment) -> String {

@@ -166,15 +166,18 @@ pub struct RefundArgs {
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..))]
     units: Option<u32>,
     /// Refund units of one line, such as mug-1=2; repeat it for more lines
-    #[arg(long = "line", value_name = "SKU=UNITS", value_parser = parse_line, conflicts_with_all = ["units", "amount"])]
+    #[arg(long = "line", value_name = "SKU=UNITS", value_parser = parse_line, conflicts_with = "units")]
     lines: Vec<LineUnits>,
     /// Refund the shipping cost
     #[arg(long)]
     shipping: bool,
-    /// Refund this amount, such as 12.50
-    #[arg(long, conflicts_with_all = ["units", "shipping"])]
+    /// With the units, refund what shipping costs less without them
+    #[arg(long, conflicts_with = "shipping")]
+    shipping_share: bool,
+    /// Refund this amount, such as 12.50; with units in place of their price, and 0 gives them up without money
+    #[arg(long, conflicts_with_all = ["shipping", "shipping_share"])]
     amount: Option<String>,
-    /// Put the units back on sale; not once the order is shipped
+    /// Put the units back on sale; not if any was shipped or collected
     #[arg(long)]
     restock: bool,
     /// Only show the sum
@@ -357,6 +360,7 @@ async fn refund(context: &Context, args: RefundArgs) -> Result<(), CommandError>
         .maybe_units(units)
         .maybe_line_units(quoted_lines)
         .maybe_shipping(shipping)
+        .maybe_shipping_share(args.shipping_share.then_some(true))
         .maybe_amount(amount)
         .build();
     let quoted = context.signed_in(&what, async |client| client.quote_refund(&id, &items).await).await;
@@ -372,6 +376,7 @@ async fn refund(context: &Context, args: RefundArgs) -> Result<(), CommandError>
         .maybe_lines(lines)
         .maybe_units(units)
         .maybe_shipping(shipping)
+        .maybe_shipping_share(args.shipping_share.then_some(true))
         .maybe_amount(amount)
         .restock(args.restock)
         .build();

@@ -96,6 +96,9 @@ fn write_line(json: &mut Text, order: &Order, line: Line<'_>) {
     if line.refunded_units > 0 {
         json.raw(r#","refunded_units":"#).value(&line.refunded_units);
     }
+    if let Some(units) = owed_units(order, line) {
+        json.raw(r#","owed_units":"#).value(&units);
+    }
     if line.withdrawn_units > 0 {
         json.raw(r#","withdrawn_units":"#).value(&line.withdrawn_units);
     }
@@ -106,6 +109,10 @@ fn write_line(json: &mut Text, order: &Order, line: Line<'_>) {
         json.raw(r#","no_shipping":true"#);
     }
     json.raw("}");
+}
+
+fn owed_units(order: &Order, line: Line<'_>) -> Option<u32> {
+    Some(line.units_to_deliver()).filter(|units| *units > 0 && order.status == Status::Confirmed)
 }
 
 /// An order that is neither shipped nor picked up does not repeat that in each line.
@@ -126,6 +133,7 @@ pub fn named_lines(view: &dyn View, order: &Order, drop: &Drop) -> Result<Vec<Or
             .quantity(line.quantity)
             .unit_price(format::money(line.unit_price))
             .maybe_refunded_units(if_any(if is_refunded { line.quantity } else { line.refunded_units }))
+            .maybe_owed_units(owed_units(order, line))
             .maybe_withdrawn_units(if_any(line.withdrawn_units))
             .maybe_delivered_units(if_any(line.delivered_units))
             .no_shipping(is_left_out_of_delivery(order, line))
@@ -368,6 +376,7 @@ mod tests {
             units_restocked: None,
             card_check: None,
             added_tax: None,
+            refunds_before_withdrawal: None,
             declines: None,
             hold_on_decline: None,
             settlement: None,

@@ -135,10 +135,12 @@ impl FakeBackend {
         let rows = &mut self.state().view.0;
         rows.insert(keys::key(keys::META, &[&[3]]), vec![0x81, rules]);
         // As the command does: a shop without payments has no orders to backfill.
-        if Feature::SalesIndex.is_in(rules.into())
-            && rows.range(vec![keys::PAYMENT]..vec![keys::PAYMENT + 1]).next().is_none()
-        {
-            rows.insert(vec![keys::SALE_BACKFILL], vec![0x82, 0xf6, 0xf5]);
+        let has_payments = rows.range(vec![keys::PAYMENT]..vec![keys::PAYMENT + 1]).next().is_some();
+        let backfills = [(Feature::SalesIndex, keys::SALE_BACKFILL), (Feature::ItemSales, keys::SALE_ITEM_BACKFILL)];
+        for (feature, key) in backfills {
+            if feature.is_in(rules.into()) && !has_payments {
+                rows.insert(vec![key], vec![0x82, 0xf6, 0xf5]);
+            }
         }
     }
 

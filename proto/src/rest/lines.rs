@@ -22,8 +22,11 @@ pub struct OrderLine {
     /// Units, including refunded ones.
     pub quantity: u32,
     pub unit_price: Money,
-    /// Absent if there are none. An order leaves out those of its full refund; sales and receipts count them.
+    /// The units that were given up, with or without money. Absent if there are none. An order leaves out those of its
+    /// full refund; sales and receipts count them.
     pub refunded_units: Option<u32>,
+    /// The units that are still to be shipped or collected. Absent if there are none, and unless the order is confirmed.
+    pub owed_units: Option<u32>,
     /// The units that a withdrawal notice names. Absent if it is for the whole order, or names none of this line.
     pub withdrawn_units: Option<u32>,
     /// The units that were shipped or collected, also if they were refunded afterwards. Absent if there are none.
@@ -37,6 +40,9 @@ pub struct OrderLine {
     pub product: Option<String>,
     /// The size or other variant, to show after `product`. Absent without one, and wherever `product` is.
     pub variant: Option<String>,
+    /// The part of the price of all its units that completed and pending refunds return, without added tax. A refund of a
+    /// mere amount is shared by the units that remain. Only sales have it, and only if it is not 0.
+    pub refunded_amount: Option<Money>,
 }
 
 impl OrderLine {

@@ -7,7 +7,7 @@ use utoipa::{IntoParams, ToSchema};
 use super::Money;
 use super::lines::LineUnits;
 
-/// What is to be refunded: units and the shipping cost, or an amount. Without any of them, all that is left.
+/// What is to be refunded: units, the shipping cost or an amount. Without any of them, all that is left.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, bon::Builder)]
 #[into_params(parameter_in = Query)]
@@ -22,11 +22,14 @@ pub struct QuoteRefund {
     pub line_units: Option<String>,
     /// Whether the shipping cost is refunded.
     pub shipping: Option<bool>,
-    /// Any amount, in minor units; not together with `units` or `shipping`.
+    /// Whether the units include what shipping costs less without them, as far as they were not shipped.
+    pub shipping_share: Option<bool>,
+    /// Any amount, in minor units; not together with shipping. With units it replaces their price, and can be 0. Alone it
+    /// leaves all units owed, unless it is all the money that is left.
     pub amount: Option<u64>,
 }
 
-/// A refund of units and the shipping cost, or of an amount. Without any of them, of all that is left.
+/// A refund of units, of the shipping cost or of an amount. Without any of them, of all that is left.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
 #[serde(deny_unknown_fields)]
@@ -40,12 +43,17 @@ pub struct NewRefund {
     pub lines: Option<Vec<LineUnits>>,
     /// Whether the shipping cost is refunded.
     pub shipping: Option<bool>,
-    /// Any amount, in minor units; not together with `units` or `shipping`.
+    /// Whether the units include what shipping costs less without them, as far as they were not shipped.
+    pub shipping_share: Option<bool>,
+    /// Any amount, in minor units; not together with shipping. With units it replaces their price, and can be 0. Alone it
+    /// leaves all units owed, unless it is all the money that is left.
     pub amount: Option<u64>,
-    /// Whether the refunded units can be bought again. Refused once the order is shipped.
+    /// Whether the refunded units can be bought again. Refused if any of them was shipped or collected.
     pub restock: Option<bool>,
     /// The `refundable` of the quote, in minor units. If it has changed, nothing is refunded.
     pub expected_refundable: Option<u64>,
+    /// The `amount` of the quote, in minor units. If it has changed, nothing is refunded.
+    pub expected_amount: Option<u64>,
 }
 
 /// Money that was returned to the buyer without the gateway.
@@ -69,7 +77,11 @@ pub struct RefundQuote {
     pub shipping: Money,
     /// What has no completed or pending refund yet.
     pub refundable: Money,
-    /// Whether nothing would be left of the order.
+    /// The part of the price of the units that is not in `amount`, because earlier refunds by amount have returned it.
+    pub already_refunded: Option<Money>,
+    /// The shipping cost that is not in `amount`, because other orders in the same parcel still need it.
+    pub kept_shipping: Option<Money>,
+    /// Whether the order would end, because neither money nor units would be left of it.
     pub is_full: bool,
     /// Whether `restock` would be accepted.
     pub can_restock: bool,

@@ -337,6 +337,7 @@ pub struct SummaryQuery {
 }
 
 /// The number of orders by status, and the sums of a period.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
 #[non_exhaustive]
 pub struct SalesSummary {
@@ -344,6 +345,20 @@ pub struct SalesSummary {
     pub counts: SalesCounts,
     /// One for each currency in which money has moved in the period. Test money has its own.
     pub periods: Vec<SalesPeriod>,
+    /// With `drop_id`: the items that have sales, ordered by sku. Of all time, whatever the period. Absent while the orders
+    /// of an older version are being counted.
+    pub items: Option<Vec<ItemSales>>,
+}
+
+/// What a drop and its early access have sold of an item, less completed and pending refunds.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct ItemSales {
+    pub sku: String,
+    pub units: u64,
+    /// At the prices that buyers saw: without shipping and added tax.
+    pub amount: Money,
 }
 
 /// How many orders each `status` lists, including free ones.

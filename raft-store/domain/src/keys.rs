@@ -350,6 +350,10 @@ pub const SALE_COUNTS: u8 = 0xe3;
 pub const SALE_DAY: u8 = 0xe4;
 /// How far the orders from before state version 4 have these rows: one row.
 pub const SALE_BACKFILL: u8 = 0xe5;
+/// `drop, sku` → the units and the amount that were sold and not refunded. Since state version 6.
+pub const SALE_ITEM: u8 = 0xd8;
+/// How far the orders from before state version 6 are in these rows: one row.
+pub const SALE_ITEM_BACKFILL: u8 = 0xd9;
 /// `account` whose older orders are being marked as changed → the progress.
 pub const CHANGED_BUYER: u8 = 0xe6;
 /// `order` → the corrections of its shipments and its address.

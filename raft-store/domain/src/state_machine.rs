@@ -182,7 +182,11 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
             sellers::mark_copied_items(tx, entry, reply)?.into()
         }
         Command::Orders(command) => orders::apply(tx, entry, command)?.into(),
-        Command::Payments(command) => payments::apply(tx, entry, command)?.into(),
+        Command::Payments(command) => {
+            let reply = payments::apply(tx, entry, command)?;
+            withdrawals::follow_payment(tx, entry, &reply)?;
+            reply.into()
+        }
         Command::Sandbox(command) => sandbox::apply(tx, entry, command)?.into(),
         Command::Webhooks(command) => webhooks::apply(tx, entry, command)?.into(),
         Command::Cdn(command) => cdn::apply(tx, entry, command)?.into(),

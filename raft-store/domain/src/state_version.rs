@@ -250,6 +250,10 @@ features! {
     ShipmentLines = 6,
     /// An item can have its own shipping amount, or need no shipping.
     ItemShipping = 6,
+    /// Units are given up separately from money, and only a refund of all of them ends an order.
+    GivenUpUnits = 6,
+    /// The sales of a drop are summed by item.
+    ItemSales = 6,
     /// Waiters and entrants have a list of picks, which is served in rounds. A source's share is counted in units, and a
     /// buyer waits only after holds that they have kept for long.
     Picks = 6,
@@ -325,9 +329,7 @@ pub(crate) fn activate(tx: &mut Tx, version: u32) -> Result<u32, FatalError> {
         tx.has_picks = Feature::Picks.is_in(version);
         tx.has_pickup_changes = Feature::PickupChanges.is_in(version);
     }
-    if !Feature::SalesIndex.is_in(before) && Feature::SalesIndex.is_in(version) {
-        crate::sales::skip_backfill_if_empty(tx)?;
-    }
+    crate::sales::skip_backfill_if_empty(tx, before, version)?;
     Ok(version.max(before))
 }
 

@@ -57,7 +57,7 @@ async function serveAndShip({ newVisitor, nora, ada }, device) {
   expect(steps.finish(), "finding the order").toEqual({ screens: 3, fields: 1, presses: 3 });
 
   await steps.open(link("Refund"));
-  await steps.press(page.getByRole("radio", { name: "Another amount" }));
+  await steps.press(page.getByRole("radio", { name: "A part" }));
   await steps.type(page.getByLabel("Amount in EUR"), "26,45");
   await steps.open(button("Review refund"));
   await steps.open(button("Refund €26.45"));

@@ -4,7 +4,7 @@ use livedrop_proto::input::{address, country};
 use livedrop_proto::rest::earnings::signed_decimal;
 use livedrop_proto::rest::lines::LineUnits;
 use livedrop_proto::rest::refunds::RefundQuote;
-use livedrop_proto::rest::sales::{Sale, SaleEvent, SaleShipment, SalesPeriod, SalesSummary, SalesTotals};
+use livedrop_proto::rest::sales::{ItemSales, Sale, SaleEvent, SaleShipment, SalesPeriod, SalesSummary, SalesTotals};
 use serde::Serialize;
 
 use crate::ctl::context::Context;
@@ -58,6 +58,9 @@ pub fn sale(context: &Context, sale: &Sale) -> Result<(), CommandError> {
         let product = line.product.as_deref().unwrap_or_default();
         fields.push(("product", format!("{} × {product}, {}", line.quantity, line.sku)));
     }
+    let owed = sale.lines.iter().filter_map(|line| Some(LineUnits::new(&line.sku, line.owed_units?)));
+    let owed: Vec<LineUnits> = owed.collect();
+    fields.extend((!owed.is_empty()).then(|| ("to deliver", line_units(&owed))));
     let to_refund = sale.withdrawn_lines.as_deref().filter(|lines| !lines.is_empty());
     fields.extend(to_refund.map(|lines| ("withdrawn", line_units(lines))));
     fields.extend((!sale.same_parcel.is_empty()).then(|| ("same parcel", sale.same_parcel.join(", "))));
@@ -104,16 +107,20 @@ pub fn summary(context: &Context, summary: &SalesSummary) -> Result<(), CommandE
         fields.push(("paid in period", format!("{} in {currency}{test}", totals.orders)));
         fields.extend(amounts(totals, currency));
     }
+    let item = |item: &ItemSales| ("sold", format!("{} × {} for {}", item.units, item.sku, money::show(&item.amount)));
+    fields.extend(summary.items.iter().flatten().map(item));
     Ok(context.output.record(summary, fields)?)
 }
 
 pub fn quote(context: &Context, quote: &RefundQuote) -> Result<(), CommandError> {
-    let fields = vec![
+    let mut fields = vec![
         ("refund", money::show(&quote.amount)),
         ("units", quote.units.to_string()),
         ("of which shipping", money::show(&quote.shipping)),
         ("refundable", money::show(&quote.refundable)),
     ];
+    fields.extend(quote.already_refunded.as_ref().map(|amount| ("already refunded", money::show(amount))));
+    fields.extend(quote.kept_shipping.as_ref().map(|amount| ("kept for the parcel", money::show(amount))));
     Ok(context.output.record(quote, fields)?)
 }
 

@@ -657,6 +657,7 @@ fn payment(rejection: payments::Rejection) -> Problem {
         WrongStatus { status } => order_is(status),
         HoldOver => Problem::new(&error_codes::HOLD_ENDED, text("detail-hold-ended")),
         BadMethod => super::handlers::orders::pay::invalid_method(),
+        BadAmount { left: 0 } => Problem::field("/amount", text("field-no-money-left")),
         BadAmount { left } => Problem::field("/amount", text("field-refund-left").with("left", left)),
         NoShippingLeft => Problem::field("/shipping", text("field-no-shipping-left")),
         RefundableChanged => Problem::new(&error_codes::WRONG_STATUS, text("detail-refundable-changed")),

@@ -12,7 +12,7 @@ use livedrop_proto::rest::refunds::OutsideRefund;
 use serde::Deserialize;
 
 use super::navigation::require_operator;
-use crate::forms::form::{self, EmptyForm, Form};
+use crate::forms::form::{self, Form};
 use crate::orders::lines::{LineView, Pictures};
 use crate::orders::names::NameLookup;
 use crate::render::layout::{Frame, Page};
@@ -31,7 +31,7 @@ struct OrderPage {
     /// What has been refunded, or is being refunded.
     refunded: Money,
     /// What a refund would return, if the order can be refunded.
-    refundable: Option<String>,
+    refundable: Option<Money>,
     refusal: Option<String>,
 }
 
@@ -49,7 +49,7 @@ async fn load(context: &RequestContext, id: &str) -> Result<OrderPage, PageError
         seller: names.seller(&order.id, ""),
         buyer: context.api().get(op::ReadAnyAccount::new(&order.buyer_id)).await?,
         refunded,
-        refundable: (order.status == OrderStatus::Confirmed).then(|| crate::render::format::money(&rest)),
+        refundable: (order.status == OrderStatus::Confirmed).then_some(rest),
         refusal: None,
         order,
     })
@@ -59,14 +59,21 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     Page::render(&load(&context, &id).await?)
 }
 
-/// Refunds all that is left.
+#[derive(Deserialize)]
+pub struct RefundForm {
+    /// As the page showed it, in minor units.
+    amount: Option<String>,
+}
+
+/// Refunds all that is left. The amount is named so that it includes shipping cost that other orders need.
 pub async fn refund(
     context: RequestContext,
     Path(id): Path<String>,
-    Form(EmptyForm {}): Form<EmptyForm>,
+    Form(form): Form<RefundForm>,
 ) -> Result<Page, PageError> {
     require_operator(&context)?;
-    let refund = op::RefundOrder::new(&id, RefundRequest::default());
+    let amount = form.amount.and_then(|amount| amount.parse().ok());
+    let refund = op::RefundOrder::new(&id, RefundRequest { amount, ..RefundRequest::default() });
     let error = context.api().request(refund).idempotent().execute().await.err();
     after_change(&context, &id, error).await
 }

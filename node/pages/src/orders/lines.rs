@@ -10,6 +10,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::{Consistency, Money};
 
 use crate::serving::request_context::RequestContext;
+use crate::text;
 use crate::views::product_image::ProductImage;
 
 const PICTURE_WIDTH: u32 = 160;
@@ -22,6 +23,8 @@ pub struct LineView {
     pub picture: String,
     /// The price of all its units.
     pub amount: Money,
+    /// How many of its units are to deliver, delivered and refunded, as far as the status of the order does not say it.
+    pub unit_counts: Vec<String>,
 }
 
 impl LineView {
@@ -88,6 +91,20 @@ pub fn units_in(named: &[LineUnits], line: &OrderLine) -> u32 {
     named.iter().find(|named| named.sku == line.sku).map_or(0, |named| named.units)
 }
 
+/// Empty unless the units of the order are in different states.
+fn unit_counts(line: &OrderLine, is_mixed: bool) -> Vec<String> {
+    let counts = [
+        ("line-units-to-deliver", line.owed_units),
+        ("line-units-delivered", line.delivered_units.map(|units| units.min(line.units_left()))),
+        ("sales-units-refunded", line.refunded_units),
+    ];
+    let words = |(id, count): (&'static str, Option<u32>)| {
+        let count = count.filter(|count| is_mixed && *count > 0)?;
+        Some(text(id).with("count", count).to_string())
+    };
+    counts.into_iter().filter_map(words).collect()
+}
+
 /// The pictures of the items of some drops, by the ids of those.
 #[derive(Default)]
 pub struct Pictures(BTreeMap<String, DropPictures>);
@@ -113,12 +130,17 @@ impl Pictures {
 
     /// `lines` have their names.
     pub fn views(&self, drop_id: &str, lines: &[OrderLine]) -> Vec<LineView> {
+        let has_refunded = lines.iter().any(|line| line.refunded_units.is_some());
+        let has_delivered = lines.iter().any(|line| line.delivered_units.is_some());
+        let has_owed = lines.iter().any(|line| line.owed_units.is_some());
+        let is_mixed = has_refunded || has_delivered && has_owed;
         let view = |(line, (product, variant)): (&OrderLine, (String, String))| {
             let picture = match self.0.get(drop_id) {
                 Some(pictures) => pictures.by_sku.get(&line.sku).unwrap_or(&pictures.cover).clone(),
                 None => ProductImage::unknown(&line.product_id).url(PICTURE_WIDTH),
             };
-            LineView { amount: line.amount(), line: line.clone(), product, variant, picture }
+            let unit_counts = unit_counts(line, is_mixed);
+            LineView { amount: line.amount(), line: line.clone(), product, variant, picture, unit_counts }
         };
         lines.iter().zip(distinct_names(lines)).map(view).collect()
     }

@@ -94,6 +94,7 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
     if order.status == Confirmed {
         let refunds = order.payment.iter().flat_map(|payment| &payment.refunds);
         steps.extend(refunds.map(|refund| match refund.done_at {
+            Some(_) if refund.amount.amount == 0 => step("done", t("sales-event-removed"), ""),
             Some(_) => step("done", t("order-partly-refunded"), format::money(&refund.amount)),
             None => step("later", t("order-refund"), format::money(&refund.amount)),
         }));

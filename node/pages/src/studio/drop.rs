@@ -3,6 +3,7 @@
 pub mod delay;
 mod demand;
 mod heading;
+mod item_sales;
 pub mod items;
 pub mod live;
 mod numbers;
@@ -29,6 +30,7 @@ use crate::serving::request_context::RequestContext;
 use crate::views::drop_view::DropView;
 use crate::views::links;
 use heading::Heading;
+use item_sales::ItemSalesTable;
 use numbers::Numbers;
 
 /// How many unlinked early access drops are named.
@@ -52,6 +54,7 @@ struct DropPage {
     feedback: Option<&'static str>,
     heading: Heading,
     numbers: Numbers,
+    item_sales: ItemSalesTable,
     orders: RecentOrders,
     /// Absent if there is nothing to share.
     link: Option<String>,
@@ -95,6 +98,7 @@ pub async fn show(
         feedback,
         heading: Heading::new(&context, &drop, numbers.to_ship),
         numbers,
+        item_sales: ItemSalesTable::load(&context, &drop).await?,
         orders: orders?,
         link: Some(link).filter(|_| view.is_open() && !drop.taken_down),
         facts: facts(&context, &drop, &alerts.map(|alerts| alerts.items).unwrap_or_default()),

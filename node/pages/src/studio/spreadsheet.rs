@@ -12,8 +12,10 @@ use crate::render::format;
 use crate::serving::error_page::PageError;
 
 /// The columns of decimal numbers, in any export.
-const DECIMALS: [&str; 12] = [
+const DECIMALS: [&str; 14] = [
     "unit_price",
+    "line_amount",
+    "line_refunds",
     "total",
     "sales",
     "shipping",

@@ -116,6 +116,7 @@ fn payment(stage: Stage) -> Payment {
         units_restocked: None,
         card_check: None,
         added_tax: None,
+        refunds_before_withdrawal: None,
         declines: None,
         hold_on_decline: None,
         settlement: None,

@@ -37,6 +37,8 @@ pub struct Memory {
     pub slips: BTreeMap<String, BTreeSet<String>>,
     /// The orders whose withdrawn units were paid back as an amount.
     pub paid_back: BTreeSet<String>,
+    /// The orders that had a refund of any amount since their buyer withdrew.
+    pub refunded_since_withdrawal: BTreeSet<String>,
     /// The orders whose address the seller has corrected.
     pub corrected: BTreeSet<String>,
     order_numbers: BTreeMap<String, usize>,

@@ -262,6 +262,10 @@ pub enum AfterSale {
 pub enum Refund {
     Everything,
     OneUnit(Sku),
+    /// With its share of the shipping cost.
+    UnitAndShare(Sku),
+    /// The unit is given up, and no money goes back.
+    UnitWithoutMoney(Sku),
     Shipping,
     /// A small amount, for no unit.
     Goodwill,

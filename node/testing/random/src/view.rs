@@ -252,6 +252,12 @@ impl OrderView {
     }
 
     /// The price at which an item was ordered.
+    /// What so many cents of its prices have cost the buyer, to within a cent.
+    pub fn with_added_tax(&self, cents: u64) -> u64 {
+        let tax = self.added_tax.as_ref().map_or(0, |tax| tax.amount.amount);
+        cents + (cents * tax).checked_div(self.amount.amount - tax).unwrap_or(0)
+    }
+
     pub fn unit_cents(&self, sku: &str) -> u64 {
         self.lines.iter().find(|line| line.sku == sku).map_or(0, |line| line.unit_price.amount)
     }

@@ -151,15 +151,13 @@ refund-title = Refund
 refund-available = Available to refund
 refund-what = What do you want to refund?
 refund-all = Everything ({ $amount })
-refund-items = Items or shipping
 refund-units-hint = { $amount } each, up to { $count }
 refund-shipping = Refund shipping ({ $amount })
-refund-custom = Another amount
 refund-amount = Amount in { $currency }
-refund-amount-hint = Up to { $amount }
+refund-amount-hint = Up to { $amount }. Leave it empty to refund the price of the items, or enter 0 to remove them without money.
 refund-review = Review refund
 refund-no-choice = Choose what to refund.
-refund-no-items = Choose at least one item, or shipping.
+refund-no-items = Choose at least one item or shipping, or enter an amount.
 refund-wrong-units = Enter a whole number.
 refund-too-many = Enter { $count } or fewer.
 refund-no-amount = Enter an amount greater than zero.
@@ -184,7 +182,7 @@ refund-restock =
        *[other] Restock { $count } items
     }
 refund-restock-hint = Restocked items can be bought again while the drop is on sale.
-refund-no-restock = This order has been shipped, so its items are not restocked.
+refund-no-restock = Some or all of these items have been shipped, so they are not restocked. If they come back, add them to the drop’s stock.
 refund-confirm-note = The money goes back to the customer’s original payment method.
 refund-not-shipped = The order is removed from your orders to ship.
 refund-final = This can’t be undone.

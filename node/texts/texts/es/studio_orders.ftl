@@ -157,15 +157,13 @@ refund-title = Reembolso
 refund-available = Disponible para reembolsar
 refund-what = ¿Qué quieres reembolsar?
 refund-all = Todo ({ $amount })
-refund-items = Artículos o envío
 refund-units-hint = { $amount } por unidad, hasta { $count }
 refund-shipping = Reembolsar el envío ({ $amount })
-refund-custom = Otro importe
 refund-amount = Importe en { $currency }
-refund-amount-hint = Hasta { $amount }
+refund-amount-hint = Hasta { $amount }. Déjalo vacío para reembolsar el precio de los artículos, o escribe 0 para quitarlos sin devolver dinero.
 refund-review = Revisar reembolso
 refund-no-choice = Elige qué reembolsar.
-refund-no-items = Elige al menos un artículo o el envío.
+refund-no-items = Elige al menos un artículo o el envío, o escribe un importe.
 refund-wrong-units = Escribe un número entero.
 refund-too-many = Escribe { $count } como máximo.
 refund-no-amount = Escribe un importe mayor que cero.
@@ -190,7 +188,7 @@ refund-restock =
        *[other] Reponer { $count } unidades
     }
 refund-restock-hint = Las unidades repuestas se pueden volver a comprar mientras el drop esté a la venta.
-refund-no-restock = Este pedido ya se ha enviado, así que sus artículos no se reponen.
+refund-no-restock = Este reembolso incluye artículos enviados, así que no se repone nada. Si te los devuelven, añádelos a las existencias del drop.
 refund-confirm-note = El dinero vuelve al método de pago original del cliente.
 refund-not-shipped = El pedido deja de estar entre los pedidos por enviar.
 refund-final = No se puede deshacer.

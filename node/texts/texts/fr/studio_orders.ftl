@@ -159,15 +159,13 @@ refund-title = Remboursement
 refund-available = Encore remboursable
 refund-what = Que voulez-vous rembourser ?
 refund-all = Tout ({ $amount })
-refund-items = Des articles ou la livraison
 refund-units-hint = { $amount } l’unité, jusqu’à { $count }
 refund-shipping = Rembourser la livraison ({ $amount })
-refund-custom = Un autre montant
 refund-amount = Montant en { $currency }
-refund-amount-hint = Jusqu’à { $amount }
+refund-amount-hint = Jusqu’à { $amount }. Laissez vide pour rembourser le prix des articles, ou saisissez 0 pour les retirer sans remboursement.
 refund-review = Vérifier le remboursement
 refund-no-choice = Choisissez ce qui est remboursé.
-refund-no-items = Choisissez au moins un article ou la livraison.
+refund-no-items = Choisissez au moins un article ou la livraison, ou saisissez un montant.
 refund-wrong-units = Saisissez un nombre entier.
 refund-too-many = Saisissez { $count } au plus.
 refund-no-amount = Saisissez un montant supérieur à zéro.
@@ -192,7 +190,7 @@ refund-restock =
        *[other] Remettre { $count } articles en stock
     }
 refund-restock-hint = Les articles remis en stock peuvent être rachetés tant que le drop est en vente.
-refund-no-restock = Cette commande a été expédiée : ses articles ne sont pas remis en stock.
+refund-no-restock = Ce remboursement comprend des articles expédiés : rien n’est remis en stock. S’ils vous reviennent, ajoutez-les au stock du drop.
 refund-confirm-note = L’argent est reversé sur le moyen de paiement d’origine du client.
 refund-not-shipped = La commande est retirée de vos commandes à expédier.
 refund-final = Cette action est irréversible.

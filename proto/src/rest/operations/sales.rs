@@ -44,7 +44,7 @@ operations! {
 
     /// Read the caller's order counts, and the revenue of a period.
     ///
-    /// For all drops or for one. The sums are those of the earnings.
+    /// For all drops, or for one with its sales by item. The sums are those of the earnings.
     ReadSalesSummary {
         GET "/v1/me/sales/summary",
         tag: "earnings",
@@ -146,7 +146,8 @@ operations! {
     /// Refund units, the shipping cost or any amount.
     ///
     /// Only for the creator of the drop and for operators. `GET /v1/orders/{id}/refund_quote` computes the sum first. The
-    /// last units return all that is left of their price, so an earlier refund by amount is not paid twice.
+    /// order ends when neither units nor money are left. Withdrawn units do not return again what was refunded as an amount
+    /// since the notice, and the last units return all that is left of their price.
     CreateRefund(id: "`ord_…`") {
         POST "/v1/orders/{id}/refunds",
         tag: "orders",

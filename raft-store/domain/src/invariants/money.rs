@@ -65,11 +65,8 @@ pub(super) fn check(view: &dyn View, orders: &[Order], payments: &BTreeMap<Order
         if payment.refunds.iter().filter_map(|refund| refund.units).sum::<u32>() != order.units() - order.units_left() {
             return violation("its refunds are of as many units as the order counts");
         }
-        let of_line = |sku: &str| -> u32 {
-            let named = payment.refunds.iter().flat_map(|refund| refund.lines.iter().flatten());
-            named.filter(|line| line.sku == sku).map(|line| line.units).sum()
-        };
-        if order.has_several_lines() && order.lines().any(|line| line.refunded_units != of_line(line.sku)) {
+        let of_line = |sku: &str| -> u32 { payment.refunds.iter().map(|refund| refund.units_of(order, sku)).sum() };
+        if order.lines().any(|line| line.refunded_units != of_line(line.sku)) {
             return violation("its refunds name the lines that count them");
         }
         // After a decline, the buyer may have chosen another country or other lines.
@@ -79,12 +76,19 @@ pub(super) fn check(view: &dyn View, orders: &[Order], payments: &BTreeMap<Order
         if payment.refund_requested() > payment.charged() {
             return violation("the refunds do not exceed the charge");
         }
-        let all = payment.refund_requested() == payment.charged() && !payment.refunds.is_empty();
-        if all != matches!(order.status, Status::Refunding | Status::Refunded) {
-            return violation("the order is refunding or refunded if the full refund was requested");
+        let is_all_requested = payment.refund_requested() == payment.charged() && !payment.refunds.is_empty();
+        let has_ended = matches!(order.status, Status::Refunding | Status::Refunded);
+        if has_ended && !is_all_requested {
+            return violation("an order is refunding or refunded only if all its money was requested");
         }
-        if (order.status == Status::Refunded) != (all && payment.open_refunds().next().is_none()) {
+        if is_all_requested && !has_ended && order.units_left() == 0 {
+            return violation("an order ends when neither money nor units are left");
+        }
+        if (order.status == Status::Refunded) != (has_ended && payment.open_refunds().next().is_none()) {
             return violation("the order is refunded if the full refund is done");
+        }
+        if payment.refunds_before_withdrawal.is_some_and(|count| count as usize > payment.refunds.len()) {
+            return violation("the refunds before its withdrawal exist");
         }
         let cancelled = matches!(payment.stage, Stage::Cancelling | Stage::Closed | Stage::Abandoned);
         if cancelled && payment.cancel_reason.is_none() {

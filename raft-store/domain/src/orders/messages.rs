@@ -232,7 +232,8 @@ pub enum Event {
     /// The order was shipped. One event per shipment.
     #[n(7)]
     Shipped(#[n(0)] OrderSummary),
-    /// Some units, or a part of the amount, were refunded, and not everything yet. One event per refund.
+    /// Some units, or a part of the amount, were refunded, and not everything yet. One event per refund. The amount is 0
+    /// if units were given up without money.
     #[n(8)]
     PartiallyRefunded {
         #[n(0)]

@@ -59,6 +59,7 @@ pub use movements::{LatePurchase, Movement, MovementKind, late_purchase, movemen
 pub(crate) use offers::{WaitlistOffer, admit_offer, hold_offer};
 pub use parcel::{JOINED_MAX, joinable_orders, same_parcel};
 pub(crate) use parcel::{ensure_parcel_open, set_destination, split_parcel};
+pub(crate) use postage::Rates as PostageRates;
 pub(crate) use rewind::rewind_holds;
 pub use stats::{DropStats, MinuteBucket, minute_buckets, stats};
 pub(crate) use swap::LineSwap;

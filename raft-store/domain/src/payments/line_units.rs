@@ -28,10 +28,11 @@ pub(super) fn price(order: &Order, lines: &[LineUnits]) -> u64 {
 
 impl Refund {
     /// The units of a line of its order for which it was requested. 0 if it is of an amount, or of all that was left.
-    pub fn units_of(&self, sku: &str) -> u32 {
+    pub fn units_of(&self, order: &Order, sku: &str) -> u32 {
         match &self.lines {
             Some(lines) => lines.iter().find(|named| named.sku == sku).map_or(0, |named| named.units),
-            None => self.units.unwrap_or_default(),
+            // The order had one line then. A swap may have added others after it.
+            None => self.units.filter(|_| sku == order.sku).unwrap_or_default(),
         }
     }
 }
@@ -45,7 +46,7 @@ pub fn unrefunded_withdrawal(order: &Order, payment: Option<&Payment>) -> Option
     let refunds = payment.into_iter().flat_map(|payment| &payment.refunds);
     let since: Vec<&Refund> = refunds.filter(|refund| refund.requested_at >= at).collect();
     let open = order.lines().filter(|line| line.withdrawn_units > 0).filter_map(|line| {
-        let refunded = since.iter().map(|refund| refund.units_of(line.sku)).sum();
+        let refunded = since.iter().map(|refund| refund.units_of(order, line.sku)).sum();
         let units = line.withdrawn_units.saturating_sub(refunded).min(line.units_left());
         (units > 0).then(|| LineUnits { sku: line.sku.to_owned(), units })
     });

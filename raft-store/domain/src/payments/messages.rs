@@ -229,6 +229,9 @@ pub struct ItemizedRefund {
     /// In place of `items.units`. Since state version 5.
     #[n(5)]
     pub lines: Option<Vec<LineUnits>>,
+    /// The sum that the requester saw, in minor units. Since state version 6.
+    #[n(6)]
+    pub expected_amount: Option<u64>,
 }
 
 /// Units and the shipping cost, or an amount. Without any of them, all that is left.
@@ -238,9 +241,12 @@ pub struct RefundItems {
     pub units: Option<u32>,
     #[n(1)]
     pub shipping: bool,
-    /// In minor units.
+    /// In minor units. Since state version 6 it can be given with units, and then replaces their price.
     #[n(2)]
     pub amount: Option<u64>,
+    /// Whether the units take with them what shipping costs less without them. Since state version 6.
+    #[n(3)]
+    pub shipping_share: Option<bool>,
 }
 
 /// Reports a result of the gateway for the current attempt of a refund.
@@ -460,7 +466,7 @@ pub enum Rejection {
     LinesRequired,
     #[n(18)]
     BadLine(#[n(0)] BadLine),
-    /// Only units that cost nothing, while the buyer keeps others.
+    /// Only units that cost nothing, while the buyer keeps others. Until state version 5.
     #[n(19)]
     FreeUnits,
 }

@@ -24,6 +24,8 @@
 //! A completed refund may fail days later, when the buyer's bank returns the money: then it is retried. A refund that
 //! was made at the gateway is recorded, and is then like any other.
 //!
+//! A refund has money, units that are given up, or both. An order ends with the refund that leaves neither.
+//!
 //! While a charge is disputed, nothing is refunded. What the buyer's bank has returned after a lost dispute is a refund
 //! that is done, and the gateway is not asked for it. If that was only a part, the order goes on.
 
@@ -36,10 +38,12 @@ mod expire_hold;
 mod external_refund;
 mod history;
 mod itemized_refund;
+mod line_amounts;
 mod line_units;
 mod messages;
 mod pay;
 mod purchase;
+mod quote;
 mod refund;
 mod report;
 mod shop_gateway;
@@ -55,7 +59,8 @@ pub use direct::refunding_on_account;
 pub(crate) use expire_hold::{expire_hold, rewind_payment};
 pub(crate) use history::rewind_modes;
 pub use history::{FailedRefund, PaymentHistory, Rehearsals, StripeModes, history};
-pub use itemized_refund::{RefundQuote, quote_refund, refundable_shipping};
+pub use line_amounts::kept_by_line;
+pub(crate) use line_amounts::record_withdrawal;
 pub(crate) use line_units::check_lines;
 pub use line_units::{is_withdrawal_open, unrefunded_withdrawal};
 pub use messages::{
@@ -65,6 +70,7 @@ pub use messages::{
 };
 pub(crate) use pay::confirm_free;
 pub use purchase::Purchase;
+pub use quote::{RefundQuote, Refundable, refundable_shipping};
 pub use shop_gateway::{NodeGateway, ShopGateway, presumed_mode, shop_gateway, shop_gateway_after};
 pub(crate) use table::all;
 pub use table::{get, list, open, with_undeliverable_refund};

@@ -1,8 +1,8 @@
 //! Refunds of charged payments.
 
 use super::{
-    Event, Payment, REFUNDS_MAX, Refund, RefundOutcome, Rejection, Reply, ReportRefund, RequestRefund, history,
-    line_units, table, undeliverable,
+    Event, Payment, REFUNDS_MAX, Refund, RefundItems, RefundOutcome, RefundQuote, Refundable, Rejection, Reply,
+    ReportRefund, RequestRefund, history, line_units, table, undeliverable,
 };
 use crate::error::ensure;
 use crate::orders::{LineUnits, Order, Status, UnitsAfterRefund};
@@ -14,7 +14,7 @@ use crate::{ApplyError, Entry, FatalError, Feature, Money, drops, orders};
 ///
 /// Rejects, in this order: `NotFound` (also for everybody else), `WrongStatus`, `Disputed`, `BadUnits`,
 /// `LinesRequired`, `BadAmount`, `RestockNeedsAll`, `RestockShipped` (if it was collected), `TooManyRefunds`. Emits
-/// `Due`; for a free order `Refunded`.
+/// `Due`; without money `Refunded` or `PartiallyRefunded`.
 pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: RequestRefund) -> Result<Reply, ApplyError> {
     let order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
     let drop = drops::get(tx, order.drop_id)?;
@@ -24,22 +24,37 @@ pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: RequestRefund) -> Resu
     // Orders that were confirmed before payments existed have none.
     let before = table::get(tx, order.id)?.ok_or(Rejection::WrongStatus { status: order.status })?;
     ensure(!before.is_disputed(), Rejection::Disputed)?;
-    let left = refundable(&before);
-    let part = units_of_part(tx, &order, &command)?;
-    let amount = if part.is_empty() { command.amount.unwrap_or(left) } else { line_units::price(&order, &part) };
-    let is_free = before.amount.amount == 0;
-    ensure(amount <= left && (amount > 0 || is_free), Rejection::BadAmount { left })?;
-    ensure(!command.restock || amount == left || !part.is_empty(), Rejection::RestockNeedsAll)?;
+    let refundable = Refundable::read(tx, order, before)?;
+    let Refundable { order, payment, .. } = &refundable;
+    let quote = if Feature::GivenUpUnits.is_active(tx)? {
+        ensure(command.units.is_none() || command.amount.is_none(), Rejection::BadUnits { left: order.units_left() })?;
+        // Here the last units return all that is left, also the shipping cost of an order that was shipped.
+        let units = command.units.filter(|units| *units == 0 || *units != order.units_left());
+        refundable.quote(RefundItems { units, amount: command.amount, ..RefundItems::default() }, &[])?
+    } else {
+        quote_until_version_5(tx, order, payment, &command)?
+    };
+    ensure(!command.restock || quote.ends_order || !quote.lines.is_empty(), Rejection::RestockNeedsAll)?;
     // Released state versions let this command restock a shipped order, so only pickups are checked.
     ensure(!command.restock || order.collected_at().is_none(), Rejection::RestockShipped)?;
-    ensure(before.refunds.len() < REFUNDS_MAX, Rejection::TooManyRefunds)?;
+    ensure(payment.refunds.len() < REFUNDS_MAX, Rejection::TooManyRefunds)?;
     // No rejections from here on.
-    let order = refund_lines(tx, entry, order, &part, command.restock)?;
-    let restock = command.restock && part.is_empty();
-    let (order, payment) = begin_refund(tx, entry, order, before.clone(), amount, part, restock)?;
-    let payment = table::put(tx, entry, payment, Some(&before));
-    let number = payment.refunds.len() as u32;
-    Ok(Reply::Refunding(order, payment.into(), number))
+    Ok(request_refund(tx, entry, refundable.order, refundable.payment, quote, command.restock)?)
+}
+
+/// Rejects, in this order: `BadUnits`, `LinesRequired`, `BadAmount`.
+fn quote_until_version_5(
+    tx: &Tx,
+    order: &Order,
+    payment: &Payment,
+    command: &RequestRefund,
+) -> Result<RefundQuote, ApplyError> {
+    let left = refundable(payment);
+    let lines = units_of_part(tx, order, command)?;
+    let amount = if lines.is_empty() { command.amount.unwrap_or(left) } else { line_units::price(order, &lines) };
+    let is_free = payment.amount.amount == 0;
+    ensure(amount <= left && (amount > 0 || is_free), Rejection::BadAmount { left })?;
+    Ok(RefundQuote { amount, lines, ends_order: amount == left, ..RefundQuote::default() })
 }
 
 /// The units to refund while the buyer keeps others; none if the refund is by amount or of all that remains. Rejects:
@@ -73,15 +88,24 @@ pub(super) fn units_as_lines(order: &Order, units: u32) -> Result<Vec<LineUnits>
     Ok(lines.map(|line| LineUnits { sku: line.sku.to_owned(), units: line.units_left().min(units) }).collect())
 }
 
-/// Counts these units as refunded, if there are any.
-pub(super) fn refund_lines(
+/// Gives up the units of a quote and requests its money. The units of a full refund are counted and restocked when it
+/// completes.
+pub(super) fn request_refund(
     tx: &mut Tx,
     entry: &Entry,
-    order: Order,
-    lines: &[LineUnits],
+    mut order: Order,
+    before: Payment,
+    quote: RefundQuote,
     restock: bool,
-) -> Result<Order, FatalError> {
-    if lines.is_empty() { Ok(order) } else { orders::refund_units(tx, entry, order, lines, restock) }
+) -> Result<Reply, FatalError> {
+    if !quote.lines.is_empty() {
+        order = orders::refund_units(tx, entry, order, &quote.lines, restock)?;
+    }
+    let restock = restock && quote.lines.is_empty();
+    let (order, payment) = begin_refund(tx, entry, order, before.clone(), quote, restock)?;
+    let payment = table::put(tx, entry, payment, Some(&before));
+    let number = payment.refunds.len() as u32;
+    Ok(Reply::Refunding(order, payment.into(), number))
 }
 
 /// The part of the charge without a requested refund.
@@ -97,32 +121,36 @@ pub(super) fn refund_remaining(
     payment: Payment,
     restock: bool,
 ) -> Result<(Order, Payment), FatalError> {
-    let left = refundable(&payment);
-    begin_refund(tx, entry, order, payment, left, Vec::new(), restock)
+    let quote = RefundQuote { amount: refundable(&payment), ends_order: true, ..RefundQuote::default() };
+    begin_refund(tx, entry, order, payment, quote, restock)
 }
 
-pub(super) fn begin_refund(
+fn begin_refund(
     tx: &mut Tx,
     entry: &Entry,
-    order: Order,
+    mut order: Order,
     mut payment: Payment,
-    amount: u64,
-    lines: Vec<LineUnits>,
+    quote: RefundQuote,
     restock: bool,
 ) -> Result<(Order, Payment), FatalError> {
-    let is_free = payment.amount.amount == 0;
-    // The gateway does not know free orders.
-    let done_at = is_free.then_some(entry.now);
+    let RefundQuote { amount, lines, shipping, ends_order, .. } = quote;
+    // The gateway is not asked for a refund without money.
+    let done_at = (amount == 0).then_some(entry.now);
     let units = Some(lines.iter().map(|named| named.units).sum::<u32>()).filter(|units| *units > 0);
     let lines = Some(lines).filter(|lines| !lines.is_empty() && order.has_several_lines());
-    let refund = Refund { restock, units, lines, done_at, ..next_refund(entry, &payment, amount) };
+    let shipping = Some(shipping).filter(|shipping| *shipping > 0);
+    let refund = Refund { restock, units, lines, shipping, done_at, ..next_refund(entry, &payment, amount) };
     payment.refunds.push(refund);
-    if is_free {
-        let order = complete_refund(tx, entry, order, &payment)?;
-        return Ok((order, payment));
+    if ends_order && is_fully_refunded(&payment) {
+        order = complete_refund(tx, entry, order, &payment)?;
+    } else if ends_order {
+        order = orders::begin_refund(tx, entry, order);
+    } else if amount == 0 {
+        orders::report_partial_refund(tx, &order, Money { amount, ..payment.amount }, units);
     }
-    let order = if refundable(&payment) == 0 { orders::begin_refund(tx, entry, order) } else { order };
-    tx.emit(Event::Due { order_id: order.id });
+    if amount > 0 {
+        tx.emit(Event::Due { order_id: order.id });
+    }
     Ok((order, payment))
 }
 
@@ -162,8 +190,8 @@ pub(super) fn complete_refund(
     orders::complete_refund(tx, entry, order, units)
 }
 
-/// Records a result of the gateway for a refund. When the whole charge is refunded, the order is, too. A completed
-/// refund that fails later is retried, unless the card cannot receive it.
+/// Records a result of the gateway for a refund. An order that has ended is refunded once the whole charge is. A
+/// completed refund that fails later is retried, unless the card cannot receive it.
 ///
 /// Rejects, in this order: `NotFound`, `Stale`. Emits `Refunded` at the end, `PartiallyRefunded` once for each refund
 /// before it, and `Due` for a retry or `RefundUndeliverable` instead.
@@ -206,7 +234,7 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
         if payment.cancel_reason.is_none() {
             orders::record_refund(tx, &order, refund.amount)?;
         }
-        if is_fully_refunded(&payment) {
+        if order.status == Status::Refunding && is_fully_refunded(&payment) {
             order = complete_refund(tx, entry, order, &payment)?;
         } else if refund.was_returned.is_none() && Feature::PartialRefunds.is_active(tx)? {
             // Reported amounts can be added up, and a repeated refund was reported before.
@@ -435,7 +463,7 @@ mod tests {
     }
 
     #[test]
-    fn refund_of_units_that_are_not_left_or_cost_nothing_is_rejected() {
+    fn units_return_at_most_the_money_that_is_left_and_only_the_last_end_the_order() {
         let mut machine = Machine::with_parcels(5);
         machine.paid_parcel(1, 1, 3);
         for invalid in [
@@ -446,20 +474,21 @@ mod tests {
             assert_eq!(refund(&mut machine, invalid), Err(Rejection::BadUnits { left: 3 }.into()));
         }
         refund(&mut machine, request(Some(2 * PRICE + 490), false)).expect("a part is not refunded");
-        assert_eq!(refund(&mut machine, request_units(2, true)), Err(Rejection::BadAmount { left: PRICE }.into()));
-        refund(&mut machine, request_units(1, true)).expect("that is all the money");
-        assert_eq!((machine.order(1).status, machine.counts()), (Status::Refunding, (3, 0, 2)));
-        complete(&mut machine, 1);
-        complete(&mut machine, 2);
-        assert_eq!((machine.order(1).status, machine.counts()), (Status::Refunded, (3, 0, 2)), "the others are kept");
+        refund(&mut machine, request_units(2, true)).expect("there are three");
+        assert_eq!(machine.payment(1).refunds[1].amount, PRICE - 490, "the third unit needs the shipping cost");
+        assert_eq!((machine.order(1).status, machine.counts()), (Status::Confirmed, (4, 0, 1)));
+        refund(&mut machine, request_units(1, false)).expect("there is one");
+        (1..=3).for_each(|number| complete(&mut machine, number));
+        assert_eq!((machine.order(1).status, machine.counts()), (Status::Refunded, (4, 0, 1)));
 
         let mut machine = Machine::with_free_product();
         machine.activate_latest_version();
         machine.run(drops::Command::Schedule(drop(1))).expect("the creator is allowed");
         machine.place(1, 1, 2).expect("there are five");
         machine.pay(1, 1).expect("it is reserved");
-        assert_eq!(refund(&mut machine, request_units(1, true)), Err(Rejection::BadUnits { left: 2 }.into()));
-        refund(&mut machine, request_units(2, true)).expect("those are all");
+        refund(&mut machine, request_units(1, true)).expect("there are two");
+        assert_eq!((machine.order(1).status, machine.counts()), (Status::Confirmed, (4, 0, 1)));
+        refund(&mut machine, request_units(1, true)).expect("there is one");
         assert_eq!((machine.order(1).status, machine.counts()), (Status::Refunded, (5, 0, 0)));
     }
 

@@ -200,6 +200,10 @@ pub struct Payment {
     /// The part of `amount` that is added tax, on which there is no fee. Absent for 0. Since state version 6.
     #[n(21)]
     pub added_tax: Option<u64>,
+    /// How many refunds there were when the buyer withdrew. Later ones count towards the withdrawn units. Since state
+    /// version 6.
+    #[n(22)]
+    pub refunds_before_withdrawal: Option<u32>,
 }
 
 /// A refund of a part of the charge.
@@ -208,7 +212,7 @@ pub struct Refund {
     /// From 1.
     #[n(0)]
     pub number: u32,
-    /// In minor units of the payment's currency.
+    /// In minor units of the payment's currency. It is 0 if only units are given up.
     #[n(1)]
     pub amount: u64,
     /// Whether the units are for sale again after the full refund.

@@ -38,7 +38,7 @@ fn ship(machine: &mut Machine, order: u128) {
 }
 
 fn request(order: u128, units: Option<u32>, shipping: bool, amount: Option<u64>) -> ItemizedRefund {
-    let (order_id, items) = (OrderId::from_u128(order), RefundItems { units, shipping, amount });
+    let (order_id, items) = (OrderId::from_u128(order), RefundItems { units, shipping, amount, shipping_share: None });
     ItemizedRefund {
         order_id,
         creator_id: Some(CREATOR),
@@ -46,14 +46,15 @@ fn request(order: u128, units: Option<u32>, shipping: bool, amount: Option<u64>)
         restock: false,
         expected_refundable: None,
         lines: None,
+        expected_amount: None,
     }
 }
 
 /// Makes and completes a refund of an order, and returns its amount.
 fn refund(machine: &mut Machine, order: u128, command: ItemizedRefund) -> u64 {
     let (order_id, before) = (command.order_id, machine.payment(order));
-    let RefundQuote { amount, .. } =
-        payments::quote_refund(&machine.order(order), &before, command.items, &[]).unwrap();
+    let refundable = payments::Refundable::read(&machine.view, machine.order(order), before.clone()).unwrap();
+    let RefundQuote { amount, .. } = refundable.quote(command.items, &[]).unwrap();
     machine.run(command).expect("it was quoted");
     let (number, result) = (before.refunds.len() as u32 + 1, RefundOutcome::Done { refund_id: "re_1".into() });
     machine.run(payments::ReportRefund { order_id, number, attempt: 1, result }).expect("it is open");

@@ -113,7 +113,7 @@ pub fn awaits_refund(order: &Order, payment: &Payment) -> bool {
     let has_goods = !order.awaits_parcel() && (order.pickup.is_none() || order.collected_at().is_some());
     let is_answer = |refund: &Refund| {
         order.withdrawn_at.is_some_and(|at| refund.requested_at >= at)
-            && refund.amount > refund.shipping.unwrap_or_default()
+            && (refund.units.is_some() || refund.amount > refund.shipping.unwrap_or_default())
     };
     payments::is_withdrawal_open(order, payment) && !(has_goods && payment.refunds.iter().any(is_answer))
 }

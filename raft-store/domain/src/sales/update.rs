@@ -3,7 +3,7 @@
 use std::collections::btree_map::Entry as MapEntry;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Counts, Filter, Mode, Sale, buyers, table};
+use super::{Counts, Filter, ItemSales, Mode, Sale, backfill, buyers, items, table};
 use crate::drops::{self, Drop};
 use crate::earnings::{self, DayFigures};
 use crate::orders::{self, Order};
@@ -36,6 +36,7 @@ pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
         }
     }
     let (mut sums, mut modes) = (Sums::default(), None);
+    let counts_items = Feature::ItemSales.is_active(tx)?;
     for id in ids {
         let Some((order, payment)) = paid_order(tx, id)? else { continue };
         let drop = drops::get_cached(tx, order.drop_id)?.ok_or_else(|| without_drop(id))?;
@@ -44,7 +45,9 @@ pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
             Some(before) => (before.mode, before.main_drop_id),
             None => (mode_of(tx, &mut modes, &payment)?, drop.main_drop_id),
         };
-        let sale = Sale { changed_index: entry.index, mode, main_drop_id, ..derive(tx, &drop, &order, &payment)? };
+        let items = counts_items.then(|| items::of_order(&order, &payment));
+        let sale =
+            Sale { changed_index: entry.index, mode, main_drop_id, items, ..derive(tx, &drop, &order, &payment)? };
         let old_keys = before.as_ref().map(|before| index_keys(id, before)).unwrap_or_default();
         let new_keys = index_keys(id, &sale);
         old_keys.difference(&new_keys).for_each(|key| tx.delete(key));
@@ -55,6 +58,12 @@ pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
                 sums.add(Some(&*tx), before, -1)?;
             }
             sums.add(Some(&*tx), &sale, 1)?;
+        }
+        if before.as_ref().is_none_or(|before| before.items != sale.items) {
+            if let Some(before) = &before {
+                sums.add_items(Some(&*tx), before, -1)?;
+            }
+            sums.add_items(Some(&*tx), &sale, 1)?;
         }
         tx.flush();
     }
@@ -88,6 +97,7 @@ fn derive(view: &dyn View, drop: &Drop, order: &Order, payment: &Payment) -> Res
         mode: Mode::Test,
         days: earnings::figures_by_day(drop, order, payment, &history),
         main_drop_id: None,
+        items: None,
         pickup_at: order.slot().filter(|_| Filter::Confirmed.accepts(order, payment)).map(|slot| slot.starts_at),
     })
 }
@@ -129,6 +139,7 @@ fn without_drop(id: OrderId) -> FatalError {
 struct Sums {
     counts: BTreeMap<Vec<u8>, Counts>,
     days: BTreeMap<Vec<u8>, DayFigures>,
+    items: BTreeMap<Vec<u8>, ItemSales>,
 }
 
 impl Sums {
@@ -145,11 +156,24 @@ impl Sums {
         Ok(())
     }
 
-    /// `None` for a day on which no money has moved after all.
+    /// The same for the sales of its items.
+    fn add_items(&mut self, stored: Option<&dyn View>, sale: &Sale, sign: i64) -> Result<(), FatalError> {
+        for drop in std::iter::once(sale.drop_id).chain(sale.main_drop_id) {
+            for item in sale.items.iter().flatten() {
+                cached(&mut self.items, stored, items::item_key(drop, &item.sku))?.add(item, sign);
+            }
+        }
+        Ok(())
+    }
+
+    /// `None` for a day on which no money has moved after all, and for an item of which nothing stays sold.
     fn into_rows(self) -> impl Iterator<Item = (Vec<u8>, Option<Vec<u8>>)> {
         let counts = self.counts.into_iter().map(|(key, counts)| (key, Some(codec::encode(&counts))));
+        let items = self.items.into_iter().map(|(key, item)| (key, (!item.is_empty()).then(|| codec::encode(&item))));
         let days = self.days.into_iter();
-        counts.chain(days.map(|(key, day)| (key, (day != DayFigures::default()).then(|| codec::encode(&day)))))
+        counts
+            .chain(items)
+            .chain(days.map(|(key, day)| (key, (day != DayFigures::default()).then(|| codec::encode(&day)))))
     }
 }
 
@@ -177,6 +201,9 @@ pub(crate) fn expected_rows(view: &dyn View) -> Result<Vec<Row>, FatalError> {
         let Some((order, payment)) = paid else { continue };
         let drop = drops::get(view, order.drop_id)?.ok_or_else(|| without_drop(id))?;
         let mut sale = derive(view, &drop, &order, &payment)?;
+        if backfill::has_items(view)? || stored.as_ref().is_some_and(|stored| stored.items.is_some()) {
+            sale.items = Some(items::of_order(&order, &payment));
+        }
         if let Some(stored) = stored {
             (sale.mode, sale.main_drop_id) = (stored.mode, stored.main_drop_id);
             sale.changed_index = stored.changed_index.max(order.version).max(payment.version);
@@ -184,6 +211,7 @@ pub(crate) fn expected_rows(view: &dyn View) -> Result<Vec<Row>, FatalError> {
         rows.extend(index_keys(id, &sale).into_iter().map(|key| (key, Vec::new())));
         rows.insert(table::sale_key(id).to_vec(), codec::encode(&sale));
         sums.add(None, &sale, 1)?;
+        sums.add_items(None, &sale, 1)?;
     }
     rows.extend(sums.into_rows().filter_map(|(key, value)| Some((key, value?))));
     Ok(rows.into_iter().collect())

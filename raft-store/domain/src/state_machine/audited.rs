@@ -377,7 +377,11 @@ fn payment_event(
         ItemizedRefund(it) => {
             let named = it.lines.iter().flatten().fold(0, |sum: u32, line| sum.saturating_add(line.units));
             let has_lines = named > 0 && Feature::Carts.is_active(view)?;
+            let units = if has_lines { Some(named) } else { it.items.units };
             let what = match it.items {
+                payments::RefundItems { amount: Some(amount), .. } if units.is_some() => {
+                    format!("units={} amount={amount}", units.unwrap_or_default())
+                }
                 items if has_lines => format!("units={named} shipping={}", items.shipping),
                 payments::RefundItems { amount: Some(amount), .. } => format!("amount={amount}"),
                 payments::RefundItems { units: None, shipping: false, .. } => "amount=all".to_owned(),

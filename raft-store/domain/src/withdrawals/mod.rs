@@ -67,6 +67,7 @@ fn submit(tx: &mut Tx, entry: &Entry, command: Submit) -> Result<Reply, ApplyErr
         messaging::mail_about_order(tx, entry, id, Kind::WithdrawalReceived, order.buyer_id, order_id)?;
     }
     mail_creator(tx, entry, creator_mail_id.filter(|_| is_in_force(&order)), Kind::OrderWithdrawn, &order)?;
+    payments::record_withdrawal(tx, entry, &order)?;
     orders::set_withdrawn(tx, entry, order, true, &lines);
     Ok(received)
 }
@@ -113,6 +114,22 @@ fn revoke(tx: &mut Tx, entry: &Entry, command: Revoke) -> Result<Reply, ApplyErr
         orders::set_withdrawn(tx, entry, order, false, &[]);
     }
     Ok(Reply::Revoked)
+}
+
+/// Removes a notice that came during a payment which was declined. It was for a purchase that did not take place, and
+/// must not hold up the next payment of the order. Emits `WithdrawalRevoked`.
+pub(crate) fn follow_payment(tx: &mut Tx, entry: &Entry, reply: &payments::Reply) -> Result<(), FatalError> {
+    if let payments::Reply::Changed(order, _) = reply
+        && order.status == Status::Reserved
+        && order.withdrawn_at.is_some()
+        && Feature::GivenUpUnits.is_active(tx)?
+    {
+        if let Some(notice) = table::get(tx, order.id)? {
+            table::delete(tx, &notice);
+        }
+        orders::set_withdrawn(tx, entry, order.clone(), false, &[]);
+    }
+    Ok(())
 }
 
 /// Whether the buyer has pressed the pay button, and the order has neither failed nor been refunded in full.

@@ -314,10 +314,11 @@ impl Sale {
         let refund = ItemizedRefund {
             order_id,
             creator_id: Some(CREATOR),
-            items: RefundItems { units: None, shipping: false, amount: None },
+            items: RefundItems { units: None, shipping: false, amount: None, shipping_share: None },
             restock: true,
             expected_refundable: None,
             lines: Some(order.lines().map(|line| LineUnits { sku: line.sku.into(), units: 1 }).collect()),
+            expected_amount: None,
         };
         Some(refund.into())
     }

@@ -138,9 +138,16 @@ fn lines_keep_their_bytes() {
         "refunds-of-lines.txt",
         vec![("refund", Refund { lines: lines(), ..money::refunded_payment().refunds.remove(0) })],
     );
-    let (order_id, items) = (ORDER, RefundItems { units: None, shipping: true, amount: None });
-    let refund =
-        ItemizedRefund { order_id, creator_id: None, items, restock: true, expected_refundable: None, lines: lines() };
+    let (order_id, items) = (ORDER, RefundItems { units: None, shipping: true, amount: None, shipping_share: None });
+    let refund = ItemizedRefund {
+        order_id,
+        creator_id: None,
+        items,
+        restock: true,
+        expected_refundable: None,
+        lines: lines(),
+        expected_amount: None,
+    };
     let content = stored_address().address;
     let notice = withdrawals::Submit {
         order_id,

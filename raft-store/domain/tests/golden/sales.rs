@@ -17,7 +17,7 @@ use livedrop_domain::state_machine::testing::Machine;
 pub fn commands() -> Vec<Command> {
     let (creator_id, order_id, Shipment { carrier, number, link, .. }) = (CREATOR, ORDER, shipment());
     let (country, address) = ("CH".parse().expect("two letters"), stored_address().address);
-    let items = RefundItems { units: Some(2), shipping: true, amount: Some(3) };
+    let items = RefundItems { units: Some(2), shipping: true, amount: Some(3), shipping_share: None };
     vec![
         CorrectShipment {
             creator_id,
@@ -35,6 +35,7 @@ pub fn commands() -> Vec<Command> {
             restock: true,
             expected_refundable: Some(4),
             lines: None,
+            expected_amount: None,
         }
         .into(),
         shipping::SetPickup { order_id, buyer_id: BUYER, starts_at: NOW, name: stored_address().address }.into(),
@@ -148,4 +149,25 @@ fn rows_of_sales_keep_their_keys_and_bytes() {
     check("refunds-of-shipping.txt", vec![("refund", refund)]);
     let refund = Refund { undeliverable: Some(true), ..money::refunded_payment().refunds.remove(1) };
     check("undeliverable-refunds.txt", vec![("refund", refund)]);
+}
+
+#[test]
+fn given_up_units_and_sales_by_item_keep_their_bytes() {
+    let refund = ItemizedRefund {
+        order_id: ORDER,
+        creator_id: None,
+        items: RefundItems { units: Some(1), shipping: false, amount: None, shipping_share: Some(true) },
+        restock: false,
+        expected_refundable: None,
+        lines: None,
+        expected_amount: Some(5),
+    };
+    check("refunds-of-shares.txt", vec![("refund", refund)]);
+    let payment = payments::Payment { refunds_before_withdrawal: Some(1), ..money::refunded_payment() };
+    check("payments-with-withdrawals.txt", vec![("payment", payment)]);
+    let mut machine = Machine::with_parcels(5);
+    machine.paid_parcel(1, 1, 2);
+    let prefixes = [keys::SALE, keys::SALE_ITEM, keys::SALE_ITEM_BACKFILL];
+    let own = machine.view.0.into_iter().filter(|(key, _)| prefixes.contains(&key[0]));
+    check_bytes("rows-of-item-sales.txt", own.map(|(key, value)| (hex(&key), value)).collect());
 }

@@ -89,6 +89,11 @@ impl SellerOrder {
         self.sale.lines.iter().map(|line| line.units_left()).sum()
     }
 
+    /// The units that are still to be shipped or collected.
+    pub fn units_to_deliver(&self) -> u32 {
+        self.sale.lines.iter().filter_map(|line| line.owed_units).sum()
+    }
+
     pub fn units(&self) -> u32 {
         crate::orders::units(&self.sale.lines)
     }
@@ -105,9 +110,17 @@ impl SellerOrder {
         Ok(others)
     }
 
-    /// A free order is refunded too, to take back its units.
+    /// A free order is refunded too, to take back its units. After a lost dispute, withdrawn units can still be given up
+    /// without money.
     pub fn can_refund(&self) -> bool {
-        self.sale.status == OrderStatus::Confirmed && !self.is_disputed()
+        let settles_withdrawal = self.sale.dispute == Some(Dispute::Lost) && self.sale.is_withdrawal_open();
+        self.sale.status == OrderStatus::Confirmed && (!self.is_disputed() || settles_withdrawal)
+    }
+
+    /// Whether all its units were refunded before any was shipped, and some shipping cost was not.
+    pub fn has_only_shipping_left(&self) -> bool {
+        let Sale { refundable_shipping, shipments, .. } = &self.sale;
+        self.can_refund() && self.units_left() == 0 && shipments.is_empty() && refundable_shipping.amount > 0
     }
 
     /// What the seller has to return in another way. During a dispute that is left to the buyer's bank.

@@ -21,11 +21,12 @@ use crate::serving::request_context::RequestContext;
 use crate::{t, text};
 
 /// What the API's fields are called in its errors.
-const LABELS: [(&str, &str); 6] = [
+const LABELS: [(&str, &str); 7] = [
     ("line_units", "refund-the-units"),
     ("lines", "refund-the-units"),
     ("units", "refund-the-units"),
     ("shipping", "refund-the-shipping"),
+    ("shipping_share", "refund-the-shipping"),
     ("amount", "refund-the-amount"),
     ("restock", "refund-the-restock"),
 ];
@@ -47,13 +48,13 @@ struct LineField<'a> {
     hint: String,
     typed: &'a str,
     error: Option<&'a str>,
-    /// Units without a price cannot be refunded one by one.
+    /// Whether it has units left.
     is_offered: bool,
 }
 
 impl RefundPage {
-    fn is_free(&self) -> bool {
-        self.order.sale.amount.amount == 0
+    fn has_money(&self) -> bool {
+        self.order.sale.refundable.amount > 0
     }
 
     fn line_fields(&self) -> Vec<LineField<'_>> {
@@ -61,13 +62,17 @@ impl RefundPage {
         let mut fields = Vec::new();
         for (position, (line, (product, variant))) in lines.iter().zip(distinct_names(lines)).enumerate() {
             let hint = text("refund-units-hint").with("amount", format::money(&line.unit_price));
+            let mut hint = hint.with("count", line.units_left()).to_string();
+            if line.delivered_units.is_some() && line.owed_units.is_some() {
+                hint = format!("{hint}. {}", t("refund-undelivered-first"));
+            }
             fields.push(LineField {
                 id: if position == 0 { "units".to_owned() } else { format!("units-{position}") },
                 label: html::t("refund-units-of").with("item", product_with_variant(&product, &variant)),
-                hint: hint.with("count", line.units_left()).to_string(),
+                hint,
                 typed: self.typed.units.get(position).map_or("", String::as_str),
                 error: self.refusal.at_line(position),
-                is_offered: line.units_left() > 0 && line.unit_price.amount > 0,
+                is_offered: line.units_left() > 0,
             });
         }
         fields
@@ -77,9 +82,14 @@ impl RefundPage {
         self.order.sale.refundable_shipping.amount > 0
     }
 
-    /// Whether choosing among items and shipping can give anything but the whole order.
+    /// Whether the parcel can get lighter, and still be sent.
+    fn has_shipping_share(&self) -> bool {
+        self.has_shipping() && self.order.units_to_deliver() > 0 && self.order.units_left() > 1
+    }
+
+    /// Whether anything but the whole order can be refunded.
     fn has_parts(&self) -> bool {
-        self.has_shipping() || self.order.units_left() > 1 && self.line_fields().iter().any(|field| field.is_offered)
+        self.has_money() || self.order.units_left() > 1
     }
 }
 
@@ -94,6 +104,41 @@ struct ReviewPage {
     /// The units that are refunded, and what remains of the order.
     items: Vec<Item>,
     remaining: String,
+}
+
+impl ReviewPage {
+    fn question(&self) -> String {
+        self.words("refund-confirm-title", "refund-remove-title")
+    }
+
+    fn button_label(&self) -> String {
+        self.words("refund-confirm", "refund-remove")
+    }
+
+    fn words(&self, with_money: &'static str, without_money: &'static str) -> String {
+        if self.quote.amount.amount == 0 {
+            text(without_money).with("count", self.quote.units).to_string()
+        } else {
+            text(with_money).with("amount", &self.amount).to_string()
+        }
+    }
+
+    /// What the seller should know before confirming.
+    fn notes(&self) -> String {
+        let ReviewPage { quote, order, .. } = self;
+        let has_no_share =
+            !self.typed.shipping_share.is_empty() && self.typed.what == "part" && quote.shipping.amount == 0;
+        let notes = [
+            (quote.amount.amount > 0, "refund-confirm-note"),
+            (quote.amount.amount == 0, "refund-no-money"),
+            (has_no_share && quote.kept_shipping.is_none(), "refund-no-share"),
+            (quote.kept_shipping.is_some(), "refund-kept-shipping-note"),
+            (quote.units == order.units_left() && order.is_unshipped(), "refund-not-shipped"),
+            (quote.units < order.units_left() && order.units_to_deliver() > quote.units, "refund-rest-owed"),
+            (true, "refund-final"),
+        ];
+        notes.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| t(id)).collect::<Vec<_>>().join(" ")
+    }
 }
 
 pub async fn show(
@@ -127,7 +172,7 @@ pub async fn review(
     let order = SellerOrder::load(&context, &id).await?;
     let typed = RefundForm::new(&fields)?;
     // The back button leads here after a refund, and must not offer the same one again.
-    if !order.can_refund() || typed.seen.is_some_and(|seen| seen != order.sale.refundable.amount) {
+    if !order.can_refund() || typed.is_outdated(&order) {
         return render_form(&context, StatusCode::CONFLICT, order, typed, Refusal::new("", t("refund-changed")));
     }
     let choice = match typed.choice(&order.sale.amount.currency).and_then(|choice| choice.check(&order)) {
@@ -161,6 +206,10 @@ pub async fn review(
 pub async fn submit(context: RequestContext, Path(id): Path<String>, form: UploadForm) -> Result<Page, PageError> {
     let order = SellerOrder::load(&context, &id).await?;
     let typed = RefundForm::new(&form.fields)?;
+    // Without money, the API cannot tell that another window has removed the same units already.
+    if typed.total == Some(0) && order.can_refund() && typed.is_outdated(&order) {
+        return render_form(&context, StatusCode::CONFLICT, order, typed, Refusal::new("", t("refund-changed")));
+    }
     let sent = match typed.seen {
         Some(seen) => {
             let choice = match typed.choice(&order.sale.amount.currency) {
@@ -169,7 +218,7 @@ pub async fn submit(context: RequestContext, Path(id): Path<String>, form: Uploa
             };
             let (api, restock) = (context.api(), !typed.restock.is_empty());
             let call = match order.is_sale {
-                true => api.request(op::CreateRefund::new(&id, choice.to_request(&order, restock, seen))),
+                true => api.request(op::CreateRefund::new(&id, choice.to_request(&order, &typed))),
                 false => api.request(op::RefundOrder::new(&id, choice.to_basic_request(restock, seen))),
             };
             call.idempotent().execute().await
@@ -201,7 +250,7 @@ async fn render_refusal(
     };
     let refusal = match problem.errors.first().map(|error| error.pointer.trim_start_matches('/')) {
         None => Refusal::new("", &problem.detail),
-        Some("amount") if typed.what == "amount" => Refusal::new("amount", field_error_text(&problem, &LABELS)),
+        Some("amount") if !typed.amount.is_empty() => Refusal::new("amount", field_error_text(&problem, &LABELS)),
         Some(_) => Refusal::new("", field_error_text(&problem, &LABELS)),
     };
     render_form(context, status, SellerOrder::load(context, id).await?, typed, refusal)
@@ -224,7 +273,8 @@ async fn submit_old_form(context: &RequestContext, order: &SellerOrder, form: Ol
     let units = form.units.filter(|units| Some(*units) != form.all_units);
     let amount = form.amount.filter(|_| units.is_none());
     // That form had the box ticked for shipped orders too.
-    let refund = RefundRequest { amount, restock: form.restock.is_some() && !order.is_shipped(), units };
+    let restock = form.restock.is_some() && order.sale.shipments.is_empty();
+    let refund = RefundRequest { amount, restock, units };
     let key = form.key.unwrap_or_else(|| format!("studio-refund-{}", order.sale.id));
     context.api().request(op::RefundOrder::new(&order.sale.id, refund)).idempotency_key(&key).execute().await?;
     Ok(refunded(order))

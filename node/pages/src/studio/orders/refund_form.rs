@@ -15,26 +15,36 @@ use crate::{t, text};
 
 /// The fields as they were typed. The confirmation sends them again.
 pub struct RefundForm {
-    /// `all`, `items` or `amount`.
+    /// `all` or `part`.
     pub what: String,
     /// For each line of the order.
     pub units: Vec<String>,
     pub shipping: String,
+    pub shipping_share: String,
     pub amount: String,
     pub restock: String,
     /// What was left of the order when the form was shown, in minor units.
     pub seen: Option<u64>,
+    /// The units that were left then, which a refund without money changes too.
+    pub seen_units: Option<u64>,
+    /// The sum that is confirmed, in minor units.
+    pub total: Option<u64>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Choice {
     All,
-    /// The units of each line.
-    Items {
-        units: Vec<u32>,
-        shipping: bool,
-    },
-    Amount(u64),
+    Part(Part),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Part {
+    /// For each line.
+    units: Vec<u32>,
+    shipping: bool,
+    shipping_share: bool,
+    /// In place of the price of the units, if any are chosen.
+    amount: Option<u64>,
 }
 
 /// Why a refund is refused.
@@ -75,15 +85,33 @@ impl RefundForm {
     pub fn new(fields: &[(String, String)]) -> Result<Self, PageError> {
         let values = |name: &'static str| fields.iter().filter(move |(other, _)| other == name).map(|(_, value)| value);
         let value = |name| values(name).next().cloned().unwrap_or_default();
-        let seen = values("seen").next().map(|seen| seen.parse::<u64>()).transpose();
-        Ok(RefundForm {
+        let number = |name| {
+            let number = values(name).next().map(|number| number.parse::<u64>()).transpose();
+            number.map_err(|error| PageError::InvalidForm(error.to_string()))
+        };
+        let form = RefundForm {
             what: value("what"),
             units: values("units").cloned().collect(),
             shipping: value("shipping"),
+            shipping_share: value("shipping_share"),
             amount: value("amount"),
             restock: value("restock"),
-            seen: seen.map_err(|error| PageError::InvalidForm(error.to_string()))?,
+            seen: number("seen")?,
+            seen_units: number("seen_units")?,
+            total: number("total")?,
+        };
+        // The form of the last release has two choices for a part, and also sends the fields of the other one.
+        Ok(match form.what.as_str() {
+            "items" => RefundForm { what: "part".to_owned(), amount: String::new(), ..form },
+            "amount" => RefundForm { what: "part".to_owned(), units: Vec::new(), shipping: String::new(), ..form },
+            _ => form,
         })
+    }
+
+    /// Whether the order has had a refund since the form was shown.
+    pub fn is_outdated(&self, order: &SellerOrder) -> bool {
+        self.seen.is_some_and(|seen| seen != order.sale.refundable.amount)
+            || self.seen_units.is_some_and(|seen| seen != u64::from(order.units_left()))
     }
 
     /// An empty form begins with the units that the buyer has withdrawn.
@@ -91,7 +119,7 @@ impl RefundForm {
         let named = order.sale.withdrawn_lines.as_deref().unwrap_or_default();
         let withdrawn = order.sale.lines.iter().map(|line| units_in(named, line));
         if self.what.is_empty() && withdrawn.clone().any(|units| units > 0) {
-            (self.what, self.units) = ("items".to_owned(), withdrawn.map(|units| units.to_string()).collect());
+            (self.what, self.units) = ("part".to_owned(), withdrawn.map(|units| units.to_string()).collect());
         }
     }
 
@@ -99,36 +127,44 @@ impl RefundForm {
     pub fn choice(&self, currency: &str) -> Result<Choice, Refusal> {
         match self.what.as_str() {
             "all" => Ok(Choice::All),
-            "items" => {
-                let parse = |(line, typed): (usize, &String)| {
-                    let units = if typed.trim().is_empty() { Ok(0) } else { parse_count(typed) };
-                    let units = units.ok().and_then(|units| u32::try_from(units).ok());
-                    units.ok_or_else(|| Refusal::of_line(line, t("refund-wrong-units")))
-                };
-                let units = self.units.iter().enumerate().map(parse).collect::<Result<Vec<_>, _>>()?;
-                match !self.shipping.is_empty() {
-                    false if units.iter().all(|units| *units == 0) => Err(Refusal::of_line(0, t("refund-no-items"))),
-                    shipping => Ok(Choice::Items { units, shipping }),
-                }
-            }
-            "amount" => match parse_amount(&self.amount, currency) {
-                Ok(money) if money.amount > 0 => Ok(Choice::Amount(money.amount)),
-                Err(why) if !self.amount.trim().is_empty() => {
-                    Err(Refusal::new("amount", text("refund-wrong-amount").with("why", translated(why))))
-                }
-                _ => Err(Refusal::new("amount", t("refund-no-amount"))),
-            },
+            "part" => self.part(currency).map(Choice::Part),
             _ => Err(Refusal::new("what", t("refund-no-choice"))),
+        }
+    }
+
+    fn part(&self, currency: &str) -> Result<Part, Refusal> {
+        let parse = |(line, typed): (usize, &String)| {
+            let units = if typed.trim().is_empty() { Ok(0) } else { parse_count(typed) };
+            let units = units.ok().and_then(|units| u32::try_from(units).ok());
+            units.ok_or_else(|| Refusal::of_line(line, t("refund-wrong-units")))
+        };
+        let units = self.units.iter().enumerate().map(parse).collect::<Result<Vec<_>, _>>()?;
+        let amount = (!self.amount.trim().is_empty()).then(|| parse_amount(&self.amount, currency)).transpose();
+        let amount =
+            amount.map_err(|why| Refusal::new("amount", text("refund-wrong-amount").with("why", translated(why))))?;
+        let amount = amount.map(|money| money.amount);
+        let has_units = units.iter().any(|units| *units > 0);
+        let shipping = !self.shipping.is_empty();
+        let shipping_share = !self.shipping_share.is_empty() && !shipping;
+        match amount {
+            Some(_) if shipping || shipping_share => Err(Refusal::new("amount", t("refund-amount-or-shipping"))),
+            Some(0) if !has_units => Err(Refusal::new("amount", t("refund-no-amount"))),
+            None if !has_units && !shipping => Err(Refusal::new("what", t("refund-no-items"))),
+            _ => Ok(Part { units, shipping, shipping_share, amount }),
         }
     }
 
     /// The form again, filled in.
     pub fn url(&self, order: &SellerOrder) -> String {
-        let RefundForm { what, units, shipping, amount, .. } = self;
         let path = format!("{}/refund", order.url());
-        let mut fields = vec![("what", what.as_str()), ("shipping", shipping.as_str()), ("amount", amount.as_str())];
+        let mut fields = vec![
+            ("what", self.what.as_str()),
+            ("shipping", self.shipping.as_str()),
+            ("shipping_share", self.shipping_share.as_str()),
+            ("amount", self.amount.as_str()),
+        ];
         // An empty one would be left out, and the next taken for its line.
-        fields.extend(units.iter().map(|units| ("units", if units.is_empty() { "0" } else { units.as_str() })));
+        fields.extend(self.units.iter().map(|units| ("units", if units.is_empty() { "0" } else { units.as_str() })));
         url(&path, &fields)
     }
 }
@@ -136,70 +172,71 @@ impl RefundForm {
 impl Choice {
     /// Refuses more than is left of the order.
     pub fn check(self, order: &SellerOrder) -> Result<Self, Refusal> {
-        match &self {
-            Choice::Items { units, .. } => {
-                let left = order.sale.lines.iter().map(|line| line.units_left());
-                if let Some((line, (_, left))) =
-                    units.iter().zip(left).enumerate().find(|(_, (units, left))| *units > left)
-                {
-                    return Err(Refusal::of_line(line, text("refund-too-many").with("count", left)));
-                }
-            }
-            Choice::Amount(amount) if *amount > order.sale.refundable.amount => {
-                let left = format::money(&order.sale.refundable);
-                return Err(Refusal::new("amount", text("refund-too-much").with("amount", left)));
-            }
-            _ => {}
+        let Choice::Part(part) = &self else { return Ok(self) };
+        let left = order.sale.lines.iter().map(|line| line.units_left());
+        if let Some((line, (_, left))) =
+            part.units.iter().zip(left).enumerate().find(|(_, (units, left))| *units > left)
+        {
+            return Err(Refusal::of_line(line, text("refund-too-many").with("count", left)));
+        }
+        if part.amount.is_some_and(|amount| amount > order.sale.refundable.amount) {
+            let left = format::money(&order.sale.refundable);
+            return Err(Refusal::new("amount", text("refund-too-much").with("amount", left)));
         }
         Ok(self)
     }
 
     /// The units of each line of the order, if some are chosen.
     pub fn units(&self, order: &SellerOrder) -> Option<Vec<u32>> {
-        let Choice::Items { units, .. } = self else { return None };
-        let mut units = units.clone();
+        let Choice::Part(part) = self else { return None };
+        let mut units = part.units.clone();
         units.resize(order.sale.lines.len(), 0);
         units.iter().any(|units| *units > 0).then_some(units)
     }
 
     /// A single line is named by `units`, which also works before all nodes know of lines.
     pub fn to_query(&self, order: &SellerOrder) -> QuoteRefund {
-        match self {
-            Choice::All => QuoteRefund::default(),
-            Choice::Items { shipping, .. } => {
-                let query = QuoteRefund::builder().shipping(*shipping);
-                match self.units(order).as_deref() {
-                    None => query.build(),
-                    Some([units]) => query.units(*units).build(),
-                    Some(units) => {
-                        query.line_units(units.iter().map(u32::to_string).collect::<Vec<_>>().join(",")).build()
-                    }
-                }
-            }
-            Choice::Amount(amount) => QuoteRefund::builder().amount(*amount).build(),
+        let Choice::Part(part) = self else { return QuoteRefund::default() };
+        let query = QuoteRefund::builder()
+            .shipping(part.shipping)
+            .maybe_shipping_share(part.shipping_share.then_some(true))
+            .maybe_amount(part.amount);
+        match self.units(order).as_deref() {
+            None => query.build(),
+            Some([units]) => query.units(*units).build(),
+            Some(units) => query.line_units(units.iter().map(u32::to_string).collect::<Vec<_>>().join(",")).build(),
         }
     }
 
-    /// Refunds nothing unless `seen` is still what is left of the order.
-    pub fn to_request(&self, order: &SellerOrder, restock: bool, seen: u64) -> NewRefund {
-        let QuoteRefund { units, line_units, shipping, amount, .. } = self.to_query(order);
+    /// Refunds nothing unless what is left of the order, and the sum, are still as `form` has shown them.
+    pub fn to_request(&self, order: &SellerOrder, form: &RefundForm) -> NewRefund {
+        let QuoteRefund { units, line_units, shipping, shipping_share, amount, .. } = self.to_query(order);
         let lines = line_units.and(self.units(order)).map(|units| {
             let chosen = order.sale.lines.iter().zip(units).filter(|(_, units)| *units > 0);
             chosen.map(|(line, units)| LineUnits::new(&line.sku, units)).collect::<Vec<_>>()
         });
-        let refund = NewRefund::builder().maybe_units(units).maybe_lines(lines).maybe_shipping(shipping);
-        refund.maybe_amount(amount).restock(restock).expected_refundable(seen).build()
+        NewRefund::builder()
+            .maybe_units(units)
+            .maybe_lines(lines)
+            .maybe_shipping(shipping)
+            .maybe_shipping_share(shipping_share)
+            .maybe_amount(amount)
+            .restock(!form.restock.is_empty())
+            .maybe_expected_refundable(form.seen)
+            .maybe_expected_amount(form.total)
+            .build()
     }
 
     /// The quote during an upgrade, when the API has none and orders have one line: the last units go back with all that
     /// is left.
     pub fn to_basic_quote(&self, order: &SellerOrder) -> RefundQuote {
         let left = order.sale.refundable.amount;
-        let (amount, units) = match (self, self.basic_units()) {
-            (_, Some(units)) if units < order.units_left() => {
+        let request = self.to_basic_request(false, left);
+        let (amount, units) = match (request.units, request.amount) {
+            (Some(units), _) if units < order.units_left() => {
                 (order.sale.unit_price.amount.saturating_mul(units.into()), units)
             }
-            (Choice::Amount(amount), _) if *amount < left => (*amount, 0),
+            (None, Some(amount)) if amount < left => (amount, 0),
             _ => (left, order.units_left()),
         };
         RefundQuote::builder()
@@ -212,18 +249,10 @@ impl Choice {
             .build()
     }
 
-    /// The request during an upgrade.
+    /// The request during an upgrade. The API refuses it if it has both units and an amount.
     pub fn to_basic_request(&self, restock: bool, seen: u64) -> RefundRequest {
-        let amount = match self {
-            Choice::All => Some(seen),
-            Choice::Items { .. } => None,
-            Choice::Amount(amount) => Some(*amount),
-        };
-        RefundRequest { amount, restock, units: self.basic_units() }
-    }
-
-    fn basic_units(&self) -> Option<u32> {
-        let Choice::Items { units, .. } = self else { return None };
-        Some(units.first().copied().unwrap_or_default())
+        let Choice::Part(part) = self else { return RefundRequest { amount: Some(seen), restock, units: None } };
+        let units = part.units.first().copied().unwrap_or_default();
+        RefundRequest { amount: part.amount, restock, units: (units > 0 || part.amount.is_none()).then_some(units) }
     }
 }

@@ -4,6 +4,7 @@ use askama::Template;
 use axum::extract::{Path, Query};
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus};
+use livedrop_proto::rest::sales::SaleEventKind;
 use serde::Deserialize;
 
 use super::order::{SellerOrder, open_withdrawal};
@@ -83,7 +84,7 @@ pub async fn show(
     Page::render(&OrderPage {
         frame: context.frame().with_linked_styles(),
         done: done(&params.done, &order),
-        warnings: warnings(&order),
+        warnings: warnings(&order).into_iter().chain(unused_shipping(&order, &same_parcel)).collect(),
         badges: badges(sale),
         lines: pictures.views(&sale.drop_id, &sale.lines),
         same_parcel,
@@ -102,8 +103,11 @@ pub async fn show(
 fn done(form: &str, order: &SellerOrder) -> Option<&'static str> {
     let sale = &order.sale;
     let is_pending = sale.pending_refunds.amount > 0;
+    let last_refund = sale.timeline.iter().rfind(|event| event.kind == SaleEventKind::Refunded);
+    let last_refund = last_refund.and_then(|event| event.amount.as_ref());
     Some(t(match form {
         "refund" if is_pending => "sales-done-refund-started",
+        "refund" if last_refund.is_some_and(|amount| amount.amount == 0) => "sales-done-removed",
         "refund" if sale.totals.refunds > 0 || sale.status == OrderStatus::Refunded => "sales-done-refunded",
         "ship" if order.is_shipped() => "sales-done-shipped",
         "ship" if !sale.shipments.is_empty() => "sales-done-partly-shipped",
@@ -132,6 +136,17 @@ fn warnings(order: &SellerOrder) -> Vec<String> {
     let rehearsal = order.is_open_rehearsal().then(|| t("sales-rehearsal").to_owned());
     let hold = order.sale.shipping_hold.map(|_| t("sales-on-hold-note").to_owned());
     dispute.into_iter().chain(withdrawal).chain(rehearsal).chain(hold).collect()
+}
+
+/// Points to shipping cost that was kept for a parcel which will not be sent after all.
+fn unused_shipping(order: &SellerOrder, same_parcel: &[SellerOrder]) -> Option<String> {
+    let mut parcel = same_parcel.iter().chain([order]);
+    if parcel.clone().any(|one| one.units_left() > 0 || !one.sale.shipments.is_empty()) {
+        return None;
+    }
+    let sale = &parcel.find(|one| one.has_only_shipping_left())?.sale;
+    let warning = text("sales-unused-shipping").with("reference", &sale.reference);
+    Some(warning.with("amount", format::money(&sale.refundable_shipping)).to_string())
 }
 
 fn subtotal(order: &SellerOrder) -> u64 {

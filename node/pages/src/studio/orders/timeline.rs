@@ -35,6 +35,9 @@ fn entry(event: &SaleEvent) -> Option<Entry> {
         SaleEventKind::ShipmentUndone => "sales-event-shipment-undone",
         SaleEventKind::AddressCorrected => "sales-event-address-corrected",
         SaleEventKind::RefundRequested => "sales-event-refund-started",
+        SaleEventKind::Refunded if event.amount.as_ref().is_some_and(|money| money.amount == 0) => {
+            "sales-event-removed"
+        }
         SaleEventKind::Refunded => "sales-event-refunded",
         SaleEventKind::DisputeLost => "sales-event-dispute-lost",
         SaleEventKind::Withdrawn => "sales-event-withdrawn",

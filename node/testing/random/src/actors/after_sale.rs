@@ -28,6 +28,9 @@ impl Actor<'_> {
                     sentence += &format!(" for 1 {sku}");
                 }
                 self.memory.paid_back.remove(&order.id);
+                if !sale.is_withdrawal_open() {
+                    self.memory.refunded_since_withdrawal.remove(&order.id);
+                }
                 Some(Act::answered(sentence, &self.site.call(buyer, "POST /v1/withdrawal_notices", notice)))
             }
             AfterSale::RevokeWithdrawal => {
@@ -74,7 +77,17 @@ impl Actor<'_> {
         let withdrawn = sale.withdrawn_lines.as_ref().filter(|lines| !lines.is_empty());
         let body = match what {
             Refund::Everything => json!({"restock": restock}),
-            Refund::OneUnit(sku) if order.units_left_of(sku) == 0 => return None,
+            Refund::OneUnit(sku) | Refund::UnitAndShare(sku) | Refund::UnitWithoutMoney(sku)
+                if order.units_left_of(sku) == 0 =>
+            {
+                return None;
+            }
+            Refund::UnitAndShare(sku) => {
+                json!({"lines": [{"sku": sku, "units": 1}], "shipping_share": true, "restock": restock})
+            }
+            Refund::UnitWithoutMoney(sku) => {
+                json!({"lines": [{"sku": sku, "units": 1}], "amount": 0, "restock": restock})
+            }
             Refund::OneUnit(sku) => json!({"lines": [{"sku": sku, "units": 1}], "restock": restock}),
             Refund::Shipping if sale.refundable_shipping.amount == 0 => return None,
             Refund::Shipping => json!({"shipping": true}),
@@ -82,12 +95,14 @@ impl Actor<'_> {
             Refund::WithdrawnUnits => json!({"lines": withdrawn?, "restock": restock}),
             Refund::WithdrawnAmount => {
                 let prices = withdrawn?.iter().map(|line| u64::from(line.units) * order.unit_cents(&line.sku));
-                json!({"amount": Some(prices.sum::<u64>()).filter(|cents| *cents > 0)?})
+                json!({"amount": Some(order.with_added_tax(prices.sum())).filter(|cents| *cents > 0)?})
             }
         };
         let part = match what {
             Refund::Everything => "all".to_owned(),
             Refund::OneUnit(sku) => format!("1 {sku}"),
+            Refund::UnitAndShare(sku) => format!("1 {sku} and its share of shipping"),
+            Refund::UnitWithoutMoney(sku) => format!("1 {sku}, without money,"),
             Refund::Shipping => "the shipping cost".to_owned(),
             Refund::Goodwill => format!("{GOODWILL_CENTS} cents"),
             Refund::WithdrawnUnits => "the withdrawn units".to_owned(),
@@ -96,8 +111,16 @@ impl Actor<'_> {
         let restocks = if body["restock"] == true { ", and restocks" } else { "" };
         let response = self.site.call(drop.seller, &format!("POST /v1/orders/{}/refunds", order.id), body);
         let act = Act::answered(format!("{} refunds {part} of {order}{restocks}", drop.seller), &response);
+        // The amount may have been for this unit instead.
+        if act.is_accepted() && matches!(what, Refund::UnitWithoutMoney(_)) {
+            self.memory.paid_back.remove(&order.id);
+        }
         if act.is_accepted() && what == Refund::WithdrawnAmount {
             self.memory.paid_back.insert(order.id.clone());
+        }
+        if act.is_accepted() && sale.is_withdrawal_open() && matches!(what, Refund::WithdrawnAmount | Refund::Goodwill)
+        {
+            self.memory.refunded_since_withdrawal.insert(order.id.clone());
         }
         Some(act)
     }

@@ -53,8 +53,16 @@ fn settle_withdrawal(scene: &mut Scene) -> Option<Step> {
 
 fn refund(scene: &mut Scene) -> Option<Step> {
     let order = paid(scene, |_| true)?;
-    let unit = Refund::OneUnit(line(scene, order)?);
-    let what = scene.rng().one_of(&[Refund::Everything, unit, unit, Refund::Shipping, Refund::Goodwill]);
+    let sku = line(scene, order)?;
+    let what = scene.rng().one_of(&[
+        Refund::Everything,
+        Refund::OneUnit(sku),
+        Refund::OneUnit(sku),
+        Refund::UnitAndShare(sku),
+        Refund::UnitWithoutMoney(sku),
+        Refund::Shipping,
+        Refund::Goodwill,
+    ]);
     Some(Step::AfterSale { order, action: AfterSale::Refund { what, restock: scene.rng().chance(50) } })
 }
 

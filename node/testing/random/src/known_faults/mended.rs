@@ -5,9 +5,9 @@ use super::stories::{
     publish, visit,
 };
 use crate::people::Person::{self, *};
-use crate::plan::{Plan, Turn};
+use crate::plan::{Plan, PlannedItem, Turn};
 use crate::steps::{
-    AfterSale, AskedPick, Checkout, Label, Manage, Operate, Sight, Sku, Step, Subject, Version, Visit, Which,
+    AfterSale, AskedPick, Checkout, Label, Manage, Operate, Refund, Sight, Sku, Step, Subject, Version, Visit, Which,
 };
 
 pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
@@ -37,9 +37,38 @@ pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     buyer_has_a_cart_and_an_offer,
     waiter_has_two_choices,
     entrants_want_the_same_items,
+    cart_is_exported,
+    withdrawal_is_paid_back_as_an_amount,
+    shipping_of_a_free_item_is_refunded,
     latecomer_wants_what_is_left,
     two_devices_edit_one_list,
 ];
+
+fn refund(what: Refund) -> Step {
+    Step::AfterSale { order: ann_in(A), action: AfterSale::Refund { what, restock: false } }
+}
+
+fn cart_is_exported() -> Vec<Step> {
+    let items = [2_000, 4_500].map(|cents| PlannedItem { stock: 2, cents }).to_vec();
+    vec![publish(Plan { items, ..pieces() }), order(Ann, "mug"), ann_sets("bowl", 2), ann_pays(A)]
+}
+
+fn withdrawal_is_paid_back_as_an_amount() -> Vec<Step> {
+    vec![
+        publish(Plan { ships: true, ..pieces() }),
+        order(Ann, "mug"),
+        ann_sets("bowl", 1),
+        ann_pays(A),
+        Step::AfterSale { order: ann_in(A), action: AfterSale::Withdraw { sku: Some("mug") } },
+        refund(Refund::WithdrawnAmount),
+        refund(Refund::WithdrawnUnits),
+    ]
+}
+
+fn shipping_of_a_free_item_is_refunded() -> Vec<Step> {
+    let plan = Plan { items: vec![PlannedItem { stock: 1, cents: 0 }], ships: true, ..Plan::default() };
+    vec![publish(plan), order(Ann, "mug"), ann_pays(A), refund(Refund::Shipping)]
+}
 
 fn room(plan: Plan) -> Step {
     publish(Plan { turn: Turn::WaitingRoom, ..plan })

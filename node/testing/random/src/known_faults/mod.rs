@@ -6,7 +6,7 @@
 mod mended;
 mod stories;
 
-use crate::rules::{Expectation, Finding, Moment, books, delivery, pages, refunds, refusals};
+use crate::rules::{Expectation, Finding, Moment, delivery, pages, refusals};
 use crate::steps::{AfterSale, Step};
 use crate::view::OrderView;
 
@@ -32,24 +32,6 @@ pub const KNOWN_FAULTS: &[KnownFault] = &[
         breaks: &[refusals::PRICE_CAN_BE_CORRECTED],
         explains: |case| Some(case.is_refused_with("wrong_status")),
         story: stories::price_is_wrong,
-    },
-    KnownFault {
-        behaviour: "The export has the amounts of an order's lines only as their sum",
-        breaks: &[books::EXPORT_HAS_LINE_AMOUNTS],
-        explains: |case| Some(case.order()?.lines.len() > 1),
-        story: stories::cart_is_exported,
-    },
-    KnownFault {
-        behaviour: "A withdrawal cannot be settled with money that has gone back as an amount",
-        breaks: &[refunds::NOT_REFUNDED_TWICE],
-        explains: |_| Some(true),
-        story: stories::withdrawal_is_paid_back_as_an_amount,
-    },
-    KnownFault {
-        behaviour: "An order ends when all its money is refunded, although units are still owed",
-        breaks: &[refunds::REST_IS_STILL_OWED],
-        explains: |case| Some(case.moment.after.sale(&case.order()?.id)?.refundable.amount == 0),
-        story: stories::shipping_of_a_free_item_is_refunded,
     },
     KnownFault {
         behaviour: "A corrected address does not reach an order that joins the parcel at the checkout",

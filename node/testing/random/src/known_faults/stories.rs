@@ -2,7 +2,7 @@
 
 use crate::people::Person::{self, *};
 use crate::plan::{LEAD_SECONDS, Plan, PlannedItem};
-use crate::steps::{AfterSale, Card, Checkout, Destination, Label, Manage, Refund, Sight, Sku, Step, Visit, Which};
+use crate::steps::{AfterSale, Card, Checkout, Destination, Label, Manage, Sight, Sku, Step, Visit, Which};
 
 pub(super) const A: Label = Label('A');
 pub(super) const B: Label = Label('B');
@@ -59,10 +59,6 @@ fn after_sale(action: AfterSale) -> Step {
     Step::AfterSale { order: ann_in(A), action }
 }
 
-fn refund(what: Refund) -> Step {
-    after_sale(AfterSale::Refund { what, restock: false })
-}
-
 pub(super) fn look(at: Sight) -> Step {
     Step::Look { who: Ann, drop: A, at }
 }
@@ -77,28 +73,6 @@ pub fn seller_has_two_places() -> Vec<Step> {
 
 pub fn price_is_wrong() -> Vec<Step> {
     vec![publish(pieces()), manage(Manage::Reprice { sku: "vase" })]
-}
-
-pub fn cart_is_exported() -> Vec<Step> {
-    let items = [2_000, 4_500].map(|cents| PlannedItem { stock: 2, cents }).to_vec();
-    vec![publish(Plan { items, ..pieces() }), order(Ann, "mug"), ann_sets("bowl", 2), ann_pays(A)]
-}
-
-pub fn withdrawal_is_paid_back_as_an_amount() -> Vec<Step> {
-    vec![
-        publish(Plan { ships: true, ..pieces() }),
-        order(Ann, "mug"),
-        ann_sets("bowl", 1),
-        ann_pays(A),
-        after_sale(AfterSale::Withdraw { sku: Some("mug") }),
-        refund(Refund::WithdrawnAmount),
-        refund(Refund::WithdrawnUnits),
-    ]
-}
-
-pub fn shipping_of_a_free_item_is_refunded() -> Vec<Step> {
-    let plan = Plan { items: vec![PlannedItem { stock: 1, cents: 0 }], ships: true, ..Plan::default() };
-    vec![publish(plan), order(Ann, "mug"), ann_pays(A), refund(Refund::Shipping)]
 }
 
 pub fn address_is_corrected_during_a_checkout() -> Vec<Step> {

@@ -1,7 +1,10 @@
 //! A refund gives back what the seller meant, and leaves the rest of the order alone.
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::orders::OrderStatus;
-use livedrop_proto::rest::sales::Sale;
+use livedrop_proto::rest::sales::{Fulfillment, Sale, SalesSummary};
 
 use super::{Expectation, Finding, Moment, Rule};
 use crate::actors::GOODWILL_CENTS;
@@ -14,7 +17,11 @@ pub const REST_IS_STILL_OWED: Expectation = Expectation("Only a refund of everyt
 pub const RESTOCK_IS_A_CHOICE: Expectation =
     Expectation("Refunded units go on sale again exactly if the seller says so");
 
-pub const RULES: &[Rule] = &[amount_is_as_meant, rest_is_still_owed, restock_is_a_choice];
+pub const UNITS_ADD_UP: Expectation = Expectation("Each ordered unit is to deliver, delivered or given up");
+pub const ITEM_SALES_AGREE: Expectation = Expectation("The sales by item are the sums of the lines of the orders");
+
+pub const RULES: &[Rule] =
+    &[amount_is_as_meant, rest_is_still_owed, restock_is_a_choice, units_add_up, item_sales_agree];
 
 /// A refund that the shop has accepted.
 struct Accepted<'a> {
@@ -37,7 +44,7 @@ impl<'a> Accepted<'a> {
     fn units(&self) -> u32 {
         match self.what {
             Refund::Everything => self.order.units_left(),
-            Refund::OneUnit(_) => 1,
+            Refund::OneUnit(_) | Refund::UnitAndShare(_) | Refund::UnitWithoutMoney(_) => 1,
             Refund::WithdrawnUnits => self.before.withdrawn_lines.iter().flatten().map(|line| line.units).sum(),
             Refund::Shipping | Refund::Goodwill | Refund::WithdrawnAmount => 0,
         }
@@ -45,48 +52,119 @@ impl<'a> Accepted<'a> {
 
     fn withdrawn_cents(&self) -> u64 {
         let lines = self.before.withdrawn_lines.iter().flatten();
-        lines.map(|line| u64::from(line.units) * self.order.unit_cents(&line.sku)).sum()
+        self.order.with_added_tax(lines.map(|line| u64::from(line.units) * self.order.unit_cents(&line.sku)).sum())
     }
 }
 
 fn amount_is_as_meant(moment: &Moment, findings: &mut Vec<Finding>) {
     let Some(refund) = Accepted::of(moment) else { return };
     let order = refund.order;
-    let left = refund.before.refundable.amount;
-    let refunded = left - refund.after.refundable.amount;
-    let shipping = refund.before.refundable_shipping.amount;
-    // The last units take the shipping cost with them, unless they were shipped.
-    let with_last_units = if refund.units() == order.units_left() && !order.is_delivered() { shipping } else { 0 };
+    let Accepted { before, after, .. } = refund;
+    let left = before.refundable.amount;
+    let refunded = left - after.refundable.amount;
+    let shipping = before.refundable_shipping.amount;
+    // Each refund rounds the tax anew.
+    let rounding = if order.added_tax.is_some() { before.timeline.len() as u64 } else { 0 };
+    // The last units take the shipping cost with them, unless they were shipped or another order needs it.
+    let with_last_units =
+        if refund.units() == order.units_left() && before.shipments.is_empty() { shipping } else { 0 };
+    let others_may_need = if before.same_parcel.is_empty() { 0 } else { with_last_units };
     if refund.what == Refund::WithdrawnUnits && moment.memory.paid_back.contains(&order.id) {
-        if refunded > with_last_units {
+        if refunded > with_last_units + rounding {
             findings.push(NOT_REFUNDED_TWICE.broken(format!("{order} gets another {refunded}")));
         }
         return;
     }
-    let meant = match refund.what {
-        Refund::Everything => left,
-        Refund::OneUnit(sku) => order.unit_cents(sku) + with_last_units,
-        Refund::Shipping => shipping,
-        Refund::Goodwill => GOODWILL_CENTS,
-        Refund::WithdrawnUnits => refund.withdrawn_cents() + with_last_units,
-        Refund::WithdrawnAmount => refund.withdrawn_cents(),
+    // Earlier refunds by amount may have left less than the units cost, or may count towards withdrawn ones.
+    let of_units = |price: u64, most_shipping: u64| {
+        let may_be_paid = moment.memory.refunded_since_withdrawal.contains(&order.id);
+        let least = if may_be_paid { 0 } else { price.min(left - shipping) };
+        (least + with_last_units - others_may_need).saturating_sub(rounding)..=price + most_shipping + rounding
     };
-    // Earlier refunds by amount may have left less than the units cost.
-    let left_for_units = left - shipping + with_last_units;
-    let least = if refund.units() > 0 { meant.min(left_for_units) } else { meant };
-    if !(least..=meant).contains(&refunded) {
-        findings.push(AMOUNT_IS_AS_MEANT.broken(format!("{order} gets {refunded} back, not {meant}")));
+    let unit = |sku| order.with_added_tax(order.unit_cents(sku));
+    let exactly = |cents: u64| cents..=cents;
+    let meant = match refund.what {
+        Refund::Everything => left - others_may_need..=left,
+        Refund::OneUnit(sku) => of_units(unit(sku), with_last_units),
+        Refund::UnitAndShare(sku) => of_units(unit(sku), shipping),
+        Refund::UnitWithoutMoney(_) => exactly(0),
+        Refund::Shipping => exactly(shipping),
+        Refund::Goodwill => exactly(GOODWILL_CENTS),
+        Refund::WithdrawnUnits => of_units(refund.withdrawn_cents(), with_last_units),
+        Refund::WithdrawnAmount => exactly(refund.withdrawn_cents()),
+    };
+    if !meant.contains(&refunded) {
+        findings.push(AMOUNT_IS_AS_MEANT.broken(format!("{order} gets {refunded} back, not {meant:?}")));
     }
 }
 
+/// An amount that is all the money counts as a refund of everything.
 fn rest_is_still_owed(moment: &Moment, findings: &mut Vec<Finding>) {
     let Some(refund) = Accepted::of(moment) else { return };
     let order = refund.order;
     let is_by_amount = matches!(refund.what, Refund::Goodwill | Refund::WithdrawnAmount);
+    if is_by_amount && refund.after.refundable.amount == 0 {
+        return;
+    }
     let rest = order.units_left() - refund.units();
-    if rest > 0 && !is_by_amount && !order.is_delivered() && refund.after.status != OrderStatus::Confirmed {
-        let text = format!("{order} is {:?}, although {rest} units were not refunded", refund.after.status);
+    let kept: u32 = refund.after.lines.iter().map(OrderLine::units_left).sum();
+    let should_end = rest == 0 && refund.after.refundable.amount == 0;
+    if kept != rest || should_end == (refund.after.status == OrderStatus::Confirmed) {
+        let text = format!("{order} is {:?} with {kept} units, and {rest} were not refunded", refund.after.status);
         findings.push(REST_IS_STILL_OWED.broken(text).for_order(&order.id));
+    }
+}
+
+fn changed_sales<'a>(moment: &'a Moment) -> impl Iterator<Item = &'a Sale> {
+    let sales = moment.changed_sales().flat_map(|(_, sales)| sales);
+    sales.filter(|sale| moment.before.sale(&sale.id) != Some(*sale))
+}
+
+fn units_add_up(moment: &Moment, findings: &mut Vec<Finding>) {
+    for sale in changed_sales(moment).filter(|sale| sale.country.is_some() || sale.pickup.is_some()) {
+        let name = moment.name_of(&sale.id);
+        for line in sale.lines.iter().filter(|line| !line.no_shipping) {
+            let owed = line.owed_units.unwrap_or(0);
+            let given_up = line.refunded_units.unwrap_or(0);
+            // Delivered units that were refunded afterwards count as given up.
+            let delivered = line.delivered_units.unwrap_or(0).min(line.units_left());
+            if owed + delivered + given_up != line.quantity {
+                let text = format!("{name} has {} {}: {owed}, {delivered} and {given_up}", line.quantity, line.sku);
+                findings.push(UNITS_ADD_UP.broken(text).for_order(&sale.id));
+            }
+        }
+        let is_owed = sale.lines.iter().any(|line| line.owed_units.is_some());
+        let is_listed = sale.fulfillment == Fulfillment::ToShip || sale.shipping_hold.is_some();
+        if sale.pickup.is_none() && is_owed != is_listed {
+            let text = format!("{name} is {:?}, and has units to deliver: {is_owed}", sale.fulfillment);
+            findings.push(UNITS_ADD_UP.broken(text).for_order(&sale.id));
+        }
+    }
+}
+
+fn item_sales_agree(moment: &Moment, findings: &mut Vec<Finding>) {
+    let changed: BTreeSet<&String> = changed_sales(moment).map(|sale| &sale.drop_id).collect();
+    for drop in moment.after.drops.values().filter(|drop| changed.contains(&drop.id)) {
+        let parts: Vec<&String> = if drop.family == drop.label {
+            moment.after.family(drop).map(|part| &part.id).collect()
+        } else {
+            vec![&drop.id]
+        };
+        let sales = moment.after.sales[&drop.seller].iter().filter(|sale| parts.contains(&&sale.drop_id));
+        let mut summed: BTreeMap<&str, [u64; 2]> = BTreeMap::new();
+        for line in sales.flat_map(|sale| &sale.lines) {
+            let [units, cents] = summed.entry(&line.sku).or_default();
+            *units += u64::from(line.units_left());
+            *cents += line.amount().amount - line.refunded_amount.as_ref().map_or(0, |refunded| refunded.amount);
+        }
+        summed.retain(|_, sums| *sums != [0, 0]);
+        let summary: SalesSummary = moment.site.get(drop.seller, &format!("/v1/me/sales/summary?drop_id={}", drop.id));
+        let items = summary.items.iter().flatten();
+        let shown: BTreeMap<&str, [u64; 2]> =
+            items.map(|item| (item.sku.as_str(), [item.units, item.amount.amount])).collect();
+        if shown != summed {
+            findings.push(ITEM_SALES_AGREE.broken_in(drop, format!("They are {shown:?}, not {summed:?}")));
+        }
     }
 }
 

@@ -1,4 +1,4 @@
-//! The mail to a buyer who was refunded, or whose free order was cancelled.
+//! The mail to a buyer who was refunded, or whose units were given up without money.
 
 use livedrop_domain::drops::Phase;
 use livedrop_domain::messaging::Mail;
@@ -10,7 +10,7 @@ use livedrop_schema::order_json::receipt_shape;
 use livedrop_texts::t;
 
 use super::order_mails::{OrderMail, row};
-use super::{Occasion, Written, line_label};
+use super::{MailContent, Occasion, Written, line_label};
 use crate::wording::money;
 
 pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
@@ -18,12 +18,10 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     let Some(payment) = payments::get(view, order.id)? else { return Ok(None) };
     let Some(about) = OrderMail::read(view, order)? else { return Ok(None) };
     let receipt = receipt_shape(view, order, &payment)?;
-    if receipt.refunded.amount == 0 {
-        let is_free_and_cancelled = receipt.amount.amount == 0 && order.status == Status::Refunded;
-        let paragraphs = vec![t("mail-cancelled-text").to_owned()];
-        return Ok(is_free_and_cancelled.then(|| about.content("mail-cancelled-subject", paragraphs, Vec::new())));
-    }
     let refunds = refunds_of(mail, &payment.refunds);
+    if refunds.iter().all(|refund| refund.amount == 0) {
+        return Ok(refunds.last().map(|last| without_money(&about, &receipt, &refunds, last.units.is_none())));
+    }
     let rows = rows(&receipt, &refunds);
     let is_by_bank = refunds.iter().any(|refund| refund.is_by_bank());
     let is_paid_outside = refunds.iter().any(|refund| refund.is_paid_outside());
@@ -39,14 +37,38 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     Ok(Some(about.content("mail-refund-subject", vec![text], rows)))
 }
 
-fn rows(receipt: &Receipt, refunds: &[&payments::Refund]) -> Vec<(String, String)> {
-    let refunded_now: u64 = refunds.iter().map(|refund| refund.amount).sum();
+/// The mail about units that were given up although no money went back, or none was left.
+fn without_money(about: &OrderMail, receipt: &Receipt, refunds: &[&payments::Refund], ends_order: bool) -> MailContent {
+    let text = match (ends_order, receipt.amount.amount) {
+        (true, 0) => "mail-cancelled-text",
+        (true, _) => "mail-cancelled-after-refund",
+        (false, _) => "mail-removed-text",
+    };
+    let mut rows = item_rows(receipt, refunds);
+    if let [only] = &receipt.lines[..] {
+        let units = refunds.iter().filter_map(|refund| refund.units);
+        rows.extend(units.map(|units| row(t("withdrawal-item"), line_label(units, only))));
+    }
+    if receipt.refunded.amount > 0 {
+        rows.push(row(t("mail-refund-total"), money(&receipt.refunded)));
+    }
+    let subject = if ends_order { "mail-cancelled-subject" } else { "mail-removed-subject" };
+    about.content(subject, vec![t(text).to_owned()], rows)
+}
+
+/// The units that refunds of an order with several lines name.
+fn item_rows(receipt: &Receipt, refunds: &[&payments::Refund]) -> Vec<(String, String)> {
     let refunded_lines = refunds.iter().flat_map(|refund| refund.lines.iter().flatten());
     let item = |named: &LineUnits| {
         let line = receipt.lines.iter().find(|line| line.sku == named.sku)?;
         Some(row(t("withdrawal-item"), line_label(named.units, line)))
     };
-    let mut rows: Vec<_> = refunded_lines.filter_map(item).collect();
+    refunded_lines.filter_map(item).collect()
+}
+
+fn rows(receipt: &Receipt, refunds: &[&payments::Refund]) -> Vec<(String, String)> {
+    let refunded_now: u64 = refunds.iter().map(|refund| refund.amount).sum();
+    let mut rows = item_rows(receipt, refunds);
     rows.push(row(t("mail-refund-paid"), money(&receipt.amount)));
     if (1..receipt.refunded.amount).contains(&refunded_now) {
         let this_refund = Money { amount: refunded_now, currency: receipt.refunded.currency.clone() };

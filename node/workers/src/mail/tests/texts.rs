@@ -688,6 +688,7 @@ fn receipt_and_refund_list_their_lines() {
         restock: false,
         expected_refundable: None,
         lines: Some(vec![orders::LineUnits { sku: "shade".into(), units: 2 }]),
+        expected_amount: None,
     });
     let result = RefundOutcome::Done { refund_id: "re_1".into() };
     backend.execute(ReportRefund { order_id, number: 1, attempt: 1, result });

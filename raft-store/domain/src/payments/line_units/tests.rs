@@ -50,7 +50,15 @@ fn named(lines: &[(&str, u32)]) -> Vec<LineUnits> {
 
 fn request(lines: &[(&str, u32)], restock: bool) -> ItemizedRefund {
     let (items, lines) = (RefundItems::default(), Some(named(lines)));
-    ItemizedRefund { order_id: ORDER, creator_id: None, items, restock, expected_refundable: None, lines }
+    ItemizedRefund {
+        order_id: ORDER,
+        creator_id: None,
+        items,
+        restock,
+        expected_refundable: None,
+        lines,
+        expected_amount: None,
+    }
 }
 
 /// Makes and completes a refund, and returns its amount.
@@ -92,7 +100,10 @@ fn lines_are_refunded_at_their_prices_and_the_earnings_follow() {
     assert_eq!(refund(&mut machine, request(&[("mug", 1)], false)), Ok(1_250));
     assert_eq!((available(&machine), machine.order(1).status), (vec![4, 4, 4], Status::Confirmed));
     let first = machine.payment(1).refunds.remove(0);
-    assert_eq!((first.units, ["lamp", "mug", "card"].map(|sku| first.units_of(sku))), (Some(3), [1, 2, 0]));
+    assert_eq!(
+        (first.units, ["lamp", "mug", "card"].map(|sku| first.units_of(&machine.order(1), sku))),
+        (Some(3), [1, 2, 0])
+    );
     let books = sales::books(&machine.view, Scope::Drop(drop(1).drop_id), 0..u32::MAX).expect("readable");
     let totals = books.totals(0..u32::MAX).into_values().next().expect("there is one currency");
     assert_eq!((totals.sales, totals.shipping, totals.net()), (13_748, 490, 4_999 + 490));
@@ -111,11 +122,10 @@ fn lines_must_fit_the_order() {
         (&[("mug", 0)][..], bad(0, Some(3))),
         (&[("mug", 1), ("vase", 1)][..], bad(1, None)),
         (&[("mug", 2), ("mug", 2)][..], bad(1, None)),
-        (&[("card", 1)][..], Rejection::FreeUnits),
     ] {
         assert_eq!(refund(&mut machine, request(lines, false)), Err(rejection.into()), "{lines:?}");
     }
-    let items = RefundItems { amount: Some(1), ..RefundItems::default() };
+    let items = RefundItems { amount: Some(1), shipping: true, ..RefundItems::default() };
     let both = ItemizedRefund { items, ..request(&[("mug", 1)], false) };
     assert_eq!(refund(&mut machine, both), Err(Rejection::BadUnits { left: 6 }.into()));
 }

@@ -138,9 +138,19 @@ fn collected_order_is_not_restocked_until_that_is_undone() {
     machine.now.0 += 1;
     assert_eq!(collect(&mut machine, 1, true), Ok(Some(first)));
     let refund = || {
-        let (creator_id, items) =
-            (Some(drop(1).creator_id), RefundItems { units: Some(1), shipping: false, amount: None });
-        ItemizedRefund { order_id, creator_id, items, restock: true, expected_refundable: None, lines: None }
+        let (creator_id, items) = (
+            Some(drop(1).creator_id),
+            RefundItems { units: Some(1), shipping: false, amount: None, shipping_share: None },
+        );
+        ItemizedRefund {
+            order_id,
+            creator_id,
+            items,
+            restock: true,
+            expected_refundable: None,
+            lines: None,
+            expected_amount: None,
+        }
     };
     assert_eq!(machine.run(refund()), Err(payments::Rejection::RestockShipped.into()));
     let requested_by = drop(1).creator_id;

@@ -102,8 +102,8 @@ pub fn cart_commands() -> BoxedStrategy<Command> {
             shipping::Ship { creator_id, parcels: vec![parcel] }.into()
         }),
         4 => refund.prop_map(|(order_id, creator_id, lines, shipping, restock)| {
-            let (items, creator_id) = (RefundItems { units: None, shipping, amount: None }, Some(creator_id));
-            ItemizedRefund { order_id, creator_id, items, restock, expected_refundable: None, lines: Some(lines) }.into()
+            let (items, creator_id) = (RefundItems { units: None, shipping, amount: None, shipping_share: None }, Some(creator_id));
+            ItemizedRefund { order_id, creator_id, items, restock, expected_refundable: None, lines: Some(lines), expected_amount: None }.into()
         }),
         1 => (notices::content(), lines()).prop_map(|(content, lines)| {
             let (order_id, lines) = (PAID, Some(lines));

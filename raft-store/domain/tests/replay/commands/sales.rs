@@ -27,8 +27,11 @@ pub fn sales_commands() -> BoxedStrategy<Command> {
     let shipment_id = || prop_oneof![4 => Just(1), 1 => 0..4_u32];
     let items = prop_oneof![
         4 => (option::weighted(0.7, 0..3_u32), any::<bool>())
-            .prop_map(|(units, shipping)| RefundItems { units, shipping, amount: None }),
-        2 => (0..9_000_u64).prop_map(|amount| RefundItems { units: None, shipping: false, amount: Some(amount) }),
+            .prop_map(|(units, shipping)| RefundItems { units, shipping, amount: None, shipping_share: None }),
+        2 => (0..9_000_u64).prop_map(|amount| RefundItems { units: None, shipping: false, amount: Some(amount), shipping_share: None }),
+        1 => (1..3_u32, prop_oneof![Just(None), Just(Some(0_u64)), Just(Some(700))]).prop_map(|(units, amount)| {
+            RefundItems { units: Some(units), shipping: false, amount, shipping_share: amount.is_none().then_some(true) }
+        }),
     ];
     let refund =
         (order_id(), option::weighted(0.8, creator()), items, any::<bool>(), option::weighted(0.1, Just(1_u64)));
@@ -60,7 +63,7 @@ pub fn sales_commands() -> BoxedStrategy<Command> {
             SetNoShow { creator_id, order_id, is_no_show }.into()
         }),
         3 => refund.prop_map(|(order_id, creator_id, items, restock, expected_refundable)| {
-            ItemizedRefund { order_id, creator_id, items, restock, expected_refundable, lines: None }.into()
+            ItemizedRefund { order_id, creator_id, items, restock, expected_refundable, lines: None, expected_amount: None }.into()
         }),
     ]
     .boxed()

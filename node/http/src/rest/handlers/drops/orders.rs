@@ -24,7 +24,7 @@ use crate::rest::consistency;
 use crate::rest::handlers::orders::buyer_email;
 use crate::rest::handlers::sales::csv::money_cells;
 use crate::rest::handlers::sales::drop_cache::DropCache;
-use crate::rest::handlers::sales::shape::{refunded_units, sum, totals_shape};
+use crate::rest::handlers::sales::shape::{refunded_amounts, refunded_units, sum, totals_shape};
 use crate::rest::middleware::identity::{Caller, Manager};
 use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
@@ -101,7 +101,7 @@ pub fn wants_csv(headers: &HeaderMap) -> bool {
 const HEADER: &str = "id,buyer_id,product_id,sku,quantity,amount,currency,status,created_at,hold_expires_at,log_index,\
                       total,buyer_name,withdrawn_at,buyer_email,reference,paid_at,country,tax_percent,refunded_units,\
                       livemode,sales,shipping,refunds,disputes,fee,net,tax,revenue,line,unit_price,\
-                      receipt_date\r\n";
+                      receipt_date,line_amount,line_refunds\r\n";
 /// Orders read at once.
 pub const CHUNK_ORDERS: usize = 500;
 
@@ -186,7 +186,9 @@ impl Rows {
         let totals = sale.as_ref().filter(|_| index == 0).map(|sale| sale.totals).unwrap_or_default();
         let amounts = money_cells(&totals_shape(totals), amount.currency.as_str());
         let receipt_date = sale.as_ref().map_or("", |sale| sale.receipt_date.as_str());
-        write!(table, "{amounts},{},{},{receipt_date}\r\n", index + 1, format::money(line.unit_price).decimal())
+        write!(table, "{amounts},{},{},{receipt_date},", index + 1, format::money(line.unit_price).decimal())?;
+        let refunded = sale.as_ref().map_or(Money { amount: 0, ..amount }, |sale| sale.line_refunds[index]);
+        write!(table, "{},{}\r\n", format::money(line.amount()).decimal(), format::money(refunded).decimal())
     }
 }
 
@@ -197,6 +199,7 @@ struct Sale {
     tax_percent: String,
     livemode: bool,
     totals: Totals,
+    line_refunds: Vec<Money>,
 }
 
 impl Sale {
@@ -216,6 +219,7 @@ impl Sale {
             tax_percent: earnings::tax_rate(drop, order).map(format_percent).unwrap_or_default(),
             livemode: modes.is_live(&payment),
             totals: sum(&earnings::figures_by_day(drop, order, &payment, &history)),
+            line_refunds: refunded_amounts(order, &payment),
         }))
     }
 }

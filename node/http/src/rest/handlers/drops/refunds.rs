@@ -6,8 +6,8 @@ use axum::extract::{Path, State};
 use futures_util::future::join_all;
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::payments::{self, Payment, RequestRefund};
-use livedrop_domain::{AccountId, DropId, FatalError, Money, OrderId, Rejection, View, drops};
+use livedrop_domain::payments::{self, ItemizedRefund, RefundItems, RefundQuote, Refundable, RequestRefund};
+use livedrop_domain::{AccountId, DropId, FatalError, Feature, Money, OrderId, Rejection, View, drops};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
 use livedrop_schema::format;
@@ -24,8 +24,8 @@ use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency, error_codes};
 
-/// An order with the amount to refund, or with the reason why it is skipped.
-type Planned = (Order, Result<u64, Text>);
+/// An order with its refund, or with the reason why it is skipped.
+type Planned = (Order, Result<RefundQuote, Text>);
 
 /// Refund and restock several orders of a drop.
 pub async fn refund(
@@ -78,12 +78,13 @@ async fn refund_orders(
     let foreign = || text(if drop.is_some() { "field-order-of-drop" } else { "field-own-order" });
 
     let (mut validator, mut seen, mut plan) = (Validator::default(), HashSet::new(), Vec::<Planned>::new());
+    let named: HashSet<OrderId> = found.iter().flatten().map(|(order, _)| order.id).collect();
     for (index, found) in found.into_iter().enumerate() {
         let own = found.filter(|(order, _)| is_of_drop(order));
         let own = validator.require(own, &format!("/order_ids/{index}"), foreign());
-        if let Some((order, payment)) = own.filter(|(order, _)| seen.insert(order.id)) {
-            let amount = refundable(&order, payment.as_ref());
-            plan.push((order, amount));
+        if let Some((order, refundable)) = own.filter(|(order, _)| seen.insert(order.id)) {
+            let quote = full_refund(&order, refundable.map(|one| one.together_with(|id| named.contains(&id))));
+            plan.push((order, quote));
         }
     }
     validator.finish()?;
@@ -115,26 +116,25 @@ fn read_order(
     drops: &mut DropCache,
     id: &str,
     creator_id: AccountId,
-) -> Result<Option<(Order, Option<Payment>)>, FatalError> {
+) -> Result<Option<(Order, Option<Refundable>)>, FatalError> {
     let Ok(id) = id.parse::<OrderId>() else { return Ok(None) };
     let Some(order) = orders::get(view, id)? else { return Ok(None) };
     if drops.of(view, &order)?.creator_id != creator_id {
         return Ok(None);
     }
-    Ok(Some((order, payments::get(view, id)?)))
+    let refundable = payments::get(view, id)?.map(|payment| Refundable::read(view, order.clone(), payment));
+    Ok(Some((order, refundable.transpose()?)))
 }
 
-/// What is left of the charge, or why the order cannot be refunded and restocked.
-fn refundable(order: &Order, payment: Option<&Payment>) -> Result<u64, Text> {
+/// The refund of all that is left, or why the order cannot be refunded and restocked.
+fn full_refund(order: &Order, refundable: Option<Refundable>) -> Result<RefundQuote, Text> {
     let explain = |rejection| Problem::from(Rejection::Payments(rejection)).detail().clone();
-    match payment.filter(|_| order.status == Status::Confirmed) {
+    match refundable.filter(|_| order.status == Status::Confirmed) {
         None => Err(explain(payments::Rejection::WrongStatus { status: order.status })),
-        Some(payment) if payment.is_disputed() => Err(explain(payments::Rejection::Disputed)),
-        Some(_) if order.shipping.as_ref().is_some_and(|shipping| shipping.shipped_at.is_some()) => {
-            Err(text("detail-refunds-shipped"))
-        }
+        Some(refundable) if refundable.payment.is_disputed() => Err(explain(payments::Rejection::Disputed)),
+        Some(_) if order.is_shipped() => Err(text("detail-refunds-shipped")),
         Some(_) if order.collected_at().is_some() => Err(text("pickup-no-restock")),
-        Some(payment) => Ok(payment.charged() - payment.refund_requested()),
+        Some(refundable) => refundable.quote(RefundItems::default(), &[]).map_err(explain),
     }
 }
 
@@ -147,34 +147,56 @@ async fn request_refunds(
     plan: &mut [Planned],
 ) -> Result<u64, Problem> {
     let mut proposals = Vec::new();
-    for (order, amount) in plan.iter_mut() {
-        let Ok(left) = amount.clone() else { continue };
-        let (order_id, is_operator) = (order.id, false);
-        // With its amount, the state machine rejects a refund whose order has changed since.
-        let refund =
-            RequestRefund { order_id, requested_by, is_operator, amount: Some(left), restock: true, units: None };
-        proposals.push(async move { (amount, state.propose(&context.request_id, refund).await) });
+    for (order, planned) in plan.iter_mut() {
+        let Ok(quote) = planned.clone() else { continue };
+        let proposal = request_refund(state, context, requested_by, order.id, quote);
+        proposals.push(async move { (planned, proposal.await) });
     }
     let mut last_index = 0;
-    for (amount, result) in join_all(proposals).await {
+    for (planned, result) in join_all(proposals).await {
         match result {
-            Ok((_, index)) => last_index = last_index.max(index),
+            Ok(index) => last_index = last_index.max(index),
             Err(problem) if problem.code().status >= 500 => return Err(problem.after_change()),
-            Err(problem) if problem.code().status == 422 => *amount = Err(text("detail-refunds-changed")),
-            Err(problem) => *amount = Err(problem.detail().clone()),
+            Err(problem) if problem.code().status == 422 => *planned = Err(text("detail-refunds-changed")),
+            Err(problem) => *planned = Err(problem.detail().clone()),
         }
     }
     Ok(last_index)
 }
 
+/// The state machine rejects the refund if its amount has changed since the quote, or if the order was shipped.
+async fn request_refund(
+    state: &AppState,
+    context: &Context,
+    requested_by: AccountId,
+    order_id: OrderId,
+    quote: RefundQuote,
+) -> Result<u64, Problem> {
+    let amount = Some(quote.amount);
+    if !state.is_active(Feature::GivenUpUnits) {
+        let refund = RequestRefund { order_id, requested_by, is_operator: false, amount, restock: true, units: None };
+        return Ok(state.propose(&context.request_id, refund).await?.1);
+    }
+    let refund = ItemizedRefund {
+        order_id,
+        creator_id: Some(requested_by),
+        items: RefundItems { amount: amount.filter(|_| quote.ends_order), ..RefundItems::default() },
+        restock: quote.can_restock,
+        expected_refundable: Some(quote.refundable),
+        lines: None,
+        expected_amount: amount,
+    };
+    Ok(state.propose(&context.request_id, refund).await?.1)
+}
+
 /// Reasons are in the language of this task.
 fn bulk_refund_shape(plan: &[Planned], price: Money) -> api::BulkRefund {
     let (mut order_ids, mut skipped, mut sum, mut units) = (Vec::new(), Vec::new(), 0, 0);
-    for (order, amount) in plan {
-        match amount {
-            Ok(amount) => {
+    for (order, planned) in plan {
+        match planned {
+            Ok(quote) => {
                 order_ids.push(order.id.to_string());
-                sum += amount;
+                sum += quote.amount;
                 units += u64::from(order.units_left());
             }
             Err(reason) => {

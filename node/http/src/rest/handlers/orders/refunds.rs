@@ -4,8 +4,8 @@ use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::orders::{self, LineUnits, Order};
-use livedrop_domain::payments::{self, Gateway, ItemizedRefund, Payment, RefundItems};
-use livedrop_domain::{AccountId, FatalError, Money, OrderId, Rejection, View, drops};
+use livedrop_domain::payments::{self, Gateway, ItemizedRefund, Payment, RefundItems, Refundable};
+use livedrop_domain::{AccountId, FatalError, Feature, Money, OrderId, Rejection, View, drops};
 use livedrop_payments::stripe::amounts;
 use livedrop_proto::rest::refunds as api;
 use livedrop_proto::rest::{Consistency, models};
@@ -32,22 +32,35 @@ pub async fn quote(
     headers: HeaderMap,
 ) -> Result<ApiResponse<api::RefundQuote>, Problem> {
     let id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
-    let read = |view: &dyn View| managed_order(view, &manager, id);
+    let read = |view: &dyn View| {
+        let Some((order, payment)) = managed_order(view, &manager, id)? else { return Ok(None) };
+        let status = order.status;
+        Ok(Some((status, payment.map(|payment| Refundable::read(view, order, payment)).transpose()?)))
+    };
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, read).await?;
-    let (order, payment) = read.value.ok_or_else(|| Problem::not_found("order"))?;
-    let payment = payment.ok_or(Rejection::Payments(payments::Rejection::WrongStatus { status: order.status }))?;
-    let lines = query.line_units.as_deref().map(|typed| parse_line_units(&order, typed)).transpose()?;
-    let items = checked_items(query.units, lines.as_deref(), query.shipping, query.amount)?;
-    let quote =
-        payments::quote_refund(&order, &payment, items, &lines.unwrap_or_default()).map_err(Rejection::Payments)?;
-    ensure_divisible(&payment, items)?;
+    let (status, refundable) = read.value.ok_or_else(|| Problem::not_found("order"))?;
+    let refundable = refundable.ok_or(Rejection::Payments(payments::Rejection::WrongStatus { status }))?;
+    let Refundable { order, payment, .. } = &refundable;
+    let lines = query.line_units.as_deref().map(|typed| parse_line_units(order, typed)).transpose()?;
+    let named = Named {
+        units: query.units,
+        shipping: query.shipping,
+        shipping_share: query.shipping_share,
+        amount: query.amount,
+    };
+    let items = checked_items(&state, named, lines.as_deref())?;
+    let quote = refundable.quote(items, &lines.unwrap_or_default()).map_err(Rejection::Payments)?;
+    ensure_divisible(payment, items)?;
     let money = |amount| format::money(Money { amount, ..payment.amount });
+    let if_any = |amount: u64| (amount > 0).then(|| money(amount));
     let quote = api::RefundQuote::builder()
         .amount(money(quote.amount))
         .units(quote.units)
         .shipping(money(quote.shipping))
         .refundable(money(quote.refundable))
-        .is_full(quote.amount == quote.refundable)
+        .maybe_already_refunded(if_any(quote.already_refunded))
+        .maybe_kept_shipping(if_any(quote.kept_shipping))
+        .is_full(quote.ends_order)
         .can_restock(quote.can_restock);
     Ok(ApiResponse::ok(&quote.build()).at(read.index))
 }
@@ -70,14 +83,18 @@ pub async fn create(
     let is_void =
         body.lines.as_ref().is_some_and(Vec::is_empty) && (body.shipping == Some(true) || body.amount.is_some());
     let lines = checked_lines(&state, body.lines.filter(|_| !is_void))?;
-    let items = checked_items(body.units, lines.as_deref(), body.shipping, body.amount)?;
+    let named =
+        Named { units: body.units, shipping: body.shipping, shipping_share: body.shipping_share, amount: body.amount };
+    let items = checked_items(&state, named, lines.as_deref())?;
     // Everything else is left to the state machine, so that a repeated request gets its first response.
     if let Some((_, Some(payment))) = read_state(&*state.backend, |view| managed_order(view, &manager, order_id))?.value
     {
         ensure_divisible(&payment, items)?;
     }
     let (restock, expected_refundable) = (body.restock == Some(true), body.expected_refundable);
-    let refund = ItemizedRefund { order_id, creator_id, items, restock, expected_refundable, lines };
+    // Before that feature, the amount cannot change while `expected_refundable` holds and the order is not shipped.
+    let expected_amount = body.expected_amount.filter(|_| state.is_active(Feature::GivenUpUnits));
+    let refund = ItemizedRefund { order_id, creator_id, items, restock, expected_refundable, lines, expected_amount };
     let ((order, payment), commit) = propose_idempotent_as(&state, &context, operator, idempotency, refund).await?;
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
 }
@@ -97,22 +114,42 @@ pub async fn record_outside(
     Ok(order_response(StatusCode::OK, &order, Some(&payment)).at(index))
 }
 
-/// Only a request that names nothing refunds everything; one that names no units and no shipping is a mistake.
-fn checked_items(
+/// What a quote or a refund names beside lines, as it was sent.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+struct Named {
     units: Option<u32>,
-    lines: Option<&[LineUnits]>,
     shipping: Option<bool>,
+    shipping_share: Option<bool>,
     amount: Option<u64>,
-) -> Result<RefundItems, Problem> {
-    let items = RefundItems { units: units.filter(|units| *units > 0), shipping: shipping == Some(true), amount };
+}
+
+/// Only a request that names nothing refunds everything; one that names no units and no shipping is a mistake.
+fn checked_items(state: &AppState, named: Named, lines: Option<&[LineUnits]>) -> Result<RefundItems, Problem> {
+    let items = RefundItems {
+        units: named.units.filter(|units| *units > 0),
+        shipping: named.shipping == Some(true),
+        amount: named.amount,
+        shipping_share: named.shipping_share.filter(|is_wanted| *is_wanted),
+    };
     let has_lines = lines.is_some_and(|lines| !lines.is_empty());
+    let has_units = has_lines || items.units.is_some();
+    let has_share = items.shipping_share.is_some();
     if has_lines && items.units.is_some() {
         return Err(Problem::field("/units", text("field-units-or-lines")));
     }
-    if amount.is_some() && (items.units.is_some() || has_lines || items.shipping) {
+    if items.amount.is_some() && (items.shipping || has_share) {
+        return Err(Problem::field("/amount", text("field-amount-or-shipping")));
+    }
+    if items.amount.is_some() && has_units && !state.is_active(Feature::GivenUpUnits) {
         return Err(Problem::field("/amount", text("field-amount-or-items")));
     }
-    if items == RefundItems::default() && !has_lines && (units.is_some() || lines.is_some() || shipping.is_some()) {
+    if has_share {
+        state.require(Feature::GivenUpUnits)?;
+        if !has_units {
+            return Err(Problem::field("/shipping_share", text("field-share-needs-units")));
+        }
+    }
+    if items == RefundItems::default() && !has_lines && (named != Named::default() || lines.is_some()) {
         return Err(Problem::field("/units", text("field-nothing-to-refund")));
     }
     Ok(items)

@@ -31,7 +31,8 @@ const HEADER: &str = "id,reference,paid_at,status,fulfillment,dispute,drop_id,pr
                       refunded_units,currency,livemode,unit_price,total,sales,shipping,refunds,disputes,fee,net,tax,\
                       revenue,tax_percent,country,buyer_id,buyer_name,buyer_email,name,line1,line2,postal_code,city,\
                       region,phone,carrier,tracking_number,shipped_at,withdrawn_at,pickup_name,pickup_starts_at,\
-                      pickup_ends_at,collected_at,line,variant,receipt_date,shipping_hold,note,no_show_at\r\n";
+                      pickup_ends_at,collected_at,line,variant,receipt_date,shipping_hold,note,no_show_at,\
+                      line_amount,line_refunds\r\n";
 
 /// Download paid orders of the caller's drops as CSV, newest first.
 pub async fn export(
@@ -155,6 +156,8 @@ fn row(sale: &api::Sale, index: usize) -> String {
         name_of(sale.shipping_hold),
         quoted(sale.note.as_deref()),
         pickup.and_then(|pickup| pickup.no_show_at.clone()).unwrap_or_default(),
+        line.amount().decimal(),
+        line.refunded_amount.as_ref().map_or_else(|| signed_decimal(0, currency), |refunded| refunded.decimal()),
     ];
     cells.join(",") + "\r\n"
 }

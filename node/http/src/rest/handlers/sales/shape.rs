@@ -83,6 +83,19 @@ pub fn refunded_units(order: &Order, line: Line<'_>) -> u32 {
     }
 }
 
+/// For each line, the part of its price that refunds return.
+pub fn refunded_amounts(order: &Order, payment: &Payment) -> Vec<Money> {
+    let lines = order.lines().zip(payments::kept_by_line(order, payment));
+    lines.map(|(line, kept)| Money { amount: line.amount().amount - kept, ..line.unit_price }).collect()
+}
+
+fn with_refunded_amounts(mut lines: Vec<OrderLine>, order: &Order, payment: &Payment) -> Vec<OrderLine> {
+    for (line, refunded) in lines.iter_mut().zip(refunded_amounts(order, payment)) {
+        line.refunded_amount = (refunded.amount > 0).then(|| format::money(refunded));
+    }
+    lines
+}
+
 /// All that the state has about a paid order.
 struct Rows {
     sale: Sale,
@@ -140,7 +153,7 @@ impl Rows {
         let shipments = if order.is_shipped() { shipping::shipments(view, id)? } else { Vec::new() };
         let modes = if sale.mode == Mode::Assumed { StripeModes::read(view)? } else { StripeModes::default() };
         Ok(Some(Rows {
-            lines: named_lines(view, &order, drop)?,
+            lines: with_refunded_amounts(named_lines(view, &order, drop)?, &order, &payment),
             swaps: named_swaps(view, &order, drop, &corrections)?,
             drop_title: drop.options.title.clone(),
             same_parcel: same_parcel.map(|other| other.id.to_string()).collect(),

@@ -1,14 +1,15 @@
-//! A creator's order counts and revenue, from one row for the counts and one for each day.
+//! A creator's order counts and revenue, from one row for the counts and one for each day and item.
 
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::View;
 use livedrop_domain::earnings::{Funds, Totals};
-use livedrop_domain::sales::{self, Filter};
+use livedrop_domain::sales::{self, Filter, ItemSales, Scope};
+use livedrop_domain::{FatalError, Money, View, drops};
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::sales as api;
+use livedrop_schema::format;
 
 use super::selection::{own_scope, parse_days};
 use super::shape::totals_shape;
@@ -36,10 +37,10 @@ pub async fn read(
     }
     let read = |view: &dyn View| {
         let to_do = (sales::backlog(view, scope)?, sales::open_withdrawals(view, scope)?);
-        Ok((sales::counts(view, scope)?, to_do, sales::books(view, scope, days.clone())?))
+        Ok((sales::counts(view, scope)?, to_do, sales::books(view, scope, days.clone())?, items(view, scope)?))
     };
     let read = read_state(&*state.backend, read)?;
-    let (counts, (backlog, open_withdrawals), books) = read.value;
+    let (counts, (backlog, open_withdrawals), books, items) = read.value;
     let counts = api::SalesCounts::builder()
         .all(counts.of(Filter::All))
         .confirmed(counts.of(Filter::Confirmed))
@@ -64,5 +65,18 @@ pub async fn read(
             .build()
     };
     let periods = books.totals(days).into_iter().map(period).collect();
-    Ok(ApiResponse::ok(&api::SalesSummary::builder().counts(counts).periods(periods).build()).at(read.index))
+    let summary = api::SalesSummary::builder().counts(counts).periods(periods).maybe_items(items);
+    Ok(ApiResponse::ok(&summary.build()).at(read.index))
+}
+
+/// The sales by item, if the scope is a drop.
+fn items(view: &dyn View, scope: Scope) -> Result<Option<Vec<api::ItemSales>>, FatalError> {
+    let Scope::Drop(id) = scope else { return Ok(None) };
+    let Some(items) = sales::by_item(view, id)? else { return Ok(None) };
+    let Some(drop) = drops::get(view, id)? else { return Ok(None) };
+    let shape = |item: ItemSales| {
+        let amount = format::money(Money { amount: item.amount, ..drop.unit_price });
+        api::ItemSales::builder().sku(item.sku).units(item.units).amount(amount).build()
+    };
+    Ok(Some(items.into_iter().map(shape).collect()))
 }

@@ -1,0 +1,40 @@
+### Units that are given up, refunds that count earlier ones, and sales by item.
+
+line-units-to-deliver = { $count } still to deliver
+line-units-delivered = { $count } shipped or collected
+refund-part = A part
+refund-undelivered-first = Items that were not shipped yet count first.
+refund-shipping-share = Include these items’ share of shipping
+refund-amount-or-shipping = Leave the amount empty to refund shipping, or include shipping in the amount and untick it.
+refund-already = Already refunded for them
+refund-already-note = An earlier refund counts towards these items. If it was for something else, choose Change and enter the amount.
+refund-kept-shipping = Shipping kept
+refund-kept-shipping-note = Another order in the same parcel still needs the shipping that is kept.
+refund-no-share = Shipping costs the same without these items.
+refund-no-money = No money goes back.
+refund-rest-owed = The other items are still to be delivered.
+refund-remove-title =
+    { $count ->
+        [one] Remove { $count } item from the order?
+       *[other] Remove { $count } items from the order?
+    }
+refund-remove =
+    { $count ->
+        [one] Remove { $count } item
+       *[other] Remove { $count } items
+    }
+sales-done-removed = Items removed from the order.
+sales-event-removed = Items removed
+sales-unused-shipping = Nothing is left to ship, but { $amount } of shipping in order { $reference } has not been refunded.
+item-sales-title = Sales by item
+item-sales-item = Item
+item-sales-units = Sold
+item-sales-amount = Amount
+item-sales-others = All other items
+item-sales-note = After refunds, without shipping and added tax.
+mail-removed-subject = Your order has changed: { $product } (order { $reference })
+mail-removed-text = The seller has removed the items below from your order. No money is refunded with this change.
+mail-cancelled-after-refund = The rest of this order was cancelled. All that you paid for it was refunded earlier.
+field-amount-or-shipping = cannot be combined with shipping
+field-share-needs-units = needs the units whose share is refunded
+field-no-money-left = cannot be refunded: no money is left of this order

@@ -1,0 +1,42 @@
+line-units-to-deliver = { $count } por entregar
+line-units-delivered =
+    { $count ->
+        [one] { $count } enviado o recogido
+       *[other] { $count } enviados o recogidos
+    }
+refund-part = Una parte
+refund-undelivered-first = Primero cuentan los artículos que aún no se han enviado.
+refund-shipping-share = Incluir la parte del envío de estos artículos
+refund-amount-or-shipping = Deja el importe vacío para reembolsar el envío, o inclúyelo en el importe y desmarca la casilla.
+refund-already = Ya reembolsado por ellos
+refund-already-note = Un reembolso anterior se descuenta de estos artículos. Si era por otro motivo, elige «Cambiar» y escribe el importe.
+refund-kept-shipping = Envío retenido
+refund-kept-shipping-note = Otro pedido del mismo paquete aún necesita el envío retenido.
+refund-no-share = El envío cuesta lo mismo sin estos artículos.
+refund-no-money = No se devuelve dinero.
+refund-rest-owed = Los demás artículos siguen pendientes de entrega.
+refund-remove-title =
+    { $count ->
+        [one] ¿Quitar { $count } artículo del pedido?
+       *[other] ¿Quitar { $count } artículos del pedido?
+    }
+refund-remove =
+    { $count ->
+        [one] Quitar { $count } artículo
+       *[other] Quitar { $count } artículos
+    }
+sales-done-removed = Artículos quitados del pedido.
+sales-event-removed = Artículos quitados
+sales-unused-shipping = No queda nada por enviar, pero no se han reembolsado { $amount } de envío del pedido { $reference }.
+item-sales-title = Ventas por artículo
+item-sales-item = Artículo
+item-sales-units = Vendidos
+item-sales-amount = Importe
+item-sales-others = Todos los demás artículos
+item-sales-note = Tras los reembolsos, sin envío ni impuestos añadidos.
+mail-removed-subject = Pedido modificado: { $product } (pedido { $reference })
+mail-removed-text = El vendedor ha quitado de tu pedido los siguientes artículos. Este cambio no conlleva ningún reembolso.
+mail-cancelled-after-refund = Se ha anulado el resto de este pedido. Todo lo que pagaste ya se había reembolsado.
+field-amount-or-shipping = no se puede combinar con gastos de envío
+field-share-needs-units = necesita las unidades cuya parte se reembolsa
+field-no-money-left = no se puede reembolsar: no queda dinero en este pedido

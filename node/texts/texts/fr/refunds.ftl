@@ -1,0 +1,42 @@
+line-units-to-deliver = { $count } encore à livrer
+line-units-delivered =
+    { $count ->
+        [one] { $count } expédié ou retiré
+       *[other] { $count } expédiés ou retirés
+    }
+refund-part = Une partie
+refund-undelivered-first = Les articles pas encore expédiés comptent en premier.
+refund-shipping-share = Inclure la part de livraison de ces articles
+refund-amount-or-shipping = Laissez le montant vide pour rembourser la livraison, ou incluez-la dans le montant et décochez-la.
+refund-already = Déjà remboursé pour ces articles
+refund-already-note = Un remboursement antérieur est déduit pour ces articles. S’il concernait autre chose, choisissez « Modifier » et saisissez le montant.
+refund-kept-shipping = Livraison conservée
+refund-kept-shipping-note = Les frais de livraison conservés servent encore à une autre commande du même colis.
+refund-no-share = La livraison coûte le même prix sans ces articles.
+refund-no-money = Aucune somme n’est remboursée.
+refund-rest-owed = Les autres articles restent à livrer.
+refund-remove-title =
+    { $count ->
+        [one] Retirer { $count } article de la commande ?
+       *[other] Retirer { $count } articles de la commande ?
+    }
+refund-remove =
+    { $count ->
+        [one] Retirer { $count } article
+       *[other] Retirer { $count } articles
+    }
+sales-done-removed = Articles retirés de la commande.
+sales-event-removed = Articles retirés
+sales-unused-shipping = Il ne reste rien à expédier, mais { $amount } de livraison de la commande { $reference } n’ont pas été remboursés.
+item-sales-title = Ventes par article
+item-sales-item = Article
+item-sales-units = Vendus
+item-sales-amount = Montant
+item-sales-others = Tous les autres articles
+item-sales-note = Après remboursements, hors livraison et taxe ajoutée.
+mail-removed-subject = Commande { $reference } modifiée : { $product }
+mail-removed-text = Le vendeur a retiré les articles ci-dessous de votre commande. Cette modification ne donne lieu à aucun remboursement.
+mail-cancelled-after-refund = Le reste de cette commande a été annulé. Tout ce que vous avez payé a déjà été remboursé.
+field-amount-or-shipping = ne peut pas être combiné avec les frais de port
+field-share-needs-units = nécessite les articles dont la part est remboursée
+field-no-money-left = ne peut pas être remboursé : il ne reste aucune somme sur cette commande
