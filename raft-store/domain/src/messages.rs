@@ -96,6 +96,7 @@ pub struct Idempotency {
 
 /// A command, by module.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[allow(clippy::large_enum_variant, reason = "taken apart as soon as it is decoded")]
 pub enum Command {
     #[n(0)]
     Scheduler(#[n(0)] scheduler::Tick),

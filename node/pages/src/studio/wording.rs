@@ -13,9 +13,6 @@ use livedrop_texts::{Text, TimeStyle, t, text, time, weekday};
 
 use crate::render::format;
 
-/// The most variants that the form of one product has rows for.
-const SIZES_MAX: usize = 100;
-
 /// Why the input of a field is refused: `Sizes: M is there twice.` `field` is the id of its name.
 pub fn refusal_of(field: &'static str, why: impl Into<Text>) -> String {
     text("studio-refused").with("field", t(field)).with("why", why.into().to_string()).to_string()
@@ -47,11 +44,6 @@ pub fn drop_name(drop: &Drop) -> String {
         true => text("inbox-early-access").with("product", drop.name()).to_string(),
         false => drop.name().to_owned(),
     }
-}
-
-/// Whether it is more than one product in a few sizes at one price.
-pub fn has_own_items(drop: &Drop) -> bool {
-    drop.item_summary.is_some() || drop.has_cart() || drop.items.len() > SIZES_MAX
 }
 
 /// The details of each of a drop's items, also if they are all variants of its product.

@@ -91,7 +91,6 @@ watch-created = Dein Drop ist bereit. Teile seinen Link.
 watch-more = Weitere Aktionen
 watch-preview = Im Shop ansehen
 watch-edit = Bearbeiten
-watch-duplicate = Duplizieren
 watch-ship = Bestellungen versenden
 watch-export = Bestellungen exportieren
 watch-pause = Pausieren

@@ -5,7 +5,6 @@
 planner-title = Drop erstellen
 planner-edit-title = Drop bearbeiten
 planner-back = Zurück zum Drop
-planner-copied = Das ist eine Kopie deines Drops. Termine und Zugangscodes werden nicht übernommen.
 planner-check-fields = Es wurde nichts gespeichert. Prüfe die markierten Felder.
 planner-publish = Drop veröffentlichen
 planner-publish-hint = Damit werden der Drop und seine Produkte öffentlich, und deine Follower werden benachrichtigt.

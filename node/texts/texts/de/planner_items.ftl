@@ -57,7 +57,6 @@ script-draft-discard = Verwerfen
 script-draft-confirm = Deine Eingaben und die hinzugefügten Fotos verwerfen?
 items-add-hint = Neue Artikel sind öffentlich, sobald du speicherst.
 items-add-no-cart = Dieser Drop hat keinen Warenkorb, daher wird jeder Artikel einzeln bestellt.
-items-run-unsold = Mit unverkauften Artikeln wiederholen
 items-search = Name oder SKU
 items-none-found = Keine Artikel gefunden.
 items-reserved = { $count } reserviert

@@ -23,3 +23,29 @@ catalog-planned = { $count } geplant für „{ $drop }“
 catalog-paused = { $count } pausiert in „{ $drop }“
 catalog-left = { $count } übrig aus „{ $drop }“
 catalog-in-edition = in der zeitlich limitierten Edition „{ $drop }“
+
+## Der Planer
+
+rerun-action = Wiederholen
+rerun-choice = Was verkauft wird
+rerun-left = Was übrig ist
+rerun-same = Dieselben Mengen
+rerun-of = Du wiederholst <a href="/studio/drops/{ $drop }">{ $name }</a>.
+rerun-still-sells = Der Drop ist noch nicht vorbei, also bleiben seine Stücke dort. Beende ihn zuerst, um den Rest zu verkaufen.
+rerun-nothing-left = Davon ist nichts übrig.
+rerun-moves =
+    { $count ->
+        [one] Das unverkaufte Stück geht an den neuen Drop.
+       *[other] Die { $count } unverkauften Stücke gehen an den neuen Drop.
+    }
+rerun-held =
+    { $count ->
+        [one] Ein Stück ist noch reserviert und bleibt dort.
+       *[other] { $count } Stücke sind noch reserviert und bleiben dort.
+    }
+rerun-moved = Stücke sind schon an <a href="/studio/drops/{ $drop }">{ $name }</a> gegangen.
+rerun-sold-pieces = Diese Einzelstücke sind verkauft und fehlen deshalb: { $names }.
+rerun-pieces-on-sale = Diese Einzelstücke sind noch in jenem Drop und fehlen deshalb: { $names }.
+rerun-more-pieces = { $names } und { $count } weitere
+rerun-dates = Alle Termine sind gemeinsam verschoben. Wenn du den Start oder den ersten Abholtag änderst, wandern die Termine mit, die du nicht änderst.
+rerun-error-moved = Nichts wurde veröffentlicht: Seit du diese Seite geöffnet hast, sind einige dieser Stücke an einen anderen Drop gegangen.

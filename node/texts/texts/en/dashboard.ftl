@@ -90,7 +90,6 @@ watch-created = Your drop is ready. Share its link.
 watch-more = More actions
 watch-preview = View in shop
 watch-edit = Edit
-watch-duplicate = Duplicate
 watch-ship = Ship orders
 watch-export = Export orders
 watch-pause = Pause

@@ -5,7 +5,6 @@
 planner-title = Create drop
 planner-edit-title = Edit drop
 planner-back = Back to the drop
-planner-copied = This is a copy of your drop. Dates and access codes aren't copied.
 planner-check-fields = Nothing was saved. Check the highlighted fields.
 planner-publish = Publish drop
 planner-publish-hint = Publishing makes the drop and its products public, and notifies your followers.

@@ -23,3 +23,29 @@ catalog-planned = { $count } planned for “{ $drop }”
 catalog-paused = { $count } paused in “{ $drop }”
 catalog-left = { $count } left from “{ $drop }”
 catalog-in-edition = in the timed edition “{ $drop }”
+
+## The planner
+
+rerun-action = Run again
+rerun-choice = What to sell
+rerun-left = What is left
+rerun-same = The same quantities
+rerun-of = You are running <a href="/studio/drops/{ $drop }">{ $name }</a> again.
+rerun-still-sells = It isn't over, so its units stay there. End it first to sell what is left.
+rerun-nothing-left = Nothing is left of it.
+rerun-moves =
+    { $count ->
+        [one] Its unsold unit moves to the new drop.
+       *[other] Its { $count } unsold units move to the new drop.
+    }
+rerun-held =
+    { $count ->
+        [one] One unit is still reserved, and stays there.
+       *[other] { $count } units are still reserved, and stay there.
+    }
+rerun-moved = Units have already moved to <a href="/studio/drops/{ $drop }">{ $name }</a>.
+rerun-sold-pieces = These one-off pieces were sold, and are left out: { $names }.
+rerun-pieces-on-sale = These one-off pieces are still in that drop, and are left out: { $names }.
+rerun-more-pieces = { $names } and { $count } more
+rerun-dates = Its dates have moved ahead together. If you change the opening or the first pickup day, the dates that you leave alone move with it.
+rerun-error-moved = Nothing was published: some of these units have moved to another drop since you opened this page.

@@ -91,7 +91,6 @@ watch-created = Tu drop está listo. Comparte su enlace.
 watch-more = Más acciones
 watch-preview = Ver en la tienda
 watch-edit = Editar
-watch-duplicate = Duplicar
 watch-ship = Enviar pedidos
 watch-export = Exportar pedidos
 watch-pause = Pausar

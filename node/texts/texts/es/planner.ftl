@@ -5,7 +5,6 @@
 planner-title = Crear drop
 planner-edit-title = Editar drop
 planner-back = Volver al drop
-planner-copied = Es una copia de tu drop. Las fechas y los códigos de acceso no se copian.
 planner-check-fields = No se guardó nada. Revisa los campos marcados.
 planner-publish = Publicar drop
 planner-publish-hint = Al publicar, el drop y sus productos se hacen públicos y se avisa a tus seguidores.

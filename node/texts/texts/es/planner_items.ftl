@@ -59,7 +59,6 @@ script-draft-discard = Descartar
 script-draft-confirm = ¿Descartar lo que escribiste y las fotos que añadiste?
 items-add-hint = Los artículos nuevos son públicos en cuanto guardas.
 items-add-no-cart = Este drop no tiene carrito, así que cada artículo se pide por separado.
-items-run-unsold = Repetir con los artículos sin vender
 items-search = Nombre o SKU
 items-none-found = No se han encontrado artículos.
 items-reserved = { $count } en reserva

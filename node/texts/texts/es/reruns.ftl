@@ -31,3 +31,29 @@ catalog-planned = { $count } próximamente en «{ $drop }»
 catalog-paused = { $count } en pausa en «{ $drop }»
 catalog-left = { $count } sin vender de «{ $drop }»
 catalog-in-edition = en la edición por tiempo limitado «{ $drop }»
+
+## El formulario del drop
+
+rerun-action = Repetir
+rerun-choice = Qué vender
+rerun-left = Lo que queda
+rerun-same = Las mismas cantidades
+rerun-of = Vas a repetir <a href="/studio/drops/{ $drop }">{ $name }</a>.
+rerun-still-sells = Aún no ha terminado, así que sus unidades se quedan allí. Termínalo primero para vender lo que quede.
+rerun-nothing-left = No queda nada de ese drop.
+rerun-moves =
+    { $count ->
+        [one] Su unidad sin vender pasa al drop nuevo.
+       *[other] Sus { $count } unidades sin vender pasan al drop nuevo.
+    }
+rerun-held =
+    { $count ->
+        [one] Una unidad sigue reservada y se queda allí.
+       *[other] { $count } unidades siguen reservadas y se quedan allí.
+    }
+rerun-moved = Ya han pasado unidades a <a href="/studio/drops/{ $drop }">{ $name }</a>.
+rerun-sold-pieces = Estas piezas únicas se vendieron y no se incluyen: { $names }.
+rerun-pieces-on-sale = Estas piezas únicas siguen en ese drop y no se incluyen: { $names }.
+rerun-more-pieces = { $names } y { $count } más
+rerun-dates = Todas las fechas se han movido juntas. Si cambias el inicio o el primer día de recogida, las fechas que no toques se mueven también.
+rerun-error-moved = No se ha publicado nada: desde que abriste esta página, algunas de estas unidades han pasado a otro drop.

@@ -91,7 +91,6 @@ watch-created = Votre drop est prêt. Partagez son lien.
 watch-more = Autres actions
 watch-preview = Voir dans la boutique
 watch-edit = Modifier
-watch-duplicate = Dupliquer
 watch-ship = Expédier les commandes
 watch-export = Exporter les commandes
 watch-pause = Mettre en pause

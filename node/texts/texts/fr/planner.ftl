@@ -5,7 +5,6 @@
 planner-title = Créer un drop
 planner-edit-title = Modifier le drop
 planner-back = Retour au drop
-planner-copied = Ceci est une copie de votre drop. Les dates et les codes d'accès ne sont pas copiés.
 planner-check-fields = Rien n'a été enregistré. Vérifiez les champs signalés.
 planner-publish = Publier le drop
 planner-publish-hint = La publication rend publics le drop et ses produits, et prévient vos abonnés.

@@ -31,3 +31,29 @@ catalog-planned = { $count } à venir dans « { $drop } »
 catalog-paused = { $count } en pause dans « { $drop } »
 catalog-left = il en reste { $count } de « { $drop } »
 catalog-in-edition = dans l'édition limitée dans le temps « { $drop } »
+
+## Le formulaire du drop
+
+rerun-action = Relancer
+rerun-choice = Que vendre
+rerun-left = Ce qui reste
+rerun-same = Les mêmes quantités
+rerun-of = Vous relancez <a href="/studio/drops/{ $drop }">{ $name }</a>.
+rerun-still-sells = Ce drop n'est pas terminé, ses exemplaires y restent donc. Terminez-le d'abord pour vendre ce qui reste.
+rerun-nothing-left = Il n'en reste rien.
+rerun-moves =
+    { $count ->
+        [one] Son exemplaire invendu passe dans le nouveau drop.
+       *[other] Ses { $count } exemplaires invendus passent dans le nouveau drop.
+    }
+rerun-held =
+    { $count ->
+        [one] Un exemplaire est encore réservé et y reste.
+       *[other] { $count } exemplaires sont encore réservés et y restent.
+    }
+rerun-moved = Des exemplaires sont déjà passés dans <a href="/studio/drops/{ $drop }">{ $name }</a>.
+rerun-sold-pieces = Ces pièces uniques ont été vendues et ne sont pas reprises : { $names }.
+rerun-pieces-on-sale = Ces pièces uniques sont encore dans ce drop et ne sont pas reprises : { $names }.
+rerun-more-pieces = { $names } et { $count } de plus
+rerun-dates = Toutes les dates ont été décalées ensemble. Si vous changez l'ouverture ou le premier jour de retrait, les dates auxquelles vous ne touchez pas suivent.
+rerun-error-moved = Rien n'a été publié : certains de ces exemplaires sont passés dans un autre drop depuis l'ouverture de cette page.

@@ -9,7 +9,8 @@ use super::{items, page_url};
 use crate::render::layout::Frame;
 use crate::serving::request_context::RequestContext;
 use crate::studio::drop_row::DropState;
-use crate::studio::wording::{drop_name, has_own_items};
+use crate::studio::planner::rerun;
+use crate::studio::wording::drop_name;
 use crate::views::drop_view::DropView;
 
 #[derive(Template)]
@@ -46,8 +47,7 @@ enum Action {
     Preview,
     Edit,
     EditMessage,
-    Duplicate,
-    RunUnsold,
+    RunAgain,
     Items,
     Delay,
     Export,
@@ -83,15 +83,18 @@ fn primary_action(drop: &Drop, to_ship: u64) -> Action {
         DropStatus::Paused => Action::Resume,
         DropStatus::SoldOut | DropStatus::Ended if to_ship > 0 => Action::Ship,
         DropStatus::SoldOut => Action::Items,
-        DropStatus::Ended if has_leftovers(drop) => Action::RunUnsold,
-        DropStatus::Ended | DropStatus::Cancelled => Action::Duplicate,
+        DropStatus::Ended | DropStatus::Cancelled => Action::RunAgain,
     }
 }
 
-/// Whether it is over, and some of its many items are unsold.
-fn has_leftovers(drop: &Drop) -> bool {
+/// Whether running it again begins with what is left. A menu for pickup is made anew each time.
+fn sells_leftovers(drop: &Drop) -> bool {
     let is_over = matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled);
-    is_over && has_own_items(drop) && !drop.is_timed_edition() && drop.items.iter().any(|item| item.available > 0)
+    let moved = drop.moved_items.iter().map(|moved| moved.units);
+    let is_menu = drop.pickup.is_some() && drop.items.iter().map(|item| item.stock).chain(moved).any(|units| units > 1);
+    // A second press finds out where the units are now.
+    let has_leftovers = drop.items.iter().any(|item| item.available > 0) || !drop.moved_items.is_empty();
+    is_over && has_leftovers && !is_menu && !drop.is_timed_edition()
 }
 
 fn possible_actions(drop: &Drop) -> impl Iterator<Item = Action> {
@@ -107,8 +110,7 @@ fn possible_actions(drop: &Drop) -> impl Iterator<Item = Action> {
         (Action::Edit, is_public),
         (Action::EditMessage, drop.status == DropStatus::Ended && !drop.taken_down),
         (Action::Items, true),
-        (Action::RunUnsold, has_leftovers(drop) && !drop.taken_down),
-        (Action::Duplicate, !drop.taken_down),
+        (Action::RunAgain, !drop.taken_down),
         (Action::Ship, ships && may_have_orders),
         (Action::Pickups, drop.pickup.is_some() && may_have_orders),
         (Action::Delay, ships && may_have_orders),
@@ -132,8 +134,7 @@ impl Action {
             Action::Preview => ("watch-preview", format!("/drops/{drop_id}")),
             Action::Edit => ("watch-edit", below("edit")),
             Action::EditMessage => ("planner-message", below("edit")),
-            Action::Duplicate => ("watch-duplicate", format!("/studio/drops/new?from={drop_id}")),
-            Action::RunUnsold => ("items-run-unsold", format!("/studio/drops/new?from={drop_id}&unsold=1")),
+            Action::RunAgain => ("rerun-action", rerun::url(drop_id, sells_leftovers(drop))),
             Action::Items => (items::title(drop), items::url(drop_id)),
             Action::Delay => ("delay-title", below("delay")),
             Action::Export => ("watch-export", below("buyers.csv")),

@@ -1,4 +1,4 @@
-//! Planning a new drop, from the creator's defaults or as a duplicate.
+//! Planning a new drop, from the creator's defaults or by running one again.
 
 use axum::extract::Query;
 use jiff::Timestamp;
@@ -20,10 +20,11 @@ use super::form::{PlanForm, submitted};
 use super::items::{ItemRow, Origin, TABLE};
 use super::preview::Preview;
 use super::rates::{self, Rates};
-use super::sources::{self, PICK, Units};
+use super::rerun::{self, Original};
+use super::sources::{self, PICK};
 use super::stock::{Stock, units};
 use super::summary::Summary;
-use super::{drafts, page, variants};
+use super::{drafts, page, rerun_dates, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -35,7 +36,7 @@ use crate::studio::products::{self, ProductParams};
 
 type Fields = Vec<(String, String)>;
 
-/// The form with the products `?product=` or `?pick=`, an empty one for `?items=on`, or a duplicate of `?from=`, with
+/// The form with the products `?product=` or `?pick=`, an empty one for `?items=on`, or a rerun of `?from=`, with
 /// `&unsold=1` of what is left of it; without any of them, the picker. Other parameters fill in the fields of their name.
 pub async fn show(
     context: RequestContext,
@@ -46,9 +47,14 @@ pub async fn show(
     let given = |name| submitted(&fields, name).filter(|id| !id.is_empty());
     let original = match given(Field::From.name()) {
         Some(id) => {
-            let (mut drop, early) = load_original(&context, id).await?;
-            super::message::load(&context, &mut drop).await?;
-            Some((drop, early))
+            let mut original = Original::load(&context, id).await?;
+            if given(Field::Unsold.name()).is_some()
+                && let Some(holder_id) = original.last_holder(&context).await?
+            {
+                return Ok(Page::redirect(&rerun::url(&holder_id, true)));
+            }
+            super::message::load(&context, &mut original.drop).await?;
+            Some(original)
         }
         None => None,
     };
@@ -65,7 +71,7 @@ pub async fn show(
     }
     // A drop of one product that had no price of its own runs again at that of the product.
     let priced_product = match &original {
-        Some((drop, _)) if drop.item_details.is_empty() && drop.own_price.is_none() => {
+        Some(Original { drop, .. }) if drop.item_details.is_empty() && drop.own_price.is_none() => {
             Some(load_product(&context, &drop.product.id).await?)
         }
         _ => None,
@@ -74,7 +80,7 @@ pub async fn show(
     let prices = [
         products.first().map(|product| &product.price),
         priced_product.as_ref().map(|product| &product.price),
-        original.as_ref().map(|(drop, _)| &drop.product.price),
+        original.as_ref().map(|original| &original.drop.product.price),
         defaults.ships_to.first().map(|to| &to.postage),
     ];
     let currency = match prices.into_iter().flatten().next() {
@@ -82,7 +88,7 @@ pub async fn show(
         None => usual_currency(&context).await?,
     };
     let mut form = match &original {
-        Some((drop, early)) => PlanForm::copy_of(drop, early.as_ref(), &currency),
+        Some(Original { drop, early, .. }) => PlanForm::copy_of(drop, early.as_ref(), &currency, context.now()),
         None => PlanForm::new(&defaults, &currency),
     };
     form.lacks = Lacks::of(&context);
@@ -92,9 +98,10 @@ pub async fn show(
     {
         rates::start_from_home(&mut form, country, &defaults);
     }
-    if let Some((drop, early)) = original.as_ref().filter(|_| product_id.is_none()) {
-        let units = if submitted(&fields, "unsold").is_some() { Units::Unsold } else { Units::Again };
-        form.items = sources::rows_of(&context, drop, early.as_ref(), units).await?;
+    if let Some(original) = original.as_ref().filter(|_| product_id.is_none()) {
+        form.set(Field::Unsold, given(Field::Unsold.name()).unwrap_or_default());
+        form.items = original.rows(&context, &form).await?;
+        original.note_leftovers(&mut form);
     }
     if let Some(product) = priced_product.filter(|_| product_id.is_none()) {
         variants::reprice(&mut form.items, &product);
@@ -123,6 +130,7 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
     form.receive(&fields, currency, &[]);
     form.set(Field::Currency, currency);
     form.lacks = Lacks::of(&context);
+    rerun_dates::follow(&mut form, context.now());
     if form.is(Field::Intent, "summary") {
         return Page::render(&Summary::of(&form, currency, context.now()));
     }
@@ -168,15 +176,6 @@ async fn load_product(context: &RequestContext, id: &str) -> Result<Product, Pag
     Ok(product)
 }
 
-/// A main drop and its early access, by the id of either.
-async fn load_original(context: &RequestContext, id: &str) -> Result<(Drop, Option<Drop>), PageError> {
-    let drop = context.api().get(op::ReadDrop::new(id)).await?;
-    context.require_owner(&drop.creator_id)?;
-    let Some(linked_id) = drop.main_drop_id.as_ref().or(drop.early_drop_id.as_ref()) else { return Ok((drop, None)) };
-    let linked = context.api().get(op::ReadDrop::new(linked_id)).await?;
-    Ok(if drop.main_drop_id.is_some() { (linked, Some(drop)) } else { (drop, Some(linked)) })
-}
-
 /// The requests for a form.
 struct Plan {
     main: NewDrop,
@@ -194,7 +193,7 @@ fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
     }
     let stock = checker.listing(&[]);
     let is_plain = variants::plain(&[&stock.main[..], &stock.early[..]].concat()).is_some();
-    let first = stock.main.first();
+    let first = stock.main.iter().find(|item| item.stock != Some(0));
     let rates = checker.shipping();
     let times = checker.times();
     let limit = checker.limit();
@@ -264,8 +263,9 @@ async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<
             Some(row) => context.api().get_optional(op::ReadProduct::new(&row.product)).await?,
             None => None,
         };
-    let plan = plan(checker, product.as_ref());
+    let mut plan = plan(checker, product.as_ref());
     if checker.errors.is_empty() {
+        plan.main.units_from = rerun::units_for(context, &plan.main, checker.form).await?;
         drafts::complete(context, checker, &plan.stock).await?;
     }
     if !checker.errors.is_empty() {
@@ -281,6 +281,7 @@ async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<
         Err(error) if error.code() == Some(code::IDEMPOTENCY_KEY_REUSED) => {
             checker.errors.add_general(t("planner-error-sent-before"));
         }
+        Err(error) if error.code() == Some(code::SOLD_OUT) => checker.errors.add_general(t("rerun-error-moved")),
         Err(error) => {
             let form = checker.form;
             checker.errors.add_refusal(error, |pointer| field_of(form, &plan.stock, &plan.rates, pointer))?;

@@ -17,7 +17,7 @@ use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::items::{Cell, ItemRow};
 use super::rates::Rates;
-use super::sources::{self, Units};
+use super::sources;
 use super::stock::{Stock, units};
 use super::{drafts, page, turns, variants};
 use crate::forms::form::UploadForm;
@@ -135,7 +135,7 @@ async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), Pa
         // The rows are for further countries.
         form.rates.rows.clear();
     } else {
-        form.items = sources::rows_of(context, &drop, None, Units::Stock).await?;
+        form.items = sources::rows_of(context, &drop).await?.into_iter().map(|found| found.row).collect();
         add_early_units(context, &drop, &mut form.items).await?;
     }
     Ok((drop, form))

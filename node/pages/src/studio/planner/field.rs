@@ -15,7 +15,7 @@ pub struct Spec {
     api_name: Option<&'static str>,
     /// Its value in the form of a new drop.
     pub initial: &'static str,
-    /// Its value for a drop that is edited or duplicated.
+    /// Its value for a drop that is edited or run again.
     pub stored: fn(&Drop) -> Option<String>,
     /// Puts it into a request. Fields that depend on each other are read in `create.rs` and `edit.rs` instead.
     pub send: fn(&mut Checker, &mut DropOptions),
@@ -58,8 +58,14 @@ fields! {
     Product = "product" { stored: |drop| Some(drop.product.id.clone()) }
     /// The ETag of the drop that is edited.
     Version = "version" {}
-    /// The drop that is duplicated.
+    /// The drop that is run again.
     From = "from" {}
+    /// Present if only what is left of that is sold.
+    Unsold = "unsold" {}
+    /// How many units of each of its items were left when the form was opened.
+    Left = "left" {}
+    /// The dates that the form has shown for it: see `rerun_dates.rs`.
+    ShownDates = "shown_dates" {}
     /// The key under which the browser keeps the unfinished form.
     Draft = "draft" {}
     /// The button that was pressed, unless it was the one that saves.

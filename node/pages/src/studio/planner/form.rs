@@ -52,19 +52,17 @@ impl PlanForm {
         form
     }
 
-    /// A rerun of a drop and its early access: everything but the dates and the code, which cannot be read back.
-    pub fn copy_of(drop: &Drop, early: Option<&Drop>, currency: &str) -> Self {
+    /// A rerun of a drop and its early access: everything but the items and the code, which cannot be read back.
+    pub fn copy_of(drop: &Drop, early: Option<&Drop>, currency: &str, now: jiff::Timestamp) -> Self {
         let mut form = PlanForm::of(drop, currency);
-        for field in [Field::Starts, Field::Ends, Field::ShipsBy] {
-            form.set(field, "");
-        }
-        for [day, ..] in &mut form.slots.rows {
-            day.clear();
-        }
         form.set(Field::From, &drop.id);
         form.set(Field::Zone, drop.time_zone.as_deref().unwrap_or_default());
-        let needs_start = drop.waiting_room.is_some() || early.is_some() && drop.draw.is_none();
-        form.set(Field::Start, if needs_start { "later" } else { "now" });
+        form.set(Field::Start, "");
+        super::rerun_dates::suggest(&mut form, drop, early, now);
+        // It keeps its cart, however few items are left.
+        if drop.has_cart() {
+            form.set(Field::Cart, "on");
+        }
         form.recall_answer(drop, early);
         if let Some(early) = early {
             form.set(Field::Access, "early");

@@ -9,6 +9,7 @@ use livedrop_texts::{Language, t, text};
 
 use super::check::Checker;
 use super::field::Field;
+use super::form::PlanForm;
 use super::items::{Cell, ItemRow, Origin, TABLE};
 use super::stock::Stock;
 
@@ -24,11 +25,11 @@ impl Checker<'_> {
         // The first row of each product, and how many of its rows are on sale.
         let mut products = BTreeMap::<&str, (usize, usize)>::new();
         for (index, row) in form.items.iter().enumerate() {
-            products.entry(&row.product).or_insert((index, 0)).1 += usize::from(is_edition || !is_left_out(row));
+            products.entry(&row.product).or_insert((index, 0)).1 += usize::from(is_edition || !is_left_out(row, form));
         }
         let mut skus = Skus::new(&form.items, taken, products.len() == 1 && taken.is_empty());
         let mut listed = BTreeSet::new();
-        for (index, row) in form.items.iter().enumerate().filter(|(_, row)| is_edition || !is_left_out(row)) {
+        for (index, row) in form.items.iter().enumerate().filter(|(_, row)| is_edition || !is_left_out(row, form)) {
             if row.product.is_empty() {
                 self.errors.add(&Cell::Name.field(index), t("items-error-no-photo"));
                 continue;
@@ -69,14 +70,15 @@ impl Checker<'_> {
                 self.add_units(&mut stock, &item, index);
             }
         }
-        if products.values().all(|(_, count)| *count == 0) {
+        let is_empty = !is_edition && form.items.iter().all(|row| row.get(Cell::Units) == "0");
+        if is_empty || products.values().all(|(_, count)| *count == 0) {
             self.errors.add(TABLE, t("items-error-none"));
         }
         if is_edition {
             stock.early.clone_from(&stock.main);
-        } else if stock.main.is_empty() {
+        } else if !stock.early.is_empty() && super::stock::units(&stock.main) == 0 {
             // Early access that has every unit has the first pick of all.
-            std::mem::swap(&mut stock.main, &mut stock.early);
+            stock.main = std::mem::take(&mut stock.early);
         }
         stock
     }
@@ -101,10 +103,12 @@ impl Checker<'_> {
     }
 }
 
-/// A product brings all its variants, of which those without a quantity are not sold.
-fn is_left_out(row: &ItemRow) -> bool {
+/// A product brings all its variants, of which those without a quantity are not sold. An item that a drop has had
+/// stays with a quantity of 0, so that the next run has it again.
+fn is_left_out(row: &ItemRow, form: &PlanForm) -> bool {
+    let is_skipped = row.get(Cell::Units) == "0" && (row.sku.is_empty() || form.lacks.moves);
     let is_suggested = row.origin == Origin::Catalog && !row.get(Cell::Variant).is_empty() && row.sku.is_empty();
-    row.get(Cell::Early).is_empty() && (row.get(Cell::Units) == "0" || row.get(Cell::Units).is_empty() && is_suggested)
+    row.get(Cell::Early).is_empty() && (is_skipped || row.get(Cell::Units).is_empty() && is_suggested)
 }
 
 /// Derives skus that people can read in exports. The same table always gives the same ones.

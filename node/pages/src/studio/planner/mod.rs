@@ -1,4 +1,4 @@
-//! The form that plans a drop, duplicates one, or edits one.
+//! The form that plans a drop, runs one again, or edits one.
 //!
 //! It is one page with a table of items, and all its state is in its fields: the browser keeps
 //! unfinished plans (`drafts.js`), and the server only the products of their photos. Input is never guessed. A value that
@@ -26,6 +26,8 @@ mod pickup;
 mod places;
 mod preview;
 mod rates;
+pub mod rerun;
+mod rerun_dates;
 mod rows;
 mod sources;
 mod stock;

@@ -16,6 +16,7 @@ use super::kept::{self, KeptOption};
 use super::places::place_names;
 use super::preview::Preview;
 use super::rates::fixed_places;
+use super::rerun::RerunNotice;
 use super::rows::RowsView;
 use super::summary::Summary;
 use crate::render::layout::{Frame, Page};
@@ -44,6 +45,7 @@ struct PlannerPage<'a> {
     table: Option<ItemsView>,
     finder: Option<Finder>,
     preview: Option<Preview>,
+    rerun: Option<RerunNotice>,
     /// Whether programs of the creator may meet their first order with several lines.
     warns_of_lines: bool,
     /// The countries that a drop which has opened ships to. Empty if none can be added.
@@ -114,6 +116,7 @@ pub async fn render(
         table: (!is_selling).then(table),
         finder,
         preview,
+        rerun: RerunNotice::load(context, form).await?,
         warns_of_lines,
         fixed_countries: drop.filter(|_| is_selling).map(fixed_places).unwrap_or_default(),
         rates: form.rates.view(errors),

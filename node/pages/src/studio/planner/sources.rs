@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
-use livedrop_proto::rest::drops::Item;
 use livedrop_proto::rest::items::ITEMS_MAX;
 use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
@@ -114,53 +113,35 @@ async fn add_piece(
     Ok(ItemRow::piece(product, pictures))
 }
 
-/// Which units of a drop its rows have.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Units {
-    /// Its stock, to edit it.
-    Stock,
-    /// For another drop: all that it had, of the products that can still be sold.
-    Again,
-    /// The same, without those that are sold or held.
-    Unsold,
+/// The row of an item of a drop.
+pub struct DropRow {
+    pub row: ItemRow,
+    /// Whether another drop can have it: its product is neither deleted nor taken down.
+    pub can_be_sold: bool,
 }
 
-/// The rows of a drop. With `early`, they have the totals of both, and the part of its early access.
-pub async fn rows_of(
-    context: &RequestContext,
-    drop: &Drop,
-    early: Option<&Drop>,
-    units: Units,
-) -> Result<Vec<ItemRow>, PageError> {
+/// A row for each item of a drop, with its stock.
+pub async fn rows_of(context: &RequestContext, drop: &Drop) -> Result<Vec<DropRow>, PageError> {
     let details = item_details(drop);
     let ids: BTreeSet<&str> = details.iter().map(|item| item.product_id.as_str()).collect();
     let products = load_all(context, ids.into_iter().collect()).await?;
     let products: BTreeMap<&str, &Product> = products.iter().map(|product| (product.id.as_str(), product)).collect();
-    let count = |item: &Item| if units == Units::Unsold { item.available } else { item.stock };
-    let parts: BTreeMap<&str, u64> =
-        early.iter().flat_map(|early| &early.items).map(|item| (item.sku.as_str(), count(item))).collect();
     let typed = |count: u64| if drop.is_timed_edition() { String::new() } else { count.to_string() };
     let mut rows = Vec::new();
     for (item, details) in drop.items.iter().zip(details.iter()) {
         let product = products.get(details.product_id.as_str()).copied();
-        let part = parts.get(item.sku.as_str()).copied().unwrap_or_default();
-        let total = count(item) + part;
-        let is_gone = total == 0 || details.taken_down || product.is_none_or(|product| product.retired);
-        if is_gone && units != Units::Stock {
-            continue;
-        }
+        let can_be_sold = !details.taken_down && product.is_some_and(|product| !product.retired);
         let mut row = product.map(ItemRow::of).unwrap_or_default();
         (row.product, row.sku, row.origin) = (details.product_id.clone(), item.sku.clone(), Origin::Catalog);
         row.picture = details.picture_id.clone().filter(|id| row.pictures.first() != Some(id)).unwrap_or_default();
-        rows.push(
-            row.with(Cell::Name, &details.name)
-                .with(Cell::Variant, details.variant.as_deref().unwrap_or_default())
-                .with(Cell::Price, plain_amount(&details.price))
-                .with(Cell::Units, typed(total))
-                .with(Cell::Early, if part > 0 { typed(part) } else { String::new() })
-                .with(Cell::Shipping, super::items::shipping_of(details))
-                .with(Cell::Limit, details.product_limit.map(|limit| limit.to_string()).unwrap_or_default()),
-        );
+        let row = row
+            .with(Cell::Name, &details.name)
+            .with(Cell::Variant, details.variant.as_deref().unwrap_or_default())
+            .with(Cell::Price, plain_amount(&details.price))
+            .with(Cell::Units, typed(item.stock))
+            .with(Cell::Shipping, super::items::shipping_of(details))
+            .with(Cell::Limit, details.product_limit.map(|limit| limit.to_string()).unwrap_or_default());
+        rows.push(DropRow { row, can_be_sold });
     }
     Ok(rows)
 }

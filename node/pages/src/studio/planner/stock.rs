@@ -65,7 +65,8 @@ impl Checker<'_> {
             part
         };
         // An edit changes only the main drop, which keeps the items whose units are all in early access.
-        if rest > 0 || is_edited && early > 0 && !form.lacks.moves {
+        // An item that is skipped stays too.
+        if rest > 0 || (is_edited || total == 0) && !form.lacks.moves {
             stock.main.push(with_units(rest));
         }
         if early > 0 && !is_edited {

@@ -1,0 +1,124 @@
+//! The dates of a drop that is run again: those of the earlier one, moved into the future together.
+//!
+//! The form remembers what it has shown. If the seller changes the start or the first pickup day, the dates that they
+//! have left alone move as far.
+
+use jiff::Timestamp;
+use jiff::civil::{Date, DateTime};
+use jiff::tz::TimeZone;
+use livedrop_bridge::reruns::Shift;
+use livedrop_proto::input::find_time_zone;
+use livedrop_proto::rest::models::Drop;
+
+use super::field::Field;
+use super::form::PlanForm;
+use crate::render::format::parse_time;
+use crate::views::sale_terms;
+
+/// The fields with a date, in the order in which [`Field::ShownDates`] has them, before the pickup days.
+const DATES: [Field; 5] = [Field::Starts, Field::EarlyStarts, Field::Draws, Field::Ends, Field::ShipsBy];
+const SEPARATOR: &str = ",";
+
+/// Fills in the dates of a form that has the pickup rows of `drop`.
+pub fn suggest(form: &mut PlanForm, drop: &Drop, early: Option<&Drop>, now: Timestamp) {
+    let zone = find_time_zone(sale_terms::zone(drop)).unwrap_or(TimeZone::UTC);
+    let local = |at: &str| parse_time(at).map(|at| zone.to_datetime(at));
+    let now = zone.to_datetime(now);
+    let start = local(&drop.starts_at).unwrap_or(now);
+    let slots = || drop.pickup.iter().flat_map(|pickup| &pickup.slots);
+    let last_slot_end = slots().filter_map(|slot| local(&slot.ends_at)).max();
+    // Without an end of its own, a drop that ships nothing ends with its last pickup.
+    let end =
+        drop.ends_at.as_deref().and_then(local).filter(|end| !drop.ships_to.is_empty() || Some(*end) != last_slot_end);
+    let draw = drop.draw.as_ref().and_then(|draw| local(&draw.closes_at));
+    let early_start = early.filter(|early| was_planned(early)).and_then(|early| local(&early.starts_at));
+    let planned_start = was_planned(drop).then_some(start);
+    let first_pickup = slots().next().and_then(|slot| local(&slot.starts_at));
+    let first = [early_start, planned_start, draw, end, first_pickup].into_iter().flatten().min();
+    let shift = match first.filter(|_| planned_start.is_some() || first_pickup.is_some()) {
+        Some(first) => Shift::weeks_ahead(first, now),
+        None => Shift::between_starts(start, now),
+    };
+    let with_start = |at: Option<DateTime>| at.map(|at| typed(shift.with_start(at))).unwrap_or_default();
+    form.set(Field::Starts, with_start(planned_start));
+    form.set(Field::EarlyStarts, with_start(early_start));
+    form.set(Field::Draws, with_start(draw));
+    form.set(Field::Ends, with_start(end));
+    form.set(Field::ShipsBy, drop.ships_by.as_deref().and_then(|day| moved_day(day, shift)).unwrap_or_default());
+    for [day, ..] in &mut form.slots.rows {
+        *day = moved_day(day, shift).unwrap_or_default();
+    }
+    if DATES.iter().any(|field| form.has(*field)) || first_pickup.is_some() {
+        form.set(Field::Zone, sale_terms::zone(drop));
+        remember(form, shift.with_start(start));
+    }
+}
+
+/// Moves the dates that are still as shown, if the start or the first pickup day is not.
+pub fn follow(form: &mut PlanForm, now: Timestamp) {
+    let remembered = form.get(Field::ShownDates).to_owned();
+    let mut parts = remembered.split(SEPARATOR);
+    let Some(old_start) = parts.next().and_then(|start| start.parse::<DateTime>().ok()) else { return };
+    let shown: Vec<&str> = parts.collect();
+    let Some((shown_dates, shown_days)) = shown.split_at_checked(DATES.len()) else { return };
+    let has_pickup = form.has(Field::Pickup);
+    let was_planned = !shown_dates[0].is_empty();
+    if form.is(Field::Start, "now") && form.is(Field::Starts, shown_dates[0]) {
+        form.set(Field::Starts, "");
+    }
+    let new_start = if form.has(Field::Starts) {
+        form.get(Field::Starts).parse().ok()
+    } else {
+        // Opening now is no reason to move a pickup.
+        let zone = find_time_zone(form.zone()).filter(|_| was_planned && !has_pickup);
+        zone.map(|zone| zone.to_datetime(now))
+    };
+    let by_start = new_start.filter(|new| *new != old_start).map(|new| Shift::between_starts(old_start, new));
+    let old_day = shown_days.first().and_then(|day| day.parse::<Date>().ok());
+    let new_day = form.slots.rows.first().filter(|_| has_pickup).and_then(|[day, ..]| day.trim().parse::<Date>().ok());
+    // Emptying or overwriting the first of several rows with the day of the next one removes a slot.
+    let is_new = |day: &Date| !shown_days.contains(&day.to_string().as_str());
+    let by_pickup = old_day.zip(new_day.filter(is_new)).map(|(old, new)| Shift::between_days(old, new));
+    let Some(for_pickup) = by_pickup.or(by_start) else { return };
+    let for_start = by_start.unwrap_or(for_pickup);
+    for (field, shown) in DATES.into_iter().zip(shown_dates) {
+        if !form.is(field, shown) {
+            continue;
+        }
+        let time = shown.parse::<DateTime>().ok();
+        let moved = match field {
+            Field::ShipsBy => moved_day(shown, for_pickup),
+            Field::Ends => time.map(|at| typed(for_pickup.end(at, has_pickup))),
+            _ => time.map(|at| typed(for_start.with_start(at))),
+        };
+        form.set(field, moved.unwrap_or_default());
+    }
+    for ([day, ..], shown) in form.slots.rows.iter_mut().zip(shown_days) {
+        if day.trim() == *shown {
+            *day = moved_day(shown, for_pickup).unwrap_or_default();
+        }
+    }
+    remember(form, for_start.with_start(old_start));
+}
+
+/// Notes the dates that the form shows. `start` is when it opens, also if that is not typed.
+fn remember(form: &mut PlanForm, start: DateTime) {
+    let dates = DATES.iter().map(|field| form.get(field));
+    let days = form.slots.rows.iter().map(|[day, ..]| day.trim());
+    let shown: Vec<&str> = dates.chain(days).collect();
+    let remembered = format!("{}{SEPARATOR}{}", typed(start), shown.join(SEPARATOR));
+    form.set(Field::ShownDates, remembered);
+}
+
+/// Whether it was scheduled for later, instead of opening at once.
+fn was_planned(drop: &Drop) -> bool {
+    parse_time(&drop.starts_at) > parse_time(&drop.created_at)
+}
+
+fn typed(at: DateTime) -> String {
+    at.strftime("%Y-%m-%dT%H:%M").to_string()
+}
+
+fn moved_day(day: &str, shift: Shift) -> Option<String> {
+    day.parse().ok().map(|day| shift.day(day).to_string())
+}
