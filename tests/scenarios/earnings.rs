@@ -1,6 +1,7 @@
 //! Many creators sell in three currencies, with refunds, disputes, gateway faults and leader crashes. At the end each
 //! cent is with a buyer, a creator or the operator, and the earnings in all formats agree with the gateway's books.
 
+pub mod after_sales;
 mod books;
 pub mod carts;
 mod orders;

@@ -14,6 +14,40 @@ use super::{Creator, Report, TAX_PERCENT};
 pub(super) const FIELDS: [&str; 9] =
     ["orders", "sales", "shipping", "refunds", "disputes", "fee", "net", "tax", "paid_directly"];
 
+/// The tax of an order.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Tax {
+    /// The rate is in thousandths of a percent.
+    Included {
+        rate: u64,
+    },
+    Added {
+        amount: u64,
+    },
+}
+
+impl Tax {
+    pub const NONE: Tax = Tax::Included { rate: 0 };
+    pub const USUAL: Tax = Tax::Included { rate: TAX_PERCENT * 1_000 };
+}
+
+impl Placed {
+    pub fn added_tax(&self) -> u64 {
+        match self.tax {
+            Tax::Included { .. } => 0,
+            Tax::Added { amount } => amount,
+        }
+    }
+
+    /// The tax in a part of its amount.
+    pub fn tax_in(&self, part: u64) -> u64 {
+        match self.tax {
+            Tax::Included { rate } => rounded_share(part, rate, 100_000 + rate),
+            Tax::Added { amount } => rounded_share(amount, part, self.amount),
+        }
+    }
+}
+
 /// The earnings of one creator in one currency, in minor units.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Totals {
@@ -74,7 +108,7 @@ pub(super) fn expected_earnings(gateway: &Gateway, creators: &[Creator], placed:
         totals.disputes += lost;
         totals.open_disputes += disputed - lost;
         totals.fee += fee;
-        totals.tax += order.shipping.map_or(0, |_| included_tax(order.amount - refunded - lost));
+        totals.tax += order.tax_in(order.amount - refunded - lost);
     }
     ensure!(charges.is_empty(), "charges without an order: {charges:?}");
     Ok(expected)
@@ -88,7 +122,7 @@ fn check_charge(creator: &Creator, order: &Placed, charge: &Charge) -> Result<u6
     ensure!(charged == order.amount && charge.currency.eq_ignore_ascii_case(currency), "the amount is wrong");
     let due = if order.fate == Fate::NotSold { charged } else { order.refunded };
     ensure!(refunded == due, "{due} should be refunded");
-    let fee = charged * creator.fee_basis_points / 10_000;
+    let fee = (charged - order.added_tax()) * creator.fee_basis_points / 10_000;
     if creator.account.is_none() {
         ensure!(fees == 0, "the operator pays no fee to their own account");
         return Ok(fee - fee * refunded / charged);
@@ -100,9 +134,9 @@ fn check_charge(creator: &Creator, order: &Placed, charge: &Charge) -> Result<u6
     Ok(fees - fees_refunded)
 }
 
-/// Half a cent is rounded up.
-pub(super) fn included_tax(paid: u64) -> u64 {
-    (2 * paid * TAX_PERCENT + 100 + TAX_PERCENT) / (2 * (100 + TAX_PERCENT))
+/// `amount * part / whole`, where half a cent is rounded up.
+pub(super) fn rounded_share(amount: u64, part: u64, whole: u64) -> u64 {
+    (2 * amount * part + whole) / (2 * whole)
 }
 
 /// Checks that each account at the gateway holds what the earnings assign to its owner, and reports where the money is.

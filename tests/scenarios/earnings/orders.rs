@@ -11,6 +11,7 @@ use livedrop_harness::workload::payments::OrderReport;
 use livedrop_harness::workload::shop::Shop;
 use serde_json::json;
 
+use super::books::Tax;
 use super::{Creator, PROGRESS_TIMEOUT, Report};
 
 pub(super) const DECLINED_CARD: &str = "4000000000000002";
@@ -22,10 +23,11 @@ pub(super) struct Placed {
     pub buyer: usize,
     pub creator: usize,
     pub listing: usize,
-    /// With shipping.
+    /// With shipping and added tax.
     pub amount: u64,
-    /// Orders with shipping also have tax.
+    /// With added tax.
     pub shipping: Option<u64>,
+    pub tax: Tax,
     pub fate: Fate,
     /// The sum of the refunds that the creator made, in the shop and in the dashboard.
     pub refunded: u64,
@@ -89,7 +91,9 @@ pub(super) async fn place(
 
     let fate = if is_sold { FATES[number % FATES.len()] } else { Fate::NotSold };
     let amount = drop.price * quantity + drop.shipping.unwrap_or(0);
-    let mut placed = Placed { order_id, buyer, creator, listing, amount, shipping: drop.shipping, fate, refunded: 0 };
+    let tax = if drop.shipping.is_some() { Tax::USUAL } else { Tax::NONE };
+    let mut placed =
+        Placed { order_id, buyer, creator, listing, amount, shipping: drop.shipping, tax, fate, refunded: 0 };
     placed.refunded = refund_or_dispute(gateway, shop, &placed, rng).await?;
     Ok(placed)
 }

@@ -9,7 +9,10 @@ use livedrop_harness::workload::shop::Shop;
 use serde_json::Value;
 
 use super::Creator;
-use super::books::{Expected, FIELDS};
+use super::books::{Expected, FIELDS, Totals};
+
+/// The fields of earnings that the exports of orders have as columns.
+const SUMMED: [&str; 7] = ["sales", "shipping", "refunds", "disputes", "fee", "net", "tax"];
 
 /// Lines of earnings by creator id and currency, summed over periods: a run may span the end of a month.
 #[derive(Default)]
@@ -75,11 +78,35 @@ pub(super) async fn read(shop: &Shop, who: &Account, path: &str) -> Result<Value
     Ok(response.expect_status(200, path)?.body)
 }
 
-/// The cells of each row by their column. No cell of these scenarios has a comma, a quote or a line break.
+/// The cells of each row by their column. No cell of these scenarios has a quote or a line break.
 pub(super) fn csv_rows(file: &Value) -> Result<Vec<BTreeMap<&str, &str>>> {
     let mut rows = file.as_str().context("a CSV file is text")?.trim_start_matches('\u{feff}').lines();
-    let header = rows.next().context("a CSV file has a header")?.split(',');
-    Ok(rows.map(|row| header.clone().zip(row.split(',').map(|cell| cell.trim_matches('"'))).collect()).collect())
+    let header = csv_cells(rows.next().context("a CSV file has a header")?);
+    Ok(rows.map(|row| header.iter().copied().zip(csv_cells(row)).collect()).collect())
+}
+
+fn csv_cells(row: &str) -> Vec<&str> {
+    let mut is_quoted = false;
+    let separates = |letter: char| {
+        is_quoted ^= letter == '"';
+        letter == ',' && !is_quoted
+    };
+    row.split(separates).map(|cell| cell.trim_matches('"')).collect()
+}
+
+/// The columns of an export of orders add up to the earnings.
+pub(super) fn check_sums(rows: &[BTreeMap<&str, &str>], creator: &Creator, totals: &Totals) -> Result<()> {
+    for (field, expected) in FIELDS.into_iter().zip(totals.values(creator)).filter(|(it, _)| SUMMED.contains(it)) {
+        let shown = sum(rows.iter(), field)?;
+        ensure!(shown == expected, "{field} adds up to {shown}, not {expected}");
+    }
+    Ok(())
+}
+
+/// The sum of a column in minor units. Empty cells count as 0, as in a spreadsheet.
+pub(super) fn sum<'a>(rows: impl Iterator<Item = &'a BTreeMap<&'a str, &'a str>>, column: &str) -> Result<i64> {
+    let cells = rows.map(|row| row[column]).filter(|cell| !cell.is_empty());
+    cells.map(|cell| cell.replace('.', "").parse::<i64>().with_context(|| format!("{column} is {cell}"))).sum()
 }
 
 impl Lines {

@@ -14,6 +14,7 @@ use livedrop_harness::workload::payments::SETTLE_TIMEOUT;
 use livedrop_harness::workload::shop::Shop;
 use serde_json::json;
 
+use super::super::books::Tax;
 use super::super::orders::{DECLINED_CARD, Fate, Placed};
 use super::{ADDITIONAL_POSTAGE, Cart, Creator, FIRST_POSTAGE, Line};
 
@@ -103,6 +104,7 @@ impl<'a> Sale<'a> {
                 listing: 0,
                 amount: 0,
                 shipping: None,
+                tax: Tax::USUAL,
                 fate: Fate::NotSold,
                 refunded: 0,
             };

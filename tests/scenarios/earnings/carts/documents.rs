@@ -1,18 +1,13 @@
 //! Compares the receipts and the exports of orders with the carts that were sold.
 
-use std::collections::BTreeMap;
-
 use anyhow::{Context, Result, ensure};
 use livedrop_harness::workload::shop::Shop;
 use serde_json::{Value, json};
 
-use super::super::books::{FIELDS, Totals, included_tax};
+use super::super::books::Totals;
 use super::super::orders::Fate;
-use super::super::statements::{csv_rows, read};
+use super::super::statements::{check_sums, csv_rows, read, sum};
 use super::{Cart, Creator, Line};
-
-/// The fields of earnings that the exports of orders have as columns.
-const SUMMED: [&str; 7] = ["sales", "shipping", "refunds", "disputes", "fee", "net", "tax"];
 
 pub(super) async fn check_receipts(shop: &Shop, sold: &[&Cart]) -> Result<()> {
     for Cart { order, lines, .. } in sold {
@@ -24,7 +19,7 @@ pub(super) async fn check_receipts(shop: &Shop, sold: &[&Cart]) -> Result<()> {
         let refunded = if is_lost { order.amount } else { order.refunded };
         let expected = [Some(order.amount), order.shipping, Some(refunded)];
         ensure!(amounts == expected, "amount, shipping and refunds are {expected:?}: {receipt}");
-        let tax = included_tax(order.amount - refunded);
+        let tax = order.tax_in(order.amount - refunded);
         ensure!(receipt["tax"]["amount"] == tax, "the tax is {tax}: {receipt}");
 
         let shown = |line: &Value| {
@@ -47,10 +42,7 @@ pub(super) async fn check_exports(creator: &Creator, sold: &[&Cart], totals: &To
     for path in ["/v1/me/sales.csv".to_owned(), format!("/v1/drops/{}/orders.csv", listings[0].drop_id)] {
         let file = read(shop, &shop.creator, &path).await?;
         let rows = csv_rows(&file)?;
-        for (field, expected) in FIELDS.into_iter().zip(totals.values(creator)).filter(|(it, _)| SUMMED.contains(it)) {
-            let shown = sum(rows.iter(), field)?;
-            ensure!(shown == expected, "{path}: {field} adds up to {shown}, not {expected}");
-        }
+        check_sums(&rows, creator, totals).with_context(|| path.clone())?;
         for Cart { order, lines, .. } in sold {
             let own: Vec<_> = rows.iter().filter(|row| row["id"] == order.order_id).collect();
             let shown = own.iter().map(|row| [row["sku"], row["product_id"], row["quantity"], row["refunded_units"]]);
@@ -64,10 +56,4 @@ pub(super) async fn check_exports(creator: &Creator, sold: &[&Cart], totals: &To
         }
     }
     Ok(())
-}
-
-/// The sum of a column in minor units. Empty cells count as 0, as in a spreadsheet.
-fn sum<'a>(rows: impl Iterator<Item = &'a BTreeMap<&'a str, &'a str>>, column: &str) -> Result<i64> {
-    let cells = rows.map(|row| row[column]).filter(|cell| !cell.is_empty());
-    cells.map(|cell| cell.replace('.', "").parse::<i64>().with_context(|| format!("{column} is {cell}"))).sum()
 }
