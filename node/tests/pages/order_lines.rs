@@ -220,9 +220,9 @@ async fn a_withdrawn_line_is_suggested_for_its_refund_and_restocked() {
     assert_page(&mira.get("/studio/orders/ord_1").await, 200, &["Partially withdrawn", "1 withdrawn"]);
     let refund = "/studio/orders/ord_1/refund";
     assert_page(&mira.get(refund).await, 200, &["Quantity of <bdi>Deep Bowl", "field-units-1-hint\" value=\"1\""]);
-    let too_many = mira.get(&format!("{refund}/review?what=items&units=&units=2")).await;
+    let too_many = mira.get(&format!("{refund}/review?what=part&units=&units=2")).await;
     assert_page(&too_many, 422, &["field-units-1-error\">Enter 1 or fewer."]);
-    let review = mira.get(&format!("{refund}/review?what=items&units=&units=1")).await;
+    let review = mira.get(&format!("{refund}/review?what=part&units=&units=1")).await;
     assert_page(&review, 200, &["1 × Deep Bowl", ">Refund €30</button>"]);
     assert_eq!(press(&mut mira, &review, refund, refund, &[("restock", "on")]).await.status, 303);
     assert_eq!(order(&shop, "ord_1").await["lines"][1]["refunded_units"], 1);
@@ -231,6 +231,33 @@ async fn a_withdrawn_line_is_suggested_for_its_refund_and_restocked() {
     let slip = mira.get("/studio/shipping/slips?all=on").await;
     assert_page(&slip, 200, &["2 × Speckled Mug"]);
     assert!(!slip.text.contains("Deep Bowl") && !slip.text.contains("withdrew"), "{}", slip.text);
+}
+
+#[tokio::test]
+async fn a_withdrawn_line_that_was_paid_back_as_an_amount_is_removed_once_and_without_money() {
+    let (shop, mut ada) = cart().await;
+    pay_to_leipzig(&shop, "ord_1").await;
+    let lines = json!([{"sku": "mug", "units": 1}]);
+    let notice = json!({"name": "Kim", "order_id": "ord_1", "email": email("ada"), "lines": lines});
+    shop.call("ada", "POST /v1/withdrawal_notices", notice).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let refund = "/studio/orders/ord_1/refund";
+    let by_amount = mira.get(&format!("{refund}/review?what=part&amount=20")).await;
+    assert_page(&by_amount, 200, &["The other items are still to be delivered."]);
+    press(&mut mira, &by_amount, refund, refund, &[]).await;
+    shop.finish_payments().await;
+
+    let url = format!("{refund}/review?what=part&units=1&units=");
+    let first = mira.get(&url).await;
+    let second = mira.get(&url).await;
+    assert_page(&first, 200, &["Already refunded for them", "No money goes back.", ">Remove 1 item</button>"]);
+    let removed = press(&mut mira, &first, refund, refund, &[]).await;
+    let page = mira.get(removed.location()).await;
+    assert_page(&page, 200, &["Items removed from the order.", "To ship", "1 still to deliver · 1 refunded"]);
+    assert_page(&press(&mut mira, &second, refund, refund, &[]).await, 409, &["has had a refund since"]);
+    assert_eq!(order(&shop, "ord_1").await["payment"]["refunded"]["amount"], 2_000);
+    assert_page(&ada.get(PAGE).await, 200, &["1 still to deliver", "Items removed"]);
+    assert_page(&mira.get("/studio/drops/drp_kiln").await, 200, &["Sales by item", ">€30</td>", ">€20</td>"]);
 }
 
 /// Ada has paid `ord_1`, and `ord_2` with a plate for the same parcel.

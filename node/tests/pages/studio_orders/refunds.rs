@@ -27,8 +27,9 @@ async fn units_shipping_an_amount_and_the_rest_are_refunded_once_after_the_sum_i
     buy(&shop, "ada", "ord_1", "drp_mug", 3, address("Kim Vogel")).await;
     let mut expected = Vec::new();
     for (typed, shown, amount, restock) in [
-        ("what=items&units=1", "€49", 4_900, &[("restock", "on")][..]),
-        ("what=items&units=&shipping=on", "€4.90", 490, &[]),
+        ("what=part&units=1", "€49", 4_900, &[("restock", "on")][..]),
+        ("what=part&units=&shipping=on", "€4.90", 490, &[]),
+        // The form of the last release also sends the fields that were not chosen.
         ("what=amount&amount=12,50&units=2", "€12.50", 1_250, &[]),
         ("what=all", "€85.50", 8_550, &[]),
     ] {
@@ -53,17 +54,18 @@ async fn wrong_input_is_kept_with_its_error_at_the_field() {
     buy(&shop, "ada", "ord_1", "drp_mug", 2, address("Kim Vogel")).await;
     for (typed, kept, error) in [
         ("amount=5", "value=\"5\"", "Choose what to refund."),
-        ("what=items&units=0", "value=\"0\"", "field-units-error\">Choose at least one item"),
-        ("what=items&units=3&shipping=on", "value=\"on\" checked", "field-units-error\">Enter 2 or fewer."),
-        ("what=items&units=-1", "value=\"-1\"", "field-units-error\">Enter a whole number."),
-        ("what=amount&amount=0", "value=\"0\"", "field-amount-error\">Enter an amount greater"),
-        ("what=amount&amount=half", "value=\"half\"", "field-amount-error\">Check the amount: `half`"),
-        ("what=amount&amount=102.91", "value=\"102.91\"", "field-amount-error\">You can refund up to €102.90."),
+        ("what=part&units=0", "value=\"0\"", "Choose at least one item"),
+        ("what=part&units=3&shipping=on", "value=\"on\" checked", "field-units-error\">Enter 2 or fewer."),
+        ("what=part&units=-1", "value=\"-1\"", "field-units-error\">Enter a whole number."),
+        ("what=part&amount=0", "value=\"0\"", "field-amount-error\">Enter an amount greater"),
+        ("what=part&amount=5&shipping=on", "value=\"5\"", "field-amount-error\">Leave the amount empty"),
+        ("what=part&amount=half", "value=\"half\"", "field-amount-error\">Check the amount: `half`"),
+        ("what=part&amount=102.91", "value=\"102.91\"", "field-amount-error\">You can refund up to €102.90."),
     ] {
         assert_page(&review(&mut mira, typed).await, 422, &[kept, error]);
     }
-    let change = link(&review(&mut mira, "what=amount&amount=7").await, "Change");
-    assert_page(&mira.get(&change).await, 200, &["value=\"amount\" required checked", "value=\"7\""]);
+    let change = link(&review(&mut mira, "what=part&amount=7").await, "Change");
+    assert_page(&mira.get(&change).await, 200, &["value=\"part\" required checked", "value=\"7\""]);
 }
 
 #[tokio::test]
@@ -71,7 +73,7 @@ async fn the_refund_of_a_lost_shipment_does_not_put_it_on_sale_again() {
     let (shop, mut mira) = shop_that_ships(4).await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
     let before_shipping = review(&mut mira, "what=all").await;
-    assert_page(&before_shipping, 200, &["name=\"restock\" value=\"on\" checked"]);
+    assert_page(&before_shipping, 200, &["name=\"restock\" value=\"on\">"]);
     ship(&shop, "ord_1", "JJD00123").await;
     assert_page(&submit(&mut mira, &before_shipping, ACTION, &[("restock", "on")]).await, 422, &["Restocking "]);
 
@@ -87,7 +89,7 @@ async fn the_refund_of_a_lost_shipment_does_not_put_it_on_sale_again() {
 async fn a_second_window_the_back_button_and_a_lost_response_refund_nothing_twice() {
     let (shop, mut mira) = shop_that_ships(4).await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
-    let url = format!("{ACTION}/review?seen=5390&what=amount&amount=10");
+    let url = format!("{ACTION}/review?seen=5390&what=part&amount=10");
     let (first, second) = (mira.get(&url).await, mira.get(&url).await);
     shop.inject(Fault::ApplyThenRefuse(503, "unavailable").on("POST /v1/orders/ord_1/refunds").times(1));
     let unknown = submit(&mut mira, &first, ACTION, &[]).await;

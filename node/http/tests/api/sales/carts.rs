@@ -8,12 +8,16 @@ use crate::fixture::Shop;
 impl Shop {
     /// Sells mugs for 60 euros and cups for 10. Shipping costs 9, and 2 for each further unit.
     async fn winter_kiln() -> Self {
+        Shop::at_version(5).await.with_winter_kiln().await
+    }
+
+    async fn with_winter_kiln(self) -> Self {
         let euros = |euros: u64| json!({"amount": euros * 100, "currency": "EUR"});
         let item = |sku, price| json!({"sku": sku, "stock": 9, "price": euros(price)});
         let ships_to = [json!({"country": "DE", "postage": euros(9), "additional_postage": euros(2)})];
         let items = [item("mug", 60), item("cup", 10)];
         let terms = json!({"title": "Winter kiln", "cart": true, "items": items, "ships_to": ships_to});
-        Shop::at_version(5).await.with_drop(terms).await
+        self.with_drop(terms).await
     }
 
     /// Pays for a mug and some cups, always to the same address.
@@ -84,6 +88,42 @@ async fn quote_refund_receipt_and_exports_agree_by_line() {
     for path in ["/v1/me/sales.csv".to_owned(), format!("/v1/drops/{}/orders.csv", shop.drop)] {
         let expected = [r#"1 "mug" 1 0 60.00 105.00 90.00 15.00 20.00"#, r#"2 "cup" 3 2 10.00 0.00 0.00 0.00 0.00"#];
         assert_eq!(shop.table(&path, &columns).await, expected, "{path}");
+    }
+}
+
+#[tokio::test]
+async fn exports_and_sales_by_item_follow_units_that_are_given_up() {
+    let shop = Shop::at_version(6).await.with_winter_kiln().await;
+    let id = shop.sell_cart(3).await;
+    let quote = shop.json(&format!("/v1/orders/{id}/refund_quote?line_units=0,1&shipping_share=true")).await;
+    assert_eq!([&quote["amount"]["amount"], &quote["shipping"]["amount"]], [1_200, 200]);
+    for (body, field) in [
+        (json!({"shipping_share": true}), "/shipping_share"),
+        (json!({"lines": cups(1), "amount": 1, "shipping_share": true}), "/amount"),
+    ] {
+        shop.refund(&id, field, body).await.expect_invalid_fields(&[field]);
+    }
+    shop.refund(&id, "nothing", json!({"shipping_share": false})).await.expect(422);
+    shop.refund(&id, "share", json!({"lines": cups(1), "shipping_share": true})).await.expect(202);
+    shop.refund(&id, "less", json!({"lines": cups(1), "amount": 400})).await.expect(202);
+
+    assert_eq!(shop.order(&id).await["lines"][1]["owed_units"], 1);
+    for path in ["/v1/me/sales.csv".to_owned(), format!("/v1/drops/{}/orders.csv", shop.drop)] {
+        assert_eq!(shop.table(&path, &["line_amount", "line_refunds"]).await, ["60.00 0.00", "30.00 14.00"], "{path}");
+    }
+    let summary = shop.json(&format!("/v1/me/sales/summary?drop_id={}", shop.drop)).await;
+    let sold = |sku, cents| json!({"sku": sku, "units": 1, "amount": {"amount": cents, "currency": "EUR"}});
+    assert_eq!(summary["items"], json!([sold("cup", 1_600), sold("mug", 6_000)]));
+}
+
+#[tokio::test]
+async fn a_bulk_refund_keeps_shipping_only_for_orders_that_it_leaves_out() {
+    let shop = Shop::at_version(6).await.with_winter_kiln().await;
+    let first = shop.sell_cart(1).await;
+    let later = shop.sell_cart(2).await;
+    for (ids, cents) in [(vec![&first], 8_100 - 700), (vec![&first, &later], 8_100 + 8_600)] {
+        let dry_run = shop.node.post("/v1/me/refunds", json!({"order_ids": ids, "dry_run": true}));
+        assert_eq!(dry_run.token(&shop.creator).send().await.expect(200).json()["amount"]["amount"], cents);
     }
 }
 

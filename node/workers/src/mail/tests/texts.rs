@@ -697,6 +697,28 @@ fn receipt_and_refund_list_their_lines() {
 }
 
 #[test]
+fn units_that_are_given_up_without_money_are_not_called_a_refund() {
+    let backend = shop();
+    let drop_id = add_collection(&backend);
+    let order_id = OrderId::from_u128(1);
+    let buyer_id = buyer(1);
+    backend.execute(PlaceOrder { order_id, buyer_id, drop_id, sku: Some("lamp".into()), quantity: 1, sources: None });
+    backend.execute(orders::SetLine { order_id, buyer_id, sku: "shade".into(), quantity: 3 });
+    pay(&backend, 1);
+    backend.execute(payments::ItemizedRefund {
+        order_id,
+        creator_id: None,
+        items: payments::RefundItems { amount: Some(0), ..payments::RefundItems::default() },
+        restock: false,
+        expected_refundable: None,
+        lines: Some(vec![orders::LineUnits { sku: "shade".into(), units: 2 }]),
+        expected_amount: None,
+    });
+    let removed = text(&backend, &mail(Kind::Refunded, buyer_id, Some(order_id))).unwrap();
+    assert!(removed.contains("No money is refunded") && removed.contains("Item: 2 × Lamp, Shade\n"), "{removed}");
+}
+
+#[test]
 fn news_are_written_until_they_are_old() {
     let backend = shop();
     assert_eq!(news(&backend, LAMP, Kind::Reminder, NOW), None, "it is open");
