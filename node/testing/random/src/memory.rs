@@ -31,8 +31,6 @@ pub struct Memory {
     pub first_deadlines: BTreeMap<String, i64>,
     /// Oldest first.
     lapses: Vec<Lapse>,
-    /// The units that have left the seller with each order.
-    pub delivered: BTreeMap<String, BTreeMap<Sku, u32>>,
     /// The orders on the last packing slip that was printed for an order.
     pub slips: BTreeMap<String, BTreeSet<String>>,
     /// The orders whose withdrawn units were paid back as an amount.
@@ -89,16 +87,6 @@ impl Memory {
         let new_offers = changes.offered.iter().filter(|offer| before.order(&offer.order_id).is_none());
         self.offers.extend(new_offers.map(|offer| offer.order_id.clone()));
         self.note_lapses(before, after, step);
-        for drop in after.drops.values() {
-            for order in drop.orders.iter().filter(|order| order.status == OrderStatus::Confirmed) {
-                if order.is_delivered() {
-                    let units = drop.skus().into_iter().map(|sku| (sku, order.units_left_of(sku)));
-                    self.delivered.entry(order.id.clone()).or_insert_with(|| units.collect());
-                } else {
-                    self.delivered.remove(&order.id);
-                }
-            }
-        }
     }
 
     fn note_lapses(&mut self, before: &View, after: &View, step: &Step) {

@@ -26,6 +26,8 @@ pub struct Plan {
     pub has_shares: bool,
     pub hold_seconds: u32,
     pub ships: bool,
+    /// Whether the second item has its own shipping amount, and the third needs no shipping.
+    pub has_item_shipping: bool,
     pub pickup_place: Option<&'static str>,
     pub has_tax: bool,
 }
@@ -66,6 +68,7 @@ impl Default for Plan {
             has_shares: false,
             hold_seconds: 600,
             ships: false,
+            has_item_shipping: false,
             pickup_place: None,
             has_tax: false,
         }
@@ -90,6 +93,7 @@ impl fmt::Display for Plan {
         mention(self.limit > 0 && self.has_shares, "shares per source");
         mention(self.hold_seconds != Plan::default().hold_seconds, &format!("holds of {} s", self.hold_seconds));
         mention(self.ships, "shipping");
+        mention(self.ships && self.has_item_shipping, "own shipping for the second item and none for the third");
         mention(self.pickup_place.is_some(), &format!("pickup at {}", self.pickup_place.unwrap_or_default()));
         mention(self.has_tax, "tax");
         f.write_str(&terms.join(", "))

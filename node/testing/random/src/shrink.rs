@@ -148,6 +148,7 @@ fn simpler_plans(plan: &Plan) -> Vec<Plan> {
         Plan { has_shares: false, ..plan.clone() },
         Plan { hold_seconds: simplest.hold_seconds, ..plan.clone() },
         Plan { ships: false, ..plan.clone() },
+        Plan { has_item_shipping: false, ..plan.clone() },
         Plan { pickup_place: None, ..plan.clone() },
         Plan { has_tax: false, ..plan.clone() },
     ]

@@ -255,6 +255,8 @@ pub enum AfterSale {
     PrintSlip,
     /// The seller ships the order with *Ship selected* in the studio, or marks it as collected.
     Deliver,
+    /// The seller ships one unit of an item on the order's page, without a tracking number.
+    ShipOneUnit(Sku),
     UndoDelivery,
 }
 

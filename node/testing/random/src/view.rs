@@ -235,7 +235,20 @@ impl OrderView {
         !self.is_held() && !self.was_paid()
     }
 
-    /// Whether it was shipped or collected.
+    pub fn needs_delivery(&self) -> bool {
+        self.shipping.is_some() || self.pickup.is_some()
+    }
+
+    /// The units of an item that were shipped or collected.
+    pub fn delivered_units_of(&self, sku: &str) -> u32 {
+        self.lines.iter().filter(|line| line.sku == sku).filter_map(|line| line.delivered_units).sum()
+    }
+
+    pub fn units_to_deliver(&self) -> u32 {
+        self.lines.iter().map(|line| line.units_to_deliver()).sum()
+    }
+
+    /// Whether it was collected, or at least a part of it was shipped.
     pub fn is_delivered(&self) -> bool {
         self.shipping.as_ref().is_some_and(|shipping| shipping.shipped_at.is_some())
             || self.pickup.as_ref().is_some_and(|pickup| pickup.collected_at.is_some())

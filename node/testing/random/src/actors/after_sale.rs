@@ -62,6 +62,7 @@ impl Actor<'_> {
                 Some(Act::answered(format!("{seller} marks {order} as collected"), &response))
             }
             AfterSale::Deliver => self.ship(drop, order, sale),
+            AfterSale::ShipOneUnit(sku) => self.ship_one_unit(drop, order, sale, sku),
             AfterSale::UndoDelivery if !order.is_delivered() => None,
             AfterSale::UndoDelivery => {
                 let route =
@@ -137,17 +138,36 @@ impl Actor<'_> {
         Some(Act::done(format!("{} prints the packing slip of {order}, and packs it", drop.seller)))
     }
 
-    /// The seller unticks the orders that were not packed, if the form has boxes for them.
+    fn ship_one_unit(&mut self, drop: &DropView, order: &OrderView, sale: &Sale, sku: &str) -> Option<Act> {
+        let has_unit = sale.lines.iter().any(|line| line.sku == sku && line.units_to_deliver() > 0);
+        if sale.fulfillment != Fulfillment::ToShip || !has_unit {
+            return None;
+        }
+        let path = format!("/studio/orders/{}", order.id);
+        let mut form = Form::with_action(&self.site.open_page(drop.seller, &path).text, &format!("{path}/ship"))?;
+        form.fields.retain(|(name, _)| name != "joined");
+        for (name, value) in &mut form.fields {
+            if let Some(line) = name.strip_prefix("units:") {
+                *value = u32::from(line == sku).to_string();
+            }
+        }
+        form.set("carrier", "DHL");
+        let response = self.site.submit(drop.seller, &form);
+        Some(Act::answered(format!("{} ships 1 {sku} of {order}", drop.seller), &response))
+    }
+
+    /// The seller also ticks the other orders of the parcel, unless the slip was printed without them.
     fn ship(&mut self, drop: &DropView, order: &OrderView, sale: &Sale) -> Option<Act> {
         if sale.fulfillment != Fulfillment::ToShip {
             return None;
         }
         let page = self.site.open_page(drop.seller, &format!("/studio/shipping/ship?order={}", order.id));
         let mut form = Form::with_action(&page.text, "/studio/shipping/ship")?;
-        if let Some(packed) = self.memory.slips.get(&order.id) {
-            let boxes = html::elements(&page.text, "<input", ">").filter(|input| input.contains("type=\"checkbox\""));
-            let ticked: Vec<String> = boxes.filter_map(|input| html::attribute(input, "value")).collect();
-            form.fields.retain(|(_, value)| !ticked.contains(value) || packed.contains(value));
+        let boxes = html::elements(&page.text, "<input", ">").filter(|input| input.contains("type=\"checkbox\""));
+        for other in boxes.filter_map(|input| html::attribute(input, "value")) {
+            if self.memory.slips.get(&order.id).is_none_or(|packed| packed.contains(&other)) {
+                form.fields.push(("joined".to_owned(), other));
+            }
         }
         form.set("carrier", "DHL");
         let response = self.site.submit(drop.seller, &form);

@@ -21,7 +21,7 @@ impl Actor<'_> {
                 Act::answered(format!("{buyer} sets the {sku} in order {number} to {units}"), &response)
             }
             Checkout::Choose(wanted) => {
-                let to = offered(drop, *wanted)?;
+                let to = offered(drop, *wanted).filter(|_| order.needs_delivery())?;
                 let response = self.choose(drop, order, to);
                 Act::answered(format!("{buyer} chooses {} for order {number}", describe(to)), &response)
             }
@@ -42,7 +42,7 @@ impl Actor<'_> {
         let mut total = order.amount.amount;
         let has_destination = order.shipping.as_ref().is_some_and(|shipping| shipping.country.is_some())
             || order.pickup.as_ref().is_some_and(|pickup| pickup.slot.is_some());
-        if let Some(to) = offered(drop, wanted).filter(|_| !has_destination) {
+        if let Some(to) = offered(drop, wanted).filter(|_| order.needs_delivery() && !has_destination) {
             sentence += &format!(" with {}", describe(to));
             let response = self.choose(drop, order, to);
             if response.refusal().is_some() {

@@ -46,6 +46,13 @@ impl Actor<'_> {
             if plan.limits_first_product && items.is_empty() {
                 new["product_limit"] = json!(1);
             }
+            if plan.ships && plan.has_item_shipping {
+                match items.len() {
+                    1 => new["postage"] = euros(700),
+                    2 => new["no_shipping"] = json!(true),
+                    _ => {}
+                }
+            }
             items.push(new);
         }
         let mut body = self.terms(plan);

@@ -57,6 +57,7 @@ fn publish(scene: &mut Scene) -> Option<Step> {
         has_shares: rng.chance(40),
         hold_seconds: rng.one_of(&[60, 600, 600, 900]),
         ships: rng.chance(70),
+        has_item_shipping: rng.chance(30),
         pickup_place: rng.one_of(&[None, None, None, Some("the market"), Some("the workshop")]),
         has_tax: rng.chance(50),
     };

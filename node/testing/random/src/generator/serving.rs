@@ -14,6 +14,7 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 4, make: swap },
     Move { weight: 5, make: print_slip },
     Move { weight: 5, make: deliver },
+    Move { weight: 4, make: ship_one_unit },
     Move { weight: 1, make: undo_delivery },
 ];
 
@@ -26,7 +27,7 @@ fn paid(scene: &mut Scene, suits: fn(&OrderView) -> bool) -> Option<Which> {
 }
 
 fn is_to_ship(order: &OrderView) -> bool {
-    order.shipping.is_some() && !order.is_delivered()
+    order.shipping.is_some() && order.units_to_deliver() > 0
 }
 
 fn line(scene: &mut Scene, which: Which) -> Option<Sku> {
@@ -82,8 +83,13 @@ fn print_slip(scene: &mut Scene) -> Option<Step> {
 }
 
 fn deliver(scene: &mut Scene) -> Option<Step> {
-    let order = paid(scene, |order| (order.shipping.is_some() || order.pickup.is_some()) && !order.is_delivered())?;
+    let order = paid(scene, |order| order.needs_delivery() && order.units_to_deliver() > 0)?;
     Some(Step::AfterSale { order, action: AfterSale::Deliver })
+}
+
+fn ship_one_unit(scene: &mut Scene) -> Option<Step> {
+    let order = paid(scene, |order| is_to_ship(order) && order.units_to_deliver() > 1)?;
+    Some(Step::AfterSale { order, action: AfterSale::ShipOneUnit(line(scene, order)?) })
 }
 
 fn undo_delivery(scene: &mut Scene) -> Option<Step> {

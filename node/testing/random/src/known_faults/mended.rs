@@ -7,7 +7,8 @@ use super::stories::{
 use crate::people::Person::{self, *};
 use crate::plan::{Plan, PlannedItem, Turn};
 use crate::steps::{
-    AfterSale, AskedPick, Checkout, Label, Manage, Operate, Refund, Sight, Sku, Step, Subject, Version, Visit, Which,
+    AfterSale, AskedPick, Checkout, Destination, Label, Manage, Operate, Refund, Sight, Sku, Step, Subject, Version,
+    Visit, Which,
 };
 
 pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
@@ -34,6 +35,9 @@ pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     room_is_postponed,
     room_is_taken_down,
     pickup_is_moved,
+    address_is_corrected_during_a_checkout,
+    order_joins_a_packed_parcel,
+    shipment_is_undone_after_a_correction,
     buyer_has_a_cart_and_an_offer,
     waiter_has_two_choices,
     entrants_want_the_same_items,
@@ -284,4 +288,40 @@ fn latecomer_wants_what_is_left() -> Vec<Step> {
 
 fn two_devices_edit_one_list() -> Vec<Step> {
     vec![room(pieces()), pick(Ann, &["mug", "bowl"], Version::Current), pick(Ann, &["vase"], Version::Stale), OPENING]
+}
+
+fn address_is_corrected_during_a_checkout() -> Vec<Step> {
+    vec![
+        publish(Plan { ships: true, ..pieces() }),
+        order(Ann, "mug"),
+        ann_pays(A),
+        order(Ann, "bowl"),
+        ann_checks_out(Checkout::Choose(Destination::Home)),
+        Step::AfterSale { order: ann_in(A), action: AfterSale::CorrectAddress },
+        ann_pays(A),
+    ]
+}
+
+fn order_joins_a_packed_parcel() -> Vec<Step> {
+    vec![
+        publish(Plan { ships: true, ..pieces() }),
+        order(Ann, "mug"),
+        ann_pays(A),
+        Step::AfterSale { order: ann_in(A), action: AfterSale::PrintSlip },
+        order(Ann, "bowl"),
+        ann_pays(A),
+        Step::AfterSale { order: ann_in(A), action: AfterSale::Deliver },
+    ]
+}
+
+fn shipment_is_undone_after_a_correction() -> Vec<Step> {
+    let to_order = |older, action| Step::AfterSale { order: Which { older, ..ann_in(A) }, action };
+    let purchases = ["mug", "bowl", "vase"].map(|sku| [order(Ann, sku), ann_pays(A)]).concat();
+    let shipping = [
+        to_order(1, AfterSale::Deliver),
+        to_order(1, AfterSale::UndoDelivery),
+        to_order(1, AfterSale::CorrectAddress),
+        to_order(2, AfterSale::UndoDelivery),
+    ];
+    [&[publish(Plan { ships: true, ..pieces() })], &purchases[..], &shipping].concat()
 }

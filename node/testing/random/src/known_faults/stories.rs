@@ -2,7 +2,7 @@
 
 use crate::people::Person::{self, *};
 use crate::plan::{LEAD_SECONDS, Plan, PlannedItem};
-use crate::steps::{AfterSale, Card, Checkout, Destination, Label, Manage, Sight, Sku, Step, Visit, Which};
+use crate::steps::{Card, Checkout, Destination, Label, Manage, Sight, Sku, Step, Visit, Which};
 
 pub(super) const A: Label = Label('A');
 pub(super) const B: Label = Label('B');
@@ -55,10 +55,6 @@ pub(super) fn ann_pays(drop: Label) -> Step {
     Step::Checkout { order: ann_in(drop), action: PAY }
 }
 
-fn after_sale(action: AfterSale) -> Step {
-    Step::AfterSale { order: ann_in(A), action }
-}
-
 pub(super) fn look(at: Sight) -> Step {
     Step::Look { who: Ann, drop: A, at }
 }
@@ -73,40 +69,4 @@ pub fn seller_has_two_places() -> Vec<Step> {
 
 pub fn price_is_wrong() -> Vec<Step> {
     vec![publish(pieces()), manage(Manage::Reprice { sku: "vase" })]
-}
-
-pub fn address_is_corrected_during_a_checkout() -> Vec<Step> {
-    vec![
-        publish(Plan { ships: true, ..pieces() }),
-        order(Ann, "mug"),
-        ann_pays(A),
-        order(Ann, "bowl"),
-        ann_checks_out(Checkout::Choose(Destination::Home)),
-        after_sale(AfterSale::CorrectAddress),
-        ann_pays(A),
-    ]
-}
-
-pub fn order_joins_a_packed_parcel() -> Vec<Step> {
-    vec![
-        publish(Plan { ships: true, ..pieces() }),
-        order(Ann, "mug"),
-        ann_pays(A),
-        after_sale(AfterSale::PrintSlip),
-        order(Ann, "bowl"),
-        ann_pays(A),
-        after_sale(AfterSale::Deliver),
-    ]
-}
-
-pub fn shipment_is_undone_after_a_correction() -> Vec<Step> {
-    let to_order = |older, action| Step::AfterSale { order: Which { older, ..ann_in(A) }, action };
-    let purchases = ["mug", "bowl", "vase"].map(|sku| [order(Ann, sku), ann_pays(A)]).concat();
-    let shipping = [
-        to_order(1, AfterSale::Deliver),
-        to_order(1, AfterSale::UndoDelivery),
-        to_order(1, AfterSale::CorrectAddress),
-        to_order(2, AfterSale::UndoDelivery),
-    ];
-    [&[publish(Plan { ships: true, ..pieces() })], &purchases[..], &shipping].concat()
 }

@@ -30,7 +30,7 @@ fn totals_are_right(moment: &Moment, findings: &mut Vec<Finding>) {
     for drop in moment.after.drops.values() {
         for order in drop.orders.iter().filter(|order| order.is_held()) {
             let lines: u64 = order.lines.iter().map(|line| u64::from(line.quantity) * drop.price_of(&line.sku)).sum();
-            let due = lines + postage(drop, order);
+            let due = lines + postage(moment, drop, order);
             if order.amount.amount != due {
                 findings
                     .push(TOTAL_IS_RIGHT.broken_in(drop, format!("{order} costs {}, not {due}", order.amount.amount)));
@@ -39,12 +39,24 @@ fn totals_are_right(moment: &Moment, findings: &mut Vec<Finding>) {
     }
 }
 
-fn postage(drop: &DropView, order: &OrderView) -> u64 {
+fn postage(moment: &Moment, drop: &DropView, order: &OrderView) -> u64 {
     let country = order.shipping.as_ref().and_then(|shipping| shipping.country.as_ref());
     let Some(rate) = drop.shipping_rates().into_iter().find(|rate| Some(&rate.country) == country) else { return 0 };
     let further = rate.additional_postage.map_or(0, |postage| postage.amount);
-    let first = if order.ships_with.is_some() { further } else { rate.postage.amount };
-    first + further * u64::from(order.units() - 1)
+    let cheapest = drop.ships_to.iter().map(|to| to.postage.amount).min().unwrap_or_default();
+    let own = |sku: &str| Some(drop.details(sku)?.postage.as_ref()?.amount);
+    let lines = || order.lines.iter().filter(|line| !line.no_shipping);
+    let as_further: u64 = lines().map(|line| own(&line.sku).unwrap_or(further) * u64::from(line.quantity)).sum();
+    let in_full = |sku: &str| own(sku).map_or(rate.postage.amount, |own| own + rate.postage.amount - cheapest);
+    let Some(dearest) = lines().max_by_key(|line| in_full(&line.sku)) else { return 0 };
+    let alone = as_further - own(&dearest.sku).unwrap_or(further) + in_full(&dearest.sku);
+    // What joining saves depends on the parcel as it was then, and stays if a correction splits that.
+    let has_own_amounts = drop.item_details.iter().any(|item| item.postage.is_some());
+    let may_be_split = drop.orders_of(order.buyer).any(|other| moment.memory.corrected.contains(&other.id));
+    if may_be_split || has_own_amounts && order.ships_with.is_some() {
+        return order.shipping.as_ref().map_or(0, |shipping| shipping.postage.amount).min(alone);
+    }
+    if order.ships_with.is_some() { as_further } else { alone }
 }
 
 fn sums_agree(moment: &Moment, findings: &mut Vec<Finding>) {

@@ -17,10 +17,21 @@ pub const HOLD_HAS_A_REASON: Expectation = Expectation("An order is on hold only
 pub const PARCEL_HAS_ONE_ADDRESS: Expectation = Expectation("The orders in a parcel have one address");
 pub const SHIPPED_IS_PACKED: Expectation = Expectation("Only what was packed is marked as shipped");
 
-pub const RULES: &[Rule] = &[paid_is_on_one_list, pickups_add_up, parcel_has_one_address, shipped_is_packed];
+pub const SHIPPED_AS_CHOSEN: Expectation = Expectation("A shipment has the units that the seller has chosen");
+pub const DELIVERY_FITS_ITEMS: Expectation =
+    Expectation("An order is delivered exactly if one of its items needs that");
 
-fn units_left(sale: &Sale) -> u32 {
-    sale.lines.iter().map(|line| line.units_left()).sum()
+pub const RULES: &[Rule] = &[
+    paid_is_on_one_list,
+    pickups_add_up,
+    parcel_has_one_address,
+    shipped_is_packed,
+    shipped_as_chosen,
+    delivery_fits_items,
+];
+
+fn units_to_deliver(sale: &Sale) -> u32 {
+    sale.lines.iter().map(|line| line.units_to_deliver()).sum()
 }
 
 fn listed(moment: &Moment, seller: Person, status: &str) -> BTreeSet<String> {
@@ -34,7 +45,7 @@ fn paid_is_on_one_list(moment: &Moment, findings: &mut Vec<Finding>) {
         let on_hold = listed(moment, seller, "on_hold");
         for sale in sales {
             let name = moment.name_of(&sale.id);
-            let is_owed = sale.status == OrderStatus::Confirmed && sale.shipments.is_empty() && units_left(sale) > 0;
+            let is_owed = sale.status == OrderStatus::Confirmed && units_to_deliver(sale) > 0;
             let lists = usize::from(to_ship.contains(&sale.id)) + usize::from(on_hold.contains(&sale.id));
             let expected = usize::from(is_owed && sale.country.is_some());
             if lists != expected {
@@ -62,7 +73,7 @@ fn check_export(moment: &Moment, seller: Person, to_ship: &BTreeSet<String>, fin
     for row in moment.site.table(seller, "/v1/me/shipments.csv") {
         let others = row["same_parcel"].split([' ', ',', ';']).filter(|id| !id.is_empty());
         let parcel: Vec<&str> = others.chain([row["order_id"].as_str()]).collect();
-        let units: u32 = parcel.iter().filter_map(|id| moment.after.sale(id)).map(units_left).sum();
+        let units: u32 = parcel.iter().filter_map(|id| moment.after.sale(id)).map(units_to_deliver).sum();
         if row["quantity"] != units.to_string() {
             let text = format!(
                 "The parcel of {} has {units} units, and its row {}",
@@ -89,7 +100,7 @@ fn pickups_add_up(moment: &Moment, findings: &mut Vec<Finding>) {
             sale.status == OrderStatus::Confirmed
                 && sale.pickup.as_ref().is_some_and(|pickup| pickup.collected_at.is_none())
         };
-        let owed: u32 = sales.iter().filter(is_owed).map(units_left).sum();
+        let owed: u32 = sales.iter().filter(is_owed).map(units_to_deliver).sum();
         let pickups: Pickups = moment.site.get(seller, "/v1/me/pickups");
         let items = pickups.slots.iter().flat_map(|slot| &slot.items);
         let listed: u64 = items.map(|item| item.units - item.collected_units).sum();
@@ -101,7 +112,7 @@ fn pickups_add_up(moment: &Moment, findings: &mut Vec<Finding>) {
 }
 
 fn parcel_has_one_address(moment: &Moment, findings: &mut Vec<Finding>) {
-    let is_unsent = |sale: &&Sale| sale.status == OrderStatus::Confirmed && sale.shipments.is_empty();
+    let is_unsent = |sale: &&Sale| sale.status == OrderStatus::Confirmed && units_to_deliver(sale) > 0;
     for sale in moment.changed_sales().flat_map(|(_, sales)| sales).filter(is_unsent) {
         let others = sale.same_parcel.iter().filter_map(|id| moment.after.sale(id));
         for other in others.filter(|other| is_unsent(other) && other.id < sale.id && other.address != sale.address) {
@@ -120,6 +131,33 @@ fn shipped_is_packed(moment: &Moment, findings: &mut Vec<Finding>) {
     for order in moment.after.orders().filter(|order| order.is_delivered() && !packed.contains(&order.id)) {
         if moment.before.order(&order.id).is_some_and(|earlier| !earlier.is_delivered()) {
             findings.push(SHIPPED_IS_PACKED.broken(format!("{order} is marked as shipped too")).for_order(&order.id));
+        }
+    }
+}
+
+fn shipped_as_chosen(moment: &Moment, findings: &mut Vec<Finding>) {
+    let Step::AfterSale { action, .. } = moment.step else { return };
+    let Some(before) = moment.order_before().filter(|order| order.shipping.is_some()) else { return };
+    let Some(after) = moment.after.order(&before.id).filter(|_| moment.act.is_accepted()) else { return };
+    for line in &before.lines {
+        let chosen = match action {
+            AfterSale::Deliver => line.units_to_deliver(),
+            AfterSale::ShipOneUnit(sku) => u32::from(line.sku == *sku),
+            _ => return,
+        };
+        if after.delivered_units_of(&line.sku) != before.delivered_units_of(&line.sku) + chosen {
+            findings.push(SHIPPED_AS_CHOSEN.broken(format!("{before} has not got {chosen} more {}", line.sku)));
+        }
+    }
+}
+
+fn delivery_fits_items(moment: &Moment, findings: &mut Vec<Finding>) {
+    for drop in moment.after.drops.values().filter(|drop| !drop.ships_to.is_empty()) {
+        let is_physical = |sku: &str| drop.details(sku).is_none_or(|item| !item.no_shipping);
+        for order in &drop.orders {
+            if order.needs_delivery() != order.lines.iter().any(|line| is_physical(&line.sku)) {
+                findings.push(DELIVERY_FITS_ITEMS.broken_in(drop, format!("the delivery of {order} does not fit")));
+            }
         }
     }
 }

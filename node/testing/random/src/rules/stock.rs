@@ -95,10 +95,9 @@ fn unit_is_in_one_place(moment: &Moment, findings: &mut Vec<Finding>) {
 /// The units of an item that buyers of a drop have, are owed, hold or can buy.
 fn promised_units(moment: &Moment, drop: &DropView, sku: Sku) -> u64 {
     let for_sale = drop.item(sku).filter(|_| !drop.is_over()).map_or(0, |item| item.available);
-    let in_orders = drop.orders.iter().map(|order| match moment.memory.delivered.get(&order.id) {
-        Some(delivered) => delivered.get(sku).copied().unwrap_or_default(),
-        None if order.is_held() || order.status == OrderStatus::Confirmed => order.units_left_of(sku),
-        None => 0,
+    let in_orders = drop.orders.iter().map(|order| {
+        let is_open = order.is_held() || order.status == OrderStatus::Confirmed;
+        order.delivered_units_of(sku).max(if is_open { order.units_left_of(sku) } else { 0 })
     });
     for_sale + u64::from(in_orders.sum::<u32>())
 }
