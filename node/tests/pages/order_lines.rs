@@ -301,13 +301,102 @@ async fn the_orders_of_a_parcel_share_a_slip_and_a_tracking_number() {
         assert_page(&slips, 200, &["1 × Flat Plate", "2 × Speckled Mug", "1 × Deep Bowl"]);
         assert_eq!(slips.text.matches("<address>").count(), 1);
     }
-    let form = mira.get(&format!("{BULK}?order=ord_2")).await;
+    let form = mira.get(&format!("{BULK}?order=ord_2&order=ord_1")).await;
     assert_page(&form, 200, &["Mark 2 orders as shipped"]);
     for _ in 0..2 {
         let done = press(&mut mira, &form, BULK, BULK, &[("carrier", "DHL"), ("ord_2", "001")]).await;
         assert_page(&mira.get(done.location()).await, 200, &["2 orders marked as shipped."]);
     }
     assert_eq!(tracking_numbers(&shop).await, ["001", "001"]);
+}
+
+#[tokio::test]
+async fn an_order_of_the_same_parcel_is_shipped_only_if_it_is_ticked() {
+    const BULK: &str = "/studio/shipping/ship";
+    for is_ticked in [false, true] {
+        let (shop, mut mira) = shared_parcel().await;
+        let form = mira.get(&format!("{BULK}?order=ord_1")).await;
+        assert_page(&form, 200, &["Mark 1 order as shipped", "name=\"joined\" value=\"ord_2\">", "1 × Flat Plate"]);
+        let mut typed = vec![("carrier", "DHL"), ("ord_1", "001")];
+        typed.extend(is_ticked.then_some(("joined", "ord_2")));
+        press(&mut mira, &form, BULK, BULK, &typed).await;
+        assert_eq!(tracking_numbers(&shop).await, [json!("001"), json!(is_ticked.then_some("001"))]);
+    }
+}
+
+#[tokio::test]
+async fn an_order_is_shipped_although_the_one_that_it_joins_is_on_hold() {
+    let (shop, mut mira) = shared_parcel().await;
+    let notice = json!({"name": "Kim", "email": email("ada"), "order_id": "ord_1"});
+    shop.call("ada", "POST /v1/withdrawal_notices", notice).await;
+    for url in ["/studio/shipping", "/studio/shipping/slips?slips=page", "/studio/shipping/ship?order=ord_2"] {
+        let page = mira.get(url).await;
+        assert_page(&page, 200, &["1 × Flat Plate"]);
+        assert!(!page.text.contains("Deep Bowl"), "{}", page.text);
+    }
+}
+
+#[tokio::test]
+async fn an_order_is_shipped_in_two_parcels() {
+    const SHIP: &str = "/studio/orders/ord_1/ship";
+    let (shop, mut ada) = cart().await;
+    pay_to_leipzig(&shop, "ord_1").await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let form = mira.get("/studio/orders/ord_1").await;
+    let typed =
+        |number, mugs, bowls| [("carrier", "DHL"), ("number", number), ("units:mug", mugs), ("units:bowl/é", bowls)];
+    for (mugs, bowls) in [("0", ""), ("3", "0"), ("one", "1")] {
+        let refused = press(&mut mira, &form, SHIP, SHIP, &typed("001", mugs, bowls)).await;
+        assert_page(&refused, 422, &["Enter how many of each item", "value=\"001\"", &format!("value=\"{mugs}\"")]);
+    }
+    for _ in 0..2 {
+        let done = press(&mut mira, &form, SHIP, SHIP, &typed("001", "1", "0")).await;
+        assert_page(&mira.get(done.location()).await, 200, &["The rest of the order is still to ship."]);
+    }
+    for url in ["/studio/orders/ord_1", "/studio/shipping", "/studio/shipping/slips?order=ord_1"] {
+        assert_page(&mira.get(url).await, 200, &["1 × Speckled Mug", "1 × Deep Bowl"]);
+    }
+    let rest = ["Part of your order has shipped", "Still to come:", "1 × Speckled Mug; 1 × Deep Bowl"];
+    assert_page(&ada.get(PAGE).await, 200, &rest);
+
+    let form = mira.get("/studio/orders/ord_1").await;
+    let refused = press(&mut mira, &form, SHIP, SHIP, &typed("001", "1", "1")).await;
+    assert_page(&refused, 422, &["An earlier parcel of this order has this tracking number."]);
+    press(&mut mira, &form, SHIP, SHIP, &typed("002", "1", "1")).await;
+    assert_page(&ada.get(PAGE).await, 200, &["Your order has shipped", "001", "002"]);
+    let sale = shop.get("mira", "/v1/me/sales/ord_1").await;
+    assert_eq!(sale["fulfillment"], "shipped");
+    assert_eq!(sale["shipments"][0]["lines"], json!([{"sku": "mug", "units": 1}]));
+}
+
+#[tokio::test]
+async fn the_checkout_follows_the_shipping_of_its_items() {
+    let item = |sku: &str, id: &str| json!({"sku": sku, "stock": 3, "product_id": id, "price": euros(2_000)});
+    let mut items = [item("mug", "prd_mug"), item("plate", "prd_plate"), item("pattern", "prd_sticker")];
+    items[1]["postage"] = euros(1_200);
+    items[2]["no_shipping"] = json!(true);
+    let rate = json!({"country": "DE", "postage": euros(500), "additional_postage": euros(100)});
+    let shop = shop_with(json!({"items": items, "ships_to": [rate]})).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let terms = ["shipping from €5, depending on the item", "Flat Plate (€12)", "Kiln Sticker (needs no shipping)"];
+    assert_page(&ada.get("/drops/drp_kiln").await, 200, &terms);
+
+    reserve(&shop, "ord_1", "pattern", 1).await;
+    let download = ada.get(PAGE).await;
+    assert_page(&download, 200, &["Pay €20"]);
+    assert!(!download.text.contains("id=\"address\""), "{}", download.text);
+    set_line(&shop, "mug", 1).await;
+    let checkout = ada.get(PAGE).await;
+    assert_eq!(pay(&mut ada, &checkout, "ord_1").await.location(), PAGE);
+    assert_eq!(order(&shop, "ord_1").await["amount"], euros(4_500));
+
+    // The plate pays in full now, and the mug as a further item.
+    reserve(&shop, "ord_2", "plate", 1).await;
+    let checkout = ada.get("/orders/ord_2").await;
+    assert_page(&checkout, 200, &["Pay €28"]);
+    assert_eq!(pay(&mut ada, &checkout, "ord_2").await.location(), "/orders/ord_2");
+    let slip = Browser::signed_in(&shop, "mira").await.get("/studio/shipping/slips?order=ord_1").await;
+    assert!(slip.text.contains("Flat Plate") && !slip.text.contains("Kiln Sticker"), "{}", slip.text);
 }
 
 #[tokio::test]

@@ -1,0 +1,85 @@
+// A streetwear label sells sizes, swaps one, and ships an order in two parcels, all from the studio.
+import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
+import { expect, test } from "../support/fixtures.js";
+import * as month from "../support/month.js";
+import * as selling from "../support/selling.js";
+
+const { addButton, capture, expectInCart, PHONE } = selling;
+
+const audit = async (page) =>
+  expect([...(await accessibilityViolations(page)), ...(await horizontalScroll(page))]).toEqual([]);
+
+const notice = (page) => page.locator("main").getByRole("status");
+
+async function plan(label) {
+  await selling.signUpAsSeller(label, "Heron Supply");
+  await month.openPlanner(label);
+  await month.fillRow(label, 1, { name: "Heron Tee", price: 35 });
+  await month.addSizes(label, { S: 1, M: 6, L: 6 });
+  await month.addItem(label, { name: "Heron Cap", price: 25, quantity: 6 });
+  await month.setTitle(label, "Spring capsule");
+  await selling.shipToGermany(label, "4.90", "1");
+  return selling.publish(label);
+}
+
+/** Pays for one unit of each item, as a guest on a phone. Returns the page of the order. */
+async function buy(newVisitor, dropId, items, total) {
+  const buyer = await newVisitor(PHONE);
+  await buyer.goto(`/drops/${dropId}`);
+  await buyer.locator("#cart").getByLabel("Email").fill(`${crypto.randomUUID()}@example.com`);
+  for (const [index, item] of items.entries()) {
+    await addButton(buyer, item).click();
+    await expectInCart(buyer, index + 1);
+  }
+  await selling.goToCheckout(buyer);
+  await selling.fillAddress(buyer);
+  await selling.payTotal(buyer, total);
+  return buyer;
+}
+
+async function swapFor(label, size) {
+  const list = label.getByLabel("The buyer gets instead");
+  await list.selectOption(await list.locator("option", { hasText: `· ${size}` }).getAttribute("value"));
+  await label.getByRole("button", { name: "Swap" }).click();
+}
+
+test("a streetwear label swaps a size and ships an order in two parcels", async ({ newVisitor }) => {
+  const label = await newVisitor({ locale: "en-GB" });
+  const dropId = await plan(label);
+  await buy(newVisitor, dropId, ["Heron Tee, S"], "€39.90");
+  const buyer = await buy(newVisitor, dropId, ["Heron Tee, M", "Heron Cap"], "€65.90");
+
+  await label.setViewportSize(PHONE.viewport);
+  await label.goto("/studio/shipping");
+  await label.locator("tbody tr", { hasText: "Heron Cap" }).getByRole("link").click();
+  await label.locator(".item", { hasText: "Heron Tee" }).getByRole("link", { name: "Swap" }).click();
+  await swapFor(label, "S");
+  await expect(label.getByRole("alert")).toContainText("sold out");
+  await swapFor(label, "L");
+  await expect(notice(label)).toContainText("swapped");
+
+  await label.getByLabel("Carrier").fill("DHL");
+  await label.getByLabel("Tracking number").fill("00340434161094042557");
+  await label.getByText("Ship only some of the items").click();
+  await label.getByRole("spinbutton", { name: "Heron Cap" }).fill("0");
+  await capture(label, "streetwear-first-parcel", { fullPage: true });
+  await audit(label);
+  await label.getByRole("button", { name: "Mark as shipped" }).click();
+  await expect(notice(label)).toContainText("still to ship");
+  await capture(label, "streetwear-partly-shipped", { fullPage: true });
+  await expect(buyer.getByRole("heading", { level: 1 })).toHaveText("Part of your order has shipped");
+  await expect(buyer.locator("#order")).toContainText("Still to come: 1 × Heron Cap");
+  await capture(buyer, "streetwear-buyer", { fullPage: true });
+  await audit(buyer);
+
+  await label.goto("/studio/shipping");
+  const rest = label.locator("tbody tr", { hasText: "Heron Cap" });
+  await expect(rest).not.toContainText("Heron Tee");
+  await rest.getByRole("checkbox").check();
+  await capture(label, "streetwear-list", { fullPage: true });
+  await label.getByRole("button", { name: "Ship selected" }).click();
+  await label.getByRole("button", { name: "Mark 1 order as shipped" }).click();
+  await expect(label.locator("tbody tr"), "the other buyer's order").toHaveCount(1);
+  await expect(buyer.getByRole("heading", { level: 1 })).toHaveText("Your order has shipped");
+  await expect(buyer.locator("#order")).toContainText("1 × Heron Tee, L");
+});
