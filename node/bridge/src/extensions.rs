@@ -15,6 +15,10 @@ pub struct OffersGuests;
 #[derive(Debug, Clone, Copy)]
 pub struct StoresPhoneNumbers;
 
+/// An extension of the request: the cluster supports notes from buyers, and changes of paid pickups.
+#[derive(Debug, Clone, Copy)]
+pub struct ChangesPickups;
+
 /// A request extension with the demo accounts that exist. An empty demo has none.
 #[derive(Debug, Clone, Default)]
 pub struct ExistingDemoAccounts(pub Vec<DemoAccount>);

@@ -172,8 +172,8 @@
     return false;
   };
 
-  /** The fields of the address or the pickup. @returns {NodeListOf<HTMLInputElement>} */
-  const deliveryFields = () => form().querySelectorAll(":is(#address, #pickup) :is(input, select)");
+  /** The fields of the address or the pickup, and the note. @returns {NodeListOf<HTMLInputElement>} */
+  const deliveryFields = () => form().querySelectorAll(":is(#address, #pickup) :is(input, select), #field-note");
   const DRAFT = "checkout-draft";
 
   /** Keeps what was typed in this tab, for a buyer who goes back for more items. */

@@ -132,6 +132,7 @@ impl Browser {
         let mut request = Request::from_parts(head, Body::from(body));
         request.headers_mut().extend(self.user_agent.map(|agent| (header::USER_AGENT, agent.parse().unwrap())));
         request.extensions_mut().insert(livedrop_pages::StoresPhoneNumbers);
+        request.extensions_mut().insert(livedrop_pages::ChangesPickups);
         if self.offers_guests {
             request.extensions_mut().insert(livedrop_pages::OffersGuests);
         }

@@ -17,7 +17,9 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, Method, header};
 use http_body_util::BodyExt;
-use livedrop_bridge::{DemoAccount, ExistingDemoAccounts, ForwardedExtensions, OffersGuests, StoresPhoneNumbers};
+use livedrop_bridge::{
+    ChangesPickups, DemoAccount, ExistingDemoAccounts, ForwardedExtensions, OffersGuests, StoresPhoneNumbers,
+};
 use livedrop_domain::{Feature, accounts};
 use livedrop_proto::rest::events::MEDIA_TYPE;
 
@@ -51,6 +53,9 @@ pub fn merge_pages(api: Router, state: &AppState, body_bytes: usize) -> (Router,
 pub(super) fn prepare_request(state: &AppState, context: &Context, request: &mut Request) {
     request.headers_mut().insert(REQUEST_ID, context.request_id.header());
     *request.body_mut() = Body::from(context.body.clone());
+    if state.is_active(Feature::PickupChanges) && state.is_active(Feature::BuyerNotes) {
+        request.extensions_mut().insert(ChangesPickups);
+    }
     if state.is_active(Feature::PhoneNumbers) {
         request.extensions_mut().insert(StoresPhoneNumbers);
         if state.mailer.is_some() && state.is_active(Feature::Guests) {

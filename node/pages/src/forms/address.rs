@@ -29,7 +29,7 @@ pub fn other_territory(typed: &TypedAddress) -> Option<&'static str> {
 
 /// The names of the form's fields that the API refuses.
 pub fn refused_fields(problem: &Problem) -> Vec<String> {
-    const FIELDS: [&str; 8] = ["country", "name", "line1", "line2", "postal_code", "city", "region", "phone"];
+    const FIELDS: [&str; 9] = ["country", "name", "line1", "line2", "postal_code", "city", "region", "phone", "note"];
     let names = problem.errors.iter().map(|error| error.pointer.trim_start_matches('/'));
     names.filter(|name| FIELDS.contains(name)).map(str::to_owned).collect()
 }

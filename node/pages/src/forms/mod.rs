@@ -4,3 +4,5 @@ pub mod address;
 pub mod email_typos;
 pub mod form;
 pub mod form_errors;
+pub mod note;
+pub mod pickup;

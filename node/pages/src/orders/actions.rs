@@ -52,7 +52,10 @@ pub async fn set_address(
         true => address::parse(&typed).err().unwrap_or_default(),
         false => match save_address(&context, &id, &typed).await {
             Ok(wrong) => wrong,
-            Err(PageError::Refused(problem)) if problem.code == code::SHARED_PARCEL => {
+            Err(PageError::Refused(problem))
+                if problem.code == code::SHARED_PARCEL
+                    || problem.code == code::WRONG_STATUS && typed.contains_key(pickup::IS_PAID) =>
+            {
                 return show_again(&context, &id, typed, Some(Refusal::Other(problem.detail))).await;
             }
             Err(error) => return back_to_checkout(&context, &id, typed, Err(error)).await,

@@ -17,6 +17,7 @@ use super::payment_method::PaymentMethod;
 use super::pickup::{self, PickupForm};
 use super::postage::{Postage, expected_parcel};
 use crate::forms::address::{self, AddressForm, TypedAddress};
+use crate::forms::note::NoteField;
 use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::{RequestContext, random_token};
@@ -67,6 +68,8 @@ pub struct Checkout {
     pub address: Option<AddressForm>,
     /// If it is picked up.
     pub pickup: Option<PickupForm>,
+    /// With either of the two.
+    pub note: Option<NoteField>,
     /// Whether the drop offers the other of the two as well.
     pub can_switch: bool,
     /// The lines of a complete address from before, which stand in for the form until the buyer opens it.
@@ -104,6 +107,8 @@ impl Checkout {
         input: Input,
     ) -> Result<Self, PageError> {
         let chosen_method = input.typed.as_ref().and_then(|(typed, _)| typed.get("payment_method").cloned());
+        let submitted = input.typed.as_ref().map(|(typed, _)| typed);
+        let note = NoteField::new(context, submitted, pickup::stored_note(context, order).await?);
         let is_untouched = input.typed.is_none() && input.country.is_none();
         let (ships, has_slots) =
             (!drop.ships_to.is_empty(), !sale_terms::open_slots(drop, context.current_time()).is_empty());
@@ -161,6 +166,7 @@ impl Checkout {
                 Some(_) => Some(t("order-with-tax")),
                 None => (drop.adds_tax() && tax_rates.words().is_some()).then(|| t("terms-plus-tax")),
             },
+            note: note.filter(|_| address.is_some() || pickup.is_some()),
             can_switch: ships && (has_slots || pickup.is_some()),
             pickup,
             method,

@@ -7,8 +7,10 @@ use livedrop_proto::rest::models::{Drop, Order, Shipment};
 use livedrop_proto::rest::operations as op;
 
 use super::checkout::Input;
+use super::pickup::{self, PickupChange};
 use super::show::{awaits_parcel, was_sent};
 use crate::forms::address::{self, AddressForm};
+use crate::forms::note::NoteField;
 use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -29,6 +31,10 @@ pub struct Confirmation {
     pub form: Option<AddressForm>,
     /// When, where and by whom it is picked up; empty if it is not.
     pub pickup: Vec<String>,
+    pub pickup_change: Option<PickupChange>,
+    /// The buyer's note to the seller, and its field in either form.
+    pub note: Option<String>,
+    pub note_field: Option<NoteField>,
 }
 
 impl Confirmation {
@@ -62,6 +68,9 @@ impl Confirmation {
             tokio::join!(address, shipments, creator, api.get(op::ReadEmailStatus::new()));
         let (address, shipments) = (address?, shipments?);
 
+        let pickup_change = PickupChange::load(context, order, drop, &input).await?;
+        let note = pickup::stored_note(context, order).await?;
+        let note_field = NoteField::new(context, input.typed.as_ref().map(|(typed, _)| typed), note.clone());
         let lines = address.as_ref().map(|address| address::lines(&address.postal())).unwrap_or_default();
         // Shipping cost and tax depend on the country, so it cannot change.
         let mut form = order.shipping.as_ref().filter(|_| awaits_parcel(order)).map(|shipping| {
@@ -85,7 +94,10 @@ impl Confirmation {
             promise: drop.filter(|_| form.is_some()).and_then(|drop| promise(context, drop)),
             shipments,
             address: lines,
-            pickup: super::pickup::lines(context, order, drop).await?,
+            pickup: pickup::lines(context, order, drop).await?,
+            pickup_change,
+            note,
+            note_field,
             form,
         })
     }

@@ -1,25 +1,21 @@
 //! Pickup on the page of an order: the form for a name and a slot, and what a confirmed order says about it.
 
-use livedrop_proto::input::trim_invisible;
+use livedrop_proto::rest::delivery::ReadAddress;
+use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::pickup::PickupChoice;
 
 use super::checkout::Input;
-use crate::forms::address::TypedAddress;
+use crate::forms::pickup::{PickupFields, slots};
+pub use crate::forms::pickup::{is_submitted, save};
 use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::t;
 use crate::views::sale_terms;
 
-const NAME: &str = "pickup_name";
-const SLOT: &str = "slot";
-
-/// Whether a submitted checkout was the one for pickup.
-pub fn is_submitted(typed: &TypedAddress) -> bool {
-    typed.contains_key(NAME)
-}
+/// The hidden field of the form with which a buyer changes a paid pickup.
+pub const IS_PAID: &str = "is_paid";
 
 /// Whether the checkout shows pickup instead of an address: as the request says, or else as the order is.
 pub fn is_chosen(order: &Order, drop: &Drop, input: &Input, has_slots: bool) -> bool {
@@ -34,65 +30,76 @@ pub fn is_chosen(order: &Order, drop: &Drop, input: &Input, has_slots: bool) -> 
 
 pub struct PickupForm {
     pub place: String,
-    pub zone: String,
-    pub name: String,
-    pub name_error: Option<&'static str>,
-    pub slots: Vec<SlotOption>,
-    pub slot_error: Option<&'static str>,
-}
-
-pub struct SlotOption {
-    pub value: String,
-    pub label: String,
-    pub is_selected: bool,
+    pub fields: PickupFields,
 }
 
 impl PickupForm {
     pub async fn load(context: &RequestContext, order: &Order, drop: &Drop, input: Input) -> Result<Self, PageError> {
-        let (typed, wrong) = input.typed.unwrap_or_default();
-        let stored = match order.pickup.as_ref().and_then(|pickup| pickup.slot.as_ref()) {
-            Some(_) => context.api().get_optional(op::ReadOrderPickup::new(&order.id)).await?,
-            None => None,
-        };
+        let (stored, slots) = tokio::try_join!(stored_choice(context, order), slots(context, &order.id))?;
         let (stored_name, stored_slot) = stored.map(|choice| (choice.name, choice.starts_at)).unzip();
         let own_name = context.account().filter(|account| !account.is_guest()).map(|own| own.display_name.clone());
-        let chosen = typed.get(SLOT).cloned().or(stored_slot);
-        let (open, zone) = (sale_terms::open_slots(drop, context.current_time()), sale_terms::zone(drop));
-        let slots = open.iter().map(|slot| SlotOption {
-            value: slot.starts_at.clone(),
-            label: format::slot(zone, slot),
-            // A slot that is gone is never replaced without the buyer.
-            is_selected: chosen.as_ref().map_or(open.len() == 1, |chosen| *chosen == slot.starts_at),
-        });
-        let error = |field: &str, id| wrong.iter().any(|name| name == field).then(|| t(id));
-        Ok(PickupForm {
-            place: drop.pickup.as_ref().map(|pickup| pickup.place.clone()).unwrap_or_default(),
-            zone: zone.to_owned(),
-            name: typed.get(NAME).cloned().or(stored_name).or(own_name).unwrap_or_default(),
-            name_error: error(NAME, "pickup-error-name"),
-            slots: slots.collect(),
-            slot_error: error(SLOT, "pickup-error-slot"),
-        })
+        let mut fields = PickupFields::new(sale_terms::zone(drop), slots, stored_name.or(own_name), stored_slot);
+        if let Some((typed, wrong)) = input.typed {
+            fields.refuse(&typed, wrong);
+        }
+        Ok(PickupForm { place: drop.pickup.as_ref().map(|pickup| pickup.place.clone()).unwrap_or_default(), fields })
     }
 }
 
-/// Returns the names of the wrong fields, or none if name and slot were saved.
-pub async fn save(context: &RequestContext, id: &str, typed: &TypedAddress) -> Result<Vec<String>, PageError> {
-    let field = |name: &str| typed.get(name).map_or("", |value| trim_invisible(value));
-    let choice = PickupChoice::builder().name(field(NAME)).starts_at(field(SLOT)).build();
-    match context.api().request(op::SetOrderPickup::new(id, choice)).execute().await {
-        Err(PageError::Refused(problem)) if !problem.errors.is_empty() => {
-            let wrong = problem.errors.iter().map(|error| if error.pointer == "/name" { NAME } else { SLOT });
-            Ok(wrong.map(str::to_owned).collect())
+/// The form with which the buyer changes a confirmed order's pickup.
+pub struct PickupChange {
+    pub fields: PickupFields,
+    /// Whether the buyer can still choose another time, and not only change the name and the note.
+    pub can_move: bool,
+}
+
+impl PickupChange {
+    /// `None` if the order is not waiting for its pickup.
+    pub async fn load(
+        context: &RequestContext,
+        order: &Order,
+        drop: Option<&Drop>,
+        input: &Input,
+    ) -> Result<Option<Self>, PageError> {
+        let is_awaited = context.changes_pickups() && !is_collected(order) && !is_no_show(order);
+        let own = order.pickup.as_ref().and_then(|pickup| pickup.slot.as_ref()).filter(|_| is_awaited);
+        let Some((own, drop)) = own.zip(drop) else { return Ok(None) };
+        // Early access ends when the main sale starts, and has its times.
+        let main = match &drop.main_drop_id {
+            Some(id) => context.api().get_optional(op::ReadDrop::new(id)).await?,
+            None => None,
+        };
+        let can_move = !matches!(main.as_ref().unwrap_or(drop).status, DropStatus::Ended | DropStatus::Cancelled);
+        let slots = if can_move { slots(context, &order.id).await? } else { Vec::new() };
+        let name = stored_choice(context, order).await?.map(|choice| choice.name);
+        let mut fields = PickupFields::of_paid(sale_terms::zone(drop), slots, name, own);
+        if let Some((typed, wrong)) = &input.typed {
+            fields.refuse(typed, wrong.clone());
         }
-        result => result.map(|()| Vec::new()),
+        Ok(Some(PickupChange { fields, can_move }))
     }
+}
+
+async fn stored_choice(context: &RequestContext, order: &Order) -> Result<Option<PickupChoice>, PageError> {
+    match order.pickup.as_ref().and_then(|pickup| pickup.slot.as_ref()) {
+        Some(_) => context.api().get_optional(op::ReadOrderPickup::new(&order.id)).await,
+        None => Ok(None),
+    }
+}
+
+/// The buyer's note, whether it was given with an address or with a pickup.
+pub async fn stored_note(context: &RequestContext, order: &Order) -> Result<Option<String>, PageError> {
+    if order.shipping.as_ref().is_some_and(|shipping| shipping.country.is_some()) {
+        let read = op::ReadOrderAddress::new(&order.id).with_query(ReadAddress::with_phone_and_note());
+        return Ok(context.api().get_optional(read).await?.and_then(|address| address.note));
+    }
+    Ok(stored_choice(context, order).await?.and_then(|choice| choice.note))
 }
 
 /// When, where and by whom a paid order is picked up, as far as that can still be read. Empty for other orders.
 pub async fn lines(context: &RequestContext, order: &Order, drop: Option<&Drop>) -> Result<Vec<String>, PageError> {
     let Some(slot) = order.pickup.as_ref().and_then(|pickup| pickup.slot.as_ref()) else { return Ok(Vec::new()) };
-    let choice = context.api().get_optional(op::ReadOrderPickup::new(&order.id)).await?;
+    let choice = stored_choice(context, order).await?;
     let when = format::slot_in(drop.map_or("UTC", sale_terms::zone), slot);
     let place = drop.and_then(|drop| drop.pickup.as_ref()).map(|pickup| pickup.place.clone());
     Ok([Some(when), place, choice.map(|choice| choice.name)].into_iter().flatten().collect())
@@ -100,4 +107,8 @@ pub async fn lines(context: &RequestContext, order: &Order, drop: Option<&Drop>)
 
 pub fn is_collected(order: &Order) -> bool {
     order.pickup.as_ref().is_some_and(|pickup| pickup.collected_at.is_some())
+}
+
+pub fn is_no_show(order: &Order) -> bool {
+    order.pickup.as_ref().is_some_and(|pickup| pickup.no_show_at.is_some())
 }

@@ -55,6 +55,7 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
             steps.push(step("done", t("order-confirmed"), ""));
             steps.extend(order.pickup.as_ref().map(|pickup| match &pickup.collected_at {
                 Some(at) => step("done", t("pickup-collected"), format::ago(now, at)),
+                None if pickup.no_show_at.is_some() => step("now", t("pickup-title"), t("pickup-missed")),
                 None => step("now", t("pickup-title"), t("pickup-not-collected")),
             }));
             if let Some(shipping) = &order.shipping {

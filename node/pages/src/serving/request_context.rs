@@ -12,7 +12,7 @@ use axum::extract::FromRequestParts;
 use http::request::Parts;
 use http::{HeaderValue, Uri};
 use jiff::Timestamp;
-pub use livedrop_bridge::{OffersGuests, StoresPhoneNumbers};
+pub use livedrop_bridge::{ChangesPickups, OffersGuests, StoresPhoneNumbers};
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::accounts::{Account, Role, Session};
 use livedrop_texts::Language;
@@ -63,6 +63,7 @@ struct Inner {
     has_unread: bool,
     offers_guests: bool,
     stores_phone_numbers: bool,
+    changes_pickups: bool,
     jar: CookieJar,
     /// The cookie of a session that was opened during the request. It is set whatever the response is.
     new_session: Arc<OnceLock<HeaderValue>>,
@@ -122,6 +123,11 @@ impl RequestContext {
 
     pub fn stores_phone_numbers(&self) -> bool {
         self.0.stores_phone_numbers
+    }
+
+    /// Whether the cluster supports notes from buyers, and changes of paid pickups.
+    pub fn changes_pickups(&self) -> bool {
+        self.0.changes_pickups
     }
 
     /// Whether an email address is enough to buy or follow.

@@ -14,6 +14,7 @@ use super::drop_row::DropRow;
 use super::orders::recent::RecentOrders;
 use super::period::Period;
 use super::revenue;
+use super::shipping::pickups::{self, SlotView};
 use super::standing::Standing;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
@@ -40,6 +41,8 @@ struct OverviewPage {
     /// Empty once the creator has got started.
     checklist: Vec<Step>,
     tasks: Vec<Task>,
+    /// Today's slots that still wait for buyers.
+    pickups: Vec<SlotView>,
     /// Absent until the first order.
     figures: Option<Figures>,
     has_drops: bool,
@@ -78,6 +81,17 @@ pub async fn show(context: RequestContext, Query(params): Query<OverviewParams>)
     };
     let rows = DropRow::load_all(&context, &[live.items, scheduled.items].concat()).await?;
     let orders = if figures.is_some() { Some(RecentOrders::of_all_drops(&context).await?) } else { None };
+    let pickups = if has_orders { pickups::to_do(&context).await? } else { Vec::new() };
     let has_drops = progress.has_drops();
-    Page::render(&OverviewPage { frame: context.frame(), standing, checklist, tasks, figures, has_drops, rows, orders })
+    Page::render(&OverviewPage {
+        frame: context.frame(),
+        standing,
+        checklist,
+        tasks,
+        pickups,
+        figures,
+        has_drops,
+        rows,
+        orders,
+    })
 }

@@ -6,21 +6,27 @@ pickup-title = Abholung
 pickup-place = Abholort
 pickup-name = Name für die Abholung
 pickup-slot = Abholzeit
-pickup-slot-hint = Zeitzone: { $zone }. Nach der Bestellung kannst du die Zeit nicht mehr ändern.
 pickup-zone = Zeitzone: { $zone }
 pickup-choose = Zeit wählen
+pickup-slot-full = { $time } (ausgebucht)
 pickup-instead = Lieber abholen
 pickup-ship-instead = Lieber liefern lassen
 pickup-save = Abholung speichern
+pickup-change = Abholung ändern
 pickup-none-left = Es gibt keine Abholzeiten mehr.
+pickup-all-full = Alle Abholzeiten sind ausgebucht, die Bestellung kann also im Moment nicht abgeholt werden. Vielleicht wird wieder eine Zeit frei. Du hast noch nichts bezahlt.
 pickup-error-name = Gib einen Namen mit höchstens 100 Zeichen ein.
 pickup-error-slot = Wähle eine der Zeiten, die es noch gibt.
 pickup-collected = Abgeholt
 pickup-not-collected = Noch nicht als abgeholt markiert
+pickup-missed = Der Verkäufer hat sie als nicht abgeholt markiert. Bitte wende dich an ihn.
 pickup-order-collected = Deine Bestellung ist abgeholt
 terms-pickup-only = nur Abholung: { $place }
 terms-pickup-too = oder Abholung: { $place }
 note-own = Deine Notiz
+note-field = Notiz an den Verkäufer (optional)
+note-shown-own = Deine Notiz: <bdi>{ $note }</bdi>
+note-shown = Notiz des Käufers: <bdi>{ $note }</bdi>
 
 ## Der Planer
 
@@ -43,8 +49,12 @@ planner-error-slot-twice = Eine andere Zeile hat denselben Beginn.
 ## Das Studio
 
 pickups-title = Abholungen
+pickups-list = Abholliste
+pickups-today = Abholliste für heute
 pickups-earlier = Frühere zeigen
 pickups-progress = Abgeholte Bestellungen: { $collected } von { $count }
+pickups-no-shows = Nicht erschienen: { $count }
+pickups-to-collect = Abzuholende Bestellungen: { $count }
 pickups-units = Bestellt
 pickups-show-orders = Bestellungen zeigen
 pickups-none = Keine Abholungen
@@ -52,6 +62,10 @@ pickups-none-note = Bezahlte Bestellungen erscheinen hier unter ihrer Abholzeit.
 pickup-to-collect = Abzuholen
 pickup-mark = Ist abgeholt
 pickup-undo = Rückgängig
+pickup-no-show = Nicht erschienen
+pickup-no-show-note = Der Käufer ist nicht gekommen. Die Artikel bleiben verkauft und du behältst das Geld, solange du die Bestellung nicht erstattest.
+pickup-change-note = Wählst du eine andere Zeit, erfährt der Käufer davon. Um eine neue Zeit anzubieten oder alle zu verschieben, bearbeite den Drop.
+pickup-done = Die Abholung ist gespeichert.
 pickup-no-restock = Diese Bestellung ist abgeholt, deshalb kommen ihre Stücke nicht zurück in den Bestand.
 
 ## Fehler der API

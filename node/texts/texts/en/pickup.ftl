@@ -6,21 +6,27 @@ pickup-title = Pickup
 pickup-place = Pickup location
 pickup-name = Name for pickup
 pickup-slot = Pickup time
-pickup-slot-hint = Time zone: { $zone }. You can't change the time after ordering.
 pickup-zone = Time zone: { $zone }
 pickup-choose = Choose a time
+pickup-slot-full = { $time } (full)
 pickup-instead = Pick it up instead
 pickup-ship-instead = Have it shipped instead
 pickup-save = Save pickup
+pickup-change = Change pickup
 pickup-none-left = There are no pickup times left.
+pickup-all-full = All pickup times are full, so this order can't be picked up for now. A time may become free again. You haven't been charged.
 pickup-error-name = Enter a name of up to 100 characters.
 pickup-error-slot = Choose one of the times that are still available.
 pickup-collected = Collected
 pickup-not-collected = Not marked as collected yet
+pickup-missed = The seller has marked it as not picked up. Please contact them.
 pickup-order-collected = Your order was collected
 terms-pickup-only = pickup only: { $place }
 terms-pickup-too = or pickup: { $place }
 note-own = Your note
+note-field = Note to the seller (optional)
+note-shown-own = Your note: <bdi>{ $note }</bdi>
+note-shown = Buyer's note: <bdi>{ $note }</bdi>
 
 ## The planner
 
@@ -43,8 +49,12 @@ planner-error-slot-twice = Another row has the same start.
 ## The studio
 
 pickups-title = Pickups
+pickups-list = Pickup list
+pickups-today = Today's pickup list
 pickups-earlier = Show earlier
 pickups-progress = Orders collected: { $collected } of { $count }
+pickups-no-shows = No-shows: { $count }
+pickups-to-collect = Orders to collect: { $count }
 pickups-units = Ordered
 pickups-show-orders = Show orders
 pickups-none = No pickups
@@ -52,6 +62,10 @@ pickups-none-note = Paid orders appear here under their pickup time.
 pickup-to-collect = To collect
 pickup-mark = Mark collected
 pickup-undo = Undo
+pickup-no-show = No-show
+pickup-no-show-note = The buyer didn't come. The items stay sold and you keep the money, unless you refund the order.
+pickup-change-note = If you choose another time, the buyer is told. To offer a new time, or to move everybody, edit the drop.
+pickup-done = The pickup was saved.
 pickup-no-restock = This order was collected, so its items are not restocked.
 
 ## Errors of the API

@@ -6,21 +6,27 @@ pickup-title = Recogida
 pickup-place = Lugar de recogida
 pickup-name = Nombre para la recogida
 pickup-slot = Hora de recogida
-pickup-slot-hint = Zona horaria: { $zone }. No podrás cambiar la hora después de hacer el pedido.
 pickup-zone = Zona horaria: { $zone }
 pickup-choose = Elige una hora
+pickup-slot-full = { $time } (completa)
 pickup-instead = Prefiero recogerlo
 pickup-ship-instead = Prefiero que me lo envíen
 pickup-save = Guardar la recogida
+pickup-change = Cambiar la recogida
 pickup-none-left = Ya no quedan horas de recogida.
+pickup-all-full = Todas las horas de recogida están completas, así que por ahora no se puede recoger este pedido. Puede que se libere alguna. No se te ha cobrado nada.
 pickup-error-name = Escribe un nombre de 100 caracteres como máximo.
 pickup-error-slot = Elige una de las horas que siguen disponibles.
 pickup-collected = Recogido
 pickup-not-collected = Aún no se ha marcado como recogido
+pickup-missed = El vendedor lo ha marcado como no recogido. Ponte en contacto con él.
 pickup-order-collected = Tu pedido se ha recogido
 terms-pickup-only = solo recogida: { $place }
 terms-pickup-too = o recogida: { $place }
 note-own = Tu nota
+note-field = Nota para el vendedor (opcional)
+note-shown-own = Tu nota: <bdi>{ $note }</bdi>
+note-shown = Nota del comprador: <bdi>{ $note }</bdi>
 
 ## El planificador
 
@@ -43,8 +49,12 @@ planner-error-slot-twice = Otra fila tiene el mismo inicio.
 ## El estudio
 
 pickups-title = Recogidas
+pickups-list = Lista de recogidas
+pickups-today = Lista de recogidas de hoy
 pickups-earlier = Ver anteriores
 pickups-progress = Pedidos recogidos: { $collected } de { $count }
+pickups-no-shows = No presentados: { $count }
+pickups-to-collect = Pedidos por recoger: { $count }
 pickups-units = Pedidas
 pickups-show-orders = Ver pedidos
 pickups-none = No hay recogidas
@@ -52,6 +62,10 @@ pickups-none-note = Los pedidos pagados aparecen aquí bajo su hora de recogida.
 pickup-to-collect = Por recoger
 pickup-mark = Marcar recogido
 pickup-undo = Deshacer
+pickup-no-show = No se presentó
+pickup-no-show-note = El comprador no vino. Los artículos siguen vendidos y conservas el dinero, salvo que reembolses el pedido.
+pickup-change-note = Si eliges otra hora, se avisa al comprador. Para ofrecer una hora nueva o cambiársela a todos, edita el drop.
+pickup-done = La recogida se ha guardado.
 pickup-no-restock = Este pedido ya se recogió, así que sus unidades no vuelven a las existencias.
 
 ## Errores de la API

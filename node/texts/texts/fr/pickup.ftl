@@ -6,21 +6,27 @@ pickup-title = Retrait
 pickup-place = Lieu de retrait
 pickup-name = Nom pour le retrait
 pickup-slot = Créneau de retrait
-pickup-slot-hint = Fuseau horaire : { $zone }. Le créneau n'est plus modifiable après la commande.
 pickup-zone = Fuseau horaire : { $zone }
 pickup-choose = Choisir un créneau
+pickup-slot-full = { $time } (complet)
 pickup-instead = Retirer sur place
 pickup-ship-instead = Me faire livrer
 pickup-save = Enregistrer le retrait
+pickup-change = Modifier le retrait
 pickup-none-left = Il ne reste aucun créneau de retrait.
+pickup-all-full = Tous les créneaux sont complets : cette commande ne peut pas être retirée pour l'instant. Un créneau peut se libérer. Vous n'avez rien payé.
 pickup-error-name = Saisissez un nom de 100 caractères au plus.
 pickup-error-slot = Choisissez l'un des créneaux encore disponibles.
 pickup-collected = Retirée
 pickup-not-collected = Pas encore marquée comme retirée
+pickup-missed = Le vendeur l'a marquée comme non retirée. Contactez-le.
 pickup-order-collected = Votre commande a été retirée
 terms-pickup-only = retrait uniquement : { $place }
 terms-pickup-too = ou retrait : { $place }
 note-own = Votre note
+note-field = Note pour le vendeur (facultatif)
+note-shown-own = Votre note : <bdi>{ $note }</bdi>
+note-shown = Note de l'acheteur : <bdi>{ $note }</bdi>
 
 ## La programmation
 
@@ -43,8 +49,12 @@ planner-error-slot-twice = Une autre ligne a le même début.
 ## Le studio
 
 pickups-title = Retraits
+pickups-list = Liste des retraits
+pickups-today = Liste des retraits du jour
 pickups-earlier = Voir les précédents
 pickups-progress = Commandes retirées : { $collected } sur { $count }
+pickups-no-shows = Absents : { $count }
+pickups-to-collect = Commandes à retirer : { $count }
 pickups-units = Commandés
 pickups-show-orders = Voir les commandes
 pickups-none = Aucun retrait
@@ -52,6 +62,10 @@ pickups-none-note = Les commandes payées apparaissent ici sous leur créneau de
 pickup-to-collect = À retirer
 pickup-mark = Marquer retirée
 pickup-undo = Annuler
+pickup-no-show = Absent
+pickup-no-show-note = L'acheteur n'est pas venu. Les articles restent vendus et vous gardez l'argent, sauf si vous remboursez la commande.
+pickup-change-note = Si vous choisissez un autre créneau, l'acheteur en est informé. Pour proposer un nouveau créneau ou déplacer tout le monde, modifiez le drop.
+pickup-done = Le retrait a été enregistré.
 pickup-no-restock = Cette commande a été retirée : ses articles ne sont pas remis en stock.
 
 ## Erreurs de l'API

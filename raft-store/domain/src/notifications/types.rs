@@ -127,9 +127,9 @@ pub const KINDS: [Kind; 34] = [
     Kind::PlaceLost,
     Kind::PickupRemoved,
     Kind::PlacePriceChanged,
-    Kind::OrderSwapped,
     Kind::PickupMoved,
     Kind::PickupSoon,
+    Kind::OrderSwapped,
 ];
 
 /// Who may read a notification.

@@ -769,7 +769,7 @@ variants! { notice_kinds of notifications::Kind:
     notifications::Kind::PlaceSuspended => "place suspended",
     notifications::Kind::PlaceLost => "place lost",
     notifications::Kind::PickupRemoved => "pickup removed",
-    notifications::Kind::OrderSwapped => "order swapped",
     notifications::Kind::PickupMoved => "pickup moved",
     notifications::Kind::PickupSoon => "pickup soon",
+    notifications::Kind::OrderSwapped => "order swapped",
 }

@@ -10,6 +10,7 @@ use livedrop_proto::rest::models::ShippingAddress;
 use regex::Regex;
 
 use super::TypedAddress;
+use crate::forms::note;
 
 /// The hidden field with the street whose missing number the form has already asked about.
 pub const ASKED_STREET: &str = "asked_street";
@@ -76,6 +77,10 @@ pub fn parse(typed: &TypedAddress) -> Result<ShippingAddress, Vec<String>> {
             None => wrong.push(name.to_owned()),
         }
     }
+    let note = note::typed(typed);
+    if note.as_deref().is_some_and(note::is_too_long) {
+        wrong.push(note::FIELD.to_owned());
+    }
     if !wrong.is_empty() {
         return Err(wrong);
     }
@@ -90,6 +95,7 @@ pub fn parse(typed: &TypedAddress) -> Result<ShippingAddress, Vec<String>> {
         .city(city)
         .maybe_region(part("region"))
         .maybe_phone(part("phone"))
+        .maybe_note(note)
         .country(code)
         .build())
 }

@@ -141,6 +141,11 @@ impl SellerOrder {
         self.sale.pickup.as_ref().is_some_and(|pickup| pickup.collected_at.is_some())
     }
 
+    /// Whether its pickup can be moved or closed.
+    pub fn awaits_pickup(&self) -> bool {
+        self.sale.pickup.is_some() && self.can_collect() && !self.is_collected()
+    }
+
     /// Whether it can be marked as collected, or that be undone.
     pub fn can_collect(&self) -> bool {
         self.sale.status == OrderStatus::Confirmed && self.units_left() > 0

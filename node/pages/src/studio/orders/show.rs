@@ -17,6 +17,7 @@ use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::shipping::carrier::LastCarrier;
+use crate::studio::shipping::pickups;
 use crate::studio::shipping::shipment::{ShipmentFields, ShipmentView};
 use crate::views::seller;
 use crate::{t, text};
@@ -39,6 +40,8 @@ struct OrderPage {
     email: Option<(String, String)>,
     address: Vec<String>,
     phone: Option<String>,
+    can_move_pickup: bool,
+    has_pickup_begun: bool,
     shipments: Vec<ShipmentView>,
     /// Given until all of the order is shipped.
     new_shipment: Option<ShipmentFields>,
@@ -92,6 +95,8 @@ pub async fn show(
         email: sale.buyer_email.as_ref().map(email),
         address: sale.address.as_ref().map(|known| address::lines(&known.postal())).unwrap_or_default(),
         phone: sale.address.as_ref().and_then(|known| known.phone.clone()),
+        can_move_pickup: context.changes_pickups() && order.awaits_pickup(),
+        has_pickup_begun: sale.pickup.as_ref().is_some_and(|pickup| pickups::has_begun(&pickup.slot, context.now())),
         shipments: sale.shipments.iter().map(|shipment| ShipmentView::new(sale, shipment)).collect(),
         new_shipment,
         timeline: timeline::entries(sale),
@@ -114,6 +119,7 @@ fn done(form: &str, order: &SellerOrder) -> Option<&'static str> {
         "shipment" if !sale.shipments.is_empty() => "sales-done-shipment",
         "undo" => "sales-done-undone",
         "swap" if !sale.swaps.is_empty() => "swap-done",
+        "pickup" => "pickup-done",
         "address" => "sales-done-address",
         "cancel" => match sale.status {
             OrderStatus::Cancelled => "sales-done-cancelled",

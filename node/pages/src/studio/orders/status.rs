@@ -39,7 +39,8 @@ pub fn badges(sale: &Sale) -> Vec<Badge> {
         Fulfillment::Shipped => Some(Badge::new("sales-status-shipped", "good")),
         _ => sale.pickup.as_ref().and_then(|pickup| match pickup.collected_at {
             Some(_) => Some(Badge::new("pickup-collected", "good")),
-            None => (sale.status == OrderStatus::Confirmed).then(|| Badge::new("pickup-to-collect", "warning")),
+            None if pickup.no_show_at.is_some() => Some(Badge::new("pickup-no-show", "")),
+            None => (!pickup.lines.is_empty()).then(|| Badge::new("pickup-to-collect", "warning")),
         }),
     };
     let is_withdrawn = open_withdrawal(sale).is_some();

@@ -7,7 +7,7 @@ mod contents;
 mod files;
 mod list;
 mod parcels;
-mod pickups;
+pub mod pickups;
 mod queue;
 mod shared_addresses;
 pub mod shipment;

@@ -54,6 +54,7 @@ pub struct OrderToShip {
     pub id: String,
     pub buyer: String,
     pub address: Option<ShippingAddress>,
+    pub note: Option<String>,
     pub drop_id: String,
     pub lines: Vec<OrderLine>,
     /// The ids of the other orders of its parcel.
@@ -71,6 +72,7 @@ impl OrderToShip {
             buyer: sale.buyer_label().unwrap_or_default().to_owned(),
             id: sale.id,
             address: sale.address,
+            note: sale.note,
             drop_id: sale.drop_id,
             lines: sale.lines,
             same_parcel: sale.same_parcel,
@@ -85,6 +87,7 @@ impl OrderToShip {
             id: parcel.order_id,
             buyer: parcel.address.as_ref().map(|address| address.name.clone()).unwrap_or_default(),
             address: parcel.address.map(ShippingAddress::from),
+            note: parcel.note,
             drop_id: drop_id.to_owned(),
             lines: parcel.lines,
             same_parcel: Vec::new(),

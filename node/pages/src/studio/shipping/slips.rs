@@ -46,6 +46,7 @@ struct Slip {
 
 struct SlipOrder {
     reference: String,
+    note: Option<String>,
     /// Those with units to ship.
     lines: Vec<LineView>,
     /// Whether other units were shipped before.
@@ -59,7 +60,12 @@ impl SlipOrder {
         for view in &mut lines {
             view.line.withdrawn_units = Some(units_in(&order.withdrawn_lines, &view.line)).filter(|units| *units > 0);
         }
-        SlipOrder { reference: order_reference(&order.id), lines, is_rest: is_partly_delivered(&order.lines) }
+        SlipOrder {
+            reference: order_reference(&order.id),
+            note: order.note.clone(),
+            lines,
+            is_rest: is_partly_delivered(&order.lines),
+        }
     }
 }
 
