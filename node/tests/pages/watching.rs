@@ -41,8 +41,8 @@ async fn each_state_has_its_own_primary_action() {
         ("drp_paused", "Resume"),
         ("drp_gone", "Add stock"),
         ("drp_parcel", "Ship orders"),
-        ("drp_over", "Duplicate"),
-        ("drp_off", "Duplicate"),
+        ("drp_over", "Run again"),
+        ("drp_off", "Run again"),
     ] {
         assert_eq!(primary_action(&mut mira, drop).await, action, "{drop}");
     }

@@ -80,7 +80,7 @@ async function sellAndRerun(newVisitor, device) {
 
   counts.presses = 0;
   await press(page.locator("#heading .menu summary"));
-  await press(page.getByRole("link", { name: "Duplicate" }));
+  await press(page.getByRole("link", { name: "Run again" }));
   await page.waitForURL(/drops\/new\?from=/);
   await press(button("Publish drop"));
   await page.waitForURL(CREATED);

@@ -145,12 +145,12 @@ async fn a_duplicate_needs_one_press_and_a_private_drop_stays_private() {
     add_drop(&shop, "tee", "Heron Tee", terms).await;
     change_status(&shop, "drp_tee", "end").await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let copy = created_drop(&shop, &submit(&mut mira, "/studio/drops/new?from=drp_tee", &[]).await).await;
     let original = shop.get("mira", "/v1/drops/drp_tee").await;
+    let copy = created_drop(&shop, &submit(&mut mira, "/studio/drops/new?from=drp_tee", &[]).await).await;
     for name in ["product", "items", "ships_to", "tax_percent", "per_customer_limit", "hold_seconds", "protected"] {
         assert_eq!(copy[name], original[name], "{name}");
     }
-    assert_eq!(json!([copy["status"], copy["ends_at"], copy["ships_by"]]), json!(["live", null, null]));
+    assert_eq!(json!([copy["status"], copy["ships_by"]]), json!(["live", "2026-12-01"]));
 
     add_drop(&shop, "club", "Club Pin", json!({"access_code": "LANTERN"})).await;
     assert_error(&submit(&mut mira, "/studio/drops/new?from=drp_club", &[]).await, "code", "Enter an access code");

@@ -8,6 +8,7 @@ mod items;
 mod offers;
 mod pickup;
 mod products;
+mod reruns;
 mod rooms;
 
 use http::StatusCode;

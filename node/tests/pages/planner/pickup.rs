@@ -108,7 +108,7 @@ async fn the_checkout_offers_pickup_beside_shipping_while_a_slot_is_open() {
 }
 
 #[tokio::test]
-async fn slots_are_checked_edited_while_selling_and_duplicated_without_their_days() {
+async fn slots_are_checked_edited_while_selling_and_run_again_a_week_later() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     for (field, value, reason) in [
@@ -126,5 +126,5 @@ async fn slots_are_checked_edited_while_selling_and_duplicated_without_their_day
     assert_eq!(shop.get("", "/v1/drops/drp_menu").await["ends_at"], "2026-11-28T12:00:00.000Z");
     let copy = mira.get(&format!("{PLANNER}?from=drp_menu")).await;
     let copied = ["place", "slot_day0", "slot_until0"].map(|field| value_of(&copy, PLANNER, field));
-    assert_eq!(copied, ["Market <b>", "", "13:00"]);
+    assert_eq!(copied, ["Market <b>", "2026-12-05", "13:00"]);
 }

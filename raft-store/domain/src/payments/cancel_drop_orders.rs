@@ -1,8 +1,8 @@
 use super::cancel::request_cancellation;
-use super::{CancelReason, refund, table};
-use crate::orders::{self, Order, Status};
+use super::{CancelReason, Payment, RefundQuote, refund, table};
+use crate::orders::{self, LineUnits, Order, Status};
 use crate::transaction::Tx;
-use crate::{Entry, FatalError};
+use crate::{Entry, FatalError, Feature};
 
 /// Cancels an order of a cancelled drop: held units are released, and a charge is refunded.
 ///
@@ -21,11 +21,26 @@ pub(crate) fn cancel_drop_order(tx: &mut Tx, entry: &Entry, order: Order) -> Res
             let Some(before) = table::get(tx, order.id)? else { return Ok(()) };
             // Ticks read many orders at once, and those that were cancelled since have left its parcel.
             let order = if order.joined_by().is_empty() { order } else { orders::get(tx, order.id)?.unwrap_or(order) };
+            let has_delivered_units = order.lines().any(|line| line.undelivered_units() < line.units_left());
+            if has_delivered_units && Feature::MovedUnits.is_active(tx)? {
+                return refund_delivered(tx, entry, order, before);
+            }
             let (_, payment) = refund::refund_remaining(tx, entry, order, before.clone(), true)?;
             table::put(tx, entry, payment, Some(&before));
         }
         Status::Cancelled | Status::Expired | Status::Failed | Status::Refunding | Status::Refunded => {}
     }
+    Ok(())
+}
+
+/// Refunds all of an order whose buyer has some units. These stay sold, and only the others come back.
+fn refund_delivered(tx: &mut Tx, entry: &Entry, order: Order, payment: Payment) -> Result<(), FatalError> {
+    let undelivered = order.lines().filter(|line| line.undelivered_units() > 0);
+    let lines: Vec<LineUnits> =
+        undelivered.map(|line| LineUnits { sku: line.sku.to_owned(), units: line.undelivered_units() }).collect();
+    let restock = !lines.is_empty();
+    let quote = RefundQuote { amount: refund::refundable(&payment), lines, ends_order: true, ..RefundQuote::default() };
+    refund::request_refund(tx, entry, order, payment, quote, restock)?;
     Ok(())
 }
 
@@ -35,6 +50,7 @@ mod tests {
     use crate::drops;
     use crate::payments::{Outcome, RefundOutcome, ReportRefund, Stage};
     use crate::scheduler::is_due;
+    use crate::shipping::{NewParcel, Ship};
     use crate::state_machine::testing::{Machine, change_status};
 
     fn cancel_drop(machine: &mut Machine) {
@@ -68,6 +84,24 @@ mod tests {
         machine.run(crate::payments::Command::ReportRefund(report)).expect("the attempt is current");
         assert_eq!(statuses(&machine), [Cancelled, Cancelled, Cancelled, Refunded, Cancelled]);
         assert_eq!(machine.counts(), (10, 0, 0));
+    }
+
+    #[test]
+    fn shipped_units_of_a_cancelled_drop_stay_sold() {
+        for shipped in 1..=3 {
+            let mut machine = Machine::with_parcels(5);
+            let (order, _) = machine.paid_parcel(1, 1, 3);
+            let lines = Some(vec![LineUnits { sku: order.sku.clone(), units: shipped }]);
+            let parcels = vec![NewParcel { lines, ..NewParcel::new(order.id, "DHL", None) }];
+            machine.run(Ship { creator_id: change_status().creator_id, parcels }).expect("it is confirmed");
+            cancel_drop(&mut machine);
+            machine.tick();
+            let result = RefundOutcome::Done { refund_id: "re_1".into() };
+            let report = ReportRefund { order_id: order.id, number: 1, attempt: 1, result };
+            machine.run(crate::payments::Command::ReportRefund(report)).expect("the attempt is current");
+            let sold = u64::from(shipped);
+            assert_eq!((machine.order(1).status, machine.counts()), (Status::Refunded, (5 - sold, 0, sold)));
+        }
     }
 
     #[test]

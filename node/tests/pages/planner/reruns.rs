@@ -1,0 +1,100 @@
+//! Running a drop again: its units move once, and its dates together.
+
+use http::StatusCode;
+use livedrop_test_shop::Shop;
+use serde_json::{Value, json};
+
+use super::super::browser::Browser;
+use super::super::sample_shop::{add_drop, change_status, sample_shop};
+use super::{PLANNER, created_drop, fill, stock_of, submit, value_of};
+
+const LEFT: &str = "/studio/drops/new?from=drp_kiln&unsold=1";
+const SAME: &str = "/studio/drops/new?from=drp_kiln";
+
+/// A drop of three one-off pieces that is over. The first was sold.
+async fn ended_kiln() -> Shop {
+    let shop = sample_shop().await;
+    let items = ["Ash", "Birch", "Cedar"].map(|sku| json!({"sku": sku, "stock": 1}));
+    add_drop(&shop, "kiln", "Mug", json!({"stock": null, "items": items, "ends_at": null})).await;
+    let placed = shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_kiln", "sku": "Ash", "quantity": 1})).await;
+    shop.name("ord_ash", placed["id"].as_str().unwrap());
+    shop.pay("ada", "ord_ash").await;
+    change_status(&shop, "drp_kiln", "end").await;
+    shop
+}
+
+fn id_of(drop: &Value) -> &str {
+    drop["id"].as_str().unwrap()
+}
+
+#[tokio::test]
+async fn a_second_tab_and_a_second_press_link_to_where_the_pieces_are() {
+    let shop = ended_kiln().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let stale = mira.get(SAME).await;
+    assert!(stale.text.contains("were sold, and are left out: Ash."), "{}", stale.text);
+    let second = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
+    assert_eq!(stock_of(&second), json!([["Birch", 1], ["Cedar", 1]]));
+
+    let link = format!("href=\"/studio/drops/{}\"", id_of(&second));
+    let refused = fill(&mut mira, &stale, PLANNER, &[("title", "Spring kiln")]).await;
+    assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
+    assert!(refused.text.contains("Nothing was published") && refused.text.contains(&link), "{}", refused.text);
+    assert_eq!(value_of(&refused, PLANNER, "title"), "Spring kiln");
+    for url in [LEFT, SAME] {
+        let page = mira.get(url).await.text;
+        assert!(page.contains(&link) && !page.contains("value=\"Birch\""), "{page}");
+    }
+    let products = mira.get("/studio/products?q=mug").await.text;
+    assert!(products.contains("1 sold") && products.contains("2 on sale in") && products.contains(&link), "{products}");
+}
+
+#[tokio::test]
+async fn pieces_of_a_rerun_that_was_cancelled_are_found_again() {
+    let shop = ended_kiln().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let second = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
+    let while_selling = mira.get(&format!("{PLANNER}?from={}&unsold=1", id_of(&second))).await.text;
+    assert!(while_selling.contains("End it first") && !while_selling.contains("value=\"Birch\""), "{while_selling}");
+    change_status(&shop, id_of(&second), "cancel").await;
+    let url = mira.get(LEFT).await.location().to_owned();
+    let third = created_drop(&shop, &submit(&mut mira, &url, &[]).await).await;
+    assert_eq!(stock_of(&third), stock_of(&second));
+}
+
+#[tokio::test]
+async fn a_menu_keeps_its_cutoff_and_what_it_has_skipped() {
+    let shop = sample_shop().await;
+    let slots = json!([{"starts_at": "2026-11-28T09:00[Europe/Berlin]", "ends_at": "2026-11-28T11:00[Europe/Berlin]"}]);
+    let menu = json!({
+        "stock": null, "items": [{"sku": "Rye", "stock": 20}, {"sku": "Loaf", "stock": 30}],
+        "starts_at": "2026-11-24T08:00[Europe/Berlin]", "ends_at": "2026-11-26T20:00[Europe/Berlin]",
+        "pickup": {"place": "Market", "slots": slots},
+    });
+    add_drop(&shop, "menu", "Bread", menu).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    // The last two weeks are in summer time.
+    for (typed, expected) in [
+        (("item_units0", "0"), ["2026-12-01T07", "2026-12-03T19", "2026-12-05T08"]),
+        (("slot_day0", "2027-04-03"), ["2027-03-30T06", "2027-04-01T18", "2027-04-03T07"]),
+        (("starts", "2027-04-06T10:00"), ["2027-04-06T08", "2027-04-08T18", "2027-04-10T07"]),
+    ] {
+        let published = submit(&mut mira, "/studio/drops/new?from=drp_menu", &[typed, ("item_units0", "0")]).await;
+        let copy = created_drop(&shop, &published).await;
+        let dates = json!([copy["starts_at"], copy["ends_at"], copy["pickup"]["slots"][0]["starts_at"]]);
+        assert_eq!(dates, json!(expected.map(|hour| format!("{hour}:00:00.000Z"))), "{typed:?}");
+        let next = mira.get(&format!("{PLANNER}?from={}", id_of(&copy))).await;
+        assert_eq!(["item_variant0", "item_units0"].map(|name| value_of(&next, PLANNER, name)), ["Rye", "0"]);
+    }
+}
+
+#[tokio::test]
+async fn a_main_drop_shows_the_units_that_are_in_its_early_access() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let access = [("access", "early"), ("code", "LANTERN"), ("starts", "2026-11-24T18:00")];
+    let main =
+        created_drop(&shop, &submit(&mut mira, super::NEW_DROP, &[&super::SIMPLE[..], &access].concat()).await).await;
+    let page = mira.get(&format!("/drops/{}", id_of(&main))).await.text;
+    assert!(page.contains("Early access comes first") && !page.contains("Sold out"), "{page}");
+}
