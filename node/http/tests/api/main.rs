@@ -66,6 +66,7 @@ mod statements;
 mod stream_resume;
 mod stripe;
 mod stub_site;
+mod tax;
 mod tls;
 mod waitlist;
 mod webhooks;

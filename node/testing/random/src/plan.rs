@@ -30,6 +30,9 @@ pub struct Plan {
     pub has_item_shipping: bool,
     pub pickup_place: Option<&'static str>,
     pub has_tax: bool,
+    pub adds_tax: bool,
+    /// Whether it also ships to the United States, with rates by state.
+    pub has_states: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -71,6 +74,8 @@ impl Default for Plan {
             has_item_shipping: false,
             pickup_place: None,
             has_tax: false,
+            adds_tax: false,
+            has_states: false,
         }
     }
 }
@@ -96,6 +101,8 @@ impl fmt::Display for Plan {
         mention(self.ships && self.has_item_shipping, "own shipping for the second item and none for the third");
         mention(self.pickup_place.is_some(), &format!("pickup at {}", self.pickup_place.unwrap_or_default()));
         mention(self.has_tax, "tax");
+        mention(self.adds_tax, "tax added to prices");
+        mention(self.ships && self.has_states, "rates by state");
         f.write_str(&terms.join(", "))
     }
 }

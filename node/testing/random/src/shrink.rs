@@ -151,5 +151,7 @@ fn simpler_plans(plan: &Plan) -> Vec<Plan> {
         Plan { has_item_shipping: false, ..plan.clone() },
         Plan { pickup_place: None, ..plan.clone() },
         Plan { has_tax: false, ..plan.clone() },
+        Plan { adds_tax: false, ..plan.clone() },
+        Plan { has_states: false, ..plan.clone() },
     ]
 }

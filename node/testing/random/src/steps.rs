@@ -220,6 +220,8 @@ pub enum Checkout {
 pub enum Destination {
     Home,
     Abroad,
+    /// A state of the United States, as the buyer spells it.
+    State(&'static str),
     Pickup,
 }
 

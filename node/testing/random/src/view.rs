@@ -264,13 +264,12 @@ impl OrderView {
         self.lines.iter().filter(|line| line.sku == sku).map(|line| line.units_left()).sum()
     }
 
-    /// The price at which an item was ordered.
-    /// What so many cents of its prices have cost the buyer, to within a cent.
+    /// What this much of its prices has cost the buyer.
     pub fn with_added_tax(&self, cents: u64) -> u64 {
-        let tax = self.added_tax.as_ref().map_or(0, |tax| tax.amount.amount);
-        cents + (cents * tax).checked_div(self.amount.amount - tax).unwrap_or(0)
+        cents + tax_at(self.added_tax.as_ref().map(|tax| tax.percent.as_str()), cents)
     }
 
+    /// The price at which an item was ordered.
     pub fn unit_cents(&self, sku: &str) -> u64 {
         self.lines.iter().find(|line| line.sku == sku).map_or(0, |line| line.unit_price.amount)
     }
@@ -304,4 +303,10 @@ impl fmt::Display for OrderView {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}'s order {}", self.buyer, self.number)
     }
+}
+
+/// The tax that a rate adds to an amount, rounded half up.
+pub fn tax_at(percent: Option<&str>, cents: u64) -> u64 {
+    let rate = percent.map_or(0, |percent| livedrop_proto::input::parse_percent(percent).expect("it is a rate"));
+    (cents * u64::from(rate) + 50_000) / 100_000
 }

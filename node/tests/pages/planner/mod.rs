@@ -10,6 +10,7 @@ mod pickup;
 mod products;
 mod reruns;
 mod rooms;
+mod tax;
 
 use http::StatusCode;
 use livedrop_test_shop::Shop;

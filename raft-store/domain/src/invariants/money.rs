@@ -73,6 +73,9 @@ pub(super) fn check(view: &dyn View, orders: &[Order], payments: &BTreeMap<Order
         if payment.amount != order.amount() && payment.stage != Stage::Declined {
             return violation("its amount is the order's");
         }
+        if payment.added_tax.unwrap_or(0) != order.added_tax() && payment.stage != Stage::Declined {
+            return violation("its added tax is the order's");
+        }
         if payment.refund_requested() > payment.charged() {
             return violation("the refunds do not exceed the charge");
         }

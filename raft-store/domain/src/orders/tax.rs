@@ -59,3 +59,6 @@ fn rounded_share(amount: u64, part: u64, whole: u64) -> u64 {
     let doubled = 2 * u128::from(amount) * u128::from(part.min(whole));
     (doubled + u128::from(whole)).checked_div(2 * u128::from(whole)).unwrap_or(0) as u64
 }
+
+#[cfg(test)]
+mod tests;

@@ -168,12 +168,12 @@ impl Machine {
         machine
     }
 
-    /// Sets the address of an order, sealed with the key of day 30.
-    pub fn set_address(&mut self, order: u128, buyer: u128, country: &str) -> Result<Order, Rejection> {
+    /// Sets the address of an order to a [`location`], sealed with the key of day 30.
+    pub fn set_address(&mut self, order: u128, buyer: u128, place: &str) -> Result<Order, Rejection> {
         let address = shipping::SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
         let (order_id, buyer_id) = (OrderId::from_u128(order), self.buyer(buyer));
-        let country = country.parse().expect("two letters");
-        let set = shipping::SetAddress { order_id, buyer_id, country, address, ships_with: None, region: None };
+        let crate::Location { country, region } = location(place);
+        let set = shipping::SetAddress { order_id, buyer_id, country, address, ships_with: None, region };
         self.run(shipping::Command::SetAddress(set)).map(|reply| match reply {
             Reply::Shipping(shipping::Reply::AddressSet(order)) => order,
             other => panic!("no address was set: {other:?}"),

@@ -38,6 +38,7 @@ mod sellers;
 mod shipping;
 mod state;
 mod studio;
+mod tax;
 mod updates;
 mod values;
 mod variants;

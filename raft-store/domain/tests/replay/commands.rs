@@ -188,6 +188,7 @@ fn any_schedule() -> impl Strategy<Value = drops::Schedule> {
             }
             _ => {}
         }
+        drop.options.tax_added = flaw.is_multiple_of(3).then_some(true);
         if drop.hold_ms.is_multiple_of(3) {
             let items = vec![NewItem { sku: "s".into(), stock: 1 + drop.hold_ms % 4 }];
             let drop_id = DropId::from_u128(1 + u128::from(drop.hold_ms % 2));

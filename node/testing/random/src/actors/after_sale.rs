@@ -42,7 +42,8 @@ impl Actor<'_> {
             AfterSale::Refund { what, restock } => self.refund(drop, order, sale, *what, *restock),
             AfterSale::CorrectAddress => {
                 let street = format!("Am Markt {}", 1 + sale.corrections_left);
-                let corrected = address(buyer, &street, sale.country.as_ref()?);
+                let mut corrected = address(buyer, &street, sale.country.as_ref()?);
+                corrected["region"] = json!(sale.region);
                 let response = self.site.call(seller, &format!("PUT /v1/me/sales/{}/address", order.id), corrected);
                 let act = Act::answered(format!("{seller} corrects the address of {order}"), &response);
                 if act.is_accepted() {

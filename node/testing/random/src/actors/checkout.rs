@@ -72,6 +72,11 @@ impl Actor<'_> {
             Destination::Abroad => {
                 self.site.call(buyer, &format!("{path}/address"), address(buyer, "3 Rue Haute", "FR"))
             }
+            Destination::State(state) => {
+                let mut to = address(buyer, "1 Elm Street", "US");
+                to["region"] = json!(state);
+                self.site.call(buyer, &format!("{path}/address"), to)
+            }
             Destination::Pickup => {
                 let slot = drop.pickup.as_ref().and_then(|pickup| pickup.slots.last());
                 let choice = json!({"name": buyer.to_string(), "starts_at": slot.map(|slot| &slot.starts_at)});
@@ -85,6 +90,7 @@ impl Actor<'_> {
 fn offered(drop: &DropView, wanted: Destination) -> Option<Destination> {
     let is_offered = |to: &Destination| match to {
         Destination::Home | Destination::Abroad => !drop.ships_to.is_empty(),
+        Destination::State(_) => drop.destinations.iter().any(|to| to.region.is_some()),
         Destination::Pickup => drop.pickup.is_some(),
     };
     [wanted, Destination::Home, Destination::Pickup].into_iter().find(is_offered)
@@ -94,6 +100,7 @@ fn describe(to: Destination) -> &'static str {
     match to {
         Destination::Home => "shipping home",
         Destination::Abroad => "shipping abroad",
+        Destination::State(state) => state,
         Destination::Pickup => "pickup",
     }
 }

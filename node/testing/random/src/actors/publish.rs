@@ -91,6 +91,15 @@ impl Actor<'_> {
                 {"country": "FR", "postage": euros(990), "tax_percent": "20"},
             ]);
         }
+        if let Some(rates) = terms.get_mut("ships_to").and_then(Value::as_array_mut).filter(|_| plan.has_states) {
+            rates.extend([
+                json!({"country": "US", "postage": euros(1_290), "tax_percent": "0"}),
+                json!({"country": "US", "region": "CA", "postage": euros(1_290), "tax_percent": "7.25"}),
+                json!({"country": "US", "region": "NY", "postage": euros(1_190), "tax_percent": "8.875"}),
+                json!({"country": "US", "region": "HI", "not_shipped": true}),
+            ]);
+        }
+        terms["tax_added"] = json!(plan.adds_tax);
         if let Some(place) = plan.pickup_place {
             terms["pickup"] = pickup(place, self.view.now);
         }

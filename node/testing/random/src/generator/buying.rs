@@ -25,9 +25,9 @@ pub(super) const MOVES: &[Move] = &[
 ];
 
 const UNITS: [u32; 6] = [1, 1, 1, 1, 2, 3];
-const DESTINATIONS: [Destination; 6] = {
+const DESTINATIONS: [Destination; 10] = {
     use Destination::*;
-    [Home, Home, Home, Pickup, Pickup, Abroad]
+    [Home, Home, Home, Pickup, Pickup, Abroad, State("Calif."), State("new york"), State("OR"), State("Hawaii")]
 };
 
 fn visit(scene: &mut Scene, drop: &DropView, action: Visit) -> Option<Step> {

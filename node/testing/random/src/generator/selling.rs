@@ -60,6 +60,8 @@ fn publish(scene: &mut Scene) -> Option<Step> {
         has_item_shipping: rng.chance(30),
         pickup_place: rng.one_of(&[None, None, None, Some("the market"), Some("the workshop")]),
         has_tax: rng.chance(50),
+        adds_tax: rng.chance(40),
+        has_states: rng.chance(50),
     };
     Some(Step::Publish { drop: scene.new_label(), plan })
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::rest::earnings::Earnings;
+use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::Receipt;
 use livedrop_proto::rest::payments::{Movement, MovementKind};
 use livedrop_proto::rest::sales::{Sale, SalesSummary};
@@ -11,9 +12,10 @@ use serde_json::json;
 use super::{Expectation, Finding, Moment, Rule};
 use crate::people::Person;
 use crate::site::Row;
-use crate::view::{DropView, OrderView, View};
+use crate::view::{DropView, OrderView, View, tax_at};
 
-pub const TOTAL_IS_RIGHT: Expectation = Expectation("An order costs its lines and the drop's shipping rate");
+pub const TOTAL_IS_RIGHT: Expectation = Expectation("An order costs its lines, the drop's shipping rate and added tax");
+pub const EXCLUSIONS_HOLD: Expectation = Expectation("No order goes to a place that its drop does not ship to");
 pub const SUMS_AGREE: Expectation =
     Expectation("Sales, their summary, their export and the earnings have the same sums");
 pub const RECEIPT_AGREES: Expectation = Expectation("A receipt agrees with the seller's books");
@@ -21,7 +23,7 @@ pub const EXPORT_HAS_LINES: Expectation = Expectation("The export has a row for 
 pub const EXPORT_HAS_LINE_AMOUNTS: Expectation = Expectation("A column of the export has what each line sold for");
 pub const GATEWAY_AGREES: Expectation = Expectation("The gateway has kept what the books say, and nothing else");
 
-pub const RULES: &[Rule] = &[totals_are_right, sums_agree, receipts_agree, gateway_agrees];
+pub const RULES: &[Rule] = &[totals_are_right, exclusions_hold, sums_agree, receipts_agree, gateway_agrees];
 
 /// The sums that sales, summaries, exports and earnings have under the same names.
 const SUMS: [&str; 6] = ["sales", "shipping", "refunds", "fee", "net", "tax"];
@@ -30,7 +32,8 @@ fn totals_are_right(moment: &Moment, findings: &mut Vec<Finding>) {
     for drop in moment.after.drops.values() {
         for order in drop.orders.iter().filter(|order| order.is_held()) {
             let lines: u64 = order.lines.iter().map(|line| u64::from(line.quantity) * drop.price_of(&line.sku)).sum();
-            let due = lines + postage(moment, drop, order);
+            let net = lines + postage(moment, drop, order);
+            let due = net + tax_at(added_percent(drop, order).as_deref(), net);
             if order.amount.amount != due {
                 findings
                     .push(TOTAL_IS_RIGHT.broken_in(drop, format!("{order} costs {}, not {due}", order.amount.amount)));
@@ -39,9 +42,31 @@ fn totals_are_right(moment: &Moment, findings: &mut Vec<Finding>) {
     }
 }
 
+/// The row of the order's state, or else of its country.
+fn destination(drop: &DropView, order: &OrderView) -> Option<ShippingRate> {
+    let country = order.shipping.as_ref()?.country.as_ref()?;
+    let of = |region: Option<&String>| {
+        drop.shipping_rates().into_iter().find(|rate| rate.country == *country && rate.region.as_ref() == region)
+    };
+    of(order.shipping_region.as_ref()).or_else(|| of(None))
+}
+
+/// The rate that the drop adds to an order. There is none while the address is missing.
+fn added_percent(drop: &DropView, order: &OrderView) -> Option<String> {
+    let own = if order.shipping.is_some() { destination(drop, order)?.tax_percent } else { None };
+    own.or_else(|| drop.added_tax_percent.clone()).filter(|_| drop.adds_tax())
+}
+
+fn exclusions_hold(moment: &Moment, findings: &mut Vec<Finding>) {
+    for drop in moment.after.drops.values() {
+        for order in drop.orders.iter().filter(|order| destination(drop, order).is_some_and(|to| to.not_shipped)) {
+            findings.push(EXCLUSIONS_HOLD.broken_in(drop, format!("{order} goes to {:?}", order.shipping_region)));
+        }
+    }
+}
+
 fn postage(moment: &Moment, drop: &DropView, order: &OrderView) -> u64 {
-    let country = order.shipping.as_ref().and_then(|shipping| shipping.country.as_ref());
-    let Some(rate) = drop.shipping_rates().into_iter().find(|rate| Some(&rate.country) == country) else { return 0 };
+    let Some(rate) = destination(drop, order) else { return 0 };
     let further = rate.additional_postage.map_or(0, |postage| postage.amount);
     let cheapest = drop.ships_to.iter().map(|to| to.postage.amount).min().unwrap_or_default();
     let own = |sku: &str| Some(drop.details(sku)?.postage.as_ref()?.amount);
@@ -110,6 +135,11 @@ fn receipts_agree(moment: &Moment, findings: &mut Vec<Finding>) {
             let lines: u64 = receipt.lines.iter().map(|line| line.amount().amount).sum();
             let postage = receipt.postage.map_or(0, |postage| postage.amount);
             let tax = receipt.tax.map_or(0, |tax| tax.amount);
+            // The books have added tax in their sales and their shipping.
+            let added = receipt.added_tax.as_ref();
+            let on_postage = tax_at(added.map(|tax| tax.percent.as_str()), postage);
+            let lines = lines + added.map_or(0, |tax| tax.amount.amount) - on_postage;
+            let postage = postage + on_postage;
             let printed =
                 [lines, postage, receipt.amount.amount, receipt.refunded.amount, tax].map(|cents| cents as i64);
             let totals = &sale.totals;

@@ -42,7 +42,8 @@ fn terms(drop: &DropView) -> Value {
         "hold": drop.hold_seconds,
         "shipping": drop.shipping_rates(),
         "pickup": drop.pickup.as_ref().map(|pickup| &pickup.place),
-        "tax": drop.tax_percent,
+        "tax": drop.general_tax_percent(),
+        "tax_added": drop.adds_tax(),
     })
 }
 

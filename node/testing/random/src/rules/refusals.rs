@@ -8,7 +8,7 @@ use super::{Expectation, Finding, Moment, Rule};
 use crate::limits::Allowance;
 use crate::people::Person;
 use crate::site::seconds_of;
-use crate::steps::{AskedPick, Checkout, Manage, Step, Version, Visit};
+use crate::steps::{AskedPick, Checkout, Destination, Manage, Step, Version, Visit};
 use crate::view::{DropView, OrderView};
 
 pub const REASON_IS_TRUE: Expectation = Expectation("The reason for refusing a buyer is true");
@@ -105,7 +105,16 @@ impl<'a> Request<'a> {
             "invalid_request" => {
                 let slot = drop.pickup.as_ref().and_then(|pickup| pickup.slots.last());
                 let is_too_late = slot.is_some_and(|slot| seconds_of(&slot.ends_at) <= moment.before.now);
-                self.order.is_some() && is_too_late || action.is_some_and(|action| self.has_bad_picks(action))
+                let is_excluded = matches!(
+                    moment.step,
+                    Step::Checkout {
+                        action: Checkout::Choose(Destination::State("Hawaii"))
+                            | Checkout::Pay { to: Destination::State("Hawaii"), .. },
+                        ..
+                    }
+                );
+                self.order.is_some() && (is_too_late || is_excluded)
+                    || action.is_some_and(|action| self.has_bad_picks(action))
             }
             "address_required" => {
                 let chosen = self.order.and_then(|order| order.pickup.as_ref()?.slot.as_ref());

@@ -6,7 +6,7 @@ use livedrop_domain::payments::{self, Gateway, Outcome, Pay, PaymentTerms, Repor
 use livedrop_domain::shipping::{
     AddressChange, Command, NewParcel, PARCELS_MAX, Retain, SEALED_MAX, SealedAddress, SetAddress, Ship,
 };
-use livedrop_domain::{AccountId, Command as AnyCommand, Country, DropId, OrderId, Timestamp};
+use livedrop_domain::{AccountId, Command as AnyCommand, Country, DropId, OrderId, Region, Timestamp};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -24,8 +24,8 @@ pub fn shipping_commands() -> BoxedStrategy<AnyCommand> {
     let change = (order_id(), version, option::weighted(0.6, address()))
         .prop_map(|(order_id, version, address)| AddressChange { order_id, version, address });
     prop_oneof![
-        12 => (order_id(), buyer(), country(), address()).prop_map(|(order_id, buyer_id, country, address)| {
-            Command::SetAddress(SetAddress { order_id, buyer_id, country, address, ships_with: None, region: None })
+        12 => (order_id(), buyer(), country(), region(), address()).prop_map(|(order_id, buyer_id, country, region, address)| {
+            Command::SetAddress(SetAddress { order_id, buyer_id, country, address, ships_with: None, region })
         }),
         4 => (creator(), parcels).prop_map(|(creator_id, parcels)| Command::Ship(Ship { creator_id, parcels })),
         2 => (5..20_u32, vec(change, 0..4)).prop_map(|(through, changes)| Command::Retain(Retain { through, changes })),
@@ -71,7 +71,14 @@ pub fn terms() -> impl Strategy<Value = NewTerms> {
     };
     let all = vec![to(parse("DE"), 490), to(parse("FR"), 1_490), to(Country::OTHER, 0)];
     let repeated = vec![to(parse("DE"), 490), to(parse("DE"), 500)];
-    let ships_to = prop_oneof![40 => subsequence(all, 0..4), 1 => Just(repeated)];
+    let of_region = |code: &str, destination| Destination { region: code.parse().ok(), ..destination };
+    let with_regions = vec![
+        to(parse("DE"), 490),
+        to(parse("FR"), 1_490),
+        of_region("A", Destination { tax_rate: Some(7_250), ..to(parse("FR"), 1_490) }),
+        of_region("B", Destination::excluded(to(parse("FR"), 0).location())),
+    ];
+    let ships_to = prop_oneof![40 => subsequence(all, 0..4), 1 => Just(repeated), 8 => Just(with_regions)];
     let tax_rate = prop_oneof![40 => 0..30_000_u32, 1 => Just(TAX_RATE_MAX + 1)];
     let verified_email = option::weighted(0.1, any::<bool>());
     let seller = option::of(select(vec!["", "Ada"]));
@@ -89,6 +96,11 @@ pub fn terms() -> impl Strategy<Value = NewTerms> {
             per_card: verified_email,
         },
     )
+}
+
+/// Of the regions of [`terms`], the first has its own tax rate and the second is excluded.
+pub(super) fn region() -> impl Strategy<Value = Option<Region>> {
+    select(vec!["A", "B", "C", "D", ""]).prop_map(|code| code.parse().ok())
 }
 
 pub(super) fn order_id() -> impl Strategy<Value = OrderId> {

@@ -1,0 +1,92 @@
+// A plant shop in California adds sales tax, and does not ship to Hawaii.
+import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
+import { expect, test } from "../support/fixtures.js";
+import { fillRow, openPlanner } from "../support/month.js";
+import { capture, cell, PHONE, publish, signUpAsSeller } from "../support/selling.js";
+import { idInUrl, pay, payButton, reserveButton } from "../support/steps.js";
+
+const AMERICAN = { locale: "en-US", timezoneId: "America/Los_Angeles" };
+
+async function addDestination(page, row, values) {
+  await page.getByRole("button", { name: "Add country or state" }).click();
+  for (const [column, value] of Object.entries(values)) await cell(page, column, row).fill(value);
+}
+
+/** Reserves a plant as a guest, and fills in an address. */
+async function orderTo(page, dropId, state, zip) {
+  await page.goto(`/drops/${dropId}`);
+  await page.getByLabel("Email").first().fill(`${crypto.randomUUID()}@example.com`);
+  await reserveButton(page).click();
+  await expect(page.locator("#totals")).toContainText("plus tax");
+  await page.getByLabel("Full name").fill("Robin Alder");
+  await page.getByLabel("Street address").fill("12 Elm Street");
+  await page.getByLabel("City").fill("Springfield");
+  await page.getByLabel("ZIP code").fill(zip);
+  await page.getByLabel("State", { exact: true }).selectOption(state);
+}
+
+test("a plant shop adds sales tax in its own state, and excludes Hawaii", async ({ newVisitor }) => {
+  const seller = await newVisitor(AMERICAN);
+  await signUpAsSeller(seller, "Fern Hollow");
+  await seller.goto("/studio/seller-details");
+  await seller.locator("[name=kind][value=trader]").check();
+  await seller.locator("[name=legal_name]").fill("Fern Hollow LLC");
+  await seller.locator("[name=address]").fill("4 Nursery Road\nOakland, CA 94607");
+  await seller.locator("main [name=email]").fill("hello@fern-hollow.example");
+  await seller.locator("main").getByRole("button", { name: /^Save/ }).click();
+  await seller.waitForURL(/saved/);
+
+  await openPlanner(seller);
+  await fillRow(seller, 1, { name: "Staghorn fern", price: 40, quantity: 12 });
+  await seller.getByLabel("Yes, ask buyers for an address").check();
+  await expect(cell(seller, "Country or state", 1)).toHaveValue("United States");
+  await expect(seller.getByLabel("Add tax at checkout")).toBeChecked();
+  await cell(seller, "Rate", 1).fill("8");
+  await addDestination(seller, 2, { "Country or state": "California", Rate: "8", "Tax %": "7.25" });
+  await addDestination(seller, 3, { "Country or state": "Calif.", Rate: "Not shipped" });
+  await seller.getByRole("button", { name: "Publish drop" }).first().click();
+  await expect(seller.locator("#rates")).toContainText("“Calif.” in row 3 is the same place as “California” in row 2.");
+  await capture(seller, "plants-rows-twice", { fullPage: true });
+  await cell(seller, "Country or state", 3).fill("Hawaii");
+  const dropId = await publish(seller);
+
+  const islander = await newVisitor({ ...PHONE, ...AMERICAN });
+  await islander.goto(`/drops/${dropId}`);
+  await expect(islander.locator("main")).toContainText("not shipped to Hawaii · plus tax");
+  await capture(islander, "plants-drop", { fullPage: true });
+  await orderTo(islander, dropId, "Hawaii", "96813");
+  await expect(islander.getByText("This order cannot be shipped to Hawaii.")).toBeVisible();
+  await capture(islander, "plants-hawaii", { fullPage: true });
+
+  const oregonian = await newVisitor(AMERICAN);
+  await orderTo(oregonian, dropId, "Oregon", "97301");
+  await expect(oregonian.locator("#totals")).not.toContainText(/tax/i);
+  await expect(payButton(oregonian)).toHaveText("Pay $48");
+  await pay(oregonian);
+
+  const neighbor = await newVisitor({ ...PHONE, ...AMERICAN });
+  await orderTo(neighbor, dropId, "California", "94607");
+  await expect(payButton(neighbor)).toHaveText("Pay $51.48");
+  await capture(neighbor, "plants-california", { fullPage: true });
+  expect([...(await accessibilityViolations(neighbor)), ...(await horizontalScroll(neighbor))]).toEqual([]);
+  await pay(neighbor);
+  const orderId = idInUrl(neighbor);
+
+  await seller.goto(`/studio/orders/${orderId}`);
+  await expect(seller.locator("main")).toContainText("Tax (7.25%)");
+  await capture(seller, "plants-order", { fullPage: true });
+  await seller.getByRole("link", { name: "Refund", exact: true }).click();
+  await seller.locator("[name=what][value=part]").check();
+  await seller.locator("[name=shipping]").check();
+  await seller.getByRole("button", { name: "Review refund" }).click();
+  await capture(seller, "plants-refund", { fullPage: true });
+  await seller.getByRole("button", { name: "Refund $8.58" }).click();
+  await expect(seller.locator("main")).toContainText("Partially refunded");
+
+  await expect(async () => {
+    await neighbor.goto(`/orders/${orderId}/receipt`);
+    await expect(neighbor.getByRole("row", { name: "Tax after refunds" })).toContainText("$2.90", { timeout: 500 });
+  }).toPass();
+  await expect(neighbor.getByRole("row", { name: "Tax (7.25%)" })).toContainText("$3.48");
+  await capture(neighbor, "plants-receipt", { fullPage: true });
+});
