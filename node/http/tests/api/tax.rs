@@ -91,6 +91,8 @@ async fn tax_is_added_for_the_state_and_stays_in_the_books() {
     let totals = &read(&shop, &format!("/v1/me/sales/{id}")).await["totals"];
     let sums = ["sales", "shipping", "tax", "revenue"].map(|name| totals[name].clone());
     assert_eq!(json!(sums), json!([5_361, 858, 420, 4_999]));
+    let export = shop.node.get("/v1/me/sales.csv").token(&shop.creator).send().await.expect(200).text;
+    assert!(export.contains(",4.20,CA"), "{export}");
     for (state, postal_code) in [("OR", "97301"), ("HI", "96813")] {
         let correction = shop.node.call("PUT", &format!("/v1/me/sales/{id}/address")).json(address(state, postal_code));
         correction.token(&shop.creator).send().await.expect_invalid_fields(&["/region"]);

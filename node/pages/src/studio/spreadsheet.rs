@@ -12,7 +12,7 @@ use crate::render::format;
 use crate::serving::error_page::PageError;
 
 /// The columns of decimal numbers, in any export.
-const DECIMALS: [&str; 14] = [
+const DECIMALS: [&str; 15] = [
     "unit_price",
     "line_amount",
     "line_refunds",
@@ -24,6 +24,7 @@ const DECIMALS: [&str; 14] = [
     "fee",
     "net",
     "tax",
+    "added_tax",
     "tax_percent",
     "revenue",
     "paid_directly",

@@ -32,7 +32,7 @@ const HEADER: &str = "id,reference,paid_at,status,fulfillment,dispute,drop_id,pr
                       revenue,tax_percent,country,buyer_id,buyer_name,buyer_email,name,line1,line2,postal_code,city,\
                       region,phone,carrier,tracking_number,shipped_at,withdrawn_at,pickup_name,pickup_starts_at,\
                       pickup_ends_at,collected_at,line,variant,receipt_date,shipping_hold,note,no_show_at,\
-                      line_amount,line_refunds\r\n";
+                      line_amount,line_refunds,added_tax,tax_region\r\n";
 
 /// Download paid orders of the caller's drops as CSV, newest first.
 pub async fn export(
@@ -111,6 +111,7 @@ fn row(sale: &api::Sale, index: usize) -> String {
         quoted(Some(&sale.shipments.iter().filter_map(field).collect::<Vec<_>>().join(", ")))
     };
     let pickup = sale.pickup.as_ref();
+    let added_tax = sale.added_tax.as_ref().filter(|_| index == 0);
     let cells = [
         sale.id.clone(),
         // Quoted, since spreadsheets take some references for dates.
@@ -158,6 +159,8 @@ fn row(sale: &api::Sale, index: usize) -> String {
         pickup.and_then(|pickup| pickup.no_show_at.clone()).unwrap_or_default(),
         line.amount().decimal(),
         line.refunded_amount.as_ref().map_or_else(|| signed_decimal(0, currency), |refunded| refunded.decimal()),
+        added_tax.map_or_else(|| signed_decimal(0, currency), |tax| tax.amount.decimal()),
+        sale.region.clone().unwrap_or_default(),
     ];
     cells.join(",") + "\r\n"
 }
