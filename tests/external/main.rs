@@ -12,6 +12,7 @@ mod clients;
 mod draws;
 mod edge;
 mod init;
+mod kilns;
 mod languages;
 mod openapi;
 mod own_site;
@@ -40,6 +41,7 @@ fn main() -> ExitCode {
         draws::tests(),
         edge::tests(),
         init::tests(),
+        kilns::tests(),
         languages::tests(),
         openapi::tests(),
         own_site::tests(),

@@ -1,0 +1,102 @@
+// A potter runs three kilns, and each takes the leftovers of the one before.
+// tests/external/kilns.rs runs these tests in order and moves the clock by four weeks between them.
+import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
+import { expect, test } from "../support/fixtures.js";
+import { addItem, fillRow, openPlanner, setDates, setTitle } from "../support/month.js";
+import {
+  addButton,
+  capture,
+  cell,
+  expectInCart,
+  fillAddress,
+  goToCheckout,
+  PHONE,
+  publish,
+  shipToGermany,
+} from "../support/selling.js";
+import { pay, signIn } from "../support/steps.js";
+
+const { PASSWORD } = process.env;
+const THREE_DAYS_MS = 3 * 86_400_000;
+
+const openStudio = (page) => signIn(page, "potter@example.com", PASSWORD, "/studio/drops");
+
+async function buy(page, dropId, piece) {
+  await signIn(page, "buyer@example.com", PASSWORD, "/orders");
+  await page.goto(`/drops/${dropId}`);
+  await addButton(page, piece).click();
+  await expectInCart(page, 1);
+  await goToCheckout(page);
+  await fillAddress(page);
+  await pay(page);
+}
+
+/** Presses *Run again* on the page of a drop, once that has ended by itself. */
+async function runAgain(page, title) {
+  await page.goto("/studio/drops");
+  await page.getByRole("link", { name: title }).first().click();
+  await expect(page.locator("#heading")).toContainText("Ended");
+  const link = page.getByRole("link", { name: "Run again" });
+  if (!(await link.isVisible())) await page.locator("#heading .menu summary").click();
+  await link.click();
+  await page.waitForURL(/drops\/new\?from=/);
+}
+
+async function expectPieces(page, names) {
+  await expect(page.locator("#items .piece")).toHaveCount(names.length);
+  for (const [index, name] of names.entries()) await expect(cell(page, "Name", index + 1)).toHaveValue(name);
+}
+
+test("the first kiln sells one of three pieces", async ({ page, newVisitor }) => {
+  await openStudio(page);
+  await openPlanner(page);
+  await fillRow(page, 1, { name: "Ash mug", price: 48, quantity: 1 });
+  await addItem(page, { name: "Salt bowl", price: 64 });
+  await addItem(page, { name: "Tall vase", price: 120 });
+  await setTitle(page, "January kiln");
+  await setDates(page, { ends: new Date(Date.now() + THREE_DAYS_MS).toISOString().slice(0, 16) });
+  await shipToGermany(page, "6", "2");
+  await buy(await newVisitor(), await publish(page), "Ash mug");
+});
+
+test("the second kiln takes what is left of the first", async ({ page, newVisitor }) => {
+  await openStudio(page);
+  await runAgain(page, "January kiln");
+  await expect(page.locator("#rerun")).toContainText("Its 2 unsold units move to the new drop.");
+  await expectPieces(page, ["Salt bowl", "Tall vase"]);
+  await capture(page, "kilns-what-is-left", { fullPage: true });
+  const secondTab = await page.context().newPage();
+  await secondTab.goto(page.url());
+
+  await addItem(page, { name: "Milk jug", price: 56 });
+  await setTitle(page, "February kiln");
+  await buy(await newVisitor(), await publish(page), "Tall vase");
+
+  await secondTab.getByRole("button", { name: "Publish drop" }).first().click();
+  await expect(secondTab.getByRole("alert")).toContainText("Nothing was published");
+  await expect(secondTab.locator("#rerun").getByRole("link", { name: "February kiln" })).toBeVisible();
+  await capture(secondTab, "kilns-second-tab");
+});
+
+test("the third kiln offers no piece that was sold", async ({ newVisitor }) => {
+  const page = await newVisitor(PHONE);
+  await openStudio(page);
+  await expect(async () => {
+    await runAgain(page, "January kiln");
+    await expect(page.locator("#rerun")).toContainText("You are running February kiln again.", { timeout: 500 });
+  }).toPass();
+  await page.getByRole("link", { name: "The same quantities" }).click();
+  await expect(page.locator("#rerun")).toContainText("were sold, and are left out: Tall vase.");
+  await expectPieces(page, ["Salt bowl", "Milk jug"]);
+  await capture(page, "kilns-same-quantities");
+  expect([...(await accessibilityViolations(page)), ...(await horizontalScroll(page))]).toEqual([]);
+  await setTitle(page, "March kiln");
+  await publish(page);
+
+  await page.goto("/studio/products");
+  const row = (name) => page.locator(".products li", { hasText: name });
+  for (const name of ["Ash mug", "Tall vase"]) await expect(row(name)).toContainText("1 sold");
+  for (const name of ["Salt bowl", "Milk jug"]) await expect(row(name)).toContainText("1 on sale in “March kiln”");
+  await capture(page, "kilns-products", { fullPage: true });
+  expect([...(await accessibilityViolations(page)), ...(await horizontalScroll(page))]).toEqual([]);
+});
