@@ -56,7 +56,7 @@ pub(crate) fn swap_items(tx: &mut Tx, entry: &Entry, id: DropId, swap: &ItemSwap
     if !swap.restock && !before.is_timed_edition() {
         returned = remove_units(tx, entry, &before, old_item, units)?;
         let set_aside = Some(before.set_aside.unwrap_or_default() + units);
-        super::table::put(tx, &Drop { set_aside, ..before.clone() }, Some(&before));
+        super::table::put(tx, &Drop { set_aside, ..Drop::clone(&before) }, Some(&before));
     }
 
     if before.is_timed_edition() {
@@ -97,7 +97,7 @@ fn take_missing_units(tx: &mut Tx, entry: &Entry, id: DropId, item: u16, units: 
     })?;
     ledger::record(tx, entry, &early, ChangeKind::Restocked, item, missing, None);
     let moved_units = early.moved_units.map(|moved| moved.saturating_sub(missing)).filter(|moved| *moved > 0);
-    super::table::put(tx, &Drop { moved_units, ..early.clone() }, Some(&early));
+    super::table::put(tx, &Drop { moved_units, ..Drop::clone(&early) }, Some(&early));
     Ok(())
 }
 

@@ -2,7 +2,7 @@
 
 use crate::draws::{self, EntrantStatus};
 use crate::drops::{self, Announcement, Drop, Phase, Progress, Stage};
-use crate::orders::{self, Order};
+use crate::orders::{self, Order, Status};
 use crate::transaction::Tx;
 use crate::updates::{self, Reason};
 use crate::{AccountId, Entry, FatalError, shipping, waitlist};

@@ -69,7 +69,14 @@ fn stored(machine: &Machine, n: u128) -> Drop {
 fn add(machine: &mut Machine, n: u128, terms: &[ItemTerms]) -> Outcome {
     let Schedule { drop_id, creator_id, .. } = drop(n);
     let seller_terms = Some(Box::new(SellerTerms { fee_basis_points: 500, ..SellerTerms::default() }));
-    machine.run(AddItems { drop_id, creator_id, items: stock_for(terms), terms: terms.to_vec(), seller_terms })
+    machine.run(AddItems {
+        drop_id,
+        creator_id,
+        items: stock_for(terms),
+        terms: terms.to_vec(),
+        seller_terms,
+        changes: None,
+    })
 }
 
 fn take(machine: &mut Machine, product: u128) {
