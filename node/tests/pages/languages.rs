@@ -52,11 +52,11 @@ async fn accounts_without_a_language_can_choose_that_of_the_page() {
 #[tokio::test]
 async fn a_language_can_be_chosen_on_the_answer_to_a_form() {
     let mut mira = Browser::signed_in(&sample_shop().await, "mira").await;
-    let form = "/studio/drops/drp_live/restock".to_owned();
+    let form = "/studio/drops/drp_live/delay".to_owned();
     let refused = mira.submit_form(&form, &form, &[]).await;
     let (_, next) = refused.form("/language").remove(0);
     let chosen = mira.post("/language", &[("language", "de"), ("next", &next)]).await;
-    assert!(mira.get(chosen.location()).await.text.contains("Bestand erhöhen"));
+    assert!(mira.get(chosen.location()).await.text.contains("Versand verschieben"));
     for (form, page) in [
         ("/creators/usr_mira/follow", "/creators/usr_mira"),
         ("/inbox/read", "/inbox"),

@@ -8,6 +8,7 @@ mod connect;
 mod delivery;
 mod draws;
 mod drop_page;
+mod drop_table;
 mod early_access;
 mod earnings;
 mod forms;

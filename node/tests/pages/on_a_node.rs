@@ -311,7 +311,8 @@ async fn studio_forms_submitted_twice_are_applied_once() {
     let (planned, _) = submit_twice(&third, "/studio/drops/new", &format!("{plan}&start=now")).await;
     let drop = planned.expect(303).header("location").replace("/studio/drops/", "").replace("?created=1", "");
     let page = format!("/studio/drops/{drop}");
-    submit_twice(&format!("{page}/restock"), &format!("{page}/restock"), "quantity=10").await.0.expect(303);
+    let table = format!("{page}/items");
+    submit_twice(&table, &table, "row0=0+5+default&row_units0=15").await.0.expect(303);
     let drops = node.get("/v1/drops").send().await.expect(200).json();
     assert_eq!(items(&drops, "id"), [drop]);
     assert_eq!(drops["items"][0]["items"][0]["stock"], json!(15));
@@ -377,11 +378,10 @@ async fn the_studio_finds_nothing_of_another_creator() {
         (format!("products/{product}/retire"), ""),
         (format!("orders/{order}/refund"), ""),
         (format!("orders/{order}/ship"), "carrier=DHL"),
-        (of_drop("/restock"), "quantity=1"),
+        (of_drop("/items"), "row0=0+5+default&row_units0=1"),
         (of_drop("/plan"), ""),
         (of_drop("/edit"), ""),
         (of_drop("/rules"), "limit=wrong"),
-        (of_drop("/withdraw"), "quantity=1"),
         (of_drop("/delay"), ""),
         (of_drop("/cancel"), ""),
     ] {

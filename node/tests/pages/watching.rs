@@ -39,7 +39,7 @@ async fn each_state_has_its_own_primary_action() {
         ("drp_soon", "Share"),
         ("drp_live", "Share"),
         ("drp_paused", "Resume"),
-        ("drp_gone", "Add stock"),
+        ("drp_gone", "Items and prices"),
         ("drp_parcel", "Ship orders"),
         ("drp_over", "Run again"),
         ("drp_off", "Run again"),
@@ -90,27 +90,19 @@ async fn refused_forms_keep_their_input_and_have_the_error_at_its_field() {
     let shop = shop_with_terms(terms).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     for (form, typed, field, error) in [
-        ("restock", [("quantity", "ten"), ("sku", "")], "quantity", "`ten` is not a whole number"),
-        ("restock", [("quantity", "0"), ("sku", "")], "quantity", "Must be"),
-        ("withdraw", [("quantity", "38"), ("sku", "")], "quantity", "At most 37 can be taken off sale."),
         ("delay", [("reason", "20 are broken"), ("ships_by", "later")], "ships_by", "`later` is not a day"),
         ("delay", [("reason", "20 are broken"), ("ships_by", "2026-12-01")], "ships_by", ""),
     ] {
         let url = format!("{PAGE}/{form}");
         let refused = mira.submit_form(&url, &url, &typed).await;
         assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY, "{typed:?}");
-        let kept = if form == "delay" { format!(">{}<", typed[0].1) } else { format!("value=\"{}\"", typed[0].1) };
+        let kept = format!(">{}<", typed[0].1);
         assert_has(&refused.text, &[&format!("id=\"field-{field}-error\">{error}"), &kept]);
     }
-    for (form, typed) in [
-        ("restock", &[("quantity", "1 000")][..]),
-        ("withdraw", &[("quantity", "7")]),
-        ("delay", &[("ships_by", "2026-12-24"), ("reason", "The glass arrived broken.")]),
-    ] {
-        let url = format!("{PAGE}/{form}");
-        assert_eq!(mira.submit_form(&url, &url, typed).await.location(), format!("{PAGE}?saved=1"));
-    }
-    assert_has(&mira.get(&format!("{PAGE}?saved=1")).await.text, &["Changes saved", "of 1,030", "24 December"]);
+    let url = format!("{PAGE}/delay");
+    let typed = [("ships_by", "2026-12-24"), ("reason", "The glass arrived broken.")];
+    assert_eq!(mira.submit_form(&url, &url, &typed).await.location(), format!("{PAGE}?saved=1"));
+    assert_has(&mira.get(&format!("{PAGE}?saved=1")).await.text, &["Changes saved", "24 December"]);
 }
 
 #[tokio::test]
@@ -125,7 +117,7 @@ async fn a_drop_is_shared_by_link_qr_code_and_embed_code() {
     }
     shop.add_account("olga", "creator").await;
     let mut olga = Browser::signed_in(&shop, "olga").await;
-    for page in ["share", "qr.svg", "qr.png", "restock", "withdraw", "delay", "end", "cancel", "unchecked"] {
+    for page in ["share", "qr.svg", "qr.png", "items", "restock", "delay", "end", "cancel", "unchecked"] {
         assert_eq!(olga.get(&format!("{PAGE}/{page}")).await.status, StatusCode::NOT_FOUND, "{page}");
     }
 }
@@ -155,7 +147,7 @@ async fn long_names_are_shown_in_full() {
         shop.advance(60_000);
     }
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    for url in ["/studio", "/studio/drops/drp_big", "/studio/drops/drp_big/restock"] {
+    for url in ["/studio", "/studio/drops/drp_big", "/studio/drops/drp_big/items"] {
         let page = mira.get(url).await;
         assert_has(&page.text, &[&"Ü".repeat(200)]);
     }

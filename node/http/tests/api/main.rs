@@ -25,6 +25,7 @@ mod http2;
 mod idempotency;
 mod inbox;
 mod invitations;
+mod item_changes;
 mod keys;
 mod late_backend;
 mod lines;

@@ -113,6 +113,13 @@ pub enum Manage {
     Reprice {
         sku: Sku,
     },
+    /// Saves the drop's table: one item gets another price, and one more or fewer units. In a timed edition, that one goes
+    /// on or off sale.
+    SaveTable {
+        repriced: Sku,
+        counted: Sku,
+        units: i32,
+    },
     Postpone,
     EndIn {
         seconds: i64,

@@ -258,7 +258,7 @@ async fn description_and_cover_are_set_and_removed_before_and_after_the_opening(
 async fn items_and_countries_are_added_while_it_sells() {
     let shop = sample_shop().await;
     add_kiln(&shop, None).await;
-    let (mut mira, add) = (Browser::signed_in(&shop, "mira").await, "/studio/drops/drp_kiln/add");
+    let (mut mira, add) = (Browser::signed_in(&shop, "mira").await, "/studio/drops/drp_kiln/items");
     assert_error(&submit(&mut mira, EDITOR, &[("country0", "DE"), ("postage0", "9")]).await, "country0", "is fixed");
     let saved = submit(&mut mira, EDITOR, &[("country0", "European Union"), ("postage0", "9")]).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
@@ -331,10 +331,10 @@ async fn five_hundred_items_are_listed_searched_and_edited() {
     for (url, words) in [
         ("/studio/drops", "500 items"),
         ("/studio/drops/drp_kiln", "Cap · No. 7"),
-        ("/studio/drops/drp_kiln/items", "skip=100"),
-        ("/studio/drops/drp_kiln/items?q=no.+499", "€13.99"),
+        ("/studio/drops/drp_kiln/items", "row_units499"),
+        ("/studio/drops/drp_kiln/items?q=no.+499", "13.99"),
         ("/ops/takedowns/drp_kiln", "500 items"),
-        ("/ops/drops/drp_kiln/items?skip=480", "Cap · No. 499"),
+        ("/ops/drops/drp_kiln/items", "Cap · No. 499"),
     ] {
         let page = if url.starts_with("/ops") { ops.get(url).await } else { mira.get(url).await };
         assert!(page.text.contains(words) && page.text.contains("Caps"), "{words} at {url}: {}", page.text);

@@ -169,9 +169,7 @@ async fn the_creator_sees_who_waits_for_each_item_and_adds_stock() {
     let [short, enough] = ["2 waiting · 1 available", "1 waiting · 1 available"].map(|words| page.find(words));
     assert!(short.is_some() && short < enough && page.contains("In the waiting room"), "{page}");
     assert!(mira.get(&format!("{PAGE}/items")).await.text.contains("2 waiting"));
-    let restock = format!("{PAGE}/restock?sku=M");
-    assert!(page.contains(&restock), "{page}");
-    let added = submit(&mut mira, &restock, &[("sku", "M"), ("quantity", "4")]).await;
+    let added = submit(&mut mira, &format!("{PAGE}/items"), &[("row_units1", "5")]).await;
     assert_eq!(added.status, StatusCode::SEE_OTHER, "{}", added.text);
     assert!(mira.get(PAGE).await.text.contains("2 waiting · 5 available"));
 }

@@ -80,7 +80,7 @@ planner-offer = Wartelisten-Angebot gilt (Stunden)
 planner-receipt-note = Öffentlicher Hinweis auf Drop-Seite und Belegen (optional)
 planner-receipt-note-hint = Steht nach deinen Verkäuferangaben, ohne sie statt deines Namens. Alle können ihn lesen: Eine Abholadresse gehört in die Nachricht nach der Zahlung.
 planner-rules = Verkaufsregeln
-planner-rules-hint = Dieser Drop ist gestartet, daher stehen Preise, Versandkosten und Steuer fest. Artikel und Bestand fügst du auf seiner Seite hinzu.
+planner-rules-hint = Dieser Drop ist gestartet, daher stehen Versandkosten und Steuer fest. Preise und Mengen findest du auf seiner Seite unter „Artikel und Preise“.
 
 planner-summary-units = { $count } Stück
 planner-summary-early = { $count } für den Vorabzugang

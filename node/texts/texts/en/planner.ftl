@@ -80,7 +80,7 @@ planner-offer = Waitlist offer expires after (hours)
 planner-receipt-note = Public note on the drop page and receipts (optional)
 planner-receipt-note-hint = Follows your seller details, or replaces your name if you have none. Anyone can read it: put a pickup address in the message after payment.
 planner-rules = Sale rules
-planner-rules-hint = This drop has opened, so its prices, shipping rates and tax are fixed. Add items and stock on the drop's page.
+planner-rules-hint = This drop has opened, so its shipping rates and tax are fixed. Prices and quantities are under “Items and prices” on its page.
 
 planner-summary-units = { $count ->
     [one] { $count } unit

@@ -80,7 +80,7 @@ planner-offer = La oferta de la lista de espera dura (horas)
 planner-receipt-note = Nota pública en la página del drop y los recibos (opcional)
 planner-receipt-note-hint = Va tras tus datos de vendedor o, si no tienes, en lugar de tu nombre. Cualquiera puede leerla: pon la dirección de recogida en el mensaje tras el pago.
 planner-rules = Reglas de venta
-planner-rules-hint = Este drop ya empezó, así que precios, tarifas de envío e impuestos son fijos. Añade artículos y existencias en su página.
+planner-rules-hint = Este drop ya empezó, así que las tarifas de envío y los impuestos son fijos. Los precios y las cantidades están en su página, en «Artículos y precios».
 
 planner-summary-units = { $count ->
     [one] { $count } unidad

@@ -80,7 +80,7 @@ planner-offer = Durée d'une offre de liste d'attente (heures)
 planner-receipt-note = Mention publique sur la page du drop et les reçus (facultatif)
 planner-receipt-note-hint = Suit vos informations de vendeur ou, à défaut, remplace votre nom. Tout le monde peut la lire : mettez l’adresse de retrait dans le message après le paiement.
 planner-rules = Règles de vente
-planner-rules-hint = Ce drop est ouvert : ses prix, ses frais de port et ses taxes sont fixés. Ajoutez des articles et du stock sur sa page.
+planner-rules-hint = Ce drop est ouvert : ses frais de port et ses taxes sont fixés. Les prix et les quantités sont sur sa page, sous « Articles et prix ».
 
 planner-summary-units = { $count ->
     [one] { $count } unité

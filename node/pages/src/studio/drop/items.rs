@@ -66,7 +66,7 @@ pub async fn show(
     Query(params): Query<ItemParams>,
 ) -> Result<Page, PageError> {
     let drop = load_own(&context, &id).await?;
-    let listed = Listed::load(&context, &drop).await?;
+    let listed = Listed::with_revenue(&context, &drop).await?;
     render(&context, &listed, &params, &Edits::default(), &NewRows::receive(&drop, &[]), &FieldErrors::default()).await
 }
 
@@ -77,7 +77,7 @@ pub async fn save(
     UploadForm { fields, files, .. }: UploadForm,
 ) -> Result<Page, PageError> {
     let drop = load_own(&context, &id).await?;
-    let listed = Listed::load(&context, &drop).await?;
+    let listed = Listed::with_revenue(&context, &drop).await?;
     let edits = Edits::receive(&fields, &drop);
     let mut new_rows = NewRows::receive(&drop, &fields);
     let mut errors = FieldErrors::default();

@@ -39,6 +39,7 @@ pub struct NewRowsView {
     draft: String,
     known: usize,
     is_edition: bool,
+    ships: bool,
     has_cart: bool,
 }
 
@@ -50,6 +51,8 @@ impl<'a> NewRows<'a> {
         let mut form = PlanForm::empty();
         form.receive(fields, &drop.product.price.currency, &[]);
         form.set(Field::Edition, if drop.is_timed_edition() { "on" } else { "" });
+        form.set(Field::Ships, if drop.ships_to.is_empty() { "no" } else { "yes" });
+        form.set(Field::Pickup, if drop.pickup.is_some() { "on" } else { "" });
         let known = submitted(fields, KNOWN).and_then(|count| count.parse().ok()).unwrap_or(drop.items.len());
         NewRows { drop, form, known, stock: Stock::default() }
     }
@@ -123,6 +126,7 @@ impl<'a> NewRows<'a> {
             draft: self.form.get(Field::Draft).to_owned(),
             known: drop.items.len(),
             is_edition: drop.is_timed_edition(),
+            ships: !drop.ships_to.is_empty(),
             has_cart: drop.has_cart(),
         })
     }

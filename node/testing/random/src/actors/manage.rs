@@ -1,5 +1,6 @@
 //! Sellers change their drops.
 
+use livedrop_proto::rest::drops::DropStatus;
 use livedrop_test_shop::{euros, text_at};
 use serde_json::{Value, json};
 
@@ -34,6 +35,7 @@ impl Actor<'_> {
             }
             Manage::AddItem { sku } => self.add_item(drop, sku)?,
             Manage::Reprice { sku } => self.reprice(drop, sku)?,
+            Manage::SaveTable { repriced, counted, units } => self.save_table(drop, repriced, counted, *units)?,
             Manage::Postpone => {
                 let later = time_text(seconds_of(&drop.starts_at) + LEAD_SECONDS);
                 self.edit(drop, json!({"starts_at": later}), "postpones")
@@ -79,8 +81,9 @@ impl Actor<'_> {
 
     /// Sends all items again, one of them with another price.
     fn reprice(&mut self, drop: &DropView, sku: Sku) -> Option<Act> {
-        // A list of items cannot have one without units.
-        if drop.item(sku).is_none() || drop.items.iter().any(|item| item.stock == 0) {
+        // Until the opening the list replaces the items, and must give each its units again.
+        let is_replaced = drop.status == DropStatus::Upcoming;
+        if drop.item(sku).is_none() || is_replaced && drop.items.iter().any(|item| item.available == 0) {
             return None;
         }
         let cents = drop.price_of(sku) + 500;
@@ -96,6 +99,30 @@ impl Actor<'_> {
             }));
         }
         Some(self.edit(drop, json!({"items": items}), &format!("corrects the price of the {sku} to {cents} in")))
+    }
+
+    fn save_table(&mut self, drop: &DropView, repriced: Sku, counted: Sku, units: i32) -> Option<Act> {
+        drop.item(repriced)?;
+        let stock = drop.item(counted)?.stock.checked_add_signed(units.into())?;
+        // Some items become free, and free ones get a price.
+        let before = drop.price_of(repriced);
+        let cents = if before > 0 && units == 2 { 0 } else { before + 500 };
+        let mut changes = vec![json!({"sku": repriced, "price": euros(cents), "expected_price": euros(before)})];
+        if counted != repriced {
+            changes.push(json!({"sku": counted}));
+        }
+        let last = changes.last_mut()?;
+        if drop.is_timed_edition() {
+            last["on_sale"] = json!(units > 0);
+        } else {
+            last["stock"] = json!(stock);
+        }
+        let does = format!("saves {cents} for the {repriced} and {units:+} {counted} in");
+        let act = self.post(drop, "items", json!({"changes": changes}), &does);
+        if act.is_accepted() {
+            self.memory.make(drop.label, counted, u64::try_from(units).unwrap_or_default());
+        }
+        Some(act)
     }
 
     fn post(&self, drop: &DropView, route: &str, body: Value, does: &str) -> Act {

@@ -97,11 +97,14 @@ fn change_stock(scene: &mut Scene) -> Option<Step> {
     let drop = scene.drop(|drop| !drop.is_over())?;
     let sku = scene.rng().any(drop.skus())?;
     let new_sku = scene.rng().one_of(&SKUS);
+    let repriced = scene.rng().any(drop.skus())?;
+    let units = scene.rng().one_of(&[-1, -1, 1, 2]);
     let actions = [
         Manage::Restock { sku, units: 1 },
         Manage::Restock { sku, units: 2 },
         Manage::SetAside { sku },
         Manage::AddItem { sku: new_sku },
+        Manage::SaveTable { repriced, counted: sku, units },
     ];
     manage(drop, scene.rng().one_of(&actions))
 }

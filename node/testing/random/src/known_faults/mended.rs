@@ -17,6 +17,9 @@ pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     menu_is_duplicated,
     shipped_piece_of_a_cancelled_drop_is_run_again,
     subscriber_buys_the_only_piece,
+    price_is_wrong,
+    table_is_saved_while_somebody_waits,
+    held_item_of_an_edition_goes_off_sale,
     entrant_wants_two_items,
     units_come_back_one_by_one,
     first_choice_is_at_its_limit,
@@ -72,6 +75,25 @@ fn withdrawal_is_paid_back_as_an_amount() -> Vec<Step> {
 fn shipping_of_a_free_item_is_refunded() -> Vec<Step> {
     let plan = Plan { items: vec![PlannedItem { stock: 1, cents: 0 }], ships: true, ..Plan::default() };
     vec![publish(plan), order(Ann, "mug"), ann_pays(A), refund(Refund::Shipping)]
+}
+
+fn price_is_wrong() -> Vec<Step> {
+    vec![publish(pieces()), manage(Manage::Reprice { sku: "vase" })]
+}
+
+fn table_is_saved_while_somebody_waits() -> Vec<Step> {
+    let save = manage(Manage::SaveTable { repriced: "mug", counted: "mug", units: 1 });
+    vec![publish(pieces()), order(Ann, "mug"), save.clone(), ann_pays(A), pick(Dee, &["mug"], Version::Absent), save]
+}
+
+fn held_item_of_an_edition_goes_off_sale() -> Vec<Step> {
+    vec![
+        publish(Plan { turn: Turn::Edition, ..pieces() }),
+        order(Ann, "mug"),
+        manage(Manage::SaveTable { repriced: "vase", counted: "mug", units: -1 }),
+        Step::Wait { seconds: 900 },
+        order(Dee, "mug"),
+    ]
 }
 
 fn room(plan: Plan) -> Step {

@@ -66,7 +66,3 @@ pub fn seller_has_two_places() -> Vec<Step> {
     };
     [&sale(A, "the market")[..], &sale(B, "the workshop"), &[look(Sight::Studio)]].concat()
 }
-
-pub fn price_is_wrong() -> Vec<Step> {
-    vec![publish(pieces()), manage(Manage::Reprice { sku: "vase" })]
-}

@@ -10,6 +10,7 @@ pub mod fairness;
 pub mod news;
 pub mod pages;
 pub mod places;
+mod prices;
 pub mod refunds;
 pub mod refusals;
 pub mod stock;
@@ -29,7 +30,7 @@ use crate::view::{DropView, OrderView, View};
 
 type Rule = fn(&Moment, &mut Vec<Finding>);
 
-const SUBJECTS: [&[Rule]; 11] = [
+const SUBJECTS: [&[Rule]; 12] = [
     stock::RULES,
     copies::RULES,
     fairness::RULES,
@@ -38,6 +39,7 @@ const SUBJECTS: [&[Rule]; 11] = [
     waiting::RULES,
     news::RULES,
     books::RULES,
+    prices::RULES,
     refunds::RULES,
     delivery::RULES,
     pages::RULES,

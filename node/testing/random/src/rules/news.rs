@@ -13,9 +13,11 @@ pub const TOLD_OF_ORDER: Expectation = Expectation("A buyer is told when an orde
 pub const TOLD_OF_LOST_PLACE: Expectation = Expectation("Whoever loses a place is told");
 pub const TOLD_OF_DELAY: Expectation =
     Expectation("Whoever waits for a drop is told when it is postponed or taken down");
+pub const TOLD_OF_PRICE: Expectation = Expectation("Whoever waits for an item is told of its new price");
 pub const TOLD_OF_MOVED_PICKUP: Expectation = Expectation("A buyer is told when their pickup time is gone");
 
-pub const RULES: &[Rule] = &[told_of_orders, told_of_lost_places, told_of_delays, told_of_moved_pickups];
+pub const RULES: &[Rule] =
+    &[told_of_orders, told_of_lost_places, told_of_delays, told_of_prices, told_of_moved_pickups];
 
 /// One piece of news, as the inbox and the emails show it.
 struct News<'a> {
@@ -133,6 +135,24 @@ fn told_of_delays(moment: &Moment, findings: &mut Vec<Finding>) {
             let news = News { buyer, drop: after, order_id: None, kinds: &[kind], subjects: &[subject] };
             if let Some(fault) = news.fault(moment) {
                 findings.push(TOLD_OF_DELAY.broken_in(after, fault).for_buyer(buyer));
+            }
+        }
+    }
+}
+
+fn told_of_prices(moment: &Moment, findings: &mut Vec<Finding>) {
+    for (before, after) in drops(moment) {
+        let skus = before.skus();
+        let repriced: Vec<_> = skus.iter().filter(|sku| before.price_of(sku) != after.price_of(sku)).collect();
+        for buyer in before.queue.intersection(&after.queue).copied() {
+            let wish = moment.memory.wishes.get(buyer, after.label);
+            if !wish.is_some_and(|wish| repriced.iter().any(|sku| wish.wants(sku))) {
+                continue;
+            }
+            let kinds = &["place.price_changed"];
+            let news = News { buyer, drop: after, order_id: None, kinds, subjects: &["New price:"] };
+            if let Some(fault) = news.fault(moment) {
+                findings.push(TOLD_OF_PRICE.broken_in(after, fault).for_buyer(buyer));
             }
         }
     }

@@ -8,14 +8,12 @@ use super::{Expectation, Finding, Moment, Rule};
 use crate::limits::Allowance;
 use crate::people::Person;
 use crate::site::seconds_of;
-use crate::steps::{AskedPick, Checkout, Destination, Manage, Step, Version, Visit};
+use crate::steps::{AskedPick, Checkout, Destination, Step, Version, Visit};
 use crate::view::{DropView, OrderView};
 
 pub const REASON_IS_TRUE: Expectation = Expectation("The reason for refusing a buyer is true");
-pub const PRICE_CAN_BE_CORRECTED: Expectation =
-    Expectation("A seller can correct the price of an item that nobody has");
 
-pub const RULES: &[Rule] = &[reason_is_true, price_can_be_corrected];
+pub const RULES: &[Rule] = &[reason_is_true];
 
 /// What a buyer asked for, in the shop as it was then.
 struct Request<'a> {
@@ -148,15 +146,5 @@ impl<'a> Request<'a> {
             wish.and_then(|wish| wish.pick(asked.sku)).is_some_and(|pick| asked.units > pick.units + pick.offered)
         };
         self.picks.iter().any(is_raised) || !self.drop.has_cart() && (has_offer || wish.is_some())
-    }
-}
-
-fn price_can_be_corrected(moment: &Moment, findings: &mut Vec<Finding>) {
-    let Step::Manage { drop, action: Manage::Reprice { sku } } = moment.step else { return };
-    let Some(code) = &moment.act.refusal else { return };
-    let drop = &moment.before.drops[drop];
-    let is_untouched = drop.item(sku).is_some_and(|item| item.stock > 0 && item.available == item.stock);
-    if is_untouched && drop.is_selling() && !drop.item_details.iter().any(|details| details.taken_down) {
-        findings.push(PRICE_CAN_BE_CORRECTED.broken_in(drop, format!("the new price of the {sku} gets {code}")));
     }
 }

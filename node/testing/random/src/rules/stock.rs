@@ -59,6 +59,7 @@ fn stock_is_as_given(moment: &Moment, findings: &mut Vec<Finding>) {
                 Manage::Restock { units, .. } => i64::from(*units),
                 Manage::SetAside { .. } => -1,
                 Manage::AddItem { .. } => 1,
+                Manage::SaveTable { units, .. } => i64::from(*units),
                 Manage::AddEarlyAccess { skus, .. } => skus.iter().filter_map(|sku| main.item(sku)).count() as i64,
                 _ => action.copy().and_then(|copy| moment.after.drops.get(&copy)).map_or(0, |copy| {
                     let taken = copy.items.iter().map(|item| item.stock.min(moment.before.leftovers(main, &item.sku)));

@@ -1,7 +1,10 @@
 //! The rows of the items that a drop has. Operators get the same, only to read.
 
+use std::collections::HashMap;
+
 use askama::Template;
 use askama::filters::HtmlSafe;
+use livedrop_proto::rest::Money;
 use livedrop_proto::rest::drops::Item;
 use livedrop_proto::rest::entries::DetailedStats;
 use livedrop_proto::rest::items::ItemDetails;
@@ -15,6 +18,7 @@ use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
+use crate::studio::revenue;
 use crate::studio::wording::item_details;
 use crate::views::early_access;
 use crate::views::product_image::ProductImage;
@@ -51,6 +55,8 @@ pub struct ListedItem {
     pub quantity: u64,
     /// The people who wait for it.
     waiting: u64,
+    /// What it has sold for, after refunds. Only for the creator.
+    revenue: Option<Money>,
 }
 
 impl<'a> Listed<'a> {
@@ -68,9 +74,21 @@ impl<'a> Listed<'a> {
                 quantity: if drop.is_timed_edition() { u64::from(own.available > 0) } else { counts.stock },
                 counts,
                 waiting: waiting_per_item.get(index).copied().filter(|_| is_open(drop)).unwrap_or_default(),
+                revenue: None,
             });
         }
         Ok(Listed { drop, items })
+    }
+
+    /// As [`load`](Self::load), for the drop's creator.
+    pub async fn with_revenue(context: &RequestContext, drop: &'a Drop) -> Result<Self, PageError> {
+        let (mut listed, summary) = tokio::try_join!(Listed::load(context, drop), revenue::of_drop(context, &drop.id))?;
+        let sales = summary.and_then(|summary| summary.items).unwrap_or_default();
+        let mut amounts: HashMap<String, Money> = sales.into_iter().map(|sales| (sales.sku, sales.amount)).collect();
+        for item in &mut listed.items {
+            item.revenue = amounts.remove(&item.details.sku).filter(|money| money.amount > 0);
+        }
+        Ok(listed)
     }
 }
 
@@ -94,7 +112,12 @@ impl ListedItem {
         if !is_editable {
             parts.push(format::money(&self.details.price));
         }
-        parts.push(counted("edition-sold", self.counts.sold));
+        parts.push(match &self.revenue {
+            Some(sum) => {
+                text("table-sold-for").with("count", self.counts.sold).with("amount", format::money(sum)).to_string()
+            }
+            None => counted("edition-sold", self.counts.sold),
+        });
         if !drop.is_timed_edition() {
             parts.push(counted(if is_open(drop) { "stock-available" } else { "table-unsold" }, self.counts.available));
         }

@@ -1,0 +1,55 @@
+//! Corrections of prices and quantities.
+
+use super::{Expectation, Finding, Moment, Rule};
+use crate::steps::{Manage, Step};
+
+pub const PRICE_CAN_BE_CORRECTED: Expectation =
+    Expectation("A seller can correct the price of an item that nobody holds");
+pub const ALL_OR_NOTHING: Expectation = Expectation("A new price is saved exactly if its request is accepted");
+pub const ORDER_KEEPS_PRICE: Expectation = Expectation("A paid order keeps its prices");
+pub const STAYS_OFF_SALE: Expectation = Expectation("Only the seller puts an item of a timed edition back on sale");
+
+pub const RULES: &[Rule] = &[price_is_corrected, paid_orders_keep_prices, edition_stays_off_sale];
+
+fn price_is_corrected(moment: &Moment, findings: &mut Vec<Finding>) {
+    let Step::Manage { drop: label, action } = moment.step else { return };
+    let (Manage::Reprice { sku } | Manage::SaveTable { repriced: sku, .. }) = action else { return };
+    let drop = &moment.before.drops[label];
+    let has_changed = moment.after.drops[label].price_of(sku) != drop.price_of(sku);
+    if has_changed != moment.act.refusal.is_none() {
+        findings.push(ALL_OR_NOTHING.broken_in(drop, format!("the {sku} gets {:?}", moment.act.refusal)));
+    }
+    let Some(code) = &moment.act.refusal else { return };
+    let is_held = moment.before.family(drop).filter_map(|member| member.item(sku)).any(|item| item.held > 0);
+    let is_only_price = matches!(action, Manage::Reprice { .. });
+    if is_only_price && !is_held && drop.is_selling() && !drop.item_details.iter().any(|details| details.taken_down) {
+        findings.push(PRICE_CAN_BE_CORRECTED.broken_in(drop, format!("the new price of the {sku} gets {code}")));
+    }
+}
+
+fn paid_orders_keep_prices(moment: &Moment, findings: &mut Vec<Finding>) {
+    for drop in moment.after.drops.values() {
+        for order in &drop.orders {
+            let Some(earlier) = moment.before.order(&order.id).filter(|earlier| earlier.was_paid()) else { continue };
+            let mut known = order.lines.iter().filter(|line| earlier.units_of(&line.sku) > 0);
+            if known.any(|line| line.unit_price.amount != earlier.unit_cents(&line.sku)) {
+                findings.push(ORDER_KEEPS_PRICE.broken_in(drop, format!("{order} has another price")));
+            }
+        }
+    }
+}
+
+fn edition_stays_off_sale(moment: &Moment, findings: &mut Vec<Finding>) {
+    for before in moment.before.drops.values().filter(|drop| drop.is_timed_edition()) {
+        let is_of_seller = matches!(
+            moment.step,
+            Step::Manage { drop, action: Manage::SaveTable { .. } } if moment.before.drops[drop].family == before.family
+        );
+        let after = &moment.after.drops[&before.label];
+        for item in before.items.iter().filter(|item| item.available == 0 && !is_of_seller) {
+            if after.item(&item.sku).is_some_and(|item| item.available > 0) {
+                findings.push(STAYS_OFF_SALE.broken_in(after, format!("the {} is on sale again", item.sku)));
+            }
+        }
+    }
+}

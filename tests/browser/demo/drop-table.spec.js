@@ -1,0 +1,53 @@
+// A seller corrects a live drop in its table, while a buyer has the drop's page open.
+import { createDrop, placeOrder, SHIPS_TO, winterKiln } from "../support/api.js";
+import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
+import { expect, test } from "../support/fixtures.js";
+import { addItem } from "../support/month.js";
+import { addButton, capture, expectInCart, PHONE } from "../support/selling.js";
+import { signInAs } from "../support/steps.js";
+
+const euros = (amount) => ({ amount, currency: "EUR" });
+
+test("a price, a quantity and a new item are saved in one table", async ({ page, newVisitor, nora, ben }) => {
+  const vase = await nora("POST", "/v1/products", { name: "Vase", price: euros(3_400) });
+  const items = [
+    { sku: "lantern", stock: 5, postage: euros(900) },
+    { sku: "vase", stock: 1, product_id: vase.id },
+  ];
+  const drop = await createDrop(nora, { title: "January kiln", cart: true, items, ships_to: SHIPS_TO });
+  const buyer = await newVisitor(PHONE);
+  // Without live updates, the page keeps the former price.
+  await buyer.route("**/live?*", (route) => route.abort());
+  await buyer.goto(`/drops/${drop.id}`);
+
+  await signInAs(page, "seller");
+  await page.goto(`/studio/drops/${drop.id}`);
+  await page.getByRole("link", { name: "Items and prices" }).click();
+  await placeOrder(ben, drop.id, { sku: "lantern", quantity: 2, payment_method: undefined });
+  await page.getByLabel("Price (EUR): Vase").fill("340");
+  await page.getByLabel("Quantity: Lantern").fill("1");
+  await addItem(page, { name: "Jar", price: 20 });
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("must be at least 2")).toBeVisible();
+  await capture(page, "table-desk", { fullPage: true });
+  await page.setViewportSize(PHONE.viewport);
+  await capture(page, "table-phone", { fullPage: true });
+  expect([...(await accessibilityViolations(page)), ...(await horizontalScroll(page))]).toEqual([]);
+  await page.getByLabel("Quantity: Lantern").fill("8");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("Changes saved")).toBeVisible();
+  const saved = await nora("GET", `/v1/drops/${drop.id}`);
+  expect(saved.items.map(({ stock }) => stock)).toEqual([8, 1, 1]);
+
+  await buyer.locator("#cart").getByLabel("Email").fill(`${crypto.randomUUID()}@example.com`);
+  await addButton(buyer, "Vase").click();
+  await expect(buyer.locator("#cart .notice")).toContainText("Vase now costs €340");
+  await expect(buyer.locator("#items")).toContainText("€340");
+  await capture(buyer, "table-new-price");
+  await addButton(buyer, "Vase").click();
+  await expectInCart(buyer, 1);
+
+  await page.goto(`/studio/drops/${(await winterKiln(nora)).id}/items`);
+  await expect(page.getByRole("button", { name: "Save" }), "below a long table").toBeInViewport();
+  await capture(page, "table-long-phone");
+});
