@@ -88,6 +88,9 @@ fn has_sold_before(view: &dyn View, drop: &Drop, at: Timestamp) -> Result<bool, 
 
 /// The number of units, if all are paid for. Reserved ones do not count, since they may come back.
 fn units_if_all_sold(view: &dyn View, drop: &Drop) -> Result<Option<u64>, FatalError> {
+    if drop.moved_items.is_some() {
+        return Ok(None);
+    }
     let mut sold = 0;
     for id in parts(drop) {
         for item in drops::stock(view, id)?.0 {

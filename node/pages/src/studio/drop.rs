@@ -62,6 +62,8 @@ struct DropPage {
     facts: Vec<(&'static str, String)>,
     /// The linked early access, or the main drop if this is one.
     early_id: Option<String>,
+    /// The last drop that has taken its unsold units.
+    rerun_id: Option<String>,
     main_id: Option<String>,
     /// Early access to the same product that is not linked to a drop. It goes on when this one is cancelled.
     unlinked: Vec<OpenDrop>,
@@ -102,6 +104,7 @@ pub async fn show(
         orders: orders?,
         link: Some(link).filter(|_| view.is_open() && !drop.taken_down),
         facts: facts(&context, &drop, &alerts.map(|alerts| alerts.items).unwrap_or_default()),
+        rerun_id: drop.moved_items.iter().map(|moved| moved.drop_id.clone()).max(),
         early_id: drop.early_drop_id,
         main_id: drop.main_drop_id,
         unlinked,

@@ -36,6 +36,8 @@ pub struct DropView {
     pub items: Vec<Item>,
     /// The available units of items that are taken down, which nobody can buy.
     blocked: u64,
+    /// The unsold units that later drops have taken.
+    moved: u64,
     /// It has an end instead of a quantity, so only its sold and held units mean something.
     pub is_edition: bool,
     /// Absent if those who come first get the units.
@@ -137,6 +139,7 @@ impl DropView {
             ends_at: drop.ends_at.clone(),
             items: drop.items.clone(),
             blocked: items.filter(|(_, details)| details.taken_down).map(|(item, _)| item.available).sum(),
+            moved: drop.moved_items.iter().map(|moved| moved.units).sum(),
             is_edition: drop.is_timed_edition(),
             draw: drop.draw.as_ref().map(DrawView::new),
             room: drop.waiting_room.clone(),
@@ -179,6 +182,7 @@ impl DropView {
             ends_at,
             items,
             blocked: 0,
+            moved: 0,
             is_edition,
             draw,
             room: None,
@@ -235,8 +239,9 @@ impl DropView {
         self.items.iter().map(|item| item.available).sum::<u64>().saturating_sub(self.blocked)
     }
 
+    /// All units that it has offered, so that a drop whose leftovers have moved does not look sold out.
     pub fn stock(&self) -> u64 {
-        self.items.iter().map(|item| item.stock).sum()
+        self.items.iter().map(|item| item.stock).sum::<u64>() + self.moved
     }
 
     pub fn held(&self) -> u64 {

@@ -27,6 +27,7 @@ catalog-in-edition = in der zeitlich limitierten Edition „{ $drop }“
 ## Der Planer
 
 rerun-action = Wiederholen
+rerun-went-on = Unverkaufte Stücke sind an <a href="/studio/drops/{ $drop }">einen späteren Drop</a> gegangen.
 rerun-choice = Was verkauft wird
 rerun-left = Was übrig ist
 rerun-same = Dieselben Mengen

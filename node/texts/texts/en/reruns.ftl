@@ -27,6 +27,7 @@ catalog-in-edition = in the timed edition “{ $drop }”
 ## The planner
 
 rerun-action = Run again
+rerun-went-on = Unsold units have moved to <a href="/studio/drops/{ $drop }">a later drop</a>.
 rerun-choice = What to sell
 rerun-left = What is left
 rerun-same = The same quantities

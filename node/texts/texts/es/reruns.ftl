@@ -35,6 +35,7 @@ catalog-in-edition = en la edición por tiempo limitado «{ $drop }»
 ## El formulario del drop
 
 rerun-action = Repetir
+rerun-went-on = Las unidades sin vender han pasado a <a href="/studio/drops/{ $drop }">un drop posterior</a>.
 rerun-choice = Qué vender
 rerun-left = Lo que queda
 rerun-same = Las mismas cantidades

@@ -35,6 +35,7 @@ catalog-in-edition = dans l'édition limitée dans le temps « { $drop } »
 ## Le formulaire du drop
 
 rerun-action = Relancer
+rerun-went-on = Les invendus sont passés dans <a href="/studio/drops/{ $drop }">un drop ultérieur</a>.
 rerun-choice = Que vendre
 rerun-left = Ce qui reste
 rerun-same = Les mêmes quantités

@@ -188,7 +188,8 @@ fn count(drop: &Drop, early: Option<&Drop>) -> Vec<Units> {
     let in_series = details.iter().zip(&all).filter(|(_, units)| units.quantity > 1);
     let in_series: BTreeSet<&str> = in_series.map(|(details, _)| details.product_id.as_str()).collect();
     for (details, units) in details.iter().zip(&mut all) {
-        units.is_one_off = units.quantity == 1 && !in_series.contains(details.product_id.as_str());
+        units.is_one_off =
+            !drop.is_timed_edition() && units.quantity == 1 && !in_series.contains(details.product_id.as_str());
     }
     all
 }

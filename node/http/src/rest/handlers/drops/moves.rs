@@ -44,7 +44,8 @@ pub async fn checked(
 
 /// The units that will come from early access. It reads nothing for a drop without one.
 pub fn load_early_units(view: &dyn View, drop: &Drop, stock: &Stock) -> Result<Vec<UnitsElsewhere>, FatalError> {
-    let Some(early_id) = drop.early_drop_id.filter(|_| drop.stage() != Stage::Ended) else { return Ok(Vec::new()) };
+    let may_get_units = drop.stage() != Stage::Ended && !drop.is_timed_edition();
+    let Some(early_id) = drop.early_drop_id.filter(|_| may_get_units) else { return Ok(Vec::new()) };
     let counts = stock.0.iter().zip(drops::early_units(view, drop, stock)?).filter(|(_, units)| *units > 0);
     Ok(counts.map(|(item, units)| elsewhere(&item.sku, units, early_id)).collect())
 }
