@@ -3,7 +3,6 @@
 pub mod delay;
 mod demand;
 mod heading;
-mod item_sales;
 pub mod items;
 pub mod live;
 mod numbers;
@@ -30,7 +29,6 @@ use crate::serving::request_context::RequestContext;
 use crate::views::drop_view::DropView;
 use crate::views::links;
 use heading::Heading;
-use item_sales::ItemSalesTable;
 use numbers::Numbers;
 
 /// How many unlinked early access drops are named.
@@ -54,7 +52,6 @@ struct DropPage {
     feedback: Option<&'static str>,
     heading: Heading,
     numbers: Numbers,
-    item_sales: ItemSalesTable,
     orders: RecentOrders,
     /// Absent if there is nothing to share.
     link: Option<String>,
@@ -100,7 +97,6 @@ pub async fn show(
         feedback,
         heading: Heading::new(&context, &drop, numbers.to_ship),
         numbers,
-        item_sales: ItemSalesTable::load(&context, &drop).await?,
         orders: orders?,
         link: Some(link).filter(|_| view.is_open() && !drop.taken_down),
         facts: facts(&context, &drop, &alerts.map(|alerts| alerts.items).unwrap_or_default()),

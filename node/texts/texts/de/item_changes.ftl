@@ -33,4 +33,4 @@ table-quantity-changed = Die Menge wurde auf { $count } geändert, während dies
 table-quantity-taken = Die Menge schließt Verkauftes und Reserviertes ein und muss daher mindestens { $count } sein.
 table-quantity-early = Für weniger als { $count } senke die Menge im Vorabzugang, wo diese Stücke liegen.
 table-quantity-most = Die Menge darf höchstens { $count } sein.
-table-sold-for = { $count } verkauft, zusammen { $amount }
+table-sold-for = { $count } verkauft, { $amount } Umsatz

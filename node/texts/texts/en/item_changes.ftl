@@ -33,4 +33,4 @@ table-quantity-changed = The quantity was changed to { $count } while this page 
 table-quantity-taken = The quantity includes what is sold or reserved, so it must be at least { $count }.
 table-quantity-early = For fewer than { $count }, lower the quantity in early access, which has these units.
 table-quantity-most = The quantity can be at most { $count }.
-table-sold-for = { $count } sold, { $amount } in total
+table-sold-for = { $count } sold, { $amount } revenue

@@ -1,4 +1,4 @@
-### Units that are given up, refunds that count earlier ones, and sales by item.
+### Units that are given up, and refunds that count earlier ones.
 
 line-units-to-deliver = { $count } still to deliver
 line-units-delivered = { $count } shipped or collected
@@ -26,12 +26,6 @@ refund-remove =
 sales-done-removed = Items removed from the order.
 sales-event-removed = Items removed
 sales-unused-shipping = Nothing is left to ship, but { $amount } of shipping in order { $reference } has not been refunded.
-item-sales-title = Sales by item
-item-sales-item = Item
-item-sales-units = Sold
-item-sales-amount = Amount
-item-sales-others = All other items
-item-sales-note = After refunds, without shipping and added tax.
 mail-removed-subject = Your order has changed: { $product } (order { $reference })
 mail-removed-text = The seller has removed the items below from your order. No money is refunded with this change.
 mail-cancelled-after-refund = The rest of this order was cancelled. All that you paid for it was refunded earlier.

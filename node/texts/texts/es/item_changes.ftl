@@ -33,4 +33,4 @@ table-quantity-changed = La cantidad se cambió a { $count } mientras esta pági
 table-quantity-taken = La cantidad incluye lo vendido y lo reservado, así que debe ser al menos { $count }.
 table-quantity-early = Para menos de { $count }, baja la cantidad en el acceso anticipado, que tiene estas unidades.
 table-quantity-most = La cantidad puede ser como máximo { $count }.
-table-sold-for = ventas: { $count }, { $amount } en total
+table-sold-for = ventas: { $count }, ingresos: { $amount }

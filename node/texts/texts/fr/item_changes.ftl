@@ -33,4 +33,4 @@ table-quantity-changed = La quantité est passée à { $count } pendant que cett
 table-quantity-taken = La quantité comprend ce qui est vendu ou réservé : elle doit être d’au moins { $count }.
 table-quantity-early = Pour moins de { $count }, baissez la quantité dans l’accès anticipé, où se trouvent ces exemplaires.
 table-quantity-most = La quantité ne peut pas dépasser { $count }.
-table-sold-for = vendus : { $count }, soit { $amount }
+table-sold-for = vendus : { $count }, chiffre d’affaires : { $amount }

@@ -31,6 +31,8 @@ pub struct Numbers {
     drop: DropView,
     /// The names of the first items. Empty if it sells one product without variants.
     names: Vec<String>,
+    /// What these items have sold for, where that is anything.
+    amounts: Vec<Option<String>>,
     table_title: &'static str,
     /// Takes the place of sales until a drop with a waiting room opens.
     demand: Option<Demand>,
@@ -60,7 +62,13 @@ impl Numbers {
         let is_plain = drop.item_details.is_empty() && matches!(&drop.items[..], [only] if only.sku == DEFAULT_SKU);
         let demand = Demand::of(drop, &waiting_per_item, is_plain);
         let named = if is_plain || demand.is_some() { 0 } else { drop.items.len().min(VARIANTS_MAX) };
+        let sales = summary.as_ref().and_then(|summary| summary.items.as_deref()).unwrap_or_default();
+        let amount_of = |item: &Item| {
+            let sales = sales.iter().find(|sales| sales.sku == item.sku && sales.amount.amount > 0)?;
+            Some(format::money(&sales.amount))
+        };
         Ok(Numbers {
+            amounts: drop.items.iter().take(named).map(amount_of).collect(),
             names: (0..named).map(|index| item_name(drop, index)).collect(),
             table_title: t(super::items::title(drop)),
             drop: early_access::view(drop, Some(&stats), now),
@@ -75,6 +83,10 @@ impl Numbers {
 
     fn variants(&self) -> Vec<(&String, &Item)> {
         self.names.iter().zip(&self.drop.items).collect()
+    }
+
+    fn amount(&self, row: impl std::borrow::Borrow<usize>) -> Option<&str> {
+        self.amounts.get(*row.borrow())?.as_deref()
     }
 
     fn hidden_variants(&self) -> usize {
