@@ -38,7 +38,7 @@ test("a plant shop adds sales tax in its own state, and excludes Hawaii", async 
 
   await openPlanner(seller);
   await fillRow(seller, 1, { name: "Staghorn fern", price: 40, quantity: 12 });
-  await seller.getByLabel("Yes, ask buyers for an address").check();
+  await seller.getByLabel("Yes, ask customers for an address").check();
   await expect(cell(seller, "Country or state", 1)).toHaveValue("United States");
   await expect(seller.getByLabel("Add tax at checkout")).toBeChecked();
   await cell(seller, "Rate", 1).fill("8");

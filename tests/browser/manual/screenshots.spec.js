@@ -60,7 +60,7 @@ async function planPaperMoon(page) {
   await page.getByRole("button", { name: "Continue to drop" }).click();
 
   await page.getByLabel("Quantity 1", { exact: true }).fill("2");
-  await page.getByLabel("Yes, ask buyers for an address").check();
+  await page.getByLabel("Yes, ask customers for an address").check();
   await page.getByLabel("Country or state 1", { exact: true }).fill("Germany");
   await page.getByLabel("Rate 1", { exact: true }).fill("4.90");
   await page.getByLabel("Opens", { exact: true }).fill(fromNow(120_000).slice(0, 16));

@@ -115,7 +115,7 @@ test("a baker's menu is collected", async ({ page, newVisitor }) => {
   const slot = { Day: fromNow(3 * DAY_MS).slice(0, 10), From: "09:00", Until: "11:00" };
   for (const [column, value] of Object.entries(slot)) await cell(page, column, 1).fill(value);
   await page.locator("summary", { hasText: "Message after payment" }).click();
-  await page.getByLabel("Private message for buyers").fill("Ring at the blue door.");
+  await page.getByLabel("Private message for customers").fill("Ring at the blue door.");
 
   const buyer = await publishAndFillCart({ page, newVisitor }, "baker", ["Rye loaf", "Cinnamon bun", "Cinnamon bun"]);
   await buyer.getByLabel("Name for pickup").fill("Mara Lind");
@@ -135,7 +135,7 @@ test("a baker's menu is collected", async ({ page, newVisitor }) => {
 test("a label sells black and coloured vinyl as a pre-order", async ({ page, newVisitor }) => {
   const vinyl = [...sizes("Low Water LP", "25", ["Black"]), { Variant: "Sea green", Price: "32", Quantity: "10" }];
   await planItems({ page, newVisitor }, "Label", ["record"], [vinyl]);
-  await page.getByLabel("Yes, ask buyers for an address").check();
+  await page.getByLabel("Yes, ask customers for an address").check();
   await page.getByLabel("Ships by").fill(fromNow(90 * DAY_MS).slice(0, 10));
   await sellAndShip({ page, newVisitor }, "label", ["Black", "Sea green"], "€63");
 });

@@ -52,7 +52,7 @@ export async function startWithPhotos(page, photos) {
 export const waitForUploads = (page) => expect(page.locator("#items .piece.busy")).toHaveCount(0, CONVERSION);
 
 export async function shipToGermany(page, rate, further) {
-  await page.getByLabel("Yes, ask buyers for an address").check();
+  await page.getByLabel("Yes, ask customers for an address").check();
   await cell(page, "Country or state", 1).fill("Germany");
   await cell(page, "Rate", 1).fill(rate);
   await cell(page, "Each further", 1).fill(further);

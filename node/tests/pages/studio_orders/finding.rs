@@ -157,14 +157,14 @@ async fn an_unpaid_order_is_listed_and_cancelled() {
     for _ in 0..2 {
         let cancelled = submit(&mut mira, &page, "/studio/orders/ord_1/cancel", &[]).await;
         let page = mira.get(cancelled.location()).await;
-        assert!(page.text.contains("Order canceled.") && !page.text.contains("/cancel\""), "{}", page.text);
+        assert!(page.text.contains("Order cancelled.") && !page.text.contains("/cancel\""), "{}", page.text);
     }
     assert_eq!(shop.get("ada", "/v1/orders/ord_1").await["status"], "cancelled");
 
     let page = mira.get("/studio/orders/ord_2").await;
     shop.pay("ben", "ord_2").await;
     let late = submit(&mut mira, &page, "/studio/orders/ord_2/cancel", &[]).await;
-    assert_page(&mira.get(late.location()).await, 200, &["The order was not canceled"]);
+    assert_page(&mira.get(late.location()).await, 200, &["The order was not cancelled"]);
     assert_page(&mira.get("/studio/orders?status=unpaid").await, 200, &["No unpaid orders"]);
 }
 

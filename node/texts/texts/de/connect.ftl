@@ -1,8 +1,8 @@
 ### Die Stripe-Konten der Creators und die Gebühr des Shops.
 
 problem-seller_account_inactive = Das Konto des Verkäufers kann keine Zahlungen annehmen
-connect-lead = Käufer zahlen direkt auf dein eigenes Stripe-Konto, und Stripe zahlt auf dein Bankkonto aus.
-connect-lead-shop = Käufer zahlen an den Shop, und sein Betreiber zahlt dich aus. Der Shop speichert keine Bankverbindung, teile deine also dem Betreiber mit.
+connect-lead = Kunden zahlen direkt auf dein eigenes Stripe-Konto, und Stripe zahlt auf dein Bankkonto aus.
+connect-lead-shop = Kunden zahlen an den Shop, und sein Betreiber zahlt dich aus. Der Shop speichert keine Bankverbindung, teile deine also dem Betreiber mit.
 connect-fee = Die Gebühr des Shops beträgt { $percent } % jeder Zahlung, mit Versand, aber ohne Steuer, die an der Kasse hinzukommt. Ein Drop behält die Gebühr, mit der er geplant wurde.
 connect-no-fee = Für deine nächsten Drops berechnet der Shop keine Gebühr.
 connect-fee-refunds = Stripe berechnet eigene Gebühren separat. Erstatte im Studio, um die Gebühr des Shops zurückzubekommen: Bei Erstattungen im Stripe-Dashboard und verlorenen Zahlungsanfechtungen bleibt sie fällig.
@@ -63,6 +63,6 @@ connect-field-country = muss eines von diesen sein: { $countries }
 connect-field-other-country = muss { $country } sein, das Land deines Stripe-Kontos
 connect-mail-stopped-subject = Dein Stripe-Konto kann keine Zahlungen annehmen
 connect-mail-stopped-text = Laufende kostenpflichtige Drops sind pausiert, und geplante starten nicht. Sobald das Konto wieder aktiv ist, kannst du sie im Studio fortsetzen.
-connect-mail-refunds-subject = Deine Käufer warten auf Erstattungen
+connect-mail-refunds-subject = Deine Kunden warten auf Erstattungen
 connect-mail-refunds-text = Stripe hat eine oder mehrere Erstattungen auf deinem Konto noch nicht ausgeführt.
 connect-mail-reason = Du bekommst diese Mail, weil du in diesem Shop verkaufst.

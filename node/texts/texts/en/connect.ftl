@@ -1,8 +1,8 @@
 ### Creators' Stripe accounts and the shop's fee.
 
 problem-seller_account_inactive = The seller's account cannot take payments
-connect-lead = Buyers pay directly into your own Stripe account, and Stripe pays out to your bank.
-connect-lead-shop = Buyers pay the shop, and its operator pays you. The shop does not store bank details, so give yours to the operator.
+connect-lead = Customers pay directly into your own Stripe account, and Stripe pays out to your bank.
+connect-lead-shop = Customers pay the shop, and its operator pays you. The shop does not store bank details, so give yours to the operator.
 connect-fee = The shop's fee is { $percent }% of each payment, including shipping, but not tax that is added at checkout. A drop keeps the fee that it was scheduled with.
 connect-no-fee = The shop charges no fee on your next drops.
 connect-fee-refunds = Stripe charges its own fees separately. Refund from the studio to get the shop's fee back: refunds in Stripe's dashboard and lost disputes do not return it.
@@ -63,6 +63,6 @@ connect-field-country = must be one of { $countries }
 connect-field-other-country = must be { $country }, the country of your Stripe account
 connect-mail-stopped-subject = Your Stripe account cannot take payments
 connect-mail-stopped-text = Paid drops that were on sale are paused, and scheduled ones will not open. Once the account is active again, you can resume them in the studio.
-connect-mail-refunds-subject = Your buyers are waiting for refunds
+connect-mail-refunds-subject = Your customers are waiting for refunds
 connect-mail-refunds-text = Stripe has not completed one or more refunds on your account.
 connect-mail-reason = You are receiving this email because you sell in this shop.

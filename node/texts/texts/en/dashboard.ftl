@@ -33,7 +33,7 @@ checklist-done = Done
 checklist-profile = Set up your profile
 checklist-profile-note = Add a photo and a few words about yourself.
 checklist-seller = Add your seller details
-checklist-seller-note = Buyers see who sells and how to reach you.
+checklist-seller-note = Customers see who sells and how to reach you.
 checklist-payouts = Set up payouts
 checklist-product = Add your first product
 checklist-product-note = Give it a name, a price and photos.
@@ -121,7 +121,7 @@ watch-opens = Opens
 watch-opened = Opened
 watch-entries-close = Entries close
 watch-ends = Ends
-watch-limit = Limit per person
+watch-limit = Limit per customer
 watch-no-limit = None
 watch-hold = Time to pay
 watch-ships-by = Ships by
@@ -147,7 +147,7 @@ unchecked-notice =
         [one] { $count } recent order was paid with a card that could not be checked against the limit
        *[other] { $count } recent orders were paid with cards that could not be checked against the limit
     }
-unchecked-note = Some cards cannot be recognized, so the limit per card does not apply to them. The limits per account and per mailbox still do.
+unchecked-note = Some cards cannot be recognized, so the limit per card does not apply to them. The limits per account and per email address still do.
 unchecked-found = Orders searched: { $examined }. Found: { $found }.
 
 ## Sharing a drop
@@ -170,10 +170,10 @@ stock-variant = Variant
 stock-available = { $count } available
 delay-title = Delay shipping
 delay-promised = You promised to ship by { $day }.
-delay-note = Buyers who are waiting for a shipment are notified of the new date and your reason.
+delay-note = Customers who are waiting for a shipment are notified of the new date and your reason.
 delay-date = New shipping date
 delay-reason = Reason (public on the drop's page)
-delay-submit = Save and notify buyers
+delay-submit = Save and notify customers
 confirm-final = This cannot be undone.
 confirm-keep = Go back
 confirm-waitlist =
@@ -209,7 +209,7 @@ cancel-drop-shipped =
         [one] This also applies to { $count } order that you have already shipped.
        *[other] This also applies to { $count } orders that you have already shipped.
     }
-cancel-drop-disputed = Disputed payments are left to the buyer’s bank, so the total may be lower.
+cancel-drop-disputed = Disputed payments are left to the customer’s bank, so the total may be lower.
 cancel-drop-held =
     { $count ->
         [one] { $count } reserved unit is released.
@@ -233,7 +233,7 @@ invite-results = Invitations
 invite-note = Have a mailing list, or customers from another shop? We email each person once and ask if they want to follow you here.
 invite-asked = Invited
 invite-accepted = Accepted
-invite-bounced = Bounced
+invite-bounced = Not delivered
 invite-complaints = Marked as spam
 invite-declined = Declined
 invite-unanswered = No response

@@ -22,7 +22,7 @@ table-on-sale = On sale
 table-unsold = { $count } unsold
 table-own-shipping = { $amount } shipping each
 table-no-shipping = needs no shipping
-table-quantity-note = A quantity includes what is sold. Raise it to sell more, to the waitlist first. Lower it to set some aside; buyers see how many.
+table-quantity-note = A quantity includes what is sold. Raise it to sell more, to the waitlist first. Lower it to set some aside; customers see how many.
 table-price-note = A new price is for new orders, and people who wait for the item are told.
 table-early-note = The figures include <a href="/studio/drops/{ $drop }/items">early access</a>.
 table-closed = This drop is no longer on sale, so nothing was saved.

@@ -30,8 +30,8 @@ studio-seconds =
        *[other] { $count } seconds
     }
 studio-drop-cancel = Cancel drop
-studio-drop-cancel-note = Sales stop, and <b>all buyers are fully refunded</b>. This cannot be undone.
-studio-drop-cancel-submit = Cancel drop and refund all buyers
+studio-drop-cancel-note = Sales stop, and <b>all customers are fully refunded</b>. This cannot be undone.
+studio-drop-cancel-submit = Cancel drop and refund all customers
 
 ## Pictures
 

@@ -1,8 +1,8 @@
 ### Las cuentas de Stripe de los creadores y la comisión de la tienda.
 
 problem-seller_account_inactive = La cuenta del vendedor no puede aceptar pagos
-connect-lead = Los compradores pagan directamente a tu propia cuenta de Stripe, y Stripe transfiere el dinero a tu banco.
-connect-lead-shop = Los compradores pagan a la tienda, y su operador te paga a ti. La tienda no guarda datos bancarios, así que facilita los tuyos al operador.
+connect-lead = Los clientes pagan directamente a tu propia cuenta de Stripe, y Stripe transfiere el dinero a tu banco.
+connect-lead-shop = Los clientes pagan a la tienda, y su operador te paga a ti. La tienda no guarda datos bancarios, así que facilita los tuyos al operador.
 connect-fee = La comisión de la tienda es el { $percent } % de cada pago, con el envío, pero sin los impuestos que se añaden al pagar. Un drop conserva la comisión con la que se programó.
 connect-no-fee = La tienda no cobra comisión por tus próximos drops.
 connect-fee-refunds = Stripe cobra sus propias comisiones aparte. Reembolsa desde el estudio para recuperar la comisión de la tienda: no se devuelve con los reembolsos del panel de Stripe ni con las disputas perdidas.
@@ -63,6 +63,6 @@ connect-field-country = debe ser uno de estos: { $countries }
 connect-field-other-country = debe ser { $country }, el país de tu cuenta de Stripe
 connect-mail-stopped-subject = Tu cuenta de Stripe no puede aceptar pagos
 connect-mail-stopped-text = Los drops de pago que estaban a la venta están en pausa, y los programados no se abrirán. Cuando la cuenta vuelva a estar activa, podrás reanudarlos en el estudio.
-connect-mail-refunds-subject = Tus compradores esperan reembolsos
+connect-mail-refunds-subject = Tus clientes esperan reembolsos
 connect-mail-refunds-text = Stripe aún no ha completado uno o varios reembolsos de tu cuenta.
 connect-mail-reason = Recibes este correo porque vendes en esta tienda.

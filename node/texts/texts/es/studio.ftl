@@ -30,7 +30,7 @@ studio-seconds =
        *[other] { $count } segundos
     }
 studio-drop-cancel = Cancelar drop
-studio-drop-cancel-note = La venta se detiene y <b>todos los compradores recuperan todo su dinero</b>. No se puede deshacer.
+studio-drop-cancel-note = La venta se detiene y <b>todos los clientes recuperan todo su dinero</b>. No se puede deshacer.
 studio-drop-cancel-submit = Cancelar y reembolsar a todos
 
 ## Imágenes

@@ -1,8 +1,8 @@
 ### Les comptes Stripe des créateurs et la commission de la boutique.
 
 problem-seller_account_inactive = Le compte du vendeur ne peut pas accepter de paiements
-connect-lead = Les acheteurs paient directement sur votre propre compte Stripe, et Stripe verse l'argent sur votre compte bancaire.
-connect-lead-shop = Les acheteurs paient la boutique, et son exploitant vous reverse l'argent. La boutique ne conserve pas de coordonnées bancaires, donnez donc les vôtres à l'exploitant.
+connect-lead = Les clients paient directement sur votre propre compte Stripe, et Stripe verse l'argent sur votre compte bancaire.
+connect-lead-shop = Les clients paient la boutique, et son exploitant vous reverse l'argent. La boutique ne conserve pas de coordonnées bancaires, donnez donc les vôtres à l'exploitant.
 connect-fee = La commission de la boutique est de { $percent } % de chaque paiement, livraison comprise, hors taxe ajoutée au paiement. Un drop conserve la commission en vigueur lors de sa programmation.
 connect-no-fee = La boutique ne prélève aucune commission sur vos prochains drops.
 connect-fee-refunds = Stripe facture ses propres frais séparément. Remboursez depuis le studio pour récupérer la commission de la boutique : elle n'est pas rendue pour les remboursements faits dans le tableau de bord Stripe ni pour les litiges perdus.
@@ -63,6 +63,6 @@ connect-field-country = doit être l'un de ceux-ci : { $countries }
 connect-field-other-country = doit être { $country }, le pays de votre compte Stripe
 connect-mail-stopped-subject = Votre compte Stripe ne peut pas accepter de paiements
 connect-mail-stopped-text = Les drops payants en vente sont mis en pause, et ceux qui sont programmés n'ouvriront pas. Dès que le compte sera de nouveau actif, vous pourrez les reprendre dans le studio.
-connect-mail-refunds-subject = Vos acheteurs attendent des remboursements
+connect-mail-refunds-subject = Vos clients attendent des remboursements
 connect-mail-refunds-text = Stripe n'a pas encore effectué un ou plusieurs remboursements sur votre compte.
 connect-mail-reason = Vous recevez cet e-mail parce que vous vendez dans cette boutique.

@@ -22,7 +22,7 @@ table-on-sale = En vente
 table-unsold = invendus : { $count }
 table-own-shipping = { $amount } de frais de port par exemplaire
 table-no-shipping = sans expédition
-table-quantity-note = La quantité comprend ce qui est vendu. Augmentez-la pour vendre davantage, d’abord à la liste d’attente. Baissez-la pour mettre des exemplaires de côté ; les acheteurs voient combien.
+table-quantity-note = La quantité comprend ce qui est vendu. Augmentez-la pour vendre davantage, d’abord à la liste d’attente. Baissez-la pour mettre des exemplaires de côté ; les clients voient combien.
 table-price-note = Un nouveau prix vaut pour les nouvelles commandes, et les personnes qui attendent l’article sont prévenues.
 table-early-note = Les chiffres comprennent <a href="/studio/drops/{ $drop }/items">l’accès anticipé</a>.
 table-closed = Ce drop n’est plus en vente : rien n’a été enregistré.

@@ -32,7 +32,7 @@ studio-seconds =
        *[other] { $count } secondes
     }
 studio-drop-cancel = Annuler le drop
-studio-drop-cancel-note = La vente s'arrête, et <b>tous les acheteurs sont entièrement remboursés</b>. C'est définitif.
+studio-drop-cancel-note = La vente s'arrête, et <b>tous les clients sont entièrement remboursés</b>. C'est définitif.
 studio-drop-cancel-submit = Annuler le drop et rembourser tout le monde
 
 ## Images
