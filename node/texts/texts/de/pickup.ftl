@@ -36,19 +36,23 @@ planner-place-hint = Etwa ein Stadtteil oder ein Markt. Eine private Adresse geh
 planner-slot-day = Tag
 planner-slot-from = Von
 planner-slot-until = Bis
+planner-slot-capacity = Max. Bestellungen
 planner-add-slot = Zeit hinzufügen
 planner-slots-hint = In der Zeitzone des Drops. Ohne Versand und früheres Ende läuft der Verkauf bis zum Ende der letzten Abholzeit.
-planner-slots-change = Zeitzone: { $zone }. Bezahlte Bestellungen behalten ihre Zeit, auch wenn du sie änderst oder entfernst.
+planner-slots-days = Ein Ende wie „18:00 +2“ liegt zwei Tage nach dem Beginn.
+planner-slots-change = Zeitzone: { $zone }. Änderst du eine Zeit, ziehen ihre bezahlten Bestellungen mit. Entfernst du sie, bekommen sie die nächstgelegene andere. Die Käufer erfahren davon.
 planner-summary-slots = Abholzeiten: { $count }
 planner-error-place = Gib an, wo die Bestellungen abgeholt werden.
 planner-error-slot = Gib Tag, Beginn und Ende ein.
-planner-error-slot-end = Das Ende muss nach dem Beginn liegen, am selben Tag.
+planner-error-slot-end = Das Ende muss nach dem Beginn liegen.
+planner-error-slot-capacity = Gib 1 bis { $most } Bestellungen ein, oder nichts für unbegrenzt.
 planner-error-slot-over = Diese Zeit ist schon vorbei.
 planner-error-slot-twice = Eine andere Zeile hat denselben Beginn.
 
 ## Das Studio
 
 pickups-title = Abholungen
+pickups-edit-after-end = Abholzeiten und Nachricht
 pickups-list = Abholliste
 pickups-today = Abholliste für heute
 pickups-earlier = Frühere zeigen

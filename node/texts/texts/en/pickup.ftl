@@ -36,19 +36,23 @@ planner-place-hint = Such as a district or a market. Put a private address in th
 planner-slot-day = Day
 planner-slot-from = From
 planner-slot-until = Until
+planner-slot-capacity = Max. orders
 planner-add-slot = Add a time
 planner-slots-hint = In the drop's time zone. Without shipping or an earlier end, it sells until the last time is over.
-planner-slots-change = Time zone: { $zone }. Paid orders keep their time, even if you change or remove it.
+planner-slots-days = An end such as "18:00 +2" is two days after the start.
+planner-slots-change = Time zone: { $zone }. If you change a time, its paid orders move with it. If you remove it, they get the nearest other one. Their buyers are told.
 planner-summary-slots = Pickup times: { $count }
 planner-error-place = Enter where orders are picked up.
 planner-error-slot = Enter a day, a start and an end.
-planner-error-slot-end = It must end after it starts, on the same day.
+planner-error-slot-end = It must end after it starts.
+planner-error-slot-capacity = Enter 1 to { $most } orders, or nothing for no limit.
 planner-error-slot-over = This time is already over.
 planner-error-slot-twice = Another row has the same start.
 
 ## The studio
 
 pickups-title = Pickups
+pickups-edit-after-end = Pickup times and message
 pickups-list = Pickup list
 pickups-today = Today's pickup list
 pickups-earlier = Show earlier

@@ -36,19 +36,23 @@ planner-place-hint = Como un barrio o un mercado. Pon una dirección privada en 
 planner-slot-day = Día
 planner-slot-from = Desde
 planner-slot-until = Hasta
+planner-slot-capacity = Máx. pedidos
 planner-add-slot = Añadir una hora
 planner-slots-hint = En la zona horaria del drop. Sin envío ni un fin anterior, se vende hasta que termina la última hora de recogida.
-planner-slots-change = Zona horaria: { $zone }. Los pedidos pagados conservan su hora, aunque la cambies o la quites.
+planner-slots-days = Un fin como «18:00 +2» es dos días después del inicio.
+planner-slots-change = Zona horaria: { $zone }. Si cambias una hora, sus pedidos pagados cambian con ella. Si la quitas, pasan a la más cercana. Se avisa a sus compradores.
 planner-summary-slots = Horas de recogida: { $count }
 planner-error-place = Indica dónde se recogen los pedidos.
 planner-error-slot = Escribe un día, un inicio y un fin.
-planner-error-slot-end = El fin debe ser posterior al inicio, en el mismo día.
+planner-error-slot-end = El fin debe ser posterior al inicio.
+planner-error-slot-capacity = Escribe de 1 a { $most } pedidos, o nada para no limitarlos.
 planner-error-slot-over = Esta hora ya ha pasado.
 planner-error-slot-twice = Otra fila tiene el mismo inicio.
 
 ## El estudio
 
 pickups-title = Recogidas
+pickups-edit-after-end = Horas de recogida y mensaje
 pickups-list = Lista de recogidas
 pickups-today = Lista de recogidas de hoy
 pickups-earlier = Ver anteriores

@@ -36,19 +36,23 @@ planner-place-hint = Un quartier ou un marché, par exemple. Mettez une adresse 
 planner-slot-day = Jour
 planner-slot-from = De
 planner-slot-until = À
+planner-slot-capacity = Commandes max.
 planner-add-slot = Ajouter un créneau
 planner-slots-hint = Dans le fuseau horaire du drop. Sans livraison ni fin antérieure, la vente dure jusqu'à la fin du dernier créneau.
-planner-slots-change = Fuseau horaire : { $zone }. Les commandes payées gardent leur créneau, même si vous le modifiez ou le supprimez.
+planner-slots-days = Une fin comme « 18:00 +2 » tombe deux jours après le début.
+planner-slots-change = Fuseau horaire : { $zone }. Si vous modifiez un créneau, ses commandes payées le suivent. Si vous le supprimez, elles passent au plus proche. Leurs acheteurs en sont informés.
 planner-summary-slots = Créneaux de retrait : { $count }
 planner-error-place = Indiquez où les commandes sont retirées.
 planner-error-slot = Saisissez un jour, un début et une fin.
-planner-error-slot-end = La fin doit suivre le début, le même jour.
+planner-error-slot-end = La fin doit suivre le début.
+planner-error-slot-capacity = Saisissez de 1 à { $most } commandes, ou rien pour ne pas limiter.
 planner-error-slot-over = Ce créneau est déjà passé.
 planner-error-slot-twice = Une autre ligne a le même début.
 
 ## Le studio
 
 pickups-title = Retraits
+pickups-edit-after-end = Créneaux et message
 pickups-list = Liste des retraits
 pickups-today = Liste des retraits du jour
 pickups-earlier = Voir les précédents

@@ -133,6 +133,7 @@ impl Action {
             Action::Pickups => ("pickups-title", "/studio/shipping/pickups".to_owned()),
             Action::Preview => ("watch-preview", format!("/drops/{drop_id}")),
             Action::Edit => ("watch-edit", below("edit")),
+            Action::EditMessage if drop.pickup.is_some() => ("pickups-edit-after-end", below("edit")),
             Action::EditMessage => ("planner-message", below("edit")),
             Action::RunAgain => ("rerun-action", rerun::url(drop_id, sells_leftovers(drop))),
             Action::Items => (items::title(drop), items::url(drop_id)),

@@ -77,8 +77,11 @@ pub async fn save(
     let saved = Page::redirect(&format!("/studio/drops/{id}?saved=1"));
     // The form was loaded before the drop opened, and has fields that the page no longer shows.
     let is_outdated = !is_upcoming && submitted(&fields, Field::Start.name()).is_some();
-    let only_message = ChangeDrop::builder().maybe_message_after_payment(change.message_after_payment.clone()).build();
-    if has_ended && (!errors.is_empty() || change != only_message) {
+    let mut after_the_end = ChangeDrop::default();
+    after_the_end.message_after_payment.clone_from(&change.message_after_payment);
+    after_the_end.pickup.clone_from(&change.pickup);
+    let has_rules = submitted(&fields, Field::Ends.name()).is_some();
+    if has_ended && (has_rules && !errors.is_empty() || change != after_the_end) {
         errors.add_general(t("planner-error-ended"));
         form.set(Field::Version, current.get(Field::Version));
     } else if is_outdated && (!errors.is_empty() || change != ChangeDrop::default()) {

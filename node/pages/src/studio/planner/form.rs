@@ -18,7 +18,7 @@ pub struct PlanForm {
     pub lacks: Lacks,
     pub items: Vec<ItemRow>,
     pub rates: Rows<4>,
-    pub slots: Rows,
+    pub slots: Rows<4>,
 }
 
 impl PlanForm {

@@ -140,3 +140,11 @@ struct CellView {
     is_invalid: bool,
     has_focus: bool,
 }
+
+impl CellView {
+    /// A field for a time would drop a value that says more, as the end of a slot of several days does.
+    fn attribute(&self) -> (&'static str, &'static str) {
+        let says_more = self.column.attribute == ("type", "time") && self.value.contains('+');
+        if says_more { ("type", "text") } else { self.column.attribute }
+    }
+}
