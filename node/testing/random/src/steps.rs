@@ -130,6 +130,10 @@ pub enum Manage {
     RaiseLimit,
     /// Replaces the pickup times by those of the next day.
     MovePickup,
+    /// Offers a second pickup time, and limits both to one order.
+    LimitPickup,
+    /// Removes the last pickup time, if there are two.
+    RemovePickupTime,
     Pause,
     Resume,
     End,
@@ -261,6 +265,12 @@ pub enum AfterSale {
         new_sku: Sku,
         restock: bool,
     },
+    /// The buyer or the seller moves the pickup to another time of the drop.
+    MovePickup {
+        by_seller: bool,
+    },
+    /// The seller closes the order as a no-show, or undoes that.
+    ToggleNoShow,
     PrintSlip,
     /// The seller ships the order with *Ship selected* in the studio, or marks it as collected.
     Deliver,

@@ -10,7 +10,7 @@ use crate::error::ensure;
 use crate::orders::{self, Order, Status};
 use crate::transaction::Tx;
 use crate::updates::{self, Reason};
-use crate::{ApplyError, Entry, FatalError, Feature, Timestamp, drops};
+use crate::{ApplyError, Entry, FatalError, Feature, OrderId, Timestamp, drops};
 
 /// Sets the slot and the name of a reserved order. Since state version 6 the buyer of a confirmed one can move it until
 /// the drop ends, and change the name until it is collected.
@@ -129,6 +129,18 @@ pub(crate) fn follow_slot_changes(
     updates::tell(tx, drop.id, buyer_id, Some(order_id), reason)
 }
 
+/// Moves an order that is awaited again if its time was removed while it was marked as collected or as a no-show.
+fn leave_removed_slot(tx: &mut Tx, entry: &Entry, id: OrderId) -> Result<(), FatalError> {
+    if tx.has_pickup_changes
+        && let Some(order) = orders::get(tx, id)?
+        && let Some(from) = order.slot().filter(|slot| slot.ends_at > entry.now)
+        && let Some(drop) = drops::get_cached(tx, order.drop_id)?
+    {
+        follow_slot_changes(tx, entry, &drop, &[SlotChange { from, to: None }], order)?;
+    }
+    Ok(())
+}
+
 /// The next slot with room, or else the last earlier one. If all are full, one of them gets more orders than it takes,
 /// because a paid order needs a time.
 fn nearest_slot(tx: &Tx, entry: &Entry, drop: &Drop, gone: Slot) -> Result<Option<Slot>, FatalError> {
@@ -145,7 +157,7 @@ fn nearest_slot(tx: &Tx, entry: &Entry, drop: &Drop, gone: Slot) -> Result<Optio
 /// Closes a confirmed order once its slot has begun, or undoes that. Repeating either changes nothing. Its units stay
 /// sold and its money stays paid: only a refund changes those.
 ///
-/// Rejects, in this order: `NotFound`, `WrongStatus`, `NoPickup`, `AlreadyCollected`, `SlotNotBegun`. Emits nothing.
+/// Rejects, in this order: `NotFound`, `WrongStatus`, `NoPickup`, `AlreadyCollected`, `SlotNotBegun`.
 pub(super) fn set_no_show(tx: &mut Tx, entry: &Entry, command: SetNoShow) -> Result<Reply, ApplyError> {
     let SetNoShow { creator_id, order_id, is_no_show } = command;
     ensure(tx.has_pickup_changes, Rejection::NotFound)?;
@@ -154,14 +166,15 @@ pub(super) fn set_no_show(tx: &mut Tx, entry: &Entry, command: SetNoShow) -> Res
     if order.no_show_at().is_some() != is_no_show {
         ensure(!is_no_show || slot.starts_at <= entry.now, Rejection::SlotNotBegun)?;
         orders::set_no_show(tx, entry, order, is_no_show);
+        leave_removed_slot(tx, entry, order_id)?;
     }
     Ok(Reply::Corrected)
 }
 
 /// Marks a confirmed order as collected, at any time, or undoes that. Repeating either changes nothing. The buyer is not
-/// notified, so it can be undone any number of times.
+/// notified of that, so it can be undone any number of times.
 ///
-/// Rejects, in this order: `NotFound`, `NoPickup`, `WrongStatus` (also if all units were refunded). Emits nothing.
+/// Rejects, in this order: `NotFound`, `NoPickup`, `WrongStatus` (also if all units were refunded).
 pub(super) fn set_collected(tx: &mut Tx, entry: &Entry, command: SetCollected) -> Result<Reply, ApplyError> {
     let SetCollected { creator_id, order_id, is_collected } = command;
     let mut order = own_order(tx, creator_id, order_id)?;
@@ -175,6 +188,7 @@ pub(super) fn set_collected(tx: &mut Tx, entry: &Entry, command: SetCollected) -
             order.add_delivered(&order.lines_to_deliver());
         }
         orders::set_collected(tx, entry, order, is_collected);
+        leave_removed_slot(tx, entry, order_id)?;
     }
     Ok(Reply::Corrected)
 }

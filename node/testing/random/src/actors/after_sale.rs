@@ -57,6 +57,22 @@ impl Actor<'_> {
                 let restocks = if *restock { ", and restocks" } else { "" };
                 Some(Act::answered(format!("{seller} swaps 1 {sku} of {order} for a {new_sku}{restocks}"), &response))
             }
+            AfterSale::MovePickup { by_seller: false } if self.memory.disabled.contains(&buyer) => None,
+            AfterSale::MovePickup { by_seller } => {
+                let own = &sale.pickup.as_ref()?.slot;
+                let other = drop.pickup.as_ref()?.slots.iter().find(|slot| slot.starts_at != own.starts_at)?;
+                let person = if *by_seller { seller } else { buyer };
+                let choice = json!({"name": buyer.to_string(), "starts_at": other.starts_at});
+                let response = self.site.call(person, &format!("PUT /v1/orders/{}/pickup", order.id), choice);
+                Some(Act::answered(format!("{person} moves the pickup of {order}"), &response))
+            }
+            AfterSale::ToggleNoShow => {
+                let is_closed = sale.pickup.as_ref()?.no_show_at.is_some();
+                let (method, verb) = if is_closed { ("DELETE", "reopens") } else { ("PUT", "closes") };
+                let response =
+                    self.site.call(seller, &format!("{method} /v1/me/sales/{}/no-show", order.id), Value::Null);
+                Some(Act::answered(format!("{seller} {verb} {order} as a no-show"), &response))
+            }
             AfterSale::PrintSlip => self.print_slip(drop, order, sale),
             AfterSale::Deliver if sale.pickup.is_some() => {
                 let response = self.site.call(seller, &format!("PUT /v1/me/sales/{}/collected", order.id), Value::Null);

@@ -79,7 +79,7 @@ impl Actor<'_> {
             }
             Destination::Pickup => {
                 let slot = drop.pickup.as_ref().and_then(|pickup| pickup.slots.last());
-                let choice = json!({"name": buyer.to_string(), "starts_at": slot.map(|slot| &slot.starts_at)});
+                let choice = json!({"name": buyer.to_string(), "starts_at": slot.map(|slot| &slot.starts_at), "note": "Ring twice"});
                 self.site.call(buyer, &format!("{path}/pickup"), choice)
             }
         }

@@ -56,6 +56,20 @@ impl Actor<'_> {
                 let moved = pickup(&earlier.place, seconds_of(&earlier.slots.last()?.starts_at));
                 self.edit(drop, json!({"pickup": moved}), "moves the pickup to the next day in")
             }
+            Manage::LimitPickup => {
+                let mut terms = drop.pickup.clone()?;
+                let mut earlier = terms.slots.last()?.clone();
+                earlier.starts_at = time_text(seconds_of(&earlier.starts_at) - 1_800);
+                terms.slots.drain(..terms.slots.len() - 1);
+                terms.slots.push(earlier);
+                terms.slots.iter_mut().for_each(|slot| slot.capacity = Some(1));
+                self.edit(drop, json!({"pickup": terms}), "offers two pickup times for one order each in")
+            }
+            Manage::RemovePickupTime => {
+                let mut terms = drop.pickup.clone().filter(|terms| terms.slots.len() > 1)?;
+                terms.slots.pop();
+                self.edit(drop, json!({"pickup": terms}), "removes the last pickup time of")
+            }
             Manage::Pause => self.post(drop, "pause", Value::Null, "pauses"),
             Manage::Resume => self.post(drop, "resume", Value::Null, "resumes"),
             Manage::End => self.post(drop, "end", Value::Null, "ends"),

@@ -118,7 +118,9 @@ fn edit(scene: &mut Scene) -> Option<Step> {
         Manage::RaiseLimit,
     ];
     actions.extend((drop.status == DropStatus::Upcoming).then_some(Manage::Postpone));
-    actions.extend(drop.pickup.is_some().then_some(Manage::MovePickup));
+    if drop.pickup.is_some() {
+        actions.extend([Manage::MovePickup, Manage::LimitPickup, Manage::LimitPickup, Manage::RemovePickupTime]);
+    }
     manage(drop, scene.rng().one_of(&actions))
 }
 

@@ -12,6 +12,7 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 4, make: refund },
     Move { weight: 4, make: correct_address },
     Move { weight: 4, make: swap },
+    Move { weight: 4, make: change_pickup },
     Move { weight: 5, make: print_slip },
     Move { weight: 5, make: deliver },
     Move { weight: 4, make: ship_one_unit },
@@ -76,6 +77,16 @@ fn swap(scene: &mut Scene) -> Option<Step> {
     let sku = line(scene, order)?;
     let new_sku = scene.rng().any(SKUS.into_iter().take(3).filter(|other| *other != sku))?;
     Some(Step::AfterSale { order, action: AfterSale::Swap { sku, new_sku, restock: scene.rng().chance(50) } })
+}
+
+fn change_pickup(scene: &mut Scene) -> Option<Step> {
+    let order = paid(scene, |order| order.pickup.is_some())?;
+    let actions = [
+        AfterSale::MovePickup { by_seller: false },
+        AfterSale::MovePickup { by_seller: true },
+        AfterSale::ToggleNoShow,
+    ];
+    Some(Step::AfterSale { order, action: scene.rng().one_of(&actions) })
 }
 
 fn print_slip(scene: &mut Scene) -> Option<Step> {

@@ -7,8 +7,8 @@ use super::stories::{
 use crate::people::Person::{self, *};
 use crate::plan::{Plan, PlannedItem, Turn};
 use crate::steps::{
-    AfterSale, AskedPick, Checkout, Destination, Label, Manage, Operate, Refund, Sight, Sku, Step, Subject, Version,
-    Visit, Which,
+    AfterSale, AskedPick, Card, Checkout, Destination, Label, Manage, Operate, Refund, Sight, Sku, Step, Subject,
+    Version, Visit, Which,
 };
 
 pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
@@ -38,6 +38,8 @@ pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     room_is_postponed,
     room_is_taken_down,
     pickup_is_moved,
+    pickup_time_is_full,
+    seller_has_two_places,
     address_is_corrected_during_a_checkout,
     order_joins_a_packed_parcel,
     shipment_is_undone_after_a_correction,
@@ -267,6 +269,32 @@ fn room_is_postponed() -> Vec<Step> {
 
 fn room_is_taken_down() -> Vec<Step> {
     vec![room(mugs(1)), enter(Ann, &["mug"]), Step::Operate(Operate::TakeDown(Subject::Drop(A)))]
+}
+
+fn seller_has_two_places() -> Vec<Step> {
+    let sale = |drop, place| {
+        let plan = Plan { pickup_place: Some(place), ..mugs(1) };
+        [Step::Publish { drop, plan }, ann_orders_in(drop), ann_pays(drop)]
+    };
+    [&sale(A, "the market")[..], &sale(B, "the workshop"), &[look(Sight::Studio)]].concat()
+}
+
+fn pickup_time_is_full() -> Vec<Step> {
+    let plan = Plan { pickup_place: Some("the market"), ..mugs(3) };
+    let to_ann = |action| Step::AfterSale { order: Which { buyer: Ann, drop: A, older: 0 }, action };
+    let by_pickup = || Checkout::Pay { to: Destination::Pickup, card: Card::Good };
+    let pays = |buyer| Step::Checkout { order: Which { buyer, drop: A, older: 0 }, action: by_pickup() };
+    vec![
+        publish(plan),
+        manage(Manage::LimitPickup),
+        order(Ann, "mug"),
+        pays(Ann),
+        order(Dee, "mug"),
+        pays(Dee),
+        to_ann(AfterSale::MovePickup { by_seller: true }),
+        pays(Dee),
+        manage(Manage::RemovePickupTime),
+    ]
 }
 
 fn pickup_is_moved() -> Vec<Step> {

@@ -6,7 +6,7 @@
 mod mended;
 mod stories;
 
-use crate::rules::{Expectation, Finding, Moment, pages};
+use crate::rules::{Expectation, Finding, Moment};
 use crate::steps::Step;
 
 pub use mended::MENDED_FAULTS;
@@ -19,12 +19,7 @@ pub struct KnownFault {
     pub story: fn() -> Vec<Step>,
 }
 
-pub const KNOWN_FAULTS: &[KnownFault] = &[KnownFault {
-    behaviour: "The list of pickups names no places",
-    breaks: &[pages::PICKUPS_HAVE_PLACES],
-    explains: |_, _| true,
-    story: stories::seller_has_two_places,
-}];
+pub const KNOWN_FAULTS: &[KnownFault] = &[];
 
 /// The behaviour of the first known fault that explains a finding.
 pub fn explanation(finding: &Finding, moment: &Moment) -> Option<&'static str> {

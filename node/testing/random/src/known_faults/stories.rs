@@ -1,4 +1,4 @@
-//! A short story for each known fault. Random stories do not depend on them.
+//! The steps of the short stories of known and mended faults. Random stories do not depend on them.
 
 use crate::people::Person::{self, *};
 use crate::plan::{LEAD_SECONDS, Plan, PlannedItem};
@@ -57,12 +57,4 @@ pub(super) fn ann_pays(drop: Label) -> Step {
 
 pub(super) fn look(at: Sight) -> Step {
     Step::Look { who: Ann, drop: A, at }
-}
-
-pub fn seller_has_two_places() -> Vec<Step> {
-    let sale = |drop, place| {
-        let plan = Plan { pickup_place: Some(place), ..mugs(1) };
-        [Step::Publish { drop, plan }, ann_orders_in(drop), ann_pays(drop)]
-    };
-    [&sale(A, "the market")[..], &sale(B, "the workshop"), &[look(Sight::Studio)]].concat()
 }

@@ -98,9 +98,17 @@ fn pickups_add_up(moment: &Moment, findings: &mut Vec<Finding>) {
     for (seller, sales) in moment.changed_sales().filter(|(_, sales)| sales.iter().any(|sale| sale.pickup.is_some())) {
         let is_owed = |sale: &&Sale| {
             sale.status == OrderStatus::Confirmed
-                && sale.pickup.as_ref().is_some_and(|pickup| pickup.collected_at.is_none())
+                && sale
+                    .pickup
+                    .as_ref()
+                    .is_some_and(|pickup| pickup.collected_at.is_none() && pickup.no_show_at.is_none())
         };
-        let owed: u32 = sales.iter().filter(is_owed).map(units_to_deliver).sum();
+        let not_withdrawn = |sale: &Sale| match &sale.withdrawn_lines {
+            None if sale.withdrawn_at.is_some() => 0,
+            None => units_to_deliver(sale),
+            Some(lines) => units_to_deliver(sale).saturating_sub(lines.iter().map(|line| line.units).sum()),
+        };
+        let owed: u32 = sales.iter().filter(is_owed).map(not_withdrawn).sum();
         let pickups: Pickups = moment.site.get(seller, "/v1/me/pickups");
         let items = pickups.slots.iter().flat_map(|slot| &slot.items);
         let listed: u64 = items.map(|item| item.units - item.collected_units).sum();

@@ -9,6 +9,7 @@ pub mod delivery;
 pub mod fairness;
 pub mod news;
 pub mod pages;
+pub mod pickups;
 pub mod places;
 mod prices;
 pub mod refunds;
@@ -42,6 +43,7 @@ const SUBJECTS: [&[Rule]; 12] = [
     prices::RULES,
     refunds::RULES,
     delivery::RULES,
+    pickups::RULES,
     pages::RULES,
 ];
 

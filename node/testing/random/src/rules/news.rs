@@ -1,12 +1,11 @@
 //! Whoever gains or loses something without their own doing is told once, in the inbox and by email.
 
-use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::notifications::Notification;
 use livedrop_proto::rest::orders::OrderStatus;
 
-use super::{Expectation, Finding, Moment, Rule};
+use super::{Expectation, Finding, Moment, Rule, pickups};
 use crate::people::Person;
-use crate::site::seconds_of;
+use crate::steps::{AfterSale, Step};
 use crate::view::DropView;
 
 pub const TOLD_OF_ORDER: Expectation = Expectation("A buyer is told when an order is offered, ends or is shipped");
@@ -14,7 +13,7 @@ pub const TOLD_OF_LOST_PLACE: Expectation = Expectation("Whoever loses a place i
 pub const TOLD_OF_DELAY: Expectation =
     Expectation("Whoever waits for a drop is told when it is postponed or taken down");
 pub const TOLD_OF_PRICE: Expectation = Expectation("Whoever waits for an item is told of its new price");
-pub const TOLD_OF_MOVED_PICKUP: Expectation = Expectation("A buyer is told when their pickup time is gone");
+pub const TOLD_OF_MOVED_PICKUP: Expectation = Expectation("A buyer is told when somebody else moves their pickup");
 
 pub const RULES: &[Rule] =
     &[told_of_orders, told_of_lost_places, told_of_delays, told_of_prices, told_of_moved_pickups];
@@ -159,25 +158,20 @@ fn told_of_prices(moment: &Moment, findings: &mut Vec<Finding>) {
 }
 
 fn told_of_moved_pickups(moment: &Moment, findings: &mut Vec<Finding>) {
-    for (before, after) in drops(moment).filter(|(_, after)| after.status != DropStatus::Cancelled) {
-        for order in
-            before.orders.iter().filter(|order| order.status == OrderStatus::Confirmed && !order.is_delivered())
-        {
-            let Some(slot) = order.pickup.as_ref().and_then(|pickup| pickup.slot.as_ref()) else { continue };
-            let has_slot = |drop: &DropView| drop.pickup.as_ref().is_some_and(|pickup| pickup.slots.contains(slot));
-            if !has_slot(before) || has_slot(after) || seconds_of(&slot.ends_at) <= moment.after.now {
+    if matches!(moment.step, Step::AfterSale { action: AfterSale::MovePickup { by_seller: false }, .. }) {
+        return;
+    }
+    for drop in moment.after.drops.values() {
+        for order in drop.orders.iter().filter(|order| pickups::is_awaited(order)) {
+            let Some(earlier) = moment.before.order(&order.id).filter(|earlier| earlier.was_paid()) else { continue };
+            if pickups::slot_of(earlier) == pickups::slot_of(order) {
                 continue;
             }
-            let news = News {
-                buyer: order.buyer,
-                drop: after,
-                order_id: Some(&order.id),
-                kinds: &["pickup.removed"],
-                subjects: &["Pickup time changed:"],
-            };
+            // A buyer who has withdrawn may have nothing to come for, and then gets no email.
+            let subjects: &[&str] = if order.withdrawn_at.is_none() { &["Pickup time changed:"] } else { &[] };
+            let news = News { buyer: order.buyer, drop, order_id: Some(&order.id), kinds: &["pickup.moved"], subjects };
             if let Some(fault) = news.fault(moment) {
-                let text = format!("{order} is for a time that is gone, and {fault}");
-                findings.push(TOLD_OF_MOVED_PICKUP.broken_in(after, text));
+                findings.push(TOLD_OF_MOVED_PICKUP.broken_in(drop, format!("{order} is moved, and {fault}")));
             }
         }
     }

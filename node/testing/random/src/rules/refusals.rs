@@ -2,9 +2,8 @@
 
 use livedrop_proto::rest::draws::DrawStatus;
 use livedrop_proto::rest::drops::DropStatus;
-use livedrop_proto::rest::pickup::PickupSlot;
 
-use super::{Expectation, Finding, Moment, Rule};
+use super::{Expectation, Finding, Moment, Rule, pickups};
 use crate::limits::Allowance;
 use crate::people::Person;
 use crate::site::seconds_of;
@@ -116,10 +115,12 @@ impl<'a> Request<'a> {
             }
             "address_required" => {
                 let chosen = self.order.and_then(|order| order.pickup.as_ref()?.slot.as_ref());
-                let is_gone =
-                    |slot: &PickupSlot| drop.pickup.as_ref().is_none_or(|pickup| !pickup.slots.contains(slot));
-                chosen.is_some_and(|slot| is_gone(slot) || seconds_of(&slot.ends_at) <= moment.before.now)
+                chosen
+                    .is_some_and(|slot| !pickups::offers(drop, slot) || seconds_of(&slot.ends_at) <= moment.before.now)
             }
+            "slot_full" => drop.pickup.as_ref().and_then(|pickup| pickup.slots.last()).is_some_and(|slot| {
+                slot.capacity.is_some_and(|capacity| pickups::booked(moment.before, drop, slot) >= capacity)
+            }),
             "wrong_status" => {
                 let has_no_entries = drop.waiting_room.is_none() && drop.draw.is_none();
                 is_entry && has_no_entries

@@ -5,7 +5,7 @@ use crate::sales::{self, Filter, Scope};
 use crate::shipping::{NewParcel, Ship, ShipResult, latest_address};
 use crate::state_machine::testing::{Machine, drop, empty_edit, terms};
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, OrderId, Rejection as AnyRejection};
+use crate::{AccountId, DropId, Rejection as AnyRejection};
 
 mod changes;
 

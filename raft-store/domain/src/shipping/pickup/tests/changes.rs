@@ -130,6 +130,8 @@ fn orders_follow_their_slot_or_get_the_nearest_with_room() {
         assert_eq!([1, 2].map(|order| machine.order(order).slot()), expected.map(Some));
         assert_eq!(told(&machine, 1), [Reason::PickupMoved]);
         assert_eq!(told(&machine, 3), []);
+        collect(&mut machine, 3, false).expect("it can be undone");
+        assert_eq!(told(&machine, 3), [Reason::PickupMoved]);
     }
 }
 
