@@ -14,6 +14,7 @@ mod edge;
 mod init;
 mod kilns;
 mod languages;
+mod menus;
 mod openapi;
 mod own_site;
 mod package;
@@ -42,6 +43,7 @@ fn main() -> ExitCode {
         edge::tests(),
         init::tests(),
         kilns::tests(),
+        menus::tests(),
         languages::tests(),
         openapi::tests(),
         own_site::tests(),

@@ -79,3 +79,14 @@ export async function letSubscribersPickFirst(page, { code, from = "" }) {
   await field(page, "Access code").fill(code);
   await field(page, "Subscribers can buy from").fill(from);
 }
+
+/** Each of `times` has `day`, `from`, `until` and optionally `orders`, its capacity. */
+export async function offerPickup(page, place, times) {
+  await field(page, "Offer pickup").check();
+  await field(page, "Pickup location (public)").fill(place);
+  for (const [index, { day, from, until, orders = "" }] of times.entries()) {
+    if (index > 0) await page.getByRole("button", { name: "Add a time" }).click();
+    const cells = { Day: day, From: from, Until: until, "Max. orders": String(orders) };
+    for (const [column, value] of Object.entries(cells)) await cell(page, column, index + 1).fill(value);
+  }
+}

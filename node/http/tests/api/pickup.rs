@@ -129,3 +129,46 @@ async fn a_slot_has_the_orders_and_totals_of_all_drops() {
     shop.ask("GET", &format!("{list}&q=kim")).await.expect_invalid_fields(&["pickup_at"]);
     assert_eq!(shop.ask("DELETE", &collected).await.expect(200).json()["pickup"].get("collected_at"), None);
 }
+
+#[tokio::test]
+async fn full_slot_is_refused_until_an_order_moves_away() {
+    let shop = Shop::at_version(6).await;
+    let drop = shop.free_drop().await;
+    let limited = |capacity: u32| {
+        let mut saturday = slot(SATURDAY);
+        saturday["capacity"] = json!(capacity);
+        json!({"place": "Market", "slots": [slot(SUNDAY), saturday]})
+    };
+    shop.set_pickup(&drop, limited(0)).await.expect_invalid_fields(&["/pickup/slots/1/capacity"]);
+    assert_eq!(shop.set_pickup(&drop, limited(1)).await.expect(200).json()["pickup"]["slots"][0]["capacity"], 1);
+    let first = shop.sell_for_pickup(&drop, 1, "Kim", SATURDAY).await;
+    let second = shop.reserve(&drop, 1, "second").await;
+    shop.choose(&second, "Lea", SATURDAY).await.expect_problem(409, "slot_full");
+    let offered = shop.ask("GET", &format!("/v1/orders/{second}/pickup/slots")).await.expect(200).json();
+    assert_eq!([&offered["slots"][0]["full"], &offered["slots"][1]["full"]], [true, false]);
+
+    let by_seller = shop.node.call("PUT", &format!("/v1/orders/{first}/pickup")).token(&shop.creator);
+    by_seller.json(json!({"name": "Kim", "starts_at": SUNDAY})).send().await.expect(200);
+    shop.choose(&second, "Lea", SATURDAY).await.expect(200);
+    let inbox = shop.node.get("/v1/me/notifications").token(&shop.buyer).send().await.expect(200).json();
+    assert_eq!(inbox["items"][0]["type"], "pickup.moved");
+    shop.ask("PUT", &format!("/v1/me/sales/{first}/no-show")).await.expect_problem(409, "wrong_status");
+}
+
+#[tokio::test]
+async fn note_stays_until_it_is_replaced_or_removed() {
+    let shop = Shop::at_version(6).await;
+    let order = shop.sell_for_pickup(&shop.free_drop().await, 1, "Kim", SATURDAY).await;
+    let path = format!("/v1/orders/{order}/pickup");
+    let set = |note: Value| {
+        let choice = json!({"name": "Kim", "starts_at": SATURDAY, "note": note});
+        shop.node.call("PUT", &path).json(choice).token(&shop.buyer).send()
+    };
+    set(json!("x".repeat(201))).await.expect_invalid_fields(&["/note"]);
+    for (given, kept) in [(json!(" =1+1 "), json!("=1+1")), (Value::Null, json!("=1+1")), (json!(""), Value::Null)] {
+        set(given).await.expect(200);
+        assert_eq!(shop.ask("GET", &format!("/v1/me/sales/{order}")).await.expect(200).json()["note"], kept);
+        let export = shop.ask("GET", "/v1/me/sales.csv").await.expect(200).text;
+        assert_eq!(export.contains("\"'=1+1\""), !kept.is_null(), "{export}");
+    }
+}

@@ -128,3 +128,48 @@ async fn slots_are_checked_edited_while_selling_and_run_again_a_week_later() {
     let copied = ["place", "slot_day0", "slot_until0"].map(|field| value_of(&copy, PLANNER, field));
     assert_eq!(copied, ["Market <b>", "2026-12-05", "13:00"]);
 }
+
+#[tokio::test]
+async fn slots_may_end_at_midnight_and_keep_their_days_in_an_edit() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let slots = json!([{"starts_at": SATURDAY, "ends_at": "2026-11-30T17:00:00.000Z"}]);
+    let drop = json!({"product_id": "prd_live", "stock": 5, "pickup": {"place": "Market", "slots": slots}});
+    shop.add_drop("mira", "drp_menu", drop).await;
+    let edit = "/studio/drops/drp_menu/edit";
+    let stored = async || shop.get("", "/v1/drops/drp_menu").await["pickup"]["slots"][0].clone();
+    assert_error(&submit(&mut mira, edit, &[("slot_capacity0", "many")]).await, "slot_capacity0", "Enter 1 to");
+    submit(&mut mira, edit, &[("slot_capacity0", "12")]).await;
+    assert_eq!(stored().await, json!({"starts_at": SATURDAY, "ends_at": slots[0]["ends_at"], "capacity": 12}));
+    submit(&mut mira, edit, &[("slot_from0", "20:00"), ("slot_until0", "00:00")]).await;
+    assert_eq!(stored().await["ends_at"], "2026-11-29T00:00:00.000Z");
+}
+
+#[tokio::test]
+async fn todays_list_has_each_place_and_leaves_out_a_withdrawn_order() {
+    let shop = sample_shop().await;
+    for (name, place) in [("west", "Leipzig West"), ("halle", "Halle market"), ("gone", "Harbour")] {
+        let slots = json!([{"starts_at": "2026-11-20T08:00:00Z", "ends_at": "2026-11-28T11:00:00Z"}]);
+        let drop = json!({"product_id": "prd_live", "stock": 5, "pickup": {"place": place, "slots": slots}});
+        shop.add_drop("mira", &format!("drp_{name}"), drop).await;
+        let order = format!("ord_for{name}");
+        shop.reserve("ada", &order, &format!("drp_{name}"), 1).await;
+        let choice = json!({"name": "Ada Vogel", "starts_at": slots[0]["starts_at"], "note": "Sliced <b>"});
+        shop.call("ada", &format!("PUT /v1/orders/{order}/pickup"), choice).await;
+        shop.pay("ada", &order).await;
+    }
+    shop.finish_payments().await;
+    let notice = json!({"name": "Ada", "email": livedrop_test_shop::email("ada"), "order_id": "ord_forgone"});
+    shop.call("ada", "POST /v1/withdrawal_notices", notice).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let today = format!("{PICKUPS}?today=1");
+    for url in ["/studio", &today] {
+        let page = mira.get(url).await;
+        assert_has(&page, &["Leipzig West", "Halle market"]);
+        assert!(!page.text.contains("Harbour"), "{}", page.text);
+    }
+    assert_has(&mira.get(&today).await, &["Sliced &#60;b&#62;"]);
+    mira.submit_form("/studio/orders/ord_forhalle", PICKUPS, &[("no_show", "ord_forhalle")]).await;
+    assert!(!mira.get("/studio").await.text.contains("Halle market"));
+    assert_has(&mira.get(&today).await, &["No-shows: 1"]);
+}

@@ -161,3 +161,23 @@ async fn a_shared_parcel_has_one_address_and_one_label() {
     let result = import.body(labels.replace(",,,,,,", ",DHL,123,,,,")).send().await.expect(200).json();
     assert_eq!((&result["shipped"], &result["failed"]), (&json!(2), &json!([])));
 }
+
+#[tokio::test]
+async fn orders_with_different_notes_share_a_parcel_and_keep_them() {
+    let shop = Shop::at_version(6).await.with_winter_kiln().await;
+    let first = shop.sell_cart(1).await;
+    let mut with_note = address("Eve", "DE");
+    with_note["note"] = json!("Leave it next door");
+    let own = format!("/v1/orders/{first}/address");
+    shop.node.call("PUT", &own).json(with_note).token(&shop.buyer).send().await.expect(200);
+    let later = shop.sell_cart(2).await;
+    let correction = shop.node.call("PUT", &format!("/v1/me/sales/{later}/address")).token(&shop.creator);
+    assert_eq!(correction.json(address("Eva", "DE")).send().await.expect(200).json()["same_parcel"], json!([first]));
+
+    let sale = shop.json(&format!("/v1/me/sales/{first}")).await;
+    assert_eq!((&sale["note"], &sale["address"]), (&json!("Leave it next door"), &address("Eva", "DE")));
+    assert_eq!(shop.json(&own).await.get("note"), None, "earlier clients reject it");
+    assert_eq!(shop.json(&format!("{own}?with_note=true")).await["note"], sale["note"]);
+    let parcels = shop.get_as_creator(&format!("/v1/drops/{}/shipments.csv", shop.drop)).await.expect(200).text;
+    assert_eq!(parcels.matches("Leave it next door").count(), 1, "{parcels}");
+}
