@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Drop, SaleTerms};
+use super::{Drop, Phase, SaleTerms};
 use crate::{Country, Location, Region};
 
 /// A country or a region with its rates. [`Country::OTHER`] stands for every country without a destination of its own.
@@ -92,6 +92,35 @@ impl Drop {
     #[inline]
     pub fn added_tax_rate(&self, location: Option<Location>) -> Option<u32> {
         self.terms.as_ref().filter(|_| self.adds_tax())?.tax_rate(location).filter(|rate| *rate > 0)
+    }
+
+    /// Gives early access that has not opened the new shipping and tax rates of its main drop, unless it has its own.
+    pub(super) fn follow_rates(&mut self, unedited: &Drop, main: &Drop) {
+        if self.phase != Phase::Scheduled || !self.has_rates_of(unedited) || self.has_rates_of(main) {
+            return;
+        }
+        let was_paid = self.is_paid();
+        let terms = self.terms.get_or_insert_default();
+        terms.ships_to = main.destinations().to_vec();
+        terms.tax_rate = main.general_tax_rate();
+        self.options.tax_added = main.options.tax_added;
+        if self.is_paid() && !was_paid {
+            self.settlement.clone_from(&main.settlement);
+        }
+    }
+
+    fn has_rates_of(&self, other: &Drop) -> bool {
+        self.destinations() == other.destinations()
+            && self.general_tax_rate() == other.general_tax_rate()
+            && self.adds_tax() == other.adds_tax()
+    }
+
+    fn destinations(&self) -> &[Destination] {
+        self.terms.as_ref().map_or(&[], |terms| &terms.ships_to)
+    }
+
+    fn general_tax_rate(&self) -> Option<u32> {
+        self.terms.as_ref()?.tax_rate
     }
 }
 

@@ -83,8 +83,8 @@ fn fits(early: &Drop, main: &Drop) -> bool {
 }
 
 /// Keeps the linked drop in step with an edited one, which is not stored yet. The limit, the protection, the pickup
-/// and the end of early access follow the main drop, and cannot be changed on their own. So does its price, unless it has
-/// its own.
+/// and the end of early access follow the main drop, and cannot be changed on their own. So do its price and its rates,
+/// unless it has its own.
 ///
 /// Rejects: `BadEarlyAccess`, `PickupFixed`, `SkuTaken`, `EarlyItemLimit`, `LimitNotRaised`, `HasEntrants`. Emits
 /// `Edited` for the linked drop if it changes.
@@ -109,6 +109,9 @@ pub(super) fn follow_edit(
     add_missing_variants(tx, (edited, stock), (&before, &early_stock))?;
     let mut early = Drop { per_customer_limit: edited.per_customer_limit, ..before.clone() };
     early.follow_price(unedited, edited);
+    if Feature::Regions.is_active(tx)? {
+        early.follow_rates(unedited, edited);
+    }
     if early.stage() != Stage::Ended && Feature::MovedUnits.is_active(tx)? {
         early.follow_product_limits(&early_stock, unedited, edited)?;
     }

@@ -85,3 +85,25 @@ fn open_drop_can_only_gain_places() {
     assert_eq!(edit(|ships_to| ships_to[1].tax_rate = None), fixed);
     assert_eq!(edit(|ships_to| ships_to[2] = Destination::new(location("US-HI"), 2_000)), Ok(()));
 }
+
+#[test]
+fn early_access_gets_the_corrected_rates_of_its_main_drop() {
+    let mut machine = Machine::with_product();
+    machine.activate_latest_version();
+    let terms = NewTerms { ships_to: Some(destinations()[..1].to_vec()), ..NewTerms::default() };
+    let main = Schedule { starts_at: Some(machine.now.after_ms(20_000)), terms: Some(terms.clone()), ..drop(1) };
+    let early = Schedule {
+        starts_at: Some(machine.now.after_ms(10_000)),
+        terms: Some(NewTerms { code: Some([7; 16]), ..terms }),
+        main_drop_id: Some(main.drop_id),
+        ..drop(2)
+    };
+    machine.run(main).expect("the creator is allowed");
+    machine.run(early).expect("it starts first");
+    let terms = Some(NewTerms { ships_to: Some(destinations()), ..NewTerms::default() });
+    let options = DropOptions::default().tax_added(Some(true));
+    machine.run(Edit { terms, options, ..empty_edit() }).expect("it has not opened");
+    let early = drops::get(&machine.view, drop(2).drop_id).expect("in-memory reads do not fail").expect("it exists");
+    assert_eq!(early.added_tax_rate(Some(location("US-CA"))), Some(7_250));
+    assert_eq!(early.terms.map(|terms| terms.ships_to), Some(destinations()));
+}
