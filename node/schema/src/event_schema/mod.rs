@@ -12,7 +12,7 @@ pub use data::{add_refund, complete_fields, data, fields};
 pub use id::{id, parse_id};
 
 /// The types of all public events.
-pub const KINDS: [&str; 29] = [
+pub const KINDS: [&str; 30] = [
     "drop.scheduled",
     "drop.live",
     "drop.low_stock",

@@ -122,7 +122,7 @@ pub(super) fn swap(tx: &mut Tx, entry: &Entry, command: Swap) -> Result<Reply, A
 }
 
 fn require(holds: bool, refusal: SwapRefusal) -> Result<(), ApplyError> {
-    Ok(ensure(holds, Rejection::Swap(refusal))?)
+    ensure(holds, Rejection::Swap(refusal))
 }
 
 fn swappable_line<'a>(order: &'a Order, sku: &str, units: u32) -> Result<Line<'a>, ApplyError> {

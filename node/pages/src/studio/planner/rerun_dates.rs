@@ -30,7 +30,7 @@ pub fn suggest(form: &mut PlanForm, drop: &Drop, early: Option<&Drop>, now: Time
     // Without an end of its own, a drop that ships nothing ends with its last pickup.
     let end =
         drop.ends_at.as_deref().and_then(local).filter(|end| !drop.ships_to.is_empty() || Some(*end) != last_slot_end);
-    let draw = drop.draw.as_ref().and_then(|draw| local(&draw.closes_at));
+    let draw = drop.draw.as_ref().and_then(|draw| local(&draw.draw_at));
     let early_start = early.filter(|early| was_planned(early)).and_then(|early| local(&early.starts_at));
     let planned_start = was_planned(drop).then_some(start);
     let first_pickup = slots().next().and_then(|slot| local(&slot.starts_at));
