@@ -50,6 +50,10 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
             steps.push(step("now", t("order-payment"), detail));
             steps.push(step("later", t("order-confirmed"), ""));
         }
+        Confirmed if has_nothing_to_deliver(order) => {
+            steps.extend(payment("done", t("order-paid")));
+            steps.push(step("done", t("order-confirmed"), ""));
+        }
         Confirmed => {
             steps.extend(payment("done", t("order-paid")));
             steps.push(step("done", t("order-confirmed"), ""));
@@ -108,6 +112,12 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
     };
     steps.push(step("done", t("order-disputed"), disputed));
     steps
+}
+
+/// Whether all units that were to be shipped or collected were given up instead.
+fn has_nothing_to_deliver(order: &Order) -> bool {
+    order.lines.iter().any(|line| line.refunded_units.is_some())
+        && order.lines.iter().all(|line| line.owed_units.is_none() && line.delivered_units.is_none())
 }
 
 /// Whether the order has ended before the gateway said what became of its payment. If the card was charged, all of it is
