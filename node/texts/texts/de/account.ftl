@@ -298,7 +298,7 @@ inbox-order-expired = Deine Reservierung von <b dir="auto">{ $product }</b> ist 
 inbox-order-cancelled = <b dir="auto">{ $product }</b> wurde storniert
 inbox-order-refunded = <b dir="auto">{ $product }</b> wurde erstattet
 inbox-order-partially-refunded = <b dir="auto">{ $product }</b> wurde teilweise erstattet
-inbox-order-shipped = <b dir="auto">{ $product }</b> wurde versendet
+inbox-order-shipped = Ein Paket deiner Bestellung von <b dir="auto">{ $product }</b> wurde versendet
 inbox-waitlist-offered = <b dir="auto">{ $product }</b> ist wieder da und für dich reserviert
 inbox-update = Es gibt Neues zu <b dir="auto">{ $product }</b>
 

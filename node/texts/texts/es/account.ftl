@@ -294,7 +294,7 @@ inbox-order-expired = Tu reserva de <b dir="auto">{ $product }</b> ha caducado
 inbox-order-cancelled = Tu pedido de <b dir="auto">{ $product }</b> se ha cancelado
 inbox-order-refunded = Tu pedido de <b dir="auto">{ $product }</b> se ha reembolsado
 inbox-order-partially-refunded = <b dir="auto">{ $product }</b> se ha reembolsado parcialmente
-inbox-order-shipped = <b dir="auto">{ $product }</b> se ha enviado
+inbox-order-shipped = Se ha enviado un paquete de tu pedido de <b dir="auto">{ $product }</b>
 inbox-waitlist-offered = Es tu turno: tienes una reserva de <b dir="auto">{ $product }</b>
 inbox-update = Hay novedades de <b dir="auto">{ $product }</b>
 
