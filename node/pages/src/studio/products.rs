@@ -30,9 +30,6 @@ pub struct ProductParams {
     status: String,
     #[serde(skip_serializing_if = "String::is_empty")]
     cursor: String,
-    /// In the picker: the drop whose terms are copied.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    from: String,
     /// Present after a product was deleted.
     #[serde(skip_serializing)]
     deleted: Option<String>,
@@ -144,26 +141,16 @@ async fn load(context: &RequestContext, params: ProductParams, path: &'static st
         .build();
     let found = context.api().get(op::ListOwnProducts::new().with_query(query)).await?;
     let is_picker = path == PICKER;
-    let from = given(&params.from).map(|id| format!("&from={}", format::percent_encode(&id))).unwrap_or_default();
-    let row = |product: Product| {
-        ProductRow {
-            url: if is_picker && is_unfinished(&product) && from.is_empty() {
-                // The table asks for the price, which the form of one product would take to be 0.
-                format!("{PICKER}?pick={}", product.id)
-            } else if is_picker {
-                format!("{PICKER}?product={}{from}", product.id)
-            } else {
-                format!("{LIST}/{}", product.id)
-            },
-            thumbnail: ProductImage::of(&product).url(160),
-            price: format::money(&product.price),
-            is_draft: product.draft,
-            sold: product.units.as_ref().and_then(sold_text),
-            is_sold: product.units.as_ref().is_some_and(|units| units.sold > 0 && units.drops.is_empty()),
-            places: product.units.iter().flat_map(|units| &units.drops).map(Place::of).collect(),
-            name: product.name,
-            id: product.id,
-        }
+    let row = |product: Product| ProductRow {
+        url: if is_picker { format!("{PICKER}?product={}", product.id) } else { format!("{LIST}/{}", product.id) },
+        thumbnail: ProductImage::of(&product).url(160),
+        price: format::money(&product.price),
+        is_draft: product.draft,
+        sold: product.units.as_ref().and_then(sold_text),
+        is_sold: product.units.as_ref().is_some_and(|units| units.sold > 0 && units.drops.is_empty()),
+        places: product.units.iter().flat_map(|units| &units.drops).map(Place::of).collect(),
+        name: product.name,
+        id: product.id,
     };
     let rows = found.items.into_iter().map(row).collect();
     let more = found.next_cursor.map(|cursor| ProductParams { cursor, ..params.clone() }.url(path));
