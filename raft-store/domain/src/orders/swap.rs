@@ -11,6 +11,9 @@ pub(crate) struct LineSwap<'a> {
     pub units: u32,
     /// Those of them that were delivered, and have come back.
     pub returned_units: u32,
+    /// Units of the new item that were refunded after their delivery. They stop counting as delivered, or they would stand
+    /// for the new units, which would then never be shipped.
+    pub returned_earlier: u32,
 }
 
 impl Order {
@@ -44,6 +47,7 @@ impl Order {
             old + 1
         });
         lines[new].quantity += swap.units;
+        lines[new].delivered_units = lines[new].delivered_units.map(|units| units - swap.returned_earlier);
         // A collected order has no further pickup, so its units change hands at the counter.
         if self.collected_at().is_some() {
             *lines[new].delivered_units.get_or_insert_default() += swap.returned_units;

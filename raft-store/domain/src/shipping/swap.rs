@@ -98,7 +98,14 @@ pub(super) fn swap(tx: &mut Tx, entry: &Entry, command: Swap) -> Result<Reply, A
 
     let (new_product_id, _) = drop.product_and_price(new_item.into());
     let returned_units = units.saturating_sub(line.undelivered_units());
-    let swapped = order.with_swap(&LineSwap { sku: &sku, new_sku: &new_sku, new_product_id, units, returned_units });
+    let returned_earlier =
+        order.line(&new_sku).map_or(0, |line| line.delivered_units.saturating_sub(line.units_left()));
+    let line_swap = LineSwap { sku: &sku, new_sku: &new_sku, new_product_id, units, returned_units, returned_earlier };
+    let swapped = order.with_swap(&line_swap);
+    let returned = [
+        LineUnits { sku: sku.clone(), units: returned_units },
+        LineUnits { sku: new_sku.clone(), units: returned_earlier },
+    ];
     let lines_max = if drop.has_cart() { LINES_MAX } else { 1 };
     require(swapped.lines().count() <= lines_max, SwapRefusal::TooManyLines)?;
     if let Some(limit) = drop.product_limit(new_item.into()).filter(|_| new_product_id != line.product_id) {
@@ -113,8 +120,8 @@ pub(super) fn swap(tx: &mut Tx, entry: &Entry, command: Swap) -> Result<Reply, A
     let earlier = corrections::corrections(tx, order_id)?;
     corrections::record(tx, entry, order_id, earlier, CorrectionKind::Swap { sku: sku.clone(), new_sku, units })?;
     // No rejections from here on.
-    if is_sent_again {
-        take_back(tx, &order, &sku, returned_units)?;
+    if returned_units + returned_earlier > 0 && order.shipping.is_some() {
+        take_back(tx, &order, returned)?;
     }
     drops::swap_items(tx, entry, drop.id, &item_swap)?;
     orders::record_correction(tx, entry, swapped, Event::Swapped);
@@ -145,7 +152,7 @@ fn has_same_price(drop: &Drop, swap: &ItemSwap, line: &Line, joined: Option<Line
 
 /// Removes units that have come back from the shipments of an order, newest first, so that these keep adding up to its
 /// delivered units.
-fn take_back(tx: &mut Tx, order: &Order, sku: &str, mut units: u32) -> Result<(), FatalError> {
+fn take_back(tx: &mut Tx, order: &Order, mut returned: [LineUnits; 2]) -> Result<(), FatalError> {
     let mut shipments = table::shipments(tx, order.id)?;
     if !order.counts_delivered_units() {
         // It was shipped before state version 6, when the first shipment stood for the whole order.
@@ -156,10 +163,11 @@ fn take_back(tx: &mut Tx, order: &Order, sku: &str, mut units: u32) -> Result<()
         }
     }
     for lines in shipments.iter_mut().rev().filter_map(|shipment| shipment.lines.as_mut()) {
-        for line in lines.iter_mut().filter(|line| line.sku == sku) {
-            let taken = units.min(line.units);
+        for line in lines.iter_mut() {
+            let Some(left) = returned.iter_mut().find(|left| left.sku == line.sku) else { continue };
+            let taken = left.units.min(line.units);
             line.units -= taken;
-            units -= taken;
+            left.units -= taken;
         }
         lines.retain(|line| line.units > 0);
     }

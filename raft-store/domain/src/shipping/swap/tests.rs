@@ -4,6 +4,7 @@ use super::*;
 use crate::drops::{NewItem, NewTerms, Schedule};
 use crate::orders::testing::{cart, charge, counts, lines, shop};
 use crate::orders::{MovementKind, Unlock};
+use crate::payments::{ItemizedRefund, RefundItems};
 use crate::shipping::{NewParcel, Ship};
 use crate::state_machine::testing::{Machine, change_status, drop, terms};
 use crate::{DropId, Rejection as AnyRejection};
@@ -116,6 +117,25 @@ fn shipped_unit_is_swapped_after_the_end_and_shipped_again() {
     let to_deliver: Vec<u32> = order.lines().map(|line| line.units_to_deliver()).collect();
     assert_eq!(to_deliver, [0, 1]);
     assert!(order.awaits_parcel());
+}
+
+#[test]
+fn unit_is_shipped_although_its_new_line_had_a_delivered_one_refunded() {
+    let mut machine = with_order(Schedule { terms: Some(terms()), ..sizes(3) }, 2);
+    swap(&mut machine, "a", "b", 1, true).expect("b is left");
+    machine.run(Ship { creator_id: CREATOR, parcels: vec![NewParcel::new(ORDER, "DHL", None)] }).expect("it is paid");
+    let refund = ItemizedRefund {
+        order_id: ORDER,
+        creator_id: Some(CREATOR),
+        items: RefundItems::default(),
+        restock: false,
+        expected_refundable: None,
+        lines: Some(vec![LineUnits { sku: "b".into(), units: 1 }]),
+        expected_amount: None,
+    };
+    machine.run(refund).expect("it has come back");
+    swap(&mut machine, "a", "b", 1, true).expect("b is left");
+    assert_eq!(machine.order(1).units_to_deliver(), 1);
 }
 
 #[test]
