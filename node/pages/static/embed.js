@@ -226,7 +226,7 @@
     /** @type {Map<string, typeof items>} */
     const tiles = new Map();
     for (const item of items) {
-      const key = `${item.product_id} ${item.picture_id}`;
+      const key = `${item.product_id} ${item.picture_id} ${item.image_url}`;
       if (!tiles.get(key)?.push(item)) tiles.set(key, [item]);
     }
     // What can be bought comes first, if not all fit.

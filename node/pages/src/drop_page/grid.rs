@@ -65,7 +65,7 @@ struct Pick<'a> {
 pub fn tiles(items: &[ItemDetails]) -> Vec<Vec<usize>> {
     let (mut tiles, mut places) = (Vec::<Vec<usize>>::new(), HashMap::new());
     for (index, item) in items.iter().enumerate().filter(|(_, item)| !item.taken_down) {
-        let place = *places.entry((&item.product_id, &item.picture_id)).or_insert(tiles.len());
+        let place = *places.entry((&item.product_id, &item.picture_id, &item.image_url)).or_insert(tiles.len());
         match tiles.get_mut(place) {
             Some(tile) => tile.push(index),
             None => tiles.push(vec![index]),

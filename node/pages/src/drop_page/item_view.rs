@@ -65,7 +65,7 @@ impl ItemView {
         };
         let Some(mut product) = product else { return Ok(None) };
         product.pictures.sort_by_key(|id| Some(id) != item.picture_id.as_ref());
-        if item.picture_id.is_none() && (!has_one_tile || chosen.is_some()) {
+        if item.picture_id.is_none() {
             lead_with(&mut product, item.image_url.as_deref());
         }
         let is_of_product = |other: &usize| listing.items[*other].product_id == item.product_id;

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use askama::Template;
 use askama::filters::HtmlSafe;
+use livedrop_proto::input::is_displayable;
 use livedrop_proto::rest::items::{ITEMS_MAX, ItemDetails};
 use livedrop_proto::rest::models::Product;
 use livedrop_texts::t;
@@ -133,13 +134,23 @@ impl ItemRow {
         let variants = product.variants.iter().map(|variant| {
             let price = plain_amount(variant.price.as_ref().unwrap_or(&product.price));
             let mut own = row.clone().with(Cell::Variant, &variant.name).with(Cell::Price, price);
-            if let Some(url) = variant.image_url.as_ref().filter(|url| url.len() <= IMAGE_URL_MAX) {
-                own.image.clone_from(url);
-                own.pictures.clear();
+            let is_of_other = |url: &String| product.variants.iter().any(|other| other.image_url.as_ref() == Some(url));
+            if variant.image_url.is_some() || is_of_other(&own.image) {
+                own.show_link(variant.image_url.as_deref());
             }
             own
         });
         variants.collect()
+    }
+
+    /// Shows the image of its variant, or none, in place of that of its product.
+    pub fn show_link(&mut self, url: Option<&str>) {
+        if let Some(url) = url.filter(|url| url.len() <= IMAGE_URL_MAX && is_displayable(url)) {
+            url.clone_into(&mut self.image);
+            self.pictures.clear();
+        } else if !self.image.starts_with('/') {
+            self.image.clear();
+        }
     }
 
     /// A one-off piece that has yet to be named.

@@ -133,6 +133,9 @@ pub async fn rows_of(context: &RequestContext, drop: &Drop) -> Result<Vec<DropRo
         let can_be_sold = !details.taken_down && product.is_some_and(|product| !product.retired);
         let mut row = product.map(ItemRow::of).unwrap_or_default();
         (row.product, row.sku, row.origin) = (details.product_id.clone(), item.sku.clone(), Origin::Catalog);
+        if details.picture_id.is_none() {
+            row.show_link(details.image_url.as_deref());
+        }
         row.picture = details.picture_id.clone().filter(|id| row.pictures.first() != Some(id)).unwrap_or_default();
         let row = row
             .with(Cell::Name, &details.name)
