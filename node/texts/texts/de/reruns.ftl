@@ -48,5 +48,5 @@ rerun-moved = Stücke sind schon an <a href="/studio/drops/{ $drop }">{ $name }<
 rerun-sold-pieces = Diese Einzelstücke sind verkauft und fehlen deshalb: { $names }.
 rerun-pieces-on-sale = Diese Einzelstücke sind noch in jenem Drop und fehlen deshalb: { $names }.
 rerun-more-pieces = { $names } und { $count } weitere
-rerun-dates = Alle Termine sind gemeinsam verschoben. Wenn du den Start oder den ersten Abholtag änderst, wandern die Termine mit, die du nicht änderst.
+rerun-dates = Die Termine für das nächste Mal sind eingetragen. Wenn du den Start oder den ersten Abholtag änderst, wandern die Termine mit, die du nicht änderst.
 rerun-error-moved = Nichts wurde veröffentlicht: Seit du diese Seite geöffnet hast, sind einige dieser Stücke an einen anderen Drop gegangen.

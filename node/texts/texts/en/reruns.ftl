@@ -48,5 +48,5 @@ rerun-moved = Units have already moved to <a href="/studio/drops/{ $drop }">{ $n
 rerun-sold-pieces = These one-off pieces were sold, and are left out: { $names }.
 rerun-pieces-on-sale = These one-off pieces are still in that drop, and are left out: { $names }.
 rerun-more-pieces = { $names } and { $count } more
-rerun-dates = Its dates have moved ahead together. If you change the opening or the first pickup day, the dates that you leave alone move with it.
+rerun-dates = The dates are filled in for the next run. If you change the opening or the first pickup day, the dates that you leave alone move with it.
 rerun-error-moved = Nothing was published: some of these units have moved to another drop since you opened this page.

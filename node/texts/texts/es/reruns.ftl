@@ -56,5 +56,5 @@ rerun-moved = Ya han pasado unidades a <a href="/studio/drops/{ $drop }">{ $name
 rerun-sold-pieces = Estas piezas únicas se vendieron y no se incluyen: { $names }.
 rerun-pieces-on-sale = Estas piezas únicas siguen en ese drop y no se incluyen: { $names }.
 rerun-more-pieces = { $names } y { $count } más
-rerun-dates = Todas las fechas se han movido juntas. Si cambias el inicio o el primer día de recogida, las fechas que no toques se mueven también.
+rerun-dates = Las próximas fechas ya están puestas. Si cambias el inicio o el primer día de recogida, las fechas que no toques se mueven también.
 rerun-error-moved = No se ha publicado nada: desde que abriste esta página, algunas de estas unidades han pasado a otro drop.

@@ -56,5 +56,5 @@ rerun-moved = Des exemplaires sont déjà passés dans <a href="/studio/drops/{ 
 rerun-sold-pieces = Ces pièces uniques ont été vendues et ne sont pas reprises : { $names }.
 rerun-pieces-on-sale = Ces pièces uniques sont encore dans ce drop et ne sont pas reprises : { $names }.
 rerun-more-pieces = { $names } et { $count } de plus
-rerun-dates = Toutes les dates ont été décalées ensemble. Si vous changez l'ouverture ou le premier jour de retrait, les dates auxquelles vous ne touchez pas suivent.
+rerun-dates = Les prochaines dates sont déjà remplies. Si vous changez l'ouverture ou le premier jour de retrait, les dates auxquelles vous ne touchez pas suivent.
 rerun-error-moved = Rien n'a été publié : certains de ces exemplaires sont passés dans un autre drop depuis l'ouverture de cette page.

@@ -8,6 +8,7 @@ use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
 use livedrop_bridge::reruns::Shift;
 use livedrop_proto::input::find_time_zone;
+use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
 
 use super::field::Field;
@@ -19,7 +20,7 @@ use crate::views::sale_terms;
 const DATES: [Field; 5] = [Field::Starts, Field::EarlyStarts, Field::Draws, Field::Ends, Field::ShipsBy];
 const SEPARATOR: &str = ",";
 
-/// Fills in the dates of a form that has the pickup rows of `drop`.
+/// Fills in the dates of a form that has the pickup rows of `drop`. One that was cancelled in time keeps its dates.
 pub fn suggest(form: &mut PlanForm, drop: &Drop, early: Option<&Drop>, now: Timestamp) {
     let zone = find_time_zone(sale_terms::zone(drop)).unwrap_or(TimeZone::UTC);
     let local = |at: &str| parse_time(at).map(|at| zone.to_datetime(at));
@@ -36,6 +37,7 @@ pub fn suggest(form: &mut PlanForm, drop: &Drop, early: Option<&Drop>, now: Time
     let first_pickup = slots().next().and_then(|slot| local(&slot.starts_at));
     let first = [early_start, planned_start, draw, end, first_pickup].into_iter().flatten().min();
     let shift = match first.filter(|_| planned_start.is_some() || first_pickup.is_some()) {
+        Some(first) if drop.status == DropStatus::Cancelled && first > now => Shift::default(),
         Some(first) => Shift::weeks_ahead(first, now),
         None => Shift::between_starts(start, now),
     };
@@ -62,9 +64,14 @@ pub fn follow(form: &mut PlanForm, now: Timestamp) {
     let shown: Vec<&str> = parts.collect();
     let Some((shown_dates, shown_days)) = shown.split_at_checked(DATES.len()) else { return };
     let has_pickup = form.has(Field::Pickup);
-    let was_planned = !shown_dates[0].is_empty();
-    if form.is(Field::Start, "now") && form.is(Field::Starts, shown_dates[0]) {
+    let [shown_start, _, shown_draw, ..] = *shown_dates else { return };
+    let was_planned = !shown_start.is_empty();
+    // A time that the seller has not typed must not contradict what they have chosen.
+    if form.is(Field::Start, "now") && form.is(Field::Starts, shown_start) {
         form.set(Field::Starts, "");
+    }
+    if !form.is(Field::Mode, "draw") && form.is(Field::Draws, shown_draw) {
+        form.set(Field::Draws, "");
     }
     let new_start = if form.has(Field::Starts) {
         form.get(Field::Starts).parse().ok()
@@ -93,9 +100,9 @@ pub fn follow(form: &mut PlanForm, now: Timestamp) {
         };
         form.set(field, moved.unwrap_or_default());
     }
-    for ([day, ..], shown) in form.slots.rows.iter_mut().zip(shown_days) {
-        if day.trim() == *shown {
-            *day = moved_day(shown, for_pickup).unwrap_or_default();
+    for [day, ..] in &mut form.slots.rows {
+        if shown_days.contains(&day.trim()) {
+            *day = moved_day(day.trim(), for_pickup).unwrap_or_default();
         }
     }
     remember(form, for_start.with_start(old_start));
