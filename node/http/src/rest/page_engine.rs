@@ -10,7 +10,9 @@ use livedrop_bridge::engine::{
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::notifications::InboxQuery;
-use livedrop_domain::{AccountId, FatalError, View, accounts, draws, follows, messaging, orders, pictures, waitlist};
+use livedrop_domain::{
+    AccountId, FatalError, Feature, View, accounts, draws, follows, messaging, orders, pictures, waitlist,
+};
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
 use livedrop_texts::text;
