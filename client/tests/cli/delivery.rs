@@ -158,3 +158,27 @@ async fn parcels_are_exported_and_imported() {
     assert_eq!((ended.code, &sum["shipped"], &sum["known"]), (0, &json!(1), &json!(1_000)), "{ended:?}");
     assert_eq!(cluster.count("POST /v1/drops/drp_1/shipments") - before, 2);
 }
+
+#[tokio::test]
+async fn an_order_is_shipped_in_two_parcels() {
+    let (cluster, shell) = shipping_shop().await;
+    buy_parcel(&cluster, "ord_1", 3).await;
+    let ship = "order ship ord_1 --token ada --carrier DHL";
+    let too_many = shell.run(&format!("{ship} --line default=4")).await;
+    assert!(too_many.code != 0 && too_many.stderr.contains("still to be shipped"), "{too_many:?}");
+    let first = shell.run(&format!("{ship} --line default=1")).await;
+    assert!(first.stdout.contains("1 × default"), "{first:?}");
+    let rest = shell.run("drop parcels drp_1 --csv - --token ada").await;
+    assert!(rest.stdout.contains("\"default\",2,"), "{rest:?}");
+    let second = shell.run(ship).await;
+    assert!(second.stdout.contains("2 × default"), "{second:?}");
+}
+
+#[tokio::test]
+async fn an_item_has_its_own_shipping_or_none() {
+    let (_cluster, shell) = shipping_shop().await;
+    let line = "drop add-items drp_1 --item vase=1 --item pattern=9 --token ada --item-postage vase=15";
+    assert_eq!(shell.run(&format!("{line} --item-postage pattern=much")).await.code, 2);
+    let added = shell.run(&format!("{line} --item-postage pattern=none")).await;
+    assert!(added.stdout.contains("shipping 15.00 EUR") && added.stdout.contains("no shipping"), "{added:?}");
+}

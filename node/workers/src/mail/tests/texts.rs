@@ -672,6 +672,25 @@ fn a_drop_of_many_items_is_announced_by_its_title_and_lowest_price() {
 }
 
 #[test]
+fn each_parcel_says_what_it_has_and_what_follows() {
+    let backend = shop();
+    backend.activate_version(6);
+    let order_id = reserve(&backend, 1);
+    pay(&backend, 1);
+    let ship = |number: &str| {
+        let lines = Some(vec![orders::LineUnits { sku: "default".into(), units: 1 }]);
+        let parcel = NewParcel { lines, ..NewParcel::new(order_id, "DHL", Some(number.into())) };
+        backend.execute(Ship { creator_id: CREATOR, parcels: vec![parcel] });
+        text(&backend, &mail(Kind::Shipped, buyer(1), Some(order_id))).unwrap()
+    };
+    let first = ship("001");
+    assert!(first.starts_with("Partly shipped: Lamp"), "{first}");
+    assert!(first.contains("DHL: 001\nIn this parcel: 1 × Lamp\nStill to come: 1 × Lamp\n"), "{first}");
+    let second = ship("002");
+    assert!(second.contains("The rest of your order is on its way.") && !second.contains("Still to come"), "{second}");
+}
+
+#[test]
 fn receipt_and_refund_list_their_lines() {
     let backend = shop();
     let (drop_id, order_id, buyer_id) = (add_collection(&backend), OrderId::from_u128(1), buyer(1));
