@@ -31,7 +31,7 @@ use crate::view::{DropView, OrderView, View};
 
 type Rule = fn(&Moment, &mut Vec<Finding>);
 
-const SUBJECTS: [&[Rule]; 12] = [
+const SUBJECTS: [&[Rule]; 13] = [
     stock::RULES,
     copies::RULES,
     fairness::RULES,
