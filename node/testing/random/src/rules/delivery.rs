@@ -146,7 +146,7 @@ fn shipped_is_packed(moment: &Moment, findings: &mut Vec<Finding>) {
 fn shipped_as_chosen(moment: &Moment, findings: &mut Vec<Finding>) {
     let Step::AfterSale { action, .. } = moment.step else { return };
     let Some(before) = moment.order_before().filter(|order| order.shipping.is_some()) else { return };
-    let Some(after) = moment.after.order(&before.id).filter(|_| moment.act.is_accepted()) else { return };
+    let Some(after) = moment.after.order(&before.id).filter(|_| moment.act.refusal.is_none()) else { return };
     for line in &before.lines {
         let chosen = match action {
             AfterSale::Deliver => line.units_to_deliver(),

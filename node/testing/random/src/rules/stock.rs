@@ -84,7 +84,7 @@ fn unit_is_in_one_place(moment: &Moment, findings: &mut Vec<Finding>) {
         }
         for (sku, made) in made {
             let drops = moment.after.drops.values().filter(|drop| moment.memory.drops[&drop.label].shelf == *shelf);
-            let promised: u64 = drops.map(|drop| promised_units(moment, drop, sku)).sum();
+            let promised: u64 = drops.map(|drop| promised_units(drop, sku)).sum();
             if promised > *made {
                 let text = format!("the seller has made {made} {sku}, and {promised} are delivered, owed or for sale");
                 findings.push(UNIT_IN_ONE_PLACE.broken_in(first, text));
@@ -94,7 +94,7 @@ fn unit_is_in_one_place(moment: &Moment, findings: &mut Vec<Finding>) {
 }
 
 /// The units of an item that buyers of a drop have, are owed, hold or can buy.
-fn promised_units(moment: &Moment, drop: &DropView, sku: Sku) -> u64 {
+fn promised_units(drop: &DropView, sku: Sku) -> u64 {
     let for_sale = drop.item(sku).filter(|_| !drop.is_over()).map_or(0, |item| item.available);
     let in_orders = drop.orders.iter().map(|order| {
         let is_open = order.is_held() || order.status == OrderStatus::Confirmed;
