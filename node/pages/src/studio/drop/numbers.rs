@@ -6,7 +6,7 @@ use livedrop_proto::rest::Money;
 use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStats, Item, SalesMinute};
 use livedrop_proto::rest::entries::DetailedStats;
 use livedrop_proto::rest::models::Drop;
-use livedrop_proto::rest::sales::SalesSummary;
+use livedrop_proto::rest::sales::{ItemSales, SalesSummary};
 use livedrop_texts::{t, text};
 
 use super::demand::Demand;
@@ -31,7 +31,7 @@ pub struct Numbers {
     drop: DropView,
     /// The names of the first items. Empty if it sells one product without variants.
     names: Vec<String>,
-    /// What these items have sold for, where that is anything.
+    /// What refunds have left of the sales of these items.
     amounts: Vec<Option<String>>,
     table_title: &'static str,
     /// Takes the place of sales until a drop with a waiting room opens.
@@ -62,13 +62,9 @@ impl Numbers {
         let is_plain = drop.item_details.is_empty() && matches!(&drop.items[..], [only] if only.sku == DEFAULT_SKU);
         let demand = Demand::of(drop, &waiting_per_item, is_plain);
         let named = if is_plain || demand.is_some() { 0 } else { drop.items.len().min(VARIANTS_MAX) };
-        let sales = summary.as_ref().and_then(|summary| summary.items.as_deref()).unwrap_or_default();
-        let amount_of = |item: &Item| {
-            let sales = sales.iter().find(|sales| sales.sku == item.sku && sales.amount.amount > 0)?;
-            Some(format::money(&sales.amount))
-        };
+        let sales = summary.as_ref().and_then(|summary| summary.items.as_deref());
         Ok(Numbers {
-            amounts: drop.items.iter().take(named).map(amount_of).collect(),
+            amounts: stats.items.iter().take(named).map(|item| after_refunds(item, sales?)).collect(),
             names: (0..named).map(|index| item_name(drop, index)).collect(),
             table_title: t(super::items::title(drop)),
             drop: early_access::view(drop, Some(&stats), now),
@@ -98,6 +94,16 @@ impl Numbers {
 pub fn charged(stats: &DropStats, currency: &str) -> Money {
     let sum = |amounts: &[Money]| amounts.iter().map(|money| money.amount).sum::<u64>();
     Money { amount: sum(&stats.revenue).saturating_sub(sum(&stats.refunded)), currency: currency.to_owned() }
+}
+
+/// `1 refunded · €40`. Refunded units count as sold in the stock unless they were restocked.
+fn after_refunds(item: &Item, sales: &[ItemSales]) -> Option<String> {
+    let sales = sales.iter().find(|sales| sales.sku == item.sku);
+    let refunded = item.sold.saturating_sub(sales.map_or(0, |sales| sales.units));
+    let refunded = (refunded > 0).then(|| text("sales-units-refunded").with("count", refunded).to_string());
+    let amount = sales.filter(|sales| sales.amount.amount > 0).map(|sales| format::money(&sales.amount));
+    let parts: Vec<String> = refunded.into_iter().chain(amount).collect();
+    (!parts.is_empty()).then(|| parts.join(" · "))
 }
 
 /// The units sold in each minute, the current one last.

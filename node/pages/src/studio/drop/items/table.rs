@@ -57,6 +57,8 @@ pub struct ListedItem {
     waiting: u64,
     /// What it has sold for, after refunds. Only for the creator.
     revenue: Option<Money>,
+    /// The sold units that were refunded and not restocked. Only for the creator.
+    refunded: u64,
 }
 
 impl<'a> Listed<'a> {
@@ -75,6 +77,7 @@ impl<'a> Listed<'a> {
                 counts,
                 waiting: waiting_per_item.get(index).copied().filter(|_| is_open(drop)).unwrap_or_default(),
                 revenue: None,
+                refunded: 0,
             });
         }
         Ok(Listed { drop, items })
@@ -83,10 +86,12 @@ impl<'a> Listed<'a> {
     /// As [`load`](Self::load), for the drop's creator.
     pub async fn with_revenue(context: &RequestContext, drop: &'a Drop) -> Result<Self, PageError> {
         let (mut listed, summary) = tokio::try_join!(Listed::load(context, drop), revenue::of_drop(context, &drop.id))?;
-        let sales = summary.and_then(|summary| summary.items).unwrap_or_default();
-        let mut amounts: HashMap<String, Money> = sales.into_iter().map(|sales| (sales.sku, sales.amount)).collect();
+        let Some(sales) = summary.and_then(|summary| summary.items) else { return Ok(listed) };
+        let by_sku: HashMap<&str, _> = sales.iter().map(|sales| (sales.sku.as_str(), sales)).collect();
         for item in &mut listed.items {
-            item.revenue = amounts.remove(&item.details.sku).filter(|money| money.amount > 0);
+            let sales = by_sku.get(item.details.sku.as_str());
+            item.revenue = sales.map(|sales| sales.amount.clone()).filter(|money| money.amount > 0);
+            item.refunded = item.counts.sold.saturating_sub(sales.map_or(0, |sales| sales.units));
         }
         Ok(listed)
     }
@@ -112,12 +117,12 @@ impl ListedItem {
         if !is_editable {
             parts.push(format::money(&self.details.price));
         }
+        let sold = self.counts.sold - self.refunded;
         parts.push(match &self.revenue {
-            Some(sum) => {
-                text("table-sold-for").with("count", self.counts.sold).with("amount", format::money(sum)).to_string()
-            }
-            None => counted("edition-sold", self.counts.sold),
+            Some(sum) => text("table-sold-for").with("count", sold).with("amount", format::money(sum)).to_string(),
+            None => counted("edition-sold", sold),
         });
+        parts.extend((self.refunded > 0).then(|| counted("sales-units-refunded", self.refunded)));
         if !drop.is_timed_edition() {
             parts.push(counted(if is_open(drop) { "stock-available" } else { "table-unsold" }, self.counts.available));
         }
