@@ -475,7 +475,6 @@ variants! { rejections of Rejection:
     Rejection::Drops(drops::Rejection::ItemTakenDown { .. }) => "drops::ItemTakenDown",
     Rejection::Drops(drops::Rejection::SkuTaken { .. }) => "drops::SkuTaken",
     Rejection::Drops(drops::Rejection::ItemLimit { .. }) => "drops::ItemLimit",
-    Rejection::Drops(drops::Rejection::ItemChange { .. }) => "drops::ItemChange",
     Rejection::Drops(drops::Rejection::TooManyItems) => "drops::TooManyItems",
     Rejection::Orders(orders::Rejection::ItemUnavailable) => "orders::ItemUnavailable",
     Rejection::Orders(orders::Rejection::ProductLimitReached { .. }) => "orders::ProductLimitReached",
@@ -504,6 +503,7 @@ variants! { rejections of Rejection:
     Rejection::Waitlist(waitlist::Rejection::UnavailablePick { .. }) => "waitlist::UnavailablePick",
     Rejection::Waitlist(waitlist::Rejection::PicksChanged) => "waitlist::PicksChanged",
     Rejection::Orders(orders::Rejection::EntrantsFirst { .. }) => "orders::EntrantsFirst",
+    Rejection::Drops(drops::Rejection::ItemChange { .. }) => "drops::ItemChange",
 }
 
 variants! { events of Event:
@@ -764,11 +764,11 @@ variants! { notice_kinds of notifications::Kind:
     notifications::Kind::PlaceCancelled => "place cancelled",
     notifications::Kind::PlaceEnded => "place ended",
     notifications::Kind::DrawCalledOff => "draw called off",
-    notifications::Kind::PlacePriceChanged => "place price changed",
     notifications::Kind::PlaceMoved => "place moved",
     notifications::Kind::PlaceSuspended => "place suspended",
     notifications::Kind::PlaceLost => "place lost",
     notifications::Kind::PickupRemoved => "pickup removed",
+    notifications::Kind::PlacePriceChanged => "place price changed",
     notifications::Kind::PickupMoved => "pickup moved",
     notifications::Kind::PickupSoon => "pickup soon",
     notifications::Kind::OrderSwapped => "order swapped",
