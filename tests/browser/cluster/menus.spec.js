@@ -67,7 +67,7 @@ const entry = (page, name) => page.locator(".pickups li", { hasText: name });
 test("the first menu fills a pickup time", async ({ newVisitor }) => {
   const baker = await phoneOf(newVisitor, "baker", "/studio/drops");
   await month.openPlanner(baker);
-  await month.fillRow(baker, 1, { name: "Rye loaf", price: 6.5, quantity: 20 });
+  await month.addItem(baker, { name: "Rye loaf", price: 6.5, quantity: 20 });
   await month.addItem(baker, { name: "Cinnamon bun", price: 3, quantity: 40 });
   await month.setTitle(baker, "First menu");
   await month.setDates(baker, { ends: `${day(2)}T18:00` });

@@ -64,6 +64,7 @@ fn callers(route: &str, operation: &Value) -> &'static str {
         [true, false, false, false] if route.starts_with("DELETE ") => "the account that has it",
         [true, false, false, false] => "the buyer",
         [true, false, false, true] => "the buyer, operators",
+        [true, true, false, false] => "the buyer, the creator",
         [true, true, false, true] => "the buyer, the creator, operators",
         [false, true, true, false] => "creators",
         [false, true, false, false] => "the creator",

@@ -8,7 +8,7 @@ use livedrop_domain::accounts::Right;
 use livedrop_domain::payments::{Command, Outcome, Report};
 use livedrop_domain::{AccountId, DAY_MS};
 use livedrop_http::auth::ApiKeyToken;
-use livedrop_http::rest::testing::needed_right;
+use livedrop_http::rest::testing::{alternative_right, needed_right};
 use serde_json::{Value, json};
 
 use crate::fixture::{Node, caller_limits, with_mail};
@@ -138,7 +138,10 @@ async fn each_right_opens_its_routes_and_no_other_is_open() {
     for held in RIGHTS {
         let key = text(&create(&node, &creator, json!({"name": held, "rights": [held]})).await, "key");
         for route in &routes {
+            let (method, template) = route.split_once(' ').expect("a method and a path");
+            let other = alternative_right(&method.parse().expect("a method"), template);
             let expected = match needed(route) {
+                _ if other.is_some_and(|right| right.name() == held) => None,
                 None => Some("No key can do this. Sign in.".to_owned()),
                 Some(right) if right.name() == held => None,
                 Some(right) => Some(format!("This key lacks the scope `{}`.", right.name())),

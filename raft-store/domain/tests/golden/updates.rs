@@ -3,8 +3,9 @@
 use livedrop_domain::messaging::{Kind, Mail};
 use livedrop_domain::notifications::{self, Reason};
 use livedrop_domain::payments::Outcome;
+use livedrop_domain::shipping::{SealedAddress, SetPickup};
 use livedrop_domain::state_machine::testing::{Machine, drop};
-use livedrop_domain::{Event, OrderId, codec, keys, waitlist};
+use livedrop_domain::{DAY_MS, Event, OrderId, Timestamp, codec, drops, keys, waitlist};
 
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::messaging::mail;
@@ -41,6 +42,34 @@ pub fn shop() -> Machine {
 fn rows_of_an_announcement_keep_their_keys_and_bytes() {
     let own = shop().view.0.into_iter().filter(|(key, _)| [keys::ANNOUNCEMENT, keys::KNOWN_LOSS].contains(&key[0]));
     check_bytes("rows-of-announcements.txt", own.map(|(key, value)| (hex(&key), value)).collect());
+}
+
+const PICKUP_STARTS: Timestamp = Timestamp(2 * DAY_MS);
+
+/// A shop with a paid order that is picked up the day after tomorrow.
+pub fn shop_with_pickup() -> Machine {
+    let mut machine = Machine::with_product();
+    machine.activate_latest_version();
+    let slots = vec![drops::Slot { starts_at: PICKUP_STARTS, ends_at: PICKUP_STARTS.after_ms(1) }];
+    let pickup = Box::new(drops::PickupTerms { place: "Market".into(), slots, capacities: None });
+    let options = drops::DropOptions::default().pickup(Some(pickup));
+    machine.run(drops::Schedule { ends_at: None, options, ..drop(1) }).expect("the creator may sell");
+    let order = machine.place(1, 1, 1).expect("there are five");
+    let name = SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 40] };
+    let choice = SetPickup { order_id: order.id, buyer_id: order.buyer_id, starts_at: PICKUP_STARTS, name };
+    machine.run(choice).expect("it is offered");
+    machine.pay(1, 1).expect("it has a slot");
+    machine.report(1, Outcome::Created { intent_id: "pi_1".into() }).expect("the attempt is current");
+    machine.report(1, Outcome::Succeeded).expect("the attempt is current");
+    machine
+}
+
+#[test]
+fn booking_and_reminder_keep_their_keys() {
+    let keys = shop_with_pickup().view.0.into_keys();
+    let own = keys.filter(|key| [keys::PICKUP_BOOKING, keys::PICKUP_REMINDER].contains(&key[0]));
+    let expected = [format!("d6{:032x}{:016x}{:032x}", 1, PICKUP_STARTS.0, 1), format!("d7{DAY_MS:016x}{:032x}", 1)];
+    assert_eq!(own.map(|key| hex(&key)).collect::<Vec<_>>(), expected);
 }
 
 fn join(machine: &Machine, buyer: u128) -> waitlist::Join {

@@ -20,6 +20,11 @@ pub fn needed(method: &Method, template: &str) -> Option<Right> {
     ROUTES.table.policy(method, template).scope
 }
 
+/// The scope that will do instead of the [`needed`] one, for a route that buyers and sellers share.
+pub fn alternative(method: &Method, template: &str) -> Option<Right> {
+    ROUTES.table.policy(method, template).other_scope
+}
+
 /// Rejects with 403 `missing_right` unless the caller is a person, or a key that may do this.
 pub async fn ensure(state: &AppState, identity: &Identity, request: &Parts) -> Result<(), Problem> {
     let Some(key) = identity.key else { return Ok(()) };

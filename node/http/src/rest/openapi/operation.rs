@@ -56,8 +56,10 @@ fn text(signature: &Signature, docs: &RouteDocs) -> String {
     if !docs.needs_token {
         return text;
     }
+    let other = rights::alternative(&signature.definition.method, signature.definition.path);
+    let or_other = other.map(|right| format!(" or `{}`", right.name())).unwrap_or_default();
     match rights::needed(&signature.definition.method, signature.definition.path) {
-        Some(right) => format!("{text}\n\nAn API key needs the scope `{}`.", right.name()),
+        Some(right) => format!("{text}\n\nAn API key needs the scope `{}`{or_other}.", right.name()),
         None => format!("{text}\n\nNot with an API key."),
     }
 }
