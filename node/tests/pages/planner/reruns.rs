@@ -36,17 +36,18 @@ async fn a_second_tab_and_a_second_press_link_to_where_the_pieces_are() {
     let second = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
     assert_eq!(stock_of(&second), json!([["Birch", 1], ["Cedar", 1]]));
 
-    let link = format!("href=\"/studio/drops/{}\"", id_of(&second));
+    shop.name("drp_second", id_of(&second));
+    let link = "href=\"/studio/drops/drp_second\"";
     let refused = fill(&mut mira, &stale, PLANNER, &[("title", "Spring kiln")]).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(refused.text.contains("Nothing was published") && refused.text.contains(&link), "{}", refused.text);
+    assert!(refused.text.contains("Nothing was published") && refused.text.contains(link), "{}", refused.text);
     assert_eq!(value_of(&refused, PLANNER, "title"), "Spring kiln");
     for url in [LEFT, SAME] {
         let page = mira.get(url).await.text;
-        assert!(page.contains(&link) && !page.contains("value=\"Birch\""), "{page}");
+        assert!(page.contains(link) && !page.contains("value=\"Birch\""), "{page}");
     }
     let products = mira.get("/studio/products?q=mug").await.text;
-    assert!(products.contains("1 sold") && products.contains("2 on sale in") && products.contains(&link), "{products}");
+    assert!(products.contains("1 sold") && products.contains("2 on sale in") && products.contains(link), "{products}");
 }
 
 #[tokio::test]

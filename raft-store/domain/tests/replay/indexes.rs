@@ -101,6 +101,11 @@ fn drops(view: &MemView) -> CheckResult {
         if has_shares && !drop.sold_out && drop.waitlisted_items.iter().flatten().any(is_kept) {
             continue;
         }
+        // Giving units to early access or to a rerun sells none.
+        let has_given_units = drop.main_drop_id.is_none() && drop.moved_units.is_some();
+        if has_given_units && drop.phase != Phase::Live && !drop.sold_out {
+            continue;
+        }
         prop_assert_eq!(drop.sold_out, left == 0, "{} has {} units for sale", drop.id, left);
     }
     Ok(())
