@@ -271,8 +271,8 @@ async fn a_drop_says_where_it_is_sent_and_what_tax_it_includes() {
     edit(wrong).send().await.expect_invalid_fields(&[
         "/ships_to/0/country",
         "/ships_to/1/postage/currency",
-        "/ships_to/2/tax_percent",
         "/ships_to/2/country",
+        "/ships_to/2/tax_percent",
         "/ships_by",
         "/tax_percent",
         "/seller",

@@ -41,7 +41,7 @@ async fn defaults_are_set_corrected_and_removed() {
     let page =
         submit(&mut mira, DEFAULTS, &[("country0", "Schweiz"), ("postage0", "9"), ("intent", "rates-add")]).await;
     let refused = fill(&mut mira, &page, DEFAULTS, &[("tax0", "0"), ("country1", "CH"), ("postage1", "24.90")]).await;
-    assert_error(&refused, "country1", "already listed");
+    assert_error(&refused, "country1", "is the same place as");
     let saved = fill(&mut mira, &refused, DEFAULTS, &[("country1", "Rest of world")]).await;
     assert!(mira.get(saved.location()).await.text.contains("Defaults saved."));
     let ships_to = json!([{"country": "CH", "postage": euros(900), "tax_percent": "0"}, {"country": "ZZ", "postage": euros(2_490)}]);
