@@ -11,6 +11,7 @@ use livedrop_texts::{t, text};
 use serde::{Deserialize, Serialize};
 
 use crate::render::format;
+use crate::render::html::{self, HtmlText};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -82,19 +83,19 @@ struct ProductRow {
 /// A drop that has units of a product.
 struct Place {
     drop_id: String,
-    text: String,
+    text: HtmlText,
 }
 
 impl Place {
     fn of(place: &UnitsInDrop) -> Self {
         let said = match (place.units, place.status) {
-            (None, _) => text("catalog-in-edition"),
-            (Some(units), DropStatus::Upcoming) => text("catalog-planned").with("count", units),
-            (Some(units), DropStatus::Paused) => text("catalog-paused").with("count", units),
-            (Some(units), DropStatus::Live | DropStatus::SoldOut) => text("catalog-on-sale").with("count", units),
-            (Some(units), DropStatus::Ended | DropStatus::Cancelled) => text("catalog-left").with("count", units),
+            (None, _) => html::t("catalog-in-edition"),
+            (Some(units), DropStatus::Upcoming) => html::t("catalog-planned").with("count", units),
+            (Some(units), DropStatus::Paused) => html::t("catalog-paused").with("count", units),
+            (Some(units), DropStatus::Live | DropStatus::SoldOut) => html::t("catalog-on-sale").with("count", units),
+            (Some(units), DropStatus::Ended | DropStatus::Cancelled) => html::t("catalog-left").with("count", units),
         };
-        Place { drop_id: place.drop_id.clone(), text: said.with("drop", &place.name).to_string() }
+        Place { drop_id: place.drop_id.clone(), text: said.with("drop", &place.name) }
     }
 }
 

@@ -32,7 +32,7 @@ async fn a_second_tab_and_a_second_press_link_to_where_the_pieces_are() {
     let shop = ended_kiln().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let stale = mira.get(SAME).await;
-    assert!(stale.text.contains("were sold, and are left out: Ash."), "{}", stale.text);
+    assert!(stale.text.contains("were sold, and are left out: <bdi>Ash</bdi>."), "{}", stale.text);
     let second = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
     assert_eq!(stock_of(&second), json!([["Birch", 1], ["Cedar", 1]]));
 

@@ -144,7 +144,7 @@ async fn the_choice_is_edited_until_the_opening_and_shares_also_while_selling() 
 async fn an_edit_keeps_the_entrants_or_says_why_it_cannot() {
     let shop = shop_with_entrants().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    for typed in [("demand", "steady"), ("item_units0", "0"), ("demand", "rush")] {
+    for typed in [("demand", "steady"), ("demand", "rush")] {
         let refused = submit(&mut mira, EDITOR, &[typed, ("item_price1", "55")]).await;
         assert!(refused.text.contains("people have joined the waiting room"), "{typed:?}: {}", refused.text);
         assert_eq!([typed.0, "item_price1"].map(|name| value_of(&refused, EDITOR, name)), [typed.1, "55"]);

@@ -18,11 +18,11 @@ ledger-run-again = An einen späteren Drop übertragene Stücke: { $count }. In 
 catalog-sold = Verkauft
 catalog-sold-units = { $count } verkauft
 catalog-sold-at-least = mindestens { $count } verkauft
-catalog-on-sale = { $count } im Verkauf in „{ $drop }“
-catalog-planned = { $count } geplant für „{ $drop }“
-catalog-paused = { $count } pausiert in „{ $drop }“
-catalog-left = { $count } übrig aus „{ $drop }“
-catalog-in-edition = in der zeitlich limitierten Edition „{ $drop }“
+catalog-on-sale = { $count } im Verkauf in „<bdi>{ $drop }</bdi>“
+catalog-planned = { $count } geplant für „<bdi>{ $drop }</bdi>“
+catalog-paused = { $count } pausiert in „<bdi>{ $drop }</bdi>“
+catalog-left = { $count } übrig aus „<bdi>{ $drop }</bdi>“
+catalog-in-edition = in der zeitlich limitierten Edition „<bdi>{ $drop }</bdi>“
 
 ## Der Planer
 
@@ -31,7 +31,7 @@ rerun-went-on = Unverkaufte Stücke sind an <a href="/studio/drops/{ $drop }">ei
 rerun-choice = Was verkauft wird
 rerun-left = Was übrig ist
 rerun-same = Dieselben Mengen
-rerun-of = Du wiederholst <a href="/studio/drops/{ $drop }">{ $name }</a>.
+rerun-of = Du wiederholst <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
 rerun-still-sells = Der Drop ist noch nicht vorbei, also bleiben seine Stücke dort. Beende ihn zuerst, um den Rest zu verkaufen.
 rerun-nothing-left = Davon ist nichts übrig.
 rerun-moves =
@@ -44,9 +44,9 @@ rerun-held =
         [one] Ein Stück ist noch reserviert und bleibt dort.
        *[other] { $count } Stücke sind noch reserviert und bleiben dort.
     }
-rerun-moved = Stücke sind schon an <a href="/studio/drops/{ $drop }">{ $name }</a> gegangen.
-rerun-sold-pieces = Diese Einzelstücke sind verkauft und fehlen deshalb: { $names }.
-rerun-pieces-on-sale = Diese Einzelstücke sind noch in jenem Drop und fehlen deshalb: { $names }.
+rerun-moved = Stücke sind schon an <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a> gegangen.
+rerun-sold-pieces = Diese Einzelstücke sind verkauft und fehlen deshalb: <bdi>{ $names }</bdi>.
+rerun-pieces-on-sale = Diese Einzelstücke sind noch in jenem Drop und fehlen deshalb: <bdi>{ $names }</bdi>.
 rerun-more-pieces = { $names } und { $count } weitere
 rerun-dates = Die Termine für das nächste Mal sind eingetragen. Wenn du den Start oder den ersten Abholtag änderst, wandern die Termine mit, die du nicht änderst.
 rerun-error-moved = Nichts wurde veröffentlicht: Seit du diese Seite geöffnet hast, sind einige dieser Stücke an einen anderen Drop gegangen.

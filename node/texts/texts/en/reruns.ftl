@@ -18,11 +18,11 @@ ledger-run-again = Units moved to a later drop: { $count }. The file lists them 
 catalog-sold = Sold
 catalog-sold-units = { $count } sold
 catalog-sold-at-least = at least { $count } sold
-catalog-on-sale = { $count } on sale in “{ $drop }”
-catalog-planned = { $count } planned for “{ $drop }”
-catalog-paused = { $count } paused in “{ $drop }”
-catalog-left = { $count } left from “{ $drop }”
-catalog-in-edition = in the timed edition “{ $drop }”
+catalog-on-sale = { $count } on sale in “<bdi>{ $drop }</bdi>”
+catalog-planned = { $count } planned for “<bdi>{ $drop }</bdi>”
+catalog-paused = { $count } paused in “<bdi>{ $drop }</bdi>”
+catalog-left = { $count } left from “<bdi>{ $drop }</bdi>”
+catalog-in-edition = in the timed edition “<bdi>{ $drop }</bdi>”
 
 ## The planner
 
@@ -31,7 +31,7 @@ rerun-went-on = Unsold units have moved to <a href="/studio/drops/{ $drop }">a l
 rerun-choice = What to sell
 rerun-left = What is left
 rerun-same = The same quantities
-rerun-of = You are running <a href="/studio/drops/{ $drop }">{ $name }</a> again.
+rerun-of = You are running <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a> again.
 rerun-still-sells = It isn't over, so its units stay there. End it first to sell what is left.
 rerun-nothing-left = Nothing is left of it.
 rerun-moves =
@@ -44,9 +44,9 @@ rerun-held =
         [one] One unit is still reserved, and stays there.
        *[other] { $count } units are still reserved, and stay there.
     }
-rerun-moved = Units have already moved to <a href="/studio/drops/{ $drop }">{ $name }</a>.
-rerun-sold-pieces = These one-off pieces were sold, and are left out: { $names }.
-rerun-pieces-on-sale = These one-off pieces are still in that drop, and are left out: { $names }.
+rerun-moved = Units have already moved to <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
+rerun-sold-pieces = These one-off pieces were sold, and are left out: <bdi>{ $names }</bdi>.
+rerun-pieces-on-sale = These one-off pieces are still in that drop, and are left out: <bdi>{ $names }</bdi>.
 rerun-more-pieces = { $names } and { $count } more
 rerun-dates = The dates are filled in for the next run. If you change the opening or the first pickup day, the dates that you leave alone move with it.
 rerun-error-moved = Nothing was published: some of these units have moved to another drop since you opened this page.

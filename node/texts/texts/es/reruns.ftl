@@ -26,11 +26,11 @@ catalog-sold-at-least =
         [one] al menos { $count } vendida
        *[other] al menos { $count } vendidas
     }
-catalog-on-sale = { $count } a la venta en «{ $drop }»
-catalog-planned = { $count } próximamente en «{ $drop }»
-catalog-paused = { $count } en pausa en «{ $drop }»
-catalog-left = { $count } sin vender de «{ $drop }»
-catalog-in-edition = en la edición por tiempo limitado «{ $drop }»
+catalog-on-sale = { $count } a la venta en «<bdi>{ $drop }</bdi>»
+catalog-planned = { $count } próximamente en «<bdi>{ $drop }</bdi>»
+catalog-paused = { $count } en pausa en «<bdi>{ $drop }</bdi>»
+catalog-left = { $count } sin vender de «<bdi>{ $drop }</bdi>»
+catalog-in-edition = en la edición por tiempo limitado «<bdi>{ $drop }</bdi>»
 
 ## El formulario del drop
 
@@ -39,7 +39,7 @@ rerun-went-on = Las unidades sin vender han pasado a <a href="/studio/drops/{ $d
 rerun-choice = Qué vender
 rerun-left = Lo que queda
 rerun-same = Las mismas cantidades
-rerun-of = Vas a repetir <a href="/studio/drops/{ $drop }">{ $name }</a>.
+rerun-of = Vas a repetir <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
 rerun-still-sells = Aún no ha terminado, así que sus unidades se quedan allí. Termínalo primero para vender lo que quede.
 rerun-nothing-left = No queda nada de ese drop.
 rerun-moves =
@@ -52,9 +52,9 @@ rerun-held =
         [one] Una unidad sigue reservada y se queda allí.
        *[other] { $count } unidades siguen reservadas y se quedan allí.
     }
-rerun-moved = Ya han pasado unidades a <a href="/studio/drops/{ $drop }">{ $name }</a>.
-rerun-sold-pieces = Estas piezas únicas se vendieron y no se incluyen: { $names }.
-rerun-pieces-on-sale = Estas piezas únicas siguen en ese drop y no se incluyen: { $names }.
+rerun-moved = Ya han pasado unidades a <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
+rerun-sold-pieces = Estas piezas únicas se vendieron y no se incluyen: <bdi>{ $names }</bdi>.
+rerun-pieces-on-sale = Estas piezas únicas siguen en ese drop y no se incluyen: <bdi>{ $names }</bdi>.
 rerun-more-pieces = { $names } y { $count } más
 rerun-dates = Las próximas fechas ya están puestas. Si cambias el inicio o el primer día de recogida, las fechas que no toques se mueven también.
 rerun-error-moved = No se ha publicado nada: desde que abriste esta página, algunas de estas unidades han pasado a otro drop.

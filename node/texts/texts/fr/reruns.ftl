@@ -26,11 +26,11 @@ catalog-sold-at-least =
         [one] au moins { $count } vendu
        *[other] au moins { $count } vendus
     }
-catalog-on-sale = { $count } en vente dans « { $drop } »
-catalog-planned = { $count } à venir dans « { $drop } »
-catalog-paused = { $count } en pause dans « { $drop } »
-catalog-left = il en reste { $count } de « { $drop } »
-catalog-in-edition = dans l'édition limitée dans le temps « { $drop } »
+catalog-on-sale = { $count } en vente dans « <bdi>{ $drop }</bdi> »
+catalog-planned = { $count } à venir dans « <bdi>{ $drop }</bdi> »
+catalog-paused = { $count } en pause dans « <bdi>{ $drop }</bdi> »
+catalog-left = il en reste { $count } de « <bdi>{ $drop }</bdi> »
+catalog-in-edition = dans l'édition limitée dans le temps « <bdi>{ $drop }</bdi> »
 
 ## Le formulaire du drop
 
@@ -39,7 +39,7 @@ rerun-went-on = Les invendus sont passés dans <a href="/studio/drops/{ $drop }"
 rerun-choice = Que vendre
 rerun-left = Ce qui reste
 rerun-same = Les mêmes quantités
-rerun-of = Vous relancez <a href="/studio/drops/{ $drop }">{ $name }</a>.
+rerun-of = Vous relancez <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
 rerun-still-sells = Ce drop n'est pas terminé, ses exemplaires y restent donc. Terminez-le d'abord pour vendre ce qui reste.
 rerun-nothing-left = Il n'en reste rien.
 rerun-moves =
@@ -52,9 +52,9 @@ rerun-held =
         [one] Un exemplaire est encore réservé et y reste.
        *[other] { $count } exemplaires sont encore réservés et y restent.
     }
-rerun-moved = Des exemplaires sont déjà passés dans <a href="/studio/drops/{ $drop }">{ $name }</a>.
-rerun-sold-pieces = Ces pièces uniques ont été vendues et ne sont pas reprises : { $names }.
-rerun-pieces-on-sale = Ces pièces uniques sont encore dans ce drop et ne sont pas reprises : { $names }.
+rerun-moved = Des exemplaires sont déjà passés dans <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
+rerun-sold-pieces = Ces pièces uniques ont été vendues et ne sont pas reprises : <bdi>{ $names }</bdi>.
+rerun-pieces-on-sale = Ces pièces uniques sont encore dans ce drop et ne sont pas reprises : <bdi>{ $names }</bdi>.
 rerun-more-pieces = { $names } et { $count } de plus
 rerun-dates = Les prochaines dates sont déjà remplies. Si vous changez l'ouverture ou le premier jour de retrait, les dates auxquelles vous ne touchez pas suivent.
 rerun-error-moved = Rien n'a été publié : certains de ces exemplaires sont passés dans un autre drop depuis l'ouverture de cette page.
