@@ -96,7 +96,7 @@ mod tests {
             r#"<form method="post" action="/studio/drops/drp_1/cancel">"#,
             r#"<input type="hidden" name="form_token" value="the-token">"#,
             r#"<input type="hidden" name="press" value="the-key">"#,
-            r#"<button class="danger">Cancel drop and refund all buyers</button></form>"#,
+            r#"<button class="danger">Cancel drop and refund all customers</button></form>"#,
         );
         assert_renders(&example(), &[form, r#"action="/settings" class="fields" data-drop="drp_1">"#]);
     }
