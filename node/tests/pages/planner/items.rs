@@ -170,13 +170,12 @@ async fn subscribers_get_the_first_pick_of_all_and_an_edit_adds_no_second_piece(
     let early = shop.get("mira", &format!("/v1/drops/{}", main["early_drop_id"].as_str().unwrap())).await;
     assert_eq!(items_of(&early), json!([["Cap", null, 1_800, 1], ["Tee", "XL", 3_200, 4]]));
 
-    let id = main["id"].as_str().unwrap();
-    let editor = format!("/studio/drops/{id}/edit");
-    assert_eq!(value_of(&mira.get(&editor).await, &editor, "item_units1"), "4");
-    assert_error(&submit(&mut mira, &editor, &[("item_units1", "3")]).await, "item_units1", "early access");
-    let saved = submit(&mut mira, &editor, &[("item_price0", "19")]).await;
+    shop.name("drp_kiln", main["id"].as_str().unwrap());
+    assert_eq!(value_of(&mira.get(EDITOR).await, EDITOR, "item_units1"), "4");
+    assert_error(&submit(&mut mira, EDITOR, &[("item_units1", "3")]).await, "item_units1", "Early access has 4");
+    let saved = submit(&mut mira, EDITOR, &[("item_price0", "19")]).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
-    let main = shop.get("mira", &format!("/v1/drops/{id}")).await;
+    let main = shop.get("mira", "/v1/drops/drp_kiln").await;
     assert_eq!(items_of(&main), json!([["Cap", null, 1_900, 0], ["Tee", "XL", 3_200, 0]]));
 }
 
@@ -237,16 +236,15 @@ async fn items_are_edited_until_the_opening_and_no_older_form_wipes_their_terms(
 }
 
 #[tokio::test]
-async fn description_and_cover_are_set_and_removed_before_and_after_the_opening() {
-    for starts_at in [Some(LATER), None] {
+async fn description_and_cover_are_changed_before_and_after_the_opening() {
+    for (starts_at, field, [bowl, cup]) in [(Some(LATER), "cover_row", ["1", "0"]), (None, "cover", ["bowl", "cup"])] {
         let shop = sample_shop().await;
         add_kiln(&shop, starts_at).await;
         let mut mira = Browser::signed_in(&shop, "mira").await;
         for (description, cover, expected) in
-            [("Wood <fired>", "bowl", json!(["Wood <fired>", "bowl"])), ("", "", json!([null, null]))]
+            [("Wood <fired>", bowl, json!(["Wood <fired>", "bowl"])), ("", cup, json!([null, "cup"]))]
         {
-            let page = mira.get(EDITOR).await;
-            let saved = fill(&mut mira, &page, EDITOR, &[("description", description), ("cover", cover)]).await;
+            let saved = submit(&mut mira, EDITOR, &[("description", description), (field, cover)]).await;
             assert_eq!(saved.location(), "/studio/drops/drp_kiln?saved=1", "{}", saved.text);
             let drop = shop.get("", "/v1/drops/drp_kiln").await;
             assert_eq!(json!([drop["description"], drop["cover_sku"]]), expected);

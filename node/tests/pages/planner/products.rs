@@ -36,7 +36,7 @@ async fn a_draft_is_on_no_public_page_until_its_drop_is_published() {
         assert_eq!(submit(&mut mira, &form, &[("status", status)]).await.status, StatusCode::SEE_OTHER);
         assert_eq!(shows_it().await[..5], [is_public; 5], "{status}");
     }
-    assert!(mira.get(planner.location()).await.text.contains("makes your draft product public"));
+    assert!(mira.get(planner.location()).await.text.contains("makes the drop and its products public"));
     created_drop(&shop, &submit(&mut mira, planner.location(), &SIMPLE).await).await;
     assert_eq!(shows_it().await, [true; 6]);
     let page = mira.get(&form).await.text;
