@@ -117,7 +117,7 @@ async fn mail_about_a_swap_names_both_sizes() {
     shop.pay("kim", "ord_1").await;
     reader.expect(Receipt, "kim", "Order confirmed").await;
     shop.call("mira", "POST /v1/me/sales/ord_1/swaps", json!({"sku": "Small", "new_sku": "Large", "units": 1})).await;
-    reader.expect(Swapped, "kim", "Moon Lamp, Large instead of Moon Lamp, Small").await;
+    assert_has(&reader.expect(Swapped, "kim", "Large").await, &["Moon Lamp, Large instead of Moon Lamp, Small"]);
     assert_read(&reader, OF_SWAPS);
 }
 
