@@ -1,7 +1,7 @@
 // A plant shop in California adds sales tax, and does not ship to Hawaii.
 import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
 import { expect, test } from "../support/fixtures.js";
-import { fillRow, openPlanner } from "../support/month.js";
+import { addItem, openPlanner } from "../support/month.js";
 import { capture, cell, PHONE, publish, signUpAsSeller } from "../support/selling.js";
 import { idInUrl, pay, payButton, reserveButton } from "../support/steps.js";
 
@@ -37,7 +37,7 @@ test("a plant shop adds sales tax in its own state, and excludes Hawaii", async 
   await seller.waitForURL(/saved/);
 
   await openPlanner(seller);
-  await fillRow(seller, 1, { name: "Staghorn fern", price: 40, quantity: 12 });
+  await addItem(seller, { name: "Staghorn fern", price: 40, quantity: 12 });
   await seller.getByLabel("Yes, ask customers for an address").check();
   await expect(cell(seller, "Country or state", 1)).toHaveValue("United States");
   await expect(seller.getByLabel("Add tax at checkout")).toBeChecked();
