@@ -12,7 +12,10 @@ const ADDRESS = { name: "Mara Lind", line1: "Hauptstraße 5", postal_code: "0106
 /** Saves the page in the folder `SCREENSHOTS`, if that is set. */
 export async function capture(page, name, options = {}) {
   const folder = process.env.SCREENSHOTS;
-  if (folder) await page.screenshot({ path: join(folder, `${name}.png`), ...options });
+  if (!folder) return;
+  // What stays in view would otherwise be in the middle of the picture.
+  if (options.fullPage) await page.evaluate(() => scrollTo(0, 0));
+  await page.screenshot({ path: join(folder, `${name}.png`), ...options });
 }
 
 /** Takes photos of the demo's drawings. */

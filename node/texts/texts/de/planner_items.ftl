@@ -20,6 +20,7 @@ items-description = Beschreibung
 items-description-elsewhere = Auf der Produktseite
 items-shipping = Versand
 items-no-shipping = keiner
+items-shipping-about = Wann du „Versand“ ausfüllst
 items-shipping-hint = Versand ist optional: ein Betrag pro Stück statt deiner Versandkosten, oder „{ $word }“, etwa für einen Download. Das Stück mit dem teuersten Versand zählt voll, die anderen mit ihrem eigenen Betrag oder deinem Satz für weitere Artikel. Bei teureren Zielen kommt einmal die Differenz dazu.
 items-cover-column = Titelbild
 items-table-hint = Die Preise sind in { $currency }. Varianten ohne Menge werden weggelassen.

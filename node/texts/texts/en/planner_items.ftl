@@ -22,6 +22,7 @@ items-description = Description
 items-description-elsewhere = On the product's page
 items-shipping = Shipping
 items-no-shipping = none
+items-shipping-about = When to fill in “Shipping”
 items-shipping-hint = Shipping is optional: an amount per unit in place of your rates, or “{ $word }”, as for a download. The unit that costs most to ship pays in full, the others their own amount or your rate for each further item. Dearer destinations add their difference once.
 items-cover-column = Cover
 items-table-hint = Prices are in { $currency }. Variants without a quantity are left out.

@@ -22,6 +22,7 @@ items-description = Descripción
 items-description-elsewhere = En la página del producto
 items-shipping = Envío
 items-no-shipping = ninguno
+items-shipping-about = Cuándo rellenar «Envío»
 items-shipping-hint = El envío es opcional: un importe por unidad en lugar de tus tarifas, o «{ $word }», como en una descarga. La unidad más cara de enviar paga completo, y las demás su propio importe o tu tarifa por artículo adicional. Un destino más caro suma la diferencia una vez.
 items-cover-column = Portada
 items-table-hint = Los precios son en { $currency }. Las variantes sin cantidad se omiten.

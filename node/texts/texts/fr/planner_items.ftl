@@ -23,6 +23,7 @@ items-description = Description
 items-description-elsewhere = Sur la page du produit
 items-shipping = Livraison
 items-no-shipping = aucune
+items-shipping-about = Quand remplir « Livraison »
 items-shipping-hint = La livraison est facultative : un montant par unité à la place de vos tarifs, ou « { $word } », comme pour un téléchargement. L'unité la plus chère à expédier compte en entier, les autres pour leur propre montant ou votre tarif par article supplémentaire. Une destination plus chère ajoute une fois la différence.
 items-cover-column = Couverture
 items-table-hint = Les prix sont en { $currency }. Les variantes sans quantité sont ignorées.
