@@ -443,7 +443,7 @@ mod tests {
             r#""product_id":"prd_00000000000000000000000003","buyer_id":"usr_00000000000000000000000001","#,
             r#""sku":"L","quantity":1000,"unit_price":{"amount":4999,"currency":"EUR"},"#,
             r#""lines":[{"sku":"L","product_id":"prd_00000000000000000000000003","quantity":1000,"#,
-            r#""unit_price":{"amount":4999,"currency":"EUR"},"refunded_units":2}],"#,
+            r#""unit_price":{"amount":4999,"currency":"EUR"},"refunded_units":2,"delivered_units":1000}],"#,
             r#""amount":{"amount":4999490,"currency":"EUR"},"status":"refunding","#,
             r#""created_at":"2026-11-18T11:06:40.123Z","hold_expires_at":"2026-11-18T11:16:40.123Z","#,
             r#""log_index":"18446744073709551615","refunded_units":2,"shipping":{"country":"AT","#,

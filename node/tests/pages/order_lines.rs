@@ -253,7 +253,7 @@ async fn a_withdrawn_line_that_was_paid_back_as_an_amount_is_removed_once_and_wi
     assert_page(&first, 200, &["Already refunded for them", "No money goes back.", ">Remove 1 item</button>"]);
     let removed = press(&mut mira, &first, refund, refund, &[]).await;
     let page = mira.get(removed.location()).await;
-    assert_page(&page, 200, &["Items removed from the order.", "To ship", "1 still to deliver · 1 refunded"]);
+    assert_page(&page, 200, &["Items removed from the order.", "To ship", "1 still to deliver", "1 refunded"]);
     assert_page(&press(&mut mira, &second, refund, refund, &[]).await, 409, &["has had a refund since"]);
     assert_eq!(order(&shop, "ord_1").await["payment"]["refunded"]["amount"], 2_000);
     assert_page(&ada.get(PAGE).await, 200, &["1 still to deliver", "Items removed"]);

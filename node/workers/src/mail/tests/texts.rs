@@ -719,6 +719,7 @@ fn receipt_and_refund_list_their_lines() {
 fn units_that_are_given_up_without_money_are_not_called_a_refund() {
     let backend = shop();
     let drop_id = add_collection(&backend);
+    backend.activate_version(6);
     let order_id = OrderId::from_u128(1);
     let buyer_id = buyer(1);
     backend.execute(PlaceOrder { order_id, buyer_id, drop_id, sku: Some("lamp".into()), quantity: 1, sources: None });
