@@ -16,7 +16,8 @@ const KILNS: [&str; 3] = [
     "the second kiln takes what is left of the first",
     "the third kiln offers no piece that was sold",
 ];
-const FOUR_WEEKS: Duration = Duration::from_secs(28 * 86_400);
+/// The cluster's certificates last for 30 days.
+const TWO_WEEKS: Duration = Duration::from_secs(14 * 86_400);
 
 pub fn tests() -> Vec<Trial> {
     vec![external_test(TEST, browser::missing_requirement(), || async {
@@ -32,8 +33,8 @@ async fn run(cluster: &mut Cluster) -> Result<()> {
     let api = Api::new()?;
     api.register(cluster.url(1), "potter", "creator").await?;
     api.register(cluster.url(1), "buyer", "buyer").await?;
-    for (month, title) in (0..).zip(KILNS) {
-        cluster.set_clocks(since_epoch() + FOUR_WEEKS * month)?;
+    for (kiln, title) in (0..).zip(KILNS) {
+        cluster.set_clocks(since_epoch() + TWO_WEEKS * kiln)?;
         browser::run(title, cluster.urls(), |_| {}).await?;
     }
     Ok(())

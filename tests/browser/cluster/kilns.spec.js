@@ -1,8 +1,8 @@
 // A potter runs three kilns, and each takes the leftovers of the one before.
-// tests/external/kilns.rs runs these tests in order and moves the clock by four weeks between them.
+// tests/external/kilns.rs runs these tests in order and moves the clock by two weeks between them.
 import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
 import { expect, test } from "../support/fixtures.js";
-import { addItem, fillRow, openPlanner, setDates, setTitle } from "../support/month.js";
+import { addItem, openPlanner, setDates, setTitle } from "../support/month.js";
 import {
   addButton,
   capture,
@@ -50,7 +50,7 @@ async function expectPieces(page, names) {
 test("the first kiln sells one of three pieces", async ({ page, newVisitor }) => {
   await openStudio(page);
   await openPlanner(page);
-  await fillRow(page, 1, { name: "Ash mug", price: 48, quantity: 1 });
+  await addItem(page, { name: "Ash mug", price: 48 });
   await addItem(page, { name: "Salt bowl", price: 64 });
   await addItem(page, { name: "Tall vase", price: 120 });
   await setTitle(page, "January kiln");
