@@ -149,7 +149,8 @@ async fn an_edit_keeps_the_entrants_or_says_why_it_cannot() {
         assert!(refused.text.contains("people have joined the waiting room"), "{typed:?}: {}", refused.text);
         assert_eq!([typed.0, "item_price1"].map(|name| value_of(&refused, EDITOR, name)), [typed.1, "55"]);
     }
-    let saved = add_size_in_front(&mut mira, &[("item_price1", "55"), ("starts", "2026-11-23T13:40")]).await;
+    let typed = [("item_price1", "55"), ("item_units2", "4"), ("starts", "2026-11-23T13:40")];
+    let saved = add_size_in_front(&mut mira, &typed).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
     let drop = shop.get("", "/v1/drops/drp_room").await;
     assert_eq!((skus_of(&drop), &drop["waiting_room"]["entrants"]), (vec!["S", "M", "XS"], &json!(2)));
