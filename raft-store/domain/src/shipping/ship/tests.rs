@@ -1,9 +1,10 @@
 use super::*;
 use crate::drops::Schedule;
 use crate::orders::testing::{cart, charge, fill, set, shop};
-use crate::shipping::{UndoShipment, shipments};
+use crate::payments::{Command as PaymentCommand, RequestRefund};
+use crate::shipping::{Command, UndoShipment, shipments};
 use crate::state_machine::testing::{Machine, drop, terms};
-use crate::{OrderId, TypedCommand};
+use crate::{OrderId, Rejection as AnyRejection, Reply as AnyReply, TypedCommand};
 
 const ORDER: OrderId = OrderId::from_u128(1);
 
@@ -101,4 +102,84 @@ fn last_possible_shipment_must_take_the_rest() {
     }
     assert_eq!(ship(&mut machine, one_unit(SHIPMENTS_MAX)), ShipResult::TooMany);
     assert_eq!(ship(&mut machine, parcel("rest", &[])), ShipResult::Recorded);
+}
+
+fn tracked(order: u128, number: &str) -> NewParcel {
+    let link = Some("https://example.com/1".into());
+    NewParcel { link, ..NewParcel::new(OrderId::from_u128(order), "DHL", Some(number.into())) }
+}
+
+fn ship_all(machine: &mut Machine, parcels: Vec<NewParcel>) -> Result<Vec<ShipResult>, AnyRejection> {
+    let creator_id = drop(1).creator_id;
+    machine.run(Command::Ship(Ship { creator_id, parcels })).map(|reply| match reply {
+        AnyReply::Shipping(Reply::Shipped(results)) => results,
+        other => panic!("nothing was sent: {other:?}"),
+    })
+}
+
+#[test]
+fn list_of_parcels_can_be_imported_again() {
+    let mut machine = Machine::with_parcels(9);
+    machine.paid_parcel(1, 1, 1);
+    machine.place(2, 2, 1).expect("there are nine");
+    let list = || vec![tracked(1, "A1"), tracked(2, "A2"), tracked(3, "A3"), tracked(1, "A4")];
+    use ShipResult::*;
+    assert_eq!(ship_all(&mut machine, list()), Ok(vec![Recorded, WrongStatus, NotFound, Recorded]));
+    let sent_at = machine.now;
+    machine.now.0 += 1;
+    assert_eq!(ship_all(&mut machine, list()), Ok(vec![Known, WrongStatus, NotFound, Known]));
+    let order = machine.order(1);
+    assert_eq!(order.shipping.as_ref().and_then(|shipping| shipping.shipped_at), Some(sent_at));
+    assert!(!order.awaits_parcel());
+    assert_eq!(shipments(&machine.view, order.id).map(|shipments| shipments.len()).ok(), Some(2));
+    assert_eq!(machine.event_count("Shipped"), 2, "one for each parcel");
+    assert_eq!(machine.set_address(1, 1, "DE"), Err(Rejection::AlreadySent.into()));
+}
+
+#[test]
+fn link_of_a_parcel_can_be_corrected() {
+    let mut machine = Machine::with_parcels(9);
+    machine.paid_parcel(1, 1, 1);
+    let with_link = |link: Option<&str>| NewParcel { link: link.map(str::to_owned), ..tracked(1, "A1") };
+    for (given, shown) in [
+        (None, None),
+        (Some("https://example.com/typo"), Some("https://example.com/typo")),
+        (Some("https://example.com/1"), Some("https://example.com/1")),
+        (None, Some("https://example.com/1")),
+    ] {
+        ship_all(&mut machine, vec![with_link(given)]).expect("it is confirmed");
+        let sent = shipments(&machine.view, OrderId::from_u128(1)).expect("in-memory reads do not fail");
+        assert_eq!(sent.iter().map(|sent| sent.link.as_deref()).collect::<Vec<_>>(), [shown]);
+    }
+    assert_eq!(machine.event_count("Shipped"), 1);
+}
+
+#[test]
+fn only_confirmed_orders_of_the_creator_are_sent() {
+    let mut machine = Machine::with_parcels(9);
+    machine.paid_parcel(1, 1, 1);
+    let foreign = Ship { creator_id: AccountId::from_u128(9), parcels: vec![tracked(1, "A1")] };
+    let reply = Reply::Shipped(vec![ShipResult::NotFound]);
+    assert_eq!(machine.run(Command::Ship(foreign)), Ok(reply.into()));
+    let (order_id, requested_by) = (OrderId::from_u128(1), drop(1).creator_id);
+    let refund = RequestRefund { order_id, requested_by, is_operator: false, amount: None, restock: true, units: None };
+    machine.run(PaymentCommand::Refund(refund)).expect("it is confirmed");
+    assert_eq!(ship_all(&mut machine, vec![tracked(1, "A1")]), Ok(vec![ShipResult::WrongStatus]));
+    let mut machine = Machine::with_drop(1);
+    machine.paid(1, 1, 1);
+    assert_eq!(ship_all(&mut machine, vec![tracked(1, "A1")]), Ok(vec![ShipResult::NeedsNoParcel]));
+}
+
+#[test]
+fn shipments_of_an_order_and_parcels_of_a_command_are_limited() {
+    let mut machine = Machine::with_parcels(1);
+    machine.paid_parcel(1, 1, 1);
+    let list = |count: usize| (0..count).map(|n| tracked(1, &format!("A{n}"))).collect::<Vec<_>>();
+    let results = ship_all(&mut machine, list(SHIPMENTS_MAX + 1)).expect("there are few");
+    assert_eq!(results.last(), Some(&ShipResult::TooMany));
+    assert_eq!(results.iter().filter(|result| **result == ShipResult::Recorded).count(), SHIPMENTS_MAX);
+    let too_long = NewParcel { link: Some("é".repeat(TRACKING_MAX + 1)), ..tracked(1, "A1") };
+    for invalid in [vec![], list(PARCELS_MAX + 1), vec![tracked(1, "")], vec![too_long]] {
+        assert_eq!(ship_all(&mut machine, invalid), Err(Rejection::BadField.into()));
+    }
 }
