@@ -27,7 +27,8 @@ async function buy(page, dropId, piece) {
   await addButton(page, piece).click();
   await expectInCart(page, 1);
   await goToCheckout(page);
-  await fillAddress(page);
+  // The checkout remembers the address of an earlier order.
+  if (await page.locator("#checkout [name=name]").isVisible()) await fillAddress(page);
   await pay(page);
 }
 
