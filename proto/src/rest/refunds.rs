@@ -25,7 +25,7 @@ pub struct QuoteRefund {
     /// Whether the units include what shipping costs less without them, as far as they were not shipped.
     pub shipping_share: Option<bool>,
     /// Any amount, in minor units; not together with shipping. With units it replaces their price, and can be 0. Alone it
-    /// leaves all units owed, unless it is all the money that is left.
+    /// leaves all units owed, unless it is all the money that is left and the buyer keeps units that were paid for.
     pub amount: Option<u64>,
 }
 
@@ -46,7 +46,7 @@ pub struct NewRefund {
     /// Whether the units include what shipping costs less without them, as far as they were not shipped.
     pub shipping_share: Option<bool>,
     /// Any amount, in minor units; not together with shipping. With units it replaces their price, and can be 0. Alone it
-    /// leaves all units owed, unless it is all the money that is left.
+    /// leaves all units owed, unless it is all the money that is left and the buyer keeps units that were paid for.
     pub amount: Option<u64>,
     /// Whether the refunded units can be bought again. Refused if any of them was shipped or collected.
     pub restock: Option<bool>,

@@ -1,10 +1,11 @@
 //! Refunds that were made at the gateway without a request of the shop, as in Stripe's dashboard.
 
+use super::line_units::keeps_only_free_units;
 use super::refund::{next_refund, refundable, report_refund};
 use super::{Event, Refund, Rejection, Reply, ReportExternalRefunds, ReportRefund, Stage, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, orders};
+use crate::{ApplyError, Entry, Feature, orders};
 
 /// Records refunds as if the seller had requested them by amount, without restocking. One that the gateway has not
 /// completed stays open, with its id. What exceeds the part without a requested refund is left out: the open refunds
@@ -34,7 +35,8 @@ pub(super) fn report_external_refunds(
         let before = payment.clone();
         payment.refunds.push(refund);
         payment = table::put(tx, entry, payment, Some(&before));
-        if refundable(&payment) == 0 {
+        let leaves_free_units = Feature::GivenUpUnits.is_active(tx)? && keeps_only_free_units(&order, &payment);
+        if refundable(&payment) == 0 && !leaves_free_units {
             order = orders::begin_refund(tx, entry, order);
         }
         let result = payment.refund_outcome(external.refund_id, amount);

@@ -21,6 +21,7 @@ pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: ItemizedRefund) -> Res
     let lines = if Feature::Carts.is_active(tx)? { lines.unwrap_or_default() } else { Vec::new() };
     let expected_amount = if Feature::GivenUpUnits.is_active(tx)? { expected_amount } else { None };
     let refundable = Refundable::read(tx, order, payment)?;
+    let items = if restock { refundable.with_restock(items, &lines) } else { items };
     let quote = refundable.quote(items, &lines)?;
     ensure(expected_refundable.is_none_or(|expected| expected == quote.refundable), Rejection::RefundableChanged)?;
     ensure(expected_amount.is_none_or(|expected| expected == quote.amount), Rejection::RefundableChanged)?;

@@ -60,3 +60,16 @@ pub fn is_withdrawal_open(order: &Order, payment: &Payment) -> bool {
         && order.withdrawn_at.is_some()
         && unrefunded_withdrawal(order, Some(payment)).is_none_or(|open| price(order, &open) > 0)
 }
+
+/// Whether the buyer still waits for some units, and all that they have not withdrawn from cost nothing. The money was
+/// never for those, so an amount that is all of it does not end the order.
+pub(super) fn keeps_only_free_units(order: &Order, payment: &Payment) -> bool {
+    let withdrawn = match unrefunded_withdrawal(order, Some(payment)) {
+        Some(lines) => lines,
+        None if order.withdrawn_at.is_some() => return false,
+        None => Vec::new(),
+    };
+    let withdrawn_units = |sku: &str| withdrawn.iter().find(|named| named.sku == sku).map_or(0, |named| named.units);
+    let kept = || order.lines().filter(|line| line.units_left() > withdrawn_units(line.sku));
+    kept().all(|line| line.unit_price.amount == 0) && kept().any(|line| line.units_to_deliver() > 0)
+}

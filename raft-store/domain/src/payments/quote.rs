@@ -1,7 +1,7 @@
 //! What a refund would be: the units that are given up, and the money that goes back.
 
 use super::line_amounts::{already_refunded, cost_of, has_kept_money};
-use super::line_units::{check_lines, price};
+use super::line_units::{check_lines, keeps_only_free_units, price};
 use super::refund::{refundable, units_as_lines};
 use super::{Dispute, Payment, REFUNDS_MAX, RefundItems, Rejection};
 use crate::drops::{self, Drop, ItemUnits};
@@ -71,7 +71,8 @@ impl Refundable {
         self
     }
 
-    /// Computes a refund. An amount alone gives up no units, unless it is all the money that is left.
+    /// Computes a refund. An amount alone gives up no units, unless it is all the money that is left and the buyer
+    /// keeps units that were paid for.
     ///
     /// Rejects, in this order: `WrongStatus`, `Disputed`, `BadUnits` or `BadLine`, `LinesRequired`, `NoShippingLeft`,
     /// `BadAmount`, `TooManyRefunds`. After a lost dispute, only a refund with money is `Disputed`.
@@ -91,6 +92,9 @@ impl Refundable {
         let left = refundable(payment);
         let mut quote = match items.amount {
             _ if !lines.is_empty() => self.of_units(items, lines),
+            Some(amount) if self.leaves_free_units(amount) => {
+                RefundQuote { amount, shipping: refundable_shipping(order, payment), ..RefundQuote::default() }
+            }
             Some(amount) if amount == left => self.of_everything(),
             Some(amount) => {
                 require(amount > 0, Rejection::BadAmount { left })?;
@@ -116,6 +120,17 @@ impl Refundable {
         let given_up = |line: &Line| if quote.ends_order { line.units_left() } else { units_in(&quote.lines, line) };
         quote.can_restock = quote.units > 0 && order.lines().all(|line| given_up(&line) <= line.undelivered_units());
         Ok(quote)
+    }
+
+    /// The items of a refund that restocks. All the money then stands for everything, also for free units.
+    pub(super) fn with_restock(&self, items: RefundItems, lines: &[LineUnits]) -> RefundItems {
+        let is_mere_amount = self.gives_up_units && items.units.is_none() && lines.is_empty();
+        let amount = items.amount.filter(|amount| !(is_mere_amount && self.leaves_free_units(*amount)));
+        RefundItems { amount, ..items }
+    }
+
+    fn leaves_free_units(&self, amount: u64) -> bool {
+        amount > 0 && amount == refundable(&self.payment) && keeps_only_free_units(&self.order, &self.payment)
     }
 
     fn of_everything(&self) -> RefundQuote {

@@ -30,7 +30,8 @@ pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: RequestRefund) -> Resu
         ensure(command.units.is_none() || command.amount.is_none(), Rejection::BadUnits { left: order.units_left() })?;
         // Here the last units return all that is left, also the shipping cost of an order that was shipped.
         let units = command.units.filter(|units| *units == 0 || *units != order.units_left());
-        refundable.quote(RefundItems { units, amount: command.amount, ..RefundItems::default() }, &[])?
+        let items = RefundItems { units, amount: command.amount, ..RefundItems::default() };
+        refundable.quote(if command.restock { refundable.with_restock(items, &[]) } else { items }, &[])?
     } else {
         quote_until_version_5(tx, order, payment, &command)?
     };

@@ -98,12 +98,16 @@ fn amount_is_as_meant(moment: &Moment, findings: &mut Vec<Finding>) {
     }
 }
 
-/// An amount that is all the money counts as a refund of everything.
+/// An amount that is all the money counts as a refund of everything, unless only free units are owed.
 fn rest_is_still_owed(moment: &Moment, findings: &mut Vec<Finding>) {
     let Some(refund) = Accepted::of(moment) else { return };
     let order = refund.order;
     let is_by_amount = matches!(refund.what, Refund::Goodwill | Refund::WithdrawnAmount);
-    if is_by_amount && refund.after.refundable.amount == 0 {
+    let has_ended = refund.after.status != OrderStatus::Confirmed;
+    let was_only_free = order.lines.iter().all(|line| line.unit_price.amount == 0 || line.units_left() == 0);
+    let must_stay =
+        was_only_free && order.withdrawn_at.is_none() && order.lines.iter().any(|line| line.owed_units > Some(0));
+    if is_by_amount && refund.after.refundable.amount == 0 && has_ended && !must_stay {
         return;
     }
     let rest = order.units_left() - refund.units();

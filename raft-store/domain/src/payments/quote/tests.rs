@@ -175,6 +175,25 @@ fn all_the_money_leaves_free_units_owed_unless_it_is_a_mere_amount() {
 }
 
 #[test]
+fn all_the_money_as_an_amount_leaves_an_order_of_free_units_to_ship() {
+    let mut machine = paid(&[("a", 1)]);
+    assert_eq!(refund(&mut machine, for_amount(900, &[])), Ok(900));
+    assert_eq!(dispatch(&machine), Dispatch::Due);
+
+    let mut machine = paid(&[("a", 1)]);
+    refund(&mut machine, ItemizedRefund { restock: true, ..for_amount(900, &[]) }).expect("that is everything");
+    assert_eq!((machine.order(1).status, counts(&machine)[0]), (Status::Refunded, (9, 0, 0)));
+
+    let mut machine = paid(&[("b", 1), ("a", 1)]);
+    withdraw(&mut machine, &[("b", 1)]);
+    let refunds = vec![ExternalRefund { refund_id: "re_0".into(), amount: 3_100, is_done: true }];
+    let version = machine.payment(1).version;
+    machine.run(ReportExternalRefunds { order_id: ORDER, version, known: 0, refunds }).expect("it is current");
+    assert_eq!(refund(&mut machine, of_lines(&[("b", 1)])), Ok(0));
+    assert_eq!(dispatch(&machine), Dispatch::Due);
+}
+
+#[test]
 fn an_order_without_money_is_cancelled_with_its_drop_and_waits_for_its_open_refund() {
     let mut machine = paid(&[("a", 1)]);
     machine.run(of_shipping()).expect("it was charged");
