@@ -14,16 +14,17 @@ const notice = (page) => page.locator("main").getByRole("status");
 async function plan(label) {
   await selling.signUpAsSeller(label, "Heron Supply");
   await month.openPlanner(label);
-  await month.fillRow(label, 1, { name: "Heron Tee", price: 35 });
+  await month.addItem(label, { name: "Heron Tee", price: 35 });
   await month.addSizes(label, { S: 1, M: 6, L: 6 });
   await month.addItem(label, { name: "Heron Cap", price: 25, quantity: 6 });
-  await month.setTitle(label, "Spring capsule");
   await selling.shipToGermany(label, "4.90", "1");
+  await month.addItem(label, { name: "Lookbook PDF", price: 5, quantity: 9, shipping: "none" });
+  await month.setTitle(label, "Spring capsule");
   return selling.publish(label);
 }
 
-/** Pays for one unit of each item, as a guest on a phone. Returns the page of the order. */
-async function buy(newVisitor, dropId, items, total) {
+/** Takes one unit of each item to the checkout, as a guest on a phone. */
+async function checkOut(newVisitor, dropId, items) {
   const buyer = await newVisitor(PHONE);
   await buyer.goto(`/drops/${dropId}`);
   await buyer.locator("#cart").getByLabel("Email").fill(`${crypto.randomUUID()}@example.com`);
@@ -32,6 +33,12 @@ async function buy(newVisitor, dropId, items, total) {
     await expectInCart(buyer, index + 1);
   }
   await selling.goToCheckout(buyer);
+  return buyer;
+}
+
+/** Returns the page of the paid order. */
+async function buy(newVisitor, dropId, items, total) {
+  const buyer = await checkOut(newVisitor, dropId, items);
   await selling.fillAddress(buyer);
   await selling.payTotal(buyer, total);
   return buyer;
@@ -46,8 +53,13 @@ async function swapFor(label, size) {
 test("a streetwear label swaps a size and ships an order in two parcels", async ({ newVisitor }) => {
   const label = await newVisitor({ locale: "en-GB" });
   const dropId = await plan(label);
-  await buy(newVisitor, dropId, ["Heron Tee, S"], "€39.90");
-  const buyer = await buy(newVisitor, dropId, ["Heron Tee, M", "Heron Cap"], "€65.90");
+  await buy(newVisitor, dropId, ["Heron Tee · S"], "€39.90");
+  const buyer = await buy(newVisitor, dropId, ["Heron Tee · M", "Heron Cap"], "€65.90");
+
+  const reader = await checkOut(newVisitor, dropId, ["Heron Cap", "Lookbook PDF"]);
+  await reader.getByRole("group", { name: "Heron Cap" }).getByRole("button", { name: "Remove" }).click();
+  await expect(reader.locator("#address"), "a download needs no address").toHaveCount(0);
+  await selling.payTotal(reader, "€5");
 
   await label.setViewportSize(PHONE.viewport);
   await label.goto("/studio/shipping");
