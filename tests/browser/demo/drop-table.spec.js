@@ -1,5 +1,5 @@
 // A seller corrects a live drop in its table, while a buyer has the drop's page open.
-import { createDrop, placeOrder, SHIPS_TO, winterKiln } from "../support/api.js";
+import { createDrop, placeOrder, SHIPS_TO } from "../support/api.js";
 import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
 import { expect, test } from "../support/fixtures.js";
 import { addItem } from "../support/month.js";
@@ -31,6 +31,7 @@ test("a price, a quantity and a new item are saved in one table", async ({ page,
   await expect(page.getByText("must be at least 2")).toBeVisible();
   await capture(page, "table-desk", { fullPage: true });
   await page.setViewportSize(PHONE.viewport);
+  await expect(page.getByRole("button", { name: "Save" })).toBeInViewport();
   await capture(page, "table-phone", { fullPage: true });
   expect([...(await accessibilityViolations(page)), ...(await horizontalScroll(page))]).toEqual([]);
   await page.getByLabel("Quantity: Lantern").fill("8");
@@ -44,10 +45,6 @@ test("a price, a quantity and a new item are saved in one table", async ({ page,
   await expect(buyer.locator("#cart .notice")).toContainText("Vase now costs €340");
   await expect(buyer.locator("#items")).toContainText("€340");
   await capture(buyer, "table-new-price");
-  await addButton(buyer, "Vase").click();
+  await buyer.getByRole("button", { name: "Continue" }).click();
   await expectInCart(buyer, 1);
-
-  await page.goto(`/studio/drops/${(await winterKiln(nora)).id}/items`);
-  await expect(page.getByRole("button", { name: "Save" }), "below a long table").toBeInViewport();
-  await capture(page, "table-long-phone");
 });

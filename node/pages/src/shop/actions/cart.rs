@@ -164,7 +164,10 @@ pub async fn refuse_with(
     notice: String,
     email: &str,
 ) -> Result<Page, PageError> {
-    let cart = CartFeedback { notice: Some(notice), email: email.to_owned(), ..CartFeedback::default() };
+    // The button beside a stranger's email address repeats the press.
+    let sku = press.choice.sku.as_ref().filter(|_| context.account().is_none() && press.edit.is_none());
+    let pending = sku.map(|sku| format!("{}:{sku}", press.choice.quantity.unwrap_or(1)));
+    let cart = CartFeedback { notice: Some(notice), email: email.to_owned(), pending, ..CartFeedback::default() };
     let mut feedback = feedback(press.shown.clone(), cart);
     email.clone_into(&mut feedback.email);
     respond(context, &press.drop_id, StatusCode::CONFLICT, feedback).await
