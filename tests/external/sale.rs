@@ -95,6 +95,7 @@ async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Res
     payments::check(cluster, gateway, &shop, &[&drop_id], &seen, &mut report).await?;
     let drop = shop.api.get(&format!("{}/v1/drops/{drop_id}", shop.urls[0]), None).await?.body;
     ensure!(drop["items"][0]["sold"] == 2 && drop["items"][0]["available"] == 1, "{drop}");
-    // Last, since its payments are of another drop.
+    // Last, since their payments are of other drops.
+    run_in_browser("a wallet's state decides shipping and tax", "taxed").await?;
     run_in_browser("a pickup is paid by card or wallet, within the limit per card", "pickup").await
 }

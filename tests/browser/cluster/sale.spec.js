@@ -143,6 +143,35 @@ test("a wallet supplies address and payment", async ({ newVisitor }) => {
   await expect(page.locator("#item")).toContainText("€44.40");
 });
 
+test("a wallet's state decides shipping and tax", async ({ newVisitor }) => {
+  const seller = await apiClient(CREATOR, PASSWORD);
+  const postage = { amount: 800, currency: "EUR" };
+  const ships_to = [
+    { country: "US", postage },
+    { country: "US", region: "CA", postage, tax_percent: "7.25" },
+    { country: "US", region: "HI", not_shipped: true },
+  ];
+  const drop = await createDrop(seller, { stock: 1, ships_to, tax_added: true });
+  await expectDropStatus(seller, drop.id, "live");
+  const page = await newVisitor();
+  await page.addInitScript(() => {
+    const address = { line1: "1 Elm Street", city: "Honolulu", state: "HI", postal_code: "96813", country: "US" };
+    window.testWallet = { number: "4242424242424242", name: "Robin Alder", address };
+  });
+  await page.goto(`/drops/${drop.id}`);
+  await signUpFromDrop(page, STRANGER, PASSWORD);
+  await reserve(page);
+  await page.getByRole("button", { name: "Buy with wallet" }).click();
+  await expect(page.locator("#card-message")).toContainText("cannot be shipped to Hawaii");
+
+  const oakland = { city: "Oakland", state: "California", postal_code: "94607" };
+  await page.evaluate((place) => Object.assign(window.testWallet.address, place), oakland);
+  await page.getByRole("button", { name: "Buy with wallet" }).click();
+  await page.getByRole("button", { name: "Confirm 3432 in the wallet" }).click();
+  await expect(paidOrder(page)).toContainText("Oakland, CA 94607");
+  await expect(page.locator("#item")).toContainText("€34.32");
+});
+
 test("a pickup is paid by card or wallet, within the limit per card", async ({ newVisitor }) => {
   const seller = await apiClient(CREATOR, PASSWORD);
   const DAY_MS = 86_400_000;
