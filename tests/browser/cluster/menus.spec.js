@@ -116,7 +116,7 @@ test("on the first pickup day the baker is late and a buyer stays away", async (
   await audit(baker, "list");
   await baker.emulateMedia({ media: "print" });
   await capture(baker, "menus-printed", { fullPage: true });
-  await expect(baker.getByRole("button")).toHaveCount(0);
+  await expect(baker.getByRole("button").or(baker.getByRole("navigation"))).toHaveCount(0);
   await baker.emulateMedia({ media: "screen" });
   await entry(baker, "Kim Vogel").getByRole("button", { name: "No-show" }).click();
   await expect(entry(baker, "Kim Vogel").getByRole("button", { name: "Undo" })).toBeVisible();

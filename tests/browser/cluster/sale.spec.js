@@ -116,6 +116,7 @@ test("a wallet supplies address and payment", async ({ newVisitor }) => {
   });
   await checkOut(page);
   await expect(payButton(page)).toHaveText("Pay €39.40");
+  await page.getByLabel("Note to the seller").fill("Leave it next door");
   const payByWallet = async () => {
     await page.getByRole("button", { name: "Buy with wallet" }).click();
     await page.getByRole("button", { name: "Confirm 4440 in the wallet" }).click();
@@ -140,6 +141,7 @@ test("a wallet supplies address and payment", async ({ newVisitor }) => {
   await moveTo({ country: "FR", state: "", postal_code: "98 714", city: "Papeete", line1: "7 rue Colette" });
   await payByWallet();
   await expect(paidOrder(page)).toContainText("FRENCH POLYNESIA");
+  await expect(paidOrder(page)).toContainText("Your note: Leave it next door");
   await expect(page.locator("#item")).toContainText("€44.40");
 });
 

@@ -26,7 +26,7 @@ terms-pickup-too = oder Abholung: { $place }
 note-own = Deine Notiz
 note-field = Notiz an den Verkäufer (optional)
 note-shown-own = Deine Notiz: <bdi>{ $note }</bdi>
-note-shown = Notiz des Käufers: <bdi>{ $note }</bdi>
+note-shown = Notiz des Kunden: <bdi>{ $note }</bdi>
 
 ## Der Planer
 
@@ -40,7 +40,7 @@ planner-slot-capacity = Max. Bestellungen
 planner-add-slot = Zeit hinzufügen
 planner-slots-hint = In der Zeitzone des Drops. Ohne Versand und früheres Ende läuft der Verkauf bis zum Ende der letzten Abholzeit.
 planner-slots-days = Ein Ende wie „18:00 +2“ liegt zwei Tage nach dem Beginn.
-planner-slots-change = Zeitzone: { $zone }. Änderst du eine Zeit, ziehen ihre bezahlten Bestellungen mit. Entfernst du sie, bekommen sie die nächstgelegene andere. Die Käufer erfahren davon.
+planner-slots-change = Zeitzone: { $zone }. Änderst du eine Zeit, ziehen ihre bezahlten Bestellungen mit. Entfernst du sie, bekommen sie die nächstgelegene andere. Die Kunden erfahren davon.
 planner-summary-slots = Abholzeiten: { $count }
 planner-error-place = Gib an, wo die Bestellungen abgeholt werden.
 planner-error-slot = Gib Tag, Beginn und Ende ein.
@@ -67,8 +67,8 @@ pickup-to-collect = Abzuholen
 pickup-mark = Ist abgeholt
 pickup-undo = Rückgängig
 pickup-no-show = Nicht erschienen
-pickup-no-show-note = Der Käufer ist nicht gekommen. Die Artikel bleiben verkauft und du behältst das Geld, solange du die Bestellung nicht erstattest.
-pickup-change-note = Wählst du eine andere Zeit, erfährt der Käufer davon. Um eine neue Zeit anzubieten oder alle zu verschieben, bearbeite den Drop.
+pickup-no-show-note = Der Kunde ist nicht gekommen. Die Artikel bleiben verkauft und du behältst das Geld, solange du die Bestellung nicht erstattest.
+pickup-change-note = Wählst du eine andere Zeit, erfährt der Kunde davon. Um eine neue Zeit anzubieten oder alle zu verschieben, bearbeite den Drop.
 pickup-done = Die Abholung ist gespeichert.
 pickup-no-restock = Diese Bestellung ist abgeholt, deshalb kommen ihre Stücke nicht zurück in den Bestand.
 
@@ -78,7 +78,7 @@ detail-slot-required = Die Bestellung wird abgeholt. Vor der Zahlung braucht sie
 detail-no-pickup = Diese Bestellung ist nicht zur Abholung.
 detail-no-pickup-name = Die Bestellung hat keinen Namen für die Abholung, oder er wurde gelöscht.
 detail-pickup-name-later = Der Creator sieht den Namen, sobald die Bestellung bezahlt ist.
-detail-slot-not-begun = Die Abholzeit hat noch nicht begonnen, der Käufer kann also noch kommen.
+detail-slot-not-begun = Die Abholzeit hat noch nicht begonnen, der Kunde kann also noch kommen.
 detail-pickup-collected = Die Bestellung ist schon als abgeholt markiert.
 detail-pickup-seller-moves = Die Abholzeit kann jetzt nur noch der Verkäufer ändern. Bitte wende dich an ihn.
 detail-slot-full = Diese Abholzeit ist ausgebucht. Wähle eine andere.

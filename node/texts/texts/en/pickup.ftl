@@ -26,7 +26,7 @@ terms-pickup-too = or pickup: { $place }
 note-own = Your note
 note-field = Note to the seller (optional)
 note-shown-own = Your note: <bdi>{ $note }</bdi>
-note-shown = Buyer's note: <bdi>{ $note }</bdi>
+note-shown = Customer's note: <bdi>{ $note }</bdi>
 
 ## The planner
 
@@ -40,7 +40,7 @@ planner-slot-capacity = Max. orders
 planner-add-slot = Add a time
 planner-slots-hint = In the drop's time zone. Without shipping or an earlier end, it sells until the last time is over.
 planner-slots-days = An end such as "18:00 +2" is two days after the start.
-planner-slots-change = Time zone: { $zone }. If you change a time, its paid orders move with it. If you remove it, they get the nearest other one. Their buyers are told.
+planner-slots-change = Time zone: { $zone }. If you change a time, its paid orders move with it. If you remove it, they get the nearest other one. Their customers are told.
 planner-summary-slots = Pickup times: { $count }
 planner-error-place = Enter where orders are picked up.
 planner-error-slot = Enter a day, a start and an end.
@@ -67,8 +67,8 @@ pickup-to-collect = To collect
 pickup-mark = Mark collected
 pickup-undo = Undo
 pickup-no-show = No-show
-pickup-no-show-note = The buyer didn't come. The items stay sold and you keep the money, unless you refund the order.
-pickup-change-note = If you choose another time, the buyer is told. To offer a new time, or to move everybody, edit the drop.
+pickup-no-show-note = The customer didn't come. The items stay sold and you keep the money, unless you refund the order.
+pickup-change-note = If you choose another time, the customer is told. To offer a new time, or to move everybody, edit the drop.
 pickup-done = The pickup was saved.
 pickup-no-restock = This order was collected, so its items are not restocked.
 
@@ -78,7 +78,7 @@ detail-slot-required = The order is picked up, and needs a name and a pickup slo
 detail-no-pickup = The order is not for pickup.
 detail-no-pickup-name = The order has no name for pickup, or it was deleted.
 detail-pickup-name-later = The creator can read the name once the order is paid.
-detail-slot-not-begun = The pickup time hasn't begun yet, so the buyer can still come.
+detail-slot-not-begun = The pickup time hasn't begun yet, so the customer can still come.
 detail-pickup-collected = The order is already marked as collected.
 detail-pickup-seller-moves = Only the seller can change the pickup time now. Please contact them.
 detail-slot-full = This pickup time is full. Choose another one.

@@ -26,7 +26,7 @@ terms-pickup-too = o recogida: { $place }
 note-own = Tu nota
 note-field = Nota para el vendedor (opcional)
 note-shown-own = Tu nota: <bdi>{ $note }</bdi>
-note-shown = Nota del comprador: <bdi>{ $note }</bdi>
+note-shown = Nota del cliente: <bdi>{ $note }</bdi>
 
 ## El planificador
 
@@ -40,7 +40,7 @@ planner-slot-capacity = Máx. pedidos
 planner-add-slot = Añadir una hora
 planner-slots-hint = En la zona horaria del drop. Sin envío ni un fin anterior, se vende hasta que termina la última hora de recogida.
 planner-slots-days = Un fin como «18:00 +2» es dos días después del inicio.
-planner-slots-change = Zona horaria: { $zone }. Si cambias una hora, sus pedidos pagados cambian con ella. Si la quitas, pasan a la más cercana. Se avisa a sus compradores.
+planner-slots-change = Zona horaria: { $zone }. Si cambias una hora, sus pedidos pagados cambian con ella. Si la quitas, pasan a la más cercana. Se avisa a sus clientes.
 planner-summary-slots = Horas de recogida: { $count }
 planner-error-place = Indica dónde se recogen los pedidos.
 planner-error-slot = Escribe un día, un inicio y un fin.
@@ -67,8 +67,8 @@ pickup-to-collect = Por recoger
 pickup-mark = Marcar recogido
 pickup-undo = Deshacer
 pickup-no-show = No se presentó
-pickup-no-show-note = El comprador no vino. Los artículos siguen vendidos y conservas el dinero, salvo que reembolses el pedido.
-pickup-change-note = Si eliges otra hora, se avisa al comprador. Para ofrecer una hora nueva o cambiársela a todos, edita el drop.
+pickup-no-show-note = El cliente no vino. Los artículos siguen vendidos y conservas el dinero, salvo que reembolses el pedido.
+pickup-change-note = Si eliges otra hora, se avisa al cliente. Para ofrecer una hora nueva o cambiársela a todos, edita el drop.
 pickup-done = La recogida se ha guardado.
 pickup-no-restock = Este pedido ya se recogió, así que sus unidades no vuelven a las existencias.
 
@@ -78,7 +78,7 @@ detail-slot-required = El pedido es para recoger: antes de pagarlo hacen falta u
 detail-no-pickup = Este pedido no es para recoger.
 detail-no-pickup-name = El pedido no tiene nombre para la recogida, o se ha borrado.
 detail-pickup-name-later = El creador podrá leer el nombre cuando el pedido esté pagado.
-detail-slot-not-begun = La hora de recogida aún no ha empezado, así que el comprador todavía puede venir.
+detail-slot-not-begun = La hora de recogida aún no ha empezado, así que el cliente todavía puede venir.
 detail-pickup-collected = El pedido ya está marcado como recogido.
 detail-pickup-seller-moves = Ahora solo el vendedor puede cambiar la hora de recogida. Ponte en contacto con él.
 detail-slot-full = Esta hora de recogida está completa. Elige otra.

@@ -26,7 +26,7 @@ terms-pickup-too = ou retrait : { $place }
 note-own = Votre note
 note-field = Note pour le vendeur (facultatif)
 note-shown-own = Votre note : <bdi>{ $note }</bdi>
-note-shown = Note de l'acheteur : <bdi>{ $note }</bdi>
+note-shown = Note du client : <bdi>{ $note }</bdi>
 
 ## La programmation
 
@@ -40,7 +40,7 @@ planner-slot-capacity = Commandes max.
 planner-add-slot = Ajouter un créneau
 planner-slots-hint = Dans le fuseau horaire du drop. Sans livraison ni fin antérieure, la vente dure jusqu'à la fin du dernier créneau.
 planner-slots-days = Une fin comme « 18:00 +2 » tombe deux jours après le début.
-planner-slots-change = Fuseau horaire : { $zone }. Si vous modifiez un créneau, ses commandes payées le suivent. Si vous le supprimez, elles passent au plus proche. Leurs acheteurs en sont informés.
+planner-slots-change = Fuseau horaire : { $zone }. Si vous modifiez un créneau, ses commandes payées le suivent. Si vous le supprimez, elles passent au plus proche. Leurs clients en sont informés.
 planner-summary-slots = Créneaux de retrait : { $count }
 planner-error-place = Indiquez où les commandes sont retirées.
 planner-error-slot = Saisissez un jour, un début et une fin.
@@ -67,8 +67,8 @@ pickup-to-collect = À retirer
 pickup-mark = Marquer retirée
 pickup-undo = Annuler
 pickup-no-show = Absent
-pickup-no-show-note = L'acheteur n'est pas venu. Les articles restent vendus et vous gardez l'argent, sauf si vous remboursez la commande.
-pickup-change-note = Si vous choisissez un autre créneau, l'acheteur en est informé. Pour proposer un nouveau créneau ou déplacer tout le monde, modifiez le drop.
+pickup-no-show-note = Le client n'est pas venu. Les articles restent vendus et vous gardez l'argent, sauf si vous remboursez la commande.
+pickup-change-note = Si vous choisissez un autre créneau, le client en est informé. Pour proposer un nouveau créneau ou déplacer tout le monde, modifiez le drop.
 pickup-done = Le retrait a été enregistré.
 pickup-no-restock = Cette commande a été retirée : ses articles ne sont pas remis en stock.
 
@@ -78,7 +78,7 @@ detail-slot-required = La commande est à retirer : avant le paiement, il faut 
 detail-no-pickup = Cette commande n'est pas à retirer.
 detail-no-pickup-name = La commande n'a pas de nom pour le retrait, ou il a été supprimé.
 detail-pickup-name-later = Le créateur peut lire le nom une fois la commande payée.
-detail-slot-not-begun = Le créneau de retrait n'a pas encore commencé : l'acheteur peut encore venir.
+detail-slot-not-begun = Le créneau de retrait n'a pas encore commencé : le client peut encore venir.
 detail-pickup-collected = La commande est déjà marquée comme retirée.
 detail-pickup-seller-moves = Seul le vendeur peut encore modifier le créneau de retrait. Contactez-le.
 detail-slot-full = Ce créneau de retrait est complet. Choisissez-en un autre.
