@@ -57,6 +57,8 @@ pub fn refund_line(order: &Order, creator_id: AccountId, random: &mut SeededRng)
         items: RefundItems::default(),
         restock: random.chance(500),
         expected_refundable: None,
-        lines: Some(vec![LineUnits { sku, units: 1 }]), expected_amount: None };
+        lines: Some(vec![LineUnits { sku, units: 1 }]),
+        expected_amount: None,
+    };
     payments::Command::ItemizedRefund(refund).into()
 }

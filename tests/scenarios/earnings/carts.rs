@@ -173,11 +173,13 @@ async fn refund_or_dispute(
     for step in 0..refunded_lines.min(count) {
         let line = &mut cart.lines[(first + step) % count];
         (line.is_refunded, line.is_restocked) = (true, rng.below(2) == 0);
-        let refund = json!({ "lines": [{ "sku": line.piece.sku, "units": 1 }], "restock": line.is_restocked });
+        // Unasked, the last line would leave out the shipping cost that other orders of its parcel need.
+        let is_last = step + 1 == count;
+        let lines = json!([{ "sku": line.piece.sku, "units": 1 }]);
+        let refund = json!({ "lines": lines, "shipping": is_last, "restock": line.is_restocked });
         let key = format!("refund-{}-{step}", order.order_id);
         shop.post_until_decided(&path, &shop.creator, &key, refund).await?.expect_status(202, "refunding a line")?;
-        // Nothing was shipped, so the last line includes the shipping cost.
-        order.refunded = if step + 1 == count { order.amount } else { order.refunded + line.piece.price };
+        order.refunded = if is_last { order.amount } else { order.refunded + line.piece.price };
     }
     Ok(())
 }
