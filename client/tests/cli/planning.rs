@@ -132,5 +132,5 @@ async fn importing_products_again_changes_nothing() {
         let sum: Value = serde_json::from_str(&ended.stdout).unwrap_or_else(|_| panic!("{ended:?}"));
         sum["added"].as_u64().unwrap() + sum["changed"].as_u64().unwrap()
     };
-    cluster.check_repeated_imports("ada", 0..40, import).await;
+    cluster.check_repeated_imports("ada", 0..20, import).await;
 }

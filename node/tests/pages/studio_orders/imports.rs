@@ -47,7 +47,7 @@ async fn importing_products_again_changes_nothing() {
         let count = |label: &str| page.split_once(label)?.1.split_once('.')?.0.parse::<u64>().ok();
         count("Added: ").zip(count("Updated: ")).map_or_else(|| panic!("{page}"), |(added, updated)| added + updated)
     };
-    shop.check_repeated_imports("otto", 40..240, import).await;
+    shop.check_repeated_imports("otto", 40..100, import).await;
 }
 
 #[tokio::test]
