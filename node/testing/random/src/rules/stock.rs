@@ -5,7 +5,7 @@ use livedrop_proto::rest::orders::OrderStatus;
 
 use super::{Expectation, Finding, Moment, Rule};
 use crate::site::seconds_of;
-use crate::steps::{Manage, Sku, Step};
+use crate::steps::{AfterSale, Manage, Sku, Step};
 use crate::view::{DropView, View};
 
 pub const COUNTS_MATCH_ORDERS: Expectation = Expectation("The counts of an item agree with its orders");
@@ -66,6 +66,11 @@ fn stock_is_as_given(moment: &Moment, findings: &mut Vec<Finding>) {
                     -(taken.sum::<u64>() as i64)
                 }),
             },
+            // Without a restock, a swap sets the old unit aside.
+            Step::AfterSale { order, action: AfterSale::Swap { restock: false, .. } } => {
+                let is_own = moment.before.drops.get(&order.drop).is_some_and(|drop| drop.family == main.label);
+                -i64::from(is_own && moment.act.refusal.is_none())
+            }
             _ => 0,
         };
         let added = stock_in(moment.after) - stock_in(moment.before);
