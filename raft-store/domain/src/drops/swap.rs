@@ -96,8 +96,10 @@ fn take_missing_units(tx: &mut Tx, entry: &Entry, id: DropId, item: u16, units: 
         counts.available += missing;
     })?;
     ledger::record(tx, entry, &early, ChangeKind::Restocked, item, missing, None);
-    let moved_units = early.moved_units.map(|moved| moved.saturating_sub(missing)).filter(|moved| *moved > 0);
-    super::table::put(tx, &Drop { moved_units, ..Drop::clone(&early) }, Some(&early));
+    // The head of a ledger states the sum of its `SetAside` lines, so these counts only grow.
+    let before = waitlist_link::get_existing(tx, main.drop.id)?;
+    let moved_units = Some(before.moved_units.unwrap_or_default() + missing);
+    super::table::put(tx, &Drop { moved_units, ..Drop::clone(&before) }, Some(&before));
     Ok(())
 }
 

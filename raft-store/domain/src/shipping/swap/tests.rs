@@ -159,4 +159,11 @@ fn order_of_early_access_gets_a_unit_back_from_the_main_drop() {
     assert_eq!(counts(&machine), [(0, 0, 0), (0, 0, 1)]);
     let main_stock = drops::stock(&machine.view, main_id).expect("it exists");
     assert_eq!(main_stock.0.iter().map(|item| item.available).collect::<Vec<_>>(), [2, 1]);
+    for id in [drop(1).drop_id, main_id] {
+        let (movements, _) = orders::movements(&machine.view, id, 0, 99).expect("reads succeed");
+        let taken_out = movements.iter().filter(|movement| movement.kind == MovementKind::SetAside);
+        let stored = drops::get(&machine.view, id).expect("reads succeed").expect("it exists");
+        let stated = stored.set_aside.unwrap_or_default() + stored.moved_units.unwrap_or_default();
+        assert_eq!(taken_out.map(|movement| movement.quantity).sum::<u64>(), stated, "in the ledger of {id}");
+    }
 }
