@@ -51,6 +51,20 @@ async fn a_second_tab_and_a_second_press_link_to_where_the_pieces_are() {
 }
 
 #[tokio::test]
+async fn a_piece_that_was_put_into_a_new_drop_by_hand_is_no_longer_left() {
+    let shop = ended_kiln().await;
+    shop.advance(1_000);
+    let product_id = shop.get("mira", "/v1/drops/drp_kiln").await["product"]["id"].clone();
+    let by_hand = json!({"product_id": product_id, "items": [{"sku": "Birch", "stock": 1}]});
+    shop.add_drop("mira", "drp_by_hand", by_hand).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let page = mira.get(LEFT).await.text;
+    assert!(page.contains("href=\"/studio/drops/drp_by_hand\""), "{page}");
+    let rerun = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
+    assert_eq!(stock_of(&rerun), json!([["Cedar", 1]]));
+}
+
+#[tokio::test]
 async fn pieces_of_a_rerun_that_was_cancelled_are_found_again() {
     let shop = ended_kiln().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use livedrop_proto::rest::drops::{DropStatus, Item, NewItem};
+use livedrop_proto::rest::drops::{DropStatus, Item, ListDrops, NewItem};
 use livedrop_proto::rest::models::{Drop, NewDrop};
 use livedrop_proto::rest::moves::UnitsFrom;
 use livedrop_proto::rest::operations as op;
@@ -21,6 +21,8 @@ use crate::studio::wording::{item_details, item_name};
 
 /// How many later drops are followed in search of what is left.
 const STEPS_MAX: usize = 10;
+/// How many of the seller's newest drops are searched for pieces that were put into them by hand.
+const NEWER_DROPS_MAX: u32 = 20;
 /// How many later drops a notice links to.
 const LINKS_MAX: usize = 3;
 /// How many pieces a notice names.
@@ -32,6 +34,8 @@ pub struct Original {
     pub early: Option<Drop>,
     /// Of each of the drop's items.
     units: Vec<Units>,
+    /// Newer drops that have some of its leftover pieces without having taken them from here.
+    other_holders: BTreeSet<String>,
 }
 
 /// The units of an item in a drop and its early access.
@@ -60,7 +64,43 @@ impl Original {
             None => None,
         };
         let units = count(&drop, early.as_ref());
-        Ok(Original { drop, early, units })
+        let mut original = Original { drop, early, units, other_holders: BTreeSet::new() };
+        original.leave_out_pieces_in_newer_drops(context).await?;
+        Ok(original)
+    }
+
+    /// A seller can also put a leftover piece into a new drop by choosing its product. It is there then, and no longer here.
+    async fn leave_out_pieces_in_newer_drops(&mut self, context: &RequestContext) -> Result<(), PageError> {
+        let mut leftovers = BTreeMap::new();
+        for (index, (details, units)) in item_details(&self.drop).iter().zip(&self.units).enumerate() {
+            if units.is_one_off && units.available > 0 {
+                leftovers
+                    .entry((details.product_id.clone(), details.variant.clone()))
+                    .or_insert_with(Vec::new)
+                    .push(index);
+            }
+        }
+        // Pieces with the same product and variant cannot be told apart in another drop.
+        leftovers.retain(|_, indices| indices.len() == 1);
+        if leftovers.is_empty() || !self.is_over() {
+            return Ok(());
+        }
+        let creator_id = Some(self.drop.creator_id.clone());
+        let query = ListDrops { creator_id, limit: Some(NEWER_DROPS_MAX), ..ListDrops::default() };
+        for listed in context.api().get(op::ListDrops::new().with_query(query)).await?.items {
+            if listed.id <= self.drop.id || listed.main_drop_id.as_ref() == Some(&self.drop.id) {
+                continue;
+            }
+            let newer = context.api().get(op::ReadDrop::new(&listed.id)).await?;
+            for (details, item) in item_details(&newer).iter().zip(&newer.items) {
+                let piece = (details.product_id.clone(), details.variant.clone());
+                if let Some(indices) = leftovers.get(&piece).filter(|_| item.stock == 1) {
+                    self.units[indices[0]].available = 0;
+                    self.other_holders.insert(newer.id.clone());
+                }
+            }
+        }
+        Ok(())
     }
 
     /// The later drop that has what was left of this one, if this has nothing and that is over as well.
@@ -79,7 +119,8 @@ impl Original {
 
     /// The drops that have taken its units, newest first.
     fn later_ids(&self) -> Vec<&str> {
-        let ids: BTreeSet<&str> = self.drop.moved_items.iter().map(|moved| moved.drop_id.as_str()).collect();
+        let reruns = self.drop.moved_items.iter().map(|moved| moved.drop_id.as_str());
+        let ids: BTreeSet<&str> = reruns.chain(self.other_holders.iter().map(String::as_str)).collect();
         ids.into_iter().rev().collect()
     }
 
