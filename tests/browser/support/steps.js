@@ -135,7 +135,7 @@ export async function recordAppearance(page, selector) {
 /** Publishes an unprotected drop that opens now and is not shipped, from the planner that the page shows. */
 export async function publishDrop(page, { quantity, limit = 1 }) {
   await page.getByLabel("Quantity 1", { exact: true }).fill(String(quantity));
-  await page.getByLabel("Limit per customer").fill(String(limit));
+  await page.getByRole("textbox", { name: "Limit per customer" }).fill(String(limit));
   await page.getByRole("radio", { name: /^No, / }).check();
   await page.getByRole("button", { name: "Publish drop" }).click();
   await page.waitForURL(/studio\/drops\/drp_/);
