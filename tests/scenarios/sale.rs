@@ -355,15 +355,14 @@ async fn refund_parts(
             let amount = 1 + rng.below(left - 1);
             (json!({ "amount": amount }), (amount, None))
         } else {
-            // With the last units everything goes back, also the postage.
-            let refund = if some == units { (left, None) } else { (some * listing.terms.price, Some(some)) };
+            // Units return at most what earlier amounts have left of their price. With the last ones everything goes
+            // back, also the postage.
+            let postage = order.destination.map_or(0, |destination| destination.postage);
+            let for_units = (some * listing.terms.price).min(left.saturating_sub(postage));
+            let refund = if some == units { (left, None) } else { (for_units, Some(some)) };
             (json!({ "units": some, "restock": restock }), refund)
         };
         let answer = shop.post_until_decided(&path, &shop.creator, &format!("refund-{key}-{part}"), body).await?;
-        if refund.0 > left {
-            answer.expect_status(422, "refunding more than is left")?;
-            continue;
-        }
         answer.expect_status(202, "refunding a part")?;
         order.refunds.push(refund);
         if !by_amount {
