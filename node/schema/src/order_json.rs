@@ -207,6 +207,7 @@ pub fn order_with_texts(order: &Order, payment: Option<&Payment>, texts: &[(&str
 
 /// The drop's message after payment, if this order is confirmed, and neither refunded in full nor charged back. Where
 /// some items cost money, the order must have one of those: a free sticker does not reveal what is for ticket holders.
+/// A ticket that was free until the seller corrected its price is one of those.
 pub fn message_of(view: &dyn View, order: &Order, payment: Option<&Payment>) -> Result<Option<String>, FatalError> {
     if order.status != Status::Confirmed || payment.is_some_and(|payment| payment.dispute == Some(Dispute::Lost)) {
         return Ok(None);
@@ -215,8 +216,11 @@ pub fn message_of(view: &dyn View, order: &Order, payment: Option<&Payment>) -> 
         [] => drop.unit_price.amount == 0,
         items => items.iter().all(|terms| terms.price.amount == 0),
     };
-    let has_paid_item = order.lines().any(|line| line.unit_price.amount > 0 && line.units_left() > 0);
-    let drop = drops::get(view, order.drop_id)?.filter(|drop| has_paid_item || is_free(drop));
+    let has_paid_item = |drop: &drops::Drop| {
+        let has_price = |sku| drop.terms_of(sku).is_some_and(|terms| terms.price.amount > 0);
+        order.lines().any(|line| line.units_left() > 0 && (line.unit_price.amount > 0 || has_price(line.sku)))
+    };
+    let drop = drops::get(view, order.drop_id)?.filter(|drop| has_paid_item(drop) || is_free(drop));
     drop.map_or(Ok(None), |drop| drops::message_for(view, &drop))
 }
 

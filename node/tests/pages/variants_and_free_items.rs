@@ -56,6 +56,19 @@ async fn a_free_sticker_neither_reveals_the_message_nor_keeps_guests_from_waitin
 }
 
 #[tokio::test]
+async fn a_ticket_that_was_free_keeps_the_message_once_it_has_a_price() {
+    let shop = sample_shop().await;
+    shop.add_product("mira", "prd_gig", json!({"name": "Gig", "price": euros(0)})).await;
+    let items = json!([{"sku": "ticket", "stock": 2}]);
+    let gig = json!({"product_id": "prd_gig", "items": items, "message_after_payment": "Back door"});
+    shop.add_drop("mira", "drp_gig", gig).await;
+    reserve(&shop, "ada", "ord_free", "drp_gig", "ticket").await;
+    let changes = json!([{"sku": "ticket", "price": euros(2_000)}]);
+    shop.call("mira", "POST /v1/drops/drp_gig/items", json!({"changes": changes})).await;
+    assert_eq!(shop.get("ada", "/v1/orders/ord_free").await["message_after_payment"], "Back door");
+}
+
+#[tokio::test]
 async fn a_name_must_be_visible() {
     let shop = sample_shop().await;
     for blank in ["\u{200b}", " ", "\u{3164}\u{2800}"] {
