@@ -56,8 +56,11 @@ async fn a_piece_that_was_put_into_a_new_drop_by_hand_is_no_longer_left() {
     shop.advance(1_000);
     let product_id = shop.get("mira", "/v1/drops/drp_kiln").await["product"]["id"].clone();
     let by_hand = json!({"product_id": product_id, "items": [{"sku": "Birch", "stock": 1}]});
-    shop.add_drop("mira", "drp_by_hand", by_hand).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
+    let stale = mira.get(LEFT).await;
+    shop.add_drop("mira", "drp_by_hand", by_hand).await;
+    let refused = fill(&mut mira, &stale, PLANNER, &[]).await;
+    assert!(refused.text.contains("Nothing was published"), "{}", refused.text);
     let page = mira.get(LEFT).await.text;
     assert!(page.contains("href=\"/studio/drops/drp_by_hand\""), "{page}");
     let rerun = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;

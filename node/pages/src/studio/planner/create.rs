@@ -265,7 +265,7 @@ async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<
         };
     let mut plan = plan(checker, product.as_ref());
     if checker.errors.is_empty() {
-        plan.main.units_from = rerun::units_for(context, &plan.main, checker.form).await?;
+        plan.main.units_from = rerun::units_for(context, &plan.main, checker).await?;
         drafts::complete(context, checker, &plan.stock).await?;
     }
     if !checker.errors.is_empty() {

@@ -9,8 +9,9 @@ use livedrop_proto::rest::drops::{DropStatus, Item, ListDrops, NewItem};
 use livedrop_proto::rest::models::{Drop, NewDrop};
 use livedrop_proto::rest::moves::UnitsFrom;
 use livedrop_proto::rest::operations as op;
-use livedrop_texts::text;
+use livedrop_texts::{t, text};
 
+use super::check::Checker;
 use super::field::Field;
 use super::form::PlanForm;
 use super::items::{Cell, ItemRow};
@@ -48,6 +49,8 @@ struct Units {
     sold: u64,
     /// Whether it is a single piece, and its product has no variant with more units.
     is_one_off: bool,
+    /// Whether it is a piece that a newer drop has without having taken it from here.
+    is_elsewhere: bool,
 }
 
 impl Original {
@@ -96,6 +99,7 @@ impl Original {
                 let piece = (details.product_id.clone(), details.variant.clone());
                 if let Some(indices) = leftovers.get(&piece).filter(|_| item.stock == 1) {
                     self.units[indices[0]].available = 0;
+                    self.units[indices[0]].is_elsewhere = true;
                     self.other_holders.insert(newer.id.clone());
                 }
             }
@@ -192,6 +196,13 @@ impl Original {
         moves.then(|| UnitsFrom::builder().drop_id(self.drop.id.as_str()).items(items).build())
     }
 
+    /// Whether a form that was opened earlier would take a piece that is in another drop by now.
+    fn takes_piece_from_elsewhere(&self, units_from: &UnitsFrom) -> bool {
+        let taken: BTreeSet<&str> = units_from.items.iter().flatten().map(|item| item.sku.as_str()).collect();
+        let mut items = self.drop.items.iter().zip(&self.units);
+        items.any(|(item, units)| units.is_elsewhere && taken.contains(item.sku.as_str()))
+    }
+
     /// The names of the one-off pieces of a kind, as one text.
     fn pieces(&self, is_named: impl Fn(&Units) -> bool) -> Option<String> {
         let found = self.units.iter().enumerate().filter(|(_, units)| units.is_one_off && is_named(units));
@@ -223,6 +234,7 @@ fn count(drop: &Drop, early: Option<&Drop>) -> Vec<Units> {
             held: sum(|item| item.held),
             sold: sum(|item| item.sold),
             is_one_off: false,
+            is_elsewhere: false,
         });
     }
     let details = item_details(drop);
@@ -240,16 +252,23 @@ pub fn url(drop_id: &str, is_unsold_only: bool) -> String {
     format!("/studio/drops/new?from={drop_id}{}", if is_unsold_only { "&unsold=1" } else { "" })
 }
 
-/// The units that the drop of a form takes from the one that it runs again, if any.
+/// The units that the drop of a form takes from the one that it runs again, if any. Records an error if a piece has
+/// gone elsewhere.
 pub async fn units_for(
     context: &RequestContext,
     new: &NewDrop,
-    form: &PlanForm,
+    checker: &mut Checker<'_>,
 ) -> Result<Option<UnitsFrom>, PageError> {
+    let form = checker.form;
     if !form.has(Field::From) || form.lacks.moves {
         return Ok(None);
     }
-    Ok(Original::load(context, form.get(Field::From)).await?.units_for(new, form))
+    let original = Original::load(context, form.get(Field::From)).await?;
+    let units_from = original.units_for(new, form);
+    if units_from.as_ref().is_some_and(|units_from| original.takes_piece_from_elsewhere(units_from)) {
+        checker.errors.add_general(t("rerun-error-moved"));
+    }
+    Ok(units_from)
 }
 
 /// What the planner says about the drop that is run again.
