@@ -297,7 +297,7 @@ inbox-order-failed = Die Zahlung für <b dir="auto">{ $product }</b> ist fehlges
 inbox-order-expired = Deine Reservierung von <b dir="auto">{ $product }</b> ist abgelaufen
 inbox-order-cancelled = <b dir="auto">{ $product }</b> wurde storniert
 inbox-order-refunded = <b dir="auto">{ $product }</b> wurde erstattet
-inbox-order-partially-refunded = <b dir="auto">{ $product }</b> wurde teilweise erstattet
+inbox-order-partially-refunded = Ein Teil deiner Bestellung von <b dir="auto">{ $product }</b> wurde storniert oder erstattet
 inbox-order-shipped = Ein Paket deiner Bestellung von <b dir="auto">{ $product }</b> wurde versendet
 inbox-waitlist-offered = <b dir="auto">{ $product }</b> ist wieder da und für dich reserviert
 inbox-update = Es gibt Neues zu <b dir="auto">{ $product }</b>

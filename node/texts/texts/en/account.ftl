@@ -293,7 +293,7 @@ inbox-order-failed = The payment for <b dir="auto">{ $product }</b> failed
 inbox-order-expired = Your reservation of <b dir="auto">{ $product }</b> has expired
 inbox-order-cancelled = <b dir="auto">{ $product }</b> was cancelled
 inbox-order-refunded = <b dir="auto">{ $product }</b> was refunded
-inbox-order-partially-refunded = <b dir="auto">{ $product }</b> was partially refunded
+inbox-order-partially-refunded = Part of your order of <b dir="auto">{ $product }</b> was cancelled or refunded
 inbox-order-shipped = A parcel for your order of <b dir="auto">{ $product }</b> has shipped
 inbox-waitlist-offered = <b dir="auto">{ $product }</b> is available again and held for you
 inbox-update = <b dir="auto">{ $product }</b> has an update

@@ -293,7 +293,7 @@ inbox-order-failed = El pago de <b dir="auto">{ $product }</b> ha fallado
 inbox-order-expired = Tu reserva de <b dir="auto">{ $product }</b> ha caducado
 inbox-order-cancelled = Tu pedido de <b dir="auto">{ $product }</b> se ha cancelado
 inbox-order-refunded = Tu pedido de <b dir="auto">{ $product }</b> se ha reembolsado
-inbox-order-partially-refunded = <b dir="auto">{ $product }</b> se ha reembolsado parcialmente
+inbox-order-partially-refunded = Se ha cancelado o reembolsado una parte de tu pedido de <b dir="auto">{ $product }</b>
 inbox-order-shipped = Se ha enviado un paquete de tu pedido de <b dir="auto">{ $product }</b>
 inbox-waitlist-offered = Es tu turno: tienes una reserva de <b dir="auto">{ $product }</b>
 inbox-update = Hay novedades de <b dir="auto">{ $product }</b>

@@ -294,7 +294,7 @@ inbox-order-failed = Échec du paiement : <b dir="auto">{ $product }</b>
 inbox-order-expired = Votre réservation de <b dir="auto">{ $product }</b> a expiré
 inbox-order-cancelled = Commande annulée : <b dir="auto">{ $product }</b>
 inbox-order-refunded = Commande remboursée : <b dir="auto">{ $product }</b>
-inbox-order-partially-refunded = <b dir="auto">{ $product }</b> a été partiellement remboursé
+inbox-order-partially-refunded = Une partie de votre commande de <b dir="auto">{ $product }</b> a été annulée ou remboursée
 inbox-order-shipped = Un colis de votre commande de <b dir="auto">{ $product }</b> a été expédié
 inbox-waitlist-offered = C'est votre tour : nous vous réservons <b dir="auto">{ $product }</b>
 inbox-update = Il y a du nouveau pour <b dir="auto">{ $product }</b>
