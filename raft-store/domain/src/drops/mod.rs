@@ -45,6 +45,7 @@ mod item_terms;
 mod ledger;
 mod messages;
 mod moves;
+mod on_sale;
 mod options;
 mod pickup;
 mod price;
@@ -88,6 +89,7 @@ pub use messages::{
     Restock, Resume, Schedule, Withdraw,
 };
 pub use moves::{MovedItem, UnitsFrom, early_units, expected_stock};
+pub use on_sale::PriceRange;
 pub use options::{DESCRIPTION_MAX, DropOptions, MESSAGE_MAX, OFFER_MS_RANGE, OptionRule};
 pub use pickup::{CAPACITY_MAX, PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
 pub use product_limit::{items_at_limit, product_units_of};
