@@ -25,6 +25,7 @@ mod reach;
 mod room_verifiers;
 mod sale;
 mod sellers;
+mod shipping_shops;
 mod stripe_shapes;
 mod voters;
 
@@ -55,6 +56,7 @@ fn main() -> ExitCode {
         room_verifiers::tests(),
         sale::tests(),
         sellers::tests(),
+        shipping_shops::tests(),
         stripe_shapes::tests(),
         voters::tests(),
     ];

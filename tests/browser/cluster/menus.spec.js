@@ -6,9 +6,8 @@ import * as month from "../support/month.js";
 import { addButton, capture, cell, expectInCart, goToCheckout, PHONE, publish } from "../support/selling.js";
 import { paidOrder, pay, signIn } from "../support/steps.js";
 
-const { FIRST_DAY, PASSWORD } = process.env;
-
-const day = (number) => new Date((Number(FIRST_DAY) + number) * 86_400_000).toISOString().slice(0, 10);
+const { PASSWORD } = process.env;
+const { day } = month;
 
 async function phoneOf(newVisitor, name, path) {
   const page = await newVisitor({ ...PHONE, timezoneId: "UTC" });

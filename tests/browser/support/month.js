@@ -13,20 +13,27 @@ const COLUMNS = {
 };
 const ANSWERS = { steady: /^Steady/, rush: /^It may sell out/, draw: /^Far more people/ };
 
+/** The date `number` days after the one that the Rust test of a story passes in `FIRST_DAY`. */
+export const day = (number) =>
+  new Date((Number(process.env.FIRST_DAY) + number) * 86_400_000).toISOString().slice(0, 10);
+
 const field = (page, label) => page.getByLabel(label, { exact: true });
 
-/** Opens a section that is closed. */
-async function unfold(page, summary) {
-  const section = page.locator("details", { has: page.locator("summary", { hasText: summary }) });
-  if ((await section.getAttribute("open")) === null) await section.locator("summary").click();
+/** Presses the button that adds `control` to the form, unless the form has it. That loads the page again. */
+async function askFor(page, control, button) {
+  if ((await control.count()) > 0) return;
+  await page.getByRole("button", { name: button }).click();
+  await expect(control).toBeVisible();
+  await page.waitForLoadState();
 }
 
 /** Opens the planner with a row for each variant of these products, or with an empty table. */
 export const openPlanner = (page, products = []) =>
   page.goto(`/studio/drops/new?items=on${products.map(({ id }) => `&pick=${id}`).join("")}`);
 
-/** Fills in the cells of a row, by the keys of `COLUMNS`. `shipping` shows only once the drop ships. */
+/** Fills in the cells of a row, by the keys of `COLUMNS`. */
 export async function fillRow(page, row, values) {
+  if ("shipping" in values) await askFor(page, cell(page, COLUMNS.shipping, row), "More columns");
   for (const [key, value] of Object.entries(values)) await cell(page, COLUMNS[key], row).fill(String(value));
 }
 
@@ -74,7 +81,7 @@ export const shipNothing = (page) => page.getByRole("radio", { name: /^No, / }).
 
 /** Without `from`, subscribers can buy at once. */
 export async function letSubscribersPickFirst(page, { code, from = "" }) {
-  await unfold(page, "Early access for subscribers");
+  await askFor(page, field(page, "Access code"), "Add early access for subscribers");
   await page.getByRole("radio", { name: /^Subscribers first/ }).check();
   await field(page, "Access code").fill(code);
   await field(page, "Subscribers can buy from").fill(from);
@@ -82,11 +89,17 @@ export async function letSubscribersPickFirst(page, { code, from = "" }) {
 
 /** Each of `times` has `day`, `from`, `until` and optionally `orders`, its capacity. */
 export async function offerPickup(page, place, times) {
-  await field(page, "Offer pickup").check();
+  await askFor(page, field(page, "Pickup location (public)"), "Offer pickup");
   await field(page, "Pickup location (public)").fill(place);
   for (const [index, { day, from, until, orders = "" }] of times.entries()) {
     if (index > 0) await page.getByRole("button", { name: "Add a time" }).click();
     const cells = { Day: day, From: from, Until: until, "Max. orders": String(orders) };
     for (const [column, value] of Object.entries(cells)) await cell(page, column, index + 1).fill(value);
   }
+}
+
+/** The id of the drop with this title, for a later test of a story. */
+export async function findDrop(page, title) {
+  const { items } = await (await page.request.get("/v1/drops")).json();
+  return items.find((drop) => drop.title === title).id;
 }

@@ -1,21 +1,28 @@
 // A plant shop in California adds sales tax, and does not ship to Hawaii.
+// tests/external/shipping_shops.rs runs these tests in order, and moves the clock by days between them.
 import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
 import { expect, test } from "../support/fixtures.js";
-import { addItem, openPlanner } from "../support/month.js";
-import { capture, cell, PHONE, publish, signUpAsSeller } from "../support/selling.js";
-import { idInUrl, pay, payButton, reserveButton } from "../support/steps.js";
+import { addItem, day, findDrop, openPlanner, setDates, setTitle } from "../support/month.js";
+import { capture, cell, PHONE, publish } from "../support/selling.js";
+import { idInUrl, pay, payButton, reserveButton, signIn } from "../support/steps.js";
 
+const { PASSWORD } = process.env;
 const AMERICAN = { locale: "en-US", timezoneId: "America/Los_Angeles" };
+
+async function signedIn(newVisitor, name, path, device = {}) {
+  const page = await newVisitor({ ...device, ...AMERICAN });
+  await signIn(page, `${name}@example.com`, PASSWORD, path);
+  return page;
+}
 
 async function addDestination(page, row, values) {
   await page.getByRole("button", { name: "Add country or state" }).click();
   for (const [column, value] of Object.entries(values)) await cell(page, column, row).fill(value);
 }
 
-/** Reserves a plant as a guest, and fills in an address. */
+/** Reserves a plant, and fills in an address. */
 async function orderTo(page, dropId, state, zip) {
   await page.goto(`/drops/${dropId}`);
-  await page.getByLabel("Email").first().fill(`${crypto.randomUUID()}@example.com`);
   await reserveButton(page).click();
   await expect(page.locator("#totals")).toContainText("plus tax");
   await page.getByLabel("Full name").fill("Robin Alder");
@@ -25,10 +32,8 @@ async function orderTo(page, dropId, state, zip) {
   await page.getByLabel("State", { exact: true }).selectOption(state);
 }
 
-test("a plant shop adds sales tax in its own state, and excludes Hawaii", async ({ newVisitor }) => {
-  const seller = await newVisitor(AMERICAN);
-  await signUpAsSeller(seller, "Fern Hollow");
-  await seller.goto("/studio/seller-details");
+test("a plant shop plans sales tax in its own state, and excludes Hawaii", async ({ newVisitor }) => {
+  const seller = await signedIn(newVisitor, "nursery", "/studio/seller-details");
   await seller.locator("[name=kind][value=trader]").check();
   await seller.locator("[name=legal_name]").fill("Fern Hollow LLC");
   await seller.locator("[name=address]").fill("4 Nursery Road\nOakland, CA 94607");
@@ -38,6 +43,8 @@ test("a plant shop adds sales tax in its own state, and excludes Hawaii", async 
 
   await openPlanner(seller);
   await addItem(seller, { name: "Staghorn fern", price: 40, quantity: 12 });
+  await setTitle(seller, "Ferns");
+  await setDates(seller, { opens: `${day(2)}T09:00` });
   await seller.getByLabel("Yes, ask customers for an address").check();
   await expect(cell(seller, "Country or state", 1)).toHaveValue("United States");
   await expect(seller.getByLabel("Add tax at checkout")).toBeChecked();
@@ -49,8 +56,12 @@ test("a plant shop adds sales tax in its own state, and excludes Hawaii", async 
   await capture(seller, "plants-rows-twice", { fullPage: true });
   await cell(seller, "Country or state", 3).fill("Hawaii");
   const dropId = await publish(seller);
+  expect(await (await seller.request.get(`/v1/drops/${dropId}`)).json()).toMatchObject({ status: "upcoming" });
+});
 
-  const islander = await newVisitor({ ...PHONE, ...AMERICAN });
+test("the ferns go on sale with tax only in California", async ({ newVisitor }) => {
+  const islander = await signedIn(newVisitor, "kai", "/orders", PHONE);
+  const dropId = await findDrop(islander, "Ferns");
   await islander.goto(`/drops/${dropId}`);
   await expect(islander.locator("main")).toContainText("not shipped to Hawaii · plus tax");
   await capture(islander, "plants-drop", { fullPage: true });
@@ -58,20 +69,27 @@ test("a plant shop adds sales tax in its own state, and excludes Hawaii", async 
   await expect(islander.getByText("This order cannot be shipped to Hawaii.")).toBeVisible();
   await capture(islander, "plants-hawaii", { fullPage: true });
 
-  const oregonian = await newVisitor(AMERICAN);
+  const oregonian = await signedIn(newVisitor, "sam", "/orders");
   await orderTo(oregonian, dropId, "Oregon", "97301");
   await expect(oregonian.locator("#totals")).not.toContainText(/tax/i);
   await expect(payButton(oregonian)).toHaveText("Pay $48");
   await pay(oregonian);
 
-  const neighbor = await newVisitor({ ...PHONE, ...AMERICAN });
+  const neighbor = await signedIn(newVisitor, "dana", "/orders", PHONE);
   await orderTo(neighbor, dropId, "California", "94607");
   await expect(payButton(neighbor)).toHaveText("Pay $51.48");
   await capture(neighbor, "plants-california", { fullPage: true });
   expect([...(await accessibilityViolations(neighbor)), ...(await horizontalScroll(neighbor))]).toEqual([]);
   await pay(neighbor);
+});
+
+test("the plant shop refunds shipping and its tax a week later", async ({ newVisitor }) => {
+  const neighbor = await signedIn(newVisitor, "dana", "/orders", PHONE);
+  await neighbor.locator("main a[href^='/orders/ord_']").first().click();
+  await neighbor.waitForURL("**/orders/ord_*");
   const orderId = idInUrl(neighbor);
 
+  const seller = await signedIn(newVisitor, "nursery", "/studio");
   await seller.goto(`/studio/orders/${orderId}`);
   await expect(seller.locator("main")).toContainText("Tax (7.25%)");
   await capture(seller, "plants-order", { fullPage: true });

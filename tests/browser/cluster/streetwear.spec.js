@@ -1,9 +1,12 @@
 // A streetwear label sells sizes, swaps one, and ships an order in two parcels, all from the studio.
+// tests/external/shipping_shops.rs runs these tests in order, and moves the clock by days between them.
 import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
 import { expect, test } from "../support/fixtures.js";
 import * as month from "../support/month.js";
 import * as selling from "../support/selling.js";
+import { signIn } from "../support/steps.js";
 
+const { PASSWORD } = process.env;
 const { addButton, capture, expectInCart, PHONE } = selling;
 
 const audit = async (page) =>
@@ -11,37 +14,34 @@ const audit = async (page) =>
 
 const notice = (page) => page.locator("main").getByRole("status");
 
-async function plan(label) {
-  await selling.signUpAsSeller(label, "Heron Supply");
-  await month.openPlanner(label);
-  await month.addItem(label, { name: "Heron Tee", price: 35 });
-  await month.addSizes(label, { S: 1, M: 6, L: 6 });
-  await month.addItem(label, { name: "Heron Cap", price: 25, quantity: 6 });
-  await selling.shipToGermany(label, "4.90", "1");
-  await month.addItem(label, { name: "Lookbook PDF", price: 5, quantity: 9, shipping: "none" });
-  await month.setTitle(label, "Spring capsule");
-  return selling.publish(label);
+async function phoneOf(newVisitor, name, path) {
+  const page = await newVisitor(PHONE);
+  await signIn(page, `${name}@example.com`, PASSWORD, path);
+  return page;
 }
 
-/** Takes one unit of each item to the checkout, as a guest on a phone. */
-async function checkOut(newVisitor, dropId, items) {
-  const buyer = await newVisitor(PHONE);
-  await buyer.goto(`/drops/${dropId}`);
-  await buyer.locator("#cart").getByLabel("Email").fill(`${crypto.randomUUID()}@example.com`);
+/** The page of Kim's only order. */
+async function kimsOrder(newVisitor) {
+  const kim = await phoneOf(newVisitor, "kim", "/orders");
+  await kim.locator("main a[href^='/orders/ord_']").first().click();
+  await kim.waitForURL("**/orders/ord_*");
+  return kim;
+}
+
+/** Takes one unit of each item to the checkout. */
+async function checkOut(buyer, items) {
+  await buyer.goto(`/drops/${await month.findDrop(buyer, "Spring capsule")}`);
   for (const [index, item] of items.entries()) {
     await addButton(buyer, item).click();
     await expectInCart(buyer, index + 1);
   }
   await selling.goToCheckout(buyer);
-  return buyer;
 }
 
-/** Returns the page of the paid order. */
-async function buy(newVisitor, dropId, items, total) {
-  const buyer = await checkOut(newVisitor, dropId, items);
+async function buy(buyer, items, total) {
+  await checkOut(buyer, items);
   await selling.fillAddress(buyer);
   await selling.payTotal(buyer, total);
-  return buyer;
 }
 
 async function swapFor(label, size) {
@@ -50,19 +50,36 @@ async function swapFor(label, size) {
   await label.getByRole("button", { name: "Swap" }).click();
 }
 
-test("a streetwear label swaps a size and ships an order in two parcels", async ({ newVisitor }) => {
-  const label = await newVisitor({ locale: "en-GB" });
-  const dropId = await plan(label);
-  await buy(newVisitor, dropId, ["Heron Tee · S"], "€39.90");
-  const buyer = await buy(newVisitor, dropId, ["Heron Tee · M", "Heron Cap"], "€65.90");
+test("a streetwear label plans a capsule for the day after tomorrow", async ({ newVisitor }) => {
+  const label = await newVisitor({ locale: "en-GB", timezoneId: "Europe/Berlin" });
+  await signIn(label, "label@example.com", PASSWORD, "/studio/drops");
+  await month.openPlanner(label);
+  await month.addItem(label, { name: "Heron Tee", price: 35 });
+  await month.addSizes(label, { S: 1, M: 6, L: 6 });
+  await month.addItem(label, { name: "Heron Cap", price: 25, quantity: 6 });
+  await selling.shipToGermany(label, "4.90", "1");
+  await month.addItem(label, { name: "Lookbook PDF", price: 5, quantity: 9, shipping: "none" });
+  await month.setTitle(label, "Spring capsule");
+  await month.setDates(label, { opens: `${month.day(2)}T18:00`, ends: `${month.day(7)}T18:00` });
+  await capture(label, "streetwear-planner", { fullPage: true });
+  const dropId = await selling.publish(label);
+  expect(await (await label.request.get(`/v1/drops/${dropId}`)).json()).toMatchObject({ status: "upcoming" });
+});
 
-  const reader = await checkOut(newVisitor, dropId, ["Heron Cap", "Lookbook PDF"]);
+test("the capsule opens and sells sizes and a download", async ({ newVisitor }) => {
+  await buy(await phoneOf(newVisitor, "lea", "/orders"), ["Heron Tee · S"], "€39.90");
+  await buy(await phoneOf(newVisitor, "kim", "/orders"), ["Heron Tee · M", "Heron Cap"], "€65.90");
+
+  const reader = await phoneOf(newVisitor, "robin", "/orders");
+  await checkOut(reader, ["Heron Cap", "Lookbook PDF"]);
   await reader.getByRole("group", { name: "Heron Cap" }).getByRole("button", { name: "Remove" }).click();
   await expect(reader.locator("#address"), "a download needs no address").toHaveCount(0);
   await selling.payTotal(reader, "€5");
+});
 
-  await label.setViewportSize(PHONE.viewport);
-  await label.goto("/studio/shipping");
+test("the label swaps a size and ships the first parcel", async ({ newVisitor }) => {
+  const buyer = await kimsOrder(newVisitor);
+  const label = await phoneOf(newVisitor, "label", "/studio/shipping");
   await label.locator("tbody tr", { hasText: "Heron Cap" }).getByRole("link").click();
   await label.locator(".item", { hasText: "Heron Tee" }).getByRole("link", { name: "Swap" }).click();
   await swapFor(label, "S");
@@ -83,7 +100,13 @@ test("a streetwear label swaps a size and ships an order in two parcels", async 
   await expect(buyer.locator("#order")).toContainText("Still to come: 1 × Heron Cap");
   await capture(buyer, "streetwear-buyer", { fullPage: true });
   await audit(buyer);
+});
 
+test("the label ships the second parcel after the drop has ended", async ({ newVisitor }) => {
+  const buyer = await kimsOrder(newVisitor);
+  const label = await phoneOf(newVisitor, "label", "/studio/drops");
+  await label.getByRole("link", { name: "Spring capsule" }).first().click();
+  await expect(label.locator("#heading")).toContainText("Ended");
   await label.goto("/studio/shipping");
   const rest = label.locator("tbody tr", { hasText: "Heron Cap" });
   await expect(rest).not.toContainText("Heron Tee");
