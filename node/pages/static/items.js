@@ -197,20 +197,14 @@
         if (!added) return;
         carry(added, { ...carried(row), sku: "" });
         one(added, "a").replaceWith(one(row, "a").cloneNode(true));
-        for (const column of [...SHARED, "price", "units", "shipping"])
-          cell(added, column).value = cell(row, column).value;
+        // Some columns exist only on request.
+        const columns = [...SHARED, "price", "units", "shipping"].filter((column) => cell(row, column));
+        for (const column of columns) cell(added, column).value = cell(row, column).value;
         cell(added, "description").placeholder = cell(row, "description").placeholder;
         cell(added, "name").readOnly = cell(row, "name").readOnly;
         row.after(added);
         for (const each of [row, added]) each.classList.add("varied");
         cell(cell(row, "variant").value ? added : row, "variant").focus();
-      },
-    },
-    limit: {
-      fits: () => !("limits" in table.dataset),
-      act: (row) => {
-        table.dataset.limits = "";
-        cell(family(row)[0], "limit").focus();
       },
     },
     picture: {

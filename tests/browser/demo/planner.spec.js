@@ -3,11 +3,12 @@ import { accessibilityViolations, overflow } from "../support/audits.js";
 import { expect, test } from "../support/fixtures.js";
 import * as month from "../support/month.js";
 import { CONVERSION, expectPhoto, expectPlannerAfterUpload } from "../support/photos.js";
-import { capture, signUpAsSeller } from "../support/selling.js";
+import { capture, publish, shipToGermany, signUpAsSeller } from "../support/selling.js";
 import { idInUrl, signInAs } from "../support/steps.js";
 
 const DESK = { viewport: { width: 1360, height: 900 } };
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+const CONTROLS = "input:not([type=hidden]), select, textarea";
 const CREATED = /studio\/drops\/drp_\w+\?created/;
 
 /** Acts on a page, and counts the screens that it shows, the fields that are set and the other presses. */
@@ -151,15 +152,48 @@ test("the empty planner shows at most 12 controls and has at most 25 settings", 
   const page = await newVisitor(DESK);
   await signUpAsSeller(page, "Pottery");
   await month.openPlanner(page);
-  const controls = page.locator("form.planner").locator("input:not([type=hidden]), select, textarea");
-  // Each radio button is a control. A setting is a field, a group of radio buttons, or a list of rows.
+  const controls = page.locator("form.planner").locator(CONTROLS);
+  // Each radio button is a control. A setting is a field, a group of radio buttons, or a column of a list or of the table,
+  // whose rows are made from a template.
   const shown = await controls.filter({ visible: true }).evaluateAll((all) => all.map(({ name }) => name));
-  const settings = await controls.evaluateAll((all) => [
-    ...new Set(all.map((control) => control.closest(".rows, #items")?.id ?? control.name)),
-  ]);
+  const settings = await page.locator("form.planner").evaluate((form, selector) => {
+    const parts = [form, ...[...form.querySelectorAll("template")].map(({ content }) => content)];
+    return [...new Set(parts.flatMap((part) => [...part.querySelectorAll(selector)].map(({ name }) => name)))];
+  }, CONTROLS);
   await capture(page, "planner-empty-desk", { fullPage: true });
   await page.setViewportSize(PHONE.viewport);
   await capture(page, "planner-empty-phone", { fullPage: true });
   expect(shown.length, shown.join()).toBeLessThanOrEqual(12);
   expect(settings.length, settings.join()).toBeLessThanOrEqual(25);
 });
+
+for (const javaScriptEnabled of [true, false]) {
+  const scripts = javaScriptEnabled ? "with" : "without";
+  test(`the planner adds what a seller asks for, ${scripts} JavaScript`, async ({ newVisitor }) => {
+    const page = await newVisitor({ ...PHONE, javaScriptEnabled });
+    const tomorrow = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10);
+    await signUpAsSeller(page, "Pottery");
+    await month.openPlanner(page);
+    await page.getByRole("button", { name: "Change currency" }).click();
+    await expect(page.getByLabel("Currency")).toBeFocused();
+    await page.waitForLoadState();
+    await page.getByLabel("Currency").selectOption("CHF");
+    if (javaScriptEnabled) await expect(page.locator("#items")).toHaveAttribute("data-currency", "CHF");
+    await page.waitForLoadState();
+    await month.addItem(page, { name: "Ash mug", price: 48 });
+    await month.addItem(page, { name: "Tall vase", price: 120, shipping: 14 });
+    await page.getByLabel("Cover 2").check();
+    await shipToGermany(page, "6", "2");
+    await month.offerPickup(page, "Kiln yard", [{ day: tomorrow, from: "14:00", until: "16:00" }]);
+    await month.letSubscribersPickFirst(page, { code: "LANTERN" });
+    await month.setDates(page, { opens: `${tomorrow}T13:00` });
+    await capture(page, `planner-asked-${scripts}`, { fullPage: true });
+    if (javaScriptEnabled) expect([...(await accessibilityViolations(page)), ...(await overflow(page))]).toEqual([]);
+    expect(await readDrop(page, await publish(page))).toMatchObject({
+      cover_sku: "Tall vase",
+      pickup: { place: "Kiln yard" },
+      early_drop_id: expect.any(String),
+      item_details: [{ name: "Ash mug" }, { postage: { amount: 1_400, currency: "CHF" } }],
+    });
+  });
+}

@@ -110,10 +110,9 @@ test("a baker's menu is collected", async ({ page, newVisitor }) => {
   await planItems({ page, newVisitor }, "Bakery", ["vessel"], products);
   await page.getByLabel("Title (optional)").fill("Saturday's menu");
   await page.getByRole("radio", { name: /^No, / }).check();
-  await page.getByLabel("Offer pickup").check();
-  await page.getByLabel("Pickup location (public)").fill("Market square");
-  const slot = { Day: fromNow(3 * DAY_MS).slice(0, 10), From: "09:00", Until: "11:00" };
-  for (const [column, value] of Object.entries(slot)) await cell(page, column, 1).fill(value);
+  await month.offerPickup(page, "Market square", [
+    { day: fromNow(3 * DAY_MS).slice(0, 10), from: "09:00", until: "11:00" },
+  ]);
   await page.locator("summary", { hasText: "Message after payment" }).click();
   await page.getByLabel("Private message for customers").fill("Ring at the blue door.");
 

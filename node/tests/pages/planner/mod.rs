@@ -6,6 +6,7 @@ mod earlier_forms;
 mod edit;
 mod items;
 mod offers;
+mod on_request;
 mod pickup;
 mod products;
 mod reruns;

@@ -31,6 +31,7 @@ note-shown = Notiz des Kunden: <bdi>{ $note }</bdi>
 ## Der Planer
 
 planner-pickup = Abholung anbieten
+planner-pickup-remove = Abholung entfernen
 planner-place = Abholort (öffentlich)
 planner-place-hint = Etwa ein Stadtteil oder ein Markt. Eine private Adresse gehört in die Nachricht nach der Zahlung.
 planner-slot-day = Tag

@@ -13,6 +13,7 @@ planner-edit-main = Limit, Schutz und Ende folgen dem Haupt-Drop
 planner-edit-early = Vorabzugang bearbeiten
 
 planner-step-items = Was verkaufst du?
+planner-change-currency = Währung ändern
 planner-quantity = Menge
 planner-early-part = Vorab
 planner-clear-row = Leere eine Zeile, um sie zu entfernen.
@@ -64,6 +65,7 @@ planner-first = Wer zuerst kommt, kauft zuerst
 planner-draws = Teilnahmeschluss
 planner-draws-hint = Ausgelost wird { $time } später.
 planner-access = Vorabzugang für Abonnenten
+planner-access-add = Vorabzugang für Abonnenten hinzufügen
 planner-who = Wer kann kaufen?
 planner-access-all = Alle
 planner-access-early = Erst Abonnenten, dann alle

@@ -15,7 +15,8 @@ items-listed = in der Tabelle
 items-untitled = Ohne Namen
 # As in English
 items-limit = Limit
-items-set-limit = Dieses Produkt begrenzen
+items-limit-hint = „Limit“ ist optional: wie viel eine Person von diesem Produkt kaufen kann.
+items-more-columns = Weitere Spalten
 items-description = Beschreibung
 items-description-elsewhere = Auf der Produktseite
 items-shipping = Versand

@@ -31,6 +31,7 @@ note-shown = Customer's note: <bdi>{ $note }</bdi>
 ## The planner
 
 planner-pickup = Offer pickup
+planner-pickup-remove = Remove pickup
 planner-place = Pickup location (public)
 planner-place-hint = Such as a district or a market. Put a private address in the message after payment.
 planner-slot-day = Day

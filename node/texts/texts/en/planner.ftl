@@ -13,6 +13,7 @@ planner-edit-main = Limit, protection and end follow the main drop
 planner-edit-early = Edit early access
 
 planner-step-items = What do you sell?
+planner-change-currency = Change currency
 planner-quantity = Quantity
 planner-early-part = Early
 planner-clear-row = Clear a row to remove it.
@@ -64,6 +65,7 @@ planner-first = First come, first served
 planner-draws = Entries close
 planner-draws-hint = The draw takes place { $time } later.
 planner-access = Early access for subscribers
+planner-access-add = Add early access for subscribers
 planner-who = Who can buy?
 planner-access-all = Everyone
 planner-access-early = Subscribers first, then everyone

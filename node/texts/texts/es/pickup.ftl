@@ -31,6 +31,7 @@ note-shown = Nota del cliente: <bdi>{ $note }</bdi>
 ## El planificador
 
 planner-pickup = Ofrecer recogida
+planner-pickup-remove = Quitar la recogida
 planner-place = Lugar de recogida (público)
 planner-place-hint = Como un barrio o un mercado. Pon una dirección privada en el mensaje tras el pago.
 planner-slot-day = Día

@@ -13,6 +13,7 @@ planner-edit-main = El límite, la protección y el final siguen al drop princip
 planner-edit-early = Editar el acceso anticipado
 
 planner-step-items = ¿Qué vendes?
+planner-change-currency = Cambiar la moneda
 planner-quantity = Cantidad
 planner-early-part = Anticip.
 planner-clear-row = Vacía una fila para quitarla.
@@ -64,6 +65,7 @@ planner-first = Por orden de llegada
 planner-draws = Cierre de inscripciones
 planner-draws-hint = El sorteo es { $time } después.
 planner-access = Acceso anticipado para suscriptores
+planner-access-add = Añadir acceso anticipado para suscriptores
 planner-who = ¿Quién puede comprar?
 planner-access-all = Todo el mundo
 planner-access-early = Primero los suscriptores, luego todo el mundo

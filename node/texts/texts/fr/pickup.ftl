@@ -31,6 +31,7 @@ note-shown = Note du client : <bdi>{ $note }</bdi>
 ## La programmation
 
 planner-pickup = Proposer le retrait sur place
+planner-pickup-remove = Supprimer le retrait sur place
 planner-place = Lieu de retrait (public)
 planner-place-hint = Un quartier ou un marché, par exemple. Mettez une adresse privée dans le message après le paiement.
 planner-slot-day = Jour

@@ -13,6 +13,7 @@ planner-edit-main = La limite, la protection et la fin suivent le drop principal
 planner-edit-early = Modifier l'accès anticipé
 
 planner-step-items = Que vendez-vous ?
+planner-change-currency = Changer de devise
 planner-quantity = Quantité
 planner-early-part = Anticipé
 planner-clear-row = Videz une ligne pour la supprimer.
@@ -64,6 +65,7 @@ planner-first = Premier arrivé, premier servi
 planner-draws = Clôture des inscriptions
 planner-draws-hint = Le tirage a lieu { $time } plus tard.
 planner-access = Accès anticipé pour votre newsletter
+planner-access-add = Ajouter un accès anticipé pour votre newsletter
 planner-who = Qui peut acheter ?
 planner-access-all = Tout le monde
 planner-access-early = D’abord les lecteurs de la newsletter, puis tout le monde

@@ -17,7 +17,8 @@ items-add-selected = Ajouter la sélection
 items-listed = dans le tableau
 items-untitled = Sans nom
 items-limit = Limite
-items-set-limit = Limiter ce produit
+items-limit-hint = « Limite » est facultatif : la quantité de ce produit qu'un client peut acheter.
+items-more-columns = Plus de colonnes
 # As in English
 items-description = Description
 items-description-elsewhere = Sur la page du produit

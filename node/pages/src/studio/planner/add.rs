@@ -121,7 +121,7 @@ impl<'a> NewRows<'a> {
     pub async fn view(&self, context: &RequestContext, errors: &FieldErrors) -> Result<NewRowsView, PageError> {
         let drop = self.drop;
         Ok(NewRowsView {
-            items: ItemsView::new(&self.form.items, errors, &drop.product.price.currency, context.bucket().is_some()),
+            items: ItemsView::new(&self.form, errors, &drop.product.price.currency, context.bucket().is_some()),
             finder: Finder::load(context, &self.form).await?,
             draft: self.form.get(Field::Draft).to_owned(),
             known: drop.items.len(),

@@ -17,15 +17,22 @@ pub struct PlanForm {
     values: [String; Field::ALL.len()],
     pub lacks: Lacks,
     pub items: Vec<ItemRow>,
+    /// Whether the seller has asked for the table's optional columns.
+    pub wants_all_columns: bool,
     pub rates: Rows<4>,
     pub slots: Rows<4>,
 }
 
 impl PlanForm {
     pub fn empty() -> Self {
-        let lacks = Lacks::default();
-        let (rates, slots) = (Rows::new(&rates::RATES, Vec::new()), Rows::new(&pickup::SLOTS, Vec::new()));
-        PlanForm { values: std::array::from_fn(|_| String::new()), lacks, items: Vec::new(), rates, slots }
+        PlanForm {
+            values: std::array::from_fn(|_| String::new()),
+            lacks: Lacks::default(),
+            items: Vec::new(),
+            wants_all_columns: false,
+            rates: Rows::new(&rates::RATES, Vec::new()),
+            slots: Rows::new(&pickup::SLOTS, Vec::new()),
+        }
     }
 
     /// A new drop in `currency`. Whether it is shipped stays open, even if there are default rates.
@@ -79,6 +86,7 @@ impl PlanForm {
         }
         if submitted(fields, TABLE).is_some() {
             self.items = items::receive(fields);
+            self.wants_all_columns = items::had_all_columns(fields);
         }
         self.slots.receive(fields);
         if let Some(answer) = submitted(fields, DEMAND) {
@@ -92,11 +100,16 @@ impl PlanForm {
         legacy::convert(self, fields, currency, known);
     }
 
-    /// Carries out the button that adds or pages rows, and returns whether one was pressed.
+    /// Carries out the button that adds rows, columns or a section, and returns whether one was pressed.
     pub fn press(&mut self, fields: &[(String, String)]) -> bool {
         let Some(intent) = submitted(fields, "intent") else { return false };
-        if intent == "variant" {
-            items::add_variant(&mut self.items);
+        match intent {
+            "variant" => items::add_variant(&mut self.items),
+            "columns" => self.wants_all_columns = true,
+            "pickup-add" => self.set(Field::Pickup, "on"),
+            "pickup-remove" => self.set(Field::Pickup, ""),
+            "access-add" => self.set(Field::Access, "early"),
+            _ => {}
         }
         self.rates.press(intent);
         self.slots.press(intent);
@@ -129,6 +142,11 @@ impl PlanForm {
         self.set(Field::Tax, defaults.tax_percent.as_deref().unwrap_or_default());
         self.set(Field::TaxAdded, if defaults.tax_added == Some(true) { "on" } else { "" });
         self.set(Field::Seller, defaults.seller.as_deref().unwrap_or_default());
+    }
+
+    /// Whether a place or a time for pickups was typed, even if pickup was removed afterwards.
+    pub fn has_pickup_input(&self) -> bool {
+        self.has(Field::Place) || self.slots.filled().next().is_some()
     }
 
     pub fn opens_now(&self) -> bool {

@@ -12,6 +12,8 @@ use livedrop_proto::rest::models::Product;
 use livedrop_texts::t;
 
 use super::descriptions;
+use super::field::Field;
+use super::form::PlanForm;
 use crate::render::format::plain_amount;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::products;
@@ -65,6 +67,9 @@ impl Cell {
         Cell::Shipping,
         Cell::Limit,
     ];
+
+    /// The columns that appear together with that of the cover, once one of them has a value or they are asked for.
+    const OPTIONAL: [Cell; 2] = [Cell::Shipping, Cell::Limit];
 
     /// The name of its column, the id of its label, and an attribute of its input.
     fn spec(self) -> (&'static str, &'static str, (&'static str, &'static str)) {
@@ -249,6 +254,11 @@ pub fn receive(fields: &[(String, String)]) -> Vec<ItemRow> {
     rows
 }
 
+/// Whether the submitted table had its optional columns.
+pub fn had_all_columns(fields: &[(String, String)]) -> bool {
+    super::form::submitted(fields, &Cell::Limit.field(0)).is_some()
+}
+
 /// Adds a row for another variant of the last product, as `items.js` does in a browser with scripts.
 pub fn add_variant(rows: &mut Vec<ItemRow>) {
     let last = rows.last().filter(|row| !row.product.is_empty() && rows.len() < ITEMS_MAX);
@@ -266,8 +276,7 @@ pub struct ItemsView {
     currency: String,
     has_bucket: bool,
     offers_cover: bool,
-    /// Whether a product has a limit of its own. Otherwise `items.js` hides that column until it is asked for.
-    has_limits: bool,
+    has_all_columns: bool,
     error: Option<String>,
 }
 
@@ -305,13 +314,20 @@ struct CellView {
 }
 
 impl ItemsView {
-    pub fn new(rows: &[ItemRow], errors: &FieldErrors, currency: &str, has_bucket: bool) -> Self {
+    pub fn new(form: &PlanForm, errors: &FieldErrors, currency: &str, has_bucket: bool) -> Self {
+        let rows = &form.items;
         let mut counts = BTreeMap::<&str, usize>::new();
         for row in rows.iter().filter(|row| !row.product.is_empty()) {
             *counts.entry(&row.product).or_default() += 1;
         }
         let is_used = |cell: Cell| rows.iter().any(|row| !row.get(cell).is_empty());
-        let cells: Vec<Cell> = Cell::ALL.into_iter().filter(|cell| *cell != Cell::Early || is_used(*cell)).collect();
+        let has_cover = form.has(Field::Cover) || rows.iter().any(|row| row.is_cover);
+        let has_all_columns = form.wants_all_columns || has_cover || Cell::OPTIONAL.into_iter().any(is_used);
+        let is_shown = |cell: &Cell| match cell {
+            Cell::Early => is_used(Cell::Early),
+            _ => has_all_columns || !Cell::OPTIONAL.contains(cell),
+        };
+        let cells: Vec<Cell> = Cell::ALL.into_iter().filter(is_shown).collect();
         let undescribed = descriptions::left_out(rows);
         let model = ItemRow::piece(String::new(), Vec::new());
         let mut seen = BTreeSet::new();
@@ -360,7 +376,7 @@ impl ItemsView {
             currency: currency.to_owned(),
             has_bucket,
             offers_cover: false,
-            has_limits: is_used(Cell::Limit),
+            has_all_columns,
             error: errors.of(TABLE).map(str::to_owned),
         }
     }

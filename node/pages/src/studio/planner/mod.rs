@@ -3,6 +3,9 @@
 //! It is one page with a table of items, and all its state is in its fields: the browser keeps
 //! unfinished plans (`drafts.js`), and the server only the products of their photos. Input is never guessed. A value that
 //! is missing, in the past or invalid is requested again, with the reason at its field.
+//!
+//! What few drops need is not in the form until it has a value or a button asks for it: pickup, early access, another
+//! currency, and the table's columns for shipping, limit and cover.
 
 pub mod add;
 mod check;

@@ -98,7 +98,7 @@ pub async fn render(
     let warns_of_lines = gains_cart && is_first_cart_of_integrator(context).await;
     let has_presentation = context.api().has_drop_presentation();
     let table = || {
-        let view = ItemsView::new(&form.items, errors, currency, context.bucket().is_some());
+        let view = ItemsView::new(form, errors, currency, context.bucket().is_some());
         if has_presentation { view.with_cover(form.get(Field::Cover)) } else { view }
     };
     let has_currency = drop.is_some() || form.items.iter().any(|row| row.origin == Origin::Catalog);
