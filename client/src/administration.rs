@@ -98,6 +98,11 @@ impl Client {
         self.execute_no_content(Call::new(op::RenewCertificate::new())).await
     }
 
+    /// Has the leader replace the certificates of the public ports and the account at their CA, and revoke the old ones.
+    pub async fn revoke_certificates(&self) -> Result<(), Error> {
+        self.execute_no_content(Call::new(op::RevokeCertificates::new())).await
+    }
+
     /// Starts or stops draining the node that answers: a draining node reports that it is not ready.
     pub async fn drain(&self, draining: bool) -> Result<(), Error> {
         let call = if draining { Call::new(op::BeginDrain::new()) } else { Call::new(op::EndDrain::new()) };

@@ -200,6 +200,17 @@ impl NodeConfig {
         self.https.listen.and_then(|_| sections::https::domain_of(&self.http.public_url))
     }
 
+    /// The other names for which it orders one, each once and in lower case.
+    pub fn https_redirect_domains(&self) -> Vec<String> {
+        let Some(own) = self.https_domain() else { return Vec::new() };
+        let mut names: Vec<String> =
+            self.https.redirect_domains.split_whitespace().map(str::to_ascii_lowercase).collect();
+        names.retain(|name| *name != own);
+        names.sort_unstable();
+        names.dedup();
+        names
+    }
+
     /// The buyer's list of orders, if `http.public_url` is set.
     fn orders_url(&self) -> Option<String> {
         (!self.http.public_url.is_empty()).then(|| format!("{}/orders", self.http.public_url))

@@ -83,7 +83,11 @@ fn https(config: &NodeConfig) -> Option<ConfigError> {
     let https = &config.https;
     let is_lets_encrypt = https.acme_directory == LETS_ENCRYPT;
     let Some(domain) = config.https_domain() else {
-        let set = first_set(&[("acme_contact", &https.acme_contact), ("acme_authority", &https.acme_authority)]);
+        let set = first_set(&[
+            ("acme_contact", &https.acme_contact),
+            ("acme_authority", &https.acme_authority),
+            ("redirect_domains", &https.redirect_domains),
+        ]);
         let set = set.or((!is_lets_encrypt).then_some("acme_directory"))?;
         let problem = format!("https.{set} is set, but this is not, so no certificate is ordered");
         return Some(warning("https.listen", problem, "Write \"[::]:443\"."));

@@ -18,6 +18,12 @@ section! {
         /// The address for plain HTTP, which answers the CA's challenges and redirects everything else to
         /// http.public_url. The CA must reach it as port 80.
         redirect_listen: SocketAddr = (Ipv6Addr::UNSPECIFIED, 80).into(), SocketAddress;
+        /// Further names that get a certificate and redirect to http.public_url, such as the one with "www." and former
+        /// domains. Their DNS records must lead to the nodes. The same on every node.
+        redirect_domains: String = String::new(), Text {
+            allowed: "up to 8 domain names with spaces between them, or nothing",
+            rule: |text| text.split_whitespace().count() <= 8 && text.split_whitespace().all(is_domain),
+        };
         /// The ACME directory of the CA. After a change the cluster orders a new certificate. The same on every node.
         acme_directory: String = LETS_ENCRYPT.to_owned(), Text {
             allowed: "a URL that begins with https://, of up to 500 characters",
@@ -61,11 +67,14 @@ fn is_one_word(text: &str) -> bool {
 pub(crate) fn domain_of(url: &str) -> Option<String> {
     let address = url.strip_prefix("https://")?;
     let (name, port) = address.split_once(':').unwrap_or((address, "443"));
+    (is_domain(name) && port.parse::<u16>().is_ok()).then(|| name.to_ascii_lowercase())
+}
+
+fn is_domain(name: &str) -> bool {
     let is_label = |label: &str| {
         let has_valid_letters = label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
         (1..=63).contains(&label.len()) && has_valid_letters && !label.starts_with('-') && !label.ends_with('-')
     };
-    let is_ip_address = name.rsplit('.').next()?.bytes().all(|byte| byte.is_ascii_digit());
-    let is_valid = name.len() <= 253 && name.split('.').all(is_label) && !is_ip_address && port.parse::<u16>().is_ok();
-    is_valid.then(|| name.to_ascii_lowercase())
+    let is_ip_address = name.rsplit('.').next().is_some_and(|last| last.bytes().all(|byte| byte.is_ascii_digit()));
+    name.len() <= 253 && name.split('.').all(is_label) && !is_ip_address
 }

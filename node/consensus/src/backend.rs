@@ -19,7 +19,7 @@ use tonic::Status;
 
 use crate::consistent_reader::ConsistentReader;
 use crate::exposition::Exposition;
-use crate::health::{Assessor, Poll};
+use crate::health::{Agreement, Assessor, Poll, Reported};
 use crate::propose::{Propose, ProposeError, Proposer};
 use crate::raft::{
     self, Consensus, LeaseProvider, OperatorCaller, OperatorCommand, OperatorRole, PeerServices, TraceLookup, to_rest,
@@ -50,6 +50,7 @@ pub struct NodeBackend {
     recovered: AtomicBool,
     /// The latest status of each member that responded to the last poll.
     peer_statuses: ArcSwap<BTreeMap<u64, raft::NodeStatus>>,
+    reported_settings: ArcSwap<Reported>,
     peer_services: PeerServices,
     /// Notified about which members respond.
     limits: OnceLock<Arc<dyn LeaseProvider>>,
@@ -88,6 +89,7 @@ impl NodeBackend {
             started,
             recovered,
             peer_statuses: others,
+            reported_settings: ArcSwap::default(),
             peer_services,
             limits,
             telemetry,
@@ -144,6 +146,8 @@ impl NodeBackend {
                     assessment.members.entry(id).and_modify(|member| member.alarms.push(alarm));
                 }
                 health.publish(assessment);
+                let voters = self.consensus.membership().voters.into_iter().collect();
+                self.reported_settings.store(Reported { digests: settings, voters }.into());
                 polled_at = tokio::time::Instant::now();
                 let voters = own.members.into_iter().filter(|(_, member)| member.voter);
                 let disks = statuses.iter().map(|(id, status)| (*id, status.disk)).collect();
@@ -193,6 +197,10 @@ impl Backend for NodeBackend {
 
     fn trace_request<'a>(&'a self, request_id: &'a str) -> BoxFuture<'a, Happened> {
         Box::pin(self.trace_request_on_all_nodes(request_id))
+    }
+
+    fn agreement(&self, paths: &[&str]) -> Agreement {
+        self.reported_settings.load().agreement(self.consensus.node_id(), paths)
     }
 
     fn linearizable(&self) -> BoxFuture<'_, Result<u64, ProposeError>> {

@@ -20,6 +20,7 @@ use tokio::sync::broadcast;
 use crate::{account, drop, product};
 use livedrop_consensus::backend::{Backend, ReadFn};
 use livedrop_consensus::exposition::Exposition;
+use livedrop_consensus::health::Agreement;
 use livedrop_consensus::propose::{Propose, ProposeError};
 use livedrop_consensus::readiness::Check;
 use livedrop_consensus::telemetry::TraceContext;
@@ -50,6 +51,8 @@ struct State {
     publishes: bool,
     /// Whether the next entry changes no rows.
     loses_next_write: bool,
+    /// `None` for a node whose shared options are those of all others.
+    agreement: Option<Agreement>,
 }
 
 impl FakeBackend {
@@ -123,6 +126,11 @@ impl FakeBackend {
         self.state().index += 3_000;
         let retention = scheduler::Retention { entries: 1_000, ms: u64::MAX };
         self.execute(Command::Scheduler(scheduler::Tick::with_event_log_retention(1_000, retention)));
+    }
+
+    /// Sets how far the other members share this node's options.
+    pub fn set_agreement(&self, agreement: Agreement) {
+        self.state().agreement = Some(agreement);
     }
 
     /// Reports all events as sent, also to those who got none.
@@ -229,6 +237,10 @@ impl Propose for FakeBackend {
 impl Backend for FakeBackend {
     fn proposer(&self) -> &dyn Propose {
         self
+    }
+
+    fn agreement(&self, _paths: &[&str]) -> Agreement {
+        self.state().agreement.unwrap_or(Agreement::Unanimous)
     }
 
     fn linearizable(&self) -> BoxFuture<'_, Result<u64, ProposeError>> {

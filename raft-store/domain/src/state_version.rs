@@ -237,6 +237,8 @@ features! {
     /// A new drop takes units from another one, and an item can have none. A cancelled drop keeps delivered units sold.
     /// Early access follows the product limits of its main drop, and leaves it when it is cancelled before its start.
     MovedUnits = 6,
+    /// The cluster keeps public certificates for several names, and replaces and revokes those whose keys are exposed.
+    SeveralCertificates = 6,
     /// A seller can swap units of a paid order for another item of the same price.
     Swaps = 6,
     /// An entry stays small however large its drops and carts are. A command writes a stock once, the budget of a tick

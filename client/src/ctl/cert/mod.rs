@@ -1,5 +1,5 @@
 //! `cert`: creates and shows the certificates of a cluster's nodes and operators, without contacting a node, and
-//! has the public one renewed.
+//! has the public ones renewed or revoked.
 
 pub mod clock;
 
@@ -38,6 +38,11 @@ pub enum Command {
     /// Renewals need no command. Let's Encrypt allows five failed validations an hour, and may refuse more than five
     /// certificates a week.
     Renew,
+    /// Replace and revoke the certificates for [https] and the shop's account at their CA, after a theft (operators)
+    ///
+    /// Each old certificate is revoked once it is replaced, so the shop stays open. Remove the stolen node first, or it
+    /// gets the new keys too.
+    Revoke,
 }
 
 #[derive(Debug, Args)]
@@ -120,6 +125,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Client(args) => create_client(context, args),
         Command::Show(args) => show(context, args),
         Command::Renew => renew(context).await,
+        Command::Revoke => revoke(context).await,
     }
 }
 
@@ -127,6 +133,15 @@ async fn renew(context: &Context) -> Result<Exit, CommandError> {
     context.signed_in("no certificate can be ordered", async |client| client.renew_certificate().await).await?;
     super::output::print_note(
         "the leader orders a certificate now, unless the CA has asked for a pause; `livedropctl doctor` shows the outcome",
+    );
+    Ok(Exit::Ok)
+}
+
+async fn revoke(context: &Context) -> Result<Exit, CommandError> {
+    context.signed_in("no certificate can be revoked", async |client| client.revoke_certificates().await).await?;
+    super::output::print_note(
+        "the leader now replaces the account and the certificates, and revokes the old ones; `livedropctl doctor` \
+         warns until that is done",
     );
     Ok(Exit::Ok)
 }

@@ -10,6 +10,7 @@ use livedrop_proto::rest::health::ClusterHealth;
 use tonic::Status;
 
 use crate::exposition::Exposition;
+use crate::health::Agreement;
 use crate::propose::{Propose, ProposeError};
 use crate::raft::OperatorCommand;
 use crate::readiness::Check;
@@ -61,6 +62,11 @@ pub trait Backend: Send + Sync + 'static {
     /// The health of all members, as of this node's last poll.
     fn health(&self) -> ClusterHealth {
         ClusterHealth::default()
+    }
+
+    /// How far the members share this node's values of these shared options, as of its last poll.
+    fn agreement(&self, _paths: &[&str]) -> Agreement {
+        Agreement::Unanimous
     }
 
     /// The status of this node, for operators.

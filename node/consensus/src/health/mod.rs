@@ -25,7 +25,8 @@ use std::time::Duration;
 use arc_swap::ArcSwap;
 
 use self::progress::{Pace, Progress, SLOW_AFTER, STALLED_AFTER};
-pub use self::settings::Digests;
+pub(crate) use self::settings::Reported;
+pub use self::settings::{Agreement, Digests};
 use crate::raft::{NodeStatus, Role};
 
 /// The most time that one poll accounts for. If this node was paused, it has seen nothing of the others meanwhile.

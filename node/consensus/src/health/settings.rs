@@ -37,6 +37,41 @@ pub(super) fn differences<'a>(
     found
 }
 
+/// How far the members share a node's values of some options.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Agreement {
+    /// No majority of the voters is known to have them.
+    Minority,
+    /// A majority of the voters has them, but a member that responds does not.
+    Majority,
+    /// A majority of the voters has them, and so does every member that responds.
+    Unanimous,
+}
+
+/// The digests of the members that responded to a poll, including those of the node that asked.
+#[derive(Debug, Default)]
+pub(crate) struct Reported {
+    pub digests: BTreeMap<u64, Digests>,
+    pub voters: Vec<u64>,
+}
+
+impl Reported {
+    /// A member of a version without one of the options does not differ in it.
+    pub fn agreement(&self, node: u64, paths: &[&str]) -> Agreement {
+        let Some(own) = self.digests.get(&node) else { return Agreement::Minority };
+        let agrees =
+            |other: &Digests| paths.iter().all(|path| other.get(*path).is_none_or(|it| own.get(*path) == Some(it)));
+        let votes = self.voters.iter().filter(|id| self.digests.get(*id).is_some_and(agrees)).count();
+        if 2 * votes <= self.voters.len() {
+            Agreement::Minority
+        } else if self.digests.values().all(agrees) {
+            Agreement::Unanimous
+        } else {
+            Agreement::Majority
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -57,6 +92,22 @@ mod tests {
         assert_eq!(differing(&[b, a, a], 3), [1]);
         assert_eq!(differing(&[b, a], 2), [2], "the newer node");
         assert_eq!(differing(&[b, a, a], 1), [2, 3], "learners do not outweigh voters");
+    }
+
+    #[test]
+    fn voters_that_do_not_respond_agree_with_nobody() {
+        for (values, expected) in [
+            (&[][..], Agreement::Minority),
+            (&[7, 8], Agreement::Minority),
+            (&[7, 8, 8, 7], Agreement::Minority),
+            (&[7, 7, 8], Agreement::Majority),
+            (&[7, 7, 7, 8], Agreement::Majority),
+            (&[7, 7], Agreement::Unanimous),
+        ] {
+            let digests = values.iter().map(|value| Digests::from([("http.public_url".to_owned(), *value)]));
+            let reported = Reported { digests: (1..).zip(digests).collect(), voters: vec![1, 2, 3] };
+            assert_eq!(reported.agreement(1, &["http.public_url"]), expected, "{values:?}");
+        }
     }
 
     #[test]

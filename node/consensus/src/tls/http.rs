@@ -5,7 +5,8 @@ use std::sync::Arc;
 use livedrop_certificates::CertificateInfo;
 use livedrop_config::{ConfigError, NodeConfig};
 use rustls::ServerConfig;
-use rustls::sign::{CertifiedKey, SingleCertAndKey};
+use rustls::server::ResolvesServerCert;
+use rustls::sign::SingleCertAndKey;
 use rustls::version::{TLS12, TLS13};
 use tokio_rustls::TlsAcceptor;
 use tokio_util::sync::CancellationToken;
@@ -65,7 +66,7 @@ impl HttpTls {
     pub fn certificate(&self) -> CertificateInfo {
         match &self.0 {
             Source::Files(files) => files.certificate(),
-            Source::Issued(public) => public.in_use().info.clone(),
+            Source::Issued(public) => public.in_use().main().info.clone(),
         }
     }
 
@@ -81,7 +82,7 @@ impl HttpTls {
     pub fn acceptor(&self) -> TlsAcceptor {
         match &self.0 {
             Source::Files(files) => files.current().as_ref().clone().into(),
-            Source::Issued(public) => public.in_use().server.clone().into(),
+            Source::Issued(public) => public.in_use().server.into(),
         }
     }
 }
@@ -92,12 +93,12 @@ fn build(files: &Files, contents: &Certificates) -> Result<Arc<ServerConfig>, Co
         let problem = format!("{} expired at {}", files.certificate.display(), contents.own.not_after_text());
         return Err(files.mistake("certificate", problem, "Replace it with a new one."));
     }
-    server_config(own).map_err(|error| files.unusable(&error))
+    server_config(Arc::new(SingleCertAndKey::from(own))).map_err(|error| files.unusable(&error))
 }
 
-pub(super) fn server_config(own: Arc<CertifiedKey>) -> Result<Arc<ServerConfig>, rustls::Error> {
+pub(super) fn server_config(certificates: Arc<dyn ResolvesServerCert>) -> Result<Arc<ServerConfig>, rustls::Error> {
     let config = ServerConfig::builder_with_provider(provider()).with_protocol_versions(&[&TLS13, &TLS12])?;
-    let mut server = config.with_no_client_auth().with_cert_resolver(Arc::new(SingleCertAndKey::from(own)));
+    let mut server = config.with_no_client_auth().with_cert_resolver(certificates);
     server.alpn_protocols = vec![super::ALPN_HTTP2.to_vec(), b"http/1.1".to_vec()];
     // A browser needs one connection, and gets a new ticket with each.
     server.send_tls13_tickets = 1;

@@ -1,4 +1,4 @@
-//! TLS for the public port, whose certificate the cluster gets from an ACME CA.
+//! TLS for the public port, whose certificates the cluster gets from an ACME CA.
 
 use std::sync::Arc;
 
@@ -7,6 +7,7 @@ use livedrop_certificates::CertificateInfo;
 use rustls::ServerConfig;
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
+use rustls::server::{ClientHello, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
 use tokio::sync::watch;
 
@@ -14,9 +15,10 @@ use super::http::server_config;
 use super::{HttpTls, expiry, provider};
 
 /// A chain of certificates with the matching private key.
+#[derive(Debug)]
 pub struct IssuedCertificate {
     pub info: CertificateInfo,
-    pub(super) server: Arc<ServerConfig>,
+    key: Arc<CertifiedKey>,
 }
 
 impl IssuedCertificate {
@@ -28,24 +30,69 @@ impl IssuedCertificate {
         let chain = chain.context("the chain is damaged")?;
         let info = CertificateInfo::from_der(chain.first().context("the chain is empty")?)?;
         let own = CertifiedKey::from_der(chain, PrivateKeyDer::Pkcs8(key.into()), &provider());
-        let server = server_config(Arc::new(own.context("the certificate does not match its key")?))?;
-        Ok(IssuedCertificate { info, server })
+        Ok(IssuedCertificate { info, key: Arc::new(own.context("the certificate does not match its key")?) })
+    }
+
+    fn is_for(&self, name: &str) -> bool {
+        self.info.hosts.iter().any(|host| host.eq_ignore_ascii_case(name))
     }
 }
 
-/// The certificate in use on this node; none at first. Cheap to clone.
+/// Chooses a certificate by the name that a client asks for (SNI).
+#[derive(Debug)]
+struct ByName {
+    /// For its own name, for unknown names, and for clients that name none.
+    main: Arc<IssuedCertificate>,
+    further: Vec<IssuedCertificate>,
+}
+
+impl ByName {
+    fn find(&self, name: &str) -> Option<&IssuedCertificate> {
+        std::iter::once(&*self.main).chain(&self.further).find(|certificate| certificate.is_for(name))
+    }
+}
+
+impl ResolvesServerCert for ByName {
+    fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
+        let named = hello.server_name().and_then(|name| self.find(name));
+        Some(named.unwrap_or(&self.main).key.clone())
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct Installed {
+    certificates: Arc<ByName>,
+    pub server: Arc<ServerConfig>,
+}
+
+impl Installed {
+    pub fn main(&self) -> &Arc<IssuedCertificate> {
+        &self.certificates.main
+    }
+}
+
+/// The certificates in use on this node; none at first. Cheap to clone.
 #[derive(Clone, Default)]
-pub struct PublicTls(watch::Sender<Option<Arc<IssuedCertificate>>>);
+pub struct PublicTls(watch::Sender<Option<Installed>>);
 
 impl PublicTls {
-    /// Uses a certificate for new connections.
-    pub fn install(&self, certificate: IssuedCertificate) {
-        expiry::set_metric("https", "own", certificate.info.not_after);
-        self.0.send_replace(Some(Arc::new(certificate)));
+    /// Uses these certificates for new connections, in place of all others. `main` also serves unknown names.
+    pub fn install(&self, main: IssuedCertificate, further: Vec<IssuedCertificate>) -> anyhow::Result<()> {
+        expiry::set_metric("https", "own", main.info.not_after);
+        let certificates = Arc::new(ByName { main: Arc::new(main), further });
+        let server = server_config(certificates.clone())?;
+        self.0.send_replace(Some(Installed { certificates, server }));
+        Ok(())
     }
 
+    /// The main certificate.
     pub fn current(&self) -> Option<Arc<IssuedCertificate>> {
-        self.0.borrow().clone()
+        self.0.borrow().as_ref().map(|installed| installed.main().clone())
+    }
+
+    /// Whether one of the certificates is for this name.
+    pub fn serves(&self, name: &str) -> bool {
+        self.0.borrow().as_ref().is_some_and(|installed| installed.certificates.find(name).is_some())
     }
 
     /// Waits for the first certificate. The result follows later ones.
@@ -55,7 +102,7 @@ impl PublicTls {
     }
 
     /// For [`HttpTls`], which gets this only from [`installed`](Self::installed).
-    pub(super) fn in_use(&self) -> Arc<IssuedCertificate> {
-        self.current().expect("a certificate is never removed")
+    pub(super) fn in_use(&self) -> Installed {
+        self.0.borrow().clone().expect("the last certificate is never removed")
     }
 }

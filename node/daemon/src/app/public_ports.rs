@@ -53,9 +53,9 @@ impl PublicPorts {
             anyhow::Ok(())
         };
         let serving = async {
-            if let Some(tls) = stop.run_until_cancelled(tls.installed()).await {
+            if let Some(acceptor) = stop.run_until_cancelled(tls.installed()).await {
                 tracing::info!(https = %secure.address, "serving HTTPS");
-                serve(secure.listen()?, Some(tls), Port::secure(hsts_seconds)).await;
+                serve(secure.listen()?, Some(acceptor), Port::secure(hsts_seconds, tls.clone())).await;
             }
             anyhow::Ok(())
         };

@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::settings;
 
 /// Whole sections, and single options.
-const SHARED: [&str; 16] = [
+const SHARED: &[&str] = &[
     "payments",
     "delivery",
     "mail",
@@ -22,6 +22,7 @@ const SHARED: [&str; 16] = [
     "cdn",
     "http.public_url",
     "https.listen",
+    "https.redirect_domains",
     "https.acme_directory",
     "https.hsts_seconds",
     "audit.keep_days",
@@ -71,6 +72,7 @@ fn meaning(config: &NodeConfig, path: &str, value: &Value) -> Vec<u8> {
         // their token as the user name.
         _ if path.ends_with("_file") || matches!(path, "mail.user" | "mail.news_user") => text.is_empty().to_string(),
         "mail.news_from" if text.is_empty() => config.mail.from.clone(),
+        "https.redirect_domains" => config.https_redirect_domains().join(" "),
         "shop.time_zone" => settings::time_zone(config).unwrap_or_default(),
         "shop.accent" | "draws.beacon_key" => text.to_ascii_lowercase(),
         _ if path.ends_with("_url")

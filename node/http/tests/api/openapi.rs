@@ -89,6 +89,7 @@ async fn creating_operations_accept_an_idempotency_key() {
         "/v1/me/refunds",
         "/v1/admin/clock",
         "/v1/admin/certificate/renew",
+        "/v1/admin/certificate/revoke",
         "/v1/me/shipments",
         "/v1/sessions",
         "/v1/sessions/by_passkey",

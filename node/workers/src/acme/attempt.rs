@@ -7,7 +7,7 @@ use instant_acme::{
     RetryPolicy,
 };
 use livedrop_domain::Timestamp;
-use livedrop_domain::https::{Cause, SealedKey, State, Step};
+use livedrop_domain::https::{Cause, SealedKey, State, Step, Target};
 use rcgen::{CertificateParams, DistinguishedName, KeyPair};
 use rustls::pki_types::{PrivateKeyDer, PrivatePkcs8KeyDer};
 
@@ -27,9 +27,9 @@ const POLLING: RetryPolicy =
     RetryPolicy::new().initial_delay(Duration::from_millis(500)).backoff(1.5).timeout(Duration::from_secs(120));
 
 /// Makes an attempt and records its outcome. Errors: a step could not be recorded.
-pub(super) async fn run(worker: &CertificateWorker, state: &State) -> anyhow::Result<()> {
-    let mut attempt = Attempt::begin(worker, state).await?;
-    let domain = &worker.target.domain;
+pub(super) async fn run(worker: &CertificateWorker, state: &State, target: &Target) -> anyhow::Result<()> {
+    let mut attempt = Attempt::begin(worker, state, target).await?;
+    let domain = &target.domain;
     let outcome = match attempt.obtain().await {
         Ok(issued) => issued,
         Err(AttemptError::Cluster(error)) => return Err(error),
@@ -47,6 +47,7 @@ struct Attempt<'a> {
     worker: &'a CertificateWorker,
     /// As it was before this attempt.
     state: &'a State,
+    target: &'a Target,
     revision: u64,
     client: CaClient,
     account_key: Vec<u8>,
@@ -57,15 +58,14 @@ struct Attempt<'a> {
 
 impl<'a> Attempt<'a> {
     /// Finds or creates the keys, and records the intent.
-    async fn begin(worker: &'a CertificateWorker, state: &'a State) -> anyhow::Result<Self> {
-        let target = worker.target.clone();
+    async fn begin(worker: &'a CertificateWorker, state: &'a State, target: &'a Target) -> anyhow::Result<Self> {
         let day = worker.backend.now().day() + KEY_DAYS;
         let account = state.account.as_ref().filter(|account| account.directory == target.directory);
         let account_key = match readable(worker, account.map(|account| &account.key)).await? {
             Some(key) => key,
             None => KeyPair::generate()?.serialize_der(),
         };
-        let order = state.order_of(&target);
+        let order = state.order_of(target);
         let (key, sealed, unfinished) = match order.zip(readable(worker, order.map(|order| &order.key)).await?) {
             Some((order, key)) => (key, order.key.clone(), order.url.clone()),
             None => {
@@ -75,11 +75,12 @@ impl<'a> Attempt<'a> {
             }
         };
         let mut revision = state.revision;
-        let step = Step::Begin { target, account_key: worker.seal(&account_key, day).await?, key: sealed };
+        let step =
+            Step::Begin { target: target.clone(), account_key: worker.seal(&account_key, day).await?, key: sealed };
         worker.record(&mut revision, step).await?;
-        let (domain, directory) = (&worker.target.domain, &worker.target.directory);
+        let Target { domain, directory } = target;
         tracing::info!(domain, directory, resumes = unfinished.is_some(), "ordering a certificate");
-        Ok(Attempt { worker, state, revision, client: worker.ca(), account_key, key, unfinished })
+        Ok(Attempt { worker, state, target, revision, client: worker.ca(), account_key, key, unfinished })
     }
 
     /// Takes the order from wherever it stands to a certificate, and returns the step that records that.
@@ -112,7 +113,7 @@ impl<'a> Attempt<'a> {
         let der = PrivatePkcs8KeyDer::from(self.account_key.clone());
         let key = (Key::from_pkcs8_der(der.clone_key())?, PrivateKeyDer::Pkcs8(der));
         let builder = Account::builder_with_http(Box::new(self.client.clone()));
-        let created = builder.create_from_key(key, self.worker.target.directory.clone()).await;
+        let created = builder.create_from_key(key, self.target.directory.clone()).await;
         let (account, _) = created.map_err(|error| with_unauthorized(Cause::Account, error))?;
         if let Some(contact) = self.worker.contact.as_deref()
             && let Err(error) = account.update_contacts(&[contact]).await
@@ -135,8 +136,10 @@ impl<'a> Attempt<'a> {
 
     /// Names the certificate that it replaces if it can, which exempts a renewal from Let's Encrypt's limits.
     async fn new_order(&self, account: &Account) -> Result<Order, Error> {
-        let names = [Identifier::Dns(self.worker.target.domain.clone())];
-        if let Some(old) = self.state.certificate_of(&self.worker.target).and_then(advice::identifier) {
+        let names = [Identifier::Dns(self.target.domain.clone())];
+        if let Some(old) =
+            self.state.certificate_of(self.target).filter(|old| !old.is_exposed()).and_then(advice::identifier)
+        {
             match account.new_order(&NewOrder::new(&names).replaces(old)).await {
                 // The CA may lack ARI or a part of it, or the certificate be replaced already or of another account.
                 Err(_) if self.client.retry_after().is_zero() => {}
@@ -147,7 +150,7 @@ impl<'a> Attempt<'a> {
     }
 
     fn signing_request(&self) -> Result<Vec<u8>, rcgen::Error> {
-        let mut parameters = CertificateParams::new([self.worker.target.domain.clone()])?;
+        let mut parameters = CertificateParams::new([self.target.domain.clone()])?;
         parameters.distinguished_name = DistinguishedName::new();
         Ok(parameters.serialize_request(&KeyPair::try_from(self.key.as_slice())?)?.der().to_vec())
     }
@@ -158,7 +161,7 @@ impl<'a> Attempt<'a> {
         let certificate = IssuedCertificate::new(&chain, self.key.clone());
         let info = certificate.map_err(|error| unusable(&format!("{error:#}")))?.info;
         let [not_before, not_after] = [info.not_before, info.not_after].map(|seconds| Timestamp(seconds * 1_000));
-        if !info.hosts.iter().any(|host| host.eq_ignore_ascii_case(&self.worker.target.domain)) {
+        if !info.hosts.iter().any(|host| host.eq_ignore_ascii_case(&self.target.domain)) {
             return Err(unusable("it is for another name"));
         }
         if not_after <= self.worker.backend.now() {

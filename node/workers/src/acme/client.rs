@@ -17,7 +17,7 @@ use livedrop_outbound::http_client;
 use livedrop_outbound::http_response::{BodyError, error_chain, read_body, retry_after};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
-const RESPONSE_BYTES_MAX: usize = 256 << 10;
+pub(super) const RESPONSE_BYTES_MAX: usize = 256 << 10;
 
 /// The certificates in the file of `https.acme_authority`; none if there is no such file.
 pub fn read_authority(config: &Https) -> anyhow::Result<Vec<Certificate>> {

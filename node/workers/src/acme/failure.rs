@@ -75,7 +75,7 @@ pub(super) fn is_refusal(error: &Error) -> bool {
     matches!(problem.clone().into(), AttemptError::Ca { cause: Cause::Refused, .. })
 }
 
-fn kind_of(problem: &Problem) -> &str {
+pub(super) fn kind_of(problem: &Problem) -> &str {
     let kind = problem.r#type.as_deref().unwrap_or_default();
     kind.strip_prefix(ERROR_PREFIX).unwrap_or(kind)
 }

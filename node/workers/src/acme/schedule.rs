@@ -15,11 +15,14 @@ pub(crate) fn next_attempt(state: &State, target: &Target, has_key: bool) -> Tim
         return AT_ONCE;
     }
     let certificate = state.certificate_of(target).filter(|_| has_key);
+    let is_requested = state.is_requested || certificate.is_some_and(Certificate::is_exposed);
     match (state.failure_of(target), certificate) {
         // Not even an operator overrules the CA.
-        (Some(failure), _) if state.is_requested => failure.at.after_ms(failure.retry_after_ms),
+        (Some(failure), _) if state.is_requested || failure.retry_requested.is_some() => {
+            failure.at.after_ms(failure.retry_after_ms)
+        }
         (Some(failure), _) => failure.at.after_ms(pause_ms(failure, certificate).max(failure.retry_after_ms)),
-        (None, Some(certificate)) if !state.is_requested => renewal(certificate),
+        (None, Some(certificate)) if !is_requested => renewal(certificate),
         (None, _) => AT_ONCE,
     }
 }
@@ -68,6 +71,7 @@ mod tests {
             not_after: START.after_ms(days * DAY_MS),
             issued_at: START,
             advised: None,
+            exposed: None,
         }
     }
 
@@ -76,7 +80,7 @@ mod tests {
     }
 
     fn failure(cause: Cause, count: u32, at: Timestamp) -> Failure {
-        Failure { target: target(), at, count, cause, detail: String::new(), retry_after_ms: 0 }
+        Failure { target: target(), at, count, cause, detail: String::new(), retry_after_ms: 0, retry_requested: None }
     }
 
     fn due_ms(state: &State) -> u64 {

@@ -3,7 +3,7 @@
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use livedrop_config::Flags;
-use livedrop_domain::https::{Cause, Certificate, Renew};
+use livedrop_domain::https::{Cause, Certificate, Renew, Revoke};
 use livedrop_domain::{DAY_MS, HOUR_MS, MINUTE_MS, Timestamp};
 use livedrop_testing::FakeBackend;
 use livedrop_testing::stub_server::StubServer;
@@ -14,6 +14,12 @@ use super::*;
 
 /// 2026-11-18T11:06:40Z.
 const NOW: Timestamp = Timestamp(1_795_000_000_000);
+
+/// Timers that have all run out.
+fn due() -> Timers {
+    let now = Instant::now();
+    Timers { advice: now, revocation: now, transfer: now }
+}
 
 struct Shop {
     ca: StubServer,
@@ -49,6 +55,7 @@ impl Shop {
         let url = |path: &str| format!("{}/{path}", self.ca.url);
         let directory = json!({
             "newNonce": url("nonce"), "newAccount": url("account"), "newOrder": url("order"), "renewalInfo": url("ari"),
+            "revokeCert": url("revoke"),
         });
         self.respond(200, &[], directory);
     }
@@ -68,7 +75,7 @@ impl Shop {
 
     /// Lets the leader work once, and returns its requests. It asks for advice if it does nothing else.
     async fn work(&self) -> Vec<String> {
-        self.worker.do_what_is_due(&mut Instant::now()).await.unwrap();
+        self.worker.do_what_is_due(&mut due()).await.unwrap();
         self.ca.take_requests().into_iter().map(|request| request.line).collect()
     }
 
@@ -78,13 +85,18 @@ impl Shop {
 
     /// Records a certificate for 90 days.
     async fn add_certificate(&self) -> Certificate {
+        self.add_certificate_for("shop.example").await
+    }
+
+    async fn add_certificate_for(&self, domain: &str) -> Certificate {
+        let target = Target { domain: domain.to_owned(), ..self.worker.target.clone() };
         let key = KeyPair::generate().unwrap();
-        let mut parameters = CertificateParams::new(["shop.example".to_owned()]).unwrap();
+        let mut parameters = CertificateParams::new([domain.to_owned()]).unwrap();
         parameters.use_authority_key_identifier_extension = true;
         let issuer = Issuer::new(CertificateParams::default(), KeyPair::generate().unwrap());
         let chain = parameters.signed_by(&key, &issuer).unwrap().pem();
         let key = self.worker.seal(&key.serialize_der(), NOW.day() + 100).await.unwrap();
-        let begin = Step::Begin { target: self.worker.target.clone(), account_key: key.clone(), key: key.clone() };
+        let begin = Step::Begin { target, account_key: key.clone(), key: key.clone() };
         let mut revision = self.state().revision;
         for step in [begin, Step::Issued { chain, key, not_before: NOW, not_after: NOW.after_ms(90 * DAY_MS) }] {
             self.worker.record(&mut revision, step).await.unwrap();
@@ -97,7 +109,7 @@ impl Shop {
 async fn nothing_is_asked_of_the_ca_before_the_intent_is_recorded() {
     let shop = Shop::new().await;
     shop.backend.fail_with(Some(livedrop_consensus::propose::ProposeError::NoQuorum));
-    assert!(shop.worker.do_what_is_due(&mut Instant::now()).await.is_err());
+    assert!(shop.worker.do_what_is_due(&mut due()).await.is_err());
     assert!(shop.ca.requests().is_empty());
 }
 
@@ -162,7 +174,7 @@ async fn the_cas_advice_brings_the_renewal_forward_and_the_order_names_the_old_c
     shop.respond_with_problem(409, "alreadyReplaced", &[]);
     shop.respond(200, &[], json!({}));
     shop.respond_with_problem(400, "rejectedIdentifier", &[]);
-    shop.worker.do_what_is_due(&mut Instant::now()).await.unwrap();
+    shop.worker.do_what_is_due(&mut due()).await.unwrap();
     let orders = shop.ca.requests().into_iter().filter(|request| request.line == "POST /order");
     let replaced = orders.map(|request| {
         let signed: Value = serde_json::from_str(&request.body).unwrap();
@@ -179,7 +191,7 @@ async fn a_certificate_whose_key_was_not_restored_is_replaced() {
     let mut shop = Shop::new().await;
     shop.add_certificate().await;
     shop.worker.keys = AddressKeys::in_memory();
-    assert!(shop.worker.install(&mut String::new()).await.is_err());
+    assert!(shop.worker.install(&mut Vec::new()).await.is_err());
     shop.work().await;
     assert!(shop.state().order.is_some());
 }
@@ -187,7 +199,7 @@ async fn a_certificate_whose_key_was_not_restored_is_replaced() {
 #[tokio::test]
 async fn a_node_installs_each_new_certificate_without_a_majority() {
     let shop = Shop::new().await;
-    let mut installed = String::new();
+    let mut installed = Vec::new();
     for _ in 0..2 {
         let chain = shop.add_certificate().await.chain;
         shop.backend.fail_with(Some(livedrop_consensus::propose::ProposeError::NoQuorum));
@@ -196,4 +208,69 @@ async fn a_node_installs_each_new_certificate_without_a_majority() {
         assert_eq!(shop.worker.tls.current().unwrap().info.fingerprint, expected);
         shop.backend.fail_with(None);
     }
+}
+
+#[tokio::test]
+async fn a_leader_whose_file_differs_from_the_majority_orders_nothing() {
+    let shop = Shop::new().await;
+    shop.backend.set_agreement(Agreement::Minority);
+    assert_eq!(shop.work().await, [""; 0]);
+    assert_eq!(shop.state(), State::default());
+    shop.backend.set_agreement(Agreement::Majority);
+    assert_eq!(shop.work().await, ["GET /directory"]);
+}
+
+#[tokio::test]
+async fn a_node_keeps_its_certificate_when_a_leader_of_the_last_release_stores_another_one() {
+    let shop = Shop::new().await;
+    let mut installed = Vec::new();
+    for domain in ["shop.example", "old.example"] {
+        shop.add_certificate_for(domain).await;
+        shop.worker.install(&mut installed).await.unwrap();
+        assert_eq!(shop.worker.tls.current().unwrap().info.hosts, ["shop.example"]);
+    }
+    assert_eq!(shop.state().certificates().count(), 1);
+}
+
+#[tokio::test]
+async fn a_further_name_waits_for_the_upgrade_and_its_failure_has_its_own_pause() {
+    let mut shop = Shop::new().await;
+    let www = Target { domain: "www.shop.example".to_owned(), ..shop.worker.target.clone() };
+    shop.worker.further = vec![www.clone()];
+    shop.add_certificate().await;
+    shop.work().await;
+    assert_eq!(shop.state().failure, None);
+    shop.backend.activate_version(6);
+    shop.work().await;
+    shop.add_certificate().await;
+    shop.work().await;
+    assert_eq!(shop.state().failure_of(&www).map(|failure| failure.count), Some(1));
+}
+
+#[tokio::test]
+async fn an_exposed_certificate_is_revoked_only_once_it_is_replaced() {
+    let shop = Shop::new().await;
+    shop.backend.activate_version(6);
+    let old = shop.add_certificate().await;
+    shop.backend.execute(Revoke {});
+    shop.respond_with_directory();
+    shop.respond(200, &[], json!({}));
+    shop.respond_with_problem(403, "unauthorized", &[]);
+    shop.work().await;
+    assert!(shop.state().earlier.accounts.is_empty());
+
+    // The CA is down, so the order fails.
+    shop.work().await;
+    assert_eq!(shop.state().failure.unwrap().cause, Cause::Unavailable);
+    assert_eq!(shop.state().certificate.unwrap().chain, old.chain);
+
+    shop.add_certificate().await;
+    shop.backend.advance(MINUTE_MS);
+    shop.work().await;
+    assert_eq!(shop.state().certificates().count(), 2);
+    shop.respond_with_directory();
+    shop.respond(200, &[], json!({}));
+    shop.respond_with_problem(400, "alreadyRevoked", &[]);
+    assert_eq!(shop.work().await, ["GET /directory", "HEAD /nonce", "POST /revoke"]);
+    assert!(shop.state().certificates().all(|certificate| certificate.chain != old.chain));
 }

@@ -8,6 +8,7 @@ use super::finding::Check;
 use super::{Doctor, certificates};
 use crate::acme::{self, schedule};
 use livedrop_consensus::backend::read_state;
+use livedrop_consensus::health::Agreement;
 use livedrop_schema::format;
 
 /// An attempt takes less time than this.
@@ -29,6 +30,21 @@ pub(super) fn check(doctor: &Doctor) -> Vec<Finding> {
     };
     let now = backend.now();
     let mut findings = vec![progress(&state, &target, now)];
+    if backend.agreement(acme::DECIDING_OPTIONS) == Agreement::Minority {
+        findings.push(Check::Renewal.warning(
+            "This node orders no certificate: no majority is known to have its http.public_url and https.acme_directory.",
+            "Give all nodes the same values, and restart those that you change.",
+        ));
+    }
+    let further = acme::further_targets(&doctor.config);
+    if backend.is_active(Feature::SeveralCertificates) {
+        findings.extend(further.iter().map(|target| progress(&state, target, now)));
+    } else if !further.is_empty() {
+        let message = "No certificate is ordered for https.redirect_domains until all nodes run this version.";
+        findings.push(Check::Renewal.warning(message, "Finish the upgrade."));
+    }
+    findings.extend(former_domains(&state, &target, &further, now));
+    findings.extend(exposure(&state));
     match doctor.parts.public_tls.current() {
         Some(own) => {
             let subject = format!("The certificate for {}", own.info.hosts.join(", "));
@@ -44,18 +60,49 @@ pub(super) fn check(doctor: &Doctor) -> Vec<Finding> {
     findings
 }
 
+/// The names that have a certificate, but will get no other one.
+fn former_domains(state: &State, own: &Target, further: &[Target], now: Timestamp) -> Vec<Finding> {
+    let mut seen: Vec<&String> = further.iter().chain([own]).map(|target| &target.domain).collect();
+    let mut findings = Vec::new();
+    for certificate in state.certificates().filter(|certificate| certificate.not_after > now) {
+        let domain = &certificate.target.domain;
+        if !seen.contains(&domain) {
+            seen.push(domain);
+            let until = format::time(certificate.not_after);
+            findings.push(Check::Renewal.ok(format!(
+                "Links to {domain} open until {until}. To keep them working, add it to https.redirect_domains."
+            )));
+        }
+    }
+    findings
+}
+
+/// What is left to do after `livedropctl cert revoke`.
+fn exposure(state: &State) -> Option<Finding> {
+    let accounts = state.earlier.accounts.iter().map(|account| format!("the account at {}", account.directory));
+    let exposed = state.certificates().filter(|certificate| certificate.is_exposed());
+    let left: Vec<String> =
+        accounts.chain(exposed.map(|it| format!("a certificate for {}", it.target.domain))).collect();
+    (!left.is_empty()).then(|| {
+        Check::Renewal.warning(
+            format!("Exposed keys are not revoked yet: those of {}.", left.join(", ")),
+            "A certificate is revoked once it is replaced. If this lasts, see the leader's log.",
+        )
+    })
+}
+
 fn progress(state: &State, target: &Target, now: Timestamp) -> Finding {
     let (check, domain) = (Check::Renewal, &target.domain);
     let is_valid = state.certificate_of(target).is_some_and(|certificate| certificate.not_after > now);
     let due = schedule::next_attempt(state, target, true);
     if let Some(failure) = state.failure_of(target) {
         let (what, advice) = explain(failure);
-        let kept = if is_valid { "The current certificate stays in use." } else { "There is no valid certificate." };
+        let kept = if is_valid { "The current certificate stays in use" } else { "There is no valid certificate" };
         let next = if due > now { format!("at {}", format::time(due)) } else { "due now".to_owned() };
         let (at, detail) = (format::time(failure.at), failure.detail.trim_end_matches('.'));
         return check.problem(
             !is_valid,
-            format!("At {at} {what}: {detail}. {kept} The next attempt is {next}."),
+            format!("At {at} {what}: {detail}. {kept} for {domain}. The next attempt is {next}."),
             advice,
         );
     }
@@ -133,11 +180,19 @@ mod tests {
             not_after: day(90),
             issued_at: day(0),
             advised: None,
+            exposed: None,
         };
         let issued = State { certificate: Some(certificate), ..State::default() };
         let detail = "NXDOMAIN".to_owned();
-        let failure =
-            Failure { target: target.clone(), at: day(60), count: 1, cause: Cause::Dns, detail, retry_after_ms: 0 };
+        let failure = Failure {
+            target: target.clone(),
+            at: day(60),
+            count: 1,
+            cause: Cause::Dns,
+            detail,
+            retry_after_ms: 0,
+            retry_requested: None,
+        };
         let failed = State { failure: Some(failure), ..issued.clone() };
         for (state, now, status, words) in [
             (&State::default(), day(0), FindingStatus::Warning, "no valid certificate for shop.example yet"),

@@ -312,6 +312,18 @@ operations! {
         204: "The request is recorded.",
     }
 
+    /// Replace and revoke the certificates of the public ports.
+    ///
+    /// For when a stranger may have a node's disk. The leader deactivates the shop's account at the CA, orders new
+    /// certificates with a new account, and revokes each old one once it is replaced. The check `renewal` of
+    /// `GET /v1/admin/doctor` shows what is left to do.
+    RevokeCertificates {
+        POST "/v1/admin/certificate/revoke",
+        tag: "operations",
+        response: (),
+        204: "The request is recorded.",
+    }
+
     /// List the members of the cluster.
     ///
     /// Their state is from the last poll, about a second old.

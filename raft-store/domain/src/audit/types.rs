@@ -135,6 +135,7 @@ actions! {
     111 InvitationsResumed "creator.invitations_resumed",
     120 TimeConfirmed "clock.confirmed",
     125 RenewalRequested "certificate.renewal_requested",
+    126 RevocationRequested "certificate.revocation_requested",
 }
 
 /// An audit record to be written if the command takes effect.

@@ -12,6 +12,8 @@ pub enum Command {
     Record(#[n(0)] Record),
     #[n(1)]
     Renew(#[n(0)] Renew),
+    #[n(2)]
+    Revoke(#[n(0)] Revoke),
 }
 
 /// Records a step of the leader.
@@ -65,11 +67,28 @@ pub enum Step {
         #[n(2)]
         retry_after_ms: u64,
     },
-    /// The CA has said when to renew the current certificate.
+    /// The CA has said when to renew a certificate.
     #[n(4)]
     Advised {
         #[n(0)]
         renew_at: Timestamp,
+        /// The position in [`State::certificates`](super::State::certificates); absent for 0. Since state version 6.
+        #[n(1)]
+        position: Option<u32>,
+    },
+    /// An exposed certificate is revoked, or has expired. Since state version 6.
+    #[n(5)]
+    Revoked {
+        /// The position in [`State::certificates`](super::State::certificates).
+        #[n(0)]
+        position: u32,
+    },
+    /// An exposed account is deactivated. Since state version 6.
+    #[n(6)]
+    Deactivated {
+        /// The position in [`Earlier::accounts`](super::Earlier::accounts).
+        #[n(0)]
+        position: u32,
     },
 }
 
@@ -87,7 +106,7 @@ impl Step {
                 (1..=Step::CHAIN_MAX).contains(&chain.len()) && not_before < not_after
             }
             Step::Failed { detail, .. } => is_line(detail),
-            Step::Advised { .. } => true,
+            Step::Advised { .. } | Step::Revoked { .. } | Step::Deactivated { .. } => true,
         }
     }
 }
@@ -95,6 +114,11 @@ impl Step {
 /// An operator's request to order a certificate now.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Renew {}
+
+/// An operator's notice that a stranger may have all private keys: those of the certificates, the account and the
+/// order. Since state version 6.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Revoke {}
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Reply {
@@ -106,11 +130,12 @@ replies! {
     Https:
     Record(Record) -> () { Reply::Recorded => () }
     Renew(Renew) -> () { Reply::Recorded => () }
+    Revoke(Revoke) -> () { Reply::Recorded => () }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Rejection {
-    /// The step is not within its limits, or state version 5 is not active.
+    /// The step is not within its limits, or its state version is not active.
     #[n(0)]
     BadField,
     /// Another step was recorded since the caller read the state, or this one cannot follow the last one.

@@ -8,15 +8,18 @@
 //!    └──────── after a pause ─────┘
 //! ```
 //!
+//! A certificate has one name, and one order runs at a time. Since state version 6 those of other names are kept.
+//!
 //! Private keys are here as ciphertext only, like addresses.
 
+mod earlier;
 mod messages;
 #[cfg(test)]
 mod tests;
 mod types;
 
-pub use messages::{Command, Record, Rejection, Renew, Reply, Step};
-pub use types::{Account, Cause, Certificate, Failure, Order, SealedKey, State, TEXT_MAX, Target};
+pub use messages::{Command, Record, Rejection, Renew, Reply, Revoke, Step};
+pub use types::{Account, Cause, Certificate, Earlier, Failure, Order, SealedKey, State, TEXT_MAX, Target};
 
 use crate::error::ensure;
 use crate::keys::{self, key};
@@ -36,12 +39,27 @@ pub fn state(view: &dyn View) -> Result<State, FatalError> {
 /// Rejects, in this order: `BadField`, `OutOfOrder`.
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     ensure(Feature::Https.is_active(tx)?, Rejection::BadField)?;
+    let keeps_earlier = Feature::SeveralCertificates.is_active(tx)?;
     let mut state = state(tx)?;
     match command {
-        Command::Renew(Renew {}) => state.is_requested = true,
+        Command::Renew(Renew {}) => {
+            state.is_requested = true;
+            if keeps_earlier {
+                earlier::request_retries(&mut state);
+            }
+        }
+        Command::Revoke(Revoke {}) => {
+            ensure(keeps_earlier, Rejection::BadField)?;
+            earlier::expose(&mut state);
+            // The next step of an attempt that is under way is then rejected, since it has the exposed keys.
+            state.revision += 1;
+        }
         Command::Record(Record { revision, step }) => {
             ensure(step.is_within_limits(), Rejection::BadField)?;
             ensure(revision == state.revision, Rejection::OutOfOrder)?;
+            if keeps_earlier {
+                earlier::make_room(&mut state, &step, entry.now);
+            }
             state = take_step(state, step, entry.now).ok_or(Rejection::OutOfOrder)?;
             state.revision += 1;
         }
@@ -67,21 +85,30 @@ fn take_step(mut state: State, step: Step, now: Timestamp) -> Option<State> {
         }
         Step::Issued { chain, key, not_before, not_after } => {
             let target = state.order.take().filter(|order| order.is_running)?.target;
-            let certificate = Certificate { target, chain, key, not_before, not_after, issued_at: now, advised: None };
+            let certificate =
+                Certificate { target, chain, key, not_before, not_after, issued_at: now, advised: None, exposed: None };
             state = State { certificate: Some(certificate), failure: None, is_requested: false, ..state };
         }
         Step::Failed { cause, detail, retry_after_ms } => {
             let order = state.order.take().filter(|order| order.is_running)?;
             let earlier = state.failure_of(&order.target).map_or(0, |failure| failure.count);
             let (target, count) = (order.target.clone(), earlier.saturating_add(1));
-            state.failure = Some(Failure { target, at: now, count, cause, detail, retry_after_ms });
+            state.failure =
+                Some(Failure { target, at: now, count, cause, detail, retry_after_ms, retry_requested: None });
             if matches!(cause, Cause::Unavailable | Cause::RateLimit) {
                 state.order = Some(Order { is_running: false, ..order });
             } else if cause == Cause::Account {
                 state.account = None;
             }
         }
-        Step::Advised { renew_at } => state.certificate.as_mut()?.advised = Some(renew_at),
+        Step::Advised { renew_at, position } => {
+            earlier::certificates(&mut state).nth(position.unwrap_or(0) as usize)?.advised = Some(renew_at);
+        }
+        Step::Revoked { position } => earlier::remove_exposed(&mut state, position as usize)?,
+        Step::Deactivated { position } => {
+            state.earlier.accounts.get(position as usize)?;
+            state.earlier.accounts.remove(position as usize);
+        }
     }
     Some(state)
 }
@@ -90,10 +117,10 @@ fn take_step(mut state: State, step: Step, now: Timestamp) -> Option<State> {
 pub(crate) fn rewind(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
     let before = state(tx)?;
     let mut state = before.clone();
-    if let Some(certificate) = &mut state.certificate {
+    for certificate in earlier::certificates(&mut state) {
         certificate.issued_at = rewind.past(certificate.issued_at);
     }
-    if let Some(failure) = &mut state.failure {
+    for failure in earlier::failures(&mut state) {
         failure.at = rewind.past(failure.at);
     }
     if state != before {

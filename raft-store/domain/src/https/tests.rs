@@ -68,7 +68,56 @@ fn failures_are_counted_per_target_and_keep_the_certificate() {
         assert_eq!(state.certificate.map(|it| it.chain).as_deref(), Some("first"));
     }
     let state = take_all(&mut machine, [begin("b.example", 3), issued("second")]);
-    assert_eq!((state.certificate_of(&target("a.example")), &state.failure), (None, &None));
+    assert_eq!(state.failure_of(&target("b.example")), None);
+    assert_eq!(state.failure_of(&target("a.example")).map(|failure| failure.count), Some(2));
+}
+
+/// Orders a certificate that does not expire.
+fn obtain(machine: &mut Machine, domain: &str, chain: &str) -> State {
+    let chain = chain.to_owned();
+    let issued = Step::Issued { chain, key: sealed(9), not_before: Timestamp(1), not_after: Timestamp(u64::MAX) };
+    take_all(machine, [begin(domain, 1), issued])
+}
+
+fn chains(state: &State) -> Vec<&str> {
+    state.certificates().map(|certificate| certificate.chain.as_str()).collect()
+}
+
+#[test]
+fn certificates_are_kept_until_they_expire_and_renewals_displace_no_other_name() {
+    let mut machine = shop();
+    take_all(&mut machine, [begin("c.example", 1), issued("expired")]);
+    obtain(&mut machine, "a.example", "a");
+    assert_eq!(chains(&obtain(&mut machine, "b.example", "b")), ["b", "a"]);
+    for _ in 0..2 * Earlier::MAX {
+        obtain(&mut machine, "b.example", "renewed");
+    }
+    let state = take_all(&mut machine, [Step::Advised { renew_at: Timestamp(7), position: Some(Earlier::MAX as u32) }]);
+    assert_eq!(state.earlier.certificates.len(), Earlier::MAX);
+    assert_eq!(state.certificate_of(&target("a.example")).and_then(|it| it.advised), Some(Timestamp(7)));
+}
+
+#[test]
+fn exposed_keys_are_used_for_no_order_and_are_kept_until_they_are_revoked() {
+    let mut machine = shop();
+    obtain(&mut machine, "a.example", "first");
+    obtain(&mut machine, "a.example", "second");
+    let revision = take_all(&mut machine, [begin("a.example", 2)]).revision;
+    machine.run(Revoke {}).expect("it is never out of order");
+    let late = Record { revision, step: begin("a.example", 2) };
+    assert_eq!(machine.run(late), Err(Rejection::OutOfOrder.into()));
+    let state = read(&machine);
+    assert!(state.account.is_none() && state.order.is_none());
+    assert_eq!(state.earlier.accounts.len(), 1);
+
+    obtain(&mut machine, "a.example", "third");
+    for step in [Step::Revoked { position: 0 }, Step::Revoked { position: 3 }, Step::Deactivated { position: 1 }] {
+        assert_eq!(take(&mut machine, step), Err(Rejection::OutOfOrder.into()));
+    }
+    let steps = [Step::Revoked { position: 2 }, Step::Revoked { position: 1 }, Step::Deactivated { position: 0 }];
+    let state = take_all(&mut machine, steps);
+    assert_eq!(chains(&state), ["third"]);
+    assert_eq!(state.earlier, Earlier::default());
 }
 
 #[test]
@@ -112,7 +161,9 @@ fn a_request_outlasts_the_failure_of_an_attempt_that_began_before_it() {
 #[test]
 fn steps_of_a_former_leader_or_out_of_order_are_rejected() {
     let mut machine = shop();
-    for step in [ordered(), issued("first"), failed(Cause::Dns), Step::Advised { renew_at: Timestamp(1) }] {
+    for step in
+        [ordered(), issued("first"), failed(Cause::Dns), Step::Advised { renew_at: Timestamp(1), position: None }]
+    {
         assert_eq!(take(&mut machine, step), Err(Rejection::OutOfOrder.into()));
     }
     let before = take_all(&mut machine, [begin("a.example", 1), begin("a.example", 2)]);

@@ -22,17 +22,49 @@ pub struct State {
     pub certificate: Option<Certificate>,
     #[n(3)]
     pub order: Option<Order>,
-    /// The last failure since a certificate was issued.
+    /// The last failure, until a certificate is issued.
     #[n(4)]
     pub failure: Option<Failure>,
     /// Whether an operator wants an order now.
     #[n(5)]
     pub is_requested: bool,
+    /// Since state version 6.
+    #[cbor(n(6), skip_if = "Earlier::is_empty")]
+    pub earlier: Earlier,
+}
+
+/// What still matters although a newer value has taken its place in the [`State`]. Each list begins with its newest.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+pub struct Earlier {
+    /// The certificates of other targets, and renewed ones: those stay valid, so they may have to be revoked.
+    #[n(0)]
+    pub certificates: Vec<Certificate>,
+    /// The last failure of each other target.
+    #[n(1)]
+    pub failures: Vec<Failure>,
+    /// The accounts whose keys are exposed, until their CA has deactivated them.
+    #[n(2)]
+    pub accounts: Vec<Account>,
+}
+
+impl Earlier {
+    /// The length of each list at most.
+    pub const MAX: usize = 24;
+
+    fn is_empty(&self) -> bool {
+        self.certificates.is_empty() && self.failures.is_empty() && self.accounts.is_empty()
+    }
 }
 
 impl State {
+    /// All certificates, the newest first. Steps name one by its position here.
+    pub fn certificates(&self) -> impl Iterator<Item = &Certificate> {
+        self.certificate.iter().chain(&self.earlier.certificates)
+    }
+
+    /// The newest certificate of a target.
     pub fn certificate_of(&self, target: &Target) -> Option<&Certificate> {
-        self.certificate.as_ref().filter(|certificate| certificate.target == *target)
+        self.certificates().find(|certificate| certificate.target == *target)
     }
 
     pub fn order_of(&self, target: &Target) -> Option<&Order> {
@@ -40,7 +72,7 @@ impl State {
     }
 
     pub fn failure_of(&self, target: &Target) -> Option<&Failure> {
-        self.failure.as_ref().filter(|failure| failure.target == *target)
+        self.failure.iter().chain(&self.earlier.failures).find(|failure| failure.target == *target)
     }
 
     /// The answer to the challenge with this token, if it is that of the current order.
@@ -88,6 +120,15 @@ pub struct Certificate {
     /// When the CA wants it renewed (RFC 9773).
     #[n(6)]
     pub advised: Option<Timestamp>,
+    /// Whether a stranger may have its key. Absent for `false`. Since state version 6.
+    #[n(7)]
+    pub exposed: Option<bool>,
+}
+
+impl Certificate {
+    pub fn is_exposed(&self) -> bool {
+        self.exposed == Some(true)
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -125,6 +166,9 @@ pub struct Failure {
     /// The pause that the CA has asked for; 0 for none.
     #[n(5)]
     pub retry_after_ms: u64,
+    /// Whether an operator has asked for an order since. Absent for `false`. Since state version 6.
+    #[n(6)]
+    pub retry_requested: Option<bool>,
 }
 
 /// Why an attempt has failed.

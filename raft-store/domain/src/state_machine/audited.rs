@@ -47,6 +47,9 @@ pub(super) fn event_for(
         Command::Https(https::Command::Renew(_)) => {
             Some(event(operator_actor(operator), Action::RenewalRequested, "", ""))
         }
+        Command::Https(https::Command::Revoke(_)) => {
+            Some(event(operator_actor(operator), Action::RevocationRequested, "", ""))
+        }
         Command::Payments(command) => payment_event(view, command, operator)?,
         Command::Accounts(accounts::Command::SignOut(command)) => {
             let session = accounts::session(view, command.session_id)?;

@@ -1,7 +1,7 @@
 //! One value of each type of the `https` module, and its row.
 
 use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::https::{self, Cause, Record, Renew, SealedKey, Step, Target};
+use livedrop_domain::https::{self, Cause, Record, Renew, Revoke, SealedKey, Step, Target};
 use livedrop_domain::{Command, DAY_MS, MemView, Rejection, Reply, WriteBuffer, apply, keys, members};
 
 use super::file::{check, check_bytes, hex};
@@ -9,7 +9,7 @@ use super::state::request;
 use super::values::NOW;
 
 pub fn commands() -> Vec<Command> {
-    vec![Record { revision: 7, step: begin() }.into(), Renew {}.into()]
+    vec![Record { revision: 7, step: begin() }.into(), Renew {}.into(), Revoke {}.into()]
 }
 
 pub fn replies() -> Vec<Reply> {
@@ -36,7 +36,7 @@ fn steps() -> Vec<(&'static str, Step)> {
     vec![
         ("begin", begin()),
         ("issued", Step::Issued { chain, key: sealed(4), not_before: NOW, not_after: NOW.after_ms(90 * DAY_MS) }),
-        ("advised", Step::Advised { renew_at: NOW.after_ms(DAY_MS) }),
+        ("advised", Step::Advised { renew_at: NOW.after_ms(DAY_MS), position: None }),
         ("begin again", begin()),
         ("ordered", Step::Ordered { url: "https://ca.example/order/2".to_owned(), answer }),
         ("failed", Step::Failed { cause: Cause::RateLimit, detail: "too many".to_owned(), retry_after_ms: DAY_MS }),
@@ -70,4 +70,23 @@ fn the_public_certificate_keeps_its_bytes() {
         ("refused", Cause::Refused),
     ];
     check("https-causes.txt", causes);
+}
+
+#[test]
+fn earlier_certificates_keep_their_bytes() {
+    let mut state = https::state(&shop()).expect("no fault");
+    let certificate = state.certificate.take().map(|it| https::Certificate { exposed: Some(true), ..it });
+    let failure = state.failure.take().map(|it| https::Failure { retry_requested: Some(true), ..it });
+    state.earlier = https::Earlier {
+        certificates: Vec::from_iter(certificate),
+        failures: Vec::from_iter(failure),
+        accounts: Vec::from_iter(state.account.take()),
+    };
+    check("https-earlier.txt", vec![("exposed", state)]);
+    let steps = vec![
+        ("advised", Step::Advised { renew_at: NOW, position: Some(1) }),
+        ("revoked", Step::Revoked { position: 2 }),
+        ("deactivated", Step::Deactivated { position: 3 }),
+    ];
+    check("https-earlier-steps.txt", steps);
 }

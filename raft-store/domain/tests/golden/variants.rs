@@ -168,6 +168,7 @@ variants! { commands of Command:
     Command::Payments(payments::Command::PlaceAndPayAmount(_)) => "payments::PlaceAndPayAmount",
     Command::Https(https::Command::Record(_)) => "https::Record",
     Command::Https(https::Command::Renew(_)) => "https::Renew",
+    Command::Https(https::Command::Revoke(_)) => "https::Revoke",
 }
 
 variants! { replies of Reply:

@@ -3,8 +3,11 @@
 use axum::response::{IntoResponse, Response};
 use http::header::{self, HeaderValue};
 use http::request::Parts;
+use http::uri::Authority;
 use http::{Method, StatusCode, Uri};
 use livedrop_consensus::backend::{Backend, read_state};
+use livedrop_consensus::health::Agreement;
+use livedrop_consensus::tls::PublicTls;
 use livedrop_domain::https;
 
 use crate::rest::AppState;
@@ -17,15 +20,54 @@ const CHALLENGES: &str = "/.well-known/acme-challenge/";
 pub enum Port {
     /// `http.listen`.
     Private,
-    /// `https.listen`, with the value of `Strict-Transport-Security`.
-    Secure(HeaderValue),
+    /// `https.listen`.
+    Secure(SecurePort),
     /// `https.redirect_listen`.
     Redirect,
 }
 
+pub struct SecurePort {
+    /// The value of `Strict-Transport-Security`.
+    pub(super) hsts: HeaderValue,
+    tls: PublicTls,
+}
+
+impl SecurePort {
+    /// The redirect of a visit under one of the shop's further names.
+    ///
+    /// Forms and the API are served under every name: webhooks follow no redirect, and clients would drop their token.
+    pub(super) fn redirect(&self, state: &AppState, request: &Parts) -> Option<Response> {
+        if !matches!(request.method, Method::GET | Method::HEAD) || request.uri.path().starts_with("/v1/") {
+            return None;
+        }
+        let authority = request.uri.authority().map(Authority::as_str);
+        let name = without_port(authority.or_else(|| request.headers.get(header::HOST)?.to_str().ok())?);
+        let own = without_port(state.public_url.strip_prefix("https://")?);
+        if name.eq_ignore_ascii_case(own) || !self.tls.serves(name) || !self.tls.serves(own) {
+            return None;
+        }
+        // While the domain changes node by node, two nodes would send a browser to each other.
+        if state.backend.agreement(&["http.public_url"]) != Agreement::Unanimous {
+            return None;
+        }
+        let location = location(&state.public_url, &request.uri);
+        let mut response = (StatusCode::PERMANENT_REDIRECT, [(header::LOCATION, location)]).into_response();
+        // A browser would otherwise keep it for good, though the two names may swap their roles.
+        response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+        response.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, self.hsts.clone());
+        response.headers_mut().insert(NODE, state.node_id.into());
+        Some(response)
+    }
+}
+
+fn without_port(authority: &str) -> &str {
+    authority.split_once(':').map_or(authority, |(name, _)| name)
+}
+
 impl Port {
-    pub fn secure(hsts_seconds: u64) -> Self {
-        Port::Secure(HeaderValue::try_from(format!("max-age={hsts_seconds}")).expect("it is ASCII"))
+    pub fn secure(hsts_seconds: u64, tls: PublicTls) -> Self {
+        let hsts = HeaderValue::try_from(format!("max-age={hsts_seconds}")).expect("it is ASCII");
+        Port::Secure(SecurePort { hsts, tls })
     }
 
     /// Whether this port does not serve a path, which must be normalized.

@@ -110,6 +110,11 @@ impl HttpService {
         if matches!(self.port, Port::Redirect) {
             return Box::pin(redirect_or_answer(&self.state, &parts)).await;
         }
+        if let Port::Secure(port) = &self.port
+            && let Some(redirect) = port.redirect(&self.state, &parts)
+        {
+            return redirect;
+        }
         let path_check = normalize_path(&mut parts.uri);
         let method = parts.method.clone();
         let uri = parts.uri.clone();
@@ -283,8 +288,8 @@ impl HttpService {
         headers.insert(REQUEST_ID, request_id.header());
         headers.insert(NODE, self.node.clone());
         headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
-        if let Port::Secure(hsts) = &self.port {
-            headers.insert(header::STRICT_TRANSPORT_SECURITY, hsts.clone());
+        if let Port::Secure(port) = &self.port {
+            headers.insert(header::STRICT_TRANSPORT_SECURITY, port.hsts.clone());
         }
         if let Some(leader) = self.state.backend.leader() {
             headers.insert(LEADER, leader.into());

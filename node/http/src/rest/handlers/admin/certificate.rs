@@ -1,7 +1,7 @@
-//! An operator's request for a new certificate of the public ports.
+//! An operator's requests for new certificates of the public ports.
 
 use axum::extract::State;
-use livedrop_domain::https::Renew;
+use livedrop_domain::https::{Renew, Revoke};
 use livedrop_texts::text;
 
 use crate::rest::context::Context;
@@ -16,9 +16,25 @@ pub async fn renew(
     Operator(by): Operator,
     context: Context,
 ) -> Result<ApiResponse<()>, Problem> {
+    require_https(&state)?;
+    let ((), index) = state.propose_as(&context.request_id, Some(by), Renew {}).await?;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// Replace and revoke the certificates of the public ports.
+pub async fn revoke(
+    State(state): State<AppState>,
+    Operator(by): Operator,
+    context: Context,
+) -> Result<ApiResponse<()>, Problem> {
+    require_https(&state)?;
+    let ((), index) = state.propose_as(&context.request_id, Some(by), Revoke {}).await?;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+fn require_https(state: &AppState) -> Result<(), Problem> {
     if !state.doctor.as_ref().is_some_and(|doctor| doctor.config().https.is_on()) {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-no-https")));
     }
-    let ((), index) = state.propose_as(&context.request_id, Some(by), Renew {}).await?;
-    Ok(ApiResponse::no_content().at(index))
+    Ok(())
 }

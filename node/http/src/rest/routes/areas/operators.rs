@@ -74,6 +74,10 @@ pub fn register(routes: &mut Registry) {
         .add::<op::RenewCertificate, _>(admin::certificate::renew)
         .needs(Feature::Https)
         .rejects_if(&WRONG_STATUS, "`https.listen` is not set.");
+    routes
+        .add::<op::RevokeCertificates, _>(admin::certificate::revoke)
+        .needs(Feature::SeveralCertificates)
+        .rejects_if(&WRONG_STATUS, "`https.listen` is not set.");
     routes.add::<op::ListAuditRecords, _>(admin::audit::list);
     routes.add::<op::ListMail, _>(admin::mail::list).needs(Feature::Mail);
     routes
