@@ -222,7 +222,15 @@ impl Clients {
         }
         let quantity = self.random.in_range(1..3) as u32;
         let sku = self.has_cart(drop_id).then(|| carts::any_sku(&mut self.random));
-        let place = PlaceOrder { order_id, buyer_id: self.people[at].id, drop_id, sku, quantity, sources: None };
+        let place = PlaceOrder {
+            order_id,
+            buyer_id: self.people[at].id,
+            drop_id,
+            sku,
+            quantity,
+            sources: None,
+            metadata: None,
+        };
         match self.random.in_range(0..4) {
             0 => payments::Command::PlaceAndPay(payments::PlaceAndPay { place, terms: self.payment_terms() }).into(),
             _ => orders::Command::Place(place).into(),

@@ -82,7 +82,9 @@ pub fn next_command(account_id: AccountId, order_id: OrderId, random: &mut Seede
     let sku = Some(skus.remove(0));
     let is_latecomer = number_of(account_id) % 5 == 4;
     match (is_latecomer, random.in_range(0..10)) {
-        (true, 0..5) => PlaceOrder { order_id, buyer_id: account_id, drop_id, sku, quantity, sources }.into(),
+        (true, 0..5) => {
+            PlaceOrder { order_id, buyer_id: account_id, drop_id, sku, quantity, sources, metadata: None }.into()
+        }
         (true, _) => {
             waitlist::Join { drop_id, account_id, sku, quantity, order_id, sources, is_unconfirmed: None, picks }.into()
         }

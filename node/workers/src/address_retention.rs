@@ -185,6 +185,7 @@ mod tests {
             placed_line: None,
             unpaid: None,
             added_tax_rate: None,
+            metadata: None,
         }
     }
 
@@ -254,7 +255,15 @@ mod tests {
         let terms = Some(NewTerms { ships_to, ..NewTerms::default() });
         backend.execute(drops::Command::Schedule(Schedule { terms, ..livedrop_testing::drop(1) }));
         for order_id in [PAID, UNPAID] {
-            let place = PlaceOrder { order_id, buyer_id: BUYER, drop_id: DROP, sku: None, quantity: 1, sources: None };
+            let place = PlaceOrder {
+                order_id,
+                buyer_id: BUYER,
+                drop_id: DROP,
+                sku: None,
+                quantity: 1,
+                sources: None,
+                metadata: None,
+            };
             backend.execute(orders::Command::Place(place));
             let address = keys.seal(order_id.bytes(), backend.now().day() + keys.keep_days(), b"Ada");
             let address = address.await.unwrap();

@@ -356,6 +356,8 @@ pub const SALE_ITEM: u8 = 0xd8;
 pub const SALE_ITEM_BACKFILL: u8 = 0xd9;
 /// `account` whose older orders are being marked as changed → the progress.
 pub const CHANGED_BUYER: u8 = 0xe6;
+/// `drop` whose older orders are being marked as changed → the progress. Since state version 6.
+pub const RENAMED_DROP: u8 = 0xdb;
 /// `order` → the corrections of its shipments and its address.
 pub const SHIPPING_CORRECTIONS: u8 = 0xe7;
 

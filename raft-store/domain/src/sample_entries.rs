@@ -43,6 +43,7 @@ pub fn purchases(numbers: Range<u64>, order_id: impl Fn(u128) -> OrderId) -> Vec
             sku: None,
             quantity: 1,
             sources: None,
+            metadata: None,
         };
         let idempotency = Idempotency { account, key_hash: scatter(n).to_be_bytes(), body_hash: [7; 16] };
         let request = Request::new(format!("{n:026}"), orders::Command::Place(place));

@@ -320,6 +320,7 @@ mod tests {
                 sku: None,
                 quantity: 1,
                 sources: None,
+                metadata: None,
             };
             let (sold_out, id_taken) = (place(2, 2, 6), place(1, 3, 1));
             let commands = [

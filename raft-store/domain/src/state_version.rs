@@ -261,6 +261,10 @@ features! {
     Picks = 6,
     /// Pickups are moved, reminded of, and closed as no-shows. A slot can have a capacity, and no hold outlasts the last.
     PickupChanges = 6,
+    /// Orders have metadata.
+    OrderMetadata = 6,
+    /// A sale counts as changed when another order joins or leaves its parcel, and when its drop is renamed.
+    CompleteSaleChanges = 6,
     /// A sealed address or name may have a note from the buyer.
     BuyerNotes = 6,
 }

@@ -242,6 +242,11 @@ impl<'a> Tx<'a> {
         self.sale_changes.push(Changed::Buyer(account));
     }
 
+    /// Notes that the title or the pickup place of a drop has changed.
+    pub(crate) fn drop_renamed(&mut self, drop: DropId) {
+        self.sale_changes.push(Changed::Drop(drop));
+    }
+
     pub(crate) fn take_sale_changes(&mut self) -> Vec<Changed> {
         self.committed_sale_changes = 0;
         std::mem::take(&mut self.sale_changes)

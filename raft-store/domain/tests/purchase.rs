@@ -65,6 +65,7 @@ fn drops_in_one_entry_have_separate_limits_and_counts() {
             sku: None,
             quantity,
             sources: None,
+            metadata: None,
         }))
     };
     let results = shop.entry([buy(1, 1, 2), place_limited(2, 2), buy(3, 3, 2), place_limited(4, 1)]);
@@ -216,6 +217,7 @@ fn buy(order: u128, buyer: u128, quantity: u32) -> Request {
         sku: None,
         quantity,
         sources: None,
+        metadata: None,
     }))
 }
 

@@ -24,6 +24,7 @@ fn buy(backend: &FakeBackend, n: u128) {
         sku: None,
         quantity: 1,
         sources: None,
+        metadata: None,
     };
     let (gateway, method) = (payments::Gateway::Stripe, "pm_card".to_owned());
     let terms = PaymentTerms { gateway, method, hold_ms: 300_000, give_up_ms: 900_000, hold_on_decline: None };

@@ -94,6 +94,7 @@ fn place(backend: &FakeBackend, n: u128, quantity: u32) {
         sku: None,
         quantity,
         sources: None,
+        metadata: None,
     }));
 }
 

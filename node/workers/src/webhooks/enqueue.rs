@@ -299,7 +299,15 @@ mod tests {
         let order_id = OrderId::from_u128(1);
         let buyer_id = AccountId::from_u128(2);
         let first = Some(skus[0].clone());
-        backend.execute(PlaceOrder { order_id, buyer_id, drop_id, sku: first, quantity: 1, sources: None });
+        backend.execute(PlaceOrder {
+            order_id,
+            buyer_id,
+            drop_id,
+            sku: first,
+            quantity: 1,
+            sources: None,
+            metadata: None,
+        });
         for sku in &skus[1..] {
             backend.execute(SetLine { order_id, buyer_id, sku: sku.clone(), quantity: 1 });
         }
@@ -384,7 +392,15 @@ mod tests {
         for number in 1..=ORDERS {
             let order_id = OrderId::from_u128(number as u128);
             let buyer_id = AccountId::from_u128(2);
-            backend.execute(PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None });
+            backend.execute(PlaceOrder {
+                order_id,
+                buyer_id,
+                drop_id,
+                sku: None,
+                quantity: 1,
+                sources: None,
+                metadata: None,
+            });
         }
         backend.execute(drops::Command::Cancel(ChangeStatus { drop_id, creator_id: CREATOR }));
         backend.advance(1);

@@ -122,7 +122,8 @@ fn an_inactive_account_sells_nothing_and_its_creator_is_told_once() {
 
     machine.now.0 += 1_000;
     let (order_id, buyer_id) = (OrderId::from_u128(2), machine.buyer(2));
-    let place = orders::PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None };
+    let place =
+        orders::PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None, metadata: None };
     assert_eq!(machine.run(place), Err(orders::Rejection::Paused.into()), "a purchase does not open it");
     machine.tick();
     assert_eq!(stored_drop(&machine, 2).phase, Phase::Paused);

@@ -223,6 +223,7 @@ fn full_draw_and_taken_order_id_are_rejected() {
         sku: None,
         quantity: 1,
         sources: None,
+        metadata: None,
     };
     machine.run(orders::Command::Place(place)).expect("there are five");
     assert_eq!(machine.enter(2, 1), Err(Rejection::IdTaken.into()));

@@ -54,6 +54,9 @@ pub(super) fn put(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
         if let Some(due) = due_key(before).filter(|due| Some(due) != due_key(drop).as_ref()) {
             tx.delete(due);
         }
+        if before.options.title != drop.options.title || pickup_place(before) != pickup_place(drop) {
+            tx.drop_renamed(drop.id);
+        }
     }
     tx.put(drop_key(drop.id), drop);
     super::direct::index(tx, drop, before);
@@ -68,6 +71,10 @@ pub(super) fn put(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
     if let Some(due) = due_key(drop).filter(|due| before.and_then(due_key).as_ref() != Some(due)) {
         tx.put_empty(due);
     }
+}
+
+fn pickup_place(drop: &Drop) -> Option<&str> {
+    drop.pickup().map(|terms| terms.place.as_str())
 }
 
 /// Only a drop that has not opened can lose a product.

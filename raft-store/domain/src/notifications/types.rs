@@ -178,6 +178,8 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
     use orders::Event as Order;
     match event {
         Event::Orders(Order::Reserved(_) | Order::Changed(_) | Order::Paying(_)) => None,
+        // A buyer who has not moved it themselves is told by `ForBuyer`.
+        Event::Orders(Order::PickupMoved(_)) => None,
         Event::Orders(Order::Withdrawn(_) | Order::WithdrawalRevoked(_)) => None,
         Event::Orders(Order::Confirmed(order)) => Some((Kind::OrderConfirmed, Recipient::Account(order.buyer_id))),
         Event::Orders(Order::Failed(order)) => Some((Kind::OrderFailed, Recipient::Account(order.buyer_id))),

@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Order, Status};
+use super::{Metadata, Order, Status};
 use crate::claims::Sources;
 use crate::typed::replies;
 use crate::{AccountId, DropId, Money, OrderId, Timestamp};
@@ -20,6 +20,9 @@ pub enum Command {
     SetLine(#[n(0)] SetLine),
     #[n(9)]
     LeaveParcel(#[n(0)] LeaveParcel),
+    /// Since state version 6.
+    #[n(10)]
+    SetMetadata(#[n(0)] SetMetadata),
 }
 
 /// Places an order and holds its units.
@@ -39,6 +42,21 @@ pub struct PlaceOrder {
     /// Present if the drop counts them for this buyer. Since state version 5.
     #[n(5)]
     pub sources: Option<Box<Sources>>,
+    /// Since state version 6.
+    #[n(6)]
+    pub metadata: Option<Box<Metadata>>,
+}
+
+/// Adds, replaces and removes keys of an order's metadata.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct SetMetadata {
+    #[n(0)]
+    pub order_id: OrderId,
+    /// The buyer, or the creator of the drop.
+    #[n(1)]
+    pub account_id: AccountId,
+    #[n(2)]
+    pub changes: Metadata,
 }
 
 /// Sets the units of one item in a reserved order of a drop with a cart.
@@ -94,6 +112,7 @@ replies! {
     Place(PlaceOrder) -> Order { Reply::Placed(order) => order }
     Unlock(Unlock) -> () { Reply::Unlocked => () }
     SetLine(SetLine) -> Order { Reply::Changed(order) => order }
+    SetMetadata(SetMetadata) -> Order { Reply::Changed(order) => order }
     LeaveParcel(LeaveParcel) -> Order { Reply::Changed(order) => order }
 }
 
@@ -204,6 +223,12 @@ pub enum Rejection {
         #[n(0)]
         wait_ms: u64,
     },
+    /// The order's metadata would exceed a limit. Since state version 6, like the next one.
+    #[n(34)]
+    BadMetadata,
+    /// The buyer's account is closed, so the order has no metadata.
+    #[n(35)]
+    BuyerDeleted,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -266,6 +291,9 @@ pub enum Event {
     /// The seller has swapped units of the paid order for another item. Since state version 6.
     #[n(18)]
     Swapped(#[n(0)] OrderSummary),
+    /// The buyer, the seller or a change of the drop has given the order another pickup time. Since state version 6.
+    #[n(19)]
+    PickupMoved(#[n(0)] OrderSummary),
 }
 
 /// The order data that subscribers need for routing events.

@@ -28,6 +28,7 @@ mod id_filter;
 mod limits;
 mod lines;
 mod messages;
+mod metadata;
 mod movements;
 mod offers;
 mod parcel;
@@ -54,7 +55,11 @@ pub(crate) use conduct::{excuse, forget, may_be_of_stranger, record_decline, rec
 pub(crate) use id_filter::{NewestOrderIds, is_taken};
 pub(crate) use limits::{claim_card, forget_claims};
 pub use lines::{LINES_MAX, Line, LineUnits, StoredLine};
-pub use messages::{Command, Event, LeaveParcel, OrderSummary, PlaceOrder, Rejection, Reply, SetLine, Unlock};
+pub use messages::{
+    Command, Event, LeaveParcel, OrderSummary, PlaceOrder, Rejection, Reply, SetLine, SetMetadata, Unlock,
+};
+pub use metadata::Metadata;
+pub(crate) use metadata::forget_metadata;
 pub use movements::{LatePurchase, Movement, MovementKind, late_purchase, movements};
 pub(crate) use offers::{WaitlistOffer, admit_offer, hold_offer};
 pub use parcel::{JOINED_MAX, joinable_orders, same_parcel};
@@ -82,28 +87,33 @@ use crate::{ApplyError, Entry, FatalError};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     match command {
-        // A repeated request restores this reply from the order's row, whose claims may have changed by then.
+        // A repeated request restores this reply from the order's row, whose claims and metadata may have changed by then.
         Command::Place(command) => {
-            Ok(Reply::Placed(Order { claims: None, unpaid: None, ..place(tx, entry, command)? }))
+            Ok(Reply::Placed(Order { claims: None, unpaid: None, metadata: None, ..place(tx, entry, command)? }))
         }
         Command::Unlock(command) => access::unlock(tx, command),
         Command::SetLine(command) => Ok(Reply::Changed(set_line::set_line(tx, entry, command)?)),
+        Command::SetMetadata(command) => Ok(Reply::Changed(metadata::set_metadata(tx, entry, command)?)),
         Command::LeaveParcel(command) => Ok(Reply::Changed(parcel::leave_closed(tx, entry, command)?)),
     }
 }
 
 /// Places an order and holds its units.
 ///
-/// Rejects, in this order: `BadQuantity`, `DropNotFound`, `NotOpen`, `Paused` or `Ended`, `DrawOnly`, `UnknownSku`,
-/// `ItemUnavailable`, `LimitReached`, `ProductLimitReached`, `SoldOut`, `IdTaken`, `MustWait`, `EmailNotVerified`,
+/// Rejects, in this order: `BadQuantity`, `BadMetadata`, `DropNotFound`, `NotOpen`, `Paused` or `Ended`, `DrawOnly`,
+/// `UnknownSku`, `ItemUnavailable`, `LimitReached`, `ProductLimitReached`, `SoldOut`, `IdTaken`, `MustWait`, `EmailNotVerified`,
 /// `AccessNeeded`, `MailboxLimitReached`, `TooManyUnpaid`, `ShareReached`, `EntrantsFirst`. Emits `Reserved`, after the events
 /// of the drop.
 ///
 /// The buyer is only looked up if not every account may order: the request had a valid token of that account, and
 /// commands of disabled accounts are rejected before.
 pub(crate) fn place(tx: &mut Tx, entry: &Entry, command: PlaceOrder) -> Result<Order, ApplyError> {
-    let PlaceOrder { order_id, buyer_id, drop_id, sku, quantity, sources } = command;
+    let PlaceOrder { order_id, buyer_id, drop_id, sku, quantity, sources, metadata } = command;
     ensure((1..=QUANTITY_MAX).contains(&quantity), Rejection::BadQuantity)?;
+    let metadata = match metadata {
+        Some(changes) => metadata::changed(tx, None, *changes)?,
+        None => None,
+    };
     let drop = drops::get_cached(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
     let item = item_on_sale(tx, entry, &drop, sku.as_deref())?;
     let request = Request {
@@ -119,7 +129,7 @@ pub(crate) fn place(tx: &mut Tx, entry: &Entry, command: PlaceOrder) -> Result<O
     // No rejections from here on: what purchases write together cannot be rolled back.
     let hold = Hold { drop: &drop, item, buyer_id, quantity, customer_units: admitted.customer_units };
     let held = drops::hold(tx, entry, &hold)?;
-    Ok(reserve(tx, entry, &request, admitted, held)?)
+    Ok(reserve(tx, entry, &request, admitted, held, metadata)?)
 }
 
 /// The index of an item that buyers can order now.
@@ -154,6 +164,7 @@ fn reserve(
     request: &Request,
     admitted: Admitted,
     held: HeldUnits,
+    metadata: Option<Box<Metadata>>,
 ) -> Result<Order, FatalError> {
     let quantity = admitted.quantity;
     let claims = admitted.mailbox.map(|mailbox| mailbox.claim(tx, entry, quantity));
@@ -188,6 +199,7 @@ fn reserve(
         placed_line: None,
         unpaid,
         added_tax_rate: None,
+        metadata,
     };
     order.update_tax(request.drop);
     table::insert(tx, entry, &order);

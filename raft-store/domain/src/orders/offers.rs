@@ -66,6 +66,6 @@ pub(crate) fn hold_offer(
     let held = drops::hold_for_waitlist(tx, entry, &hold, offer.expires_at, offer.cart.is_some())?;
     match offer.cart {
         Some(cart) => set_line::add_held(tx, entry, cart, admitted, held),
-        None => offer.with_request(drop, |request| reserve(tx, entry, request, admitted, held)),
+        None => offer.with_request(drop, |request| reserve(tx, entry, request, admitted, held, None)),
     }
 }

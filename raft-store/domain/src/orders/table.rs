@@ -43,7 +43,7 @@ pub fn get(view: &dyn View, id: OrderId) -> Result<Option<Order>, FatalError> {
     transaction::read_row(view, &order_key(id), "an order")
 }
 
-/// The order as it was when it was placed.
+/// The order as it was when it was placed, but without its metadata.
 pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalError> {
     let mut order =
         get(view, id)?.ok_or_else(|| FatalError::new("reading a placed order", format!("{id} does not exist")))?;
@@ -78,6 +78,7 @@ pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalErro
         more_lines: None,
         withdrawn_units: None,
         delivered_units: None,
+        metadata: None,
         ..order
     })
 }

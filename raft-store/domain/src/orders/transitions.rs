@@ -12,6 +12,7 @@ use crate::updates::{self, Reason};
 use crate::{Entry, FatalError, Money, claims, drops};
 
 /// Sets when an order that is not collected is picked up. It is not shipped then, and is no longer a no-show.
+/// Emits `PickupMoved`, unless its buyer is still choosing.
 pub(crate) fn set_slot(tx: &mut Tx, entry: &Entry, mut order: Order, slot: drops::Slot) -> Result<Order, FatalError> {
     parcel::leave(tx, entry, &mut order)?;
     bookings::leave_slot(tx, &order);
@@ -20,6 +21,9 @@ pub(crate) fn set_slot(tx: &mut Tx, entry: &Entry, mut order: Order, slot: drops
     bookings::schedule_reminder(tx, entry, &order);
     parcel::update_postage(tx, entry, &mut order)?;
     table::put(tx, &order);
+    if tx.has_pickup_changes && order.status != Status::Reserved {
+        tx.emit(Event::PickupMoved(summary(&order)));
+    }
     Ok(order)
 }
 

@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::StoredLine;
+use super::{Metadata, StoredLine};
 use crate::claims::Claims;
 use crate::drops::Slot;
 use crate::{AccountId, Country, DropId, Money, OrderId, ProductId, Region, Timestamp};
@@ -120,6 +120,9 @@ pub struct Order {
     /// the tax, if the rate is 0, and while the address is missing. Since state version 6.
     #[n(25)]
     pub added_tax_rate: Option<u32>,
+    /// Absent without any key. Since state version 6.
+    #[n(26)]
+    pub metadata: Option<Box<Metadata>>,
 }
 
 /// The pickup of an order. The buyer's name is stored in place of an address.

@@ -253,7 +253,15 @@ mod tests {
 
     fn place_and_pay_command(machine: &Machine, order: u128, quantity: u32, terms: PaymentTerms) -> Command {
         let (order_id, buyer_id) = (OrderId::from_u128(order), machine.buyer(1));
-        let place = PlaceOrder { order_id, buyer_id, drop_id: drop(1).drop_id, sku: None, quantity, sources: None };
+        let place = PlaceOrder {
+            order_id,
+            buyer_id,
+            drop_id: drop(1).drop_id,
+            sku: None,
+            quantity,
+            sources: None,
+            metadata: None,
+        };
         Command::PlaceAndPay(PlaceAndPay { place, terms })
     }
 

@@ -54,6 +54,7 @@ mod tests {
             sku: None,
             quantity: 1,
             sources: None,
+            metadata: None,
         };
         let terms = pays.then(|| PaymentTerms {
             gateway: Gateway::Sandbox,

@@ -152,7 +152,15 @@ mod tests {
         report(&mut machine, 1, StripeLive, Named);
         assert_eq!(report(&mut machine, 2, Sandbox, Named), StripeLive);
         let (order_id, buyer_id) = (OrderId::from_u128(1), machine.buyer(1));
-        let place = PlaceOrder { order_id, buyer_id, drop_id: drop(1).drop_id, sku: None, quantity: 1, sources: None };
+        let place = PlaceOrder {
+            order_id,
+            buyer_id,
+            drop_id: drop(1).drop_id,
+            sku: None,
+            quantity: 1,
+            sources: None,
+            metadata: None,
+        };
         let at_once = Command::PlaceAndPay(PlaceAndPay { place, terms: payment_terms() });
         assert_eq!(machine.run(at_once), Err(Rejection::WrongGateway.into()));
         assert_eq!(machine.counts(), (5, 0, 0));

@@ -1,16 +1,16 @@
 //! Marks the orders of a buyer as changed when the buyer's name or email address changes, or the account is closed. The
-//! entry that does so marks the newest ones, and ticks mark the others.
+//! entry that does so marks the newest ones, and ticks mark the others. Those of a closed account lose their metadata.
 
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{AccountId, FatalError, OrderId, View, codec, keys, orders};
+use crate::{AccountId, Entry, FatalError, OrderId, View, codec, keys, orders};
 
 /// The budget for the orders of a buyer in the entry that changes the account.
 pub(super) const ORDERS_AT_ONCE: usize = 50;
 
 /// Returns the newest paid orders of a buyer, and leaves the others to ticks.
-pub(super) fn begin(tx: &mut Tx, buyer: AccountId) -> Result<Vec<OrderId>, FatalError> {
-    Ok(step(tx, buyer, None, ORDERS_AT_ONCE)?.paid)
+pub(super) fn begin(tx: &mut Tx, entry: &Entry, buyer: AccountId) -> Result<Vec<OrderId>, FatalError> {
+    Ok(step(tx, entry, buyer, None, ORDERS_AT_ONCE)?.paid)
 }
 
 pub(crate) fn has_changed_buyers(view: &dyn View) -> Result<bool, FatalError> {
@@ -18,9 +18,9 @@ pub(crate) fn has_changed_buyers(view: &dyn View) -> Result<bool, FatalError> {
 }
 
 /// Reads more orders of a buyer, within a budget of at least 1. Returns the cost, or 0 if no buyer waits.
-pub(crate) fn continue_with_buyer(tx: &mut Tx, budget: usize) -> Result<usize, FatalError> {
+pub(crate) fn continue_with_buyer(tx: &mut Tx, entry: &Entry, budget: usize) -> Result<usize, FatalError> {
     let Some((buyer, before)) = first(tx)? else { return Ok(0) };
-    let Step { cost, paid } = step(tx, buyer, Some(before), budget)?;
+    let Step { cost, paid } = step(tx, entry, buyer, Some(before), budget)?;
     paid.into_iter().for_each(|id| tx.sale_changed(id));
     Ok(cost.max(1))
 }
@@ -31,13 +31,19 @@ struct Step {
     paid: Vec<OrderId>,
 }
 
-fn step(tx: &mut Tx, buyer: AccountId, before: Option<OrderId>, budget: usize) -> Result<Step, FatalError> {
+fn step(
+    tx: &mut Tx,
+    entry: &Entry,
+    buyer: AccountId,
+    before: Option<OrderId>,
+    budget: usize,
+) -> Result<Step, FatalError> {
     let mut paid = Vec::new();
-    let swept = orders::sweep_buyer(tx, buyer, before, budget, |_, order| {
+    let swept = orders::sweep_buyer(tx, buyer, before, budget, |tx, order| {
         if order.status.is_paid() {
             paid.push(order.id);
         }
-        Ok(())
+        orders::forget_metadata(tx, entry, order)
     })?;
     let key = keys::of_id(keys::CHANGED_BUYER, buyer.bytes());
     match swept.stopped_at {

@@ -7,6 +7,7 @@
 mod backfill;
 mod buyers;
 mod items;
+mod renamed;
 mod table;
 #[cfg(test)]
 mod tests;
@@ -19,6 +20,7 @@ pub use backfill::is_complete;
 pub(crate) use backfill::{backfill, needs_backfill, skip_backfill_if_empty};
 pub(crate) use buyers::{continue_with_buyer, has_changed_buyers};
 pub use items::{ItemSales, by_item};
+pub(crate) use renamed::{continue_with_drop, has_renamed_drops};
 pub(crate) use table::stored_rows;
 pub use table::{books, by_reference, changes, counts, get, list, pickups};
 pub use to_collect::{is_expected_for_pickup, pickup_units};

@@ -144,6 +144,27 @@ fn closing_an_account_changes_all_its_orders_in_bounded_steps() {
 }
 
 #[test]
+fn a_new_title_changes_all_orders_of_the_drop_in_bounded_steps() {
+    let mut machine = shop(6);
+    let mut cursor = START;
+    let count = buyers::ORDERS_AT_ONCE + 3;
+    for order in 1..=count {
+        machine.paid_parcel(order as u128, 1, 1);
+    }
+    assert_eq!(changed(&machine, &mut cursor), count);
+    let options = drops::DropOptions::default().title(Some("Winter kiln".into()));
+    let rename = drops::Edit { options, ..crate::state_machine::testing::empty_edit() };
+    machine.run(rename.clone()).expect("a title can change while the drop sells");
+    assert_eq!(changed(&machine, &mut cursor), buyers::ORDERS_AT_ONCE);
+    while has_renamed_drops(&machine.view).expect("readable") {
+        machine.tick_with(8);
+    }
+    assert_eq!(changed(&machine, &mut cursor), 3);
+    machine.run(rename).expect("a title can change while the drop sells");
+    assert_eq!(changed(&machine, &mut cursor), 0, "the title is the same");
+}
+
+#[test]
 fn orders_from_before_state_version_4_are_backfilled() {
     let mut machine = shop(3);
     for order in 1..=5 {

@@ -94,7 +94,7 @@ pub struct Sale {
     /// On the day of the charge, but not always at its time: see `payments::PaymentHistory`.
     #[n(2)]
     pub paid_at: Timestamp,
-    /// The log index of the last change of the order, its payment, its shipping or its buyer.
+    /// The log index of the last change of the order, its payment, its shipping, its buyer or its drop's title.
     #[n(3)]
     pub changed_index: u64,
     /// A bit for each [`Filter`] that lists it.

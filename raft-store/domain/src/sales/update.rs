@@ -3,20 +3,22 @@
 use std::collections::btree_map::Entry as MapEntry;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Counts, Filter, ItemSales, Mode, Sale, backfill, buyers, items, table};
+use super::{Counts, Filter, ItemSales, Mode, Sale, backfill, buyers, items, renamed, table};
 use crate::drops::{self, Drop};
 use crate::earnings::{self, DayFigures};
-use crate::orders::{self, Order};
+use crate::orders::{self, Order, Status};
 use crate::payments::{self, Gateway, Payment, StripeModes};
 use crate::transaction::{self, Tx};
 use crate::view::Row;
-use crate::{AccountId, Entry, FatalError, Feature, OrderId, View, codec};
+use crate::{AccountId, DropId, Entry, FatalError, Feature, OrderId, View, codec};
 
 /// What a command has changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Changed {
     /// The name or the email address of an account, which its orders show.
     Buyer(AccountId),
+    /// The title or the pickup place of a drop, which its orders show.
+    Drop(DropId),
     /// A paid order, its payment, its address or its shipments.
     Order(OrderId),
 }
@@ -31,9 +33,13 @@ pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
     let mut ids = BTreeSet::new();
     for changed in BTreeSet::from_iter(changes) {
         match changed {
-            Changed::Buyer(buyer) => ids.extend(buyers::begin(tx, buyer)?),
+            Changed::Buyer(buyer) => ids.extend(buyers::begin(tx, entry, buyer)?),
+            Changed::Drop(drop) => ids.extend(renamed::begin(tx, drop)?),
             Changed::Order(id) => ids.extend([id]),
         }
+    }
+    if Feature::CompleteSaleChanges.is_active(tx)? {
+        ids.extend(in_changed_parcels(tx, &ids)?);
     }
     let (mut sums, mut modes) = (Sums::default(), None);
     let counts_items = Feature::ItemSales.is_active(tx)?;
@@ -75,6 +81,23 @@ pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
     }
     tx.flush();
     Ok(())
+}
+
+/// The orders that share a parcel with one of these that has just become confirmed, or ceased to be. A sale names the
+/// confirmed orders in its parcel.
+fn in_changed_parcels(view: &dyn View, ids: &BTreeSet<OrderId>) -> Result<Vec<OrderId>, FatalError> {
+    let mut others = Vec::new();
+    for id in ids {
+        let Some(order) = orders::get(view, *id)? else { continue };
+        if order.ships_with().is_none() && order.joined_by().is_empty() {
+            continue;
+        }
+        let was_confirmed = table::get(view, *id)?.is_some_and(|sale| sale.is_in(Filter::Confirmed));
+        if was_confirmed != (order.status == Status::Confirmed) {
+            others.extend(orders::same_parcel(view, &order)?.iter().map(|other| other.id));
+        }
+    }
+    Ok(others)
 }
 
 /// An order with its payment, if it is a sale. A late charge is none: the buyer got no units.

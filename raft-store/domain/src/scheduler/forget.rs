@@ -152,8 +152,15 @@ mod tests {
         let key = keys::of_id(keys::INVITATION_DELIVERY, CREATOR.bytes());
         machine.view.0.insert(key.to_vec(), crate::codec::encode(&delivery));
         let (order_id, drop_id) = (crate::OrderId::from_u128(1), drop(1).drop_id);
-        let place =
-            crate::orders::PlaceOrder { order_id, buyer_id: CREATOR, drop_id, sku: None, quantity: 1, sources: None };
+        let place = crate::orders::PlaceOrder {
+            order_id,
+            buyer_id: CREATOR,
+            drop_id,
+            sku: None,
+            quantity: 1,
+            sources: None,
+            metadata: None,
+        };
         let terms = crate::state_machine::testing::payment_terms();
         machine
             .run(crate::payments::Command::PlaceAndPay(crate::payments::PlaceAndPay { place, terms }))

@@ -228,6 +228,7 @@ pub fn is_due_besides_draws(view: &dyn View, now: Timestamp, deleting: Timestamp
         || reports::first_expired(view, deleting)?.is_some()
         || withdrawals::first_expired(view, deleting)?.is_some()
         || sales::has_changed_buyers(view)?
+        || sales::has_renamed_drops(view)?
         || claims::first_due(view, deleting)?.is_some()
         || accounts::any_signing_key_expired(view, now)?)
 }

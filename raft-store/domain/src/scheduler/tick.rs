@@ -39,7 +39,7 @@ const TASKS: [Task; 20] = [
     |sweep, _| sweep.expired_mails(),
     |sweep, _| sweep.expired_notices(),
     |sweep, _| sweep.guests().and_then(|()| sweep.accounts()),
-    |sweep, _| sweep.changed_buyers(),
+    |sweep, _| sweep.changed_buyers().and_then(|()| sweep.renamed_drops()),
     |sweep, _| sweep.claims(),
     |sweep, tick| sweep.audit(tick.audit_retention_ms),
     |sweep, tick| sweep.event_log(tick.event_log_retention()),
@@ -383,7 +383,17 @@ impl Sweep<'_, '_> {
 
     fn changed_buyers(&mut self) -> Result<(), FatalError> {
         while self.budget > 0 {
-            match sales::continue_with_buyer(self.tx, self.budget)? {
+            match sales::continue_with_buyer(self.tx, self.entry, self.budget)? {
+                0 => break,
+                done => self.spend(done),
+            }
+        }
+        Ok(())
+    }
+
+    fn renamed_drops(&mut self) -> Result<(), FatalError> {
+        while self.budget > 0 {
+            match sales::continue_with_drop(self.tx, self.budget)? {
                 0 => break,
                 done => self.spend(done),
             }
@@ -598,6 +608,7 @@ mod tests {
             sku: None,
             quantity: 1,
             sources: None,
+            metadata: None,
         };
         machine.run(orders::Command::Place(place)).expect("there are five");
         (machine, order_id)
@@ -660,6 +671,7 @@ mod tests {
                 sku: None,
                 quantity,
                 sources: None,
+                metadata: None,
             })
         };
         machine.run(place(2, 300)).expect("there are so many");

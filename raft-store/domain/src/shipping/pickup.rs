@@ -16,7 +16,7 @@ use crate::{ApplyError, Entry, FatalError, Feature, OrderId, Timestamp, drops};
 /// the drop ends, and change the name until it is collected.
 ///
 /// Rejects, in this order: `NotFound` (also for other buyers), `NoPickup`, `WrongStatus`, `AlreadyCollected`,
-/// `SellerMoves`, `SlotNotOffered`, `SlotFull`, `KeyDestroyed`, `BadField`. Emits nothing.
+/// `SellerMoves`, `SlotNotOffered`, `SlotFull`, `KeyDestroyed`, `BadField`. Emits `PickupMoved` for a confirmed order.
 pub(super) fn set_pickup(tx: &mut Tx, entry: &Entry, command: SetPickup) -> Result<Reply, ApplyError> {
     let SetPickup { order_id, buyer_id, starts_at, name } = command;
     let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;

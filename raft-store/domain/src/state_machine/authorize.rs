@@ -58,6 +58,7 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Orders(orders::Command::Place(it)) => Some(it.buyer_id),
         Command::Orders(orders::Command::SetLine(it)) => Some(it.buyer_id),
         Command::Orders(orders::Command::LeaveParcel(it)) => Some(it.buyer_id),
+        Command::Orders(orders::Command::SetMetadata(it)) => Some(it.account_id),
         Command::Orders(orders::Command::Unlock(it)) => Some(it.account_id),
         Command::Payments(command) => payment_actor(command),
         Command::Waitlist(waitlist::Command::Join(it)) => Some(it.account_id),

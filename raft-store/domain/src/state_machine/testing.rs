@@ -280,6 +280,7 @@ impl Machine {
             sku: sku.map(str::to_owned),
             quantity,
             sources: None,
+            metadata: None,
         };
         orders::Command::Place(place).into()
     }

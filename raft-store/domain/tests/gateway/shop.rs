@@ -35,7 +35,8 @@ impl Shop {
     pub fn place(&mut self, order_id: OrderId) {
         // Every other order has two units.
         let quantity = 1 + u32::from(order_id.bytes()[15] % 2);
-        let place = PlaceOrder { order_id, buyer_id: BUYER, drop_id: DROP, sku: None, quantity, sources: None };
+        let place =
+            PlaceOrder { order_id, buyer_id: BUYER, drop_id: DROP, sku: None, quantity, sources: None, metadata: None };
         self.machine.run(orders::Command::Place(place)).ok();
     }
 

@@ -147,6 +147,7 @@ impl Sale {
                 sku: None,
                 quantity: 1,
                 sources: None,
+                metadata: None,
             });
         }
     }
@@ -215,7 +216,16 @@ impl Sale {
         // Orders 10 to 14 exist in every sale.
         let order_id = OrderId::from_u128(if self.dice.one_in(12) { 10 } else { self.last_order });
         Some(match self.dice.below(200) {
-            0..44 => PlaceOrder { order_id, buyer_id: account_id, drop_id, sku: Some(sku), quantity, sources }.into(),
+            0..44 => PlaceOrder {
+                order_id,
+                buyer_id: account_id,
+                drop_id,
+                sku: Some(sku),
+                quantity,
+                sources,
+                metadata: None,
+            }
+            .into(),
             44..88 => {
                 let order = self.recent_order(drop_id)?;
                 let quantity = if self.dice.one_in(6) { 0 } else { quantity };

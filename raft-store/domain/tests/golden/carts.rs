@@ -23,6 +23,7 @@ pub fn commands() -> Vec<Command> {
         drops::AddItems { drop_id: DROP, creator_id: CREATOR, items, terms, seller_terms, changes: None }.into(),
         orders::SetLine { order_id: ORDER, buyer_id: BUYER, sku: "mug".into(), quantity: 2 }.into(),
         orders::LeaveParcel { order_id: ORDER, buyer_id: BUYER }.into(),
+        orders::SetMetadata { order_id: ORDER, account_id: CREATOR, changes: super::metadata::metadata() }.into(),
         payments::PlaceAndPayAmount { purchase, amount: 9_998 }.into(),
     ]
 }

@@ -48,8 +48,16 @@ pub fn shop() -> MemView {
     }
     let (order_id, buyer_id) = (OrderId::from_u128(1), AccountId::from_u128(2));
     commands.push(
-        orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 5, sources: None })
-            .into(),
+        orders::Command::Place(PlaceOrder {
+            order_id,
+            buyer_id,
+            drop_id,
+            sku: None,
+            quantity: 5,
+            sources: None,
+            metadata: None,
+        })
+        .into(),
     );
     let (order_id, account_id) = (OrderId::from_u128(2), AccountId::from_u128(3));
     let join = waitlist::Join {

@@ -16,7 +16,15 @@ use crate::golden::{money, values};
 /// A buyer whose payment for all units was declined.
 pub fn shop() -> MemView {
     let (order_id, buyer_id) = (OrderId::from_u128(1), AccountId::from_u128(2));
-    let place = PlaceOrder { order_id, buyer_id, drop_id: drop(1).drop_id, sku: None, quantity: 5, sources: None };
+    let place = PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id: drop(1).drop_id,
+        sku: None,
+        quantity: 5,
+        sources: None,
+        metadata: None,
+    };
     let result = Outcome::Refused { code: "card_declined".into() };
     let commands: [Command; 6] = [
         members::Command::ActivateVersion(members::ActivateVersion { version: 4 }).into(),

@@ -58,6 +58,7 @@ pub fn shop() -> MemView {
         sku: None,
         quantity: 1,
         sources: None,
+        metadata: None,
     };
     let report = |attempt, result| payments::Report { order_id, attempt, result }.into();
     let Payout { amount, livemode, reference, .. } = payout();

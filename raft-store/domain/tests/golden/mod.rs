@@ -25,6 +25,7 @@ mod https;
 mod item_changes;
 mod members;
 mod messaging;
+mod metadata;
 mod money;
 mod notices;
 mod picks;
@@ -140,6 +141,7 @@ fn rejections_keep_their_bytes() {
         rooms::rejections(),
         https::rejections(),
         picks::rejections(),
+        metadata::rejections(),
         item_changes::rejections(),
     ];
     let all = [values::rejections(), modules.concat()].concat();

@@ -92,6 +92,7 @@ pub fn shop() -> MemView {
         sku: None,
         quantity: 1,
         sources: None,
+        metadata: None,
     };
     let commands: [domain::Command; 7] = [
         members::Command::ActivateVersion(members::ActivateVersion { version: 4 }).into(),

@@ -77,6 +77,7 @@ pub fn events() -> Vec<Event> {
         orders::Event::ShipmentUndone,
         orders::Event::AddressCorrected,
         orders::Event::Swapped,
+        orders::Event::PickupMoved,
     ];
     let undeliverable = payments::Event::RefundUndeliverable { order_id: ORDER, creator_id: CREATOR };
     let disputed = payments::Event::DisputeChanged { order_id: ORDER, creator_id: CREATOR };

@@ -116,8 +116,18 @@ pub fn shop() -> MemView {
     commands.extend((1..18).map(|n| drops::Schedule { drop_id: DropId::from_u128(n), ..sample_shop::drop(1) }.into()));
     let (order_id, buyer_id) = (domain::OrderId::from_u128(1), machine.buyer(11));
     let drop_id = DropId::from_u128(17);
-    commands
-        .push(domain::orders::PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None }.into());
+    commands.push(
+        domain::orders::PlaceOrder {
+            order_id,
+            buyer_id,
+            drop_id,
+            sku: None,
+            quantity: 1,
+            sources: None,
+            metadata: None,
+        }
+        .into(),
+    );
     commands.push(TakeDown { subject, ground: Ground::Illegal, reason: "A copy".into() }.into());
     for command in commands {
         machine.run(command).expect("the command is valid");

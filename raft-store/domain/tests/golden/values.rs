@@ -452,6 +452,7 @@ pub fn place() -> PlaceOrder {
         sku: Some("small".into()),
         quantity: 2,
         sources: None,
+        metadata: None,
     }
 }
 
@@ -727,6 +728,7 @@ pub fn order() -> Order {
         placed_line: None,
         unpaid: None,
         added_tax_rate: None,
+        metadata: None,
     }
 }
 

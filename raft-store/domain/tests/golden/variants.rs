@@ -165,6 +165,7 @@ variants! { commands of Command:
     Command::Drops(drops::Command::AddItems(_)) => "drops::AddItems",
     Command::Orders(orders::Command::SetLine(_)) => "orders::SetLine",
     Command::Orders(orders::Command::LeaveParcel(_)) => "orders::LeaveParcel",
+    Command::Orders(orders::Command::SetMetadata(_)) => "orders::SetMetadata",
     Command::Payments(payments::Command::PlaceAndPayAmount(_)) => "payments::PlaceAndPayAmount",
     Command::Https(https::Command::Record(_)) => "https::Record",
     Command::Https(https::Command::Renew(_)) => "https::Renew",
@@ -504,6 +505,8 @@ variants! { rejections of Rejection:
     Rejection::Waitlist(waitlist::Rejection::UnavailablePick { .. }) => "waitlist::UnavailablePick",
     Rejection::Waitlist(waitlist::Rejection::PicksChanged) => "waitlist::PicksChanged",
     Rejection::Orders(orders::Rejection::EntrantsFirst { .. }) => "orders::EntrantsFirst",
+    Rejection::Orders(orders::Rejection::BadMetadata) => "orders::BadMetadata",
+    Rejection::Orders(orders::Rejection::BuyerDeleted) => "orders::BuyerDeleted",
     Rejection::Drops(drops::Rejection::ItemChange { .. }) => "drops::ItemChange",
 }
 
@@ -561,6 +564,7 @@ variants! { events of Event:
     Event::Orders(orders::Event::ShipmentUndone(_)) => "orders::ShipmentUndone",
     Event::Orders(orders::Event::AddressCorrected(_)) => "orders::AddressCorrected",
     Event::Orders(orders::Event::Swapped(_)) => "orders::Swapped",
+    Event::Orders(orders::Event::PickupMoved(_)) => "orders::PickupMoved",
     Event::Payments(payments::Event::RefundUndeliverable { .. }) => "payments::RefundUndeliverable",
     Event::Payments(payments::Event::DisputeChanged { .. }) => "payments::DisputeChanged",
     Event::Payments(payments::Event::PaidOut { .. }) => "payments::PaidOut",

@@ -120,8 +120,16 @@ pub fn log_entry() -> Vec<u8> {
     let mut log_entry = BatchBuilder::new();
     for command in [
         drops::Command::Schedule(Schedule { drop_id, starts_at, ends_at, items, ..values::schedule() }).into(),
-        orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None })
-            .into(),
+        orders::Command::Place(PlaceOrder {
+            order_id,
+            buyer_id,
+            drop_id,
+            sku: None,
+            quantity: 1,
+            sources: None,
+            metadata: None,
+        })
+        .into(),
         join(0),
         join(1),
         join(2),

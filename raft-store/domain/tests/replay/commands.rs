@@ -127,6 +127,7 @@ pub fn any_place_order() -> BoxedStrategy<orders::PlaceOrder> {
             sku,
             quantity,
             sources,
+            metadata: None,
         })
         .boxed()
 }

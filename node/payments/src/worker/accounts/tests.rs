@@ -59,7 +59,8 @@ async fn an_account_is_read_shortly_before_its_drop_opens() {
 async fn a_pending_refund_is_polled_ever_more_rarely_and_its_creator_is_told() {
     let (backend, worker) = shop(None);
     let (order_id, buyer_id, drop_id) = (OrderId::from_u128(1), AccountId::from_u128(2), DropId::from_u128(1));
-    let place = orders::PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None };
+    let place =
+        orders::PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None, metadata: None };
     let (gateway, method) = (payments::Gateway::Stripe, "pm_card".to_owned());
     let terms = PaymentTerms { gateway, method, hold_ms: 300_000, give_up_ms: 900_000, hold_on_decline: None };
     backend.execute(PlaceAndPay { place, terms });

@@ -55,6 +55,7 @@ fn reserve(backend: &FakeBackend, n: u128) -> OrderId {
         sku: None,
         quantity: 2,
         sources: None,
+        metadata: None,
     }));
     let address = SealedAddress { day: NOW.day() + 90, key_id: [1; 8], sealed: vec![1] };
     let country = "DE".parse().unwrap();
@@ -291,7 +292,15 @@ fn a_refund_by_the_bank_or_of_a_free_order_is_called_what_it_is() {
     }));
     backend.execute(drops::Command::Schedule(Schedule { drop_id, product_id, ..livedrop_testing::drop(5) }));
     let free = OrderId::from_u128(2);
-    let place = PlaceOrder { order_id: free, buyer_id: buyer(2), drop_id, sku: None, quantity: 1, sources: None };
+    let place = PlaceOrder {
+        order_id: free,
+        buyer_id: buyer(2),
+        drop_id,
+        sku: None,
+        quantity: 1,
+        sources: None,
+        metadata: None,
+    };
     backend.execute(orders::Command::Place(place));
     let (gateway, method) = (Gateway::Sandbox, "free".to_owned());
     let terms = PaymentTerms { gateway, method, hold_ms: 60_000, give_up_ms: 60_000, hold_on_decline: None };
@@ -319,6 +328,7 @@ fn a_receipt_has_the_day_of_the_seller() {
             sku: None,
             quantity: 1,
             sources: None,
+            metadata: None,
         }));
         pay(&backend, n);
         let receipt = text(&backend, &mail(Kind::Receipt, buyer_id, Some(order_id))).unwrap();
@@ -694,7 +704,15 @@ fn each_parcel_says_what_it_has_and_what_follows() {
 fn receipt_and_refund_list_their_lines() {
     let backend = shop();
     let (drop_id, order_id, buyer_id) = (add_collection(&backend), OrderId::from_u128(1), buyer(1));
-    backend.execute(PlaceOrder { order_id, buyer_id, drop_id, sku: Some("lamp".into()), quantity: 1, sources: None });
+    backend.execute(PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id,
+        sku: Some("lamp".into()),
+        quantity: 1,
+        sources: None,
+        metadata: None,
+    });
     backend.execute(orders::SetLine { order_id, buyer_id, sku: "shade".into(), quantity: 3 });
     pay(&backend, 1);
     let about = |kind| text(&backend, &mail(kind, buyer_id, Some(order_id))).unwrap();
@@ -722,7 +740,15 @@ fn units_that_are_given_up_without_money_are_not_called_a_refund() {
     backend.activate_version(6);
     let order_id = OrderId::from_u128(1);
     let buyer_id = buyer(1);
-    backend.execute(PlaceOrder { order_id, buyer_id, drop_id, sku: Some("lamp".into()), quantity: 1, sources: None });
+    backend.execute(PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id,
+        sku: Some("lamp".into()),
+        quantity: 1,
+        sources: None,
+        metadata: None,
+    });
     backend.execute(orders::SetLine { order_id, buyer_id, sku: "shade".into(), quantity: 3 });
     pay(&backend, 1);
     backend.execute(payments::ItemizedRefund {

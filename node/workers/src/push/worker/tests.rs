@@ -187,7 +187,8 @@ async fn interrupt_opening(stop: impl FnOnce(&FakeBackend), go_on: impl FnOnce(&
 async fn an_opening_waits_until_units_that_are_held_are_for_sale_again() {
     let reserve = |backend: &FakeBackend| {
         let (order_id, buyer_id) = (OrderId::from_u128(1), AccountId::from_u128(100));
-        let place = PlaceOrder { order_id, buyer_id, drop_id: DROP, sku: None, quantity: 40, sources: None };
+        let place =
+            PlaceOrder { order_id, buyer_id, drop_id: DROP, sku: None, quantity: 40, sources: None, metadata: None };
         backend.execute(orders::Command::Place(place));
     };
     interrupt_opening(reserve, |backend| backend.advance(60_000)).await;

@@ -185,7 +185,7 @@ async fn a_chat_hears_once_that_a_drop_is_sold_out() {
     backend.add_drop(drop_id, 5);
     let reserve_all = |n| {
         let (order_id, buyer_id) = (OrderId::from_u128(n), AccountId::from_u128(9));
-        let place = PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 5, sources: None };
+        let place = PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 5, sources: None, metadata: None };
         backend.execute(orders::Command::Place(place));
     };
     reserve_all(1);

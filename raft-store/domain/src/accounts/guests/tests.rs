@@ -59,6 +59,7 @@ fn place(machine: &mut Machine) -> Result<AnyReply, AnyRejection> {
         sku: None,
         quantity: 1,
         sources: None,
+        metadata: None,
     }))
 }
 
@@ -329,7 +330,15 @@ fn no_address_that_a_stranger_may_have_typed_is_offered_to_the_owner() {
         assert_eq!(offered(&machine).is_some(), is_kept, "paid: {is_paid}, confirmed: {is_confirmed}, {session:?}");
 
         let (order_id, drop_id) = (OrderId::from_u128(2), drop(1).drop_id);
-        let own = orders::PlaceOrder { order_id, buyer_id: guest(), drop_id, sku: None, quantity: 1, sources: None };
+        let own = orders::PlaceOrder {
+            order_id,
+            buyer_id: guest(),
+            drop_id,
+            sku: None,
+            quantity: 1,
+            sources: None,
+            metadata: None,
+        };
         machine.run(orders::Command::Place(own)).expect("there are units");
         set_address(&mut machine, 2);
         assert_eq!(offered(&machine), Some(order_id));
@@ -341,7 +350,15 @@ fn the_owner_does_not_wait_for_the_unpaid_holds_of_a_stranger() {
     let mut machine = with_guest(Machine::with_drop(1));
     let hold = |machine: &mut Machine, order| {
         let (order_id, drop_id) = (OrderId::from_u128(order), drop(1).drop_id);
-        let place = orders::PlaceOrder { order_id, buyer_id: guest(), drop_id, sku: None, quantity: 1, sources: None };
+        let place = orders::PlaceOrder {
+            order_id,
+            buyer_id: guest(),
+            drop_id,
+            sku: None,
+            quantity: 1,
+            sources: None,
+            metadata: None,
+        };
         machine.run(orders::Command::Place(place)).is_ok()
     };
     for order in [1, 2] {

@@ -110,7 +110,15 @@ fn digests_differ_between_drops_and_are_not_printed() {
     machine.run(drops::Command::Schedule(Schedule { drop_id: other, ..protected(9, 1) })).expect("the id is free");
     machine.place(1, 1, 1).expect("it is within the limit");
     let (order_id, buyer_id) = (OrderId::from_u128(2), machine.buyer(1));
-    let place = orders::PlaceOrder { order_id, buyer_id, drop_id: other, sku: None, quantity: 1, sources: None };
+    let place = orders::PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id: other,
+        sku: None,
+        quantity: 1,
+        sources: None,
+        metadata: None,
+    };
     machine.run(orders::Command::Place(place)).expect("each drop has its own limit");
     assert_ne!(machine.order(1).claims, machine.order(2).claims);
     assert_ne!(

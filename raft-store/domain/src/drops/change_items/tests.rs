@@ -44,6 +44,7 @@ fn purchase(machine: &Machine, terms: PaymentTerms) -> PlaceAndPay {
         sku: None,
         quantity: 1,
         sources: None,
+        metadata: None,
     };
     PlaceAndPay { place, terms }
 }

@@ -77,6 +77,7 @@ fn buy_early(machine: &mut Machine, order: u128, buyer: u128, quantity: u32) -> 
         sku: None,
         quantity,
         sources: None,
+        metadata: None,
     }))
 }
 

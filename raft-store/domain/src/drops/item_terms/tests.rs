@@ -309,7 +309,7 @@ fn early_access_follows_corrected_prices_and_shares_the_limit() {
     let (drop_id, buyer_id) = (drop(2).drop_id, machine.buyer(1));
     machine.run(orders::Unlock { drop_id, account_id: buyer_id, code: [7; 16] }).unwrap();
     let (order_id, sku) = (OrderId::from_u128(1), Some("mug".into()));
-    machine.run(PlaceOrder { order_id, buyer_id, drop_id, sku, quantity: 1, sources: None }).unwrap();
+    machine.run(PlaceOrder { order_id, buyer_id, drop_id, sku, quantity: 1, sources: None, metadata: None }).unwrap();
     machine.now = OPENS_AT;
     assert_eq!(
         machine.place_sku(2, 1, Some("mug"), 1),
@@ -341,7 +341,7 @@ fn product_limits_of_the_main_drop_reach_its_early_access() {
         .unwrap();
     let order_id = OrderId::from_u128(1);
     let sku = Some("mug".into());
-    let order = PlaceOrder { order_id, buyer_id, drop_id: early_id, sku, quantity: 2, sources: None };
+    let order = PlaceOrder { order_id, buyer_id, drop_id: early_id, sku, quantity: 2, sources: None, metadata: None };
     machine.run(orders::Command::Place(order)).unwrap();
     assert_eq!(machine.run(limit_mugs(1)), Err(Rejection::EarlyItemLimit { item: 0 }.into()));
     machine.run(limit_mugs(3)).unwrap();

@@ -57,6 +57,20 @@ fn postage_follows_the_units_of_all_lines() {
 }
 
 #[test]
+fn every_order_of_a_parcel_counts_as_changed_when_another_one_is_paid() {
+    let mut machine = with_paid_order(true);
+    for order in [2, 3] {
+        fill(&mut machine, order, 1, &["b"]);
+        try_to_join(&mut machine, order, "DE", 1);
+        let paid = charge(&mut machine, order, 1);
+        for id in (1..=order).map(OrderId::from_u128) {
+            let sale = crate::sales::get(&machine.view, id).expect("in-memory reads do not fail");
+            assert_eq!(sale.map(|sale| sale.changed_index), Some(paid.version));
+        }
+    }
+}
+
+#[test]
 fn later_order_pays_the_rate_for_further_units_and_fixes_both_addresses() {
     let mut machine = with_paid_order(true);
     let later = fill(&mut machine, 2, 1, &["b"]);

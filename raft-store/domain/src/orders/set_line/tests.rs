@@ -252,8 +252,15 @@ fn line_that_is_taken_down_has_to_be_removed_before_paying() {
 fn item_with_its_own_price_is_paid_at_once_only_with_that_price() {
     let mut machine = shop(cart(3));
     let (order_id, buyer_id) = (OrderId::from_u128(1), machine.buyer(1));
-    let place =
-        PlaceOrder { order_id, buyer_id, drop_id: drop(1).drop_id, sku: Some("b".into()), quantity: 2, sources: None };
+    let place = PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id: drop(1).drop_id,
+        sku: Some("b".into()),
+        quantity: 2,
+        sources: None,
+        metadata: None,
+    };
     let purchase = PlaceAndPay { place, terms: payment_terms() };
     let stating = |amount| PlaceAndPayAmount { purchase: purchase.clone(), amount };
     assert_eq!(machine.run(purchase.clone()), refused(Rejection::AmountRequired));

@@ -161,8 +161,16 @@ fn waiter_whose_order_id_was_taken_is_skipped() {
 fn place_in_another_drop(machine: &Machine) -> crate::Command {
     let (order_id, buyer_id) = (crate::OrderId::from_u128(2), machine.buyer(8));
     let drop_id = crate::DropId::from_u128(2);
-    crate::orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None })
-        .into()
+    crate::orders::Command::Place(PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id,
+        sku: None,
+        quantity: 1,
+        sources: None,
+        metadata: None,
+    })
+    .into()
 }
 
 #[test]

@@ -21,7 +21,15 @@ fn shop(stock: u64) -> Machine {
 
 fn place_in(machine: &Machine, number: u128, buyer: u128) -> PlaceOrder {
     let (order_id, buyer_id) = (OrderId::from_u128(100 + buyer), machine.buyer(buyer));
-    PlaceOrder { order_id, buyer_id, drop_id: drop(number).drop_id, sku: None, quantity: 1, sources: None }
+    PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id: drop(number).drop_id,
+        sku: None,
+        quantity: 1,
+        sources: None,
+        metadata: None,
+    }
 }
 
 fn buy(machine: &mut Machine, buyer: u128, sources: Sources) -> Result<(), crate::Rejection> {

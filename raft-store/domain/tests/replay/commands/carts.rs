@@ -66,8 +66,15 @@ pub fn rates(countries: usize) -> Vec<Destination> {
 /// [`paid_order`] with a second line, and a reserved order that joins its parcel.
 pub fn paid_cart() -> Vec<Command> {
     let (buyer_id, drop_id, later) = (AccountId::from_u128(0), DropId::from_u128(1), OrderId::from_u128(2));
-    let place =
-        |order_id, quantity| PlaceOrder { order_id, buyer_id, drop_id, sku: Some("s".into()), quantity, sources: None };
+    let place = |order_id, quantity| PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id,
+        sku: Some("s".into()),
+        quantity,
+        sources: None,
+        metadata: None,
+    };
     let line = SetLine { order_id: PAID, buyer_id, sku: "m".into(), quantity: 2 };
     let address = SealedAddress { day: 30, key_id: [30; 8], sealed: vec![9; 9] };
     let join = SetAddress {
@@ -95,6 +102,10 @@ pub fn cart_commands() -> BoxedStrategy<Command> {
             .prop_map(|(order_id, buyer_id, sku, quantity)| SetLine { order_id, buyer_id, sku, quantity }.into()),
         6 => (order_id(), buyer(), country(), address(), earlier).prop_map(|(order_id, buyer_id, country, address, first)| {
             SetAddress { order_id, buyer_id, country, address, ships_with: Some(first), region: None }.into()
+        }),
+        2 => (order_id(), buyer(), select(vec!["gift", "gift", ""]), select(vec!["yes", ""])).prop_map(|(order_id, account_id, key, value)| {
+            let changes = orders::Metadata([(key.to_owned(), value.to_owned())].into());
+            orders::SetMetadata { order_id, account_id, changes }.into()
         }),
         2 => (order_id(), buyer()).prop_map(|(order_id, buyer_id)| LeaveParcel { order_id, buyer_id }.into()),
         2 => (creator(), option::of(lines()), option::of(0..2_u32)).prop_map(|(creator_id, lines, after)| {

@@ -84,7 +84,10 @@ pub fn room_setup() -> impl Strategy<Value = Vec<Command>> {
         for n in LIMITED_DROPS.filter(|_| has_unpaid_orders) {
             let (order_id, buyer_id, drop_id) = (OrderId::from_u128(n), AccountId::from_u128(0), DropId::from_u128(n));
             commands.push(Schedule { per_customer_limit: 2, ..sample_shop::drop(n) }.into());
-            commands.push(PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None }.into());
+            commands.push(
+                PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None, metadata: None }
+                    .into(),
+            );
         }
         commands.into_iter().chain(entrants).collect()
     })
@@ -137,7 +140,7 @@ pub fn room_commands() -> BoxedStrategy<Command> {
             waitlist::Join { drop_id, account_id, sku, quantity, order_id, sources, is_unconfirmed, picks }.into()
         }),
         12 => order().prop_map(|(drop_id, buyer_id, sku, quantity, order_id, sources)| {
-            PlaceOrder { order_id, buyer_id, drop_id, sku: Some(sku), quantity, sources }.into()
+            PlaceOrder { order_id, buyer_id, drop_id, sku: Some(sku), quantity, sources, metadata: None }.into()
         }),
         4 => held().prop_map(|order_id| payments::Cancel { order_id, buyer_id: CREATOR }.into()),
         6 => carts::cart_commands(),

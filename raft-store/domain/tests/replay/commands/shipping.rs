@@ -37,7 +37,15 @@ pub fn shipping_commands() -> BoxedStrategy<AnyCommand> {
 /// An order of the first drop that is paid, with an address if it needs one: hardly any random order gets as far.
 pub fn paid_order() -> Vec<AnyCommand> {
     let (order_id, buyer_id) = (OrderId::from_u128(1), AccountId::from_u128(0));
-    let place = PlaceOrder { order_id, buyer_id, drop_id: DropId::from_u128(1), sku: None, quantity: 2, sources: None };
+    let place = PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id: DropId::from_u128(1),
+        sku: None,
+        quantity: 2,
+        sources: None,
+        metadata: None,
+    };
     let address = SealedAddress { day: 30, key_id: [30; 8], sealed: vec![9; 9] };
     let (gateway, method) = (Gateway::Sandbox, "pm_card".to_owned());
     let terms = PaymentTerms { gateway, method, hold_ms: 60_000, give_up_ms: 60_000, hold_on_decline: None };

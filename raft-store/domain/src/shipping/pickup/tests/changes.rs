@@ -62,6 +62,8 @@ fn buyer_moves_until_the_drop_ends_and_the_seller_until_it_is_collected() {
     move_as_seller(&mut machine, 1, SECOND).expect("it is offered");
     move_as_seller(&mut machine, 1, SECOND).expect("it can be repeated");
     assert_eq!(told(&machine, 1), [Reason::PickupMoved]);
+    let is_move = |event: &&crate::Event| matches!(event, crate::Event::Orders(crate::orders::Event::PickupMoved(_)));
+    assert_eq!(machine.events.iter().filter(is_move).count(), 2, "the buyer and the seller have moved it once each");
     collect(&mut machine, 1, true).expect("it is confirmed");
     assert_eq!(move_as_seller(&mut machine, 1, THIRD), Err(Rejection::AlreadyCollected.into()));
 }
