@@ -1,10 +1,11 @@
 //! Orders and payments.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use livedrop_proto::rest::lines::LineQuantity;
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::models::{ChangeOrder, NewOrder, Order};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{
     ExpectedAmount, FindOrder, HowToPay, PayOrder, PlaceOrder, ReadOrder, RefundRequest,
@@ -41,6 +42,22 @@ impl Sales<'_> {
     ) -> Result<Answer<Order>, Error> {
         let place = op::PlaceOrder::new(order.clone()).with_query(ExpectedAmount::new(amount));
         self.client.execute(Call::new(place).with_key(key)).await
+    }
+
+    /// As [`Sales::place_order`], for an order with `metadata`.
+    pub async fn create_order(self, order: &NewOrder, key: &IdempotencyKey) -> Result<Answer<Order>, Error> {
+        self.client.execute(Call::new(op::CreateOrder::new(order.clone())).with_key(key)).await
+    }
+
+    /// Adds and replaces keys of an order's metadata. An empty value removes its key. For the buyer while the order is
+    /// reserved, and for the creator of the drop.
+    pub async fn set_metadata(self, id: &str, changes: BTreeMap<String, String>) -> Result<Answer<Order>, Error> {
+        self.client.execute(Call::new(op::EditOrder::new(id, ChangeOrder::new(changes)))).await
+    }
+
+    /// The order of this account in a drop that is reserved or being paid; `None` when there is none.
+    pub async fn cart(self, drop_id: &str) -> Result<Option<Answer<Order>>, Error> {
+        self.client.find(Call::new(op::ReadCart::new(drop_id))).await
     }
 
     /// Sets the units of an item in a reserved order of a drop with a cart. 0 removes the line, and removing the last one
@@ -110,7 +127,8 @@ impl Sales<'_> {
         self.client.execute(call).await
     }
 
-    /// Waits until an order changes, or at most for `patience` (whole seconds, up to 30), and returns it.
+    /// Waits for the result of an order's payment or refund, or until a reserved order changes, at most for `patience`
+    /// (whole seconds, up to 30). Returns the order.
     pub async fn changed_order(self, id: &str, patience: Duration) -> Result<Answer<Order>, Error> {
         let seconds = patience.as_secs().clamp(1, 30);
         let query = ReadOrder { wait: Some(format!("{seconds}s")), ..ReadOrder::default() };

@@ -22,7 +22,7 @@ pub const LONG_POLL_WAIT: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Show one of your orders, by its id or by its idempotency key
+    /// Show one of your orders, by its id, its idempotency key or its drop
     // The aliases in this list are abbreviations that were unique in the release.
     #[command(aliases = ["s", "sh"])]
     Show(ShowOrderArgs),
@@ -34,6 +34,13 @@ pub enum Command {
         sku: String,
         /// The units that the order is to have; 0 removes the item, and cancels the order if it is the last one
         quantity: u32,
+    },
+    /// Add, replace or remove keys of an order's metadata (the buyer while it is reserved, the drop's creator)
+    Metadata {
+        id: String,
+        /// An empty value removes the key
+        #[arg(required = true, value_name = "KEY=VALUE", value_parser = parse_metadata)]
+        changes: Vec<(String, String)>,
     },
     /// Cancel an order that is not confirmed, and release its units
     Cancel { id: String },
@@ -61,6 +68,14 @@ pub struct ShowOrderArgs {
     /// The key that was given to `buy`, or that it printed
     #[arg(long, group = "which")]
     key: Option<IdempotencyKey>,
+    /// Your cart or other unpaid order in this drop
+    #[arg(long, group = "which", value_name = "ID")]
+    drop: Option<String>,
+}
+
+fn parse_metadata(typed: &str) -> Result<(String, String), &'static str> {
+    let (key, value) = typed.split_once('=').ok_or("write it as KEY=VALUE")?;
+    Ok((key.to_owned(), value.to_owned()))
 }
 
 #[derive(Debug, Args)]
@@ -118,8 +133,15 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let what = format!("the order {id} cannot be shown");
             context.signed_in(&what, async |client| client.sales().order(&id, None).await).await?.body
         }
+        Command::Show(ShowOrderArgs { drop: Some(drop), .. }) => {
+            let what = "the order cannot be shown";
+            let found = context.signed_in(what, async |client| client.sales().cart(&drop).await).await?;
+            let why = format!("you have no unpaid order in the drop {drop}");
+            let advice = "list your orders with `livedropctl order list`";
+            found.ok_or_else(|| CommandError::new(Exit::NotFound, what, why, advice))?.body
+        }
         Command::Show(ShowOrderArgs { key, .. }) => {
-            let key = key.expect("clap requires an id or a key");
+            let key = key.expect("clap requires an id, a drop or a key");
             let what = "the order cannot be shown";
             let found = context.signed_in(what, async |client| client.sales().find_order(&key).await).await?;
             let nothing = || {
@@ -137,6 +159,11 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::SetLine { id, sku, quantity } => {
             let what = format!("the order {id} cannot have {quantity} of {sku}");
             context.signed_in(&what, async |client| client.sales().set_line(&id, &sku, quantity).await).await?.body
+        }
+        Command::Metadata { id, changes } => {
+            let what = format!("the metadata of the order {id} cannot be changed");
+            let set = async |client: Client| client.sales().set_metadata(&id, changes.iter().cloned().collect()).await;
+            context.signed_in(&what, set).await?.body
         }
         Command::Cancel { id } => {
             prompt::confirm(context, &format!("Cancel the order {id}?"))?;
@@ -318,6 +345,7 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
     }
     let message = order.message_after_payment.iter().flat_map(|message| message.lines());
     fields.extend(message.map(|line| ("seller's message", line.to_owned())));
+    fields.extend(order.metadata.iter().map(|(key, value)| ("metadata", format!("{key}={value}"))));
     fields.push(("log index", order.log_index.to_string()));
     Ok(context.output.record(order, fields)?)
 }

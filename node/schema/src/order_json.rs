@@ -84,6 +84,9 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
         let shape = shape.maybe_no_show_at(pickup.no_show_at.map(format::time));
         json.raw(r#","pickup":"#).value(&shape.maybe_collected_at(pickup.collected_at.map(format::time)).build());
     }
+    if let Some(metadata) = &order.metadata {
+        json.raw(r#","metadata":"#).value(&metadata.0);
+    }
     json.raw("}");
     json.into_bytes()
 }
@@ -322,7 +325,7 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::orders::{Pickup, Shipping, Status, StoredLine};
+    use livedrop_domain::orders::{Metadata, Pickup, Shipping, Status, StoredLine};
     use livedrop_domain::payments::Gateway;
     use livedrop_domain::{Currency, Timestamp};
 
@@ -356,6 +359,7 @@ mod tests {
             placed_line: None,
             unpaid: None,
             added_tax_rate: None,
+            metadata: None,
         }
     }
 
@@ -419,7 +423,8 @@ mod tests {
                 no_shipping: None,
             };
             let joined = Some(Box::new(Shipping { ships_with: Some(OrderId::from_u128(5)), ..Shipping::default() }));
-            let cart = Order { more_lines: Some(vec![second]), shipping: joined, ..placed.clone() };
+            let metadata = Some(Box::new(Metadata([("for".to_owned(), "\"Ada\"\n".to_owned())].into())));
+            let cart = Order { more_lines: Some(vec![second]), shipping: joined, metadata, ..placed.clone() };
             for order in [placed, waiting, addressed, sent, collected, cart] {
                 for payment in [None, Some(payment(&order))] {
                     let json = String::from_utf8(write_order(&order, payment.as_ref()).into()).expect("JSON is text");

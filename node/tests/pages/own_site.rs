@@ -18,7 +18,7 @@ async fn a_visitor_allows_a_site_to_place_orders() {
     assert_eq!(ada.submit_form(&sign_in, "/sign-in", &fields).await.location(), CONNECT);
 
     let page = ada.get(CONNECT).await;
-    let question = "<bdi>mira.example</bdi> will be able to reserve <bdi>Mira</bdi>'s drops for you.";
+    let question = "<bdi>mira.example</bdi> will be able to reserve <bdi>Mira</bdi>'s drops for you,";
     assert!(page.text.contains(question) && !page.text.contains("connect.js"), "{}", page.text);
     assert!(page.header(header::CONTENT_SECURITY_POLICY).contains("frame-ancestors 'none'"));
     let form = page.form(&CONNECT.replace('&', "&#38;"));

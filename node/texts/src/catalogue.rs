@@ -28,6 +28,7 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/room.ftl")),
             include_str!(concat!("../texts/", $folder, "/item_changes.ftl")),
             include_str!(concat!("../texts/", $folder, "/lines.ftl")),
+            include_str!(concat!("../texts/", $folder, "/integrating.ftl")),
             include_str!(concat!("../texts/", $folder, "/parcels.ftl")),
             include_str!(concat!("../texts/", $folder, "/orders.ftl")),
             include_str!(concat!("../texts/", $folder, "/checkout.ftl")),

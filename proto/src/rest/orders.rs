@@ -229,7 +229,7 @@ pub struct FindOrder {
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct ReadOrder {
-    /// Responds at the next change of the order, or after this time: seconds as in `10s`, at most `30s`.
+    /// How long to wait for the result of a payment or refund, or else for a change: seconds as in `10s`, at most `30s`.
     #[param(pattern = "^[0-9]{1,2}s$", example = "10s")]
     pub wait: Option<String>,
     /// `linearizable` when absent.

@@ -1,5 +1,7 @@
 //! A creator's paid orders across all drops, and their sums. Days are in UTC, and amounts in minor units.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
@@ -108,6 +110,10 @@ pub struct Sale {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub swaps: Vec<Swap>,
+    /// As in the order. Absent without any.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[builder(default)]
+    pub metadata: BTreeMap<String, String>,
     /// How many more times a shipment or the address can be corrected, a shipment be undone, or an item be swapped.
     pub corrections_left: u32,
     /// Oldest first.

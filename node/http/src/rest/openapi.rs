@@ -11,6 +11,7 @@ use livedrop_domain::messaging::{Channel, Kind};
 use livedrop_domain::notifications;
 use livedrop_proto::rest;
 use livedrop_proto::rest::operations::Signature;
+use livedrop_proto::rest::operations::signature::add_schema;
 use livedrop_texts::t;
 use serde::Serialize;
 use serde_json::Value;
@@ -154,6 +155,8 @@ pub fn to_json(routes: &[(&Signature, RouteDocs)]) -> Bytes {
         let definition = &signature.definition;
         document.paths.add_path_operation(definition.path, vec![http_method(&definition.method)], operation);
     }
+    // The released type of a purchase has the same name, and lacks a field.
+    add_schema::<rest::models::NewOrder>(&mut schemas);
     let components = document.components.get_or_insert_default();
     components.schemas.extend(schemas);
     complete_schemas(components);

@@ -563,7 +563,18 @@ fn order(rejection: orders::Rejection) -> Problem {
         }
         AmountRequired => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-line-own-price")),
         ParcelClosed => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-parcel-closed")),
+        BadMetadata => bad_metadata(),
+        BuyerDeleted => Problem::new(&error_codes::WRONG_STATUS, text("detail-metadata-buyer-deleted")),
     }
+}
+
+pub fn bad_metadata() -> Problem {
+    let detail = text("field-metadata")
+        .with("keys", orders::Metadata::KEYS_MAX)
+        .with("key", orders::Metadata::KEY_MAX)
+        .with("value", orders::Metadata::VALUE_MAX)
+        .with("bytes", orders::Metadata::BYTES_MAX);
+    Problem::field("/metadata", detail)
 }
 
 /// A refusal that ends after a time, which `detail` gives in minutes.

@@ -32,7 +32,7 @@ impl Viewer {
         }
         Ok(match identify(state, token).await {
             Ok(identity) if identity.role == Role::Operator => Viewer::Operator,
-            Ok(identity) if identity.key.is_some_and(|key| key.creator_id.is_some()) => Viewer::Anonymous,
+            Ok(identity) if rights::is_site_key(&identity) => Viewer::Anonymous,
             Ok(identity) if rights::holds(&identity, Right::Read) => Viewer::Account(identity.account_id),
             Ok(_) | Err(_) => Viewer::Anonymous,
         })

@@ -285,12 +285,14 @@ async fn the_key_of_a_site_only_orders_and_queues_for_its_creator() {
     assert_eq!((&made["name"], &made["creator_id"]), (&json!(origin), &json!(cora_id)));
     let key = text(&made, "key");
     let order = node.buy(&key, &of_cora, 1, "of-cora").send().await.expect(201).text_at("id");
-    let refusal =
-        json!("This key only places orders and joins waiting rooms, draws and waitlists, in the drops of one creator.");
+    let refusal = json!("This key acts only in the drops of one creator, and only up to the checkout.");
     let elsewhere = node.buy(&key, &of_oz, 1, "of-oz").send().await.expect_problem(403, "missing_right");
     assert_eq!(elsewhere["detail"], refusal);
-    let cancel = node.call("POST", &format!("/v1/orders/{order}/cancel")).token(&key);
-    assert_eq!(cancel.send().await.expect_problem(403, "missing_right")["detail"], refusal);
+    let pay = node.post(&format!("/v1/orders/{order}/pay"), json!({"payment_method": "pm_card_ok"})).token(&key);
+    assert_eq!(
+        pay.header("idempotency-key", "pay").send().await.expect_problem(403, "missing_right")["detail"],
+        refusal
+    );
 
     let sold_out = node.drop(&cora, json!({"stock": 1})).await;
     node.buy(&oz, &sold_out, 1, "the-last").send().await.expect(201);

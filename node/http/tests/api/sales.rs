@@ -55,7 +55,15 @@ impl Seller {
         let (backend, order_id) = (&self.node.backend, OrderId::from_u128(self.orders << 64 | self.orders));
         backend.advance(1);
         let drop_id = drop.parse().expect("it is an id");
-        backend.execute(orders::PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity, sources: None });
+        backend.execute(orders::PlaceOrder {
+            order_id,
+            buyer_id,
+            drop_id,
+            sku: None,
+            quantity,
+            sources: None,
+            metadata: None,
+        });
         if let Some(to) = to {
             let country = to["country"].as_str().and_then(|code| code.parse().ok()).expect("it is a country");
             let sealed = ADDRESS_KEYS.seal(order_id.bytes(), 99_999, to.to_string().as_bytes()).await;

@@ -12,7 +12,7 @@ pub use data::{add_refund, complete_fields, data, fields};
 pub use id::{id, parse_id};
 
 /// The types of all public events.
-pub const KINDS: [&str; 30] = [
+pub const KINDS: [&str; 31] = [
     "drop.scheduled",
     "drop.live",
     "drop.low_stock",
@@ -37,6 +37,7 @@ pub const KINDS: [&str; 30] = [
     "order.shipment_undone",
     "order.address_corrected",
     "order.swapped",
+    "order.pickup_moved",
     "order.withdrawn",
     "order.withdrawal_revoked",
     "waitlist.offered",
@@ -136,6 +137,7 @@ pub fn order_event_parts(event: &orders::Event) -> (&OrderSummary, &'static str)
         Shipped(order) => (order, "order.shipped"),
         ShipmentCorrected(order) => (order, "order.shipment_corrected"),
         ShipmentUndone(order) => (order, "order.shipment_undone"),
+        PickupMoved(order) => (order, "order.pickup_moved"),
         Swapped(order) => (order, "order.swapped"),
         AddressCorrected(order) => (order, "order.address_corrected"),
         Withdrawn(order) => (order, "order.withdrawn"),

@@ -255,7 +255,7 @@ account-invited-ended = Du kannst jedem Creator auf seiner Seite folgen.
 
 account-connect-title = Auf { $site } kaufen
 account-connect = Auf <bdi>{ $site }</bdi> kaufen?
-account-connect-lead = <bdi>{ $site }</bdi> darf dann Drops von <bdi>{ $creator }</bdi> für dich bestellen und deine Wünsche für deren Warteräume, Verlosungen und Wartelisten sehen und ändern. Du bezahlst hier.
+account-connect-lead = <bdi>{ $site }</bdi> darf dann Drops von <bdi>{ $creator }</bdi> für dich bestellen und dort deinen Warenkorb und deine Wünsche sehen und ändern. Du bezahlst hier.
 account-connect-allow = Erlauben
 account-connect-end = Du kannst das jederzeit in deinen <a href="/settings/keys">Einstellungen</a> beenden.
 account-connect-wait = Einen Moment

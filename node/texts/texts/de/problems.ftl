@@ -215,7 +215,7 @@ detail-bad-refresh-token = Das Refresh-Token ist ungültig.
 detail-refresh-token-used = Das Refresh-Token wurde schon verwendet, deshalb wurde seine Sitzung beendet. Melde dich noch einmal an.
 detail-bad-key = Der API-Schlüssel ist ungültig, widerrufen oder abgelaufen.
 detail-no-keys-here = Das kann kein Schlüssel. Melde dich an.
-detail-key-of-site = Dieser Schlüssel gilt nur für Bestellungen, Warteräume, Verlosungen und Wartelisten in den Drops eines Creators.
+detail-key-of-site = Dieser Schlüssel gilt nur in den Drops eines Creators, und nur bis zur Kasse.
 detail-key-lacks = Diesem Schlüssel fehlt das Recht `{ $right }`.
 
 ## Produkte, Bilder und Drops.

@@ -251,7 +251,7 @@ account-invited-ended = You can follow creators on their pages.
 
 account-connect-title = Buy on { $site }
 account-connect = Buy on <bdi>{ $site }</bdi>?
-account-connect-lead = <bdi>{ $site }</bdi> will be able to reserve <bdi>{ $creator }</bdi>'s drops for you. It can also see and change your picks for their waiting rooms, draws and waitlists. You always pay here.
+account-connect-lead = <bdi>{ $site }</bdi> will be able to reserve <bdi>{ $creator }</bdi>'s drops for you, and to see and change your cart and your picks in them. You always pay here.
 account-connect-allow = Allow
 account-connect-end = You can remove its access at any time in your <a href="/settings/keys">settings</a>.
 account-connect-wait = One moment

@@ -200,7 +200,7 @@ detail-bad-refresh-token = The refresh token is invalid.
 detail-refresh-token-used = The refresh token was used before, so its session was closed. Sign in again.
 detail-bad-key = The API key is invalid, was revoked or has expired.
 detail-no-keys-here = No key can do this. Sign in.
-detail-key-of-site = This key only places orders and joins waiting rooms, draws and waitlists, in the drops of one creator.
+detail-key-of-site = This key acts only in the drops of one creator, and only up to the checkout.
 detail-key-lacks = This key lacks the scope `{ $right }`.
 
 ## Products, pictures and drops.

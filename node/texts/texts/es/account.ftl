@@ -251,7 +251,7 @@ account-invited-ended = Puedes seguir a los creadores en sus páginas.
 
 account-connect-title = Comprar en { $site }
 account-connect = ¿Comprar en <bdi>{ $site }</bdi>?
-account-connect-lead = <bdi>{ $site }</bdi> podrá hacer por ti pedidos de los drops de <bdi>{ $creator }</bdi>, y ver y cambiar tu selección en sus salas de espera, sorteos y listas de espera. Pagas aquí.
+account-connect-lead = <bdi>{ $site }</bdi> podrá hacer por ti pedidos de los drops de <bdi>{ $creator }</bdi>, y ver y cambiar tu carrito y tu selección en ellos. Pagas aquí.
 account-connect-allow = Permitir
 account-connect-end = Puedes retirar este permiso cuando quieras en tus <a href="/settings/keys">ajustes</a>.
 account-connect-wait = Un momento

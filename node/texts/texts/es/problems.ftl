@@ -215,7 +215,7 @@ detail-bad-refresh-token = El token de renovación no es válido.
 detail-refresh-token-used = El token de renovación ya se había usado, así que se cerró su sesión. Vuelve a iniciar sesión.
 detail-bad-key = La clave de API no es válida, se ha revocado o ha caducado.
 detail-no-keys-here = Ninguna clave puede hacer esto. Inicia sesión.
-detail-key-of-site = Esta clave solo sirve para pedidos, salas de espera, sorteos y listas de espera de los drops de un creador.
+detail-key-of-site = Esta clave solo sirve en los drops de un creador, y solo hasta el momento de pagar.
 detail-key-lacks = A esta clave le falta el permiso `{ $right }`.
 
 ## Productos, imágenes y drops.

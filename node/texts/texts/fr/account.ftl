@@ -252,7 +252,7 @@ account-invited-ended = Vous pouvez suivre les créateurs sur leurs pages.
 
 account-connect-title = Acheter sur { $site }
 account-connect = Acheter sur <bdi>{ $site }</bdi> ?
-account-connect-lead = <bdi>{ $site }</bdi> pourra commander pour vous les drops que propose <bdi>{ $creator }</bdi>, ainsi que voir et modifier vos choix pour leurs salles d'attente, tirages au sort et listes d'attente. Vous payez ici.
+account-connect-lead = <bdi>{ $site }</bdi> pourra commander pour vous les drops que propose <bdi>{ $creator }</bdi>, ainsi qu'y voir et modifier votre panier et vos choix. Vous payez ici.
 account-connect-allow = Autoriser
 account-connect-end = Vous pourrez y mettre fin à tout moment dans vos <a href="/settings/keys">réglages</a>.
 account-connect-wait = Un instant

@@ -216,7 +216,7 @@ detail-bad-refresh-token = Le jeton de renouvellement n'est pas valide.
 detail-refresh-token-used = Le jeton de renouvellement avait déjà servi : sa session a été fermée. Reconnectez-vous.
 detail-bad-key = La clé d'API n'est pas valide, a été révoquée ou a expiré.
 detail-no-keys-here = Aucune clé ne peut faire cela. Connectez-vous.
-detail-key-of-site = Cette clé sert seulement aux commandes, salles d'attente, tirages au sort et listes d'attente des drops d'un seul créateur.
+detail-key-of-site = Cette clé ne sert que dans les drops d'un seul créateur, et seulement jusqu'au paiement.
 detail-key-lacks = Il manque à cette clé le droit `{ $right }`.
 
 ## Les produits, les images et les drops.

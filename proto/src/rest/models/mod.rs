@@ -13,6 +13,7 @@
 //! new responses into the old ones.
 
 mod drop;
+mod new_order;
 mod order;
 mod parcel;
 mod product;
@@ -23,6 +24,7 @@ mod shipping_address;
 #[doc(hidden)]
 pub use drop::DropOptions;
 pub use drop::{ChangeDrop, ChangeDropBuilder, Drop, DropBuilder, NewDrop, NewDropBuilder};
+pub use new_order::{ChangeOrder, NewOrder, NewOrderBuilder};
 pub use order::{Order, OrderBuilder};
 pub use parcel::{Parcel, ParcelBuilder};
 pub use product::{

@@ -1,5 +1,7 @@
 //! An order.
 
+use std::collections::BTreeMap;
+
 use bon::Builder;
 use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
@@ -72,6 +74,10 @@ pub struct Order {
     pub ships_with: Option<String>,
     /// Present if it is picked up, and then `shipping` is absent.
     pub pickup: Option<OrderPickup>,
+    /// Texts by key that the buyer or the creator has attached. Absent without any.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[builder(default)]
+    pub metadata: BTreeMap<String, String>,
     /// The drop's current message for buyers, only in `GET /v1/orders/{id}` while the order is `confirmed`. Absent
     /// after a lost dispute, and while the drop is cancelled or taken down.
     pub message_after_payment: Option<String>,

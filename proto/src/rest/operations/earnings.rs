@@ -42,7 +42,7 @@ operations! {
     /// `local`. With `Accept: text/csv`, the response is the same as for `GET /v1/admin/earnings.csv`.
     ListEarnings {
         GET "/v1/admin/earnings",
-        tag: "earnings",
+        tag: "operations",
         query: Page,
         extra_query: earnings::OfQuarter,
         response: List<earnings::Earnings>,
@@ -52,7 +52,7 @@ operations! {
     /// Download the earnings of all creators in a quarter as CSV.
     ExportEarnings {
         GET "/v1/admin/earnings.csv",
-        tag: "earnings",
+        tag: "operations",
         query: earnings::OfQuarter,
         response: Raw as "text/csv",
         200: "A header row, and a row for each entry of each creator's `totals`, with decimal amounts.",
@@ -63,7 +63,7 @@ operations! {
     /// Also for closed accounts and former creators. With `Accept: text/csv`, the response is CSV.
     ReadCreatorEarnings(id: "`usr_…`") {
         GET "/v1/admin/creators/{id}/earnings",
-        tag: "earnings",
+        tag: "operations",
         query: earnings::OfMonth,
         response: earnings::Earnings,
         200: "The earnings.",
@@ -72,7 +72,7 @@ operations! {
     /// Download a creator's earnings of a month as CSV.
     ExportCreatorEarnings(id: "`usr_…`") {
         GET "/v1/admin/creators/{id}/earnings.csv",
-        tag: "earnings",
+        tag: "operations",
         query: earnings::OfMonth,
         response: Raw as "text/csv",
         200: "A header row, and a row for each entry of `totals`, with decimal amounts.",
@@ -83,7 +83,7 @@ operations! {
     /// Linearizable, unless `consistency` is `local`.
     ListCreatorPayouts(id: "`usr_…`") {
         GET "/v1/admin/creators/{id}/payouts",
-        tag: "earnings",
+        tag: "operations",
         query: Page,
         response: List<earnings::Payout>,
         200: "A page.",
@@ -95,7 +95,7 @@ operations! {
     /// record a payout for the same balance, only the first succeeds.
     RecordPayout(id: "`usr_…`") {
         POST "/v1/admin/creators/{id}/payouts",
-        tag: "earnings",
+        tag: "operations",
         body: earnings::NewPayout,
         response: earnings::Payout,
         201: "The payout.",
@@ -106,7 +106,7 @@ operations! {
     /// It stays listed, and its amount is owed again. Voiding it again changes nothing.
     VoidPayout(id: "`usr_…`", number: "The `number` of the payout.") {
         POST "/v1/admin/creators/{id}/payouts/{number}/void",
-        tag: "earnings",
+        tag: "operations",
         response: earnings::Payout,
         200: "The payout.",
     }

@@ -1,7 +1,7 @@
 //! Released operations whose types cannot gain fields. Each calls the route of a wider operation, and reads a part of
 //! its response.
 
-use crate::rest::{List, delivery, draws, drops, entries, waitlist};
+use crate::rest::{List, delivery, draws, drops, entries, models, orders, waitlist};
 
 operations! {
     /// [`EnterDrop`](super::EnterDrop) without choices.
@@ -29,6 +29,16 @@ operations! {
         query: drops::ReadDrop,
         response: drops::DropStats,
         200: "The statistics.",
+    }
+
+    /// [`CreateOrder`](super::CreateOrder) without `metadata`.
+    PlaceOrder {
+        POST "/v1/orders",
+        tag: "orders",
+        query: orders::ExpectedAmount,
+        body: orders::PlaceOrder,
+        response: models::Order,
+        201: "The order.",
     }
 
     /// [`RecordShipment`](super::RecordShipment) for all that is still to be shipped.

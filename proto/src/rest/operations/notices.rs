@@ -20,7 +20,7 @@ operations! {
     /// Only open ones, unless `include_decided` is true.
     ListAbuseReports {
         GET "/v1/admin/abuse_reports",
-        tag: "reports",
+        tag: "operations",
         query: abuse_reports::ListAbuseReports,
         response: List<abuse_reports::AbuseReport>,
         200: "A page.",
@@ -29,7 +29,7 @@ operations! {
     /// Read an abuse report.
     ReadAbuseReport(id: "`rpt_…`") {
         GET "/v1/admin/abuse_reports/{id}",
-        tag: "reports",
+        tag: "operations",
         response: abuse_reports::AbuseReport,
         200: "The report.",
     }
@@ -41,7 +41,7 @@ operations! {
     /// dismissed report can still lead to a takedown.
     DecideAbuseReport(id: "`rpt_…`") {
         PUT "/v1/admin/abuse_reports/{id}/decision",
-        tag: "reports",
+        tag: "operations",
         body: abuse_reports::ReportDecision,
         response: abuse_reports::AbuseReport,
         200: "The decided report.",

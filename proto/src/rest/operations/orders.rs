@@ -1,7 +1,7 @@
 //! Orders, with their payments, shipping and statements.
 
 use crate::rest::list::Page;
-use crate::rest::{List, accounts, delivery, draws, lines, models, orders};
+use crate::rest::{List, accounts, delivery, draws, drops, lines, models, orders};
 
 operations! {
     /// Set the shipping address of an order.
@@ -73,12 +73,12 @@ operations! {
     ///
     /// In a drop with a `cart` this is the order's first line, and even a free one stays `reserved` until it is paid. With a
     /// `payment_method`, an item whose price differs from the drop's needs `expected_amount`.
-    PlaceOrder {
+    CreateOrder {
         POST "/v1/orders",
         tag: "orders",
         released_id: "place",
         query: orders::ExpectedAmount,
-        body: orders::PlaceOrder,
+        body: models::NewOrder,
         response: models::Order,
         201: "The order. `Location` has its URL. With `Idempotent-Replayed: true`, the first response to this key.",
     }
@@ -92,6 +92,31 @@ operations! {
         PUT "/v1/orders/{id}/lines/{sku}",
         tag: "orders",
         body: lines::LineQuantity,
+        response: models::Order,
+        200: "The changed order.",
+    }
+
+    /// Read the caller's open order in a drop.
+    ///
+    /// That is the cart, or any other order that is `reserved` or `paying`, such as the offer of a waiting room. Of several, it
+    /// is the reserved one whose hold ends first.
+    ReadCart(id: "`drp_…`") {
+        GET "/v1/drops/{id}/cart",
+        tag: "orders",
+        query: drops::ReadDrop,
+        response: models::Order,
+        200: "The order.",
+    }
+
+    /// Change the metadata of an order.
+    ///
+    /// For the buyer while the order is `reserved`, and for the creator of the drop at any time. An order has at most 50 keys
+    /// of 40 characters, with values of 500 characters, and 2,048 bytes in all. Whoever may read the order reads them, and
+    /// they are deleted with the buyer's account. The request can be repeated, and causes no event.
+    EditOrder(id: "`ord_…`") {
+        PATCH "/v1/orders/{id}",
+        tag: "orders",
+        body: models::ChangeOrder,
         response: models::Order,
         200: "The changed order.",
     }
@@ -151,8 +176,10 @@ operations! {
     /// Read an order.
     ///
     /// Only for the buyer, the creator of the drop and operators. The creator sees it as in the list of the drop's orders.
-    /// With `wait`, the response is delayed until the order changes or the time is over. With the ETag of the last response
-    /// in `If-None-Match`, no change between two requests is missed.
+    ///
+    /// With `wait`, the response is delayed while the order is `paying` or `refunding`: until there is a result, the buyer has
+    /// to act at their bank, or the time is over. A `reserved` order is returned at its next change. So is any order with the
+    /// ETag of the last response in `If-None-Match`, which misses no change between two requests.
     ReadOrder(id: "`ord_…`") {
         GET "/v1/orders/{id}",
         tag: "orders",

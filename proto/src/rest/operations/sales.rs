@@ -33,7 +33,8 @@ operations! {
     /// List the paid orders of the caller's drops that have changed since a cursor.
     ///
     /// Without a cursor, all of them. An order is listed again, as it is then, after every change of it, its payment, its
-    /// shipments, its address, or its buyer's name or email address. The cursor works on every node.
+    /// shipments, its address, the orders in its parcel, its drop's title or pickup place, or its buyer's name or email
+    /// address. The cursor works on every node.
     ListSaleChanges {
         GET "/v1/me/sales/changes",
         tag: "orders",

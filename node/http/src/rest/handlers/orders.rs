@@ -5,16 +5,19 @@
 
 pub mod buyer_email;
 pub mod by_reference;
+pub mod cart;
 mod declines;
 mod free_items;
 pub mod line_units;
 pub mod lines;
+pub mod metadata;
 pub mod names;
 pub mod pay;
 pub mod read;
 pub mod refunds;
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use axum::extract::{OriginalUri, State};
 use http::{HeaderMap, StatusCode, header};
@@ -51,7 +54,7 @@ pub async fn place(
 /// lookup and a boxed future.
 pub const PATH: &str = "/v1/orders";
 
-/// [`api::PlaceOrder`], borrowed from the request body.
+/// [`models::NewOrder`], borrowed from the request body.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct PlaceOrderBody<'a> {
@@ -60,6 +63,7 @@ struct PlaceOrderBody<'a> {
     sku: Option<String>,
     quantity: u32,
     payment_method: Option<String>,
+    metadata: Option<BTreeMap<String, String>>,
 }
 
 /// Places an order without the router.
@@ -93,7 +97,7 @@ pub async fn purchase_typed(
     let request = fingerprint(&[b"POST", PATH.as_bytes(), &json]);
     let idempotency = IdempotencyKey::new(KeyDigest::parse(key.as_bytes())?, caller.account_id(), request);
     let api::PlaceOrder { drop_id, sku, quantity, payment_method } = order;
-    let body = PlaceOrderBody { drop_id: drop_id.into(), sku, quantity, payment_method };
+    let body = PlaceOrderBody { drop_id: drop_id.into(), sku, quantity, payment_method, metadata: None };
     let (order, _, commit) = propose_purchase(state, caller, context, idempotency, body, None).await?;
     Ok((order.id, commit.index))
 }
@@ -110,13 +114,22 @@ async fn propose_purchase(
     if !(1..=QUANTITY_MAX).contains(&body.quantity) {
         return Err(Problem::field("/quantity", from_to(1, QUANTITY_MAX)));
     }
+    let metadata = metadata::of_purchase(state, body.metadata)?;
     let drop_id: DropId = body.drop_id.parse().map_err(|_| Problem::not_found("drop"))?;
     if let Some(creator_id) = caller.0.key.and_then(|key| key.creator_id) {
         rights::ensure_sold_by(state, creator_id, drop_id).await?;
     }
     let order_id = ids::order(context.arrived_at);
     let sources = state.sources(context, buyer_id, drop_id)?;
-    let place = PlaceOrder { order_id, buyer_id, drop_id, sku: body.sku, quantity: body.quantity, sources };
+    let place = PlaceOrder {
+        order_id,
+        buyer_id,
+        drop_id,
+        sku: body.sku,
+        quantity: body.quantity,
+        sources,
+        metadata: metadata.clone(),
+    };
     // Before state version 3, clients that pay a free order afterwards would be rejected.
     let is_free = body.payment_method.is_none()
         && state.drop_caches().free_items.contains(&*state.backend, drop_id, place.sku.as_deref())?;
@@ -135,7 +148,8 @@ async fn propose_purchase(
     let ((order, payment), commit) = propose_idempotent(state, context, idempotency, command).await?;
     // The write path may have retried this very request. Then this is the first response and not a replay.
     let commit = CommitInfo { replayed: commit.replayed && order.id != order_id, ..commit };
-    Ok((order, payment, commit))
+    // The reply leaves out the metadata, so that a repeated request gets the same response after it has changed.
+    Ok((Order { metadata, ..order }, payment, commit))
 }
 
 pub(super) fn order_response(

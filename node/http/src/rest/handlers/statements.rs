@@ -18,7 +18,7 @@ use livedrop_domain::{
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::accounts::Jwk;
 use livedrop_proto::rest::draws::{LatePurchase, Moment, ReadLatePurchase, Signed, Statement, StatementKind};
-use livedrop_proto::rest::orders::PlaceOrder;
+use livedrop_proto::rest::models::NewOrder;
 use livedrop_texts::text;
 use serde::Serialize;
 
@@ -135,7 +135,7 @@ pub async fn sold_out(
 ) -> Result<ApiResponse<Signed>, Problem> {
     let account_id = caller.account_id();
     let key = required_key(&headers, account_id, "POST", ORDERS_PATH, &context.body)?.into_domain(&state)?;
-    let purchase: PlaceOrder = body::parse(&headers, &context.body)?;
+    let purchase: NewOrder = body::parse(&headers, &context.body)?;
     let drop_id = parse_id(&purchase.drop_id)?;
     let get = |view: &dyn View| {
         let record = idempotency_record(view, account_id, &key.key_hash)?;

@@ -1,10 +1,13 @@
 //! What an API key may do. A route that declares no scope in [`routes`](crate::rest::routes) is closed to all keys.
 
+use std::str::FromStr;
+
 use axum::extract::MatchedPath;
 use http::Method;
 use http::request::Parts;
 use livedrop_domain::accounts::Right;
-use livedrop_domain::{AccountId, DropId, drops};
+use livedrop_domain::orders::{self, Status};
+use livedrop_domain::{AccountId, DropId, OrderId, drops};
 use livedrop_texts::text;
 
 use crate::auth::Identity;
@@ -31,7 +34,13 @@ pub async fn ensure(state: &AppState, identity: &Identity, request: &Parts) -> R
     let template = request.extensions.get::<MatchedPath>().map_or("", MatchedPath::as_str);
     let policy = ROUTES.table.policy(&request.method, template);
     if let Some(creator_id) = key.creator_id.filter(|_| policy.allows_site_keys) {
-        let drop_id = drop_in_path(template, request.uri.path()).ok_or_else(|| Problem::not_found("drop"))?;
+        let path = request.uri.path();
+        let drop_id = if template.starts_with("/v1/orders/") {
+            let order_id = id_in_path(template, path).ok_or_else(|| Problem::not_found("order"))?;
+            drop_of_own_order(state, identity.account_id, order_id, &request.method).await?
+        } else {
+            id_in_path(template, path).ok_or_else(|| Problem::not_found("drop"))?
+        };
         return ensure_sold_by(state, creator_id, drop_id).await;
     }
     match policy.scope {
@@ -44,8 +53,36 @@ pub async fn ensure(state: &AppState, identity: &Identity, request: &Parts) -> R
     }
 }
 
-/// The drop that a path has in the place of its template's `{id}`.
-fn drop_in_path(template: &str, path: &str) -> Option<DropId> {
+/// Whether the caller is the key that a visitor has given to a creator's site.
+pub fn is_site_key(identity: &Identity) -> bool {
+    identity.key.is_some_and(|key| key.creator_id.is_some())
+}
+
+/// Whether such a key may use a route.
+pub fn allows_site_keys(method: &Method, template: &str) -> bool {
+    ROUTES.table.policy(method, template).allows_site_keys
+}
+
+/// The drop of an order that a site reads or changes for its buyer. The site changes nothing once the payment has begun.
+///
+/// A creator who visits their own site is only a buyer there, so the orders of others do not exist for the key.
+async fn drop_of_own_order(
+    state: &AppState,
+    buyer_id: AccountId,
+    id: OrderId,
+    method: &Method,
+) -> Result<DropId, Problem> {
+    let order = consistency::read_existing(state, |view| orders::get(view, id)).await?;
+    let order = order.filter(|order| order.buyer_id == buyer_id).ok_or_else(|| Problem::not_found("order"))?;
+    let is_checked_out = order.status == Status::Paying || order.status.is_paid();
+    if is_checked_out && !method.is_safe() {
+        return Err(not_for_site_keys());
+    }
+    Ok(order.drop_id)
+}
+
+/// The id that a path has in the place of its template's `{id}`.
+fn id_in_path<T: FromStr>(template: &str, path: &str) -> Option<T> {
     let (_, id) = template.rsplit('/').zip(path.rsplit('/')).find(|(name, _)| *name == "{id}")?;
     id.parse().ok()
 }

@@ -49,7 +49,8 @@ impl Declaration {
         self
     }
 
-    /// Opens a route under `/v1/drops/{id}` to the key of a creator's site, for that creator's drops.
+    /// Opens a route under `/v1/drops/{id}` or `/v1/orders/{id}` to the key of a creator's site, for that creator's drops
+    /// and the visitor's orders in them.
     pub fn site_keys(&mut self) -> &mut Self {
         self.policy.allows_site_keys = true;
         self

@@ -16,7 +16,8 @@ pub struct Policy {
     pub scope: Option<Right>,
     /// A scope that will do instead.
     pub other_scope: Option<Right>,
-    /// Whether the key of a creator's site may use it, if the `{id}` in the path is a drop of that creator.
+    /// Whether the key of a creator's site may use it, if the `{id}` in the path is a drop of that creator, or the
+    /// visitor's order in one.
     pub allows_site_keys: bool,
     pub body_limit: BodyLimit,
     /// Whether the handler authenticates the caller by a bearer token.

@@ -185,6 +185,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "POST /v1/drops/{id}/beacon" => json!({"signature": "00".repeat(48)}),
         "PUT /v1/drops/{id}/access" => json!({"code": "early-bird"}),
         "POST /v1/orders" | "POST /v1/statements" => json!({"drop_id": world.drop, "quantity": 1}),
+        "PATCH /v1/orders/{id}" => json!({"metadata": {"campaign": "spring"}}),
         "PUT /v1/orders/{id}/lines/{sku}" => json!({"quantity": 2}),
         "POST /v1/drops/{id}/items" => json!({"items": [{"sku": "added", "stock": 1}]}),
         "POST /v1/orders/{id}/pay" => json!({"payment_method": "pm_card_ok"}),

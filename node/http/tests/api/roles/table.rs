@@ -125,6 +125,8 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/orders", "401 200 404 404 404", ""),
     row("GET /v1/orders/{id}", "401 200 200 404 200", "401 404 404 404 404"),
     // The drop has no cart.
+    row("PATCH /v1/orders/{id}", "401 200 200 404 404", "401 404 404 404 404"),
+    row("GET /v1/drops/{id}/cart", "401 200 404 404 404", "401 404 404 404 404"),
     row("PUT /v1/orders/{id}/lines/{sku}", "401 409 404 404 404", "401 404 404 404 404"),
     row("POST /v1/orders/{id}/pay", "401 202 404 404 404", "401 404 404 404 404"),
     row("POST /v1/orders/{id}/cancel", "401 200 200 404 200", "401 404 404 404 404"),

@@ -1,7 +1,6 @@
 //! The lines of a reserved order.
 
 use axum::extract::{Path, State};
-use http::StatusCode;
 use livedrop_domain::orders::{QUANTITY_MAX, SetLine};
 use livedrop_domain::payments;
 use livedrop_proto::rest::lines::LineQuantity;
@@ -9,7 +8,7 @@ use livedrop_proto::rest::models;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::text;
 
-use super::order_response;
+use super::read::response_for;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Caller;
@@ -47,5 +46,5 @@ pub async fn set(
         Some(_) => consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value,
         None => None,
     };
-    Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
+    Ok(response_for(&caller.0, &order, payment).at(index))
 }

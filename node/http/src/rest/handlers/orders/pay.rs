@@ -8,6 +8,7 @@ use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_texts::text;
 
+use super::read::response_for;
 use super::{declines, order_response};
 use crate::rest::AppState;
 use crate::rest::body;
@@ -167,7 +168,7 @@ pub async fn cancel(
     } else {
         state.propose(&context.request_id, payments::Cancel { order_id, buyer_id: account_id }).await?
     };
-    Ok(order_response(StatusCode::OK, &order, payment.as_deref()).at(index))
+    Ok(response_for(&caller.0, &order, payment.map(|payment| *payment)).at(index))
 }
 
 /// Whether the order is somebody else's, and the caller may manage its drop.

@@ -5,8 +5,8 @@ use std::time::Duration;
 use axum::extract::{Path, State};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use livedrop_domain::accounts::{Right, Role};
-use livedrop_domain::orders::{self, Order};
-use livedrop_domain::payments::{self, Payment};
+use livedrop_domain::orders::{self, Order, Status};
+use livedrop_domain::payments::{self, Payment, Stage};
 use livedrop_domain::{FatalError, OrderId, Reply, View, drops, idempotency_record};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
@@ -58,15 +58,14 @@ pub async fn read(
     };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Linearizable, get).await?;
     let (found, sees_all) = read.value.ok_or_else(|| Problem::not_found("order").at(read.index))?;
-    let changes_later = match headers.contains_key(header::IF_NONE_MATCH) {
-        true => {
-            let message = read_state(&*state.backend, |view| message_of(view, &found.0, found.1.as_ref()))?.value;
-            caching::is_known(&headers, &etag(&found, message.as_deref()))
-        }
-        false => !found.0.status.is_final(),
+    let awaited = if headers.contains_key(header::IF_NONE_MATCH) {
+        let message = read_state(&*state.backend, |view| message_of(view, &found.0, found.1.as_ref()))?.value;
+        caching::is_known(&headers, &etag(&found, message.as_deref())).then_some(Awaited::Change)
+    } else {
+        Awaited::of(found.0.status)
     };
-    let (found, index) = match max_wait.filter(|_| changes_later) {
-        Some(max_wait) => next_change(&state, found, read.index, max_wait).await?,
+    let (found, index) = match max_wait.zip(awaited) {
+        Some((max_wait, awaited)) => wait_for(&state, awaited, found, read.index, max_wait).await?,
         None => (found, read.index),
     };
     let message = read_state(&*state.backend, |view| message_of(view, &found.0, found.1.as_ref()))?.value;
@@ -76,6 +75,7 @@ pub async fn read(
         false => {
             let (order, payment) = found;
             let payment = payment.filter(|payment| sees_all || is_for_creator(&order, payment));
+            let payment = payment.filter(|_| !rights::is_site_key(&caller.0));
             let shows_email = !sees_all && buyer_email::is_visible_to(&caller.0);
             let email = match shows_email {
                 true => read_state(&*state.backend, |view| buyer_email::of(view, &order))?.value,
@@ -94,8 +94,10 @@ pub async fn read(
     Ok(response.with(header::ETAG, etag).with(header::CACHE_CONTROL, no_store).at(index))
 }
 
-/// The order as a reader may see it. The redirect URL and the client secret continue its payment, which needs `buy`.
-fn response_for(reader: &Identity, order: &Order, mut payment: Option<Payment>) -> ApiResponse<models::Order> {
+/// The order as a reader may see it. The redirect URL and the client secret continue its payment, which needs `buy`. A
+/// creator's site learns nothing of the payment, since the visitor makes it in the shop.
+pub(super) fn response_for(reader: &Identity, order: &Order, payment: Option<Payment>) -> ApiResponse<models::Order> {
+    let mut payment = payment.filter(|_| !rights::is_site_key(reader));
     if let Some(payment) = payment.as_mut().filter(|_| !rights::holds(reader, Right::Buy)) {
         payment.next_action = None;
     }
@@ -112,15 +114,46 @@ fn parse_wait(typed: Option<&str>) -> Result<Option<Duration>, Problem> {
     }
 }
 
-/// Waits until the order or its payment changes, at most for `max_wait`. Returns both with the log index of the read.
-async fn next_change(
+/// What ends a long poll.
+#[derive(Debug, Clone, Copy)]
+enum Awaited {
+    /// Any change of the order or its payment.
+    Change,
+    /// Another status, or a payment that has come to need the buyer. The steps at the gateway before that are left out.
+    Result,
+}
+
+impl Awaited {
+    /// What a reader without an ETag waits for; `None` if the order does not change by itself.
+    fn of(status: Status) -> Option<Self> {
+        match status {
+            _ if status.is_final() => None,
+            Status::Reserved => Some(Awaited::Change),
+            _ => Some(Awaited::Result),
+        }
+    }
+
+    fn has_happened(self, before: &OrderWithPayment, now: &OrderWithPayment) -> bool {
+        let versions =
+            |(order, payment): &OrderWithPayment| (order.version, payment.as_ref().map(|payment| payment.version));
+        let needs_buyer = |(_, payment): &OrderWithPayment| {
+            payment.as_ref().is_some_and(|payment| payment.stage == Stage::RequiresAction)
+        };
+        match self {
+            Awaited::Change => versions(now) != versions(before),
+            Awaited::Result => now.0.status != before.0.status || needs_buyer(now) && !needs_buyer(before),
+        }
+    }
+}
+
+/// Waits at most for `max_wait`. Returns the order and its payment as they are then, with the log index of the read.
+async fn wait_for(
     state: &AppState,
-    known: OrderWithPayment,
+    awaited: Awaited,
+    mut known: OrderWithPayment,
     index: u64,
     max_wait: Duration,
 ) -> Result<(OrderWithPayment, u64), Problem> {
-    let versions =
-        |(order, payment): &OrderWithPayment| (order.version, payment.as_ref().map(|payment| payment.version));
     let (began, mut reflected, id) = (Instant::now(), index, known.0.id);
     let deadline = began + max_wait;
     while Instant::now() < deadline {
@@ -130,9 +163,11 @@ async fn next_change(
         pause.await;
         let read = read_state(&*state.backend, |view| load_with_payment(view, id))?;
         reflected = read.index;
-        if let Some(now) = read.value.filter(|now| versions(now) != versions(&known)) {
+        let Some(now) = read.value else { continue };
+        if awaited.has_happened(&known, &now) {
             return Ok((now, reflected));
         }
+        known = now;
     }
     Ok((known, reflected))
 }
@@ -198,7 +233,7 @@ fn load_with_payment(view: &dyn View, id: OrderId) -> Result<Option<OrderWithPay
     let Some(order) = orders::get(view, id)? else { return Ok(None) };
     let payment = match order.status {
         // An order without a payment needs no lookup.
-        orders::Status::Reserved if order.extended_to.is_none() => None,
+        Status::Reserved if order.extended_to.is_none() => None,
         _ => payments::get(view, id)?,
     };
     Ok(Some((order, payment)))

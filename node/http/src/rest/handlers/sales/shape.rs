@@ -234,6 +234,7 @@ impl Rows {
             .refundable_shipping(money(payments::refundable_shipping(&order, &payment)))
             .shipments(shipment_shapes(&order, self.shipments))
             .swaps(self.swaps)
+            .maybe_metadata(order.metadata.as_ref().map(|metadata| metadata.0.clone()))
             .corrections_left(CORRECTIONS_MAX.saturating_sub(self.corrections.len()) as u32)
             .timeline(timeline)
             .build()

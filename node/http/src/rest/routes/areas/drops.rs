@@ -206,6 +206,7 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::UnlockDrop, _>(drops::terms::unlock)
         .scope(Right::Buy)
+        .site_keys()
         .needs(Feature::SaleTerms)
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_if(&INVALID_REQUEST, "the code is wrong.")

@@ -12,7 +12,7 @@ use crate::rest::routes::{BodyLimit, Registry, Wait};
 
 pub fn register(routes: &mut Registry) {
     routes
-        .add::<op::PlaceOrder, _>(orders::place)
+        .add::<op::CreateOrder, _>(orders::place)
         .scope(rights::PURCHASE)
         .checks_token_itself()
         .header(
@@ -46,26 +46,28 @@ pub fn register(routes: &mut Registry) {
         ])
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_with(425, "`drop_not_open`, with `opens_at`");
-    routes.add::<op::SetOrderLine, _>(orders::lines::set).scope(Right::Buy).needs(Feature::Carts).rejects(&[
-        &NOT_FOUND,
-        &NO_CART,
-        &WRONG_STATUS,
-        &HOLD_ENDED,
-        &CART_FULL,
-        &SHARE_REACHED,
-        &ENTRANTS_FIRST,
-        &SOLD_OUT,
-        &LIMIT_REACHED,
-        &PRODUCT_LIMIT_REACHED,
-        &MAILBOX_LIMIT_REACHED,
-        &ITEM_UNAVAILABLE,
-        &TOO_MANY_UNPAID_HOLDS,
-        &DROP_PAUSED,
-        &DROP_ENDED,
-        &EMAIL_NOT_VERIFIED,
-        &ACCESS_NEEDED,
-        &INVALID_REQUEST,
-    ]);
+    routes.add::<op::SetOrderLine, _>(orders::lines::set).scope(Right::Buy).site_keys().needs(Feature::Carts).rejects(
+        &[
+            &NOT_FOUND,
+            &NO_CART,
+            &WRONG_STATUS,
+            &HOLD_ENDED,
+            &CART_FULL,
+            &SHARE_REACHED,
+            &ENTRANTS_FIRST,
+            &SOLD_OUT,
+            &LIMIT_REACHED,
+            &PRODUCT_LIMIT_REACHED,
+            &MAILBOX_LIMIT_REACHED,
+            &ITEM_UNAVAILABLE,
+            &TOO_MANY_UNPAID_HOLDS,
+            &DROP_PAUSED,
+            &DROP_ENDED,
+            &EMAIL_NOT_VERIFIED,
+            &ACCESS_NEEDED,
+            &INVALID_REQUEST,
+        ],
+    );
     routes
         .add::<op::FindOrder, _>(orders::read::find)
         .scope(Right::Read)
@@ -74,9 +76,24 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::ReadOrder, _>(orders::read::read)
         .scope(Right::Read)
+        .site_keys()
         .wait(Wait::LongPoll)
         .header(Header::new("If-None-Match").optional().about("The `ETag` of the last response."))
         .rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::ReadCart, _>(orders::cart::read)
+        .scope(Right::Read)
+        .or_scope(Right::Buy)
+        .site_keys()
+        .rejects_if(&NOT_FOUND, "the caller has no open order in this drop.");
+    routes
+        .add::<op::EditOrder, _>(orders::metadata::change)
+        .scope(Right::Buy)
+        .or_scope(Right::Sell)
+        .site_keys()
+        .needs(Feature::OrderMetadata)
+        .rejects(&[&NOT_FOUND, &HOLD_ENDED, &INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "the buyer can no longer change it, or has closed their account.");
     routes.add::<op::PayOrder, _>(orders::pay::pay).scope(Right::Buy).header(Header::idempotency_key()).rejects(&[
         &IDEMPOTENCY_KEY_REQUIRED,
         &BAD_REQUEST,
@@ -90,7 +107,7 @@ pub fn register(routes: &mut Registry) {
         &INVALID_REQUEST,
         &IDEMPOTENCY_KEY_REUSED,
     ]);
-    routes.add::<op::CancelOrder, _>(orders::pay::cancel).scope(Right::Buy).rejects(&[&WRONG_STATUS]);
+    routes.add::<op::CancelOrder, _>(orders::pay::cancel).scope(Right::Buy).site_keys().rejects(&[&WRONG_STATUS]);
     routes.add::<op::RefundOrder, _>(orders::pay::refund).scope(Right::Sell).header(Header::idempotency_key()).rejects(
         &[
             &IDEMPOTENCY_KEY_REQUIRED,
