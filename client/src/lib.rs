@@ -56,6 +56,7 @@ mod seller_details;
 mod seller_orders;
 mod sellers;
 mod shared_addresses;
+mod storefront;
 mod studio;
 mod tls_failure;
 

@@ -174,7 +174,9 @@ pub struct ItemDetails {
 pub struct ItemSummary {
     /// The number of different products.
     pub products: u32,
+    /// Of the items that can still be bought, or of all if none can.
     pub lowest_price: Money,
+    /// Of the same items as `lowest_price`.
     pub highest_price: Money,
     /// The units that are for sale: without those of items that are waitlisted or taken down.
     pub available: u64,

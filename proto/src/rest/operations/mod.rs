@@ -41,6 +41,7 @@ mod sessions;
 mod shared_addresses;
 #[doc(hidden)]
 pub mod signature;
+mod storefront;
 mod studio;
 mod webhooks;
 
@@ -68,6 +69,7 @@ pub use sessions::*;
 pub use shared_addresses::*;
 #[doc(hidden)]
 pub use signature::Signature;
+pub use storefront::*;
 pub use studio::*;
 pub use webhooks::*;
 

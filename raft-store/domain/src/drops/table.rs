@@ -142,6 +142,26 @@ pub fn starting(view: &dyn View, after: Timestamp, until: Timestamp, limit: usiz
     Ok(drops)
 }
 
+/// Scheduled drops, in no order: all, if there are at most `limit`, else about `limit` of the newest and as many of those
+/// that open first. Unlike [`starting`] it reads a bounded number of rows, however many drops end before the next opens.
+pub fn next_to_open(view: &dyn View, limit: usize) -> Result<Vec<Drop>, FatalError> {
+    let mut drops = list(view, Filter { stage: Some(Stage::Upcoming), ..Filter::default() }, None, limit + 1)?;
+    if drops.len() <= limit {
+        return Ok(drops);
+    }
+    for (row, _) in view.scan(&[keys::DROP_DUE], &[keys::DROP_DUE + 1], ScanOrder::Forward, 4 * limit)? {
+        let id = due_drop(&row)?;
+        let is_upcoming = view.get(&key(keys::DROP_BY_STAGE, &[&[Stage::Upcoming as u8], &id.bytes()]))?.is_some();
+        if is_upcoming && drops.iter().all(|known| known.id != id) {
+            drops.extend(get(view, id)?);
+        }
+        if drops.len() > 2 * limit {
+            break;
+        }
+    }
+    Ok(drops)
+}
+
 fn due_drop(row: &[u8]) -> Result<DropId, FatalError> {
     let id = keys::id_at(row, 9).map(DropId::from_bytes);
     id.ok_or_else(|| FatalError::new("reading due drops", "a key without a drop id"))

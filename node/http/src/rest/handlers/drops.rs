@@ -27,6 +27,7 @@ pub mod shared_addresses;
 mod shifted_dates;
 pub mod stats;
 pub mod status;
+pub mod storefront;
 pub mod terms;
 mod waiting_room;
 
@@ -321,13 +322,7 @@ impl DropDetails {
         let terms = drop.terms.as_deref();
         let response = models::Drop::builder()
             .id(drop.id.to_string())
-            .product(api::DropProduct {
-                id: product.id.to_string(),
-                name: shown.name.clone(),
-                image_url: shown.image_url.clone(),
-                price: format::money(drop.unit_price),
-                pictures: shown.pictures().iter().map(ToString::to_string).collect(),
-            })
+            .product(product_shape(drop, shown))
             .maybe_cover_url(cover.as_ref().map(|cover| cover.url.clone()))
             .maybe_cover_picture_id(cover.as_ref().and_then(|cover| cover.picture_id.clone()))
             .creator_id(drop.creator_id.to_string())
@@ -336,7 +331,7 @@ impl DropDetails {
             .maybe_ends_at(Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time))
             .items(stock.0.iter().map(item_shape).collect())
             .item_details(items.as_ref().map(|items| items.shape(drop, stock, false)).unwrap_or_default())
-            .maybe_item_summary(item_details::summary(drop, stock))
+            .maybe_item_summary(item_details::summary(drop, stock, early_units))
             .per_customer_limit(drop.per_customer_limit)
             .hold_seconds(options::seconds(drop.hold_ms))
             .low_stock_threshold(drop.low_stock_threshold)
@@ -361,6 +356,17 @@ impl DropDetails {
             .server_time(server_time)
             .build();
         options::add_to_response(drop, response)
+    }
+}
+
+/// `shown` is the drop's product, or the one that stands in for it.
+fn product_shape(drop: &Drop, shown: &Product) -> api::DropProduct {
+    api::DropProduct {
+        id: drop.product_id.to_string(),
+        name: shown.name.clone(),
+        image_url: shown.image_url.clone(),
+        price: format::money(drop.unit_price),
+        pictures: shown.pictures().iter().map(ToString::to_string).collect(),
     }
 }
 

@@ -146,9 +146,12 @@ fn of_product(view: &dyn View, id: ProductId) -> Result<Option<Found>, FatalErro
         _ => format!("/products/{id}"),
     };
     let drop = current_drop(view, id)?.filter(|drop| drop.phase != Phase::Ended);
-    let mut items = drop.iter().flat_map(|drop| drop.item_terms()).filter(|terms| terms.product_id == id);
-    let first = items.next();
-    let prices_differ = first.is_some_and(|first| items.any(|other| other.price != first.price));
+    let first = drop.iter().flat_map(|drop| drop.item_terms()).find(|terms| terms.product_id == id);
+    let prices = match drop.as_ref().filter(|_| first.is_some()) {
+        Some(drop) => Some(drop.price_range(&drops::expected_stock(view, drop)?, Some(id))),
+        None => None,
+    };
+    let prices_differ = prices.is_some_and(|prices| prices.lowest != prices.highest);
     let link = Link::builder()
         .id(id.to_string())
         .path(path)
@@ -162,6 +165,11 @@ fn of_product(view: &dyn View, id: ProductId) -> Result<Option<Found>, FatalErro
         .maybe_drop_id(drop.as_ref().map(|drop| drop.id.to_string()))
         .build();
     Ok(Some(Found { link, creator_id, is_hidden: sellers::is_product_hidden(view, &product)? }))
+}
+
+/// The canonical path of a drop's page.
+pub fn path_of_drop(view: &dyn View, id: DropId) -> Result<String, FatalError> {
+    Ok(of_drop(view, id)?.map_or_else(|| format!("/drops/{id}"), |found| found.link.path))
 }
 
 fn of_drop(view: &dyn View, id: DropId) -> Result<Option<Found>, FatalError> {

@@ -4,13 +4,15 @@
 //! takedown of a product extends the audit trail, and no purchase does: the cache is current while the trail's head and
 //! the drop's version are the same.
 
-use std::collections::BTreeSet;
+use std::borrow::Cow;
+use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
-use livedrop_domain::drops::{self, Drop, ItemTerms, Stock};
+use livedrop_domain::drops::{self, Drop, ItemTerms, PriceRange, Stock};
 use livedrop_domain::products::{self, Product};
 use livedrop_domain::{DropId, FatalError, Money, View, audit, sellers};
 use livedrop_proto::rest::items::{ItemDetails, ItemSummary};
+use livedrop_proto::rest::moves::UnitsElsewhere;
 use quick_cache::sync::Cache;
 
 use super::items::load_products;
@@ -123,12 +125,13 @@ pub fn stand_in(view: &dyn View, drop: &Drop, cover: &Product) -> Result<Option<
 }
 
 /// `None` for a drop without item terms. It reads no product, so lists can have it.
-pub fn summary(drop: &Drop, stock: &Stock) -> Option<ItemSummary> {
+pub fn summary(drop: &Drop, stock: &Stock, early_units: &[UnitsElsewhere]) -> Option<ItemSummary> {
+    if drop.item_terms().is_empty() {
+        return None;
+    }
     let is_any_shown = !drop.item_terms().iter().all(ItemTerms::is_taken_down);
     let counted = || drop.item_terms().iter().filter(|terms| !is_any_shown || !terms.is_taken_down());
-    let prices = || counted().map(|terms| terms.price);
-    let lowest = prices().min_by_key(|price| price.amount)?;
-    let highest = prices().max_by_key(|price| price.amount)?;
+    let PriceRange { lowest, highest } = drop.price_range(&with_early_units(stock, early_units), None);
     let products: BTreeSet<_> = counted().map(|terms| terms.product_id).collect();
     let summary = ItemSummary::builder()
         .products(u32::try_from(products.len()).unwrap_or(u32::MAX))
@@ -136,4 +139,19 @@ pub fn summary(drop: &Drop, stock: &Stock) -> Option<ItemSummary> {
         .highest_price(format::money(highest))
         .available(drop.for_sale(stock));
     Some(summary.build())
+}
+
+/// The stock with the units that are still on sale in the drop's early access.
+fn with_early_units<'a>(stock: &'a Stock, early_units: &[UnitsElsewhere]) -> Cow<'a, Stock> {
+    if early_units.is_empty() {
+        return Cow::Borrowed(stock);
+    }
+    let early: HashMap<&str, u64> = early_units.iter().map(|early| (early.sku.as_str(), early.units)).collect();
+    let mut expected = stock.clone();
+    for item in &mut expected.0 {
+        let units = early.get(item.sku.as_str()).copied().unwrap_or_default();
+        item.stock += units;
+        item.available += units;
+    }
+    Cow::Owned(expected)
 }

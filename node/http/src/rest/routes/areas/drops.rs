@@ -20,6 +20,9 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&NOT_FOUND, "no such product.");
     routes.add::<op::ListOwnDrops, _>(drops::own::list).scope(Right::Read);
     routes.add::<op::ListDrops, _>(drops::list).cors_any_origin();
+    routes.add::<op::ReadStorefront, _>(drops::storefront::read).cors_any_origin();
+    routes.add::<op::ReadFollowedStorefront, _>(drops::storefront::read_followed).scope(Right::Read);
+    routes.add::<op::ListArchive, _>(drops::storefront::list_archive).cors_any_origin().rejects(&[&NOT_FOUND]);
     routes.add::<op::ReadDrop, _>(drops::read).cors_any_origin().rejects(&[&NOT_FOUND]);
     routes.unrouted::<op::ReadDropCalendar>().rejects(&[&NOT_FOUND]);
     routes

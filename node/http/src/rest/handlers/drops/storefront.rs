@@ -1,0 +1,171 @@
+//! The lists of drops that buyers browse: of the whole shop, of a creator, of followed creators, and a creator's archive.
+//!
+//! A shop can have more open drops than one read may look at. So a list is chosen from candidates: the newest and the
+//! next drops in the state, and those of the products that the search index finds, where creators take turns. What is
+//! listed is always read from the state.
+
+mod listed;
+mod sections;
+
+use std::collections::BTreeMap;
+
+use axum::extract::{Path, State};
+use http::HeaderMap;
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::accounts::{self, Role};
+use livedrop_domain::drops::{self, Drop, Filter, Stage};
+use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View, follows, sellers};
+use livedrop_proto::rest::storefront::{ListedDrop, Storefront, StorefrontQuery};
+use livedrop_proto::rest::{Consistency, List};
+use livedrop_schema::format;
+use livedrop_texts::text;
+use livedrop_workers::search::{Filters, SearchRequest, Sort, Status};
+
+use crate::rest::body::Params;
+use crate::rest::caching::cacheable_list;
+use crate::rest::middleware::identity::Caller;
+use crate::rest::pagination::{PageRequest, Paged};
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::visibility::{Listing, ensure_insider, private, visible_page};
+use crate::rest::{AppState, consistency};
+use sections::{Audience, Sections};
+
+/// How many drops of each stage are taken from the state, beyond the limit of a list.
+const SPARE_CANDIDATES: usize = 40;
+/// How many drops of each stage are taken from the state for one creator, or for all followed creators together.
+const CREATOR_CANDIDATES: usize = 200;
+/// How many products of each status are taken from the search index.
+const FOUND_PRODUCTS_MAX: usize = 32;
+/// The newest drops of a found product that are looked at: this week's menu, and those of the next weeks.
+const DROPS_PER_PRODUCT: usize = 6;
+/// Applying waits for a read, so it looks at no more followed creators than this.
+const FOLLOWED_CREATORS_MAX: usize = 200;
+/// The fewest drops of each followed creator and stage that are looked at.
+const DROPS_PER_FOLLOWED_MIN: usize = 4;
+/// The length of each list of followed creators' drops.
+const FOLLOWED_LIMIT: usize = 8;
+
+/// List the drops that are on sale, and those that open next.
+pub async fn read(
+    State(state): State<AppState>,
+    Params(query): Params<StorefrontQuery>,
+    headers: HeaderMap,
+) -> Result<ApiResponse<Storefront>, Problem> {
+    let limit = PageRequest::<DropId>::new(query.limit, None)?.limit;
+    let creator: Option<AccountId> = match &query.creator_id {
+        Some(id) => Some(id.parse().map_err(|_| Problem::field("creator_id", text("field-account-id")))?),
+        None => None,
+    };
+    consistency::wait_until_fresh(&state, &headers, None, Consistency::Local).await?;
+    let (on_sale, upcoming) = tokio::join!(
+        find_products(&state, creator, Status::Live, limit),
+        find_products(&state, creator, Status::Upcoming, limit),
+    );
+    let products = [on_sale, upcoming].concat();
+    let choose = |view: &dyn View| {
+        let candidates = match creator {
+            Some(creator) => of_creator(view, creator, CREATOR_CANDIDATES)?,
+            None => of_shop(view, limit + SPARE_CANDIDATES)?,
+        };
+        let audience = if creator.is_some() { Audience::CreatorPage } else { Audience::Everybody };
+        Sections::choose(view, with_drops_of(view, candidates, &products)?, audience, limit)
+    };
+    let read = read_state(&*state.backend, choose)?;
+    let response = ApiResponse::ok(&shape(read.value, state.now()));
+    Ok(cacheable_list(response, None, "drops", creator).at(read.index))
+}
+
+/// List the drops of followed creators that are on sale, and those that open next.
+pub async fn read_followed(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse<Storefront>, Problem> {
+    let choose = |view: &dyn View| {
+        let followed = follows::following(view, caller.account_id(), None, FOLLOWED_CREATORS_MAX)?;
+        let share = (CREATOR_CANDIDATES / followed.len().max(1)).max(DROPS_PER_FOLLOWED_MIN);
+        let mut candidates = Vec::new();
+        for (creator, _) in followed {
+            candidates.extend(of_creator(view, creator, share)?);
+        }
+        Sections::choose(view, candidates, Audience::Follower, FOLLOWED_LIMIT)
+    };
+    let read = consistency::read(&state, &headers, None, Consistency::Local, choose).await?;
+    Ok(ApiResponse::ok(&shape(read.value, state.now())).at(read.index))
+}
+
+/// List a creator's drops that are sold out or have ended.
+pub async fn list_archive(
+    State(state): State<AppState>,
+    Path(id): Path<String>,
+    paged: Paged<DropId>,
+) -> Result<ApiResponse<List<ListedDrop>>, Problem> {
+    let creator: AccountId = id.parse().map_err(|_| Problem::not_found("creator"))?;
+    let get = |view: &dyn View| {
+        if accounts::get(view, creator)?.is_none_or(|account| account.role != Role::Creator) {
+            return Ok(None);
+        }
+        let fetch = |after, limit| {
+            let found = drops::list_of_creator(view, creator, None, after, limit)?;
+            Ok(found.into_iter().map(|drop| (drop.id, drop)).collect())
+        };
+        let listing =
+            |drop: &Drop| Ok(if sections::is_archived(view, drop)? { Listing::Public } else { Listing::Omitted });
+        let page = visible_page((paged.request.after, paged.request.limit), fetch, listing)?;
+        let items = page.items.iter().map(|drop| listed::load(view, drop)).collect::<Result<Vec<_>, _>>()?;
+        Ok(Some((items, page.next, sellers::is_creator_hidden(view, creator)?)))
+    };
+    let read = paged.read(&state, get).await?;
+    let (items, next, is_hidden) = read.value.ok_or_else(|| Problem::not_found("creator").at(read.index))?;
+    let response = paged.respond_until(items, next).at(read.index);
+    if is_hidden {
+        ensure_insider(&state, &paged.headers, creator, "creator").await.map_err(|problem| problem.at(read.index))?;
+        return Ok(private(response));
+    }
+    Ok(cacheable_list(response, paged.consistency, "drops", Some(creator)))
+}
+
+/// Empty while search is off, busy or being rebuilt. The lists then have only the candidates from the state.
+async fn find_products(state: &AppState, creator: Option<AccountId>, status: Status, limit: usize) -> Vec<ProductId> {
+    let Some(search) = &state.search else { return Vec::new() };
+    let request = SearchRequest {
+        text: String::new(),
+        filters: Filters { creator, status: Some(status), mix_creators: true, ..Filters::default() },
+        sort: if status == Status::Upcoming { Sort::Soonest } else { Sort::Newest },
+        after: None,
+        limit: limit.min(FOUND_PRODUCTS_MAX),
+    };
+    let found = search.find(request).await;
+    found.map(|found| found.keys.iter().map(|key| key.product_id()).collect()).unwrap_or_default()
+}
+
+/// The newest drops that have opened, and those that open next.
+fn of_shop(view: &dyn View, limit: usize) -> Result<Vec<Drop>, FatalError> {
+    let mut found = drops::list(view, Filter { stage: Some(Stage::Live), ..Filter::default() }, None, limit)?;
+    found.extend(drops::next_to_open(view, limit)?);
+    Ok(found)
+}
+
+fn of_creator(view: &dyn View, creator: AccountId, limit: usize) -> Result<Vec<Drop>, FatalError> {
+    let mut found = drops::list_of_creator(view, creator, Some(Stage::Live), None, limit)?;
+    found.extend(drops::list_of_creator(view, creator, Some(Stage::Upcoming), None, limit)?);
+    Ok(found)
+}
+
+/// Adds the newest drops of these products. Each drop is in the result once.
+fn with_drops_of(view: &dyn View, known: Vec<Drop>, products: &[ProductId]) -> Result<Vec<Drop>, FatalError> {
+    let mut all: BTreeMap<DropId, Drop> = known.into_iter().map(|drop| (drop.id, drop)).collect();
+    for product in products {
+        for id in drops::ids_of_product(view, *product, DROPS_PER_PRODUCT)? {
+            if !all.contains_key(&id) {
+                all.extend(drops::get(view, id)?.map(|drop| (id, drop)));
+            }
+        }
+    }
+    Ok(all.into_values().collect())
+}
+
+fn shape(sections: Sections, now: Timestamp) -> Storefront {
+    Storefront::builder().on_sale(sections.on_sale).upcoming(sections.upcoming).server_time(format::time(now)).build()
+}

@@ -1,0 +1,52 @@
+//! What a list shows of a drop. It reads only the product that stands for the drop, however many that sells.
+
+use std::collections::BTreeSet;
+
+use livedrop_domain::drops::{self, Drop, Stock};
+use livedrop_domain::{FatalError, Timestamp, View, accounts, products};
+use livedrop_proto::rest::storefront::ListedDrop;
+use livedrop_schema::format;
+
+use crate::rest::handlers::drops::{cover, item_details, product_shape};
+use crate::rest::handlers::links;
+
+pub fn load(view: &dyn View, drop: &Drop) -> Result<ListedDrop, FatalError> {
+    let product = products::get(view, drop.product_id)?;
+    let product = product.ok_or_else(|| FatalError::new("listing a drop", format!("{} has no product", drop.id)))?;
+    let shown = item_details::stand_in(view, drop, &product)?.unwrap_or(product);
+    let cover = cover::load(view, drop)?;
+    let creator = accounts::get(view, drop.creator_id)?;
+    let stock = drops::expected_stock(view, drop)?;
+    let prices = drop.price_range(&stock, None);
+    let advertised = drop.advertised_items(&stock, None);
+    let products: BTreeSet<_> = advertised.into_iter().map(|item| drop.product_and_price(item).0).collect();
+    let offered = stock.0.iter().enumerate().filter(|(index, _)| !drop.is_item_marked(*index));
+    let available: u64 = offered.map(|(_, item)| item.available).sum();
+    let listed = ListedDrop::builder()
+        .id(drop.id.to_string())
+        .name(drop.options.title.as_deref().unwrap_or(&shown.name))
+        .path(links::path_of_drop(view, drop.id)?)
+        .creator_id(drop.creator_id.to_string())
+        .creator_name(creator.map(|creator| creator.display_name).unwrap_or_default())
+        .product(product_shape(drop, &shown))
+        .maybe_cover_url(cover.as_ref().map(|cover| cover.url.clone()))
+        .maybe_cover_picture_id(cover.and_then(|cover| cover.picture_id))
+        .status(format::drop_status_shape(drop.status()))
+        .starts_at(format::time(drop.starts_at))
+        .maybe_ends_at(Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time))
+        .maybe_time_zone(drop.time_zone.clone())
+        .maybe_draw_at(drop.draw.as_ref().filter(|_| drop.awaits_draw()).map(|draw| format::time(draw.closes_at)))
+        .restricted(drop.is_early_access())
+        .products(u32::try_from(products.len()).unwrap_or(u32::MAX))
+        .lowest_price(format::money(prices.lowest))
+        .highest_price(format::money(prices.highest))
+        .maybe_available(Some(available).filter(|_| !drop.is_timed_edition()))
+        .sold(sold_units(view, drop, &stock)?);
+    Ok(listed.build())
+}
+
+/// The units that a drop with this stock has sold, together with those of its early access.
+pub fn sold_units(view: &dyn View, drop: &Drop, stock: &Stock) -> Result<u64, FatalError> {
+    let early = drop.early_drop_id.map(|id| drops::stock(view, id)).transpose()?;
+    Ok(stock.0.iter().chain(early.iter().flat_map(|early| &early.0)).map(|item| item.sold).sum())
+}

@@ -1,0 +1,86 @@
+//! Drops as the shop lists them for buyers: what is on sale, what opens next, and a creator's archive.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::{IntoParams, ToSchema};
+
+use super::Money;
+use super::drops::{DropProduct, DropStatus};
+
+/// The query of `GET /v1/storefront`.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, Builder)]
+#[builder(on(String, into))]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct StorefrontQuery {
+    /// `usr_…`: only drops of this creator, and also those that are restricted, paused, or have only held units left.
+    pub creator_id: Option<String>,
+    /// The most drops in each of the two lists, 1 to 100; 20 when absent.
+    #[param(minimum = 1, maximum = 100, default = 20)]
+    pub limit: Option<u32>,
+}
+
+/// The drops that are on sale, and those that open next. In each list creators take turns: the first drop of each, then
+/// the second of each, and so on. The early access of a drop is not listed, and its units count for that drop.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct Storefront {
+    /// The latest opening first. Those that cannot be bought at the moment come last.
+    pub on_sale: Vec<ListedDrop>,
+    /// The earliest opening first.
+    pub upcoming: Vec<ListedDrop>,
+    /// The node's time when it responded, to count down against.
+    #[schema(format = DateTime)]
+    pub server_time: String,
+}
+
+/// What a list shows of a drop. Its size does not depend on the number of items.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct ListedDrop {
+    /// `drp_…`
+    pub id: String,
+    /// Its title, or else the name of its product.
+    pub name: String,
+    /// The path of its page in the shop, not percent-encoded.
+    #[schema(example = "/@nora/winter-kiln")]
+    pub path: String,
+    /// `usr_…`
+    pub creator_id: String,
+    pub creator_name: String,
+    /// The product that stands for it. Show `lowest_price` instead of this one's price.
+    pub product: DropProduct,
+    /// The picture to show in place of the product's: a path in the shop, or the URL of a picture from elsewhere.
+    pub cover_url: Option<String>,
+    /// `pic_…`, if `cover_url` is an uploaded picture, for its other sizes.
+    pub cover_picture_id: Option<String>,
+    pub status: DropStatus,
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    /// Absent for a drop without an end time.
+    #[schema(format = DateTime)]
+    pub ends_at: Option<String>,
+    /// The time zone in which its times were given; absent for UTC.
+    pub time_zone: Option<String>,
+    /// When entries close; present while the units are kept for a draw.
+    #[schema(format = DateTime)]
+    pub draw_at: Option<String>,
+    /// Whether only buyers with a code, or earlier followers, may order.
+    pub restricted: bool,
+    /// The number of different products that can still be bought. If nothing can, this and the prices are those of all
+    /// items that are not taken down.
+    pub products: u32,
+    /// Of the items that can still be bought.
+    pub lowest_price: Money,
+    /// Of the items that can still be bought.
+    pub highest_price: Money,
+    /// The units that are neither held nor sold, of items that are not taken down. Absent for a timed edition.
+    pub available: Option<u64>,
+    /// The units that are sold, also in its early access.
+    pub sold: u64,
+}
