@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use livedrop_domain::accounts::Account;
-use livedrop_domain::drops::{Drop, Slot};
+use livedrop_domain::drops::{self, Drop, Slot};
 use livedrop_domain::{FatalError, Timestamp, View, products};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::money::minor_digits;
@@ -46,7 +46,7 @@ pub fn drop_name(view: &dyn View, drop: &Drop) -> Result<String, FatalError> {
     }
 }
 
-/// What the items of a drop cost, without those that are taken down.
+/// What the items of a drop cost that can still be bought.
 pub struct Prices {
     pub lowest: String,
     /// Whether some cost more.
@@ -55,13 +55,14 @@ pub struct Prices {
 }
 
 impl Prices {
-    pub fn of(drop: &Drop) -> Self {
-        let items = || drop.item_terms().iter().filter(|terms| !terms.is_taken_down());
-        let lowest = items().map(|terms| terms.price).min_by_key(|price| price.amount).unwrap_or(drop.unit_price);
-        Prices {
-            lowest: money(&format::money(lowest)),
-            vary: items().any(|terms| terms.price != lowest),
-            products: items().map(|terms| terms.product_id).collect::<BTreeSet<_>>().len().max(1),
-        }
+    pub fn of(view: &dyn View, drop: &Drop) -> Result<Self, FatalError> {
+        let stock = drops::expected_stock(view, drop)?;
+        let prices = drop.price_range(&stock, None);
+        let products = drop.advertised_items(&stock, None).into_iter().map(|item| drop.product_and_price(item).0);
+        Ok(Prices {
+            lowest: money(&format::money(prices.lowest)),
+            vary: prices.lowest != prices.highest,
+            products: products.collect::<BTreeSet<_>>().len().max(1),
+        })
     }
 }

@@ -51,7 +51,8 @@ impl Message {
                 json!({ "title": alert.title, "body": alert.body, "url": alert.link.1, "tag": tag, "silent": false });
             return Ok(Some(Message::new(&content, end.since_ms(now).div_ceil(1_000), "normal")));
         }
-        let (name, Prices { lowest, vary, .. }) = (single_line(&drop_name(view, &drop)?), Prices::of(&drop));
+        let name = single_line(&drop_name(view, &drop)?);
+        let Prices { lowest, vary, .. } = Prices::of(view, &drop)?;
         let price = if vary { text("push-price-from").with("price", lowest).to_string() } else { lowest };
         let moment = |at| moment(at, &drop, TimeStyle::Short);
         let say = |id: &'static str| text(id).with("product", &name).with("price", &price);

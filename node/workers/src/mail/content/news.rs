@@ -119,7 +119,7 @@ fn write_news(
         drop: &drop,
         product: name(&drop_name(view, &drop)?),
         creator: name(&creator.display_name),
-        prices: Prices::of(&drop),
+        prices: Prices::of(view, &drop)?,
     };
     let story = match broadcast.kind {
         Kind::Draw => draw_news::story(view, &announced, broadcast, account.id)?,
