@@ -169,6 +169,8 @@ fn routes() -> Router<Pages> {
         .route("/%40{handle}/{slug}", get(shop::readable::show_product))
         .route("/products/{id}", get(shop::product::show))
         .route("/creators/{id}", get(shop::creator::show))
+        .route("/creators/{id}/archive", get(shop::archive::show))
+        .route("/creators/{id}/archive/{cursor}", get(shop::archive::show_older))
         .route("/creators/{id}/follow", get(shop::actions::follow::show).post(shop::actions::follow::follow))
         .route("/creators/{id}/unfollow", post(shop::actions::follow::unfollow))
         .route("/drops/{id}", get(shop::drop::show))

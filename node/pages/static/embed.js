@@ -181,8 +181,12 @@
     return `${t(ships_to?.length ? "embed-pickup" : "embed-pickup-only")} · ${pickup.place}`;
   };
 
-  const describePrices = (/** @type {Details[]} */ items) => {
-    const [lowest, ...others] = items.map((item) => item.price).sort((one, other) => one.amount - other.amount);
+  /** Of the items that can still be bought, or of all if none can. */
+  const describePrices = (/** @type {ReturnType<typeof listItems>} */ items) => {
+    const isOver = drop?.status === "ended" || drop?.status === "cancelled";
+    const onSale = items.filter(({ available, waitlisted }) => available && !waitlisted && !isOver);
+    const prices = (onSale.length ? onSale : items).map((item) => item.price);
+    const [lowest, ...others] = prices.sort((one, other) => one.amount - other.amount);
     return others.some(({ amount }) => amount !== lowest.amount) ? t("embed-from", money(lowest)) : money(lowest);
   };
 

@@ -48,6 +48,16 @@ async fn a_second_view_reads_nothing_public_and_is_the_same_page() {
 }
 
 #[tokio::test]
+async fn strangers_share_the_pages_of_an_archive() {
+    let shop = sample_shop().await;
+    let (mut visitor, _) = stranger(&shop);
+    let first = visitor.get("/creators/usr_mira/archive").await.text;
+    let before = shop.requests().len();
+    assert_eq!(visitor.get("/creators/usr_mira/archive").await.text, first);
+    assert_eq!(shop.requests().len(), before);
+}
+
+#[tokio::test]
 async fn no_visitor_of_a_crowd_gets_the_data_of_another() {
     let shop = shop_with_terms(json!({"stock": 8})).await;
     let (nobody, cache) = stranger(&shop);

@@ -16,7 +16,7 @@ use super::sample_shop::{add_drop, add_drop_of, add_links, add_product, change_s
 const HTML_MAX: usize = 14 << 10;
 const SCRIPTS_MAX: usize = 30 << 10;
 
-const PUBLIC_PAGES: [&str; 26] = [
+const PUBLIC_PAGES: [&str; 27] = [
     "/@mira",
     "/@mira/dock-worker-jacket",
     "/",
@@ -28,6 +28,7 @@ const PUBLIC_PAGES: [&str; 26] = [
     "/drops/drp_low/line?statement=tok_late",
     "/drops/drp_over/ledger",
     "/creators/usr_mira",
+    "/creators/usr_mira/archive",
     "/sign-in",
     "/sign-up",
     "/creators/usr_mira/follow",

@@ -1,10 +1,11 @@
 //! The home page, a creator's page and search: which cards they show, and in which order.
 
-use livedrop_test_shop::{Fault, Shop, euros};
+use http::StatusCode;
+use livedrop_test_shop::{Shop, euros};
 use serde_json::{Value, json};
 
 use super::browser::Browser;
-use super::sample_shop::{add_drop, add_drop_of, add_product, sample_shop};
+use super::sample_shop::{add_drop, add_drop_of, add_product, change_status, sample_shop};
 
 /// The drops of the cards of a page, in order.
 fn cards(page: &str) -> Vec<&str> {
@@ -31,8 +32,9 @@ async fn the_home_page_has_what_everybody_can_buy_now_and_next() {
         assert!(page.contains(part), "{part} in\n{page}");
     }
     assert!(!page.contains("Paper Boat") && !page.contains("/art/"), "{page}");
-    shop.inject(Fault::Refuse(503, "search_rebuilding").on("GET /v1/search"));
-    assert_eq!(cards(&visitor.get("/").await.text), ["live", "low", "soon", "later"]);
+    shop.call("ada", "PUT /v1/me/following/usr_mira", Value::Null).await;
+    let of_follower = Browser::signed_in(&shop, "ada").await.get("/").await.text;
+    assert_eq!(cards(&of_follower), ["private", "live", "low", "soon", "later"]);
 }
 
 #[tokio::test]
@@ -47,7 +49,7 @@ async fn followed_creators_come_first_and_no_creator_fills_the_home_page() {
     shop.call("ada", "PUT /v1/me/following/usr_mira", Value::Null).await;
     let public = Browser::new(&shop).get("/").await.text;
     assert_eq!(cards(&public)[..6], ["now19", "live", "now18", "low", "now17", "now16"]);
-    assert_eq!(public.matches("/search?creator_id=usr_noor").count(), 2, "{public}");
+    assert_eq!(public.matches("href=\"/creators/usr_noor\"").count(), 2, "{public}");
     let personal = Browser::signed_in(&shop, "ada").await.get("/").await.text;
     let shown = cards(&personal);
     assert_eq!((&shown[..3], &shown[6..8]), (&["live", "low", "now19"][..], &["soon", "next0"][..]));
@@ -68,16 +70,85 @@ async fn a_drop_is_shown_behind_a_hundred_newer_ones_that_are_sold_out_or_open_l
 }
 
 #[tokio::test]
-async fn a_creators_page_begins_with_what_is_on_sale() {
+async fn a_creators_page_has_current_next_and_past_drops_and_no_products() {
     let shop = sample_shop().await;
-    for number in 0..30 {
-        add_product(&shop, &format!("idle{number}"), "Paper Boat").await;
-    }
+    add_product(&shop, "idle", "Paper Boat").await;
+    add_drop(&shop, "mistake", "Fog Bell", json!({})).await;
+    change_status(&shop, "drp_mistake", "end").await;
     let page = Browser::new(&shop).get("/@mira").await.text;
-    assert_eq!(cards(&page), ["live", "low", "soon"]);
-    assert_eq!(page.matches("Not on sale").count(), 21);
-    assert!(page.contains("/search?creator_id=usr_mira"), "{page}");
+    assert_eq!(cards(&page), ["live", "low", "paused", "soon", "gone", "over"]);
+    assert!(!page.contains("Paper Boat") && page.contains("/search?creator_id=usr_mira"), "{page}");
     assert!(page.contains("href=\"/creators/usr_mira/follow?next=%2F%40mira\""), "{page}");
+}
+
+#[tokio::test]
+async fn the_menus_of_the_next_weeks_are_shown_while_this_one_sells() {
+    let shop = sample_shop().await;
+    for (id, day) in [("third", "12-07"), ("second", "11-30")] {
+        add_drop_of(&shop, id, "prd_live", json!({"starts_at": format!("2026-{day}T08:00:00Z"), "ends_at": null}))
+            .await;
+    }
+    shop.call("ada", "PUT /v1/me/following/usr_mira", Value::Null).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    for page in [Browser::new(&shop).get("/").await.text, ada.get("/").await.text] {
+        assert_eq!(cards(&page), ["live", "low", "soon", "second", "third"]);
+    }
+    let page = ada.get("/@mira").await.text;
+    assert_eq!(cards(&page)[3..6], ["soon", "second", "third"]);
+    assert!(page.contains("href=\"/drops/drp_second\""), "the product's link shows this week's: {page}");
+}
+
+#[tokio::test]
+async fn a_drop_goes_to_the_archive_when_its_last_unit_is_paid() {
+    let shop = sample_shop().await;
+    let mut visitor = Browser::new(&shop);
+    shop.reserve("ada", "ord_last", "drp_low", 3).await;
+    assert_eq!(cards(&visitor.get("/@mira").await.text), ["live", "low", "paused", "soon", "gone", "over"]);
+    shop.pay("ada", "ord_last").await;
+    assert_eq!(cards(&visitor.get("/@mira").await.text), ["live", "paused", "soon", "low", "gone", "over"]);
+    shop.call("mira", "POST /v1/drops/drp_low/restock", json!({"quantity": 1})).await;
+    assert_eq!(cards(&visitor.get("/creators/usr_mira/archive").await.text), ["gone", "over"]);
+}
+
+#[tokio::test]
+async fn a_long_archive_has_pages() {
+    let shop = sample_shop().await;
+    for number in 0..23 {
+        add_drop_of(&shop, &format!("week{number}"), "prd_live", json!({"stock": 1, "low_stock_threshold": 0})).await;
+        shop.buy("fan", &format!("ord_week{number}"), &format!("drp_week{number}"), 1).await;
+    }
+    let mut visitor = Browser::new(&shop);
+    assert!(visitor.get("/@mira").await.text.contains("href=\"/creators/usr_mira/archive\""));
+    let first = visitor.get("/creators/usr_mira/archive").await.text;
+    assert_eq!(cards(&first).len(), 24);
+    let (_, rest) = first.split_once("href=\"/creators/usr_mira/archive/").expect("it links to the next page");
+    let cursor = rest.split('"').next().unwrap();
+    let second = visitor.get(&format!("/creators/usr_mira/archive/{cursor}")).await.text;
+    assert_eq!(cards(&second), ["over"]);
+    assert!(second.contains("23 November"), "{second}");
+    assert_eq!(visitor.get("/creators/usr_ada/archive").await.status, StatusCode::NOT_FOUND);
+}
+
+#[tokio::test]
+async fn the_lowest_price_is_that_of_a_size_that_can_still_be_bought() {
+    let shop = sample_shop().await;
+    let items = json!([
+        {"sku": "A5", "stock": 1, "price": euros(2_300)},
+        {"sku": "A2", "stock": 5, "price": euros(14_000)},
+        {"sku": "A1", "stock": 5, "price": euros(22_000)},
+    ]);
+    add_drop(&shop, "print", "Harbour print", json!({"stock": null, "low_stock_threshold": 0, "items": items})).await;
+    let order = shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_print", "sku": "A5", "quantity": 1})).await;
+    let mut visitor = Browser::new(&shop);
+    for url in ["/", "/@mira", "/drops/drp_print"] {
+        let page = visitor.get(url).await.text;
+        assert!(page.contains("from €140") && !page.contains("from €23"), "{url}: {page}");
+    }
+    assert_eq!(shop.get("", "/v1/drops/drp_print").await["item_summary"]["lowest_price"], euros(14_000));
+    shop.name("ord_print", order["id"].as_str().unwrap());
+    shop.pay("ada", "ord_print").await;
+    change_status(&shop, "drp_print", "end").await;
+    assert!(visitor.get("/creators/usr_mira/archive").await.text.contains("from €23"), "nothing is left to prefer");
 }
 
 #[tokio::test]

@@ -49,6 +49,7 @@ export async function pagesByRole({ nora, ada }) {
       "/search?status=live",
       "/@atelier-nora",
       `/creators/${live.creator_id}`,
+      `/creators/${live.creator_id}/archive`,
       `/products/${live.product.id}`,
       "/sign-in",
       "/sign-up",

@@ -10,7 +10,7 @@ use super::cart_bar::CartBar;
 use super::items::{self, Availability};
 use crate::render::format;
 use crate::shop::feedback::Action;
-use crate::views::drop_view::{awaits_room, price_range, render};
+use crate::views::drop_view::{awaits_room, render};
 
 /// Marks a gap in the template. What users wrote is escaped, so it cannot contain this.
 const GAP: &str = "<slot></slot>";
@@ -77,8 +77,7 @@ pub fn tiles(items: &[ItemDetails]) -> Vec<Vec<usize>> {
 impl<'a> Tile<'a> {
     fn new(listing: &'a Listing, indexes: &[usize]) -> Self {
         let (first, is_alone) = (&listing.items[indexes[0]], indexes.len() == 1);
-        let prices = || indexes.iter().map(|index| &listing.items[*index].price);
-        let prices_differ = prices().any(|price| *price != first.price);
+        let prices_differ = indexes.iter().any(|index| listing.items[*index].price != first.price);
         let pick = |index: &usize| {
             let item = &listing.items[*index];
             Pick {
@@ -95,7 +94,7 @@ impl<'a> Tile<'a> {
             name: if is_alone { items::label(first) } else { first.name.clone() },
             picture: items::picture_url(first, 480),
             query: items::query(first),
-            price: price_range(prices()),
+            price: listing.price_of(indexes),
             picks: indexes.iter().map(pick).collect(),
         }
     }

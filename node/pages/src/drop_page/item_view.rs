@@ -10,7 +10,7 @@ use super::items::{self, Availability};
 use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::views::drop_view::{price_range, render};
+use crate::views::drop_view::render;
 use crate::views::gallery::Shape;
 
 pub struct ItemView {
@@ -75,7 +75,7 @@ impl ItemView {
             sku: item.sku.clone(),
             index,
             shape: Shape::of(context, &product),
-            price: price_range(indexes.iter().map(|index| &listing.items[*index].price)),
+            price: listing.price_of(&indexes),
             grid_url: (!has_one_tile).then(|| format!("/drops/{}{}", listing.drop.id, listing.anchor(index))),
             product,
             indexes,

@@ -12,6 +12,7 @@ use super::{grid, items};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::t;
+use crate::views::drop_view::{advertised_prices, price_range};
 use crate::views::gallery::Shape;
 use crate::views::links::Links;
 use crate::views::masthead::Masthead;
@@ -82,6 +83,11 @@ impl Listing {
     /// The index of an item that is not taken down.
     pub fn shown_item(&self, sku: &str) -> Option<usize> {
         self.items.iter().position(|item| item.sku == sku && !item.taken_down)
+    }
+
+    /// What the items with these indexes cost, as far as they can still be bought.
+    pub fn price_of(&self, indexes: &[usize]) -> String {
+        price_range(&advertised_prices(&self.drop, indexes.iter().map(|index| (*index, &self.items[*index]))))
     }
 
     /// The place of an item in the grid, with its `#`.

@@ -202,7 +202,9 @@ fn has_same_terms(before: &DropView, now: &DropView) -> bool {
         let sizes_on_sale: Vec<bool> = sizes.map(|item| item.available > 0).collect();
         let draw = drop.draw.as_ref().map(|draw| (draw.status, draw.closes_at.clone()));
         let status = (drop.class(), drop.is_room_open(), drop.entrants_first_until.is_some());
-        (status, drop.price.amount, drop.starts_at.clone(), drop.ends_at.clone(), sizes_on_sale, draw)
+        // The lowest price of a grid changes whenever its cheapest piece is taken or released.
+        let price = (!drop.has_items).then_some(drop.price.amount);
+        (status, price, drop.starts_at.clone(), drop.ends_at.clone(), sizes_on_sale, draw)
     };
     terms(before) == terms(now)
 }

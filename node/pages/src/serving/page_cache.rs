@@ -38,7 +38,6 @@ pub enum Subject {
     Home,
     /// By id.
     Drop(String),
-    DropCard(String),
     Creator(String),
     /// What a readable link leads to, by its path.
     Link(String),
@@ -216,11 +215,9 @@ impl Weighter<Key, Arc<Entry>> for ByteWeighter {
     fn weight(&self, (_, subject): &Key, entry: &Arc<Entry>) -> u64 {
         let key_bytes = match subject {
             Subject::Home => 0,
-            Subject::Page { url: text, .. }
-            | Subject::Drop(text)
-            | Subject::DropCard(text)
-            | Subject::Creator(text)
-            | Subject::Link(text) => text.len(),
+            Subject::Page { url: text, .. } | Subject::Drop(text) | Subject::Creator(text) | Subject::Link(text) => {
+                text.len()
+            }
         };
         (ENTRY_BYTES + key_bytes + entry.bytes) as u64
     }

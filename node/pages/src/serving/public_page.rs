@@ -80,7 +80,8 @@ impl Pages {
 fn is_shop_page(path: &str) -> bool {
     let is_one_of = |folder| path.strip_prefix(folder).is_some_and(|id: &str| !id.contains('/'));
     let is_express = path.starts_with("/drops/") && path.ends_with("/express");
-    path == "/" || path.starts_with("/@") || is_one_of("/drops/") || is_one_of("/creators/") || is_express
+    let is_archive = path.starts_with("/creators/") && path.split('/').nth(3) == Some("archive");
+    path == "/" || path.starts_with("/@") || is_one_of("/drops/") || is_one_of("/creators/") || is_express || is_archive
 }
 
 /// The URL with only the parameters that these pages read. Apps and newsletters add others that differ for each visitor.

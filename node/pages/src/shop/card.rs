@@ -1,51 +1,41 @@
-//! A product card in a grid. It is the same for all visitors.
+//! The card of a drop in a list, or of a product in search results. It is the same for all visitors.
 
-use std::collections::BTreeSet;
-
-use futures_util::future::join_all;
 use jiff::Timestamp;
-use livedrop_proto::rest::models::Drop;
+use jiff::tz::TimeZone;
+use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::search::FoundProduct;
+use livedrop_proto::rest::storefront::ListedDrop;
 
 use super::feedback::Choice;
-use crate::drop_page::load_drop;
-use crate::live;
 use crate::render::format;
-use crate::serving::error_page::PageError;
-use crate::serving::page_cache::{Cacheable, Subject, estimate_bytes};
+use crate::serving::page_cache::estimate_bytes;
 use crate::serving::request_context::RequestContext;
 use crate::views::drop_view::DropView;
-use crate::views::links::{self, Links};
+use crate::views::links::Links;
 use crate::views::product_image::ProductImage;
+use crate::{live, text};
 
 /// An estimate of the memory of a card without its texts, in bytes.
 const CARD_BYTES: usize = 580;
 
 #[derive(Clone)]
 pub struct ProductCard {
-    pub product_id: String,
     pub name: String,
     /// With matches in `<mark>` and everything else escaped.
     pub name_html: Option<String>,
     /// Empty on the creator's own page.
     pub creator: String,
     pub creator_id: String,
-    /// The URL of the creator's other products, if the page has no room for them.
+    /// The URL of the creator's other drops, if the page has no room for them.
     pub more: Option<String>,
+    /// How many products a drop has, or when it took place.
+    pub details: Option<String>,
     pub price: String,
     pub picture: String,
     pub url: String,
     pub drop: Option<DropView>,
     /// Whether its drop is only for people with a code, or for earlier followers.
     pub is_restricted: bool,
-    /// The id of its drop, if that has a title or item details, and so a card of its own.
-    pub whole_drop_id: Option<String>,
-}
-
-impl Cacheable for ProductCard {
-    fn bytes(&self) -> usize {
-        memory(std::slice::from_ref(self))
-    }
 }
 
 impl ProductCard {
@@ -54,28 +44,6 @@ impl ProductCard {
         let ids: Vec<&str> = products.iter().map(|product| product.id.as_str()).collect();
         let links = Links::load(context, ids).await;
         products.iter().map(|product| ProductCard::new(product, &links, context.now())).collect()
-    }
-
-    /// As [`load_all`](ProductCard::load_all), with one card for all products of a drop.
-    pub async fn load_by_drop(context: &RequestContext, products: &[FoundProduct]) -> Vec<Self> {
-        let (mut cards, mut seen) = (ProductCard::load_all(context, products).await, BTreeSet::new());
-        cards.retain(|card| card.whole_drop_id.clone().is_none_or(|id| seen.insert(id)));
-        join_all(cards.into_iter().map(|card| card.widen(context))).await
-    }
-
-    /// The card of its whole drop, if that has one and can be read.
-    async fn widen(self, context: &RequestContext) -> Self {
-        let Some(id) = self.whole_drop_id.clone() else { return self };
-        let load = |context| ProductCard::load_drop(context, &id);
-        match context.shared(Subject::DropCard(id.clone()), None, load).await {
-            Ok(whole) => ProductCard { creator: self.creator, is_restricted: self.is_restricted, ..(*whole).clone() },
-            Err(_) => self,
-        }
-    }
-
-    async fn load_drop(context: RequestContext, id: &str) -> Result<Self, PageError> {
-        let drop = load_drop(&context, id).await?;
-        Ok(ProductCard { url: links::path(&context, id).await, ..ProductCard::of_drop(&drop, context.now()) })
     }
 
     fn new(found: &FoundProduct, links: &Links, now: Timestamp) -> Self {
@@ -92,40 +60,54 @@ impl ProductCard {
             (None, None) => format!("/products/{}", found.id),
         };
         ProductCard {
-            product_id: found.id.clone(),
             name: found.name.clone(),
             name_html: found.highlights.name.clone(),
             creator: found.creator_name.clone(),
             creator_id: found.creator_id.clone(),
             more: None,
+            details: None,
             price: drop.as_ref().map_or_else(|| format::money(&found.price), DropView::price_text),
             picture: ProductImage::found(found).url(480),
             url: url + &Choice { sku, quantity: None }.query(),
             drop,
             is_restricted: link.is_some_and(|link| link.restricted),
-            whole_drop_id: link
-                .filter(|link| is_part || link.drop_title.is_some())
-                .and_then(|link| link.drop_id.clone()),
         }
     }
 
-    /// The card of a whole drop, without the creator's name.
-    pub fn of_drop(drop: &Drop, now: Timestamp) -> Self {
-        let view = DropView::new(drop, now);
+    /// The card of a drop that is on sale or still to open.
+    pub fn of_listed(drop: &ListedDrop, now: Timestamp) -> Self {
+        let view = DropView::from_listed(drop, now);
         ProductCard {
-            product_id: drop.product.id.clone(),
-            name: drop.name().to_owned(),
+            name: drop.name.clone(),
             name_html: None,
-            creator: String::new(),
+            creator: drop.creator_name.clone(),
             creator_id: drop.creator_id.clone(),
             more: None,
+            details: (drop.products > 1)
+                .then(|| text("card-products").with("count", u64::from(drop.products)).to_string()),
             price: view.price_text(),
-            picture: ProductImage::of_drop(drop).url(480),
-            url: format!("/drops/{}", drop.id),
+            picture: ProductImage::listed(drop).url(480),
+            url: drop.path.clone(),
             drop: Some(view),
-            is_restricted: drop.access.is_some(),
-            whole_drop_id: None,
+            is_restricted: drop.restricted,
         }
+    }
+
+    /// The card of a past drop, without the creator's name. Its day tells it from others of the same name.
+    pub fn of_archived(drop: &ListedDrop, now: Timestamp) -> Self {
+        let zone = drop.time_zone.as_deref().and_then(find_time_zone).unwrap_or(TimeZone::UTC);
+        let opened_on = format::parse_time(&drop.starts_at).map(|at| at.to_zoned(zone).date().to_string());
+        let details = opened_on.map(|day| format::day(now, &day));
+        ProductCard { creator: String::new(), details, ..ProductCard::of_listed(drop, now) }
+    }
+
+    /// The id of the drop whose live updates replace the price. A product's card has only a part of its drop's prices.
+    pub fn live_price_id(&self) -> Option<&str> {
+        self.drop.as_ref().filter(|drop| !drop.is_part).map(|drop| drop.id.as_str())
+    }
+
+    pub fn drop_id(&self) -> Option<&str> {
+        self.drop.as_ref().map(|drop| drop.id.as_str())
     }
 }
 
@@ -134,12 +116,6 @@ pub fn memory(cards: &[ProductCard]) -> usize {
     let variants = |card: &ProductCard| card.drop.as_ref().map_or(0, |drop| estimate_bytes(&drop.items));
     let texts = |card: &ProductCard| card.name.len() + card.creator.len() + card.picture.len() + card.url.len();
     cards.iter().map(|card| CARD_BYTES + texts(card) + variants(card)).sum()
-}
-
-/// The first card of each product.
-pub fn distinct(all: impl IntoIterator<Item = ProductCard>) -> impl Iterator<Item = ProductCard> {
-    let mut seen = BTreeSet::new();
-    all.into_iter().filter(move |card| seen.insert(card.product_id.clone()))
 }
 
 /// The URL of live updates for the cards whose drops can still change.

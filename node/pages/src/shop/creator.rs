@@ -1,12 +1,15 @@
-//! A creator's page.
+//! A creator's page: their drops on sale, those that open next, and the beginning of their archive.
 
 use askama::Template;
 use askama::filters::Safe;
 use axum::extract::Path;
 use livedrop_proto::rest::creators::Creator;
+use livedrop_proto::rest::list;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::search::{FoundProduct, FoundStatus, SearchAlso, SearchProducts, SearchSort};
+use livedrop_proto::rest::search::{FoundProduct, SearchProducts, SearchSort};
+use livedrop_proto::rest::storefront::{ListedDrop, StorefrontQuery};
 
+use super::archive;
 use super::card::{self, ProductCard};
 use super::follow_button::FollowButton;
 use crate::render::layout::{Frame, Page};
@@ -17,7 +20,11 @@ use crate::views::link_preview::LinkPreview;
 use crate::views::links;
 use crate::views::product_image::ProductImage;
 
-const CARDS_MAX: usize = 24;
+/// Of drops on sale, and of upcoming ones. Search has the products of further ones.
+const CARDS_MAX: u32 = 48;
+const ARCHIVED_CARDS: u32 = 4;
+/// How many products are looked at for a photo of a creator who has no drop to show.
+const PRODUCTS_FOR_PREVIEW: u32 = 8;
 
 #[derive(Template)]
 #[template(path = "shop/creator.html")]
@@ -33,15 +40,20 @@ struct CreatorShop {
     creator: Creator,
     /// With its `@`.
     handle: Option<String>,
-    /// Live products, then upcoming ones, then the newest.
-    cards: Vec<ProductCard>,
-    more: Option<String>,
+    on_sale: Vec<ProductCard>,
+    upcoming: Vec<ProductCard>,
+    archived: Vec<ProductCard>,
+    /// Present if the archive has more than `archived`.
+    archive_url: Option<String>,
+    /// Present if the creator has products.
+    products_url: Option<String>,
     live: Option<String>,
 }
 
 impl Cacheable for CreatorShop {
     fn bytes(&self) -> usize {
-        self.preview.0.capacity() + estimate_bytes(&self.creator) + card::memory(&self.cards)
+        let cards = card::memory(&self.on_sale) + card::memory(&self.upcoming) + card::memory(&self.archived);
+        self.preview.0.capacity() + estimate_bytes(&self.creator) + cards
     }
 }
 
@@ -49,41 +61,42 @@ impl CreatorShop {
     async fn load(context: RequestContext, id: &str) -> Result<Self, PageError> {
         let creator = context.api().get(op::ReadCreator::new(id)).await?;
         let path = links::path(&context, id).await;
-        let search = |status: Option<FoundStatus>, sort| {
-            let (creator_id, limit) = (Some(creator.id.clone()), Some(CARDS_MAX as u32));
-            let query = SearchProducts { creator_id, status, sort: Some(sort), limit, ..SearchProducts::default() };
-            let search = op::SearchProducts::new().with_query(query);
-            // It lists a drop once, however many products that has.
-            context.api().get(if status.is_some() {
-                search.with_extra_query(SearchAlso::mixing_creators())
-            } else {
-                search
-            })
-        };
-        let (on_sale, upcoming, newest) = tokio::join!(
-            search(Some(FoundStatus::Live), SearchSort::Newest),
-            search(Some(FoundStatus::Upcoming), SearchSort::StartsAt),
-            search(None, SearchSort::Newest),
-        );
-        // The page is shown without products while search is unavailable.
-        let total = newest.as_ref().map_or(0, |page| page.total);
-        let in_drops: Vec<FoundProduct> =
-            [on_sale, upcoming].into_iter().flatten().flat_map(|page| page.items).collect();
-        let newest = newest.map(|page| page.items).unwrap_or_default();
-        let (drops, others) =
-            tokio::join!(ProductCard::load_by_drop(&context, &in_drops), ProductCard::load_all(&context, &newest));
-        let cards = drops.into_iter().chain(others).map(|card| ProductCard { creator: String::new(), ..card });
-        let cards: Vec<ProductCard> = card::distinct(cards).take(CARDS_MAX).collect();
-        let images = in_drops.iter().chain(&newest).map(ProductImage::found);
+        let query = StorefrontQuery::builder().creator_id(id).limit(CARDS_MAX).build();
+        let (open, past) = tokio::try_join!(
+            context.api().get(op::ReadStorefront::new().with_query(query)),
+            context.api().get(op::ListArchive::new(id).with_query(list::Page::first(ARCHIVED_CARDS))),
+        )?;
+        let drops: Vec<&ListedDrop> = open.on_sale.iter().chain(&open.upcoming).chain(&past.items).collect();
+        let products = if drops.is_empty() { newest_products(&context, id).await } else { Vec::new() };
+        let has_products = !drops.is_empty() || !products.is_empty();
+        let images = drops.into_iter().map(ProductImage::listed).chain(products.iter().map(ProductImage::found));
+        let now = context.now();
+        let own_card = |drop: &ListedDrop| ProductCard { creator: String::new(), ..ProductCard::of_listed(drop, now) };
+        let on_sale: Vec<ProductCard> = open.on_sale.iter().map(own_card).collect();
+        let upcoming: Vec<ProductCard> = open.upcoming.iter().map(own_card).collect();
         Ok(CreatorShop {
             preview: LinkPreview::for_creator(context.branding(), &creator, &path, images).html(),
             handle: path.starts_with("/@").then(|| path[1..].to_owned()),
-            more: (total > cards.len() as u64).then(|| format!("/search?creator_id={}&sort=newest", creator.id)),
-            live: card::stream_url(&cards),
+            archived: past.items.iter().map(|drop| ProductCard::of_archived(drop, now)).collect(),
+            archive_url: past.has_more.then(|| archive::url(&creator.id)),
+            products_url: has_products.then(|| format!("/search?creator_id={}", creator.id)),
+            live: card::stream_url(on_sale.iter().chain(&upcoming)),
             creator,
-            cards,
+            on_sale,
+            upcoming,
         })
     }
+}
+
+/// Empty while search is unavailable.
+async fn newest_products(context: &RequestContext, creator_id: &str) -> Vec<FoundProduct> {
+    let query = SearchProducts {
+        creator_id: Some(creator_id.to_owned()),
+        sort: Some(SearchSort::Newest),
+        limit: Some(PRODUCTS_FOR_PREVIEW),
+        ..SearchProducts::default()
+    };
+    context.api().get(op::SearchProducts::new().with_query(query)).await.map(|page| page.items).unwrap_or_default()
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {

@@ -1,10 +1,12 @@
 //! The home page: what is on sale, then what opens next, each with followed creators first. Creators take turns.
 
+use std::collections::BTreeSet;
+
 use askama::Template;
 use askama::filters::Safe;
-use livedrop_proto::rest::drops::{DropStage, DropStatus, ListDrops};
+use jiff::Timestamp;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::search::{FoundStatus, SearchAlso, SearchProducts, SearchSort};
+use livedrop_proto::rest::storefront::{ListedDrop, Storefront, StorefrontQuery};
 
 use super::card::{self, ProductCard};
 use crate::render::layout::{Frame, Page};
@@ -30,78 +32,61 @@ struct HomePage<'a> {
     live: Option<String>,
 }
 
+#[derive(Default)]
+struct Shelves {
+    on_sale: Vec<ProductCard>,
+    upcoming: Vec<ProductCard>,
+}
+
+impl Shelves {
+    fn new(storefront: &Storefront, now: Timestamp) -> Self {
+        let cards = |drops: &[ListedDrop]| drops.iter().map(|drop| ProductCard::of_listed(drop, now)).collect();
+        Shelves { on_sale: cards(&storefront.on_sale), upcoming: cards(&storefront.upcoming) }
+    }
+
+    /// The personal part of the page. Without a response the page is the public one.
+    async fn load_followed(context: &RequestContext) -> Self {
+        if context.account().is_none() {
+            return Shelves::default();
+        }
+        let followed = context.api().get(op::ReadFollowedStorefront::new()).await;
+        followed.map(|followed| Shelves::new(&followed, context.now())).unwrap_or_default()
+    }
+}
+
 /// The part of the page that is the same for everybody.
-struct Storefront {
+struct PublicHome {
     preview: Safe<String>,
-    cards: Vec<ProductCard>,
+    shelves: Shelves,
 }
 
-impl Cacheable for Storefront {
+impl Cacheable for PublicHome {
     fn bytes(&self) -> usize {
-        self.preview.0.capacity() + card::memory(&self.cards)
+        self.preview.0.capacity() + card::memory(&self.shelves.on_sale) + card::memory(&self.shelves.upcoming)
     }
 }
 
-impl Storefront {
+impl PublicHome {
     async fn load(context: RequestContext) -> Result<Self, PageError> {
-        let context = &context;
-        let search = |status, sort| {
-            // More than are shown, since restricted drops are left out.
-            let limit = Some(CARDS_MAX as u32 + 4);
-            let query = SearchProducts { status: Some(status), sort: Some(sort), limit, ..SearchProducts::default() };
-            context
-                .api()
-                .get(op::SearchProducts::new().with_query(query).with_extra_query(SearchAlso::mixing_creators()))
-        };
-        let found = tokio::try_join!(
-            search(FoundStatus::Live, SearchSort::Newest),
-            search(FoundStatus::Upcoming, SearchSort::StartsAt),
-        );
-        let Ok((on_sale, upcoming)) = found else { return Storefront::without_search(context).await };
-        let products = [on_sale.items, upcoming.items].concat();
-        let mut cards = ProductCard::load_by_drop(context, &products).await;
-        cards.retain(|card| !card.is_restricted);
-        let has_card = |id: &str| cards.iter().any(|card| card.drop.as_ref().is_some_and(|drop| drop.id == id));
-        let shown = products.iter().filter(|product| product.drop.as_ref().is_some_and(|drop| has_card(&drop.id)));
-        let preview = LinkPreview::for_home(context.branding(), shown.map(ProductImage::found)).html();
-        Ok(Storefront { preview, cards })
-    }
-
-    /// The newest drops, while the search index is being built.
-    async fn without_search(context: &RequestContext) -> Result<Self, PageError> {
-        let list = |stage| {
-            let query = ListDrops { status: Some(stage), limit: Some(30), ..ListDrops::default() };
-            context.api().get(op::ListDrops::new().with_query(query))
-        };
-        let (on_sale, mut upcoming) = tokio::try_join!(list(DropStage::Live), list(DropStage::Upcoming))?;
-        upcoming.items.sort_by(|one, other| one.starts_at.cmp(&other.starts_at));
-        let drops = on_sale.items.iter().chain(&upcoming.items).filter(|drop| drop.access.is_none());
-        let cards = drops.map(|drop| ProductCard::of_drop(drop, context.now())).collect();
-        Ok(Storefront { preview: LinkPreview::for_home(context.branding(), []).html(), cards })
+        let query = StorefrontQuery::builder().limit(CARDS_MAX as u32).build();
+        let storefront = context.api().get(op::ReadStorefront::new().with_query(query)).await?;
+        let images = storefront.on_sale.iter().chain(&storefront.upcoming).map(ProductImage::listed);
+        Ok(PublicHome {
+            preview: LinkPreview::for_home(context.branding(), images).html(),
+            shelves: Shelves::new(&storefront, context.now()),
+        })
     }
 }
 
-/// The personal part of the page. Without a response the page is the public one.
-async fn followed_cards(context: &RequestContext) -> Vec<ProductCard> {
-    if context.account().is_none() {
-        return Vec::new();
-    }
-    match context.api().get(op::ListFollowedProducts::new()).await {
-        Ok(followed) => ProductCard::load_by_drop(context, &followed.items).await,
-        Err(_) => Vec::new(),
-    }
-}
-
-/// Leaves each creator a share of a shelf. The last card of one who has more links to the rest.
-fn share_out(all: impl IntoIterator<Item = ProductCard>, status: &str) -> Vec<ProductCard> {
-    let all: Vec<ProductCard> = card::distinct(all).collect();
+/// Leaves each creator a share of a shelf. The last card of one who has more links to their page.
+fn share_out(all: Vec<ProductCard>) -> Vec<ProductCard> {
     if all.iter().all(|card| card.creator_id == all[0].creator_id) {
         return all;
     }
     let mut cards: Vec<ProductCard> = Vec::new();
     for card in all {
         match cards.iter_mut().filter(|own| own.creator_id == card.creator_id).nth(PER_CREATOR_MAX - 1) {
-            Some(last) => last.more = Some(format!("/search?creator_id={}&status={status}", card.creator_id)),
+            Some(last) => last.more = Some(format!("/creators/{}", card.creator_id)),
             None => cards.push(card),
         }
     }
@@ -109,15 +94,18 @@ fn share_out(all: impl IntoIterator<Item = ProductCard>, status: &str) -> Vec<Pr
 }
 
 pub async fn show(context: RequestContext) -> Result<Page, PageError> {
-    let storefront = context.shared(Subject::Home, context.min_index_before(), Storefront::load).await?;
-    let (Storefront { preview, cards }, followed) = (&*storefront, followed_cards(&context).await);
-    let has = |card: &ProductCard, status| card.drop.as_ref().is_some_and(|drop| drop.status == status);
-    let (on_sale, others): (Vec<_>, Vec<_>) =
-        followed.into_iter().chain(cards.iter().cloned()).partition(|card| has(card, DropStatus::Live));
-    let mut on_sale = share_out(on_sale, "live");
-    let mut upcoming = share_out(others.into_iter().filter(|card| has(card, DropStatus::Upcoming)), "upcoming");
+    let public = context.shared(Subject::Home, context.min_index_before(), PublicHome::load).await?;
+    let followed = Shelves::load_followed(&context).await;
+    // The set spans both shelves, since a drop may have opened after the public part was cached.
+    let mut seen = BTreeSet::new();
+    let mut shelf = |followed: Vec<ProductCard>, public: &[ProductCard]| {
+        let all = followed.into_iter().chain(public.iter().cloned());
+        share_out(all.filter(|card| seen.insert(card.drop_id().map(str::to_owned))).collect())
+    };
+    let mut on_sale = shelf(followed.on_sale, &public.shelves.on_sale);
+    let mut upcoming = shelf(followed.upcoming, &public.shelves.upcoming);
     on_sale.truncate(CARDS_MAX - upcoming.len().min(UPCOMING_MIN));
     upcoming.truncate(CARDS_MAX - on_sale.len());
     let live = card::stream_url(on_sale.iter().chain(&upcoming));
-    Page::render(&HomePage { frame: context.frame(), preview, on_sale, upcoming, live })
+    Page::render(&HomePage { frame: context.frame(), preview: &public.preview, on_sale, upcoming, live })
 }

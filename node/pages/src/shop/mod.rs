@@ -1,6 +1,7 @@
 //! The public pages of the shop.
 
 pub mod actions;
+pub mod archive;
 pub mod card;
 pub mod creator;
 pub mod draw;

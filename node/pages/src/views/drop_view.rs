@@ -10,8 +10,10 @@ use livedrop_proto::rest::Money;
 use livedrop_proto::rest::draws::{DrawStatus, DropDraw};
 use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStatus, Item};
 use livedrop_proto::rest::entries::WaitingRoom;
+use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::search::{FoundDrop, FoundStatus};
+use livedrop_proto::rest::storefront::ListedDrop;
 
 use crate::render::format;
 use crate::{t, text};
@@ -24,7 +26,7 @@ pub struct DropView {
     /// `drp_…`
     pub id: String,
     pub status: DropStatus,
-    /// The lowest, if they differ.
+    /// The lowest of what can still be bought, if they differ.
     pub price: Money,
     pub prices_differ: bool,
     /// See [`has_items`].
@@ -160,15 +162,7 @@ impl DropView {
             FoundStatus::Ended => DropStatus::Ended,
         };
         let FoundDrop { id, price, starts_at, ends_at, items, draw_at, .. } = drop.clone();
-        let draw = draw_at.map(|closes_at| DrawView {
-            status: match format::parse_time(&closes_at).is_some_and(|at| now < at) {
-                true => DrawStatus::Open,
-                false => DrawStatus::Closed,
-            },
-            closes_at,
-            round_at: String::new(),
-            entrants: 0,
-        });
+        let draw = draw_at.map(|closes_at| DrawView::of_card(closes_at, now));
         let is_edition = ends_at.is_some() && draw.is_none() && items.iter().any(|item| item.stock == Item::UNLIMITED);
         Some(DropView {
             is_taken_down: false,
@@ -191,6 +185,34 @@ impl DropView {
             has_early_units: false,
             now,
         })
+    }
+
+    /// For a card, which needs only the sums of the items.
+    pub fn from_listed(drop: &ListedDrop, now: Timestamp) -> Self {
+        let available = drop.available.unwrap_or(Item::UNLIMITED);
+        let sums =
+            Item { sku: DEFAULT_SKU.to_owned(), stock: available + drop.sold, available, held: 0, sold: drop.sold };
+        DropView {
+            is_taken_down: false,
+            id: drop.id.clone(),
+            status: drop.status,
+            price: drop.lowest_price.clone(),
+            prices_differ: drop.lowest_price != drop.highest_price,
+            has_items: false,
+            is_part: false,
+            starts_at: drop.starts_at.clone(),
+            ends_at: drop.ends_at.clone(),
+            items: vec![sums],
+            blocked: 0,
+            moved: 0,
+            is_edition: drop.available.is_none(),
+            draw: drop.draw_at.clone().map(|closes_at| DrawView::of_card(closes_at, now)),
+            room: None,
+            entrants_first_until: None,
+            free_items: 0,
+            has_early_units: false,
+            now,
+        }
     }
 
     /// The status as a CSS class.
@@ -348,6 +370,12 @@ impl DrawView {
             entrants: draw.entrants,
         }
     }
+
+    fn of_card(closes_at: String, now: Timestamp) -> Self {
+        let is_open = format::parse_time(&closes_at).is_some_and(|at| now < at);
+        let status = if is_open { DrawStatus::Open } else { DrawStatus::Closed };
+        DrawView { status, closes_at, round_at: String::new(), entrants: 0 }
+    }
 }
 
 /// Whether a drop has item details or a cart, and so is shown item by item.
@@ -360,18 +388,30 @@ pub fn awaits_room(drop: &Drop) -> bool {
     drop.waiting_room.is_some() && drop.status == DropStatus::Upcoming
 }
 
-/// The lowest and the highest price of a drop. Lists have only the summary of its items.
+/// The prices to advertise for some items of a drop: of those that can still be bought, or of all if none can.
+pub fn advertised_prices<'a>(drop: &Drop, items: impl Iterator<Item = (usize, &'a ItemDetails)>) -> Vec<&'a Money> {
+    let is_over = matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled);
+    let has_units = |index: usize| drop.items.get(index).is_some_and(|item| item.available > 0);
+    let (on_sale, others): (Vec<_>, Vec<_>) = items
+        .filter(|(_, item)| !item.taken_down)
+        .partition(|(index, item)| !is_over && !item.waitlisted && has_units(*index));
+    let advertised = if on_sale.is_empty() { others } else { on_sale };
+    advertised.into_iter().map(|(_, item)| &item.price).collect()
+}
+
+/// The lowest and the highest advertised price of a drop. Lists have only the summary of its items.
 pub fn price_bounds(drop: &Drop) -> (&Money, &Money) {
-    let prices = || drop.item_details.iter().filter(|item| !item.taken_down).map(|item| &item.price);
+    let advertised = advertised_prices(drop, drop.item_details.iter().enumerate());
+    let prices = || advertised.iter().copied();
     let bounds = prices().min_by_key(|price| price.amount).zip(prices().max_by_key(|price| price.amount));
     let summary = drop.item_summary.as_ref().map(|summary| (&summary.lowest_price, &summary.highest_price));
     bounds.or(summary).unwrap_or((&drop.product.price, &drop.product.price))
 }
 
 /// `€24`, or `from €24` if the prices differ.
-pub fn price_range<'a>(prices: impl Iterator<Item = &'a Money> + Clone) -> String {
-    let lowest = prices.clone().min_by_key(|price| price.amount);
-    lowest.map(|lowest| lowest_price(lowest, prices.into_iter().any(|other| other != lowest))).unwrap_or_default()
+pub fn price_range(prices: &[&Money]) -> String {
+    let lowest = prices.iter().min_by_key(|price| price.amount);
+    lowest.map(|lowest| lowest_price(lowest, prices.iter().any(|other| other != lowest))).unwrap_or_default()
 }
 
 fn lowest_price(price: &Money, prices_differ: bool) -> String {

@@ -5,6 +5,7 @@ use livedrop_proto::input::is_displayable;
 use livedrop_proto::rest::drops::DropProduct;
 use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::search::FoundProduct;
+use livedrop_proto::rest::storefront::ListedDrop;
 
 use crate::placeholder_images;
 use crate::serving::assets;
@@ -44,6 +45,18 @@ impl<'a> ProductImage<'a> {
         let image_url = image_url.as_deref();
         let of_product = ProductImage { id, name, tags: &[], image_url, more_image_urls: &[], pictures };
         ProductImage::cover_of(drop).unwrap_or(of_product)
+    }
+
+    /// As [`of_drop`](ProductImage::of_drop), in a list.
+    pub fn listed(drop: &'a ListedDrop) -> Self {
+        let DropProduct { id, name, image_url, pictures, .. } = &drop.product;
+        let of_product = ProductImage { name, image_url: image_url.as_deref(), pictures, ..ProductImage::unknown(id) };
+        drop.cover_url.as_deref().map_or(of_product, |url| ProductImage {
+            name: &drop.name,
+            image_url: Some(url),
+            pictures: drop.cover_picture_id.as_slice(),
+            ..of_product
+        })
     }
 
     /// The cover that the creator has chosen for a drop.

@@ -78,7 +78,6 @@ product-no-drop = Noch kein Drop geplant
 # A product that could not be loaded.
 product-unknown = Ein Drop
 creator-followers = { $count } Follower
-creator-no-products = Noch keine Produkte
 # As in English
 creator-drops = Drops
 creator-more = Mehr von <bdi>{ $creator }</bdi>

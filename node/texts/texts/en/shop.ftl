@@ -82,7 +82,6 @@ creator-followers =
         [one] { $count } follower
        *[other] { $count } followers
     }
-creator-no-products = No products yet
 creator-drops = Drops
 creator-more = More by <bdi>{ $creator }</bdi>
 # After "by": the account was closed.

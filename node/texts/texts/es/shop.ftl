@@ -83,7 +83,6 @@ creator-followers =
         [one] { $count } seguidor
        *[other] { $count } seguidores
     }
-creator-no-products = Aún no hay productos
 # As in English
 creator-drops = Drops
 creator-more = Más de <bdi>{ $creator }</bdi>

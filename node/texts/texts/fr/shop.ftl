@@ -85,7 +85,6 @@ creator-followers =
         [one] { $count } abonné
        *[other] { $count } abonnés
     }
-creator-no-products = Pas encore de produits
 # As in English
 creator-drops = Drops
 creator-more = Autres drops par <bdi>{ $creator }</bdi>
