@@ -7,6 +7,7 @@ pub mod books;
 pub mod copies;
 pub mod delivery;
 pub mod fairness;
+mod lists;
 pub mod news;
 pub mod pages;
 pub mod pickups;
@@ -31,7 +32,7 @@ use crate::view::{DropView, OrderView, View};
 
 type Rule = fn(&Moment, &mut Vec<Finding>);
 
-const SUBJECTS: [&[Rule]; 13] = [
+const SUBJECTS: [&[Rule]; 14] = [
     stock::RULES,
     copies::RULES,
     fairness::RULES,
@@ -44,6 +45,7 @@ const SUBJECTS: [&[Rule]; 13] = [
     refunds::RULES,
     delivery::RULES,
     pickups::RULES,
+    lists::RULES,
     pages::RULES,
 ];
 
