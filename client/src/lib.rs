@@ -21,6 +21,7 @@
 
 mod accounts;
 mod administration;
+mod audience;
 mod client;
 mod connect;
 #[doc(hidden)]

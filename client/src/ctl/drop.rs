@@ -235,6 +235,9 @@ struct OptionFlags {
     /// The item whose picture stands for the drop; "" removes the choice
     #[arg(long, value_name = "SKU")]
     cover: Option<String>,
+    /// Do not email followers about the publication; they still hear when a scheduled drop is about to open
+    #[arg(long)]
+    no_announce: bool,
     /// Let buyers order several items at once; fixed once the drop opens
     #[arg(long)]
     cart: bool,
@@ -279,6 +282,7 @@ impl OptionFlags {
             title,
             description,
             cover,
+            no_announce,
             cart,
             share_per_source,
             no_share_per_source,
@@ -299,6 +303,7 @@ impl OptionFlags {
             title,
             description,
             cover_sku: cover,
+            announce: no_announce.then_some(false),
             cart: cart.then_some(true),
             share_per_source: (share_per_source || no_share_per_source).then_some(share_per_source),
             limit_per_card: (limit_per_card || no_limit_per_card).then_some(limit_per_card),
@@ -568,6 +573,7 @@ pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     let description = drop.description.iter().flat_map(|description| description.lines());
     fields.extend(description.map(|line| ("description", line.to_owned())));
     fields.extend(drop.cover_sku.iter().map(|sku| ("cover", sku.clone())));
+    fields.extend((drop.announce == Some(false)).then(|| ("announced", "no".to_owned())));
     fields.extend(drop.has_cart().then(|| ("cart", "yes".to_owned())));
     fields.extend(drop.offer_seconds.map(|seconds| ("offer", format!("{seconds} s"))));
     fields.extend(drop.verified_email.map(|_| ("buyers", "with a confirmed address".to_owned())));

@@ -10,6 +10,7 @@ use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::messaging::{InvitationError, InvitePeople, PeopleInvited};
 use livedrop_proto::rest::studio::FollowerDay;
 
+use super::audience::{self, PeopleArgs};
 use super::batches::{self, Progress, place_in_file};
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -26,12 +27,20 @@ pub enum Command {
     Add {
         #[arg(value_name = "CREATOR")]
         creator: String,
+        /// Let the creator see and use your email address
+        #[arg(long)]
+        share_email: bool,
     },
     /// Unfollow a creator
     Remove {
         #[arg(value_name = "CREATOR")]
         creator: String,
+        /// Keep following, and only undo --share-email
+        #[arg(long)]
+        email_only: bool,
     },
+    /// List the creators who may see your email address
+    Shares,
     /// List the creators you follow, or the followers of a creator
     List(ListFollowsArgs),
     /// Import followers that a creator has elsewhere; safe to repeat (operators)
@@ -42,6 +51,13 @@ pub enum Command {
     Invite(InviteArgs),
     /// List your own followers, newest first (creators)
     Followers(PageFlags),
+    /// List or export your own followers with the email addresses that they share (creators)
+    Contacts(PeopleArgs),
+    /// Show an account that follows you; fails if it does not (creators)
+    Check {
+        #[arg(value_name = "ACCOUNT")]
+        account: String,
+    },
     /// Show the number of your followers by day (creators)
     History {
         /// How many days, up to today (UTC)
@@ -82,12 +98,22 @@ pub struct InviteArgs {
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     match command {
-        Command::Add { creator } => {
+        Command::Add { creator, share_email: true } => {
+            let what = format!("{creator} cannot be followed");
+            context.signed_in(&what, async |client| client.share_email(&creator).await).await?;
+            print_note(&format!("you follow {creator}, who may see your email address"));
+        }
+        Command::Add { creator, share_email: false } => {
             let what = format!("{creator} cannot be followed");
             context.signed_in(&what, async |client| client.follow(&creator).await).await?;
             print_note(&format!("you follow {creator}"));
         }
-        Command::Remove { creator } => {
+        Command::Remove { creator, email_only: true } => {
+            let what = format!("your email address cannot be hidden from {creator}");
+            context.signed_in(&what, async |client| client.stop_sharing_email(&creator).await).await?;
+            print_note(&format!("you do not share your email address with {creator}"));
+        }
+        Command::Remove { creator, email_only: false } => {
             let what = format!("{creator} cannot be unfollowed");
             context.signed_in(&what, async |client| client.unfollow(&creator).await).await?;
             print_note(&format!("you do not follow {creator}"));
@@ -102,6 +128,9 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 "FOLLOWER",
             )?;
         }
+        Command::Contacts(args) => audience::followers(context, args).await?,
+        Command::Check { account } => audience::check(context, &account).await?,
+        Command::Shares => audience::email_shares(context).await?,
         Command::History { days } => history(context, days).await?,
         Command::Import(args) => return import(context, args).await,
         Command::Invite(InviteArgs { file: Some(file), reading }) => return invite(context, &file, &reading).await,

@@ -5,6 +5,7 @@
 
 mod account;
 mod api_key;
+mod audience;
 mod audit;
 mod backup;
 mod batches;

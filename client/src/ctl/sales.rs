@@ -40,6 +40,8 @@ pub enum Command {
     Changes(PageFlags),
     /// Show the numbers of orders by status, and the revenue of a period
     Summary(PeriodArgs),
+    /// List your customers with their orders and totals, the newest first
+    Customers(super::audience::PeopleArgs),
     /// Write orders with their refunds, shipping, tax and fee to a CSV file
     Export {
         /// The CSV file; - writes to standard output
@@ -247,6 +249,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 &context.signed_in(what, async |client| client.sales_summary(&query).await).await?,
             )?;
         }
+        Command::Customers(args) => super::audience::customers(context, args).await?,
         Command::Export { file, filters } => {
             let (query, what) = (filters.into_query(), "the orders cannot be exported");
             write_table(
@@ -310,11 +313,11 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     Ok(Exit::Ok)
 }
 
-fn latest(PageFlags { limit, cursor }: PageFlags) -> Page {
+pub(super) fn latest(PageFlags { limit, cursor }: PageFlags) -> Page {
     Page { limit: Some(limit), cursor, consistency: Some(Consistency::Linearizable) }
 }
 
-fn write_table(context: &Context, file: &Path, table: &[u8]) -> Result<(), CommandError> {
+pub(super) fn write_table(context: &Context, file: &Path, table: &[u8]) -> Result<(), CommandError> {
     match file.as_os_str() == "-" {
         true => Ok(context.output.bytes(table)?),
         false => catalog::write(context, file, &excel_rows(table, true)),

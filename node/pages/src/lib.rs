@@ -173,6 +173,7 @@ fn routes() -> Router<Pages> {
         .route("/creators/{id}/archive/{cursor}", get(shop::archive::show_older))
         .route("/creators/{id}/follow", get(shop::actions::follow::show).post(shop::actions::follow::follow))
         .route("/creators/{id}/unfollow", post(shop::actions::follow::unfollow))
+        .route("/creators/{id}/stop-sharing", post(shop::actions::follow::stop_sharing_email))
         .route("/drops/{id}", get(shop::drop::show))
         // People come back to the address of a form when they have signed in or try again.
         .route("/drops/{id}/buy", get(shop::drop::back).post(shop::actions::buy))
@@ -249,6 +250,9 @@ fn routes() -> Router<Pages> {
         .route("/studio/earnings", get(studio::earnings::show))
         .route("/studio/earnings/export", get(studio::earnings::export))
         .route("/studio/followers", get(studio::followers::show).post(studio::invite::invite))
+        .route("/studio/followers/export", get(studio::followers::export))
+        .route("/studio/customers", get(studio::customers::show))
+        .route("/studio/customers/export", get(studio::customers::export))
         .route("/studio/followers/invite", get(studio::invite::show))
         .route("/studio/notifications", get(studio::notifications::show).post(studio::notifications::save))
         .route("/studio/webhooks", get(studio::webhooks::show).post(studio::webhooks::create))

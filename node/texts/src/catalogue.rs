@@ -57,6 +57,7 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/room_order.ftl")),
             include_str!(concat!("../texts/", $folder, "/entries.ftl")),
             include_str!(concat!("../texts/", $folder, "/guests.ftl")),
+            include_str!(concat!("../texts/", $folder, "/audience.ftl")),
             include_str!(concat!("../texts/", $folder, "/imports.ftl")),
         ]
     };

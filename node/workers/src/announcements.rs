@@ -10,6 +10,7 @@ use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View, waitlist};
 use quick_cache::sync::Cache;
 
 use crate::mail::links;
+use crate::publication;
 use crate::push::{Relevance, relevance};
 
 /// Drops open together if their starts are at most so far apart.
@@ -19,32 +20,55 @@ const EXAMINED_MAX: usize = 50;
 /// The number of leads that are remembered.
 const LEADS_MAX: usize = 10_000;
 
-/// What drops must have in common to share a text: the creator, and whether they are for early access, have a draw, and
-/// have a waiting room.
-type Family = (AccountId, bool, bool, bool);
+/// What drops must have in common to share a text.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct Family {
+    creator_id: AccountId,
+    is_early_access: bool,
+    has_draw: bool,
+    has_room: bool,
+    is_unannounced: bool,
+}
 
 fn family(drop: &Drop) -> Family {
-    (drop.creator_id, drop.is_early_access(), drop.draw.is_some(), drop.has_room())
+    Family {
+        creator_id: drop.creator_id,
+        is_early_access: drop.is_early_access(),
+        has_draw: drop.draw.is_some(),
+        has_room: drop.has_room(),
+        is_unannounced: drop.options.unannounced.is_some(),
+    }
 }
 
-fn open_together(one: &Drop, other: &Drop) -> bool {
-    one.id != other.id && family(one) == family(other) && one.starts_at.0.abs_diff(other.starts_at.0) <= TOGETHER_MS
+/// Whether two drops open together, and were published together if the news is about that.
+fn share_news(one: &Drop, other: &Drop, kind: Kind) -> bool {
+    let are_close = |first: Timestamp, second: Timestamp| first.0.abs_diff(second.0) <= TOGETHER_MS;
+    one.id != other.id
+        && family(one) == family(other)
+        && are_close(one.starts_at, other.starts_at)
+        && (kind != Kind::Published || are_close(one.created_at, other.created_at))
 }
 
-/// A drop's own broadcast, unless it is the reminder of an earlier start.
-fn own_broadcast(view: &dyn View, drop: &Drop, kind: Kind) -> Result<Option<Broadcast>, FatalError> {
-    Ok(messaging::broadcast(view, drop.id, kind)?.filter(|broadcast| !broadcast.is_of_earlier_start(drop.starts_at)))
+/// A drop's own broadcast, unless it is an outdated reminder.
+pub(crate) fn own_broadcast(
+    view: &dyn View,
+    drop: &Drop,
+    kind: Kind,
+    now: Timestamp,
+) -> Result<Option<Broadcast>, FatalError> {
+    let Some(broadcast) = messaging::broadcast(view, drop.id, kind)? else { return Ok(None) };
+    Ok((!broadcast.is_outdated(view, drop, now)?).then_some(broadcast))
 }
 
 /// The creator's newest drops that open together with this one, and that a broadcast of this kind can be about.
 fn neighbours(view: &dyn View, drop: &Drop, kind: Kind) -> Result<Vec<Drop>, FatalError> {
     let stage = match kind {
         Kind::Opening => Stage::Live,
-        Kind::Reminder => Stage::Upcoming,
+        Kind::Published | Kind::Reminder => Stage::Upcoming,
         _ => return Ok(Vec::new()),
     };
     let mut found = drops::list_of_creator(view, drop.creator_id, Some(stage), None, EXAMINED_MAX)?;
-    found.retain(|other| open_together(drop, other));
+    found.retain(|other| share_news(drop, other, kind));
     Ok(found)
 }
 
@@ -74,6 +98,10 @@ impl Subject {
     /// `None` if the drop of the broadcast does not exist.
     pub fn read(view: &dyn View, broadcast: &Broadcast, now: Timestamp) -> Result<Option<Self>, FatalError> {
         let Some(lead) = drops::get(view, broadcast.drop_id)? else { return Ok(None) };
+        // The reminder of the waiting room takes over, also for the companions.
+        if lead.has_room() && broadcast.is_outdated(view, &lead, now)? {
+            return Ok(Some(Subject { drop: lead, relevance: Relevance::Over }));
+        }
         let mut subject = Subject { relevance: relevance(&lead, broadcast, now), drop: lead };
         if matches!(subject.relevance, Relevance::Until(_)) {
             // What is left for followers is known once the waiting room has been served.
@@ -87,7 +115,7 @@ impl Subject {
             match relevance(&drop, broadcast, now) {
                 Relevance::Over => {}
                 _ if drop.product_id == subject.drop.product_id => {}
-                _ if own_broadcast(view, &drop, broadcast.kind)?.is_some() => {}
+                _ if own_broadcast(view, &drop, broadcast.kind, now)?.is_some() => {}
                 Relevance::NotNow => subject.relevance = Relevance::NotNow,
                 relevance => return Ok(Some(Subject { drop, relevance })),
             }
@@ -107,7 +135,7 @@ impl Subject {
         for drop in neighbours(view, &self.drop, broadcast.kind)?.into_iter().rev() {
             if others.len() < limit
                 && matches!(relevance(&drop, broadcast, now), Relevance::Until(_))
-                && own_broadcast(view, &drop, broadcast.kind)?.is_none()
+                && own_broadcast(view, &drop, broadcast.kind, now)?.is_none()
                 && products.insert(drop.product_id)
             {
                 others.push(drop);
@@ -137,7 +165,8 @@ impl Leads {
         self.0.insert((family(lead), kind, lead.starts_at.0 / TOGETHER_MS), lead.id);
     }
 
-    /// Removes the broadcasts of companions, and those that call a lead sold out while a companion is on sale.
+    /// Removes the broadcasts of companions, those that call a lead sold out while a companion is on sale, and the
+    /// announcements and emails that a drop is not to have.
     pub fn combine(
         &self,
         view: &dyn View,
@@ -145,11 +174,18 @@ impl Leads {
         now: Timestamp,
     ) -> Result<Vec<NewBroadcast>, FatalError> {
         let (mut kept, mut planned) = (Vec::new(), BTreeSet::new());
-        for new in broadcasts {
-            let is_needless = match (new.kind, drops::get(view, new.drop_id)?) {
+        for mut new in broadcasts {
+            let drop = drops::get(view, new.drop_id)?;
+            if let Some(drop) = &drop {
+                new.by_mail &= !publication::is_unwanted_email(view, drop, new.kind)?;
+            }
+            let is_needless = match (new.kind, drop) {
+                (Kind::Published, Some(drop)) if !publication::is_announced(view, &drop)? => true,
                 (Kind::SoldOut, Some(drop)) => has_stand_in(view, &drop, now)?,
-                (Kind::Opening | Kind::Reminder, Some(drop)) if own_broadcast(view, &drop, new.kind)?.is_none() => {
-                    let lead = self.find(view, &drop, new.kind, &planned)?;
+                (Kind::Published | Kind::Opening | Kind::Reminder, Some(drop))
+                    if own_broadcast(view, &drop, new.kind, now)?.is_none() =>
+                {
+                    let lead = self.find(view, &drop, new.kind, &planned, now)?;
                     self.remember(lead.as_ref().unwrap_or(&drop), new.kind);
                     lead.is_some()
                 }
@@ -170,15 +206,16 @@ impl Leads {
         drop: &Drop,
         kind: Kind,
         planned: &BTreeSet<(DropId, Kind)>,
+        now: Timestamp,
     ) -> Result<Option<Drop>, FatalError> {
         let leads = |other: &Drop| -> Result<bool, FatalError> {
             // A corrected drop after a cancelled one is news, and so is a product that is available again.
             let is_back = other.product_id == drop.product_id && (other.sold_out || other.phase == Phase::Paused);
-            if !open_together(drop, other) || other.stage() == Stage::Ended || is_back {
+            if !share_news(drop, other, kind) || other.stage() == Stage::Ended || is_back {
                 return Ok(false);
             }
             Ok(planned.contains(&(other.id, kind))
-                || own_broadcast(view, other, kind)?.is_some_and(|broadcast| !has_reached_nobody(&broadcast)))
+                || own_broadcast(view, other, kind, now)?.is_some_and(|broadcast| !has_reached_nobody(&broadcast)))
         };
         let period = drop.starts_at.0 / TOGETHER_MS;
         for period in period.saturating_sub(1)..=period + 1 {

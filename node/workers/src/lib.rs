@@ -12,6 +12,7 @@ pub mod draws;
 pub mod mail;
 pub mod name_keys;
 pub mod pictures;
+mod publication;
 pub mod push;
 pub mod search;
 pub mod webhooks;

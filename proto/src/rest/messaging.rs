@@ -184,7 +184,7 @@ pub struct AnswerInvitation {
 /// `GET /v1/drops/{id}/alerts`: how many followers were notified of a drop, for each type and channel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AlertCounts {
-    /// `reminder`, `opening` or `sold_out`.
+    /// `published`, `reminder`, `opening` or `sold_out`. A reminder is counted anew when a waiting room opens.
     #[serde(rename = "type")]
     pub kind: String,
     /// `mail` or `push`.

@@ -10,6 +10,7 @@ pub mod abuse_reports;
 pub mod accounts;
 pub mod admin;
 pub mod api_keys;
+pub mod audience;
 pub mod audit;
 pub mod bounces;
 pub mod carriers;

@@ -352,8 +352,12 @@ pub const SALE_DAY: u8 = 0xe4;
 pub const SALE_BACKFILL: u8 = 0xe5;
 /// `drop, sku` → the units and the amount that were sold and not refunded. Since state version 6.
 pub const SALE_ITEM: u8 = 0xd8;
-/// How far the orders from before state version 6 are in these rows: one row.
+/// How far the orders from before state version 6 are in these rows, and in the next two: one row.
 pub const SALE_ITEM_BACKFILL: u8 = 0xd9;
+/// `creator, buyer` → the number and the sums of the buyer's paid orders. Since state version 6.
+pub const CUSTOMER: u8 = 0xd4;
+/// `creator, first order, buyer`. Since state version 6.
+pub const CUSTOMER_BY_FIRST_ORDER: u8 = 0xd5;
 /// `account` whose older orders are being marked as changed → the progress.
 pub const CHANGED_BUYER: u8 = 0xe6;
 /// `drop` whose older orders are being marked as changed → the progress. Since state version 6.

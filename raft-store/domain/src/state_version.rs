@@ -254,8 +254,12 @@ features! {
     ItemShipping = 6,
     /// Units are given up separately from money, and only a refund of all of them ends an order.
     GivenUpUnits = 6,
-    /// The sales of a drop are summed by item.
+    /// The sales of a drop are summed by item, and those of a creator by customer.
     ItemSales = 6,
+    /// Publishing a drop and adding items to it are news for followers, and a waiting room has a reminder of its own.
+    PublicationNews = 6,
+    /// A follower can let a creator see their email address.
+    SharedEmails = 6,
     /// Waiters and entrants have a list of picks, which is served in rounds. A source's share is counted in units, and a
     /// buyer waits only after holds that they have kept for long.
     Picks = 6,

@@ -1,5 +1,7 @@
 //! The list of creators whom the user follows.
 
+use std::collections::BTreeSet;
+
 use askama::Template;
 use axum::extract::Query;
 use livedrop_proto::rest::follows::Followed;
@@ -16,6 +18,8 @@ use crate::views::links::Links;
 struct FollowingPage {
     frame: Frame,
     followed: Vec<Followed>,
+    /// The ids of the creators who may see the user's email address.
+    shared_with: BTreeSet<String>,
     links: Links,
     more: Option<String>,
 }
@@ -25,5 +29,7 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
     let list = |page| op::ListFollowing::new().with_query(page);
     let ListPage { items, more } = from.fetch(&context, list, 50, "/following").await?;
     let links = Links::load(&context, items.iter().map(|creator| creator.id.as_str())).await;
-    Page::render(&FollowingPage { frame: context.frame(), followed: items, links, more })
+    let shares = context.api().get(op::ListEmailShares::new()).await?;
+    let shared_with = shares.items.into_iter().map(|share| share.creator_id).collect();
+    Page::render(&FollowingPage { frame: context.frame(), followed: items, shared_with, links, more })
 }

@@ -142,6 +142,10 @@ impl ApiClient {
         }
     }
 
+    pub fn has_shared_emails(&self) -> bool {
+        self.api.engine.has_shared_emails()
+    }
+
     pub fn has_drop_presentation(&self) -> bool {
         self.api.engine.has_drop_presentation()
     }

@@ -2,8 +2,9 @@
 
 use askama::Template;
 use axum::extract::Query;
+use axum::response::Response;
+use livedrop_proto::rest::audience::Follower;
 use livedrop_proto::rest::bounces::InvitationDelivery;
-use livedrop_proto::rest::follows::Followed;
 use livedrop_proto::rest::messaging::InvitationCounts;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::{FollowerHistory, LastDays};
@@ -13,6 +14,7 @@ use serde::Deserialize;
 use super::chart::{Chart, Series};
 use super::navigation::Tab;
 use super::period::Period;
+use super::spreadsheet::{Spreadsheet, download};
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::render::pagination::{ListPage, PageParams};
@@ -38,7 +40,7 @@ struct FollowersPage {
     gained: u64,
     lost: u64,
     chart: Chart,
-    list: ListPage<Followed>,
+    list: ListPage<Follower>,
     invitations: InvitationCounts,
     delivery: InvitationDelivery,
 }
@@ -55,7 +57,7 @@ pub async fn show(context: RequestContext, Query(params): Query<FollowersParams>
     let (from, url) = (PageParams { cursor: params.cursor }, format!("/studio/followers?period={}", period.name));
     let (history, list, invitations, delivery) = tokio::try_join!(
         context.api().get(op::ReadFollowerHistory::new().with_query(LastDays::new(period.days()))),
-        from.fetch(&context, |page| op::ListOwnFollowers::new().with_query(page), FOLLOWERS_PER_PAGE, &url),
+        from.fetch(&context, |page| op::ListFollowerDetails::new().with_query(page), FOLLOWERS_PER_PAGE, &url),
         context.api().get(op::CountInvitations::new()),
         context.api().get(op::ReadInvitationDelivery::new()),
     )?;
@@ -70,6 +72,12 @@ pub async fn show(context: RequestContext, Query(params): Query<FollowersParams>
         invitations,
         delivery,
     })
+}
+
+pub async fn export(context: RequestContext) -> Result<Response, PageError> {
+    context.require_creator()?;
+    let csv = context.api().request(op::ExportFollowers::new()).stream().await?;
+    download(csv, &format!("followers-{}", context.now().strftime("%Y-%m-%d")), Spreadsheet::default())
 }
 
 fn chart(history: &FollowerHistory, period: &Period) -> Chart {

@@ -2,6 +2,7 @@
 //! site.
 
 mod chart;
+pub mod customers;
 pub mod drop;
 mod drop_row;
 pub mod drops;

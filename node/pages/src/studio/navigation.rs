@@ -4,12 +4,13 @@ use livedrop_texts::t;
 use serde::Deserialize;
 
 /// The path of each section, and the id of its label.
-const SECTIONS: [(&str, &str); 8] = [
+const SECTIONS: [(&str, &str); 9] = [
     (OVERVIEW, "studio-nav-overview"),
     ("/studio/drops", "studio-nav-drops"),
     ("/studio/products", "studio-nav-products"),
     ("/studio/orders", "studio-nav-orders"),
     ("/studio/shipping", "studio-nav-shipping"),
+    ("/studio/customers", "studio-nav-customers"),
     ("/studio/followers", "studio-nav-followers"),
     ("/studio/earnings", "studio-nav-earnings"),
     (FIRST_SETTING, "studio-nav-settings"),

@@ -52,6 +52,10 @@ impl Engine for FaultyEngine {
         self.engine.now()
     }
 
+    fn has_shared_emails(&self) -> bool {
+        self.engine.has_shared_emails()
+    }
+
     fn has_drop_presentation(&self) -> bool {
         self.engine.has_drop_presentation()
     }

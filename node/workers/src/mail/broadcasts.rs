@@ -476,7 +476,7 @@ fn read_open(view: &dyn View, now: Timestamp) -> Result<Vec<Seen>, FatalError> {
 fn rank(drop: &Drop, kind: Kind, now: Timestamp) -> u8 {
     match (kind, &drop.draw) {
         (Kind::Draw, Some(draw)) if now < draw.round_at => 0,
-        (Kind::Reminder, _) => 2,
+        (Kind::Reminder | Kind::Published, _) => 2,
         _ => 1,
     }
 }

@@ -19,6 +19,7 @@ mod refund;
 mod rerun;
 mod sellers;
 mod shipped;
+mod showcase;
 mod sign_in;
 mod update;
 
@@ -35,6 +36,7 @@ use livedrop_texts::{Language, TimeStyle, t, text};
 
 pub use self::news::news;
 use self::occasion::{Occasion, Writer};
+use self::showcase::Showcase;
 use super::ShopIdentity;
 use super::byline::Byline;
 use crate::name_keys::contains_look_alike;
@@ -58,6 +60,8 @@ pub struct MailContent {
     pub subject: String,
     pub greeting: String,
     pub paragraphs: Vec<String>,
+    /// The photos and the description of a drop.
+    pub showcase: Showcase,
     /// Label and value, as on a receipt.
     pub rows: Vec<(String, String)>,
     /// Text and URL of links to other sites.
@@ -164,7 +168,7 @@ pub fn content(view: &dyn View, mail: &Mail, now: Timestamp) -> Addressed {
         Kind::SellerDecision => Writer::AboutStanding(sellers::decision),
 
         // These are broadcasts, which `news` writes.
-        Kind::Opening | Kind::Reminder | Kind::SoldOut | Kind::Draw => return Ok(None),
+        Kind::Published | Kind::Opening | Kind::Reminder | Kind::SoldOut | Kind::Draw => return Ok(None),
         // These have encrypted parts, so `notices` writes them.
         Kind::ReportReceived
         | Kind::ReportDecided

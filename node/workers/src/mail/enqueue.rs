@@ -15,8 +15,8 @@ use tokio::time::Instant;
 
 use super::worker::MailWorker;
 use super::{delays, metrics, reruns};
-use crate::announcements::Leads;
-use crate::{CURSOR_INTERVAL_ENTRIES, ENTRIES_PER_READ, creator_alerts, push};
+use crate::announcements::{Leads, own_broadcast};
+use crate::{CURSOR_INTERVAL_ENTRIES, ENTRIES_PER_READ, creator_alerts, publication, push};
 use livedrop_consensus::backend::{Backend, EventLogPage, read_event_log, read_state};
 use livedrop_consensus::clock;
 
@@ -377,6 +377,9 @@ fn broadcast_of(backend: &dyn Backend, event: &Event) -> Result<Option<(DropId, 
     use drops::Event as Drop;
     let (drop_id, creator_id, kind) = match event {
         Event::Drops(Drop::Live { drop_id, creator_id }) => (drop_id, creator_id, Kind::Opening),
+        Event::Drops(Drop::Scheduled { drop_id, creator_id, .. }) if backend.is_active(Feature::PublicationNews) => {
+            (drop_id, creator_id, Kind::Published)
+        }
         Event::Drops(Drop::SoldOut { drop_id, creator_id }) => (drop_id, creator_id, Kind::SoldOut),
         Event::Draws(draws::Event::Closed { drop_id, creator_id, .. })
         | Event::Waitlist(waitlist::Event::NotDrawn { drop_id, creator_id, .. }) => (drop_id, creator_id, Kind::Draw),
@@ -416,16 +419,11 @@ fn due_reminders(
     }
     let mut reminders = Vec::new();
     for drop in starting {
-        let is_due = match drop.has_room() {
-            true => drop.room_opens_at() <= now,
-            false => drop.starts_at.since_ms(drop.created_at) > DAY_MS,
-        };
-        let last = messaging::broadcast(view, drop.id, Kind::Reminder)?;
-        if last.is_some_and(|last| !last.is_of_earlier_start(drop.starts_at)) {
+        if own_broadcast(view, &drop, Kind::Reminder, now)?.is_some() {
             leads.remember(&drop, Kind::Reminder);
             continue;
         }
-        if !is_due {
+        if !publication::is_reminder_due(view, &drop, now)? {
             continue;
         }
         // Without this, the drop of a disabled creator would cause a command at every search.

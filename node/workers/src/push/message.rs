@@ -12,12 +12,14 @@ use livedrop_texts::{Language, TimeStyle, t, text};
 use serde_json::{Value, json};
 
 use crate::announcements::Subject;
-use crate::creator_alerts;
 use crate::mail::line_label;
 use crate::wording::{Prices, drop_name, moment};
+use crate::{creator_alerts, publication};
 
 /// The longest list of items, in characters. A push service takes 4 KB.
 const BODY_MAX: usize = 500;
+/// How long a publication is news.
+const ANNOUNCED_MS: u64 = 48 * HOUR_MS;
 
 /// The same for all devices whose owners read one language.
 pub struct Message {
@@ -61,6 +63,9 @@ impl Message {
                 (say("news-room"), say("push-join-until").with("time", moment(drop.starts_at)), "high")
             }
             Kind::Reminder => (say("news-soon"), format!("{} · {price}", moment(drop.starts_at)).into(), "normal"),
+            Kind::Published => {
+                (say("push-published"), format!("{} · {price}", moment(drop.starts_at)).into(), "normal")
+            }
             Kind::SoldOut => (say("push-sold-out"), t("push-sold-out-text").into(), "low"),
             _ if drop.awaits_draw() => {
                 let closes = moment(end_of_sale(&drop));
@@ -164,6 +169,9 @@ pub fn relevance(drop: &Drop, broadcast: &Broadcast, now: Timestamp) -> Relevanc
         // After a move to another day, there is another one on the day before.
         Kind::Reminder if drop.phase == Phase::Scheduled && !broadcast.is_of_earlier_start(drop.starts_at) => {
             (true, drop.starts_at)
+        }
+        Kind::Published if drop.phase == Phase::Scheduled && drop.options.unannounced.is_none() => {
+            (true, publication::announcement_ends_at(drop).min(begun_at.after_ms(ANNOUNCED_MS)))
         }
         Kind::Draw => {
             let Some(draw) = &drop.draw else { return Relevance::Over };

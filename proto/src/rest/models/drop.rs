@@ -39,6 +39,9 @@ pub struct NewDrop {
     /// The item whose picture stands for the drop on its page, on cards and in link previews.
     #[schema(max_length = 64)]
     pub cover_sku: Option<String>,
+    /// `false`: followers get no email about the publication. They are still told of the opening of a scheduled drop,
+    /// and reminded of it. By default they get its description and photos.
+    pub announce: Option<bool>,
     /// `true`: an order can have several lines, which integrations must then read from its `lines`.
     pub cart: Option<bool>,
     /// In the past or absent: live at once. A time may name a time zone instead of an offset, such as
@@ -175,6 +178,8 @@ pub struct ChangeDrop {
     /// An empty text removes it.
     #[schema(max_length = 64)]
     pub cover_sku: Option<String>,
+    /// `false` stops the announcement of a scheduled drop, as far as it is not sent yet. `true` does not start one.
+    pub announce: Option<bool>,
     /// Whether an order can have several lines.
     pub cart: Option<bool>,
     /// `drop_items` that have only a sku and a stock.
@@ -270,6 +275,8 @@ pub struct Drop {
     pub cover_url: Option<String>,
     /// `pic_…`, if `cover_url` is an uploaded picture, for its other sizes.
     pub cover_picture_id: Option<String>,
+    /// `false` if the creator has chosen not to announce it to followers; otherwise absent.
+    pub announce: Option<bool>,
     /// `true` if an order can have several lines; absent otherwise.
     pub cart: Option<bool>,
     /// `usr_…`
@@ -493,6 +500,7 @@ drop_options! {
         title: String,
         description: String,
         cover_sku: String,
+        announce: bool,
         cart: bool,
         waiting_room: bool,
         share_per_source: bool,

@@ -18,6 +18,7 @@ mod define;
 
 mod accounts;
 mod admin;
+mod audience;
 mod cluster;
 mod connect;
 mod creators;
@@ -47,6 +48,7 @@ mod webhooks;
 
 pub use accounts::*;
 pub use admin::*;
+pub use audience::*;
 pub use cluster::*;
 pub use connect::*;
 pub use creators::*;
@@ -112,6 +114,7 @@ pub fn signatures() -> impl Iterator<Item = &'static Signature> {
     let areas = [
         accounts::SIGNATURES,
         admin::SIGNATURES,
+        audience::SIGNATURES,
         cluster::SIGNATURES,
         connect::SIGNATURES,
         creators::SIGNATURES,

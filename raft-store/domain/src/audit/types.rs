@@ -127,6 +127,7 @@ actions! {
     86 ReportUpheld "abuse_report.taken_down",
     87 OrderWithdrawn "order.withdrawn",
     88 WithdrawalRevoked "order.withdrawal_revoked",
+    94 EmailSharingSet "creator.email_sharing_set",
     100 ShipmentCorrected "order.shipment_corrected",
     101 ShipmentUndone "order.shipment_undone",
     102 AddressCorrected "order.address_corrected",

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use super::hold::reset_stock_alerts;
+use super::hold::{event_items, reset_stock_alerts};
 use super::schedule::items_are_well_formed;
 use super::{
-    AddItems, ChangeKind, Drop, Event, ITEMS_MAX, ItemTerms, Rejection, Reply, Stage, early, item_terms, ledger,
+    AddItems, ChangeKind, Drop, Event, ITEMS_MAX, ItemTerms, Phase, Rejection, Reply, Stage, early, item_terms, ledger,
     of_creator, table,
 };
 use crate::error::ensure;
@@ -16,7 +16,8 @@ use crate::{ApplyError, Entry, Feature, connect};
 /// ledger refer to. Products that are drafts are published.
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `BadField`, `TooManyItems`, `SkuTaken`, `ItemLimit`, those of
-/// [`item_terms::check`], `connect::Inactive`, `BadEarlyAccess`. Emits `Edited`, and `Restocked` if it was sold out.
+/// [`item_terms::check`], `connect::Inactive`, `BadEarlyAccess`. Emits `Edited`, and `Restocked` if the new units
+/// can be bought at once; before state version 6 only if it was sold out.
 pub(super) fn add_items(tx: &mut Tx, entry: &Entry, command: AddItems) -> Result<Reply, ApplyError> {
     let AddItems { drop_id, creator_id, items, mut terms, seller_terms, .. } = command;
     let before = of_creator(tx, drop_id, creator_id)?;
@@ -52,6 +53,12 @@ pub(super) fn add_items(tx: &mut Tx, entry: &Entry, command: AddItems) -> Result
     let (starts_at, ends_at, per_customer_limit, hold_ms) = (None, None, None, None);
     let items = Some(stock.0[first..].to_vec());
     tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });
+    let has_new_units = stock.0[first..].iter().any(|item| item.available > 0);
+    // `reset_stock_alerts` emits this event for a drop that was sold out.
+    let is_selling = drop.phase == Phase::Live && !drop.sold_out && !drop.awaits_draw();
+    if has_new_units && is_selling && Feature::PublicationNews.is_active(tx)? {
+        tx.emit(Event::Restocked { drop_id, creator_id, items: event_items(tx, &stock.0) });
+    }
     super::reconsider_shares(tx, drop_id)?;
     reset_stock_alerts(tx, entry, &drop, drop.for_sale(&stock))?;
     Ok(Reply::Changed(table::get(tx, drop_id)?.unwrap_or(drop), stock))

@@ -227,6 +227,13 @@ drop_options! {
         changes_while_selling: false,
         is_valid: |_| true,
     }
+    /// Whether followers get no email about its publication.
+    #[n(14)]
+    unannounced: bool {
+        feature: Feature::PublicationNews,
+        changes_while_selling: true,
+        is_valid: |_| true,
+    }
 }
 
 /// When an option can be set.

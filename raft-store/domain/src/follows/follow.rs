@@ -22,7 +22,7 @@ pub(crate) fn follow(tx: &mut Tx, entry: &Entry, command: &Follow) -> Result<Rep
     let is_limited = own.following >= accounts::GUEST_FOLLOWING_MAX && accounts::is_unconfirmed_guest(tx, follower_id)?;
     ensure(!is_limited, accounts::Rejection::Guest)?;
     // No rejections from here on.
-    let edge = Edge { at: entry.now, index: entry.index };
+    let edge = Edge { at: entry.now, index: entry.index, email_shared_at: None };
     table::put(tx, follower_id, creator_id, edge)?;
     own.following += 1;
     table::put_counts(tx, follower_id, own);
@@ -100,7 +100,7 @@ pub(super) fn import(tx: &mut Tx, entry: &Entry, command: &Import) -> Result<Rep
     ensure(followers.len() <= IMPORT_MAX, Rejection::BadField)?;
     ensure(is_creator(tx, *creator_id)?, Rejection::CreatorNotFound)?;
     // No rejections from here on.
-    let edge = Edge { at: entry.now, index: entry.index };
+    let edge = Edge { at: entry.now, index: entry.index, email_shared_at: None };
     let (mut added, mut already, mut unknown, mut refused) = (0_u32, 0, 0, 0);
     for follower in followers {
         if follower == creator_id {
@@ -150,7 +150,8 @@ mod tests {
     fn following_again_changes_nothing() {
         let mut machine = Machine::with_creator();
         let first = follow(&mut machine, 7, 1);
-        let (follower, since) = (AccountId::from_u128(7), Edge { at: machine.now, index: machine.index });
+        let (follower, since) =
+            (AccountId::from_u128(7), Edge { at: machine.now, index: machine.index, email_shared_at: None });
         machine.now.0 += 5;
         assert_eq!(follow(&mut machine, 7, 1), first, "the existing row");
         assert_eq!(machine.event_count("Followed"), 1);

@@ -14,6 +14,9 @@ pub enum Command {
     Unfollow(#[n(0)] Unfollow),
     #[n(2)]
     Import(#[n(0)] Import),
+    /// Since state version 6.
+    #[n(3)]
+    ShareEmail(#[n(0)] ShareEmail),
 }
 
 /// Subscribes an account to the events of a creator.
@@ -31,6 +34,17 @@ pub struct Unfollow {
     pub follower_id: AccountId,
     #[n(1)]
     pub creator_id: AccountId,
+}
+
+/// Lets a creator see the email address of an account, which follows them from then on, or takes that back.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ShareEmail {
+    #[n(0)]
+    pub follower_id: AccountId,
+    #[n(1)]
+    pub creator_id: AccountId,
+    #[n(2)]
+    pub is_shared: bool,
 }
 
 /// Imports followers from elsewhere: at most [`super::IMPORT_MAX`].
@@ -72,6 +86,10 @@ replies! {
     Follows:
     Follow(Follow) -> Edge { Reply::Followed(edge) => edge }
     Unfollow(Unfollow) -> () { Reply::Unfollowed => () }
+    ShareEmail(ShareEmail) -> Option<Edge> {
+        Reply::Followed(edge) => Some(edge),
+        Reply::Unfollowed => None,
+    }
     Import(Import) -> ImportCounts {
         Reply::Imported { added, already, unknown, refused } => ImportCounts { added, already, unknown, refused },
     }
@@ -97,7 +115,7 @@ pub enum Rejection {
     /// The account follows the maximum number of creators: [`super::FOLLOWING_MAX`].
     #[n(2)]
     TooMany,
-    /// Too many followers in one command.
+    /// Too many followers in one command, or the state version does not know the command.
     #[n(3)]
     BadField,
 }

@@ -11,13 +11,15 @@
 mod follow;
 mod history;
 mod messages;
+mod share_email;
 mod table;
 mod types;
 
 pub(crate) use follow::{follow, forget, unfollow};
 pub use history::{FollowerDay, days, newest_followers};
 pub(crate) use history::{forget_history, time_key_of_row};
-pub use messages::{Command, Event, Follow, Import, ImportCounts, Rejection, Reply, Unfollow};
+pub use messages::{Command, Event, Follow, Import, ImportCounts, Rejection, Reply, ShareEmail, Unfollow};
+pub(crate) use share_email::stop_sharing_email;
 pub(crate) use table::{all_counts, all_followers, all_following};
 pub use table::{counts, edge, followers, following, position};
 pub use types::{Counts, Edge, FOLLOWING_MAX, IMPORT_MAX};
@@ -30,5 +32,6 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::Follow(command) => follow::follow(tx, entry, &command),
         Command::Unfollow(command) => follow::unfollow(tx, entry, &command),
         Command::Import(command) => follow::import(tx, entry, &command),
+        Command::ShareEmail(command) => share_email::share_email(tx, entry, &command),
     }
 }

@@ -33,12 +33,16 @@ pub(crate) fn apply_to_account(
 }
 
 /// Forgets what a stranger may have left in a guest or an unconfirmed account that the reader of its mail gets: shipping
-/// addresses to offer, declines and unpaid holds. A guest also loses its devices and mail settings. If its address was
+/// addresses to offer, declines, unpaid holds, and consents to show an unconfirmed address to creators.
+/// A guest also loses its devices and mail settings. If its address was
 /// confirmed, it got news and stays unsubscribed from them. Otherwise it unfollows everybody: the reader has not asked for
 /// those mails. Does nothing for other accounts.
 pub(super) fn hand_over(tx: &mut Tx, entry: &Entry, before: &Account) -> Result<(), ApplyError> {
     if before.is_guest() || before.email_verified_at.is_none() {
         orders::record_hand_over(tx, entry, before)?;
+    }
+    if before.email_verified_at.is_none() {
+        follows::stop_sharing_email(tx, before.id)?;
     }
     if before.is_guest() {
         let mut channels = super::Channels::default();

@@ -42,7 +42,7 @@ fn wants_news(view: &dyn View, account: AccountId, broadcast: &Broadcast) -> Res
     let kind = match broadcast.kind {
         // No news of a creator: the account has entered.
         Kind::Draw => return Ok(true),
-        Kind::Reminder => notifications::Kind::DropScheduled,
+        Kind::Reminder | Kind::Published => notifications::Kind::DropScheduled,
         Kind::SoldOut => notifications::Kind::DropSoldOut,
         _ => notifications::Kind::DropLive,
     };

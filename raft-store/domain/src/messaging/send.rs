@@ -16,7 +16,7 @@ const URGENT_TRIES: u32 = 3;
 /// Creates the mails and broadcasts that follow from events, and advances the cursor. Skips what exists, so that two
 /// leaders create each once; news of disabled creators; and the end of a sale without a word about its opening. Entrants
 /// hear of a draw also if its creator is disabled, and a broadcast about one begins anew once they have heard of it: who
-/// knows of the closing must also hear of a failure. A reminder begins anew if the drop was moved to another day since.
+/// knows of the closing must also hear of a failure. A reminder begins anew once it is outdated.
 ///
 /// Rejects, in this order: `BadField`, `Stale`.
 pub(super) fn enqueue(tx: &mut Tx, entry: &Entry, command: Enqueue) -> Result<Reply, ApplyError> {
@@ -50,12 +50,15 @@ fn add_broadcast(tx: &mut Tx, entry: &Entry, new: NewBroadcast) -> Result<(), Fa
         return creator_alerts::raise(tx, entry, drop_id, kind);
     }
     let before = table::broadcast(tx, drop_id, kind)?;
-    let starts_at = drops::get(tx, drop_id)?.map(|drop| drop.starts_at).unwrap_or_default();
+    let is_outdated = match (&before, drops::get(tx, drop_id)?) {
+        (Some(before), Some(drop)) => before.is_outdated(tx, &drop, entry.now)?,
+        _ => false,
+    };
     let results_at = if kind == Kind::Draw { draws::get(tx, drop_id)?.and_then(|draw| draw.results_at) } else { None };
     let is_known = |before: &Broadcast| match kind {
         // Each entrant who did not win causes a command, but they share one broadcast.
         Kind::Draw => results_at.map_or(before.mail == Progress::default(), |at| before.created_at >= at),
-        _ => !before.is_of_earlier_start(starts_at),
+        _ => !is_outdated,
     };
     let is_needless = before.as_ref().is_some_and(is_known)
         || kind != Kind::Draw && accounts::is_disabled(tx, creator_id)?
@@ -245,6 +248,25 @@ mod tests {
             machine.run(drops::Command::Edit(edit)).expect("it has not started");
             machine.announce(Kind::Reminder);
             assert_eq!(machine.broadcast(Kind::Reminder).created_at == machine.now, begins_anew, "{moved_ms} ms");
+        }
+    }
+
+    #[test]
+    fn reminder_begins_anew_once_when_the_waiting_room_opens() {
+        for (version, begins_anew) in [(5, false), (6, true)] {
+            let mut machine = Machine::with_product();
+            machine.run(crate::members::ActivateVersion { version }).expect("it is supported");
+            let options = drops::DropOptions::default().waiting_room(Some(true));
+            let planned = drops::Schedule { starts_at: Some(machine.now.after_ms(DAY_MS)), options, ..drop(1) };
+            machine.run(planned).expect("the creator is allowed");
+            machine.announce(Kind::Reminder);
+            machine.now.0 += DAY_MS - drops::ROOM_MS;
+            let opened_at = machine.now;
+            for _ in 0..2 {
+                machine.announce(Kind::Reminder);
+                assert_eq!(machine.broadcast(Kind::Reminder).created_at == opened_at, begins_anew, "{version}");
+                machine.now.0 += 5;
+            }
         }
     }
 

@@ -5,9 +5,12 @@ use std::fmt;
 use minicbor::{Decode, Encode};
 
 use crate::accounts::{Account, FORMER_EMAIL_MS};
+use crate::drops::Drop;
 use crate::notifications::Reason;
 use crate::shipping::SealedAddress;
-use crate::{AccountId, DAY_MS, DropId, Entry, InvitationId, MailId, OrderId, ReportId, Timestamp};
+use crate::{
+    AccountId, DAY_MS, DropId, Entry, FatalError, Feature, InvitationId, MailId, OrderId, ReportId, Timestamp, View,
+};
 
 /// The maximum number of mails, broadcasts, results and invitations in one command, each.
 pub const BATCH_MAX: usize = 250;
@@ -136,11 +139,14 @@ pub enum Kind {
     /// To the buyer: the seller has swapped units for another item. Since state version 6.
     #[n(35)]
     Swapped,
+    /// A drop was published, and opens later. Since state version 6.
+    #[n(40)]
+    Published = 40,
 }
 
 impl Kind {
     /// By number.
-    pub const ALL: [Kind; 36] = [
+    pub const ALL: [Kind; 37] = [
         Kind::VerifyEmail,
         Kind::ResetPassword,
         Kind::SignInCode,
@@ -177,6 +183,7 @@ impl Kind {
         Kind::Payout,
         Kind::Update,
         Kind::Swapped,
+        Kind::Published,
     ];
 
     /// The values of [`Mail::urgency`] in the order of sending. They are stored, so a new one cannot renumber the others.
@@ -198,6 +205,7 @@ impl Kind {
             Kind::Refunded => "refunded",
             Kind::Opening => "opening",
             Kind::Reminder => "reminder",
+            Kind::Published => "published",
             Kind::SoldOut => "sold_out",
             Kind::Invitation => "invitation",
             Kind::NewEmail => "new_email",
@@ -237,7 +245,7 @@ impl Kind {
             Kind::EmailChanged | Kind::SignInChanged => 0,
             Kind::PaymentAccount | Kind::Dispute | Kind::Payout => 1,
             Kind::Delayed | Kind::Update => 4,
-            Kind::Rerun => 3,
+            Kind::Rerun | Kind::Published => 3,
             Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue => 1,
             Kind::VerifyEmail | Kind::WaitlistOffer => 1,
             Kind::Takedown | Kind::Restored | Kind::SellerDecision => 1,
@@ -276,13 +284,13 @@ impl Kind {
     pub fn is_optional(self, channel: Channel) -> bool {
         match channel {
             Channel::Mail => (Kind::WaitlistOffer..=Kind::Reminder).contains(&self) || self == Kind::Draw,
-            Channel::Push => self.is_broadcast() && self != Kind::Draw,
+            Channel::Push => (Kind::Opening..=Kind::SoldOut).contains(&self),
         }
     }
 
     /// Whether it is one broadcast, and not a mail to each.
     pub(super) fn is_broadcast(self) -> bool {
-        (Kind::Opening..=Kind::SoldOut).contains(&self) || self == Kind::Draw
+        (Kind::Opening..=Kind::SoldOut).contains(&self) || matches!(self, Kind::Draw | Kind::Published)
     }
 
     /// Kinds from 32 on have none, so they cannot be switched off.
@@ -493,6 +501,8 @@ impl Channels {
             Channel::Mail => self.mail_off,
             Channel::Push => self.push_off,
         };
+        // One setting covers all news of drops that are still to open, so those who have unsubscribed stay so.
+        let kind = if kind == Kind::Published { Kind::Reminder } else { kind };
         off & kind.bit() == 0
     }
 }
@@ -518,7 +528,7 @@ impl Device {
 }
 
 /// One message for all followers of a creator, or for all entrants of a draw. One for each drop and kind, ever; only that
-/// of a draw begins anew when there is more to say, and a reminder when the drop opens on another day.
+/// of a draw begins anew when there is more to say, and a reminder once it is outdated.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Broadcast {
     #[n(0)]
@@ -553,6 +563,14 @@ impl Broadcast {
     /// Whether it is a reminder of an earlier start: the drop, which opens at `starts_at`, was moved by more than a day.
     pub fn is_of_earlier_start(&self, starts_at: Timestamp) -> bool {
         self.kind == Kind::Reminder && starts_at.since_ms(self.created_at) > REMINDED_MS
+    }
+
+    /// Whether it is a reminder that another one replaces: that of a new day, or since state version 6 that of the waiting
+    /// room, which has opened since.
+    pub fn is_outdated(&self, view: &dyn View, drop: &Drop, now: Timestamp) -> Result<bool, FatalError> {
+        let has_room_opened = drop.has_room() && self.created_at < drop.room_opens_at() && drop.room_opens_at() <= now;
+        Ok(self.is_of_earlier_start(drop.starts_at)
+            || self.kind == Kind::Reminder && has_room_opened && Feature::PublicationNews.is_active(view)?)
     }
 
     /// Whether followers are left to be taken, or ranges to be reported.
@@ -658,6 +676,8 @@ mod tests {
         let channels = Channels { mail_off: 1 << 7, ..Channels::default() };
         assert!(!channels.wants(Channel::Mail, Kind::Opening) && channels.wants(Channel::Push, Kind::Opening));
         assert!(channels.wants(Channel::Mail, Kind::Reminder));
+        let unsubscribed = Channels { mail_off: Kind::Reminder.bit(), ..Channels::default() };
+        assert!(channels.wants(Channel::Mail, Kind::Published) && !unsubscribed.wants(Channel::Mail, Kind::Published));
     }
 
     #[test]

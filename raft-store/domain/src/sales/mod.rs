@@ -1,11 +1,12 @@
-//! Paid orders by creator and by drop: lists by status, their lengths, sums by day and by item, and the order of
-//! their last changes. Since state version 4.
+//! Paid orders by creator and by drop: lists by status, their lengths, sums by day, item and customer, and the
+//! order of their last changes. Since state version 4.
 //!
-//! All rows are derived from orders and payments, and have no personal data. Commands only note which paid orders they
+//! All rows are derived from orders and payments, and have no names or addresses. Commands only note which paid orders they
 //! have changed, and [`update`] writes the rows once, at the end of the log entry. An unpaid order has none.
 
 mod backfill;
 mod buyers;
+mod customers;
 mod items;
 mod renamed;
 mod table;
@@ -19,6 +20,7 @@ mod update;
 pub use backfill::is_complete;
 pub(crate) use backfill::{backfill, needs_backfill, skip_backfill_if_empty};
 pub(crate) use buyers::{continue_with_buyer, has_changed_buyers};
+pub use customers::{Customer, Spent, customers, has_all_customers};
 pub use items::{ItemSales, by_item};
 pub(crate) use renamed::{continue_with_drop, has_renamed_drops};
 pub(crate) use table::stored_rows;

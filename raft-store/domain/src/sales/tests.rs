@@ -179,3 +179,28 @@ fn orders_from_before_state_version_4_are_backfilled() {
     }
     assert_eq!((listed(&machine, Filter::ToShip), revenue(&machine)), (vec![5, 3, 2, 1], 5 * 4_201));
 }
+
+fn customers_of(machine: &Machine, before: Option<OrderId>) -> Vec<(AccountId, u64, u64, u64)> {
+    let found = customers(&machine.view, CREATOR, before, 100).expect("readable");
+    found.into_iter().map(|(buyer, it)| (buyer, it.orders, it.refunded_orders, it.spent[0].amount)).collect()
+}
+
+#[test]
+fn customers_have_what_they_paid_and_kept_also_before_the_upgrade() {
+    let mut machine = shop(5);
+    for (order, buyer) in [(1, 1), (2, 2), (3, 1)] {
+        machine.paid_parcel(order, buyer, 1);
+    }
+    machine.activate_latest_version();
+    // The backfill finds an older order of this customer after this one was counted.
+    refund(&mut machine, 3, request(3, None, false, Some(1_000)));
+    assert!(!has_all_customers(&machine.view).expect("readable"));
+    while scheduler::needs_backfill(&machine.view).expect("readable") {
+        machine.run(Tick::new(2).with_backfill()).expect("ticks succeed");
+    }
+    refund(&mut machine, 2, request(2, None, false, None));
+    machine.place(4, 3, 1).expect("there are enough");
+    let regular = (machine.buyer(1), 2, 0, 2 * 5_489 - 1_000);
+    assert_eq!(customers_of(&machine, None), [(machine.buyer(2), 0, 1, 0), regular]);
+    assert_eq!(customers_of(&machine, Some(OrderId::from_u128(2))), [regular]);
+}

@@ -113,7 +113,8 @@ pub struct Sale {
     /// The start of its slot, if it is picked up and not refunded in full. Since state version 5.
     #[n(9)]
     pub pickup_at: Option<Timestamp>,
-    /// What it adds to the sales of its items. Absent until it was counted. Since state version 6.
+    /// What it adds to the sales of its items. Absent until it was counted there and for its customer.
+    /// Since state version 6.
     #[n(10)]
     pub items: Option<Vec<super::ItemSales>>,
 }

@@ -3,6 +3,7 @@
 use std::collections::btree_map::Entry as MapEntry;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::customers::{Customer, CustomerKey};
 use super::{Counts, Filter, ItemSales, Mode, Sale, backfill, buyers, items, renamed, table};
 use crate::drops::{self, Drop};
 use crate::earnings::{self, DayFigures};
@@ -64,6 +65,10 @@ pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
                 sums.add(Some(&*tx), before, -1)?;
             }
             sums.add(Some(&*tx), &sale, 1)?;
+        }
+        if counts_items {
+            let counted = before.as_ref().filter(|before| before.items.is_some());
+            sums.change_customer(Some(&*tx), &order, counted, &sale)?;
         }
         if before.as_ref().is_none_or(|before| before.items != sale.items) {
             if let Some(before) = &before {
@@ -163,6 +168,25 @@ struct Sums {
     counts: BTreeMap<Vec<u8>, Counts>,
     days: BTreeMap<Vec<u8>, DayFigures>,
     items: BTreeMap<Vec<u8>, ItemSales>,
+    customers: BTreeMap<CustomerKey, ChangedCustomer>,
+}
+
+struct ChangedCustomer {
+    customer: Customer,
+    /// The first order under which the list has the customer so far.
+    listed_under: Option<OrderId>,
+}
+
+impl ChangedCustomer {
+    /// `None` for a place in the list that the customer has left.
+    fn into_rows(self, key: CustomerKey) -> Vec<(Vec<u8>, Option<Vec<u8>>)> {
+        let mut rows = vec![(key.row(), Some(codec::encode(&self.customer)))];
+        if self.listed_under != Some(self.customer.first_order_id) {
+            rows.extend(self.listed_under.map(|order| (key.in_list(order), None)));
+            rows.push((key.in_list(self.customer.first_order_id), Some(Vec::new())));
+        }
+        rows
+    }
 }
 
 impl Sums {
@@ -189,6 +213,34 @@ impl Sums {
         Ok(())
     }
 
+    /// Replaces what an order has added to its customer so far, if that differs.
+    fn change_customer(
+        &mut self,
+        stored: Option<&dyn View>,
+        order: &Order,
+        counted: Option<&Sale>,
+        sale: &Sale,
+    ) -> Result<(), FatalError> {
+        let is_confirmed = sale.is_in(Filter::Confirmed);
+        if counted.is_some_and(|counted| counted.is_in(Filter::Confirmed) == is_confirmed && counted.days == sale.days)
+        {
+            return Ok(());
+        }
+        let changed = match self.customers.entry(CustomerKey { creator: sale.creator_id, buyer: order.buyer_id }) {
+            MapEntry::Occupied(known) => known.into_mut(),
+            MapEntry::Vacant(new) => {
+                let row = stored.map(|view| new.key().read(view)).transpose()?.flatten();
+                let listed_under = row.as_ref().map(|customer| customer.first_order_id);
+                new.insert(ChangedCustomer { customer: row.unwrap_or_else(|| Customer::new(order.id)), listed_under })
+            }
+        };
+        if let Some(counted) = counted {
+            changed.customer.add(order.id, counted, -1);
+        }
+        changed.customer.add(order.id, sale, 1);
+        Ok(())
+    }
+
     /// `None` for a day on which no money has moved after all, and for an item of which nothing stays sold.
     fn into_rows(self) -> impl Iterator<Item = (Vec<u8>, Option<Vec<u8>>)> {
         let counts = self.counts.into_iter().map(|(key, counts)| (key, Some(codec::encode(&counts))));
@@ -196,6 +248,7 @@ impl Sums {
         let days = self.days.into_iter();
         counts
             .chain(items)
+            .chain(self.customers.into_iter().flat_map(|(key, changed)| changed.into_rows(key)))
             .chain(days.map(|(key, day)| (key, (day != DayFigures::default()).then(|| codec::encode(&day)))))
     }
 }
@@ -235,6 +288,9 @@ pub(crate) fn expected_rows(view: &dyn View) -> Result<Vec<Row>, FatalError> {
         rows.insert(table::sale_key(id).to_vec(), codec::encode(&sale));
         sums.add(None, &sale, 1)?;
         sums.add_items(None, &sale, 1)?;
+        if sale.items.is_some() {
+            sums.change_customer(None, &order, None, &sale)?;
+        }
     }
     rows.extend(sums.into_rows().filter_map(|(key, value)| Some((key, value?))));
     Ok(rows.into_iter().collect())

@@ -324,6 +324,10 @@ fn follow_event(command: &follows::Command, operator: Option<&OperatorIdentity>)
     match command {
         Follow(it) => event(Actor::Account(it.follower_id), Action::Followed, it.creator_id, ""),
         Unfollow(it) => event(Actor::Account(it.follower_id), Action::Unfollowed, it.creator_id, ""),
+        ShareEmail(it) => {
+            let consent = format!("shared={}", it.is_shared);
+            event(Actor::Account(it.follower_id), Action::EmailSharingSet, it.creator_id, consent)
+        }
         Import(it) => {
             let count = format!("followers={}", it.followers.len());
             event(operator_actor(operator), Action::FollowersImported, it.creator_id, count)

@@ -68,6 +68,7 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Webhooks(command) => webhook_actor(command),
         Command::Follows(follows::Command::Follow(it)) => Some(it.follower_id),
         Command::Follows(follows::Command::Unfollow(it)) => Some(it.follower_id),
+        Command::Follows(follows::Command::ShareEmail(it)) => Some(it.follower_id),
         Command::Notifications(notifications::Command::MarkRead(it)) => Some(it.account_id),
         Command::Notifications(notifications::Command::SetPreferences(it)) => Some(it.account_id),
         Command::Shipping(shipping::Command::SetAddress(it)) => Some(it.buyer_id),

@@ -33,6 +33,9 @@ pub(super) fn check(tx: &Tx, command: &Command) -> Result<(), ApplyError> {
         Command::Follows(follows::Command::Follow(it)) => {
             ensure(!sellers::is_creator_hidden(tx, it.creator_id)?, follows::Rejection::CreatorNotFound)
         }
+        Command::Follows(follows::Command::ShareEmail(it)) if it.is_shared => {
+            ensure(!sellers::is_creator_hidden(tx, it.creator_id)?, follows::Rejection::CreatorNotFound)
+        }
         Command::Handles(handles::Command::Set(it)) => ensure_may_choose_handle(tx, it),
         _ => Ok(()),
     }

@@ -5,6 +5,7 @@ use livedrop_domain::follows::{self, Counts, Edge, Follow, Unfollow};
 use livedrop_domain::notifications::{self, Inbox, KINDS, Kind, MarkRead, Notification, SetPreferences};
 use livedrop_domain::{Command, Event, Rejection, Reply, drops};
 
+use crate::golden::file::check;
 use crate::golden::values::{BUYER, CREATOR, DROP, NOW, VERSION};
 
 pub fn commands() -> Vec<Command> {
@@ -13,6 +14,7 @@ pub fn commands() -> Vec<Command> {
         follows::Command::Follow(follow()).into(),
         follows::Command::Unfollow(Unfollow { follower_id, creator_id }).into(),
         follows::Command::Import(follows::Import { creator_id, followers: vec![BUYER, CREATOR] }).into(),
+        follows::Command::ShareEmail(follows::ShareEmail { follower_id, creator_id, is_shared: true }).into(),
         notifications::Command::MarkRead(mark_read()).into(),
         notifications::Command::SetPreferences(set_preferences()).into(),
     ]
@@ -79,7 +81,7 @@ pub fn set_preferences() -> SetPreferences {
 }
 
 pub fn edge() -> Edge {
-    Edge { at: NOW, index: VERSION }
+    Edge { at: NOW, index: VERSION, email_shared_at: None }
 }
 
 pub fn counts() -> Counts {
@@ -92,4 +94,10 @@ pub fn notification() -> Notification {
 
 pub fn inbox() -> Inbox {
     Inbox { read_through: Some((VERSION, 2)), muted: vec![CREATOR], disabled_kinds: vec![Kind::DropLowStock] }
+}
+
+#[test]
+fn shared_email_and_unannounced_drop_keep_their_bytes() {
+    check("edges-with-a-shared-email.txt", vec![("edge", Edge { email_shared_at: Some(NOW), ..edge() })]);
+    check("drop-options-unannounced.txt", vec![("options", drops::DropOptions::default().unannounced(Some(true)))]);
 }

@@ -172,3 +172,12 @@ fn given_up_units_and_sales_by_item_keep_their_bytes() {
     let own = machine.view.0.into_iter().filter(|(key, _)| prefixes.contains(&key[0]));
     check_bytes("rows-of-item-sales.txt", own.map(|(key, value)| (hex(&key), value)).collect());
 }
+
+#[test]
+fn customers_keep_their_bytes() {
+    let mut machine = Machine::with_parcels(5);
+    machine.paid_parcel(1, 1, 2);
+    let prefixes = [keys::CUSTOMER, keys::CUSTOMER_BY_FIRST_ORDER];
+    let own = machine.view.0.into_iter().filter(|(key, _)| prefixes.contains(&key[0]));
+    check_bytes("rows-of-customers.txt", own.map(|(key, value)| (hex(&key), value)).collect());
+}

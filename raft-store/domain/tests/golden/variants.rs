@@ -92,6 +92,7 @@ variants! { commands of Command:
     Command::Follows(follows::Command::Follow(_)) => "follows::Follow",
     Command::Follows(follows::Command::Unfollow(_)) => "follows::Unfollow",
     Command::Follows(follows::Command::Import(_)) => "follows::Import",
+    Command::Follows(follows::Command::ShareEmail(_)) => "follows::ShareEmail",
     Command::Notifications(notifications::Command::MarkRead(_)) => "notifications::MarkRead",
     Command::Notifications(notifications::Command::SetPreferences(_)) => "notifications::SetPreferences",
     Command::Waitlist(waitlist::Command::Join(_)) => "waitlist::Join",

@@ -186,6 +186,7 @@ fn any_schedule() -> impl Strategy<Value = drops::Schedule> {
                 drop.options.title = Some("Winter kiln".into());
                 drop.options.description = Some("Fired with wood.\nEach piece is different.".into());
                 drop.options.cover_sku = Some("s".into());
+                drop.options.unannounced = Some(true);
             }
             _ => {}
         }

@@ -303,11 +303,11 @@ pub async fn alerts(
     let id = parse_id(&id)?;
     let get = |view: &dyn View| {
         let mut counts = Vec::new();
-        for kind in [Kind::Reminder, Kind::Opening, Kind::SoldOut] {
+        for kind in [Kind::Published, Kind::Reminder, Kind::Opening, Kind::SoldOut] {
             let Some(broadcast) = messaging::broadcast(view, id, kind)? else { continue };
             for (channel, name) in [(Channel::Mail, "mail"), (Channel::Push, "push")] {
                 let progress = broadcast.progress(channel);
-                if kind.is_optional(channel) {
+                if kind != Kind::SoldOut || channel == Channel::Push {
                     counts.push(api::AlertCounts {
                         kind: kind.name().to_owned(),
                         channel: name.to_owned(),

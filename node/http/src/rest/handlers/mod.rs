@@ -7,6 +7,7 @@ pub mod abuse_reports;
 pub mod accounts;
 pub mod admin;
 pub mod api_keys;
+pub mod audience;
 pub mod catalog;
 pub mod connect;
 pub mod creators;

@@ -44,7 +44,7 @@ fn untyped<T>(
 }
 
 /// The parts of the document by their names.
-static PARTS: [(&str, Read); 22] = [
+static PARTS: [(&str, Read); 23] = [
     ("account", |call| untyped(accounts::me(call.state(), call.caller(), HeaderMap::new()))),
     ("sessions", |call| untyped(own_account::sessions(call.state(), call.caller(), HeaderMap::new()))),
     ("api_keys", |call| untyped(api_keys::list(call.state(), call.caller(), HeaderMap::new()))),
@@ -54,6 +54,9 @@ static PARTS: [(&str, Read); 22] = [
     ("notification_preferences", |call| untyped(inbox::preferences(call.state(), call.caller(), HeaderMap::new()))),
     ("following", |call| {
         untyped(async move { follows::following(call.state(), call.caller(), call.page().await?).await })
+    }),
+    ("email_shares", |call| {
+        untyped(super::audience::email_shares::list(call.state(), call.caller(), HeaderMap::new()))
     }),
     ("notifications", |call| {
         untyped(async move { inbox::list(call.state(), call.caller(), call.page().await?).await })
@@ -86,7 +89,7 @@ static PARTS: [(&str, Read); 22] = [
     ("webhook_endpoints", |call| untyped(webhooks::list(call.state(), call.seller(), call.caller(), HeaderMap::new()))),
 ];
 /// The number of parts that every account has. The others are those of creators.
-const PARTS_OF_ALL: usize = 10;
+const PARTS_OF_ALL: usize = 11;
 
 /// Download the caller's data.
 pub async fn read(State(state): State<AppState>, caller: Caller) -> Result<ApiResponse<serde_json::Value>, Problem> {

@@ -1,18 +1,16 @@
-//! A creator's own followers: who they are, and their number over time.
+//! A creator's own followers: their order in lists, and their number over time.
 
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::follows::{self, FollowerDay};
-use livedrop_domain::{AccountId, Timestamp, View, accounts};
+use livedrop_domain::{AccountId, Timestamp, View};
 use livedrop_proto::input::format_day;
-use livedrop_proto::rest::follows::Followed;
+use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::studio::{self as api, HISTORY_DAYS_MAX};
-use livedrop_proto::rest::{self, Consistency};
-use livedrop_schema::format;
 
 use crate::rest::body::Params;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::pagination::{Cursor, Paged};
+use crate::rest::pagination::Cursor;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, consistency};
@@ -21,7 +19,7 @@ const HISTORY_DAYS_DEFAULT: u32 = 30;
 
 /// The last follower of a page, and since when it follows.
 #[derive(Clone, Copy)]
-pub struct FollowerCursor(Timestamp, AccountId);
+pub struct FollowerCursor(pub Timestamp, pub AccountId);
 
 impl Cursor for FollowerCursor {
     const KIND: u8 = b'F';
@@ -34,31 +32,6 @@ impl Cursor for FollowerCursor {
         let (at, id) = bytes.split_first_chunk()?;
         Some(FollowerCursor(Timestamp(u64::from_be_bytes(*at)), AccountId::from_bytes(id.try_into().ok()?)))
     }
-}
-
-/// List the caller's followers, newest first.
-pub async fn list(
-    State(state): State<AppState>,
-    Seller(creator): Seller,
-    paged: Paged<FollowerCursor>,
-) -> Result<ApiResponse<rest::List<Followed>>, Problem> {
-    let (after, limit) = (paged.request.after.map(|FollowerCursor(at, id)| (at, id)), paged.request.limit);
-    let get = |view: &dyn View| {
-        let found = follows::newest_followers(view, creator, after, limit + 1)?;
-        let next = (found.len() > limit).then(|| found[limit - 1]).map(|(at, id)| FollowerCursor(at, id));
-        let mut items = Vec::new();
-        for (at, id) in found.into_iter().take(limit) {
-            // What a closed account follows is deleted some time later.
-            if let Some(account) = accounts::get(view, id)?.filter(|account| account.closed_at.is_none()) {
-                let display_name = Some(account.display_name);
-                items.push(Followed { id: id.to_string(), display_name, followed_at: format::time(at) });
-            }
-        }
-        Ok((items, next))
-    };
-    let read = paged.read(&state, get).await?;
-    let (items, next) = read.value;
-    Ok(paged.respond_until(items, next).at(read.index))
 }
 
 /// Read the number of the caller's followers by day.

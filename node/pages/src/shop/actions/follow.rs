@@ -21,13 +21,16 @@ use crate::shop::sign_in::NextParams;
 pub struct Follow {
     creator_id: String,
     pub next: String,
+    /// Whether the visitor has agreed that the creator sees their email address.
+    #[serde(default)]
+    shares_email: bool,
 }
 
 impl Follow {
     fn new(creator_id: String, NextParams { next }: NextParams) -> Self {
         let next =
             next.map_or_else(|| format!("/creators/{creator_id}"), |next| local_redirect(Some(&next)).to_owned());
-        Follow { creator_id, next }
+        Follow { creator_id, next, shares_email: false }
     }
 
     fn page_url(&self) -> String {
@@ -68,7 +71,8 @@ async fn render(context: &RequestContext, follow: &Follow, prompt: Prompt) -> Re
 }
 
 pub async fn follow(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
-    let follow = Follow::new(id, form.fields.parse()?);
+    let shares_email = form.fields.field("share_email").is_some();
+    let follow = Follow { shares_email, ..Follow::new(id, form.fields.parse()?) };
     if context.account().is_none() {
         // No account is created for following nobody.
         context.api().get(op::ReadCreator::new(&follow.creator_id)).await?;
@@ -84,7 +88,11 @@ pub async fn follow(context: RequestContext, Path(id): Path<String>, form: Publi
 pub async fn carry_out(context: &RequestContext, follow: &Follow) -> Result<Page, PageError> {
     let account = context.require_account()?;
     if account.id != follow.creator_id {
-        context.api().request(op::Follow::new(&follow.creator_id)).execute().await?;
+        if follow.shares_email {
+            context.api().request(op::ShareEmail::new(&follow.creator_id)).execute().await?;
+        } else {
+            context.api().request(op::Follow::new(&follow.creator_id)).execute().await?;
+        }
     }
     if account.is_guest() && account.email_verified_at.is_none() {
         request_confirmation(context).await;
@@ -100,5 +108,15 @@ pub async fn unfollow(
 ) -> Result<Page, PageError> {
     context.require_account()?;
     context.api().request(op::Unfollow::new(&id)).execute().await?;
+    Ok(Page::redirect(&Follow::new(id, form).next))
+}
+
+pub async fn stop_sharing_email(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Form(form): Form<NextParams>,
+) -> Result<Page, PageError> {
+    context.require_account()?;
+    context.api().request(op::StopSharingEmail::new(&id)).execute().await?;
     Ok(Page::redirect(&Follow::new(id, form).next))
 }

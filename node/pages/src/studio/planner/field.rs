@@ -93,6 +93,11 @@ fields! {
         send: |checker, options| options.cover_sku = checker.given(Field::Cover).map(str::to_owned),
         remove: Some(|options| options.cover_sku = Some(String::new())),
     }
+    /// `off` if followers get no email about the publication of a new drop.
+    Announce = "announce" {
+        initial: "on",
+        send: |checker, options| options.announce = checker.form.is(Field::Announce, "off").then_some(false),
+    }
     /// `on` or `off` where that differs from the rule that a drop with several items has a cart.
     Cart = "cart" { stored: unusual_cart }
     /// `on` for a timed edition.

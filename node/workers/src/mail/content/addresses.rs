@@ -22,9 +22,11 @@ pub(super) fn verify(occasion: &Occasion) -> Written {
         && let Some(creator) = last_followed(view, account)?
     {
         let say = |id: &'static str| text(id).with("creator", name(&creator.display_name)).to_string();
+        let mut paragraphs = vec![say("mail-follow-text")];
+        paragraphs.extend(sharing_notice(view, account)?);
         return Ok(Some(MailContent {
             subject: say("mail-follow-subject"),
-            paragraphs: vec![say("mail-follow-text")],
+            paragraphs,
             button: Some((t("mail-verify-button"), format!("/confirm/{token}?creator={}", creator.id))),
             reason: say("mail-follow-reason"),
             ..MailContent::default()
@@ -32,11 +34,24 @@ pub(super) fn verify(occasion: &Occasion) -> Written {
     }
     Ok(Some(MailContent {
         subject: t("mail-verify-subject").to_owned(),
-        paragraphs: vec![t("mail-verify-text").to_owned()],
+        paragraphs: std::iter::once(t("mail-verify-text").to_owned()).chain(sharing_notice(view, account)?).collect(),
         button: Some((t("mail-verify-button"), format!("/confirm/{token}"))),
         reason: t("mail-verify-reason").to_owned(),
         ..MailContent::default()
     }))
+}
+
+/// Who will see the address once it is confirmed. Its owner may not be the one who has agreed to that.
+fn sharing_notice(view: &dyn View, account: &Account) -> Result<Option<String>, FatalError> {
+    let mut names = Vec::new();
+    let following = follows::following(view, account.id, None, follows::FOLLOWING_MAX as usize)?;
+    let shared_with = following.into_iter().filter(|(_, edge)| edge.email_shared_at.is_some());
+    for (id, _) in shared_with.take(GUEST_FOLLOWING_MAX as usize) {
+        if !sellers::is_creator_hidden(view, id)? {
+            names.extend(accounts::get(view, id)?.map(|creator| name(&creator.display_name)));
+        }
+    }
+    Ok((!names.is_empty()).then(|| text("mail-shares-email").with("creators", names.join(", ")).to_string()))
 }
 
 fn last_followed(view: &dyn View, guest: &Account) -> Result<Option<Account>, FatalError> {

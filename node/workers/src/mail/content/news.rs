@@ -1,4 +1,4 @@
-//! Broadcasts by mail: a drop opens soon, is live, or has news of its draw.
+//! Broadcasts by mail: a drop was published, opens soon, is live, or has news of its draw.
 
 use livedrop_domain::accounts::{self, Account};
 use livedrop_domain::drops::Drop;
@@ -6,6 +6,7 @@ use livedrop_domain::messaging::{self, Broadcast, Kind};
 use livedrop_domain::{AccountId, FatalError, Timestamp, View};
 use livedrop_texts::{Text, t, text};
 
+use super::showcase::Showcase;
 use super::{MailContent, draw_news, greeting, in_language_of, moment, name};
 use crate::announcements::{Subject, is_in_room};
 use crate::mail::byline::Byline;
@@ -51,7 +52,8 @@ impl Announced<'_> {
         }
     }
 
-    fn reminder(&self, now: Timestamp) -> Story {
+    /// The news of a drop that is still to open, under this subject unless its waiting room is open.
+    fn upcoming(&self, subject: &'static str, now: Timestamp) -> Story {
         let drop = self.drop;
         let opens = |id| self.say(id).with("time", moment(drop.starts_at, drop));
         let mut paragraphs = self.introduce(opens("mail-soon-text"), opens("mail-soon-items"));
@@ -60,10 +62,9 @@ impl Announced<'_> {
             paragraphs.push(self.say("mail-room-open"));
             paragraphs.extend(drop.is_early_access().then(|| self.say("mail-early-who")));
         } else if drop.has_room() {
-            // The drop was postponed, or got its room, after this reminder began.
             paragraphs.push(self.say("mail-room-later").with("time", moment(drop.room_opens_at(), drop)));
         }
-        self.for_followers(if can_join { "news-room" } else { "news-soon" }, paragraphs)
+        self.for_followers(if can_join { "news-room" } else { subject }, paragraphs)
     }
 
     fn opening(&self) -> Story {
@@ -123,7 +124,8 @@ fn write_news(
     };
     let story = match broadcast.kind {
         Kind::Draw => draw_news::story(view, &announced, broadcast, account.id)?,
-        Kind::Reminder => Some(announced.reminder(now)),
+        Kind::Published => Some(announced.upcoming("news-published", now)),
+        Kind::Reminder => Some(announced.upcoming("news-soon", now)),
         _ => Some(announced.opening()),
     };
     let Some(Story { mut subject, mut paragraphs, reason }) = story else { return Ok(None) };
@@ -149,6 +151,7 @@ fn write_news(
         subject: subject.to_string(),
         greeting: greeting(account),
         paragraphs: paragraphs.iter().map(Text::to_string).collect(),
+        showcase: Showcase::of(view, &drop, broadcast.kind)?,
         button: Some(button),
         reason: reason.to_string(),
         leave,

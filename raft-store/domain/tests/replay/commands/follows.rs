@@ -2,7 +2,7 @@
 //! future.
 
 use livedrop_domain::accounts::{self, ImportedAccount, Role};
-use livedrop_domain::follows::{Command as FollowsCommand, Follow, IMPORT_MAX, Import, Unfollow};
+use livedrop_domain::follows::{Command as FollowsCommand, Follow, IMPORT_MAX, Import, ShareEmail, Unfollow};
 use livedrop_domain::notifications::{Command as NotificationsCommand, KINDS, MUTED_MAX, MarkRead, SetPreferences};
 use livedrop_domain::{AccountId, Command};
 use proptest::collection::vec;
@@ -16,6 +16,9 @@ pub fn follow_commands() -> BoxedStrategy<Command> {
         6 => accounts().prop_map(|(follower_id, creator_id)| FollowsCommand::Follow(Follow { follower_id, creator_id }).into()),
         3 => accounts()
             .prop_map(|(follower_id, creator_id)| FollowsCommand::Unfollow(Unfollow { follower_id, creator_id }).into()),
+        3 => (account(), account(), prop::bool::weighted(0.7)).prop_map(|(follower_id, creator_id, is_shared)| {
+            FollowsCommand::ShareEmail(ShareEmail { follower_id, creator_id, is_shared }).into()
+        }),
         2 => (account(), vec(account(), 0..6), prop::bool::weighted(0.05)).prop_map(|(creator_id, some, many)| {
             let followers = if many { vec![creator_id; IMPORT_MAX + 1] } else { some };
             FollowsCommand::Import(Import { creator_id, followers }).into()

@@ -164,5 +164,5 @@ fn account() -> impl Strategy<Value = AccountId> {
 }
 
 fn news() -> impl Strategy<Value = Kind> {
-    prop_oneof![6 => Just(Kind::Opening), 1 => Just(Kind::Reminder), 1 => Just(Kind::SoldOut), 2 => select(Kind::FOR_CREATORS.to_vec())]
+    prop_oneof![6 => Just(Kind::Opening), 1 => select(vec![Kind::Reminder, Kind::Published]), 1 => Just(Kind::SoldOut), 2 => select(Kind::FOR_CREATORS.to_vec())]
 }

@@ -47,6 +47,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         title,
         description,
         cover_sku,
+        announce,
         cart,
         waiting_room,
         share_per_source,
@@ -75,6 +76,8 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         limit_per_card,
         // Prices include the tax in any case while the feature is not active.
         tax_added: tax_added.filter(|is_added| *is_added || state.is_active(Feature::AddedTax)),
+        // Left out and not refused, because nothing is announced while the feature is not active.
+        unannounced: announce.map(|announces| !announces).filter(|_| state.is_active(Feature::PublicationNews)),
     };
     // Older nodes could not decode the command.
     for rule in options.rules() {
@@ -113,6 +116,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         shares,
         limit_per_card,
         tax_added,
+        unannounced,
     } = &drop.options;
     let terms = drop.terms.as_deref();
     ApiOptions {
@@ -135,6 +139,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         title: title.clone(),
         description: description.clone(),
         cover_sku: cover_sku.clone(),
+        announce: unannounced.map(|is_unannounced| !is_unannounced),
         cart: *cart,
         waiting_room: *waiting_room,
         share_per_source: shares.map(|shares| shares == Shares::Everybody),
@@ -174,6 +179,7 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
         title,
         description,
         cover_sku,
+        announce,
         cart,
         // Needs the entrants: see `waiting_room::shape`.
         waiting_room: _,
@@ -185,6 +191,7 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
     response.title = title;
     response.description = description;
     response.cover_sku = cover_sku;
+    response.announce = announce;
     response.cart = cart;
     response.pickup = pickup;
     response.own_price = price.map(|_| true);

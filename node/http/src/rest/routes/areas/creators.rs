@@ -6,7 +6,7 @@ use livedrop_proto::rest::operations as op;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{
-    connect, creators, follows, inbox, links, own_followers, profiles, search, seller_details,
+    audience, connect, creators, follows, inbox, links, own_followers, profiles, search, seller_details,
 };
 use crate::rest::routes::Registry;
 
@@ -38,7 +38,12 @@ pub fn register(routes: &mut Registry) {
         .needs(Feature::SellerDetails)
         .rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ListFollowers, _>(follows::followers).cors_any_origin().rejects(&[&NOT_FOUND]);
-    routes.add::<op::ListOwnFollowers, _>(own_followers::list).scope(Right::Read);
+    routes.add::<op::ListOwnFollowers, _>(audience::followers::list_names).scope(Right::Read);
+    routes.add::<op::ListFollowerDetails, _>(audience::followers::list).scope(Right::Read);
+    routes.add::<op::ExportFollowers, _>(audience::followers::export).scope(Right::Read);
+    routes.add::<op::ReadFollower, _>(audience::followers::read).scope(Right::Read).rejects_if(&NOT_FOUND, "no.");
+    routes.add::<op::ListCustomers, _>(audience::customers::list).needs(Feature::ItemSales).scope(Right::Read);
+    routes.add::<op::ExportCustomers, _>(audience::customers::export).needs(Feature::ItemSales).scope(Right::Read);
     routes.add::<op::ReadFollowerHistory, _>(own_followers::history).scope(Right::Read);
     routes.add::<op::ListFollowing, _>(follows::following).scope(Right::Read);
     routes.add::<op::CheckFollowing, _>(follows::follows).scope(Right::Read).rejects_if(&NOT_FOUND, "no.");
@@ -48,6 +53,16 @@ pub fn register(routes: &mut Registry) {
         .rejects(&[&NOT_FOUND, &TOO_MANY_FOLLOWED])
         .rejects_if(&INVALID_REQUEST, "an account cannot follow itself.");
     routes.add::<op::Unfollow, _>(follows::unfollow).rejects_if(&NOT_FOUND, "the id is invalid.");
+    routes.add::<op::ListEmailShares, _>(audience::email_shares::list);
+    routes
+        .add::<op::ShareEmail, _>(audience::email_shares::share)
+        .needs(Feature::SharedEmails)
+        .rejects(&[&NOT_FOUND, &TOO_MANY_FOLLOWED])
+        .rejects_if(&INVALID_REQUEST, "an account cannot follow itself.");
+    routes
+        .add::<op::StopSharingEmail, _>(audience::email_shares::stop)
+        .needs(Feature::SharedEmails)
+        .rejects_if(&NOT_FOUND, "the id is invalid.");
     routes.add::<op::ListNotifications, _>(inbox::list).scope(Right::Read);
     routes.add::<op::MarkNotificationsRead, _>(inbox::mark_read).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ReadNotificationPreferences, _>(inbox::preferences);

@@ -1,0 +1,49 @@
+//! A creator's customers and followers as lists and CSV exports, and the consent that shows a follower's email address.
+
+pub mod customers;
+pub mod email_shares;
+pub mod followers;
+
+use livedrop_domain::accounts::Account;
+use livedrop_domain::follows::Edge;
+use livedrop_domain::{AccountId, Timestamp};
+use livedrop_proto::input::file::quoted_cell;
+
+use super::orders::buyer_email;
+use crate::rest::middleware::identity::{Caller, Seller};
+
+const CSV: &str = "text/csv; charset=utf-8";
+/// People per chunk of an export. Applying waits while a chunk is read.
+const CHUNK_PEOPLE: usize = 100;
+
+/// A creator who reads about their customers or followers.
+#[derive(Clone, Copy)]
+struct Reader {
+    creator_id: AccountId,
+    /// Whether email addresses are shown, and the names in shipping addresses.
+    sees_addresses: bool,
+}
+
+impl Reader {
+    fn new(Seller(creator_id): Seller, caller: &Caller) -> Self {
+        Reader { creator_id, sees_addresses: buyer_email::is_visible_to(&caller.0) }
+    }
+}
+
+/// One page of a list.
+struct Found<T, P> {
+    items: Vec<T>,
+    /// The last position that was read, if there are more.
+    next: Option<P>,
+}
+
+/// When a follower agreed to share their email address, if that counts. Anybody can type a stranger's address, so it
+/// counts only once the address is confirmed.
+fn consent(follower: &Account, edge: Edge) -> Option<Timestamp> {
+    edge.email_shared_at.filter(|_| follower.email_verified_at.is_some() && follower.disabled_at.is_none())
+}
+
+/// A cell with what a person has typed, which a spreadsheet does not run as a formula.
+fn text_cell(text: Option<&str>) -> String {
+    text.map(quoted_cell).unwrap_or_default()
+}

@@ -1,0 +1,69 @@
+//! When followers hear of a new drop. Since state version 6.
+//!
+//! | The drop, or its waiting room, opens | At the publication | A day ahead |
+//! |---|---|---|
+//! | within 15 minutes | nothing: the news of that opening is the announcement | |
+//! | within 36 hours | the announcement | nothing: it would repeat the announcement |
+//! | later | the announcement | the reminder |
+
+use livedrop_domain::drops::{self, Drop};
+use livedrop_domain::messaging::Kind;
+use livedrop_domain::{DAY_MS, FatalError, Feature, HOUR_MS, MINUTE_MS, Timestamp, View, sellers};
+
+/// News that comes so soon after the publication takes the place of the announcement.
+const SOON_MS: u64 = 15 * MINUTE_MS;
+/// The least time between the announcement and the reminder of the day before.
+const REMINDER_GAP_MS: u64 = 12 * HOUR_MS;
+
+/// When followers can first take part: at the opening of the waiting room, or else of the sale.
+fn first_opening(drop: &Drop) -> Timestamp {
+    if drop.has_room() { drop.room_opens_at() } else { drop.starts_at }
+}
+
+/// Whether the publication gets an announcement of its own. Early access has none beside that of its main drop, and
+/// following does not let anybody into a drop that needs a code.
+pub fn is_announced(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
+    let needs_code = drop.terms.as_ref().is_some_and(|terms| terms.code.is_some() && terms.followers_since.is_none());
+    Ok(drop.options.unannounced.is_none()
+        && drop.main_drop_id.is_none()
+        && !needs_code
+        && first_opening(drop).since_ms(drop.created_at) > SOON_MS
+        && Feature::PublicationNews.is_active(view)?
+        && !sellers::is_drop_hidden(view, drop)?)
+}
+
+/// When it is too late for the announcement, because the next news is due.
+pub fn announcement_ends_at(drop: &Drop) -> Timestamp {
+    if leaves_time_for_both(drop) { Timestamp(drop.starts_at.0 - DAY_MS) } else { first_opening(drop) }
+}
+
+fn leaves_time_for_both(drop: &Drop) -> bool {
+    drop.starts_at.since_ms(drop.created_at) > DAY_MS + REMINDER_GAP_MS
+}
+
+/// Whether a drop that opens within a day is due for a reminder.
+pub fn is_reminder_due(view: &dyn View, drop: &Drop, now: Timestamp) -> Result<bool, FatalError> {
+    if drop.has_room() && drop.room_opens_at() <= now {
+        return Ok(true);
+    }
+    // Before state version 6 a drop has one reminder, and a waiting room needs it.
+    if drop.has_room() && !Feature::PublicationNews.is_active(view)? {
+        return Ok(false);
+    }
+    let is_planned_ahead = drop.starts_at.since_ms(drop.created_at) > DAY_MS;
+    Ok(leaves_time_for_both(drop) || is_planned_ahead && !is_announced(view, drop)?)
+}
+
+/// Whether this news would be the email about the publication that the creator does not want.
+pub fn is_unwanted_email(view: &dyn View, drop: &Drop, kind: Kind) -> Result<bool, FatalError> {
+    let due_at = match kind {
+        Kind::Opening => drop.starts_at,
+        Kind::Reminder => first_opening(drop),
+        _ => return Ok(false),
+    };
+    if due_at.since_ms(drop.created_at) > SOON_MS {
+        return Ok(false);
+    }
+    let main = drop.main_drop_id.map(|id| drops::get(view, id)).transpose()?.flatten();
+    Ok(main.iter().chain([drop]).any(|drop| drop.options.unannounced.is_some()))
+}
