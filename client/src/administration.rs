@@ -109,8 +109,8 @@ impl Client {
         self.execute_no_content(call).await
     }
 
-    /// The trace of a request that failed, was slow or was sampled, from all nodes. Refused with `not_found` when no
-    /// node has one.
+    /// The trace of a request that failed, was slow or was sampled, from all nodes. It also takes the id of an order, an
+    /// email or a webhook's event, and an order's reference. Refused with `not_found` when no node has one.
     pub async fn happened(&self, request_id: &str) -> Result<Happened, Error> {
         Ok(self.execute(Call::new(op::TraceRequest::new(request_id))).await?.body)
     }

@@ -117,7 +117,7 @@ pub enum Command {
     // The alias is an abbreviation that was unique in the release.
     #[command(alias = "dra")]
     Drain(drain::DrainArgs),
-    /// Show how one request was processed, on every node involved (operators)
+    /// Show what became of a request, order, email or webhook, on all nodes (operators)
     #[command(alias = "t")]
     Trace(trace::TraceArgs),
     /// Sign in and store the session for later commands

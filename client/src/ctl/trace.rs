@@ -1,4 +1,4 @@
-//! `trace`: the trace of one request from all nodes, in chronological order.
+//! `trace`: the trace of a request, an order, an email or a webhook from all nodes, in chronological order.
 
 use clap::Args;
 use livedrop_proto::rest::admin::{Happened, Moment, MomentKind};
@@ -9,7 +9,8 @@ use super::output::print_note;
 
 #[derive(Debug, Args)]
 pub struct TraceArgs {
-    /// The id of the request, from the header `X-Request-Id` of the response or the `request_id` of the error
+    /// A request's id (from an error, or the header `X-Request-Id`), an order's id or reference, an email's id, or a
+    /// webhook's `evt_…`
     #[arg(value_name = "REQUEST_ID")]
     request_id: String,
 }
@@ -19,7 +20,8 @@ pub async fn run(context: &Context, args: TraceArgs) -> Result<Exit, CommandErro
     let TraceArgs { request_id } = args;
     let what = format!("the trace of {request_id} cannot be shown");
     let happened = context.signed_in(&what, async |client| client.happened(&request_id).await).await?;
-    let rows = happened.moments.iter().map(columns).collect();
+    let first_day = happened.moments.first().map_or("", day);
+    let rows = happened.moments.iter().map(|moment| columns(moment, first_day)).collect();
     context.output.list(&happened, &["AT", "NODE", "TOOK", "WHAT", "DETAILS"], rows)?;
     if !happened.silent.is_empty() {
         print_note(&format!("no response from node {}: its part of the trace is missing", happened.silent.join(", ")));
@@ -30,15 +32,20 @@ pub async fn run(context: &Context, args: TraceArgs) -> Result<Exit, CommandErro
     Ok(if happened.moments.is_empty() { Exit::NotFound } else { Exit::Ok })
 }
 
-fn columns(moment: &Moment) -> Vec<String> {
+fn day(moment: &Moment) -> &str {
+    moment.at.split_once('T').map_or("", |(day, _)| day)
+}
+
+fn columns(moment: &Moment, first_day: &str) -> Vec<String> {
     let details: Vec<String> = moment.details.iter().map(|(name, value)| format!("{name}={value}")).collect();
     let what = match moment.kind {
         MomentKind::Line => format!("{} {}", moment.level.as_deref().unwrap_or_default(), moment.name),
         MomentKind::Span if moment.failed => format!("{} ✗", moment.name),
         MomentKind::Span => moment.name.clone(),
     };
-    // The day is the same for all entries.
-    let time = moment.at.split_once('T').map_or(moment.at.as_str(), |(_, time)| time);
+    // The summary names the first day.
+    let time =
+        moment.at.split_once('T').filter(|(day, _)| *day == first_day).map_or(moment.at.as_str(), |(_, time)| time);
     vec![
         time.to_owned(),
         moment.node.clone(),
@@ -61,7 +68,7 @@ fn summary(happened: &Happened) -> String {
     let mut nodes: Vec<&str> = happened.moments.iter().map(|moment| moment.node.as_str()).collect();
     nodes.sort_unstable();
     nodes.dedup();
-    let day = happened.moments.first().and_then(|first| first.at.split_once('T')).map_or("", |(day, _)| day);
+    let day = happened.moments.first().map_or("", day);
     let nodes = match &nodes[..] {
         [one] => format!("node {one}"),
         [more @ .., last] => format!("nodes {} and {last}", more.join(", ")),
@@ -93,10 +100,13 @@ mod tests {
     #[test]
     fn a_trace_entry_is_one_row() {
         assert_eq!(
-            columns(&moment("3", MomentKind::Span)),
+            columns(&moment("3", MomentKind::Span), "2026-11-24"),
             ["02:03:04.000005Z", "3", "4.2 ms", "propose ✗", "leader=1"]
         );
-        assert_eq!(columns(&moment("3", MomentKind::Line)), ["02:03:04.000005Z", "3", "", "WARN propose", "leader=1"]);
+        assert_eq!(
+            columns(&moment("3", MomentKind::Line), "2026-11-23"),
+            ["2026-11-24T02:03:04.000005Z", "3", "", "WARN propose", "leader=1"]
+        );
     }
 
     #[test]

@@ -22,7 +22,8 @@ use crate::exposition::Exposition;
 use crate::health::{Agreement, Assessor, Poll, Reported};
 use crate::propose::{Propose, ProposeError, Proposer};
 use crate::raft::{
-    self, Consensus, LeaseProvider, OperatorCaller, OperatorCommand, OperatorRole, PeerServices, TraceLookup, to_rest,
+    self, Consensus, LeaseProvider, OperatorCaller, OperatorCommand, OperatorRole, PeerServices, TraceLookup,
+    merge_moments, to_rest,
 };
 use crate::readiness::{Check, Readiness};
 use crate::telemetry::Telemetry;
@@ -181,12 +182,11 @@ impl NodeBackend {
         let (mut moments, mut silent) = (Vec::new(), Vec::new());
         for (node, response) in join_all(requests).await {
             match response {
-                Ok(recorded) => moments.extend(recorded.into_iter().map(|moment| (node, moment))),
+                Ok(recorded) => moments.extend(recorded.into_iter().map(|moment| to_rest(node, moment))),
                 Err(_) => silent.push(node.to_string()),
             }
         }
-        moments.sort_by_key(|(_, moment)| moment.at_micros);
-        Happened { moments: moments.into_iter().map(|(node, moment)| to_rest(node, moment)).collect(), silent }
+        Happened { moments: merge_moments(moments), silent }
     }
 }
 

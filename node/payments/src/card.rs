@@ -27,7 +27,7 @@ pub async fn create(backend: &dyn Backend, gateway: &dyn Gateway, payment: &Paym
             return Step::Report(steps::report(payment, Outcome::Refused { code }));
         }
         Err(error) => {
-            tracing::debug!(order_id = %payment.order_id, %error, "the card of a payment could not be read");
+            steps::log_no_result(payment, "read the card", &error);
             return Step::Retry;
         }
     };

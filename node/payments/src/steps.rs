@@ -24,6 +24,7 @@ use livedrop_domain::payments::{
 
 use super::gateway::{self, Charge, Gateway, GatewayError, Goods, Intent, IntentState, RefundRequest, RefundState};
 use livedrop_consensus::backoff::random_u32;
+use livedrop_consensus::telemetry::LogBudget;
 
 /// The longest delay between attempts of a refund that the gateway refuses.
 const REFUND_RETRY_MAX: Duration = Duration::from_secs(3_600);
@@ -91,7 +92,7 @@ pub(super) async fn create(gateway: &dyn Gateway, payment: &Payment, goods: Opti
         }
         // Even if the payment was created, it is unconfirmed and charges nothing, so another one may be created.
         Err(GatewayError::Unknown(why) | GatewayError::KeySpent(why)) => {
-            tracing::debug!(order_id = %payment.order_id, why, "it is unknown whether a payment was created");
+            log_no_result(payment, "create", &GatewayError::Unknown(why));
             Step::ReportAndWait(report(payment, Outcome::Unknown), Duration::ZERO)
         }
         Err(error) => after_error(payment, "create", &error),
@@ -471,9 +472,19 @@ fn report_refund(payment: &Payment, refund: &Refund, result: RefundOutcome) -> C
     Command::ReportRefund(ReportRefund { order_id, number, attempt, result })
 }
 
+/// Logs why a call has no result. An outage repeats that for every payment, so most of it is for debugging only then.
+pub(super) fn log_no_result(payment: &Payment, call: &str, error: &GatewayError) {
+    static BUDGET: LogBudget = LogBudget::per_second(5);
+    if payment.gateway == payments::Gateway::Stripe && BUDGET.admits() {
+        tracing::info!(order_id = %payment.order_id, call, %error, "a call of the gateway has no result");
+    } else {
+        tracing::debug!(order_id = %payment.order_id, call, %error, "a call of the gateway has no result");
+    }
+}
+
 /// What follows when a call has no result.
 fn after_error(payment: &Payment, call: &str, error: &GatewayError) -> Step {
-    tracing::debug!(order_id = %payment.order_id, call, %error, "a call of the gateway has no result");
+    log_no_result(payment, call, error);
     match (error, payment.stage) {
         (GatewayError::TestPayment, _) => end_test_payment(payment),
         (GatewayError::AccountRefused, _) => Step::AccountRefused,

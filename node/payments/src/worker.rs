@@ -28,6 +28,7 @@ use tokio::sync::{Semaphore, SemaphorePermit, watch};
 use tokio::task::{Id, JoinSet, yield_now};
 use tokio::time::{Instant, sleep_until};
 use tokio_util::sync::CancellationToken;
+use tracing::{Instrument, Span};
 
 use super::gateway::{Gateway, Goods};
 use super::queue::{PaymentQueue, Retry, WorkKind};
@@ -301,9 +302,11 @@ impl PaymentWorker {
             if payment.gateway == payments::Gateway::Stripe && self.has_test_key_in_live_shop() {
                 return Some(Retry { kind, delay: TEST_KEY_RETRY, backoff: pause });
             }
+            // The span puts what Stripe says into the trace of this order.
+            let span = if needs_turn { tracing::error_span!("payment", %order_id) } else { Span::none() };
             let step = match payment.stage {
-                Stage::Creating => self.create(&*gateway, &payment).await,
-                _ => steps::next_step(&*gateway, &payment, just_reported).await,
+                Stage::Creating => self.create(&*gateway, &payment).instrument(span).await,
+                _ => steps::next_step(&*gateway, &payment, just_reported).instrument(span).await,
             };
             self.note_found(&payment, !matches!(step, Step::NotFound(_)));
             let wait = self.after_direct_step(&payment, &step).await;

@@ -28,7 +28,8 @@ pub trait Backend: Send + Sync + 'static {
         self.proposer().propose_traced(request, None)
     }
 
-    /// The recorded spans and log messages of a request that failed, was slow or is traced.
+    /// The recorded spans and log messages of a request that failed, was slow or is traced, or the problems of an
+    /// order, an email or a webhook's event.
     fn trace_request<'a>(&'a self, _request_id: &'a str) -> BoxFuture<'a, Happened> {
         std::future::ready(Happened { moments: vec![], silent: vec![] }).boxed()
     }

@@ -67,5 +67,5 @@ pub use self::server::{serve, serve_transports};
 pub use self::settings::ConsensusSettings;
 pub use self::start::{StartError, StartParams};
 pub use self::status::{FollowerStatus, MemberStatus, NodeStatus, Role};
-pub use self::trace_service::{TraceLookup, to_rest};
+pub use self::trace_service::{TraceLookup, merge_moments, to_rest};
 pub use self::transfer::TransferError;

@@ -1,20 +1,26 @@
-//! A tracing layer that records log messages which belong to a request.
+//! A tracing layer that records log messages which belong to a request, an order, an email or a webhook's event.
+//!
+//! A message names them in its own fields, or in those of a span around it. That way the code that calls another service
+//! need not know for whom.
 
 use std::borrow::Cow;
 use std::fmt;
 
 use tracing::field::{Field, Visit};
-use tracing::{Event, Subscriber};
+use tracing::span::{Attributes, Id};
+use tracing::{Event, Level, Metadata, Subscriber};
 use tracing_subscriber::Layer;
 use tracing_subscriber::layer::Context;
+use tracing_subscriber::registry::LookupSpan;
 
 use super::Telemetry;
+use super::problems::{REQUEST_FIELD, WORK_FIELDS};
 use super::recent::{InlineRequestId, RecordKind, TraceRecord};
 use super::span::TraceContext;
 use crate::clock;
 
-/// The field with the request id.
-const REQUEST_FIELD: &str = "request_id";
+/// Details quote other services, and must fit into memory and into a message to another node.
+const DETAIL_BYTES_MAX: usize = 1_000;
 
 /// Receives all log events.
 pub(super) struct RequestLogLayer(Telemetry);
@@ -25,40 +31,71 @@ impl RequestLogLayer {
     }
 }
 
-impl<S: Subscriber> Layer<S> for RequestLogLayer {
-    fn on_event(&self, event: &Event<'_>, _: Context<'_, S>) {
-        if event.metadata().fields().field(REQUEST_FIELD).is_none() {
+impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for RequestLogLayer {
+    fn on_new_span(&self, attributes: &Attributes<'_>, id: &Id, context: Context<'_, S>) {
+        if has_id(attributes.metadata())
+            && let Some(span) = context.span(id)
+        {
+            let mut fields = EventFields::default();
+            attributes.record(&mut fields);
+            span.extensions_mut().insert(fields);
+        }
+    }
+
+    fn on_event(&self, event: &Event<'_>, context: Context<'_, S>) {
+        let mut spans = context.event_scope(event).into_iter().flatten();
+        let inherited = spans.find_map(|span| span.extensions().get::<EventFields>().cloned());
+        if inherited.is_none() && !has_id(event.metadata()) {
             return;
         }
-        let mut read = EventFields::default();
+        let mut read = inherited.unwrap_or_default();
         event.record(&mut read);
-        let Some(request) = read.request else { return };
-        self.0.record_log(TraceRecord {
+        let level = event.metadata().level();
+        let work_id = read.details.iter().find(|(name, _)| WORK_FIELDS.contains(&&**name));
+        let work_id = work_id.filter(|_| *level <= Level::INFO).map(|(_, id)| InlineRequestId::new(id));
+        let Some(request_id) = read.request.or(work_id) else { return };
+        let mut record = TraceRecord {
             at_micros: clock::since_epoch().as_micros() as u64,
-            request_id: request,
-            context: read.trace.map(|trace| TraceContext { trace_id: trace, span_id: 0, parent_id: 0 }),
-            kind: RecordKind::Log { level: event.metadata().level().as_str(), message: read.message },
+            request_id,
+            context: read.trace.map(|trace| TraceContext { trace_id: trace, span_id: read.span, parent_id: 0 }),
+            kind: RecordKind::Log { level: level.as_str(), message: read.message },
             details: read.details,
-        });
+        };
+        if work_id.is_some() {
+            record.details.extend(read.request.map(|id| (Cow::Borrowed(REQUEST_FIELD), id.as_str().to_owned())));
+            self.0.record_problem(record);
+        } else {
+            self.0.record_log(record);
+        }
     }
 }
 
-/// The fields of a log event.
-#[derive(Default)]
+fn has_id(metadata: &Metadata<'_>) -> bool {
+    metadata.fields().iter().any(|field| field.name() == REQUEST_FIELD || WORK_FIELDS.contains(&field.name()))
+}
+
+/// The fields of a log event or a span.
+#[derive(Default, Clone)]
 struct EventFields {
     request: Option<InlineRequestId>,
     trace: Option<u128>,
+    span: u64,
     message: String,
     details: Vec<(Cow<'static, str>, String)>,
 }
 
 impl EventFields {
-    fn set(&mut self, field: &Field, text: String) {
+    fn set(&mut self, field: &Field, mut text: String) {
         match field.name() {
             REQUEST_FIELD => self.request = Some(InlineRequestId::new(&text)),
             "trace_id" => self.trace = u128::from_str_radix(&text, 16).ok(),
+            "span_id" => self.span = u64::from_str_radix(&text, 16).unwrap_or_default(),
             "message" => self.message = text,
-            name => self.details.push((Cow::Borrowed(name), text)),
+            name => {
+                text.truncate(text.floor_char_boundary(DETAIL_BYTES_MAX));
+                self.details.retain(|(inherited, _)| inherited != name);
+                self.details.push((Cow::Borrowed(name), text));
+            }
         }
     }
 }
@@ -91,5 +128,19 @@ mod tests {
         assert_eq!(line.kind, RecordKind::Log { level: "WARN", message: "the operation failed".into() });
         assert_eq!(line.context.map(|context| context.trace_id), Some(0xab));
         assert_eq!(line.details, [(Cow::Borrowed("node"), "3".to_owned())]);
+    }
+
+    #[test]
+    fn a_message_belongs_to_the_order_of_its_span() {
+        let telemetry = super::super::test_telemetry();
+        let subscriber = tracing_subscriber::registry().with(RequestLogLayer::new(telemetry.clone()));
+        tracing::subscriber::with_default(subscriber, || {
+            let _payment = tracing::error_span!("payment", order_id = "ord_1").entered();
+            tracing::warn!(code = "parameter_unknown", "it was refused");
+            tracing::debug!("this is no problem");
+        });
+        let [line] = &telemetry.records_of("ord_1")[..] else { panic!("one line is about it") };
+        assert_eq!(line.detail("code"), Some("parameter_unknown"));
+        assert_eq!(telemetry.problems_after(0).len(), 1, "other nodes can copy it");
     }
 }

@@ -3,33 +3,44 @@
 //! ```text
 //!  log message with a request id ──► log_layer ──┐
 //!                                                ├──► recent: records of requests that failed ──► livedropctl trace
-//!  span of a request ──► span ───────────────────┤
-//!                                                └──► otlp: traced requests ──► a collector
+//!  span of a request ──► span ───────────────────┤                                                      ▲
+//!                                                └──► otlp: traced requests ──► a collector             │
+//!  log message about an order, email or event ──► log_layer ──► problems (and otlp) ◄──► other nodes ───┘
 //! ```
 //!
 //! A successful request that is not traced costs nothing here: spans are created afterwards, from the timestamps of its
 //! batch, and only when they are needed.
 
 mod log;
+mod log_budget;
 mod log_layer;
 pub mod otlp;
+mod problems;
 mod recent;
 mod span;
 pub mod statsd;
 
+use std::borrow::Cow;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
 
 use livedrop_config::{ConfigErrors, NodeConfig};
 use metrics::Counter;
-use tokio::sync::mpsc;
+use tokio::sync::{Notify, mpsc};
 
 pub use log::{abort_on_panic, parse_filter};
+pub use log_budget::LogBudget;
+pub use problems::{EVENT_FIELD, MAIL_FIELD, ORDER_FIELD};
 pub use recent::{InlineRequestId, RecordKind, TraceRecord};
 pub use span::{Kind, Span, TraceContext};
 
+use crate::clock;
+use problems::{Origin, Problems};
 use recent::RecentRecords;
+
+/// The leader can meet a problem before the handler of the request has resumed, and noted which order it concerns.
+const ORIGIN_DELAY: Duration = Duration::from_millis(100);
 
 /// Decides what is recorded and where it goes. Cheap to clone; one per process.
 #[derive(Clone)]
@@ -37,6 +48,8 @@ pub struct Telemetry(Arc<Inner>);
 
 struct Inner {
     recent: RecentRecords,
+    problems: Mutex<Problems>,
+    problem_added: Notify,
     /// The exporter of spans; unset without a collector.
     collector: OnceLock<Collector>,
     sample_one_in: u64,
@@ -64,6 +77,8 @@ impl Telemetry {
     pub fn new(settings: &livedrop_config::Telemetry) -> Self {
         Telemetry(Arc::new(Inner {
             recent: RecentRecords::new(settings.errors),
+            problems: Mutex::new(Problems::new(settings.errors)),
+            problem_added: Notify::new(),
             collector: OnceLock::new(),
             sample_one_in: settings.trace_one_in,
             trust_callers: settings.trace_callers,
@@ -105,6 +120,10 @@ impl Telemetry {
     /// Records a span. Traced spans are also exported, unless the export queue is full.
     pub fn record(&self, span: Span) {
         self.0.recent.add(span.to_record());
+        self.export(span);
+    }
+
+    fn export(&self, span: Span) {
         let Some(collector) = self.0.collector.get().filter(|_| span.context.is_some()) else { return };
         if collector.spans.try_send(span).is_err() {
             collector.dropped.increment(1);
@@ -115,9 +134,68 @@ impl Telemetry {
         self.0.recent.add(moment);
     }
 
-    /// The records of a request on this node, oldest first.
-    pub fn records_of(&self, request: &str) -> Vec<TraceRecord> {
-        self.0.recent.records_of(request)
+    fn problems(&self) -> MutexGuard<'_, Problems> {
+        self.0.problems.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Records a problem of background work. It is exported whether or not its request was sampled.
+    fn record_problem(&self, problem: TraceRecord) {
+        if let RecordKind::Log { message, .. } = &problem.kind
+            && self.0.collector.get().is_some()
+        {
+            let context = problem.context.map_or_else(TraceContext::root, TraceContext::child);
+            let at = Duration::from_micros(problem.at_micros);
+            let mut span = Span::new(problem.request_id, message.clone(), at, Duration::ZERO);
+            for (name, value) in &problem.details {
+                if let Cow::Borrowed(name) = name {
+                    span = span.with_attribute(name, value);
+                }
+            }
+            self.export(span.with_context(Some(context)).failed(true));
+        }
+        self.problems().add_own(problem);
+        self.0.problem_added.notify_one();
+    }
+
+    /// Keeps a problem of another node.
+    pub(crate) fn add_copy(&self, problem: TraceRecord) {
+        self.problems().add(problem);
+        self.0.problem_added.notify_one();
+    }
+
+    /// This node's problems after the one of this time.
+    pub(crate) fn problems_after(&self, at_micros: u64) -> Vec<TraceRecord> {
+        self.problems().own_after(at_micros)
+    }
+
+    /// Remembers that a request has begun background work. `field` is [`ORDER_FIELD`] or [`MAIL_FIELD`].
+    pub fn record_origin(&self, request: &str, context: Option<TraceContext>, field: &'static str, work_id: String) {
+        let at_micros = clock::since_epoch().as_micros() as u64;
+        let request_id = InlineRequestId::new(request);
+        self.problems().add_origin(Origin { at_micros, request_id, context, field, work_id, is_reported: [false; 3] });
+    }
+
+    /// Logs problems again under the ids of the requests of this node that led to them. It never returns.
+    pub(crate) async fn report_to_requests(&self) {
+        loop {
+            self.0.problem_added.notified().await;
+            tokio::time::sleep(ORIGIN_DELAY).await;
+            let unmatched = self.problems().take_unmatched();
+            for problem in unmatched {
+                // Logging takes the lock too, so it is released first.
+                let matches = self.problems().match_requests(&problem);
+                matches.iter().for_each(problems::Traced::log);
+                tokio::task::yield_now().await;
+            }
+        }
+    }
+
+    /// What this node knows of a request, an order, an email or an event, oldest first.
+    pub fn records_of(&self, id: &str) -> Vec<TraceRecord> {
+        let mut records = self.0.recent.records_of(id);
+        records.extend(self.problems().records_of(id));
+        records.sort_by_key(|record| record.at_micros);
+        records
     }
 }
 

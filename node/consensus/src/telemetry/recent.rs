@@ -54,6 +54,12 @@ pub struct TraceRecord {
     pub details: Vec<(Cow<'static, str>, String)>,
 }
 
+impl TraceRecord {
+    pub(super) fn detail(&self, name: &str) -> Option<&str> {
+        self.details.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
+    }
+}
+
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RecordKind {
     /// A log message.

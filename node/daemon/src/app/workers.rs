@@ -49,6 +49,7 @@ impl Workers {
         let auth = background::spawn_auth(config, &cluster.consensus, &cluster.reader, &cluster.proposer, stop);
         let limits = config.limits.enabled.then(|| start_rate_limits(startup, cluster));
         let payments = start_payments(startup, cluster)?;
+        tokio::spawn(cluster.consensus.clone().share_problems(startup.telemetry.clone(), stop.clone()));
         start_file_upkeep(startup, cluster);
         start_webhooks(startup, cluster)?;
         let push = start_push(startup, cluster)?;

@@ -16,6 +16,8 @@ use crate::auth::KnownCaller;
 use livedrop_consensus::telemetry::{Telemetry, TraceContext};
 
 pub const TRACEPARENT: HeaderName = HeaderName::from_static("traceparent");
+/// What many clients and gateways send instead of `X-Request-Id`.
+pub const CORRELATION_ID: HeaderName = HeaderName::from_static("x-correlation-id");
 
 /// Request extension set by [`HttpService`](super::HttpService) for the routes.
 #[derive(Clone)]
@@ -43,23 +45,28 @@ impl<S: Sync> FromRequestParts<S> for Context {
 #[derive(Clone)]
 pub struct RequestId {
     value: HeaderValue,
+    /// Whether it came as `X-Correlation-Id`, in which case the response has that header too.
+    pub is_correlation_id: bool,
     /// The span of this request, if it is traced.
     pub span: Option<TraceContext>,
 }
 
 impl RequestId {
-    /// The client's request id if it matches `[A-Za-z0-9_-]{8,64}`, otherwise a new one.
+    /// The client's request id or else its correlation id, if it matches `[A-Za-z0-9_-]{8,64}`. Otherwise a new one.
     pub fn from_headers(headers: &HeaderMap) -> Self {
         let well_formed = |value: &&HeaderValue| {
             let allowed = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
             (8..=64).contains(&value.len()) && value.as_bytes().iter().all(allowed)
         };
-        match headers.get(REQUEST_ID).filter(well_formed) {
-            Some(received) => RequestId { value: received.clone(), span: None },
+        if let Some(received) = headers.get(REQUEST_ID).filter(well_formed) {
+            return RequestId { value: received.clone(), is_correlation_id: false, span: None };
+        }
+        match headers.get(CORRELATION_ID).filter(well_formed) {
+            Some(received) => RequestId { value: received.clone(), is_correlation_id: true, span: None },
             None => {
                 let generated = Bytes::from(ids::request_id());
                 let name = HeaderValue::from_maybe_shared(generated).expect("generated ids are visible ASCII");
-                RequestId { value: name, span: None }
+                RequestId { value: name, is_correlation_id: false, span: None }
             }
         }
     }
@@ -151,6 +158,15 @@ mod tests {
             let generated = RequestId::from_headers(&headers(REQUEST_ID, wrong));
             assert!(generated.as_str().starts_with("req_") && generated.as_str().len() == 30, "{wrong}");
         }
+    }
+
+    #[test]
+    fn a_correlation_id_stands_in_for_a_missing_request_id() {
+        let mut sent = headers(CORRELATION_ID, "from-the-gateway");
+        assert_eq!(RequestId::from_headers(&sent).as_str(), "from-the-gateway");
+        sent.extend(headers(REQUEST_ID, "from-the-client"));
+        assert_eq!(RequestId::from_headers(&sent).as_str(), "from-the-client");
+        assert!(!RequestId::from_headers(&headers(CORRELATION_ID, "with space")).is_correlation_id);
     }
 
     #[test]

@@ -285,6 +285,12 @@ impl AppState {
         into_reply::<C>(outcome).map_err(|problem| self.explain(problem))
     }
 
+    /// Lets `livedropctl trace` follow a request to the payment, emails and webhooks of an order.
+    fn trace_to_order(&self, request_id: &context::RequestId, id: livedrop_domain::OrderId) {
+        let field = livedrop_consensus::telemetry::ORDER_FIELD;
+        self.telemetry.record_origin(request_id.as_str(), request_id.span, field, id.to_string());
+    }
+
     /// Adds to a rejection what depends on the state version.
     fn explain(&self, problem: Problem) -> Problem {
         if self.is_active(Feature::CharacterLimits) { problem } else { problem.before_upgrade() }

@@ -11,7 +11,7 @@ const SITE: &str = "https://cora.example";
 const OTHER_SITES: [&str; 5] =
     ["https://other.example", "http://cora.example", "https://cora.example:8443", "https://cora.example.other", "null"];
 /// What a page may read besides the usual headers.
-const SHOWN: &str = "etag, livedrop-index, location, retry-after, idempotent-replayed";
+const SHOWN: &str = "etag, livedrop-index, location, retry-after, idempotent-replayed, x-request-id";
 
 /// A shop with a drop whose creator sells on [`SITE`].
 async fn shop() -> Shop {

@@ -212,7 +212,7 @@ pub(super) fn decline_code(reason: &DeclineReason) -> String {
 /// Converts an error response, and logs what is lost by that.
 pub(super) fn to_gateway_error(error: &ErrorBody) -> GatewayError {
     let ErrorBody { status, kind, code, message, request_id, .. } = error;
-    tracing::warn!(status, kind, code, reason = message, request_id, "Stripe refused a request");
+    tracing::warn!(status, kind, code, reason = message, stripe_request_id = request_id, "Stripe refused a request");
     let code =
         error.code.as_ref().or(error.kind.as_ref()).map(|code| normalize_code(code)).filter(|code| !code.is_empty());
     GatewayError::Refused { code: code.unwrap_or_else(|| "refused".to_owned()) }

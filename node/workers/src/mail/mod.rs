@@ -17,6 +17,7 @@ mod connections;
 mod content;
 mod delays;
 mod enqueue;
+mod failure_log;
 pub mod links;
 mod metrics;
 mod notices;

@@ -499,8 +499,8 @@ async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Conn
         Some(Delivery::Blocked(_)) if is_down && worker.backend.is_active(Feature::MailQuota) => BLOCKED_RETRY_MS,
         _ => retry_in_ms(mail.tries),
     };
-    if let Some(Delivery::Blocked(answer)) = &delivery {
-        tracing::warn!(mail = %mail.id, answer, "the mail relay rejected an email, which is retried later");
+    if let Some(delivery) = &delivery {
+        super::failure_log::log(&mail, delivery);
     }
     let is_refused = matches!(delivery, Some(Delivery::Refused { address: true, .. }));
     let (state, answer) = match delivery {

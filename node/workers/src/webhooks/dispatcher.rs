@@ -22,6 +22,7 @@ use super::{chat, message_id};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::backoff::{Backoff, random_u32};
 use livedrop_consensus::raft::{Leadership, run_leader_term};
+use livedrop_consensus::telemetry::LogBudget;
 
 /// Interval between polls for new events and due deliveries.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
@@ -228,8 +229,11 @@ impl Dispatcher {
             (result, EndpointHealth::Rejected)
         } else {
             let sender = if is_chat { &self.discord } else { &self.sender };
-            let result = sender.post(&endpoint.url, &secrets, &id, now.0 / 1_000, delivery.body).await;
+            let result = sender.post(&endpoint.url, &secrets, &id, now.0 / 1_000, delivery.body.clone()).await;
             let health = endpoint_health(result.status);
+            if health != EndpointHealth::Healthy {
+                log_failure(&id, &endpoint, &delivery, &result);
+            }
             let label = if health == EndpointHealth::Healthy { "delivered" } else { "failed" };
             metrics::counter!("livedrop_webhook_attempts_total", "result" => label).increment(1);
             (result, health)
@@ -285,6 +289,25 @@ impl Dispatcher {
             }
         }
     }
+}
+
+/// Logs a failed attempt under the ids by which `livedropctl trace` finds it. It is the seller's problem, so no warning.
+fn log_failure(event_id: &str, endpoint: &Endpoint, delivery: &Delivery, result: &SendResult) {
+    // The state keeps every attempt, so the log can leave some out.
+    static BUDGET: LogBudget = LogBudget::per_second(5);
+    if !BUDGET.admits() {
+        return;
+    }
+    let body: serde_json::Value = serde_json::from_slice(&delivery.body).unwrap_or_default();
+    tracing::info!(
+        event_id,
+        order_id = body["data"]["order"]["id"].as_str(),
+        webhook_id = %endpoint.id,
+        attempt = delivery.attempt,
+        status = result.status,
+        error = result.error.as_deref(),
+        "a webhook was not delivered"
+    );
 }
 
 /// Reads a due delivery again, with its endpoint.

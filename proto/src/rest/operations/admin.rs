@@ -47,9 +47,10 @@ operations! {
 
     /// Trace a request.
     ///
-    /// Collects what all nodes have recorded of a request that failed, was slow or is traced. Each node keeps the last few
-    /// thousand records, and none after a restart.
-    TraceRequest(request_id: "The `X-Request-Id` header of a response, or the `request_id` of a problem.") {
+    /// Collects what all nodes have recorded of a request that failed, was slow or is traced, and follows it to its payment,
+    /// emails and webhooks. Each node keeps the last few thousand records, and none after a restart. Entries whose names
+    /// begin with `stored` come from the replicated state.
+    TraceRequest(request_id: "The id of a request, an order, an email or a webhook's event, or an order's reference.") {
         GET "/v1/admin/errors/{request_id}",
         tag: "operations",
         response: admin::Happened,

@@ -1,6 +1,6 @@
 //! Operations on a single node.
 
-use axum::extract::{Path, State};
+use axum::extract::State;
 use livedrop_domain::event_log;
 use livedrop_proto::rest::admin as api;
 
@@ -22,6 +22,7 @@ pub mod import;
 pub mod keys;
 pub mod mail;
 pub mod nodes;
+pub mod trace;
 
 /// Read the status of this node.
 pub async fn status(State(state): State<AppState>, _: Operator) -> ApiResponse<api::NodeStatus> {
@@ -62,17 +63,4 @@ pub async fn end_drain(State(state): State<AppState>, _: Operator) -> ApiRespons
     tracing::info!("an operator has ended the drain of this node");
     state.drain(false);
     ApiResponse::no_content()
-}
-
-/// Trace a request.
-pub async fn trace_request(
-    State(state): State<AppState>,
-    _: Operator,
-    Path(request_id): Path<String>,
-) -> Result<ApiResponse<api::Happened>, Problem> {
-    let happened = state.backend.trace_request(&request_id).await;
-    match happened.moments.is_empty() && happened.silent.is_empty() {
-        true => Err(Problem::not_found("recorded request")),
-        false => Ok(ApiResponse::ok(&happened)),
-    }
 }

@@ -11,6 +11,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::connect as api;
 use livedrop_schema::format;
 use livedrop_texts::text;
+use tracing::Instrument;
 
 use crate::rest::body::Json;
 use crate::rest::context::Context;
@@ -49,6 +50,7 @@ pub async fn onboard(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     caller: Caller,
+    context: Context,
     Json(body): Json<api::StartOnboarding>,
 ) -> Result<ApiResponse<api::OnboardingLink>, Problem> {
     let not_used = || Problem::new(&error_codes::WRONG_STATUS, text("connect-detail-not-used"));
@@ -66,7 +68,9 @@ pub async fn onboard(
     let creator = consistency::read_existing(&state, |view| accounts::get(view, creator_id)).await?;
     let creator = creator.ok_or_else(|| Problem::not_found("creator"))?;
     let new = NewAccount { creator_id, country, email: creator.email, name: creator.display_name };
-    let (account_id, url) = state.connect.onboard(mode, &new, &state.public_url).await?;
+    // The span puts what Stripe says into the trace of this request.
+    let span = tracing::error_span!("onboarding", request_id = context.request_id.as_str());
+    let (account_id, url) = state.connect.onboard(mode, &new, &state.public_url).instrument(span).await?;
     Ok(ApiResponse::ok(&api::OnboardingLink::builder().url(url).account_id(account_id).build()))
 }
 

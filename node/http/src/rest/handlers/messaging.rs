@@ -38,6 +38,7 @@ use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, error_codes, ids};
 use livedrop_consensus::backend::read_state;
+use livedrop_consensus::telemetry::MAIL_FIELD;
 use livedrop_schema::format;
 use livedrop_workers::mail::links::{self, Purpose};
 use livedrop_workers::push;
@@ -362,6 +363,8 @@ pub async fn propose_mail(
     let (mail_id, secret) = (ids::mail(state.now()), ids::mail_secret());
     let command = RequestMail { mail_id, account_id, kind, secret, email };
     let (_, index) = state.propose(&context.request_id, command).await?;
+    let request_id = &context.request_id;
+    state.telemetry.record_origin(request_id.as_str(), request_id.span, MAIL_FIELD, mail_id.to_string());
     Ok(ApiResponse::accepted().at(index))
 }
 

@@ -146,6 +146,9 @@ async fn propose_purchase(
     }
     let command = payments::Purchase { place, terms, amount };
     let ((order, payment), commit) = propose_idempotent(state, context, idempotency, command).await?;
+    if payment.is_some() {
+        state.trace_to_order(&context.request_id, order.id);
+    }
     // The write path may have retried this very request. Then this is the first response and not a replay.
     let commit = CommitInfo { replayed: commit.replayed && order.id != order_id, ..commit };
     // The reply leaves out the metadata, so that a repeated request gets the same response after it has changed.

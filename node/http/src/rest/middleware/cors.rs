@@ -29,9 +29,11 @@ const BY_ORIGIN: HeaderValue = HeaderValue::from_static("Origin");
 const METHODS: HeaderValue = HeaderValue::from_static("GET, POST, PUT, PATCH, DELETE");
 /// What a page may send and, below, what it may read besides the usual headers.
 const SENT: HeaderValue = HeaderValue::from_static(
-    "authorization, content-type, idempotency-key, if-match, if-none-match, last-event-id, livedrop-min-index, prefer",
+    "authorization, content-type, idempotency-key, if-match, if-none-match, last-event-id, livedrop-min-index, prefer, \
+     x-correlation-id, x-request-id",
 );
-const READ: HeaderValue = HeaderValue::from_static("etag, livedrop-index, location, retry-after, idempotent-replayed");
+const READ: HeaderValue =
+    HeaderValue::from_static("etag, livedrop-index, location, retry-after, idempotent-replayed, x-request-id");
 /// How long a browser remembers what a site may do, in seconds.
 const MAX_AGE: HeaderValue = HeaderValue::from_static("600");
 

@@ -28,7 +28,7 @@ use super::request_body::ReadBody;
 use super::timeouts::{Connection, ConnectionTimer};
 use super::{HttpService, InFlightGuard};
 use crate::auth::TokenHash;
-use crate::rest::context::{Context, RequestId, TRACEPARENT, Traceparent};
+use crate::rest::context::{CORRELATION_ID, Context, RequestId, TRACEPARENT, Traceparent};
 use crate::rest::handlers::{drops, events, orders};
 use crate::rest::middleware::cors::CrossOrigin;
 use crate::rest::middleware::identity::bearer;
@@ -286,6 +286,9 @@ impl HttpService {
     /// Sets the headers that all responses have.
     fn set_common_headers(&self, headers: &mut HeaderMap, request_id: &RequestId, trace: Option<Traceparent>) {
         headers.insert(REQUEST_ID, request_id.header());
+        if request_id.is_correlation_id {
+            headers.insert(CORRELATION_ID, request_id.header());
+        }
         headers.insert(NODE, self.node.clone());
         headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
         if let Port::Secure(port) = &self.port {

@@ -39,7 +39,8 @@ pub async fn find(
     Ok(ApiResponse::ok(&List { items: read.value, has_more: false, next_cursor: None }).declared_as().at(read.index))
 }
 
-fn orders_with(view: &dyn View, reference: u64) -> Result<Vec<OrderId>, FatalError> {
+/// The sales with a reference, or else the orders with it whose payment is open.
+pub fn orders_with(view: &dyn View, reference: u64) -> Result<Vec<OrderId>, FatalError> {
     let mut ids: Vec<_> = sales::by_reference(view, reference, SAME_REFERENCE_MAX)?.iter().map(|(id, _)| *id).collect();
     if ids.is_empty() {
         let open = payments::open(view, None, OPEN_PAYMENTS_MAX)?.into_iter().map(|payment| payment.order_id);

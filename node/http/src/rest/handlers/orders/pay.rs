@@ -110,6 +110,7 @@ pub async fn pay(
         }
         other => other?,
     };
+    state.trace_to_order(&context.request_id, order.id);
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
 }
 
@@ -211,6 +212,7 @@ pub async fn refund(
     }
     let refund = payments::RequestRefund { order_id, requested_by, is_operator, amount, restock, units };
     let ((order, payment), commit) = propose_idempotent_as(&state, &context, operator, idempotency, refund).await?;
+    state.trace_to_order(&context.request_id, order.id);
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
 }
 

@@ -96,6 +96,7 @@ pub async fn create(
     let expected_amount = body.expected_amount.filter(|_| state.is_active(Feature::GivenUpUnits));
     let refund = ItemizedRefund { order_id, creator_id, items, restock, expected_refundable, lines, expected_amount };
     let ((order, payment), commit) = propose_idempotent_as(&state, &context, operator, idempotency, refund).await?;
+    state.trace_to_order(&context.request_id, order.id);
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
 }
 

@@ -23,7 +23,7 @@ pub fn register(routes: &mut Registry) {
         .add::<op::PromoteNode, _>(admin::nodes::promote)
         .rejects_if(&WRONG_STATUS, "the node is not a member or has not caught up.");
     routes
-        .add::<op::TraceRequest, _>(admin::trace_request)
+        .add::<op::TraceRequest, _>(admin::trace::read)
         .rejects_if(&NOT_FOUND, "no reachable node has a record of it.");
     routes.add::<op::BeginDrain, _>(admin::begin_drain);
     routes.add::<op::EndDrain, _>(admin::end_drain);
