@@ -121,7 +121,10 @@ fn books_of(gateway: &Gateway, account: &str) -> Balance {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_abandoned_onboarding_sells_nothing_and_continues_with_the_same_account() {
     with_shop(async |_, gateway, shop| {
-        gateway.plan(|plan| plan.next(Operation::CreateAccount, Fault::ErrorAfter(500)));
+        gateway.set_platform(gateway::Platform { is_in_france: true, ..gateway::Platform::NEW });
+        // The first call is refused for lack of a token, and the second one creates the account.
+        gateway.plan(|plan| plan.next(Operation::CreateAccountV2, Fault::Slow(std::time::Duration::ZERO)));
+        gateway.plan(|plan| plan.next(Operation::CreateAccountV2, Fault::ErrorAfter(500)));
         gateway.abandon_onboarding(&shop.onboarding_link("DE").await?)?;
         let payments = shop.refresh_seller_payments().await?;
         ensure!(payments["account"]["status"] == "incomplete", "returning proves nothing: {payments}");

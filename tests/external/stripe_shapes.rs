@@ -10,7 +10,7 @@ use livedrop_harness::external::{Trial, external_test, tools};
 use livedrop_harness::gateway::fault_plan::Operation;
 use livedrop_harness::gateway::recording::{Exchange, Recording};
 use livedrop_harness::gateway::webhooks::DeliveryBehavior;
-use livedrop_harness::gateway::{self, Gateway, card_number};
+use livedrop_harness::gateway::{self, Gateway, Platform, card_number};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
 use livedrop_harness::workload::bulk_accounts::{self, Known};
@@ -19,11 +19,11 @@ use serde_json::json;
 use tokio::process::Command;
 
 const TEST: &str = "stripe_requests_have_the_shapes_of_stripes_own_types";
-/// The virtual environment with the package for the API version.
-const PACKAGE: &str = "stripe-v1";
+/// The virtual environments with the packages for the two API versions.
+const PACKAGES: [&str; 2] = ["stripe-v1", "stripe-v2"];
 
 pub fn tests() -> Vec<Trial> {
-    let is_installed = tools(PACKAGE).join("versions").is_file();
+    let is_installed = PACKAGES.iter().all(|package| tools(package).join("versions").is_file());
     let missing = (!is_installed).then(|| "Stripe's package is not installed; `scripts/set-up stripe` does it".into());
     vec![external_test(TEST, missing, async || check_shapes().await.unwrap())]
 }
@@ -53,7 +53,10 @@ async fn make_every_call(cluster: &mut Cluster, gateway: &Gateway) -> Result<()>
     shop.api.set_password(cluster.url(1), &cluster.operator(1)?, &buyers[0].id).await?;
     shop.buyers = Arc::new(vec![shop.api.sign_in(cluster.url(1), &buyers[0].name).await?]);
     gateway::send_webhooks_with(gateway, &shop.urls, &[DeliveryBehavior::Normal], &SeededRng::new(1));
+    gateway.set_platform(Platform { is_in_france: true, ..Platform::NEW });
     let account = shop.connect(gateway, "DE").await?;
+    // The self-test creates its account with the other API.
+    gateway.set_platform(Platform { has_v1: true, has_v2: false, is_in_france: false });
     sell(gateway, &shop, &account).await?;
 
     let operator = cluster.operator(1)?;
@@ -168,6 +171,12 @@ fn is_metadata(name: &str) -> bool {
 /// The names of a request's parameters at all levels.
 fn parameter_names(exchange: &Exchange) -> impl Iterator<Item = String> {
     let mut names = Vec::new();
+    if exchange.operation.is_some_and(Operation::is_v2) {
+        // In JSON a name is the quoted text before a colon.
+        let before_colons = exchange.body.split_inclusive("\":").filter_map(|part| part.strip_suffix("\":"));
+        names.extend(before_colons.filter_map(|part| part.rsplit('"').next()).map(str::to_owned));
+        return names.into_iter();
+    }
     for pair in exchange.query.split('&').chain(exchange.body.split('&')) {
         let name = pair.split('=').next().unwrap_or_default().replace("%5D", "");
         names.extend(name.split("%5B").filter(|part| !part.is_empty()).map(str::to_owned));
@@ -178,7 +187,7 @@ fn parameter_names(exchange: &Exchange) -> impl Iterator<Item = String> {
 /// Appends an `x` to a parameter's name.
 fn misspell(exchange: &Exchange, name: &str) -> Exchange {
     let change = |text: &str| {
-        let ends = ["=", "%5B", "%5D"];
+        let ends = ["=", "%5B", "%5D", "\":"];
         ends.iter().fold(text.to_owned(), |text, end| text.replace(&format!("{name}{end}"), &format!("{name}x{end}")))
     };
     Exchange { query: change(&exchange.query), body: change(&exchange.body), ..exchange.clone() }
@@ -188,9 +197,9 @@ fn misspell(exchange: &Exchange, name: &str) -> Exchange {
 async fn validate(recording: &Recording) -> Result<Vec<String>> {
     let file = tempfile::NamedTempFile::new()?;
     std::fs::write(file.path(), serde_json::to_vec(recording)?)?;
-    let mut command = Command::new(tools(PACKAGE).join("bin/python"));
+    let mut command = Command::new(tools(PACKAGES[0]).join("bin/python"));
     command.arg("-B").arg(concat!(env!("CARGO_MANIFEST_DIR"), "/tools/stripe-shapes/check.py"));
-    let output = command.arg(file.path()).arg(tools(PACKAGE)).output().await?;
+    let output = command.arg(file.path()).args(PACKAGES.map(tools)).output().await?;
     let errors: Vec<String> = String::from_utf8(output.stdout)?.lines().map(str::to_owned).collect();
     let stderr = String::from_utf8_lossy(&output.stderr);
     ensure!(output.status.success() == errors.is_empty(), "the checker has failed: {stderr}");

@@ -184,6 +184,7 @@ fn start_doctor(
     let checked = doctor::Parts {
         backend: cluster.backend.clone(),
         mailer: workers.mailer.clone(),
+        stripe_refusals: workers.payments.stripe_refusals.clone(),
         peer_tls: cluster.peer_tls.clone(),
         http_tls: ports.private_tls.clone(),
         public_tls: ports.public_tls.clone(),

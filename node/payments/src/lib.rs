@@ -39,6 +39,7 @@ use livedrop_proto::input::trim_invisible;
 use self::gateway::Gateway;
 use self::sandbox::Sandbox;
 use self::signature::{Secrets, SignatureError, StripeEvent};
+use self::stripe::refusals::Refusals;
 use self::stripe::{Settings, Stripe};
 use livedrop_consensus::backend::Backend;
 
@@ -51,6 +52,7 @@ pub struct Gateways {
     key_mode: GatewayMode,
     /// The shop's domain, which is registered on creators' accounts for wallets.
     wallet_domain: Option<String>,
+    refusals: Arc<Refusals>,
 }
 
 impl Gateways {
@@ -64,16 +66,23 @@ impl Gateways {
             Some(key) if stripe::is_test_key(key) => GatewayMode::StripeTest,
             Some(_) => GatewayMode::StripeLive,
         };
+        let refusals = Arc::<Refusals>::default();
         let stripe = key.map(|key| {
             let deadline = Duration::from_millis(config.call_timeout_ms);
             let return_url = Some(config.stripe_return_url.clone()).filter(|url| !url.is_empty());
             let calls_per_second = config.calls_per_second;
-            let settings =
-                Settings { deadline, return_url, calls_per_second, ..Settings::new(&config.stripe_url, key) };
+            let settings = Settings {
+                deadline,
+                return_url,
+                calls_per_second,
+                publishable_key: Some(config.stripe_publishable_key.clone()).filter(|key| !key.is_empty()),
+                refusals: refusals.clone(),
+                ..Settings::new(&config.stripe_url, key)
+            };
             anyhow::Ok(Arc::new(Stripe::new(settings)?) as Arc<dyn Gateway>)
         });
         let stripe = stripe.transpose()?;
-        Ok(Gateways { sandbox: Arc::new(Sandbox::new(backend)), stripe, key_mode, wallet_domain: None })
+        Ok(Gateways { sandbox: Arc::new(Sandbox::new(backend)), stripe, key_mode, wallet_domain: None, refusals })
     }
 
     /// The sandbox, and a replacement for Stripe.
@@ -83,12 +92,18 @@ impl Gateways {
             stripe: Some(stripe),
             key_mode: GatewayMode::StripeLive,
             wallet_domain: None,
+            refusals: Arc::default(),
         }
     }
 
     /// Stripe, if this node has a key for it.
     pub fn stripe(&self) -> Option<Arc<dyn Gateway>> {
         self.stripe.clone()
+    }
+
+    /// What Stripe has refused that an operator has to put right.
+    pub fn refusals(&self) -> Arc<Refusals> {
+        self.refusals.clone()
     }
 
     /// Registers the shop's domain on creators' accounts.

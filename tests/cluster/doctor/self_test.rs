@@ -3,11 +3,12 @@
 use std::fs;
 
 use anyhow::{Context, Result, ensure};
-use livedrop_harness::cluster::{Cluster, Options};
+use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::gateway::webhooks::{DeliveryBehavior, WebhookTargets};
-use livedrop_harness::gateway::{self, Gateway, KeyAccess};
+use livedrop_harness::gateway::{self, Gateway, KeyAccess, Platform};
 use livedrop_harness::rng::SeededRng;
-use serde_json::Value;
+use livedrop_harness::workload::shop::Shop;
+use serde_json::{Value, json};
 
 /// The output and the exit code.
 async fn run(cluster: &Cluster, format: &str, flags: &[&str]) -> Result<(String, Option<i32>)> {
@@ -104,6 +105,11 @@ async fn with_connect_it_charges_a_fee_once_its_account_is_onboarded() {
         gateway.set_connect_enabled(false);
         expect_problem(cluster, &[], "connect_account", "has not signed up for Connect").await?;
         gateway.set_connect_enabled(true);
+
+        gateway.set_platform(Platform { has_v2: false, ..Platform::NEW });
+        let step = expect_problem(cluster, &[], "connect_account", "accounts_v2_access_blocked").await?;
+        ensure!(step["advice"].as_str().is_some_and(|advice| advice.contains("\"Accounts v1 support\"")), "{step}");
+        gateway.set_platform(Platform::NEW);
         let step = expect_problem(cluster, &[], "connect_payment", "cannot charge yet").await?;
         gateway
             .complete_onboarding(step["advice"].as_str().and_then(|text| text.rsplit(' ').next()).context("a link")?)?;
@@ -111,6 +117,33 @@ async fn with_connect_it_charges_a_fee_once_its_account_is_onboarded() {
         println!("{text}");
         ensure!(code == Some(0) && text.contains("with a fee") && text.contains("Connect webhook"), "{text}");
         ensure!(gateway.accounts().len() == 1, "{:?}", gateway.accounts());
+        Ok(())
+    };
+    Cluster::with(options, test).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn doctor_names_the_switch_while_stripe_creates_no_accounts() {
+    let gateway = Gateway::start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let options = gateway::with_connect(Options::of(1), &gateway.url(), folder.path()).unwrap();
+    let test = async |cluster: &mut Cluster| {
+        cluster.wait_state_version(4, STATE_TIMEOUT).await?;
+        let shop = Shop::open(cluster, 1, 0).await?;
+        let operator = cluster.operator(1)?;
+        let doctor = format!("{}/v1/admin/doctor?cached=true", cluster.url(1));
+        let onboarding = format!("{}/v1/me/seller/onboarding", cluster.url(1));
+        for has_v1 in [false, true] {
+            gateway.set_platform(Platform { has_v1, has_v2: false, is_in_france: false });
+            let response = shop.api.post(&onboarding, Some(&shop.creator), json!({ "country": "DE" })).await?;
+            ensure!((response.status == 200) == has_v1, "{}", response.body);
+            let report = shop.api.get(&doctor, Some(&operator)).await?.body.to_string();
+            ensure!(report.contains("Accounts v1 support") != has_v1, "{report}");
+            if let Some(id) = response.body["request_id"].as_str() {
+                let trace = cluster.operate(&["trace", id])?;
+                ensure!(trace.contains("accounts_v2_access_blocked"), "{trace}");
+            }
+        }
         Ok(())
     };
     Cluster::with(options, test).await.unwrap();

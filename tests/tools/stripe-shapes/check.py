@@ -32,15 +32,17 @@ def check_exchange(exchange: Exchange, packages: dict[str, Package]) -> list[str
     route = package.route(exchange["method"], exchange["path"])
     if route is None:
         return ["unknown route"]
+    is_form = exchange["path"].startswith("/v1/")
     try:
-        parameters = decode_form("&".join([exchange["query"], exchange["body"]]))
+        form = "&".join([exchange["query"], exchange["body"]])
+        parameters = decode_form(form) if is_form else json.loads(exchange["body"])
     except ValueError as error:
         return [f"request: {error}"]
-    errors = Checker(is_form=True).check(parameters, route.parameters, "request")
+    errors = Checker(is_form=is_form).check(parameters, route.parameters, "request")
     if exchange["status"] == 200:
         errors += Checker().check(exchange["response"], route.response, "response")
-    else:
-        # This class is generated from the schema of errors.
+    elif is_form:
+        # This class is generated from the schema of errors. The package has none for those of API v2.
         intent = package.resource("payment_intent")
         error_type = intent.scope.resolve("PaymentIntent").fields()["last_payment_error"]
         errors += Checker().check(exchange["response"].get("error", "nothing"), error_type, "response.error")

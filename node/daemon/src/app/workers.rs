@@ -8,6 +8,7 @@ use livedrop_http::event_streams::{self, Hub};
 use livedrop_http::limits::ClusterLimiter;
 use livedrop_payments::connect::Connect;
 use livedrop_payments::gateway::Gateway;
+use livedrop_payments::stripe::refusals::Refusals;
 use livedrop_payments::worker::PaymentWorker;
 use livedrop_payments::{GatewaySetting, Gateways, StripeWebhooks};
 use livedrop_store::EventGroup;
@@ -41,6 +42,7 @@ pub(super) struct Payments {
     pub connect: Connect,
     pub stripe_webhooks: Option<StripeWebhooks>,
     pub stripe_gateway: Option<Arc<dyn Gateway>>,
+    pub stripe_refusals: Arc<Refusals>,
 }
 
 impl Workers {
@@ -81,6 +83,7 @@ fn start_payments(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<Pa
         connect: Connect::open(config, gateways.clone(), backend.clone())?,
         stripe_webhooks: StripeWebhooks::open(&config.payments, &gateways)?,
         stripe_gateway: gateways.stripe(),
+        stripe_refusals: gateways.refusals(),
     };
     tokio::spawn(GatewaySetting::new(config, &gateways, backend.clone()).run(consensus.clone(), stop.clone()));
     let worker = PaymentWorker::new(backend.clone(), gateways, &livedrop_payments::worker_limits(&config.payments));

@@ -1,5 +1,5 @@
-//! Creators' accounts (<https://docs.stripe.com/api/accounts>). API v1 works for every platform, and also takes the ids of
-//! accounts that were created with v2 (<https://docs.stripe.com/connect/accounts-v2>).
+//! Creators' accounts (<https://docs.stripe.com/api/accounts>). Only creating them needs API v2 (`new_account.rs`): v1 also
+//! takes the ids of accounts that were created with v2 (<https://docs.stripe.com/connect/accounts-v2>).
 
 use futures_util::future::BoxFuture;
 use livedrop_consensus::backoff::random_u32;
@@ -15,44 +15,12 @@ use crate::gateway::GatewayError;
 
 /// Reasons for a restriction that need nothing from the creator.
 const IN_REVIEW: [&str; 2] = ["requirements.pending_verification", "under_review"];
-/// The creator has Stripe's dashboard. Stripe collects their details, charges its fees to them, and bears a balance that
-/// stays negative.
-const TERMS: [(&str, &str); 6] = [
-    ("controller[stripe_dashboard][type]", "full"),
-    ("controller[requirement_collection]", "stripe"),
-    ("controller[fees][payer]", "account"),
-    ("controller[losses][payments]", "stripe"),
-    ("capabilities[card_payments][requested]", "true"),
-    // Stripe grants card payments only together with it.
-    ("capabilities[transfers][requested]", "true"),
-];
 /// An account has several kilobytes, and a response is read up to one mebibyte.
 const NEWEST_ACCOUNTS: &str = "/v1/accounts?limit=50";
 
 impl AccountGateway for Stripe {
     fn create_account<'a>(&'a self, key: &'a str, new: &'a NewAccount) -> BoxFuture<'a, Result<String, GatewayError>> {
-        Box::pin(async move {
-            let mut form = vec![
-                ("country", new.country.as_str().to_owned()),
-                ("email", new.email.clone()),
-                ("business_profile[name]", new.name.clone()),
-                ("metadata[creator_id]", new.creator_id.to_string()),
-                ("metadata[request]", key.to_owned()),
-            ];
-            form.extend(TERMS.map(|(name, value)| (name, value.to_owned())));
-            let response = match self.client.post(Endpoint::Accounts, "/v1/accounts", key, &form).await {
-                // Stripe repeats an error for a day, also after its cause is gone.
-                Ok(ApiResponse::Error(_)) | Err(GatewayError::KeySpent(_)) => {
-                    if let Some(id) = self.find_account("request", key).await? {
-                        return Ok(id);
-                    }
-                    let key = new_key(&new.creator_id.to_string(), "account");
-                    self.client.post(Endpoint::Accounts, "/v1/accounts", &key, &form).await?
-                }
-                response => response?,
-            };
-            account_id(&to_json(response)?)
-        })
+        Box::pin(self.create_or_find_account(key, new))
     }
 
     fn onboarding_link<'a>(&'a self, id: &'a str, shop_url: &'a str) -> BoxFuture<'a, Result<String, GatewayError>> {
@@ -112,11 +80,11 @@ impl Stripe {
 }
 
 /// A key for a call whose repetition must have a new result.
-fn new_key(account_id: &str, call: &str) -> String {
+pub(super) fn new_key(account_id: &str, call: &str) -> String {
     format!("ld:{account_id}:{call}:{:08x}{:08x}", random_u32(), random_u32())
 }
 
-fn account_id(account: &Value) -> Result<String, GatewayError> {
+pub(super) fn account_id(account: &Value) -> Result<String, GatewayError> {
     let id = account["id"].as_str().and_then(|id| parse::validate_id(id).ok());
     id.map(str::to_owned).ok_or_else(|| GatewayError::Unknown("the response has no account id".to_owned()))
 }
@@ -154,7 +122,6 @@ fn to_status(id: &str, account: &Value) -> Result<Status, GatewayError> {
 mod tests {
     use axum::response::IntoResponse;
     use http::StatusCode;
-    use livedrop_domain::AccountId;
     use serde_json::json;
 
     use super::*;
@@ -181,23 +148,6 @@ mod tests {
         }
         assert_eq!(to_status("acct_1", &json!({"id": "acct_1", "deleted": true})), Ok(Status::Disconnected));
         assert!(to_status("acct_1", &json!({"id": "acct_2"})).is_err());
-    }
-
-    #[tokio::test]
-    async fn an_error_that_stripe_repeats_for_a_key_does_not_block_the_creator() {
-        let responses = [
-            (StatusCode::BAD_REQUEST, r#"{"error": {"message": "Complete your platform profile."}}"#),
-            (StatusCode::OK, r#"{"data": [{"id": "acct_1", "metadata": {"request": "another"}}]}"#),
-            (StatusCode::OK, r#"{"id": "acct_2"}"#),
-        ];
-        let stub = StubServer::start(responses.map(IntoResponse::into_response), None).await;
-        let stripe = Stripe::new(Settings::new(&stub.url, "sk_test_of_this_test")).unwrap();
-        let (creator_id, country) = (AccountId::from_u128(1), "FR".parse().unwrap());
-        let new = NewAccount { creator_id, country, email: "kim@example.com".into(), name: "Kim".into() };
-        assert_eq!(stripe.create_account("first", &new).await, Ok("acct_2".to_owned()));
-        let requests = stub.requests();
-        assert_eq!(requests[2].line, "POST /v1/accounts");
-        assert_ne!(requests[2].header("idempotency-key"), Some("first"));
     }
 
     #[tokio::test]

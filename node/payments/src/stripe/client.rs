@@ -16,10 +16,12 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use http::StatusCode;
-use http::header::{AUTHORIZATION, HeaderMap, HeaderName, HeaderValue};
+use http::header::{AUTHORIZATION, CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue};
 use reqwest::{Client, RequestBuilder, Response, Url};
+use serde_json::Value;
 
 use super::rate_limit::{ENDPOINTS, Endpoint, RateLimiter, is_brief_and_global};
+use super::refusals::Refusals;
 use super::types::{ErrorBody, ErrorResponse};
 use super::{Settings, StripeConfigError};
 use crate::gateway::GatewayError;
@@ -30,6 +32,8 @@ use livedrop_outbound::http_response::{self, BodyError, error_chain, excerpt};
 /// `charges` since 2022-11-15, explicit `payment_method_types` since 2023-08-16); nothing here depends on changes of
 /// later versions. Without this header the account's default version would apply, which can change in the dashboard.
 pub(super) const API_VERSION: &str = "2024-06-20";
+/// For the requests of API v2, which the other version lacks.
+const V2_API_VERSION: &str = "2026-12-16.endive";
 /// Largest response body that is read. A page has 100 objects, and the metadata of each can list a cart in 20,000
 /// characters, which JSON may escape with up to 12 bytes each.
 const BODY_MAX: usize = 32 << 20;
@@ -48,6 +52,16 @@ pub(super) struct HttpClient {
     rate_limiter: Arc<RateLimiter>,
     /// Whether each endpoint has refused the key last.
     is_refused: Arc<[AtomicBool; ENDPOINTS]>,
+    publishable_key: Option<String>,
+    refusals: Arc<Refusals>,
+}
+
+/// Which of the shop's keys a request has.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ApiKey {
+    Secret,
+    /// Without one the secret key is sent, which is enough in test mode.
+    Publishable,
 }
 
 /// A definitive response.
@@ -77,7 +91,19 @@ impl HttpClient {
         let test_mode = super::is_test_key(&settings.key);
         let rate_limiter = Arc::new(RateLimiter::new(settings.calls_per_second, test_mode, settings.deadline));
         let (origin, is_refused) = (url.origin().ascii_serialization(), Default::default());
-        Ok(HttpClient { client, origin, account: None, rate_limiter, is_refused })
+        Ok(HttpClient {
+            client,
+            origin,
+            account: None,
+            rate_limiter,
+            is_refused,
+            publishable_key: settings.publishable_key.clone(),
+            refusals: settings.refusals.clone(),
+        })
+    }
+
+    pub fn refusals(&self) -> &Refusals {
+        &self.refusals
     }
 
     /// A client for a creator's account, which shares connections and rate limits with this one.
@@ -95,6 +121,29 @@ impl HttpClient {
     ) -> Result<ApiResponse, GatewayError> {
         let request = self.client.post(format!("{}{path}", self.origin)).header("idempotency-key", key);
         self.interpret(endpoint, self.send(endpoint, request.form(form)).await?).await
+    }
+
+    /// Sends JSON about an account to API v2, with an idempotency key.
+    pub async fn post_v2(
+        &self,
+        path: &str,
+        key: &str,
+        api_key: ApiKey,
+        body: &Value,
+    ) -> Result<ApiResponse, GatewayError> {
+        let mut request = self.client.post(format!("{}{path}", self.origin)).header("idempotency-key", key);
+        request = request.header("stripe-version", V2_API_VERSION).header(CONTENT_TYPE, "application/json");
+        let publishable_key = self.publishable_key.as_ref().filter(|_| api_key == ApiKey::Publishable);
+        if let Some(publishable_key) = publishable_key {
+            request = request.bearer_auth(publishable_key);
+        }
+        let response = self.send(Endpoint::Accounts, request.body(body.to_string())).await?;
+        // This says nothing about the secret key, and about payments.
+        if publishable_key.is_some() && response.status() == StatusCode::UNAUTHORIZED {
+            let code = Some("publishable_key_rejected".to_owned());
+            return Ok(ApiResponse::Error(Box::new(ErrorBody { status: 401, code, ..ErrorBody::default() })));
+        }
+        self.interpret(Endpoint::Accounts, response).await
     }
 
     /// Errors: `Unavailable` while other calls queue for the endpoint.
@@ -148,11 +197,16 @@ impl HttpClient {
         if !self.is_refused[endpoint as usize].swap(is_refused, Ordering::Relaxed) && is_refused {
             tracing::error!(?endpoint, %status, "Stripe refuses the key of this shop, and payments wait");
         }
+        if status == StatusCode::UNAUTHORIZED {
+            self.refusals.note_key();
+        }
         let is_replayed = response.headers().get("idempotent-replayed").is_some_and(|replayed| replayed == "true");
         let describe = |body: &[u8]| format!("status {status}: {}", excerpt(body));
         match status.as_u16() {
             200..=299 => Ok(ApiResponse::Success(read_body(response).await?)),
-            401 | 403 | 429 => Err(GatewayError::Unavailable(describe(&read_body(response).await.unwrap_or_default()))),
+            // Its body repeats a part of the key, which must not be logged.
+            401 => Err(GatewayError::Unavailable(format!("status {status}: Stripe rejects the secret key"))),
+            403 | 429 => Err(GatewayError::Unavailable(describe(&read_body(response).await.unwrap_or_default()))),
             409 => Err(GatewayError::Unknown(describe(&read_body(response).await.unwrap_or_default()))),
             400..=499 => {
                 let request_id =

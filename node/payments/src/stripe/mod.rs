@@ -10,8 +10,10 @@ mod cards;
 mod charges;
 mod client;
 mod goods;
+mod new_account;
 mod parse;
 mod rate_limit;
+pub mod refusals;
 pub mod self_test;
 pub mod setup;
 mod types;
@@ -34,6 +36,7 @@ use super::gateway::{
 use amounts::Scale;
 use client::{ApiResponse, HttpClient};
 use rate_limit::Endpoint;
+use refusals::Refusals;
 use types::{ErrorBody, List};
 
 /// Page size of lists; Stripe's maximum.
@@ -60,6 +63,8 @@ pub struct Settings {
     pub url: String,
     /// The secret key.
     pub key: String,
+    /// For account tokens, which live mode gives to no other key.
+    pub publishable_key: Option<String>,
     /// Where the buyer returns to after authentication at their bank. Stripe provides a redirect URL only if this is
     /// set.
     pub return_url: Option<String>,
@@ -67,13 +72,23 @@ pub struct Settings {
     pub deadline: Duration,
     /// Rate limit per endpoint. The global limit is three times as high, or the same with a test key.
     pub calls_per_second: u32,
+    /// Where to note what an operator has to put right.
+    pub refusals: Arc<Refusals>,
 }
 
 impl Settings {
     /// A timeout of ten seconds, Stripe's default rate limits, and no return URL.
     pub fn new(url: impl Into<String>, key: impl Into<String>) -> Self {
         let deadline = Duration::from_secs(10);
-        Settings { url: url.into(), key: key.into(), return_url: None, deadline, calls_per_second: 25 }
+        Settings {
+            url: url.into(),
+            key: key.into(),
+            publishable_key: None,
+            return_url: None,
+            deadline,
+            calls_per_second: 25,
+            refusals: Arc::default(),
+        }
     }
 }
 

@@ -218,8 +218,8 @@ pub(super) fn to_gateway_error(error: &ErrorBody) -> GatewayError {
     GatewayError::Refused { code: code.unwrap_or_else(|| "refused".to_owned()) }
 }
 
-/// Converts the error response to a request that creates or confirms a payment. If a leader with other settings has used
-/// its key, the payment goes on under the next one.
+/// Converts the error response to a request that creates an account, or creates or confirms a payment. If a node with
+/// other settings has used its key, the work goes on under the next one.
 pub(super) fn to_charge_error(error: &ErrorBody) -> GatewayError {
     match error.kind.as_deref() {
         Some("idempotency_error") => GatewayError::KeySpent("the key was used with other parameters".to_owned()),

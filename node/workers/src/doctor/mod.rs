@@ -30,6 +30,7 @@ use futures_util::FutureExt;
 use futures_util::future::{BoxFuture, join_all};
 use livedrop_config::NodeConfig;
 use livedrop_domain::Timestamp;
+use livedrop_payments::stripe::refusals::Refusals;
 use livedrop_proto::rest::doctor::{DoctorQuery, DoctorReport, Finding};
 use tokio::sync::watch::{Receiver, Sender, channel};
 use tokio::time::{Instant, timeout};
@@ -61,6 +62,7 @@ const MAX_AGE_MIN_S: u32 = 2;
 pub struct Parts {
     pub backend: Arc<dyn Backend>,
     pub mailer: Option<Arc<Mailer>>,
+    pub stripe_refusals: Arc<Refusals>,
     pub peer_tls: Option<PeerTls>,
     pub http_tls: Option<HttpTls>,
     pub public_tls: PublicTls,

@@ -1,8 +1,9 @@
-//! Whether the shop's own Stripe account takes money for other people.
+//! Whether the shop's own Stripe account takes money for other people, and whether they can get their own.
 
 use livedrop_config::{PaymentGateway, SellerApproval, SellerPayment};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::drops;
+use livedrop_payments::stripe::refusals::ACCOUNTS_V1_ADVICE;
 use livedrop_proto::rest::doctor::Finding;
 
 use super::Doctor;
@@ -17,7 +18,14 @@ pub(super) fn check(doctor: &Doctor) -> Finding {
         return check.skipped("The sandbox takes no money.");
     }
     if config.sellers.payment == SellerPayment::Connect {
-        return check.ok("New drops are paid to their creators' own Stripe accounts.");
+        // Only creating an account would show whether Stripe allows it, so this reports the last creator's try.
+        return match doctor.parts.stripe_refusals.of_account() {
+            Some(code) => check.warning(
+                format!("Stripe refused a creator's account with Accounts v2 ({code}), and Accounts v1 is turned off."),
+                format!("{ACCOUNTS_V1_ADVICE} This passes when this node has created an account, or is restarted."),
+            ),
+            None => check.ok("New drops are paid to their creators' own Stripe accounts."),
+        };
     }
     let newest = read_state(&*doctor.parts.backend, |view| drops::list(view, Default::default(), None, DROPS_READ));
     let Ok(newest) = newest else { return check.unknown("The state could not be read.", "See this node's log.") };

@@ -86,9 +86,11 @@ async fn perform(inner: Arc<Inner>, call: Call, fault: Option<Fault>) -> Gateway
         };
         let response = match fault {
             Some(Fault::ErrorAfter(status)) => GatewayResponse::internal_error(status),
-            _ => result,
+            _ => result.clone(),
         };
-        state.keys.complete(&call, &response);
+        // API v2 repeats only what has succeeded, and tries the rest again.
+        let stored = GatewayResponse { is_idempotent: result.status == 200, ..result };
+        state.keys.complete(&call, if call.operation.is_v2() { &stored } else { &response });
         (response, events)
     };
     inner.publish(events);
@@ -111,7 +113,7 @@ fn claim(state: &mut Known, call: &Call) -> Result<(), GatewayResponse> {
 }
 
 fn execute(state: &mut Known, call: &Call, fault: Option<&Fault>) -> (GatewayResponse, Vec<Event>) {
-    let Known { intents, accounts, own_account, domains, events, .. } = state;
+    let Known { intents, accounts, account_apis, own_account, domains, events, .. } = state;
     let (account, id, parameters) = (call.account.as_deref(), call.id.as_str(), call.parameters.as_slice());
     if matches!(call.operation, Operation::Create | Operation::Confirm)
         && let Err(response) = accounts.check_charge(account, parameters)
@@ -137,7 +139,9 @@ fn execute(state: &mut Known, call: &Call, fault: Option<&Fault>) -> (GatewayRes
         Operation::CreateDomain => domains.create(account, parameters),
         Operation::RetrieveOwnAccount => own_account.retrieve(),
         Operation::ListWebhookEndpoints => own_account.list_endpoints(parameters),
-        Operation::CreateAccount => accounts.create(parameters),
+        Operation::CreateAccount => account_apis.create_v1(accounts, parameters),
+        Operation::CreateAccountV2 => account_apis.create_v2(accounts, parameters),
+        Operation::CreateAccountToken => account_apis.create_token(parameters),
         Operation::RetrieveAccount => accounts.retrieve(id),
         Operation::ListAccounts => accounts.list(parameters),
         Operation::CreateAccountLink => accounts.create_link(parameters, &call.origin),

@@ -25,6 +25,8 @@ pub enum Operation {
     RetrieveToken,
     CreateDomain,
     CreateAccount,
+    CreateAccountV2,
+    CreateAccountToken,
     RetrieveAccount,
     ListAccounts,
     CreateAccountLink,
@@ -35,7 +37,7 @@ pub enum Operation {
 }
 
 impl Operation {
-    pub const ALL: [Operation; 20] = [
+    pub const ALL: [Operation; 22] = [
         Self::Create,
         Self::Confirm,
         Self::Cancel,
@@ -49,6 +51,8 @@ impl Operation {
         Self::RetrieveToken,
         Self::CreateDomain,
         Self::CreateAccount,
+        Self::CreateAccountV2,
+        Self::CreateAccountToken,
         Self::RetrieveAccount,
         Self::ListAccounts,
         Self::CreateAccountLink,
@@ -58,10 +62,15 @@ impl Operation {
         Self::CreateTestToken,
     ];
 
+    pub fn is_v2(self) -> bool {
+        matches!(self, Self::CreateAccountV2 | Self::CreateAccountToken)
+    }
+
     /// Whether it is read-only.
     pub(super) fn is_read(self) -> bool {
         let is_payment = matches!(self, Self::Create | Self::Confirm | Self::Cancel | Self::Refund);
         !is_payment
+            && !self.is_v2()
             && !matches!(
                 self,
                 Self::CreateDomain | Self::CreateAccount | Self::CreateAccountLink | Self::CreateTestToken

@@ -11,6 +11,7 @@
 //! Its state survives simulated outages. It also has a part of Stripe's script, with a card field for real browsers.
 
 mod accounts;
+mod accounts_v2;
 mod api;
 mod browser;
 mod cards;
@@ -42,6 +43,8 @@ use anyhow::{Context, Result};
 use tokio::task::JoinHandle;
 
 use accounts::Accounts;
+use accounts_v2::AccountApis;
+pub use accounts_v2::Platform;
 pub use cards::{CARD_WITHOUT_FINGERPRINT, card_number};
 pub use clock::{now_s, since_epoch};
 use domains::Domains;
@@ -84,6 +87,7 @@ struct Inner {
 struct State {
     intents: PaymentIntents,
     accounts: Accounts,
+    account_apis: AccountApis,
     own_account: OwnAccount,
     domains: Domains,
     events: EventLog,

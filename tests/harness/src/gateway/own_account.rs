@@ -42,7 +42,11 @@ impl OwnAccount {
             (KeyAccess::PaymentsOnly, Operation::RetrieveOwnAccount | Operation::ListWebhookEndpoints) => (403, denied),
             (KeyAccess::ReadOnly, operation) if !operation.is_read() => (403, denied),
             (KeyAccess::WithoutTokens, Operation::RetrieveToken) => (403, denied),
-            (_, Operation::CreateAccount) if self.lacks_connect => {
+            (_, Operation::CreateAccountToken) if key.contains("_live_") => {
+                let code = "token_must_be_created_with_publishable_key";
+                return Err(GatewayResponse::bad_request(code, "Live mode needs the publishable key."));
+            }
+            (_, Operation::CreateAccount | Operation::CreateAccountV2) if self.lacks_connect => {
                 (400, "This account has not signed up for Connect.".to_owned())
             }
             _ => return Ok(()),
@@ -64,11 +68,13 @@ impl OwnAccount {
     }
 }
 
-/// A publishable key reads a payment whose client secret it has. One that ends with `_other` belongs to another account,
-/// and one with `_revoked` to none.
+/// A publishable key creates account tokens, and reads a payment whose client secret it has. One that ends with `_other`
+/// belongs to another account, and one with `_revoked` to none.
 fn admit_publishable(key: &str, call: &Call) -> Result<(), GatewayResponse> {
     let has_secret = text(&call.parameters, "client_secret").is_some_and(|secret| secret.starts_with(&call.id));
-    if key.ends_with("_revoked") || call.operation != Operation::Retrieve || !has_secret {
+    let is_allowed =
+        call.operation == Operation::CreateAccountToken || (call.operation == Operation::Retrieve && has_secret);
+    if key.ends_with("_revoked") || !is_allowed {
         let error = json!({ "type": "invalid_request_error", "message": "Invalid API Key provided" });
         return Err(GatewayResponse::refused(401, error));
     }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use axum::http::{HeaderMap, Method, Uri};
 use reqwest::Url;
+use serde_json::Value;
 
 use super::fault_plan::Operation;
 use super::response::GatewayResponse;
@@ -34,7 +35,14 @@ impl Call {
         let (operation, id) = route(method, uri.path()).ok_or_else(|| GatewayResponse::not_found("route"))?;
         let mut parameters = decode(uri.query().unwrap_or_default());
         let content_type = header(headers, "content-type").unwrap_or_default();
-        if body.is_empty() || content_type.starts_with("application/x-www-form-urlencoded") {
+        if operation.is_v2() {
+            // The versions that have API v2 have a name after their date.
+            let has_version = header(headers, "stripe-version").is_some_and(|version| version.contains('.'));
+            match serde_json::from_str(body) {
+                Ok(json) if has_version && content_type == "application/json" => parameters.extend(flatten("", &json)),
+                _ => return Err(GatewayResponse::bad_request("invalid_fields", "API v2 needs JSON and its version.")),
+            }
+        } else if body.is_empty() || content_type.starts_with("application/x-www-form-urlencoded") {
             parameters.extend(decode(body));
         } else {
             return Err(GatewayResponse::bad_request("parameter_missing", "The body must be a form."));
@@ -72,6 +80,8 @@ pub fn route<'a>(method: &Method, path: &'a str) -> Option<(Operation, &'a str)>
         (&Method::GET, ["v1", "payment_method_domains"]) => (Operation::ListDomains, ""),
         (&Method::POST, ["v1", "test_helpers", "confirmation_tokens"]) => (Operation::CreateTestToken, ""),
         (&Method::POST, ["v1", "accounts"]) => (Operation::CreateAccount, ""),
+        (&Method::POST, ["v2", "core", "accounts"]) => (Operation::CreateAccountV2, ""),
+        (&Method::POST, ["v2", "core", "account_tokens"]) => (Operation::CreateAccountToken, ""),
         (&Method::GET, ["v1", "accounts"]) => (Operation::ListAccounts, ""),
         (&Method::GET, ["v1", "accounts", id]) => (Operation::RetrieveAccount, *id),
         (&Method::POST, ["v1", "account_links"]) => (Operation::CreateAccountLink, ""),
@@ -87,6 +97,16 @@ fn decode(form: &str) -> Vec<(String, String)> {
     let mut url = Url::parse("http://localhost/").expect("this is a URL");
     url.set_query(Some(form));
     url.query_pairs().into_owned().collect()
+}
+
+/// The values of a JSON object, under the names that they would have in a form.
+fn flatten(name: &str, value: &Value) -> Vec<(String, String)> {
+    let name_of = |field: &str| if name.is_empty() { field.to_owned() } else { format!("{name}[{field}]") };
+    match value {
+        Value::Object(fields) => fields.iter().flat_map(|(field, value)| flatten(&name_of(field), value)).collect(),
+        Value::String(text) => vec![(name.to_owned(), text.clone())],
+        other => vec![(name.to_owned(), other.to_string())],
+    }
 }
 
 pub fn text<'a>(parameters: &'a Parameters, name: &str) -> Option<&'a str> {

@@ -12,6 +12,7 @@ use livedrop_domain::connect::Status;
 use livedrop_domain::{AccountId, Country, Currency, OrderId};
 use livedrop_proto::rest::doctor::{Finding, FindingStatus};
 
+use super::refusals::ACCOUNTS_V1_ADVICE;
 use super::setup::{PublishableKey, SetupClient, SetupError};
 use super::{Settings, Stripe, is_test_key};
 use crate::connect::{AccountGateway, NewAccount};
@@ -97,7 +98,8 @@ fn connect(plan: &Plan) -> anyhow::Result<(Stripe, SetupClient)> {
         plan.publishable_key.is_empty() || is_test_key(&plan.publishable_key),
         "The publishable key is not a test key, and the self-test never uses live keys"
     );
-    let settings = Settings { deadline: TIMEOUT, ..Settings::new(&plan.stripe_url, &plan.secret_key) };
+    let publishable_key = Some(plan.publishable_key.clone()).filter(|key| !key.is_empty());
+    let settings = Settings { deadline: TIMEOUT, publishable_key, ..Settings::new(&plan.stripe_url, &plan.secret_key) };
     let stripe = Stripe::new(settings).context("The secret key cannot be used")?;
     Ok((stripe, SetupClient::new(&plan.stripe_url, plan.secret_key.clone(), TIMEOUT)?))
 }
@@ -207,9 +209,11 @@ impl Report {
             let message = format!("{id} exists, and Stripe gives onboarding links for it.");
             Ok(((id, link, is_active), message))
         };
-        let advice = "Complete the Connect platform profile in Stripe's dashboard, and give the key write access to \
-                      accounts and account links.";
-        let (id, link, is_active) = self.step(("connect_account", "Connect account"), advice, onboard).await?;
+        let advice = format!(
+            "Complete the Connect platform profile in Stripe's dashboard, and give the key write access to accounts and \
+             account links. If Stripe names Accounts v1: {ACCOUNTS_V1_ADVICE}"
+        );
+        let (id, link, is_active) = self.step(("connect_account", "Connect account"), &advice, onboard).await?;
         if !is_active {
             let advice = format!("Complete its onboarding with Stripe's test data, then run this again: {link}");
             let message = format!("{id} cannot charge yet, so payments with a fee were not tried.");
