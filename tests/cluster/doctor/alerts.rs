@@ -1,10 +1,12 @@
 //! Operators hear of trouble and of waiting work without asking.
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use livedrop_harness::api::{Api, PASSWORD};
 use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
+use livedrop_harness::gateway::KeyAccess;
 use livedrop_harness::relay::Relay;
 use livedrop_harness::wait;
+use livedrop_harness::workload::shop::Shop;
 use serde_json::json;
 
 use super::shop::{Services, record_backup};
@@ -45,6 +47,32 @@ async fn a_failed_backup_and_a_report_are_shown_and_emailed_once() {
         Ok(())
     };
     Cluster::with(services.options(1).unwrap(), test).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_key_that_is_revoked_during_a_sale_is_emailed_at_once() {
+    let services = Services::start().await.unwrap();
+    let test = async |cluster: &mut Cluster| {
+        services.connect(cluster).await?;
+        let shop = Shop::open(cluster, 1, 1).await?;
+        let operator = cluster.operator(1)?;
+        let node = cluster.url(1);
+        let new =
+            json!({ "email": "olga@example.com", "password": PASSWORD, "display_name": "Olga", "role": "operator" });
+        let created = shop.api.post(&format!("{node}/v1/admin/accounts"), Some(&operator), new).await?;
+        created.expect_status(201, "creating an operator")?;
+        let drop_id = shop.open_short_drop(1, 600).await?;
+
+        services.gateway.set_key_access(KeyAccess::Revoked);
+        let order = shop.order(&drop_id, 0, "one", Some("pm_card_visa")).await?.context("the drop sells")?;
+        wait_for_alerts(&services.relay, &["rejects the secret key (401)"]).await?;
+        let report = shop.api.get(&format!("{node}/v1/admin/doctor?cached=true"), Some(&operator)).await?.body;
+        ensure!(report.to_string().contains("neither charge nor refund"), "{report}");
+        let trace = cluster.operate(&["trace", &order])?;
+        ensure!(trace.contains("401") && !cluster.log_text(1)?.contains("Zq7x"), "{trace}");
+        Ok(())
+    };
+    Cluster::with(services.options(1).unwrap().set_text("sellers", "approval", "open"), test).await.unwrap();
 }
 
 /// Waits until the operator has exactly these alerts, and nobody else has any.

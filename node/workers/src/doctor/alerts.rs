@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
 use super::finding::{Check, Scope};
+use super::stripe::is_key_rejected;
 use super::waiting::Waiting;
 
 /// How long a problem, or its end, must last. A restart or a hiccup of another service is shorter.
@@ -83,7 +84,8 @@ impl Alerts {
         // These are records of what has happened, which do not pass by themselves.
         let is_record = matches!(check, Check::Backup | Check::LostSales)
             && findings.iter().all(|finding| finding.status != FindingStatus::Warning);
-        if told == problems || (!is_record && at - seen.1 < PATIENCE) {
+        let is_urgent = findings.iter().copied().any(is_key_rejected);
+        if told == problems || (!is_record && !is_urgent && at - seen.1 < PATIENCE) {
             return;
         }
         if speaks || check.scope() == Scope::Node {
@@ -121,6 +123,11 @@ impl Told {
 impl News {
     pub fn is_empty(&self) -> bool {
         self.problems.is_empty() && self.solved.is_empty() && self.waiting.is_none()
+    }
+
+    /// Whether it must not wait for the limit of emails per hour.
+    pub fn is_urgent(&self) -> bool {
+        self.problems.iter().any(is_key_rejected)
     }
 
     pub fn subject(&self) -> String {
@@ -202,6 +209,14 @@ mod tests {
         assert_eq!(restarted.finds(600, check.ok("")), "");
         assert_eq!(restarted.finds(720, check.ok("")), "In order again: Gateway");
         assert_eq!(restarted.finds(900, check.ok("")), "");
+    }
+
+    #[test]
+    fn a_revoked_key_is_reported_at_once_and_only_once() {
+        let mut node = Node::new(Told::default());
+        let revoked = || Check::Gateway.error("Stripe rejects it.", super::super::stripe::REPLACE_KEY);
+        assert_eq!(node.finds(0, revoked()), "Needs attention: Gateway");
+        assert_eq!(node.finds(5, Check::Gateway.ok("")) + &node.finds(10, revoked()), "");
     }
 
     #[test]

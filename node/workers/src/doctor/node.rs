@@ -112,9 +112,12 @@ fn cluster(doctor: &Doctor) -> Vec<Finding> {
     let status = "Run `livedropctl status`, and see the nodes' logs.";
     let mut problems = Vec::new();
     if health.leader.is_none() {
-        problems.push(check.error("This node sees no leader.", status));
+        problems.push(check.error(
+            "This node sees no leader. Without a majority of the voters, nothing can be sold.",
+            "Run `livedropctl status`, and start the nodes that are down. If they are lost, see `livedropd recover`.",
+        ));
     } else if health.writes_blocked {
-        problems.push(check.error("The leader's writes do not complete.", status));
+        problems.push(check.error("The leader's writes do not complete, so nothing can be sold.", status));
     }
     for node in &health.nodes {
         problems.extend(node.alarms.iter().map(|alarm| {

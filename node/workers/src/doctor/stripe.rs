@@ -16,6 +16,8 @@ use livedrop_payments::stripe::setup::{OwnAccount, SetupClient, SetupError};
 const CLOCK_WARNING_S: u64 = 5;
 /// Signatures of webhooks and draws fail at five minutes.
 const CLOCK_ERROR_S: u64 = 60;
+pub(super) const REPLACE_KEY: &str =
+    "Put a current secret key from Stripe's dashboard into payments.stripe_key_file, and restart the node.";
 const SYNC_CLOCK: &str = "Enable NTP on this machine, for example with `timedatectl set-ntp true`.";
 
 /// Stripe as this node's configuration had it at the start.
@@ -44,6 +46,11 @@ impl StripeSetup {
             WebhookKind::Connect => &self.connect_webhook,
         }
     }
+}
+
+/// Whether a finding says that the key is revoked, which stops all payments and never passes by itself.
+pub(super) fn is_key_rejected(finding: &Finding) -> bool {
+    finding.advice.as_deref() == Some(REPLACE_KEY)
 }
 
 pub(super) async fn check(doctor: &Doctor) -> Vec<Finding> {
@@ -75,10 +82,9 @@ async fn gateway(doctor: &Doctor, client: &SetupClient, account: Result<OwnAccou
             "Complete what Stripe's dashboard asks for to activate the account.",
         )),
         Ok(_) => None,
-        Err(error @ SetupError::KeyRejected) => Some(check.error(
-            format!("{error}."),
-            "Put a current secret key from Stripe's dashboard into payments.stripe_key_file, and restart the node.",
-        )),
+        Err(error @ SetupError::KeyRejected) => {
+            Some(check.error(format!("{error}, so this node can neither charge nor refund."), REPLACE_KEY))
+        }
         Err(SetupError::Forbidden) => Some(check.error(
             "Stripe does not let this key read payments (403).",
             "Give the key write access to payment intents, charges and refunds, or use a secret key.",

@@ -3,7 +3,7 @@
 //! The emails bypass the log and its queue, since they must also leave a cluster that has lost its majority.
 
 use std::collections::VecDeque;
-use std::sync::Arc;
+use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 
 use futures_util::future::join_all;
@@ -15,6 +15,8 @@ use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
 use super::alerts::{Alerts, News, PATIENCE, identity};
+use super::finding::Check;
+use super::stripe::is_key_rejected;
 use super::waiting::Waiting;
 use super::{Doctor, GROUPS, LOCAL_PERIOD, note_file};
 use crate::mail::Mailer;
@@ -35,7 +37,7 @@ impl Doctor {
     /// Runs on every node, until stopped.
     pub async fn watch(self: Arc<Self>, stop: CancellationToken) {
         let checks = join_all((0..GROUPS.len()).map(|index| self.repeat_group(index)));
-        stop.run_until_cancelled(async { tokio::join!(checks, self.send_alerts()) }).await;
+        stop.run_until_cancelled(async { tokio::join!(checks, self.check_after_refusals(), self.send_alerts()) }).await;
     }
 
     async fn repeat_group(&self, index: usize) {
@@ -51,6 +53,20 @@ impl Doctor {
         }
     }
 
+    /// Checks the key as soon as Stripe has refused it for a payment, instead of within the hour.
+    async fn check_after_refusals(&self) {
+        let index = GROUPS.iter().position(|group| group.checks.contains(&Check::Gateway));
+        let index = index.expect("a group checks the gateway");
+        loop {
+            self.parts.stripe_refusals.of_key().await;
+            // The next report must not repeat a run from before the refusal.
+            *self.latest.lock().unwrap_or_else(PoisonError::into_inner) = None;
+            let is_confirmed = self.run_group(index).await.iter().any(is_key_rejected);
+            // Every waiting payment meets the refusal again and again.
+            sleep(if is_confirmed { PATIENCE } else { LOCAL_PERIOD }).await;
+        }
+    }
+
     async fn send_alerts(&self) {
         let Some(mailer) = self.parts.mailer.as_ref().filter(|mailer| !mailer.has_outbox()) else { return };
         let (backend, file) = (&*self.parts.backend, self.config.node.data_dir.join(FILE));
@@ -63,7 +79,7 @@ impl Doctor {
             let speaks = speaker(&health) == Some(self.config.node.id.to_string().as_str());
             let waiting = Waiting::read(backend).unwrap_or_default();
             let news = alerts.news(&self.known_results(), waiting, speaks, Instant::now());
-            if !news.is_empty() && sent_at.len() < EMAILS_PER_HOUR {
+            if !news.is_empty() && (news.is_urgent() || sent_at.len() < EMAILS_PER_HOUR) {
                 if self.send(mailer, &news).await {
                     alerts.mark_sent(news, Instant::now());
                     sent_at.push_back(Instant::now());
