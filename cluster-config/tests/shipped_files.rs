@@ -76,14 +76,6 @@ fn a_shared_file_is_checked_for_all_its_nodes_at_once() {
     assert_eq!(paths, ["http.listen", "http.port"], "each once, not once for each node");
 }
 
-/// A node takes lists of 1 MiB and photos of 15 MiB, and explains what it refuses. A proxy would answer with its own page.
-#[test]
-fn nginx_passes_on_what_a_node_takes() {
-    let text = std::fs::read_to_string("edge/nginx.conf").expect("the file is there");
-    let limits: Vec<&str> = text.lines().filter_map(|line| line.trim().strip_prefix("client_max_body_size ")).collect();
-    assert_eq!(limits, ["2m;", "64m;"]);
-}
-
 /// Run with UPDATE_EXPECT=1 after changing an option.
 #[test]
 fn the_option_reference_is_up_to_date() {

@@ -272,6 +272,48 @@ async fn a_shop_grows_to_three_machines_and_replaces_lost_ones() {
 }
 
 #[tokio::test]
+async fn the_first_machine_opens_no_second_shop_and_returns_after_leaving() {
+    let mut shop = Machines::with_shop("").await;
+    let inviting = shop.move_and_invite("").await;
+    shop.add(inviting, "m3").await;
+    let refused = shop.spawn("livedropd", "leave --yes --dir m2").ends_with(1).await;
+    assert!(refused.contains("not known to be removed"), "{refused}");
+    let refused = shop.spawn("livedropd", "leave --yes --force --dir m2").ends_with(1).await;
+    assert!(refused.contains("still runs"), "{refused}");
+
+    succeeded(shop.livedropctl("m3", "member remove 1 --yes"));
+    let first = &mut shop.first.as_mut().unwrap().0;
+    let ended = wait::until("the node to end", STATE_TIMEOUT, async || first.try_wait()?.context("it runs")).await;
+    assert_eq!(ended.unwrap().code(), Some(79));
+
+    fs::rename(shop.path("m2/data"), shop.path("data")).unwrap();
+    let refused = shop.spawn("livedropd", "--config m2/livedrop.toml").ends_with(2).await;
+    assert!(refused.contains("opens no new one"), "{refused}");
+    fs::rename(shop.path("data"), shop.path("m2/data")).unwrap();
+
+    fs::write(shop.path("m2/notes.txt"), "").unwrap();
+    shop.spawn("livedropd", "leave --dir m2").ends_with(1).await;
+    assert!(shop.path("m2/mail-password").exists());
+    shop.spawn("livedropd", "leave --yes --dir m2").ends_with(0).await;
+    let mut left: Vec<_> = fs::read_dir(shop.path("m2")).unwrap().map(|entry| entry.unwrap().file_name()).collect();
+    left.sort();
+    assert_eq!(left, ["data", "notes.txt"]);
+    shop.add(shop.invite("m3", ""), "m2").await;
+    shop.wait_for_members("m2", "2 3").await;
+
+    // With one of two voters, nobody could join.
+    shop.kill("m2").await;
+    wait::until("the invitation to be refused", STATE_TIMEOUT, async || {
+        let inviting = shop.invite("m3", "--replace 3 --lives 1");
+        let printed = inviting.ends_with(1).await;
+        ensure!(printed.contains("livedropd recover") && !printed.contains("livedropd join"), "{printed}");
+        Ok(())
+    })
+    .await
+    .unwrap();
+}
+
+#[tokio::test]
 async fn an_invitation_works_once_and_mistakes_do_not_use_it_up() {
     let mut shop = Machines::with_shop("").await;
     let expiring = shop.move_and_invite("--lives 1").await;

@@ -1,5 +1,7 @@
 //! Automatic HTTPS on three nodes, with Pebble as the CA.
 
+mod names;
+
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::Path;
 use std::sync::Arc;
@@ -27,6 +29,7 @@ pub fn tests() -> Vec<Trial> {
         external_test("acme::a_closed_port_is_explained_and_an_operator_retries", missing(), || {
             run(Route::Closed, recovers_from_a_closed_port)
         }),
+        external_test("acme::old_links_outlast_a_change_of_domain_and_a_stolen_machine", missing(), names::run),
     ]
 }
 

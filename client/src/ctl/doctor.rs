@@ -3,10 +3,12 @@
 use std::collections::BTreeMap;
 
 use futures_util::future::join_all;
+use livedrop_certificates::CertificateInfo;
 use livedrop_proto::rest::cluster::ClusterNode;
 use livedrop_proto::rest::doctor::{DoctorQuery, DoctorReport, Finding, FindingStatus};
 use serde::Serialize;
 
+use super::cert::clock;
 use super::context::Context;
 use super::error::{CommandError, ErrorContext, Exit};
 use super::output::printable;
@@ -16,6 +18,8 @@ const WHAT: &str = "the setup cannot be checked";
 /// The width of the status and of the title of a check.
 const STATUS_WIDTH: usize = 9;
 const TITLE_WIDTH: usize = 20;
+/// As for the certificates of nodes, the warning begins with a fifth of the lifetime left, or this.
+const EXPIRY_WARNING_SECONDS_MAX: u64 = 30 * 86_400;
 
 #[derive(Serialize)]
 struct Report {
@@ -77,9 +81,34 @@ async fn collect(context: &Context) -> Result<Report, CommandError> {
     }
     let mut nodes: Vec<DoctorReport> = reports.into_values().collect();
     nodes.sort_by_key(|report| report.node_id.parse::<u64>().ok());
+    if let Some(finding) = context.certificates.as_ref().and_then(|own| expiry(&own.certificate, clock::now())) {
+        // It holds for the calls to every node, and is printed once.
+        for report in &mut nodes {
+            report.findings.push(finding.clone());
+        }
+    }
     let least = if unchecked.is_empty() { FindingStatus::Ok } else { FindingStatus::Unknown };
     let statuses = nodes.iter().flat_map(|report| &report.findings).map(|finding| finding.status);
     Ok(Report { status: statuses.fold(least, Ord::max), nodes, unchecked })
+}
+
+/// A problem with the user's own certificate, which no node sees: this command uses a token.
+fn expiry(certificate: &str, now: u64) -> Option<Finding> {
+    let info = CertificateInfo::from_pem(certificate).ok()?;
+    let warning_seconds = (info.not_after.saturating_sub(info.not_before) / 5).min(EXPIRY_WARNING_SECONDS_MAX);
+    let (status, verb) = match info.not_after.saturating_sub(now) {
+        0 => (FindingStatus::Error, "expired"),
+        left if left <= warning_seconds => (FindingStatus::Warning, "expires"),
+        _ => return None,
+    };
+    let until = info.not_after_text();
+    let finding = Finding::builder()
+        .check("operator_certificate".to_owned())
+        .title("Your certificate".to_owned())
+        .status(status)
+        .message(format!("The certificate of livedropctl {verb} at {until}. Backups and changes of members need it."))
+        .advice("Move its two files away, and issue a new one with `livedropctl cert client`.".to_owned());
+    Some(finding.build())
 }
 
 async fn ask(context: &Context, endpoint: &Endpoint) -> Result<DoctorReport, CommandError> {
@@ -157,4 +186,19 @@ pub(super) fn line(status: FindingStatus, title: &str, message: &str, advice: Op
     };
     let advice = advice.map(|advice| format!("{:STATUS_WIDTH$}{:TITLE_WIDTH$}do: {advice}\n", "", ""));
     format!("{status:STATUS_WIDTH$}{title:TITLE_WIDTH$}{}\n{}", message.replace('\n', " "), advice.unwrap_or_default())
+}
+
+#[cfg(test)]
+mod tests {
+    use livedrop_certificates::{CertificateAuthority, Validity};
+
+    use super::*;
+
+    #[test]
+    fn the_users_certificate_is_named_only_near_its_end() {
+        const START: u64 = 1_800_000_000;
+        let (_, pair) = CertificateAuthority::create("shop", Validity::from_days(START, 90)).unwrap();
+        let status = |day: u64| expiry(&pair.certificate, START + day * 86_400).map(|finding| finding.status);
+        assert_eq!([70, 80, 90].map(status), [None, Some(FindingStatus::Warning), Some(FindingStatus::Error)]);
+    }
 }

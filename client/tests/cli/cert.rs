@@ -38,6 +38,27 @@ async fn certificates_are_created_and_shown() {
 }
 
 #[tokio::test]
+async fn the_certificates_of_a_machine_from_init_last_as_long_as_its_ca() {
+    for (is_of_init, expected) in [(false, [365, 90, 90]), (true, [3_650, 3_650, 90])] {
+        let shell = shell();
+        if is_of_init {
+            std::fs::write(shell.home.path().join("livedropctl.env"), "").unwrap();
+        }
+        let dir = shell.home.path().join("certificates");
+        let days = async |line: &str| {
+            let created = shell.run(&format!("cert {line} -o json --dir {}", dir.display())).await;
+            serde_json::from_str::<serde_json::Value>(&created.stdout).unwrap()["days_left"].as_i64().unwrap()
+        };
+        days("authority --cluster shop").await;
+        let lines =
+            ["node --id 1 --host a", "client --role operator --name local", "client --role operator --name olga"];
+        for (line, expected) in lines.into_iter().zip(expected) {
+            assert!((expected - 1..=expected).contains(&days(line).await), "{line}");
+        }
+    }
+}
+
+#[tokio::test]
 async fn files_that_the_environment_names_need_not_exist_before_they_are_created() {
     let shell = shell();
     let dir = shell.home.path().join("certs");

@@ -90,6 +90,7 @@ pub fn run(mut config: NodeConfig, telemetry: Telemetry, open_site: OpenSite) ->
 }
 
 fn open_store(config: &NodeConfig) -> anyhow::Result<Store> {
+    crate::offline::ownership::require_readable(&config.node.data_dir)?;
     let identity = livedrop_store::Identity { cluster_id: config.cluster.id.clone(), node_id: config.node.id };
     Ok(livedrop_store::open(&config.node.data_dir, &identity, settings::store(config))?)
 }

@@ -1,5 +1,6 @@
 //! The command line of `livedropd`: the server, its offline commands, and a demo cluster.
 
+use std::collections::BTreeMap;
 use std::error::Error;
 use std::io::{ErrorKind, Write, stdout};
 use std::path::PathBuf;
@@ -17,9 +18,11 @@ use livedrop_store::{FORMAT, StoreError};
 
 use crate::app::secrets::{self, Problems};
 use crate::app::settings;
+use crate::offline::ownership::Owner;
+use crate::package::{self, PackagedNode};
 use crate::service_user::{self, ServiceUser};
 use crate::supervise::{EXIT_CONFIGURATION, EXIT_DATA_REFUSED, EXIT_REMOVED};
-use crate::{app, completions, demo, grow, init, offline, supervise};
+use crate::{app, completions, demo, grow, init, offline, reload, supervise};
 use livedrop_consensus::join::JoinSetupError;
 use livedrop_consensus::members::NodeRemoved;
 use livedrop_consensus::raft::{JoinError, StartError};
@@ -63,6 +66,9 @@ enum Command {
     /// Add this machine to a shop with an invitation from `livedropctl member invite`: fetch the configuration and the
     /// secrets, start the node, and wait until it votes
     Join(grow::join::Options),
+    /// Clear this machine after `livedropctl member remove`: disable the service and the backup timer, and delete the
+    /// data, the configuration and the secrets
+    Leave(grow::leave::Options),
     /// The work of `livedropctl member invite`
     #[command(hide = true)]
     Invite(grow::invite::Options),
@@ -99,9 +105,10 @@ enum Command {
 }
 
 /// Flags take precedence over the environment (LIVEDROP_SECTION__KEY), which takes precedence over the file.
-#[derive(Debug, clap::Args)]
+#[derive(Debug, Clone, clap::Args)]
 struct NodeArguments {
-    /// The configuration file (TOML)
+    /// The configuration file (TOML). Without any flag that describes another node, `check`, `recover` and `restore`
+    /// use that of the Debian package
     #[arg(long, value_name = "FILE", env = "LIVEDROP_CONFIG")]
     config: Option<PathBuf>,
     /// The id of this node [option node.id]
@@ -137,6 +144,8 @@ struct NodeArguments {
     /// Stop when standard input is closed, which means that the parent process has exited
     #[arg(long, hide = true)]
     exit_with_parent: bool,
+    #[arg(skip)]
+    service_environment: BTreeMap<String, String>,
 }
 
 fn parse_assignment(text: &str) -> Result<(String, String), String> {
@@ -145,6 +154,39 @@ fn parse_assignment(text: &str) -> Result<(String, String), String> {
 }
 
 impl NodeArguments {
+    /// Whether the flags or the environment say more about the node than its id.
+    fn describes_a_node(&self) -> bool {
+        let flags = [&self.data_dir, &self.http_listen, &self.peer_listen, &self.join, &self.peers, &self.certificates];
+        let sets_cluster_or_data =
+            |(path, _): &(String, String)| path.starts_with("cluster.") || path == "node.data_dir";
+        self.config.is_some()
+            || flags.iter().any(|flag| flag.is_some())
+            || self.set.iter().any(sets_cluster_or_data)
+            || environment().any(|(name, _)| package::is_option(&name) && name != "LIVEDROP_NODE__ID")
+    }
+
+    /// Runs a command on the node that these arguments describe, and otherwise on that of the package.
+    fn or_packaged(mut self, command: impl FnOnce(&Self) -> ExitCode) -> ExitCode {
+        if !self.describes_a_node() {
+            match PackagedNode::find() {
+                Ok(Some(PackagedNode { config, environment })) => {
+                    eprintln!("livedropd: using {}", config.display());
+                    self.config = Some(config);
+                    self.service_environment = environment;
+                }
+                Ok(None) => {}
+                Err(error) => return exit_code(Err(error)),
+            }
+        }
+        command(&self)
+    }
+
+    fn environment(&self) -> impl Iterator<Item = (String, String)> + use<> {
+        let mut variables = self.service_environment.clone();
+        variables.extend(environment());
+        variables.into_iter()
+    }
+
     fn flags(&self) -> Flags {
         let named = [
             ("--node-id", "node.id", &self.node_id),
@@ -179,7 +221,7 @@ impl NodeArguments {
     }
 
     fn load_with(&self, flags: Flags) -> Result<NodeConfig, ConfigErrors> {
-        let config = NodeConfig::load(self.config.as_deref(), environment(), flags)?;
+        let config = NodeConfig::load(self.config.as_deref(), self.environment(), flags)?;
         check_values(&config)?;
         Ok(config)
     }
@@ -205,7 +247,7 @@ impl NodeArguments {
         match (self.load(), &self.config) {
             (Ok(config), _) => Ok(vec![config]),
             (Err(errors), Some(file)) if errors.node_id_is_missing() => {
-                let configs = NodeConfig::load_all(file, environment(), &self.flags())?;
+                let configs = NodeConfig::load_all(file, self.environment(), &self.flags())?;
                 configs.iter().try_for_each(check_values)?;
                 Ok(configs)
             }
@@ -233,13 +275,10 @@ pub fn main(open_site: OpenSite) -> ExitCode {
         Some(Command::Init(options)) => exit_code(init::run(&options, open_site)),
         Some(Command::Join(options)) => exit_code(grow::join::run(&options, open_site)),
         Some(Command::Invite(options)) => exit_code(grow::invite::run(&options)),
-        Some(Command::Check(node)) => check(&node, open_site),
-        Some(Command::Restore { restore, node }) => {
-            run_offline(node.load(), |config| offline::restore(config, &restore, &mut std::io::stdout()).map(|()| true))
-        }
-        Some(Command::Recover { yes, node }) => {
-            run_offline(node.load_existing(), |config| offline::recover(config, yes, &mut std::io::stdout()))
-        }
+        Some(Command::Leave(options)) => exit_code(grow::leave::run(&options)),
+        Some(Command::Check(node)) => node.or_packaged(|node| check(node, open_site)),
+        Some(Command::Restore { restore: backup, node }) => node.or_packaged(|node| restore(node, &backup)),
+        Some(Command::Recover { yes, node }) => node.or_packaged(|node| recover(node, yes)),
         Some(Command::Demo(options)) => exit_code(demo::run(options)),
         Some(Command::ConvertPicture) => run_converter(),
         Some(Command::Completions { shell }) => {
@@ -263,6 +302,9 @@ fn serve(arguments: &NodeArguments, open_site: OpenSite) -> ExitCode {
     if let Err(errors) = secrets::check(&config) {
         return exit_with_config_errors(&errors);
     }
+    if let Err(error) = grow::leave::require_no_second_shop(arguments.config.as_deref(), &config) {
+        return exit_code(Err(error));
+    }
     telemetry::abort_on_panic();
     let telemetry = match Telemetry::start(&config) {
         Ok(telemetry) => telemetry,
@@ -281,7 +323,37 @@ fn serve(arguments: &NodeArguments, open_site: OpenSite) -> ExitCode {
     {
         return exit_code(Err(error.into()));
     }
-    exit_code(app::run(config, telemetry, open_site))
+    let reloaded = arguments.clone();
+    if let Err(error) = reload::report_changes(&config, move || reloaded.load()) {
+        return exit_code(Err(error.into()));
+    }
+    let data = config.node.data_dir.clone();
+    let ran = app::run(config, telemetry, open_site);
+    if ran.as_ref().is_err_and(|error| error.chain().any(was_removed)) {
+        grow::leave::record_removal(&data);
+    }
+    exit_code(ran)
+}
+
+fn restore(arguments: &NodeArguments, backup: &offline::RestoreArgs) -> ExitCode {
+    run_offline(arguments.load(), |config| {
+        // Only root may be able to read the backup, so the files change their owner afterwards.
+        let owner = Owner::find(&config.node.data_dir, arguments.config.as_deref());
+        offline::restore(config, backup, &mut stdout())?;
+        owner.as_ref().map_or(Ok(()), Owner::take_files).map(|()| true)
+    })
+}
+
+fn recover(arguments: &NodeArguments, yes: bool) -> ExitCode {
+    run_offline(arguments.load_existing(), |config| {
+        let data = &config.node.data_dir;
+        if livedrop_store::read_identity(data)?.is_some()
+            && let Some(owner) = Owner::find(data, arguments.config.as_deref())
+        {
+            owner.assume()?;
+        }
+        offline::recover(config, yes, &mut stdout())
+    })
 }
 
 /// Runs an offline command on the data directory; `false` when the user declined.

@@ -12,6 +12,8 @@ pub mod demo;
 pub mod grow;
 pub mod init;
 pub mod offline;
+mod package;
+mod reload;
 mod service_user;
 pub mod supervise;
 pub mod systemd;

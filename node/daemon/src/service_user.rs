@@ -11,8 +11,8 @@ pub(crate) const NAME: &str = "livedrop";
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct ServiceUser {
-    user: u32,
-    group: u32,
+    pub user: u32,
+    pub group: u32,
     /// Such as `ssl-cert`.
     other_groups: Vec<u32>,
 }
@@ -24,6 +24,11 @@ impl ServiceUser {
         let group = config.canonicalize().ok()?.parent()?.metadata().ok()?.gid();
         let service = Self::find(&fs::read_to_string("/etc/passwd").ok()?, &fs::read_to_string("/etc/group").ok()?)?;
         (geteuid().is_root() && service.group == group).then_some(service)
+    }
+
+    /// A user without other groups.
+    pub fn with_ids(user: u32, group: u32) -> Self {
+        ServiceUser { user, group, other_groups: Vec::new() }
     }
 
     fn find(passwd: &str, groups: &str) -> Option<Self> {

@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use livedrop_certificates::{CertificateAuthority, CertificateFiles, Validity, write_pair};
-use serde_json::json;
+use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::api::Api;
@@ -39,6 +39,7 @@ impl Settings {
 /// A Pebble for one run, stopped when dropped. It validates the challenge of every order, and rejects no good nonce.
 pub struct Pebble {
     directory: String,
+    management: SocketAddr,
     daemon: Option<Daemon>,
     folder: TempDir,
     _ports: Ports,
@@ -93,7 +94,7 @@ impl Pebble {
         })
         .await?;
         fs::write(&authority, [own_authority.certificate.as_bytes(), &root].concat())?;
-        Ok(Pebble { directory, daemon: Some(daemon), folder, _ports: ports })
+        Ok(Pebble { directory, management, daemon: Some(daemon), folder, _ports: ports })
     }
 
     /// The value for `https.acme_directory`.
@@ -109,6 +110,23 @@ impl Pebble {
     /// How many orders it has created.
     pub fn orders(&self) -> Result<usize> {
         Ok(fs::read_to_string(self.folder.path().join("pebble.log"))?.matches("Added order ").count())
+    }
+
+    /// How many accounts it has created.
+    pub fn accounts(&self) -> Result<usize> {
+        Ok(fs::read_to_string(self.folder.path().join("pebble.log"))?.matches(" accounts in memory").count())
+    }
+
+    /// Whether it has revoked one of its certificates, given in DER.
+    pub async fn has_revoked(&self, certificate: &[u8]) -> Result<bool> {
+        // The serial number follows the heads of two sequences and the version (RFC 5280, section 4.1).
+        let Some([0x02, length, rest @ ..]) = certificate.get(13..) else {
+            bail!("the certificate has no serial number")
+        };
+        let serial: String = rest.iter().take((*length).into()).map(|byte| format!("{byte:02x}")).collect();
+        let url = format!("https://{}/cert-status-by-serial/{serial}", self.management);
+        let status: Value = serde_json::from_slice(&Api::trusting(&self.authority())?.get_bytes(&url).await?)?;
+        Ok(status["Status"] == "Revoked")
     }
 
     /// Ends the process. Its files stay, and nothing else gets its ports.

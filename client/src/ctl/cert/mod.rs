@@ -21,6 +21,12 @@ use super::text_file;
 const AUTHORITY: &str = "authority";
 /// A warning is shown from so many days before a certificate expires, as the nodes do.
 const WARN_DAYS: i64 = 30;
+const NODE_DAYS: u32 = 365;
+const CLIENT_DAYS: u32 = 90;
+/// The CA shortens this to its own lifetime.
+const AS_LONG_AS_THE_CA: u32 = 36_500;
+/// The name under which a machine's `livedropctl` and its backup job act.
+const LOCAL_OPERATOR: &str = "local";
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
@@ -66,9 +72,9 @@ pub struct NodeArgs {
     /// id
     #[arg(long, value_name = "HOST,…", value_delimiter = ',', required = true)]
     host: Vec<String>,
-    /// The validity in days
-    #[arg(long, value_name = "DAYS", default_value_t = 365, value_parser = clap::value_parser!(u32).range(1..=36_500))]
-    days: u32,
+    /// The validity in days [default: 365; in a shop from `livedropd init`, as long as the CA]
+    #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u32).range(1..=36_500))]
+    days: Option<u32>,
     #[command(flatten)]
     signer: SignerArgs,
     #[command(flatten)]
@@ -83,9 +89,10 @@ pub struct ClientArgs {
     /// The name of the person, as shown in the nodes' logs
     #[arg(long, value_name = "NAME")]
     name: String,
-    /// The validity in days; a certificate can only be revoked by replacing the CA
-    #[arg(long, value_name = "DAYS", default_value_t = 90, value_parser = clap::value_parser!(u32).range(1..=36_500))]
-    days: u32,
+    /// The validity in days; a certificate can only be revoked by replacing the CA [default: 90; for the operator
+    /// "local" of a shop from `livedropd init`, as long as the CA]
+    #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u32).range(1..=36_500))]
+    days: Option<u32>,
     #[command(flatten)]
     signer: SignerArgs,
     #[command(flatten)]
@@ -157,9 +164,17 @@ fn create_authority(context: &Context, args: AuthorityArgs) -> Result<Exit, Comm
 fn create_node(context: &Context, args: NodeArgs) -> Result<Exit, CommandError> {
     let NodeArgs { id, host, days, signer, folder } = args;
     let authority = open(&signer, &folder)?;
+    let days = days.unwrap_or(if is_of_init(&signer, &folder) { AS_LONG_AS_THE_CA } else { NODE_DAYS });
     let created = authority.issue_node(signer.cluster.as_deref(), id, &host, Validity::from_days(clock::now(), days));
     let pair = created.map_err(|error| invalid_request("the node's certificate cannot be created", &error))?;
     write(context, &folder, &format!("node-{id}"), &pair)
+}
+
+/// Whether one of the folders is in the directory of `livedropd init` or `join`. Nothing renews the certificates of such
+/// a shop, so a new one must last as long as the one that it replaces.
+fn is_of_init(signer: &SignerArgs, folder: &FolderArgs) -> bool {
+    let mut folders = signer.authority_dir.iter().chain([&folder.dir]).filter_map(|dir| dir.canonicalize().ok());
+    folders.any(|dir| dir.with_file_name("livedropctl.env").exists())
 }
 
 fn parse_role(text: &str) -> Result<Role, String> {
@@ -170,6 +185,8 @@ fn parse_role(text: &str) -> Result<Role, String> {
 fn create_client(context: &Context, args: ClientArgs) -> Result<Exit, CommandError> {
     let ClientArgs { role, name, days, signer, folder } = args;
     let authority = open(&signer, &folder)?;
+    let is_of_machine = name == LOCAL_OPERATOR && is_of_init(&signer, &folder);
+    let days = days.unwrap_or(if is_of_machine { AS_LONG_AS_THE_CA } else { CLIENT_DAYS });
     let created =
         authority.issue_client(signer.cluster.as_deref(), role, &name, Validity::from_days(clock::now(), days));
     let pair = created.map_err(|error| invalid_request("the certificate cannot be created", &error))?;

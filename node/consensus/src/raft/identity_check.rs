@@ -41,8 +41,8 @@ pub enum JoinError {
     #[error("node {node} has acknowledged entry {index} to node {by} and no longer has it")]
     LostEntries { node: u64, by: u64, index: u64 },
     #[error(
-        "node {node} was removed from this cluster, as node {by} reports; its id is never used again: to return, empty \
-        the data directory and join as a new node (`livedropctl member add`)"
+        "node {node} was removed from this cluster, as node {by} reports; its id is never used again: to return, run \
+        `livedropd leave` and join as a new node (`livedropctl member invite` or `add`)"
     )]
     Removed { node: u64, by: u64 },
     #[error(

@@ -9,7 +9,7 @@ use super::text_file;
 use crate::init::layout::Layout;
 use crate::init::new_files::{NewFiles, Readers};
 
-const TIMER_DROP_IN: &str = "/etc/systemd/system/livedrop-backup.timer.d/livedrop.conf";
+pub(super) const TIMER_DROP_IN: &str = "/etc/systemd/system/livedrop-backup.timer.d/livedrop.conf";
 const GUIDE: &str = "/usr/share/doc/livedrop/operators/backups.md";
 
 /// The inviting machine's backup job.
@@ -20,7 +20,7 @@ pub(super) struct Backups {
     is_scheduled: bool,
 }
 
-fn settings_path(layout: &Layout) -> PathBuf {
+pub(super) fn settings_path(layout: &Layout) -> PathBuf {
     layout.config().with_file_name("backup.env")
 }
 

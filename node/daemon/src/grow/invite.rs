@@ -13,7 +13,7 @@ use tokio::time::Instant;
 
 use super::authority::Authority;
 use super::channel::{Channel, Hello, Listener, Message, Offer, ReportedFailure, unexpected};
-use super::cluster::{Change, Cluster, Discarded, Progress, has_joined, votes};
+use super::cluster::{Change, Cluster, Discarded, POLL_INTERVAL, Progress, has_joined, votes};
 use super::relocate::Relocation;
 use super::service::{self, systemctl};
 use super::shop::{Files, Shop, with_members_file};
@@ -114,6 +114,34 @@ fn check_hello(hello: &Hello, now: u64) -> anyhow::Result<()> {
 }
 
 async fn joined_members(cluster: &Cluster) -> anyhow::Result<Vec<pb::Member>> {
+    let deadline = Instant::now() + Duration::from_millis(SILENT_MS_MAX);
+    let mut members = list_members(cluster).await?;
+    // A leader that was just elected has heard from nobody yet.
+    while members.iter().any(|member| !is_up(member) && member.silent_ms.is_none()) && Instant::now() < deadline {
+        tokio::time::sleep(POLL_INTERVAL).await;
+        members = list_members(cluster).await?;
+    }
+    require_majority(&members)?;
+    Ok(members)
+}
+
+fn is_up(member: &pb::Member) -> bool {
+    member.role == "leader" || member.silent_ms.is_some_and(|ms| ms < SILENT_MS_MAX)
+}
+
+/// A leader goes on listing the members after it has lost its majority, but can admit nobody.
+fn require_majority(members: &[pb::Member]) -> anyhow::Result<()> {
+    let voters = members.iter().filter(|member| votes(member)).count();
+    let up = members.iter().filter(|member| votes(member) && is_up(member)).count();
+    ensure!(
+        2 * up > voters,
+        "only {up} of {voters} voters can be reached, so no machine can join. Start the others. If they are lost for \
+         good, stop this node, run `livedropd recover`, start it again, and then invite without --replace"
+    );
+    Ok(())
+}
+
+async fn list_members(cluster: &Cluster) -> anyhow::Result<Vec<pb::Member>> {
     let members = cluster.members().await.context(
         "this machine's node is down or knows no leader. Start it, or invite on another machine; if most machines are \
          lost, see `livedropd recover --help`",
@@ -157,6 +185,13 @@ impl<'a> Inviter<'a> {
     fn warn(&self, members: &[pb::Member]) -> anyhow::Result<()> {
         if members.iter().filter(|member| votes(member)).count() == 1 && self.options.replace.is_none() {
             note("Warning: two nodes stop selling when either fails. Have the third machine ready.");
+        }
+        let is_dead = |member: &&pb::Member| votes(member) && !is_up(member) && Some(member.id) != self.options.replace;
+        for pb::Member { id, .. } in members.iter().filter(is_dead) {
+            note(&format!(
+                "Warning: node {id} is down, and still counts as a voter, so another machine does not make up for it. If \
+                 it is lost, put a machine in its place with `livedropctl member invite --replace {id}`."
+            ));
         }
         if !self.config.http.tls.is_on() {
             note(
@@ -210,8 +245,6 @@ impl<'a> Inviter<'a> {
     async fn check(&self, channel: &mut Channel, hello: &Hello) -> anyhow::Result<Guest> {
         check_hello(hello, now_seconds())?;
         let members = joined_members(&self.cluster).await?;
-        let is_up =
-            |member: &&pb::Member| member.role == "leader" || member.silent_ms.is_some_and(|ms| ms < SILENT_MS_MAX);
         let is_replaced = |member: &&pb::Member| Some(member.id) == self.options.replace;
         let staying = members.iter().filter(|member| is_up(member) && !is_replaced(member));
         let https = &self.config.https;
@@ -331,6 +364,18 @@ mod tests {
         assert_eq!(own_address(Some(other), current, true).unwrap(), other);
         assert_eq!(own_address(Some(current), current, false).unwrap(), current);
         assert!(own_address(Some(other), current, false).unwrap_err().to_string().contains("leave out --address"));
+    }
+
+    #[test]
+    fn nobody_is_invited_without_a_majority_of_the_voters() {
+        let member = |role: &str, silent_ms| pb::Member { role: role.to_owned(), silent_ms, ..Default::default() };
+        let leader = member("leader", None);
+        let dead = member("follower", Some(SILENT_MS_MAX));
+        require_majority(&[leader.clone(), member("follower", Some(50)), dead.clone()]).unwrap();
+        for other in [member("follower", None), member("learner", Some(50))] {
+            let error = require_majority(&[leader.clone(), other, dead.clone()]).unwrap_err().to_string();
+            assert!(error.contains("`livedropd recover`"), "{error}");
+        }
     }
 
     #[test]

@@ -93,14 +93,14 @@ fn require_unused(layout: &Layout) -> anyhow::Result<()> {
         list.is_empty(),
         UsageError(format!(
             "this machine already has a shop, and join overwrites nothing. Run it on the new machine; the invitation is \
-             unused. If this node is no longer a member, stop it and move these away:{list}"
+             unused. If this node is no longer a member, run `livedropd leave`, or stop it and move these away:{list}"
         ))
     );
     Ok(())
 }
 
 /// The data directory may be the mount point of an empty disk.
-fn data_entries(data: &Path) -> anyhow::Result<Vec<PathBuf>> {
+pub(super) fn data_entries(data: &Path) -> anyhow::Result<Vec<PathBuf>> {
     let entries = match fs::read_dir(data) {
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
         entries => entries.and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()),

@@ -26,10 +26,11 @@ mod config_file;
 mod invitation;
 pub mod invite;
 pub mod join;
+pub mod leave;
 mod relocate;
 mod service;
 mod shop;
-mod text_file;
+pub(crate) mod text_file;
 
 use std::io::{self, Write};
 use std::path::Path;

@@ -12,6 +12,7 @@ use tokio::process::{Child, Command};
 use super::text_file;
 use crate::init::layout::Layout;
 use crate::init::new_files::{NewFiles, Readers};
+use crate::package;
 
 /// Longer than the unit's `TimeoutStopSec`.
 const SYSTEMCTL_TIMEOUT: Duration = Duration::from_secs(180);
@@ -30,9 +31,9 @@ pub(super) async fn systemctl(arguments: &str) -> anyhow::Result<()> {
 
 /// The options in `/etc/default/livedropd`, which take precedence over the service's configuration file.
 pub(super) fn environment(layout: &Layout) -> anyhow::Result<Vec<(String, String)>> {
-    let file = layout.is_package().then(|| PathBuf::from("/etc/default/livedropd"));
+    let file = layout.is_package().then(|| PathBuf::from(package::DEFAULTS));
     let text = file.map(|file| text_file::read_if_exists(&file)).transpose()?.flatten().unwrap_or_default();
-    Ok(text_file::variables(&text).filter(|(name, _)| name.starts_with("LIVEDROP_") && name.contains("__")).collect())
+    Ok(text_file::variables(&text).filter(|(name, _)| package::is_option(name)).collect())
 }
 
 pub(super) enum Service {

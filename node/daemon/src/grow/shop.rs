@@ -25,6 +25,8 @@ use crate::init::layout::Layout;
 use crate::init::new_files::{NewFiles, Readers};
 use crate::service_user::ServiceUser;
 
+pub(super) const MEMBERS_VARIABLE: &str = "LIVEDROPCTL_MEMBERS_FILE";
+
 #[derive(Serialize, Deserialize)]
 pub(super) struct Shop {
     pub node: u64,
@@ -244,7 +246,7 @@ fn file_name(name: &str) -> anyhow::Result<&str> {
 
 /// The text of `livedropctl.env`, with the file from which `livedropctl` knows the other nodes.
 pub(super) fn with_members_file(settings: &str, data: &Path) -> String {
-    text_file::with_variable(settings, "LIVEDROPCTL_MEMBERS_FILE", &data.join(MEMBERS_FILE).to_string_lossy())
+    text_file::with_variable(settings, MEMBERS_VARIABLE, &data.join(MEMBERS_FILE).to_string_lossy())
 }
 
 #[cfg(test)]

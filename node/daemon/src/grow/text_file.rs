@@ -12,7 +12,7 @@ pub(super) fn read(path: &Path) -> anyhow::Result<String> {
     fs::read_to_string(path).with_context(|| format!("reading {}", path.display()))
 }
 
-pub(super) fn read_if_exists(path: &Path) -> anyhow::Result<Option<String>> {
+pub(crate) fn read_if_exists(path: &Path) -> anyhow::Result<Option<String>> {
     path.exists().then(|| read(path)).transpose()
 }
 
@@ -34,7 +34,7 @@ pub(super) fn replace(path: &Path, text: &str) -> anyhow::Result<()> {
     replacing().with_context(|| format!("writing {}", path.display()))
 }
 
-pub(super) fn variables(text: &str) -> impl Iterator<Item = (String, String)> {
+pub(crate) fn variables(text: &str) -> impl Iterator<Item = (String, String)> {
     let assignments = text.lines().map(str::trim).filter(|line| !line.starts_with('#'));
     let pairs = assignments.filter_map(|line| line.split_once('='));
     pairs.map(|(name, value)| (name.to_owned(), value.trim_matches(['\'', '"']).to_owned()))

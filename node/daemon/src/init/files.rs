@@ -114,7 +114,7 @@ fn config(layout: &Layout, answers: &Answers) -> String {
     };
     format!(
         r#"# Written by `livedropd init`. config.defaults.toml lists every option.
-# After a change, run `livedropd check --config` with this file and restart the node.
+# After a change, run `livedropd check` (outside /etc/livedrop with --config) and restart the node.
 
 [cluster]
 # The id is recorded in the data directory at the first start and cannot change afterwards.

@@ -8,7 +8,7 @@ use anyhow::Context;
 use super::UsageError;
 
 pub(crate) const PACKAGE_CONFIG_DIR: &str = "/etc/livedrop";
-const PACKAGE_DATA_DIR: &str = "/var/lib/livedrop";
+pub(crate) const PACKAGE_DATA_DIR: &str = "/var/lib/livedrop";
 /// Caddy's user cannot read `/etc/livedrop`, and Debian's own Caddyfile must stay as it is.
 const PACKAGE_CADDYFILE: &str = "/etc/caddy/livedrop.caddyfile";
 const CADDY_DROP_IN: &str = "/etc/systemd/system/caddy.service.d/livedrop.conf";

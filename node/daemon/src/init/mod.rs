@@ -8,7 +8,7 @@ mod https;
 pub(crate) mod layout;
 pub(crate) mod new_files;
 mod ports;
-mod terminal;
+pub(crate) mod terminal;
 
 use std::io::Write;
 use std::net::IpAddr;

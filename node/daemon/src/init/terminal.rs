@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use anyhow::{Context, ensure};
 
 /// Proof that a person can see questions and reply.
-pub(super) struct Terminal(());
+pub(crate) struct Terminal(());
 
 impl Terminal {
     pub fn open() -> Option<Self> {

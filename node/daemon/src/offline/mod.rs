@@ -1,6 +1,7 @@
 //! Offline commands on a data directory. They are in this program because they need the node's configuration and
 //! storage engine; livedropctl only talks to running nodes.
 
+pub(crate) mod ownership;
 mod recover;
 mod restore;
 

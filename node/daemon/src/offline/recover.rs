@@ -21,6 +21,7 @@ pub fn recover(config: &NodeConfig, yes: bool, to: &mut impl Write) -> anyhow::R
         );
         return Err(StoreError::CannotRecover(why).into());
     }
+    super::ownership::require_readable(&config.node.data_dir)?;
     let config = &super::of_existing_node(config)?;
     let survivor = SurvivingNode::open(&config.node.data_dir, &super::identity(config), &app::settings::store(config))?;
     let status = survivor.status().clone();
@@ -33,7 +34,7 @@ pub fn recover(config: &NodeConfig, yes: bool, to: &mut impl Write) -> anyhow::R
     let others = other_nodes(config, &status);
     writeln!(to, "\nNode {} is the only member now, as of entry {}. Start it as before.", config.node.id, last.index)?;
     if !others.is_empty() {
-        writeln!(to, "{others} can never return: new nodes join with new ids (`livedropctl member add`).")?;
+        writeln!(to, "{others} can never return: new nodes join with new ids (`livedropctl member invite` or `add`).")?;
     }
     Ok(true)
 }

@@ -12,6 +12,8 @@ mod arguments;
 mod declaration;
 mod handler;
 mod policy;
+#[cfg(test)]
+mod proxy_limits;
 mod registry;
 mod table;
 
