@@ -5,7 +5,7 @@ use livedrop_proto::rest::models::{ChangeProduct, NewProduct, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::product_batches::{ProductBatch, ProductBatchResult};
 use livedrop_proto::rest::products::ListProducts;
-use livedrop_proto::rest::search::{SearchAlso, SearchPage, SearchProducts, SuggestNames, Suggestions};
+use livedrop_proto::rest::search::{CatalogPage, SearchAlso, SearchPage, SearchProducts, SuggestNames, Suggestions};
 
 use crate::request::Call;
 use crate::{Answer, Client, Error, IdempotencyKey, Sales};
@@ -61,6 +61,16 @@ impl Client {
     /// As [`search`](Client::search), with additional parameters.
     pub async fn search_also(&self, query: &SearchProducts, also: &SearchAlso) -> Result<Answer<SearchPage>, Error> {
         let call = Call::new(op::SearchProducts::new().with_query(query.clone()).with_extra_query(also.clone()));
+        self.execute(call).await
+    }
+
+    /// As [`search_also`](Client::search_also), with the words that were ignored and the drops that were found.
+    pub async fn search_catalog(
+        &self,
+        query: &SearchProducts,
+        also: &SearchAlso,
+    ) -> Result<Answer<CatalogPage>, Error> {
+        let call = Call::new(op::SearchCatalog::new().with_query(query.clone()).with_extra_query(also.clone()));
         self.execute(call).await
     }
 

@@ -65,12 +65,16 @@ enum Sort {
 
 pub async fn run(context: &Context, args: SearchArgs) -> Result<Exit, CommandError> {
     let also = args.currency.clone().map(SearchAlso::in_currency).unwrap_or_default();
-    let found = context.client.search_also(&args.into_request(), &also).await;
+    let found = context.client.search_catalog(&args.into_request(), &also).await;
     let found = found.context("the products cannot be searched")?.body;
-    let rows = found.items.iter().map(row).collect();
+    let page = &found.page;
+    let rows = page.items.iter().map(row).collect();
     context.output.list(&found, &["PRODUCT", "NAME", "PRICE", "CREATOR", "DROP", "AVAILABLE"], rows)?;
-    print_note(&format!("{} found, as of log index {}", found.total, found.indexed_index));
-    print_next_cursor(found.next_cursor.as_deref());
+    if !found.ignored_words.is_empty() {
+        print_note(&format!("ignored, because no product has it: {}", found.ignored_words.join(", ")));
+    }
+    print_note(&format!("{} found, as of log index {}", page.total, page.indexed_index));
+    print_next_cursor(page.next_cursor.as_deref());
     Ok(Exit::Ok)
 }
 

@@ -225,6 +225,14 @@ async fn links_of_a_product_lead_to_its_own_view() {
 }
 
 #[tokio::test]
+async fn search_links_to_a_drop_and_names_the_word_that_it_ignores() {
+    let shop = kiln(json!({})).await;
+    let page = stranger(&shop).get("/search?q=winter+kiln+Xylophones").await.text;
+    assert_has(&page, &["3 results", "href=\"/drops/drp_kiln\"", "Winter kiln</strong>", "Heron Tee"]);
+    assert_has(&page, &["Nothing matches “<bdi>Xylophones</bdi>”"]);
+}
+
+#[tokio::test]
 async fn a_timed_edition_with_prices_by_size_is_one_press_from_the_checkout() {
     let items = json!([{"sku": "A4", "price": euros(3_000)}, {"sku": "A2", "price": euros(9_000)}]);
     let shop = kiln(json!({"cart": null, "title": null, "timed_edition": true, "items": items})).await;

@@ -1,5 +1,6 @@
 //! Search over the products.
 
+use bon::Builder;
 use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
@@ -7,7 +8,7 @@ use utoipa::{IntoParams, ToSchema};
 use super::drops::Item;
 use super::{Consistency, Money, Wide};
 
-/// The status of a product's current or next drop.
+/// The status of a product in its current or next drop. It is sold out as soon as its own items are.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum FoundStatus {
@@ -24,7 +25,7 @@ pub enum FoundStatus {
 /// from the product.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub enum SearchSort {
-    /// The best matches first; without `q` the newest.
+    /// What is on sale or coming first, and of that the best matches; without `q` the newest.
     #[default]
     #[serde(rename = "relevance")]
     Relevance,
@@ -47,10 +48,12 @@ pub enum SearchSort {
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct SearchProducts {
-    /// Words that must all be in the name, the tags, the creator's name or the description, in any form; the last one
-    /// may be the beginning of a word. In scripts without spaces a word is found anywhere. `"a phrase"`, `-without`,
-    /// `tag:…` and `creator:…` are understood. When hardly anything is found, words of four letters may have one wrong
-    /// letter, and words of eight two. Text after 256 letters or 16 words is ignored.
+    /// Words that must all be in the name, the tags, the variants, the title of a drop, the creator's name or the
+    /// description, in any form; the last one may be the beginning of a word. Except in the last two, a word may be the
+    /// end of a compound. In scripts without spaces a word is found anywhere. `"a phrase"`, `-without`, `tag:…` and
+    /// `creator:…` are understood. When hardly anything is found, words of four letters may have one wrong letter, and
+    /// words of eight two. A word that no product has is ignored, unless it is quoted or nothing else is left. Text
+    /// after 256 letters or 16 words is ignored.
     pub q: Option<String>,
     /// Only products of this creator.
     pub creator_id: Option<String>,
@@ -129,6 +132,34 @@ pub struct SearchPage {
     pub server_time: String,
 }
 
+/// A page of search results, and what explains them.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct CatalogPage {
+    #[serde(flatten)]
+    pub page: SearchPage,
+    /// The words of `q` that no product has, as they were typed. The results are those for the other words.
+    #[serde(default)]
+    #[builder(default)]
+    pub ignored_words: Vec<String>,
+    /// At most three drops of this page's products whose titles have all the words; on the first page only.
+    #[serde(default)]
+    #[builder(default)]
+    pub drops: Vec<TitleMatch>,
+}
+
+/// A drop that was found by its title.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct TitleMatch {
+    /// `drp_…`
+    pub id: String,
+    pub title: String,
+    pub creator_name: String,
+    /// That of the whole drop.
+    pub status: FoundStatus,
+}
+
 /// A product that was found.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct FoundProduct {
@@ -164,7 +195,7 @@ pub struct FoundDrop {
     pub status: FoundStatus,
     /// Whether a unit can be bought now.
     pub purchasable: bool,
-    /// The product's lowest unit price in the drop, which is fixed once that opens.
+    /// The product's lowest unit price in the drop, among its items that are left if there are any.
     pub price: Money,
     #[schema(format = DateTime)]
     pub starts_at: String,

@@ -46,6 +46,7 @@ export async function pagesByRole({ nora, ada }) {
       "/",
       "/search",
       "/search?q=nothing-like-it",
+      "/search?q=winter+kiln+xylophone",
       "/search?status=live",
       "/@atelier-nora",
       `/creators/${live.creator_id}`,

@@ -8,7 +8,7 @@ use livedrop_workers::search::{IndexIdentity, Settings};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::fixture::{NOW, Node, caller_limits, items, with_mail};
+use crate::fixture::{NOW, Node, OPERATOR_TOKEN, caller_limits, items, with_mail};
 
 /// An index, and the folder that it is in.
 struct Index(Indexed, #[expect(dead_code, reason = "removes the directory when dropped")] TempDir);
@@ -288,4 +288,72 @@ async fn a_product_has_its_own_price_and_units_in_a_drop_of_many() {
     assert_eq!((&of_mug["status"], &of_mug["purchasable"]), (&json!("sold_out"), &json!(false)));
     assert_eq!(items(&search(&node, "in_stock=true").await, "name"), ["Bowl"]);
     assert_eq!(items(&search(&node, "mix_creators=true&status=live").await, "name"), ["Mug"], "one for the drop");
+    for (filter, names) in [("status=sold_out", ["Mug"]), ("in_stock=false", ["Mug"]), ("status=live", ["Bowl"])] {
+        let page = search(&node, filter).await;
+        assert_eq!(items(&page, "name"), names, "{filter}");
+        assert_eq!(page["total"], json!(1), "{filter}");
+    }
+}
+
+#[tokio::test]
+async fn titles_and_variants_are_found_unless_their_drop_is_restricted_or_taken_down() {
+    let node = Node::new();
+    node.backend.activate_version(5);
+    let creator = node.account("nora", "creator").await;
+    let loaf = product(&node, &creator, "Loaf", 600).await;
+    let bun = product(&node, &creator, "Bun", 200).await;
+    let mut index = indexed(&node);
+    let schedule = async |product: &str, sku: &str, mut body: Value| {
+        body["product_id"] = json!(product);
+        body["items"] = json!([{"sku": sku, "stock": 3}]);
+        node.post("/v1/drops", body).token(&creator).send().await.expect(201).text_at("id")
+    };
+    let this_week = schedule(&loaf, "Sesame", json!({"title": "Harvest Menu"})).await;
+    let later = format::time(NOW.after_ms(600_000));
+    let next_week = schedule(&loaf, "Sesame", json!({"title": "Winter Menu", "starts_at": later})).await;
+    schedule(&bun, "Saffron", json!({"title": "Family Menu", "access_code": "family-only"})).await;
+    index.catch_up();
+    for words in ["harvest", "winter+me", "sesame+loaf", "menus"] {
+        assert_eq!(items(&search(&node, &format!("q={words}")).await, "name"), ["Loaf"], "{words}");
+    }
+    let expected = json!([{"id": next_week, "title": "Winter Menu", "creator_name": "nora", "status": "upcoming"}]);
+    assert_eq!(search(&node, "q=winter+menu").await["drops"], expected);
+    assert_eq!(search(&node, "q=loaf").await["drops"], json!([]));
+
+    let edit = node.call("PATCH", &format!("/v1/drops/{this_week}")).json(json!({"title": "Orchard Menu"}));
+    edit.token(&creator).send().await.expect(200);
+    let takedown = node.call("PUT", &format!("/v1/admin/takedowns/{next_week}"));
+    takedown.json(json!({"ground": "terms", "reason": "A copy."})).token(OPERATOR_TOKEN).send().await.expect(200);
+    assert_eq!(search(&node, "q=winter").await["drops"], json!([]), "although the index lags");
+    index.catch_up();
+    for (word, total) in [("orchard", 1), ("harvest", 0), ("winter", 0), ("family", 0), ("saffron", 0)] {
+        assert_eq!(search(&node, &format!("q={word}")).await["total"], json!(total), "{word}");
+    }
+}
+
+#[tokio::test]
+async fn a_word_that_no_product_has_is_ignored_on_every_page() {
+    let node = Node::new();
+    let creator = node.account("nora", "creator").await;
+    for name in ["Night Ferry", "Day Ferry", "Lantern"] {
+        product(&node, &creator, name, 1_000).await;
+    }
+    let mut index = indexed(&node);
+    let query = "q=Gro%C3%9Fe+ferry&limit=1";
+    let first = search(&node, query).await;
+    assert_eq!(first["ignored_words"], json!(["Große"]));
+    assert_eq!(first["total"], json!(2));
+    for words in ["%22unicorn%22+ferry", "unicorn+dragon", "unicorn+the", "lantern+ferry", "unicorn+ferry&status=live"]
+    {
+        let page = search(&node, &format!("q={words}")).await;
+        assert_eq!((&page["total"], &page["ignored_words"]), (&json!(0), &json!([])), "{words}");
+    }
+    assert_eq!(search(&node, "q=unicorn+lantren").await["ignored_words"], json!(["unicorn"]));
+
+    product(&node, &creator, "Große Vase", 1_000).await;
+    index.catch_up();
+    let second = search(&node, &format!("{query}&cursor={}", first["next_cursor"].as_str().unwrap())).await;
+    assert_eq!(second["ignored_words"], json!(["Große"]));
+    assert_eq!(items(&second, "name").len(), 1);
+    assert_ne!(items(&second, "name"), items(&first, "name"));
 }

@@ -5,7 +5,7 @@ use askama::filters::HtmlSafe;
 use axum::extract::Query;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::operations::{self as op, Operation};
-use livedrop_proto::rest::search::{CurrencyCount, Facets, FoundStatus, PriceCount, SearchPage};
+use livedrop_proto::rest::search::{CatalogPage, CurrencyCount, Facets, FoundStatus, PriceCount, TitleMatch};
 use serde::Deserialize;
 
 use super::card::{self, ProductCard};
@@ -54,6 +54,9 @@ struct SearchResultsPage<'a> {
 struct Results<'a> {
     params: &'a SearchParams,
     total: u64,
+    /// The words that no product has.
+    ignored_words: Vec<String>,
+    drops: Vec<TitleMatch>,
     cards: Vec<ProductCard>,
     /// Groups of chips by their names: the orders, then the filters. Empty without results.
     filters: Vec<(&'static str, Vec<Chip>)>,
@@ -64,6 +67,16 @@ struct Results<'a> {
 impl HtmlSafe for Results<'_> {}
 
 impl Results<'_> {
+    fn status_text(&self, drop: &TitleMatch) -> &'static str {
+        match drop.status {
+            FoundStatus::Live => t("search-live"),
+            FoundStatus::Upcoming => t("search-upcoming"),
+            FoundStatus::Paused => t("drop-paused"),
+            FoundStatus::SoldOut => t("drop-sold-out"),
+            FoundStatus::Ended | FoundStatus::None => t("drop-ended"),
+        }
+    }
+
     fn active_filters(&self) -> Vec<&Chip> {
         self.filters.iter().skip(1).flat_map(|(_, chips)| chips).filter(|chip| chip.is_on).collect()
     }
@@ -88,10 +101,11 @@ const SORTS: [(&str, &str); 5] = [
 
 pub async fn show(context: RequestContext, Query(params): Query<SearchParams>) -> Result<Page, PageError> {
     // The API parses the parameters, and says what is wrong with them.
-    let search = op::Request::new(op::SearchProducts::DEFINITION, &[])
+    let search = op::Request::new(op::SearchCatalog::DEFINITION, &[])
         .with_query(&[("limit", PAGE_SIZE)])
         .with_query(&params.pairs(&[]));
-    let found = context.api().request_encoded::<SearchPage>(search).send().await?;
+    let CatalogPage { page: found, ignored_words, drops, .. } =
+        context.api().request_encoded::<CatalogPage>(search).send().await?;
     let cards = ProductCard::load_all(&context, &found.items).await;
     let more = found.next_cursor.map(|cursor| format!("/search?{}", params.query(&[("cursor", &cursor)])));
     if context.wants_fragment() && !params.cursor.is_empty() {
@@ -108,7 +122,7 @@ pub async fn show(context: RequestContext, Query(params): Query<SearchParams>) -
         (t("search-price"), params.prices(&facets)),
     ];
     filters.retain(|(_, chips)| !chips.is_empty() && !cards.is_empty());
-    let results = Results { total: found.total, filters, params: &params, cards, more, live };
+    let results = Results { total: found.total, ignored_words, drops, filters, params: &params, cards, more, live };
     match context.wants_fragment() {
         true => Page::render(&results),
         false => Page::render(&SearchResultsPage { frame: context.frame(), params: &params, results }),

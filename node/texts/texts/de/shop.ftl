@@ -68,6 +68,12 @@ search-over = über { $price }
 search-results = { $count } Treffer
 search-none = Keine Treffer
 search-none-for = Keine Treffer für „<bdi>{ $query }</bdi>“
+search-ignored =
+    { $count ->
+        [one] Zu „<bdi>{ $words }</bdi>“ gibt es nichts. Wir haben ohne dieses Wort gesucht.
+       *[other] Zu „<bdi>{ $words }</bdi>“ gibt es nichts. Wir haben ohne diese Wörter gesucht.
+    }
+search-drops = Drops mit diesem Titel
 search-advice = Versuch es kürzer oder ohne Filter. <a href="/search">Alle Produkte zeigen</a>
 
 ## Produkte und Creators

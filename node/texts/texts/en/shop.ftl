@@ -68,6 +68,12 @@ search-results =
     }
 search-none = No results
 search-none-for = No results for “<bdi>{ $query }</bdi>”
+search-ignored =
+    { $count ->
+        [one] Nothing matches “<bdi>{ $words }</bdi>”, so we searched without it.
+       *[other] Nothing matches “<bdi>{ $words }</bdi>”, so we searched without these words.
+    }
+search-drops = Drops with this title
 search-advice = Try a shorter search or remove a filter. <a href="/search">Show all products</a>
 
 ## Products and creators

@@ -69,6 +69,12 @@ search-results =
     }
 search-none = Sin resultados
 search-none-for = Sin resultados para «<bdi>{ $query }</bdi>»
+search-ignored =
+    { $count ->
+        [one] Nada coincide con «<bdi>{ $words }</bdi>», así que hemos buscado sin esa palabra.
+       *[other] Nada coincide con «<bdi>{ $words }</bdi>», así que hemos buscado sin esas palabras.
+    }
+search-drops = Drops con este título
 search-advice = Prueba con menos palabras o quita un filtro. <a href="/search">Ver todos los productos</a>
 
 ## Productos y creadores

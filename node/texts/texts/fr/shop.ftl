@@ -71,6 +71,12 @@ search-results =
     }
 search-none = Aucun résultat
 search-none-for = Aucun résultat pour « <bdi>{ $query }</bdi> »
+search-ignored =
+    { $count ->
+        [one] Rien ne correspond à « <bdi>{ $words }</bdi> ». Nous avons cherché sans ce mot.
+       *[other] Rien ne correspond à « <bdi>{ $words }</bdi> ». Nous avons cherché sans ces mots.
+    }
+search-drops = Drops portant ce titre
 search-advice = Essayez avec moins de mots, ou retirez un filtre. <a href="/search">Voir tous les produits</a>
 
 ## Produits et créateurs

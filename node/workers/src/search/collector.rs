@@ -10,9 +10,10 @@ use livedrop_domain::{AccountId, ProductId};
 use tantivy::collector::{Collector, SegmentCollector};
 use tantivy::{DocId, Score, SegmentOrdinal, SegmentReader};
 
-use super::Sort;
 use super::columns::{Columns, NAME_WORDS_MAX, SegmentColumns};
 use super::facets::{Counts, SegmentCounts};
+use super::query::worth;
+use super::{Availability, Sort};
 
 /// The position of a result; lower keys come first. Unique per product.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -33,6 +34,10 @@ impl SortKey {
 pub(super) struct PageCollector {
     pub columns: Arc<Columns>,
     pub sort: Sort,
+    /// Whether there are words or phrases, without which all products match equally.
+    pub has_terms: bool,
+    /// Whether a product stands for its whole drop.
+    pub lists_drops: bool,
     pub after: Option<SortKey>,
     pub limit: usize,
     pub count_facets: bool,
@@ -55,6 +60,7 @@ type Groups = Vec<(Option<AccountId>, Vec<SortKey>)>;
 /// The results of one segment.
 pub(super) struct SegmentPage {
     sort: Sort,
+    has_terms: bool,
     after: Option<SortKey>,
     limit: usize,
     columns: Arc<SegmentColumns>,
@@ -76,18 +82,19 @@ impl Collector for PageCollector {
         };
         Ok(SegmentPage {
             sort: self.sort,
+            has_terms: self.has_terms,
             after: self.after,
             limit: self.limit,
             mix_creators: self.mix_creators,
             keys: vec![BinaryHeap::new(); if self.mix_creators { columns.creator_ids.len() } else { 1 }],
             total: 0,
-            counts: self.count_facets.then(|| SegmentCounts::new(columns.clone())),
+            counts: self.count_facets.then(|| SegmentCounts::new(columns.clone(), self.lists_drops)),
             columns,
         })
     }
 
     fn requires_scoring(&self) -> bool {
-        self.sort == Sort::Relevance
+        self.sort == Sort::Relevance && self.has_terms
     }
 
     fn merge_fruits(&self, segments: Vec<(Groups, u64, Counts)>) -> tantivy::Result<Page> {
@@ -115,10 +122,10 @@ impl SegmentPage {
     fn sort_key(&self, doc: DocId, score: Score) -> SortKey {
         let (columns, key) = (&*self.columns, doc as usize);
         let rank = match self.sort {
-            Sort::Relevance => {
-                let closeness = NAME_WORDS_MAX - u64::from(columns.name_words[key]);
-                u64::MAX - (score as u64 * (NAME_WORDS_MAX + 1) + closeness)
+            Sort::Relevance if self.has_terms => {
+                u64::MAX - relevance(score, columns.availabilities[key], columns.name_words[key])
             }
+            Sort::Relevance => columns.availabilities[key] as u64,
             Sort::Newest => 0,
             Sort::Cheapest => columns.prices[key],
             Sort::Dearest => u64::MAX - columns.prices[key],
@@ -126,6 +133,18 @@ impl SegmentPage {
         };
         SortKey { rank, age: columns.ages[key] }
     }
+}
+
+/// Orders results by the words that match without a typo, then by whether they can still be had, then by their scores, and
+/// last by the length of their names. Each has 16 bits.
+fn relevance(score: Score, availability: Availability, name_words: u8) -> u64 {
+    let score = score as u32;
+    let exact_words = score / worth::EXACT as u32;
+    let is_obtainable = availability != Availability::Gone;
+    let bonus = if availability == Availability::OnSale { worth::ON_SALE as u32 } else { 0 };
+    let points = score % worth::EXACT as u32 + bonus;
+    let closeness = NAME_WORDS_MAX - u64::from(name_words);
+    u64::from(exact_words) << 48 | u64::from(is_obtainable) << 32 | u64::from(points) << 16 | closeness
 }
 
 impl SegmentCollector for SegmentPage {

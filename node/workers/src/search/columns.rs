@@ -14,8 +14,11 @@ use tantivy::fastfield::FastFieldReaders;
 use tantivy::index::SegmentId;
 use tantivy::{DocId, Searcher, SegmentReader};
 
-use super::document;
-use super::schema::{CREATOR_HIGH, CREATOR_LOW, CURRENCY, ID_HIGH, ID_LOW, NAME_WORDS, PRICE, STARTS_AT, STATUS, TAG};
+use super::schema::{
+    AVAILABILITY, CREATOR_HIGH, CREATOR_LOW, CURRENCY, DROP_STATUS, ID_HIGH, ID_LOW, NAME_WORDS, PRICE, STARTS_AT,
+    STATUS, TAG,
+};
+use super::{Availability, document};
 
 /// Longer names are not distinguished by their length.
 pub(super) const NAME_WORDS_MAX: u64 = 15;
@@ -34,6 +37,8 @@ pub(super) struct SegmentColumns {
     /// `u64::MAX` without an upcoming drop.
     pub starts_at: Box<[u64]>,
     pub statuses: Box<[u8]>,
+    pub drop_statuses: Box<[u8]>,
+    pub availabilities: Box<[Availability]>,
     /// Indexes into `creator_ids`.
     pub creators: Box<[u32]>,
     pub creator_ids: Vec<AccountId>,
@@ -83,6 +88,8 @@ impl SegmentColumns {
         let (currencies, currency_codes) = enumerate_distinct(numbers(CURRENCY, 0)?, document::currency_from_number);
         let (tag_names, tags) = read_tags(columns, segment.max_doc())?;
         let words = numbers(NAME_WORDS, NAME_WORDS_MAX)?;
+        let status = |number: u64| u8::try_from(number).unwrap_or(u8::MAX);
+        let availability = |number: u64| Availability::ALL.get(number as usize).copied().unwrap_or(Availability::Gone);
         Ok(SegmentColumns {
             ages: ids(ID_HIGH, ID_LOW)?.into_iter().map(|id| !id).collect(),
             prices: numbers(PRICE, 0)?.into(),
@@ -90,7 +97,9 @@ impl SegmentColumns {
             currency_codes,
             name_words: words.into_iter().map(|words| words.min(NAME_WORDS_MAX) as u8).collect(),
             starts_at: numbers(STARTS_AT, u64::MAX)?.into(),
-            statuses: numbers(STATUS, 0)?.into_iter().map(|status| u8::try_from(status).unwrap_or(u8::MAX)).collect(),
+            statuses: numbers(STATUS, 0)?.into_iter().map(status).collect(),
+            drop_statuses: numbers(DROP_STATUS, 0)?.into_iter().map(status).collect(),
+            availabilities: numbers(AVAILABILITY, 0)?.into_iter().map(availability).collect(),
             creators,
             creator_ids,
             tag_names,

@@ -1,21 +1,24 @@
-//! The document of a product: its own fields, its creator's name, and its current or next drop.
+//! The document of a product: its own fields, its creator's name, and its drops.
 
-use livedrop_domain::drops::{self, Drop};
+use livedrop_domain::drops::{self, Drop, Stock};
 use livedrop_domain::products::{self, Product};
-use livedrop_domain::{Currency, FatalError, Money, ProductId, View, accounts, sellers};
+use livedrop_domain::{Currency, FatalError, ProductId, View, accounts, sellers};
 use tantivy::TantivyDocument;
 
+use super::offer::{self, Offer, ProductDrops};
 use super::schema::Fields;
-use super::{Status, offer, tokenizer};
+use super::{Availability, Status, endings, tokenizer};
 
-/// How many of the newest drops are examined to find the current or next one.
-const DROPS_EXAMINED: usize = 32;
+/// Labels after this many bytes are not indexed. Hundreds of variants fit.
+const LABEL_BYTES_MAX: usize = 16 * 1024;
 
 /// The data for a document, read at one log index.
 pub(super) struct ProductDocument {
     product: Product,
     creator_name: String,
-    drop: Option<Drop>,
+    drops: ProductDrops,
+    /// The stock of each drop, the current one first.
+    stocks: Vec<Stock>,
 }
 
 /// Reads a product; `None` when it does not exist, was retired or is hidden.
@@ -30,77 +33,91 @@ pub(super) fn from_product(view: &dyn View, product: Product) -> Result<Option<P
         return Ok(None);
     }
     let creator = accounts::get(view, product.creator_id)?;
-    let drop = current_drop(view, product.id)?;
     let creator_name = creator.map(|creator| creator.display_name).unwrap_or_default();
-    Ok(Some(ProductDocument { creator_name, product, drop }))
-}
-
-/// The current drop of a product, else the next one, else the last one that ended. Cancelled and hidden drops are ignored.
-/// One for early access counts only if none for all is open or planned. One that is sold out gives way to the next as soon
-/// as no reserved units can come back.
-pub fn current_drop(view: &dyn View, product: ProductId) -> Result<Option<Drop>, FatalError> {
-    let of_product = drops::of_product(view, product, None, DROPS_EXAMINED)?;
-    // Ties: the latest announced first, except that the earliest upcoming drop is the next one.
-    let mut ranked = Vec::new();
-    for drop in of_product {
-        let rank = match Status::of(&drop) {
-            Status::None => continue,
-            _ if drop.takedown.is_some() => continue,
-            Status::Ended => (6, 0),
-            _ if drop.is_early_access() => (5, 0),
-            Status::Live => (0, 0),
-            Status::Paused => (1, 0),
-            Status::SoldOut if drops::stock(view, drop.id)?.0.iter().any(|item| item.held > 0) => (2, 0),
-            Status::Upcoming => (3, drop.starts_at.0),
-            Status::SoldOut => (4, 0),
-        };
-        ranked.push((rank, drop));
-    }
-    Ok(ranked.into_iter().min_by_key(|(rank, _)| *rank).map(|(_, drop)| drop))
+    let drops = ProductDrops::read(view, product.id)?;
+    let stocks = drops.all().map(|drop| drops::expected_stock(view, drop)).collect::<Result<_, _>>()?;
+    Ok(Some(ProductDocument { product, creator_name, drops, stocks }))
 }
 
 impl ProductDocument {
+    /// What each drop sells of the product, the current one first.
+    pub(super) fn offers(&self) -> impl Iterator<Item = Offer<'_>> {
+        let product = self.product.id;
+        self.drops.all().zip(&self.stocks).map(move |(drop, stock)| Offer { drop, stock, product })
+    }
+
     pub(super) fn to_document(&self, fields: &Fields) -> TantivyDocument {
-        let ProductDocument { product, creator_name, drop } = self;
         let mut document = TantivyDocument::new();
-        let (id, creator) = (product.id, product.creator_id);
-        let (id_high, id_low) = halves(id.bytes());
-        let (creator_high, creator_low) = halves(creator.bytes());
-        document.add_text(fields.id, id.to_string());
-        document.add_text(fields.creator, creator.to_string());
+        self.add_texts(&mut document, fields);
+        self.add_numbers(&mut document, fields);
+        document
+    }
+
+    /// Its tags, the titles of its drops, and its variants. What only early access has stays unknown.
+    fn labels(&self) -> impl Iterator<Item = &str> {
+        let tags = self.product.tags.iter().map(String::as_str);
+        let titles = self.drops.titled().map(|(_, title)| title);
+        let current = self.offers().next().filter(|offer| !offer.drop.is_early_access());
+        let variants = current.map(Offer::variants).unwrap_or_default();
+        let mut bytes = 0;
+        tags.chain(titles).chain(variants).take_while(move |label| {
+            bytes += label.len();
+            bytes <= LABEL_BYTES_MAX
+        })
+    }
+
+    fn add_texts(&self, document: &mut TantivyDocument, fields: &Fields) {
+        let product = &self.product;
+        document.add_text(fields.id, product.id.to_string());
+        document.add_text(fields.creator, product.creator_id.to_string());
         document.add_text(fields.name, &product.name);
         document.add_text(fields.name_stems, &product.name);
         document.add_text(fields.description_stems, &product.description);
-        document.add_text(fields.creator_words, creator_name);
+        document.add_text(fields.creator_words, &self.creator_name);
         for tag in &product.tags {
-            document.add_text(fields.tag_words, tag);
             document.add_text(fields.tag, tokenizer::normalize_tag(tag));
         }
-        let status = drop.as_ref().map_or(Status::None, Status::of);
-        let paid = price(product, drop.as_ref());
+        for label in self.labels() {
+            document.add_text(fields.label_words, label);
+            document.add_text(fields.description_stems, label);
+        }
+        for ending in self.labels().chain([product.name.as_str()]).flat_map(endings::of_text) {
+            document.add_text(fields.endings, ending);
+        }
+    }
+
+    fn add_numbers(&self, document: &mut TantivyDocument, fields: &Fields) {
+        let product = &self.product;
+        let (id_high, id_low) = halves(product.id.bytes());
+        let (creator_high, creator_low) = halves(product.creator_id.bytes());
+        let current = self.offers().next();
+        let drop = self.drops.current.as_ref();
+        let status = current.map_or(Status::None, Offer::status);
+        let price = current.map_or(product.price, Offer::price);
         let numbers = [
             (fields.id_high, id_high),
             (fields.id_low, id_low),
             (fields.creator_high, creator_high),
             (fields.creator_low, creator_low),
             (fields.status, status as u64),
-            (fields.price, paid.amount),
-            (fields.currency, currency_to_number(paid.currency)),
+            (fields.drop_status, drop.map_or(Status::None, Status::of) as u64),
+            (fields.availability, current.map_or(Availability::Gone, Offer::availability) as u64),
+            (fields.price, price.amount),
+            (fields.currency, currency_to_number(price.currency)),
             (fields.name_words, tokenizer::words_and_letters(&product.name).len() as u64),
         ];
         for (field, number) in numbers {
             document.add_u64(field, number);
         }
-        if let Some(drop) = drop.as_ref().filter(|_| status != Status::Ended) {
+        if let Some(drop) = drop.filter(|_| status != Status::Ended) {
             document.add_u64(fields.starts_at, drop.starts_at.0);
         }
-        if drop.as_ref().is_some_and(Drop::awaits_draw) {
+        if drop.is_some_and(Drop::awaits_draw) {
             document.add_u64(fields.awaits_draw, 1);
         }
-        if drop.as_ref().is_some_and(|drop| offer::representative(drop) != id) {
+        if drop.is_some_and(|drop| offer::representative(drop) != product.id) {
             document.add_u64(fields.is_represented, 1);
         }
-        document
     }
 }
 
@@ -113,12 +130,6 @@ pub(super) fn halves(id: [u8; 16]) -> (u64, u64) {
 /// Joins both halves of an id.
 pub(super) fn from_halves(high: u64, low: u64) -> u128 {
     u128::from(high) << 64 | u128::from(low)
-}
-
-/// The lowest price of a product with its current or next drop. A drop keeps the price at which it was scheduled; the
-/// product's own price applies to later drops.
-pub fn price(product: &Product, drop: Option<&Drop>) -> Money {
-    drop.map_or(product.price, |drop| offer::lowest_price(drop, product.id))
 }
 
 /// Encodes a currency as a number for the index.
@@ -152,7 +163,8 @@ fn early_access_does_not_hide_the_drop_for_all() {
     backend.activate_version(3);
     backend.add_product();
     let current = || {
-        let read = livedrop_consensus::backend::read_state(&backend, |view| current_drop(view, drop(1).product_id));
+        let read =
+            livedrop_consensus::backend::read_state(&backend, |view| offer::current_drop(view, drop(1).product_id));
         read.expect("in-memory reads do not fail").value.map(|drop| drop.id)
     };
     let terms = Some(NewTerms { code: Some([7; 16]), ..NewTerms::default() });

@@ -93,6 +93,8 @@ fn most_frequent<T: Ord>(mut counts: Vec<(T, u64)>) -> Vec<(T, u64)> {
 /// The counts of one segment, by the ordinals of its columns.
 pub(super) struct SegmentCounts {
     columns: Arc<SegmentColumns>,
+    /// Whether a product counts with the status of its whole drop.
+    lists_drops: bool,
     creators: Vec<u32>,
     tags: Vec<u32>,
     statuses: [u64; Status::ALL.len()],
@@ -101,8 +103,9 @@ pub(super) struct SegmentCounts {
 }
 
 impl SegmentCounts {
-    pub(super) fn new(columns: Arc<SegmentColumns>) -> Self {
+    pub(super) fn new(columns: Arc<SegmentColumns>, lists_drops: bool) -> Self {
         SegmentCounts {
+            lists_drops,
             creators: vec![0; columns.creator_ids.len()],
             tags: vec![0; columns.tag_names.len()],
             prices: vec![RangeTotals::default(); columns.currency_codes.len()],
@@ -117,7 +120,8 @@ impl SegmentCounts {
         for tag in columns.tags(doc) {
             self.tags[*tag as usize] += 1;
         }
-        if let Some(count) = self.statuses.get_mut(usize::from(columns.statuses[row])) {
+        let statuses = if self.lists_drops { &columns.drop_statuses } else { &columns.statuses };
+        if let Some(count) = self.statuses.get_mut(usize::from(statuses[row])) {
             *count += 1;
         }
         let price = columns.prices[row];

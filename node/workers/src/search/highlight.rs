@@ -1,5 +1,6 @@
 //! Highlights search terms in a text. The result is safe HTML: everything is escaped, and the only tag is `<mark>`.
 
+use super::endings;
 use super::normalize::to_nfc;
 use super::parser::ParsedQuery;
 use super::tokenizer::{Word, WordStemmer, is_of_unspaced_script, is_stop_word, stem, words_and_letters};
@@ -21,10 +22,19 @@ pub struct Highlighter {
 struct HighlightTerm {
     word: Vec<char>,
     stem: String,
+    /// See [`endings::base`].
+    base: String,
     is_prefix: bool,
     typos_allowed: usize,
     /// Belongs to a script without spaces, so it matches any sequence of its letters.
     unspaced: bool,
+}
+
+/// Whether a term matches the last part of a word. In descriptions it does not.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Compounds {
+    Match,
+    Skip,
 }
 
 impl Highlighter {
@@ -33,6 +43,7 @@ impl Highlighter {
         let term = |word: &String, may_go_on, typos: bool| HighlightTerm {
             word: word.chars().collect(),
             stem: stem(word),
+            base: endings::base(word).to_owned(),
             is_prefix: may_go_on,
             typos_allowed: if typos { super::query::typos_allowed(word) } else { 0 },
             unspaced: is_of_unspaced_script(word),
@@ -46,14 +57,24 @@ impl Highlighter {
     /// The whole text with matches in `<mark>`; `None` without a match.
     pub fn mark(&self, text: &str) -> Option<String> {
         let text = &*to_nfc(text);
-        let found = self.matches(text);
+        let found = self.matches(text, Compounds::Match);
         (!found.is_empty()).then(|| with_marks(text, 0, text.len(), &found))
+    }
+
+    /// Whether there are terms, and the text has all of them.
+    pub fn has_all_terms(&self, text: &str) -> bool {
+        let text = &*to_nfc(text);
+        let has = |term: &HighlightTerm| {
+            let alone = Highlighter { words: vec![term.clone()] };
+            !alone.matches(text, Compounds::Match).is_empty()
+        };
+        !self.words.is_empty() && self.words.iter().all(has)
     }
 
     /// An excerpt around the first match.
     pub fn excerpt(&self, text: &str) -> Option<String> {
         let text = &*to_nfc(text);
-        let found = self.matches(&text[..text.floor_char_boundary(SCANNED_BYTES)]);
+        let found = self.matches(&text[..text.floor_char_boundary(SCANNED_BYTES)], Compounds::Skip);
         let first = found.first()?;
         let (from, to) = excerpt_bounds(text, first);
         let mut excerpt = with_marks(text, from, to, &found);
@@ -66,14 +87,17 @@ impl Highlighter {
         Some(excerpt)
     }
 
-    fn matches(&self, text: &str) -> Vec<Word> {
+    fn matches(&self, text: &str, compounds: Compounds) -> Vec<Word> {
         if self.words.is_empty() {
             return Vec::new();
         }
         let mut stems = WordStemmer::new();
         let all = words_and_letters(text);
-        let mut is_wanted: Vec<bool> =
-            all.iter().map(|word| self.words.iter().any(|term| term.matches_word(&word.text, &mut stems))).collect();
+        let mut matches_a_term = |word: &str| {
+            let ends = |term: &HighlightTerm| compounds == Compounds::Match && term.is_ending_of(word);
+            self.words.iter().any(|term| term.matches_word(word, &mut stems) || ends(term))
+        };
+        let mut is_wanted: Vec<bool> = all.iter().map(|word| matches_a_term(&word.text)).collect();
         for term in self.words.iter().filter(|term| term.unspaced) {
             let length = term.word.len();
             let begins = all.windows(length).enumerate().filter(|(_, letters)| term.is_spelled_by(letters));
@@ -94,6 +118,10 @@ impl HighlightTerm {
     /// Whether these letters, in sequence, are the term.
     fn is_spelled_by(&self, letters: &[Word]) -> bool {
         letters.iter().zip(&self.word).all(|(found, letter)| found.text.chars().eq([*letter]))
+    }
+
+    fn is_ending_of(&self, found: &str) -> bool {
+        found.contains(&self.base) && endings::of_word(found).any(|ending| ending == self.base)
     }
 
     fn matches_word(&self, found: &str, stems: &mut WordStemmer) -> bool {
@@ -199,6 +227,7 @@ mod tests {
             Some("<mark>Black</mark> <mark>Hoodie</mark>")
         );
         assert_eq!(marked("red", "Black Hoodie"), None);
+        assert_eq!(marked("tassen", "Blaue Kaffeetasse").as_deref(), Some("Blaue <mark>Kaffeetasse</mark>"));
         assert_eq!(of("hodie", true).mark("Black Hoodie").as_deref(), Some("Black <mark>Hoodie</mark>"));
         assert_eq!(marked("湯呑み", "有田焼の湯呑み茶碗").as_deref(), Some("有田焼の<mark>湯呑み</mark>茶碗"));
         assert_eq!(marked("แก้ว", "ถ้วยแก้วใส").as_deref(), Some("ถ้วย<mark>แก้ว</mark>ใส"));

@@ -29,6 +29,7 @@ use tokio_util::sync::CancellationToken;
 use super::document::{from_product, read_product};
 use super::index_dir::{self, IndexDir, IndexDirError, IndexMetadata};
 use super::searcher::IndexSnapshot;
+use super::stock_watch::{self, StockWatch};
 use super::{IndexIdentity, Search, metrics, schema};
 
 /// Rows per read: applying waits meanwhile.
@@ -101,6 +102,7 @@ pub(super) struct OpenIndex {
     /// Events after `seen` may have been missed and must be read from the event log.
     pub(super) behind: bool,
     pub(super) pending: PendingChanges,
+    pub(super) stock_watch: StockWatch,
     /// The metadata of the opened index, until the state has advanced far enough to verify its history.
     pub(super) unverified: Option<IndexMetadata>,
 }
@@ -180,6 +182,7 @@ impl Indexer {
     pub fn refresh(&mut self, open_index: &mut OpenIndex) -> Result<(), IndexError> {
         self.catch_up(open_index)?;
         self.verify_history(open_index)?;
+        self.check_stock(open_index)?;
         if !open_index.pending.is_empty() {
             let since = open_index.pending.since;
             self.index_pending(open_index)?;
@@ -201,10 +204,21 @@ impl Indexer {
     /// Advances the published log index for a waiting reader. Pending changes are committed at the regular time.
     fn advance(&mut self, open_index: &mut OpenIndex) -> Result<(), IndexError> {
         self.catch_up(open_index)?;
+        if !open_index.pending.is_empty() || open_index.stock_watch.is_resting(open_index.seen) {
+            return Ok(());
+        }
+        self.check_stock(open_index)?;
         if open_index.pending.is_empty() {
             self.verify_history(open_index)?;
             self.search.advance_to(open_index.seen);
         }
+        Ok(())
+    }
+
+    /// Marks the products as changed that have sold out or come back without an event.
+    fn check_stock(&self, open_index: &mut OpenIndex) -> Result<(), IndexError> {
+        let outdated = open_index.stock_watch.outdated_products(&*self.source.backend, open_index.seen)?;
+        open_index.pending.products.extend(outdated);
         Ok(())
     }
 
@@ -277,6 +291,9 @@ impl Indexer {
             let found = read_state(&*self.source.backend, subjects)?.value;
             for (id, subject) in some.iter().zip(found) {
                 open_index.dir.replace(*id, subject.as_ref())?;
+                if let Some(subject) = &subject {
+                    open_index.stock_watch.add(subject);
+                }
             }
         }
         Ok(())
@@ -394,12 +411,14 @@ impl Indexer {
         let (dir, label) = IndexDir::open(root, identity, *writer_bytes)?;
         // After a crash the state may be older than the index, and entries are applied again.
         let seen = label.index.min(self.source.backend.applied());
+        let drops = stock_watch::open_drops(&*self.source.backend)?;
         Ok(OpenIndex {
             dir,
             seen,
             committed: label.index,
             behind: true,
-            pending: PendingChanges::default(),
+            pending: PendingChanges { drops, ..PendingChanges::default() },
+            stock_watch: StockWatch::default(),
             unverified: Some(label),
         })
     }
@@ -419,8 +438,15 @@ impl Indexer {
 
     fn fill(&mut self, dir: IndexDir, stop: &CancellationToken) -> Result<OpenIndex, IndexError> {
         let seen = read_state(&*self.source.backend, |_| Ok(()))?.index;
-        let changed = PendingChanges::default();
-        let mut open_index = OpenIndex { dir, seen, committed: 0, behind: true, pending: changed, unverified: None };
+        let mut open_index = OpenIndex {
+            dir,
+            seen,
+            committed: 0,
+            behind: true,
+            pending: PendingChanges::default(),
+            stock_watch: StockWatch::default(),
+            unverified: None,
+        };
         let (mut before, mut gapless) = (None, true);
         loop {
             let page = read_state(&*self.source.backend, |view| {
@@ -430,6 +456,7 @@ impl Indexer {
             })?;
             for subject in page.value.iter().filter_map(|(_, subject)| subject.as_ref()) {
                 open_index.dir.add(subject)?;
+                open_index.stock_watch.add(subject);
             }
             // As long as none was missed, the event log need not reach back before them.
             gapless = self.take_events(&mut open_index, gapless);

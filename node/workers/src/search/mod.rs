@@ -14,8 +14,10 @@
 mod collector;
 mod columns;
 mod document;
+mod endings;
 mod facets;
 mod highlight;
+mod ignored;
 mod index_dir;
 mod indexer;
 mod metrics;
@@ -27,6 +29,7 @@ mod query;
 mod queue;
 mod schema;
 mod searcher;
+mod stock_watch;
 pub mod testing;
 #[cfg(test)]
 mod tests;
@@ -36,16 +39,15 @@ use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::{AccountId, Currency};
 
 pub use collector::SortKey;
-pub use document::{current_drop, price};
 pub use facets::{Facets, PRICE_RANGES};
 pub use highlight::Highlighter;
 pub use index_dir::IndexIdentity;
 pub use indexer::{IndexSource, IndexerThread, Settings, spawn};
 pub use normalize::fold;
-pub use offer::{items_of, representative};
-pub use searcher::{Search, SearchError, SearchRequest, SearchResults};
+pub use offer::{Offer, ProductDrops, current_drop, representative};
+pub use searcher::{Leniency, Search, SearchError, SearchRequest, SearchResults};
 
-/// The status of a product's current or next drop.
+/// The status of a drop, or of a product in its current or next drop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Status {
     /// No current, next or past drop.
@@ -73,10 +75,24 @@ impl Status {
     }
 }
 
+/// Whether everybody can get a product, as far as it matters for its rank.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Availability {
+    OnSale = 0,
+    /// Its drop is upcoming or paused, or only for those with early access.
+    Coming = 1,
+    /// It is sold out, its drop has ended, or it has none.
+    Gone = 2,
+}
+
+impl Availability {
+    const ALL: [Availability; 3] = [Availability::OnSale, Availability::Coming, Availability::Gone];
+}
+
 /// Sort order of the results. Ties are ordered by age, newest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Sort {
-    /// Best match first; without search terms, newest first.
+    /// What is on sale or coming first, and of that the best match; without search terms, the newest.
     Relevance,
     Newest,
     Cheapest,

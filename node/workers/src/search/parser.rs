@@ -8,17 +8,22 @@
 //! creator:usr_…     of this creator, by id or by a word of the name
 //! ```
 
+use std::collections::BTreeMap;
+
+use super::normalize::to_nfc;
 use super::tokenizer::{is_stop_word, normalize_tag, words};
 
 /// Limits of a search text, in letters and in terms; the rest is ignored.
 const LETTERS_MAX: usize = 256;
-const TERMS_MAX: usize = 16;
+pub(super) const TERMS_MAX: usize = 16;
 
 /// A parsed search text.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct ParsedQuery {
     /// All of them must match.
     pub words: Vec<String>,
+    /// The words that were not quoted, and how each was typed. Only these may be [ignored](super::ignored).
+    pub unquoted: BTreeMap<String, String>,
     /// The last word may be incomplete: nothing was typed after it.
     pub open_ended: bool,
     /// Stop words, which are optional and only improve the score.
@@ -84,11 +89,15 @@ impl ParsedQuery {
                 count
             }
             Kind::Words => {
-                let found = found();
+                let text = to_nfc(part.text);
+                let mut found = words(&text);
+                found.truncate(capacity);
                 self.open_ended = !found.is_empty();
-                let count = found.len();
-                self.words.extend(found);
-                count
+                for word in &found {
+                    self.unquoted.insert(word.text.clone(), text[word.from..word.to].to_owned());
+                    self.words.push(word.text.clone());
+                }
+                found.len()
             }
         }
     }
@@ -160,6 +169,7 @@ mod tests {
         let query = ParsedQuery::parse(r#"Red "winter coat" -wool -"made in" tag:Street creator:usr_1 hood"#);
         let expected = ParsedQuery {
             words: owned(&["red", "hood"]),
+            unquoted: [("red", "Red"), ("hood", "hood")].map(|(word, typed)| (word.into(), typed.into())).into(),
             open_ended: true,
             stop_words: vec![],
             phrases: vec![owned(&["winter", "coat"])],

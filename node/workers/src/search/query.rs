@@ -19,32 +19,41 @@ use super::normalize::is_ideograph;
 use super::parser::ParsedQuery;
 use super::schema::Fields;
 use super::tokenizer::{index_terms, is_of_unspaced_script, normalize_tag, stem, words};
-use super::{Filters, Status, document};
+use super::{Filters, Status, document, endings};
 
 /// Scores of a match by field.
-mod worth {
-    pub const NAME: f32 = 100.0;
-    pub const NAME_STEM: f32 = 92.0;
-    pub const CREATOR: f32 = 84.0;
-    pub const TAG: f32 = 80.0;
-    pub const NAME_BEGINNING: f32 = 70.0;
-    pub const CREATOR_BEGINNING: f32 = 60.0;
-    pub const TAG_BEGINNING: f32 = 56.0;
-    pub const DESCRIPTION: f32 = 36.0;
+pub(super) mod worth {
+    /// Part of each match without a typo. All other points of a product add up to less.
+    pub const EXACT: f32 = 4_096.0;
+    pub const NAME: f32 = EXACT + 100.0;
+    pub const NAME_STEM: f32 = EXACT + 92.0;
+    pub const CREATOR: f32 = EXACT + 84.0;
+    pub const LABEL: f32 = EXACT + 80.0;
+    /// As the last part of a compound, or in the other number.
+    pub const ENDING: f32 = EXACT + 76.0;
+    pub const NAME_BEGINNING: f32 = EXACT + 70.0;
+    pub const CREATOR_BEGINNING: f32 = EXACT + 60.0;
+    pub const LABEL_BEGINNING: f32 = EXACT + 56.0;
+    /// Joined with the word before or after it.
+    pub const NAME_JOINED: f32 = EXACT + 90.0;
+    pub const DESCRIPTION: f32 = EXACT + 36.0;
     /// With one typo, and with two.
     pub const NAME_TYPO: [f32; 2] = [50.0, 30.0];
     pub const CREATOR_TYPO: [f32; 2] = [44.0, 26.0];
-    pub const TAG_TYPO: [f32; 2] = [40.0, 22.0];
+    pub const LABEL_TYPO: [f32; 2] = [40.0, 22.0];
     /// As a prefix with one typo, and with two.
     pub const NAME_BEGINNING_TYPO: [f32; 2] = [28.0, 14.0];
     pub const CREATOR_BEGINNING_TYPO: [f32; 2] = [24.0, 12.0];
     /// Bonus when all words are adjacent in the name.
     pub const TOGETHER: f32 = 60.0;
+    /// Bonus over what is only coming. It outweighs the order of the words, but not a match in the name against one in the
+    /// description.
+    pub const ON_SALE: f32 = 62.0;
     /// A stop word in the name.
     pub const COMMON: f32 = 2.0;
     /// A phrase, per word.
-    pub const PHRASE_IN_NAME: f32 = 110.0;
-    pub const PHRASE_IN_DESCRIPTION: f32 = 40.0;
+    pub const PHRASE_IN_NAME: f32 = EXACT + 110.0;
+    pub const PHRASE_IN_DESCRIPTION: f32 = EXACT + 40.0;
 }
 
 /// Minimum length of a word for one typo, and for two.
@@ -62,13 +71,8 @@ pub(super) enum MatchMode {
 /// The query for a search.
 pub(super) fn query(fields: &Fields, parsed: &ParsedQuery, filters: &Filters, mode: MatchMode) -> Box<dyn Query> {
     let mut clauses: Vec<(Occur, Box<dyn Query>)> = Vec::new();
-    let last = parsed.words.len().checked_sub(1).filter(|_| parsed.open_ended);
-    for (position, word) in parsed.words.iter().enumerate() {
-        let mut queries = word_queries(fields, word, Some(position) == last, mode);
-        if mode == MatchMode::Fuzzy {
-            queries.extend(compound_queries(fields, &parsed.words, position));
-        }
-        clauses.push((Occur::Must, best_query(queries)));
+    for position in 0..parsed.words.len() {
+        clauses.push((Occur::Must, word_query(fields, parsed, position, mode)));
     }
     for phrase in &parsed.phrases {
         clauses.push((Occur::Must, phrase_query(fields, phrase)));
@@ -95,6 +99,16 @@ pub(super) fn query(fields: &Fields, parsed: &ParsedQuery, filters: &Filters, mo
     Box::new(BooleanQuery::new(clauses))
 }
 
+/// The query for the word at this position.
+pub(super) fn word_query(fields: &Fields, parsed: &ParsedQuery, position: usize, mode: MatchMode) -> Box<dyn Query> {
+    let is_prefix = parsed.open_ended && position + 1 == parsed.words.len();
+    let mut queries = word_queries(fields, &parsed.words[position], is_prefix, mode);
+    if mode == MatchMode::Fuzzy {
+        queries.extend(compound_queries(fields, &parsed.words, position));
+    }
+    best_query(queries)
+}
+
 /// The query for suggestions: products whose names contain words with these prefixes.
 pub(super) fn suggestions(fields: &Fields, parsed: &ParsedQuery, mode: MatchMode) -> Box<dyn Query> {
     let mut clauses: Vec<(Occur, Box<dyn Query>)> = Vec::new();
@@ -118,7 +132,7 @@ fn word_queries(fields: &Fields, word: &str, is_prefix: bool, mode: MatchMode) -
     if is_of_unspaced_script(word) {
         let mut queries = unspaced_queries(fields.name, word, worth::NAME, worth::NAME_TYPO[0], mode);
         let elsewhere = [
-            (fields.tag_words, worth::TAG),
+            (fields.label_words, worth::LABEL),
             (fields.creator_words, worth::CREATOR),
             (fields.description_stems, worth::DESCRIPTION),
         ];
@@ -127,16 +141,16 @@ fn word_queries(fields: &Fields, word: &str, is_prefix: bool, mode: MatchMode) -
     }
     let stem = stem(word);
     let mut queries = term_queries(fields.name, word, worth::NAME, worth::NAME_TYPO, mode);
-    queries.extend(term_queries(fields.tag_words, word, worth::TAG, worth::TAG_TYPO, mode));
+    queries.extend(term_queries(fields.label_words, word, worth::LABEL, worth::LABEL_TYPO, mode));
     queries.extend(term_queries(fields.creator_words, word, worth::CREATOR, worth::CREATOR_TYPO, mode));
     queries.push(with_score(term_query(fields.name_stems, &stem), worth::NAME_STEM));
     queries.push(with_score(term_query(fields.description_stems, &stem), worth::DESCRIPTION));
+    queries.push(with_score(term_query(fields.endings, endings::base(word)), worth::ENDING));
     if is_prefix {
         let (name, creator) = (worth::NAME_BEGINNING_TYPO, worth::CREATOR_BEGINNING_TYPO);
         queries.extend(prefix_queries(fields.name, word, worth::NAME_BEGINNING, name, mode));
         queries.extend(prefix_queries(fields.creator_words, word, worth::CREATOR_BEGINNING, creator, mode));
-        let tag = prefix_queries(fields.tag_words, word, worth::TAG_BEGINNING, [0.0; 2], MatchMode::Exact);
-        queries.extend(tag);
+        queries.extend(prefix_queries(fields.label_words, word, worth::LABEL_BEGINNING, [0.0; 2], MatchMode::Exact));
     }
     queries
 }
@@ -146,7 +160,7 @@ fn compound_queries(fields: &Fields, words: &[String], position: usize) -> Vec<B
     let from = position.saturating_sub(1);
     let pairs = words[from..words.len().min(position + 2)].windows(2);
     let pairs = pairs.filter(|pair| !pair.iter().any(|word| is_of_unspaced_script(word)));
-    pairs.map(|pair| with_score(term_query(fields.name, &pair.concat()), worth::NAME_TYPO[0])).collect()
+    pairs.map(|pair| with_score(term_query(fields.name, &pair.concat()), worth::NAME_JOINED)).collect()
 }
 
 /// A word, and its variants with as many typos as its length and the mode allow.
@@ -220,7 +234,7 @@ fn phrase_query(fields: &Fields, phrase: &[String]) -> Box<dyn Query> {
     let length = phrase.len() as f32;
     best_query(vec![
         with_score(sequence_query(fields.name, phrase), worth::PHRASE_IN_NAME * length),
-        with_score(sequence_query(fields.tag_words, phrase), worth::TAG * length),
+        with_score(sequence_query(fields.label_words, phrase), worth::LABEL * length),
         with_score(sequence_query(fields.creator_words, phrase), worth::CREATOR * length),
         with_score(sequence_query(fields.description_stems, &stems), worth::PHRASE_IN_DESCRIPTION * length),
     ])
@@ -234,8 +248,9 @@ fn any_field_query(fields: &Fields, found: &[String]) -> Box<dyn Query> {
             best_query(vec![
                 sequence_query(fields.name_stems, &[&stem]),
                 sequence_query(fields.description_stems, &[&stem]),
-                sequence_query(fields.tag_words, &[word]),
+                sequence_query(fields.label_words, &[word]),
                 sequence_query(fields.creator_words, &[word]),
+                term_query(fields.endings, endings::base(word)),
             ])
         }
         phrase => phrase_query(fields, phrase),
@@ -261,7 +276,8 @@ fn filter_queries(fields: &Fields, parsed: &ParsedQuery, filters: &Filters) -> V
         Box::new(TermQuery::new(Term::from_field_u64(field, number), IndexRecordOption::Basic))
     };
     clauses.extend(filters.currency.map(|currency| of_number(fields.currency, document::currency_to_number(currency))));
-    let of_status = |status: Status| of_number(fields.status, status as u64);
+    let status_field = if filters.lists_drops_for(parsed) { fields.drop_status } else { fields.status };
+    let of_status = |status: Status| of_number(status_field, status as u64);
     clauses.extend(filters.status.map(of_status));
     // Units that wait for a draw are neither sold out nor for sale.
     let draws = of_number(fields.awaits_draw, 1);

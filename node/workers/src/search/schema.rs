@@ -6,7 +6,7 @@ use tantivy::{Index, IndexSettings};
 use super::tokenizer;
 
 /// The version of the schema and the tokenizer.
-pub(super) const SCHEMA_VERSION: u32 = 4;
+pub(super) const SCHEMA_VERSION: u32 = 5;
 
 /// Names of the fields that are read as columns.
 pub(super) const ID_HIGH: &str = "id_high";
@@ -15,6 +15,8 @@ pub(super) const CREATOR_HIGH: &str = "creator_high";
 pub(super) const CREATOR_LOW: &str = "creator_low";
 pub(super) const TAG: &str = "tag";
 pub(super) const STATUS: &str = "status";
+pub(super) const DROP_STATUS: &str = "drop_status";
+pub(super) const AVAILABILITY: &str = "availability";
 pub(super) const PRICE: &str = "price";
 pub(super) const CURRENCY: &str = "currency";
 pub(super) const STARTS_AT: &str = "starts_at";
@@ -36,9 +38,13 @@ pub(super) struct Fields {
     pub name: Field,
     /// The stems of the same words.
     pub name_stems: Field,
+    /// The stems of the description, and of the labels.
     pub description_stems: Field,
-    /// The words of all tags.
-    pub tag_words: Field,
+    /// The words of its labels: tags, variants and the titles of drops. They share a field because each field costs a
+    /// query a search for prefixes and typos.
+    pub label_words: Field,
+    /// The [`endings`](super::endings) of the words of the name and the labels.
+    pub endings: Field,
     /// Whole tags in lower case.
     pub tag: Field,
     /// The words of the creator's name.
@@ -47,8 +53,11 @@ pub(super) struct Fields {
     pub creator: Field,
     pub creator_high: Field,
     pub creator_low: Field,
-    /// See [`super::Status`].
+    /// The product's [`Status`](super::Status), and that of its whole drop.
     pub status: Field,
+    pub drop_status: Field,
+    /// See [`super::Availability`].
+    pub availability: Field,
     /// Present if the units wait for a draw, so that none can be bought.
     pub awaits_draw: Field,
     /// Present if another product stands for its drop.
@@ -78,13 +87,16 @@ pub(super) fn schema() -> (Schema, Fields) {
         name: schema.add_text_field("name", words(PLAIN_TOKENIZER, placed)),
         name_stems: schema.add_text_field("name_stems", words(STEMMED_TOKENIZER, placed)),
         description_stems: schema.add_text_field("description_stems", words(STEMMED_TOKENIZER, placed)),
-        tag_words: schema.add_text_field("tag_words", words(PLAIN_TOKENIZER, placed)),
+        label_words: schema.add_text_field("label_words", words(PLAIN_TOKENIZER, placed)),
+        endings: schema.add_text_field("endings", words(RAW_TOKENIZER, there)),
         tag: schema.add_text_field(TAG, words(RAW_TOKENIZER, there).set_fast(RAW_TOKENIZER)),
         creator_words: schema.add_text_field("creator_words", words(PLAIN_TOKENIZER, placed)),
         creator: schema.add_text_field("creator", words(RAW_TOKENIZER, there)),
         creator_high: schema.add_u64_field(CREATOR_HIGH, FAST),
         creator_low: schema.add_u64_field(CREATOR_LOW, FAST),
         status: schema.add_u64_field(STATUS, FAST | INDEXED),
+        drop_status: schema.add_u64_field(DROP_STATUS, FAST | INDEXED),
+        availability: schema.add_u64_field(AVAILABILITY, FAST),
         awaits_draw: schema.add_u64_field("awaits_draw", INDEXED),
         is_represented: schema.add_u64_field("is_represented", INDEXED),
         price: schema.add_u64_field(PRICE, FAST),

@@ -17,7 +17,7 @@ use super::parser::ParsedQuery;
 use super::query::{MatchMode, query, suggestions};
 use super::queue::Queue;
 use super::schema::Fields;
-use super::{Filters, Highlighter, Sort, metrics};
+use super::{Filters, Highlighter, Sort, ignored, metrics};
 
 /// With fewer results than this, typos are allowed.
 const FUZZY_BELOW: u64 = 10;
@@ -54,9 +54,17 @@ pub struct SearchRequest {
     pub text: String,
     pub filters: Filters,
     pub sort: Sort,
-    /// The last key of the previous page, and whether that page allowed typos.
-    pub after: Option<(SortKey, bool)>,
+    /// The last key of the previous page, and how lenient that page was.
+    pub after: Option<(SortKey, Leniency)>,
     pub limit: usize,
+}
+
+/// How far a search departs from what was typed. Later pages follow the first one, even if the products have changed.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Leniency {
+    pub allows_typos: bool,
+    /// One bit for each word that is ignored.
+    pub ignored: u16,
 }
 
 /// A page of results.
@@ -64,8 +72,9 @@ pub struct SearchResults {
     pub keys: Vec<SortKey>,
     /// Whether there may be more results after the last one.
     pub more: bool,
-    /// Whether typos were allowed; the next page must use the same mode.
-    pub fuzzy: bool,
+    pub leniency: Leniency,
+    /// The words that no product has, as they were typed.
+    pub ignored_words: Vec<String>,
     /// The number of all results, on any page.
     pub total: u64,
     /// On the first page only.
@@ -201,47 +210,84 @@ fn find(snapshot: &IndexSnapshot, request: SearchRequest) -> tantivy::Result<Sea
     Ok(SearchResults {
         keys: page.keys.clone(),
         more: page.more,
-        fuzzy: page.fuzzy,
+        leniency: page.leniency,
+        ignored_words: parsed.typed_words(page.leniency.ignored),
         total: page.total,
         facets: request.after.is_none().then(|| page.facets.clone()),
         index: snapshot.index,
-        highlighter: Highlighter::of(&parsed, page.fuzzy),
+        highlighter: Highlighter::of(&parsed.without(page.leniency.ignored), page.leniency.allows_typos),
     })
 }
 
 fn answer(snapshot: &IndexSnapshot, parsed: &ParsedQuery, request: &SearchRequest) -> tantivy::Result<CachedPage> {
-    let SearchRequest { filters, sort, after, limit, .. } = request;
-    let sort = if *sort == Sort::Relevance && !parsed.has_terms() { Sort::Newest } else { *sort };
-    let ask = |reading| {
-        let collector = PageCollector {
-            columns: snapshot.columns.clone(),
-            sort,
-            after: after.map(|(sort_key, _)| sort_key),
-            // One more result shows whether there is another page.
-            limit: limit + 1,
-            count_facets: after.is_none(),
-            mix_creators: filters.mix_creators,
-        };
-        search(snapshot, &*query(&snapshot.fields, parsed, filters, reading), &collector)
-    };
-    let mut fuzzy = after.is_some_and(|(_, forgiving)| forgiving);
-    let mut page = ask(if fuzzy { MatchMode::Fuzzy } else { MatchMode::Exact })?;
-    // Later pages use the mode of the first one, even if the number of results has changed.
-    if after.is_none() && page.total < FUZZY_BELOW && !parsed.words.is_empty() {
-        fuzzy = true;
-        page = ask(MatchMode::Fuzzy)?;
+    if let Some((_, leniency)) = request.after {
+        return collect_page(snapshot, parsed, request, leniency);
     }
-    let Page { keys: mut places, total, counts } = page;
-    let more = places.len() > *limit && !filters.mix_creators;
-    places.truncate(*limit);
-    Ok(CachedPage { keys: places, more, fuzzy, total, facets: counts.facets() })
+    let page = first_page(snapshot, parsed, request, 0)?;
+    if page.total == 0 {
+        for ignored in ignored::candidates(&snapshot.searcher, &snapshot.fields, parsed)? {
+            let without = first_page(snapshot, parsed, request, ignored)?;
+            if without.total > 0 {
+                return Ok(without);
+            }
+        }
+    }
+    Ok(page)
+}
+
+/// Allows typos if there are hardly any results without.
+fn first_page(
+    snapshot: &IndexSnapshot,
+    parsed: &ParsedQuery,
+    request: &SearchRequest,
+    ignored: ignored::Positions,
+) -> tantivy::Result<CachedPage> {
+    let exact = collect_page(snapshot, parsed, request, Leniency { allows_typos: false, ignored })?;
+    if exact.total >= FUZZY_BELOW || parsed.words.is_empty() {
+        return Ok(exact);
+    }
+    collect_page(snapshot, parsed, request, Leniency { allows_typos: true, ignored })
+}
+
+fn collect_page(
+    snapshot: &IndexSnapshot,
+    parsed: &ParsedQuery,
+    request: &SearchRequest,
+    leniency: Leniency,
+) -> tantivy::Result<CachedPage> {
+    let SearchRequest { filters, sort, after, limit, .. } = request;
+    let parsed = parsed.without(leniency.ignored);
+    let mode = if leniency.allows_typos { MatchMode::Fuzzy } else { MatchMode::Exact };
+    let collector = PageCollector {
+        columns: snapshot.columns.clone(),
+        sort: *sort,
+        has_terms: parsed.has_terms(),
+        lists_drops: filters.lists_drops_for(&parsed),
+        after: after.map(|(sort_key, _)| sort_key),
+        // One more result shows whether there is another page.
+        limit: limit + 1,
+        count_facets: after.is_none(),
+        mix_creators: filters.mix_creators,
+    };
+    let query = query(&snapshot.fields, &parsed, filters, mode);
+    let Page { mut keys, total, counts } = search(snapshot, &*query, &collector)?;
+    let more = keys.len() > *limit && !filters.mix_creators;
+    keys.truncate(*limit);
+    Ok(CachedPage { keys, more, leniency, total, facets: counts.facets() })
 }
 
 fn suggest(snapshot: &IndexSnapshot, text: &str, limit: usize) -> tantivy::Result<(Vec<ProductId>, u64)> {
     let parsed = ParsedQuery::parse(text);
-    let columns = snapshot.columns.clone();
-    let collector =
-        PageCollector { columns, sort: Sort::Relevance, after: None, limit, count_facets: false, mix_creators: false };
+    let collector = PageCollector {
+        columns: snapshot.columns.clone(),
+        sort: Sort::Relevance,
+        has_terms: true,
+        lists_drops: false,
+        after: None,
+        limit,
+        count_facets: false,
+        mix_creators: false,
+    };
     let mut page = Page::default();
     for reading in [MatchMode::Exact, MatchMode::Fuzzy] {
         page = search(snapshot, &*suggestions(&snapshot.fields, &parsed, reading), &collector)?;
@@ -292,7 +338,7 @@ pub(super) struct FirstPageKey {
 pub(super) struct CachedPage {
     pub keys: Vec<SortKey>,
     pub more: bool,
-    pub fuzzy: bool,
+    pub leniency: Leniency,
     pub total: u64,
     pub facets: Facets,
 }

@@ -2,6 +2,7 @@
 
 pub(crate) mod fixture;
 mod history;
+mod market;
 mod pages;
 mod relevance;
 mod scripts;

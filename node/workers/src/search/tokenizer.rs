@@ -21,9 +21,12 @@ const STOP_WORDS: [&str; 33] = [
     "a", "an", "and", "are", "as", "at", "be", "but", "by", "for", "if", "in", "into", "is", "it", "no", "not", "of",
     "on", "or", "such", "that", "the", "their", "then", "there", "these", "they", "this", "to", "was", "will", "with",
 ];
+/// Without `für`, which is `fur` here.
+const GERMAN_STOP_WORDS: [&str; 13] =
+    ["aus", "das", "der", "die", "ein", "eine", "fuer", "im", "mit", "und", "vom", "von", "zum"];
 
 pub(super) fn is_stop_word(word: &str) -> bool {
-    STOP_WORDS.contains(&word)
+    STOP_WORDS.contains(&word) || GERMAN_STOP_WORDS.contains(&word)
 }
 
 /// Whether a token belongs to a script without spaces.
@@ -59,7 +62,12 @@ pub(super) fn words(text: &str) -> Vec<Word> {
     tokenize(text, Purpose::Query)
 }
 
-/// The same, with single letters in scripts without spaces.
+/// The same, with all spellings that the index has.
+pub(super) fn index_words(text: &str) -> Vec<Word> {
+    tokenize(text, Purpose::Index)
+}
+
+/// The words of a text, with single letters in scripts without spaces.
 pub(super) fn words_and_letters(text: &str) -> Vec<Word> {
     tokenize(text, Purpose::Highlight)
 }

@@ -1,7 +1,7 @@
 //! Released operations whose types cannot gain fields. Each calls the route of a wider operation, and reads a part of
 //! its response.
 
-use crate::rest::{List, delivery, draws, drops, entries, models, orders, waitlist};
+use crate::rest::{List, delivery, draws, drops, entries, models, orders, search, waitlist};
 
 operations! {
     /// [`EnterDrop`](super::EnterDrop) without choices.
@@ -39,6 +39,16 @@ operations! {
         body: orders::PlaceOrder,
         response: models::Order,
         201: "The order.",
+    }
+
+    /// [`SearchCatalog`](super::SearchCatalog) without `ignored_words` and `drops`.
+    SearchProducts {
+        GET "/v1/search",
+        tag: "products",
+        query: search::SearchProducts,
+        extra_query: search::SearchAlso,
+        response: search::SearchPage,
+        200: "A page.",
     }
 
     /// [`RecordShipment`](super::RecordShipment) for all that is still to be shipped.

@@ -120,12 +120,13 @@ operations! {
     /// Search products.
     ///
     /// Results include the current or next drop of each product.
-    SearchProducts {
+    SearchCatalog {
         GET "/v1/search",
         tag: "products",
+        released_id: "search_products",
         query: search::SearchProducts,
         extra_query: search::SearchAlso,
-        response: search::SearchPage,
+        response: search::CatalogPage,
         200: "A page.",
     }
 

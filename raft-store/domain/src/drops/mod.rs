@@ -100,7 +100,9 @@ pub(crate) use schedule::{storable_destinations, terms_are_well_formed};
 pub(crate) use slot_changes::SlotChange;
 pub use slot_changes::{booked_orders, is_slot_full};
 pub(crate) use swap::{ItemSwap, swap_items, units_for_swap};
-pub use table::{Filter, get, ids_of_product, list, next_to_open, of_product, starting, stock, units_of};
+pub use table::{
+    Filter, get, ids_of_product, list, next_to_open, of_product, starting, stock, units_of, visit_encoded,
+};
 pub(crate) use table::{all, due, ensure_product_index, list_after, was_in_drop};
 pub use takedown::is_taken_down;
 pub(crate) use takedown::{

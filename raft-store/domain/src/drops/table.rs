@@ -119,6 +119,12 @@ pub fn stock(view: &dyn View, id: DropId) -> Result<Stock, FatalError> {
         .ok_or_else(|| FatalError::new("reading stock", format!("{id} has no stock")))
 }
 
+/// Visits the rows of a drop and of its stock as they are stored. That tells a change much faster than decoding them.
+pub fn visit_encoded(view: &dyn View, id: DropId, visit: &mut dyn FnMut(&[u8])) -> Result<(), FatalError> {
+    view.read(&drop_key(id), visit)?;
+    view.read(&stock_key(id), visit)
+}
+
 /// The drops that are due by `now`, longest overdue first.
 pub(crate) fn due(view: &dyn View, now: Timestamp, limit: usize) -> Result<Vec<DropId>, FatalError> {
     let end = key(keys::DROP_DUE, &[&now.after_ms(1).0.to_be_bytes()]);

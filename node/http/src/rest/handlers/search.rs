@@ -3,6 +3,7 @@
 pub mod followed;
 mod join;
 mod params;
+mod titles;
 
 use std::time::Duration;
 
@@ -23,8 +24,9 @@ use crate::rest::response::ApiResponse;
 use join::join;
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
-use livedrop_workers::search::{Facets, PRICE_RANGES, Search, SearchError, SearchRequest};
+use livedrop_workers::search::{Facets, PRICE_RANGES, Search, SearchError, SearchRequest, SearchResults};
 use params::{ParsedSearch, SearchCursor};
+use titles::TitleMatches;
 
 /// How long to wait until the index includes what the client has seen.
 const INDEX_TIMEOUT: Duration = Duration::from_secs(2);
@@ -39,7 +41,7 @@ pub async fn find(
     State(state): State<AppState>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
-) -> Result<ApiResponse<api::SearchPage>, Problem> {
+) -> Result<ApiResponse<api::CatalogPage>, Problem> {
     let is_extra = |pair: &&str| matches!(pair.split('=').next(), Some("currency" | "mix_creators"));
     let (also, query): (Vec<&str>, Vec<&str>) = uri.query().unwrap_or_default().split('&').partition(is_extra);
     let (query, also): (api::SearchProducts, api::SearchAlso) = (parse_pairs(&query)?, parse_pairs(&also)?);
@@ -51,28 +53,30 @@ pub async fn find(
     let (mut after, mut first) = (page_request.after.clone(), None);
     let mut state_index = u64::MAX;
     let mut more = true;
+    let mut titles = TitleMatches::default();
     for _ in 0..FILLS_MAX {
         let request = SearchRequest {
             text: read.text.clone(),
             filters: read.filters.clone(),
             sort: read.sort,
-            after: after.as_ref().map(|after| (after.position, after.forgiving)),
+            after: after.as_ref().map(|after| (after.position, after.leniency)),
             limit: page_request.limit - items.len(),
         };
         let found = search.find(request).await?;
-        let joined = join(&state, &read, &found)?;
+        let joined = join(&state, &read, &found, &mut titles)?;
         state_index = state_index.min(joined.index);
         items.extend(joined.value);
         more = found.more;
         if let Some(place) = found.keys.last() {
-            after = Some(read.cursor(*place, found.fuzzy));
+            after = Some(read.cursor(*place, found.leniency));
         }
-        first.get_or_insert((found.index, found.total, found.facets));
+        first.get_or_insert(found);
         if !more || items.len() >= page_request.limit {
             break;
         }
     }
-    let (indexed, total, facets) = first.expect("the index was queried at least once");
+    let SearchResults { index: indexed, total, facets, ignored_words, .. } =
+        first.expect("the index was queried at least once");
     let next_cursor = after.filter(|_| more).map(|after| page_request.cursor_for(&after));
     let link = next_cursor.as_deref().map(|cursor| next_link(&uri, cursor));
     let page = api::SearchPage {
@@ -84,6 +88,8 @@ pub async fn find(
         facets: facets.map(|facets| facets_shape(&state, facets)).transpose()?,
         server_time: format::time(state.now()),
     };
+    let drops = if page_request.after.is_none() { titles.into_matches() } else { Vec::new() };
+    let page = api::CatalogPage::builder().page(page).ignored_words(ignored_words).drops(drops).build();
     // The rows may be newer than the index, but new products may still be missing from the results.
     let response = ApiResponse::ok(&page).at(state_index.min(indexed));
     Ok(match link {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use livedrop_proto::rest::orders::OrderStatus;
-use livedrop_proto::rest::search::SearchPage;
+use livedrop_proto::rest::search::{FoundProduct, FoundStatus, SearchPage};
 
 use super::{Expectation, Finding, Moment, Rule};
 use crate::people::Person;
@@ -19,6 +19,8 @@ pub const ORDER_SHOWS_TOTAL: Expectation = Expectation("An order's page shows it
 pub const WAITERS_ARE_COUNTED: Expectation = Expectation("The studio counts each person who waits once");
 pub const PICKUPS_HAVE_PLACES: Expectation = Expectation("A seller can tell which pickups go to which place");
 pub const SEARCH_SHOWS_STOCK: Expectation = Expectation("Search shows what can be bought, and its price");
+pub const SEARCH_COUNTS: Expectation = Expectation("Search counts the products that it lists");
+pub const SEARCH_RANKS: Expectation = Expectation("Search lists what is sold or over last");
 
 pub const RULES: &[Rule] = &[look];
 
@@ -167,7 +169,37 @@ impl Visitor<'_> {
                 self.report(SEARCH_SHOWS_STOCK, format!("search has {hit:?} for {:?}", drop.items));
             }
         }
+        if !found.items.is_sorted_by_key(is_gone) {
+            let statuses: Vec<_> = found.items.iter().map(status_of).collect();
+            self.report(SEARCH_RANKS, format!("the results are {statuses:?}"));
+        }
+        self.count_results(&found);
     }
+
+    /// Counts come from the index, and the listed products from the state.
+    fn count_results(&mut self, all: &SearchPage) {
+        for counted in all.facets.iter().flat_map(|facets| &facets.status) {
+            let listed = all.items.iter().filter(|product| status_of(product) == counted.status).count();
+            if counted.count != listed as u64 {
+                self.report(SEARCH_COUNTS, format!("search has {counted:?}, and lists {listed}"));
+            }
+        }
+        for filter in ["in_stock=true", "in_stock=false", "price_max=2000"] {
+            let path = format!("/v1/search?creator_id={}&limit=100&{filter}", self.drop.creator_id);
+            let found: SearchPage = self.moment.site.get(self.who, &path);
+            if found.total != found.items.len() as u64 {
+                self.report(SEARCH_COUNTS, format!("{filter} counts {}, and lists {}", found.total, found.items.len()));
+            }
+        }
+    }
+}
+
+fn status_of(product: &FoundProduct) -> FoundStatus {
+    product.drop.as_ref().map_or(FoundStatus::None, |drop| drop.status)
+}
+
+fn is_gone(product: &FoundProduct) -> bool {
+    matches!(status_of(product), FoundStatus::None | FoundStatus::SoldOut | FoundStatus::Ended)
 }
 
 /// The row of an item in a grid or in a list of sizes.

@@ -19,7 +19,7 @@ use crate::search::{
 use livedrop_consensus::backend::read_state;
 use livedrop_testing::FakeBackend;
 
-const NOW: Timestamp = Timestamp(1_795_000_000_000);
+pub const NOW: Timestamp = Timestamp(1_795_000_000_000);
 /// Creator, name, tags and description of each product.
 const PRODUCTS: &str = include_str!("products.txt");
 
@@ -209,7 +209,7 @@ pub async fn all_pages(search: &Search, question: &SearchRequest, mut meanwhile:
     loop {
         let found = run_search(search, SearchRequest { after, ..question.clone() }).await;
         all.extend(&found.keys);
-        after = found.keys.last().map(|last| (*last, found.fuzzy));
+        after = found.keys.last().map(|last| (*last, found.leniency));
         if !found.more {
             return all;
         }

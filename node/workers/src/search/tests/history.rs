@@ -8,8 +8,9 @@ use tokio_util::sync::CancellationToken;
 use super::fixture::{TestShop, found_numbers, request_for, settings};
 use crate::search::index_dir::{IndexDirError, IndexMetadata};
 use crate::search::indexer::{IndexError, PRODUCTS_PER_READ, spawn};
-use crate::search::schema::SCHEMA_VERSION;
 use crate::search::{IndexIdentity, IndexSource, Search};
+
+const SCHEMA_VERSION_OF_0_4_0: u32 = 4;
 
 async fn some(n: std::ops::Range<u64>) -> TestShop {
     let mut shop = TestShop::empty();
@@ -120,7 +121,7 @@ async fn an_index_with_an_older_schema_is_rebuilt() {
     let shop = some(0..10).await;
     let (follower, mut open_index) = shop.build_index(directory.path());
     let older = IndexMetadata {
-        form: SCHEMA_VERSION - 1,
+        form: SCHEMA_VERSION_OF_0_4_0,
         identity: follower.settings.identity,
         index: open_index.committed,
         hash: None,

@@ -116,7 +116,8 @@ async fn results_are_sorted_as_requested() {
     let in_order = |sort| found_numbers(&follower.search, SearchRequest { sort, limit: 100, ..request_for("") });
     let newest = in_order(Sort::Newest).await;
     assert!(newest.is_sorted_by(|one, next| product_id(*one) > product_id(*next)));
-    assert_eq!(newest, in_order(Sort::Relevance).await, "without search terms the newest come first");
+    let coming_first = in_order(Sort::Relevance).await;
+    assert_eq!(coming_first[..4], [100, 50, 5, newest[0]], "without search terms the newest of each kind come first");
     let price = |n: &u64| super::fixture::price(*n).amount;
     assert!(in_order(Sort::Cheapest).await.is_sorted_by_key(price));
     assert!(in_order(Sort::Dearest).await.iter().rev().is_sorted_by_key(price));

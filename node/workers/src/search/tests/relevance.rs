@@ -1,8 +1,8 @@
-//! Measures relevance with manually judged queries.
+//! Measures relevance with judged queries.
 
 use std::collections::HashMap;
 
-use super::fixture::{TestShop, all_pages, found_numbers, number_of, request_for};
+use super::fixture::{NOW, TestShop, all_pages, found_numbers, number_of, request_for, run_search};
 use crate::search::{Filters, SearchRequest, Sort};
 
 const JUDGED: &str = include_str!("judged.txt");
@@ -65,6 +65,32 @@ async fn exact_matches_rank_before_typos() {
 }
 
 #[tokio::test]
+async fn what_is_on_sale_ranks_first_unless_it_needs_a_typo() {
+    let directory = tempfile::tempdir().expect("a temporary directory is created");
+    let shop = TestShop::full().await;
+    let names = ["Quagga Zebu", "Quagga Zebu", "Zebu and Young Quagga", "Quaga Zebu"];
+    for (n, name) in (0..).zip(names) {
+        shop.rename(n, name).await;
+        shop.sell(n, (n == 1).then_some(NOW.after_ms(60_000))).await;
+    }
+    shop.end(0).await;
+    let (follower, _kept) = shop.build_index(directory.path());
+    assert_eq!(found_numbers(&follower.search, request_for("quagga zebu")).await, [2, 1, 0, 3]);
+}
+
+#[tokio::test]
+async fn a_word_of_a_deleted_document_is_unknown() {
+    let directory = tempfile::tempdir().expect("a temporary directory is created");
+    let shop = TestShop::full().await;
+    shop.rename(3, "Quagga").await;
+    let (mut follower, mut index) = shop.build_index(directory.path());
+    assert_eq!(run_search(&follower.search, request_for("Quagga poster")).await.total, 0);
+    shop.retire(3).await;
+    follower.refresh(&mut index).expect("the backend does not fail");
+    assert_eq!(run_search(&follower.search, request_for("Quagga poster")).await.ignored_words, ["Quagga"]);
+}
+
+#[tokio::test]
 async fn filters_and_facets_agree() {
     let directory = tempfile::tempdir().expect("a temporary directory is created");
     let mut shop = TestShop::full().await;
@@ -72,7 +98,7 @@ async fn filters_and_facets_agree() {
     shop.sell(16, None).await;
     let (follower, _kept) = shop.build_index(directory.path());
     let search = &follower.search;
-    let everything = super::fixture::run_search(search, SearchRequest { limit: 100, ..request_for("") }).await;
+    let everything = run_search(search, SearchRequest { limit: 100, ..request_for("") }).await;
     assert_eq!(everything.total, TestShop::products().count() as u64);
     let facets = everything.facets.expect("the first page contains it");
     assert_eq!(facets.statuses.iter().map(|(_, count)| count).sum::<u64>(), everything.total);

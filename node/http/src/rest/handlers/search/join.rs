@@ -1,18 +1,19 @@
 //! Joins search results with the current state. Results that no longer match are dropped: a lagging index never makes a
 //! sold-out drop appear available.
 
-use livedrop_domain::drops::{self, Drop, Stock};
+use livedrop_domain::drops::{self, Stock};
 use livedrop_domain::products::{self, Product};
 use livedrop_domain::{FatalError, Money, ProductId, Timestamp, View, accounts};
 use livedrop_proto::rest::search::{FoundDrop, FoundProduct, Highlights};
 
 use super::params::{ParsedSearch, status_shape};
+use super::titles::TitleMatches;
 use crate::rest::AppState;
 use crate::rest::handlers::drops::item_shape;
 use crate::rest::problem::Problem;
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_schema::format;
-use livedrop_workers::search::{Filters, Highlighter, SearchResults, Status, current_drop, items_of, price};
+use livedrop_workers::search::{Filters, Highlighter, Offer, ProductDrops, SearchResults, Status};
 
 /// Products per read of the state. Applying waits meanwhile.
 const PRODUCTS_PER_READ: usize = 20;
@@ -21,7 +22,9 @@ const PRODUCTS_PER_READ: usize = 20;
 pub struct ProductDetails {
     product: Product,
     creator_name: String,
-    drop: Option<(Drop, Stock)>,
+    drops: ProductDrops,
+    /// That of the current drop.
+    stock: Option<Stock>,
     /// Whether it has the status of its whole drop, instead of that of its own items.
     stands_for_drop: bool,
 }
@@ -31,6 +34,7 @@ pub fn join(
     state: &AppState,
     search: &ParsedSearch,
     found: &SearchResults,
+    titles: &mut TitleMatches,
 ) -> Result<Versioned<Vec<FoundProduct>>, Problem> {
     let mut joined = Versioned { value: Vec::with_capacity(found.keys.len()), index: state.backend.applied() };
     let lists_drops = search.filters.lists_drops(&search.text);
@@ -44,7 +48,10 @@ pub fn join(
         let read = read_state(&*state.backend, wholes)?;
         joined.index = joined.index.min(read.index);
         let matching = read.value.into_iter().flatten().filter(|whole| whole.matches(&search.filters));
-        joined.value.extend(matching.map(|whole| whole.shape(Some(&found.highlighter))));
+        for details in matching {
+            titles.add(&details.drops, &details.creator_name, &found.highlighter);
+            joined.value.push(details.shape(Some(&found.highlighter)));
+        }
     }
     Ok(joined)
 }
@@ -59,37 +66,37 @@ pub fn load_details(
         return Ok(None);
     }
     let creator = accounts::get(view, product.creator_id)?;
-    let drop = match current_drop(view, id)? {
-        Some(drop) => Some((drops::expected_stock(view, &drop)?, drop)).map(|(stock, drop)| (drop, stock)),
-        None => None,
-    };
+    let drops = ProductDrops::read(view, id)?;
+    let stock = drops.current.as_ref().map(|drop| drops::expected_stock(view, drop)).transpose()?;
     Ok(Some(ProductDetails {
         product,
         creator_name: creator.map(|creator| creator.display_name).unwrap_or_default(),
-        drop,
+        drops,
+        stock,
         stands_for_drop,
     }))
 }
 
 impl ProductDetails {
+    fn offer(&self) -> Option<Offer<'_>> {
+        Some(Offer { drop: self.drops.current.as_ref()?, stock: self.stock.as_ref()?, product: self.product.id })
+    }
+
     fn status(&self) -> Status {
-        let Some((drop, stock)) = &self.drop else { return Status::None };
-        let status = Status::of(drop);
-        if status != Status::Live || self.stands_for_drop || drop.item_terms().is_empty() || drop.awaits_draw() {
-            return status;
+        match self.offer() {
+            None => Status::None,
+            Some(offer) if self.stands_for_drop => Status::of(offer.drop),
+            Some(offer) => offer.status(),
         }
-        let items = items_of(drop, stock, self.product.id);
-        let has_units = items.iter().any(|(index, item)| item.available > 0 && !drop.is_waitlisted(*index));
-        if has_units { Status::Live } else { Status::SoldOut }
     }
 
     fn is_purchasable(&self) -> bool {
-        let can_sell = |(drop, stock): &(Drop, Stock)| stock.available() > 0 && !drop.awaits_draw();
-        self.status() == Status::Live && self.drop.as_ref().is_some_and(can_sell)
+        let can_sell = |offer: Offer| offer.stock.available() > 0 && !offer.drop.awaits_draw();
+        self.status() == Status::Live && self.offer().is_some_and(can_sell)
     }
 
     fn matches(&self, filters: &Filters) -> bool {
-        let Money { amount, currency } = price(&self.product, self.drop.as_ref().map(|(drop, _)| drop));
+        let Money { amount, currency } = self.offer().map_or(self.product.price, Offer::price);
         filters.status.is_none_or(|status| status == self.status())
             && filters.in_stock.is_none_or(|wanted| wanted == self.is_purchasable())
             && filters.price_min.is_none_or(|min| min <= amount)
@@ -98,14 +105,14 @@ impl ProductDetails {
     }
 
     pub fn shape(self, highlighter: Option<&Highlighter>) -> FoundProduct {
-        let drop = self.drop.as_ref().map(|(drop, stock)| FoundDrop {
+        let drop = self.offer().map(|offer @ Offer { drop, .. }| FoundDrop {
             id: drop.id.to_string(),
             status: status_shape(self.status()),
             purchasable: self.is_purchasable(),
-            price: format::money(price(&self.product, Some(drop))),
+            price: format::money(offer.price()),
             starts_at: format::time(drop.starts_at),
             ends_at: Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time),
-            items: items_of(drop, stock, self.product.id).into_iter().map(|(_, item)| item_shape(item)).collect(),
+            items: offer.items().map(item_shape).collect(),
             draw_at: drop.draw.as_ref().filter(|_| drop.awaits_draw()).map(|draw| format::time(draw.closes_at)),
         });
         let ProductDetails { product, creator_name, .. } = self;

@@ -6,7 +6,7 @@ use livedrop_texts::text;
 use crate::rest::error_codes;
 use crate::rest::pagination;
 use crate::rest::problem::Problem;
-use livedrop_workers::search::{Filters, Sort, SortKey, Status};
+use livedrop_workers::search::{Filters, Leniency, Sort, SortKey, Status};
 
 /// A parsed search request.
 pub struct ParsedSearch {
@@ -21,8 +21,7 @@ pub struct ParsedSearch {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SearchCursor {
     pub position: SortKey,
-    /// Whether fuzzy matching was used.
-    pub forgiving: bool,
+    pub leniency: Leniency,
     fingerprint: [u8; 8],
 }
 
@@ -59,8 +58,8 @@ impl ParsedSearch {
         Ok(ParsedSearch { text: typed, filters, sort, fingerprint })
     }
 
-    pub fn cursor(&self, place: SortKey, forgiving: bool) -> SearchCursor {
-        SearchCursor { position: place, forgiving, fingerprint: self.fingerprint }
+    pub fn cursor(&self, place: SortKey, leniency: Leniency) -> SearchCursor {
+        SearchCursor { position: place, leniency, fingerprint: self.fingerprint }
     }
 }
 
@@ -81,15 +80,27 @@ impl pagination::Cursor for SearchCursor {
 
     fn to_bytes(&self) -> Vec<u8> {
         let SortKey { rank, age } = self.position;
-        [&self.fingerprint[..], &[u8::from(self.forgiving)], &rank.to_be_bytes(), &age.to_be_bytes()].concat()
+        let Leniency { allows_typos, ignored } = self.leniency;
+        let mut bytes =
+            [&self.fingerprint[..], &[u8::from(allows_typos)], &rank.to_be_bytes(), &age.to_be_bytes()].concat();
+        // Without ignored words, nodes of older releases can read it.
+        if ignored != 0 {
+            bytes.extend(ignored.to_be_bytes());
+        }
+        bytes
     }
 
     fn from_bytes(bytes: &[u8]) -> Option<Self> {
         let (fingerprint, rest) = bytes.split_first_chunk()?;
-        let (forgiving, rest) = rest.split_first()?;
-        let (rank, age) = rest.split_first_chunk()?;
-        let place = SortKey { rank: u64::from_be_bytes(*rank), age: u128::from_be_bytes(age.try_into().ok()?) };
-        Some(SearchCursor { position: place, forgiving: *forgiving == 1, fingerprint: *fingerprint })
+        let (allows_typos, rest) = rest.split_first()?;
+        let (rank, rest) = rest.split_first_chunk()?;
+        let (age, rest) = rest.split_first_chunk()?;
+        let ignored = if rest.is_empty() { 0 } else { u16::from_be_bytes(rest.try_into().ok()?) };
+        Some(SearchCursor {
+            position: SortKey { rank: u64::from_be_bytes(*rank), age: u128::from_be_bytes(*age) },
+            leniency: Leniency { allows_typos: *allows_typos == 1, ignored },
+            fingerprint: *fingerprint,
+        })
     }
 }
 
@@ -135,7 +146,7 @@ mod tests {
         let query = SearchProducts { q: Some("poster".into()), ..SearchProducts::default() };
         let also = SearchAlso::default();
         let read = ParsedSearch::new(&query, &also, None).unwrap_or_else(|_| panic!("the input is well-formed"));
-        let place = read.cursor(SortKey { rank: 7, age: 1 << 100 }, true);
+        let place = read.cursor(SortKey { rank: 7, age: 1 << 100 }, Leniency { allows_typos: true, ignored: 2 });
         assert_eq!(SearchCursor::from_bytes(&place.to_bytes()), Some(place.clone()));
         assert!(ParsedSearch::new(&query, &also, Some(&place)).is_ok());
         assert!(ParsedSearch::new(&query, &SearchAlso::in_currency("EUR"), Some(&place)).is_err());

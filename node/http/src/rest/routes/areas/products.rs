@@ -47,6 +47,6 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&INVALID_REQUEST, "`detail` says what is wrong with the file.");
     // A page may have a dozen pictures, and has already counted itself.
     routes.add::<op::ReadPicture, _>(pictures::read).no_rate_limit().rejects(&[&NOT_FOUND]);
-    routes.add::<op::SearchProducts, _>(search::find).cors_any_origin().rejects(&[&SEARCH_REBUILDING]);
+    routes.add::<op::SearchCatalog, _>(search::find).cors_any_origin().rejects(&[&SEARCH_REBUILDING]);
     routes.add::<op::SuggestProducts, _>(search::suggest).cors_any_origin().rejects(&[&SEARCH_REBUILDING]);
 }

@@ -1,0 +1,34 @@
+//! The drops that a search finds by their titles. They are those of the page's products, so no further rows are read.
+
+use std::collections::BTreeSet;
+
+use livedrop_domain::DropId;
+use livedrop_proto::rest::search::TitleMatch;
+use livedrop_workers::search::{Highlighter, ProductDrops, Status};
+
+use super::params::status_shape;
+
+const MATCHES_MAX: usize = 3;
+
+#[derive(Default)]
+pub struct TitleMatches {
+    examined: BTreeSet<DropId>,
+    matches: Vec<TitleMatch>,
+}
+
+impl TitleMatches {
+    /// Examines the drops of one result.
+    pub fn add(&mut self, drops: &ProductDrops, creator_name: &str, terms: &Highlighter) {
+        for (drop, title) in drops.titled() {
+            if self.matches.len() < MATCHES_MAX && self.examined.insert(drop.id) && terms.has_all_terms(title) {
+                let found = TitleMatch::builder().id(drop.id.to_string()).title(title.to_owned());
+                let status = status_shape(Status::of(drop));
+                self.matches.push(found.creator_name(creator_name.to_owned()).status(status).build());
+            }
+        }
+    }
+
+    pub fn into_matches(self) -> Vec<TitleMatch> {
+        self.matches
+    }
+}
