@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a panic fails the test")]
 
 mod decoders;
+mod event_schemas;
 #[path = "../http/tests/api/fixture/mod.rs"]
 #[allow(dead_code, reason = "the tests of the API use the rest")]
 mod fixture;

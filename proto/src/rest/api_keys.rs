@@ -37,8 +37,8 @@ pub struct NewApiKey {
     /// The rate limit in requests per minute, at most an account's rate limit.
     #[schema(minimum = 1)]
     pub per_minute: Option<u32>,
-    /// For a creator's website: the key can only place orders, and manage entries and waitlist places, in that creator's
-    /// drops.
+    /// For a creator's website: the key does what a buyer does in that creator's drops, up to the checkout. Its `rights`
+    /// must be `buy` alone.
     pub site: Option<KeySite>,
 }
 

@@ -1,5 +1,7 @@
 //! The OpenAPI document, generated from the routes, and completed with what the derived schemas cannot express.
 
+mod events;
+mod groups;
 mod header;
 mod operation;
 
@@ -18,10 +20,11 @@ use serde_json::Value;
 use utoipa::openapi::path::{HttpMethod, Parameter};
 use utoipa::openapi::schema::{ArrayItems, SchemaType};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
-use utoipa::openapi::{Array, Components, Object, OpenApi as Document, RefOr, Schema, Server, Type};
+use utoipa::openapi::{Array, Components, Deprecated, Object, OpenApi as Document, RefOr, Schema, Server, Type};
 use utoipa::{Modify, OpenApi, ToSchema};
 use utoipa_swagger_ui::{Config, SwaggerUi};
 
+pub use groups::STOREFRONT;
 pub use header::Header;
 pub use operation::RouteDocs;
 
@@ -44,19 +47,22 @@ use livedrop_schema::event_schema;
     components(schemas(rest::Problem)),
     modifiers(&BearerScheme),
     tags(
+        (name = "storefront", description = "What a page needs to sell a drop: show it, enter or wait with picks, and fill a \
+                                             cart. The buyer then pays in the shop, at `/orders/{id}`. The key of a \
+                                             creator's site can do all of this."),
         (name = "orders", description = "Units of a drop, held or bought by one buyer."),
         (name = "drops", description = "Timed sales of limited stock."),
         (name = "products", description = "Products of creators."),
         (name = "pictures", description = "Pictures that creators upload for their products and their page."),
         (name = "creators", description = "Public profiles of creators, and their followers."),
-        (name = "earnings", description = "What creators have earned, and the payouts that operators have recorded."),
+        (name = "earnings", description = "What creators have earned, and their payouts."),
         (name = "notifications", description = "Notifications of an account."),
         (name = "accounts", description = "Accounts of buyers, creators and operators."),
         (name = "sessions", description = "Signing in and out."),
         (name = "events", description = "Streams of events."),
         (name = "webhooks", description = "Events sent to the servers of creators."),
-        (name = "reports", description = "Reports of illegal content, and the decisions of operators."),
-        (name = "operations", description = "Health, cluster and administration."),
+        (name = "reports", description = "Reports of illegal content."),
+        (name = "operations", description = "For those who run the shop: health, cluster, moderation and payouts."),
     )
 )]
 struct Api;
@@ -74,7 +80,7 @@ impl Modify for BearerScheme {
 
 /// Adds Swagger UI at `/docs`.
 pub fn with_swagger_ui(router: Router<AppState>) -> Router<AppState> {
-    router.merge(SwaggerUi::new("/docs").config(Config::new(["/openapi.json"])))
+    router.merge(SwaggerUi::new("/docs").config(Config::new(["/openapi.json"]).filter(true)))
 }
 
 /// Read the OpenAPI document.
@@ -155,6 +161,7 @@ pub fn to_json(routes: &[(&Signature, RouteDocs)]) -> Bytes {
         let definition = &signature.definition;
         document.paths.add_path_operation(definition.path, vec![http_method(&definition.method)], operation);
     }
+    document.webhooks = Some(events::describe(&mut schemas));
     // The released type of a purchase has the same name, and lacks a field.
     add_schema::<rest::models::NewOrder>(&mut schemas);
     let components = document.components.get_or_insert_default();
@@ -180,6 +187,15 @@ fn complete_schemas(components: &mut Components) {
     for (schema, field) in SINGLE_LINE_FIELDS {
         if let Some(text) = string_schema(components, schema, field) {
             text.pattern = Some(SINGLE_LINE_PATTERN.to_owned());
+        }
+    }
+    for (schema, field) in groups::SUPERSEDED_FIELDS {
+        if let Some(RefOr::T(Schema::Object(object))) = components.schemas.get_mut(*schema) {
+            match object.properties.get_mut(*field) {
+                Some(RefOr::T(Schema::Object(value))) => value.deprecated = Some(Deprecated::True),
+                Some(RefOr::T(Schema::Array(list))) => list.deprecated = Some(Deprecated::True),
+                _ => {}
+            }
         }
     }
     let notification_kinds = notifications::KINDS.map(inbox::kind_name);

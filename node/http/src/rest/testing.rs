@@ -4,6 +4,7 @@ pub use super::error_codes::ALL as ERROR_CODES;
 pub use super::handlers::sales::BuyerIndexes;
 pub use super::middleware::identity::load_keys;
 pub use super::middleware::rights::{alternative as alternative_right, needed as needed_right};
+pub use super::openapi::STOREFRONT;
 pub use super::problem::Problem;
 pub use super::routes::{BodyLimit, ROUTES};
 

@@ -64,6 +64,7 @@ mod single_lines;
 mod sources;
 mod sse_reader;
 mod statements;
+mod storefront;
 mod stream_resume;
 mod stripe;
 mod stub_site;

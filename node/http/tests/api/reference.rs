@@ -7,7 +7,7 @@ use livedrop_domain::{
     accounts, draws, follows, messaging, notifications, orders, payments, pictures, sellers, shipping, waitlist,
     webhooks,
 };
-use livedrop_http::rest::testing::{BodyLimit, ERROR_CODES, ROUTES};
+use livedrop_http::rest::testing::{BodyLimit, ERROR_CODES, ROUTES, STOREFRONT};
 use livedrop_proto::input::file::UPLOAD_ROWS_MAX;
 use livedrop_testing::reference::{Page, config_sections, doc_comment};
 use livedrop_texts::{number as grouped, t};
@@ -32,13 +32,15 @@ fn operations(document: &Value) -> impl Iterator<Item = (String, &Value)> {
 #[tokio::test]
 async fn page_of_the_api_is_up_to_date() {
     let introduction = "Every route of every node. `GET /openapi.json` serves the OpenAPI document, with all \
-                        parameters, fields and responses; `/docs` shows it in a browser.";
+                        parameters, fields, responses, events and webhooks; `/docs` shows it in a browser.";
     let mut page = Page::new("api.md", "API", introduction);
     let document = document().await;
     for tag in document["tags"].as_array().expect("there are tags") {
         page.section(2, text(&tag["name"]), text(&tag["description"]));
-        let tagged = operations(&document).filter(|(_, operation)| operation["tags"][0] == tag["name"]);
-        let rows = tagged.map(|(route, operation)| {
+        let mut tagged: Vec<_> =
+            operations(&document).filter(|(_, operation)| last_tag(operation) == &tag["name"]).collect();
+        tagged.sort_by_key(|(route, operation)| (operation["deprecated"] == true, storefront_step(route)));
+        let rows = tagged.into_iter().map(|(route, operation)| {
             let about = format!("{} {}", text(&operation["summary"]), text(&operation["description"]));
             let callers = callers(&route, operation).to_owned();
             [code(&route), about, callers]
@@ -46,6 +48,15 @@ async fn page_of_the_api_is_up_to_date() {
         page.table(["Route", "What it does", "Who may call it"], rows);
     }
     page.check();
+}
+
+/// An operation of the storefront is listed only there.
+fn last_tag(operation: &Value) -> &Value {
+    operation["tags"].as_array().and_then(|tags| tags.last()).expect("every operation has a tag")
+}
+
+fn storefront_step(route: &str) -> Option<usize> {
+    STOREFRONT.iter().position(|step| route == format!("{} {}", step.definition.method, step.definition.path))
 }
 
 /// The roles that may call a route, derived from the expected statuses of each role.

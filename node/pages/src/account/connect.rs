@@ -71,7 +71,7 @@ pub async fn show(context: RequestContext, Query(params): Query<ConnectParams>) 
     ConnectPage { frame: context.frame(), params, creator, key: None }.respond()
 }
 
-/// Creates a key that orders, enters and waits in this creator's drops, and does nothing else.
+/// Creates a key that does what a buyer does in this creator's drops up to the checkout, and nothing else.
 pub async fn allow(
     context: RequestContext,
     Query(params): Query<ConnectParams>,

@@ -8,7 +8,7 @@ pub mod address;
 mod chat;
 mod dispatcher;
 mod enqueue;
-mod payload;
+pub mod payload;
 pub(crate) mod resolver;
 mod scheduler;
 pub mod send;

@@ -10,9 +10,11 @@ use utoipa::openapi::path::{Operation, OperationBuilder, Parameter, ParameterBui
 use utoipa::openapi::request_body::{RequestBody, RequestBodyBuilder};
 use utoipa::openapi::schema::ArrayItems;
 use utoipa::openapi::security::SecurityRequirement;
-use utoipa::openapi::{Content as Media, Ref, RefOr, Required, Response, ResponseBuilder, Responses, Schema};
+use utoipa::openapi::{
+    Content as Media, Deprecated, Ref, RefOr, Required, Response, ResponseBuilder, Responses, Schema,
+};
 
-use super::Header;
+use super::{Header, groups};
 use crate::rest::middleware::rights;
 use crate::rest::response::JSON;
 
@@ -37,7 +39,8 @@ pub fn describe(signature: &Signature, docs: &RouteDocs, schemas: &mut Schemas) 
     let id = signature.released_id.map_or_else(|| snake_case(signature.definition.name), str::to_owned);
     let token = docs.needs_token.then(|| SecurityRequirement::new("bearer", Vec::<String>::new()));
     OperationBuilder::new()
-        .tag(signature.tag)
+        .tags(Some(groups::tags(signature)))
+        .deprecated(groups::successor(signature).map(|_| Deprecated::True))
         .summary(paragraphs.next())
         .description(paragraphs.next())
         .operation_id(Some(id))
@@ -49,17 +52,26 @@ pub fn describe(signature: &Signature, docs: &RouteDocs, schemas: &mut Schemas) 
         .build()
 }
 
-/// The doc comment, and what an API key needs.
+/// The doc comment, what supersedes the operation, and what an API key needs.
 fn text(signature: &Signature, docs: &RouteDocs) -> String {
     let lines = signature.doc_comment.lines().map(|line| line.strip_prefix(' ').unwrap_or(line));
-    let text = lines.collect::<Vec<_>>().join("\n");
+    let mut text = lines.collect::<Vec<_>>().join("\n");
+    if let Some(Signature { definition, .. }) = groups::successor(signature) {
+        text +=
+            &format!("\n\nDeprecated: use `{} {}`. This operation keeps working.", definition.method, definition.path);
+    }
     if !docs.needs_token {
         return text;
     }
     let other = rights::alternative(&signature.definition.method, signature.definition.path);
     let or_other = other.map(|right| format!(" or `{}`", right.name())).unwrap_or_default();
+    let for_sites = if rights::allows_site_keys(&signature.definition.method, signature.definition.path) {
+        " The key of a creator's site can use it too."
+    } else {
+        ""
+    };
     match rights::needed(&signature.definition.method, signature.definition.path) {
-        Some(right) => format!("{text}\n\nAn API key needs the scope `{}`{or_other}.", right.name()),
+        Some(right) => format!("{text}\n\nAn API key needs the scope `{}`{or_other}.{for_sites}", right.name()),
         None => format!("{text}\n\nNot with an API key."),
     }
 }
@@ -137,6 +149,7 @@ fn problem(description: &str) -> Response {
 fn media(content: Content, schemas: &mut Schemas) -> Option<(&'static str, Media)> {
     Some(match content {
         Content::Empty => return None,
+        Content::Raw(events::MEDIA_TYPE) => (events::MEDIA_TYPE, super::events::stream(events::MEDIA_TYPE)),
         Content::Raw(media_type) if media_type.starts_with("image/") => (media_type, Media::default()),
         Content::Raw(media_type) => (media_type, Media::new(Some(String::schema()))),
         Content::AnyJson => (JSON, Media::default()),

@@ -50,7 +50,7 @@ impl Declaration {
     }
 
     /// Opens a route under `/v1/drops/{id}` or `/v1/orders/{id}` to the key of a creator's site, for that creator's drops
-    /// and the visitor's orders in them.
+    /// and the visitor's orders in them. A route that checks the token itself also checks the drop itself.
     pub fn site_keys(&mut self) -> &mut Self {
         self.policy.allows_site_keys = true;
         self
