@@ -79,7 +79,8 @@ test("another site sells with a key that can do nothing else", async ({ page, ne
   await test.step("the key has no other scope", async () => {
     const requests = {
       "the scope read": readAccount,
-      "the rest of the scope buy": ["POST", `/v1/orders/${orderId}/cancel`, {}],
+      "the rest of the scope buy": ["GET", "/v1/me/address"],
+      "an order that is paid": ["POST", `/v1/orders/${orderId}/cancel`, {}],
       "the scope sell": ["POST", "/v1/products", { name: "Lantern", price: { amount: 2_400, currency: "EUR" } }],
       "the scope fulfil": ["GET", `/v1/orders/${orderId}/address`],
       "what no key can do": ["GET", "/v1/sessions"],
