@@ -14,6 +14,7 @@ use livedrop_proto::rest::operations as op;
 use super::attention;
 use super::chart::Chart;
 use super::monitor::ClusterMonitor;
+use super::route_load::BusyRoute;
 use crate::live::sse_message;
 use crate::render::format;
 use crate::render::layout::Frame;
@@ -35,6 +36,7 @@ pub struct Dashboard {
     attention: Vec<attention::Item>,
     nodes: Vec<NodeCard>,
     charts: Vec<Chart>,
+    routes: Vec<BusyRoute>,
     news: Vec<EventView>,
 }
 
@@ -203,6 +205,7 @@ impl Dashboard {
             attention,
             nodes: nodes.into_iter().map(|node| NodeCard::new(node, &seen)).collect(),
             charts: monitor.charts(),
+            routes: monitor.busiest_routes(),
             news: events.collect(),
         })
     }

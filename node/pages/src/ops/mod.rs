@@ -23,6 +23,7 @@ pub mod navigation;
 pub mod orders;
 pub mod queues;
 pub mod reports;
+mod route_load;
 pub mod takedowns;
 pub mod trace;
 

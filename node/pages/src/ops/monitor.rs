@@ -13,6 +13,7 @@ use tokio::sync::watch;
 use super::chart::Chart;
 use super::cluster_diff;
 use super::metrics_parser::{Metrics, quantile};
+use super::route_load::{BusyRoute, RouteLoad};
 use crate::api::{ApiClient, ApiHandle};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
@@ -20,15 +21,19 @@ const POLL_INTERVAL: Duration = Duration::from_secs(2);
 const SAMPLES_MAX: usize = 150;
 /// Latencies are of the last ten seconds, as two seconds may have too few requests.
 const LATENCY_WINDOW: usize = 5;
+/// CPU use is of the last half minute, as the process counts its time in whole seconds.
+const CPU_WINDOW: usize = 15;
 const EVENTS_MAX: usize = 40;
 
-/// Metrics at one moment. All but `streams` are counters.
+/// Metrics at one moment. All but `streams` and `memory_bytes` are counters.
 struct Sample {
     at: Timestamp,
     commands: f64,
     latency_buckets: Vec<(f64, f64)>,
     streams: f64,
     errors: f64,
+    cpu_seconds: f64,
+    memory_bytes: f64,
 }
 
 /// A cluster event, as this node saw it.
@@ -45,6 +50,7 @@ struct History {
     events: VecDeque<Event>,
     cluster: Option<Cluster>,
     snapshot: f64,
+    routes: RouteLoad,
 }
 
 pub struct ClusterMonitor {
@@ -97,6 +103,10 @@ impl ClusterMonitor {
         self.history().events.iter().take(most).cloned().collect()
     }
 
+    pub fn busiest_routes(&self) -> Vec<BusyRoute> {
+        self.history().routes.busiest()
+    }
+
     /// Charts of the cluster's commands and of this node's load, for the last five minutes.
     pub fn charts(&self) -> Vec<Chart> {
         let history = self.history();
@@ -111,6 +121,11 @@ impl ClusterMonitor {
                 |place: usize| quantile(&before(place).latency_buckets, &samples[place].latency_buckets, share);
             (1..samples.len()).map(|place| millis(place).unwrap_or(0.0) * 1_000.0).collect()
         };
+        let cpu_percent = |place: usize| {
+            let before = samples[place.saturating_sub(CPU_WINDOW)];
+            (samples[place].cpu_seconds - before.cpu_seconds) / seconds(before, samples[place]) * 100.0
+        };
+        let megabytes = samples.iter().skip(1).map(|sample| sample.memory_bytes / 1e6);
         vec![
             Chart::new("Commands", "per second", vec![rate(|sample| sample.commands)]),
             Chart::new("Commit latency, p50 · p99", "ms", vec![latency(0.99), latency(0.5)]),
@@ -120,6 +135,8 @@ impl ClusterMonitor {
                 vec![samples.iter().skip(1).map(|sample| sample.streams).collect()],
             ),
             Chart::new("Errors", "per second, this node", vec![rate(|sample| sample.errors)]),
+            Chart::new("CPU", "% of one core, this node", vec![(1..samples.len()).map(cpu_percent).collect()]),
+            Chart::new("Memory", "MB, this node", vec![megabytes.collect()]),
         ]
     }
 }
@@ -146,7 +163,10 @@ impl History {
             latency_buckets: metrics.buckets("livedrop_propose_duration_seconds"),
             streams: metrics.sum("livedrop_event_streams", ""),
             errors: metrics.sum("livedrop_http_requests_total", "status=\"5xx\""),
+            cpu_seconds: metrics.sum("process_cpu_seconds_total", ""),
+            memory_bytes: metrics.sum("process_resident_memory_bytes", ""),
         });
+        self.routes.record(metrics);
         if self.samples.len() > SAMPLES_MAX {
             self.samples.pop_front();
         }
