@@ -121,6 +121,7 @@ pub enum Manage {
         units: i32,
     },
     Postpone,
+    Retitle,
     EndIn {
         seconds: i64,
     },
@@ -217,6 +218,8 @@ pub enum Checkout {
         units: u32,
     },
     Choose(Destination),
+    /// Sets a key of its metadata.
+    Annotate,
     /// Pays, after choosing `to` if the order needs a destination.
     Pay {
         to: Destination,

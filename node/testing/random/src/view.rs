@@ -10,7 +10,7 @@ use livedrop_proto::rest::entries::{DropEntry, Pick, WaitlistEntry};
 use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::orders::OrderStatus;
-use livedrop_proto::rest::sales::Sale;
+use livedrop_proto::rest::sales::{Sale, SaleChanges};
 
 use crate::memory::{Memory, Published};
 use crate::people::{Person, SELLERS};
@@ -25,6 +25,8 @@ pub struct View {
     pub drops: BTreeMap<Label, DropView>,
     /// The paid orders of each seller who has any.
     pub sales: BTreeMap<Person, Vec<Sale>>,
+    /// What the step has added to the feeds of those sellers.
+    pub feeds: BTreeMap<Person, FeedView>,
     /// The buyers who can see nothing.
     pub disabled: BTreeSet<Person>,
 }
@@ -42,6 +44,13 @@ pub struct DropView {
     pub queue: BTreeSet<Person>,
     /// Their lists.
     pub lists: BTreeMap<Person, ListView>,
+}
+
+/// The sales that a seller's feed of changes has listed since the view before.
+#[derive(Debug, PartialEq)]
+pub struct FeedView {
+    pub order_ids: Vec<String>,
+    next_cursor: String,
 }
 
 /// The picks of a buyer that still wait.
@@ -72,6 +81,7 @@ impl View {
             let mut own = view.drops.values().filter(|drop| drop.seller == seller);
             if own.any(|drop| drop.orders.iter().any(OrderView::was_paid)) {
                 view.sales.insert(seller, site.list(seller, "/v1/me/sales"));
+                view.feeds.insert(seller, FeedView::read(site, seller, before.feeds.get(&seller)));
             }
         }
         view
@@ -118,6 +128,15 @@ impl View {
         }
         times.extend(self.orders().filter(|order| order.is_held()).map(|order| &order.hold_expires_at));
         times.into_iter().map(|time| seconds_of(time)).filter(|time| *time > self.now).min()
+    }
+}
+
+impl FeedView {
+    /// A story has fewer sales than a page.
+    fn read(site: &Site, seller: Person, before: Option<&FeedView>) -> FeedView {
+        let cursor = before.map(|feed| format!("&cursor={}", feed.next_cursor)).unwrap_or_default();
+        let page: SaleChanges = site.get(seller, &format!("/v1/me/sales/changes?limit=100{cursor}"));
+        FeedView { order_ids: page.items.into_iter().map(|sale| sale.id).collect(), next_cursor: page.next_cursor }
     }
 }
 

@@ -25,6 +25,11 @@ impl Actor<'_> {
                 let response = self.choose(drop, order, to);
                 Act::answered(format!("{buyer} chooses {} for order {number}", describe(to)), &response)
             }
+            Checkout::Annotate => {
+                let body = json!({"metadata": {"seen_at": self.view.now.to_string()}});
+                let response = self.site.call(buyer, &format!("PATCH {path}"), body);
+                Act::answered(format!("{buyer} sets metadata of order {number}"), &response)
+            }
             Checkout::Pay { to, card } => self.pay(drop, order, *to, *card),
             Checkout::Cancel => {
                 let response = self.site.call(buyer, &format!("POST {path}/cancel"), Value::Null);

@@ -40,6 +40,7 @@ impl Actor<'_> {
                 let later = time_text(seconds_of(&drop.starts_at) + LEAD_SECONDS);
                 self.edit(drop, json!({"starts_at": later}), "postpones")
             }
+            Manage::Retitle => self.edit(drop, json!({"title": format!("Firing {}", self.view.now)}), "retitles"),
             Manage::EndIn { seconds } => {
                 let end = time_text(self.view.now + seconds);
                 self.edit(drop, json!({"ends_at": end}), &format!("sets an end in {seconds} seconds for"))

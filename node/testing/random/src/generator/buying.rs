@@ -19,6 +19,7 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 10, make: set_line },
     Move { weight: 4, make: remove_line },
     Move { weight: 5, make: choose_destination },
+    Move { weight: 2, make: annotate },
     Move { weight: 14, make: pay },
     Move { weight: 3, make: cancel },
     Move { weight: 8, make: look },
@@ -164,6 +165,10 @@ fn pay(scene: &mut Scene) -> Option<Step> {
     let card =
         if rng.chance(80) { Card::Good } else { rng.one_of(&[Card::Shared, Card::Declined, Card::DeclinedForGood]) };
     Some(Step::Checkout { order, action: Checkout::Pay { to: rng.one_of(&DESTINATIONS), card } })
+}
+
+fn annotate(scene: &mut Scene) -> Option<Step> {
+    Some(Step::Checkout { order: scene.order(OrderStatus::Reserved, |_| true)?, action: Checkout::Annotate })
 }
 
 fn cancel(scene: &mut Scene) -> Option<Step> {

@@ -7,6 +7,7 @@ pub mod books;
 pub mod copies;
 pub mod delivery;
 pub mod fairness;
+mod integrations;
 mod lists;
 pub mod news;
 pub mod pages;
@@ -32,7 +33,7 @@ use crate::view::{DropView, OrderView, View};
 
 type Rule = fn(&Moment, &mut Vec<Finding>);
 
-const SUBJECTS: [&[Rule]; 14] = [
+const SUBJECTS: [&[Rule]; 15] = [
     stock::RULES,
     copies::RULES,
     fairness::RULES,
@@ -41,6 +42,7 @@ const SUBJECTS: [&[Rule]; 14] = [
     waiting::RULES,
     news::RULES,
     books::RULES,
+    integrations::RULES,
     prices::RULES,
     refunds::RULES,
     delivery::RULES,

@@ -44,7 +44,9 @@ impl<'a> Request<'a> {
                     let units = units.saturating_sub(order?.units_of(sku));
                     Request { picks: vec![AskedPick { sku, units }], ..new(which.buyer, &which.drop) }
                 }
-                Checkout::Choose(_) | Checkout::Pay { .. } | Checkout::Cancel => new(which.buyer, &which.drop),
+                Checkout::Choose(_) | Checkout::Annotate | Checkout::Pay { .. } | Checkout::Cancel => {
+                    new(which.buyer, &which.drop)
+                }
                 Checkout::CancelBySeller => return None,
             },
             _ => return None,
