@@ -41,13 +41,15 @@ fn page_of_events_is_up_to_date() {
         let file = format!("raft-store/domain/src/{module}/messages.rs");
         let audience = match event_schema::audience(event) {
             _ if kind == "drop.delayed" => "readers of the drop, buyers of unshipped orders",
+            _ if kind == event_schema::MESSAGE_KIND => "its recipients; no webhook has it",
             Some(Audience::Drop { .. }) => "readers of the drop, followers of the creator",
             Some(Audience::Account(_)) => "the buyer",
+            Some(Audience::Followers(_)) => "followers of the creator",
             None => "",
         };
         row_of.insert(kind, (doc_comment(&file, "pub enum Event {", variant), audience));
     }
-    let rows = event_schema::KINDS.iter().map(|kind| {
+    let rows = event_schema::KINDS.iter().chain([&event_schema::MESSAGE_KIND]).map(|kind| {
         let fields: Vec<String> = fields_of[kind].iter().map(|field| code(field)).collect();
         let (meaning, audience) = &row_of[kind];
         assert!(!meaning.is_empty(), "{kind} has no description: add a doc comment to its variant in the domain");

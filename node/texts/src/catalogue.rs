@@ -48,6 +48,7 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/shared_addresses.ftl")),
             include_str!(concat!("../texts/", $folder, "/takedowns.ftl")),
             include_str!(concat!("../texts/", $folder, "/mail.ftl")),
+            include_str!(concat!("../texts/", $folder, "/messages.ftl")),
             include_str!(concat!("../texts/", $folder, "/problems.ftl")),
             include_str!(concat!("../texts/", $folder, "/connect.ftl")),
             include_str!(concat!("../texts/", $folder, "/notices.ftl")),

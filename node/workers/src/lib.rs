@@ -7,6 +7,7 @@ pub mod address_retention;
 mod announcements;
 pub mod cdn;
 mod creator_alerts;
+pub mod creator_messages;
 pub mod doctor;
 pub mod draws;
 pub mod mail;

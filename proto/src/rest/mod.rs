@@ -17,6 +17,7 @@ pub mod carriers;
 pub mod checks;
 pub mod cluster;
 pub mod connect;
+pub mod creator_messages;
 pub mod creators;
 pub mod delivery;
 mod deprecated;

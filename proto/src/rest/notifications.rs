@@ -3,6 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::creator_messages::ReceivedMessage;
+
 /// Something that happened.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Notification {
@@ -13,7 +15,7 @@ pub struct Notification {
     #[serde(rename = "type")]
     #[schema(example = "drop.live")]
     pub kind: String,
-    /// `drp_…`
+    /// `drp_…` or, for a message to followers, the empty string.
     pub drop_id: String,
     /// `ord_…`, when it is about an order of the account's.
     #[schema(required)]
@@ -28,6 +30,22 @@ pub struct Notification {
     /// What the creator says about a `drop.delayed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
+}
+
+/// A notification, with the message that a `message.received` is about.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[non_exhaustive]
+pub struct InboxEntry {
+    #[serde(flatten)]
+    pub notification: Notification,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub message: Option<ReceivedMessage>,
+}
+
+impl InboxEntry {
+    pub fn new(notification: Notification, message: Option<ReceivedMessage>) -> Self {
+        InboxEntry { notification, message }
+    }
 }
 
 /// `POST /v1/me/notifications/read`.

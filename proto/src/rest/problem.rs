@@ -143,6 +143,8 @@ pub mod code {
     pub const TOO_MANY_ENDPOINTS: &str = "too_many_endpoints";
     /// 409: the account follows as many creators as one may.
     pub const TOO_MANY_FOLLOWED: &str = "too_many_followed";
+    /// 409: the creator has sent as many messages as one may at present.
+    pub const TOO_MANY_MESSAGES: &str = "too_many_messages";
     /// 409: the order was refunded in as many parts as are kept.
     pub const TOO_MANY_REFUNDS: &str = "too_many_refunds";
     /// 409: the creator's pictures take as much room as they may.

@@ -126,6 +126,11 @@ id!(
     "msg_"
 );
 id!(
+    /// What a creator writes to followers or buyers.
+    MessageId,
+    "cms_"
+);
+id!(
     /// What one creator asks one person, by mail.
     InvitationId,
     "inv_"
@@ -151,6 +156,13 @@ impl ApiKeyId {
     /// By this id caches and streams know it: closing that "session" ends both.
     pub const fn session(self) -> SessionId {
         SessionId(self.0)
+    }
+}
+
+impl MessageId {
+    /// Broadcasts are stored by drop and kind. That of a message has this in the place of the drop.
+    pub const fn broadcast(self) -> DropId {
+        DropId(self.0)
     }
 }
 

@@ -4,6 +4,7 @@ mod accounts;
 mod claims;
 mod connect;
 mod creator_indexes;
+mod creator_messages;
 mod draws;
 mod early;
 mod earnings;
@@ -99,6 +100,8 @@ pub enum Violation {
     Mail { mail: MailId, what: &'static str },
     #[error("a broadcast of {drop} {what}")]
     Broadcast { drop: DropId, what: &'static str },
+    #[error("the row {key:02x?} of a message is missing, or has no message")]
+    MessageRow { key: Vec<u8> },
     #[error("{picture} {what}")]
     Picture { picture: PictureId, what: &'static str },
     #[error("the bytes of pictures are {counted:?}, but {summed:?} by their rows")]
@@ -136,6 +139,7 @@ pub fn check(view: &dyn View) -> Result<(), Violation> {
     parcels::check(view)?;
     items::check(view)?;
     messaging::check(view)?;
+    creator_messages::check(view)?;
     pickups::check(view)?;
     pictures::check(view)?;
     products::check(view)?;

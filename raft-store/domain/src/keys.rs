@@ -188,6 +188,17 @@ pub const NO_INVITATIONS: u8 = 0x8b;
 /// `creator` → how many people were invited, and what they answered.
 pub const INVITATION_COUNTS: u8 = 0x8c;
 
+/// `message` of a creator. Since state version 6, like the next four.
+pub const MESSAGE: u8 = 0x8d;
+/// `message` → its subject and text.
+pub const MESSAGE_CONTENT: u8 = 0x8e;
+/// `creator, message`.
+pub const MESSAGE_BY_CREATOR: u8 = 0x8f;
+/// `time, message`: the next step of a message.
+pub const MESSAGE_DUE: u8 = 0x9d;
+/// `message, bucket, buyer` → why the buyer gets it.
+pub const MESSAGE_RECIPIENT: u8 = 0x9e;
+
 /// `drop` → how far its draw has come.
 pub const DRAW: u8 = 0x91;
 /// `drop, alias`: an entrant of a draw.
@@ -378,7 +389,7 @@ pub const BACKUP_STATUS: u8 = 0xf8;
 pub const HTTPS: u8 = 0xfa;
 
 /// Rows that end with their account: their keys begin with its id.
-pub const OF_ACCOUNT: [u8; 17] = [
+pub const OF_ACCOUNT: [u8; 18] = [
     INVITATION_DELIVERY,
     DROP_DEFAULTS,
     FOLLOWER,
@@ -389,6 +400,7 @@ pub const OF_ACCOUNT: [u8; 17] = [
     WEBHOOK_ENDPOINT,
     INBOX,
     MAIL_REQUESTS,
+    MESSAGE_BY_CREATOR,
     CHANNELS,
     SESSION_BY_ACCOUNT,
     API_KEYS,

@@ -19,6 +19,7 @@ pub mod cdn;
 pub mod claims;
 pub mod codec;
 pub mod connect;
+pub mod creator_messages;
 pub mod draws;
 pub mod drop_defaults;
 pub mod drops;
@@ -73,8 +74,8 @@ mod write_buffer;
 
 pub use error::{ApplyError, FatalError};
 pub use id::{
-    AccountId, AliasId, ApiKeyId, DropId, InvitationId, MailId, OrderId, ParseIdError, PictureId, ProductId, ReportId,
-    SessionId, WebhookId,
+    AccountId, AliasId, ApiKeyId, DropId, InvitationId, MailId, MessageId, OrderId, ParseIdError, PictureId, ProductId,
+    ReportId, SessionId, WebhookId,
 };
 pub use idempotency::idempotency_record;
 pub use iso_code::{Country, Currency, ParseCodeError};

@@ -4,9 +4,9 @@
 use minicbor::{Decode, Encode};
 
 use crate::{
-    AccountId, accounts, backups, cdn, connect, draws, drop_defaults, drops, earnings, follows, handles, https,
-    members, messaging, notifications, orders, payments, pictures, products, profiles, reports, sandbox, scheduler,
-    seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
+    AccountId, accounts, backups, cdn, connect, creator_messages, draws, drop_defaults, drops, earnings, follows,
+    handles, https, members, messaging, notifications, orders, payments, pictures, products, profiles, reports,
+    sandbox, scheduler, seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
 };
 
 /// A request: a command with its context. Encoded once, by the node that took it.
@@ -168,6 +168,9 @@ pub enum Command {
     /// Since state version 5.
     #[n(60)]
     Https(#[n(0)] https::Command),
+    /// Since state version 6.
+    #[n(72)]
+    CreatorMessages(#[n(0)] creator_messages::Command),
 }
 
 /// The reply to a successful command.
@@ -238,6 +241,9 @@ pub enum Reply {
     /// Since state version 5.
     #[n(60)]
     Https(#[n(0)] https::Reply),
+    /// Since state version 6.
+    #[n(72)]
+    CreatorMessages(#[n(0)] creator_messages::Reply),
 }
 
 /// The reason why a command was rejected. It wrote nothing.
@@ -309,6 +315,9 @@ pub enum Rejection {
     /// Since state version 5.
     #[n(60)]
     Https(#[n(0)] https::Rejection),
+    /// Since state version 6.
+    #[n(72)]
+    CreatorMessages(#[n(0)] creator_messages::Rejection),
 }
 
 impl Rejection {
@@ -402,6 +411,7 @@ impl_from!(
     drop_defaults => DropDefaults: Command Reply Rejection,
     backups => Backups: Command Reply Rejection,
     https => Https: Command Reply Rejection,
+    creator_messages => CreatorMessages: Command Reply Rejection,
 );
 
 /// The encoding of a result: CBOR has no `Result`.

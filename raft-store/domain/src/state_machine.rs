@@ -196,6 +196,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Waitlist(command) => waitlist::apply(tx, entry, command)?.into(),
         Command::Shipping(command) => shipping::apply(tx, entry, command)?.into(),
         Command::Messaging(command) => messaging::apply(tx, entry, command)?.into(),
+        Command::CreatorMessages(command) => crate::creator_messages::apply(tx, entry, command)?.into(),
         Command::Pictures(command) => pictures::apply(tx, entry, command)?.into(),
         Command::Profiles(command) => profiles::apply(tx, entry, command)?.into(),
         Command::SellerDetails(command) => seller_details::apply(tx, command)?.into(),

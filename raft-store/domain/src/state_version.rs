@@ -241,6 +241,8 @@ features! {
     SeveralCertificates = 6,
     /// A seller can swap units of a paid order for another item of the same price.
     Swaps = 6,
+    /// A creator writes to followers, or to the buyers of a drop or a pickup time.
+    CreatorMessages = 6,
     /// An entry stays small however large its drops and carts are. A command writes a stock once, the budget of a tick
     /// counts lines and bytes, and a restock's event lists few items.
     BoundedEntries = 6,

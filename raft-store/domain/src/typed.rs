@@ -117,6 +117,7 @@ impl Command {
             Command::Connect(command) => command.check_reply(reply),
             Command::Shipping(command) => command.check_reply(reply),
             Command::Messaging(command) => command.check_reply(reply),
+            Command::CreatorMessages(command) => command.check_reply(reply),
             Command::Pictures(command) => command.check_reply(reply),
             Command::Profiles(command) => command.check_reply(reply),
             Command::Handles(command) => command.check_reply(reply),

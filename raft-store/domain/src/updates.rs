@@ -4,6 +4,8 @@
 
 use minicbor::{Decode, Encode};
 
+/// Modules that the inbox reads from emit its events under this name.
+pub(crate) use crate::notifications::Event;
 use crate::transaction::Tx;
 use crate::{AccountId, DropId, FatalError, OrderId, accounts, notifications};
 

@@ -100,7 +100,7 @@ fn select_for_account(
     let (mut requested, mut has_delays) = (BTreeSet::new(), false);
     for_each_event(entries, after, until, |_, _, audience, kind| match audience {
         Audience::Drop { .. } if kind == Some(Kind::DropDelayed) => has_delays = true,
-        Audience::Drop { creator_id, .. } => {
+        Audience::Drop { creator_id, .. } | Audience::Followers(creator_id) => {
             requested.insert((creator_id, kind));
         }
         Audience::Account(_) => {}
@@ -115,7 +115,7 @@ fn select_for_account(
         Audience::Drop { drop_id, .. } if kind == Some(Kind::DropDelayed) => {
             awaited.iter().any(|(drop, since)| *drop == drop_id && *since <= position.0)
         }
-        Audience::Drop { creator_id, .. } => {
+        Audience::Drop { creator_id, .. } | Audience::Followers(creator_id) => {
             since.get(&(creator_id, kind)).copied().flatten().is_some_and(|since| since <= position.0)
         }
     }))

@@ -84,8 +84,11 @@ impl Hub {
             match event_schema::audience(event) {
                 Some(Audience::Drop { drop_id, creator_id }) => {
                     self.send_to_watchers(&entry, position, drop_id);
-                    self.send_to_accounts(&entry, position, (drop_id, creator_id), event).await;
+                    self.send_to_accounts(&entry, position, creator_id, event).await;
                     touched.insert(drop_id);
+                }
+                Some(Audience::Followers(creator_id)) => {
+                    self.send_to_accounts(&entry, position, creator_id, event).await
                 }
                 Some(Audience::Account(account_id)) => {
                     self.send(&entry, position, self.state().registry.of_account(account_id));
@@ -106,21 +109,16 @@ impl Hub {
 
     /// Sends an event to the followers of its creator that have an open stream, and a delay to the buyers who wait for
     /// a parcel instead. They are read from the state each time, because no node keeps them in memory.
-    async fn send_to_accounts(
-        self: &Arc<Self>,
-        entry: &Entry,
-        position: Position,
-        (drop, creator): (DropId, AccountId),
-        event: &Event,
-    ) {
+    async fn send_to_accounts(self: &Arc<Self>, entry: &Entry, position: Position, creator: AccountId, event: &Event) {
         let (accounts, kind) = (self.state().registry.accounts(), Kind::of(event));
         if accounts.is_empty() {
             return;
         }
         let backend = self.shared_backend();
-        let accounts_read = tokio::task::spawn_blocking(move || match kind {
-            Some(Kind::DropDelayed) => follower_filter::buyers_to_notify(&*backend, drop, &accounts),
-            _ => follower_filter::followers_to_notify(&*backend, creator, kind, position.0, &accounts),
+        let delayed_drop = event_schema::drop_of(event).filter(|_| kind == Some(Kind::DropDelayed));
+        let accounts_read = tokio::task::spawn_blocking(move || match delayed_drop {
+            Some(drop) => follower_filter::buyers_to_notify(&*backend, drop, &accounts),
+            None => follower_filter::followers_to_notify(&*backend, creator, kind, position.0, &accounts),
         });
         match accounts_read.await {
             Ok(Ok(accounts)) => {

@@ -310,6 +310,12 @@ pub static TOO_MANY_FOLLOWED: ErrorCode = code(
     "problem-too_many_followed",
     "The account has reached the maximum number of followed creators. Unfollow one first.",
 );
+pub static TOO_MANY_MESSAGES: ErrorCode = code(
+    409,
+    named::TOO_MANY_MESSAGES,
+    "problem-too_many_messages",
+    "The creator has reached a limit of messages. `GET /v1/me/message_reach` tells when the next one can be sent.",
+);
 pub static TOO_MANY_REFUNDS: ErrorCode = code(
     409,
     named::TOO_MANY_REFUNDS,
@@ -438,7 +444,7 @@ pub static BEHIND: ErrorCode = code(
 );
 
 /// All codes.
-pub static ALL: [&ErrorCode; 75] = [
+pub static ALL: [&ErrorCode; 76] = [
     &BAD_REQUEST,
     &IDEMPOTENCY_KEY_REQUIRED,
     &BAD_SIGNATURE,
@@ -489,6 +495,7 @@ pub static ALL: [&ErrorCode; 75] = [
     &HOLD_ENDED,
     &TOO_MANY_ENDPOINTS,
     &TOO_MANY_FOLLOWED,
+    &TOO_MANY_MESSAGES,
     &TOO_MANY_REFUNDS,
     &PICTURES_FULL,
     &PRODUCT_RETIRED,

@@ -3,7 +3,8 @@
 use std::cell::RefCell;
 
 use livedrop_domain::{
-    AccountId, ApiKeyId, DropId, MailId, OrderId, PictureId, ProductId, ReportId, SessionId, Timestamp, WebhookId,
+    AccountId, ApiKeyId, DropId, MailId, MessageId, OrderId, PictureId, ProductId, ReportId, SessionId, Timestamp,
+    WebhookId,
 };
 use ulid::Ulid;
 
@@ -71,6 +72,10 @@ pub fn webhook(now: Timestamp) -> WebhookId {
 
 pub fn report(now: Timestamp) -> ReportId {
     ReportId::from_u128(ulid(now))
+}
+
+pub fn message(now: Timestamp) -> MessageId {
+    MessageId::from_u128(ulid(now))
 }
 
 pub fn mail(now: Timestamp) -> MailId {

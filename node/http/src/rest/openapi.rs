@@ -106,8 +106,8 @@ pub async fn problem(Path(name): Path<String>) -> Result<ApiResponse<Value>, Pro
 }
 
 /// Prefixes of ids.
-const ID_PREFIXES: [&str; 12] =
-    ["usr_", "prd_", "drp_", "ord_", "whk_", "msg_", "inv_", "pic_", "als_", "ses_", "key_", "rpt_"];
+const ID_PREFIXES: [&str; 13] =
+    ["usr_", "prd_", "drp_", "ord_", "whk_", "msg_", "inv_", "pic_", "als_", "ses_", "key_", "rpt_", "cms_"];
 /// The part after the prefix: Crockford's Base32, in upper or lower case.
 const ULID_PATTERN: &str = "[0-9A-HJKMNP-TV-Za-hjkmnp-tv-z]{26}";
 /// Text without control characters.
@@ -120,6 +120,7 @@ const SINGLE_LINE_FIELDS: &[(&str, &str)] = &[
     ("AnswerInvitation", "display_name"),
     ("EditAccount", "display_name"),
     ("NewApiKey", "name"),
+    ("NewMessage", "subject"),
     ("NewPasskey", "name"),
     ("NewDrop", "title"),
     ("ChangeDrop", "title"),

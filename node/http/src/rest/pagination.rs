@@ -50,6 +50,7 @@ cursor_for_id!(
     livedrop_domain::OrderId = b'o',
     livedrop_domain::AccountId = b'u',
     livedrop_domain::MailId = b'm',
+    livedrop_domain::MessageId = b'M',
     livedrop_domain::ReportId = b'R',
 );
 

@@ -354,6 +354,7 @@ impl From<Rejection> for Problem {
             Rejection::Shipping(rejection) => parcel(rejection),
             Rejection::Follows(rejection) => follow(rejection),
             Rejection::Messaging(rejection) => message(rejection),
+            Rejection::CreatorMessages(rejection) => super::handlers::creator_messages::problem(&rejection),
             Rejection::Pictures(rejection) => picture(rejection),
             Rejection::Handles(rejection) => super::handlers::links::problem(&rejection),
             Rejection::Reports(rejection) => super::handlers::abuse_reports::problem(rejection),

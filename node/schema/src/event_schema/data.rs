@@ -1,6 +1,6 @@
 //! The JSON data of events.
 
-use livedrop_domain::{Event, Timestamp, draws, drops, orders, waitlist};
+use livedrop_domain::{Event, Timestamp, draws, drops, notifications, orders, waitlist};
 use livedrop_proto::input::format_day;
 use serde_json::{Map, Value, json};
 
@@ -17,7 +17,7 @@ pub fn data(position: (u64, u32), at: Timestamp, event: &Event) -> Value {
     match audience(event) {
         Some(Audience::Drop { creator_id, .. }) => object.insert("creator_id".into(), creator_id.to_string().into()),
         Some(Audience::Account(account_id)) => object.insert("account_id".into(), account_id.to_string().into()),
-        None => None,
+        Some(Audience::Followers(_)) | None => None,
     };
     object.extend(fields(event));
     Value::Object(object)
@@ -49,6 +49,10 @@ fn fields_with_items(event: &Event, items_max: usize) -> Map<String, Value> {
             json!({ "order_id": order_id, "drop_id": drop_id, "quantity": quantity, "expires_at": expires_at })
         }
         Event::Draws(event) => draw_fields(event),
+        Event::Notifications(
+            notifications::Event::MessageToFollowers { message_id, creator_id }
+            | notifications::Event::MessageToBuyer { message_id, creator_id, .. },
+        ) => json!({ "message_id": message_id.to_string(), "creator_id": creator_id.to_string() }),
         _ => Value::Null,
     };
     match fields {

@@ -6,7 +6,7 @@ mod data;
 mod id;
 
 use livedrop_domain::orders::OrderSummary;
-use livedrop_domain::{AccountId, DropId, Event, draws, drops, orders, waitlist};
+use livedrop_domain::{AccountId, DropId, Event, draws, drops, notifications, orders, waitlist};
 
 pub use data::{add_refund, complete_fields, data, fields};
 pub use id::{id, parse_id};
@@ -46,6 +46,9 @@ pub const KINDS: [&str; 31] = [
     "draw.failed",
 ];
 
+/// The type of a creator's message. It is for its recipients, so webhooks do not have it.
+pub const MESSAGE_KIND: &str = "message.received";
+
 /// The type of an event; `None` for internal ones.
 pub fn kind(event: &Event) -> Option<&'static str> {
     match event {
@@ -53,6 +56,7 @@ pub fn kind(event: &Event) -> Option<&'static str> {
         Event::Orders(event) => Some(order_event_parts(event).1),
         Event::Waitlist(waitlist::Event::Offered { .. }) => Some("waitlist.offered"),
         Event::Draws(event) => Some(draw_event_parts(event).2),
+        Event::Notifications(event) => event.message_id().map(|_| MESSAGE_KIND),
         _ => None,
     }
 }
@@ -62,6 +66,8 @@ pub fn kind(event: &Event) -> Option<&'static str> {
 pub enum Audience {
     /// Those who watch the drop or follow its creator.
     Drop { drop_id: DropId, creator_id: AccountId },
+    /// Those who follow the creator.
+    Followers(AccountId),
     /// A single account.
     Account(AccountId),
 }
@@ -78,6 +84,12 @@ pub fn audience(event: &Event) -> Option<Audience> {
         Event::Draws(event) => {
             let (drop_id, creator_id, _) = draw_event_parts(event);
             Some(Audience::Drop { drop_id, creator_id })
+        }
+        Event::Notifications(notifications::Event::MessageToFollowers { creator_id, .. }) => {
+            Some(Audience::Followers(*creator_id))
+        }
+        Event::Notifications(notifications::Event::MessageToBuyer { account_id, .. }) => {
+            Some(Audience::Account(*account_id))
         }
         _ => None,
     }

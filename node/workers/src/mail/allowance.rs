@@ -96,6 +96,11 @@ impl Allowance {
         !is_paused && self.usage.total(now) < self.quota.limit(priority)
     }
 
+    /// Whether less than this share of the quota for news is used.
+    pub fn is_below(&self, percent: u64, now: Timestamp) -> bool {
+        self.quota.per_day == 0 || self.usage.total(now) < self.quota.limit(Priority::News) * percent / 100
+    }
+
     /// A mail is begun. If the relay is down, it is the only one until the next pause has passed.
     pub fn begin(&mut self, priority: Priority) {
         let breaker = self.breaker(priority);

@@ -1,5 +1,5 @@
-//! Sends openings and reminders to followers, and news of a draw to its entrants. Only the leader does, because the
-//! relay's rate is one for all nodes.
+//! Sends openings and reminders to followers, news of a draw to its entrants, and the messages of creators. Only the
+//! leader does, because the relay's rate is one for all nodes.
 //!
 //! ```text
 //!  open broadcasts ─► whose turn it is ─► recipients ─► log: a range is taken ─► a mail to each ─► log: its result
@@ -9,15 +9,16 @@
 //!
 //! The log has a cursor for each broadcast and the ranges of people that are being written to, whatever their number. The
 //! ranges of a leader that died are given up: it is unknown which of them got their mail, and a second one would annoy
-//! them.
+//! them. A creator's message is never repeated by later news, so its ranges are small, and those of a dead leader are sent
+//! again with the same `Message-ID`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
 use livedrop_domain::drops::Drop;
-use livedrop_domain::messaging::{self, Advance, Broadcast, FinishedRange, Kind, RANGES_MAX};
-use livedrop_domain::{AccountId, FatalError, Timestamp, View};
+use livedrop_domain::messaging::{self, Advance, Broadcast, FinishedRange, Kind, NextRange, RANGES_MAX, TakenRange};
+use livedrop_domain::{AccountId, FatalError, MessageId, Timestamp, View, creator_messages};
 use tokio::sync::Notify;
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep};
@@ -88,6 +89,14 @@ struct Seen {
     relevance: Relevance,
     /// The lowest goes first.
     rank: u8,
+    /// No range is taken once this share of the quota for news is used, in percent. Absent for no limit of its own.
+    quota_share: Option<u64>,
+}
+
+/// A range whose node is gone or says nothing.
+struct Abandoned<'a> {
+    seen: &'a Seen,
+    range: &'a TakenRange,
 }
 
 /// What a task has done.
@@ -207,7 +216,16 @@ impl NewsSender {
             }
         };
         self.update_ranges(&open);
-        let mut advances = self.give_up_silent_ranges(&open);
+        let mut advances = Vec::new();
+        for Abandoned { seen, range } in self.abandoned_ranges(&open) {
+            if seen.broadcast.kind == Kind::Message && seen.relevance != Relevance::Over {
+                self.take_again(&seen.broadcast, range).await;
+                continue;
+            }
+            let TakenRange { node, after, recipients: unknown, .. } = *range;
+            let finished = Some(FinishedRange { node, after, sent: 0, failed: 0, unknown, given_back: None });
+            advances.push(Advance { finished, ..ranges::advance(ranges::key(&seen.broadcast)) });
+        }
         let is_over = |seen: &&Seen| seen.relevance == Relevance::Over && !seen.broadcast.mail.is_complete;
         let close = |seen: &Seen| Advance { close: true, ..ranges::advance(ranges::key(&seen.broadcast)) };
         advances.extend(open.iter().filter(is_over).map(close));
@@ -236,16 +254,18 @@ impl NewsSender {
         }
     }
 
-    /// The reports for ranges whose node is gone or says nothing, as after a restart.
-    fn give_up_silent_ranges(&mut self, open: &[Seen]) -> Vec<Advance> {
+    /// The ranges whose node is gone or says nothing, as after a restart.
+    fn abandoned_ranges<'a>(&mut self, open: &'a [Seen]) -> Vec<Abandoned<'a>> {
         if open.iter().all(|seen| seen.broadcast.mail.ranges.is_empty()) {
             self.silent.clear();
             return Vec::new();
         }
         let (own, nodes) = (self.worker.node_id, self.worker.backend.cluster().nodes);
         let is_reachable = |id: u64| nodes.iter().any(|node| node.reachable && node.id == id.to_string());
-        let (mut silent, mut reports) = (BTreeMap::new(), Vec::new());
-        for Seen { broadcast, .. } in open {
+        let mut silent = BTreeMap::new();
+        let mut abandoned = Vec::new();
+        for seen in open {
+            let broadcast = &seen.broadcast;
             for range in &broadcast.mail.ranges {
                 if range.node == own && self.ranges.iter().any(|open| open.begins_after(broadcast, range.after)) {
                     continue;
@@ -256,13 +276,20 @@ impl NewsSender {
                     silent.insert(name, since);
                     continue;
                 }
-                let (node, after, unknown) = (range.node, range.after, range.recipients);
-                let finished = Some(FinishedRange { node, after, sent: 0, failed: 0, unknown, given_back: None });
-                reports.push(Advance { finished, ..ranges::advance(ranges::key(broadcast)) });
+                abandoned.push(Abandoned { seen, range });
             }
         }
         self.silent = silent;
-        reports
+        abandoned
+    }
+
+    /// Takes over a range of a message, and sends to all of it. If that fails, a later look finds the range again.
+    async fn take_again(&mut self, broadcast: &Broadcast, taken: &TakenRange) {
+        let Some(range) = Range::find_again(&*self.worker.backend, broadcast.clone(), taken).await else { return };
+        let next = NextRange { taken_from: Some(taken.node), ..range.to_next(self.worker.node_id) };
+        if self.worker.propose(Advance { next: Some(next), ..ranges::advance(range.key()) }).await == Some(true) {
+            self.open(range);
+        }
     }
 
     /// Of the most urgent broadcasts that have people left, the one that has waited for the longest time.
@@ -273,9 +300,11 @@ impl NewsSender {
         if self.silent.values().any(|since| since.elapsed() < HANDOVER_TIME) {
             return None;
         }
+        let now = self.worker.backend.now();
         let is_open = |seen: &Seen| {
             let is_true = matches!(seen.relevance, Relevance::Until(_));
-            is_true && !seen.broadcast.mail.is_complete && seen.broadcast.mail.ranges.len() < RANGES_MAX
+            let has_quota = seen.quota_share.is_none_or(|percent| self.worker.allowance().is_below(percent, now));
+            is_true && has_quota && !seen.broadcast.mail.is_complete && seen.broadcast.mail.ranges.len() < RANGES_MAX
         };
         let turn = |seen: &Seen| (seen.rank, self.turns.get(&ranges::key(&seen.broadcast)).copied());
         open.into_iter().filter(is_open).min_by_key(turn).map(|seen| seen.broadcast)
@@ -295,9 +324,15 @@ impl NewsSender {
         true
     }
 
-    /// Takes the next range of a broadcast: as many recipients as two seconds allow. Returns `false` if there was none.
+    /// Takes the next range of a broadcast: as many recipients as two seconds allow, or fewer for a message.
+    /// Returns `false` if there was none.
     async fn take(&mut self, broadcast: Broadcast) -> bool {
-        let max = (2 * self.mailer.per_second as usize).clamp(10, 1_000);
+        let per_second = self.mailer.per_second as usize;
+        let max = match broadcast.kind {
+            // These are the people who may get it twice if this node dies.
+            Kind::Message => (per_second / 4).clamp(4, 100),
+            _ => (2 * per_second).clamp(10, 1_000),
+        };
         let Some(range) = Range::find(&*self.worker.backend, broadcast, max).await else { return false };
         let advance = Advance { next: Some(range.to_next(self.worker.node_id)), ..ranges::advance(range.key()) };
         // Without an answer it may be in the log. A command that is repeated has the same answer.
@@ -330,7 +365,10 @@ impl NewsSender {
         self.connections.close_unused();
         let now = self.worker.backend.now();
         let is_waiting = self.ranges.iter().any(|range| range.is_ready(now));
-        self.pace.set_waiting(Priority::News, is_waiting);
+        // Messages share the rate with invitations and updates, which a long one would otherwise hold up for hours.
+        let is_announcing =
+            self.ranges.iter().any(|range| range.broadcast.kind != Kind::Message && range.is_ready(now));
+        self.pace.set_waiting(Priority::News, is_announcing);
         if !is_waiting {
             self.worker.set_relay_up(Priority::News, true);
         }
@@ -359,7 +397,11 @@ impl NewsSender {
             }
             let (connection, range) = (self.connections.take(), &mut self.ranges[at]);
             let Some((connection, (account, tries))) = connection.zip(range.take(now, is_probe)) else { break };
-            match write(&self.worker, &range.broadcast, account, tries) {
+            let written = match range.broadcast.message_id() {
+                Some(id) => write_message(&self.worker, &self.mailer, &range.broadcast, id, account, tries),
+                None => write(&self.worker, &range.broadcast, account, tries),
+            };
+            match written {
                 Ok(mail) => {
                     self.worker.allowance().begin(Priority::News);
                     let (range, mailer, worker) = (range.id, self.mailer.clone(), self.worker.clone());
@@ -463,13 +505,28 @@ fn connections_max(per_second: u32) -> usize {
 fn read_open(view: &dyn View, now: Timestamp) -> Result<Vec<Seen>, FatalError> {
     let mut open = Vec::new();
     for broadcast in messaging::open_broadcasts(view, BROADCASTS_MAX)? {
+        if let Some(id) = broadcast.message_id() {
+            open.push(see_message(view, broadcast, id, now)?);
+            continue;
+        }
         let (relevance, rank) = match Subject::read(view, &broadcast, now)? {
             Some(Subject { drop, relevance }) => (relevance, rank(&drop, broadcast.kind, now)),
             None => (Relevance::Over, 0),
         };
-        open.push(Seen { broadcast, relevance, rank });
+        open.push(Seen { broadcast, relevance, rank, quota_share: None });
     }
     Ok(open)
+}
+
+/// A message leaves the relay's rate and a part of its quota to the announcements of all creators. One to buyers may be
+/// about today's pickup, so it takes turns with reminders. A creator waits for a test.
+fn see_message(view: &dyn View, broadcast: Broadcast, id: MessageId, now: Timestamp) -> Result<Seen, FatalError> {
+    let relevance = read_relevance(view, &broadcast, now)?;
+    Ok(match creator_messages::get(view, id)? {
+        Some(message) if message.is_for_followers() => Seen { broadcast, relevance, rank: 3, quota_share: Some(50) },
+        Some(message) if message.is_test => Seen { broadcast, relevance, rank: 1, quota_share: Some(75) },
+        _ => Seen { broadcast, relevance, rank: 2, quota_share: Some(75) },
+    })
 }
 
 /// Which broadcasts go first. Entrants must know the root of their list before the number comes that decides.
@@ -507,6 +564,27 @@ fn write(worker: &MailWorker, broadcast: &Broadcast, account: AccountId, tries: 
     // A draw can have two: when it is closed, and when it fails.
     let (drop, kind, began) = (broadcast.drop_id, broadcast.kind.name(), broadcast.created_at.0);
     Ok(OutgoingMail { id: format!("{drop}.{kind}.{began}.{account}"), to, content, written_at: now })
+}
+
+/// [`write`] for the message of a creator.
+fn write_message(
+    worker: &MailWorker,
+    mailer: &Mailer,
+    broadcast: &Broadcast,
+    id: MessageId,
+    account: AccountId,
+    tries: u32,
+) -> Result<OutgoingMail, Outcome> {
+    let now = worker.backend.now();
+    let read =
+        read_state(&*worker.backend, |view| content::creator_message(view, &mailer.shop, broadcast, account, now));
+    let written = read.inspect_err(|fault| tracing::error!(%fault, "a message could not be written"));
+    let content::MessageMail { to, content, is_capped } =
+        written.ok().and_then(|seen| seen.value).ok_or(Outcome::Skipped)?;
+    if tries == 0 && is_capped && !worker.count_news(account, broadcast) {
+        return Err(Outcome::Skipped);
+    }
+    Ok(OutgoingMail { id: format!("{id}.{account}"), to, content, written_at: now })
 }
 
 #[cfg(test)]

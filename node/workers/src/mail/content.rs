@@ -5,6 +5,7 @@
 mod addresses;
 mod corrections;
 mod creator_alerts;
+mod creator_message;
 mod delay;
 mod draw_news;
 mod invitation;
@@ -34,6 +35,7 @@ use livedrop_proto::input::single_line;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_texts::{Language, TimeStyle, t, text};
 
+pub use self::creator_message::{MessageMail, creator_message};
 pub use self::news::news;
 use self::occasion::{Occasion, Writer};
 use self::showcase::Showcase;
@@ -169,6 +171,8 @@ pub fn content(view: &dyn View, mail: &Mail, now: Timestamp) -> Addressed {
 
         // These are broadcasts, which `news` writes.
         Kind::Published | Kind::Opening | Kind::Reminder | Kind::SoldOut | Kind::Draw => return Ok(None),
+        // This is a broadcast too, which `creator_message` writes.
+        Kind::Message => return Ok(None),
         // These have encrypted parts, so `notices` writes them.
         Kind::ReportReceived
         | Kind::ReportDecided

@@ -381,6 +381,9 @@ fn broadcast_of(backend: &dyn Backend, event: &Event) -> Result<Option<(DropId, 
             (drop_id, creator_id, Kind::Published)
         }
         Event::Drops(Drop::SoldOut { drop_id, creator_id }) => (drop_id, creator_id, Kind::SoldOut),
+        Event::Notifications(notifications::Event::MessageStarted { message_id, creator_id }) => {
+            return Ok(Some((message_id.broadcast(), *creator_id, Kind::Message)));
+        }
         Event::Draws(draws::Event::Closed { drop_id, creator_id, .. })
         | Event::Waitlist(waitlist::Event::NotDrawn { drop_id, creator_id, .. }) => (drop_id, creator_id, Kind::Draw),
         Event::Drops(Drop::Ended { drop_id, creator_id } | Drop::Cancelled { drop_id, creator_id })

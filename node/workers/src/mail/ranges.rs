@@ -3,11 +3,14 @@
 use std::collections::BTreeSet;
 
 use livedrop_domain::draws::{self, EntrantStatus};
-use livedrop_domain::messaging::{self, Advance, Broadcast, Channel, FinishedRange, GivenBack, Kind, NextRange};
+use livedrop_domain::messaging::{
+    self, Advance, Broadcast, Channel, FinishedRange, GivenBack, Kind, NextRange, TakenRange,
+};
 use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View, follows};
 use tokio::task::yield_now;
 
 use super::links;
+use crate::creator_messages;
 use livedrop_consensus::backend::{Backend, read_state};
 
 /// Followers per read: applying waits meanwhile.
@@ -60,6 +63,26 @@ impl Range {
             yield_now().await;
         }
         Some(Range { broadcast, after, through, recipients })
+    }
+
+    /// Finds the recipients of a range that another node has not reported. Not for entrants, who have another order.
+    pub async fn find_again(backend: &dyn Backend, broadcast: Broadcast, taken: &TakenRange) -> Option<Range> {
+        let is_within = |account: &AccountId| {
+            taken.through.is_none_or(|last| follows::position(*account) <= follows::position(last))
+        };
+        let mut recipients = Vec::new();
+        let mut after = taken.after;
+        loop {
+            let read = read_state(backend, |view| find_recipients(view, &broadcast, after, usize::MAX));
+            let (found, scanned) =
+                read.inspect_err(|fault| tracing::error!(%fault, "followers could not be read")).ok()?.value;
+            recipients.extend(found.into_iter().filter(is_within));
+            after = scanned.filter(is_within);
+            if after.is_none() {
+                return Some(Range { broadcast, after: taken.after, through: taken.through, recipients });
+            }
+            yield_now().await;
+        }
     }
 
     pub fn key(&self) -> BroadcastKey {
@@ -237,8 +260,12 @@ fn find_recipients(
     after: Option<AccountId>,
     room: usize,
 ) -> Result<(Vec<AccountId>, Option<AccountId>), FatalError> {
-    let people = match broadcast.kind {
-        Kind::Draw => entrants(view, broadcast.drop_id, after)?,
+    let people = match (broadcast.kind, broadcast.message_id()) {
+        (Kind::Draw, _) => entrants(view, broadcast.drop_id, after)?,
+        (_, Some(id)) => {
+            let recipients = creator_messages::recipients(view, id, after, FOLLOWERS_PER_READ)?;
+            recipients.into_iter().map(|recipient| (recipient, true)).collect()
+        }
         _ => {
             let followers = follows::followers(view, broadcast.creator_id, after, FOLLOWERS_PER_READ)?;
             followers.into_iter().map(|follower| (follower, true)).collect()

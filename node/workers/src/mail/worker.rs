@@ -230,7 +230,9 @@ impl MailWorker {
     pub(super) fn count_news(&self, follower: AccountId, broadcast: &messaging::Broadcast) -> bool {
         let (key, today) = ((follower, broadcast.creator_id, broadcast.kind), self.backend.now().day());
         let before = self.news_counts.get(&key).filter(|(day, _)| *day == today).map_or(0, |(_, count)| count);
-        let is_allowed = before < NEWS_PER_CREATOR && self.count_mail(follower, broadcast.kind);
+        // The messages of some creators must not take the place of those of others.
+        let is_message = broadcast.kind == Kind::Message;
+        let is_allowed = before < NEWS_PER_CREATOR && (is_message || self.count_mail(follower, broadcast.kind));
         if is_allowed {
             self.news_counts.insert(key, (today, before + 1));
         }

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use crate::announcements::Subject;
 use crate::mail::line_label;
 use crate::wording::{Prices, drop_name, moment};
-use crate::{creator_alerts, publication};
+use crate::{creator_alerts, creator_messages, publication};
 
 /// The longest list of items, in characters. A push service takes 4 KB.
 const BODY_MAX: usize = 500;
@@ -41,6 +41,10 @@ impl Message {
     }
 
     fn write(view: &dyn View, broadcast: &Broadcast, now: Timestamp) -> Result<Option<Self>, FatalError> {
+        if let Some(id) = broadcast.message_id() {
+            let content = creator_messages::push_content(view, id, now)?;
+            return Ok(content.map(|content| Message::new(&content, creator_messages::PUSH_SECONDS, "normal")));
+        }
         let Some(subject) = Subject::read(view, broadcast, now)? else { return Ok(None) };
         let Relevance::Until(end) = subject.relevance else { return Ok(None) };
         let has_others = !subject.others(view, broadcast, now, 1)?.is_empty();
@@ -154,6 +158,9 @@ pub enum Relevance {
 
 /// Reads whether a broadcast may be sent now.
 pub fn read_relevance(view: &dyn View, broadcast: &Broadcast, now: Timestamp) -> Result<Relevance, FatalError> {
+    if let Some(id) = broadcast.message_id() {
+        return creator_messages::relevance(view, id, now);
+    }
     Ok(Subject::read(view, broadcast, now)?.map_or(Relevance::Over, |subject| subject.relevance))
 }
 

@@ -32,6 +32,7 @@ use tokio_util::sync::CancellationToken;
 use super::message::{Message, Relevance, read_relevance};
 use super::sender::{PushSender, Report, Sending};
 use crate::announcements::{Subject, is_in_room};
+use crate::creator_messages;
 use crate::wording::language_of;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -318,6 +319,8 @@ impl PushWorker {
             let mut followers = if Kind::FOR_CREATORS.contains(&broadcast.kind) {
                 // The only recipient.
                 vec![broadcast.creator_id]
+            } else if let Some(id) = broadcast.message_id() {
+                creator_messages::recipients(view, id, after, FOLLOWERS_PER_READ)?
             } else {
                 follows::followers(view, broadcast.creator_id, after, FOLLOWERS_PER_READ)?
             };

@@ -21,6 +21,7 @@ mod admin;
 mod audience;
 mod cluster;
 mod connect;
+mod creator_messages;
 mod creators;
 mod drops;
 mod earnings;
@@ -51,6 +52,7 @@ pub use admin::*;
 pub use audience::*;
 pub use cluster::*;
 pub use connect::*;
+pub use creator_messages::*;
 pub use creators::*;
 pub use drops::*;
 pub use earnings::*;
@@ -117,6 +119,7 @@ pub fn signatures() -> impl Iterator<Item = &'static Signature> {
         audience::SIGNATURES,
         cluster::SIGNATURES,
         connect::SIGNATURES,
+        creator_messages::SIGNATURES,
         creators::SIGNATURES,
         drops::SIGNATURES,
         earnings::SIGNATURES,

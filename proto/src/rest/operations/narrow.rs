@@ -1,7 +1,8 @@
 //! Released operations whose types cannot gain fields. Each calls the route of a wider operation, and reads a part of
 //! its response.
 
-use crate::rest::{List, delivery, draws, drops, entries, models, orders, search, waitlist};
+use crate::rest::list::Page;
+use crate::rest::{List, delivery, draws, drops, entries, models, notifications, orders, search, waitlist};
 
 operations! {
     /// [`EnterDrop`](super::EnterDrop) without choices.
@@ -20,6 +21,15 @@ operations! {
         query: drops::ReadDrop,
         response: draws::DrawEntry,
         200: "The entry, with a statement that proves it.",
+    }
+
+    /// [`ListInbox`](super::ListInbox) without `message`.
+    ListNotifications {
+        GET "/v1/me/notifications",
+        tag: "notifications",
+        query: Page,
+        response: List<notifications::Notification>,
+        200: "A page.",
     }
 
     /// [`ReadDetailedStats`](super::ReadDetailedStats) without `waiting_per_item`.

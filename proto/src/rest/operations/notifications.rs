@@ -9,11 +9,12 @@ operations! {
     /// They are about the caller's orders, about drops with the caller's unshipped orders, and about drops of followed
     /// creators since the caller follows them. Types that begin with `seller.` are about the caller's own drops. A page may
     /// have fewer than `limit` entries although there is a next one.
-    ListNotifications {
+    ListInbox {
         GET "/v1/me/notifications",
         tag: "notifications",
+        released_id: "list_notifications",
         query: Page,
-        response: List<notifications::Notification>,
+        response: List<notifications::InboxEntry>,
         200: "A page.",
     }
 

@@ -134,6 +134,8 @@ actions! {
     108 OrderSwapped "order.swapped",
     110 BouncesReported "mail.bounces_reported",
     111 InvitationsResumed "creator.invitations_resumed",
+    115 MessageSent "message.sent",
+    116 MessageStopped "message.stopped",
     120 TimeConfirmed "clock.confirmed",
     125 RenewalRequested "certificate.renewal_requested",
     126 RevocationRequested "certificate.revocation_requested",

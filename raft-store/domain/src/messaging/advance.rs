@@ -4,7 +4,7 @@ use super::{
     Advance, Channel, FinishedRange, NextRange, Progress, RANGES_MAX, Rejection, Reply, TakenRange, table, usage,
 };
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry};
+use crate::{ApplyError, Entry, creator_messages};
 
 /// Counts a range that was sent to, and takes the next one. Of two nodes that take the same one, the second gets none.
 /// A node that repeats its command gets the same answer.
@@ -13,6 +13,9 @@ use crate::{ApplyError, Entry};
 pub(super) fn advance(tx: &mut Tx, entry: &Entry, command: Advance) -> Result<Reply, ApplyError> {
     let Advance { drop_id, kind, channel, finished, next, close } = command;
     let before = table::broadcast(tx, drop_id, kind)?.ok_or(Rejection::NotFound)?;
+    if let Some(id) = before.message_id().filter(|_| close && !before.progress(channel).is_complete) {
+        creator_messages::stop_if_obstructed(tx, entry, id)?;
+    }
     let mut broadcast = before.clone();
     let progress = broadcast.progress_mut(channel);
     if let Some(finished) = finished {

@@ -3,7 +3,10 @@
 
 use super::{Broadcast, Channel, Device, Kind, table};
 use crate::accounts::{self, Account};
-use crate::{AccountId, FatalError, View, notifications};
+use crate::{AccountId, FatalError, MessageId, View, creator_messages, notifications};
+
+/// Messages of creators share this setting, so that those who have unsubscribed before there were any get none.
+const MESSAGE_SETTING: Kind = Kind::Opening;
 
 /// The account of a follower with its devices, if it gets the broadcast there. One read for one without devices.
 pub fn push_recipient(
@@ -12,9 +15,9 @@ pub fn push_recipient(
     broadcast: &Broadcast,
 ) -> Result<Option<(Account, Vec<Device>)>, FatalError> {
     let channels = table::channels(view, account)?;
-    let is_wanted = !channels.devices.is_empty()
-        && channels.wants(Channel::Push, broadcast.kind)
-        && wants_news(view, account, broadcast)?;
+    let setting = if broadcast.kind == Kind::Message { MESSAGE_SETTING } else { broadcast.kind };
+    let is_wanted =
+        !channels.devices.is_empty() && channels.wants(Channel::Push, setting) && wants_news(view, account, broadcast)?;
     if !is_wanted {
         return Ok(None);
     }
@@ -28,11 +31,34 @@ pub fn mail_recipient(
     account: AccountId,
     broadcast: &Broadcast,
 ) -> Result<Option<Account>, FatalError> {
+    if let Some(id) = broadcast.message_id() {
+        return message_recipient(view, account, broadcast, id);
+    }
     let reads_mail = |account: &Account| account.reads_mail() && account.disabled_at.is_none();
     let Some(recipient) = accounts::get(view, account)?.filter(reads_mail) else { return Ok(None) };
     let is_reached =
         table::channels(view, account)?.wants(Channel::Mail, broadcast.kind) && wants_news(view, account, broadcast)?;
     Ok(is_reached.then_some(recipient))
+}
+
+/// Buyers get a message at the address of their receipt, which a guest need not have confirmed.
+fn message_recipient(
+    view: &dyn View,
+    id: AccountId,
+    broadcast: &Broadcast,
+    message_id: MessageId,
+) -> Result<Option<Account>, FatalError> {
+    let Some(message) = creator_messages::get(view, message_id)? else { return Ok(None) };
+    let Some(recipient) = creator_messages::recipient(view, &message, id)? else { return Ok(None) };
+    let is_reachable = |account: &Account| {
+        let is_buyer = recipient.order_id.is_some() && account.email_refused_at.is_none() && !account.email.is_empty();
+        account.disabled_at.is_none() && (account.reads_mail() || is_buyer)
+    };
+    let Some(account) = accounts::get(view, id)?.filter(is_reachable) else { return Ok(None) };
+    let is_wanted = message.is_test
+        || recipient.awaits_goods
+        || table::channels(view, id)?.wants(Channel::Mail, MESSAGE_SETTING) && wants_news(view, id, broadcast)?;
+    Ok(is_wanted.then_some(account))
 }
 
 fn wants_news(view: &dyn View, account: AccountId, broadcast: &Broadcast) -> Result<bool, FatalError> {
@@ -44,6 +70,7 @@ fn wants_news(view: &dyn View, account: AccountId, broadcast: &Broadcast) -> Res
         Kind::Draw => return Ok(true),
         Kind::Reminder | Kind::Published => notifications::Kind::DropScheduled,
         Kind::SoldOut => notifications::Kind::DropSoldOut,
+        Kind::Message => notifications::Kind::Message,
         _ => notifications::Kind::DropLive,
     };
     notifications::wants(view, account, Some(broadcast.creator_id), kind)

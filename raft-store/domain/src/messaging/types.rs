@@ -9,7 +9,8 @@ use crate::drops::Drop;
 use crate::notifications::Reason;
 use crate::shipping::SealedAddress;
 use crate::{
-    AccountId, DAY_MS, DropId, Entry, FatalError, Feature, InvitationId, MailId, OrderId, ReportId, Timestamp, View,
+    AccountId, DAY_MS, DropId, Entry, FatalError, Feature, InvitationId, MailId, MessageId, OrderId, ReportId,
+    Timestamp, View,
 };
 
 /// The maximum number of mails, broadcasts, results and invitations in one command, each.
@@ -142,11 +143,14 @@ pub enum Kind {
     /// A drop was published, and opens later. Since state version 6.
     #[n(40)]
     Published = 40,
+    /// What a creator has written to followers or buyers. Since state version 6.
+    #[n(50)]
+    Message = 50,
 }
 
 impl Kind {
     /// By number.
-    pub const ALL: [Kind; 37] = [
+    pub const ALL: [Kind; 38] = [
         Kind::VerifyEmail,
         Kind::ResetPassword,
         Kind::SignInCode,
@@ -184,6 +188,7 @@ impl Kind {
         Kind::Update,
         Kind::Swapped,
         Kind::Published,
+        Kind::Message,
     ];
 
     /// The values of [`Mail::urgency`] in the order of sending. They are stored, so a new one cannot renumber the others.
@@ -216,6 +221,7 @@ impl Kind {
             Kind::PaymentAccount => "payment_account",
             Kind::Dispute => "dispute",
             Kind::Payout => "payout",
+            Kind::Message => "message",
             Kind::Update => "update",
             Kind::Takedown => "takedown",
             Kind::Restored => "takedown_lifted",
@@ -253,7 +259,7 @@ impl Kind {
             Kind::WithdrawalReceived | Kind::OrderWithdrawn | Kind::WithdrawalRevoked => 2,
             Kind::ShipmentChanged | Kind::AddressCorrected | Kind::Swapped => 2,
             Kind::ReportReceived | Kind::ReportDecided => 2,
-            Kind::Opening | Kind::Reminder | Kind::SoldOut | Kind::Invitation | Kind::Draw => 3,
+            Kind::Opening | Kind::Reminder | Kind::SoldOut | Kind::Invitation | Kind::Draw | Kind::Message => 3,
         }
     }
 
@@ -290,7 +296,7 @@ impl Kind {
 
     /// Whether it is one broadcast, and not a mail to each.
     pub(super) fn is_broadcast(self) -> bool {
-        (Kind::Opening..=Kind::SoldOut).contains(&self) || matches!(self, Kind::Draw | Kind::Published)
+        (Kind::Opening..=Kind::SoldOut).contains(&self) || matches!(self, Kind::Draw | Kind::Published | Kind::Message)
     }
 
     /// Kinds from 32 on have none, so they cannot be switched off.
@@ -531,6 +537,7 @@ impl Device {
 /// of a draw begins anew when there is more to say, and a reminder once it is outdated.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Broadcast {
+    /// For [`Kind::Message`], what [`MessageId::broadcast`] returns.
     #[n(0)]
     pub drop_id: DropId,
     #[n(1)]
@@ -546,6 +553,11 @@ pub struct Broadcast {
 }
 
 impl Broadcast {
+    /// The message of a creator that it delivers, if it is not about a drop.
+    pub fn message_id(&self) -> Option<MessageId> {
+        (self.kind == Kind::Message).then(|| MessageId::from_bytes(self.drop_id.bytes()))
+    }
+
     pub fn progress(&self, channel: Channel) -> &Progress {
         match channel {
             Channel::Mail => &self.mail,

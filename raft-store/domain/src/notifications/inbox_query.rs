@@ -3,7 +3,7 @@ use std::vec::IntoIter;
 
 use super::types::Recipient;
 use super::{Inbox, Kind, Notification, Position, Reason, table};
-use crate::{AccountId, Event, FatalError, View, drops, event_log, follows, shipping, waitlist};
+use crate::{AccountId, Event, FatalError, View, creator_messages, drops, event_log, follows, shipping, waitlist};
 
 /// The maximum number of notifications scanned for a page, including filtered ones.
 const SCANNED_MAX: usize = 1_000;
@@ -78,7 +78,10 @@ impl InboxQuery {
             }
             self.scanned += 1;
             let Some((position, notification)) = self.merge.pop(view)? else { return Ok(Some(self.page(None))) };
-            if is_enabled(&self.inbox, &notification) && !self.repeats(position, &notification.event) {
+            if is_enabled(&self.inbox, &notification)
+                && !self.repeats(position, &notification.event)
+                && is_readable(view, &notification.event)?
+            {
                 if self.notifications.len() == self.limit {
                     return Ok(Some(self.page(self.notifications.last().map(|(position, _)| *position))));
                 }
@@ -118,6 +121,13 @@ impl InboxQuery {
 
 fn is_enabled(inbox: &Inbox, notification: &Notification) -> bool {
     Kind::of(&notification.event).is_some_and(|kind| inbox.wants(None, kind))
+}
+
+/// A message leaves all inboxes when it is withdrawn or taken down.
+fn is_readable(view: &dyn View, event: &Event) -> Result<bool, FatalError> {
+    let Event::Notifications(event) = event else { return Ok(true) };
+    let Some(id) = event.message_id() else { return Ok(true) };
+    creator_messages::get(view, id)?.map_or(Ok(false), |message| creator_messages::is_readable(view, &message))
 }
 
 /// Merges the notifications of several sources by position.

@@ -4,7 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::{Inbox, Kind, Position, Reason};
 use crate::typed::replies;
-use crate::{AccountId, DropId, OrderId};
+use crate::{AccountId, DropId, MessageId, OrderId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {
@@ -82,4 +82,42 @@ pub enum Event {
         #[n(3)]
         order_id: Option<OrderId>,
     },
+    /// A creator has written to the account. Its notification in the inbox has the same id, and the text.
+    #[n(10)]
+    MessageToFollowers {
+        #[n(0)]
+        message_id: MessageId,
+        #[n(1)]
+        creator_id: AccountId,
+    },
+    /// A creator has written to the account. Its notification in the inbox has the same id, and the text.
+    #[n(11)]
+    MessageToBuyer {
+        #[n(0)]
+        message_id: MessageId,
+        #[n(1)]
+        creator_id: AccountId,
+        #[n(2)]
+        account_id: AccountId,
+    },
+    /// All recipients of a message are known, so its emails and pushes can begin. Since state version 6, like the last two.
+    #[n(12)]
+    MessageStarted {
+        #[n(0)]
+        message_id: MessageId,
+        #[n(1)]
+        creator_id: AccountId,
+    },
+}
+
+impl Event {
+    /// The message of a creator that this event puts into inboxes.
+    pub fn message_id(&self) -> Option<MessageId> {
+        match self {
+            Event::MessageToFollowers { message_id, .. } | Event::MessageToBuyer { message_id, .. } => {
+                Some(*message_id)
+            }
+            Event::ForCreator { .. } | Event::ForBuyer { .. } | Event::MessageStarted { .. } => None,
+        }
+    }
 }

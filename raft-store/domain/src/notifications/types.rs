@@ -92,10 +92,13 @@ pub enum Kind {
     PickupMoved,
     #[n(33)]
     PickupSoon,
+    /// What a creator has written to followers or buyers.
+    #[n(50)]
+    Message,
 }
 
 /// Every kind, by number.
-pub const KINDS: [Kind; 34] = [
+pub const KINDS: [Kind; 35] = [
     Kind::DropScheduled,
     Kind::DropLive,
     Kind::DropLowStock,
@@ -130,6 +133,7 @@ pub const KINDS: [Kind; 34] = [
     Kind::PickupMoved,
     Kind::PickupSoon,
     Kind::OrderSwapped,
+    Kind::Message,
 ];
 
 /// Who may read a notification.
@@ -160,6 +164,7 @@ impl Kind {
             OrderPartiallyRefunded => Some(Feature::PartialRefunds),
             FirstSale | AllSold | ShipmentsDue => Some(Feature::CreatorAlerts),
             OrderSwapped => Some(Feature::Swaps),
+            Message => Some(Feature::CreatorMessages),
             DrawLost => Some(Feature::DrawResults),
             PlacePriceChanged => Some(Feature::ItemChanges),
             ShipmentCorrected | ShipmentUndone | AddressCorrected => Some(Feature::ShipmentCorrections),
@@ -221,6 +226,13 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
         Event::Notifications(super::Event::ForBuyer { reason, account_id, .. }) => {
             reason.kind().map(|kind| (kind, Recipient::Account(*account_id)))
         }
+        Event::Notifications(super::Event::MessageToFollowers { creator_id, .. }) => {
+            Some((Kind::Message, Recipient::Followers(*creator_id)))
+        }
+        Event::Notifications(super::Event::MessageToBuyer { account_id, .. }) => {
+            Some((Kind::Message, Recipient::Account(*account_id)))
+        }
+        Event::Notifications(super::Event::MessageStarted { .. }) => None,
         Event::Accounts(_) | Event::Products(_) | Event::Payments(_) | Event::Webhooks(_) => None,
         Event::Sellers(_) | Event::Follows(_) | Event::Draws(_) => None,
     }

@@ -167,7 +167,8 @@ fn malformed_key() -> FatalError {
 
 /// Every derived row, for invariant checks.
 pub(crate) fn stored_rows(view: &dyn View) -> Result<Vec<Row>, FatalError> {
-    let mut rows = view.scan(&[keys::CUSTOMER], &[keys::CUSTOMER_BY_FIRST_ORDER + 1], ScanOrder::Forward, usize::MAX)?;
+    let mut rows =
+        view.scan(&[keys::CUSTOMER], &[keys::CUSTOMER_BY_FIRST_ORDER + 1], ScanOrder::Forward, usize::MAX)?;
     rows.extend(view.scan(&[keys::SALE_ITEM], &[keys::SALE_ITEM + 1], ScanOrder::Forward, usize::MAX)?);
     rows.extend(view.scan(&[keys::SALE], &[keys::SALE_DAY + 1], ScanOrder::Forward, usize::MAX)?);
     Ok(rows)

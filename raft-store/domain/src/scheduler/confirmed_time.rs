@@ -43,6 +43,7 @@ fn set_back(tx: &mut Tx, entry: &Entry, rewind: Rewind) -> Result<(), FatalError
     payments::rewind_modes(tx, rewind)?;
     accounts::rewind(tx, entry, rewind)?;
     messaging::rewind(tx, rewind)?;
+    crate::creator_messages::rewind(tx, rewind)?;
     webhooks::rewind(tx, rewind)?;
     draws::rewind(tx, rewind)?;
     drops::rewind_head_starts(tx, entry, rewind)?;

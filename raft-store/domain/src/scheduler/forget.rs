@@ -12,10 +12,11 @@ use crate::{
 type Forget = fn(&mut Tx, &Entry, AccountId, usize) -> Result<usize, FatalError>;
 
 /// What closed accounts leave, besides follow relationships.
-const MODULES: [Forget; 11] = [
+const MODULES: [Forget; 12] = [
     accounts::forget,
     notifications::forget,
     messaging::forget,
+    crate::creator_messages::forget,
     webhooks::forget,
     profiles::forget,
     crate::handles::forget,

@@ -28,8 +28,9 @@ pub(crate) use tick::tick;
 pub use crate::event_log::Retention;
 use crate::keys::{self, key};
 use crate::{
-    DAY_MS, FatalError, Timestamp, View, accounts, audit, claims, draws, drops, event_log, idempotency, messaging,
-    notifications, orders, reports, sales, sellers, transaction, waitlist, webhooks, withdrawals,
+    DAY_MS, FatalError, Timestamp, View, accounts, audit, claims, creator_messages, draws, drops, event_log,
+    idempotency, messaging, notifications, orders, reports, sales, sellers, transaction, waitlist, webhooks,
+    withdrawals,
 };
 
 /// Does at most `budget` units of due work: one drop, order, offer or deleted row each. Large ones cost more: see
@@ -198,9 +199,11 @@ pub fn is_due(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
     Ok(is_due_besides_draws(view, now, now)? || is_draw_due(view, now)?)
 }
 
-/// Whether a step of a draw or of an announcement is due. Those can wait for purchases.
+/// Whether a step of a draw, an announcement or a message is due. Those can wait for purchases.
 pub fn is_draw_due(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
-    Ok(!draws::due(view, now, 1)?.is_empty() || drops::first_announcement(view)?.is_some())
+    Ok(!draws::due(view, now, 1)?.is_empty()
+        || drops::first_announcement(view)?.is_some()
+        || creator_messages::first_due(view, now)?.is_some())
 }
 
 /// Whether other work is due, if the [`deletion_time`] is `deleting`.

@@ -7,8 +7,8 @@ use crate::event_log::{self, Retention};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
 use crate::{
-    Entry, FatalError, Feature, MailId, OrderId, SessionId, Timestamp, accounts, audit, draws, drops, idempotency,
-    messaging, notifications, orders, payments, reports, sales, sellers, waitlist, webhooks, withdrawals,
+    Entry, FatalError, Feature, MailId, OrderId, SessionId, Timestamp, accounts, audit, creator_messages, draws, drops,
+    idempotency, messaging, notifications, orders, payments, reports, sales, sellers, waitlist, webhooks, withdrawals,
 };
 
 /// Each task first gets this fraction of the remaining budget.
@@ -27,7 +27,7 @@ const TASKS: [Task; 20] = [
     |sweep, _| sweep.drops(),
     |sweep, _| sweep.takedowns(),
     |sweep, _| sweep.waitlists().and_then(|()| sweep.reviews()),
-    |sweep, _| sweep.draws().and_then(|()| sweep.announcements()),
+    |sweep, _| sweep.draws().and_then(|()| sweep.announcements()).and_then(|()| sweep.messages()),
     |sweep, _| sweep.holds(),
     |sweep, _| sweep.cancelled_drops(),
     |sweep, _| sweep.disabled_accounts(),
@@ -174,6 +174,18 @@ impl Sweep<'_, '_> {
     fn announcements(&mut self) -> Result<(), FatalError> {
         while self.tx.has_picks && self.budget.min(self.entrants) > 0 {
             let done = notifications::continue_announcement(self.tx, self.entry, self.budget.min(self.entrants))?;
+            if done == 0 {
+                break;
+            }
+            self.entrants = self.entrants.saturating_sub(done);
+            self.spend(done);
+        }
+        Ok(())
+    }
+
+    fn messages(&mut self) -> Result<(), FatalError> {
+        while self.budget.min(self.entrants) > 0 {
+            let done = creator_messages::continue_first(self.tx, self.entry, self.budget.min(self.entrants))?;
             if done == 0 {
                 break;
             }

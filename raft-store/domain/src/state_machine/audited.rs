@@ -10,8 +10,8 @@ use crate::accounts::{self, Right, Role};
 use crate::audit::{Action, Actor, AuditEvent};
 use crate::messages::OperatorIdentity;
 use crate::{
-    AccountId, Command, FatalError, Feature, Reply, View, connect, drops, earnings, follows, https, members, messaging,
-    payments, products, reports, sellers, shipping, state_version, webhooks, withdrawals,
+    AccountId, Command, FatalError, Feature, Reply, View, connect, creator_messages, drops, earnings, follows, https,
+    members, messaging, payments, products, reports, sellers, shipping, state_version, webhooks, withdrawals,
 };
 
 /// The audit event of a command, to be recorded if it changes something and [`took_effect`]. Reads nothing but the
@@ -107,6 +107,12 @@ pub(super) fn event_for(
         Command::Follows(command) => Some(follow_event(command, operator)),
         Command::Members(command) => member_event(command, operator),
         Command::Messaging(command) => messaging_event(view, command, operator)?,
+        Command::CreatorMessages(creator_messages::Command::Send(it)) => {
+            (!it.is_test).then(|| event(Actor::Account(it.creator_id), Action::MessageSent, it.message_id, ""))
+        }
+        Command::CreatorMessages(creator_messages::Command::Stop(it)) => {
+            Some(event(Actor::Account(it.creator_id), Action::MessageStopped, it.message_id, ""))
+        }
     })
 }
 

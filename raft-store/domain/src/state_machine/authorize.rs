@@ -8,8 +8,8 @@ use crate::accounts::{self, Role};
 use crate::messages::{Command, OperatorIdentity};
 use crate::transaction::Tx;
 use crate::{
-    AccountId, Entry, FatalError, connect, draws, drops, follows, handles, messaging, notifications, orders, payments,
-    pictures, products, profiles, seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
+    AccountId, Entry, FatalError, connect, creator_messages, draws, drops, follows, handles, messaging, notifications,
+    orders, payments, pictures, products, profiles, seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
 };
 
 /// Whether the requester may act: not a disabled account, and not a former operator.
@@ -44,6 +44,7 @@ fn writes_rows_of_account(command: &Command) -> bool {
         Command::Follows(_)
             | Command::Notifications(_)
             | Command::Messaging(_)
+            | Command::CreatorMessages(_)
             | Command::Webhooks(_)
             | Command::Profiles(_)
             | Command::SellerDetails(_)
@@ -82,6 +83,8 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Shipping(shipping::Command::Swap(it)) => Some(it.creator_id),
         Command::Shipping(shipping::Command::CorrectAddress(it)) => Some(it.creator_id),
         Command::Messaging(command) => messaging_actor(command),
+        Command::CreatorMessages(creator_messages::Command::Send(it)) => Some(it.creator_id),
+        Command::CreatorMessages(creator_messages::Command::Stop(it)) => Some(it.creator_id),
         Command::Pictures(pictures::Command::Add(it)) => Some(it.creator_id),
         Command::Handles(handles::Command::Set(it)) => Some(it.creator_id),
         Command::Profiles(profiles::Command::Set(it)) => Some(it.creator_id),

@@ -5,8 +5,8 @@ use crate::error::ensure;
 use crate::messages::Command;
 use crate::transaction::Tx;
 use crate::{
-    AccountId, ApplyError, DropId, FatalError, Feature, ProductId, draws, drops, follows, handles, messaging, products,
-    sellers, waitlist,
+    AccountId, ApplyError, DropId, FatalError, Feature, ProductId, creator_messages, draws, drops, follows, handles,
+    messaging, products, sellers, waitlist,
 };
 
 pub(super) fn check(tx: &Tx, command: &Command) -> Result<(), ApplyError> {
@@ -30,6 +30,10 @@ pub(super) fn check(tx: &Tx, command: &Command) -> Result<(), ApplyError> {
         Command::Waitlist(waitlist::Command::Join(it)) => ensure_not_taken_down(tx, it.drop_id, None),
         Command::Draws(draws::Command::Enter(it)) => ensure_not_taken_down(tx, it.drop_id, None),
         Command::Messaging(messaging::Command::Invite(it)) => ensure_may_sell(tx, it.creator_id),
+        Command::CreatorMessages(creator_messages::Command::Send(it)) => {
+            ensure_may_sell(tx, it.creator_id)?;
+            it.audience.drop_id.map_or(Ok(()), |id| ensure_not_taken_down(tx, id, Some(it.creator_id)))
+        }
         Command::Follows(follows::Command::Follow(it)) => {
             ensure(!sellers::is_creator_hidden(tx, it.creator_id)?, follows::Rejection::CreatorNotFound)
         }

@@ -14,6 +14,7 @@ mod claims;
 mod clock;
 mod conduct;
 mod connect;
+mod creator_messages;
 mod draws;
 mod early;
 mod earnings;
@@ -78,6 +79,7 @@ fn commands_keep_their_bytes() {
         clock::commands(),
         carts::commands(),
         https::commands(),
+        creator_messages::commands(),
     ];
     let all = [values::commands(), modules.concat()].concat();
     check("commands.txt", variants::commands(all));
@@ -108,6 +110,7 @@ fn replies_keep_their_bytes() {
         clock::replies(),
         carts::replies(),
         https::replies(),
+        creator_messages::replies(),
     ];
     let all = [values::replies(), modules.concat()].concat();
     check("replies.txt", variants::replies(all));
@@ -143,6 +146,7 @@ fn rejections_keep_their_bytes() {
         picks::rejections(),
         metadata::rejections(),
         item_changes::rejections(),
+        creator_messages::rejections(),
     ];
     let all = [values::rejections(), modules.concat()].concat();
     check("rejections.txt", variants::rejections(all));
@@ -162,6 +166,7 @@ fn events_keep_their_bytes() {
         sales::events(),
         carts::events(),
         updates::events(),
+        creator_messages::events(),
     ];
     let all = [values::events(), modules.concat()].concat();
     check("events.txt", variants::events(all));

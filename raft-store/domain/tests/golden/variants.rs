@@ -2,9 +2,9 @@
 
 use livedrop_domain::accounts::Role;
 use livedrop_domain::{
-    Command, Event, Rejection, Reply, accounts, cdn, connect, draws, drops, earnings, follows, handles, https, members,
-    messaging, notifications, orders, payments, pictures, products, profiles, reports, sandbox, seller_details,
-    sellers, shipping, waitlist, webhooks, withdrawals,
+    Command, Event, Rejection, Reply, accounts, cdn, connect, creator_messages, draws, drops, earnings, follows,
+    handles, https, members, messaging, notifications, orders, payments, pictures, products, profiles, reports,
+    sandbox, seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
 };
 
 macro_rules! variants {
@@ -171,6 +171,8 @@ variants! { commands of Command:
     Command::Https(https::Command::Record(_)) => "https::Record",
     Command::Https(https::Command::Renew(_)) => "https::Renew",
     Command::Https(https::Command::Revoke(_)) => "https::Revoke",
+    Command::CreatorMessages(creator_messages::Command::Send(_)) => "creator_messages::Send",
+    Command::CreatorMessages(creator_messages::Command::Stop(_)) => "creator_messages::Stop",
 }
 
 variants! { replies of Reply:
@@ -261,6 +263,7 @@ variants! { replies of Reply:
     Reply::Members(members::Reply::TimeConfirmed(_)) => "members::TimeConfirmed",
     Reply::Orders(orders::Reply::Changed(_)) => "orders::Changed",
     Reply::Https(https::Reply::Recorded) => "https::Recorded",
+    Reply::CreatorMessages(creator_messages::Reply::Message(_)) => "creator_messages::Message",
 }
 
 variants! { rejections of Rejection:
@@ -509,6 +512,13 @@ variants! { rejections of Rejection:
     Rejection::Orders(orders::Rejection::BadMetadata) => "orders::BadMetadata",
     Rejection::Orders(orders::Rejection::BuyerDeleted) => "orders::BuyerDeleted",
     Rejection::Drops(drops::Rejection::ItemChange { .. }) => "drops::ItemChange",
+    Rejection::CreatorMessages(creator_messages::Rejection::BadField) => "creator_messages::BadField",
+    Rejection::CreatorMessages(creator_messages::Rejection::NotFound) => "creator_messages::NotFound",
+    Rejection::CreatorMessages(creator_messages::Rejection::DropNotFound) => "creator_messages::DropNotFound",
+    Rejection::CreatorMessages(creator_messages::Rejection::NotVerified) => "creator_messages::NotVerified",
+    Rejection::CreatorMessages(creator_messages::Rejection::TooManyToFollowers { .. }) => "creator_messages::TooManyToFollowers",
+    Rejection::CreatorMessages(creator_messages::Rejection::TooManyToBuyers { .. }) => "creator_messages::TooManyToBuyers",
+    Rejection::CreatorMessages(creator_messages::Rejection::TooMany { .. }) => "creator_messages::TooMany",
 }
 
 variants! { events of Event:
@@ -571,6 +581,9 @@ variants! { events of Event:
     Event::Payments(payments::Event::PaidOut { .. }) => "payments::PaidOut",
     Event::Orders(orders::Event::Changed(_)) => "orders::Changed",
     Event::Notifications(notifications::Event::ForBuyer { .. }) => "notifications::ForBuyer",
+    Event::Notifications(notifications::Event::MessageToFollowers { .. }) => "notifications::MessageToFollowers",
+    Event::Notifications(notifications::Event::MessageToBuyer { .. }) => "notifications::MessageToBuyer",
+    Event::Notifications(notifications::Event::MessageStarted { .. }) => "notifications::MessageStarted",
 }
 
 variants! { roles of Role:
@@ -778,4 +791,5 @@ variants! { notice_kinds of notifications::Kind:
     notifications::Kind::PickupMoved => "pickup moved",
     notifications::Kind::PickupSoon => "pickup soon",
     notifications::Kind::OrderSwapped => "order swapped",
+    notifications::Kind::Message => "message",
 }

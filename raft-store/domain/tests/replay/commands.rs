@@ -8,6 +8,7 @@ mod backups;
 mod carts;
 mod cdn;
 mod connect;
+mod creator_messages;
 mod draws;
 mod drop_defaults;
 mod earnings;
@@ -84,6 +85,7 @@ fn modules() -> Vec<(u32, BoxedStrategy<Command>)> {
         (12, sales::sales_commands()),
         (30, carts::cart_commands()),
         (24, messaging::messaging_commands()),
+        (5, creator_messages::creator_message_commands()),
         (14, pictures::picture_commands()),
         (3, seller_details::seller_details_commands()),
         (3, drop_defaults::drop_defaults_commands()),

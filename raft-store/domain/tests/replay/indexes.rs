@@ -227,6 +227,7 @@ pub fn nothing_is_overdue(view: &MemView, now: Timestamp) -> CheckResult {
         keys::SESSION_EXPIRY,
         keys::NOTIFICATION_EXPIRY,
         keys::MAIL_EXPIRY,
+        keys::MESSAGE_DUE,
         keys::DRAW_DUE,
         keys::ACCOUNT_DUE,
         keys::PICKS_REVIEW,

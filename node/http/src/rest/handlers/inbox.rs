@@ -9,6 +9,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::notifications as api;
 use livedrop_texts::text;
 
+use super::creator_messages::Received;
 use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::consistency;
@@ -27,16 +28,26 @@ pub async fn list(
     State(state): State<AppState>,
     caller: Caller,
     paged: Paged<InboxCursor>,
-) -> Result<ApiResponse<rest::List<api::Notification>>, Problem> {
+) -> Result<ApiResponse<rest::List<api::InboxEntry>>, Problem> {
     let before = paged.request.after.as_ref().map(|InboxCursor(position)| *position);
     let begin = |view: &dyn View| InboxQuery::new(view, caller.account_id(), before, paged.request.limit);
     let mut read = paged.read(&state, begin).await?;
     let notifications::Page { notifications, read_through, next } = finish(&state, &mut read.value).await?;
-    let items = notifications
-        .iter()
-        .filter_map(|(position, notice)| notification_shape(*position, notice, read_through))
-        .collect();
-    Ok(paged.respond_until::<api::Notification>(items, next.map(InboxCursor)).at(read.index))
+    let mut items = Vec::with_capacity(notifications.len());
+    for (position, notice) in &notifications {
+        let message_id = match &notice.event {
+            Event::Notifications(event) => event.message_id(),
+            _ => None,
+        };
+        let Some(id) = message_id else {
+            let notification = notification_shape(*position, notice, read_through);
+            items.extend(notification.map(|notification| api::InboxEntry::new(notification, None)));
+            continue;
+        };
+        let received = read_state(&*state.backend, |view| Received::read(view, id, caller.account_id()))?.value;
+        items.extend(received.map(|received| received.into_entry(*position, notice.at, read_through)));
+    }
+    Ok(paged.respond_until::<api::InboxEntry>(items, next.map(InboxCursor)).at(read.index))
 }
 
 async fn finish(state: &AppState, query: &mut InboxQuery) -> Result<notifications::Page, Problem> {
@@ -160,6 +171,7 @@ pub fn kind_name(kind: Kind) -> &'static str {
         Kind::PickupRemoved => "pickup.removed",
         Kind::PickupMoved => "pickup.moved",
         Kind::PickupSoon => "pickup.soon",
+        Kind::Message => event_schema::MESSAGE_KIND,
     }
 }
 
@@ -246,6 +258,6 @@ mod tests {
         let only_in_inbox = ["seller.", "place.", "pickup.", "draw.lost"];
         let is_public = |name: &&str| !only_in_inbox.iter().any(|start| name.starts_with(start));
         let mut public = KINDS.map(kind_name).into_iter().filter(is_public);
-        assert!(public.all(|name| event_schema::KINDS.contains(&name)));
+        assert!(public.all(|name| event_schema::KINDS.contains(&name) || name == event_schema::MESSAGE_KIND));
     }
 }

@@ -10,6 +10,7 @@ pub mod api_keys;
 pub mod audience;
 pub mod catalog;
 pub mod connect;
+pub mod creator_messages;
 pub mod creators;
 pub mod delivery;
 pub mod doctor;

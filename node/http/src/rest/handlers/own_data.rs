@@ -44,7 +44,7 @@ fn untyped<T>(
 }
 
 /// The parts of the document by their names.
-static PARTS: [(&str, Read); 23] = [
+static PARTS: [(&str, Read); 24] = [
     ("account", |call| untyped(accounts::me(call.state(), call.caller(), HeaderMap::new()))),
     ("sessions", |call| untyped(own_account::sessions(call.state(), call.caller(), HeaderMap::new()))),
     ("api_keys", |call| untyped(api_keys::list(call.state(), call.caller(), HeaderMap::new()))),
@@ -81,6 +81,9 @@ static PARTS: [(&str, Read); 23] = [
         untyped(
             async move { super::earnings::payouts::list_own(call.state(), call.seller(), call.page().await?).await },
         )
+    }),
+    ("messages", |call| {
+        untyped(async move { super::creator_messages::list(call.state(), call.seller(), call.page().await?).await })
     }),
     ("seller_application", |call| untyped(super::sellers::own(call.state(), call.caller(), HeaderMap::new()))),
     ("takedowns", |call| {

@@ -63,7 +63,7 @@ pub fn register(routes: &mut Registry) {
         .add::<op::StopSharingEmail, _>(audience::email_shares::stop)
         .needs(Feature::SharedEmails)
         .rejects_if(&NOT_FOUND, "the id is invalid.");
-    routes.add::<op::ListNotifications, _>(inbox::list).scope(Right::Read);
+    routes.add::<op::ListInbox, _>(inbox::list).scope(Right::Read);
     routes.add::<op::MarkNotificationsRead, _>(inbox::mark_read).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ReadNotificationPreferences, _>(inbox::preferences);
     routes

@@ -5,7 +5,7 @@ use livedrop_domain::accounts::Right;
 use livedrop_proto::rest::operations as op;
 
 use crate::rest::error_codes::*;
-use crate::rest::handlers::{email_status, invitations, messaging, seller_alerts};
+use crate::rest::handlers::{creator_messages, email_status, invitations, messaging, seller_alerts};
 use crate::rest::openapi::Header;
 use crate::rest::routes::{BodyLimit, Registry, Wait};
 
@@ -67,6 +67,25 @@ pub fn register(routes: &mut Registry) {
     routes.add::<op::RemovePushSubscriptions, _>(messaging::remove_devices).needs(Feature::Push);
     routes.add::<op::TestPushSubscriptions, _>(messaging::test_devices).needs(Feature::Push);
     routes.add::<op::ReadDropAlerts, _>(messaging::alerts).scope(Right::Read).cors_any_origin().rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::SendMessage, _>(creator_messages::send)
+        .scope(Right::Sell)
+        .needs(Feature::CreatorMessages)
+        .rejects(&[&INVALID_REQUEST, &SELLER_NOT_APPROVED, &TAKEN_DOWN, &TOO_MANY_MESSAGES])
+        .rejects_if(&EMAIL_NOT_VERIFIED, "a test needs a confirmed address.")
+        .rejects_if(&WRONG_STATUS, "a test needs a shop that sends email.");
+    routes.add::<op::ListMessages, _>(creator_messages::list).scope(Right::Read);
+    routes.add::<op::ReadMessage, _>(creator_messages::read).scope(Right::Read).rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::StopMessage, _>(creator_messages::stop)
+        .scope(Right::Sell)
+        .needs(Feature::CreatorMessages)
+        .rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::ReadMessageReach, _>(creator_messages::reach)
+        .scope(Right::Read)
+        .needs(Feature::CreatorMessages)
+        .rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ReadOutbox, _>(messaging::outbox).rejects_if(&NOT_FOUND, "this is not a demo.");
     routes.add::<op::CountInvitations, _>(invitations::counts).scope(Right::Read).needs(Feature::Invitations);
     routes.add::<op::ReadInvitationDelivery, _>(invitations::delivery).scope(Right::Read);

@@ -1,0 +1,86 @@
+### Was Creators ihren Followern oder Käufern schreiben.
+
+## E-Mails
+
+message-mail-to-followers = { $creator } schreibt an alle Follower:
+message-mail-to-buyers = { $creator } schreibt zu deiner Bestellung:
+message-mail-reason-open-order = Du erhältst diese E-Mail, weil du auf eine Bestellung von { $creator } wartest.
+message-mail-reason-buyer = Du erhältst diese E-Mail, weil du bei { $creator } bestellt hast.
+message-mail-reason-test = Das ist ein Test. Nur du hast ihn erhalten.
+message-mail-subject-test = [Probe] { $subject }
+message-mail-subject-unsigned = Eine Nachricht von einem Verkäufer
+
+## Ablehnungen
+
+problem-too_many_messages = Zu viele Nachrichten
+message-not-found = Diese Nachricht gibt es nicht.
+message-field-drop = muss einer deiner Drops sein
+message-field-place = braucht eine Abholzeit
+message-field-control = darf außer Zeilenumbrüchen keine Steuerzeichen enthalten
+message-test-needs-address = Bestätige zuerst deine E-Mail-Adresse, damit wir dir einen Test schicken können.
+message-limit-followers = Du kannst deinen Followern in sieben Tagen { $most }-mal schreiben. Diese Nachricht wurde nicht gesendet.
+message-limit-buyers = Du kannst denselben Käufern in 24 Stunden { $most }-mal schreiben. Diese Nachricht wurde nicht gesendet.
+message-limit-all = Du kannst in 24 Stunden { $most } Nachrichten schreiben, Tests und gestoppte eingerechnet. Diese wurde nicht gesendet.
+
+## Neues
+
+inbox-message = Nachricht von { $creator }
+
+## Das Studio
+
+message-write-followers = An Follower schreiben
+message-write-buyers = An Käufer schreiben
+message-to-followers = An deine Follower
+message-to-drop = An die Käufer von { $product }
+message-to-pickup = An Käufer mit dieser Abholzeit: { $time }
+message-people =
+    { $count ->
+        [one] { $count } Person
+       *[other] { $count } Personen
+    }
+message-people-at-least = mindestens { $count } Personen
+message-no-followers = Du hast noch keine Follower, denen du schreiben könntest
+message-no-buyers = Hier gibt es keine Käufer, denen du schreiben könntest
+message-no-buyers-note = Eine Nachricht erreicht alle mit einer bezahlten Bestellung.
+message-how-followers = Sie finden sie hier unter „Neues“. Wer nicht abbestellt hat, bekommt auch eine E-Mail.
+message-how-buyers = Jeder Käufer bekommt eine E-Mail, auch Gäste. Wer abbestellt hat, bekommt sie nur, wenn die Bestellung noch aussteht.
+message-how-without-email = Sie finden sie hier unter „Neues“. Dieser Shop verschickt keine E-Mails.
+message-replies = Antworten gehen an { $email }. Alle, die die E-Mail bekommen, sehen also diese Adresse.
+message-no-replies = Damit dich Antworten erreichen, trage in deinen Verkäuferangaben eine E-Mail-Adresse ein.
+message-left-followers =
+    { $count ->
+        [one] Du kannst ihnen vorerst noch eine Nachricht schicken. Erlaubt sind zwei in sieben Tagen.
+       *[other] Du kannst ihnen in sieben Tagen { $count } Nachrichten schicken.
+    }
+message-next-at = Du hast die Höchstzahl an Nachrichten erreicht. Du kannst ihnen wieder schreiben: { $time }
+message-subject = Betreff
+message-text = Deine Nachricht
+message-text-hint = Reiner Text. Die Anrede mit dem jeweiligen Namen ergänzen wir.
+message-preview = Vorschau
+message-test = Test an mich senden
+message-tested = Ein Test ist unterwegs an { $email }. Sonst bekommt ihn niemand.
+message-send = An { $people } senden
+message-delay = Nach dem Senden hast du zwei Minuten Zeit, sie zu stoppen, bevor jemand sie bekommt.
+message-list = Deine Nachrichten
+message-status-waiting = Geht gleich raus
+message-status-sending = Wird gesendet
+message-status-sent = Gesendet
+message-status-stopped = Gestoppt
+message-waiting = Sie geht in { $time } raus. Stoppst du sie vorher, bekommt sie niemand.
+message-stopped-in-time = Niemand hat sie bekommen.
+message-withdrawn = Sie wurde hier aus „Neues“ entfernt. Schon verschickte E-Mails und Benachrichtigungen lassen sich nicht zurückholen.
+message-taken-down = Sie wurde gestoppt, weil deine Seite oder der Drop gesperrt wurde.
+message-restored = Der Shop wurde aus einer Sicherung wiederhergestellt. Wir wissen daher nicht, wer sie bekommen hat. Es gehen keine weiteren E-Mails raus.
+message-outdated = Der Shop konnte sie nicht binnen drei Tagen an alle schicken. Der Rest wurde nicht mehr gesendet.
+message-emails =
+    { $count ->
+        [one] { $count } E-Mail gesendet
+       *[other] { $count } E-Mails gesendet
+    }
+message-emails-failed = { $count } nicht zustellbar
+message-emails-unknown = { $count } unbestätigt
+message-show-text = Text anzeigen
+message-stop = Stoppen
+message-remove = Aus „Neues“ entfernen
+message-no-recall = Schon verschickte E-Mails und Benachrichtigungen lassen sich nicht zurückholen.
+message-edit = Kopie bearbeiten

@@ -1,0 +1,86 @@
+### Lo que los creadores escriben a sus seguidores o compradores.
+
+## Correos
+
+message-mail-to-followers = { $creator } escribe a sus seguidores:
+message-mail-to-buyers = { $creator } te escribe sobre tu pedido:
+message-mail-reason-open-order = Recibes este correo porque esperas un pedido de { $creator }.
+message-mail-reason-buyer = Recibes este correo porque has hecho un pedido a { $creator }.
+message-mail-reason-test = Esto es una prueba. Solo la has recibido tú.
+message-mail-subject-test = [Prueba] { $subject }
+message-mail-subject-unsigned = Un mensaje de un vendedor
+
+## Rechazos
+
+problem-too_many_messages = Demasiados mensajes
+message-not-found = Ese mensaje no existe.
+message-field-drop = debe ser uno de tus drops
+message-field-place = necesita una hora de recogida
+message-field-control = no debe contener más caracteres de control que saltos de línea
+message-test-needs-address = Confirma primero tu dirección de correo para que podamos enviarte una prueba.
+message-limit-followers = Puedes escribir a tus seguidores { $most } veces en siete días. Este mensaje no se ha enviado.
+message-limit-buyers = Puedes escribir a los mismos compradores { $most } veces en 24 horas. Este mensaje no se ha enviado.
+message-limit-all = Puedes escribir { $most } mensajes en 24 horas, contando las pruebas y los detenidos. Este no se ha enviado.
+
+## Los avisos
+
+inbox-message = Mensaje de { $creator }
+
+## El estudio
+
+message-write-followers = Escribir a los seguidores
+message-write-buyers = Escribir a los compradores
+message-to-followers = A tus seguidores
+message-to-drop = A los compradores de { $product }
+message-to-pickup = A los compradores con esta hora de recogida: { $time }
+message-people =
+    { $count ->
+        [one] { $count } persona
+       *[other] { $count } personas
+    }
+message-people-at-least = al menos { $count } personas
+message-no-followers = Aún no tienes seguidores a los que escribir
+message-no-buyers = Aquí no hay compradores a los que escribir
+message-no-buyers-note = Un mensaje llega a quienes tienen un pedido pagado.
+message-how-followers = Lo verán aquí en sus avisos. También reciben un correo, salvo que se hayan dado de baja.
+message-how-buyers = Cada comprador recibe un correo, también los invitados. Quien se haya dado de baja solo lo recibe si aún espera su pedido.
+message-how-without-email = Lo verán aquí en sus avisos. Esta tienda no envía correos.
+message-replies = Las respuestas llegan a { $email }, así que todos los que reciban el correo verán esa dirección.
+message-no-replies = Para recibir respuestas, añade una dirección de correo a tus datos de vendedor.
+message-left-followers =
+    { $count ->
+        [one] Por ahora puedes enviarles un mensaje más. El límite es de dos en siete días.
+       *[other] Puedes enviarles { $count } mensajes en siete días.
+    }
+message-next-at = Has alcanzado el límite de mensajes. Podrás volver a escribirles: { $time }
+message-subject = Asunto
+message-text = Tu mensaje
+message-text-hint = Solo texto. Añadimos un saludo con el nombre de cada persona.
+message-preview = Vista previa
+message-test = Enviarme una prueba
+message-tested = Hay una prueba en camino a { $email }. Nadie más la recibe.
+message-send = Enviar a { $people }
+message-delay = Tras enviarlo, tienes dos minutos para detenerlo antes de que nadie lo reciba.
+message-list = Tus mensajes
+message-status-waiting = A punto de salir
+message-status-sending = Enviándose
+message-status-sent = Enviado
+message-status-stopped = Detenido
+message-waiting = Sale en { $time }. Si lo detienes antes, nadie lo recibe.
+message-stopped-in-time = Nadie lo ha recibido.
+message-withdrawn = Se ha quitado de los avisos. Los correos y las notificaciones que ya habían salido no se pueden recuperar.
+message-taken-down = Se ha detenido porque se retiró tu página o el drop.
+message-restored = La tienda se restauró desde una copia de seguridad, así que no sabemos quién lo recibió. No saldrán más correos.
+message-outdated = La tienda no pudo enviarlo a todos en tres días, así que el resto no se envió.
+message-emails =
+    { $count ->
+        [one] { $count } correo enviado
+       *[other] { $count } correos enviados
+    }
+message-emails-failed = { $count } sin poder enviarse
+message-emails-unknown = { $count } sin confirmar
+message-show-text = Ver el texto
+message-stop = Detenerlo
+message-remove = Quitarlo de los avisos
+message-no-recall = Los correos y las notificaciones que ya han salido no se pueden recuperar.
+message-edit = Editar una copia

@@ -1,0 +1,104 @@
+//! Who gets a message.
+
+use super::{Audience, Message, Recipient, table};
+use crate::drops::{self, Drop, Phase};
+use crate::orders::{self, Order, Status};
+use crate::payments::Rehearsals;
+use crate::sales::{self, Filter, Position, Scope};
+use crate::view::ScanOrder;
+use crate::{AccountId, FatalError, OrderId, Timestamp, View, accounts, follows};
+
+/// The buyers of some orders of an audience.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct BuyersPage {
+    /// A buyer is listed for each of their orders.
+    pub buyers: Vec<(AccountId, Recipient)>,
+    /// The number of orders that were looked at.
+    pub orders: usize,
+    /// The position to continue from, if there may be more.
+    pub next: Option<Position>,
+}
+
+/// Looks at `limit` paid orders of an audience of buyers, newest first, before `before`.
+pub fn buyers(
+    view: &dyn View,
+    creator: AccountId,
+    audience: &Audience,
+    before: Option<Position>,
+    limit: usize,
+) -> Result<BuyersPage, FatalError> {
+    let scope = audience.drop_id.map_or(Scope::Creator(creator), Scope::Drop);
+    let start_of = |at: Timestamp| (at, OrderId::from_u128(0));
+    let positions = match audience.pickup_at {
+        Some(at) => {
+            let end = before.unwrap_or(start_of(at.after_ms(1)));
+            sales::pickups(view, scope, start_of(at)..end, ScanOrder::Backward, limit)?
+        }
+        None => {
+            let end = before.unwrap_or(start_of(Timestamp(u64::MAX)));
+            sales::list(view, scope, Filter::All, start_of(Timestamp(0))..end, limit)?
+        }
+    };
+    let rehearsals = Rehearsals::read(view)?;
+    let mut buyers = Vec::new();
+    // Most orders are of the same drop as the one before them, and a drop can be large.
+    let mut drop: Option<Drop> = None;
+    let mut is_drop_included = false;
+    for (_, id) in &positions {
+        let Some(order) = orders::get(view, *id)? else { continue };
+        if drop.as_ref().is_none_or(|drop| drop.id != order.drop_id) {
+            drop = drops::get(view, order.drop_id)?;
+            is_drop_included = drop.as_ref().map_or(Ok(false), |drop| includes(view, audience, drop))?;
+        }
+        // A cancellation refunds all orders, and their buyers may be owed an explanation.
+        let is_cancelled = drop.as_ref().is_some_and(|drop| drop.phase == Phase::Cancelled);
+        let is_buyer = order.status == Status::Confirmed || is_cancelled;
+        if is_drop_included && is_buyer && !rehearsals.has_order(view, order.id)? {
+            buyers.extend(as_recipient(view, &order)?.map(|recipient| (order.buyer_id, recipient)));
+        }
+    }
+    let next = positions.last().copied().filter(|_| positions.len() == limit);
+    Ok(BuyersPage { buyers, orders: positions.len(), next })
+}
+
+fn includes(view: &dyn View, audience: &Audience, drop: &Drop) -> Result<bool, FatalError> {
+    let is_at = |place: &String| drop.pickup().is_some_and(|pickup| pickup.place == *place);
+    Ok(audience.place.as_ref().is_none_or(is_at) && !drops::is_taken_down(view, drop)?)
+}
+
+/// `None` if the buyer's account is disabled or closed.
+fn as_recipient(view: &dyn View, order: &Order) -> Result<Option<Recipient>, FatalError> {
+    let buyer = accounts::get(view, order.buyer_id)?.filter(|buyer| buyer.disabled_at.is_none());
+    let Some(buyer) = buyer else { return Ok(None) };
+    // Anybody can place a free order with a stranger's address, who must be able to unsubscribe.
+    let is_genuine = order.amount().amount > 0 || buyer.email_verified_at.is_some();
+    let awaits_goods = is_genuine && (order.awaits_parcel() || sales::is_expected_for_pickup(view, order)?);
+    Ok(Some(Recipient { order_id: Some(order.id), awaits_goods }))
+}
+
+/// Why an account gets a message that has started; `None` if it does not.
+pub fn recipient(view: &dyn View, message: &Message, account: AccountId) -> Result<Option<Recipient>, FatalError> {
+    if message.is_test {
+        return Ok((account == message.creator_id).then(Recipient::default));
+    }
+    if message.audience.is_followers() {
+        return Ok(follows::edge(view, account, message.creator_id)?.map(|_| Recipient::default()));
+    }
+    table::buyer(view, message.id, account)
+}
+
+/// At most `limit` recipients of a message that has started, after `after`, in the order of [`follows::position`].
+pub fn recipients(
+    view: &dyn View,
+    message: &Message,
+    after: Option<AccountId>,
+    limit: usize,
+) -> Result<Vec<AccountId>, FatalError> {
+    if message.is_test {
+        return Ok(after.is_none().then_some(message.creator_id).into_iter().collect());
+    }
+    if message.audience.is_followers() {
+        return follows::followers(view, message.creator_id, after, limit);
+    }
+    table::collected_buyers(view, message.id, after, limit)
+}

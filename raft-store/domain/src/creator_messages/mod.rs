@@ -1,0 +1,39 @@
+//! What creators write to their followers, or to the buyers of a drop or a pickup time. Since state version 6.
+//!
+//! ```text
+//!  send ──► waiting ──tick──► collecting ──ticks──► started ──90 days──► deleted
+//!              └──────────────────┴────────────────────┴──► withdrawn, taken down, restored, outdated
+//! ```
+//!
+//! A message waits, so that a mistake can be stopped before anybody has it. Followers then get it with one event,
+//! whatever their number. Buyers are collected from the paid orders first, each with a row, so that several orders give
+//! one message. Emails and pushes are a broadcast, which the leader creates when the message has started.
+
+mod audience;
+mod deliver;
+mod limits;
+mod messages;
+mod send;
+mod table;
+#[cfg(test)]
+mod tests;
+mod types;
+
+pub use audience::{BuyersPage, buyers, recipient, recipients};
+pub(crate) use deliver::{continue_first, forget, rewind, stop_if_obstructed};
+pub use deliver::{is_readable, obstacle};
+pub use limits::{Allowance, PER_AUDIENCE_AND_DAY, PER_DAY, TO_FOLLOWERS_PER_WEEK, allowance};
+pub use messages::{Command, Rejection, Reply, SendMessage, StopMessage};
+pub use table::{content, get, of_creator};
+pub(crate) use table::{expected_index_keys, first_due};
+pub use types::{Audience, Content, DELAY_MAX_MS, Message, Recipient, SENDING_MS, SUBJECT_MAX, Status, TEXT_MAX};
+
+use crate::transaction::Tx;
+use crate::{ApplyError, Entry};
+
+pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
+    match command {
+        Command::Send(command) => send::send(tx, entry, command),
+        Command::Stop(command) => send::stop(tx, &command),
+    }
+}

@@ -1,0 +1,133 @@
+//! Stored rows and their limits.
+
+use minicbor::{Decode, Encode};
+
+use crate::{AccountId, DAY_MS, DropId, HOUR_MS, MessageId, OrderId, Timestamp, sales};
+
+/// The longest subject, in characters.
+pub const SUBJECT_MAX: usize = 100;
+/// The longest text, in characters.
+pub const TEXT_MAX: usize = 5_000;
+/// The longest wait before a message starts.
+pub const DELAY_MAX_MS: u64 = HOUR_MS;
+/// Emails that the relay has not taken within this time are not sent any more.
+pub const SENDING_MS: u64 = 3 * DAY_MS;
+/// A message is kept as long as the inbox keeps its notification.
+const RETENTION_MS: u64 = 90 * DAY_MS;
+
+/// Whom a message is for: the buyers whose orders match all fields, or without any field the creator's followers.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+pub struct Audience {
+    /// A drop, with its early access.
+    #[n(0)]
+    pub drop_id: Option<DropId>,
+    /// The start of a pickup slot.
+    #[n(1)]
+    pub pickup_at: Option<Timestamp>,
+    /// The place of that pickup.
+    #[n(2)]
+    pub place: Option<String>,
+}
+
+impl Audience {
+    pub fn is_followers(&self) -> bool {
+        self.drop_id.is_none() && self.pickup_at.is_none()
+    }
+}
+
+/// What the creator wrote. It has its own row, because workers read the [`Message`] far more often.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+pub struct Content {
+    #[n(0)]
+    pub subject: String,
+    #[n(1)]
+    pub text: String,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[cbor(index_only)]
+pub enum Status {
+    #[n(0)]
+    Waiting,
+    /// Ticks go through the orders of its buyers.
+    #[n(1)]
+    Collecting,
+    /// It is in the inboxes. Its broadcast tells how far emails and pushes have come.
+    #[n(2)]
+    Started,
+    /// The creator has stopped it.
+    #[n(3)]
+    Withdrawn,
+    /// Its creator or its drop was hidden before it had reached everybody.
+    #[n(4)]
+    TakenDown,
+    /// The shop was restored from a backup, and the former cluster may have sent the rest.
+    #[n(5)]
+    Restored,
+    /// It had not reached everybody after [`SENDING_MS`].
+    #[n(6)]
+    Outdated,
+}
+
+impl Status {
+    pub fn is_stopped(self) -> bool {
+        !matches!(self, Status::Waiting | Status::Collecting | Status::Started)
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Message {
+    #[n(0)]
+    pub id: MessageId,
+    #[n(1)]
+    pub creator_id: AccountId,
+    #[n(2)]
+    pub audience: Audience,
+    /// A test goes only to its creator, and looks as it would to the audience.
+    #[n(3)]
+    pub is_test: bool,
+    #[n(4)]
+    pub status: Status,
+    #[n(5)]
+    pub created_at: Timestamp,
+    #[n(6)]
+    pub starts_at: Timestamp,
+    /// When a tick next works on it: to start it, to collect more buyers, or to delete it.
+    #[n(7)]
+    pub due_at: Timestamp,
+    /// Whether anybody may have got it.
+    #[n(8)]
+    pub has_started: bool,
+    /// The followers at its start, or the buyers that were collected.
+    #[n(9)]
+    pub recipients: u64,
+    /// The last order that was looked at while collecting.
+    #[n(10)]
+    pub collected_through: Option<sales::Position>,
+    /// The log index at which the cluster had last been restored when the message was written.
+    #[n(11)]
+    pub last_restore: Option<u64>,
+}
+
+impl Message {
+    /// Whether it is in the inbox of all followers.
+    pub fn is_for_followers(&self) -> bool {
+        self.audience.is_followers() && !self.is_test
+    }
+
+    pub(super) fn expires_at(&self) -> Timestamp {
+        self.starts_at.after_ms(RETENTION_MS)
+    }
+}
+
+/// Why an account gets a message. It is stored for buyers.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
+pub struct Recipient {
+    /// One of the buyer's orders.
+    #[n(0)]
+    pub order_id: Option<OrderId>,
+    /// Whether the buyer still waits for goods. The message is then about their order, and no news that they can
+    /// unsubscribe from.
+    #[n(1)]
+    pub awaits_goods: bool,
+}

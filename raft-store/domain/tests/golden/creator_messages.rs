@@ -1,0 +1,78 @@
+//! One value of each type of the `creator_messages` module.
+
+use livedrop_domain::creator_messages::{
+    Audience, Content, Message, Recipient, Rejection, Reply, SendMessage, Status, StopMessage,
+};
+use livedrop_domain::{self as domain, MessageId, codec, notifications};
+
+use crate::golden::file::{check, check_bytes};
+use crate::golden::values::{BUYER, CREATOR, DROP, NOW, ORDER};
+
+const MESSAGE: MessageId = MessageId::from_u128(0x0ca1);
+
+pub fn commands() -> Vec<domain::Command> {
+    let send = SendMessage {
+        message_id: MESSAGE,
+        creator_id: CREATOR,
+        audience: audience(),
+        content: content(),
+        is_test: false,
+        delay_ms: 120_000,
+    };
+    vec![send.into(), StopMessage { message_id: MESSAGE, creator_id: CREATOR }.into()]
+}
+
+pub fn replies() -> Vec<domain::Reply> {
+    vec![Reply::Message(Box::new(message())).into()]
+}
+
+pub fn rejections() -> Vec<domain::Rejection> {
+    use Rejection::*;
+    let limits = [TooManyToFollowers { next_at: NOW }, TooManyToBuyers { next_at: NOW }, TooMany { next_at: NOW }];
+    [BadField, NotFound, DropNotFound, NotVerified].into_iter().chain(limits).map(domain::Rejection::from).collect()
+}
+
+pub fn events() -> Vec<domain::Event> {
+    vec![
+        notifications::Event::MessageToFollowers { message_id: MESSAGE, creator_id: CREATOR }.into(),
+        notifications::Event::MessageToBuyer { message_id: MESSAGE, creator_id: CREATOR, account_id: BUYER }.into(),
+        notifications::Event::MessageStarted { message_id: MESSAGE, creator_id: CREATOR }.into(),
+    ]
+}
+
+fn audience() -> Audience {
+    Audience { drop_id: Some(DROP), pickup_at: Some(NOW), place: Some("Market".into()) }
+}
+
+fn content() -> Content {
+    Content { subject: "Back door".into(), text: "Please come to the back door.".into() }
+}
+
+/// With all optional fields.
+fn message() -> Message {
+    Message {
+        id: MESSAGE,
+        creator_id: CREATOR,
+        audience: audience(),
+        is_test: false,
+        status: Status::Collecting,
+        created_at: NOW,
+        starts_at: NOW.after_ms(120_000),
+        due_at: NOW.after_ms(120_050),
+        has_started: true,
+        recipients: 250,
+        collected_through: Some((NOW, ORDER)),
+        last_restore: Some(1_000),
+    }
+}
+
+#[test]
+fn messages_of_creators_keep_their_bytes() {
+    use Status::*;
+    let statuses = [Waiting, Collecting, Started, Withdrawn, TakenDown, Restored, Outdated];
+    let statuses = statuses.iter().map(|status| (format!("{status:?}"), codec::encode(status)));
+    check_bytes("creator-message-statuses.txt", statuses.collect());
+    check("creator-messages.txt", vec![("message", message())]);
+    check("creator-message-contents.txt", vec![("content", content())]);
+    check("creator-message-recipients.txt", vec![("buyer", Recipient { order_id: Some(ORDER), awaits_goods: true })]);
+}

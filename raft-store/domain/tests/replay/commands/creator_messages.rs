@@ -1,0 +1,28 @@
+//! Random messages of creators.
+
+use livedrop_domain::creator_messages::{Audience, Content, SendMessage, StopMessage};
+use livedrop_domain::{Command, MessageId, Timestamp};
+use proptest::option;
+use proptest::prelude::*;
+use proptest::sample::select;
+
+use super::{creator, drop_id};
+
+pub fn creator_message_commands() -> BoxedStrategy<Command> {
+    let pickup_at = option::weighted(0.1, Just(Timestamp(1)));
+    let audience = (option::of(drop_id()), pickup_at);
+    let subject = select(vec!["Firing", "Glazing", "Opening", "Packing", ""]);
+    let send = (message_id(), creator(), audience, subject, prop::bool::weighted(0.1), select(vec![0, 0, 5_000_u64]));
+    let send = send.prop_map(|(message_id, creator_id, (drop_id, pickup_at), subject, is_test, delay_ms)| {
+        let audience = Audience { drop_id, pickup_at, place: None };
+        let content = Content { subject: subject.to_owned(), text: "Soon.".to_owned() };
+        Command::from(SendMessage { message_id, creator_id, audience, content, is_test, delay_ms })
+    });
+    let stop = (message_id(), creator())
+        .prop_map(|(message_id, creator_id)| Command::from(StopMessage { message_id, creator_id }));
+    prop_oneof![3 => send, 1 => stop].boxed()
+}
+
+fn message_id() -> impl Strategy<Value = MessageId> {
+    (1..9_u128).prop_map(MessageId::from_u128)
+}
