@@ -24,6 +24,7 @@ mod administration;
 mod audience;
 mod client;
 mod connect;
+mod creator_messages;
 #[doc(hidden)]
 pub mod ctl;
 mod delivery;

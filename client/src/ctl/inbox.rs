@@ -2,7 +2,7 @@
 
 use clap::{Args, Subcommand};
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::notifications::Notification;
+use livedrop_proto::rest::notifications::InboxEntry;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -39,9 +39,13 @@ pub async fn run(context: &Context, args: InboxArgs) -> Result<Exit, CommandErro
 async fn list(context: &Context, page: PageFlags) -> Result<(), CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
     let what = "the inbox cannot be listed";
-    let list = context.signed_in(what, async |client| client.notifications(&page).await).await?;
-    let row = |one: &Notification| {
-        let about = one.order_id.as_ref().unwrap_or(&one.drop_id).clone();
+    let list = context.signed_in(what, async |client| client.inbox(&page).await).await?;
+    let row = |entry: &InboxEntry| {
+        let one = &entry.notification;
+        let about = match &entry.message {
+            Some(message) => format!("{}: {}", message.creator, message.subject),
+            None => one.order_id.as_ref().unwrap_or(&one.drop_id).clone(),
+        };
         let read = if one.read { "" } else { "new" }.to_owned();
         vec![one.id.clone(), one.created_at.clone(), one.kind.clone(), about, read]
     };

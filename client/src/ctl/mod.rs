@@ -40,6 +40,7 @@ mod local_node;
 mod login;
 mod mail;
 mod member;
+mod message;
 mod money;
 mod options;
 mod order;
@@ -149,6 +150,7 @@ async fn run(mut cli: Cli, has_endpoints: bool) -> Result<Exit, CommandError> {
         Command::Events(args) => events::run(&context, args).await,
         Command::Waitlist(command) => waitlist::run(&context, command).await,
         Command::Follow(command) => follow::run(&context, command).await,
+        Command::Message(command) => message::run(&context, command).await,
         Command::Inbox(args) => inbox::run(&context, args).await,
         Command::Report(command) => report::run(&context, command).await,
         Command::Seller(command) => seller::run(&context, command).await,

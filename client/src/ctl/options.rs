@@ -7,7 +7,7 @@ use clap::{Args, Parser, Subcommand, ValueEnum};
 
 use super::{
     account, api_key, audit, backup, bench, buy, cert, clock, connect, drain, draw, drop, earnings, events, follow,
-    handle, hash, inbox, key, login, mail, member, order, payments, product, push, report, search, seller,
+    handle, hash, inbox, key, login, mail, member, message, order, payments, product, push, report, search, seller,
     seller_details, snapshot, takedown, trace, waitlist,
 };
 use crate::Endpoints;
@@ -169,6 +169,9 @@ pub enum Command {
     /// Follow creators and list followers
     #[command(subcommand)]
     Follow(follow::Command),
+    /// Write to your followers, or to the buyers of a drop or a pickup time
+    #[command(subcommand)]
+    Message(message::Command),
     /// List your notifications, newest first
     Inbox(inbox::InboxArgs),
     /// Read and decide abuse reports (operators)

@@ -20,6 +20,9 @@ pub trait Engine: Send + Sync + 'static {
     /// Whether drops can have a description and a cover, which need state version 6.
     fn has_drop_presentation(&self) -> bool;
 
+    /// Whether creators can write to followers and buyers, which needs state version 6.
+    fn has_creator_messages(&self) -> bool;
+
     /// Whether followers can share their email address with a creator, which needs state version 6.
     fn has_shared_emails(&self) -> bool;
 

@@ -254,6 +254,8 @@ fn routes() -> Router<Pages> {
         .route("/studio/customers", get(studio::customers::show))
         .route("/studio/customers/export", get(studio::customers::export))
         .route("/studio/followers/invite", get(studio::invite::show))
+        .route("/studio/messages", get(studio::messages::show).post(studio::messages::submit))
+        .route("/studio/messages/stop", post(studio::messages::stop))
         .route("/studio/notifications", get(studio::notifications::show).post(studio::notifications::save))
         .route("/studio/webhooks", get(studio::webhooks::show).post(studio::webhooks::create))
         .route("/studio/webhooks/{id}", get(studio::webhooks::show_endpoint))

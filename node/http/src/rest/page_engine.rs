@@ -157,6 +157,10 @@ impl Engine for PageEngine {
         jiff::Timestamp::from_millisecond(self.state.now().0 as i64).unwrap_or_default()
     }
 
+    fn has_creator_messages(&self) -> bool {
+        self.state.is_active(livedrop_domain::Feature::CreatorMessages)
+    }
+
     fn has_shared_emails(&self) -> bool {
         self.state.is_active(livedrop_domain::Feature::SharedEmails)
     }

@@ -3,7 +3,8 @@
 use askama::Template;
 use axum::extract::Query;
 use futures_util::future::join_all;
-use livedrop_proto::rest::notifications::{MarkRead, Notification};
+use livedrop_proto::rest::creator_messages::ReceivedMessage;
+use livedrop_proto::rest::notifications::{InboxEntry, MarkRead};
 use livedrop_proto::rest::operations as op;
 use livedrop_texts::Text;
 use serde::Deserialize;
@@ -35,6 +36,8 @@ struct NotificationView {
     text: String,
     /// What the creator says about it, or the items of an offer.
     detail: Option<String>,
+    /// What a creator has written. It is shown in place of the product and the text.
+    message: Option<ReceivedMessage>,
     address: String,
     ago: String,
     read: bool,
@@ -42,13 +45,16 @@ struct NotificationView {
 
 pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
     context.require_account()?;
-    let list = |page| op::ListNotifications::new().with_query(page);
+    let list = |page| op::ListInbox::new().with_query(page);
     let ListPage { items, more } = from.fetch(&context, list, 50, "/inbox").await?;
-    let products = ProductLookup::for_drops(&context, items.iter().map(|notice| notice.drop_id.as_str())).await;
-    let order_ids: Vec<&str> = items.iter().filter_map(|notice| notice.order_id.as_deref()).collect();
+    let about_drops = || items.iter().filter(|entry| entry.message.is_none()).map(|entry| &entry.notification);
+    let drop_ids: Vec<&str> = about_drops().map(|notice| notice.drop_id.as_str()).collect();
+    let order_ids: Vec<&str> = about_drops().filter_map(|notice| notice.order_id.as_deref()).collect();
+    let products = ProductLookup::for_drops(&context, drop_ids.into_iter()).await;
     let names = NameLookup::load(&context, &order_ids).await?;
-    let draw_results = join_all(items.iter().map(|notification| draw_result::inbox_text(&context, notification))).await;
-    let view = |(notification, draw_result): (&Notification, Option<Text>)| {
+    let draw_results = join_all(items.iter().map(|entry| draw_result::inbox_text(&context, &entry.notification))).await;
+    let view = |(entry, draw_result): (&InboxEntry, Option<Text>)| {
+        let notification = &entry.notification;
         let mut product = products.get(&notification.drop_id);
         if let Some(order_id) = &notification.order_id {
             product.name = names.product(order_id, &product.name);
@@ -65,8 +71,12 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
                 Some(order_id) if notification.kind == "waitlist.offered" => names.several_items(order_id),
                 _ => notification.reason.clone(),
             },
+            message: entry.message.clone(),
             address: match &notification.order_id {
                 Some(order) => format!("/orders/{order}"),
+                None if entry.message.is_some() => {
+                    format!("/creators/{}", notification.creator_id.as_deref().unwrap_or_default())
+                }
                 None if notification.kind == "seller.shipments_due" => {
                     format!("/studio/shipping?drop={}", notification.drop_id)
                 }
@@ -78,7 +88,8 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
         }
     };
     let notices = items.iter().zip(draw_results).map(view).collect();
-    let through = items.first().filter(|newest| !newest.read).map(|newest| newest.id.clone());
+    let newest = items.first().map(|entry| &entry.notification);
+    let through = newest.filter(|newest| !newest.read).map(|newest| newest.id.clone());
     Page::render(&InboxPage { frame: context.frame(), notices, through, more })
 }
 

@@ -142,6 +142,10 @@ impl ApiClient {
         }
     }
 
+    pub fn has_creator_messages(&self) -> bool {
+        self.api.engine.has_creator_messages()
+    }
+
     pub fn has_shared_emails(&self) -> bool {
         self.api.engine.has_shared_emails()
     }

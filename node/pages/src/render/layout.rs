@@ -79,6 +79,10 @@ impl Frame {
         self.api().has_shared_emails()
     }
 
+    pub fn offers_messages(&self) -> bool {
+        self.api().has_creator_messages()
+    }
+
     pub fn account_id(&self) -> &str {
         self.account().map_or("", |account| &account.id)
     }

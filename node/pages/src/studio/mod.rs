@@ -12,6 +12,7 @@ pub mod followers;
 mod home_country;
 pub mod invite;
 mod list_preview;
+pub mod messages;
 pub mod navigation;
 pub mod notifications;
 mod open_drops;

@@ -52,6 +52,10 @@ impl Engine for FaultyEngine {
         self.engine.now()
     }
 
+    fn has_creator_messages(&self) -> bool {
+        self.engine.has_creator_messages()
+    }
+
     fn has_shared_emails(&self) -> bool {
         self.engine.has_shared_emails()
     }

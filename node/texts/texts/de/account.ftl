@@ -41,7 +41,7 @@ settings-confirm = Bestätigungslink senden
 settings-name = Name
 settings-by-mail = Per E-Mail
 settings-on-devices = Per Push-Benachrichtigung
-settings-opening = Ein Drop startet
+settings-opening = Ein Drop startet, oder ein Creator schreibt dir
 settings-reminder = Ein Drop wird angekündigt oder startet bald
 settings-draw = Neuigkeiten zu deinen Verlosungen
 settings-waitlist-offer = Angebote von Wartelisten
@@ -230,7 +230,7 @@ account-old-email-ended = Eine Adresse lässt sich eine Woche lang zurückholen.
 ## /leave
 
 account-leave = E-Mails zu Drops abbestellen?
-account-leave-text = Du bekommst dann keine E-Mails mehr zu Drops. E-Mails zu deinen Bestellungen kommen weiterhin.
+account-leave-text = Du bekommst dann keine E-Mails mehr zu Drops und keine Nachrichten von Creators. E-Mails zu deinen Bestellungen kommen weiterhin.
 account-leave-button = Abbestellen
 account-leave-done = Du bekommst keine Neuigkeiten mehr per Mail. In den Einstellungen kannst du das ändern.
 account-leave-ended = Wähle in den Einstellungen, welche Mails du bekommst.

@@ -33,6 +33,7 @@ message-write-buyers = An Käufer schreiben
 message-to-followers = An deine Follower
 message-to-drop = An die Käufer von { $product }
 message-to-pickup = An Käufer mit dieser Abholzeit: { $time }
+message-to-place = An Käufer mit dieser Abholung: { $place }, { $time }
 message-people =
     { $count ->
         [one] { $count } Person

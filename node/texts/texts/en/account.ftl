@@ -40,7 +40,7 @@ settings-confirm = Send confirmation link
 settings-name = Name
 settings-by-mail = Email notifications
 settings-on-devices = Push notifications
-settings-opening = A drop opens
+settings-opening = A drop opens, or a creator writes to you
 settings-reminder = A drop is announced or opens soon
 settings-draw = Updates on draws you entered
 settings-waitlist-offer = Waitlist offers
@@ -226,7 +226,7 @@ account-old-email-ended = An email address can only be restored within a week.
 ## /leave
 
 account-leave = Unsubscribe from drop emails?
-account-leave-text = You'll stop getting emails about drops. You'll still get emails about your orders.
+account-leave-text = You'll stop getting emails about drops and messages from creators. You'll still get emails about your orders.
 account-leave-button = Unsubscribe
 account-leave-done = You're unsubscribed. You can change this in your settings.
 account-leave-ended = You can choose which emails you get in your settings.

@@ -33,6 +33,7 @@ message-write-buyers = Write to buyers
 message-to-followers = To your followers
 message-to-drop = To the buyers of { $product }
 message-to-pickup = To buyers with this pickup time: { $time }
+message-to-place = To buyers with this pickup: { $place }, { $time }
 message-people =
     { $count ->
         [one] { $count } person

@@ -40,7 +40,7 @@ settings-confirm = Enviar enlace de confirmación
 settings-name = Nombre
 settings-by-mail = Por correo electrónico
 settings-on-devices = Notificaciones push
-settings-opening = Empieza un drop
+settings-opening = Empieza un drop o un creador te escribe
 settings-reminder = Se anuncia un drop o empieza pronto
 settings-draw = Novedades de tus sorteos
 settings-waitlist-offer = Turnos en listas de espera
@@ -226,7 +226,7 @@ account-old-email-ended = Una dirección solo se puede recuperar durante una sem
 ## /leave
 
 account-leave = ¿No quieres más novedades?
-account-leave-text = Ya no recibirás correos sobre drops. Los de tus pedidos seguirán llegando.
+account-leave-text = Ya no recibirás correos sobre drops ni mensajes de creadores. Los correos de tus pedidos seguirán llegando.
 account-leave-button = No recibir más novedades
 account-leave-done = No recibirás más novedades por correo. Puedes cambiarlo en tus ajustes.
 account-leave-ended = Elige en tus ajustes qué correos recibes.

@@ -33,6 +33,7 @@ message-write-buyers = Escribir a los compradores
 message-to-followers = A tus seguidores
 message-to-drop = A los compradores de { $product }
 message-to-pickup = A los compradores con esta hora de recogida: { $time }
+message-to-place = A los compradores con esta recogida: { $place }, { $time }
 message-people =
     { $count ->
         [one] { $count } persona

@@ -40,7 +40,7 @@ settings-confirm = Envoyer le lien de confirmation
 settings-name = Nom
 settings-by-mail = Par e-mail
 settings-on-devices = Notifications push
-settings-opening = Un drop ouvre
+settings-opening = Un drop ouvre, ou un créateur vous écrit
 settings-reminder = Un drop est annoncé ou ouvre bientôt
 settings-draw = Nouvelles de vos tirages au sort
 settings-waitlist-offer = Offres des listes d'attente
@@ -227,7 +227,7 @@ account-old-email-ended = Une adresse ne peut être reprise que pendant une sema
 ## /leave
 
 account-leave = Ne plus recevoir d'actualités ?
-account-leave-text = Vous ne recevrez plus d'e-mails sur les drops, seulement ceux sur vos commandes.
+account-leave-text = Vous ne recevrez plus d'e-mails sur les drops ni de messages des créateurs, seulement les e-mails sur vos commandes.
 account-leave-button = Ne plus en recevoir
 account-leave-done = Vous ne recevrez plus d'actualités par e-mail. Vous pouvez changer d'avis dans vos réglages.
 account-leave-ended = Choisissez dans vos réglages les e-mails que vous recevez.

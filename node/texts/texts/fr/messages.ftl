@@ -33,6 +33,7 @@ message-write-buyers = Écrire aux acheteurs
 message-to-followers = À vos abonnés
 message-to-drop = Aux acheteurs de { $product }
 message-to-pickup = Aux acheteurs de ce créneau de retrait : { $time }
+message-to-place = Aux acheteurs de ce retrait : { $place }, { $time }
 message-people =
     { $count ->
         [one] { $count } personne

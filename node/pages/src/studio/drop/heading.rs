@@ -9,6 +9,7 @@ use super::{items, page_url};
 use crate::render::layout::Frame;
 use crate::serving::request_context::RequestContext;
 use crate::studio::drop_row::DropState;
+use crate::studio::messages;
 use crate::studio::planner::rerun;
 use crate::studio::wording::drop_name;
 use crate::views::drop_view::DropView;
@@ -44,6 +45,7 @@ enum Action {
     Share,
     Ship,
     Pickups,
+    Write,
     Preview,
     Edit,
     EditMessage,
@@ -61,7 +63,7 @@ impl Heading {
     pub fn new(context: &RequestContext, drop: &Drop, to_ship: u64) -> Self {
         let view = DropView::new(drop, context.now());
         let primary = primary_action(drop, to_ship);
-        let others = possible_actions(drop).filter(|action| *action != primary);
+        let others = possible_actions(drop, context.api().has_creator_messages()).filter(|action| *action != primary);
         Heading {
             frame: context.frame(),
             name: drop_name(drop),
@@ -97,7 +99,7 @@ fn sells_leftovers(drop: &Drop) -> bool {
     is_over && has_leftovers && !is_menu && !drop.is_timed_edition()
 }
 
-fn possible_actions(drop: &Drop) -> impl Iterator<Item = Action> {
+fn possible_actions(drop: &Drop, has_messages: bool) -> impl Iterator<Item = Action> {
     let is_open = !matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled);
     let is_public = is_open && !drop.taken_down;
     let has_opened = drop.status != DropStatus::Upcoming;
@@ -113,6 +115,7 @@ fn possible_actions(drop: &Drop) -> impl Iterator<Item = Action> {
         (Action::RunAgain, !drop.taken_down),
         (Action::Ship, ships && may_have_orders),
         (Action::Pickups, drop.pickup.is_some() && may_have_orders),
+        (Action::Write, has_messages && may_have_orders && !drop.taken_down),
         (Action::Delay, ships && may_have_orders),
         (Action::Export, may_have_orders),
         (Action::Pause, matches!(drop.status, DropStatus::Live | DropStatus::SoldOut)),
@@ -131,6 +134,7 @@ impl Action {
             Action::Share => ("share-title", below("share")),
             Action::Ship => ("watch-ship", format!("/studio/shipping?drop={drop_id}")),
             Action::Pickups => ("pickups-title", "/studio/shipping/pickups".to_owned()),
+            Action::Write => ("message-write-buyers", messages::url_for_drop(drop_id)),
             Action::Preview => ("watch-preview", format!("/drops/{drop_id}")),
             Action::Edit => ("watch-edit", below("edit")),
             Action::EditMessage if drop.pickup.is_some() => ("pickups-edit-after-end", below("edit")),

@@ -18,6 +18,7 @@ use crate::render::layout::{Frame, Page};
 use crate::render::pagination::PageParams;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::studio::messages;
 use crate::studio::orders::query::unless_upgrading;
 use crate::studio::orders::row::{OrderRow, items, product_with_variant};
 
@@ -79,6 +80,8 @@ pub struct SlotView {
     /// By the clocks of the place.
     pub time: String,
     pub url: String,
+    /// The page on which the seller writes to its buyers.
+    message_url: String,
     zone: String,
     orders: u64,
     collected: u64,
@@ -110,6 +113,7 @@ impl SlotView {
             place: totals.place.clone(),
             time: format::slot(&totals.time_zone, &totals.slot),
             url: slot_url(&totals.slot, &totals.place),
+            message_url: messages::url_for_pickup(&totals.slot.starts_at, &totals.place),
             zone: totals.time_zone.clone(),
             orders: totals.orders,
             collected: totals.collected_orders,
