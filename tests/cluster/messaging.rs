@@ -2,7 +2,7 @@
 
 use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::relay::{Relay, Upstream};
-use livedrop_scenarios::{mail, mail_quota};
+use livedrop_scenarios::{mail, mail_quota, message};
 
 use crate::seed;
 
@@ -32,5 +32,14 @@ async fn codes_and_receipts_outlast_a_refused_account_and_a_daily_quota() {
     let options = mail_quota::options(Options::three().with_own_clocks(), &relay, 2_000);
     let mailbox = || Ok(relay.messages());
     let run = async |cluster: &mut Cluster| mail_quota::run(cluster, &relay, &mailbox, &seed, 2_000, None).await;
+    Cluster::with(options, run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_message_reaches_each_follower_though_the_leader_dies() {
+    let mut seed = seed("a_message_reaches_each_follower_though_the_leader_dies");
+    let relay = Relay::start(Upstream::Store).unwrap();
+    let options = message::options(Options::three(), &relay, 100);
+    let run = async |cluster: &mut Cluster| message::run(cluster, &relay, &mut seed, 500).await;
     Cluster::with(options, run).await.unwrap();
 }

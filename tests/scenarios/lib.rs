@@ -37,6 +37,7 @@ pub mod many_pages;
 pub mod membership;
 pub mod membership_change;
 pub mod memory_plateau;
+pub mod message;
 pub mod metrics;
 pub mod opening;
 pub mod payment_rush;

@@ -160,3 +160,23 @@ async fn a_creator_lists_followers_their_history_and_matching_drops() {
         assert_eq!((drops.code, drops.stdout.contains("drp_1")), (0, is_found), "{drops:?}");
     }
 }
+
+#[tokio::test]
+async fn a_message_is_sent_read_in_an_inbox_and_stopped() {
+    let cluster = Cluster::selling(1, 1).await;
+    cluster.call("ben", "PUT /v1/me/following/usr_ada", Value::Null).await;
+    let shell = cluster.shell();
+    assert_eq!(shell.run("message send --subject Friday --text Soon --token ada").await.code, 2, "to whom?");
+    let sent = shell.run("message send --followers --subject Friday --text Soon --token ada -o json").await;
+    assert!(sent.code == 0 && sent.stderr.contains("message stop"), "{sent:?}");
+    let sent: Value = serde_json::from_str(&sent.stdout).unwrap();
+    cluster.advance(120_000);
+    let inbox = shell.run("inbox --token ben").await;
+    assert!(inbox.stdout.contains("message.received") && inbox.stdout.contains("Friday"), "{inbox:?}");
+
+    let stopped = shell.run(&format!("message stop {} --token ada", sent["id"].as_str().unwrap())).await;
+    assert!(stopped.stdout.contains("withdrawn") && stopped.stderr.contains("cannot be recalled"), "{stopped:?}");
+    let reach = shell.run("message reach --followers --token ada -o json").await;
+    let reach: Value = serde_json::from_str(&reach.stdout).unwrap();
+    assert_eq!((&reach["recipients"], &reach["messages_left"]), (&json!(1), &json!(1)));
+}

@@ -5,6 +5,7 @@ mod browser;
 mod cache;
 mod checkout;
 mod connect;
+mod creator_messages;
 mod delivery;
 mod draws;
 mod drop_page;

@@ -60,7 +60,7 @@ const BUYER_PAGES: [&str; 13] = [
     "/drops/drp_gone",
     "/connect?drop=drp_live&origin=https://mira.example",
 ];
-const CREATOR_PAGES: [&str; 45] = [
+const CREATOR_PAGES: [&str; 47] = [
     "/studio",
     "/studio/products/new",
     "/studio/products/prd_live",
@@ -104,6 +104,8 @@ const CREATOR_PAGES: [&str; 45] = [
     "/studio/drops/drp_live/cancel",
     "/studio/drops/drp_live/unchecked",
     "/studio/followers/invite",
+    "/studio/messages",
+    "/studio/messages?drop=drp_live",
     "/studio/notifications",
     "/studio/takedowns",
 ];

@@ -128,6 +128,7 @@ export async function pagesByRole({ nora, ada }) {
       `/studio/shipping/shared-addresses?drop=${shipping.id}`,
       "/studio/webhooks",
       "/studio/followers",
+      "/studio/messages",
       "/studio/profile",
       "/studio/earnings",
       "/studio/payments",

@@ -232,6 +232,15 @@ enum Scenario {
         #[arg(long)]
         prometheus: bool,
     },
+    /// A creator's message reaches each follower who has not unsubscribed, with the leader killed meanwhile, while sign-in
+    /// codes keep arriving.
+    Message {
+        #[arg(long, default_value_t = 100_000, value_parser = clap::value_parser!(u32).range(500..))]
+        followers: u32,
+        /// The rate of the relay.
+        #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(1..))]
+        per_second: u32,
+    },
     /// A drop opens, and the devices of all followers hear of it, with the leader killed meanwhile; then purchases
     /// during openings.
     Push {
@@ -589,6 +598,7 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::Closing { followers: 100_000, buyers: 200 },
         Scenario::Mail { receipts: 10_000, kills: 24 },
         Scenario::MailQuota { invitations: 100_000, prometheus: false },
+        Scenario::Message { followers: 100_000, per_second: 1_000 },
         Scenario::Push { devices: 100_000, rounds: 5 },
         Scenario::Reach { followers: 1_000_000 },
         Scenario::HttpCache { edits: 40, sell_outs: 40 },

@@ -20,9 +20,9 @@ use livedrop_scenarios::{
     Report, addresses, blackout, catch_up, closing, come_back, cpu_starvation, crash_matrix, disk_corruption, draw,
     draw_load, earnings, failover, http_cache, interrupted_changes, kubernetes, large_room, large_studio,
     load_balancer, lost_entries, mail, mail_quota, many_followers, many_items, many_pages, membership, memory_plateau,
-    opening, payment_rush, payments, picks, pictures, push, quorum, race, rate_limits, reach, rejected_refunds,
-    reseller, restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load, sell_out, sign_in_load,
-    sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
+    message, opening, payment_rush, payments, picks, pictures, push, quorum, race, rate_limits, reach,
+    rejected_refunds, reseller, restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load,
+    sell_out, sign_in_load, sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
 };
 
 use super::Scenario;
@@ -202,6 +202,11 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
                 };
                 reports.push(Cluster::with(options, run).await?);
             }
+        }
+        Scenario::Message { followers, per_second } => {
+            let relay = Relay::start(Upstream::Store)?;
+            let run = async |cluster: &mut Cluster| message::run(cluster, &relay, seed, followers as usize).await;
+            reports.push(Cluster::with(message::options(options, &relay, per_second), run).await?);
         }
         Scenario::Push { devices, rounds } => {
             let service = PushService::start()?;

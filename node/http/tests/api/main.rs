@@ -11,6 +11,7 @@ mod compatibility;
 mod connect;
 mod connections;
 mod cors;
+mod creator_messages;
 mod delivery;
 mod draws;
 mod drop_items;

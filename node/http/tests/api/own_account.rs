@@ -328,6 +328,7 @@ async fn the_data_of_an_account_is_one_document_without_that_of_others() {
             "webhook_endpoints",
             "payments",
             "payouts",
+            "messages",
             "seller_application",
             "takedowns",
         ],

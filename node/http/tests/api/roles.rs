@@ -37,6 +37,7 @@ pub struct Fixture {
     pub key: String,
     pub invitation: String,
     pub mail: String,
+    pub message: String,
     pub report: String,
     /// The last part of each link.
     pub verification: String,
@@ -87,7 +88,9 @@ impl Fixture {
         let api_key = node.post("/v1/me/api_keys", json!({"name": "Till", "rights": ["read"]})).token(buyer);
         let invitation = invitation_id(&node, &creator_id, fan).to_string();
         let keys = node.get("/v1/admin/keys").token(operator).send().await.expect(200).json();
+        let message = node.post("/v1/me/messages", requests::message()).token(creator).send().await;
         Fixture {
+            message: message.expect(202).text_at("id"),
             product: product.text_at("id"),
             product_version: product.header("etag").to_owned(),
             picture: node.upload(creator, photo(20, 10)).await.expect(201).text_at("id"),

@@ -39,7 +39,24 @@ pub struct Memory {
     pub refunded_since_withdrawal: BTreeSet<String>,
     /// The orders whose address the seller has corrected.
     pub corrected: BTreeSet<String>,
+    /// By seller.
+    pub followers: BTreeMap<Person, BTreeSet<Person>>,
+    /// Oldest first.
+    pub messages: Vec<SentMessage>,
     order_numbers: BTreeMap<String, usize>,
+}
+
+/// What a seller has written. Times are in seconds since 1970.
+pub struct SentMessage {
+    pub id: String,
+    pub seller: Person,
+    /// Absent if it is for the followers.
+    pub drop: Option<Label>,
+    pub pickup_at: Option<String>,
+    pub subject: String,
+    pub sent_at: i64,
+    pub starts_at: i64,
+    pub stopped_at: Option<i64>,
 }
 
 /// A hold that has ended unpaid in its second half, and that the seller has not cancelled.

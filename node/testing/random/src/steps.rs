@@ -135,10 +135,27 @@ pub enum Manage {
     LimitPickup,
     /// Removes the last pickup time, if there are two.
     RemovePickupTime,
+    /// Sends a message, which starts after so many seconds.
+    Write {
+        to: Readers,
+        delay_seconds: i64,
+    },
+    /// Stops the seller's last message.
+    StopMessage,
     Pause,
     Resume,
     End,
     Cancel,
+}
+
+/// Whom a seller writes to.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Readers {
+    /// This buyer follows first.
+    FollowersWith(Person),
+    Buyers,
+    /// The buyers of the drop's first pickup time.
+    Pickup,
 }
 
 impl Manage {

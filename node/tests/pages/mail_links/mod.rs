@@ -22,6 +22,7 @@ const OF_ORDERS: &[Kind] =
 const OF_SWAPS: &[Kind] = &[Receipt, Swapped];
 const OF_TURNS: &[Kind] = &[WaitlistOffer, Rerun, Draw, Update];
 const OF_FOLLOWERS: &[Kind] = &[VerifyEmail, Invitation, Opening, Reminder, WaitlistOffer];
+const OF_MESSAGES: &[Kind] = &[Message];
 const OF_ACCOUNTS: &[Kind] = &[SignInCode, SignInChanged, NewEmail, EmailChanged, ResetPassword, LostFactor];
 const OF_SALES: &[Kind] =
     &[FirstSale, AllSold, ShipmentsDue, OrderWithdrawn, WithdrawalRevoked, Payout, Dispute, PaymentAccount];
@@ -101,7 +102,8 @@ fn assert_read(reader: &Reader, kinds: &[Kind]) {
 #[test]
 fn every_kind_of_mail_is_in_a_test() {
     let tested =
-        [OF_ORDERS, OF_SWAPS, OF_TURNS, OF_FOLLOWERS, OF_ACCOUNTS, OF_SALES, OF_OPERATORS, ONLY_PUSHED].concat();
+        [OF_ORDERS, OF_MESSAGES, OF_SWAPS, OF_TURNS, OF_FOLLOWERS, OF_ACCOUNTS, OF_SALES, OF_OPERATORS, ONLY_PUSHED]
+            .concat();
     let untested: Vec<_> = Kind::ALL.iter().filter(|kind| !tested.contains(kind)).collect();
     assert!(untested.is_empty(), "no test opens the links of {untested:?}");
 }
@@ -252,6 +254,28 @@ async fn news_lead_to_their_drop() {
         shop.take_draw_steps();
         assert_has(&reader.expect(WaitlistOffer, "kim", "Reserved for you").await, &["waiting room"]);
         assert_read(&reader, OF_FOLLOWERS);
+    }
+}
+
+#[tokio::test]
+async fn messages_lead_to_the_order_or_the_creator() {
+    for buyer in [Buyer::Guest, Buyer::Member] {
+        let (shop, mut reader) = start_with(buyer).await;
+        buy_parcel(&shop).await;
+        let write = async |to: Value, subject: &str| {
+            let message = json!({"to": to, "subject": subject, "text": "See you.", "delay_seconds": 0});
+            shop.call("mira", "POST /v1/me/messages", message).await;
+            shop.advance(1);
+        };
+        write(json!({"drop_id": "drp_lamp"}), "Packed").await;
+        assert_has(
+            &reader.expect(Message, "kim", "Moon Lamp").await,
+            &["Packed", "> See you.", "waiting for an order"],
+        );
+        shop.call("kim", "PUT /v1/me/following/usr_mira", Value::Null).await;
+        write(json!({}), "Friday").await;
+        assert_has(&reader.expect(Message, "kim", "Mira").await, &["Friday", "Unsubscribe"]);
+        assert_read(&reader, OF_MESSAGES);
     }
 }
 

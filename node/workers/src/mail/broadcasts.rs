@@ -584,7 +584,7 @@ fn write_message(
     if tries == 0 && is_capped && !worker.count_news(account, broadcast) {
         return Err(Outcome::Skipped);
     }
-    Ok(OutgoingMail { id: format!("{id}.{account}"), to, content, written_at: now })
+    Ok(OutgoingMail { id: format!("{id}.{}.{account}", broadcast.kind.name()), to, content, written_at: now })
 }
 
 #[cfg(test)]

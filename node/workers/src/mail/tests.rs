@@ -1,5 +1,6 @@
 //! The mail worker with an in-memory backend, and a relay that fails on demand.
 
+mod creator_messages;
 mod reruns;
 mod rooms;
 mod strangers;

@@ -183,6 +183,11 @@ impl Relay {
         self.inner.state().messages.clone()
     }
 
+    /// The same without the first `count`, for those who read them as they come.
+    pub fn messages_after(&self, count: usize) -> Vec<StoredMessage> {
+        self.inner.state().messages.get(count..).unwrap_or_default().to_vec()
+    }
+
     /// Their number.
     pub fn message_count(&self) -> usize {
         self.inner.state().messages.len()

@@ -1,7 +1,8 @@
 //! A request for each route that succeeds if the caller is authorized.
 
 use livedrop_domain::{
-    AccountId, ApiKeyId, DropId, InvitationId, MailId, OrderId, PictureId, ProductId, ReportId, SessionId, WebhookId,
+    AccountId, ApiKeyId, DropId, InvitationId, MailId, MessageId, OrderId, PictureId, ProductId, ReportId, SessionId,
+    WebhookId,
 };
 use serde_json::{Value, json};
 
@@ -39,6 +40,8 @@ pub fn request_for_existing(route: &str, world: &Fixture) -> Request {
         "2"
     } else if route.contains("/admin/mail/") {
         &world.mail
+    } else if route.contains("/me/messages/") {
+        &world.message
     } else if route.contains("/abuse_reports/") {
         &world.report
     } else if route.contains("/v1/invitations/") {
@@ -84,6 +87,8 @@ pub fn request_for_missing(route: &str, world: &Fixture) -> Request {
         "AAAAAAAAAAAA".to_owned()
     } else if route.contains("/admin/mail/") {
         MailId::from_u128(NEVER).to_string()
+    } else if route.contains("/me/messages/") {
+        MessageId::from_u128(NEVER).to_string()
     } else if route.contains("/abuse_reports/") {
         ReportId::from_u128(NEVER).to_string()
     } else if route.contains("/v1/invitations/") {
@@ -125,6 +130,10 @@ fn request(route: &str, thing: &str, world: &Fixture) -> Request {
 
 pub fn address() -> Value {
     json!({"name": "Bo", "line1": "Hauptstraße 5", "city": "Dresden", "country": "DE"})
+}
+
+pub fn message() -> Value {
+    json!({"to": {}, "subject": "Friday", "text": "The kiln opens on Friday."})
 }
 
 pub fn abuse_report() -> Value {
@@ -206,6 +215,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "PUT /v1/me/seller/alerts" => json!({"mail": ["all_sold"], "push": []}),
         "PUT /v1/me/channels" => json!({"mail": ["receipt"], "push": []}),
         "PUT /v1/me/push_subscriptions" => subscription("https://push.example/1"),
+        "POST /v1/me/messages" => message(),
         "POST /v1/me/invitations" => json!({"people": ["another@example.com"]}),
         "PUT /v1/invitations/{id}" => json!({"accept": false}),
         "POST /v1/abuse_reports" => abuse_report(),

@@ -287,6 +287,11 @@ pub const TABLE: &[Row] = &[
     row("PUT /v1/me/push_subscriptions", "401 204 204 204 204", ""),
     row("DELETE /v1/me/push_subscriptions", "401 204 204 204 204", ""),
     row("POST /v1/me/push_subscriptions/test", "401 200 200 200 200", ""),
+    row("POST /v1/me/messages", "401 403 202 202 403", ""),
+    row("GET /v1/me/messages", "401 403 200 200 403", ""),
+    row("GET /v1/me/messages/{id}", "401 403 200 404 403", "401 403 404 404 403"),
+    row("POST /v1/me/messages/{id}/stop", "401 403 200 404 403", "401 403 404 404 403"),
+    row("GET /v1/me/message_reach", "401 403 200 200 403", ""),
     row("GET /v1/me/invitations", "401 403 200 200 403", ""),
     // The address of the other creator is not confirmed.
     row("GET /v1/me/invitations/delivery", "401 403 200 200 403", ""),

@@ -71,6 +71,8 @@ impl Actor<'_> {
                 terms.slots.pop();
                 self.edit(drop, json!({"pickup": terms}), "removes the last pickup time of")
             }
+            Manage::Write { to, delay_seconds } => self.write(drop, *to, *delay_seconds)?,
+            Manage::StopMessage => self.stop_message(drop.seller)?,
             Manage::Pause => self.post(drop, "pause", Value::Null, "pauses"),
             Manage::Resume => self.post(drop, "resume", Value::Null, "resumes"),
             Manage::End => self.post(drop, "end", Value::Null, "ends"),

@@ -6,6 +6,7 @@ mod manage;
 mod operate;
 mod publish;
 mod visit;
+mod write;
 
 use livedrop_proto::rest::orders::OrderStatus;
 

@@ -5,7 +5,7 @@ use livedrop_proto::rest::drops::DropStatus;
 use super::{Move, Scene};
 use crate::people::Person;
 use crate::plan::{Plan, PlannedItem, Turn};
-use crate::steps::{Manage, SKUS, Sight, Step};
+use crate::steps::{Manage, Readers, SKUS, Sight, Step};
 use crate::view::DropView;
 
 /// Few drops are open at a time, so that buyers meet in them.
@@ -20,6 +20,7 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 4, make: change_stock },
     Move { weight: 4, make: edit },
     Move { weight: 3, make: watch_queue },
+    Move { weight: 2, make: write },
     Move { weight: 1, make: pause },
     Move { weight: 10, make: resume },
     Move { weight: 2, make: stop },
@@ -31,6 +32,16 @@ fn open_drops(scene: &Scene) -> usize {
 
 fn manage(drop: &DropView, action: Manage) -> Option<Step> {
     Some(Step::Manage { drop: drop.label, action })
+}
+
+fn write(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(|drop| drop.orders.iter().any(|order| order.was_paid()))?;
+    if !scene.memory.messages.is_empty() && scene.rng().chance(25) {
+        return manage(drop, Manage::StopMessage);
+    }
+    let follower = scene.buyer();
+    let to = scene.rng().one_of(&[Readers::FollowersWith(follower), Readers::Buyers, Readers::Pickup]);
+    manage(drop, Manage::Write { to, delay_seconds: scene.rng().one_of(&[1, 1, 4]) })
 }
 
 fn publish(scene: &mut Scene) -> Option<Step> {

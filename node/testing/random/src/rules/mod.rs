@@ -9,6 +9,7 @@ pub mod delivery;
 pub mod fairness;
 mod integrations;
 mod lists;
+mod messages;
 pub mod news;
 pub mod pages;
 pub mod pickups;
@@ -33,7 +34,7 @@ use crate::view::{DropView, OrderView, View};
 
 type Rule = fn(&Moment, &mut Vec<Finding>);
 
-const SUBJECTS: [&[Rule]; 15] = [
+const SUBJECTS: [&[Rule]; 16] = [
     stock::RULES,
     copies::RULES,
     fairness::RULES,
@@ -41,6 +42,7 @@ const SUBJECTS: [&[Rule]; 15] = [
     places::RULES,
     waiting::RULES,
     news::RULES,
+    messages::RULES,
     books::RULES,
     integrations::RULES,
     prices::RULES,

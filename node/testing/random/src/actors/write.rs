@@ -1,0 +1,60 @@
+//! Sellers write to their followers and buyers.
+
+use livedrop_test_shop::text_at;
+use serde_json::{Value, json};
+
+use super::{Act, Actor};
+use crate::memory::SentMessage;
+use crate::people::Person;
+use crate::steps::Readers;
+use crate::view::DropView;
+
+impl Actor<'_> {
+    pub(super) fn write(&mut self, drop: &DropView, to: Readers, delay_seconds: i64) -> Option<Act> {
+        let seller = drop.seller;
+        let mut pickup_at = None;
+        let (audience, whom) = match to {
+            Readers::FollowersWith(follower) => {
+                self.follow(follower, seller);
+                (json!({}), format!("the followers, after {follower} has tried to follow"))
+            }
+            Readers::Buyers => (json!({"drop_id": drop.id}), format!("the buyers of {}", drop.label)),
+            Readers::Pickup => {
+                pickup_at = Some(drop.pickup.as_ref()?.slots.first()?.starts_at.clone());
+                (json!({"drop_id": drop.id, "pickup_at": pickup_at}), format!("the first pickup of {}", drop.label))
+            }
+        };
+        let subject = format!("Note {} from {seller}", self.memory.messages.len() + 1);
+        let body = json!({"to": audience, "subject": subject, "text": "Thank you.", "delay_seconds": delay_seconds});
+        let response = self.site.call(seller, "POST /v1/me/messages", body);
+        let act =
+            Act::answered(format!("{seller} writes to {whom}, with a delay of {delay_seconds} seconds"), &response);
+        if act.is_accepted() {
+            self.memory.messages.push(SentMessage {
+                id: text_at(&response.json(), "id"),
+                seller,
+                drop: (!matches!(to, Readers::FollowersWith(_))).then_some(drop.label),
+                pickup_at,
+                subject,
+                sent_at: self.view.now,
+                starts_at: self.view.now + delay_seconds,
+                stopped_at: None,
+            });
+        }
+        Some(act)
+    }
+
+    fn follow(&mut self, follower: Person, seller: Person) {
+        let request = format!("PUT /v1/me/following/{}", self.site.account_id(seller));
+        if self.site.call(follower, &request, Value::Null).refusal().is_none() {
+            self.memory.followers.entry(seller).or_default().insert(follower);
+        }
+    }
+
+    pub(super) fn stop_message(&mut self, seller: Person) -> Option<Act> {
+        let message = self.memory.messages.iter_mut().rev().find(|message| message.seller == seller)?;
+        self.site.call(seller, &format!("POST /v1/me/messages/{}/stop", message.id), Value::Null).expect_success();
+        message.stopped_at.get_or_insert(self.view.now);
+        Some(Act::done(format!("{seller} stops “{}”", message.subject)))
+    }
+}
