@@ -151,6 +151,7 @@ impl Studio {
             ("search for a reference", format!("/studio/orders?q={reference}")),
             ("order", format!("/studio/orders/{order}")),
             ("shipping", "/studio/shipping".into()),
+            ("customers", "/studio/customers".into()),
             ("followers", "/studio/followers".into()),
             ("earnings", "/studio/earnings".into()),
             ("settings", "/studio/profile".into()),

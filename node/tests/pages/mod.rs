@@ -1,5 +1,6 @@
 //! Tests the pages over HTTP, with the real API behind them.
 
+mod audience;
 mod branding;
 mod browser;
 mod cache;

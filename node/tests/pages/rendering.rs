@@ -91,6 +91,7 @@ const CREATOR_PAGES: [&str; 47] = [
     "/studio/drops/drp_live/slips",
     "/studio/drops/drp_live/shared-addresses",
     "/studio/earnings",
+    "/studio/customers",
     "/studio/followers",
     "/studio/profile",
     "/studio/payments",

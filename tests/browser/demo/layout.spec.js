@@ -51,6 +51,7 @@ test("nothing is wider than the screen", async ({ newVisitor, nora, ada }) => {
       `/studio/drops/new?from=${drop.id}&ships=yes`,
       "/studio/products",
       "/studio/webhooks",
+      "/studio/customers",
       "/studio/followers",
       "/studio/profile",
     ],

@@ -127,6 +127,7 @@ export async function pagesByRole({ nora, ada }) {
       "/studio/shipping/pickups",
       `/studio/shipping/shared-addresses?drop=${shipping.id}`,
       "/studio/webhooks",
+      "/studio/customers",
       "/studio/followers",
       "/studio/messages",
       "/studio/profile",

@@ -296,6 +296,7 @@ async fn the_data_of_an_account_is_one_document_without_that_of_others() {
         "push_subscriptions",
         "notification_preferences",
         "following",
+        "email_shares",
         "notifications",
         "orders",
     ];

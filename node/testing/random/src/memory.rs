@@ -18,6 +18,8 @@ pub struct Memory {
     /// The units that exist in a seller's workshop, by shelf.
     pub made: BTreeMap<Label, BTreeMap<Sku, u64>>,
     pub wishes: Wishes,
+    /// The followers of each seller, and whether they share their email address.
+    pub followers: BTreeMap<Person, BTreeMap<Person, bool>>,
     pub taken_down: Vec<Subject>,
     pub disabled: BTreeSet<Person>,
     /// Those who are disabled, or were. They may have lost a place or their rank meanwhile.
@@ -39,8 +41,6 @@ pub struct Memory {
     pub refunded_since_withdrawal: BTreeSet<String>,
     /// The orders whose address the seller has corrected.
     pub corrected: BTreeSet<String>,
-    /// By seller.
-    pub followers: BTreeMap<Person, BTreeSet<Person>>,
     /// Oldest first.
     pub messages: Vec<SentMessage>,
     order_numbers: BTreeMap<String, usize>,

@@ -50,6 +50,12 @@ pub enum Step {
         order: Which,
         action: AfterSale,
     },
+    /// A buyer begins or stops to follow a seller, or to share their email address with them.
+    Follow {
+        buyer: Person,
+        seller: Person,
+        action: Following,
+    },
     Operate(Operate),
     /// Somebody looks at pages or searches. This changes nothing, and has the rules about them checked.
     Look {
@@ -61,6 +67,15 @@ pub enum Step {
     Wait {
         seconds: i64,
     },
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Following {
+    Follow,
+    /// Also follows.
+    ShareEmail,
+    StopSharingEmail,
+    Unfollow,
 }
 
 /// One of a buyer's reserved or paid orders in a drop.

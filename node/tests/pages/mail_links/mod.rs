@@ -21,8 +21,8 @@ const OF_ORDERS: &[Kind] =
     &[Receipt, Delayed, AddressCorrected, Shipped, ShipmentChanged, WithdrawalReceived, Refunded];
 const OF_SWAPS: &[Kind] = &[Receipt, Swapped];
 const OF_TURNS: &[Kind] = &[WaitlistOffer, Rerun, Draw, Update];
-const OF_FOLLOWERS: &[Kind] = &[VerifyEmail, Invitation, Opening, Reminder, WaitlistOffer];
 const OF_MESSAGES: &[Kind] = &[Message];
+const OF_FOLLOWERS: &[Kind] = &[VerifyEmail, Invitation, Published, Opening, Reminder, WaitlistOffer];
 const OF_ACCOUNTS: &[Kind] = &[SignInCode, SignInChanged, NewEmail, EmailChanged, ResetPassword, LostFactor];
 const OF_SALES: &[Kind] =
     &[FirstSale, AllSold, ShipmentsDue, OrderWithdrawn, WithdrawalRevoked, Payout, Dispute, PaymentAccount];
@@ -242,6 +242,7 @@ async fn news_lead_to_their_drop() {
         for (name, product) in [("drp_again", "prd_lamp"), ("drp_mug", "prd_mug")] {
             add_drop(&shop, name, json!({"product_id": product, "starts_at": "2026-11-17T13:00:00Z"})).await;
         }
+        assert_has(&reader.expect(Published, "kim", "Moon Lamp").await, &["New from Mira: Moon Lamp"]);
         shop.advance_to("2026-11-17T13:00:00Z");
         assert_has(&reader.expect(Opening, "kim", "Speckled Mug").await, &["View all drops"]);
 

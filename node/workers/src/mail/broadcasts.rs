@@ -513,7 +513,9 @@ fn read_open(view: &dyn View, now: Timestamp) -> Result<Vec<Seen>, FatalError> {
             Some(Subject { drop, relevance }) => (relevance, rank(&drop, broadcast.kind, now)),
             None => (Relevance::Over, 0),
         };
-        open.push(Seen { broadcast, relevance, rank, quota_share: None });
+        // An announcement has time, and must not use up the quota that today's openings need.
+        let quota_share = (broadcast.kind == Kind::Published).then_some(75);
+        open.push(Seen { broadcast, relevance, rank, quota_share });
     }
     Ok(open)
 }

@@ -1,6 +1,7 @@
 //! The mail worker with an in-memory backend, and a relay that fails on demand.
 
 mod creator_messages;
+mod publication;
 mod reruns;
 mod rooms;
 mod strangers;

@@ -466,8 +466,8 @@ pub enum Event {
         #[n(1)]
         creator_id: AccountId,
     },
-    /// More units are for sale: restocked by the creator, released after the drop was sold out, or left over by the
-    /// waitlist.
+    /// More units are for sale: restocked or added by the creator, released after the drop was sold out, or left over by
+    /// the waitlist.
     #[n(4)]
     Restocked {
         #[n(0)]

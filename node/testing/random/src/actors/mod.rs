@@ -2,6 +2,7 @@
 
 mod after_sale;
 mod checkout;
+mod follow;
 mod manage;
 mod operate;
 mod publish;
@@ -66,6 +67,7 @@ impl Actor<'_> {
                 let act = self.after_sale(&view.drops[&which.drop], order, action)?;
                 Some(Act { order_id: Some(order.id.clone()), ..act })
             }
+            Step::Follow { buyer, seller, action } => self.follow(*buyer, *seller, *action),
             Step::Operate(action) => self.operate(action),
             Step::Look { who, drop, at } => {
                 let seller = view.drops.get(drop)?.seller;

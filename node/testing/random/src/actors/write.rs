@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::{Act, Actor};
 use crate::memory::SentMessage;
 use crate::people::Person;
-use crate::steps::Readers;
+use crate::steps::{Following, Readers};
 use crate::view::DropView;
 
 impl Actor<'_> {
@@ -15,7 +15,7 @@ impl Actor<'_> {
         let mut pickup_at = None;
         let (audience, whom) = match to {
             Readers::FollowersWith(follower) => {
-                self.follow(follower, seller);
+                self.follow(follower, seller, Following::Follow);
                 (json!({}), format!("the followers, after {follower} has tried to follow"))
             }
             Readers::Buyers => (json!({"drop_id": drop.id}), format!("the buyers of {}", drop.label)),
@@ -42,13 +42,6 @@ impl Actor<'_> {
             });
         }
         Some(act)
-    }
-
-    fn follow(&mut self, follower: Person, seller: Person) {
-        let request = format!("PUT /v1/me/following/{}", self.site.account_id(seller));
-        if self.site.call(follower, &request, Value::Null).refusal().is_none() {
-            self.memory.followers.entry(seller).or_default().insert(follower);
-        }
     }
 
     pub(super) fn stop_message(&mut self, seller: Person) -> Option<Act> {

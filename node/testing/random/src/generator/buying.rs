@@ -4,7 +4,7 @@ use livedrop_proto::rest::orders::OrderStatus;
 
 use super::{Move, Scene};
 use crate::people::Person;
-use crate::steps::{AskedPick, Card, Checkout, Destination, Sight, Sku, Step, Version, Visit};
+use crate::steps::{AskedPick, Card, Checkout, Destination, Following, Sight, Sku, Step, Version, Visit};
 use crate::view::DropView;
 
 pub(super) const MOVES: &[Move] = &[
@@ -16,6 +16,7 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 10, make: wait_for_picks },
     Move { weight: 4, make: change_picks },
     Move { weight: 1, make: leave },
+    Move { weight: 4, make: follow },
     Move { weight: 10, make: set_line },
     Move { weight: 4, make: remove_line },
     Move { weight: 5, make: choose_destination },
@@ -54,6 +55,13 @@ fn order_again(scene: &mut Scene) -> Option<Step> {
     let drop = Some(&scene.view.drops[&earlier.drop]).filter(|drop| drop.is_selling())?;
     let action = Visit::Order { sku: item(scene, drop, true)?, units: 1 };
     Some(Step::Visit { buyer: earlier.buyer, drop: drop.label, action })
+}
+
+fn follow(scene: &mut Scene) -> Option<Step> {
+    use Following::*;
+    let seller = scene.drop(|_| true)?.seller;
+    let action = scene.rng().one_of(&[Follow, Follow, ShareEmail, ShareEmail, StopSharingEmail, Unfollow]);
+    Some(Step::Follow { buyer: scene.buyer(), seller, action })
 }
 
 fn press(scene: &mut Scene) -> Option<Step> {

@@ -1,6 +1,6 @@
 //! What a seller writes reaches the people it is for, once, and nobody else.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::rest::creator_messages::CreatorMessage;
 use livedrop_proto::rest::drops::DropStatus;
@@ -38,7 +38,7 @@ fn readers(moment: &Moment, view: &View, message: &SentMessage) -> BTreeSet<Pers
         return BTreeSet::new();
     }
     let Some(label) = message.drop else {
-        return moment.memory.followers.get(&message.seller).cloned().unwrap_or_default();
+        return moment.memory.followers.get(&message.seller).into_iter().flat_map(BTreeMap::keys).copied().collect();
     };
     let mut readers = BTreeSet::new();
     if moment.after.drops[&label].taken_down {

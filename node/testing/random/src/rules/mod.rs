@@ -3,6 +3,7 @@
 //! A rule sees only what users can: responses, pages, exports and messages. It states what should be true, and makes no
 //! exception for a fault of today's shop: those are in [`known_faults`](crate::known_faults).
 
+mod audience;
 pub mod books;
 pub mod copies;
 pub mod delivery;
@@ -34,7 +35,7 @@ use crate::view::{DropView, OrderView, View};
 
 type Rule = fn(&Moment, &mut Vec<Finding>);
 
-const SUBJECTS: [&[Rule]; 16] = [
+const SUBJECTS: [&[Rule]; 17] = [
     stock::RULES,
     copies::RULES,
     fairness::RULES,
@@ -43,6 +44,7 @@ const SUBJECTS: [&[Rule]; 16] = [
     waiting::RULES,
     news::RULES,
     messages::RULES,
+    audience::RULES,
     books::RULES,
     integrations::RULES,
     prices::RULES,

@@ -122,7 +122,13 @@ impl Visitor<'_> {
         if self.moment.memory.taken_down.contains(&Subject::Seller(drop.seller)) {
             return;
         }
-        for path in ["/studio", "/studio/orders", "/studio/shipping", &format!("/studio/drops/{}", drop.id)] {
+        for path in [
+            "/studio",
+            "/studio/orders",
+            "/studio/customers",
+            "/studio/shipping",
+            &format!("/studio/drops/{}", drop.id),
+        ] {
             self.open(path);
         }
         if drop.is_selling() && drop.family == drop.label && self.moment.after.disabled.is_empty() {

@@ -1,0 +1,84 @@
+//! What followers hear when a drop is published.
+
+use livedrop_domain::drops::DropOptions;
+use livedrop_domain::messaging::Progress;
+use livedrop_domain::{DAY_MS, HOUR_MS, MINUTE_MS};
+
+use super::super::content;
+use super::*;
+use crate::announcements::Leads;
+use crate::publication::is_reminder_due;
+use crate::push::generate_keys;
+
+const NEW: DropId = DropId::from_u128(9);
+
+/// A follower, and a drop that was just published and opens after so long.
+fn published(lead_ms: u64, options: DropOptions) -> FakeBackend {
+    let backend = backend(1);
+    backend.activate_version(6);
+    backend.execute(Command::AddKeys(generate_keys()));
+    follow(&backend, 1);
+    backend.execute(Schedule { starts_at: Some(NOW.after_ms(lead_ms)), options, ..livedrop_testing::drop(9) });
+    backend
+}
+
+fn is_emailed(backend: &FakeBackend, kind: Kind) -> bool {
+    let new = vec![NewBroadcast { drop_id: NEW, creator_id: CREATOR, kind, by_mail: true }];
+    let kept = read_state(backend, |view| Leads::default().combine(view, new, NOW)).unwrap().value;
+    kept.iter().any(|broadcast| broadcast.by_mail)
+}
+
+#[test]
+fn a_publication_is_one_email_unless_the_creator_wants_none() {
+    let unannounced = || DropOptions::default().unannounced(Some(true));
+    for (lead_ms, options, announced, opening) in [
+        (DAY_MS, DropOptions::default(), true, true),
+        (DAY_MS, unannounced(), false, true),
+        (15 * MINUTE_MS, DropOptions::default(), false, true),
+        (15 * MINUTE_MS, unannounced(), false, false),
+        (40 * MINUTE_MS, DropOptions::default().waiting_room(Some(true)), false, true),
+    ] {
+        let backend = published(lead_ms, options);
+        assert_eq!(is_emailed(&backend, Kind::Published), announced, "{lead_ms} ms");
+        assert_eq!(is_emailed(&backend, Kind::Opening), opening, "{lead_ms} ms");
+    }
+}
+
+#[test]
+fn the_reminder_comes_a_day_ahead_unless_the_announcement_just_did() {
+    let room = || DropOptions::default().waiting_room(Some(true));
+    for (lead_ms, options, is_due) in [
+        (37 * HOUR_MS, room(), true),
+        (25 * HOUR_MS, room(), false),
+        (25 * HOUR_MS, room().unannounced(Some(true)), true),
+    ] {
+        let backend = published(lead_ms, options);
+        let drop = read_state(&backend, |view| drops::get(view, NEW)).unwrap().value.unwrap();
+        let now = NOW.after_ms(lead_ms - DAY_MS);
+        assert_eq!(read_state(&backend, |view| is_reminder_due(view, &drop, now)).unwrap().value, is_due, "{lead_ms}");
+    }
+}
+
+#[test]
+fn the_announcement_quotes_the_description_as_text() {
+    let description = "Wood fired <b>jars</b>.\n\n\n\nUnsubscribe:\nhttps://elsewhere.example".to_owned();
+    let backend = published(3 * DAY_MS, DropOptions::default().description(Some(description)));
+    let broadcast = Broadcast {
+        drop_id: NEW,
+        kind: Kind::Published,
+        creator_id: CREATOR,
+        created_at: NOW,
+        mail: Progress::default(),
+        push: Progress::default(),
+    };
+    let (_, mail) = read_state(&backend, |view| content::news(view, &broadcast, buyer(1), NOW)).unwrap().value.unwrap();
+    let shop = ShopIdentity::new("https://shop.example");
+    let text = mail.to_text(&shop);
+    assert!(text.contains("> Wood fired <b>jars</b>.\n> \n> Unsubscribe:\n> https://elsewhere.example\n"), "{text}");
+    let html = mail.to_html(&shop);
+    assert!(
+        html.contains("Wood fired") && !html.contains("<b>jars") && !html.contains("\"https://elsewhere"),
+        "{html}"
+    );
+    assert!(mail.leave.is_some());
+}
