@@ -284,7 +284,7 @@ inbox-early-access = { $product } (Vorabzugang)
 inbox-drop-live = <b dir="auto">{ $product }</b> ist jetzt im Verkauf
 inbox-drop-low-stock = <b dir="auto">{ $product }</b> ist fast ausverkauft
 inbox-drop-sold-out = <b dir="auto">{ $product }</b> ist ausverkauft
-inbox-drop-restocked = <b dir="auto">{ $product }</b> ist wieder da
+inbox-drop-restocked = Bei <b dir="auto">{ $product }</b> gibt es Nachschub
 inbox-drop-paused = <b dir="auto">{ $product }</b> ist pausiert
 inbox-drop-edited = <b dir="auto">{ $product }</b> hat sich geändert
 inbox-drop-delayed = <b dir="auto">{ $product }</b> wird später als geplant versendet

@@ -280,7 +280,7 @@ inbox-early-access = { $product } (early access)
 inbox-drop-live = <b dir="auto">{ $product }</b> is on sale now
 inbox-drop-low-stock = <b dir="auto">{ $product }</b> is almost sold out
 inbox-drop-sold-out = <b dir="auto">{ $product }</b> is sold out
-inbox-drop-restocked = <b dir="auto">{ $product }</b> is back in stock
+inbox-drop-restocked = <b dir="auto">{ $product }</b> has new stock
 inbox-drop-paused = <b dir="auto">{ $product }</b> is paused
 inbox-drop-edited = <b dir="auto">{ $product }</b> has changed
 inbox-drop-delayed = <b dir="auto">{ $product }</b> will ship later than planned

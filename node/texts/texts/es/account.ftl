@@ -280,7 +280,7 @@ inbox-early-access = { $product } (acceso anticipado)
 inbox-drop-live = <b dir="auto">{ $product }</b> ya está a la venta
 inbox-drop-low-stock = El drop <b dir="auto">{ $product }</b> está casi agotado
 inbox-drop-sold-out = El drop <b dir="auto">{ $product }</b> está agotado
-inbox-drop-restocked = El drop <b dir="auto">{ $product }</b> vuelve a estar a la venta
+inbox-drop-restocked = Hay nuevas existencias en el drop <b dir="auto">{ $product }</b>
 inbox-drop-paused = El drop <b dir="auto">{ $product }</b> está en pausa
 inbox-drop-edited = El drop <b dir="auto">{ $product }</b> ha cambiado
 inbox-drop-delayed = <b dir="auto">{ $product }</b> se enviará más tarde de lo previsto

@@ -281,7 +281,7 @@ inbox-early-access = { $product } (accès anticipé)
 inbox-drop-live = <b dir="auto">{ $product }</b> est en vente
 inbox-drop-low-stock = Le drop <b dir="auto">{ $product }</b> est presque épuisé
 inbox-drop-sold-out = Le drop <b dir="auto">{ $product }</b> est épuisé
-inbox-drop-restocked = Le drop <b dir="auto">{ $product }</b> est de nouveau en vente
+inbox-drop-restocked = Du nouveau stock est en vente dans le drop <b dir="auto">{ $product }</b>
 inbox-drop-paused = Le drop <b dir="auto">{ $product }</b> est en pause
 inbox-drop-edited = Le drop <b dir="auto">{ $product }</b> a été modifié
 inbox-drop-delayed = <b dir="auto">{ $product }</b> sera expédié plus tard que prévu

@@ -115,7 +115,7 @@ fn discord_news(event: &Event, drop: &Drop, name: &str) -> Option<String> {
         },
         Event::Drops(LowStock { available, .. }) => format!("{name} is nearly sold out, {available} left"),
         Event::Drops(SoldOut { .. }) => format!("{name} is sold out"),
-        Event::Drops(Restocked { .. }) => format!("{name} is available again"),
+        Event::Drops(Restocked { .. }) => format!("{name} has new stock"),
         Event::Drops(Cancelled { .. }) => format!("{name} was cancelled"),
         Event::Draws(draws::Event::Closed { round_at, .. }) => {
             format!("Entries for {name} are closed, and the draw is on {}", time(*round_at))
