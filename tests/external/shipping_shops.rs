@@ -48,7 +48,7 @@ async fn run(cluster: &mut Cluster) -> Result<()> {
     for name in ["label", "nursery"] {
         api.register(cluster.url(1), name, "creator").await?;
     }
-    for name in ["kim", "lea", "robin", "kai", "sam", "dana"] {
+    for name in ["kim", "dana"] {
         api.register(cluster.url(1), name, "buyer").await?;
     }
     let first_day = since_epoch().as_secs() / DAY_SECONDS + 1;

@@ -20,9 +20,11 @@ async function addDestination(page, row, values) {
   for (const [column, value] of Object.entries(values)) await cell(page, column, row).fill(value);
 }
 
-/** Reserves a plant, and fills in an address. */
+/** Reserves a plant, and fills in an address. A guest leaves an email address. */
 async function orderTo(page, dropId, state, zip) {
   await page.goto(`/drops/${dropId}`);
+  const email = page.getByLabel("Email").first();
+  if (await email.isVisible()) await email.fill(`${crypto.randomUUID()}@example.com`);
   await reserveButton(page).click();
   await expect(page.locator("#totals")).toContainText("plus tax");
   await page.getByLabel("Full name").fill("Robin Alder");
@@ -60,7 +62,7 @@ test("a plant shop plans sales tax in its own state, and excludes Hawaii", async
 });
 
 test("the ferns go on sale with tax only in California", async ({ newVisitor }) => {
-  const islander = await signedIn(newVisitor, "kai", "/orders", PHONE);
+  const islander = await newVisitor({ ...PHONE, ...AMERICAN });
   const dropId = await findDrop(islander, "Ferns");
   await islander.goto(`/drops/${dropId}`);
   await expect(islander.locator("main")).toContainText("not shipped to Hawaii · plus tax");
@@ -69,7 +71,7 @@ test("the ferns go on sale with tax only in California", async ({ newVisitor }) 
   await expect(islander.getByText("This order cannot be shipped to Hawaii.")).toBeVisible();
   await capture(islander, "plants-hawaii", { fullPage: true });
 
-  const oregonian = await signedIn(newVisitor, "sam", "/orders");
+  const oregonian = await newVisitor(AMERICAN);
   await orderTo(oregonian, dropId, "Oregon", "97301");
   await expect(oregonian.locator("#totals")).not.toContainText(/tax/i);
   await expect(payButton(oregonian)).toHaveText("Pay $48");

@@ -28,9 +28,11 @@ async function kimsOrder(newVisitor) {
   return kim;
 }
 
-/** Takes one unit of each item to the checkout. */
+/** Takes one unit of each item to the checkout. A guest leaves an email address. */
 async function checkOut(buyer, items) {
   await buyer.goto(`/drops/${await month.findDrop(buyer, "Spring capsule")}`);
+  const email = buyer.locator("#cart").getByLabel("Email");
+  if (await email.isVisible()) await email.fill(`${crypto.randomUUID()}@example.com`);
   for (const [index, item] of items.entries()) {
     await addButton(buyer, item).click();
     await expectInCart(buyer, index + 1);
@@ -67,10 +69,10 @@ test("a streetwear label plans a capsule for the day after tomorrow", async ({ n
 });
 
 test("the capsule opens and sells sizes and a download", async ({ newVisitor }) => {
-  await buy(await phoneOf(newVisitor, "lea", "/orders"), ["Heron Tee · S"], "€39.90");
+  await buy(await newVisitor(PHONE), ["Heron Tee · S"], "€39.90");
   await buy(await phoneOf(newVisitor, "kim", "/orders"), ["Heron Tee · M", "Heron Cap"], "€65.90");
 
-  const reader = await phoneOf(newVisitor, "robin", "/orders");
+  const reader = await newVisitor(PHONE);
   await checkOut(reader, ["Heron Cap", "Lookbook PDF"]);
   await reader.getByRole("group", { name: "Heron Cap" }).getByRole("button", { name: "Remove" }).click();
   await expect(reader.locator("#address"), "a download needs no address").toHaveCount(0);
