@@ -99,8 +99,10 @@ async fn every_type_of_event_matches_its_schemas() {
     for (_, event) in examples() {
         let Some(kind) = event_schema::kind(&event) else { continue };
         document.assert_is("Event", &event_schema::data((7, 1), NOW, &event));
-        document.assert_is_webhook(&webhook_of(&shop, kind, &event));
-        checked.insert(kind);
+        if kind != event_schema::MESSAGE_KIND {
+            document.assert_is_webhook(&webhook_of(&shop, kind, &event));
+            checked.insert(kind);
+        }
     }
     assert_eq!(checked, BTreeSet::from(event_schema::KINDS));
 

@@ -6,6 +6,7 @@ mod families;
 mod fields;
 
 use livedrop_proto::rest::operations::signature::Schemas;
+use livedrop_schema::event_schema::MESSAGE_KIND;
 use livedrop_workers::webhooks::{payload, sign};
 use utoipa::openapi::path::{HttpMethod, Operation, OperationBuilder};
 use utoipa::openapi::request_body::RequestBodyBuilder;
@@ -45,20 +46,33 @@ pub fn describe(schemas: &mut Schemas) -> Paths {
         add_webhooks(&mut webhooks, schemas, &family);
     }
     add_webhooks(&mut webhooks, schemas, &missed());
-    schemas.push(("Event".to_owned(), any_event.into()));
+    schemas.push(("MessageEvent".to_owned(), object(message_fields())));
+    schemas.push(("Event".to_owned(), any_event.item(Ref::from_schema_name("MessageEvent")).into()));
     schemas.push(("StockSample".to_owned(), object(stock_fields())));
     schemas.push(("StreamPosition".to_owned(), object(position_fields())));
     webhooks
 }
 
-fn type_field(family: &Family) -> Field {
-    let names = family.kinds.iter().map(|(kind, _)| *kind);
+fn type_field<'a>(names: impl IntoIterator<Item = &'a str>) -> Field {
     Field::new("type", ObjectBuilder::new().schema_type(Type::String).enum_values(Some(names)))
 }
 
+/// What every event in a stream has.
+fn envelope<'a>(names: impl IntoIterator<Item = &'a str>) -> Vec<Field> {
+    vec![text("id", "The same on every node."), type_field(names), time("occurred_at", "When it happened.")]
+}
+
+/// Only streams have a creator's message.
+fn message_fields() -> Vec<Field> {
+    let mut all = envelope([MESSAGE_KIND]);
+    all.push(text("message_id", "The message that the creator has written."));
+    all.push(text("creator_id", "`usr_…`"));
+    all.push(text("account_id", "`usr_…`, the buyer. Absent if it is for all followers.").optional());
+    all
+}
+
 fn stream_fields(family: &Family) -> Vec<Field> {
-    let mut all =
-        vec![text("id", "The same on every node."), type_field(family), time("occurred_at", "When it happened.")];
+    let mut all = envelope(family.names());
     match family.subject {
         Subject::Drop => all.extend([text("creator_id", "`usr_…`"), text("drop_id", "`drp_…`")]),
         Subject::Order | Subject::Offer => {
@@ -79,7 +93,7 @@ fn webhook_fields(family: &Family) -> Vec<Field> {
         Subject::Endpoint => Vec::new(),
     };
     data.extend(family.fields.iter().cloned());
-    vec![type_field(family), time("timestamp", "When it happened."), Field::new("data", object(data))]
+    vec![type_field(family.names()), time("timestamp", "When it happened."), Field::new("data", object(data))]
 }
 
 fn order_summary() -> [Field; 3] {

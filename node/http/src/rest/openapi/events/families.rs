@@ -13,6 +13,12 @@ pub struct Family {
     pub fields: Vec<Field>,
 }
 
+impl Family {
+    pub fn names(&self) -> impl Iterator<Item = &'static str> {
+        self.kinds.iter().map(|(name, _)| *name)
+    }
+}
+
 /// What an event is about, which decides its common fields.
 #[derive(Clone, Copy)]
 pub enum Subject {
