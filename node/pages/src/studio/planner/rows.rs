@@ -57,13 +57,13 @@ impl<const N: usize> Rows<N> {
         trimmed.filter(|(_, cells)| cells.iter().any(|cell| !cell.is_empty()))
     }
 
-    /// Replaces the rows with the submitted ones, and returns whether the form had this list.
+    /// Replaces the rows with the submitted ones, and returns whether the form had this list or any cell of it.
     pub fn receive(&mut self, fields: &[(String, String)]) -> bool {
         let carried_name = format!("other_{}", self.layout.id);
-        let Some((_, carried)) = fields.iter().find(|(name, _)| *name == carried_name) else { return false };
+        let carried = fields.iter().find(|(name, _)| *name == carried_name).map(|(_, lines)| lines.as_str());
         let mut rows = BTreeMap::<usize, Row<N>>::new();
         // Forms of version 0.3 show some rows at a time, and carry the others: index and cells between tabs.
-        for line in carried.lines() {
+        for line in carried.unwrap_or_default().lines() {
             let mut cells = line.split('\t');
             if let Some(index) = cells.next().and_then(|index| index.parse().ok()) {
                 rows.insert(index, std::array::from_fn(|_| cells.next().unwrap_or_default().to_owned()));
@@ -75,6 +75,9 @@ impl<const N: usize> Rows<N> {
                     rows.entry(index).or_insert_with(blank)[column] = value.replace(['\t', '\r', '\n'], " ");
                 }
             }
+        }
+        if carried.is_none() && rows.is_empty() {
+            return false;
         }
         self.rows = rows.into_values().collect();
         true
