@@ -136,6 +136,7 @@ pub fn signatures() -> impl Iterator<Item = &'static Signature> {
         sellers::SIGNATURES,
         sessions::SIGNATURES,
         shared_addresses::SIGNATURES,
+        storefront::SIGNATURES,
         studio::SIGNATURES,
         webhooks::SIGNATURES,
     ];
