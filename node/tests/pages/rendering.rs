@@ -60,7 +60,7 @@ const BUYER_PAGES: [&str; 13] = [
     "/drops/drp_gone",
     "/connect?drop=drp_live&origin=https://mira.example",
 ];
-const CREATOR_PAGES: [&str; 47] = [
+const CREATOR_PAGES: [&str; 48] = [
     "/studio",
     "/studio/products/new",
     "/studio/products/prd_live",
