@@ -180,3 +180,24 @@ async fn a_message_is_sent_read_in_an_inbox_and_stopped() {
     let reach: Value = serde_json::from_str(&reach.stdout).unwrap();
     assert_eq!((&reach["recipients"], &reach["messages_left"]), (&json!(1), &json!(1)));
 }
+
+#[tokio::test]
+async fn a_creator_sees_an_address_while_the_follower_shares_it() {
+    let cluster = Cluster::with_product().await;
+    let shell = cluster.shell();
+    cluster.verify_email("ben").await;
+    for (line, is_shown) in [("add usr_ada --share-email", true), ("remove usr_ada --email-only", false)] {
+        assert_eq!(shell.run(&format!("follow {line} --token ben")).await.code, 0, "{line}");
+        assert_eq!(shell.run("follow shares --token ben").await.stdout.contains("usr_ada"), is_shown);
+        for command in ["contacts", "contacts --csv -", "check usr_ben"] {
+            let shown = shell.run(&format!("follow {command} --token ada")).await;
+            assert!(shown.code == 0 && shown.stdout.contains("Ben"), "{shown:?}");
+            assert_eq!(shown.stdout.contains(&email("ben")), is_shown, "{shown:?}");
+        }
+    }
+    let created = shell.run("drop create --product prd_1 --stock 5 --no-announce --token ada").await;
+    assert_eq!(cluster.get("", "/v1/drops/drp_1").await["announce"], false, "{created:?}");
+    cluster.buy("ben", "ord_1", "drp_1", 1).await;
+    let customers = shell.run("sales customers --token ada").await;
+    assert!(customers.code == 0 && customers.stdout.contains(&email("ben")), "{customers:?}");
+}

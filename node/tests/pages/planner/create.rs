@@ -174,3 +174,14 @@ async fn the_longest_lists_are_shown_whole_and_stay_complete() {
     expected[99][1] = json!(1);
     assert_eq!((stock_of(&copy), &copy["ships_to"]), (expected, &original["ships_to"]));
 }
+
+#[tokio::test]
+async fn followers_are_emailed_unless_the_box_is_unticked() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let ticked = submit(&mut mira, NEW_DROP, &SIMPLE).await;
+    assert_eq!(created_drop(&shop, &ticked).await["announce"], Value::Null);
+    // Without the box, a browser sends only the hidden field.
+    let unticked = submit(&mut mira, NEW_DROP, &[&SIMPLE[..], &[("announce", "off")]].concat()).await;
+    assert_eq!(created_drop(&shop, &unticked).await["announce"], false);
+}
