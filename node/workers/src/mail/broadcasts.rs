@@ -583,7 +583,11 @@ fn write_message(
     let written = read.inspect_err(|fault| tracing::error!(%fault, "a message could not be written"));
     let content::MessageMail { to, content, is_capped } =
         written.ok().and_then(|seen| seen.value).ok_or(Outcome::Skipped)?;
-    if tries == 0 && is_capped && !worker.count_news(account, broadcast) {
+    let has_room = || {
+        let admit = |view: &dyn View| worker.unproven.admit_message(view, account, &to, now);
+        worker.count_news(account, broadcast) && read_state(&*worker.backend, admit).is_ok_and(|seen| seen.value)
+    };
+    if tries == 0 && is_capped && !has_room() {
         return Err(Outcome::Skipped);
     }
     Ok(OutgoingMail { id: format!("{id}.{}.{account}", broadcast.kind.name()), to, content, written_at: now })

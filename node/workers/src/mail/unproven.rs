@@ -22,6 +22,7 @@ enum Group {
     Tagged,
     Invitations,
     Updates,
+    Messages,
 }
 
 impl Group {
@@ -37,14 +38,15 @@ impl Group {
     fn per_hour(self) -> usize {
         match self {
             Group::Plain | Group::Updates => 10,
-            Group::Tagged | Group::Invitations => 5,
+            Group::Tagged | Group::Invitations | Group::Messages => 5,
         }
     }
 }
 
 #[derive(Clone, Copy)]
 struct Counted {
-    id: MailId,
+    /// Absent for the message of a creator, which is counted only at its first try.
+    id: Option<MailId>,
     account_id: AccountId,
     at: Timestamp,
 }
@@ -63,14 +65,31 @@ impl UnprovenMailboxes {
 
     /// Counts a mail, once for all its tries. Returns `false` if the mailbox has got enough.
     pub fn admit(&self, view: &dyn View, mail: &Mail, to: &str, now: Timestamp) -> Result<bool, FatalError> {
-        let key = (canonical_mailbox(to), Group::of(mail, to));
-        if !costs_nothing(view, mail)? || has_proven(view, mail.account_id, &key.0)? {
+        let new = Counted { id: Some(mail.id), account_id: mail.account_id, at: now };
+        Ok(!costs_nothing(view, mail)? || self.count(view, to, Group::of(mail, to), new)?)
+    }
+
+    /// The same for the message of a creator, who may have placed free orders for many tags of a stranger's mailbox.
+    pub fn admit_message(
+        &self,
+        view: &dyn View,
+        account_id: AccountId,
+        to: &str,
+        now: Timestamp,
+    ) -> Result<bool, FatalError> {
+        self.count(view, to, Group::Messages, Counted { id: None, account_id, at: now })
+    }
+
+    fn count(&self, view: &dyn View, to: &str, group: Group, new: Counted) -> Result<bool, FatalError> {
+        let key = (canonical_mailbox(to), group);
+        let now = new.at;
+        if has_proven(view, new.account_id, &key.0)? {
             return Ok(true);
         }
         let _counting = self.lock.lock().unwrap_or_else(PoisonError::into_inner);
         let mut recent = Vec::new();
         for counted in self.recent.get(&key).unwrap_or_default() {
-            if counted.id == mail.id {
+            if new.id.is_some() && counted.id == new.id {
                 return Ok(true);
             }
             // What has led to a confirmation was wanted.
@@ -81,7 +100,7 @@ impl UnprovenMailboxes {
         let in_last_hour = recent.iter().filter(|counted| now.since_ms(counted.at) < HOUR_MS).count();
         let has_room = in_last_hour < key.1.per_hour() && recent.len() < HOURS_PER_DAY * key.1.per_hour();
         if has_room {
-            recent.push(Counted { id: mail.id, account_id: mail.account_id, at: now });
+            recent.push(new);
             self.recent.insert(key, recent);
         }
         Ok(has_room)

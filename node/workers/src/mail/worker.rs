@@ -75,7 +75,7 @@ pub struct MailWorker {
     pub(super) leads: Leads,
     /// For the offers in drops with a waiting room.
     pub(super) push: std::sync::OnceLock<crate::push::PushSender>,
-    unproven: UnprovenMailboxes,
+    pub(super) unproven: UnprovenMailboxes,
     /// Held by the sender of news. One of an earlier term finishes first: both would take the same range.
     news_sender: Arc<Mutex<()>>,
 }

@@ -90,3 +90,14 @@ async fn the_range_of_a_dead_leader_is_sent_again() {
     let mail = shop.finished(MESSAGE.broadcast(), Kind::Message).await.mail;
     assert_eq!((mail.sent, mail.unknown, shop.relay.message_count()), (5, 0, 5));
 }
+
+#[test]
+fn many_unconfirmed_accounts_of_one_mailbox_get_few_messages() {
+    let backend = backend(0);
+    let mailboxes = unproven::UnprovenMailboxes::new();
+    let is_admitted = |n: &u128| {
+        let to = format!("stranger+{n}@example.com");
+        read_state(&backend, |view| mailboxes.admit_message(view, buyer(*n), &to, NOW)).unwrap().value
+    };
+    assert_eq!((1..=20).filter(is_admitted).count(), 5);
+}
