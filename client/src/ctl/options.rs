@@ -237,7 +237,7 @@ pub enum Command {
 impl Command {
     pub fn contacts_nodes(&self) -> bool {
         match self {
-            Command::Cert(cert::Command::Renew) => true,
+            Command::Cert(cert::Command::Renew | cert::Command::Revoke) => true,
             Command::Cert(_)
             | Command::Completions { .. }
             | Command::Man { .. }
