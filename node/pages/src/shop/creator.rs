@@ -5,8 +5,9 @@ use askama::filters::Safe;
 use axum::extract::Path;
 use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::list;
+use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::search::{FoundProduct, SearchProducts, SearchSort};
+use livedrop_proto::rest::products::ListProducts;
 use livedrop_proto::rest::storefront::{ListedDrop, StorefrontQuery};
 
 use super::archive;
@@ -67,9 +68,9 @@ impl CreatorShop {
             context.api().get(op::ListArchive::new(id).with_query(list::Page::first(ARCHIVED_CARDS))),
         )?;
         let drops: Vec<&ListedDrop> = open.on_sale.iter().chain(&open.upcoming).chain(&past.items).collect();
-        let products = if drops.is_empty() { newest_products(&context, id).await } else { Vec::new() };
+        let products = if drops.is_empty() { newest_products(&context, id).await? } else { Vec::new() };
         let has_products = !drops.is_empty() || !products.is_empty();
-        let images = drops.into_iter().map(ProductImage::listed).chain(products.iter().map(ProductImage::found));
+        let images = drops.into_iter().map(ProductImage::listed).chain(products.iter().map(ProductImage::of));
         let now = context.now();
         let own_card = |drop: &ListedDrop| ProductCard { creator: String::new(), ..ProductCard::of_listed(drop, now) };
         let on_sale: Vec<ProductCard> = open.on_sale.iter().map(own_card).collect();
@@ -88,15 +89,10 @@ impl CreatorShop {
     }
 }
 
-/// Empty while search is unavailable.
-async fn newest_products(context: &RequestContext, creator_id: &str) -> Vec<FoundProduct> {
-    let query = SearchProducts {
-        creator_id: Some(creator_id.to_owned()),
-        sort: Some(SearchSort::Newest),
-        limit: Some(PRODUCTS_FOR_PREVIEW),
-        ..SearchProducts::default()
-    };
-    context.api().get(op::SearchProducts::new().with_query(query)).await.map(|page| page.items).unwrap_or_default()
+async fn newest_products(context: &RequestContext, creator_id: &str) -> Result<Vec<Product>, PageError> {
+    let creator_id = Some(creator_id.to_owned());
+    let query = ListProducts { creator_id, limit: Some(PRODUCTS_FOR_PREVIEW), ..ListProducts::default() };
+    Ok(context.api().get(op::ListProducts::new().with_query(query)).await?.items)
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {

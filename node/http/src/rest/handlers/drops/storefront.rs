@@ -1,8 +1,8 @@
 //! The lists of drops that buyers browse: of the whole shop, of a creator, of followed creators, and a creator's archive.
 //!
 //! A shop can have more open drops than one read may look at. So a list is chosen from candidates: the newest and the
-//! next drops in the state, and those of the products that the search index finds, where creators take turns. What is
-//! listed is always read from the state.
+//! next drops in the state and, if those may not be all, the drops of the products that the search index finds, where
+//! creators take turns. What is listed is always read from the state.
 
 mod listed;
 mod sections;
@@ -57,20 +57,20 @@ pub async fn read(
         Some(id) => Some(id.parse().map_err(|_| Problem::field("creator_id", text("field-account-id")))?),
         None => None,
     };
-    consistency::wait_until_fresh(&state, &headers, None, Consistency::Local).await?;
-    let (on_sale, upcoming) = tokio::join!(
-        find_products(&state, creator, Status::Live, limit),
-        find_products(&state, creator, Status::Upcoming, limit),
-    );
-    let products = [on_sale, upcoming].concat();
-    let choose = |view: &dyn View| {
-        let candidates = match creator {
-            Some(creator) => of_creator(view, creator, CREATOR_CANDIDATES)?,
-            None => of_shop(view, limit + SPARE_CANDIDATES)?,
-        };
-        let audience = if creator.is_some() { Audience::CreatorPage } else { Audience::Everybody };
-        Sections::choose(view, with_drops_of(view, candidates, &products)?, audience, limit)
+    let audience = if creator.is_some() { Audience::CreatorPage } else { Audience::Everybody };
+    let per_stage = if creator.is_some() { CREATOR_CANDIDATES } else { limit + SPARE_CANDIDATES };
+    let from_state = |view: &dyn View| match creator {
+        Some(creator) => of_creator(view, creator, per_stage),
+        None => of_shop(view, per_stage),
     };
+    let has_more = |view: &dyn View| Ok(from_state(view)?.len() >= per_stage);
+    let mut products: Vec<ProductId> = Vec::new();
+    if consistency::read(&state, &headers, None, Consistency::Local, has_more).await?.value {
+        products.extend(find_products(&state, creator, Status::Live, limit).await);
+        products.extend(find_products(&state, creator, Status::Upcoming, limit).await);
+    }
+    let choose =
+        |view: &dyn View| Sections::choose(view, with_drops_of(view, from_state(view)?, &products)?, audience, limit);
     let read = read_state(&*state.backend, choose)?;
     let response = ApiResponse::ok(&shape(read.value, state.now()));
     Ok(cacheable_list(response, None, "drops", creator).at(read.index))
