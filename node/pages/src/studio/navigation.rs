@@ -56,11 +56,7 @@ pub struct SavedParams {
 
 /// The sections, as the page at `url` shows them.
 pub fn sections(url: &str) -> [Link; SECTIONS.len()] {
-    let current = match () {
-        () if is_setting(url) => FIRST_SETTING,
-        () if belongs_to(url, "/studio/messages") => "/studio/followers",
-        () => url,
-    };
+    let current = if is_setting(url) { FIRST_SETTING } else { url };
     SECTIONS.map(|entry| link(entry, current))
 }
 

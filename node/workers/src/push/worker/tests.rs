@@ -1,9 +1,10 @@
 use livedrop_domain::accounts::{self, Role};
+use livedrop_domain::creator_messages::{Audience, Content, SendMessage};
 use livedrop_domain::drops::{NewTerms, Schedule};
 use livedrop_domain::follows::Follow;
 use livedrop_domain::messaging::{AddDevice, Command, Enqueue, NewBroadcast};
 use livedrop_domain::orders::{self, PlaceOrder};
-use livedrop_domain::{OrderId, Timestamp};
+use livedrop_domain::{MessageId, OrderId, Timestamp};
 use livedrop_testing::{CREATOR, FakeBackend};
 use serde_json::{Value, json};
 use tokio::time::timeout;
@@ -323,4 +324,32 @@ async fn an_alert_for_a_creator_goes_to_the_creators_device_only() {
     let content: Value =
         serde_json::from_slice(&message.expect("readable").value.expect("it is true").content).unwrap();
     assert_eq!(content["url"], format!("/studio/drops/{DROP}"));
+}
+
+#[tokio::test]
+async fn a_message_of_a_creator_is_pushed_to_followers_with_the_beginning_of_its_text() {
+    let service = PushService::start().await;
+    let backend = shop(&service, 3);
+    finish(&backend).await;
+    backend.activate_version(6);
+    let message_id = MessageId::from_u128(9);
+    backend.execute(SendMessage {
+        message_id,
+        creator_id: CREATOR,
+        audience: Audience::default(),
+        content: Content { subject: "Friday".to_owned(), text: "陶".repeat(5_000) },
+        is_test: false,
+        delay_ms: 0,
+    });
+    backend.advance(1);
+    let drop_id = message_id.broadcast();
+    let broadcasts = vec![NewBroadcast { drop_id, creator_id: CREATOR, kind: Kind::Message, by_mail: false }];
+    backend.execute(Command::Enqueue(Enqueue { from: Some(1), through: 1, mails: vec![], broadcasts }));
+    let read = || read_state(&*backend, |view| messaging::broadcast(view, drop_id, Kind::Message)).unwrap().value;
+    let sent = run_until(&backend, || read().filter(|broadcast| broadcast.push.sent > 0)).await;
+    assert_eq!((sent.push.sent, service.pushes().len()), (3, 6));
+    let message = read_state(&*backend, |view| Message::of_broadcast(view, &sent, NOW, Language::English));
+    let content: Value = serde_json::from_slice(&message.unwrap().value.unwrap().content).unwrap();
+    assert_eq!(content["title"], "Ada · Friday");
+    assert_eq!(content["body"], "陶".repeat(200) + "…");
 }
