@@ -25,18 +25,18 @@ pub(super) fn candidates(
         return Ok(Vec::new());
     }
     let mut unknown: Positions = 0;
-    let mut without_typos: Positions = 0;
+    let mut not_even_typos: Positions = 0;
     for (position, word) in parsed.words.iter().enumerate() {
         // The dictionary would not do: it keeps the words of deleted documents until their segments are merged.
         let is_missing = |mode| word_query(fields, parsed, position, mode).count(searcher).map(|count| count == 0);
         if parsed.unquoted.contains_key(word) && is_missing(MatchMode::Exact)? {
             unknown |= 1 << position;
             if is_missing(MatchMode::Fuzzy)? {
-                without_typos |= 1 << position;
+                not_even_typos |= 1 << position;
             }
         }
     }
-    let mut sets = vec![without_typos, unknown];
+    let mut sets = vec![not_even_typos, unknown];
     sets.dedup();
     sets.retain(|set| *set != 0 && is_meaningful(&parsed.without(*set)));
     Ok(sets)
@@ -47,7 +47,7 @@ fn is_meaningful(parsed: &ParsedQuery) -> bool {
 }
 
 fn contains(positions: Positions, position: usize) -> bool {
-    positions >> position & 1 == 1
+    positions & (1 << position) != 0
 }
 
 impl ParsedQuery {
