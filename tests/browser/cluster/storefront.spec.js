@@ -68,6 +68,6 @@ test("the guide's storefront enters, fills a cart and hands over to the checkout
   await page.getByRole("button", { name: "Checkout" }).click();
   await page.waitForURL(`${nodes[0]}/orders/*`);
   const orderId = idInUrl(page);
-  await payTotal(page, "€80.00");
+  await payTotal(page, "€80");
   expect(await seller("GET", `/v1/me/sales/${orderId}`)).toMatchObject({ metadata: { source: "own-site" } });
 });
