@@ -100,8 +100,7 @@ async fn a_refused_payment_a_rejected_email_and_a_failing_webhook_are_found_on_a
         find_everywhere(cluster, &seen).await?;
 
         let shown = cluster.operate(&["trace", "refused-at-leader"])?;
-        println!("{shown}");
-        ensure!(shown.matches("WARN Stripe refused a request").count() == 1, "copies are shown once: {shown}");
+        ensure!(shown.matches("\"Stripe refused a request\"").count() == 1, "copies are shown once: {shown}");
         Ok(())
     };
     Cluster::with(options, test).await.unwrap();
