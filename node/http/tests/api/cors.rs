@@ -95,6 +95,7 @@ async fn a_site_may_send_every_header_that_the_api_reads() {
     assert!(read.contains("if-none-match") && read.contains("idempotency-key"), "{read:?}");
     // Those that every route reads are described once.
     read.extend(["authorization", "content-type", "livedrop-min-index"].map(str::to_owned));
+    read.extend(["x-correlation-id", "x-request-id"].map(str::to_owned));
     let allowed = shop.preflight(SITE).await;
     let allowed: BTreeSet<String> =
         allowed.header("access-control-allow-headers").split(", ").map(str::to_owned).collect();

@@ -71,7 +71,12 @@ fn name(labels: &str) -> String {
     let value = |start: &str| {
         labels.split_once(start).and_then(|(_, rest)| rest.split('"').next()).unwrap_or_default().to_owned()
     };
-    format!("{} {}", value("method=\""), value("route=\""))
+    let method = value("method=\"");
+    match value("route=\"").as_str() {
+        // The metrics name only the routes of the API.
+        "other" => format!("{method} pages and files"),
+        route => format!("{method} {route}"),
+    }
 }
 
 #[cfg(test)]
