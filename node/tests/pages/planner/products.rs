@@ -34,7 +34,8 @@ async fn a_draft_is_on_no_public_page_until_its_drop_is_published() {
     let form = format!("/studio/products/{id}");
     for (status, is_public) in [("published", true), ("draft", false)] {
         assert_eq!(submit(&mut mira, &form, &[("status", status)]).await.status, StatusCode::SEE_OTHER);
-        assert_eq!(shows_it().await[..5], [is_public; 5], "{status}");
+        // The creator's page and the home page list only drops.
+        assert_eq!(shows_it().await, [is_public, is_public, false, is_public, is_public, false], "{status}");
     }
     assert!(mira.get(planner.location()).await.text.contains("makes the drop and its products public"));
     created_drop(&shop, &submit(&mut mira, planner.location(), &SIMPLE).await).await;
