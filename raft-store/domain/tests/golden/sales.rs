@@ -6,13 +6,15 @@ use livedrop_domain::payments::{self, ItemizedRefund, Refund, RefundItems};
 use livedrop_domain::shipping::{
     self, CorrectAddress, CorrectShipment, Correction, CorrectionKind, NewParcel, Shipment, UndoShipment,
 };
-use livedrop_domain::{AccountId, Command, DropId, Event, MemView, Rejection, Reply, keys, members, sample_shop};
+use livedrop_domain::{
+    AccountId, Command, DropId, Event, MemView, Rejection, Reply, drops, keys, members, sample_shop,
+};
 
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::shipping::{shipment, stored_address};
 use crate::golden::values::{BUYER, CREATOR, NOW, ORDER};
 use crate::golden::{earnings, money};
-use livedrop_domain::state_machine::testing::Machine;
+use livedrop_domain::state_machine::testing::{Machine, empty_edit};
 
 pub fn commands() -> Vec<Command> {
     let (creator_id, order_id, Shipment { carrier, number, link, .. }) = (CREATOR, ORDER, shipment());
@@ -100,6 +102,18 @@ pub fn shop() -> MemView {
     machine.run(shipping::Ship { creator_id, parcels: vec![parcel("DHL")] }).expect("it is valid");
     machine.run(CorrectShipment { creator_id, shipment_id: 1, parcel: parcel("UPS") }).expect("it exists");
     machine.run(accounts::Edit { account_id, display_name: Some("Kim".into()), language: None }).expect("it exists");
+    machine.view
+}
+
+/// A shop whose drop got a title, and has more orders than one entry marks as changed.
+pub fn shop_with_renamed_drop() -> MemView {
+    let mut machine = Machine::with_drop(60);
+    machine.run(members::ActivateVersion { version: 6 }).expect("the version is supported");
+    for order in 1..=51 {
+        machine.place(order, order, 1).expect("there are enough");
+    }
+    let options = drops::DropOptions::default().title(Some("Winter kiln".into()));
+    machine.run(drops::Edit { options, ..empty_edit() }).expect("a title can change while the drop sells");
     machine.view
 }
 

@@ -14,7 +14,7 @@ use utoipa::openapi::schema::{AnyOfBuilder, OneOfBuilder};
 use utoipa::openapi::{ArrayBuilder, Content, ObjectBuilder, Paths, Ref, Required, Response, Type};
 
 use self::families::{Family, Subject};
-use self::fields::{Field, list, number, object, reference, text, time};
+use self::fields::{Field, list, number, object, reference, string, time};
 use super::Header;
 use crate::rest::response::JSON;
 
@@ -59,24 +59,24 @@ fn type_field<'a>(names: impl IntoIterator<Item = &'a str>) -> Field {
 
 /// What every event in a stream has.
 fn envelope<'a>(names: impl IntoIterator<Item = &'a str>) -> Vec<Field> {
-    vec![text("id", "The same on every node."), type_field(names), time("occurred_at", "When it happened.")]
+    vec![string("id", "The same on every node."), type_field(names), time("occurred_at", "When it happened.")]
 }
 
 /// Only streams have a creator's message.
 fn message_fields() -> Vec<Field> {
     let mut all = envelope([MESSAGE_KIND]);
-    all.push(text("message_id", "The message that the creator has written."));
-    all.push(text("creator_id", "`usr_…`"));
-    all.push(text("account_id", "`usr_…`, the buyer. Absent if it is for all followers.").optional());
+    all.push(string("message_id", "The message that the creator has written."));
+    all.push(string("creator_id", "`usr_…`"));
+    all.push(string("account_id", "`usr_…`, the buyer. Absent if it is for all followers.").optional());
     all
 }
 
 fn stream_fields(family: &Family) -> Vec<Field> {
     let mut all = envelope(family.names());
     match family.subject {
-        Subject::Drop => all.extend([text("creator_id", "`usr_…`"), text("drop_id", "`drp_…`")]),
+        Subject::Drop => all.extend([string("creator_id", "`usr_…`"), string("drop_id", "`drp_…`")]),
         Subject::Order | Subject::Offer => {
-            all.push(text("account_id", "`usr_…`, the buyer."));
+            all.push(string("account_id", "`usr_…`, the buyer."));
             all.extend(order_summary());
         }
         Subject::Endpoint => {}
@@ -87,7 +87,7 @@ fn stream_fields(family: &Family) -> Vec<Field> {
 
 fn webhook_fields(family: &Family) -> Vec<Field> {
     let mut data = match family.subject {
-        Subject::Drop => vec![text("drop_id", "`drp_…`")],
+        Subject::Drop => vec![string("drop_id", "`drp_…`")],
         Subject::Order => vec![reference("order", "Order")],
         Subject::Offer => order_summary().into(),
         Subject::Endpoint => Vec::new(),
@@ -97,7 +97,7 @@ fn webhook_fields(family: &Family) -> Vec<Field> {
 }
 
 fn order_summary() -> [Field; 3] {
-    [text("order_id", "`ord_…`"), text("drop_id", "`drp_…`"), number("quantity", "The units that it concerns.")]
+    [string("order_id", "`ord_…`"), string("drop_id", "`drp_…`"), number("quantity", "The units that it concerns.")]
 }
 
 fn add_webhooks(webhooks: &mut Paths, schemas: &mut Schemas, family: &Family) {
@@ -136,26 +136,26 @@ fn missed() -> Family {
         kinds: &[(payload::MISSED, "Events could not be delivered. Every endpoint gets this.")],
         fields: vec![
             time("before", "All of them happened before this time."),
-            text("from_log_index", "The first log entry that is concerned."),
-            text("through_log_index", "The last one."),
+            string("from_log_index", "The first log entry that is concerned."),
+            string("through_log_index", "The last one."),
         ],
     }
 }
 
 fn stock_fields() -> Vec<Field> {
     let item = vec![
-        text("sku", "The item."),
+        string("sku", "The item."),
         number("available", "The units that are neither held nor sold."),
         number("held", "The units of unpaid orders."),
         number("sold", "The units of paid orders."),
         number("stock", "All units."),
     ];
-    vec![text("drop_id", "`drp_…`"), list("items", "All items of the drop.", item)]
+    vec![string("drop_id", "`drp_…`"), list("items", "All items of the drop.", item)]
 }
 
 fn position_fields() -> Vec<Field> {
     vec![
-        text("id", "The stream continues after this event."),
-        text("oldest_index", "In `reset`: the oldest log index whose events are kept.").optional(),
+        string("id", "The stream continues after this event."),
+        string("oldest_index", "In `reset`: the oldest log index whose events are kept.").optional(),
     ]
 }

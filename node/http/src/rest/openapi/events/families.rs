@@ -1,6 +1,6 @@
 //! The fields of each type of event. `livedrop_schema::event_schema` writes them, and a test compares the two.
 
-use super::fields::{Field, list, number, reference, text, time};
+use super::fields::{Field, list, number, reference, string, time};
 
 /// Types of events that have the same fields.
 pub struct Family {
@@ -74,13 +74,13 @@ fn of_drops() -> Vec<Family> {
         family(
             "DropDelayed",
             &[("drop.delayed", "The ship-by date of a drop was postponed.")],
-            vec![text("ships_by", "The new date, as in `2027-03-14`."), text("reason", "In the creator's words.")],
+            vec![string("ships_by", "The new date, as in `2027-03-14`."), string("reason", "In the creator's words.")],
         ),
     ]
 }
 
 fn items() -> Field {
-    let item = vec![text("sku", "The item."), number("available", "Its available units.")];
+    let item = vec![string("sku", "The item."), number("available", "Its available units.")];
     list("items", "In a stream, at most the first 20 items.", item)
 }
 
@@ -136,7 +136,7 @@ fn of_draws() -> Vec<Family> {
             vec![
                 number("entrants", "How many are in the list."),
                 number("left_out", "How many entries do not count."),
-                text("root", "The root of the list, 64 hex digits."),
+                string("root", "The root of the list, 64 hex digits."),
                 number("round", "The round of the beacon that decides."),
                 time("round_at", "When the beacon publishes it."),
             ],
@@ -144,12 +144,12 @@ fn of_draws() -> Vec<Family> {
         family(
             "DrawDrawn",
             &[("draw.drawn", "A draw has taken place.")],
-            vec![text("randomness", "The value of the beacon, 64 hex digits.")],
+            vec![string("randomness", "The value of the beacon, 64 hex digits.")],
         ),
         family(
             "DrawFailed",
             &[("draw.failed", "A draw does not take place.")],
-            vec![text("reason", "`late`, `no_beacon` or `ended`.")],
+            vec![string("reason", "`late`, `no_beacon` or `ended`.")],
         ),
     ]
 }

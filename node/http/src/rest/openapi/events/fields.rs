@@ -30,7 +30,7 @@ pub fn object(fields: Vec<Field>) -> RefOr<Schema> {
     object.into()
 }
 
-pub fn text(name: &'static str, about: &str) -> Field {
+pub fn string(name: &'static str, about: &str) -> Field {
     Field::new(name, value(Type::String, about))
 }
 
