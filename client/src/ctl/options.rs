@@ -205,6 +205,8 @@ pub enum Command {
     #[command(subcommand)]
     Key(key::Command),
     /// Manage cluster members: add, promote, remove, replace (operators)
+    // The alias is an abbreviation that was unique in the release.
+    #[command(alias = "me")]
     Member(member::MemberArgs),
     /// Transfer leadership (operators)
     Leader(member::LeaderArgs),

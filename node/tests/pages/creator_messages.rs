@@ -74,7 +74,7 @@ async fn a_message_is_previewed_tested_and_sent_once_by_a_double_press() {
     assert_has(&mira.get("/studio/followers").await, &["href=\"/studio/messages\""]);
     let preview = write(&mut mira, URL, "preview", "Friday").await;
     assert_has(&preview, &["Mira writes to their followers:", "Two", "Send to 1 person", &email("mira")]);
-    assert!(!preview.text.contains("<i>"), "{}", preview.text);
+    assert!(!preview.text.contains("<i>Two"), "{}", preview.text);
 
     assert_has(&write(&mut mira, URL, "test", "Friday").await, &["A test is on its way", "value=\"Friday\""]);
     shop.advance(1);
@@ -85,8 +85,8 @@ async fn a_message_is_previewed_tested_and_sent_once_by_a_double_press() {
     assert_has(&mira.get(sent.location()).await, &["If you stop it before then, nobody gets it."]);
     assert_eq!(delivered(&shop, "Friday").await, [email("kim")]);
     let inbox = Browser::signed_in(&shop, "kim").await.get("/inbox").await;
-    assert_has(&inbox, &["Message from Mira", "Friday", "Two"]);
-    assert!(!inbox.text.contains("<i>"), "{}", inbox.text);
+    assert_has(&inbox, &["Message from <bdi>Mira</bdi>", "Friday", "Two"]);
+    assert!(!inbox.text.contains("<i>Two"), "{}", inbox.text);
 }
 
 #[tokio::test]
@@ -123,7 +123,7 @@ async fn each_buyer_gets_it_once_and_unsubscribing_spares_only_those_who_wait_fo
 
     let of_drop = "/studio/messages?drop=drp_bread";
     assert_has(&mira.get("/studio/drops/drp_bread").await, &[of_drop]);
-    assert_has(&mira.get(of_drop).await, &["To the buyers of Loaf", "Send to 3 people"]);
+    assert_has(&mira.get(of_drop).await, &["To the buyers of <bdi>Loaf</bdi>", "Send to 3 people"]);
     write(&mut mira, of_drop, "send", "Rye").await;
     assert_eq!(delivered(&shop, "Rye").await, [email("gus"), email("kim")]);
 

@@ -24,16 +24,16 @@ message-limit-all = Du kannst in 24 Stunden { $most } Nachrichten schreiben, Tes
 
 ## Neues
 
-inbox-message = Nachricht von { $creator }
+inbox-message = Nachricht von <bdi>{ $creator }</bdi>
 
 ## Das Studio
 
 message-write-followers = An Follower schreiben
 message-write-buyers = An Käufer schreiben
 message-to-followers = An deine Follower
-message-to-drop = An die Käufer von { $product }
+message-to-drop = An die Käufer von <bdi>{ $product }</bdi>
 message-to-pickup = An Käufer mit dieser Abholzeit: { $time }
-message-to-place = An Käufer mit dieser Abholung: { $place }, { $time }
+message-to-place = An Käufer mit dieser Abholung: <bdi>{ $place }</bdi>, { $time }
 message-people =
     { $count ->
         [one] { $count } Person

@@ -24,16 +24,16 @@ message-limit-all = You can write { $most } messages in 24 hours, including test
 
 ## The inbox
 
-inbox-message = Message from { $creator }
+inbox-message = Message from <bdi>{ $creator }</bdi>
 
 ## The studio
 
 message-write-followers = Write to followers
 message-write-buyers = Write to buyers
 message-to-followers = To your followers
-message-to-drop = To the buyers of { $product }
+message-to-drop = To the buyers of <bdi>{ $product }</bdi>
 message-to-pickup = To buyers with this pickup time: { $time }
-message-to-place = To buyers with this pickup: { $place }, { $time }
+message-to-place = To buyers with this pickup: <bdi>{ $place }</bdi>, { $time }
 message-people =
     { $count ->
         [one] { $count } person

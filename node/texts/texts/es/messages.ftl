@@ -24,16 +24,16 @@ message-limit-all = Puedes escribir { $most } mensajes en 24 horas, contando las
 
 ## Los avisos
 
-inbox-message = Mensaje de { $creator }
+inbox-message = Mensaje de <bdi>{ $creator }</bdi>
 
 ## El estudio
 
 message-write-followers = Escribir a los seguidores
 message-write-buyers = Escribir a los compradores
 message-to-followers = A tus seguidores
-message-to-drop = A los compradores de { $product }
+message-to-drop = A los compradores de <bdi>{ $product }</bdi>
 message-to-pickup = A los compradores con esta hora de recogida: { $time }
-message-to-place = A los compradores con esta recogida: { $place }, { $time }
+message-to-place = A los compradores con esta recogida: <bdi>{ $place }</bdi>, { $time }
 message-people =
     { $count ->
         [one] { $count } persona

@@ -24,16 +24,16 @@ message-limit-all = Vous pouvez écrire { $most } messages en 24 heures, essais 
 
 ## Les actualités
 
-inbox-message = Message de { $creator }
+inbox-message = Message de <bdi>{ $creator }</bdi>
 
 ## Le studio
 
 message-write-followers = Écrire aux abonnés
 message-write-buyers = Écrire aux acheteurs
 message-to-followers = À vos abonnés
-message-to-drop = Aux acheteurs de { $product }
+message-to-drop = Aux acheteurs de <bdi>{ $product }</bdi>
 message-to-pickup = Aux acheteurs de ce créneau de retrait : { $time }
-message-to-place = Aux acheteurs de ce retrait : { $place }, { $time }
+message-to-place = Aux acheteurs de ce retrait : <bdi>{ $place }</bdi>, { $time }
 message-people =
     { $count ->
         [one] { $count } personne

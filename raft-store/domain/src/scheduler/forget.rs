@@ -148,6 +148,15 @@ mod tests {
         ] {
             machine.run(command).expect("the creator is allowed");
         }
+        let message = crate::creator_messages::SendMessage {
+            message_id: crate::MessageId::from_u128(1),
+            creator_id,
+            audience: Default::default(),
+            content: crate::creator_messages::Content { subject: "Lamps".into(), text: "There are more.".into() },
+            is_test: false,
+            delay_ms: 60_000,
+        };
+        machine.run(message).expect("it is the first");
         machine.request_mail(1, 1, messaging::Kind::ResetPassword);
         let delivery = messaging::InvitationDelivery { sent: 1, ..Default::default() };
         let key = keys::of_id(keys::INVITATION_DELIVERY, CREATOR.bytes());

@@ -3,7 +3,8 @@
 use livedrop_domain::creator_messages::{
     Audience, Content, Message, Recipient, Rejection, Reply, SendMessage, Status, StopMessage,
 };
-use livedrop_domain::{self as domain, MessageId, codec, notifications};
+use livedrop_domain::state_machine::testing::{Machine, account, drop};
+use livedrop_domain::{self as domain, MessageId, accounts, codec, notifications};
 
 use crate::golden::file::{check, check_bytes};
 use crate::golden::values::{BUYER, CREATOR, DROP, NOW, ORDER};
@@ -38,6 +39,25 @@ pub fn events() -> Vec<domain::Event> {
         notifications::Event::MessageToBuyer { message_id: MESSAGE, creator_id: CREATOR, account_id: BUYER }.into(),
         notifications::Event::MessageStarted { message_id: MESSAGE, creator_id: CREATOR }.into(),
     ]
+}
+
+/// A shop whose creator has written to the one buyer of a drop.
+pub fn shop() -> Machine {
+    let mut machine = Machine::with_drop(5);
+    machine.activate_latest_version();
+    machine.run(account(1_007, accounts::Role::Buyer)).expect("the address is free");
+    machine.paid(1, 7, 1);
+    let send = SendMessage {
+        message_id: MESSAGE,
+        creator_id: domain::AccountId::from_u128(1),
+        audience: Audience { drop_id: Some(drop(1).drop_id), ..Audience::default() },
+        content: content(),
+        is_test: false,
+        delay_ms: 0,
+    };
+    machine.run(send).expect("it is the first");
+    machine.tick();
+    machine
 }
 
 fn audience() -> Audience {
