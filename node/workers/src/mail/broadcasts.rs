@@ -430,9 +430,11 @@ impl NewsSender {
 
     /// Waits for a result, for news, or for so long.
     async fn wait(&mut self, pause: Duration) {
+        // A fixed order lets a random story repeat exactly. Results are collected below in any case.
         tokio::select! {
-            Some(done) = self.tasks.join_next() => self.record(done),
+            biased;
             () = self.news.notified() => self.look_at = Instant::now(),
+            Some(done) = self.tasks.join_next() => self.record(done),
             () = sleep(pause) => {}
         }
         while let Some(done) = self.tasks.try_join_next() {

@@ -332,7 +332,9 @@ impl MailSender {
     async fn run(mut self) {
         let (mut interval, mut give_up_at) = (clock::interval(POLL_INTERVAL), None);
         loop {
+            // A fixed order lets a random story repeat exactly. Results are collected below in any case.
             tokio::select! {
+                biased;
                 _ = interval.tick() => {}
                 Some(done) = self.tasks.join_next() => self.record(done),
             }
