@@ -30,7 +30,7 @@ const STACK_BYTES: usize = 32 << 20;
 /// A story that was played. It ends early at a finding that no known fault explains.
 #[derive(Default)]
 pub struct Run {
-    /// Without those that were skipped.
+    /// Without those that were skipped before any request.
     pub steps: Vec<Step>,
     /// What each step did, and what came of it.
     pub sentences: Vec<String>,
@@ -99,7 +99,15 @@ impl Player {
     fn take(&mut self, step: &Step) {
         let Player { site, memory, run } = self;
         let before = &run.last_view;
-        let Some(act) = (Actor { site, view: before, memory }).perform(step) else { return };
+        let sent = site.requests_sent();
+        let Some(act) = (Actor { site, view: before, memory }).perform(step) else {
+            // A request can write to the log and uses up randomness, so a replay needs it too.
+            if site.requests_sent() != sent {
+                run.sentences.push(format!("{step:?} finds nothing to act on."));
+                run.steps.push(step.clone());
+            }
+            return;
+        };
         settle(site, memory, before);
         let mails = site.receive_mails();
         let after = View::read(site, memory, before, step);

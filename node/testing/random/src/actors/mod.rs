@@ -49,7 +49,7 @@ impl Act {
 }
 
 impl Actor<'_> {
-    /// Returns `None`, and changes nothing, if the step finds nothing to act on.
+    /// Returns `None` if the step finds nothing to act on.
     pub fn perform(&mut self, step: &Step) -> Option<Act> {
         let view = self.view;
         match step {

@@ -34,6 +34,8 @@ pub struct Site {
     accounts: RefCell<BTreeMap<Person, Account>>,
     /// Numbers the idempotency keys.
     requests: Cell<u64>,
+    /// Counts all requests, with or without a key.
+    sent: Cell<u64>,
     pub has_connect: bool,
 }
 
@@ -55,8 +57,15 @@ impl Site {
         let shop = runtime.block_on(async { Shop::with_fixed_secrets(options) });
         shop.hold_payments();
         let mail_worker = MailWorker::start(&shop);
-        let site =
-            Site { shop, runtime, mail_worker, accounts: RefCell::default(), requests: Cell::new(0), has_connect };
+        let site = Site {
+            shop,
+            runtime,
+            mail_worker,
+            accounts: RefCell::default(),
+            requests: Cell::new(0),
+            sent: Cell::new(0),
+            has_connect,
+        };
         site.fire_timers();
         site.sign_everybody_up();
         site
@@ -113,6 +122,10 @@ impl Site {
         (self.shop.now().0 / 1_000) as i64
     }
 
+    pub fn requests_sent(&self) -> u64 {
+        self.sent.get()
+    }
+
     pub fn log_index(&self) -> u64 {
         self.shop.log_index()
     }
@@ -149,6 +162,7 @@ impl Site {
     }
 
     fn send(&self, who: Person, request: Request<Body>) -> Response {
+        self.sent.set(self.sent.get() + 1);
         let path = request.uri().to_string();
         let serve = async {
             let (head, body) = self.shop.serve_from(who.network(), request).await.into_parts();
