@@ -43,6 +43,8 @@ pub enum Command {
     ///
     /// Renewals need no command. Let's Encrypt allows five failed validations an hour, and may refuse more than five
     /// certificates a week.
+    // The aliases are abbreviations that were unique in the release.
+    #[command(aliases = ["r", "re"])]
     Renew,
     /// Replace and revoke the certificates for [https] and the shop's account at their CA, after a theft (operators)
     ///
