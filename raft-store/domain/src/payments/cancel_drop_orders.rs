@@ -48,7 +48,7 @@ fn refund_delivered(tx: &mut Tx, entry: &Entry, order: Order, payment: Payment) 
 mod tests {
     use super::*;
     use crate::drops;
-    use crate::payments::{Outcome, RefundOutcome, ReportRefund, Stage};
+    use crate::payments::{ItemizedRefund, Outcome, RefundItems, RefundOutcome, ReportRefund, Stage};
     use crate::scheduler::is_due;
     use crate::shipping::{NewParcel, Ship};
     use crate::state_machine::testing::{Machine, change_status};
@@ -84,6 +84,27 @@ mod tests {
         machine.run(crate::payments::Command::ReportRefund(report)).expect("the attempt is current");
         assert_eq!(statuses(&machine), [Cancelled, Cancelled, Cancelled, Refunded, Cancelled]);
         assert_eq!(machine.counts(), (10, 0, 0));
+    }
+
+    #[test]
+    fn money_that_was_kept_for_restocked_units_is_refunded_too() {
+        let mut machine = Machine::with_parcels(1);
+        let (order, payment) = machine.paid_parcel(1, 1, 1);
+        let without_money = ItemizedRefund {
+            order_id: order.id,
+            creator_id: None,
+            items: RefundItems { units: Some(1), shipping: false, amount: Some(0), shipping_share: None },
+            restock: true,
+            expected_refundable: None,
+            lines: None,
+            expected_amount: None,
+        };
+        machine.run(without_money).expect("it is confirmed");
+        assert_eq!(machine.counts(), (1, 0, 0));
+        cancel_drop(&mut machine);
+        machine.tick();
+        let last_refund = machine.payment(1).refunds.pop();
+        assert_eq!(last_refund.map(|refund| refund.amount), Some(refund::refundable(&payment)));
     }
 
     #[test]
