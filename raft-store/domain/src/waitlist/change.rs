@@ -130,7 +130,14 @@ fn merged(
         if pick.sequence.is_some() {
             // Those behind have joined while it was for fewer units.
             ensure(new.quantity <= pick.quantity, Rejection::AlreadyWaiting)?;
-            pick.quantity = new.quantity.max(pick.offered);
+            // The response to a command with one `sku` counts only the missing units, and so does the command.
+            let asks_for_further_units =
+                command.picks.is_none() || new.quantity <= pick.offered && is_refunded(tx, &pick)?;
+            pick.quantity = if asks_for_further_units {
+                pick.quantity.min(pick.offered + new.quantity)
+            } else {
+                new.quantity.max(pick.offered)
+            };
             pick.sequence.take_if(|_| pick.quantity == pick.offered);
         }
         picks.push(pick);
@@ -166,6 +173,12 @@ fn merged(
         version: entry.index,
         is_converted: false,
     })
+}
+
+/// Whether the buyer no longer has the units that a pick got last.
+fn is_refunded(tx: &Tx, pick: &Pick) -> Result<bool, FatalError> {
+    let order = pick.order_id.map(|id| orders::get(tx, id)).transpose()?.flatten();
+    Ok(order.is_some_and(|order| matches!(order.status, Status::Refunding | Status::Refunded)))
 }
 
 /// Checks the picks that need a place. Returns the buyer's mailbox, if the drop counts it.

@@ -1,5 +1,6 @@
 //! Changing a list of picks on the waitlist.
 
+use crate::payments::{self, RequestRefund};
 use crate::state_machine::testing::{Machine, drop};
 use crate::waitlist::testing::request;
 use crate::waitlist::{PICKS_MAX, PickRequest, Position, Rejection, further_places};
@@ -34,6 +35,40 @@ fn a_waiting_quantity_can_only_be_lowered() {
     machine.wait_for(1, &[("a", 2)]);
     assert_eq!(machine.awaited(1), "2 a");
     assert_eq!(machine.waiting(), [1, 2]);
+}
+
+#[test]
+fn a_request_for_one_sku_counts_the_units_that_are_still_missing() {
+    let mut machine = Machine::with_sold_items(0);
+    machine.wait_for(1, &[("a", 3)]);
+    machine.restock_item("a", 1);
+    for (asked, awaited) in [(3, "2 a"), (2, "2 a"), (1, "1 a"), (1, "1 a")] {
+        machine.join_sku(102, 1, Some("a"), asked).expect("it is no more than before");
+        assert_eq!(machine.awaited(1), awaited, "after asking for {asked}");
+    }
+}
+
+#[test]
+fn a_list_does_not_count_refunded_units_as_served() {
+    for (is_refunded, awaited) in [(false, ""), (true, "1 a")] {
+        let mut machine = Machine::with_sold_items(0);
+        machine.wait_for(1, &[("a", 2)]);
+        machine.restock_item("a", 1);
+        machine.pay_in_full(101, 1);
+        if is_refunded {
+            let refund = RequestRefund {
+                order_id: machine.order(101).id,
+                requested_by: drop(1).creator_id,
+                is_operator: false,
+                amount: None,
+                restock: false,
+                units: None,
+            };
+            machine.run(payments::Command::Refund(refund)).expect("it is confirmed");
+        }
+        machine.wait_for(1, &[("a", 1)]);
+        assert_eq!(machine.awaited(1), awaited);
+    }
 }
 
 #[test]
