@@ -150,3 +150,20 @@ async fn the_studio_explains_the_times_of_a_draw() {
     let refused = submit(&mut mira, "/studio/drops/drp_knife/edit", &[("starts", "2026-11-26T08:00")]).await.text;
     assert!(refused.contains("The drop must open before entries close"), "{refused}");
 }
+
+#[tokio::test]
+async fn an_edit_leaves_the_runners_up_of_a_draw_their_turn() {
+    const EDITOR: &str = "/studio/drops/drp_knife/edit";
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let terms = json!({
+        "starts_at": "2026-11-24T08:00:00Z", "mode": "draw", "draw_at": "2026-11-25T08:00:00Z", "ends_at": null,
+        "offer_seconds": 86_400,
+    });
+    add_drop(&shop, "knife", "Knife", terms).await;
+    let too_soon = [("ends", "2026-11-25T20:00")];
+    assert_error(&submit(&mut mira, EDITOR, &too_soon).await, "ends", "Winners have 24 hours to pay");
+    submit(&mut mira, EDITOR, &[too_soon[0], ("offer", "2")]).await;
+    assert_eq!(shop.get("", "/v1/drops/drp_knife").await["offer_seconds"], 7_200);
+    assert_error(&submit(&mut mira, EDITOR, &[("offer", "20")]).await, "ends", "Winners have 20 hours to pay");
+}

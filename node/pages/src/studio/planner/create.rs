@@ -199,7 +199,8 @@ fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
     let times = checker.times(has_first_pick);
     let limit = checker.limit();
     let mut options = checker.options();
-    checker.check_time_for_runners_up(&times, &options);
+    let offer_seconds = options.offer_seconds.unwrap_or_else(|| checker.default_offer_seconds());
+    checker.check_time_for_runners_up(times.draws, times.ends, offer_seconds);
     let price = first.and_then(|first| first.price.clone());
     let product = product.filter(|product| first.is_some_and(|first| first.product_id.as_ref() == Some(&product.id)));
     options.price = price.filter(|price| !is_plain || product.is_none_or(|product| *price != product.price));

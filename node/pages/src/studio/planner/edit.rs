@@ -6,7 +6,7 @@
 use axum::extract::Path;
 use jiff::Timestamp;
 use livedrop_proto::rest::drops::DropStatus;
-use livedrop_proto::rest::models::{ChangeDrop, Drop, DropOptions};
+use livedrop_proto::rest::models::{ChangeDrop, Drop};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::t;
@@ -19,6 +19,7 @@ use super::items::{Cell, ItemRow, TABLE};
 use super::rates::Rates;
 use super::sources;
 use super::stock::{Stock, units};
+use super::times::offer_seconds_like_hold;
 use super::{drafts, page, turns, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
@@ -66,9 +67,9 @@ pub async fn save(
         turns::change(&mut change, &form, &current, &drop);
     }
     // Another time zone must not move an end that the form did not show.
-    if submitted(&fields, Field::Ends.name()).is_some() {
-        change.ends_at = new_end(&mut checker, &current);
-    }
+    let ends = submitted(&fields, Field::Ends.name()).and_then(|_| new_end(&mut checker, &current));
+    change.ends_at = checker.with_zone(ends);
+    check_runners_up(&mut checker, &drop, &change, ends);
     // Setting units aside changes the ETag, but not the part of it that the API compares.
     let is_stale = form.get(Field::Version) != current.get(Field::Version);
     if checker.errors.is_empty() && is_upcoming && (!is_stale || change == ChangeDrop::default()) {
@@ -189,8 +190,7 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
     change.per_customer_limit = (limit != drop.per_customer_limit).then_some(limit);
     // The API cannot remove it, so it gets the value that applies without one.
     if is_new(Field::Offer) && !form.has(Field::Offer) {
-        let like_hold = checker.hold_seconds().max(*DropOptions::OFFER_SECONDS.start());
-        change.offer_seconds = Some(if has_mail { DropOptions::MAILED_OFFER_SECONDS } else { like_hold });
+        change.offer_seconds = Some(checker.default_offer_seconds());
     }
     let is_upcoming = drop.status == DropStatus::Upcoming;
     // "Now" asks for nothing if the drop has opened in the meantime.
@@ -246,7 +246,7 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
     (change, stock, rates)
 }
 
-fn new_end(checker: &mut Checker, current: &PlanForm) -> Option<String> {
+fn new_end(checker: &mut Checker, current: &PlanForm) -> Option<Timestamp> {
     let form = checker.form;
     if form.is(Field::Ends, current.get(Field::Ends)) && form.zone() == current.zone() {
         return None;
@@ -254,8 +254,18 @@ fn new_end(checker: &mut Checker, current: &PlanForm) -> Option<String> {
     if !form.has(Field::Ends) && current.has(Field::Ends) {
         checker.errors.add(Field::Ends.name(), t("planner-error-end-stays"));
     }
-    let ends = checker.future_time(Field::Ends);
-    checker.with_zone(ends)
+    checker.future_time(Field::Ends)
+}
+
+/// A drop that is too short already can still be changed in other ways.
+fn check_runners_up(checker: &mut Checker, drop: &Drop, change: &ChangeDrop, new_end: Option<Timestamp>) {
+    if new_end.is_none() && change.offer_seconds.is_none() {
+        return;
+    }
+    let draws = drop.draw.as_ref().and_then(|draw| draw.draw_at.parse().ok());
+    let ends = new_end.or_else(|| drop.ends_at.as_deref()?.parse().ok());
+    let like_hold = offer_seconds_like_hold(change.hold_seconds.unwrap_or(drop.hold_seconds));
+    checker.check_time_for_runners_up(draws, ends, change.offer_seconds.or(drop.offer_seconds).unwrap_or(like_hold));
 }
 
 /// Puts new items or quantities into `change`, and returns them.

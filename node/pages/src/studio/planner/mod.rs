@@ -38,3 +38,5 @@ mod summary;
 mod times;
 mod turns;
 mod variants;
+
+pub use times::offer_seconds_like_hold;

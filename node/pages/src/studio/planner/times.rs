@@ -21,6 +21,11 @@ pub struct Times {
     pub ends: Option<Timestamp>,
 }
 
+/// The time to pay for an offer in a drop that has none of its own.
+pub fn offer_seconds_like_hold(hold_seconds: u32) -> u32 {
+    hold_seconds.max(*DropOptions::OFFER_SECONDS.start())
+}
+
 impl Checker<'_> {
     /// `has_first_pick`: whether early access would sell the drop's own units. Only further ones sell during a draw.
     pub fn times(&mut self, has_first_pick: bool) -> Times {
@@ -48,16 +53,18 @@ impl Checker<'_> {
         Times { starts, early_starts, draws, ends }
     }
 
-    /// Refuses an end that comes before the winners' time to pay is over, since no runner-up could then get a turn.
-    pub fn check_time_for_runners_up(&mut self, times: &Times, options: &DropOptions) {
-        let Some((draws, ends)) = times.draws.zip(times.ends) else { return };
-        let hold_seconds = options.hold_seconds.unwrap_or(DropOptions::DEFAULT_HOLD_SECONDS);
-        let default_seconds = if self.form.lacks.mail {
-            hold_seconds.max(*DropOptions::OFFER_SECONDS.start())
+    /// The time to pay for an offer in a drop that is given none.
+    pub fn default_offer_seconds(&mut self) -> u32 {
+        if self.form.lacks.mail {
+            offer_seconds_like_hold(self.hold_seconds())
         } else {
             DropOptions::MAILED_OFFER_SECONDS
-        };
-        let offer_seconds = options.offer_seconds.unwrap_or(default_seconds);
+        }
+    }
+
+    /// Refuses an end that comes before the winners' time to pay is over, since no runner-up could then get a turn.
+    pub fn check_time_for_runners_up(&mut self, draws: Option<Timestamp>, ends: Option<Timestamp>, offer_seconds: u32) {
+        let Some((draws, ends)) = draws.zip(ends) else { return };
         let earliest = SignedDuration::from_secs(i64::from(offer_seconds)) + RUNNER_UP_MARGIN;
         if ends > draws && ends.duration_since(draws) < earliest {
             let error = text("planner-error-before-runners-up").with("time", duration(offer_seconds.into()));
