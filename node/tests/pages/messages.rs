@@ -158,6 +158,14 @@ async fn mail_programs_end_mails_without_a_cookie() {
 }
 
 #[tokio::test]
+async fn unsubscribing_does_not_promise_to_silence_creators_who_have_the_address() {
+    let shop = sample_shop().await;
+    shop.name("tok_leave", &shop.link(Purpose::Unsubscribe, "ada"));
+    let page = Browser::new(&shop).get("/leave/tok_leave").await.text;
+    assert!(page.contains("can still write to it"), "{page}");
+}
+
+#[tokio::test]
 async fn an_invited_person_answers() {
     let shop = sample_shop().await;
     add_links(&shop).await;

@@ -230,7 +230,7 @@ account-old-email-ended = Eine Adresse lässt sich eine Woche lang zurückholen.
 ## /leave
 
 account-leave = E-Mails zu Drops abbestellen?
-account-leave-text = Du bekommst dann keine E-Mails mehr zu Drops und keine Nachrichten von Creators. E-Mails zu deinen Bestellungen kommen weiterhin.
+account-leave-text = Du bekommst dann keine E-Mails mehr zu Drops und keine Nachrichten von Creators. E-Mails zu deinen Bestellungen kommen weiterhin. Creator, mit denen du deine Adresse geteilt hast, können dir weiterhin selbst schreiben, bis du das auf der Seite „Du folgst“ zurücknimmst.
 account-leave-button = Abbestellen
 account-leave-done = Du bekommst keine Neuigkeiten mehr per Mail. In den Einstellungen kannst du das ändern.
 account-leave-ended = Wähle in den Einstellungen, welche Mails du bekommst.

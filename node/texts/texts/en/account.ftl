@@ -226,7 +226,7 @@ account-old-email-ended = An email address can only be restored within a week.
 ## /leave
 
 account-leave = Unsubscribe from drop emails?
-account-leave-text = You'll stop getting emails about drops and messages from creators. You'll still get emails about your orders.
+account-leave-text = You'll stop getting emails about drops and messages from creators. You'll still get emails about your orders. Creators with whom you've shared your address can still write to it, until you take that back on the Following page.
 account-leave-button = Unsubscribe
 account-leave-done = You're unsubscribed. You can change this in your settings.
 account-leave-ended = You can choose which emails you get in your settings.

@@ -226,7 +226,7 @@ account-old-email-ended = Una dirección solo se puede recuperar durante una sem
 ## /leave
 
 account-leave = ¿No quieres más novedades?
-account-leave-text = Ya no recibirás correos sobre drops ni mensajes de creadores. Los correos de tus pedidos seguirán llegando.
+account-leave-text = Ya no recibirás correos sobre drops ni mensajes de creadores. Los correos de tus pedidos seguirán llegando. Los creadores con quienes compartes tu dirección pueden seguir escribiéndote por su cuenta hasta que dejes de compartirla en la página Siguiendo.
 account-leave-button = No recibir más novedades
 account-leave-done = No recibirás más novedades por correo. Puedes cambiarlo en tus ajustes.
 account-leave-ended = Elige en tus ajustes qué correos recibes.

@@ -227,7 +227,7 @@ account-old-email-ended = Une adresse ne peut être reprise que pendant une sema
 ## /leave
 
 account-leave = Ne plus recevoir d'actualités ?
-account-leave-text = Vous ne recevrez plus d'e-mails sur les drops ni de messages des créateurs, seulement les e-mails sur vos commandes.
+account-leave-text = Vous ne recevrez plus d'e-mails sur les drops ni de messages des créateurs, seulement les e-mails sur vos commandes. Les créateurs avec qui vous partagez votre adresse peuvent encore vous écrire eux-mêmes, jusqu'à ce que vous y mettiez fin sur la page Créateurs suivis.
 account-leave-button = Ne plus en recevoir
 account-leave-done = Vous ne recevrez plus d'actualités par e-mail. Vous pouvez changer d'avis dans vos réglages.
 account-leave-ended = Choisissez dans vos réglages les e-mails que vous recevez.
