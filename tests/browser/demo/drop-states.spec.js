@@ -238,6 +238,23 @@ test("early access with a code", async ({ newVisitor, nora }) => {
   await expect(size(page, "L")).toBeChecked();
 });
 
+test("a grid whose units are in early access", async ({ newVisitor, nora }) => {
+  const items = [];
+  for (const name of ["Urn", "Dish"]) {
+    const product = await nora("POST", "/v1/products", { name, price });
+    items.push({ sku: name, stock: 1, product_id: product.id });
+  }
+  const terms = { product_id: items[0].product_id, title: "Opening", cart: true, items, per_customer_limit: 2 };
+  const main = await nora("POST", "/v1/drops", { ...terms, starts_at: fromNow(90 * MINUTE) });
+  const early = { access_code: "LANTERN", main_drop_id: main.id, units_from: { drop_id: main.id } };
+  await nora("POST", "/v1/drops", { ...terms, ...early });
+  const page = await newVisitor(PHONE);
+  await page.goto(`/drops/${main.id}`);
+  await expectFirstScreen(page, "early-grid", link(page, "Early access"));
+  const overflow = await page.locator(".stock").evaluate((line) => line.scrollHeight - line.clientHeight);
+  expect(overflow, "pixels of the stock line that are behind the tiles").toBe(0);
+});
+
 test("a grid with a cart", async ({ newVisitor, nora, ben }) => {
   const items = [];
   for (const [index, name] of ["Mug", LONG_TITLE, "Vase", "Jug", "Cup", "Pot"].entries()) {
