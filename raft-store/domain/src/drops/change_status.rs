@@ -8,7 +8,7 @@ use super::{
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, Feature, connect, length, orders};
+use crate::{ApplyError, Entry, Feature, connect, length};
 
 const NOT_CANCELLED: [Phase; 4] = [Phase::Scheduled, Phase::Live, Phase::Paused, Phase::Ended];
 
@@ -98,19 +98,14 @@ fn cancel_with_early_access(
             super::announcements::after_end(tx, drop);
         }
         drop.phase = Phase::Cancelled;
-        if may_have_open_orders(tx, drop, stock)? {
+        // The stock does not count an order whose units were all given up and restocked, although its money was kept.
+        if Feature::GivenUpUnits.is_active(tx)? || stock.0.iter().any(|item| item.held + item.sold > 0) {
             cancellation::begin_cancellation(tx, drop.id);
         }
         waitlist_link::notify_drop_over(tx, drop);
         tx.emit(Event::Cancelled { drop_id: drop.id, creator_id: drop.creator_id });
         Ok(())
     })
-}
-
-/// An order whose units were all given up and restocked is not counted in the stock, although its money was kept.
-fn may_have_open_orders(tx: &Tx, drop: &Drop, stock: &Stock) -> Result<bool, FatalError> {
-    let has_taken_units = stock.0.iter().any(|item| item.held + item.sold > 0);
-    Ok(has_taken_units || Feature::GivenUpUnits.is_active(tx)? && !orders::of_drop(tx, drop.id, None, 1)?.is_empty())
 }
 
 /// Promises a later day by which everything is sent, also after the drop has ended, and for its early access too.
@@ -164,6 +159,7 @@ fn change(
 mod tests {
     use super::*;
     use crate::drops::{Command, Restock, SHIPS_BY_DAYS_MAX, Status, get};
+    use crate::orders;
     use crate::state_machine::testing::{Machine, change_status, terms};
 
     #[test]
