@@ -227,10 +227,13 @@ impl DropView {
         self.details(sku).map_or(self.product.price.amount, |details| details.price.amount)
     }
 
+    pub fn is_item_taken_down(&self, sku: &str) -> bool {
+        self.details(sku).is_some_and(|details| details.taken_down)
+    }
+
     /// The units of an item that nobody holds or has bought, unless it is taken down.
     pub fn free_units(&self, sku: &str) -> u64 {
-        let is_taken_down = self.details(sku).is_some_and(|details| details.taken_down);
-        self.item(sku).filter(|_| !is_taken_down).map_or(0, |item| item.available)
+        self.item(sku).filter(|_| !self.is_item_taken_down(sku)).map_or(0, |item| item.available)
     }
 
     pub fn orders_of(&self, buyer: Person) -> impl Iterator<Item = &OrderView> {

@@ -146,7 +146,7 @@ fn list_path(drop: &DropView) -> String {
 /// Whether the drop's page lets this buyer change a pick of this item. A guest has no password to sign in with.
 fn shows_picks(buyer: Person, drop: &DropView, sku: Sku) -> bool {
     let takes_entries = drop.is_undecided() && drop.draw.as_ref().is_none_or(|draw| draw.status == DrawStatus::Open);
-    let is_hidden = drop.taken_down || drop.details(sku).is_some_and(|details| details.taken_down);
+    let is_hidden = drop.taken_down || drop.is_item_taken_down(sku);
     (takes_entries || drop.is_selling())
         && !drop.is_over()
         && !is_hidden

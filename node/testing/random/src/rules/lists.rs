@@ -166,7 +166,7 @@ fn section_of(view: &View, drop: &DropView) -> Option<Section> {
     }
     let may_come_back = |sku: Sku| {
         let mut items = view.family(drop).filter_map(|member| member.item(sku));
-        !is_taken_down(drop, sku) && items.any(|item| item.available + item.held > 0)
+        !drop.is_item_taken_down(sku) && items.any(|item| item.available + item.held > 0)
     };
     match drop.status {
         DropStatus::Upcoming => Some(Section::Upcoming),
@@ -183,13 +183,9 @@ fn is_on_home_page(drop: &DropView) -> bool {
     drop.access.is_none() && matches!(drop.status, DropStatus::Live | DropStatus::Upcoming)
 }
 
-fn is_taken_down(drop: &DropView, sku: &str) -> bool {
-    drop.details(sku).is_some_and(|details| details.taken_down)
-}
-
 /// The free units of an item, with those that will come from early access.
 fn expected_units(drop: &DropView, sku: &str) -> u64 {
-    let early = drop.early_units.iter().filter(|early| early.sku == sku && !is_taken_down(drop, sku));
+    let early = drop.early_units.iter().filter(|early| early.sku == sku && !drop.is_item_taken_down(sku));
     drop.free_units(sku) + early.map(|early| early.units).sum::<u64>()
 }
 
@@ -203,7 +199,7 @@ fn sold(view: &View, drop: &DropView) -> u64 {
 }
 
 fn advertised(drop: &DropView) -> Advertised {
-    let shown: Vec<Sku> = drop.skus().into_iter().filter(|sku| !is_taken_down(drop, sku)).collect();
+    let shown: Vec<Sku> = drop.skus().into_iter().filter(|sku| !drop.is_item_taken_down(sku)).collect();
     let can_be_bought = |sku: &Sku| {
         let is_awaited = drop.details(sku).is_some_and(|details| details.waitlisted);
         !drop.is_over() && !is_awaited && expected_units(drop, sku) > 0

@@ -150,12 +150,15 @@ fn told_of_prices(moment: &Moment, findings: &mut Vec<Finding>) {
         let skus = before.skus();
         let repriced: Vec<_> = skus.iter().filter(|sku| before.price_of(sku) != after.price_of(sku)).collect();
         for buyer in before.queue.intersection(&after.queue).copied() {
-            let wish = moment.memory.wishes.get(buyer, after.label);
-            if !wish.is_some_and(|wish| repriced.iter().any(|sku| wish.wants(sku))) {
+            let Some(wish) = moment.memory.wishes.get(buyer, after.label) else { continue };
+            let wanted: Vec<_> = repriced.iter().filter(|sku| wish.wants(sku)).collect();
+            if wanted.is_empty() {
                 continue;
             }
-            let kinds = &["place.price_changed"];
-            let news = News { buyer, drop: after, order_id: None, kinds, subjects: &["New price:"] };
+            // No email names a product that is taken down.
+            let is_named = wanted.iter().any(|sku| !after.is_item_taken_down(sku));
+            let subjects: &[&str] = if is_named { &["New price:"] } else { &[] };
+            let news = News { buyer, drop: after, order_id: None, kinds: &["place.price_changed"], subjects };
             if let Some(fault) = news.fault(moment) {
                 findings.push(TOLD_OF_PRICE.broken_in(after, fault).for_buyer(buyer));
             }

@@ -68,7 +68,11 @@ fn amount_is_as_meant(moment: &Moment, findings: &mut Vec<Finding>) {
     // The last units take the shipping cost with them, unless they were shipped or another order needs it.
     let with_last_units =
         if refund.units() == order.units_left() && before.shipments.is_empty() { shipping } else { 0 };
-    let others_may_need = if before.same_parcel.is_empty() { 0 } else { with_last_units };
+    // A sale lists only the paid orders of its parcel, but one that is being paid has its shipping cost fixed too.
+    let is_joining =
+        |other: &OrderView| other.status == OrderStatus::Paying && other.ships_with.as_ref() == Some(&order.id);
+    let shares_parcel = !before.same_parcel.is_empty() || moment.before.orders().any(is_joining);
+    let others_may_need = if shares_parcel { with_last_units } else { 0 };
     if refund.what == Refund::WithdrawnUnits && moment.memory.paid_back.contains(&order.id) {
         if refunded > with_last_units + rounding {
             findings.push(NOT_REFUNDED_TWICE.broken(format!("{order} gets another {refunded}")));
