@@ -2,7 +2,7 @@
 
 use http::StatusCode;
 use livedrop_test_shop::euros;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::super::browser::Browser;
 use super::super::sample_shop::{add_drop, sample_shop};
@@ -135,16 +135,20 @@ async fn the_released_forms_change_only_their_own_fields() {
     assert_eq!(found, json!([40, "2026-11-23T13:30:00.000Z", "2026-11-23T14:00:00.000Z"]));
 }
 
+/// Entries are open for a day, and winners have another to pay.
+fn draw_terms() -> Value {
+    json!({
+        "starts_at": "2026-11-24T08:00:00Z", "mode": "draw", "draw_at": "2026-11-25T08:00:00Z", "ends_at": null,
+        "offer_seconds": 86_400,
+    })
+}
+
 #[tokio::test]
 async fn the_studio_explains_the_times_of_a_draw() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     assert!(mira.get(super::NEW_DROP).await.text.contains("You cannot change this time after publishing."));
-    let terms = json!({
-        "starts_at": "2026-11-24T08:00:00Z", "mode": "draw", "draw_at": "2026-11-25T08:00:00Z", "ends_at": null,
-        "offer_seconds": 86_400,
-    });
-    add_drop(&shop, "knife", "Knife", terms).await;
+    add_drop(&shop, "knife", "Knife", draw_terms()).await;
     let page = mira.get("/studio/drops/drp_knife").await.text;
     assert!(page.contains("Time for winners to pay") && page.contains("24 hours"), "{page}");
     let refused = submit(&mut mira, "/studio/drops/drp_knife/edit", &[("starts", "2026-11-26T08:00")]).await.text;
@@ -156,11 +160,7 @@ async fn an_edit_leaves_the_runners_up_of_a_draw_their_turn() {
     const EDITOR: &str = "/studio/drops/drp_knife/edit";
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let terms = json!({
-        "starts_at": "2026-11-24T08:00:00Z", "mode": "draw", "draw_at": "2026-11-25T08:00:00Z", "ends_at": null,
-        "offer_seconds": 86_400,
-    });
-    add_drop(&shop, "knife", "Knife", terms).await;
+    add_drop(&shop, "knife", "Knife", draw_terms()).await;
     let too_soon = [("ends", "2026-11-25T20:00")];
     assert_error(&submit(&mut mira, EDITOR, &too_soon).await, "ends", "Winners have 24 hours to pay");
     submit(&mut mira, EDITOR, &[too_soon[0], ("offer", "2")]).await;

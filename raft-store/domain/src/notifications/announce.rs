@@ -74,8 +74,7 @@ fn tell_waiters(tx: &mut Tx, drop: &Drop, announcement: &Announcement, limit: us
 fn tell_of_price(tx: &mut Tx, announcement: &Announcement, account: AccountId) -> Result<(), FatalError> {
     let Some(list) = waitlist::list_of(tx, announcement.drop_id, account)? else { return Ok(()) };
     for pick in list.picks.iter().filter(|pick| announcement.concerns(pick.item)) {
-        let offer = pick.order_id.map(|id| orders::get(tx, id)).transpose()?.flatten();
-        if pick.sequence.is_some() || offer.is_some_and(|order| order.status == Status::Reserved) {
+        if pick.sequence.is_some() || pick.last_order(tx)?.is_some_and(|order| order.status == Status::Reserved) {
             return updates::tell(tx, announcement.drop_id, account, None, Reason::PriceChanged);
         }
     }

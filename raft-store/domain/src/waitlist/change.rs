@@ -68,8 +68,7 @@ pub(super) fn replace(tx: &mut Tx, entry: &Entry, drop: &Drop, command: &Join) -
 fn current_picks(tx: &Tx, entry: &Entry, list: Option<&PickList>) -> Result<Vec<Pick>, FatalError> {
     let mut current = Vec::new();
     for pick in list.iter().flat_map(|list| &list.picks) {
-        let order = pick.order_id.map(|id| orders::get(tx, id)).transpose()?.flatten();
-        let is_open = match order {
+        let is_open = match pick.last_order(tx)? {
             Some(order) => is_open_offer(tx, entry, &order)? && has_line(tx, &order, pick.item)?,
             None => false,
         };
@@ -143,8 +142,7 @@ fn merged(
         picks.push(pick);
     }
     for left_out in current.iter().filter(|pick| wanted.picks.iter().all(|new| new.item != pick.item)) {
-        let order = left_out.order_id.map(|id| orders::get(tx, id)).transpose()?.flatten();
-        if order.is_some_and(|order| matches!(order.status, Status::Reserved | Status::Paying)) {
+        if left_out.last_order(tx)?.is_some_and(|order| matches!(order.status, Status::Reserved | Status::Paying)) {
             // Without a cart a buyer has one offer at a time.
             ensure(drop.has_cart(), Rejection::AlreadyWaiting)?;
         }
@@ -175,10 +173,9 @@ fn merged(
     })
 }
 
-/// Whether the buyer no longer has the units that a pick got last.
+/// Whether the order with the units that a pick got last was refunded in full.
 fn is_refunded(tx: &Tx, pick: &Pick) -> Result<bool, FatalError> {
-    let order = pick.order_id.map(|id| orders::get(tx, id)).transpose()?.flatten();
-    Ok(order.is_some_and(|order| matches!(order.status, Status::Refunding | Status::Refunded)))
+    Ok(pick.last_order(tx)?.is_some_and(|order| matches!(order.status, Status::Refunding | Status::Refunded)))
 }
 
 /// Checks the picks that need a place. Returns the buyer's mailbox, if the drop counts it.

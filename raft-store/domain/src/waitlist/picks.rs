@@ -95,6 +95,11 @@ impl Pick {
         self.offered > 0
     }
 
+    /// The order with the units that it got last.
+    pub(crate) fn last_order(&self, view: &dyn View) -> Result<Option<orders::Order>, FatalError> {
+        self.order_id.map_or(Ok(None), |id| orders::get(view, id))
+    }
+
     /// Its item and its place, while it waits.
     pub(super) fn spot(&self) -> Option<(u16, Sequence)> {
         Some((self.item, self.sequence?))
