@@ -17,7 +17,11 @@ fn copy_keeps_terms(moment: &Moment, findings: &mut Vec<Finding>) {
     let Step::Manage { drop, action } = moment.step else { return };
     let Some(copy) = action.copy().and_then(|copy| moment.after.drops.get(&copy)) else { return };
     let original = &moment.before.drops[drop];
-    let expected = terms(original);
+    let is_in_studio = matches!(action, Manage::RunAgainInStudio { .. } | Manage::DuplicateInStudio { .. });
+    let mut expected = terms(original);
+    if is_in_studio && let Some(limit) = limit_by_stock(original, copy) {
+        expected["limit"] = json!(limit);
+    }
     let copied = terms(copy);
     if copied != expected {
         findings.push(COPY_KEEPS_TERMS.broken_in(copy, format!("the terms are {copied}, not {expected}")));
@@ -28,7 +32,6 @@ fn copy_keeps_terms(moment: &Moment, findings: &mut Vec<Finding>) {
             findings.push(COPY_KEEPS_TERMS.broken_in(copy, text));
         }
     }
-    let is_in_studio = matches!(action, Manage::RunAgainInStudio { .. } | Manage::DuplicateInStudio { .. });
     if is_in_studio && has_cutoff(original) && !has_cutoff(copy) {
         findings.push(COPY_KEEPS_CUTOFF.broken_in(copy, "orders are still taken when the pickup begins".to_owned()));
     }
@@ -45,6 +48,22 @@ fn terms(drop: &DropView) -> Value {
         "tax": drop.general_tax_percent(),
         "tax_added": drop.adds_tax(),
     })
+}
+
+/// A limit that is the planner's share of the stock follows the stock of the copy, unless it is one.
+fn limit_by_stock(original: &DropView, copy: &DropView) -> Option<u64> {
+    let expects_rush =
+        original.waiting_room.is_some() || original.protected == Some(true) && has_opened_at_once(original);
+    let share = |drop: &DropView| {
+        let units: u64 = drop.items.iter().map(|item| item.stock).sum();
+        if expects_rush { (units / 10).clamp(1, 10) } else { (units / 4).max(1) }
+    };
+    let limit = u64::from(original.per_customer_limit);
+    (limit > 1 && limit == share(original)).then(|| share(copy))
+}
+
+fn has_opened_at_once(drop: &DropView) -> bool {
+    seconds_of(&drop.starts_at) <= seconds_of(&drop.created_at)
 }
 
 fn has_cutoff(drop: &DropView) -> bool {

@@ -82,10 +82,11 @@ impl<'a> Request<'a> {
             }
             "no_cart" => !drop.has_cart() || self.order.is_some_and(|order| memory.offers.contains(&order.id)),
             // The parcel that it was to join may be gone, which the response explains.
-            "amount_changed" => self
-                .order
-                .and_then(|order| moment.after.order(&order.id))
-                .is_some_and(|order| drop.orders_of(buyer).any(OrderView::was_paid) && order.shipping.is_some()),
+            "amount_changed" => {
+                let mut own = moment.before.family(drop).flat_map(|part| part.orders_of(buyer));
+                let order = self.order.and_then(|order| moment.after.order(&order.id));
+                own.any(OrderView::was_paid) && order.is_some_and(|order| order.shipping.is_some())
+            }
             "email_not_verified" => !buyer.is_confirmed() && (drop.protected == Some(true) || buyer.is_guest()),
             "drop_not_open" => drop.status == DropStatus::Upcoming,
             "drop_paused" => drop.status == DropStatus::Paused || drop.taken_down,
