@@ -107,6 +107,8 @@
   });
 
   document.addEventListener("click", async (event) => {
+    // This button only catches the Enter key, so scripts must not take it for a submission.
+    if (closest(event, "[formmethod=dialog]")) event.preventDefault();
     // The clicked picture morphs into the main image of the next page.
     const picture = closest(event, ".card a")?.querySelector("img");
     if (picture) {

@@ -199,3 +199,33 @@ for (const javaScriptEnabled of [true, false]) {
     });
   });
 }
+
+for (const javaScriptEnabled of [true, false]) {
+  const scripts = javaScriptEnabled ? "with" : "without";
+  test(`Enter presses no button of the planner, ${scripts} JavaScript`, async ({ newVisitor, nora }) => {
+    const product = await nora("POST", "/v1/products", { name: "Wren Cup", price: { amount: 900, currency: "EUR" } });
+    const page = await newVisitor({ ...DESK, javaScriptEnabled });
+    const field = (label) => page.getByLabel(label, { exact: true });
+    await signInAs(page, "seller");
+    await page.goto(`/studio/drops/new?product=${product.id}`);
+    await page.getByRole("button", { name: "Add size or variant", exact: true }).click();
+    await field("Variant 1").fill("S");
+    await field("Quantity 1").fill("4");
+    await field("Variant 2").fill("M");
+    await field("Quantity 2").fill("6");
+    await month.shipNothing(page);
+
+    const submissions = [];
+    page.on("request", (request) => {
+      if (request.isNavigationRequest() && request.method() === "POST") submissions.push(request.url());
+    });
+    await field("Limit per customer").press("Enter");
+    await page.getByRole("radio", { checked: true }).first().press("Enter");
+    await page.locator("[name=ends]").press("Enter");
+    await page.getByRole("button", { name: "Publish drop", exact: true }).click();
+    await page.waitForURL(CREATED);
+    const drop = await readDrop(page, idInUrl(page));
+    expect(drop.items.map((item) => item.sku)).toEqual(["S", "M"]);
+    expect(submissions).toHaveLength(1);
+  });
+}
