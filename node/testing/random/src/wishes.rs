@@ -113,8 +113,9 @@ impl Wishes {
     /// Takes the lists that the shop shows after a step.
     pub fn update(&mut self, before: &View, after: &View, step: &Step, changes: &Changes) {
         self.earlier = std::mem::take(&mut self.current);
-        // A disabled account cannot see its place, and may still have it.
-        let is_hidden = |wish: &&Wish| after.disabled.contains(&wish.buyer) && !after.drops[&wish.drop].is_over();
+        // A disabled account cannot see its place, and may still have it. One in early access lasts for the main drop.
+        let may_last = |drop: &DropView| !drop.is_over() || !after.drops[&drop.family].is_over();
+        let is_hidden = |wish: &&Wish| after.disabled.contains(&wish.buyer) && may_last(&after.drops[&wish.drop]);
         let mut current: Vec<Wish> = self.earlier().filter(is_hidden).cloned().collect();
         for drop in after.drops.values() {
             if drop.family != drop.label && !drop.queue.is_empty() && !self.has_had_early_waiters(drop.family) {
