@@ -2,11 +2,11 @@
 
 use anyhow::{Context, Result, ensure};
 use livedrop_harness::api::{Api, PASSWORD};
-use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::relay::{Fault, Relay, Step, Upstream};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::workload::authenticator::{Authenticator, CodeApp};
-use livedrop_scenarios::{closing, mail, rate_limits, sale};
+use livedrop_scenarios::{closing, mail, rate_limits};
 use serde_json::json;
 
 use crate::seed;
@@ -38,7 +38,6 @@ async fn passkeys_and_codes_sign_in_while_no_mail_leaves_the_shop() {
 }
 
 async fn sign_in_by_two_steps(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let (api, url, name) = (Api::new()?, cluster.url(1), format!("creator-{}", seed.seed()));
     let creator = api.open_account(url, &name, "creator").await?;
     let mut device = Authenticator::register(&api, url, &creator).await?;

@@ -76,7 +76,6 @@ async fn wrong_clocks_open_no_drop_early_and_scheduling_works_afterwards() {
     let seed = seed("wrong_clocks_open_no_drop_early_and_scheduling_works_afterwards");
     let run = async |cluster: &mut Cluster| {
         ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-        cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
         let shop = Shop::open(cluster, seed.seed(), 1).await?;
         let order = sell_parcel(&shop).await?;
         let later = schedule(&shop, Duration::from_secs(50 * 60)).await?;
@@ -108,7 +107,6 @@ async fn a_stop_of_400_days_ends_in_the_promised_deletions() {
     let seed = seed("a_stop_of_400_days_ends_in_the_promised_deletions");
     let run = async |cluster: &mut Cluster| {
         ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-        cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
         let mut shop = Shop::open(cluster, seed.seed(), 1).await?;
         let order = sell_parcel(&shop).await?;
         for id in cluster.ids() {
@@ -146,7 +144,6 @@ async fn one_command_sets_back_a_cluster_that_has_followed_wrong_clocks() {
     };
     let run = async |cluster: &mut Cluster| {
         ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-        cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
         let mut shop = Shop::open(cluster, seed.seed(), 1).await?;
         let parcel = sell_parcel(&shop).await?;
         let right_time = || (jiff::Timestamp::UNIX_EPOCH + since_epoch()).to_string();

@@ -64,7 +64,6 @@ async fn with_shop(test: impl AsyncFnOnce(&mut Cluster, &Gateway, Shop) -> Resul
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
     let options = earnings::options(Options::of(1), Mode::Connect, &gateway, folder.path()).unwrap();
     let run = async |cluster: &mut Cluster| {
-        cluster.wait_state_version(4, STATE_TIMEOUT).await?;
         let shop = Shop::open(cluster, 1, 1).await?;
         test(cluster, &gateway, shop).await
     };

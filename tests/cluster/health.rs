@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
+use livedrop_harness::api::Api;
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::wait;
 use serde_json::{Value, json};
@@ -98,4 +99,32 @@ async fn status_shows_the_version_that_the_binary_prints_with_its_commit() {
         Ok(())
     };
     Cluster::with(Options::of(1), run).await.unwrap();
+}
+
+/// Four of five nodes can elect a leader, but cannot activate a state version. That holds the moment still that passes
+/// within a second when all nodes start together.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_new_cluster_is_ready_only_when_it_accepts_what_a_shop_needs() {
+    let run = async |cluster: &mut Cluster| {
+        let api = Api::new()?;
+        for id in 1..=4 {
+            cluster.start(id)?;
+        }
+        let readiness = format!("{}/readyz?verbose=json", cluster.url(1));
+        wait::until("all other checks to pass", STATE_TIMEOUT, async || {
+            api.get(&format!("{readiness}&exclude=state_version"), None).await?.expect_status(200, "other checks")
+        })
+        .await?;
+        let report = api.get(&readiness, None).await?.expect_status(503, "a new cluster without its fifth member")?;
+        ensure!(report.body["checks"]["state_version"]["ok"] == false, "{}", report.body);
+
+        cluster.start(5)?;
+        cluster.wait_ready(STATE_TIMEOUT).await?;
+        for url in cluster.urls() {
+            let view = api.get(&format!("{url}/v1/cluster"), None).await?;
+            ensure!(view.body["rules"].as_u64() > Some(1), "{url} is ready with {}", view.body);
+        }
+        Ok(())
+    };
+    Cluster::before_start(Options::of(5), run).await.unwrap();
 }

@@ -56,7 +56,6 @@ async fn wait_sandbox(shop: &Shop, node: usize, drop_id: &str, step: &str, is_ac
 async fn the_gateway_changes_node_by_node_and_a_node_without_the_settings_charges_nothing() {
     let gateway = Gateway::start().await.unwrap();
     let run = async |cluster: &mut Cluster| {
-        cluster.wait_state_version(4, STATE_TIMEOUT).await?;
         let shop = Shop::open(cluster, 1, 1).await?;
         let drop_id = shop.open_short_drop(100_000, 600).await?;
         let key = cluster.folder().join("stripe.key");
@@ -95,7 +94,6 @@ async fn refunds_in_the_dashboard_are_recorded_by_polling_and_by_webhook() {
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
     let options = gateway::with_gateway(Options::of(1), &gateway.url(), folder.path()).unwrap();
     let run = async |cluster: &mut Cluster| {
-        cluster.wait_state_version(4, STATE_TIMEOUT).await?;
         let shop = Shop::open(cluster, 1, 1).await?;
         let drop_id = shop.open_short_drop(1, 600).await?;
         let order = buy(&shop, &drop_id, "one").await?;
@@ -121,7 +119,6 @@ async fn refunds_in_the_dashboard_are_recorded_by_polling_and_by_webhook() {
         wait_refunded(&shop, &order, "refunded", amount).await?;
         ensure!(gateway.ledger().sums().values().all(|sum| sum.refunded == amount), "{:?}", gateway.ledger());
 
-        cluster.wait_state_version(5, STATE_TIMEOUT).await?;
         gateway.return_refund_of_closed_card(&gateway.refunds_of(&order)[1])?;
         wait::until("the shop to give the refund up", STATE_TIMEOUT, async || {
             let seen = shop.order_status(&order, 0).await?;

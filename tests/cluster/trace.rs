@@ -37,7 +37,6 @@ async fn a_refused_payment_a_rejected_email_and_a_failing_webhook_are_found_on_a
         .set("webhooks", "allow_private", true)
         .set_text("telemetry", "otlp", collector.url());
     let test = async |cluster: &mut Cluster| {
-        cluster.wait_state_version(4, STATE_TIMEOUT).await?;
         let shop = Shop::open(cluster, 1, 2).await?;
         let drop_id = shop.open_short_drop(5, 600).await?;
         let leader = cluster.wait_leader(STATE_TIMEOUT).await?;

@@ -7,9 +7,8 @@ use std::process::Command;
 
 use anyhow::Result;
 use livedrop_harness::api::Api;
-use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::external::{Trial, external_test, is_installed, tools};
-use livedrop_scenarios::sale;
 
 use super::package::successful_output;
 use super::{browser, seed};
@@ -64,8 +63,6 @@ async fn storefront_sells() {
 
 /// The test in the browser is `tests/browser/cluster/storefront.spec.js`.
 async fn build_and_visit(cluster: &mut Cluster, seed: u64) -> Result<()> {
-    // Picks and metadata need this version.
-    cluster.wait_state_version(6, STATE_TIMEOUT).await?;
     let api = Api::new()?;
     let url = cluster.url(1);
     let folder = tempfile::tempdir()?;
@@ -91,7 +88,6 @@ async fn build_and_visit(cluster: &mut Cluster, seed: u64) -> Result<()> {
 }
 
 async fn generate_and_buy(cluster: &mut Cluster) -> Result<()> {
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let (url, folder) = (cluster.url(1), tempfile::tempdir()?);
     let document = Api::new()?.get_bytes(&format!("{url}/openapi.json")).await?;
     let write = |name: &str, content: &[u8]| std::fs::write(folder.path().join(name), content);

@@ -19,7 +19,6 @@ use livedrop_harness::workload::bulk_accounts::{self, Known};
 use livedrop_harness::workload::draws::{enter, pass_draw, sign_in, verify};
 use livedrop_harness::workload::shop::Shop;
 use livedrop_proto::beacon::{DEMO_KEY, DEMO_SECRET, from_hex, sign};
-use livedrop_scenarios::sale;
 use serde_json::{Value, json};
 
 use super::package::successful_output;
@@ -137,7 +136,6 @@ async fn the_documented_program_is_right() {
 
 async fn compare_orders(cluster: &mut Cluster, beacon: &Beacon, seed: &mut SeededRng) -> Result<()> {
     ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let shop = Shop::open(cluster, seed.seed(), 0).await?;
     let people = bulk_accounts::generate(seed, ENTRANTS);
     bulk_accounts::import_accounts(cluster, &people, Known::Password).await?;
@@ -165,7 +163,6 @@ async fn people_are_drawn() {
 
 async fn draw_people(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
     ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), 0).await?;
     let mut people: Vec<String> = (1..=3).map(|number| format!("entrant-{number}-{}", seed.seed())).collect();
     let urls = cluster.urls().to_vec();

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::{Result, ensure};
 use livedrop_harness::api::Api;
-use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::external::{Trial, external_test};
 use livedrop_harness::gateway::since_epoch;
 
@@ -29,7 +29,6 @@ pub fn tests() -> Vec<Trial> {
 
 async fn run(cluster: &mut Cluster) -> Result<()> {
     ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-    cluster.wait_state_version(6, STATE_TIMEOUT).await?;
     let api = Api::new()?;
     api.register(cluster.url(1), "potter", "creator").await?;
     api.register(cluster.url(1), "buyer", "buyer").await?;

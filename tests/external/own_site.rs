@@ -2,10 +2,9 @@
 
 use anyhow::{Context, Result, ensure};
 use livedrop_harness::api::Api;
-use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::external::{Trial, external_test};
 use livedrop_harness::rng::SeededRng;
-use livedrop_scenarios::sale;
 use serde_json::json;
 
 use super::{browser, seed};
@@ -25,7 +24,6 @@ async fn another_site_sells() {
 }
 
 async fn sell(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let (api, url) = (Api::new()?, cluster.url(1));
     let names = ["creator", "other", "visitor", "next"].map(|name| format!("{name}-{}", seed.seed()));
     let [creator, other, visitor, next] = names;

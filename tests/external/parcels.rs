@@ -5,11 +5,10 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 use futures_util::future::try_join_all;
-use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::external::{Trial, external_test, is_installed};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::workload::shop::Shop;
-use livedrop_scenarios::sale;
 use serde_json::{Value, json};
 
 use super::package::successful_output;
@@ -37,7 +36,6 @@ async fn parcels_pass_through_a_spreadsheet() {
 }
 
 async fn send_all(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let ships_to = json!([{ "country": "DE", "postage": { "amount": 490, "currency": "EUR" } }]);
     let new = json!({ "product_id": shop.product(), "stock": PARCELS, "ships_to": ships_to });

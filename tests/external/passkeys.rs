@@ -7,10 +7,9 @@ use std::process::Stdio;
 use anyhow::{Context, Result, ensure};
 use futures_util::future::try_join_all;
 use livedrop_harness::api::{Account, Api, ApiResponse, PASSWORD};
-use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::external::{Trial, external_test, tools};
 use livedrop_harness::rng::SeededRng;
-use livedrop_scenarios::sale;
 use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader, Lines};
 use tokio::process::{Child, ChildStdin, ChildStdout, Command};
@@ -110,7 +109,6 @@ async fn devices_are_judged() {
 
 async fn judge(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
     ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let (api, urls) = (Api::new()?, cluster.urls().to_vec());
     let [url, other_url, _] = urls.as_slice() else { anyhow::bail!("there are {} nodes", urls.len()) };
     let [name, other_name] = ["ada", "ben"].map(|name| format!("{name}-{}", seed.seed()));
@@ -206,7 +204,6 @@ async fn people_sign_in() {
 }
 
 async fn sign_in_by_browser(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let creator = format!("creator-{}", seed.seed());
     Api::new()?.register(cluster.url(1), &creator, "creator").await?;
     // Browsers keep no passkeys for an IP address.

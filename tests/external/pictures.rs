@@ -11,7 +11,6 @@ use livedrop_harness::external::{Trial, external_test};
 use livedrop_harness::photos::{self, Photo};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::workload::shop::Shop;
-use livedrop_scenarios::sale;
 use serde_json::json;
 
 use super::{browser, seed};
@@ -55,7 +54,6 @@ async fn photos_in_a_bucket() {
 }
 
 async fn open_shop(cluster: &mut Cluster, seed: &SeededRng) -> Result<Shop> {
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     Shop::open(cluster, seed.seed(), 0).await
 }
 

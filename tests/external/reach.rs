@@ -4,14 +4,14 @@
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
-use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::external::{Trial, external_test};
 use livedrop_harness::gateway::now_s;
 use livedrop_harness::push_service::{self, PushService};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
 use livedrop_harness::workload::shop::Shop;
-use livedrop_scenarios::{push, sale};
+use livedrop_scenarios::push;
 use serde_json::json;
 
 use super::{browser, seed};
@@ -37,7 +37,6 @@ async fn people_are_reached() {
 
 async fn reach(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
     ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let (shop, service) = (Shop::open(cluster, seed.seed(), 0).await?, PushService::start()?);
     let starts_at = jiff::Timestamp::from_second(i64::try_from(now_s() + STARTS_IN_SECONDS)?)?.to_string();
     let new = json!({ "product_id": shop.product(), "stock": 2, "per_customer_limit": 2, "starts_at": starts_at });

@@ -13,7 +13,7 @@ use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
 use livedrop_harness::workload::payments::SETTLE_TIMEOUT;
 use livedrop_harness::workload::shop::Shop;
-use livedrop_scenarios::{Report, payments, sale};
+use livedrop_scenarios::{Report, payments};
 use serde_json::json;
 
 use super::{browser, seed};
@@ -37,7 +37,6 @@ async fn a_stranger_gets_a_parcel() {
 }
 
 async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Result<()> {
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), 0).await?;
     let product = shop.api.product_at(&shop.urls[0], &shop.creator, 2_450, "EUR").await?;
     let to =

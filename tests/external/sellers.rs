@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 use livedrop_harness::api::Api;
-use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::external::{Trial, external_test};
 
 use super::browser;
@@ -23,7 +23,6 @@ pub fn tests() -> Vec<Trial> {
 }
 
 async fn run(cluster: &mut Cluster) -> Result<()> {
-    cluster.wait_state_version(4, STATE_TIMEOUT).await?;
     let (api, url) = (Api::new()?, cluster.url(1));
     for name in ["applicant", "buyer"] {
         api.register(url, name, "buyer").await?;

@@ -46,7 +46,6 @@ async fn check_shapes() -> Result<()> {
 }
 
 async fn make_every_call(cluster: &mut Cluster, gateway: &Gateway) -> Result<()> {
-    cluster.wait_state_version(4, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, 1, 0).await?;
     let buyers = bulk_accounts::generate(&mut SeededRng::new(1), 1);
     bulk_accounts::import_accounts(cluster, &buyers, Known::Verified).await?;

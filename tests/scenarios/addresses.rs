@@ -15,7 +15,7 @@ use livedrop_harness::wait;
 use livedrop_harness::workload::shop::Shop;
 use serde_json::json;
 
-use super::{Report, sale};
+use super::Report;
 
 /// How long an address is kept after its order was sent.
 const KEEP_DAYS: u64 = 1;
@@ -31,7 +31,6 @@ pub fn options(options: Options) -> Options {
 pub async fn run(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
     let mut report = Report::new(&format!("{ORDERS} delivery addresses, {DAYS_LATER} days later"));
     ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     // Hexadecimal, so that it is the same in all variants of base64. Of two texts, one is kept.
     let mut rng = seed.clone();
     let [deleted, kept] = [(); 2].map(|()| format!("{:016x}{:016x}", rng.next_u64(), rng.next_u64()));
@@ -118,7 +117,6 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
 /// earlier backup stay readable.
 pub async fn run_with_lost_data(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
     let mut report = Report::new("a backup of a cluster that has lost its data");
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let shop = Shop::open(cluster, seed.seed(), 1).await?;
     let orders = sell(&shop, "Ada", "Olga").await?;
     let sold_at = cluster.hashes().await?[0].index;

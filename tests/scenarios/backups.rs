@@ -57,7 +57,6 @@ pub async fn run(options: Options, seed: &SeededRng) -> Result<Report> {
 
 async fn first_backup(cluster: &mut Cluster, job: &Job, seed: &SeededRng, report: &mut Report) -> Result<Sold> {
     ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-    cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
     alerts::expect(cluster, &["LivedropBackupMissing"]).await?;
     let shop = Shop::open(cluster, seed.seed(), 1).await?;
     let picture = shop.upload_picture(&shop.creator, 1, &photo(seed.seed(), 1_200, 900).into()).await?;
@@ -214,7 +213,7 @@ async fn flip_bit(url: &str) -> Result<()> {
 async fn recover(cluster: &mut Cluster, job: &Job, sold: Sold, report: &mut Report) -> Result<()> {
     let Sold { mut shop, picture, shipped, unshipped, first_snapshot } = sold;
     let stored = job.list("data", "snapshots").await?.len();
-    cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
+    cluster.wait_ready(STATE_TIMEOUT).await?;
     job.fails(cluster, RUN, "it has lost its data").await?;
     ensure!(job.list("data", "snapshots").await?.len() == stored, "an empty shop became the newest backup");
     report.add_line("a cluster that has started empty stores nothing");

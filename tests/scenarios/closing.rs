@@ -15,8 +15,8 @@ use livedrop_harness::workload::payments::SETTLE_TIMEOUT;
 use livedrop_harness::workload::shop::Shop;
 use serde_json::{Value, json};
 
+use super::Report;
 use super::many_followers::wait_quiescent;
-use super::{Report, sale};
 
 /// How long it may take until all that belonged to the closed accounts is gone.
 const FORGET_TIMEOUT: Duration = Duration::from_secs(900);
@@ -42,7 +42,6 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) 
     let Parameters { followers, buyers } = size;
     let mut report =
         Report::new(&format!("a creator with {followers} followers and every other one of {buyers} buyers leave"));
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), buyers).await?;
     let mut neighbour = shop.api.open_account(&shop.urls[0], &format!("neighbour-{}", seed.seed()), "creator").await?;
     let fans = bulk_accounts::generate(seed, followers);

@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
 
-use super::{Report, sale};
+use super::Report;
 
 const BUYERS: usize = 16;
 /// Concurrent accounts before the first opening.
@@ -122,7 +122,6 @@ pub async fn measure(cluster: &mut Cluster, seed: &mut SeededRng, size: Paramete
 
 async fn open_shop(cluster: &mut Cluster, seed: &SeededRng, people: usize) -> Result<Shop> {
     open_files::raise_limit(FILES_MAX.min(2 * people as u64 + 1_000))?;
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     give_keys(&mut shop).await?;
     Ok(shop)

@@ -20,8 +20,8 @@ use livedrop_harness::workload::shop::Shop;
 use livedrop_jepsen::checker::{Verdict, replica_hash};
 use serde_json::{Value, json};
 
+use super::Report;
 use super::membership_change::MembershipChange;
-use super::{Report, sale};
 
 /// They enter the first draw within this time, in the middle of which it closes.
 const ENTRANTS: usize = 300;
@@ -46,7 +46,6 @@ pub fn options(options: Options, beacon: &Beacon) -> Options {
 pub async fn run(cluster: &mut Cluster, beacon: &Beacon, seed: &mut SeededRng) -> Result<Report> {
     let mut report = Report::new("draws with late entries, a wrong beacon and wrong clocks");
     ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), ENTRANTS).await?;
     let mut clocks = Clocks { beacon, ahead: Duration::ZERO };
 

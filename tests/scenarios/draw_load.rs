@@ -19,8 +19,8 @@ use livedrop_harness::workload::shop::Shop;
 use livedrop_harness::workload::throughput::{PairedRounds, buy, keep_buying};
 use serde_json::Value;
 
+use super::Report;
 use super::reach::Usage;
-use super::{Report, sale};
 
 const BUYERS: usize = 16;
 const UNITS: usize = 1_000;
@@ -66,7 +66,6 @@ pub fn options(options: Options, beacon: &Beacon) -> Options {
 /// with these [`options`], and thousands of entrants.
 pub async fn check(cluster: &mut Cluster, beacon: &Beacon, seed: &mut SeededRng, entrants: usize) -> Result<()> {
     ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), cluster.urls().len()).await?;
     let other_drop = shop.open_drop(100_000_000, 0).await?;
     let people = bulk_accounts::generate(seed, entrants);
@@ -131,7 +130,6 @@ pub async fn measure(cluster: &mut Cluster, beacon: &Beacon, seed: &mut SeededRn
     let Parameters { entrants, rounds } = size;
     let mut report = Report::new(&format!("a draw among {entrants}"));
     ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let other_drop = shop.open_drop(100_000_000, 0).await?;
     let people = bulk_accounts::generate(seed, entrants);

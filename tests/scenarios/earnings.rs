@@ -96,7 +96,6 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, siz
     let Parameters { mode, orders, rounds, .. } = size;
     let mut report =
         Report::new(&format!("earnings of {} creators from {orders} orders, {mode:?} mode", size.creators));
-    cluster.wait_state_version(4, STATE_TIMEOUT).await?;
     let (mut shop, mut rng) = (Shop::open(cluster, seed.seed(), size.concurrency).await?, seed.clone());
     let mut creators = Vec::new();
     for number in 0..size.creators {

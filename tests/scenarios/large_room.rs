@@ -88,7 +88,6 @@ pub async fn run(options: Options, seed: &mut SeededRng, size: Parameters) -> Re
 
 async fn open_room(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) -> Result<Figures> {
     let Parameters { entrants, units, .. } = size;
-    cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
     let shop = Shop::open(cluster, seed.seed(), 1).await?;
     let people = bulk_accounts::generate(seed, entrants);
     bulk_accounts::import_accounts(cluster, &people, Known::Password).await?;

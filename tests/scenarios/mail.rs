@@ -15,8 +15,8 @@ use livedrop_harness::wait;
 use livedrop_harness::workload::shop::Shop;
 use serde_json::{Value, json};
 
+use super::Report;
 use super::many_followers::wait_quiescent;
-use super::{Report, sale};
 
 const BUYERS: usize = 16;
 /// How long the cluster waits for the result of a try, with a little more.
@@ -100,7 +100,6 @@ pub async fn run(
 
 /// Waits until the cluster writes to people who sign up. Those who did before it could do so get no mail.
 pub(super) async fn wait_first_mail(cluster: &mut Cluster, relay: &Relay) -> Result<()> {
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let (api, mut number) = (Api::new()?, 0);
     wait::until("the cluster to send mail", STATE_TIMEOUT, async || {
         number += 1;

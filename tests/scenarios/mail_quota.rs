@@ -48,7 +48,6 @@ pub async fn run(
     let mut report = Report::new(&format!("{invitations} invitations, and a quota of {}", quota(invitations)));
     relay.set_quota(quota(invitations));
     mail::wait_first_mail(cluster, relay).await?;
-    cluster.wait_state_version(4, STATE_TIMEOUT).await?;
     let shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let drop_id = shop.open_drop(100, 0).await?;
     confirm_creator(&shop, relay).await?;

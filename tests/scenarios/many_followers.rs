@@ -14,7 +14,7 @@ use livedrop_harness::workload::shop::Shop;
 use livedrop_harness::workload::stream_listeners::StreamListeners;
 use serde_json::json;
 
-use super::{Report, sale};
+use super::Report;
 
 /// The most log entries of an opening: the drop, its broadcast, and two of each node that sends alerts, for its last
 /// reports and the end. The leader leaves alerts to the two others.
@@ -47,7 +47,6 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) 
     let Parameters { followers, streams, times, within } = size;
     let mut report = Report::new(&format!("{followers} follow one creator, {streams} of them listen"));
     open_files::raise_limit(streams as u64 + 1_000)?;
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), streams).await?;
     report.add_line(format!("memory per node {:?} MiB", cluster.resident_mib()?));
     let people = bulk_accounts::generate(seed, followers - streams);

@@ -71,7 +71,6 @@ pub async fn measure(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) 
     ensure!(UPDATES <= few && few < many, "the smaller drop comes first, and needs {UPDATES} items");
     let mut report = Report::new(&format!("costs in drops of {few} and {many} items"));
     report.add_line(cluster.version()?.lines().next().unwrap_or_default());
-    cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
     let shop = Shop::open(cluster, seed.seed(), CONNECTIONS).await?;
     let pieces = shop.create_pieces(many, "EUR").await?;
     let leader = cluster.wait_leader(STATE_TIMEOUT).await?;

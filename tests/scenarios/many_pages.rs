@@ -42,7 +42,6 @@ pub fn options(options: Options) -> Options {
 pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) -> Result<Report> {
     let mut report = Report::new(&format!("{} drops are viewed at random in four languages", size.drops));
     report.add_line(cluster.version()?.lines().next().unwrap_or_default());
-    cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
     let paths = open_drops(cluster, size.drops).await?;
     let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
     let node = cluster.ids().into_iter().find(|id| *id != leader).unwrap_or(leader);

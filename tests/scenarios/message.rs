@@ -20,7 +20,6 @@ use serde_json::{Value, json};
 use super::many_followers::wait_quiescent;
 use super::{Report, mail};
 
-const STATE_VERSION: u64 = 6;
 const SUBJECT: &str = "The kiln opens on Friday";
 /// The followers who unsubscribe beforehand, and those whose inbox is read.
 const UNSUBSCRIBED: usize = 20;
@@ -80,7 +79,6 @@ struct Sending {
 pub async fn run(cluster: &mut Cluster, relay: &Relay, seed: &mut SeededRng, followers: usize) -> Result<Report> {
     let mut report = Report::new(&format!("a message to {followers} followers, the leader killed meanwhile"));
     mail::wait_first_mail(cluster, relay).await?;
-    cluster.wait_state_version(STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), 0).await?;
     let people = bulk_accounts::generate(seed, followers + SIGN_INS);
     let (following, signing_in) = people.split_at(followers);

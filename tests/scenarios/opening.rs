@@ -136,7 +136,6 @@ async fn run_on(
     report.add_line(cluster.version()?.lines().next().unwrap_or_default());
 
     let began = Instant::now();
-    cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
     let (creator, drop_id) = schedule_drop(cluster, &size).await?;
     let people = import_people(cluster, seed, &size).await?;
     let mut groups = start_groups(cluster, relay, &size, &people, &drop_id).await?;

@@ -75,7 +75,6 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) 
     let Parameters { entrants, drops } = size;
     let title = format!("{drops} waiting rooms for {PIECES} one-off pieces: {entrants} entrants and two scripts");
     let mut report = Report::new(&title);
-    cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), 0).await?;
     let people = bulk_accounts::generate(seed, SCRIPT + 1 + entrants);
     bulk_accounts::import_accounts(cluster, &people, Known::PasswordAndVerified).await?;

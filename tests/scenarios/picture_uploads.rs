@@ -16,7 +16,7 @@ use livedrop_harness::workload::background_purchases::{PAUSE, buy_beside};
 use livedrop_harness::workload::shop::Shop;
 use serde_json::json;
 
-use super::{Report, sale};
+use super::Report;
 
 const UPLOAD_TIMEOUT: Duration = Duration::from_secs(60);
 /// How much a node may grow, with its children: a process that decodes, and eight uploads that arrive or wait.
@@ -31,7 +31,6 @@ const REMOVAL_POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 pub async fn run(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
     let mut report = Report::new("uploads of every kind while the shop sells");
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), cluster.urls().len()).await?;
     shop.api = Api::with_timeout(wait::stretched(UPLOAD_TIMEOUT))?;
     let drop_id = shop.open_drop(100_000_000, 0).await?;
@@ -130,7 +129,6 @@ async fn watch_memory(cluster: &Cluster, most: &mut [u64]) -> Result<Infallible>
 pub async fn run_removal(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
     let mut report = Report::new("a picture that was taken off a product, a day later");
     ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let shop = Shop::open(cluster, seed.seed(), 0).await?;
     let mut pictures = Vec::new();
     for node in [1, 2] {

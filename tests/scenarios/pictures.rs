@@ -17,7 +17,7 @@ use livedrop_harness::workload::throughput::{PairedRounds, buy, keep_buying, med
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
 
-use super::{Report, sale};
+use super::Report;
 
 const BUYERS: usize = 16;
 const CREATORS: usize = 4;
@@ -54,7 +54,6 @@ pub fn options(options: Options) -> Options {
 /// Checks that every node serves every picture and a new node fetches them, and that purchases succeed meanwhile. Needs a
 /// cluster with these [`options`].
 pub async fn check(cluster: &mut Cluster, seed: &SeededRng, pictures: usize) -> Result<()> {
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), cluster.urls().len()).await?;
     let (ids, _) = upload_all(&shop, seed, pictures).await?;
     shop.sign_in_again().await?;
@@ -70,7 +69,6 @@ pub async fn check(cluster: &mut Cluster, seed: &SeededRng, pictures: usize) -> 
 pub async fn measure(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> Result<Report> {
     let Parameters { pictures, reads, rounds, round } = size;
     let mut report = Report::new(&format!("purchases in a shop with {pictures} pictures"));
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let (ids, uploaded_in) = upload_all(&shop, seed, pictures).await?;
 

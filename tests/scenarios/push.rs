@@ -20,8 +20,8 @@ use livedrop_harness::workload::shop::Shop;
 use livedrop_harness::workload::throughput::{PairedRounds, buy};
 use serde_json::{Value, json};
 
+use super::Report;
 use super::many_followers::wait_quiescent;
-use super::{Report, sale};
 
 const BUYERS: usize = 16;
 /// Purchases a second of which the response times are measured.
@@ -108,7 +108,6 @@ async fn notify_during_failover(
     lead: Duration,
     report: &mut Report,
 ) -> Result<(Shop, String)> {
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     // Long before the creator has followers, who would hear of this one too.
     let other_drop = shop.open_drop(100_000_000, 0).await?;

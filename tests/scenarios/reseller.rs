@@ -181,7 +181,6 @@ async fn in_turns(
 }
 
 async fn open_shop(cluster: &mut Cluster, seed: &SeededRng, people: &[ImportedAccount]) -> Result<Shop> {
-    cluster.wait_state_version(4, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), 0).await?;
     bulk_accounts::import_accounts(cluster, people, Known::PasswordAndVerified).await?;
     shop.buyers = Arc::new(sign_in(&shop, people).await?);

@@ -16,7 +16,7 @@ use livedrop_harness::workload::sale::Sale;
 use livedrop_harness::workload::shop::Shop;
 use serde_json::{Value, json};
 
-use super::{Report, sale};
+use super::Report;
 
 const BUYERS: usize = 50;
 const CONCURRENCY: usize = 16;
@@ -24,7 +24,6 @@ const CONCURRENCY: usize = 16;
 /// Runs a sale with this many purchases, and makes the backup halfway.
 pub async fn run(cluster: &mut Cluster, seed: &SeededRng, purchases: usize) -> Result<Report> {
     let mut report = Report::new(&format!("a backup in the middle of {purchases} purchases, and a restore"));
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let picture = shop.upload_picture(&shop.creator, 1, &photo(seed.seed(), 1_200, 900).into()).await?;
     let drop_id = shop.open_drop(10 * purchases as u64, 0).await?;

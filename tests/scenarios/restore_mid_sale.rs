@@ -14,7 +14,7 @@ use livedrop_harness::workload::payments::SETTLE_TIMEOUT;
 use livedrop_harness::workload::shop::Shop;
 use serde_json::{Value, json};
 
-use super::{Report, sale};
+use super::Report;
 
 const BUYERS: usize = 8;
 const CARD: &str = "pm_card_visa";
@@ -31,7 +31,6 @@ pub fn options(options: Options, gateway: &Gateway, folder: &Path) -> Result<Opt
 /// Sells `stock` units, and makes the backup during the second third of them.
 pub async fn run(cluster: &mut Cluster, gateway: &Gateway, mark: u64, stock: usize) -> Result<Report> {
     let mut report = Report::new(&format!("a restore from the middle of a sale of {stock} paid units"));
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, mark, BUYERS).await?;
     let drop_id = shop.open_short_drop(stock as u64, 900).await?;
     let third = stock / 3;

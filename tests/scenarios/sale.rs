@@ -29,9 +29,6 @@ pub struct Parameters {
     pub leader_kills: usize,
 }
 
-/// The state version that a drop with sale terms needs.
-pub const STATE_VERSION: u64 = 3;
-
 /// What a creator sells at first. Buyers reach both soon.
 const FIRST_STOCK: u64 = 20;
 const FIRST_LIMIT: u64 = 4;
@@ -109,7 +106,6 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, siz
     let Parameters { orders, concurrency, leader_kills } = size;
     let mut report =
         Report::new(&format!("a sale of {orders} orders with parcels, leader killed {leader_kills} times"));
-    cluster.wait_state_version(STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), concurrency).await?;
     let first_end = now_s() + FIRST_END_S;
     let mut listings = Vec::new();

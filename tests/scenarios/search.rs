@@ -16,7 +16,7 @@ use livedrop_harness::workload::shop::Shop;
 use serde_json::{Value, json};
 use tokio::task::JoinHandle;
 
-use super::{Report, sale, search_load};
+use super::{Report, search_load};
 
 /// Pages compared for each query.
 const PAGES_COMPARED: usize = 3;
@@ -73,8 +73,6 @@ async fn check_results(
     products: usize,
     report: &mut Report,
 ) -> Result<Shop> {
-    // Its activation is a log entry, and nodes are compared while there are none.
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let began = Instant::now();
     let count = products.to_string();

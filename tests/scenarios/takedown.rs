@@ -25,7 +25,6 @@ const NAME: &str = "Copper lantern";
 /// `cache` is the URL of a cache in front of the nodes, in which products do not expire.
 pub async fn run(cluster: &mut Cluster, seed: &SeededRng, cache: Option<&str>, rounds: usize) -> Result<Report> {
     let mut report = Report::new(&format!("{BUYERS} buyers race {rounds} takedowns of a creator with {DROPS} drops"));
-    cluster.wait_state_version(4, STATE_TIMEOUT).await?;
     let shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let (node, operator) = (shop.urls[0].clone(), cluster.operator(1)?);
     let picture = shop.upload_picture(&shop.creator, 1, &photo(seed.seed(), 64, 48).into()).await?;

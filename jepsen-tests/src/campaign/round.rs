@@ -78,7 +78,6 @@ async fn sell_under_faults(
     round: &Round,
 ) -> Result<RoundHistory> {
     let mut rng = SeededRng::new(round.seed);
-    cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, round.seed, BUYERS).await?;
     shop.api = Api::with_timeout(REQUEST_TIMEOUT)?;
     let background = BackgroundLoad::start(cluster, &shop, gateway, &mut rng).await?;

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use arc_swap::ArcSwap;
 use futures_util::future::{BoxFuture, join, join_all};
-use livedrop_domain::{FatalError, OperatorIdentity, Timestamp, View};
+use livedrop_domain::{FatalError, OperatorIdentity, Timestamp, View, state_version};
 use livedrop_proto::rest::admin::{Happened, Member, NodeStatus};
 use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::health::ClusterHealth;
@@ -275,6 +275,9 @@ impl Backend for NodeBackend {
         let member = self.consensus.members().contains_key(&self.consensus.node_id());
         let known = leadership.leader.is_some();
         let behind = self.applied_lag();
+        // A new cluster refuses most of what a shop needs until it has activated a state version.
+        let version = self.reads.reader().try_read(|view| state_version::current(view));
+        let is_activated = version.is_ok_and(|version| version > state_version::INITIAL);
         let mut checks = vec![
             Check::new("recovered", recovered, || "catching up with the entries from before the start".to_owned()),
             Check::new("member", member, || "this node is not a member of the cluster (yet)".to_owned()),
@@ -283,6 +286,7 @@ impl Backend for NodeBackend {
             Check::new("applied_lag", behind <= READY_LAG_ENTRIES, || {
                 format!("{behind} entries behind; the limit is {READY_LAG_ENTRIES}")
             }),
+            Check::new("state_version", is_activated, || "a new cluster waits for all of its members".to_owned()),
         ];
         checks.extend(self.readiness.checks());
         checks

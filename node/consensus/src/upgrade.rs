@@ -27,7 +27,7 @@ pub fn run(
         let mut interval = crate::clock::interval(POLL_INTERVAL);
         let mut leadership = consensus.leadership();
         loop {
-            // A new cluster is ready as soon as it has a leader, and refuses much until the version is active.
+            // A new cluster is not ready until the version is active, so its first leader does not wait for the interval.
             tokio::select! {
                 biased;
                 () = stop.cancelled() => return,

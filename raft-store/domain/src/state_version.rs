@@ -28,7 +28,7 @@ use crate::{FatalError, View};
 pub const LATEST: u32 = 6;
 
 /// The version of a new cluster, and of programs that do not report which versions they support.
-const INITIAL: u32 = 1;
+pub const INITIAL: u32 = 1;
 
 /// Declares [`Feature`]. The versions cannot be discriminants, because features share them.
 macro_rules! features {

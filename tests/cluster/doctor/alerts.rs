@@ -17,7 +17,7 @@ async fn a_failed_backup_and_a_report_are_shown_and_emailed_once() {
     let services = Services::start().await.unwrap();
     services.gateway.record();
     let test = async |cluster: &mut Cluster| {
-        services.connect(cluster).await?;
+        services.connect(cluster);
         let (api, node) = (Api::new()?, cluster.url(1).to_owned());
         api.register(&node, "ada", "buyer").await?;
         let new =
@@ -53,7 +53,7 @@ async fn a_failed_backup_and_a_report_are_shown_and_emailed_once() {
 async fn a_key_that_is_revoked_during_a_sale_is_emailed_at_once() {
     let services = Services::start().await.unwrap();
     let test = async |cluster: &mut Cluster| {
-        services.connect(cluster).await?;
+        services.connect(cluster);
         let shop = Shop::open(cluster, 1, 1).await?;
         let operator = cluster.operator(1)?;
         let node = cluster.url(1);

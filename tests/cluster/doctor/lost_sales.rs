@@ -14,7 +14,6 @@ async fn an_old_copy_pauses_its_drops_even_if_stripe_answers_only_after_a_restar
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
     let options = gateway::with_gateway(Options::of(1), &gateway.url(), folder.path()).unwrap();
     let test = async |cluster: &mut Cluster| {
-        cluster.wait_state_version(4, STATE_TIMEOUT).await?;
         let shop = Shop::open(cluster, 1, 1).await?;
         let drop_id = shop.open_drop(3, 3).await?;
         let (data, snapshot) = (cluster.data_directory(1), folder.path().join("snapshot"));

@@ -26,7 +26,7 @@ async fn a_correct_shop_has_no_findings_until_ten_mistakes_are_planted() {
     let Services { gateway, relay, proxy, .. } = &services;
     let options = services.options(3).unwrap().with_own_clocks();
     let test = async |cluster: &mut Cluster| {
-        services.connect(cluster).await?;
+        services.connect(cluster);
         record_backup(cluster, 3_600)?;
         let report = expect(cluster, 0, &[]).await?;
         let findings = report["nodes"][0]["findings"].as_array().unwrap();
@@ -91,7 +91,7 @@ async fn mistakes_in_the_configuration_are_named() {
         .set_text("shop", "pages", "");
     services.gateway.set_webhook_endpoint(&services.webhook_url(), &["payment_intent.succeeded"], true);
     let test = async |cluster: &mut Cluster| {
-        services.connect(cluster).await?;
+        services.connect(cluster);
         let mistakes = [
             (1, "gateway", "warning", "test mode"),
             (1, "gateway", "warning", "no publishable key"),
@@ -118,7 +118,7 @@ async fn a_check_that_cannot_run_says_so() {
     command.args(["--empty", "--nodes", "1"]);
     let mut other_shop = Demo::run(command).unwrap();
     let test = async |cluster: &mut Cluster| {
-        services.connect(cluster).await?;
+        services.connect(cluster);
         record_backup(cluster, 3 * DAY_S)?;
         other_shop.wait_line("ready")?;
         proxy.settings().upstream = format!("http://127.0.0.1:{}", ports.port(0));
@@ -159,7 +159,7 @@ async fn a_key_that_only_reads_and_a_publishable_key_of_another_account_are_name
     let services = Services::start().await.unwrap();
     let options = services.options(1).unwrap().set_text("payments", "stripe_publishable_key", "pk_live_other");
     let test = async |cluster: &mut Cluster| {
-        services.connect(cluster).await?;
+        services.connect(cluster);
         record_backup(cluster, 0)?;
         let url = format!("{}/v1/payment_intents", services.gateway.url());
         let request = reqwest::Client::builder().no_proxy().build()?.post(url).bearer_auth("sk_live_double");
@@ -180,7 +180,7 @@ async fn a_key_that_only_reads_and_a_publishable_key_of_another_account_are_name
 async fn members_that_were_not_checked_are_named() {
     let services = Services::start().await.unwrap();
     let test = async |cluster: &mut Cluster| {
-        services.connect(cluster).await?;
+        services.connect(cluster);
         record_backup(cluster, 0)?;
         // The other members are found at the URLs that the cluster reports.
         let with_one_endpoint = |tokens: &[usize]| {
@@ -211,7 +211,7 @@ async fn the_checklist_does_not_wait_for_a_slow_relay_and_reloads_share_one_run(
     let runs = || services.gateway.recording().exchanges.iter().filter(|request| request.path == "/v1/account").count();
     services.relay.plan(|plan| plan.always(Step::Connect, Fault::Barrier(Barrier::default())));
     let test = async |cluster: &mut Cluster| {
-        services.connect(cluster).await?;
+        services.connect(cluster);
         let (api, node) = (Api::new()?, cluster.url(1));
         api.register(node, "ada", "buyer").await?;
         let new =

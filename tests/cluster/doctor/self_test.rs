@@ -3,7 +3,7 @@
 use std::fs;
 
 use anyhow::{Context, Result, ensure};
-use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::gateway::webhooks::{DeliveryBehavior, WebhookTargets};
 use livedrop_harness::gateway::{self, Gateway, KeyAccess, Platform};
 use livedrop_harness::rng::SeededRng;
@@ -128,7 +128,6 @@ async fn doctor_names_the_switch_while_stripe_creates_no_accounts() {
     let folder = tempfile::tempdir().unwrap();
     let options = gateway::with_connect(Options::of(1), &gateway.url(), folder.path()).unwrap();
     let test = async |cluster: &mut Cluster| {
-        cluster.wait_state_version(4, STATE_TIMEOUT).await?;
         let shop = Shop::open(cluster, 1, 0).await?;
         let operator = cluster.operator(1)?;
         let doctor = format!("{}/v1/admin/doctor?cached=true", cluster.url(1));

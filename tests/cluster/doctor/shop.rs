@@ -70,10 +70,9 @@ impl Services {
             .set_text("shop", "pages", pages.display()))
     }
 
-    /// Points the proxy at node 1, and waits until backups can be recorded.
-    pub async fn connect(&self, cluster: &mut Cluster) -> Result<()> {
+    /// Points the proxy at node 1.
+    pub fn connect(&self, cluster: &Cluster) {
         self.proxy.settings().upstream = cluster.url(1).to_owned();
-        cluster.wait_state_version(4, STATE_TIMEOUT).await
     }
 }
 

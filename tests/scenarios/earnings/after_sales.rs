@@ -12,7 +12,7 @@ use std::time::Instant;
 
 use anyhow::{Result, ensure};
 use futures_util::future::try_join_all;
-use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
+use livedrop_harness::cluster::Cluster;
 use livedrop_harness::gateway::{self, Gateway};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::workload::shop::Shop;
@@ -40,7 +40,6 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, siz
     let mode = size.mode;
     let mut report =
         Report::new(&format!("{} orders with tax, swaps, parcels and refunds, {mode:?} mode", size.orders));
-    cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), size.concurrency).await?;
     let mut rng = seed.clone();
     gateway::send_webhooks_with(gateway, &shop.urls, &WEBHOOKS, seed);

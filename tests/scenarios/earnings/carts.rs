@@ -10,7 +10,7 @@ use std::time::Instant;
 
 use anyhow::{Result, ensure};
 use futures_util::{StreamExt, TryStreamExt, stream};
-use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
+use livedrop_harness::cluster::Cluster;
 use livedrop_harness::gateway::{self, Gateway};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::workload::cart_load::counts_on_all_nodes;
@@ -80,7 +80,6 @@ impl Cart {
 pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, size: Parameters) -> Result<Report> {
     let Parameters { mode, buyers, pieces, drops, .. } = size;
     let mut report = Report::new(&format!("carts of {buyers} buyers in {drops} × {pieces} pieces, {mode:?} mode"));
-    cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
     let (mut shop, mut rng) = (Shop::open(cluster, seed.seed(), buyers).await?, seed.clone());
     gateway::send_webhooks_with(gateway, &shop.urls, &WEBHOOKS, seed);
     let (began, mut creators, mut carts) = (Instant::now(), Vec::new(), Vec::new());

@@ -37,7 +37,6 @@ pub struct Business {
 
 impl Business {
     pub async fn set_up(cluster: &mut Cluster, size: Parameters) -> Result<Self> {
-        cluster.wait_state_version(4, STATE_TIMEOUT).await?;
         let mut shop = Shop::open(cluster, 0, size.orders.div_ceil(ORDERS_PER_BUYER)).await?;
         let euros = |amount| json!({"amount": amount, "currency": "EUR"});
         let create = async |path: &str, number: usize, body: Value| {

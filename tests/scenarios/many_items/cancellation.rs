@@ -30,7 +30,6 @@ pub async fn measure(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) 
     let lines = size.items.min(LINES_MAX);
     let title = format!("cancelling a drop of {} items with {} carts of {lines} lines", size.items, size.carts);
     let mut report = Report::new(&title);
-    cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), CONNECTIONS).await?;
     let pieces = shop.create_pieces(size.items, "EUR").await?;
     let drop_id = shop.open_drop_with(carts::cart_drop(&pieces, STOCK, HOLD_SECONDS)).await?;

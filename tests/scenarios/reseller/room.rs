@@ -218,7 +218,6 @@ async fn fill_room(
     people: &mut [Person],
     units: usize,
 ) -> Result<(Shop, String)> {
-    cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
     let shop = Shop::open(cluster, seed.seed(), 0).await?;
     let accounts: Vec<_> = people.iter().map(|person| person.account.clone()).collect();
     bulk_accounts::import_accounts(cluster, &accounts, Known::PasswordAndVerified).await?;

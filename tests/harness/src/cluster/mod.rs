@@ -68,13 +68,23 @@ impl Cluster {
     /// Starts a cluster, runs `body` with it, and stops it. When `body` fails, the folder with data, logs and history
     /// is kept, and its path and the end of every log are printed.
     pub async fn with<T>(options: Options, body: impl AsyncFnOnce(&mut Cluster) -> Result<T>) -> Result<T> {
-        let mut cluster = Self::prepare(&options)?;
-        let result = async {
-            cluster.placement.start_proxies(options.nodes).await?;
+        let start_and_run = async |cluster: &mut Cluster| {
             for id in cluster.ids() {
                 cluster.start(id)?;
             }
             cluster.wait_ready(STATE_TIMEOUT).await?;
+            // Programs up to 0.4.0 are ready before a new cluster has left the first state version for their newest.
+            cluster.wait_state_version(2, STATE_TIMEOUT).await?;
+            body(cluster).await
+        };
+        Self::before_start(options, start_and_run).await
+    }
+
+    /// Like [`Self::with`], but `body` starts the nodes.
+    pub async fn before_start<T>(options: Options, body: impl AsyncFnOnce(&mut Cluster) -> Result<T>) -> Result<T> {
+        let mut cluster = Self::prepare(&options)?;
+        let result = async {
+            cluster.placement.start_proxies(options.nodes).await?;
             body(&mut cluster).await
         };
         let result = result.await;

@@ -30,7 +30,7 @@ impl Cluster {
         .await
     }
 
-    /// Waits until all running nodes have at least this state version. A new cluster begins with the oldest.
+    /// Waits until all running nodes have at least this state version.
     pub async fn wait_state_version(&mut self, version: u64, deadline: Duration) -> Result<()> {
         wait::until(&format!("all running nodes to have state version {version}"), deadline, async || {
             self.require_running()?;
@@ -41,13 +41,6 @@ impl Cluster {
             Ok(())
         })
         .await
-    }
-
-    /// The same for the newest version that the binary supports.
-    pub async fn wait_newest_state_version(&mut self, deadline: Duration) -> Result<()> {
-        let text = self.version()?;
-        let newest = text.split_once(" 1 to ").and_then(|(_, rest)| rest.split(';').next()?.parse().ok());
-        self.wait_state_version(newest.with_context(|| format!("no state version in {text}"))?, deadline).await
     }
 
     /// Whether a node reports that it is ready.

@@ -18,8 +18,7 @@ pub fn address(name: &str, country: &str) -> Value {
 }
 
 impl Shop {
-    /// Opens a drop with any fields of the API. The cluster must have the state version that these need:
-    /// [`Cluster::wait_state_version`](crate::cluster::Cluster::wait_state_version).
+    /// Opens a drop with any fields of the API.
     pub async fn open_drop_with(&self, fields: Value) -> Result<String> {
         let key = format!("drop-with-fields-{}", NEXT_DROP_NUMBER.fetch_add(1, Ordering::Relaxed));
         let answer = self.post_until_decided("/v1/drops", &self.creator, &key, fields).await?;

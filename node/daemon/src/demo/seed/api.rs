@@ -3,7 +3,8 @@
 use std::marker::PhantomData;
 use std::time::Duration;
 
-use anyhow::Context;
+use anyhow::{Context, ensure};
+use livedrop_domain::state_version;
 use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, Role, SignIn};
 use livedrop_proto::rest::admin::AdminCreateAccount;
 use livedrop_proto::rest::api_keys::Sites;
@@ -30,10 +31,8 @@ use super::accounts::Account;
 use super::products::DemoProduct;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
-const SET_SELLER_DETAILS: &str = "set seller details";
 const CONNECT: &str = "open a sandbox account";
 const APPROVE: &str = "approve a creator";
-const SET_PROFILE: &str = "set a profile";
 
 /// The REST API of one node.
 pub(super) struct Api {
@@ -71,15 +70,18 @@ struct ApiError {
     problem: Problem,
 }
 
-/// Whether a retry may succeed: no response, no leader yet, an unknown outcome, or nodes that have just started.
+/// The demo's data is from an older release, and the cluster has not finished its upgrade.
+#[derive(Debug, thiserror::Error)]
+#[error("the cluster still uses state version {version}")]
+struct NotUpgraded {
+    version: u32,
+}
+
+/// Whether a retry may succeed: no response, no leader yet, an unknown outcome, or an unfinished upgrade.
 pub(super) fn is_transient(error: &anyhow::Error) -> bool {
     match error.downcast_ref::<ApiError>() {
-        Some(ApiError { what, problem }) => {
-            // There are profiles and seller details as soon as all nodes have reported that they know them.
-            let is_early = [SET_PROFILE, SET_SELLER_DETAILS, APPROVE, CONNECT].contains(what)
-                && problem.code == code::WRONG_STATUS;
-            problem.status >= 500 || problem.status == 429 || is_early
-        }
+        Some(ApiError { problem, .. }) => problem.status >= 500 || problem.status == 429,
+        None if error.is::<NotUpgraded>() => true,
         None => error.downcast_ref::<reqwest::Error>().is_some_and(|error| !error.is_decode()),
     }
 }
@@ -99,6 +101,13 @@ impl Api {
     pub fn new(node: &str) -> anyhow::Result<Self> {
         let client = Client::builder().timeout(REQUEST_TIMEOUT).no_proxy().build()?;
         Ok(Self { client, node: node.to_owned() })
+    }
+
+    /// Fails with a transient error until the cluster has the newest state version, which the sample data needs.
+    pub async fn require_newest_state_version(&self) -> anyhow::Result<()> {
+        let version = self.send("read the cluster", self.call(op::ReadCluster::new())).await?.rules;
+        ensure!(version == state_version::LATEST, NotUpgraded { version });
+        Ok(())
     }
 
     /// Creates an account unless its e-mail address is taken.
@@ -275,7 +284,7 @@ impl Api {
         let stored = self.send("read a profile", self.call(op::ReadProfile::new()).with_token(&creator.token)).await?;
         if stored == Profile::default() {
             let call = self.call(op::SetProfile::new(profile.clone())).with_token(&creator.token);
-            self.send(SET_PROFILE, call).await?;
+            self.send("set a profile", call).await?;
         }
         Ok(())
     }
@@ -288,11 +297,11 @@ impl Api {
             return Err(error);
         }
         let call = self.call(op::SetSellerDetails::new(details)).with_token(&creator.token);
-        self.send(SET_SELLER_DETAILS, call).await?;
+        self.send("set seller details", call).await?;
         Ok(())
     }
 
-    /// Names a site on which a creator sells, too, unless there is one. All nodes know sites once there are profiles.
+    /// Names a site on which a creator sells, too, unless there is one.
     pub async fn name_site(&self, creator: &SignedIn, origin: &str) -> anyhow::Result<()> {
         let stored = self.send("read sites", self.call(op::ReadSites::new()).with_token(&creator.token)).await?;
         if stored.origins.is_empty() {

@@ -83,6 +83,7 @@ async fn fill(plan: &Plan) -> anyhow::Result<SeededShop> {
     let token = std::fs::read_to_string(&token_file)
         .with_context(|| format!("cannot read the operator token {}", token_file.display()))?;
     let api = Api::new(&first.own_member().http)?;
+    api.require_newest_state_version().await?;
     let [operator, others @ ..] = &ACCOUNTS;
     api.create_account_as_operator(token.trim(), operator).await?;
     // Password hashing is slow, so the accounts are created concurrently.
