@@ -14,13 +14,6 @@ pub const SIGNATURE: &str = "webhook-signature";
 
 /// The prefix of a formatted secret.
 const SECRET_PREFIX: &str = "whsec_";
-/// The allowed length of a secret.
-pub const SECRET_BYTES: std::ops::RangeInclusive<usize> = 24..=64;
-
-/// Text that is not a valid secret.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("a secret is `whsec_` and 24 to 64 bytes in base64")]
-pub struct InvalidSecret;
 
 /// The value of [`SIGNATURE`]: one signature per secret, in order. The id and the time contain no full stop, so the
 /// signed parts are unambiguous.
@@ -40,13 +33,6 @@ pub fn format_secret(secret: &[u8]) -> String {
     format!("{SECRET_PREFIX}{}", BASE64_STANDARD.encode(secret))
 }
 
-/// Parses a secret that its owner has chosen.
-pub fn parse_secret(text: &str) -> Result<Vec<u8>, InvalidSecret> {
-    let encoded = text.strip_prefix(SECRET_PREFIX).ok_or(InvalidSecret)?;
-    let secret = BASE64_STANDARD.decode(encoded).map_err(|_| InvalidSecret)?;
-    if SECRET_BYTES.contains(&secret.len()) { Ok(secret) } else { Err(InvalidSecret) }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -55,6 +41,10 @@ mod tests {
     const SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
     const SIGNED: &str = "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=";
 
+    fn secret() -> Vec<u8> {
+        BASE64_STANDARD.decode(&SECRET[SECRET_PREFIX.len()..]).unwrap()
+    }
+
     fn sign(secrets: &[&[u8]]) -> String {
         let id = "msg_p5jXN8AQM9LWM0D4loKWxJek";
         signature(secrets.iter().copied(), id, 1_614_265_330, br#"{"test": 2432232314}"#)
@@ -62,12 +52,12 @@ mod tests {
 
     #[test]
     fn the_signature_matches_the_specification() {
-        assert_eq!(sign(&[&parse_secret(SECRET).unwrap()]), SIGNED);
+        assert_eq!(sign(&[&secret()]), SIGNED);
     }
 
     #[test]
     fn during_a_rotation_there_is_a_signature_for_each_secret() {
-        let old = parse_secret(SECRET).unwrap();
+        let old = secret();
         let both = sign(&[&[7; 32], &old]);
         let (new, rest) = both.split_once(' ').unwrap();
         assert!(new.starts_with("v1,") && new != SIGNED);
@@ -75,19 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_parses_to_what_was_formatted() {
-        for size in SECRET_BYTES {
-            let secret = vec![size as u8; size];
-            assert_eq!(parse_secret(&format_secret(&secret)), Ok(secret));
-        }
-        assert_eq!(format_secret(&parse_secret(SECRET).unwrap()), SECRET);
-    }
-
-    #[test]
-    fn invalid_secrets_are_rejected() {
-        let (short, long) = (format_secret(&[1; 23]), format_secret(&[1; 65]));
-        for text in ["", "whsec_", "MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", "whsec_not base64!", &short, &long] {
-            assert_eq!(parse_secret(text), Err(InvalidSecret), "{text}");
-        }
+    fn a_secret_is_formatted_as_in_the_specification() {
+        assert_eq!(format_secret(&secret()), SECRET);
     }
 }

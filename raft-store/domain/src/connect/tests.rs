@@ -172,6 +172,10 @@ fn refund(machine: &mut Machine, amount: Option<u64>) {
     machine.run(payments::ReportRefund { order_id, number, attempt: 1, result }).unwrap();
 }
 
+fn fee_returned_by(payment: &payments::Payment, refunds: &[payments::Refund]) -> u64 {
+    payment.fee_for(refunds.iter().map(payments::Refund::amount_with_fee).sum())
+}
+
 #[test]
 fn refunds_in_steps_return_the_whole_fee() {
     let mut machine = selling();
@@ -180,8 +184,8 @@ fn refunds_in_steps_return_the_whole_fee() {
         refund(&mut machine, amount);
     }
     let payment = machine.payment(1);
-    let parts: Vec<u64> = payment.refunds.iter().map(|refund| payment.fee_returned_by(refund)).collect();
-    assert_eq!((&parts[..2], parts.iter().sum(), payment.fee_returned()), (&[0, 1][..], payment.fee(), payment.fee()));
+    let returned = [1, 2, 4].map(|steps| fee_returned_by(&payment, &payment.refunds[..steps]));
+    assert_eq!(returned, [0, 1, payment.fee()]);
 }
 
 #[test]
@@ -193,7 +197,7 @@ fn dashboard_refunds_and_lost_disputes_return_no_fee() {
     machine.run(payments::ReportExternalRefunds { order_id: order.id, version, known: 0, refunds }).unwrap();
     machine.run(payments::ReportDispute { order_id: order.id, from: None, to: Dispute::Lost, amount: None }).unwrap();
     let payment = machine.payment(1);
-    assert_eq!((payment.refunded(), payment.fee_returned()), (payment.charged(), 0));
+    assert_eq!((payment.refunded(), fee_returned_by(&payment, &payment.refunds)), (payment.charged(), 0));
 }
 
 #[test]

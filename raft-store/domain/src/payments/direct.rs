@@ -20,19 +20,6 @@ impl Payment {
         self.settlement.as_ref().map_or(0, |settlement| settlement.fee(before_tax))
     }
 
-    /// The part of the fee that completed refunds have returned.
-    pub fn fee_returned(&self) -> u64 {
-        self.fee_for(self.refunds.iter().map(Refund::amount_with_fee).sum())
-    }
-
-    /// The part of the fee that one refund has returned. The parts add up to [`fee_returned`](Self::fee_returned), so a
-    /// charge that the shop refunds in several steps returns its whole fee.
-    pub fn fee_returned_by(&self, refund: &Refund) -> u64 {
-        let is_earlier = |other: &&Refund| (other.done_at, other.number) < (refund.done_at, refund.number);
-        let earlier: u64 = self.refunds.iter().filter(is_earlier).map(Refund::amount_with_fee).sum();
-        self.fee_for(earlier + refund.amount_with_fee()) - self.fee_for(earlier)
-    }
-
     /// The part of the fee that refunds of this amount return.
     pub(crate) fn fee_for(&self, refunded: u64) -> u64 {
         connect::fee_share(self.fee(), refunded, self.amount.amount)
