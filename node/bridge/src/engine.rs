@@ -196,7 +196,8 @@ pub struct Standing {
     pub drawn_place: Option<u64>,
     /// Whether others are served first until unpaid orders from the buyer's network or email domain end.
     pub is_source_full: bool,
-    /// Whether others are served first because of the buyer's own limit, or their wait after unpaid holds.
+    /// Whether others are served first because of the buyer's own limit, or their wait after unpaid holds. Also if the pick
+    /// was passed over because no pickup time is left.
     pub is_at_limit: bool,
 }
 

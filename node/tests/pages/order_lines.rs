@@ -187,6 +187,30 @@ async fn a_free_cart_is_confirmed_for_pickup_and_counted_per_item() {
 }
 
 #[tokio::test]
+async fn buyers_and_waiters_are_told_when_an_item_has_no_pickup_time_left() {
+    let item = |sku: &str, id: &str| json!({"sku": sku, "stock": 1, "product_id": id, "price": euros(2_000)});
+    let mut items = [item("mug", "prd_mug"), item("plate", "prd_plate")];
+    items[1]["no_shipping"] = json!(true);
+    let slot = json!({"starts_at": "2026-11-23T13:20:00Z", "ends_at": "2026-11-23T13:30:00Z"});
+    let pickup = json!({"place": "Market hall", "slots": [slot]});
+    let rate = json!({"country": "DE", "postage": euros(500)});
+    let shop = shop_with(json!({"items": items, "ships_to": [rate], "pickup": pickup})).await;
+    shop.advance_to("2026-11-23T13:29:00Z");
+    reserve(&shop, "ord_1", "plate", 1).await;
+    shop.call("ben", "PUT /v1/drops/drp_kiln/waitlist", json!({"sku": "plate"})).await;
+    shop.advance_to("2026-11-23T13:30:00Z");
+    shop.call("ada", "POST /v1/orders/ord_1/cancel", Value::Null).await;
+
+    let (status, problem) =
+        shop.try_call("fan", "POST /v1/orders", json!({"drop_id": "drp_kiln", "sku": "plate", "quantity": 1})).await;
+    assert_eq!((status, problem["code"].as_str()), (409, Some("item_unavailable")));
+    assert_eq!(problem["detail"], "This item can only be picked up, and there are no pickup times left.");
+    let page = Browser::signed_in(&shop, "ben").await.get("/drops/drp_kiln").await;
+    assert_page(&page, 200, &["You keep your place in case a time is added."]);
+    assert!(!page.text.contains("at your limit"), "{}", page.text);
+}
+
+#[tokio::test]
 async fn an_item_without_shipping_is_picked_up_if_the_drop_offers_that() {
     let item = |sku: &str, id: &str| json!({"sku": sku, "stock": 3, "product_id": id, "price": euros(2_000)});
     let mut items = [item("mug", "prd_mug"), item("plate", "prd_plate")];

@@ -245,7 +245,7 @@ pub static ITEM_UNAVAILABLE: ErrorCode = code(
     409,
     named::ITEM_UNAVAILABLE,
     "problem-item_unavailable",
-    "An operator has taken the item's product down. Remove its line to pay for the others.",
+    "An operator has taken the item's product down, or it can only be picked up and no pickup time is left. Remove its line to pay for the others.",
 );
 pub static SHARED_PARCEL: ErrorCode = code(
     409,

@@ -545,6 +545,7 @@ fn order(rejection: orders::Rejection) -> Problem {
         AccessNeeded => access_needed(),
         WrongCode => Problem::field("/code", text("field-access-code")),
         ItemUnavailable => Problem::new(&error_codes::ITEM_UNAVAILABLE, text("detail-line-unavailable")),
+        NoPickupTime => Problem::new(&error_codes::ITEM_UNAVAILABLE, text("detail-no-pickup-time")),
         ProductLimitReached { limit } => {
             Problem::new(&error_codes::PRODUCT_LIMIT_REACHED, text("detail-line-product-limit").with("limit", limit))
         }

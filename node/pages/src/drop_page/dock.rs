@@ -78,7 +78,7 @@ impl<'a> Dock<'a> {
     ) -> Self {
         let drop = DropView::new(&listing.drop, context.now());
         let is_signed_in = context.account().is_some();
-        let standing = is_signed_in.then(|| visitor.standing(&listing.drop));
+        let standing = is_signed_in.then(|| visitor.standing(&listing.drop, context.now()));
         let offer_id = standing.as_ref().and_then(Standing::order_id);
         // The cart bar shows the orders of a drop with items.
         let hold = visitor.unpaid_orders.iter().find(|order| cart.is_none() && offer_id != Some(order.id.as_str()));

@@ -15,6 +15,7 @@ use crate::render::html::{HtmlText, t};
 use crate::render::layout::Frame;
 use crate::serving::request_context::RequestContext;
 use crate::views::drop_view::has_items;
+use crate::views::sale_terms;
 
 /// A turn counts as unlikely with more than this many people ahead for each unpaid unit.
 const AHEAD_PER_UNIT: u64 = 3;
@@ -101,7 +102,7 @@ impl<'a> StandingFragment<'a> {
 
 impl Standing {
     /// `drop` is absent while it is taken down. `is_settled` must not have been read after `picks`.
-    pub fn new(drop: Option<&Drop>, is_settled: bool, picks: Option<&Picks>, has_picks: bool) -> Self {
+    pub fn new(drop: Option<&Drop>, is_settled: bool, picks: Option<&Picks>, has_picks: bool, now: Timestamp) -> Self {
         let Some(picks) = picks else { return Standing::default() };
         let Some(drop) = drop.filter(|drop| !drop.taken_down) else {
             return Standing { stage: Stage::Over(t("room-page-unavailable")), ..Standing::default() };
@@ -112,7 +113,7 @@ impl Standing {
             Stage::InRoom | Stage::InDraw => standing.describe_picks(drop, picks, has_picks),
             Stage::Waiting(_) => {
                 standing.describe_picks(drop, picks, has_picks);
-                standing.describe_wait(drop, picks, &places);
+                standing.describe_wait(drop, picks, &places, now);
             }
             Stage::Turn(_) if places.iter().any(|place| place.pick.offered == 0) => {
                 standing.notes.push(t("picks-others-kept"));
@@ -162,11 +163,15 @@ impl Standing {
         }
     }
 
-    fn describe_wait(&mut self, drop: &Drop, picks: &Picks, places: &[Place]) {
+    fn describe_wait(&mut self, drop: &Drop, picks: &Picks, places: &[Place], now: Timestamp) {
         if places.iter().any(|place| place.standing.is_source_full) {
             self.warnings.push(t("share-page-passed-over"));
         }
-        if places.iter().any(|place| place.standing.is_at_limit) {
+        let lacks_pickup_time = |place: &Place| sale_terms::lacks_pickup_time(drop, place.pick.item, now);
+        if places.iter().any(lacks_pickup_time) {
+            self.warnings.push(t("picks-no-pickup-time"));
+        }
+        if places.iter().any(|place| place.standing.is_at_limit && !lacks_pickup_time(place)) {
             self.warnings.push(t("picks-at-limit"));
         }
         // A press for the waiting room that arrives after the opening leads here.

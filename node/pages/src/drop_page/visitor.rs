@@ -141,8 +141,8 @@ impl Visitor {
         self.unpaid_orders.iter().map(|order| order.units_of(sku)).sum()
     }
 
-    pub fn standing(&self, drop: &Drop) -> Standing {
-        Standing::new(Some(drop), self.is_room_settled, self.picks.as_ref(), self.has_picks)
+    pub fn standing(&self, drop: &Drop, now: Timestamp) -> Standing {
+        Standing::new(Some(drop), self.is_room_settled, self.picks.as_ref(), self.has_picks, now)
     }
 }
 

@@ -202,7 +202,9 @@ impl Follower {
             let has_opened = room.is_some_and(|room| room.closed_at.is_some());
             let api = self.context.api();
             let picks = api.read_room_picks(&self.drop_id, &self.account_id, has_opened).await.ok()?;
-            let standing = Standing::new(snapshot.drop.as_ref(), snapshot.is_settled, picks.as_ref(), api.has_picks());
+            let now = self.context.current_time();
+            let standing =
+                Standing::new(snapshot.drop.as_ref(), snapshot.is_settled, picks.as_ref(), api.has_picks(), now);
             if self.shown.as_ref() == Some(&standing) {
                 continue;
             }

@@ -161,7 +161,7 @@ pub async fn render(
 /// The URL of a form is no page to reload, and one with an anchor may only scroll. An entrant gets their result from both.
 fn refresh(context: &RequestContext, shared: &SharedDrop, visitor: &Visitor) -> Option<String> {
     let drop = &shared.listing.drop;
-    let awaits_result = visitor.standing(drop).awaits_result();
+    let awaits_result = visitor.standing(drop, context.now()).awaits_result();
     let in_line = visitor.refresh_after_s(context.now()).filter(|_| visitor.is_in_line());
     let in_line = in_line.map(|seconds| seconds.max(WAITER_RELOAD_MIN_S));
     let seconds = shared.public.reload_after_s.or(awaits_result.then_some(RELOAD_MIN_S)).or(in_line)?;

@@ -51,6 +51,12 @@ pub fn open_slots(drop: &Drop, now: Timestamp) -> Vec<&PickupSlot> {
     slots.filter(|slot| format::parse_time(&slot.ends_at).is_some_and(|end| end > now)).collect()
 }
 
+/// Whether the item at this index can only be picked up, and all slots are over.
+pub fn lacks_pickup_time(drop: &Drop, item: usize, now: Timestamp) -> bool {
+    let is_never_shipped = drop.item_details.get(item).is_some_and(|details| details.no_shipping);
+    is_never_shipped && drop.pickup.is_some() && open_slots(drop, now).is_empty()
+}
+
 /// The time zone in which a drop's slots are shown.
 pub fn zone(drop: &Drop) -> &str {
     drop.time_zone.as_deref().unwrap_or("UTC")

@@ -246,6 +246,13 @@ impl DropView {
         self.pickup.is_some() && order.lines.iter().any(|line| is_never_shipped(&line.sku))
     }
 
+    /// Whether the item is never shipped, and the last pickup time is over at this second.
+    pub fn lacks_pickup_time(&self, sku: &str, now: i64) -> bool {
+        let last = self.pickup.as_ref().and_then(|pickup| pickup.slots.last());
+        self.details(sku).is_some_and(|item| item.no_shipping)
+            && last.is_some_and(|slot| seconds_of(&slot.ends_at) <= now)
+    }
+
     /// The orders of all buyers who share a network with this one.
     pub fn orders_of_network(&self, buyer: Person) -> impl Iterator<Item = &OrderView> {
         self.orders.iter().filter(move |order| order.buyer.network() == buyer.network())

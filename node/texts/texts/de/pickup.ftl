@@ -80,6 +80,7 @@ detail-slot-required = Die Bestellung wird abgeholt. Vor der Zahlung braucht sie
 detail-no-pickup = Diese Bestellung ist nicht zur Abholung.
 detail-no-pickup-name = Die Bestellung hat keinen Namen für die Abholung, oder er wurde gelöscht.
 detail-pickup-name-later = Der Creator sieht den Namen, sobald die Bestellung bezahlt ist.
+detail-no-pickup-time = Dieser Artikel kann nur abgeholt werden, und es gibt keine Abholzeiten mehr.
 detail-slot-not-begun = Die Abholzeit hat noch nicht begonnen, der Kunde kann also noch kommen.
 detail-pickup-collected = Die Bestellung ist schon als abgeholt markiert.
 detail-pickup-seller-moves = Die Abholzeit kann jetzt nur noch der Verkäufer ändern. Bitte wende dich an ihn.

@@ -82,6 +82,7 @@ picks-others-available =
     }
 picks-in-part = <bdi>{ $item }</bdi>: { $count } von { $wanted } für dich reserviert. Für den Rest behältst du deinen Platz.
 picks-others-kept = Für den Rest deiner Auswahl stehst du weiter auf der Warteliste.
+picks-no-pickup-time = Ein Artikel, auf den du wartest, kann nur abgeholt werden, und es gibt keine Abholzeiten mehr. Du behältst deinen Platz, falls eine Zeit hinzukommt.
 picks-at-limit = Andere kommen vor dir dran, solange du dein Limit erreicht hast oder nach unbezahlten Reservierungen warten musst. Du behältst deinen Platz.
 picks-entrants-first = Wer vorab dabei war, wählt zuerst (bis { $time }). Du kannst dich auf die Warteliste setzen.
 

@@ -80,6 +80,7 @@ detail-slot-required = The order is picked up, and needs a name and a pickup slo
 detail-no-pickup = The order is not for pickup.
 detail-no-pickup-name = The order has no name for pickup, or it was deleted.
 detail-pickup-name-later = The creator can read the name once the order is paid.
+detail-no-pickup-time = This item can only be picked up, and there are no pickup times left.
 detail-slot-not-begun = The pickup time hasn't begun yet, so the customer can still come.
 detail-pickup-collected = The order is already marked as collected.
 detail-pickup-seller-moves = Only the seller can change the pickup time now. Please contact them.

@@ -86,6 +86,7 @@ picks-in-part =
        *[other] <bdi>{ $item }</bdi>: { $count } of { $wanted } are reserved; you keep your place for the rest.
     }
 picks-others-kept = You're still in line for your other picks.
+picks-no-pickup-time = An item that you're waiting for can only be picked up, and there are no pickup times left. You keep your place in case a time is added.
 picks-at-limit = Others are served before you while you're at your limit or have to wait after unpaid reservations. You keep your place.
 picks-entrants-first = Those who entered in advance choose first (until { $time }). You can join a waitlist.
 

@@ -80,6 +80,7 @@ detail-slot-required = El pedido es para recoger: antes de pagarlo hacen falta u
 detail-no-pickup = Este pedido no es para recoger.
 detail-no-pickup-name = El pedido no tiene nombre para la recogida, o se ha borrado.
 detail-pickup-name-later = El creador podrá leer el nombre cuando el pedido esté pagado.
+detail-no-pickup-time = Este artículo solo se puede recoger, y ya no quedan horas de recogida.
 detail-slot-not-begun = La hora de recogida aún no ha empezado, así que el cliente todavía puede venir.
 detail-pickup-collected = El pedido ya está marcado como recogido.
 detail-pickup-seller-moves = Ahora solo el vendedor puede cambiar la hora de recogida. Ponte en contacto con él.

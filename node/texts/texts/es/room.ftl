@@ -86,6 +86,7 @@ picks-others-available =
     }
 picks-in-part = <bdi>{ $item }</bdi>: te hemos reservado { $count } de { $wanted }. Conservas tu puesto para el resto.
 picks-others-kept = Sigues en la lista de espera para el resto de tu selección.
+picks-no-pickup-time = Un artículo que esperas solo se puede recoger, y ya no quedan horas de recogida. Conservas tu puesto por si se añade alguna.
 picks-at-limit = Otros pasan antes que tú mientras estés en tu límite o tengas que esperar por reservas sin pagar. Conservas tu puesto.
 picks-entrants-first = Quienes se apuntaron antes eligen primero (hasta { $time }). Puedes unirte a la lista de espera.
 

@@ -80,6 +80,7 @@ detail-slot-required = La commande est à retirer : avant le paiement, il faut 
 detail-no-pickup = Cette commande n'est pas à retirer.
 detail-no-pickup-name = La commande n'a pas de nom pour le retrait, ou il a été supprimé.
 detail-pickup-name-later = Le créateur peut lire le nom une fois la commande payée.
+detail-no-pickup-time = Cet article est uniquement disponible en retrait, et il ne reste aucun créneau.
 detail-slot-not-begun = Le créneau de retrait n'a pas encore commencé : le client peut encore venir.
 detail-pickup-collected = La commande est déjà marquée comme retirée.
 detail-pickup-seller-moves = Seul le vendeur peut encore modifier le créneau de retrait. Contactez-le.

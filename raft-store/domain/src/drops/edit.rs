@@ -61,11 +61,12 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
         ledger::record_stock(tx, entry, &drop, &stock);
     }
     let has_new_limit = tx.has_picks && drop.per_customer_limit != before.per_customer_limit;
+    let has_new_pickup = tx.has_pickup_changes && drop.pickup() != before.pickup();
     for id in [Some(drop.id), drop.main_drop_id, drop.early_drop_id].into_iter().flatten() {
         if has_new_limit || drop.share_rule() != before.share_rule() {
             super::reconsider_shares(tx, id)?;
         }
-        if has_new_limit {
+        if has_new_limit || has_new_pickup {
             super::waitlist_link::schedule_review_of_all(tx, entry, id)?;
         }
     }

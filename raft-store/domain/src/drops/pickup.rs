@@ -90,6 +90,13 @@ impl Drop {
         self.pickup().is_some() && (has_item_without_shipping || !self.ships())
     }
 
+    /// Whether the item at this index can only be picked up, and all times are over.
+    #[inline]
+    pub fn lacks_pickup_time(&self, item: usize, now: Timestamp) -> bool {
+        self.pickup().is_some_and(|pickup| pickup.last_end() <= Some(now))
+            && self.requires_pickup(self.item_terms().get(item).is_some_and(|terms| !terms.needs_shipping()))
+    }
+
     /// Shortens a hold or an offer that begins now, so that it ends while its order can still be picked up.
     #[inline]
     pub(crate) fn payable_ms(&self, tx: &Tx, now: Timestamp, wanted_ms: u64) -> u64 {

@@ -103,7 +103,7 @@ pub(crate) fn review_key(at: Timestamp, drop: DropId, account: AccountId) -> Vec
     keys::key(keys::PICKS_REVIEW, &[&at.0.to_be_bytes(), &drop.bytes(), &account.bytes()])
 }
 
-/// Lets the next ticks review the picks of all waiters, after the limit has changed.
+/// Lets the next ticks review the picks of all waiters, after the limit or the pickup times have changed.
 pub(super) fn schedule_review_of_all(tx: &mut Tx, entry: &Entry, drop: DropId) -> Result<(), FatalError> {
     let prefix = keys::of_id(keys::PARKED_WAITER, drop.bytes());
     if !tx.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, 1)?.is_empty() {

@@ -223,12 +223,15 @@ pub enum Rejection {
         #[n(0)]
         wait_ms: u64,
     },
-    /// The order's metadata would exceed a limit. Since state version 6, like the next one.
+    /// The order's metadata would exceed a limit. Since state version 6, like the next ones.
     #[n(34)]
     BadMetadata,
     /// The buyer's account is closed, so the order has no metadata.
     #[n(35)]
     BuyerDeleted,
+    /// The item can only be picked up, and the drop's last pickup time is over.
+    #[n(36)]
+    NoPickupTime,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -102,8 +102,8 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
 ///
 /// Rejects, in this order: `BadQuantity`, `BadMetadata`, `DropNotFound`, `NotOpen`, `Paused` or `Ended`, `DrawOnly`,
 /// `UnknownSku`, `ItemUnavailable`, `LimitReached`, `ProductLimitReached`, `SoldOut`, `IdTaken`, `MustWait`, `EmailNotVerified`,
-/// `AccessNeeded`, `MailboxLimitReached`, `TooManyUnpaid`, `ShareReached`, `EntrantsFirst`. Emits `Reserved`, after the events
-/// of the drop.
+/// `AccessNeeded`, `MailboxLimitReached`, `TooManyUnpaid`, `ShareReached`, `EntrantsFirst`, `NoPickupTime`. Emits `Reserved`,
+/// after the events of the drop.
 ///
 /// The buyer is only looked up if not every account may order: the request had a valid token of that account, and
 /// commands of disabled accounts are rejected before.

@@ -1,4 +1,5 @@
-//! Looks at a buyer's picks again when their units go back, their wait ends or the limit is raised. Since state version 6.
+//! Looks at a buyer's picks again when their units go back, their wait ends, or the limit or the pickup times change.
+//! Since state version 6.
 
 use super::lists::Lists;
 use super::{picks, table};

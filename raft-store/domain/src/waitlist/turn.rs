@@ -277,7 +277,7 @@ impl FirstWaiter<'_> {
             Rejection::Orders(orders::Rejection::EmailNotVerified) => {
                 review::schedule(tx, self.drop.id, self.account_id, entry.now.after_ms(super::OFFER_MIN_MS));
             }
-            // A limit holds until units go back or it is raised, and either reviews the list.
+            // A limit holds until units go back or it is raised, and either reviews the list. So does a new pickup time.
             _ => {}
         }
         lists.park(tx, (self.item, self.sequence), &parked)

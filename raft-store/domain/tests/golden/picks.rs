@@ -25,6 +25,7 @@ pub fn rejections() -> Vec<Rejection> {
         waitlist::Rejection::UnavailablePick { index: 2 }.into(),
         waitlist::Rejection::PicksChanged.into(),
         orders::Rejection::EntrantsFirst { wait_ms: 90_000 }.into(),
+        orders::Rejection::NoPickupTime.into(),
     ]
 }
 

@@ -509,6 +509,7 @@ variants! { rejections of Rejection:
     Rejection::Waitlist(waitlist::Rejection::UnavailablePick { .. }) => "waitlist::UnavailablePick",
     Rejection::Waitlist(waitlist::Rejection::PicksChanged) => "waitlist::PicksChanged",
     Rejection::Orders(orders::Rejection::EntrantsFirst { .. }) => "orders::EntrantsFirst",
+    Rejection::Orders(orders::Rejection::NoPickupTime) => "orders::NoPickupTime",
     Rejection::Orders(orders::Rejection::BadMetadata) => "orders::BadMetadata",
     Rejection::Orders(orders::Rejection::BuyerDeleted) => "orders::BuyerDeleted",
     Rejection::Drops(drops::Rejection::ItemChange { .. }) => "drops::ItemChange",

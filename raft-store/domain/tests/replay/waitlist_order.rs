@@ -333,7 +333,7 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// Whether a limit forbids a pick, or a tick will look at it again.
+    /// Whether a limit or the end of the pickup times forbids a pick, or a tick will look at it again.
     fn is_at_limit(&self, drop: &Drop, id: PickId) -> bool {
         let units = drops::units_of(self.view, drop.limit_drop_id(), id.account).expect(READS);
         let full_items = drops::items_at_limit(self.view, drop, id.account).expect(READS);
@@ -344,6 +344,7 @@ impl Step<'_> {
         let shares_mailbox = drop.limits_mailboxes() && id.account <= AccountId::from_u128(4);
         (1..=units).contains(&drop.per_customer_limit)
             || full_items.contains(&id.item.into())
+            || drop.lacks_pickup_time(id.item.into(), self.applied.at)
             || reviews.any(|(key, is_for_rest)| decode::<bool>(is_for_rest) || key[25..] == id.account.bytes())
             || is_never_reviewed
             || shares_mailbox

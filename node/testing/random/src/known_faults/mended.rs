@@ -39,6 +39,7 @@ pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     room_is_taken_down,
     pickup_is_moved,
     pickup_time_is_full,
+    last_pickup_time_is_over,
     seller_has_two_places,
     address_is_corrected_during_a_checkout,
     order_joins_a_packed_parcel,
@@ -294,6 +295,23 @@ fn pickup_time_is_full() -> Vec<Step> {
         to_ann(AfterSale::MovePickup { by_seller: true }),
         pays(Dee),
         manage(Manage::RemovePickupTime),
+    ]
+}
+
+/// The vase is never shipped. Dee waits for it, and a pause keeps her turn until the only pickup time is over.
+fn last_pickup_time_is_over() -> Vec<Step> {
+    let plan = Plan { ships: true, has_item_shipping: true, pickup_place: Some("the market"), ..pieces() };
+    vec![
+        publish(plan),
+        order(Ann, "vase"),
+        visit(Dee, Visit::JoinWaitlist { sku: "vase", units: 1 }),
+        manage(Manage::Pause),
+        Step::Wait { seconds: 86_400 },
+        Step::Wait { seconds: 86_400 },
+        manage(Manage::Resume),
+        order(Ann, "vase"),
+        manage(Manage::MovePickup),
+        manage(Manage::MovePickup),
     ]
 }
 

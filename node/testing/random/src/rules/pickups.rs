@@ -12,8 +12,9 @@ use crate::view::{DropView, OrderView, View};
 
 pub const TIME_IS_OFFERED: Expectation = Expectation("Nobody is left with a pickup time that is gone");
 pub const CAPACITY_HOLDS: Expectation = Expectation("Nobody gets a place in a pickup time that is full");
+pub const TIME_IS_LEFT: Expectation = Expectation("Nobody gets units that can no longer be picked up");
 
-pub const RULES: &[Rule] = &[time_is_offered, capacity_holds];
+pub const RULES: &[Rule] = &[time_is_offered, capacity_holds, time_is_left];
 
 pub fn slot_of(order: &OrderView) -> Option<&PickupSlot> {
     order.pickup.as_ref()?.slot.as_ref()
@@ -84,6 +85,16 @@ fn capacity_holds(moment: &Moment, findings: &mut Vec<Finding>) {
             if count > booked(moment.before, drop, slot).len() && orders.iter().any(is_excess) {
                 findings.push(CAPACITY_HOLDS.broken_in(drop, format!("a time for {capacity} has {count} orders")));
             }
+        }
+    }
+}
+
+fn time_is_left(moment: &Moment, findings: &mut Vec<Finding>) {
+    for gain in moment.changes.taken.iter().chain(&moment.changes.offered) {
+        let drop = &moment.after.drops[&gain.drop];
+        if drop.lacks_pickup_time(gain.sku, moment.before.now) {
+            let text = format!("{} gets {} after the last pickup time", gain.buyer, gain.sku);
+            findings.push(TIME_IS_LEFT.broken_in(drop, text).for_buyer(gain.buyer));
         }
     }
 }

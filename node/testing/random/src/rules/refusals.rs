@@ -97,6 +97,9 @@ impl<'a> Request<'a> {
                     || drop.is_over()
                     || drop.draw.as_ref().is_some_and(|draw| draw.status != DrawStatus::Open)
             }
+            "item_unavailable" if self.picks.iter().any(|pick| drop.lacks_pickup_time(pick.sku, moment.before.now)) => {
+                true
+            }
             "taken_down" | "item_unavailable" => {
                 drop.taken_down || drop.item_details.iter().any(|details| details.taken_down)
             }

@@ -38,10 +38,11 @@ fn allowance<'a>(view: &'a View, wish: &Wish) -> Allowance<'a> {
     Allowance { view, drop: &view.drops[&wish.drop], buyer: wish.buyer }
 }
 
-/// Whether neither a limit nor a wait of the buyer's own forbids so many units.
+/// Whether no limit, no wait of the buyer's own and no end of the pickup times forbids so many units.
 fn may_have(moment: &Moment, view: &View, wish: &Wish, pick: &Pick, units: u32) -> bool {
     !view.disabled.contains(&wish.buyer)
         && allowance(view, wish).allows(pick.sku, units)
+        && !view.drops[&wish.drop].lacks_pickup_time(pick.sku, moment.after.now)
         && !moment.memory.may_have_to_wait(wish.buyer, wish.drop, view.now)
 }
 

@@ -38,7 +38,8 @@ pub(super) fn apply_all(admission: &mut Admission) -> Result<(), ApplyError> {
         admission.apply(&UNPAID_DROPS)?;
         admission.apply(&SHARE)?;
     }
-    admission.apply(&HEAD_START)
+    admission.apply(&HEAD_START)?;
+    admission.apply(&PICKUP_TIME)
 }
 
 /// The buyer has what the drop asks for: a confirmed address, its code, or to follow its creator. A waiter had that when
@@ -234,4 +235,16 @@ fn respects_head_start(admission: &mut Admission) -> Result<Option<Excess>, Fata
     }
     let wait_ms = head_start.ends_at.since_ms(admission.entry.now).max(1);
     Ok(Some(Excess::total(Rejection::EntrantsFirst { wait_ms })))
+}
+
+/// An item that can only be picked up has a time left, without which its order could not be paid. Buyers may still wait for
+/// it, because the seller can add one.
+const PICKUP_TIME: Rule =
+    Rule { check: has_pickup_time, order: Refuse, line: Refuse, offer: Refuse, waitlist: Skip, entry: Skip };
+
+fn has_pickup_time(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
+    let request = admission.request;
+    let is_too_late =
+        admission.tx.has_pickup_changes && request.drop.lacks_pickup_time(request.items[0].into(), admission.entry.now);
+    Ok(is_too_late.then(|| Excess::total(Rejection::NoPickupTime)))
 }

@@ -47,3 +47,39 @@ fn delivery_follows_the_lines_until_a_slot_is_chosen() {
     machine.set_address(2, 2, "DE").expect("all its items are shipped");
     assert!(orders::as_placed(&machine.view, id).expect("it exists").pickup.is_some());
 }
+
+fn add_time(machine: &mut Machine) {
+    machine.run(change("Market", &[SECOND, THIRD])).expect("it sells");
+    machine.settle(2);
+}
+
+#[test]
+fn item_without_shipping_is_sold_only_while_a_time_is_left() {
+    let refused = Err(orders::Rejection::NoPickupTime.into());
+    let mut machine = farm(true);
+    machine.now = Timestamp(SECOND.ends_at.0 - 1);
+    fill(&mut machine, 1, 1, &["c"]);
+    machine.now = SECOND.ends_at;
+    assert_eq!(machine.place_sku(2, 2, Some("c"), 1), refused);
+    fill(&mut machine, 2, 2, &["a"]);
+    assert_eq!(set(&mut machine, 2, "c", 1), refused);
+    assert!(machine.order(2).needs_address(), "the rest of the cart is still shipped");
+
+    add_time(&mut machine);
+    set(&mut machine, 2, "c", 1).expect("there is a time again");
+    choose(&mut machine, 2, THIRD).expect("it is offered");
+}
+
+#[test]
+fn waiter_keeps_the_place_until_there_is_a_time_again() {
+    let mut machine = farm(true);
+    machine.now = Timestamp(SECOND.ends_at.0 - 1);
+    machine.place_sku(1, 1, Some("c"), 9).expect("there are nine");
+    machine.wait_for(2, &[("c", 1)]);
+    machine.now = SECOND.ends_at;
+    machine.cancel(1, 1).expect("it is reserved");
+    assert_eq!(carts::counts(&machine)[2], (9, 0, 0), "an offer could not be paid");
+
+    add_time(&mut machine);
+    assert_eq!(carts::counts(&machine)[2], (8, 1, 0));
+}
