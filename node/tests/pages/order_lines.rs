@@ -187,6 +187,24 @@ async fn a_free_cart_is_confirmed_for_pickup_and_counted_per_item() {
 }
 
 #[tokio::test]
+async fn the_price_of_an_item_without_shipping_names_no_postage() {
+    let item = |sku: &str, id: &str| json!({"sku": sku, "stock": 1, "product_id": id, "price": euros(2_000)});
+    let mut items = [item("mug", "prd_mug"), item("plate", "prd_plate")];
+    items[1]["no_shipping"] = json!(true);
+    let slot = json!({"starts_at": "2026-11-24T09:00:00Z", "ends_at": "2026-11-24T10:00:00Z"});
+    let market = json!({"place": "Market hall", "slots": [slot]});
+    let rate = json!({"country": "DE", "postage": euros(500)});
+    for (pickup, words) in [(market, "pickup only: Market hall"), (Value::Null, "needs no shipping")] {
+        let shop = shop_with(json!({"items": items, "ships_to": [rate], "pickup": pickup})).await;
+        let mut visitor = Browser::new(&shop);
+        assert_page(&visitor.get("/drops/drp_kiln?sku=mug").await, 200, &["<small>plus €5 shipping"]);
+        let plate = visitor.get("/drops/drp_kiln?sku=plate").await;
+        assert_page(&plate, 200, &[&format!("<small>{words}")]);
+        assert!(!plate.text.contains("plus €5 shipping"), "{}", plate.text);
+    }
+}
+
+#[tokio::test]
 async fn buyers_and_waiters_are_told_when_an_item_has_no_pickup_time_left() {
     let item = |sku: &str, id: &str| json!({"sku": sku, "stock": 1, "product_id": id, "price": euros(2_000)});
     let mut items = [item("mug", "prd_mug"), item("plate", "prd_plate")];

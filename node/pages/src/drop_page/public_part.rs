@@ -97,7 +97,7 @@ impl PublicPart {
             && listing.items.iter().any(|item| item.product_id != product.id);
         let is_only_product = !is_grid && part.is_none();
         let name = shown.name();
-        let terms = sale_terms::summary(drop, now);
+        let terms = sale_terms::summary(drop, part.map(|item| item.sku.as_str()), now);
         let summary = if is_grid {
             render(&Intro::new(listing, &view, terms))
         } else {

@@ -27,8 +27,17 @@ pub fn possible_rates<'a>(rates: &'a [ShippingRate], country: &str, region: Opti
     ShippingRate::find(rates, country, region).into_iter().chain(of_regions).collect()
 }
 
-/// All of it in one line: `plus €4.90 shipping (Germany) · ships by 14 March · includes 19% tax`.
-pub fn summary(drop: &Drop, now: Timestamp) -> String {
+/// All of it in one line: `plus €4.90 shipping (Germany) · ships by 14 March · includes 19% tax`. With a `sku` it
+/// stands beside the price of that item.
+pub fn summary(drop: &Drop, sku: Option<&str>, now: Timestamp) -> String {
+    let is_never_shipped = drop.item_details.iter().any(|item| item.no_shipping && Some(item.sku.as_str()) == sku);
+    if is_never_shipped {
+        let delivery = match &drop.pickup {
+            Some(pickup) => text("terms-pickup-only").with("place", &pickup.place).to_string(),
+            None => t("item-needs-no-shipping").to_owned(),
+        };
+        return [delivery].into_iter().chain(tax::of_drop(drop)).collect::<Vec<_>>().join(" · ");
+    }
     let ships_by = drop.ships_by.as_ref();
     let ships_by = ships_by.map(|day| text("terms-ships-by").with("day", format::day(now, day)).to_string());
     let pickup = drop.pickup.as_ref().filter(|_| !open_slots(drop, now).is_empty());
