@@ -44,7 +44,7 @@ impl Changes {
                         Movement { drop: drop.label, buyer: order.buyer, order_id, sku, units: has.abs_diff(had) };
                     // A charge that comes too late makes an order `refunding`, and gives it no units.
                     let has_gained = has > had && (order.is_held() || earlier.is_none());
-                    if has_gained && act.refusal.is_none() && asks_for(step, &movement) {
+                    if has_gained && act.refusal.is_none() && asks_for(before, step, &movement) {
                         changes.taken.push(movement);
                     } else if has_gained {
                         changes.offered.push(movement);
@@ -66,10 +66,14 @@ fn kept_units(order: &OrderView, sku: Sku) -> u32 {
     if has_ended { 0 } else { order.units_of(sku) }
 }
 
-fn asks_for(step: &Step, gain: &Movement) -> bool {
+fn asks_for(before: &View, step: &Step, gain: &Movement) -> bool {
     match step {
         Step::Visit { buyer, drop, action: Visit::Order { sku, .. } | Visit::Press { sku } } => {
             *buyer == gain.buyer && *drop == gain.drop && *sku == gain.sku
+        }
+        // The page puts an item that is chosen while it is for sale into the cart.
+        Step::Visit { buyer, drop, action: Visit::Choose { sku } } => {
+            *buyer == gain.buyer && *drop == gain.drop && *sku == gain.sku && before.drops[drop].free_units(sku) > 0
         }
         Step::Checkout { order, action: Checkout::SetLine { sku, .. } } => {
             order.buyer == gain.buyer && order.drop == gain.drop && *sku == gain.sku
