@@ -198,7 +198,7 @@ pub struct Standing {
     pub is_source_full: bool,
     /// Whether others are served first because of the buyer's own limit, or their wait after unpaid holds. Also if the pick
     /// was passed over because no pickup time is left.
-    pub is_at_limit: bool,
+    pub is_held_back: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]

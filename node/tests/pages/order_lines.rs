@@ -34,6 +34,19 @@ async fn shop_with(terms: Value) -> Shop {
     shop
 }
 
+/// The drop has one mug, which ships for €5, and one plate, which does not ship.
+async fn shop_with_unshipped_plate(pickup: Value) -> Shop {
+    let item = |sku: &str, id: &str| json!({"sku": sku, "stock": 1, "product_id": id, "price": euros(2_000)});
+    let mut items = [item("mug", "prd_mug"), item("plate", "prd_plate")];
+    items[1]["no_shipping"] = json!(true);
+    let rate = json!({"country": "DE", "postage": euros(500)});
+    shop_with(json!({"items": items, "ships_to": [rate], "pickup": pickup})).await
+}
+
+fn market_hall(starts_at: &str, ends_at: &str) -> Value {
+    json!({"place": "Market hall", "slots": [{"starts_at": starts_at, "ends_at": ends_at}]})
+}
+
 /// Shipping is €5 for the first unit and €1 for each further one. Ada has two mugs and a bowl in `ord_1`.
 async fn cart() -> (Shop, Browser) {
     let rate = json!({"country": "DE", "postage": euros(500), "additional_postage": euros(100)});
@@ -188,14 +201,9 @@ async fn a_free_cart_is_confirmed_for_pickup_and_counted_per_item() {
 
 #[tokio::test]
 async fn the_price_of_an_item_without_shipping_names_no_postage() {
-    let item = |sku: &str, id: &str| json!({"sku": sku, "stock": 1, "product_id": id, "price": euros(2_000)});
-    let mut items = [item("mug", "prd_mug"), item("plate", "prd_plate")];
-    items[1]["no_shipping"] = json!(true);
-    let slot = json!({"starts_at": "2026-11-24T09:00:00Z", "ends_at": "2026-11-24T10:00:00Z"});
-    let market = json!({"place": "Market hall", "slots": [slot]});
-    let rate = json!({"country": "DE", "postage": euros(500)});
+    let market = market_hall("2026-11-24T09:00:00Z", "2026-11-24T10:00:00Z");
     for (pickup, words) in [(market, "pickup only: Market hall"), (Value::Null, "needs no shipping")] {
-        let shop = shop_with(json!({"items": items, "ships_to": [rate], "pickup": pickup})).await;
+        let shop = shop_with_unshipped_plate(pickup).await;
         let mut visitor = Browser::new(&shop);
         assert_page(&visitor.get("/drops/drp_kiln?sku=mug").await, 200, &["<small>plus €5 shipping"]);
         let plate = visitor.get("/drops/drp_kiln?sku=plate").await;
@@ -206,13 +214,8 @@ async fn the_price_of_an_item_without_shipping_names_no_postage() {
 
 #[tokio::test]
 async fn buyers_and_waiters_are_told_when_an_item_has_no_pickup_time_left() {
-    let item = |sku: &str, id: &str| json!({"sku": sku, "stock": 1, "product_id": id, "price": euros(2_000)});
-    let mut items = [item("mug", "prd_mug"), item("plate", "prd_plate")];
-    items[1]["no_shipping"] = json!(true);
-    let slot = json!({"starts_at": "2026-11-23T13:20:00Z", "ends_at": "2026-11-23T13:30:00Z"});
-    let pickup = json!({"place": "Market hall", "slots": [slot]});
-    let rate = json!({"country": "DE", "postage": euros(500)});
-    let shop = shop_with(json!({"items": items, "ships_to": [rate], "pickup": pickup})).await;
+    let pickup = market_hall("2026-11-23T13:20:00Z", "2026-11-23T13:30:00Z");
+    let shop = shop_with_unshipped_plate(pickup).await;
     shop.advance_to("2026-11-23T13:29:00Z");
     reserve(&shop, "ord_1", "plate", 1).await;
     shop.call("ben", "PUT /v1/drops/drp_kiln/waitlist", json!({"sku": "plate"})).await;
@@ -230,13 +233,8 @@ async fn buyers_and_waiters_are_told_when_an_item_has_no_pickup_time_left() {
 
 #[tokio::test]
 async fn an_item_without_shipping_is_picked_up_if_the_drop_offers_that() {
-    let item = |sku: &str, id: &str| json!({"sku": sku, "stock": 3, "product_id": id, "price": euros(2_000)});
-    let mut items = [item("mug", "prd_mug"), item("plate", "prd_plate")];
-    items[1]["no_shipping"] = json!(true);
-    let slot = json!({"starts_at": "2026-11-24T09:00:00Z", "ends_at": "2026-11-24T10:00:00Z"});
-    let pickup = json!({"place": "Market hall", "slots": [slot]});
-    let rate = json!({"country": "DE", "postage": euros(500)});
-    let shop = shop_with(json!({"items": items, "ships_to": [rate], "pickup": pickup})).await;
+    let pickup = market_hall("2026-11-24T09:00:00Z", "2026-11-24T10:00:00Z");
+    let shop = shop_with_unshipped_plate(pickup).await;
     reserve(&shop, "ord_1", "plate", 1).await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
     let shown = ada.get("/orders/ord_1?delivery=shipping").await;

@@ -171,7 +171,7 @@ impl Standing {
         if places.iter().any(lacks_pickup_time) {
             self.warnings.push(t("picks-no-pickup-time"));
         }
-        if places.iter().any(|place| place.standing.is_at_limit && !lacks_pickup_time(place)) {
+        if places.iter().any(|place| place.standing.is_held_back && !lacks_pickup_time(place)) {
             self.warnings.push(t("picks-at-limit"));
         }
         // A press for the waiting room that arrives after the opening leads here.
@@ -244,7 +244,7 @@ impl Waiting {
 impl Place<'_> {
     /// Whether those behind it are served first.
     fn is_parked(&self) -> bool {
-        self.standing.is_source_full || self.standing.is_at_limit
+        self.standing.is_source_full || self.standing.is_held_back
     }
 
     /// `None` unless it is known how many are served first.

@@ -1,4 +1,5 @@
-//! Waiters whose source holds its share, and since state version 6 those whom a limit or a wait of their own holds back.
+//! Waiters whose source holds its share. Since state version 6, also those who are held back by a limit or a wait of their
+//! own, or because no pickup time is left.
 //!
 //! They leave their waitlist when their turn comes, so that they are passed over once and not for each offer. When a hold
 //! of the source ends, its first waiter returns to the same place, and brings the next one back on leaving. The others return

@@ -200,7 +200,7 @@ pub fn standing(
     Ok(Some(Standing {
         position: position(view, drop, (pick.item, sequence), &waitlist, counted)?,
         is_source_full: parked.as_ref().is_some_and(|parked| parked.source.is_some()),
-        is_at_limit: parked.is_some_and(|parked| parked.source.is_none()),
+        is_held_back: parked.is_some_and(|parked| parked.source.is_none()),
     }))
 }
 

@@ -113,7 +113,7 @@ pub struct Standing {
     /// Whether later waiters are served first, until a hold of the buyer's source ends.
     pub is_source_full: bool,
     /// Whether they are, because of the buyer's own limit or wait, or because no pickup time is left.
-    pub is_at_limit: bool,
+    pub is_held_back: bool,
 }
 
 /// The status of an account in a waitlist.

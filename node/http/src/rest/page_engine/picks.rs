@@ -128,7 +128,7 @@ fn standing_shape(standing: waitlist::Standing) -> Standing {
         estimate: None,
         drawn_place: None,
         is_source_full: standing.is_source_full,
-        is_at_limit: standing.is_at_limit,
+        is_held_back: standing.is_held_back,
     }
 }
 

@@ -53,7 +53,7 @@ impl RoomPositions {
             return Ok(standing.map(|standing| RoomPosition { standing, estimate: None }));
         }
         let position = Position::AtLeast(COUNTED as u64 + 1);
-        let mut standing = Standing { position, is_source_full: false, is_at_limit: false };
+        let mut standing = Standing { position, is_source_full: false, is_held_back: false };
         if waitlist.parked.is_some() {
             standing = Standing { position, ..waitlist::standing(view, drop, pick, 0)?.unwrap_or(standing) };
         }

@@ -132,7 +132,7 @@ fn a_waiter_at_the_limit_has_their_place_again_when_units_go_back() {
     machine.wait_for(3, &[("a", 1)]);
     machine.restock_item("a", 1);
     assert_eq!(machine.held_by(2), "1 a");
-    assert!(machine.standing_of(1, 0).is_at_limit);
+    assert!(machine.standing_of(1, 0).is_held_back);
     machine.cancel(1, 1).expect("it is reserved");
     machine.restock_item("a", 1);
     assert_eq!([1, 3].map(|buyer| machine.held_by(buyer)), ["1 a", ""]);
@@ -161,7 +161,7 @@ fn a_waiter_is_served_when_their_wait_ends() {
     machine.restock_item("a", 2);
     machine.place_sku(3, 2, Some("a"), 1).expect("it is for sale");
     pass(&mut machine, hold_ms - 1);
-    assert!(machine.standing_of(1, 0).is_at_limit);
+    assert!(machine.standing_of(1, 0).is_held_back);
     pass(&mut machine, 1);
     assert_eq!(machine.held_by(1), "1 a");
 }
