@@ -110,7 +110,9 @@ async fn the_page_of_a_draw_says_how_to_check_it() {
     add_drop(&shop, "failed", "Sundial", terms).await;
     shop.close_draw("drp_failed").await;
     shop.advance(86_400_000);
-    assert_contains(&ada.get("/drops/drp_failed/draw").await, &["The random number did not arrive within a day."]);
+    let reason = "The random number did not arrive within a day.";
+    assert_contains(&ada.get("/drops/drp_failed/draw").await, &[reason]);
+    assert_contains(&Browser::signed_in(&shop, "mira").await.get("/studio/drops/drp_failed").await, &[reason]);
     assert_eq!(ada.get("/drops/drp_soon/draw").await.status, StatusCode::NOT_FOUND);
 }
 

@@ -51,6 +51,8 @@ struct DropPage {
     id: String,
     name: String,
     feedback: Option<&'static str>,
+    /// Why its draw did not take place, as the API names it.
+    draw_failure: Option<String>,
     heading: Heading,
     numbers: Numbers,
     orders: RecentOrders,
@@ -96,6 +98,7 @@ pub async fn show(
         frame: context.frame(),
         name: drop_name(&drop),
         feedback,
+        draw_failure: drop.draw.as_ref().and_then(|draw| draw.failed_because.clone()),
         heading: Heading::new(&context, &drop, numbers.to_ship),
         numbers,
         orders: orders?,
