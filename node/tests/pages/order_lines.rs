@@ -213,6 +213,28 @@ async fn the_price_of_an_item_without_shipping_names_no_postage() {
 }
 
 #[tokio::test]
+async fn an_item_is_not_offered_after_its_last_pickup_time() {
+    let shop = shop_with_unshipped_plate(market_hall("2026-11-23T13:20:00Z", "2026-11-23T13:30:00Z")).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let (plate, button) = ("/drops/drp_kiln?sku=plate", "class=\"order when live in-stock\"");
+    assert_page(&ada.get(plate).await, 200, &["data-item=\"1\" data-state=\"free\"", button]);
+
+    shop.advance_to("2026-11-23T13:30:00Z");
+    let grid = ada.get("/drops/drp_kiln").await;
+    assert_page(&grid, 200, &["data-item=\"0\" data-state=\"free\"", "No pickup times left"]);
+    let page = ada.get(plate).await;
+    assert_page(&page, 200, &["No pickup times left"]);
+    assert!(!page.text.contains("class=\"order when"), "{}", page.text);
+    assert_page(&ada.get("/drops/drp_kiln?sku=mug").await, 200, &[button]);
+
+    let mut stranger = Browser::new(&shop);
+    stranger.offers_guests = true;
+    let email_field = "<div class=\"inputs\">";
+    assert_page(&stranger.get("/drops/drp_kiln?sku=mug").await, 200, &[email_field]);
+    assert!(!stranger.get(plate).await.text.contains(email_field));
+}
+
+#[tokio::test]
 async fn buyers_and_waiters_are_told_when_an_item_has_no_pickup_time_left() {
     let pickup = market_hall("2026-11-23T13:20:00Z", "2026-11-23T13:30:00Z");
     let shop = shop_with_unshipped_plate(pickup).await;

@@ -99,7 +99,7 @@ impl<'a> Tile<'a> {
                 label: items::label(item),
                 variant: (!is_alone).then(|| item.variant.as_deref().unwrap_or(&item.sku)),
                 price: prices_differ.then(|| format::money(&item.price)),
-                availability: Availability::of(&listing.drop, *index),
+                availability: listing.availability(*index),
             }
         };
         Tile {

@@ -6,7 +6,7 @@ use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
 
 use super::Listing;
-use super::items::{self, Availability};
+use super::items::{self, Availability, ItemState};
 use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -82,6 +82,11 @@ impl ItemView {
         }))
     }
 
+    /// Whether all of its items wait for a new pickup time.
+    pub fn lacks_pickup_time(&self, listing: &Listing) -> bool {
+        self.indexes.iter().all(|index| listing.availability(*index).state == ItemState::NoPickupTime)
+    }
+
     /// The radio buttons of the purchase form.
     pub fn options_html(&self, listing: &Listing, selected: Option<&str>) -> String {
         let is_alone = self.indexes.len() == 1;
@@ -99,7 +104,7 @@ impl ItemView {
                 name: item.variant.as_deref().unwrap_or(if is_alone { &item.name } else { &item.sku }),
                 price: prices_differ.then(|| format::money(&item.price)),
                 picture: pictures_differ.then(|| items::picture_url(item, 160)),
-                availability: Availability::of(&listing.drop, *index),
+                availability: listing.availability(*index),
                 is_selected: is_alone || selected == Some(item.sku.as_str()),
             }
         });

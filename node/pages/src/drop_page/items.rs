@@ -1,6 +1,7 @@
 //! The items of a drop that has item details or a cart: their names, pictures, prices and availability.
 
 use aws_lc_rs::digest::{Context, SHA256};
+use jiff::Timestamp;
 use livedrop_proto::rest::draws::DrawStatus;
 use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStatus, Item};
 use livedrop_proto::rest::items::ItemDetails;
@@ -10,6 +11,7 @@ use crate::serving::assets;
 use crate::shop::feedback::Choice;
 use crate::views::drop_view::{LOW_STOCK_MAX, has_items};
 use crate::views::product_image::ProductImage;
+use crate::views::sale_terms;
 use crate::{t, text};
 
 /// The details of each item. Empty for a drop that sells the sizes of one product, one in each order.
@@ -69,6 +71,8 @@ pub enum ItemState {
     /// Others hold all units that are not sold, so some may come back.
     Held,
     Sold,
+    /// It has free units, but can only be picked up, and the last pickup time is over.
+    NoPickupTime,
     /// Its product is taken down.
     Removed,
 }
@@ -80,6 +84,7 @@ impl ItemState {
             ItemState::Free => "free",
             ItemState::Held => "held",
             ItemState::Sold => "sold",
+            ItemState::NoPickupTime => "no-pickup-time",
             ItemState::Removed => "removed",
         }
     }
@@ -93,7 +98,7 @@ pub struct Availability {
 }
 
 impl Availability {
-    pub fn of(drop: &Drop, index: usize) -> Self {
+    pub fn of(drop: &Drop, index: usize, now: Timestamp) -> Self {
         let said = |state, id| Availability { state, text: t(id).to_owned() };
         let details = drop.item_details.get(index);
         let Some(item) = drop.items.get(index).filter(|_| details.is_none_or(|details| !details.taken_down)) else {
@@ -104,7 +109,6 @@ impl Availability {
             drop.draw.as_ref().is_some_and(|draw| matches!(draw.status, DrawStatus::Open | DrawStatus::Closed));
         let text = match drop.status {
             _ if drop.is_timed_edition() && item.available == 0 => return said(ItemState::Sold, "item-unavailable"),
-            _ if drop.is_timed_edition() => String::new(),
             _ if item.available == 0 => {
                 return match (item.held, item.sold) {
                     (1.., _) if drop.has_cart() => said(ItemState::Held, "item-in-other-cart"),
@@ -115,6 +119,10 @@ impl Availability {
                 };
             }
             DropStatus::Ended | DropStatus::Cancelled => String::new(),
+            _ if sale_terms::lacks_pickup_time(drop, index, now) => {
+                return said(ItemState::NoPickupTime, "item-no-pickup-time");
+            }
+            _ if drop.is_timed_edition() => String::new(),
             _ if drop.status == DropStatus::Upcoming || awaits_draw => counted("item-stock"),
             _ if details.is_some_and(|details| details.waitlisted) => {
                 return said(ItemState::Held, "item-for-waitlist");

@@ -1,5 +1,6 @@
 //! What anybody can read about a drop.
 
+use jiff::Timestamp;
 use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::draws::DrawStatus;
 use livedrop_proto::rest::drops::{DropAccess, DropStage, DropStatus, ListDrops, OfProduct};
@@ -7,6 +8,7 @@ use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
 
+use super::items::Availability;
 use super::tile_shape::TileShape;
 use super::{grid, items, load_drop, shown_prices};
 use crate::serving::error_page::PageError;
@@ -42,6 +44,7 @@ pub struct Listing {
     /// The readable links of the drop and its creator.
     pub path: String,
     pub creator_path: String,
+    loaded_at: Timestamp,
 }
 
 pub struct Rerun {
@@ -80,11 +83,16 @@ impl Listing {
             shape,
             path,
             creator_path,
+            loaded_at: context.now(),
         })
     }
 
     pub fn has_items(&self) -> bool {
         !self.items.is_empty()
+    }
+
+    pub fn availability(&self, index: usize) -> Availability {
+        Availability::of(&self.drop, index, self.loaded_at)
     }
 
     /// The index of an item that is not taken down.

@@ -45,7 +45,8 @@ impl<'a> Panel<'a> {
         let has_fields = form.as_ref().is_some_and(|form| form.has_fields);
         // Removing a line from a cart does not load the page, so there the styles hide the button.
         let is_at_limit = !listing.drop.has_cart() && visitor.is_at_limit(item.map(|item| item.index));
-        let can_order = can_choose && !visitor.is_creator && !dock.is_locked_out && !is_at_limit;
+        let lacks_pickup_time = item.is_some_and(|item| item.lacks_pickup_time(listing));
+        let can_order = can_choose && !visitor.is_creator && !dock.is_locked_out && !is_at_limit && !lacks_pickup_time;
         let Buttons { main, aside } = match can_order {
             true => Buttons::new(context, listing, item, &dock.drop, visitor, has_fields),
             false => Buttons::default(),

@@ -79,14 +79,17 @@ impl<'a> PurchaseForm<'a> {
         let mut pending = visitor.picks.iter().filter(|picks| picks.is_pending).flat_map(open_picks);
         let entry = pending.find(|pick| item.is_none_or(|item| item.index == pick.item));
         let chosen = feedback.choice.quantity.or(entry.map(|entry| entry.quantity)).unwrap_or(1).clamp(1, most.max(1));
-        let quantity = (most > 1 && !is_grid && !visitor.is_creator).then_some(Quantity { chosen, most });
+        let has_button = item.is_none_or(|item| !item.lacks_pickup_time(listing));
+        let quantity = (most > 1 && has_button && !is_grid && !visitor.is_creator).then_some(Quantity { chosen, most });
         let entered = entry.and_then(|entry| listing.drop.items.get(entry.item));
         let selected = feedback.choice.sku.as_deref().or(entered.map(|item| item.sku.as_str()));
         let sizes = match item {
             Some(item) => Some(Safe(item.options_html(listing, selected))),
             None => (view.has_sizes() && !view.has_items).then(|| Safe(view.sizes_html(selected))),
         };
-        let asks_for_email = context.account().is_none() && context.offers_guests();
+        // The button for an access code also sends this form.
+        let needs_account = has_button || drop.access.is_some();
+        let asks_for_email = needs_account && context.account().is_none() && context.offers_guests();
         let mut hidden = hidden_fields(context, feedback);
         if quantity.is_none() {
             hidden.push(("quantity", "1".to_owned()));

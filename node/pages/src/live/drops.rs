@@ -149,7 +149,8 @@ impl DropFeeds {
                 Err(_) => return FeedEnd::Retry,
             };
             let current = with_early_orders(&self.0.api, current).await;
-            let drop = DropView::new(&current, self.0.api.now());
+            let now = self.0.api.now();
+            let drop = DropView::new(&current, now);
             let has_opened = std::mem::replace(&mut awaits_room, drop.awaited_room().is_some()) && !awaits_room;
             if has_opened && matches!(drop.status, DropStatus::Live | DropStatus::SoldOut) {
                 has_results = self.0.rooms.wait_until_settled(drop_id).await;
@@ -164,7 +165,7 @@ impl DropFeeds {
             let event = match overtaken_by {
                 Some(event) => event,
                 None => {
-                    let changed = drop.has_items.then(|| items.borrow().next(&current)).flatten();
+                    let changed = drop.has_items.then(|| items.borrow().next(&current, now)).flatten();
                     let may_be_held_early = current.early_drop_id.is_some() && drop.held() > 0;
                     let update = DropUpdate { drop };
                     let fragments = sse_message(&update);

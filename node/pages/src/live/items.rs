@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use futures_util::stream::{BoxStream, StreamExt};
+use jiff::Timestamp;
 use livedrop_proto::rest::models::Drop;
 use serde_json::json;
 use tokio::sync::watch;
@@ -28,8 +29,8 @@ pub struct ItemsUpdate {
 
 impl ItemsUpdate {
     /// The update that follows this one; `None` if a grid would look the same.
-    pub fn next(&self, drop: &Drop) -> Option<Self> {
-        let items = (0..drop.items.len()).map(|index| Availability::of(drop, index)).collect();
+    pub fn next(&self, drop: &Drop, now: Timestamp) -> Option<Self> {
+        let items = (0..drop.items.len()).map(|index| Availability::of(drop, index, now)).collect();
         self.followed_by(fingerprint(drop), items)
     }
 

@@ -9,6 +9,7 @@ item-in-other-cart = In einem anderen Warenkorb
 item-reserved = Schon reserviert
 item-for-waitlist = Für die Warteliste reserviert
 item-sold = Verkauft
+item-no-pickup-time = Keine Abholzeiten mehr
 item-unavailable = Nicht verfügbar
 item-not-found = Dieser Artikel ist in diesem Drop nicht erhältlich.
 item-add = Hinzufügen

@@ -9,6 +9,7 @@ item-in-other-cart = In someone's cart
 item-reserved = Reserved by someone
 item-for-waitlist = Kept for the waitlist
 item-sold = Sold
+item-no-pickup-time = No pickup times left
 item-unavailable = Not available
 item-not-found = This item isn't available in this drop.
 item-add = Add

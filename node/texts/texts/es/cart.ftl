@@ -13,6 +13,7 @@ item-in-other-cart = En otro carrito
 item-reserved = Ya reservado
 item-for-waitlist = Reservado para la lista de espera
 item-sold = Vendido
+item-no-pickup-time = Sin horas de recogida
 item-unavailable = No disponible
 item-not-found = Este artículo no está disponible en este drop.
 item-add = Añadir

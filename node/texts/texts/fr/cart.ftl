@@ -9,6 +9,7 @@ item-in-other-cart = Dans un autre panier
 item-reserved = Déjà réservé
 item-for-waitlist = Réservé à la liste d'attente
 item-sold = Vendu
+item-no-pickup-time = Plus de créneau de retrait
 item-unavailable = Indisponible
 item-not-found = Cet article n'est pas disponible dans ce drop.
 item-add = Ajouter

@@ -16,7 +16,7 @@ use super::intent::Intent;
 use super::picks::{self, Outcome, PickEdit};
 use super::public_form::browser_key;
 use super::refusal::offer_way_out;
-use crate::drop_page::{Availability, CartBar, ItemState, Listing, SharedDrop, Visitor, item_label};
+use crate::drop_page::{CartBar, ItemState, Listing, SharedDrop, Visitor, item_label};
 use crate::engine::UnpaidOrder;
 use crate::forms::form::UploadForm;
 use crate::render::format::percent_encode;
@@ -200,9 +200,10 @@ fn explain_shortage(listing: &Listing, visitor: &Visitor, choice: &Choice) -> Ca
     };
     let own = u64::from(visitor.held_units(sku));
     let most = own + listing.drop.items.get(index).map_or(0, |item| item.available);
-    let (notice, can_wait) = match Availability::of(&listing.drop, index).state {
+    let (notice, can_wait) = match listing.availability(index).state {
         ItemState::Free if most >= u64::from(choice.quantity.unwrap_or(1)) => (text("cart-back-again"), false),
         ItemState::Free => (text("cart-only-so-many").with("count", most), false),
+        ItemState::NoPickupTime => (text("detail-no-pickup-time"), false),
         _ if own > 0 => (text("cart-no-more"), false),
         ItemState::Held => (text("cart-lost-to-cart"), true),
         ItemState::Sold | ItemState::Removed => (text("cart-lost-sold"), true),

@@ -309,6 +309,7 @@ fn last_pickup_time_is_over() -> Vec<Step> {
         Step::Wait { seconds: 86_400 },
         Step::Wait { seconds: 86_400 },
         manage(Manage::Resume),
+        look(Sight::DropPage),
         order(Ann, "vase"),
         manage(Manage::MovePickup),
         manage(Manage::MovePickup),

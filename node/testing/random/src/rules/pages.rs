@@ -82,7 +82,9 @@ impl Visitor<'_> {
         for (index, item) in drop.items.iter().enumerate() {
             let Some(shown) = item_on_page(&page, index) else { continue };
             let is_free = html::attribute(shown, "data-state").is_some_and(|state| state == "free");
-            if is_free != (drop.free_units(&item.sku) > 0) {
+            let is_on_sale =
+                drop.free_units(&item.sku) > 0 && !drop.lacks_pickup_time(&item.sku, self.moment.after.now);
+            if is_free != is_on_sale {
                 self.report(PAGE_SHOWS_STOCK, format!("{item:?} reads \"{}\"", html::words(shown)));
             }
             let is_own = drop.orders_of(self.who).any(|order| order.is_held() && order.units_of(&item.sku) > 0);
