@@ -101,13 +101,16 @@ format:
 clippy: set-up
 	@cargo clippy --workspace --all-targets --locked -- --deny warnings
 
+# Clippy links nothing, so it does without the build script that takes two minutes to compile jemalloc.
+without-jemalloc = --config "target.$$(rustc --print host-tuple).jemalloc.rustc-link-lib=[]"
+
 # Formatting and clippy for the workspaces that are never released.
 other-workspaces: set-up
 	@rustfmt --edition 2024 --check bench/build.rs {bench,proto/generate,jepsen-tests/simulation}/src/main.rs \
 		jepsen-tests/simulation/rocksdb/src/lib.rs
 	@$(call in-simulation,clippy) -- --deny warnings
 	@for folder in bench proto/generate; do \
-		(cd $$folder && CARGO_PROFILE_DEV_DEBUG=false cargo clippy --quiet --locked --all-targets -- --deny warnings); \
+		(cd $$folder && CARGO_PROFILE_DEV_DEBUG=false cargo clippy $(without-jemalloc) --quiet --locked --all-targets -- --deny warnings); \
 	done
 
 lint: set-up ## checks formatting and clippy in all workspaces, and lints dependencies, scripts, stylesheets and container files
