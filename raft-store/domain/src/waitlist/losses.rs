@@ -7,7 +7,7 @@ use crate::drops::{Drop, Phase, Stock};
 use crate::transaction::{self, Tx};
 use crate::updates::{self, Reason};
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, FatalError, Timestamp, View, keys};
+use crate::{AccountId, DropId, FatalError, Timestamp, View, accounts, keys};
 
 /// What a waiter knows to be gone. It does not cover a later pick or a later place.
 #[derive(Debug, Encode, Decode)]
@@ -33,6 +33,10 @@ pub(crate) fn tell_if_lost(tx: &mut Tx, drop: &Drop, stock: &Stock, account: Acc
     let Some(list) = list_of(tx, drop.id, account)? else { return Ok(()) };
     let is_gone = |item: usize| drop.is_item_marked(item) || stock.0.get(item).is_some_and(|item| item.is_gone());
     if !list.waiting().all(|pick| is_gone(pick.item.into())) || is_known(tx, drop.id, account, &list)? {
+        return Ok(());
+    }
+    // A disabled account gets no news, so it must still hear of the end if it is enabled again.
+    if accounts::is_marked_disabled(tx, account)? {
         return Ok(());
     }
     let known = KnownLoss { joined_at: list.joined_at, items: list.waiting().map(|pick| pick.item).collect() };

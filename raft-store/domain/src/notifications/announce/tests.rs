@@ -3,8 +3,8 @@ use crate::messaging::{self, Enqueue, NewMail};
 use crate::notifications::{self, InboxQuery, Kind, Reason};
 use crate::payments::{CancelHold, Outcome};
 use crate::shipping::{SealedAddress, SetPickup};
-use crate::state_machine::testing::{Machine, change_status, drop, empty_edit};
-use crate::{Event, HOUR_MS, MailId, OrderId, follows, keys};
+use crate::state_machine::testing::{Machine, account, change_status, drop, empty_edit};
+use crate::{Event, HOUR_MS, MailId, OrderId, accounts, follows, keys};
 
 /// The reasons that a buyer was given, oldest first.
 fn told(machine: &Machine, buyer: u128) -> Vec<Reason> {
@@ -77,6 +77,21 @@ fn a_loss_is_told_when_the_last_unit_is_paid_and_not_again_at_the_end() {
     }
     assert_eq!(told(&machine, 6), [Reason::DropEnded]);
     assert!(machine.view.0.keys().all(|key| ![keys::ANNOUNCEMENT, keys::KNOWN_LOSS].contains(&key[0])));
+}
+
+#[test]
+fn a_waiter_who_was_disabled_during_the_loss_hears_of_the_end() {
+    let mut machine = with_waiters();
+    let account_id = machine.buyer(1);
+    let register = accounts::Register { account_id, ..account(1_001, accounts::Role::Buyer) };
+    machine.run(accounts::Command::Register(register)).expect("the address is free");
+    machine.run(accounts::Command::Disable(accounts::Disable { account_id })).expect("it exists");
+    charge(&mut machine, 1, 9);
+    machine.settle(2);
+    machine.run(accounts::Command::Enable(accounts::Enable { account_id })).expect("it exists");
+    machine.run(drops::Command::End(change_status())).expect("it is live");
+    machine.settle(2);
+    assert_eq!(told(&machine, 1), [Reason::DropEnded]);
 }
 
 #[test]
