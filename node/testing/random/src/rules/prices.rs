@@ -21,6 +21,10 @@ fn price_is_corrected(moment: &Moment, findings: &mut Vec<Finding>) {
         findings.push(ALL_OR_NOTHING.broken_in(drop, format!("the {sku} gets {:?}", moment.act.refusal)));
     }
     let Some(code) = &moment.act.refusal else { return };
+    // A seller who cannot take payments cannot put a price on a free item.
+    if code == "seller_account_inactive" && moment.memory.restricted.contains(&drop.seller) {
+        return;
+    }
     let is_held = moment.before.family(drop).filter_map(|member| member.item(sku)).any(|item| item.held > 0);
     let is_only_price = matches!(action, Manage::Reprice { .. });
     if is_only_price && !is_held && drop.is_selling() && !drop.item_details.iter().any(|details| details.taken_down) {

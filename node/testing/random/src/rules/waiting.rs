@@ -139,7 +139,12 @@ fn first_picks_come_first(moment: &Moment, findings: &mut Vec<Finding>) {
 
 fn offer_is_wanted(moment: &Moment, findings: &mut Vec<Finding>) {
     let changes = moment.changes;
-    for offer in changes.offered.iter().filter(|offer| !changes.has_edited(offer.buyer, offer.drop)) {
+    for offer in &changes.offered {
+        // A pick in early access moves to the main drop if that opens in the same step.
+        let mut family = moment.after.family(&moment.after.drops[&offer.drop]);
+        if family.any(|member| changes.has_edited(offer.buyer, member.label)) {
+            continue;
+        }
         let is_wanted = moment.memory.wishes.get_earlier(offer.buyer, offer.drop).is_some_and(|wish| {
             let has_units = wish.pick(offer.sku).is_some_and(|pick| offer.units <= pick.units);
             has_units && wish.begun_in(changes).len() <= wish.turns_left()
