@@ -22,7 +22,8 @@ fn price_is_corrected(moment: &Moment, findings: &mut Vec<Finding>) {
     }
     let Some(code) = &moment.act.refusal else { return };
     // A seller who cannot take payments cannot put a price on a free item.
-    if code == "seller_account_inactive" && moment.memory.restricted.contains(&drop.seller) {
+    let is_restricted = moment.memory.restricted.contains(&drop.seller);
+    if code == "seller_account_inactive" && is_restricted && drop.price_of(sku) == 0 {
         return;
     }
     let is_held = moment.before.family(drop).filter_map(|member| member.item(sku)).any(|item| item.held > 0);

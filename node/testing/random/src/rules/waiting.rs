@@ -141,8 +141,8 @@ fn offer_is_wanted(moment: &Moment, findings: &mut Vec<Finding>) {
     let changes = moment.changes;
     for offer in &changes.offered {
         // A pick in early access moves to the main drop if that opens in the same step.
-        let mut family = moment.after.family(&moment.after.drops[&offer.drop]);
-        if family.any(|member| changes.has_edited(offer.buyer, member.label)) {
+        let mut sources = moment.after.drops.values().filter(|drop| [drop.label, drop.family].contains(&offer.drop));
+        if sources.any(|source| changes.has_edited(offer.buyer, source.label)) {
             continue;
         }
         let is_wanted = moment.memory.wishes.get_earlier(offer.buyer, offer.drop).is_some_and(|wish| {
