@@ -180,7 +180,7 @@ fn restock_is_a_choice(moment: &Moment, findings: &mut Vec<Finding>) {
     let Some(refund) = Accepted::of(moment).filter(|_| !moment.memory.is_gateway_stalled) else { return };
     let Step::AfterSale { order: which, .. } = moment.step else { return };
     // An offer that costs nothing is sold at once.
-    if !moment.changes.offered.is_empty() && refund.order.lines.iter().any(|line| line.unit_price.amount == 0) {
+    if moment.changes.offered.iter().any(|offer| moment.after.drops[&offer.drop].price_of(offer.sku) == 0) {
         return;
     }
     let [before, after] = [moment.before, moment.after].map(|view| {
