@@ -22,7 +22,7 @@ use super::{Report, conclude, payments};
 use places::Places;
 
 /// The state version of the last release. A new cluster activates it shortly after its start.
-const OLDER_STATE_VERSION: u64 = 5;
+const OLDER_STATE_VERSION: u64 = 6;
 const BUYERS: usize = 30;
 const PAYERS: usize = 8;
 const PAYMENT_INTERVAL: Duration = Duration::from_millis(200);

@@ -3,6 +3,7 @@
 //! An operation costs one unit. Since state version 6 an order costs one for each of its lines, and work that writes large
 //! rows costs more, so that no tick is much larger or slower than one with small rows.
 
+use crate::Feature;
 use crate::transaction::Tx;
 
 /// The written bytes that one unit pays for. An operation on small rows writes fewer.
@@ -21,7 +22,7 @@ impl Meter {
 
     /// The cost of the work since the start, which was `units` without regard to its bytes.
     pub(crate) fn cost(self, tx: &Tx, units: usize) -> usize {
-        if !tx.has_bounded_entries {
+        if !tx.has(Feature::BoundedEntries) {
             return units;
         }
         units.max((tx.bytes_written() - self.written_before) / BYTES_PER_UNIT)

@@ -61,11 +61,7 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
     let active = state_version::read(&tx)?;
     tx.may_share_writes = Feature::SharedWrites.is_in(active.version);
     tx.may_have_fences = active.has_fences();
-    tx.indexes_creator_stages = Feature::CreatorIndexes.is_in(active.version);
-    tx.has_waiting_rooms = Feature::WaitingRooms.is_in(active.version);
-    tx.has_bounded_entries = Feature::BoundedEntries.is_in(active.version);
-    tx.has_picks = Feature::Picks.is_in(active.version);
-    tx.has_pickup_changes = Feature::PickupChanges.is_in(active.version);
+    tx.state_version = active.version;
     let mut outcomes = Vec::with_capacity(batch.requests.len());
     for request in batch.requests {
         outcomes.push(apply_request(&mut tx, &entry, codec::decode(request, "a request")?)?);

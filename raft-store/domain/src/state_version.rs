@@ -12,7 +12,7 @@
 //! The leader proposes the activation once every member has reported that it supports the version. A program stops
 //! before it applies an entry of an unsupported version, and does not open a state with one.
 //!
-//! A command handler checks a [`Feature`] where its behaviour changed: `if Feature::Draws.is_active(tx)?`. Commands,
+//! A command handler checks a [`Feature`] where its behaviour changed: `if tx.has(Feature::Draws)`. Commands,
 //! fields, replies and events of a feature are only used once it is active, since an older program could not decode
 //! them.
 
@@ -24,8 +24,12 @@ use crate::{FatalError, View};
 
 /// The newest state version that this program supports. It supports all earlier ones, too.
 ///
-/// Versions up to 5 are released and never change. New features get this one.
-pub const LATEST: u32 = 6;
+/// Versions up to 6 are released and never change. New features get this one.
+pub const LATEST: u32 = 7;
+
+/// The oldest state version at which a node serves and runs its workers: that of the previous release. Older versions
+/// are only replayed, so no code outside the domain asks for a feature of this version or an earlier one.
+pub const OLDEST_SERVED: u32 = 6;
 
 /// The version of a new cluster, and of programs that do not report which versions they support.
 pub const INITIAL: u32 = 1;
@@ -337,11 +341,7 @@ pub(crate) fn activate(tx: &mut Tx, version: u32) -> Result<u32, FatalError> {
     if version > before {
         let row = StateVersion { version, ..read(tx)? };
         tx.put(state_version_key(), &row);
-        tx.indexes_creator_stages = Feature::CreatorIndexes.is_in(version);
-        tx.has_waiting_rooms = Feature::WaitingRooms.is_in(version);
-        tx.has_bounded_entries = Feature::BoundedEntries.is_in(version);
-        tx.has_picks = Feature::Picks.is_in(version);
-        tx.has_pickup_changes = Feature::PickupChanges.is_in(version);
+        tx.state_version = version;
     }
     crate::sales::skip_backfill_if_empty(tx, before, version)?;
     Ok(version.max(before))

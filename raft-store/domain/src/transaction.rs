@@ -9,6 +9,7 @@ use crate::codec;
 use crate::fault_injection::{self, Bug};
 use crate::messages::Event;
 use crate::sales::Changed;
+use crate::state_version::{self, Feature};
 use crate::view::{Row, ScanOrder, View};
 use crate::write_buffer::{RowKey, WriteBuffer};
 use crate::{AccountId, DropId, FatalError, OrderId, Timestamp, accounts, drops, keys, orders};
@@ -48,16 +49,8 @@ pub struct Tx<'a> {
     pub(crate) may_share_writes: bool,
     /// Whether takedowns may stop drops that are not marked yet: see `drops::Fence`.
     pub(crate) may_have_fences: bool,
-    /// Whether drops are indexed by creator and stage: since state version 4.
-    pub(crate) indexes_creator_stages: bool,
-    /// Whether `Feature::WaitingRooms` is active, which purchases ask.
-    pub(crate) has_waiting_rooms: bool,
-    /// Whether `Feature::BoundedEntries` is active, which every change of a stock asks.
-    pub(crate) has_bounded_entries: bool,
-    /// Whether `Feature::Picks` is active.
-    pub(crate) has_picks: bool,
-    /// Whether `Feature::PickupChanges` is active.
-    pub(crate) has_pickup_changes: bool,
+    /// The active state version, which the entry has read once.
+    pub(crate) state_version: u32,
     /// The time for the rest of the entry, if the current command has set it back.
     pub(crate) rewound_to: Option<Timestamp>,
     /// What `sales::update` has to index at the end of the entry.
@@ -110,17 +103,18 @@ impl<'a> Tx<'a> {
             savepoint: (start, 0),
             may_share_writes: false,
             may_have_fences: true,
-            indexes_creator_stages: false,
-            has_waiting_rooms: false,
-            has_bounded_entries: false,
-            has_picks: false,
-            has_pickup_changes: false,
+            state_version: state_version::INITIAL,
             rewound_to: None,
             sale_changes: Vec::new(),
             committed_sale_changes: 0,
             sharing: None,
             shared_appends: Vec::new(),
         }
+    }
+
+    /// Whether the cluster has activated the feature. Unlike [`Feature::is_active`], it reads no row.
+    pub(crate) fn has(&self, feature: Feature) -> bool {
+        feature.is_in(self.state_version)
     }
 
     /// Called before each command, with the drop if it is a purchase, and after the last one.
@@ -341,7 +335,7 @@ impl View for Tx<'_> {
     }
 
     fn read(&self, key: &[u8], visit: &mut dyn FnMut(&[u8])) -> Result<(), FatalError> {
-        if self.has_bounded_entries
+        if self.has(Feature::BoundedEntries)
             && key.first() == Some(&keys::STOCK)
             && let Some(stock) = self.drop_cache.unwritten_row(key)
         {
@@ -525,7 +519,7 @@ mod tests {
         machine.place(1, 1, 2).expect("there are five");
         let mut writes = WriteBuffer::default();
         let mut tx = begin_tx(&machine.view, &mut writes);
-        tx.has_bounded_entries = true;
+        tx.state_version = Feature::BoundedEntries.version();
         let id = drop(1).drop_id;
         let sold = |tx: &Tx| drops::stock(tx, id).expect("it exists").0[0].sold;
         drops::sell_held(&mut tx, id, "default", 1).expect("two are held");

@@ -36,7 +36,7 @@ impl Mailbox {
 
     /// [`read`](Self::read) for its [`Place`] among the entrants, which since state version 5 needs no limit.
     pub(crate) fn of_entrant(tx: &Tx, drop: &Drop, email: Option<&str>) -> Result<Option<Self>, FatalError> {
-        Mailbox::of(tx, drop, email.filter(|_| drop.limits_mailboxes() || tx.has_waiting_rooms))
+        Mailbox::of(tx, drop, email.filter(|_| drop.limits_mailboxes() || tx.has(Feature::WaitingRooms)))
     }
 
     /// The mailbox that a reserved order was placed with, if it counts against one.
@@ -193,7 +193,7 @@ pub(crate) fn release(
 
 /// Another account of a mailbox may be parked at the mailbox's limit.
 fn review_waiter_of(tx: &mut Tx, id: DropId, mailbox: Digest) -> Result<(), FatalError> {
-    let Some(drop) = drops::get_cached(tx, id)?.filter(|_| tx.has_picks) else { return Ok(()) };
+    let Some(drop) = drops::get_cached(tx, id)?.filter(|_| tx.has(Feature::Picks)) else { return Ok(()) };
     for id in [Some(id), drop.main_drop_id, drop.early_drop_id].into_iter().flatten() {
         if let Some(place) = table::place(tx, id, mailbox)? {
             drops::queue_review(tx, id, place.account_id, &[])?;

@@ -10,7 +10,7 @@ use super::{Digest, Kind};
 use crate::drops::{self, Drop, ShareRule};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{DropId, FatalError, View, codec, keys};
+use crate::{DropId, FatalError, Feature, View, codec, keys};
 
 /// A source may hold one of this many units unpaid.
 pub const SHARE_DIVISOR: u64 = 10;
@@ -56,7 +56,7 @@ impl Sources {
 
     /// The sources of a command, if the drop counts them.
     pub(crate) fn counted(tx: &Tx, drop: &Drop, sources: Option<&Sources>) -> Option<Sources> {
-        let is_counted = tx.has_waiting_rooms && drop.share_rule() != ShareRule::Nobody;
+        let is_counted = tx.has(Feature::WaitingRooms) && drop.share_rule() != ShareRule::Nobody;
         sources.copied().filter(|sources| is_counted && sources.digests().next().is_some())
     }
 }
@@ -104,12 +104,12 @@ pub(crate) fn remaining_share(tx: &mut Tx, drop: &Drop, source: Digest, is_place
     let usage = stored(tx, drop.id, source)?.unwrap_or_default();
     let orders = usage.orders + u32::from(!is_placed);
     // Where a customer may have any number of units, so may the only order of a source.
-    let unlimited_orders = if tx.has_picks { u32::from(drop.per_customer_limit == 0) } else { ORDERS_ALWAYS };
+    let unlimited_orders = if tx.has(Feature::Picks) { u32::from(drop.per_customer_limit == 0) } else { ORDERS_ALWAYS };
     if orders <= unlimited_orders || drop.share_rule() == ShareRule::Nobody {
         return Ok(u32::MAX);
     }
     let mut share = drops::total_units(tx, drop.id)? / SHARE_DIVISOR;
-    if tx.has_picks {
+    if tx.has(Feature::Picks) {
         // One customer at the limit leaves something for the rest of the household.
         share = share.max(u64::from(drop.per_customer_limit.max(1)) + 1);
     }

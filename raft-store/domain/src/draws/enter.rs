@@ -10,7 +10,7 @@ use crate::fault_injection::{self, Bug};
 use crate::orders::{Request, RequestKind};
 use crate::transaction::Tx;
 use crate::waitlist::{Pick, RankedEntrant, Wanted};
-use crate::{ApplyError, DropId, Entry, FatalError, accounts, drops, orders, waitlist};
+use crate::{ApplyError, DropId, Entry, FatalError, Feature, accounts, drops, orders, waitlist};
 
 /// Enters a draw or a waiting room. An account that has entered keeps its order id and its rank, and may change its
 /// picks. Entering a draw opens the drop if its time has come, as a purchase does.
@@ -38,7 +38,7 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
         ensure_open(entry, &drop)?;
     }
     let entered = before.as_ref().filter(|_| takes_part).map(|before| before.wanted().picks).unwrap_or_default();
-    let request = command.picks.as_deref().filter(|_| tx.has_picks);
+    let request = command.picks.as_deref().filter(|_| tx.has(Feature::Picks));
     let wanted = match request {
         Some(request) => request.resolve(tx, &drop, &entered.iter().map(|pick| pick.item).collect::<Vec<_>>())?,
         None => chosen_items(tx, &drop, &command)?,
@@ -139,7 +139,7 @@ fn admit(
 fn chosen_items(tx: &Tx, drop: &Drop, command: &Enter) -> Result<Wanted, ApplyError> {
     let stock = drops::stock(tx, drop.id)?;
     let first = command.sku.as_deref();
-    let further = command.choices.as_deref().filter(|_| tx.has_waiting_rooms).unwrap_or_default();
+    let further = command.choices.as_deref().filter(|_| tx.has(Feature::WaitingRooms)).unwrap_or_default();
     ensure(further.len() < CHOICES_MAX, Rejection::BadChoices)?;
     let mut items = Vec::new();
     for sku in [first].into_iter().chain(further.iter().map(|sku| Some(sku.as_str()))) {

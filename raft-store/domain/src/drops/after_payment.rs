@@ -2,7 +2,7 @@
 
 use super::{Drop, DropOptions, Edit, Event, Phase, Reply, early, is_taken_down, table};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, View};
+use crate::{ApplyError, Entry, FatalError, Feature, View};
 
 /// The message for the buyers of a drop; the caller checks that they have paid. Early access without one has that of
 /// its main drop. A drop that is cancelled or taken down has none.
@@ -19,7 +19,7 @@ pub fn message_for(view: &dyn View, drop: &Drop) -> Result<Option<String>, Fatal
 /// pickup times. `options` are those that the state version knows.
 pub(super) fn is_only_change(tx: &Tx, entry: &Entry, drop: &Drop, command: &Edit, options: &DropOptions) -> bool {
     let is_over = drop.phase == Phase::Ended || drop.ends_at <= entry.now;
-    let sets_times = options.pickup.is_some() && is_over && tx.has_pickup_changes;
+    let sets_times = options.pickup.is_some() && is_over && tx.has(Feature::PickupChanges);
     let allowed = usize::from(options.message_after_payment.is_some()) + usize::from(sets_times);
     allowed > 0
         && options.rules().count() == allowed

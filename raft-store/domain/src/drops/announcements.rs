@@ -8,7 +8,7 @@ use super::{Drop, Item, Slot, SlotChange, cache, slot_changes};
 use crate::transaction::{self, Tx};
 use crate::updates::Reason;
 use crate::view::ScanOrder;
-use crate::{AccountId, AliasId, DropId, Entry, FatalError, View, codec, keys};
+use crate::{AccountId, AliasId, DropId, Entry, FatalError, Feature, View, codec, keys};
 
 /// An announcement that has not begun collects the slots of further edits, up to this many.
 const SLOTS_MAX: usize = 1_000;
@@ -122,7 +122,7 @@ pub(super) fn to_waiters(tx: &mut Tx, drop: &Drop, reason: Reason) -> Result<(),
 
 fn may_have_places(tx: &Tx, drop: &Drop) -> Result<bool, FatalError> {
     let table = if drop.awaits_draw() { keys::DRAW_ENTRANT } else { keys::WAITLIST };
-    Ok(tx.has_picks && has_rows(tx, &keys::of_id(table, drop.id.bytes()))?)
+    Ok(tx.has(Feature::Picks) && has_rows(tx, &keys::of_id(table, drop.id.bytes()))?)
 }
 
 /// Announces the new prices of these items to those who have picked one of them.
@@ -138,7 +138,7 @@ pub(super) fn after_new_prices(tx: &mut Tx, drop: &Drop, items: &[u16]) -> Resul
 
 /// Announces the end of a drop that awaits its draw. Other waiters are told as the waitlists are closed.
 pub(super) fn after_end(tx: &mut Tx, drop: &Drop) {
-    if tx.has_picks && drop.awaits_draw() {
+    if tx.has(Feature::Picks) && drop.awaits_draw() {
         let reason = Reason::DrawCalledOff;
         tx.put(
             key(drop.id, reason, 0),
@@ -149,7 +149,7 @@ pub(super) fn after_end(tx: &mut Tx, drop: &Drop) {
 
 /// Announces a loss if the last units of an item with waiters have just been sold or withdrawn.
 pub(super) fn after_units_left(tx: &mut Tx, id: DropId, item: u16) -> Result<(), FatalError> {
-    if !tx.has_picks || !cache::stock(tx, id)?.0.get(usize::from(item)).is_some_and(Item::is_gone) {
+    if !tx.has(Feature::Picks) || !cache::stock(tx, id)?.0.get(usize::from(item)).is_some_and(Item::is_gone) {
         return Ok(());
     }
     // The drop does not know of waiters who are parked.
@@ -161,7 +161,7 @@ pub(super) fn after_units_left(tx: &mut Tx, id: DropId, item: u16) -> Result<(),
 
 /// Announces new prices in a waiting room, a new start, and pickup times whose orders have to move.
 pub(super) fn after_edit(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &Drop) -> Result<(), FatalError> {
-    if tx.has_picks && drop.awaits_room() {
+    if tx.has(Feature::Picks) && drop.awaits_room() {
         let count = cache::stock(tx, drop.id)?.0.len() as u16;
         let price = |of: &Drop, item: u16| of.product_and_price(item.into()).1;
         let repriced: Vec<u16> = (0..count).filter(|item| price(drop, *item) != price(before, *item)).collect();
@@ -174,7 +174,7 @@ pub(super) fn after_edit(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &Drop)
     // Going through the orders also books those from before state version 6, which a first capacity has to count.
     let has_capacities = |drop: &Drop| drop.pickup().is_some_and(|pickup| pickup.capacities.is_some());
     let gets_capacities = has_capacities(drop) && !has_capacities(before);
-    if !tx.has_pickup_changes || changes.is_empty() && !gets_capacities {
+    if !tx.has(Feature::PickupChanges) || changes.is_empty() && !gets_capacities {
         return Ok(());
     }
     // Early access has the pickup times of its main drop.

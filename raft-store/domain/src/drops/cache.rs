@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::{Drop, Stock, table};
 use crate::transaction::Tx;
-use crate::{DropId, FatalError};
+use crate::{DropId, FatalError, Feature};
 
 /// The cached drop and stock. Every write to their rows updates or invalidates them, and so does a rollback.
 #[derive(Default)]
@@ -52,7 +52,7 @@ pub(super) fn stock<'a>(tx: &'a mut Tx, id: DropId) -> Result<&'a mut Stock, Fat
 /// state version 6 every change is written at once.
 pub(super) fn put_stock(tx: &mut Tx) {
     tx.drop_cache.is_stock_unwritten = true;
-    if !tx.shares_writes() && !tx.has_bounded_entries {
+    if !tx.shares_writes() && !tx.has(Feature::BoundedEntries) {
         write_stock(tx);
     }
 }

@@ -4,7 +4,7 @@
 use super::{Drop, Filter, Stage, table};
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
-use crate::{AccountId, DropId, FatalError, View, index_progress};
+use crate::{AccountId, DropId, FatalError, Feature, View, index_progress};
 
 fn prefix(creator: AccountId, stage: Stage) -> Vec<u8> {
     key(keys::DROP_BY_CREATOR_STAGE, &[&creator.bytes(), &[stage as u8]])
@@ -16,7 +16,7 @@ pub(crate) fn creator_stage_key(drop: &Drop) -> Vec<u8> {
 
 /// Updates the index; `before` is the stored version of the drop.
 pub(super) fn update(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
-    if tx.indexes_creator_stages && before.is_none_or(|before| before.stage() != drop.stage()) {
+    if tx.has(Feature::CreatorIndexes) && before.is_none_or(|before| before.stage() != drop.stage()) {
         if let Some(before) = before {
             tx.delete(creator_stage_key(before));
         }

@@ -52,7 +52,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
     drop.sold_out &= drop.for_sale(&stock) == 0;
     // A new stock begins a new ledger.
     drop.moved_units.take_if(|_| has_new_stock);
-    if tx.has_picks {
+    if tx.has(Feature::Picks) {
         drop.note_shorter_hold(entry, before.hold_ms);
     }
     table::put(tx, &drop, Some(&before));
@@ -60,8 +60,8 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
     if has_new_stock {
         ledger::record_stock(tx, entry, &drop, &stock);
     }
-    let has_new_limit = tx.has_picks && drop.per_customer_limit != before.per_customer_limit;
-    let has_new_pickup = tx.has_pickup_changes && drop.pickup() != before.pickup();
+    let has_new_limit = tx.has(Feature::Picks) && drop.per_customer_limit != before.per_customer_limit;
+    let has_new_pickup = tx.has(Feature::PickupChanges) && drop.pickup() != before.pickup();
     for id in [Some(drop.id), drop.main_drop_id, drop.early_drop_id].into_iter().flatten() {
         if has_new_limit || drop.share_rule() != before.share_rule() {
             super::reconsider_shares(tx, id)?;

@@ -8,7 +8,7 @@ use minicbor::{Decode, Encode};
 use super::{Drop, Event, table};
 use crate::time::Rewind;
 use crate::transaction::{self, Tx};
-use crate::{AccountId, DropId, Entry, FatalError, MINUTE_MS, Timestamp, View, keys};
+use crate::{AccountId, DropId, Entry, FatalError, Feature, MINUTE_MS, Timestamp, View, keys};
 
 /// How long what is left after an opening or a draw is only for its entrants.
 pub const HEAD_START_MS: u64 = 2 * MINUTE_MS;
@@ -44,7 +44,7 @@ pub fn is_entrant(view: &dyn View, drop: DropId, account: AccountId) -> Result<b
 /// The head start of a drop whose entrants are about to be served.
 pub(super) fn begin(tx: &Tx, entry: &Entry, drop: &Drop) -> Option<HeadStart> {
     let head_start = HeadStart { ends_at: entry.now.after_ms(HEAD_START_MS), is_needed: false };
-    (tx.has_picks && drop.has_cart()).then_some(head_start)
+    (tx.has(Feature::Picks) && drop.has_cart()).then_some(head_start)
 }
 
 pub(crate) fn confirm_head_start(tx: &mut Tx, before: &Drop) {

@@ -10,7 +10,7 @@ use super::{
 use crate::error::ensure;
 use crate::fault_injection::Bug;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Money, ProductId, Timestamp, fault_injection};
+use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, Money, ProductId, Timestamp, fault_injection};
 
 /// Units of a drop that are held for an order.
 pub(crate) struct HeldUnits {
@@ -236,7 +236,7 @@ pub(crate) fn return_units(
 
 /// The items that `Restocked` lists. One entry can emit it for every item, so all of them would take too much room.
 pub(super) fn event_items(tx: &Tx, items: &[Item]) -> Vec<Item> {
-    let listed = if tx.has_bounded_entries { EVENT_ITEMS_MAX } else { items.len() };
+    let listed = if tx.has(Feature::BoundedEntries) { EVENT_ITEMS_MAX } else { items.len() };
     items.iter().take(listed).cloned().collect()
 }
 

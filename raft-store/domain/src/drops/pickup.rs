@@ -100,7 +100,7 @@ impl Drop {
     /// Shortens a hold or an offer that begins now, so that it ends while its order can still be picked up.
     #[inline]
     pub(crate) fn payable_ms(&self, tx: &Tx, now: Timestamp, wanted_ms: u64) -> u64 {
-        let pickup = self.pickup().filter(|_| tx.has_pickup_changes && !self.ships());
+        let pickup = self.pickup().filter(|_| tx.has(Feature::PickupChanges) && !self.ships());
         let last_end = pickup.and_then(PickupTerms::last_end).filter(|end| *end > now);
         last_end.map_or(wanted_ms, |end| wanted_ms.min(end.since_ms(now)))
     }

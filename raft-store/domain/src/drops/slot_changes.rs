@@ -9,7 +9,7 @@ use super::{Drop, Event, Rejection, Slot, early, pickup, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{ApplyError, DAY_MS, DropId, Entry, FatalError, Timestamp, View, keys};
+use crate::{ApplyError, DAY_MS, DropId, Entry, FatalError, Feature, Timestamp, View, keys};
 
 /// A seller who is late can replace a time for this long after its end. After that, its orders count as forgotten, and
 /// stay where they are when the list of times is tidied up.
@@ -75,7 +75,7 @@ pub fn is_slot_full(view: &dyn View, drop: &Drop, starts_at: Timestamp) -> Resul
 
 /// Rejects with `NoSlotLeft` if the edit removes a time that has orders, and leaves none that they could move to.
 pub(super) fn ensure_slot_left(tx: &Tx, entry: &Entry, before: &Drop, drop: &Drop) -> Result<(), ApplyError> {
-    let Some(terms) = drop.pickup().filter(|_| tx.has_pickup_changes) else { return Ok(()) };
+    let Some(terms) = drop.pickup().filter(|_| tx.has(Feature::PickupChanges)) else { return Ok(()) };
     if terms.open_slots(entry.now).next().is_none() {
         for change in between(before, drop, entry.now) {
             ensure(booked_orders(tx, drop, change.from.starts_at, 1)? == 0, Rejection::NoSlotLeft)?;

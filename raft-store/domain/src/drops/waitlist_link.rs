@@ -6,7 +6,7 @@ use super::hold::{HeldUnits, Hold, event_items, hold_units, reset_stock_alerts};
 use super::{ChangeKind, Drop, Event, KeptUnits, Phase, Reply, cache, ledger, table};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, Entry, FatalError, Timestamp, View, keys};
+use crate::{AccountId, DropId, Entry, FatalError, Feature, Timestamp, View, keys};
 
 /// Queues the waitlists of a live drop after units may have been freed.
 pub(super) fn notify_units_freed(tx: &mut Tx, drop: &Drop) {
@@ -17,14 +17,14 @@ pub(super) fn notify_units_freed(tx: &mut Tx, drop: &Drop) {
 
 /// Queues the waitlists of a drop that begins to sell, so that they take over the waiters of its early access.
 pub(super) fn notify_sale_begun(tx: &mut Tx, drop: &Drop) {
-    if tx.has_picks && drop.early_drop_id.is_some() {
+    if tx.has(Feature::Picks) && drop.early_drop_id.is_some() {
         queue_waitlists(tx, drop.id);
     }
 }
 
 /// Whether waiters of a drop's early access have yet to move to it.
 pub(crate) fn awaits_early_waiters(tx: &Tx, drop: &Drop) -> Result<bool, FatalError> {
-    let Some(early_id) = drop.early_drop_id.filter(|_| tx.has_picks) else { return Ok(false) };
+    let Some(early_id) = drop.early_drop_id.filter(|_| tx.has(Feature::Picks)) else { return Ok(false) };
     let prefix = keys::of_id(keys::WAITLIST, early_id.bytes());
     if tx.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, 1)?.is_empty() {
         return Ok(false);
@@ -35,7 +35,10 @@ pub(crate) fn awaits_early_waiters(tx: &Tx, drop: &Drop) -> Result<bool, FatalEr
 
 /// Queues the waitlists of a drop that is over, to be closed.
 pub(super) fn notify_drop_over(tx: &mut Tx, drop: &Drop) {
-    if drop.waitlisted_items.is_some() || tx.has_picks || tx.has_waiting_rooms && drop.may_have_sources() {
+    if drop.waitlisted_items.is_some()
+        || tx.has(Feature::Picks)
+        || tx.has(Feature::WaitingRooms) && drop.may_have_sources()
+    {
         queue_waitlists(tx, drop.id);
     }
 }
@@ -51,7 +54,7 @@ pub(crate) fn queue_waitlists(tx: &mut Tx, id: DropId) {
 pub(crate) fn reconsider_shares(tx: &mut Tx, drop: DropId) -> Result<(), FatalError> {
     let prefix = keys::of_id(keys::PARKED_BY_SOURCE, drop.bytes());
     let (mut from, end) = (prefix.to_vec(), keys::prefix_end(&prefix));
-    while tx.has_waiting_rooms
+    while tx.has(Feature::WaitingRooms)
         && let Some((row, _)) = tx.scan(&from, &end, ScanOrder::Forward, 1)?.pop()
     {
         let source =
@@ -78,7 +81,9 @@ pub(crate) fn queue_review(
     account_id: AccountId,
     given_back: &[u16],
 ) -> Result<(), FatalError> {
-    if tx.has_picks && tx.get(&keys::of_ids(keys::WAITLIST_ENTRY, drop_id.bytes(), account_id.bytes()))?.is_some() {
+    if tx.has(Feature::Picks)
+        && tx.get(&keys::of_ids(keys::WAITLIST_ENTRY, drop_id.bytes(), account_id.bytes()))?.is_some()
+    {
         tx.reviews.push(Review { drop_id, account_id, given_back: given_back.to_vec() });
         queue_waitlists(tx, drop_id);
     }

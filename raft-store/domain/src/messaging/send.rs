@@ -29,7 +29,7 @@ pub(super) fn enqueue(tx: &mut Tx, entry: &Entry, command: Enqueue) -> Result<Re
     ensure(from == table::cursor(tx)?, Rejection::Stale)?;
     // No rejections from here on.
     for NewMail { id, kind, account_id, order_id, subject, reason } in mails {
-        let goes_first = (tx.has_picks && kind == Kind::WaitlistOffer).then_some(true);
+        let goes_first = (tx.has(Feature::Picks) && kind == Kind::WaitlistOffer).then_some(true);
         let mail = Mail { order_id, subject, reason, goes_first, ..Mail::new(entry, id, kind, account_id) };
         table::insert(tx, entry, &mail)?;
         tx.flush();

@@ -4,7 +4,7 @@
 use super::{Order, Status, table};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{DAY_MS, Entry, FatalError, Timestamp, View, keys};
+use crate::{DAY_MS, Entry, FatalError, Feature, Timestamp, View, keys};
 
 fn booking_key(order: &Order) -> Option<Vec<u8>> {
     let starts_at = order.slot()?.starts_at.0.to_be_bytes();
@@ -29,7 +29,7 @@ pub(crate) fn expected_booking(order: &Order) -> Option<Vec<u8>> {
 /// Writes or deletes the booking. Storing an order does this, so that no change of its status can forget it.
 #[inline]
 pub(crate) fn update_booking(tx: &mut Tx, order: &Order) {
-    if order.pickup.is_none() || !tx.has_pickup_changes {
+    if order.pickup.is_none() || !tx.has(Feature::PickupChanges) {
         return;
     }
     if let Some(key) = expected_booking(order) {
@@ -41,7 +41,7 @@ pub(crate) fn update_booking(tx: &mut Tx, order: &Order) {
 
 /// Deletes both rows of an order that is about to get another slot, or an address.
 pub(super) fn leave_slot(tx: &mut Tx, order: &Order) {
-    if tx.has_pickup_changes {
+    if tx.has(Feature::PickupChanges) {
         booking_key(order).into_iter().chain(reminder_key(order)).for_each(|key| tx.delete(key));
     }
 }
@@ -49,7 +49,7 @@ pub(super) fn leave_slot(tx: &mut Tx, order: &Order) {
 /// Schedules the reminder of a confirmed order. Within the last day none is needed: the buyer has just seen the time.
 pub(super) fn schedule_reminder(tx: &mut Tx, entry: &Entry, order: &Order) {
     let is_ahead = reminder_time(order).is_some_and(|at| at > entry.now);
-    if tx.has_pickup_changes
+    if tx.has(Feature::PickupChanges)
         && is_ahead
         && order.status == Status::Confirmed
         && let Some(key) = reminder_key(order)

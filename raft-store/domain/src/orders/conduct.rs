@@ -96,7 +96,9 @@ fn is_recorded(tx: &Tx, account: AccountId) -> Result<bool, FatalError> {
 /// Before state version 6 it counts however soon it ends, and whoever ends it.
 pub(super) fn record_unpaid_end(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<(), FatalError> {
     let unpaid = order.unpaid.as_deref();
-    if unpaid.is_some_and(|unpaid| unpaid.is_excused.is_some()) || tx.has_picks && !is_in_second_half(entry, order) {
+    if unpaid.is_some_and(|unpaid| unpaid.is_excused.is_some())
+        || tx.has(Feature::Picks) && !is_in_second_half(entry, order)
+    {
         return Ok(());
     }
     let mut items = sold_out_items(tx, order, order.lines().map(|line| line.sku))?;
@@ -108,7 +110,7 @@ pub(super) fn record_unpaid_end(tx: &mut Tx, entry: &Entry, order: &Order) -> Re
 /// from hold to hold without end. Before state version 6 it counts at once.
 pub(super) fn record_removal(tx: &mut Tx, entry: &Entry, order: &mut Order, sku: &str) -> Result<(), FatalError> {
     let items = sold_out_items(tx, order, [sku])?;
-    if !tx.has_picks {
+    if !tx.has(Feature::Picks) {
         return record_lapse(tx, entry, order, items);
     }
     if let Some(item) = items.first().filter(|_| is_in_second_half(entry, order)) {
@@ -119,7 +121,7 @@ pub(super) fn record_removal(tx: &mut Tx, entry: &Entry, order: &mut Order, sku:
 
 /// Marks an unpaid order that somebody else than its buyer is about to cancel, so that it does not count against them.
 pub(crate) fn excuse(tx: &mut Tx, mut order: Order) -> Order {
-    if tx.has_picks && matches!(order.status, Status::Reserved | Status::Paying) {
+    if tx.has(Feature::Picks) && matches!(order.status, Status::Reserved | Status::Paying) {
         order.unpaid.get_or_insert_default().is_excused = Some(true);
         table::put_internal_change(tx, &order);
     }

@@ -5,7 +5,7 @@ use super::{Order, Request, RequestKind, admit, reserve, set_line, table};
 use crate::claims::Sources;
 use crate::drops::{self, Drop, Hold};
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, OrderId, Timestamp};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, OrderId, Timestamp};
 
 pub(crate) struct WaitlistOffer {
     /// The id of a new order.
@@ -72,7 +72,7 @@ pub(crate) fn hold_offer(
         None => offer.with_request(drop, |request| reserve(tx, entry, request, admitted, held, None)),
     }?;
     // The waitlist forgets an offer when the drop ends or its buyer joins again, and a pickup time may be chosen later.
-    if tx.has_pickup_changes && drop.pickup().is_some() {
+    if tx.has(Feature::PickupChanges) && drop.pickup().is_some() {
         order.unpaid.get_or_insert_default().is_offer = Some(true);
         table::put_internal_change(tx, &order);
     }

@@ -4,7 +4,7 @@ use super::Order;
 use super::table::{self, Position};
 use crate::budget::Meter;
 use crate::transaction::Tx;
-use crate::{AccountId, DropId, FatalError, OrderId};
+use crate::{AccountId, DropId, FatalError, Feature, OrderId};
 
 /// How far one step has got.
 pub(crate) struct Swept<P> {
@@ -16,7 +16,7 @@ pub(crate) struct Swept<P> {
 
 /// The budget that it takes to read and change an order.
 pub(crate) fn cost(tx: &Tx, order: &Order) -> usize {
-    if tx.has_bounded_entries { order.lines().count() } else { 1 }
+    if tx.has(Feature::BoundedEntries) { order.lines().count() } else { 1 }
 }
 
 /// Visits the orders of a drop that are older than `before`. The budget is at least 1. Earlier writes are flushed.

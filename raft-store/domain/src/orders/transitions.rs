@@ -9,7 +9,7 @@ use crate::drops::{ItemUnits, ReturnFrom};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
 use crate::updates::{self, Reason};
-use crate::{Entry, FatalError, Money, claims, drops};
+use crate::{Entry, FatalError, Feature, Money, claims, drops};
 
 /// Sets when an order that is not collected is picked up. It is not shipped then, and is no longer a no-show.
 /// Emits `PickupMoved`, unless its buyer is still choosing.
@@ -21,7 +21,7 @@ pub(crate) fn set_slot(tx: &mut Tx, entry: &Entry, mut order: Order, slot: drops
     bookings::schedule_reminder(tx, entry, &order);
     parcel::update_postage(tx, entry, &mut order)?;
     table::put(tx, &order);
-    if tx.has_pickup_changes && order.status != Status::Reserved {
+    if tx.has(Feature::PickupChanges) && order.status != Status::Reserved {
         tx.emit(Event::PickupMoved(summary(&order)));
     }
     Ok(order)
@@ -150,7 +150,7 @@ pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, order: Order, status: St
 /// The number of lines whose units return in one step. After each step the drop announces them, and early access hands
 /// them over.
 fn lines_at_once(tx: &Tx) -> usize {
-    if tx.has_bounded_entries { LINES_MAX } else { 1 }
+    if tx.has(Feature::BoundedEntries) { LINES_MAX } else { 1 }
 }
 
 /// Marks an order whose full refund was requested.
@@ -269,7 +269,7 @@ pub(crate) fn complete_refund(
 
 /// Tells the buyer of an unpaid order that is about to get this status, if somebody else has cancelled it.
 fn tell_of_released_hold(tx: &mut Tx, order: &Order, status: Status) -> Result<(), FatalError> {
-    if !tx.has_picks || status != Status::Cancelled {
+    if !tx.has(Feature::Picks) || status != Status::Cancelled {
         return Ok(());
     }
     let is_excused = order.unpaid.as_ref().is_some_and(|unpaid| unpaid.is_excused.is_some());

@@ -9,7 +9,7 @@ use crate::claims::{self, HoldChange, Sources};
 use crate::drops::{self, Drop};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, FatalError, View, codec, keys};
+use crate::{AccountId, DropId, FatalError, Feature, View, codec, keys};
 
 /// In how many of a creator's drops with a limit a buyer may have unpaid orders.
 pub const UNPAID_DROPS_MAX: u32 = 5;
@@ -58,7 +58,7 @@ impl Allowance {
     pub(super) fn read(tx: &Tx, drop: &Drop, buyer: AccountId, sources: Option<&Sources>) -> Result<Self, FatalError> {
         let sources = Sources::counted(tx, drop, sources);
         let mut allowance = Allowance { drop: drop.id, sources, row: None, has_too_many_drops: false };
-        if tx.has_waiting_rooms && drop.per_customer_limit != 0 {
+        if tx.has(Feature::WaitingRooms) && drop.per_customer_limit != 0 {
             let key = key(buyer, drop.creator_id);
             let mut drops = unpaid_drops(tx, &key)?;
             match drops.iter().position(|(id, _)| *id == drop.id) {

@@ -150,7 +150,7 @@ impl Sweep<'_, '_> {
     }
 
     fn reviews(&mut self) -> Result<(), FatalError> {
-        while self.budget > 0 && self.tx.has_picks {
+        while self.budget > 0 && self.tx.has(Feature::Picks) {
             match waitlist::queue_due_review(self.tx, self.entry, self.budget)? {
                 0 => break,
                 done => self.spend(done),
@@ -172,7 +172,7 @@ impl Sweep<'_, '_> {
     }
 
     fn announcements(&mut self) -> Result<(), FatalError> {
-        while self.tx.has_picks && self.budget.min(self.entrants) > 0 {
+        while self.tx.has(Feature::Picks) && self.budget.min(self.entrants) > 0 {
             let done = notifications::continue_announcement(self.tx, self.entry, self.budget.min(self.entrants))?;
             if done == 0 {
                 break;
@@ -196,7 +196,7 @@ impl Sweep<'_, '_> {
     }
 
     fn pickup_reminders(&mut self) -> Result<(), FatalError> {
-        while self.tx.has_pickup_changes && self.budget > 0 {
+        while self.tx.has(Feature::PickupChanges) && self.budget > 0 {
             match pickup_reminders::send_first(self.tx, self.entry)? {
                 0 => break,
                 done => self.spend(done),

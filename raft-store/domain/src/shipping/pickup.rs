@@ -23,7 +23,7 @@ pub(super) fn set_pickup(tx: &mut Tx, entry: &Entry, command: SetPickup) -> Resu
     let drop =
         drops::get_cached(tx, order.drop_id)?.filter(|drop| drop.pickup().is_some()).ok_or(Rejection::NoPickup)?;
     if order.status != Status::Reserved {
-        ensure(tx.has_pickup_changes, Rejection::WrongStatus { status: order.status })?;
+        ensure(tx.has(Feature::PickupChanges), Rejection::WrongStatus { status: order.status })?;
         let own = uncollected_slot(&order)?;
         if own.starts_at == starts_at {
             return store(tx, entry, order, own, name);
@@ -43,7 +43,7 @@ pub(super) fn set_pickup(tx: &mut Tx, entry: &Entry, command: SetPickup) -> Resu
 /// `KeyDestroyed`, `BadField`. Tells the buyer of a new time.
 pub(super) fn correct_pickup(tx: &mut Tx, entry: &Entry, command: CorrectPickup) -> Result<Reply, ApplyError> {
     let CorrectPickup { creator_id, order_id, starts_at, name } = command;
-    ensure(tx.has_pickup_changes, Rejection::NotFound)?;
+    ensure(tx.has(Feature::PickupChanges), Rejection::NotFound)?;
     let order = own_order(tx, creator_id, order_id)?;
     let own = uncollected_slot(&order)?;
     if own.starts_at == starts_at {
@@ -129,7 +129,7 @@ pub(crate) fn follow_slot_changes(
 
 /// Moves an order that is awaited again if its time was removed while it was marked as collected or as a no-show.
 fn leave_removed_slot(tx: &mut Tx, entry: &Entry, id: OrderId) -> Result<(), FatalError> {
-    if tx.has_pickup_changes
+    if tx.has(Feature::PickupChanges)
         && let Some(order) = orders::get(tx, id)?
         && let Some(from) = order.slot().filter(|slot| slot.ends_at > entry.now)
         && let Some(drop) = drops::get_cached(tx, order.drop_id)?
@@ -159,7 +159,7 @@ fn nearest_slot(tx: &Tx, entry: &Entry, drop: &Drop, order: &Order, gone: Slot) 
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `NoPickup`, `AlreadyCollected`, `SlotNotBegun`.
 pub(super) fn set_no_show(tx: &mut Tx, entry: &Entry, command: SetNoShow) -> Result<Reply, ApplyError> {
     let SetNoShow { creator_id, order_id, is_no_show } = command;
-    ensure(tx.has_pickup_changes, Rejection::NotFound)?;
+    ensure(tx.has(Feature::PickupChanges), Rejection::NotFound)?;
     let order = own_order(tx, creator_id, order_id)?;
     let slot = uncollected_slot(&order)?;
     if order.no_show_at().is_some() != is_no_show {

@@ -56,7 +56,7 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, drop: &Drop, command: Join) -> Re
     if let Some(mailbox) = mailbox {
         mailbox.take_place(tx, entry, Place { account_id, alias: None });
     }
-    let is_unconfirmed = is_unconfirmed.filter(|is_unconfirmed| *is_unconfirmed && tx.has_waiting_rooms);
+    let is_unconfirmed = is_unconfirmed.filter(|is_unconfirmed| *is_unconfirmed && tx.has(Feature::WaitingRooms));
     let waiter =
         Waiter { account_id, order_id, quantity, joined_at: entry.now, choices: None, sources, is_unconfirmed };
     let waitlist = lists.change(tx, item)?;

@@ -3,7 +3,7 @@ use super::{Sequence, Waiter, losses, parked_waiters, picks, table};
 use crate::budget::Meter;
 use crate::drops::Drop;
 use crate::transaction::Tx;
-use crate::{Entry, FatalError, claims};
+use crate::{Entry, FatalError, Feature, claims};
 
 /// The number of waiters read at a time.
 const PAGE_SIZE: usize = 256;
@@ -49,7 +49,7 @@ pub(super) fn close(tx: &mut Tx, entry: &Entry, drop: &Drop, limit: usize) -> Re
 /// Removes a waiter with all their picks.
 fn remove(tx: &mut Tx, lists: &mut Lists, spot: (u16, Sequence), waiter: &Waiter) -> Result<(), FatalError> {
     let drop_id = lists.drop().id;
-    if tx.has_picks
+    if tx.has(Feature::Picks)
         && let Some(list) = picks::list_of(tx, drop_id, waiter.account_id)?
     {
         losses::tell_of_end(tx, lists.drop(), waiter.account_id, &list)?;

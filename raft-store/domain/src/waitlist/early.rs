@@ -48,7 +48,7 @@ pub fn keeps_waiters(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
 /// Moves at most `limit` picks from a drop's early access into its lists, and returns their number.
 pub(super) fn take_over(tx: &mut Tx, entry: &Entry, lists: &mut Lists, limit: usize) -> Result<usize, FatalError> {
     let main = lists.drop();
-    let Some(early_id) = main.early_drop_id.filter(|_| tx.has_picks) else { return Ok(0) };
+    let Some(early_id) = main.early_drop_id.filter(|_| tx.has(Feature::Picks)) else { return Ok(0) };
     let mut items: VecDeque<u16> =
         table::waitlists(tx, early_id, usize::MAX)?.into_iter().map(|(item, _)| item).collect();
     if items.is_empty() {

@@ -5,7 +5,7 @@ use super::{Pick, PickList, Rank, Sequence, Waiter, Wanted, offer, parked_waiter
 use crate::claims::Sources;
 use crate::drops::{self, Drop};
 use crate::transaction::Tx;
-use crate::{AccountId, DropId, Entry, FatalError, OrderId, Timestamp};
+use crate::{AccountId, DropId, Entry, FatalError, Feature, OrderId, Timestamp};
 
 /// An entrant who has got a place.
 pub(crate) struct RankedEntrant {
@@ -28,7 +28,7 @@ pub(crate) fn add_entrants(
 ) -> Result<(), FatalError> {
     let mut lists = Lists::new(drop);
     for entrant in entrants {
-        if tx.has_picks {
+        if tx.has(Feature::Picks) {
             picks::save(tx, &mut lists, entrant.account_id, None, entrant.list(entry))?;
         } else {
             lists.add_entrant(tx, (entrant.wanted.picks[0].item, entrant.place), &entrant.waiter())?;

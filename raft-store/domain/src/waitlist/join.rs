@@ -33,7 +33,7 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, A
         ensure(drop.phase != Phase::Paused, orders::Rejection::Paused)?;
         return Err(Rejection::NotOpen { opens_at: drop.starts_at }.into());
     }
-    if tx.has_picks {
+    if tx.has(Feature::Picks) {
         change::replace(tx, entry, &drop, &command)
     } else {
         before_picks::join(tx, entry, &drop, command)
@@ -101,7 +101,7 @@ pub(crate) fn leave_next(
 
 /// Removes a waiter for good. An entrant stays in the published list.
 fn drop_out(tx: &mut Tx, entry: &Entry, drop: &Drop, account: AccountId) -> Result<(), FatalError> {
-    if !tx.has_picks {
+    if !tx.has(Feature::Picks) {
         before_picks::note_leaving(tx, drop, account)?;
     }
     remove_waiter(tx, entry, drop, account)
@@ -109,7 +109,7 @@ fn drop_out(tx: &mut Tx, entry: &Entry, drop: &Drop, account: AccountId) -> Resu
 
 /// Removes an account from the waitlists of a drop, if it waits.
 pub(crate) fn remove_waiter(tx: &mut Tx, entry: &Entry, drop: &Drop, account: AccountId) -> Result<(), FatalError> {
-    if !tx.has_picks {
+    if !tx.has(Feature::Picks) {
         return before_picks::remove_waiter(tx, entry, drop, account);
     }
     let Some(list) = picks::list_of(tx, drop.id, account)?.filter(|list| list.is_waiting()) else { return Ok(()) };

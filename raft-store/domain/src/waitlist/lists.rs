@@ -8,7 +8,7 @@ use super::{FIRST_AFTER_DRAW, FIRST_BEHIND, Sequence, Waiter, Waitlist, Waitlist
 use crate::claims::{self, Digest, Sources};
 use crate::drops::{self, Drop, KeptUnits};
 use crate::transaction::Tx;
-use crate::{DropId, Entry, FatalError, View};
+use crate::{DropId, Entry, FatalError, Feature, View};
 
 pub(super) struct Lists<'a> {
     /// As it was before the operation.
@@ -115,7 +115,7 @@ impl<'a> Lists<'a> {
     ) -> Result<(), FatalError> {
         table::put_waiter(tx, self.id(), (item, sequence), waiter);
         // The rounds of an opening add waiters far behind those that were read.
-        let last_read = self.pages.get(&item).and_then(VecDeque::back).filter(|_| tx.has_picks);
+        let last_read = self.pages.get(&item).and_then(VecDeque::back).filter(|_| tx.has(Feature::Picks));
         if last_read.is_none_or(|(last, _)| *last > sequence) {
             self.pages.remove(&item);
         }
@@ -376,7 +376,7 @@ impl<'a> Lists<'a> {
                 kept.push(KeptUnits { item, units });
             }
             // Earlier state versions write the drop for each item.
-            if !tx.has_waiting_rooms {
+            if !tx.has(Feature::WaitingRooms) {
                 drops::set_waitlist_demand(tx, entry, self.id(), &std::mem::take(&mut demand), &[])?;
             }
         }

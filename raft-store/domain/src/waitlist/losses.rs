@@ -7,7 +7,7 @@ use crate::drops::{Drop, Phase, Stock};
 use crate::transaction::{self, Tx};
 use crate::updates::{self, Reason};
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, FatalError, Timestamp, View, accounts, keys};
+use crate::{AccountId, DropId, FatalError, Feature, Timestamp, View, accounts, keys};
 
 /// What a waiter knows to be gone. It does not cover a later pick or a later place.
 #[derive(Debug, Encode, Decode)]
@@ -61,7 +61,7 @@ pub(super) fn has_known_losses(view: &dyn View, drop: DropId) -> Result<bool, Fa
 
 /// Deletes at most `limit` rows of a drop whose waiters are removed, and returns how many.
 pub(super) fn delete_known_losses(tx: &mut Tx, drop: DropId, limit: usize) -> Result<usize, FatalError> {
-    if !tx.has_picks || limit == 0 {
+    if !tx.has(Feature::Picks) || limit == 0 {
         return Ok(0);
     }
     tx.delete_rows(&keys::of_id(keys::KNOWN_LOSS, drop.bytes()), limit)

@@ -63,7 +63,7 @@ fn update_due(tx: &mut Tx, id: DropId) -> Result<(), FatalError> {
     };
     table::set_due(tx, id, is_due)?;
     match drop.early_drop_id {
-        Some(early_id) if tx.has_picks && (table::is_due(tx, early_id)? || needs_closing(tx, early_id)?) => {
+        Some(early_id) if tx.has(Feature::Picks) && (table::is_due(tx, early_id)? || needs_closing(tx, early_id)?) => {
             update_due(tx, early_id)
         }
         _ => Ok(()),
@@ -93,7 +93,7 @@ pub(crate) fn can_offer(view: &dyn View, drop: &Drop, item: u16, free: u64) -> R
 fn offer_drop_units(tx: &mut Tx, entry: &Entry, id: DropId, limit: usize) -> Result<usize, FatalError> {
     drops::stop_if_fenced(tx, entry, id)?;
     let drop = table::existing_drop(tx, id)?;
-    if tx.has_waiting_rooms {
+    if tx.has(Feature::WaitingRooms) {
         return serve(tx, entry, Lists::new(&drop), limit);
     }
     // Earlier state versions serve one variant after the other.
@@ -136,7 +136,8 @@ pub(super) fn serve(tx: &mut Tx, entry: &Entry, mut lists: Lists, limit: usize) 
         done += offer_drop_units(tx, entry, id, limit - done)?;
     }
     let drop = table::existing_drop(tx, id)?;
-    if is_selling && done > 0 && (tx.has_picks || drop.may_have_sources()) && !has_offers_to_make(tx, &drop)? {
+    if is_selling && done > 0 && (tx.has(Feature::Picks) || drop.may_have_sources()) && !has_offers_to_make(tx, &drop)?
+    {
         drops::raise_alerts_after_offers(tx, entry, &drop)?;
     }
     Ok(done)
@@ -165,7 +166,7 @@ fn take_turns(tx: &mut Tx, entry: &Entry, lists: &mut Lists, limit: usize) -> Re
     while done < limit
         && let Some((spot, waiter)) = first_waiter(tx, lists, limit - done)?
     {
-        if tx.has_picks {
+        if tx.has(Feature::Picks) {
             turn::take(tx, entry, lists, spot, waiter)?;
         } else {
             before_picks::take_turn(tx, entry, lists, spot, waiter)?;

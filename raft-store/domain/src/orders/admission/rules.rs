@@ -80,7 +80,9 @@ fn has_no_wait(admission: &mut Admission) -> Result<Option<Excess>, FatalError> 
         RequestKind::Line { order } | RequestKind::Offer { cart: Some(order), .. } => {
             conduct::wait_ms_to_add(*tx, entry, request.drop, order)?
         }
-        RequestKind::Offer { .. } if tx.has_picks => conduct::wait_ms(*tx, entry, request.drop, request.buyer_id)?,
+        RequestKind::Offer { .. } if tx.has(Feature::Picks) => {
+            conduct::wait_ms(*tx, entry, request.drop, request.buyer_id)?
+        }
         RequestKind::Offer { joined_at, .. } => {
             conduct::wait_ms_of_waiter(*tx, entry, request.drop, request.buyer_id, request.items[0], joined_at)?
         }
@@ -244,7 +246,7 @@ const PICKUP_TIME: Rule =
 
 fn has_pickup_time(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
     let request = admission.request;
-    let is_too_late =
-        admission.tx.has_pickup_changes && request.drop.lacks_pickup_time(request.items[0].into(), admission.entry.now);
+    let is_too_late = admission.tx.has(Feature::PickupChanges)
+        && request.drop.lacks_pickup_time(request.items[0].into(), admission.entry.now);
     Ok(is_too_late.then(|| Excess::total(Rejection::NoPickupTime)))
 }
