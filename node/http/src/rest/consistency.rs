@@ -54,7 +54,9 @@ pub async fn wait_until_fresh(
 
 /// Waits until this node has applied the index, if there is one.
 pub async fn wait_for(state: &AppState, min_index: Option<u64>) -> Result<(), Problem> {
-    if let Some(index) = min_index.filter(|index| state.backend.applied() < *index) {
+    if let Some(index) = min_index
+        && state.backend.applied() < index
+    {
         catch_up(state, index).await?;
     }
     Ok(())
@@ -89,44 +91,48 @@ pub async fn read_existing<T>(
     if let Some(found) = read_state(&*state.backend, &f)?.value {
         return Ok(Some(found));
     }
+
     state.backend.linearizable().await?;
     Ok(read_state(&*state.backend, &f)?.value)
 }
 
 /// Waits until this node has applied `index`. Asks the leader if that takes too long.
 async fn catch_up(state: &AppState, index: u64) -> Result<(), Problem> {
-    if index - state.backend.applied().min(index) > LAG_MAX {
+    let lag = index.saturating_sub(state.backend.applied());
+    if lag > LAG_MAX {
         ensure_index_exists(state, index).await?;
     }
+
     if state.backend.wait_applied(index).await.is_ok() {
         return Ok(());
     }
+
     ensure_index_exists(state, index).await?;
-    match state.backend.applied() {
-        applied if applied >= index => Ok(()),
-        applied => {
-            let detail = text("detail-behind").with("applied", applied.to_string()).with("index", index.to_string());
-            Err(Problem::new(&error_codes::BEHIND, detail))
-        }
+    let applied = state.backend.applied();
+    if applied < index {
+        let detail = text("detail-behind").with("applied", applied.to_string()).with("index", index.to_string());
+        return Err(Problem::new(&error_codes::BEHIND, detail));
     }
+    Ok(())
 }
 
 /// Rejects an index beyond the end of the log: no client can have seen it. Without a reachable leader, the index is
 /// assumed to exist.
 pub async fn ensure_index_exists(state: &AppState, index: u64) -> Result<(), Problem> {
-    match state.backend.linearizable().await {
-        Ok(end) if end.max(state.backend.applied()) < index => {
-            let detail = text("detail-no-index-yet").with("index", index.to_string()).with("end", end.to_string());
-            Err(Problem::new(&error_codes::BAD_REQUEST, detail))
-        }
-        _ => Ok(()),
+    let Ok(end) = state.backend.linearizable().await else { return Ok(()) };
+
+    if index > end.max(state.backend.applied()) {
+        let detail = text("detail-no-index-yet").with("index", index.to_string()).with("end", end.to_string());
+        return Err(Problem::new(&error_codes::BAD_REQUEST, detail));
     }
+    Ok(())
 }
 
 /// The value of `Livedrop-Min-Index`, if the client sent it.
 pub fn min_index(headers: &HeaderMap) -> Result<Option<u64>, Problem> {
     let Some(header) = headers.get(MIN_INDEX) else { return Ok(None) };
-    let number = header.to_str().ok().and_then(|text| text.parse().ok());
-    let number = number.ok_or_else(|| Problem::new(&error_codes::BAD_REQUEST, text("detail-min-index")))?;
-    Ok(Some(number))
+    let Some(index) = header.to_str().ok().and_then(|text| text.parse().ok()) else {
+        return Err(Problem::new(&error_codes::BAD_REQUEST, text("detail-min-index")));
+    };
+    Ok(Some(index))
 }

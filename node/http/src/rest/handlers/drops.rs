@@ -75,13 +75,19 @@ struct DropDetails {
     cover: Option<CoverPicture>,
     /// Absent in lists, and for a drop without item terms.
     items: Option<Arc<Items>>,
-    /// Has the counts of a waiting room too. Also absent until the first person enters.
+    /// The draw, or the counts of a waiting room. It is absent until the first person enters.
     draw: Option<Draw>,
     /// Present exactly if the drop has a waiting room.
     room_key_hash: Option<[u8; 32]>,
     checks: Option<DropChecks>,
-    /// Follows from the drop's version. A command that changes the drop ends it.
+    /// This follows from the drop's version, so any command that changes the drop resets it.
     paused_by_restore: bool,
+}
+
+/// A drop that was asked for by its id.
+struct FoundDrop {
+    details: DropDetails,
+    is_taken_down: bool,
 }
 
 /// Read a drop with its stock.
@@ -101,7 +107,9 @@ pub async fn read(
 /// The drop id in the path of [`read`]. [`HttpService`](crate::rest::HttpService) uses it to bypass the router, which saves a
 /// route lookup and a boxed future on the most frequent read.
 pub fn id_in_path(path: &str) -> Option<&str> {
-    path.strip_prefix("/v1/drops/").filter(|id| id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_'))
+    let id = path.strip_prefix("/v1/drops/")?;
+    let is_plain_id = id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
+    if is_plain_id { Some(id) } else { None }
 }
 
 /// Reads a drop without the router.
@@ -114,26 +122,37 @@ pub async fn read_unrouted(
     let Params(query) = Params::<api::ReadDrop>::from_uri(uri)?;
     let id = parse_id(id)?;
     consistency::wait_until_fresh(state, headers, query.consistency, Consistency::Linearizable).await?;
+
     let cached = match state.drop_caches().responses.get(id, state.backend.applied()) {
         Some(cached) => cached,
         None => {
-            let read = read_state(&*state.backend, |view| {
-                let Some(drop) = drops::get(view, id)? else { return Ok(None) };
-                Ok(Some((drops::is_taken_down(view, &drop)?, load_with_items(state, view, drop, true)?)))
-            })?;
-            let (is_hidden, details) = read.value.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
-            if is_hidden {
-                // Boxed, so that the future of the most frequent read stays small.
+            let read = read_state(&*state.backend, |view| find(state, view, id))?;
+            let Some(FoundDrop { details, is_taken_down }) = read.value else {
+                return Err(Problem::not_found("drop").at(read.index));
+            };
+
+            if is_taken_down {
+                // The check is boxed, so that the future of the most frequent read stays small.
                 let allowed = Box::pin(ensure_insider(state, headers, details.drop.creator_id, "drop")).await;
                 allowed.map_err(|problem| problem.at(read.index))?;
                 let response = ApiResponse::ok(&details.shape(state.now())).with(http::header::ETAG, details.etag());
                 return Ok(private(response).at(read.index));
             }
-            state.drop_caches().responses.insert(id, CachedDrop::new(&details, &state.body_cache, read.index))
+
+            let rendered = CachedDrop::new(&details, &state.body_cache, read.index);
+            state.drop_caches().responses.insert(id, rendered)
         }
     };
+
     let policy = if query.consistency == Some(Consistency::Linearizable) { NO_STORE } else { CACHE_SECOND };
     Ok(cached.respond(headers, policy, state.now()))
+}
+
+fn find(state: &AppState, view: &dyn View, id: DropId) -> Result<Option<FoundDrop>, FatalError> {
+    let Some(drop) = drops::get(view, id)? else { return Ok(None) };
+    let is_taken_down = drops::is_taken_down(view, &drop)?;
+    let details = load_with_items(state, view, drop, true)?;
+    Ok(Some(FoundDrop { details, is_taken_down }))
 }
 
 /// List drops, newest first.
@@ -146,8 +165,16 @@ pub async fn list(
     list_for(state, uri, headers, viewer, false).await
 }
 
-/// Hidden drops are only in lists of a creator or a product, and only for those who may see them. An
-/// export has the details of items, and what only the creator may read.
+/// The drops on one page of a list.
+struct DropPage {
+    drops: Vec<DropDetails>,
+    next: Option<DropId>,
+    /// Whether the page has a drop that not everyone may see.
+    is_private: bool,
+}
+
+/// Lists drops for `viewer`. Hidden drops appear only in the lists of a creator or a product, and only for those who
+/// may see them. An export also has the details of items, and what only the creator may read.
 pub async fn list_for(
     state: AppState,
     uri: Uri,
@@ -157,6 +184,40 @@ pub async fn list_for(
 ) -> Result<ApiResponse<rest::List<models::Drop>>, Problem> {
     let (query, api::OfProduct { product_id, .. }): (api::ListDrops, _) = split_params(&uri, "product_id")?;
     let page_request = PageRequest::<DropId>::new(query.limit, query.cursor.as_deref())?;
+    let mut filter = parse_filter(&query, product_id.as_deref())?;
+
+    // The list of the whole shop is the same for everyone, and has the live drops unless another stage is asked for.
+    let is_of_whole_shop = filter.creator.is_none() && filter.product.is_none();
+    if is_of_whole_shop && filter.stage.is_none() {
+        filter.stage = Some(Stage::Live);
+    }
+    let viewer = if is_of_whole_shop { Viewer::Anonymous } else { viewer };
+
+    let load_page = |view: &dyn View| {
+        let fetch = |after, limit| {
+            let listed = drops::list(view, filter, after, limit)?;
+            Ok(listed.into_iter().map(|drop| (drop.id, drop)).collect())
+        };
+        let listing = |drop: &Drop| Ok(Listing::new(drops::is_taken_down(view, drop)?, viewer, drop.creator_id));
+        let page = visible_page((page_request.after, page_request.limit), fetch, listing)?;
+
+        let details = page.items.into_iter().map(|drop| load_with_items(&state, view, drop, is_export));
+        Ok(DropPage { drops: details.collect::<Result<_, _>>()?, next: page.next, is_private: page.is_private })
+    };
+    let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, load_page).await?;
+    let page = read.value;
+
+    let now = state.now();
+    let shape = if is_export { DropDetails::shape_for_manager } else { DropDetails::shape };
+    let shaped = page.drops.iter().map(|details| shape(details, now)).collect();
+    let response = page_request.respond_until(&uri, shaped, page.next);
+    if page.is_private || is_export {
+        return Ok(private(response).at(read.index));
+    }
+    Ok(cacheable_list(response, query.consistency, "drops", filter.creator).at(read.index))
+}
+
+fn parse_filter(query: &api::ListDrops, product_id: Option<&str>) -> Result<Filter, Problem> {
     let creator: Option<AccountId> = match &query.creator_id {
         Some(id) => Some(id.parse().map_err(|_| Problem::field("creator_id", text("field-account-id")))?),
         None => None,
@@ -170,28 +231,7 @@ pub async fn list_for(
         api::DropStage::Live => Stage::Live,
         api::DropStage::Ended => Stage::Ended,
     });
-    let is_of_all = creator.is_none() && product.is_none();
-    let filter = Filter { stage: stage.or(is_of_all.then_some(Stage::Live)), creator, product };
-    let viewer = if is_of_all { Viewer::Anonymous } else { viewer };
-    let get = |view: &dyn View| {
-        let fetch =
-            |after, limit| Ok(drops::list(view, filter, after, limit)?.into_iter().map(|it| (it.id, it)).collect());
-        let listing = |drop: &Drop| Ok(Listing::new(drops::is_taken_down(view, drop)?, viewer, drop.creator_id));
-        let page = visible_page((page_request.after, page_request.limit), fetch, listing)?;
-        let found = page
-            .items
-            .into_iter()
-            .map(|drop| load_with_items(&state, view, drop, is_export))
-            .collect::<Result<Vec<_>, _>>()?;
-        Ok((found, page.next, page.is_private))
-    };
-    let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
-    let ((found, next, is_private), now) = (read.value, state.now());
-    let shape = if is_export { DropDetails::shape_for_manager } else { DropDetails::shape };
-    let page = page_request.respond_until(&uri, found.iter().map(|details| shape(details, now)).collect(), next);
-    let page =
-        if is_private || is_export { private(page) } else { cacheable_list(page, query.consistency, "drops", creator) };
-    Ok(page.at(read.index))
+    Ok(Filter { stage, creator, product })
 }
 
 pub(super) fn parse_id(id: &str) -> Result<DropId, Problem> {
@@ -200,16 +240,20 @@ pub(super) fn parse_id(id: &str) -> Result<DropId, Problem> {
 
 /// Loads the stock and the product of a drop, which always exist, but not the details of its items.
 fn load_details(state: &AppState, view: &dyn View, drop: Drop) -> Result<DropDetails, FatalError> {
-    let product = products::get(view, drop.product_id)?;
-    let product = product.ok_or_else(|| FatalError::new("reading a drop", format!("{} has no product", drop.id)))?;
+    let Some(product) = products::get(view, drop.product_id)? else {
+        return Err(FatalError::new("reading a drop", format!("{} has no product", drop.id)));
+    };
+
     let draw = waiting_room::load_entrants(view, &drop)?;
     let room_key_hash = waiting_room::load_key_hash(view, &drop)?;
     let paused_by_restore = livedrop_domain::restore_marker::has_paused(view, &drop)?
         || state.doctor.as_ref().is_some_and(|doctor| doctor.has_paused(&drop));
     let stock = drops::stock(view, drop.id)?;
-    let (checks, stand_in) = (checks::load(view, &drop)?, item_details::stand_in(view, &drop, &product)?);
+    let checks = checks::load(view, &drop)?;
+    let stand_in = item_details::stand_in(view, &drop, &product)?;
     let cover = cover::load(view, &drop)?;
     let early_units = moves::load_early_units(view, &drop, &stock)?;
+
     Ok(DropDetails {
         drop,
         stock,
@@ -236,28 +280,26 @@ fn details_after_change(
     (drop, stock): (Drop, Stock),
     product: Product,
 ) -> Result<DropDetails, Problem> {
-    let load = |view: &dyn View| {
-        let draw = (waiting_room::load_entrants(view, &drop)?, waiting_room::load_key_hash(view, &drop)?);
-        let items = (state.drop_caches().items.get(view, &drop)?, item_details::stand_in(view, &drop, &product)?);
-        Ok((draw, items, checks::load(view, &drop)?, livedrop_domain::restore_marker::has_paused(view, &drop)?))
-    };
-    let ((draw, room_key_hash), (items, stand_in), checks, paused_by_restore) =
-        read_state(&*state.backend, load)?.value;
-    let cover = read_state(&*state.backend, |view| cover::load(view, &drop))?.value;
-    let early_units = read_state(&*state.backend, |view| moves::load_early_units(view, &drop, &stock))?.value;
-    Ok(DropDetails {
-        drop,
-        stock,
-        early_units,
-        product,
-        stand_in,
-        cover,
-        items,
-        draw,
-        room_key_hash,
-        checks,
-        paused_by_restore,
-    })
+    let read = read_state(&*state.backend, |view| {
+        Ok(DropDetails {
+            draw: waiting_room::load_entrants(view, &drop)?,
+            room_key_hash: waiting_room::load_key_hash(view, &drop)?,
+            items: state.drop_caches().items.get(view, &drop)?,
+            stand_in: item_details::stand_in(view, &drop, &product)?,
+            checks: checks::load(view, &drop)?,
+            paused_by_restore: livedrop_domain::restore_marker::has_paused(view, &drop)?,
+            cover: None,
+            early_units: Vec::new(),
+            drop,
+            stock,
+            product,
+        })
+    })?;
+
+    let DropDetails { drop, stock, .. } = &read.value;
+    let cover = read_state(&*state.backend, |view| cover::load(view, drop))?.value;
+    let early_units = read_state(&*state.backend, |view| moves::load_early_units(view, drop, stock))?.value;
+    Ok(DropDetails { cover, early_units, ..read.value })
 }
 
 async fn load_product(state: &AppState, id: ProductId) -> Result<Product, Problem> {
@@ -268,11 +310,15 @@ async fn load_product(state: &AppState, id: ProductId) -> Result<Product, Proble
 impl DropDetails {
     /// Changes with everything in the response except the server time.
     fn etag(&self) -> HeaderValue {
-        // A public digest of the message would confirm guesses of it, and the version changes with it.
         let mut drop = self.drop.clone();
+        // A public digest of the message would let anyone check guesses of it. The drop's version changes with the
+        // message, so the tag still does.
         drop.options.message_after_payment = None;
-        // Only the details of items have the waitlist flags.
-        drop.waitlisted_items.take_if(|_| self.items.is_none());
+        // The response shows which items have a waitlist only in the details of items.
+        if self.items.is_none() {
+            drop.waitlisted_items = None;
+        }
+
         let mut parts = codec::encode(&drop);
         codec::encode_into(&self.stock, &mut parts);
         if let Some(draw) = &self.draw {
@@ -287,6 +333,7 @@ impl DropDetails {
         parts.extend(self.stand_in.iter().flat_map(|product| product.id.bytes()));
         parts.extend(self.cover.iter().flat_map(|cover| cover.url.bytes()));
         parts.extend(self.items.iter().flat_map(|items| items.digest));
+
         weak_etag(self.drop.version, &parts)
     }
 
@@ -294,7 +341,7 @@ impl DropDetails {
         self.shape_at(format::time(now))
     }
 
-    /// With what only its creator and operators may read. The response must not be cached.
+    /// Includes what only the drop's creator and operators may read, so the response must not be cached.
     fn shape_for_manager(&self, now: Timestamp) -> models::Drop {
         let mut response = self.shape(now);
         if let Some(items) = &self.items {
@@ -318,8 +365,13 @@ impl DropDetails {
             checks,
             paused_by_restore,
         } = self;
+
         let shown = stand_in.as_ref().unwrap_or(product);
         let terms = drop.terms.as_deref();
+        let ends_at = if drop.ends_at == Timestamp::NEVER { None } else { Some(format::time(drop.ends_at)) };
+        let set_aside = if drop.is_timed_edition() { None } else { drop.set_aside };
+        let moved_units = if drop.main_drop_id.is_some() { drop.moved_units } else { None };
+
         let response = models::Drop::builder()
             .id(drop.id.to_string())
             .product(product_shape(drop, shown))
@@ -328,7 +380,7 @@ impl DropDetails {
             .creator_id(drop.creator_id.to_string())
             .status(format::drop_status_shape(drop.status()))
             .starts_at(format::time(drop.starts_at))
-            .maybe_ends_at(Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time))
+            .maybe_ends_at(ends_at)
             .items(stock.0.iter().map(item_shape).collect())
             .item_details(items.as_ref().map(|items| items.shape(drop, stock, false)).unwrap_or_default())
             .maybe_item_summary(item_details::summary(drop, stock, early_units))
@@ -344,10 +396,10 @@ impl DropDetails {
             .maybe_draw(draw_shape(drop, draw.as_ref()))
             .maybe_entrants_first_until(waiting_room::head_start_end(drop))
             .maybe_waiting_room(room_key_hash.map(|hash| waiting_room::shape(drop, draw.as_ref(), &hash)))
-            .maybe_set_aside(drop.set_aside.filter(|_| !drop.is_timed_edition()))
+            .maybe_set_aside(set_aside)
             .maybe_main_drop_id(drop.main_drop_id.map(|id| id.to_string()))
             .maybe_early_drop_id(drop.early_drop_id.map(|id| id.to_string()))
-            .maybe_moved_units(drop.main_drop_id.and(drop.moved_units))
+            .maybe_moved_units(moved_units)
             .early_units(early_units.clone())
             .moved_items(moves::moved_items(drop, stock))
             .maybe_access(terms.and_then(terms::access_shape))

@@ -23,7 +23,7 @@ use axum::extract::{OriginalUri, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::orders::{Order, PlaceOrder, QUANTITY_MAX};
 use livedrop_domain::payments::{self, Payment};
-use livedrop_domain::{DropId, Feature, OrderId};
+use livedrop_domain::{DropId, OrderId};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use serde::Deserialize;
@@ -66,9 +66,17 @@ struct PlaceOrderBody<'a> {
     metadata: Option<BTreeMap<String, String>>,
 }
 
+/// The outcome of a successful purchase.
+struct Purchased {
+    order: Order,
+    payment: Option<Box<Payment>>,
+    commit: CommitInfo,
+}
+
 /// Places an order without the router.
 ///
-/// The expected `amount` is not part of the fingerprint, so that body and key are enough to ask for a statement.
+/// The expected `amount` is not part of the fingerprint, so that a client needs only the body and the key to ask for a
+/// statement about its request.
 pub async fn purchase(
     state: &AppState,
     headers: &HeaderMap,
@@ -78,14 +86,18 @@ pub async fn purchase(
     let caller = Caller::authenticate(state, headers, context).await?;
     let idempotency = required_key(headers, caller.account_id(), "POST", PATH, &context.body)?;
     let body: PlaceOrderBody = body::parse_fast(headers, &context.body)?;
-    let (order, payment, commit) = propose_purchase(state, &caller, context, idempotency, body, amount).await?;
+
+    let Purchased { order, payment, commit } =
+        propose_purchase(state, &caller, context, idempotency, body, amount).await?;
+
     let response = order_response(StatusCode::CREATED, &order, payment.as_deref()).at(commit);
     let mut location = Text::with_capacity(48);
     location.raw("/v1/orders/").id(OrderId::PREFIX, order.id.bytes());
     Ok(response.with_text(header::LOCATION, location.into_bytes()))
 }
 
-/// Places an order for a page. Its key has the same outcome as with this order's JSON sent to [`place`].
+/// Places an order for a page, and returns its id and log index. The key has the same outcome as if this order had been
+/// sent to [`place`] as JSON.
 pub async fn purchase_typed(
     state: &AppState,
     caller: &Caller,
@@ -94,14 +106,17 @@ pub async fn purchase_typed(
     order: api::PlaceOrder,
 ) -> Result<(OrderId, u64), Problem> {
     let json = serde_json::to_vec(&order).expect("API types serialize to JSON");
-    let request = fingerprint(&[b"POST", PATH.as_bytes(), &json]);
-    let idempotency = IdempotencyKey::new(KeyDigest::parse(key.as_bytes())?, caller.account_id(), request);
+    let body_hash = fingerprint(&[b"POST", PATH.as_bytes(), &json]);
+    let key_digest = KeyDigest::parse(key.as_bytes())?;
+    let idempotency = IdempotencyKey::new(key_digest, caller.account_id(), body_hash);
+
     let api::PlaceOrder { drop_id, sku, quantity, payment_method } = order;
     let body = PlaceOrderBody { drop_id: drop_id.into(), sku, quantity, payment_method, metadata: None };
-    let (order, _, commit) = propose_purchase(state, caller, context, idempotency, body, None).await?;
-    Ok((order.id, commit.index))
+    let purchased = propose_purchase(state, caller, context, idempotency, body, None).await?;
+    Ok((purchased.order.id, purchased.commit.index))
 }
 
+/// Checks a purchase, turns it into a command and proposes that.
 async fn propose_purchase(
     state: &AppState,
     caller: &Caller,
@@ -109,16 +124,17 @@ async fn propose_purchase(
     idempotency: IdempotencyKey,
     body: PlaceOrderBody<'_>,
     amount: Option<u64>,
-) -> Result<(Order, Option<Box<Payment>>, CommitInfo), Problem> {
+) -> Result<Purchased, Problem> {
     let buyer_id = caller.account_id();
     if !(1..=QUANTITY_MAX).contains(&body.quantity) {
         return Err(Problem::field("/quantity", from_to(1, QUANTITY_MAX)));
     }
-    let metadata = metadata::of_purchase(state, body.metadata)?;
+    let metadata = metadata::of_purchase(body.metadata)?;
     let drop_id: DropId = body.drop_id.parse().map_err(|_| Problem::not_found("drop"))?;
     if let Some(creator_id) = caller.0.key.and_then(|key| key.creator_id) {
         rights::ensure_sold_by(state, creator_id, drop_id).await?;
     }
+
     let order_id = ids::order(context.arrived_at);
     let sources = state.sources(context, buyer_id, drop_id)?;
     let place = PlaceOrder {
@@ -130,29 +146,28 @@ async fn propose_purchase(
         sources,
         metadata: metadata.clone(),
     };
-    // Before state version 3, clients that pay a free order afterwards would be rejected.
+
+    // A free order needs no payment method from the buyer, and is confirmed when it is placed.
     let is_free = body.payment_method.is_none()
         && state.drop_caches().free_items.contains(&*state.backend, drop_id, place.sku.as_deref())?;
-    let method = match is_free && state.is_active(Feature::FreeOrders) {
-        true => Some(payments::FREE_METHOD.to_owned()),
-        false => body.payment_method,
-    };
+    let method = if is_free { Some(payments::FREE_METHOD.to_owned()) } else { body.payment_method };
     let terms = match method {
         Some(method) => Some(pay::payment_terms(state, context, buyer_id, method).await?),
         None => None,
     };
-    if terms.is_some() && amount.is_some() {
-        state.require(Feature::Carts)?;
-    }
+
     let command = payments::Purchase { place, terms, amount };
     let ((order, payment), commit) = propose_idempotent(state, context, idempotency, command).await?;
     if payment.is_some() {
         state.trace_to_order(&context.request_id, order.id);
     }
-    // The write path may have retried this very request. Then this is the first response and not a replay.
-    let commit = CommitInfo { replayed: commit.replayed && order.id != order_id, ..commit };
+
+    // The write path may have retried this very request, and then the order has the id that was generated above. For
+    // the client, that is the first response and not a replay.
+    let replayed = commit.replayed && order.id != order_id;
     // The reply leaves out the metadata, so that a repeated request gets the same response after it has changed.
-    Ok((Order { metadata, ..order }, payment, commit))
+    let order = Order { metadata, ..order };
+    Ok(Purchased { order, payment, commit: CommitInfo { replayed, ..commit } })
 }
 
 pub(super) fn order_response(

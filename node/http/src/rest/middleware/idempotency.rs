@@ -7,7 +7,7 @@
 use axum::extract::FromRequestParts;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue};
-use livedrop_domain::{AccountId, Feature, Idempotency, OperatorIdentity, Request, TypedCommand, idempotency_record};
+use livedrop_domain::{AccountId, Idempotency, OperatorIdentity, Request, TypedCommand, idempotency_record};
 use livedrop_texts::text;
 use utoipa::openapi::Required;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
@@ -51,8 +51,10 @@ pub fn required_key(
     let Some(key) = headers.get(IDEMPOTENCY_KEY) else {
         return Err(Problem::new(&error_codes::IDEMPOTENCY_KEY_REQUIRED, text("detail-key-needed")));
     };
+
     let digest = KeyDigest::parse(key.as_bytes())?;
-    Ok(IdempotencyKey::new(digest, account, fingerprint(&[method.as_bytes(), path.as_bytes(), body])))
+    let body_hash = fingerprint(&[method.as_bytes(), path.as_bytes(), body]);
+    Ok(IdempotencyKey::new(digest, account, body_hash))
 }
 
 impl IdempotencyKey {
@@ -82,11 +84,13 @@ impl KeyDigest {
     /// Rejects keys that are not 1 to 255 visible ASCII characters, without quotes.
     pub fn parse(key: &[u8]) -> Result<Self, Problem> {
         let bare = unquoted(key);
+        let length = bare.as_deref().unwrap_or(key).len();
         let is_visible = key.iter().all(u8::is_ascii_graphic);
-        match is_visible && (1..=KEY_BYTES_MAX).contains(&bare.as_deref().unwrap_or(key).len()) {
-            true => Ok(KeyDigest { as_sent: digest(key), bare: bare.as_deref().map(digest) }),
-            false => Err(Problem::new(&error_codes::BAD_REQUEST, text("detail-key-malformed"))),
+        if !is_visible || !(1..=KEY_BYTES_MAX).contains(&length) {
+            return Err(Problem::new(&error_codes::BAD_REQUEST, text("detail-key-malformed")));
         }
+
+        Ok(KeyDigest { as_sent: digest(key), bare: bare.as_deref().map(digest) })
     }
 
     /// The digests under which the key may be stored.
@@ -97,36 +101,43 @@ impl KeyDigest {
     /// The digest under which the key is stored. Reads the state only for quoted keys.
     pub fn stored_digest(self, state: &AppState, account: AccountId) -> Result<[u8; 16], Problem> {
         let Some(bare) = self.bare else { return Ok(self.as_sent) };
-        // Before state version 3 the quotes are part of the key. Keys that were stored that way must still be found.
-        let as_before = read_state(&*state.backend, |view| {
-            Ok(!Feature::UnquotedIdempotencyKeys.is_active(view)?
-                || idempotency_record(view, account, &self.as_sent)?.is_some())
-        })?;
-        Ok(if as_before.value { self.as_sent } else { bare })
+
+        // Before state version 3 the quotes were part of the key. Keys that were stored that way must still be found.
+        let with_quotes = read_state(&*state.backend, |view| idempotency_record(view, account, &self.as_sent))?;
+        Ok(if with_quotes.value.is_some() { self.as_sent } else { bare })
     }
 }
 
 /// The content of a quoted string (RFC 9651, section 3.3.3). Empty or unbalanced quotes are part of the key.
 fn unquoted(key: &[u8]) -> Option<Vec<u8>> {
-    let inner = key.strip_prefix(b"\"")?.strip_suffix(b"\"").filter(|inner| !inner.is_empty())?;
-    let (mut bare, mut bytes) = (Vec::with_capacity(inner.len()), inner.iter());
+    let inner = key.strip_prefix(b"\"")?.strip_suffix(b"\"")?;
+    if inner.is_empty() {
+        return None;
+    }
+
+    let mut bare = Vec::with_capacity(inner.len());
+    let mut bytes = inner.iter().copied();
     while let Some(byte) = bytes.next() {
-        bare.push(match byte {
+        match byte {
             b'"' => return None,
-            b'\\' => *bytes.next().filter(|escaped| matches!(escaped, b'"' | b'\\'))?,
-            other => *other,
-        });
+            b'\\' => match bytes.next()? {
+                escaped @ (b'"' | b'\\') => bare.push(escaped),
+                _ => return None,
+            },
+            _ => bare.push(byte),
+        }
     }
     Some(bare)
 }
 
 /// Digest of several parts. The lengths are included, so that different parts never give the same input.
 pub fn fingerprint(parts: &[&[u8]]) -> [u8; 16] {
-    let mut all = blake3::Hasher::new();
+    let mut hasher = blake3::Hasher::new();
     for part in parts {
-        all.update(&(part.len() as u64).to_be_bytes()).update(part);
+        hasher.update(&(part.len() as u64).to_be_bytes());
+        hasher.update(part);
     }
-    truncate(all.finalize())
+    truncate(hasher.finalize())
 }
 
 /// Keys are stored as digests: they have a fixed length and do not reveal the key.
@@ -158,24 +169,37 @@ pub async fn propose_idempotent_as<C: TypedCommand>(
     key: IdempotencyKey,
     command: C,
 ) -> Result<(C::Reply, CommitInfo), Problem> {
-    let (request_id, idempotency) = (context.request_id.as_str().to_owned(), Some(key.into_domain(state)?));
-    let request = Request { request_id, idempotency, command: command.into(), operator: by };
-    let outcome = state.backend.proposer().propose_traced(request, context.request_id.span).await?.typed::<C>()?;
+    let request = Request {
+        request_id: context.request_id.as_str().to_owned(),
+        idempotency: Some(key.into_domain(state)?),
+        command: command.into(),
+        operator: by,
+    };
+    let outcome = state.backend.proposer().propose_traced(request, context.request_id.span).await?;
+    let outcome = outcome.typed::<C>()?;
+
     match outcome.result {
         Ok(reply) => Ok((reply, CommitInfo { index: outcome.index, replayed: outcome.replayed })),
         Err(rejection) => {
-            let problem = state.explain(Problem::from(rejection).at(outcome.index));
-            Err(match outcome.replayed {
-                true => problem.with(REPLAYED, HeaderValue::from_static("true")),
-                false => problem,
-            })
+            let mut problem = Problem::from(rejection).at(outcome.index);
+            if outcome.replayed {
+                problem = problem.with(REPLAYED, HeaderValue::from_static("true"));
+            }
+            Err(problem)
         }
     }
 }
 
 /// The key of a request, if it has one, and a fingerprint of the request.
 #[derive(Debug, Default)]
-pub struct OptionalIdempotencyKey(Option<(KeyDigest, [u8; 16])>);
+pub struct OptionalIdempotencyKey(Option<SentKey>);
+
+/// An [`IdempotencyKey`] whose account is not known yet.
+#[derive(Debug, Clone, Copy)]
+struct SentKey {
+    digest: KeyDigest,
+    body_hash: [u8; 16],
+}
 
 impl<S: Send + Sync> FromRequestParts<S> for OptionalIdempotencyKey {
     type Rejection = Problem;
@@ -183,32 +207,36 @@ impl<S: Send + Sync> FromRequestParts<S> for OptionalIdempotencyKey {
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
         let Some(key) = parts.headers.get(IDEMPOTENCY_KEY) else { return Ok(OptionalIdempotencyKey(None)) };
         let digest = KeyDigest::parse(key.as_bytes())?;
+
         let context = parts.extensions.get::<Context>().expect("HttpService adds the context");
-        let request_parts = [parts.method.as_str().as_bytes(), parts.uri.path().as_bytes(), &context.body];
-        Ok(OptionalIdempotencyKey(Some((digest, fingerprint(&request_parts)))))
+        let body_hash = fingerprint(&[parts.method.as_str().as_bytes(), parts.uri.path().as_bytes(), &context.body]);
+        Ok(OptionalIdempotencyKey(Some(SentKey { digest, body_hash })))
     }
 }
 
 impl OptionalIdempotencyKey {
-    /// Replaces the fingerprint, which is stored. It must not be derived from a body that contains a password.
+    /// Replaces the fingerprint. Fingerprints are stored, so none may be derived from a body that contains a password.
     pub fn with_fingerprint(self, request_parts: &[&[u8]]) -> Self {
-        OptionalIdempotencyKey(self.0.map(|(digest, _)| (digest, fingerprint(request_parts))))
+        let Some(SentKey { digest, .. }) = self.0 else { return self };
+        OptionalIdempotencyKey(Some(SentKey { digest, body_hash: fingerprint(request_parts) }))
     }
 
     /// The key of one of the commands of a request.
     pub fn part(&self, index: usize) -> Self {
-        let derive = |(digest, body_hash): (KeyDigest, [u8; 16])| {
-            let as_sent = fingerprint(&[&digest.bare.unwrap_or(digest.as_sent), &(index as u64).to_be_bytes()]);
-            (KeyDigest { as_sent, bare: None }, body_hash)
-        };
-        OptionalIdempotencyKey(self.0.map(derive))
+        let Some(SentKey { digest, body_hash }) = self.0 else { return OptionalIdempotencyKey(None) };
+
+        let of_request = digest.bare.unwrap_or(digest.as_sent);
+        let of_part = fingerprint(&[&of_request, &(index as u64).to_be_bytes()]);
+        OptionalIdempotencyKey(Some(SentKey { digest: of_part.into(), body_hash }))
     }
 
     /// Whether the account has used the key. Proposing then gets the first response, or is refused.
     pub fn was_used(&self, state: &AppState, account: AccountId) -> Result<bool, Problem> {
-        let Some((digest, _)) = self.0 else { return Ok(false) };
+        let Some(SentKey { digest, .. }) = self.0 else { return Ok(false) };
+
         let stored = digest.stored_digest(state, account)?;
-        Ok(read_state(&*state.backend, |view| idempotency_record(view, account, &stored))?.value.is_some())
+        let record = read_state(&*state.backend, |view| idempotency_record(view, account, &stored))?;
+        Ok(record.value.is_some())
     }
 
     /// Proposes a command on behalf of an account.
@@ -219,7 +247,7 @@ impl OptionalIdempotencyKey {
         account: AccountId,
         command: C,
     ) -> Result<(C::Reply, CommitInfo), Problem> {
-        self.submit(state, context, (account, None), command).await
+        self.submit(state, context, account, None, command).await
     }
 
     /// Proposes a command on behalf of an operator. All users of a node's operator token count as one.
@@ -231,21 +259,24 @@ impl OptionalIdempotencyKey {
         command: C,
     ) -> Result<(C::Reply, CommitInfo), Problem> {
         let account = by.account.unwrap_or(AccountId::from_u128(0));
-        self.submit(state, context, (account, Some(by)), command).await
+        self.submit(state, context, account, Some(by), command).await
     }
 
     async fn submit<C: TypedCommand>(
         self,
         state: &AppState,
         context: &Context,
-        (account, by): (AccountId, Option<OperatorIdentity>),
+        account: AccountId,
+        by: Option<OperatorIdentity>,
         command: C,
     ) -> Result<(C::Reply, CommitInfo), Problem> {
-        let Some((digest, body_hash)) = self.0 else {
+        let Some(SentKey { digest, body_hash }) = self.0 else {
             let (reply, index) = state.propose_as(&context.request_id, by, command).await?;
             return Ok((reply, index.into()));
         };
-        propose_idempotent_as(state, context, by, IdempotencyKey::new(digest, account, body_hash), command).await
+
+        let key = IdempotencyKey::new(digest, account, body_hash);
+        propose_idempotent_as(state, context, by, key, command).await
     }
 }
 
@@ -254,8 +285,14 @@ pub fn parameter() -> Parameter {
     let schema = ObjectBuilder::new().schema_type(Type::String).min_length(Some(1)).max_length(Some(255));
     let about = "Generated by the client, and the same for every attempt of this request. The request is executed once, and \
                  retries get the first response, with `Idempotent-Replayed: true`.";
-    let key = ParameterBuilder::new().name("Idempotency-Key").parameter_in(ParameterIn::Header);
-    key.required(Required::False).description(Some(about)).schema(Some(schema)).build()
+
+    ParameterBuilder::new()
+        .name("Idempotency-Key")
+        .parameter_in(ParameterIn::Header)
+        .required(Required::False)
+        .description(Some(about))
+        .schema(Some(schema))
+        .build()
 }
 
 #[cfg(test)]

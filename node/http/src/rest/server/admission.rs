@@ -23,13 +23,13 @@ const HEADERS_MAX: usize = 100;
 /// parser.
 const SPARE_HEAD_BYTES: usize = 64 << 10;
 
-/// Requests that open or renew a session at once. When thousands come back for an opening, the others wait in line, and
-/// purchases need not wait behind all of them.
+/// How many requests may open or renew a session at once. When thousands of people come back for an opening, the other
+/// requests wait here, so that purchases need not wait behind all of them.
 pub const SESSIONS_AT_ONCE: usize = 32;
-/// How long a request waits for that.
+/// How long a request waits for its turn to open or renew a session.
 const SESSION_WAIT_MAX: Duration = Duration::from_secs(20);
 
-/// More requests in flight than this are load. Pages that browsers fetch ahead of a click are refused then.
+/// With more requests in flight than this, the node refuses pages that browsers fetch ahead of a click.
 pub const PREFETCH_IN_FLIGHT: usize = 32;
 const SEC_PURPOSE: HeaderName = HeaderName::from_static("sec-purpose");
 
@@ -38,17 +38,21 @@ impl HttpService {
     pub(super) fn check_head(&self, parts: &Parts, policy: Policy) -> Result<(), Problem> {
         let Parts { uri, headers, .. } = parts;
         let limits = &self.limits;
+
         let uri_bytes = uri.path_and_query().map_or(0, |text| text.as_str().len());
-        let header_bytes: usize = headers.iter().map(|(name, value)| name.as_str().len() + value.len() + 4).sum();
         if uri_bytes > limits.uri_bytes {
             return Err(Problem::new(&error_codes::URI_TOO_LONG, at_most_bytes(limits.uri_bytes)));
         }
+
+        // Each field also takes a colon, a space and a line break of two bytes.
+        let header_bytes: usize = headers.iter().map(|(name, value)| name.as_str().len() + value.len() + 4).sum();
         if header_bytes > limits.header_bytes {
             return Err(Problem::new(&error_codes::HEADER_TOO_LARGE, at_most_bytes(limits.header_bytes)));
         }
         if headers.len() > HEADERS_MAX {
             return Err(self.too_many_fields());
         }
+
         if !policy.skips_host_check && !has_valid_host(parts.version, headers) {
             return Err(Problem::new(&error_codes::BAD_REQUEST, text("detail-host")));
         }
@@ -62,8 +66,12 @@ impl HttpService {
     pub(super) fn check_load(&self, headers: &HeaderMap) -> Result<(), Overloaded> {
         let in_flight = self.state.in_flight();
         let limit = self.limits.in_flight;
-        let is_full = in_flight > limit && in_flight.saturating_sub(self.waiting_to_sign_in()) > limit;
-        if is_full || in_flight > PREFETCH_IN_FLIGHT && is_prefetch(headers) {
+
+        // The first comparison spares most requests the reads of three more shared counters.
+        if in_flight > limit && in_flight.saturating_sub(self.waiting_to_sign_in()) > limit {
+            return Err(Overloaded);
+        }
+        if in_flight > PREFETCH_IN_FLIGHT && is_prefetch(headers) {
             return Err(Overloaded);
         }
         Ok(())
@@ -73,28 +81,32 @@ impl HttpService {
     fn waiting_to_sign_in(&self) -> usize {
         let page_sign_ins = self.state.0.page_sign_ins.load(Ordering::Relaxed);
         let for_sessions = self.waiting_for_session.load(Ordering::Relaxed);
-        self.state.auth.passwords.waiting().saturating_sub(page_sign_ins) + for_sessions
+        let for_passwords = self.state.auth.passwords.waiting().saturating_sub(page_sign_ins);
+        for_passwords + for_sessions
     }
 
-    /// Waits until this request may open or renew a session. `None` for all other requests. Passwords have a queue of
-    /// their own.
+    /// Waits until this request may open or renew a session. Returns `None` at once for all other requests, including
+    /// those that check a password, which have a queue of their own.
     pub(super) async fn session_slot(&self, policy: Policy) -> Result<Option<SemaphorePermit<'_>>, Problem> {
         if policy.wait != Wait::SessionQueue {
             return Ok(None);
         }
+
         let _waiting = InFlightGuard::enter(&self.waiting_for_session);
-        let slot = tokio::time::timeout(SESSION_WAIT_MAX, self.session_slots.acquire()).await;
-        Ok(slot.map_err(|_| Overloaded)?.ok())
+        let acquired = tokio::time::timeout(SESSION_WAIT_MAX, self.session_slots.acquire()).await;
+        let slot = acquired.map_err(|_| Overloaded)?;
+        Ok(slot.ok())
     }
 
-    /// The most that is read of a request head.
+    /// How many bytes of a request head are read at most.
     pub(super) fn readable_head_bytes(&self) -> usize {
         self.limits.uri_bytes + self.limits.header_bytes + SPARE_HEAD_BYTES
     }
 
     /// The address towards which a connection from `peer` counts; `None` for a proxy, and without rate limits.
     pub(super) fn limited_address(&self, peer: IpAddr) -> Option<IpAddr> {
-        (self.rate_limiter.is_some() && !self.limits.proxies.trusts(peer.to_canonical())).then(|| subnet(peer))
+        let is_limited = self.rate_limiter.is_some() && !self.limits.proxies.trusts(peer.to_canonical());
+        if is_limited { Some(subnet(peer)) } else { None }
     }
 
     pub(super) fn too_many_fields(&self) -> Problem {

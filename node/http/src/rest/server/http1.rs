@@ -22,13 +22,16 @@ use crate::event_streams;
 
 /// Serves one connection until it closes.
 pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin + Send, accepted: &Accepted) {
-    let (timer, peer) = (&accepted.timer, accepted.peer.ip());
+    let timer = &accepted.timer;
+    let peer = accepted.peer.ip();
     let Server { service: http_service, timeouts, stop, .. } = &*accepted.server;
     let is_body_left = &AtomicBool::new(false);
+
     let service = service_fn(|request: Request<Incoming>| async move {
         timer.work_begins();
         let (parts, mut body) = request.into_parts();
         let mut response = http_service.respond(parts, &mut body, timer, peer).await;
+
         is_body_left.store(discard::is_needed(&body, response.status()), Ordering::Relaxed);
         match response.extensions().get::<Streaming>() {
             Some(Streaming) => timer.stream_begins(),
@@ -40,6 +43,7 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin + Send, ac
         }
         Ok::<_, Infallible>(response)
     });
+
     let mut connection = http1::Builder::new()
         .timer(TokioTimer::new())
         .header_read_timeout(None)
@@ -47,8 +51,10 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin + Send, ac
         .writev(false)
         .max_buf_size(http_service.readable_head_bytes())
         .serve_connection(TokioIo::new(ProblemRewriter::new(stream, http_service, timer.clone())), service);
+
     let mut closing = false;
     loop {
+        // This gives `None` when the connection is still open, but its timer has to be checked.
         let ended_or_woken = poll_fn(|context| match Pin::new(&mut connection).poll(context) {
             Poll::Ready(ended) => Poll::Ready(Some(ended)),
             Poll::Pending => timer.poll_needs_check(context).map(|()| None),
@@ -65,14 +71,19 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin + Send, ac
             }
             return;
         }
+
         if stop.is_cancelled() && !closing {
             closing = true;
             Pin::new(&mut connection).graceful_shutdown();
         }
-        // The task that reads the body handles its timeout and sends a response.
+
         match timer.check(timeouts) {
             Some(TimedOut::Head | TimedOut::Idle | TimedOut::Disconnected) => return,
-            Some(TimedOut::Stalled) => return event_streams::count_cut("stalled"),
+            Some(TimedOut::Stalled) => {
+                event_streams::count_cut("stalled");
+                return;
+            }
+            // The code that reads the body handles this timeout itself, and sends a response.
             Some(TimedOut::Body) | None => {}
         }
     }

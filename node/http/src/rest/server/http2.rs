@@ -32,10 +32,10 @@ use backpressure::Backpressure;
 use exchange::Chunk;
 pub(super) use slots::Slots;
 
-/// Requests at once on a connection. Clients assume this many until they have read the server's settings.
+/// How many requests a connection may have open. Clients assume this many until they have read the server's settings.
 pub const STREAMS_MAX: usize = 100;
-/// How much a client may send ahead: 10 MB per second at a round trip of 100 ms. Bodies are read as they arrive, so this
-/// is not memory that a connection keeps.
+/// How much a client may send ahead, which allows 10 MB per second at a round trip of 100 ms. Bodies are read as they
+/// arrive, so a connection does not keep this much memory.
 const WINDOW_BYTES: u32 = 1 << 20;
 /// How long input is read after the node has closed its side.
 const LINGER: Duration = Duration::from_secs(1);
@@ -45,6 +45,7 @@ const LINGER: Duration = Duration::from_secs(1);
 enum Ended {
     /// The peer is gone, or does not read.
     ByPeer,
+    /// This node has sent `GOAWAY`.
     ByGoAway,
 }
 
@@ -52,22 +53,27 @@ enum Ended {
 pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted: &Accepted) {
     let server = &*accepted.server;
     let mut stream = Backpressure::new(stream, &accepted.timer);
+
     let ended = {
+        let head_bytes_max = u32::try_from(server.service.readable_head_bytes()).unwrap_or(u32::MAX);
         let handshake = Builder::new()
             .max_concurrent_streams(STREAMS_MAX as u32)
             // A browser that leaves a page cancels all its requests, perhaps before a busy node has seen them.
             .max_pending_accept_reset_streams(STREAMS_MAX)
-            .max_header_list_size(u32::try_from(server.service.readable_head_bytes()).unwrap_or(u32::MAX))
+            .max_header_list_size(head_bytes_max)
             .initial_window_size(WINDOW_BYTES)
             .initial_connection_window_size(WINDOW_BYTES)
             .handshake(&mut stream);
-        // Boxed, since it is as large as the connection and would stay in this future.
+        // The handshake is boxed because it is as large as the connection, and would stay part of this future.
         let handshake = Box::pin(server.stop.run_until_cancelled(timeout(server.timeouts.head, handshake)));
         let Some(Ok(Ok(mut connection))) = handshake.await else { return };
+
         serve_requests(&mut connection, accepted).await
     };
+
     if ended == Ended::ByGoAway {
-        // A reader sends window updates. If they found the socket closed, the kernel would discard the unsent data.
+        // A client sends window updates while it reads. If they found the socket closed, the kernel would discard the
+        // data that has not been sent yet.
         let linger = async {
             stream.shutdown().await?;
             tokio::io::copy(&mut stream, &mut tokio::io::sink()).await
@@ -76,14 +82,18 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted:
     }
 }
 
+/// Accepts and runs the requests of a connection until it ends.
 async fn serve_requests<S>(connection: &mut Connection<S, Chunk>, accepted: &Accepted) -> Ended
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
     let server = &*accepted.server;
     let activity = server.timer();
-    let mut slots = server.timeouts.connections.streams.of(server.service.limited_address(accepted.peer.ip()));
-    let (mut requests, mut closing) = (FuturesUnordered::new(), false);
+    let address = server.service.limited_address(accepted.peer.ip());
+    let mut slots = server.timeouts.connections.streams.of(address);
+    let mut requests = FuturesUnordered::new();
+    let mut closing = false;
+
     let advance = |context: &mut Context<'_>| {
         // A client that keeps resetting and opening streams must not keep the others from running.
         for taken in 1..=STREAMS_MAX {
@@ -96,10 +106,11 @@ where
                 Poll::Ready(None) => return Poll::Ready(if closing { Ended::ByGoAway } else { Ended::ByPeer }),
                 Poll::Pending => break,
             };
+
             // The first request uses the slot of the connection.
             if !slots.hold(requests.len()) {
                 // Requests that were reset just before this one make room for it.
-                while let Poll::Ready(Some(())) = requests.poll_next_unpin(context) {}
+                run_requests(&mut requests, context);
             }
             if slots.hold(requests.len()) {
                 activity.work_begins();
@@ -107,12 +118,14 @@ where
             } else {
                 reply.send_reset(Reason::REFUSED_STREAM);
             }
+
             if taken == STREAMS_MAX {
                 context.waker().wake_by_ref();
             }
         }
+
         let were_open = requests.len();
-        while let Poll::Ready(Some(())) = requests.poll_next_unpin(context) {}
+        run_requests(&mut requests, context);
         if requests.len() < were_open {
             slots.hold(requests.len().saturating_sub(1));
             if requests.is_empty() {
@@ -124,24 +137,37 @@ where
                 context.waker().wake_by_ref();
             }
         }
-        if accepted.timer.poll_needs_check(context).is_ready() && accepted.timer.check(&server.timeouts).is_some() {
+
+        let has_socket_timed_out =
+            accepted.timer.poll_needs_check(context).is_ready() && accepted.timer.check(&server.timeouts).is_some();
+        if has_socket_timed_out {
             return Poll::Ready(Ended::ByPeer);
         }
-        if activity.poll_needs_check(context).is_ready()
-            && (server.stop.is_cancelled() || activity.check(&server.timeouts).is_some())
-        {
-            if !closing {
-                closing = true;
-                connection.graceful_shutdown();
-                context.waker().wake_by_ref();
-            } else if requests.is_empty() {
-                // That waits for the answer to a ping, which a sleeping phone does not send.
-                connection.abrupt_shutdown(Reason::NO_ERROR);
-                let _written = connection.poll_closed(context);
-                return Poll::Ready(Ended::ByGoAway);
-            }
+
+        if activity.poll_needs_check(context).is_pending() {
+            return Poll::Pending;
+        }
+        let should_close = server.stop.is_cancelled() || activity.check(&server.timeouts).is_some();
+        if !should_close {
+            return Poll::Pending;
+        }
+
+        if !closing {
+            closing = true;
+            connection.graceful_shutdown();
+            context.waker().wake_by_ref();
+        } else if requests.is_empty() {
+            // The graceful shutdown waits for the answer to a ping, which a sleeping phone does not send.
+            connection.abrupt_shutdown(Reason::NO_ERROR);
+            let _written = connection.poll_closed(context);
+            return Poll::Ready(Ended::ByGoAway);
         }
         Poll::Pending
     };
     poll_fn(advance).await
+}
+
+/// Lets the open requests make progress, and removes those that have finished.
+fn run_requests(requests: &mut FuturesUnordered<impl Future<Output = ()>>, context: &mut Context<'_>) {
+    while let Poll::Ready(Some(())) = requests.poll_next_unpin(context) {}
 }

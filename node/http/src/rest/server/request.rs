@@ -1,4 +1,4 @@
-//! The way of one request: admission, body, dispatch, common headers, metrics and the log line.
+//! The path of one request: admission, body, dispatch, common headers, metrics and the log line.
 //!
 //! The steps are functions instead of a stack of layers, because each layer costs a future and a clone per request.
 
@@ -26,7 +26,7 @@ use super::large_bodies::Reservation;
 use super::port::{Port, redirect_or_answer};
 use super::request_body::ReadBody;
 use super::timeouts::{Connection, ConnectionTimer};
-use super::{HttpService, InFlightGuard};
+use super::{HttpService, InFlightGuard, version_gate};
 use crate::auth::TokenHash;
 use crate::rest::context::{CORRELATION_ID, Context, RequestId, TRACEPARENT, Traceparent};
 use crate::rest::handlers::{drops, events, orders};
@@ -39,7 +39,7 @@ use crate::rest::response::{INDEX, LEADER, NODE, REQUEST_ID};
 use crate::rest::routes::{BodyLimit, Route, Wait};
 use crate::rest::{error_codes, web};
 
-/// A connection can serve further requests after a refused body of this size, which usually arrives with its head.
+/// The largest unread body that does not close its connection. A body of this size usually arrives with its head.
 const SKIPPED_BODY_BYTES: u64 = 4 << 10;
 
 /// A request extension for tests. The response then has the [`Problem`] that it was rendered from as an extension.
@@ -50,12 +50,12 @@ pub struct KeepProblem;
 #[derive(Clone, Copy)]
 enum Dispatch<'a> {
     Purchase,
-    /// With the id of the drop.
+    /// Reads the drop with this id.
     ReadDrop(&'a str),
     Router,
 }
 
-/// What is known of a request. It outlasts the head, which the handler takes.
+/// What the steps need to know about a request. It outlives the head, which is moved into the handler.
 struct Received<'a> {
     method: &'a Method,
     uri: &'a Uri,
@@ -78,7 +78,8 @@ struct Received<'a> {
 impl Received<'_> {
     fn render(&self, problem: Problem) -> Response {
         let language = self.accepted_language.as_ref().map(language_of).unwrap_or_default();
-        let kept = self.keeps_problem.then(|| problem.clone());
+        let kept = if self.keeps_problem { Some(problem.clone()) } else { None };
+
         let mut response = problem.render(self.request_id.as_str(), language);
         if let Some(problem) = kept {
             response.extensions_mut().insert(problem);
@@ -88,7 +89,7 @@ impl Received<'_> {
 }
 
 impl HttpService {
-    /// Handles a request that came by no connection, as those of tests do.
+    /// Handles a request that did not arrive on a connection. Tests send their requests this way.
     pub fn serve(&self, request: Request<Body>, peer: IpAddr) -> BoxFuture<'_, Response> {
         Box::pin(async move {
             let (parts, mut body) = request.into_parts();
@@ -96,7 +97,7 @@ impl HttpService {
         })
     }
 
-    /// Handles one request from `peer`. What is left of a refused body is for the connection to discard.
+    /// Handles one request from `peer`. If its body is refused, the connection has to discard the rest of it.
     pub(super) async fn respond<B>(
         &self,
         mut parts: Parts,
@@ -115,34 +116,42 @@ impl HttpService {
         {
             return redirect;
         }
+
         let path_check = normalize_path(&mut parts.uri);
         let method = parts.method.clone();
         let uri = parts.uri.clone();
         let mut received = self.receive(&parts, &method, &uri, peer);
         let _in_flight = InFlightGuard::enter(&self.state.0.in_flight);
+
         let handled = match path_check {
             Ok(()) => self.handle(parts, body, timer, &mut received).await,
             Err(problem) => Err(problem),
         };
         let mut response = handled.unwrap_or_else(|refusal| received.render(refusal));
-        if !received.is_body_read && body.size_hint().exact().is_none_or(|left| left > SKIPPED_BODY_BYTES) {
+
+        if !received.is_body_read && !can_skip(body) {
             response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
         }
+
         self.finish(received, response)
     }
 
-    /// Collects what the later steps need of a request's head.
+    /// Collects what the later steps need from a request's head.
     fn receive<'a>(&self, parts: &Parts, method: &'a Method, uri: &'a Uri, peer: IpAddr) -> Received<'a> {
-        // Looking at the clocks takes time. All steps use these two readings, and one at the end.
+        // Reading a clock takes time, so all steps share these two readings, and one more at the end.
         let started = Instant::now();
         let arrived_at = self.state.now();
+
         let headers = &parts.headers;
         let (dispatch, route) = self.find_route(method, uri);
         let (trace, span) = Traceparent::start(headers, &self.state.telemetry);
         let mut request_id = RequestId::from_headers(headers);
         request_id.span = span;
+
         let token = bearer(headers).ok().map(TokenHash::of);
         let caller = token.and_then(|token| self.state.auth.known_caller(&token, arrived_at));
+        let client = self.limits.proxies.client(peer, headers);
+
         Received {
             method,
             uri,
@@ -150,7 +159,7 @@ impl HttpService {
             route,
             request_id,
             trace,
-            incoming: IncomingRequest { at: started, client: self.limits.proxies.client(peer, headers), caller },
+            incoming: IncomingRequest { at: started, client, caller },
             arrived_at,
             is_browser_stream: route.policy.is_event_stream && events::is_browser_stream(headers),
             cross_origin: CrossOrigin::of(headers),
@@ -163,14 +172,19 @@ impl HttpService {
 
     /// Finds the route of a request. The two most frequent requests need no lookup.
     fn find_route<'a>(&self, method: &Method, uri: &'a Uri) -> (Dispatch<'a>, Route) {
-        match (method, drops::id_in_path(uri.path())) {
-            (&Method::POST, _) if uri == orders::PATH => (Dispatch::Purchase, self.purchase_route),
-            (&Method::GET, Some(id)) => (Dispatch::ReadDrop(id), self.drop_route),
-            _ => (Dispatch::Router, self.routes.find(method, uri.path())),
+        if method == Method::POST && uri == orders::PATH {
+            return (Dispatch::Purchase, self.purchase_route);
         }
+        if method == Method::GET
+            && let Some(id) = drops::id_in_path(uri.path())
+        {
+            return (Dispatch::ReadDrop(id), self.drop_route);
+        }
+        (Dispatch::Router, self.routes.find(method, uri.path()))
     }
 
-    /// Admits a request, reads its body and runs its handler. Errors: it is refused before it reaches the handler.
+    /// Admits a request, reads its body and runs its handler. An error means that the request was refused before it
+    /// reached the handler.
     async fn handle<B>(
         &self,
         mut parts: Parts,
@@ -183,24 +197,29 @@ impl HttpService {
     {
         let policy = received.route.policy;
         self.check_head(&parts, policy)?;
+        version_gate::check(&*self.state.backend, parts.uri.path())?;
         self.check_load(&parts.headers)?;
         if let Some(rate_limiter) = &self.rate_limiter
             && !policy.skips_rate_limit
         {
             received.rate_limit = rate_limiter.admit(&self.state, &parts.headers, received.incoming).await?;
         }
+
         let read = self.read_body(body, &parts, policy, timer).await;
         received.is_body_read = read.is_ok();
         let ReadBody { bytes, reservation } = match read {
             Ok(body) => body,
             Err(problem) => {
                 // The request is within all other limits, so a browser gets a page that says what is wrong.
-                let unread = self.unread_form(&parts, policy.body_limit, &problem).ok_or(problem)?;
+                let Some(unread) = self.unread_form(&parts, policy.body_limit, &problem) else {
+                    return Err(problem);
+                };
                 parts.extensions.insert(unread);
                 ReadBody::default()
             }
         };
-        let _slot = self.session_slot(policy).await?;
+
+        let _session_slot = self.session_slot(policy).await?;
         let context = Context {
             request_id: received.request_id.clone(),
             body: bytes,
@@ -208,6 +227,7 @@ impl HttpService {
             caller: received.incoming.caller,
             arrived_at: received.arrived_at,
         };
+
         Ok(match received.dispatch {
             Dispatch::Purchase => orders::purchase(&self.state, &parts.headers, &context, None).await.into_response(),
             Dispatch::ReadDrop(id) => {
@@ -227,16 +247,18 @@ impl HttpService {
     /// Passes a request to the router, or to a page that needs none.
     async fn route(&self, mut parts: Parts, context: Context, timer: &Arc<ConnectionTimer>) -> Response {
         parts.extensions.insert(Connection(timer.clone()));
+
         if let Some(shortcut) = Shortcut::of(&parts) {
             let mut request = Request::from_parts(parts, Body::empty());
             web::prepare_request(&self.state, &context, &mut request);
             request.extensions_mut().insert(context);
             return self.pages.serve_shortcut(shortcut, request).await;
         }
+
         call_router(self.router.clone(), parts, context).await
     }
 
-    /// Passes a request with a large body to the router, when there is memory for its handler.
+    /// Passes a request with a large body to the router, once there is enough memory for its handler.
     async fn route_large(
         &self,
         mut parts: Parts,
@@ -248,6 +270,7 @@ impl HttpService {
         parts.extensions.insert(Connection(timer.clone()));
         let body_bytes = context.body.len();
         let handler = Box::pin(call_router(self.router.clone(), parts, context));
+
         let handled = self.large_bodies.handle(reservation, limit, body_bytes, handler).await;
         handled.unwrap_or_else(|overloaded| Problem::from(overloaded).into_response())
     }
@@ -259,8 +282,11 @@ impl HttpService {
             code = Some(problem.code().name);
             let allow = response.headers_mut().remove(header::ALLOW);
             response = received.render(problem);
-            response.headers_mut().extend(allow.map(|allow| (header::ALLOW, allow)));
+            if let Some(allow) = allow {
+                response.headers_mut().insert(header::ALLOW, allow);
+            }
         }
+
         let Received { method, uri, route, request_id, trace, .. } = received;
         if let Some(status) = received.rate_limit {
             status.write_headers(response.headers_mut());
@@ -271,13 +297,14 @@ impl HttpService {
         let status = response.status();
         let took = received.incoming.at.elapsed();
         let label = self.metrics.count(route, method, status, took);
-        let answered = CompletedRequest { method, route: label, request_id: &request_id, code, took };
-        self.log(&answered, route.policy.wait, uri, status, trace);
+        let completed = CompletedRequest { method, route: label, request_id: &request_id, code, took };
+        self.log(&completed, route.policy.wait, uri, status, trace);
         if request_id.span.is_some() || code.is_some() {
-            self.record_span(answered, status);
+            self.record_span(completed, status);
         }
-        let is_for_now = matches!(status, StatusCode::TOO_MANY_REQUESTS | StatusCode::SERVICE_UNAVAILABLE);
-        if received.is_browser_stream && is_for_now {
+
+        let is_temporary_refusal = matches!(status, StatusCode::TOO_MANY_REQUESTS | StatusCode::SERVICE_UNAVAILABLE);
+        if received.is_browser_stream && is_temporary_refusal {
             events::render_closed_stream(&mut response, code);
         }
         response
@@ -289,11 +316,13 @@ impl HttpService {
         if request_id.is_correlation_id {
             headers.insert(CORRELATION_ID, request_id.header());
         }
+
         headers.insert(NODE, self.node.clone());
         headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
         if let Port::Secure(port) = &self.port {
             headers.insert(header::STRICT_TRANSPORT_SECURITY, port.hsts.clone());
         }
+
         if let Some(leader) = self.state.backend.leader() {
             headers.insert(LEADER, leader.into());
         }
@@ -305,13 +334,16 @@ impl HttpService {
         }
     }
 
-    fn log(&self, answered: &CompletedRequest, wait: Wait, uri: &Uri, status: StatusCode, trace: Option<Traceparent>) {
-        let CompletedRequest { method, route, request_id, took, .. } = *answered;
-        let (ms, status) = (took.as_secs_f64() * 1_000.0, status.as_u16());
+    fn log(&self, request: &CompletedRequest, wait: Wait, uri: &Uri, status: StatusCode, trace: Option<Traceparent>) {
+        let CompletedRequest { method, route, request_id, took, .. } = *request;
+        let ms = took.as_secs_f64() * 1_000.0;
+        let status = status.as_u16();
         let trace_id = trace.map(|trace| tracing::field::display(format!("{:032x}", trace.id)));
+        let is_unexpectedly_slow = self.state.telemetry.is_slow(took) && !wait.is_expected(uri.query());
+
         if status == 500 {
             tracing::error!(%request_id, trace_id, %method, route, status, ms, "answered");
-        } else if status > 500 || self.state.telemetry.is_slow(took) && !wait.is_expected(uri.query()) {
+        } else if status > 500 || is_unexpectedly_slow {
             tracing::warn!(%request_id, trace_id, %method, route, status, ms, "answered");
         } else {
             tracing::debug!(%request_id, trace_id, %method, route, status, ms, "answered");
@@ -319,39 +351,47 @@ impl HttpService {
     }
 
     /// Records a failed or traced request. The number of rejected requests recorded per second is limited.
-    fn record_span(&self, answered: CompletedRequest, status: StatusCode) {
+    fn record_span(&self, request: CompletedRequest, status: StatusCode) {
         let telemetry = &self.state.telemetry;
-        let CompletedRequest { method, route, request_id, code, took } = answered;
+        let CompletedRequest { method, route, request_id, code, took } = request;
         let failed = status.is_server_error();
-        if !failed && request_id.span.is_none() && !telemetry.should_record_rejection() {
+        let is_always_recorded = failed || request_id.span.is_some();
+        if !is_always_recorded && !telemetry.should_record_rejection() {
             return;
         }
+
         let began = clock::since_epoch().saturating_sub(took);
-        let name = InlineRequestId::new(request_id.as_str());
-        let span = Span::new(name, format!("{method} {route}"), began, took).with_kind(Kind::Server);
-        let span = span
+        let inline_id = InlineRequestId::new(request_id.as_str());
+        let mut span = Span::new(inline_id, format!("{method} {route}"), began, took)
+            .with_kind(Kind::Server)
             .with_context(request_id.span)
             .failed(failed)
             .with_attribute("http.response.status_code", status.as_u16());
-        telemetry.record(match code {
-            Some(code) => span.with_attribute("error.type", code),
-            None => span,
-        });
+        if let Some(code) = code {
+            span = span.with_attribute("error.type", code);
+        }
+        telemetry.record(span);
     }
 
-    /// The response to a request whose head could not be parsed. `status` is hyper's.
+    /// The response to a request whose head could not be parsed. `status` is the one that hyper chose.
     pub(super) fn reject_malformed(&self, status: u16) -> Response {
-        let (request_id, limits) = (RequestId::from_headers(&HeaderMap::new()), &self.limits);
+        let request_id = RequestId::from_headers(&HeaderMap::new());
         let problem = match status {
-            414 => Problem::new(&error_codes::URI_TOO_LONG, at_most_bytes(limits.uri_bytes)),
+            414 => Problem::new(&error_codes::URI_TOO_LONG, at_most_bytes(self.limits.uri_bytes)),
             431 => self.too_many_fields(),
             _ => Problem::new(&error_codes::BAD_REQUEST, "This is not an HTTP/1.1 request (RFC 9112)."),
         };
         tracing::debug!(%request_id, status, "could not parse a request");
+
         let mut response = problem.render(request_id.as_str(), Language::English);
         self.set_common_headers(response.headers_mut(), &request_id, None);
         response
     }
+}
+
+/// Whether the rest of a body is known to be so short that the connection can skip it and serve further requests.
+fn can_skip(body: &impl HttpBody) -> bool {
+    body.size_hint().exact().is_some_and(|left| left <= SKIPPED_BODY_BYTES)
 }
 
 /// Whether a browser asks what a page of another origin may send.
@@ -360,10 +400,11 @@ fn is_preflight(parts: &Parts) -> bool {
 }
 
 async fn call_router(mut router: Router, mut parts: Parts, context: Context) -> Response {
-    let unpacks = accepts_gzip(&parts.headers);
+    let client_accepts_gzip = accepts_gzip(&parts.headers);
     parts.extensions.insert(context);
     let Ok(mut response) = router.call(Request::from_parts(parts, Body::empty())).await;
-    if compression::should_compress(&mut response) && unpacks {
+
+    if compression::should_compress(&mut response) && client_accepts_gzip {
         return Box::pin(compression::compress(response)).await;
     }
     response
@@ -373,17 +414,23 @@ async fn call_router(mut router: Router, mut parts: Parts, context: Context) -> 
 /// left as they are.
 pub(in crate::rest) fn take_problem(response: &mut Response) -> Option<Problem> {
     let status = response.status().as_u16();
-    if status < 400 || response.headers().get(header::CONTENT_TYPE).is_some_and(is_rendered) {
+    if status < 400 {
         return None;
     }
-    let left = response.extensions_mut().remove::<Problem>();
-    left.or_else(|| match status {
+    if response.headers().get(header::CONTENT_TYPE).is_some_and(is_rendered) {
+        return None;
+    }
+    if let Some(problem) = response.extensions_mut().remove::<Problem>() {
+        return Some(problem);
+    }
+
+    match status {
         400 => Some(Problem::new(&error_codes::BAD_REQUEST, text("detail-path-part"))),
         404 => Some(Problem::new(&error_codes::NOT_FOUND, text("detail-nothing-here"))),
         405 => Some(Problem::new(&error_codes::METHOD_NOT_ALLOWED, text("detail-allow"))),
         500 => Some(Problem::new(&error_codes::INTERNAL, text("detail-logged"))),
         _ => None,
-    })
+    }
 }
 
 fn is_rendered(media_type: &HeaderValue) -> bool {

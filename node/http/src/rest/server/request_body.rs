@@ -17,6 +17,9 @@ use crate::rest::error_codes;
 use crate::rest::problem::Problem;
 use crate::rest::routes::{BodyLimit, Policy};
 
+const KIB: usize = 1 << 10;
+const MIB: usize = 1 << 20;
+
 /// The body of a request.
 #[derive(Default)]
 pub(super) struct ReadBody {
@@ -26,8 +29,8 @@ pub(super) struct ReadBody {
 }
 
 impl HttpService {
-    /// Reads a body, or stops where it is refused. If its declared length is reason enough, nothing of it is read, and
-    /// the sender gets no `100 Continue`.
+    /// Reads a body, and stops as soon as it is refused. If its declared length is reason enough to refuse it, none of
+    /// it is read, and the sender gets no `100 Continue`.
     pub(super) async fn read_body<B>(
         &self,
         body: &mut B,
@@ -39,7 +42,7 @@ impl HttpService {
         B: HttpBody<Data = Bytes> + Unpin,
     {
         let limit = policy.body_limit.bytes(self.limits.body_bytes);
-        let small = small_bytes(policy.body_limit, self.limits.body_bytes);
+        let small_limit = small_bytes(policy.body_limit, self.limits.body_bytes);
         let declared = declared_bytes(parts).unwrap_or_default();
         if declared > limit {
             return Err(policy.body_limit.exceeded(self.limits.body_bytes));
@@ -47,34 +50,40 @@ impl HttpService {
         if body.is_end_stream() {
             return Ok(ReadBody::default());
         }
+
         let mut received = ReceivedBytes::default();
         let mut reservation = None;
-        if declared > small {
+        if declared > small_limit {
             reservation = Some(Box::pin(self.reserve(parts, policy, declared)).await?);
             received.make_room_for(declared);
         }
+
         timer.body_begins();
         while let Some(frame) = timer.with_body_timeout(body.frame()).await.map_err(|_| body_timeout())? {
-            let broken = |_| Problem::new(&error_codes::BAD_REQUEST, text("detail-body-incomplete"));
-            let Ok(data) = frame.map_err(broken)?.into_data() else { continue };
-            let bytes = received.len() + data.len();
-            if bytes > limit {
+            let Ok(data) = frame.map_err(|_| body_incomplete())?.into_data() else { continue };
+            let total = received.len() + data.len();
+            if total > limit {
                 return Err(policy.body_limit.exceeded(self.limits.body_bytes));
             }
+
             // A body without a declared length turns out to be large only now.
-            if bytes > small && reservation.is_none() {
-                let rest = body.size_hint().upper();
-                let whole = rest.map_or(limit, |rest| limit.min(bytes.saturating_add(rest as usize)));
-                reservation = Some(Box::pin(self.reserve(parts, policy, whole)).await?);
-                received.make_room_for(whole);
+            if total > small_limit && reservation.is_none() {
+                let expected = match body.size_hint().upper() {
+                    Some(rest) => limit.min(total.saturating_add(rest as usize)),
+                    None => limit,
+                };
+                reservation = Some(Box::pin(self.reserve(parts, policy, expected)).await?);
+                received.make_room_for(expected);
             }
+
             // Each MiB has a time limit of its own.
-            if bytes >> 20 > received.len() >> 20 {
+            if total / MIB > received.len() / MIB {
                 timer.body_begins();
             }
             received.push(data);
         }
         timer.body_ends();
+
         Ok(ReadBody { bytes: received.into_bytes(), reservation })
     }
 
@@ -84,18 +93,22 @@ impl HttpService {
         Ok(self.large_bodies.reserve(uploader, bytes)?)
     }
 
-    /// What a page says of a form whose body was refused. `None` for all other requests, which are answered with the
-    /// problem.
+    /// What a page should say about a form whose body was refused. Returns `None` for all other requests, which are
+    /// answered with the problem itself.
     pub(super) fn unread_form(&self, parts: &Parts, body_limit: BodyLimit, problem: &Problem) -> Option<UnreadForm> {
-        let status = StatusCode::from_u16(problem.code().status).ok().filter(|_| is_form(parts))?;
+        if !is_form(parts) {
+            return None;
+        }
+
+        let status = StatusCode::from_u16(problem.code().status).ok()?;
         let why = match status {
             StatusCode::BAD_REQUEST
             | StatusCode::UNAUTHORIZED
             | StatusCode::FORBIDDEN
             | StatusCode::REQUEST_TIMEOUT => problem.detail().clone(),
             StatusCode::PAYLOAD_TOO_LARGE => {
-                let most = body_limit.bytes(self.limits.body_bytes);
-                let size = if most < 1 << 20 { format!("{} KiB", most >> 10) } else { format!("{} MiB", most >> 20) };
+                let limit = body_limit.bytes(self.limits.body_bytes);
+                let size = if limit < MIB { format!("{} KiB", limit / KIB) } else { format!("{} MiB", limit / MIB) };
                 text("detail-form-large").with("size", size)
             }
             // A busy node renders no page.
@@ -137,15 +150,22 @@ impl ReceivedBytes {
 }
 
 fn declared_bytes(parts: &Parts) -> Option<usize> {
-    parts.headers.get(header::CONTENT_LENGTH)?.to_str().ok()?.parse().ok()
+    let length = parts.headers.get(header::CONTENT_LENGTH)?;
+    length.to_str().ok()?.parse().ok()
 }
 
-/// Whether a browser sends a form of the pages. Their scripts read problems, and do not accept HTML.
+/// Whether a browser submits a form of the pages. The pages' scripts do not accept HTML, because they read problems.
 fn is_form(parts: &Parts) -> bool {
-    let accepted = || parts.headers.get(header::ACCEPT)?.to_str().ok();
-    parts.method == Method::POST
-        && !parts.uri.path().starts_with("/v1/")
-        && accepted().is_some_and(|accepted| accepted.contains("text/html"))
+    if parts.method != Method::POST || parts.uri.path().starts_with("/v1/") {
+        return false;
+    }
+
+    let Some(accept) = parts.headers.get(header::ACCEPT) else { return false };
+    accept.to_str().is_ok_and(|accept| accept.contains("text/html"))
+}
+
+fn body_incomplete() -> Problem {
+    Problem::new(&error_codes::BAD_REQUEST, text("detail-body-incomplete"))
 }
 
 fn body_timeout() -> Problem {

@@ -33,23 +33,30 @@ pub struct CachedDrop {
 
 impl CachedDrop {
     pub(super) fn new(details: &DropDetails, body_cache: &BodyCache, index: u64) -> Self {
-        let DropDetails { drop, .. } = details;
+        let drop = &details.drop;
         let etag = details.etag();
-        let Rendered::<models::Drop> { bytes: body, .. } =
-            body_cache.get_or_render(u128::from_be_bytes(drop.id.bytes()), &etag, || details.shape_at(String::new()));
+        let key = u128::from_be_bytes(drop.id.bytes());
+        let json = body_cache.get_or_render(key, &etag, || details.shape_at(String::new())).bytes;
+        let body = json.slice(..json.len() - SUFFIX_WITHOUT_TIME.len());
+
         let mut tags = vec![
             format!("drop-{}", drop.id),
             format!("product-{}", drop.product_id),
             format!("creator-{}", drop.creator_id),
         ];
-        // A tag for each product would not fit into a header. This one is purged when any product changes.
-        tags.extend(details.items.is_some().then(|| "drops".to_owned()));
-        CachedDrop { index, tags: Tags::new(&tags), body: body.slice(..body.len() - SUFFIX_WITHOUT_TIME.len()), etag }
+        if details.items.is_some() {
+            // A tag for each item's product would not fit into a header. This tag is purged when any product changes.
+            tags.push("drops".to_owned());
+        }
+
+        CachedDrop { index, etag, tags: Tags::new(&tags), body }
     }
 
     pub fn respond(&self, headers: &HeaderMap, policy: &'static str, now: Timestamp) -> ApiResponse<models::Drop> {
-        let body = || [&self.body, format::time(now).as_bytes(), SUFFIX_WITHOUT_TIME].concat();
-        let response = || ApiResponse::rendered(StatusCode::OK, Rendered::new(body().into()));
+        let response = || {
+            let json = [&self.body, format::time(now).as_bytes(), SUFFIX_WITHOUT_TIME].concat();
+            ApiResponse::rendered(StatusCode::OK, Rendered::new(json.into()))
+        };
         cacheable(headers, self.etag.clone(), policy, &self.tags, response).at(self.index)
     }
 }
@@ -64,7 +71,7 @@ impl Default for ResponseCache {
 }
 
 impl ResponseCache {
-    /// The cached drop, if `applied`, the last applied index of this node, has not changed since.
+    /// The cached drop, unless this node has applied another entry since. `applied` is its last applied index.
     pub fn get(&self, id: DropId, applied: u64) -> Option<Arc<CachedDrop>> {
         self.0.get(&id).filter(|cached| cached.index == applied)
     }
