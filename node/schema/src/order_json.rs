@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use bytes::Bytes;
 use livedrop_domain::drops::Drop;
-use livedrop_domain::orders::{Line, LineUnits, Order, Status};
+use livedrop_domain::orders::{Line, LineUnits, Order, Pickup, Shipping, Status};
 use livedrop_domain::payments::{CardCheck, Dispute, Payment, Refund, Stage};
 use livedrop_domain::shipping::Shipment;
 use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names};
@@ -33,29 +33,26 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     json.raw(r#"","sku":"#).value(&order.sku);
     json.raw(r#","quantity":"#).value(&order.quantity);
     json.raw(r#","unit_price":"#).money(order.unit_price);
+
     json.raw(r#","lines":["#);
     for (index, line) in order.lines().enumerate() {
-        write_line(json.raw(if index == 0 { "" } else { "," }), order, line);
+        if index > 0 {
+            json.raw(",");
+        }
+        write_line(&mut json, order, line);
     }
     json.raw(r#"],"amount":"#).money(order.amount());
     if let Some(rate) = order.added_tax_rate {
         json.raw(r#","added_tax":"#).value(&added_tax_at(order, rate));
     }
+
     json.raw(r#","status":""#).raw(format::order_status(order.status));
     json.raw(r#"","created_at":""#).time(order.created_at);
     json.raw(r#"","hold_expires_at":""#).time(order.held_until());
     json.raw(r#"","log_index":""#).value(&order.placed_index).raw("\"");
+
     if let Some(payment) = payment {
-        json.raw(r#","payment":"#).value(&payment_shape(payment));
-        if payment.card_check == Some(CardCheck::NoFingerprint) {
-            json.raw(r#","card_unchecked":true"#);
-        }
-        if payment.undeliverable() > 0 {
-            json.raw(r#","undeliverable_refund":"#).money(Money { amount: payment.undeliverable(), ..payment.amount });
-        }
-        if payment.refunds.iter().any(Refund::is_paid_outside) {
-            json.raw(r#","refunded_outside":true"#);
-        }
+        write_payment(&mut json, payment);
     }
     if let Some(units) = order.refunded_units {
         json.raw(r#","refunded_units":"#).value(&units);
@@ -63,27 +60,17 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     if let Some(at) = order.withdrawn_at {
         json.raw(r#","withdrawn_at":""#).time(at).raw("\"");
     }
+
     if let Some(shipping) = &order.shipping {
-        json.raw(r#","shipping":{"country":"#).value(&shipping.country.as_ref().map(Country::as_str));
-        json.raw(r#","postage":"#).money(Money { amount: shipping.postage, ..order.unit_price });
-        json.raw(r#","shipped_at":"#);
-        match shipping.shipped_at {
-            Some(at) => json.raw("\"").time(at).raw("\""),
-            None => json.raw("null"),
-        };
-        json.raw("}");
-        if let Some(region) = shipping.region {
-            json.raw(r#","shipping_region":"#).value(&region.as_str());
-        }
+        write_shipping(&mut json, order, shipping);
     }
     if let Some(first) = order.ships_with() {
         json.raw(r#","ships_with":""#).id(OrderId::PREFIX, first.bytes()).raw("\"");
     }
     if let Some(pickup) = &order.pickup {
-        let shape = OrderPickup::builder().maybe_slot(pickup.slot.map(format::slot));
-        let shape = shape.maybe_no_show_at(pickup.no_show_at.map(format::time));
-        json.raw(r#","pickup":"#).value(&shape.maybe_collected_at(pickup.collected_at.map(format::time)).build());
+        json.raw(r#","pickup":"#).value(&pickup_shape(pickup));
     }
+
     if let Some(metadata) = &order.metadata {
         json.raw(r#","metadata":"#).value(&metadata.0);
     }
@@ -91,11 +78,49 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     json.into_bytes()
 }
 
+fn write_payment(json: &mut Text, payment: &Payment) {
+    json.raw(r#","payment":"#).value(&payment_shape(payment));
+
+    if payment.card_check == Some(CardCheck::NoFingerprint) {
+        json.raw(r#","card_unchecked":true"#);
+    }
+    if payment.undeliverable() > 0 {
+        json.raw(r#","undeliverable_refund":"#).money(Money { amount: payment.undeliverable(), ..payment.amount });
+    }
+    if payment.refunds.iter().any(Refund::is_paid_outside) {
+        json.raw(r#","refunded_outside":true"#);
+    }
+}
+
+fn write_shipping(json: &mut Text, order: &Order, shipping: &Shipping) {
+    json.raw(r#","shipping":{"country":"#).value(&shipping.country.as_ref().map(Country::as_str));
+    json.raw(r#","postage":"#).money(Money { amount: shipping.postage, ..order.unit_price });
+    json.raw(r#","shipped_at":"#);
+    match shipping.shipped_at {
+        Some(at) => json.raw("\"").time(at).raw("\""),
+        None => json.raw("null"),
+    };
+    json.raw("}");
+
+    if let Some(region) = shipping.region {
+        json.raw(r#","shipping_region":"#).value(&region.as_str());
+    }
+}
+
+fn pickup_shape(pickup: &Pickup) -> OrderPickup {
+    OrderPickup::builder()
+        .maybe_slot(pickup.slot.map(format::slot))
+        .maybe_no_show_at(pickup.no_show_at.map(format::time))
+        .maybe_collected_at(pickup.collected_at.map(format::time))
+        .build()
+}
+
 fn write_line(json: &mut Text, order: &Order, line: Line<'_>) {
     json.raw(r#"{"sku":"#).value(&line.sku);
     json.raw(r#","product_id":""#).id(ProductId::PREFIX, line.product_id.bytes());
     json.raw(r#"","quantity":"#).value(&line.quantity);
     json.raw(r#","unit_price":"#).money(line.unit_price);
+
     if line.refunded_units > 0 {
         json.raw(r#","refunded_units":"#).value(&line.refunded_units);
     }
@@ -115,7 +140,14 @@ fn write_line(json: &mut Text, order: &Order, line: Line<'_>) {
 }
 
 fn owed_units(order: &Order, line: Line<'_>) -> Option<u32> {
-    Some(line.units_to_deliver()).filter(|units| *units > 0 && order.status == Status::Confirmed)
+    if order.status != Status::Confirmed {
+        return None;
+    }
+    unless_zero(line.units_to_deliver())
+}
+
+fn unless_zero(units: u32) -> Option<u32> {
+    if units > 0 { Some(units) } else { None }
 }
 
 /// An order that is neither shipped nor picked up does not repeat that in each line.
@@ -128,17 +160,18 @@ fn is_left_out_of_delivery(order: &Order, line: Line<'_>) -> bool {
 pub fn named_lines(view: &dyn View, order: &Order, drop: &Drop) -> Result<Vec<OrderLine>, FatalError> {
     let variants = variant_names(order, drop);
     let is_refunded = matches!(order.status, Status::Refunding | Status::Refunded);
-    let if_any = |units: u32| Some(units).filter(|units| *units > 0);
+
     let named = |(line, variant): (Line<'_>, Option<&str>)| {
+        let refunded_units = if is_refunded { line.quantity } else { line.refunded_units };
         Ok(OrderLine::builder()
             .sku(line.sku)
             .product_id(line.product_id.to_string())
             .quantity(line.quantity)
             .unit_price(format::money(line.unit_price))
-            .maybe_refunded_units(if_any(if is_refunded { line.quantity } else { line.refunded_units }))
+            .maybe_refunded_units(unless_zero(refunded_units))
             .maybe_owed_units(owed_units(order, line))
-            .maybe_withdrawn_units(if_any(line.withdrawn_units))
-            .maybe_delivered_units(if_any(line.delivered_units))
+            .maybe_withdrawn_units(unless_zero(line.withdrawn_units))
+            .maybe_delivered_units(unless_zero(line.delivered_units))
             .no_shipping(is_left_out_of_delivery(order, line))
             .product(names::product(view, order, line.product_id)?)
             .maybe_variant(variant)
@@ -147,28 +180,33 @@ pub fn named_lines(view: &dyn View, order: &Order, drop: &Drop) -> Result<Vec<Or
     order.lines().zip(variants).map(named).collect()
 }
 
-/// For each line, what follows the name of its product. Goes through the items of the drop once.
+/// For each line, the variant name that follows the name of its product. The drop's items are searched only once.
 fn variant_names<'a>(order: &'a Order, drop: &'a Drop) -> Vec<Option<&'a str>> {
     if !order.has_several_lines() || drop.item_terms().is_empty() {
         return order.lines().map(|line| drop.variant_name(line.sku)).collect();
     }
-    let terms: HashMap<&str, Option<&str>> =
+
+    let variants_by_sku: HashMap<&str, Option<&str>> =
         drop.item_terms().iter().map(|terms| (terms.sku.as_str(), terms.variant.as_deref())).collect();
-    order.lines().map(|line| terms.get(line.sku).copied().flatten()).collect()
+    order.lines().map(|line| variants_by_sku.get(line.sku).copied().flatten()).collect()
 }
 
-/// What to call an order of `drop` as a whole: its product, or, with several, the title of the drop or else the first and
-/// how many others follow.
+/// What to call an order of `drop` as a whole. An order of one product has that product's name. An order of several has
+/// the drop's title, or, if there is none, the first product's name and the number of the others.
 pub fn order_name(view: &dyn View, order: &Order, drop: &Drop) -> Result<String, FatalError> {
     let mut others: Vec<ProductId> =
         order.lines().map(|line| line.product_id).filter(|id| *id != order.product_id).collect();
     others.sort_unstable();
     others.dedup();
-    Ok(match (others.len(), &drop.options.title) {
-        (0, _) => names::product(view, order, order.product_id)?,
-        (_, Some(title)) => title.clone(),
-        (others, None) => format!("{} +{others}", names::product(view, order, order.product_id)?),
-    })
+
+    if others.is_empty() {
+        return names::product(view, order, order.product_id);
+    }
+    if let Some(title) = &drop.options.title {
+        return Ok(title.clone());
+    }
+    let first = names::product(view, order, order.product_id)?;
+    Ok(format!("{first} +{}", others.len()))
 }
 
 pub fn line_units_shape(lines: &[LineUnits]) -> Vec<api_lines::LineUnits> {
@@ -177,15 +215,21 @@ pub fn line_units_shape(lines: &[LineUnits]) -> Vec<api_lines::LineUnits> {
 
 /// Whether the shipments of an order each have a part of it, so that it matters which units are in which.
 fn is_shipped_in_parts(order: &Order, shipments: &[Shipment]) -> bool {
-    let with_units = shipments.iter().filter(|sent| sent.lines.as_ref().is_some_and(|lines| !lines.is_empty())).count();
-    with_units > 1
-        || with_units == 1 && order.lines().any(|line| line.needs_shipping && line.delivered_units < line.quantity)
+    let has_units = |shipment: &&Shipment| shipment.lines.as_ref().is_some_and(|lines| !lines.is_empty());
+    match shipments.iter().filter(has_units).count() {
+        0 => false,
+        1 => order.lines().any(|line| line.needs_shipping && line.delivered_units < line.quantity),
+        _ => true,
+    }
 }
 
 /// The units in each of the shipments of an order, if it is shipped in parts.
 pub fn shipment_lines(order: &Order, shipments: &[Shipment]) -> Vec<Vec<api_lines::LineUnits>> {
     let is_in_parts = is_shipped_in_parts(order, shipments);
-    let lines = |sent: &Shipment| line_units_shape(sent.lines.as_deref().filter(|_| is_in_parts).unwrap_or_default());
+    let lines = |shipment: &Shipment| match &shipment.lines {
+        Some(lines) if is_in_parts => line_units_shape(lines),
+        _ => Vec::new(),
+    };
     shipments.iter().map(lines).collect()
 }
 
@@ -199,11 +243,14 @@ pub fn order_for_creator(order: &Order, payment: Option<&Payment>, buyer_email: 
     order_with_texts(order, payment, &[("buyer_email", buyer_email)])
 }
 
-/// An order with further fields, by name, as far as they have a value.
+/// An order with further text fields, given by name. Fields without a value are left out.
 pub fn order_with_texts(order: &Order, payment: Option<&Payment>, texts: &[(&str, Option<&str>)]) -> Box<RawValue> {
     let mut json = String::from_utf8(write_order(order, payment).into()).expect("JSON is text");
-    for (name, text) in texts.iter().filter_map(|(name, text)| Some((name, (*text)?))) {
-        json.insert_str(json.len() - 1, &format!(r#","{name}":{}"#, serde_json::Value::from(text)));
+    for (name, text) in texts {
+        let Some(text) = *text else { continue };
+        let field = format!(r#","{name}":{}"#, serde_json::Value::from(text));
+        let closing_brace = json.len() - 1;
+        json.insert_str(closing_brace, &field);
     }
     RawValue::from_string(json).expect("an order is written as JSON")
 }
@@ -212,19 +259,29 @@ pub fn order_with_texts(order: &Order, payment: Option<&Payment>, texts: &[(&str
 /// some items cost money, the order must have one of those: a free sticker does not reveal what is for ticket holders.
 /// A ticket that was free until the seller corrected its price is one of those.
 pub fn message_of(view: &dyn View, order: &Order, payment: Option<&Payment>) -> Result<Option<String>, FatalError> {
-    if order.status != Status::Confirmed || payment.is_some_and(|payment| payment.dispute == Some(Dispute::Lost)) {
+    let is_charged_back = payment.is_some_and(|payment| payment.dispute == Some(Dispute::Lost));
+    if order.status != Status::Confirmed || is_charged_back {
         return Ok(None);
     }
-    let is_free = |drop: &drops::Drop| match drop.item_terms() {
+
+    let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
+    if !has_paid_item(order, &drop) && !is_free(&drop) {
+        return Ok(None);
+    }
+    drops::message_for(view, &drop)
+}
+
+/// Whether the order still has a unit of an item that cost money when it was bought, or that costs money now.
+fn has_paid_item(order: &Order, drop: &Drop) -> bool {
+    let has_price_now = |sku| drop.terms_of(sku).is_some_and(|terms| terms.price.amount > 0);
+    order.lines().filter(|line| line.units_left() > 0).any(|line| line.unit_price.amount > 0 || has_price_now(line.sku))
+}
+
+fn is_free(drop: &Drop) -> bool {
+    match drop.item_terms() {
         [] => drop.unit_price.amount == 0,
         items => items.iter().all(|terms| terms.price.amount == 0),
-    };
-    let has_paid_item = |drop: &drops::Drop| {
-        let has_price = |sku| drop.terms_of(sku).is_some_and(|terms| terms.price.amount > 0);
-        order.lines().any(|line| line.units_left() > 0 && (line.unit_price.amount > 0 || has_price(line.sku)))
-    };
-    let drop = drops::get(view, order.drop_id)?.filter(|drop| has_paid_item(drop) || is_free(drop));
-    drop.map_or(Ok(None), |drop| drops::message_for(view, &drop))
+    }
 }
 
 fn payment_shape(payment: &Payment) -> api::Payment {
@@ -235,12 +292,20 @@ fn payment_shape(payment: &Payment) -> api::Payment {
         requested_at: format::time(refund.requested_at),
         done_at: refund.done_at.map(format::time),
     };
-    let next_action = payment.next_action.clone().filter(|_| payment.stage == Stage::RequiresAction);
-    // Stripe's script continues with a secret where it provides no URL.
-    let (redirect_url, client_secret) = match next_action.filter(|next| !next.is_empty()) {
-        Some(url) if url.starts_with("http") => (Some(url), None),
-        secret => (None, secret),
-    };
+
+    // The next action is a URL, or else a secret with which Stripe's script continues.
+    let mut redirect_url = None;
+    let mut client_secret = None;
+    if payment.stage == Stage::RequiresAction
+        && let Some(action) = &payment.next_action
+    {
+        if action.starts_with("http") {
+            redirect_url = Some(action.clone());
+        } else if !action.is_empty() {
+            client_secret = Some(action.clone());
+        }
+    }
+
     api::Payment {
         status: payment_status(payment.stage),
         method: payment.method.clone(),
@@ -263,10 +328,14 @@ pub fn dispute_shape(dispute: Dispute) -> api::Dispute {
 
 /// Where a shipment can be tracked: the seller's link, or else the page of a known carrier.
 pub fn tracking_link(order: &Order, shipment: &Shipment) -> Option<String> {
+    if let Some(link) = &shipment.link {
+        return Some(link.clone());
+    }
+
+    let number = shipment.number.as_deref()?;
     let country = order.shipping.as_ref().and_then(|shipping| shipping.country);
     let country = country.map(|country| country.to_string()).unwrap_or_default();
-    let known = || carriers::tracking_link_in(&shipment.carrier, shipment.number.as_deref()?, &country);
-    shipment.link.clone().or_else(known)
+    carriers::tracking_link_in(&shipment.carrier, number, &country)
 }
 
 /// The payment status as shown to the buyer.
@@ -287,22 +356,28 @@ fn added_tax_at(order: &Order, rate: u32) -> AddedTax {
 
 /// The tax that `drop` has added to a paid order, also at a rate of 0.
 pub fn added_tax_shape(order: &Order, drop: &Drop) -> Option<AddedTax> {
-    let rate = drop.terms.as_ref().filter(|_| drop.adds_tax())?.tax_rate(order.location())?;
+    if !drop.adds_tax() {
+        return None;
+    }
+
+    let rate = drop.terms.as_ref()?.tax_rate(order.location())?;
     Some(added_tax_at(order, rate))
 }
 
 /// The receipt of an order that was paid.
 pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Result<Receipt, FatalError> {
-    let money = |amount| Money { amount, ..payment.amount };
-    let drop = drops::get(view, order.drop_id)?;
-    let drop = drop.ok_or_else(|| FatalError::new("reading a receipt", format!("{} has no drop", order.id)))?;
+    let Some(drop) = drops::get(view, order.drop_id)? else {
+        return Err(FatalError::new("reading a receipt", format!("{} has no drop", order.id)));
+    };
     let (_, time_zone) = format::time_zone(&drop);
     let seller = names::seller(view, order, &drop)?;
     let lines = named_lines(view, order, &drop)?;
+
+    let money = |amount| format::money(Money { amount, ..payment.amount });
     let added_tax = added_tax_shape(order, &drop);
-    let terms = drop.terms.unwrap_or_default();
-    let rate = terms.tax_rate(order.location());
+    let rate = drop.terms.unwrap_or_default().tax_rate(order.location());
     let kept = payment.amount.amount - payment.refunded();
+
     Ok(Receipt::builder()
         .order_id(order.id.to_string())
         .seller(seller)
@@ -310,13 +385,13 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
         .sku(order.sku.as_str())
         .quantity(order.quantity)
         .unit_price(format::money(order.unit_price))
-        .maybe_postage(order.shipping.as_ref().map(|shipping| format::money(money(shipping.postage))))
+        .maybe_postage(order.shipping.as_ref().map(|shipping| money(shipping.postage)))
         .amount(format::money(payment.amount))
-        .refunded(format::money(money(payment.refunded())))
+        .refunded(money(payment.refunded()))
         .paid_at(format::time(payment.started_at))
         .time_zone(time_zone)
         .maybe_tax_percent(rate.map(format_percent))
-        .maybe_tax(rate.map(|rate| format::money(money(order.tax_in(kept, rate)))))
+        .maybe_tax(rate.map(|rate| money(order.tax_in(kept, rate))))
         .maybe_added_tax(added_tax)
         .lines(lines)
         .maybe_drop_title(drop.options.title)

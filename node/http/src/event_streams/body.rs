@@ -37,12 +37,18 @@ pub struct SseBody {
 impl SseBody {
     /// `ends_at` is when the reader's token expires. `standard` readers ask for this media type.
     pub fn new(mut subscription: Subscription, ends_at: Option<Instant>, standard: bool) -> Self {
-        let every = subscription.hub.settings.heartbeat;
-        let mut heartbeat = tokio::time::interval_at(Instant::now() + every, every);
+        let period = subscription.hub.settings.heartbeat;
+        let mut heartbeat = tokio::time::interval_at(Instant::now() + period, period);
         heartbeat.set_missed_tick_behavior(MissedTickBehavior::Skip);
+
+        let first_frame = match subscription.starts_after {
+            Some(position) => frame::begin(position, standard),
+            None => frame::RETRY,
+        };
+
         SseBody {
             missed: subscription.missed.take(),
-            ready: [subscription.starts_after.map_or(frame::RETRY, |at| frame::begin(at, standard))].into(),
+            ready: [first_frame].into(),
             subscription,
             pending_page: None,
             heartbeat,
@@ -56,16 +62,18 @@ impl SseBody {
         while let Some((after, until)) = self.missed
             && self.ready.is_empty()
         {
-            let (hub, topic) = (&self.subscription.hub, self.subscription.subscriber.topic);
+            let hub = &self.subscription.hub;
+            let topic = self.subscription.subscriber.topic;
             let reading =
                 self.pending_page.get_or_insert_with(|| Box::pin(backlog::read_page(hub.clone(), topic, after, until)));
             let page = ready!(reading.as_mut().poll(context));
             self.pending_page = None;
+
             match page {
                 Ok(BacklogPage::Frames(frames, through)) => {
                     hub.metrics.frames(frames.len());
                     self.ready.extend(frames);
-                    self.missed = Some((through, until)).filter(|(through, until)| through < until);
+                    self.missed = if through < until { Some((through, until)) } else { None };
                 }
                 Ok(BacklogPage::TooOld(oldest)) => {
                     hub.metrics.reset();
@@ -82,8 +90,8 @@ impl SseBody {
     }
 
     fn poll_frame(&mut self, context: &mut Context<'_>) -> Poll<Option<Result<Bytes, DisconnectReason>>> {
-        if let Some(ends) = &mut self.expiry
-            && ends.as_mut().poll(context).is_ready()
+        if let Some(expiry) = &mut self.expiry
+            && expiry.as_mut().poll(context).is_ready()
         {
             self.expiry = None;
             self.subscription.subscriber.close();
@@ -91,6 +99,7 @@ impl SseBody {
         if let Some(why) = self.subscription.subscriber.disconnect_reason() {
             return Poll::Ready(Some(Err(why)));
         }
+
         match self.poll_missed(context) {
             Poll::Ready(Err(why)) => return Poll::Ready(Some(Err(why))),
             Poll::Pending => {
@@ -102,14 +111,15 @@ impl SseBody {
         if let Some(frame) = self.ready.pop_front() {
             return Poll::Ready(Some(Ok(frame)));
         }
-        Poll::Ready(match ready!(self.subscription.subscriber.poll_next(context)) {
-            NextFrame::Frame(frame) => Some(Ok(frame)),
-            NextFrame::Disconnected(why) => Some(Err(why)),
+
+        match ready!(self.subscription.subscriber.poll_next(context)) {
+            NextFrame::Frame(frame) => Poll::Ready(Some(Ok(frame))),
+            NextFrame::Disconnected(why) => Poll::Ready(Some(Err(why))),
             NextFrame::Bye => {
                 self.ended = true;
-                Some(Ok(frame::BYE))
+                Poll::Ready(Some(Ok(frame::BYE)))
             }
-        })
+        }
     }
 }
 
@@ -120,9 +130,12 @@ impl Stream for SseBody {
         if self.ended {
             return Poll::Ready(None);
         }
+
         match self.poll_frame(context) {
             Poll::Ready(frame) => {
-                self.ended |= matches!(frame, Some(Err(_)));
+                if matches!(frame, Some(Err(_))) {
+                    self.ended = true;
+                }
                 Poll::Ready(frame)
             }
             Poll::Pending => self.heartbeat.poll_tick(context).map(|_| Some(Ok(frame::HEARTBEAT))),

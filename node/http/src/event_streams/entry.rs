@@ -22,7 +22,8 @@ pub struct Entry {
 impl Entry {
     /// `held_bytes` is the shared counter of the memory held by entries.
     pub fn new(committed: Arc<CommittedEvents>, held_bytes: Arc<AtomicUsize>) -> Self {
-        let entry = Entry { frames: committed.events.iter().map(|_| OnceLock::new()).collect(), committed, held_bytes };
+        let frames = committed.events.iter().map(|_| OnceLock::new()).collect();
+        let entry = Entry { committed, frames, held_bytes };
         entry.held_bytes.fetch_add(entry.base_bytes(), Ordering::Relaxed);
         entry
     }
@@ -37,29 +38,35 @@ impl Entry {
 
     /// The position of the last event. An entry without events counts as if it had one.
     pub fn last_position(&self) -> Position {
-        (self.index(), u32::try_from(self.committed.events.len().saturating_sub(1)).unwrap_or(u32::MAX))
+        self.position(self.committed.events.len().saturating_sub(1))
     }
 
     /// The events with their positions.
     pub fn events(&self) -> impl Iterator<Item = (Position, &Event)> {
         let events = self.committed.events.iter().enumerate();
-        events.map(|(ordinal, event)| ((self.index(), u32::try_from(ordinal).unwrap_or(u32::MAX)), event))
+        events.map(|(ordinal, event)| (self.position(ordinal), event))
+    }
+
+    fn position(&self, ordinal: usize) -> Position {
+        (self.index(), u32::try_from(ordinal).unwrap_or(u32::MAX))
     }
 
     /// The rendered frame of an event of this entry.
     pub fn frame(&self, (_, ordinal): Position) -> Bytes {
         let ordinal = ordinal as usize;
         let rendered = self.frames[ordinal].get_or_init(|| {
-            let (position, at) = ((self.index(), ordinal as u32), self.committed.proposed_at);
-            let frame = frame::event(position, at, &self.committed.events[ordinal]);
+            let event = &self.committed.events[ordinal];
+            let frame = frame::event(self.position(ordinal), self.committed.proposed_at, event);
             self.held_bytes.fetch_add(frame.len(), Ordering::Relaxed);
             frame
         });
         rendered.clone()
     }
 
+    /// The memory that the entry holds before any of its frames is rendered.
     fn base_bytes(&self) -> usize {
-        size_of::<Entry>() + self.committed.events.len() * (size_of::<Event>() + size_of::<OnceLock<Bytes>>())
+        let bytes_per_event = size_of::<Event>() + size_of::<OnceLock<Bytes>>();
+        size_of::<Entry>() + self.committed.events.len() * bytes_per_event
     }
 }
 

@@ -17,21 +17,25 @@ pub const HEARTBEAT: Bytes = Bytes::from_static(b":\n\n");
 /// Last frame of a stream that is closed gracefully: the reader may reconnect to any node.
 pub const BYE: Bytes = Bytes::from_static(b"event: bye\ndata: {}\n\n");
 
-/// First frame for a reader without a position. It carries the current id, so that the reader can resume even if it
-/// reconnects before the first event. For `standard` readers it has data, because they drop blocks without any, including
-/// their id and retry time. Programs of the first release would take it for an event.
+/// The first frame for a reader without a position. It carries the current id, so that the reader can resume even if it
+/// reconnects before the first event.
+///
+/// For `standard` readers the frame has data, because they ignore a block without any, including its id and retry time.
+/// Other readers get no data, because programs written for the first release would mistake it for an event.
 pub fn begin(position: Position, standard: bool) -> Bytes {
     let id = event_schema::id(position);
-    match standard {
-        true => format!("retry: 2000\nid: {id}\nevent: begin\ndata: {}\n\n", json!({ "id": id })).into(),
-        false => format!("retry: 2000\nid: {id}\n\n").into(),
+    if standard {
+        format!("retry: 2000\nid: {id}\nevent: begin\ndata: {}\n\n", json!({ "id": id })).into()
+    } else {
+        format!("retry: 2000\nid: {id}\n\n").into()
     }
 }
 
 /// An event.
 pub fn event(position: Position, at: Timestamp, event: &Event) -> Bytes {
     let data = event_schema::data(position, at, event);
-    with_id(&event_schema::id(position), event_schema::kind(event).unwrap_or("message"), &data)
+    let kind = event_schema::kind(event).unwrap_or("message");
+    with_id(&event_schema::id(position), kind, &data)
 }
 
 /// Says that the events after the reader's id are no longer stored. The reader continues from `present`.
@@ -51,7 +55,9 @@ pub fn stock(drop: DropId, stock: &Stock) -> Bytes {
             })
         })
         .collect();
-    format!("event: stock\ndata: {}\n\n", json!({ "drop_id": drop.to_string(), "items": items })).into()
+
+    let data = json!({ "drop_id": drop.to_string(), "items": items });
+    format!("event: stock\ndata: {data}\n\n").into()
 }
 
 fn with_id(id: &str, kind: &str, data: &Value) -> Bytes {

@@ -61,16 +61,21 @@ impl SubscriberRegistry {
         if self.open >= settings.streams_max {
             return Err(SubscribeError::Full);
         }
+
         if let Some(Topic::Account(account)) = topic
             && self.accounts.get(&account).is_some_and(|own| own.len() >= settings.per_account_max)
         {
             return Err(SubscribeError::AccountLimit);
         }
+
         let from_address = address.and_then(|address| self.addresses.get(&address)).copied().unwrap_or_default();
-        if from_address >= settings.per_address_max { Err(SubscribeError::AddressLimit) } else { Ok(()) }
+        if from_address >= settings.per_address_max {
+            return Err(SubscribeError::AddressLimit);
+        }
+        Ok(())
     }
 
-    /// Counts a connected page.
+    /// Counts a page that receives live updates. It has no subscriber here, but the same limits apply to it.
     pub fn acquire_slot(&mut self, address: IpAddr) {
         self.open += 1;
         *self.addresses.entry(address).or_default() += 1;
@@ -94,10 +99,12 @@ impl SubscriberRegistry {
     pub fn join(&mut self, subscriber: &Arc<Subscriber>) -> u64 {
         let number = self.next_number;
         self.next_number += 1;
+
         self.open += 1;
         if let Some(address) = subscriber.origin.address {
             *self.addresses.entry(address).or_default() += 1;
         }
+
         match subscriber.topic {
             Topic::Drop(drop) => {
                 self.drops.entry(drop).or_default().subscribers.insert(number, subscriber.clone());
@@ -112,37 +119,50 @@ impl SubscriberRegistry {
         number
     }
 
+    /// Removes the stream for which [`Self::join`] returned `number`.
     pub fn leave(&mut self, subscriber: &Subscriber, number: u64) {
         self.open -= 1;
         if let Some(address) = subscriber.origin.address {
             self.release_address(address);
         }
+
         match subscriber.topic {
-            Topic::Drop(drop) => {
-                if let Some(watched) = self.drops.get_mut(&drop) {
-                    watched.subscribers.remove(&number);
-                    if watched.subscribers.is_empty() {
-                        watched.sampler.due().map(|at| self.due_samples.remove(&(at, drop)));
-                        self.drops.remove(&drop);
-                    }
-                }
-            }
+            Topic::Drop(drop) => self.remove_from_drop(drop, number),
             Topic::Account(account) => {
-                if let Some(own) = self.accounts.get_mut(&account) {
-                    own.remove(&number);
-                    if own.is_empty() {
-                        self.accounts.remove(&account);
-                    }
-                }
-                if let Some(session) = subscriber.origin.session
-                    && let Some(of_session) = self.sessions.get_mut(&session)
-                {
-                    of_session.remove(&(account, number));
-                    if of_session.is_empty() {
-                        self.sessions.remove(&session);
-                    }
+                self.remove_from_account(account, number);
+                if let Some(session) = subscriber.origin.session {
+                    self.remove_from_session(session, account, number);
                 }
             }
+        }
+    }
+
+    fn remove_from_drop(&mut self, drop: DropId, number: u64) {
+        let Some(watched) = self.drops.get_mut(&drop) else { return };
+        watched.subscribers.remove(&number);
+        if !watched.subscribers.is_empty() {
+            return;
+        }
+
+        if let Some(due) = watched.sampler.due() {
+            self.due_samples.remove(&(due, drop));
+        }
+        self.drops.remove(&drop);
+    }
+
+    fn remove_from_account(&mut self, account: AccountId, number: u64) {
+        let Some(streams) = self.accounts.get_mut(&account) else { return };
+        streams.remove(&number);
+        if streams.is_empty() {
+            self.accounts.remove(&account);
+        }
+    }
+
+    fn remove_from_session(&mut self, session: SessionId, account: AccountId, number: u64) {
+        let Some(streams) = self.sessions.get_mut(&session) else { return };
+        streams.remove(&(account, number));
+        if streams.is_empty() {
+            self.sessions.remove(&session);
         }
     }
 
@@ -213,13 +233,19 @@ impl SubscriberRegistry {
     /// Changes the sampler of a drop and keeps `due_samples` in order.
     fn with_sampler<T>(&mut self, drop: DropId, change: impl FnOnce(&mut StockSampler) -> T) -> Option<T> {
         let sampler = &mut self.drops.get_mut(&drop)?.sampler;
-        let before = sampler.due();
-        let changed = change(sampler);
-        if sampler.due() != before {
-            before.map(|at| self.due_samples.remove(&(at, drop)));
-            self.due_samples.extend(sampler.due().map(|at| (at, drop)));
+        let due_before = sampler.due();
+        let result = change(sampler);
+        let due_after = sampler.due();
+
+        if due_after != due_before {
+            if let Some(due) = due_before {
+                self.due_samples.remove(&(due, drop));
+            }
+            if let Some(due) = due_after {
+                self.due_samples.insert((due, drop));
+            }
         }
-        Some(changed)
+        Some(result)
     }
 }
 

@@ -23,7 +23,7 @@ use livedrop_consensus::backend::{EventLogPage, read_event_log};
 use livedrop_consensus::clock::sleep_until_due;
 use livedrop_schema::event_schema::{self, Audience};
 
-/// Event log records read at once after events were missed.
+/// How many records of the event log are read at once after events were missed.
 const LOG_PAGE_ENTRIES: usize = 16;
 /// The minimum time between two wake-ups, with and without an open stream. Without any, only the ring buffer has to be
 /// kept up to date.
@@ -35,18 +35,25 @@ const RESYNC_DELAY: Duration = Duration::from_secs(1);
 /// Routes events until stopped. `committed` must have been subscribed before the hub was created.
 pub fn run(hub: Arc<Hub>, mut committed: EventReceiver, stop: CancellationToken) -> BoxFuture<'static, ()> {
     Box::pin(async move {
-        let mut find_at = None;
+        let mut resync_at = None;
         loop {
-            find_at = if hub.is_out_of_sync() { find_at.or_else(|| Some(Instant::now() + RESYNC_DELAY)) } else { None };
-            let (sample, find) = (sleep_until_due(hub.next_sample()), sleep_until_due(find_at));
+            if !hub.is_out_of_sync() {
+                resync_at = None;
+            } else if resync_at.is_none() {
+                resync_at = Some(Instant::now() + RESYNC_DELAY);
+            }
+            let sample_due = sleep_until_due(hub.next_sample());
+            let resync_due = sleep_until_due(resync_at);
+
             let is_idle = hub.open_streams() == 0;
             committed.set_wake_interval(if is_idle { WAKE_INTERVAL_WITHOUT_STREAMS } else { WAKE_INTERVAL });
+
             tokio::select! {
                 biased;
                 () = stop.cancelled() => return,
-                () = sample => hub.take_due_samples(),
-                () = find => {
-                    find_at = None;
+                () = sample_due => hub.take_due_samples(),
+                () = resync_due => {
+                    resync_at = None;
                     hub.reset_to_latest(DisconnectReason::Fault).await;
                 }
                 () = hub.joined.notified() => {}
@@ -65,61 +72,72 @@ impl Hub {
     /// Sends the events of one entry to all streams that they concern. Entries arrive in order; an entry that was
     /// routed before is skipped.
     async fn route(self: &Arc<Self>, committed: Arc<CommittedEvents>) {
-        let entry = {
-            let mut state = self.state();
-            if committed.index <= state.routed_through.0 || state.out_of_sync {
-                return;
-            }
-            let entry = Arc::new(Entry::new(committed, state.ring.held_bytes()));
-            state.ring.push(entry.clone());
-            // Streams opened from here on read this entry from the ring.
-            state.routed_through = entry.last_position();
-            if state.registry.open() == 0 {
-                return;
-            }
-            entry
-        };
-        let mut touched = BTreeSet::new();
+        let Some(entry) = self.add_to_ring(committed) else { return };
+
+        let mut changed_drops = BTreeSet::new();
         for (position, event) in entry.events() {
             match event_schema::audience(event) {
                 Some(Audience::Drop { drop_id, creator_id }) => {
                     self.send_to_watchers(&entry, position, drop_id);
                     self.send_to_accounts(&entry, position, creator_id, event).await;
-                    touched.insert(drop_id);
+                    changed_drops.insert(drop_id);
                 }
                 Some(Audience::Followers(creator_id)) => {
                     self.send_to_accounts(&entry, position, creator_id, event).await
                 }
                 Some(Audience::Account(account_id)) => {
                     self.send(&entry, position, self.state().registry.of_account(account_id));
-                    touched.extend(event_schema::drop_of(event));
+                    changed_drops.extend(event_schema::drop_of(event));
                 }
                 None => self.close_streams(event),
             }
         }
         self.metrics.delivered(entry.applied_at().elapsed());
-        for drop in touched {
+
+        for drop in changed_drops {
             self.sample(drop);
         }
+    }
+
+    /// Keeps an entry for the streams that resume later. Returns it if it also has to be sent to open streams.
+    fn add_to_ring(&self, committed: Arc<CommittedEvents>) -> Option<Arc<Entry>> {
+        let mut state = self.state();
+        let (routed_index, _) = state.routed_through;
+        if committed.index <= routed_index || state.out_of_sync {
+            return None;
+        }
+
+        let entry = Arc::new(Entry::new(committed, state.ring.held_bytes()));
+        state.ring.push(entry.clone());
+        // Streams opened from here on read this entry from the ring.
+        state.routed_through = entry.last_position();
+
+        if state.registry.open() == 0 {
+            return None;
+        }
+        Some(entry)
     }
 
     fn send_to_watchers(&self, entry: &Entry, position: Position, drop: DropId) {
         self.send(entry, position, self.state().registry.of_drop(drop));
     }
 
-    /// Sends an event to the followers of its creator that have an open stream, and a delay to the buyers who wait for
-    /// a parcel instead. They are read from the state each time, because no node keeps them in memory.
+    /// Sends an event to those followers of its creator who have an open stream. A delay goes to the buyers who wait
+    /// for a parcel instead. Both are read from the state each time, because no node keeps them in memory.
     async fn send_to_accounts(self: &Arc<Self>, entry: &Entry, position: Position, creator: AccountId, event: &Event) {
-        let (accounts, kind) = (self.state().registry.accounts(), Kind::of(event));
+        let accounts = self.state().registry.accounts();
         if accounts.is_empty() {
             return;
         }
+
         let backend = self.shared_backend();
-        let delayed_drop = event_schema::drop_of(event).filter(|_| kind == Some(Kind::DropDelayed));
+        let kind = Kind::of(event);
+        let delayed_drop = if kind == Some(Kind::DropDelayed) { event_schema::drop_of(event) } else { None };
         let accounts_read = tokio::task::spawn_blocking(move || match delayed_drop {
             Some(drop) => follower_filter::buyers_to_notify(&*backend, drop, &accounts),
             None => follower_filter::followers_to_notify(&*backend, creator, kind, position.0, &accounts),
         });
+
         match accounts_read.await {
             Ok(Ok(accounts)) => {
                 let state = self.state();
@@ -133,7 +151,12 @@ impl Hub {
     }
 
     fn send<'a>(&self, entry: &Entry, position: Position, streams: impl Iterator<Item = &'a Arc<Subscriber>>) {
-        let sent = streams.filter(|stream| stream.push(position, || entry.frame(position)) == Ok(true)).count();
+        let mut sent = 0;
+        for stream in streams {
+            if stream.push(position, || entry.frame(position)) == Ok(true) {
+                sent += 1;
+            }
+        }
         self.metrics.frames(sent);
     }
 
@@ -142,6 +165,7 @@ impl Hub {
         if let Event::Sellers(SellerEvent::VisibilityChanged { subject: Subject::Drop(id), is_hidden: true }) = event {
             self.state().registry.of_drop(*id).for_each(|stream| stream.close());
         }
+
         let Event::Accounts(event) = event else { return };
         let state = self.state();
         match event {
@@ -149,15 +173,21 @@ impl Hub {
                 state.registry.of_session(*session_id).for_each(|stream| stream.close());
             }
             AccountEvent::SessionsClosed { account_id, except } => {
-                let own = state.registry.of_account(*account_id);
-                own.filter(|stream| except.is_none() || stream.origin.session != *except)
-                    .for_each(|stream| stream.close());
+                for stream in state.registry.of_account(*account_id) {
+                    let is_excepted = except.is_some() && stream.origin.session == *except;
+                    if !is_excepted {
+                        stream.close();
+                    }
+                }
             }
             // It is not known which key signed a stream's token, so all account streams are closed. Readers with a
             // valid token reconnect.
             AccountEvent::SigningKeyRevoked { .. } => {
-                let own = state.registry.all().filter(|stream| matches!(stream.topic, Topic::Account(_)));
-                own.for_each(|stream| stream.close());
+                for stream in state.registry.all() {
+                    if matches!(stream.topic, Topic::Account(_)) {
+                        stream.close();
+                    }
+                }
             }
             AccountEvent::Registered { .. }
             | AccountEvent::SigningKeyAdded { .. }
@@ -179,17 +209,20 @@ impl Hub {
             let EventLogPage { floor, records, .. } = match tokio::task::spawn_blocking(read).await {
                 Ok(Ok(page)) => page.value,
                 Ok(Err(fault)) => return self.reset_after_fault(&fault).await,
+                // The task fails only when the node stops.
                 Err(_) => return,
             };
+
             if floor > after + 1 {
                 tracing::warn!(after, floor, "missed events are no longer stored");
                 return self.reset_to_latest(DisconnectReason::Gap).await;
             }
-            let more = records.len() == LOG_PAGE_ENTRIES;
+
+            let has_more = records.len() == LOG_PAGE_ENTRIES;
             for (index, record) in records {
                 self.route(Arc::new(committed_events_from(index, record))).await;
             }
-            if !more {
+            if !has_more {
                 return;
             }
         }
@@ -205,7 +238,9 @@ impl Hub {
     pub(super) async fn reset_to_latest(&self, why: DisconnectReason) {
         let backend = self.shared_backend();
         let read = tokio::task::spawn_blocking(move || latest_position(&*backend)).await;
-        let present = match read.unwrap_or_else(|error| Err(FatalError::new("reading the newest event", error))) {
+        let read = read.unwrap_or_else(|error| Err(FatalError::new("reading the newest event", error)));
+
+        let present = match read {
             Ok(present) => Some(present),
             Err(fault) => {
                 tracing::error!(%fault, "could not read the current position; new streams are refused until it is known");

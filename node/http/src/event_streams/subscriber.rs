@@ -58,7 +58,7 @@ pub enum NextFrame {
     Disconnected(DisconnectReason),
 }
 
-/// Where a stream comes from. Used for limits, and to end streams with their session.
+/// Where a stream comes from. This is needed to enforce limits, and to end streams together with their session.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Origin {
     pub session: Option<SessionId>,
@@ -111,12 +111,14 @@ impl Subscriber {
         if position <= buffer.sent_through || buffer.end.is_some() {
             return Ok(false);
         }
+
         let frame = frame();
         if buffer.frames.len() >= BUFFERED_FRAMES_MAX || buffer.bytes + frame.len() > BUFFERED_BYTES_MAX {
             drop(buffer);
             self.disconnect(DisconnectReason::Slow);
             return Err(DisconnectReason::Slow);
         }
+
         buffer.sent_through = position;
         buffer.bytes += frame.len();
         buffer.frames.push_back(frame);
@@ -150,17 +152,20 @@ impl Subscriber {
     pub fn disconnect(&self, why: DisconnectReason) {
         let mut buffer = self.buffer();
         buffer.end = Some(NextFrame::Disconnected(why));
+
         // These frames will not be sent, and the connection may take a moment to close.
         buffer.frames = VecDeque::new();
-        (buffer.bytes, buffer.stock) = (0, None);
+        buffer.bytes = 0;
+        buffer.stock = None;
         buffer.wake();
         drop(buffer);
+
         if let Some(connection) = &self.connection {
             connection.disconnect();
         }
     }
 
-    /// Why the stream was disconnected, if it was. Checked while missed events are read.
+    /// Why the stream was disconnected, if it was. The body asks this while it is still reading missed events.
     pub fn disconnect_reason(&self) -> Option<DisconnectReason> {
         match self.buffer().end {
             Some(NextFrame::Disconnected(why)) => Some(why),
@@ -168,6 +173,7 @@ impl Subscriber {
         }
     }
 
+    /// Takes the next frame. Events come first, then the stock sample, and then the end of the stream.
     pub fn poll_next(&self, context: &mut Context<'_>) -> Poll<NextFrame> {
         let mut buffer = self.buffer();
         if let Some(frame) = buffer.frames.pop_front() {
@@ -177,6 +183,7 @@ impl Subscriber {
         if let Some(sample) = buffer.stock.take() {
             return Poll::Ready(NextFrame::Frame(sample));
         }
+
         match buffer.end {
             Some(NextFrame::Bye) => Poll::Ready(NextFrame::Bye),
             Some(NextFrame::Disconnected(why)) => Poll::Ready(NextFrame::Disconnected(why)),

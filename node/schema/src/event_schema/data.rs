@@ -14,11 +14,13 @@ pub fn data(position: (u64, u32), at: Timestamp, event: &Event) -> Value {
     object.insert("id".into(), id(position).into());
     object.insert("type".into(), kind(event).into());
     object.insert("occurred_at".into(), rfc3339(at).into());
+
     match audience(event) {
         Some(Audience::Drop { creator_id, .. }) => object.insert("creator_id".into(), creator_id.to_string().into()),
         Some(Audience::Account(account_id)) => object.insert("account_id".into(), account_id.to_string().into()),
         Some(Audience::Followers(_)) | None => None,
     };
+
     object.extend(fields(event));
     Value::Object(object)
 }
@@ -38,16 +40,20 @@ fn fields_with_items(event: &Event, items_max: usize) -> Map<String, Value> {
         Event::Drops(event) => drop_fields(event, items_max),
         Event::Orders(event) => {
             let (summary, _) = order_event_parts(event);
-            let (order_id, drop_id) = (summary.order_id.to_string(), summary.drop_id.to_string());
-            let mut fields = json!({ "order_id": order_id, "drop_id": drop_id, "quantity": summary.quantity });
+            let mut fields = json!({
+                "order_id": summary.order_id.to_string(),
+                "drop_id": summary.drop_id.to_string(),
+                "quantity": summary.quantity,
+            });
             add_refund(&mut fields, event);
             fields
         }
-        Event::Waitlist(waitlist::Event::Offered { drop_id, order_id, quantity, expires_at, .. }) => {
-            let (order_id, drop_id) = (order_id.to_string(), drop_id.to_string());
-            let expires_at = rfc3339(*expires_at);
-            json!({ "order_id": order_id, "drop_id": drop_id, "quantity": quantity, "expires_at": expires_at })
-        }
+        Event::Waitlist(waitlist::Event::Offered { drop_id, order_id, quantity, expires_at, .. }) => json!({
+            "order_id": order_id.to_string(),
+            "drop_id": drop_id.to_string(),
+            "quantity": quantity,
+            "expires_at": rfc3339(*expires_at),
+        }),
         Event::Draws(event) => draw_fields(event),
         Event::Notifications(
             notifications::Event::MessageToFollowers { message_id, creator_id }
@@ -55,6 +61,7 @@ fn fields_with_items(event: &Event, items_max: usize) -> Map<String, Value> {
         ) => json!({ "message_id": message_id.to_string(), "creator_id": creator_id.to_string() }),
         _ => Value::Null,
     };
+
     match fields {
         Value::Object(fields) => fields,
         _ => Map::new(),
@@ -77,15 +84,25 @@ fn drop_fields(event: &drops::Event, items_max: usize) -> Value {
             json!({ "drop_id": drop_id.to_string(), "starts_at": rfc3339(*starts_at) })
         }
         Edited { drop_id, starts_at, ends_at, per_customer_limit, hold_ms, items, .. } => {
-            let changes: [(&str, Option<Value>); 6] = [
-                ("drop_id", Some(drop_id.to_string().into())),
-                ("starts_at", starts_at.map(|at| rfc3339(at).into())),
-                ("ends_at", ends_at.map(|at| rfc3339(at).into())),
-                ("per_customer_limit", per_customer_limit.map(Value::from)),
-                ("hold_seconds", hold_ms.map(|ms| (ms / 1_000).into())),
-                ("items", items.as_deref().map(|items| available_units(items, items_max))),
-            ];
-            changes.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
+            // The event only has what was changed.
+            let mut fields = Map::new();
+            fields.insert("drop_id".into(), drop_id.to_string().into());
+            if let Some(at) = *starts_at {
+                fields.insert("starts_at".into(), rfc3339(at).into());
+            }
+            if let Some(at) = *ends_at {
+                fields.insert("ends_at".into(), rfc3339(at).into());
+            }
+            if let Some(limit) = *per_customer_limit {
+                fields.insert("per_customer_limit".into(), limit.into());
+            }
+            if let Some(ms) = *hold_ms {
+                fields.insert("hold_seconds".into(), (ms / 1_000).into());
+            }
+            if let Some(items) = items {
+                fields.insert("items".into(), available_units(items, items_max));
+            }
+            Value::Object(fields)
         }
         Delayed { drop_id, ships_by, reason, .. } => {
             json!({ "drop_id": drop_id.to_string(), "ships_by": format_day(*ships_by), "reason": reason })
@@ -106,8 +123,12 @@ fn draw_fields(event: &draws::Event) -> Value {
     use draws::Event::*;
     match event {
         Closed { drop_id, entrants, left_out, root, round, round_at, .. } => json!({
-            "drop_id": drop_id.to_string(), "entrants": entrants, "left_out": left_out, "root": hex(root),
-            "round": round, "round_at": rfc3339(*round_at),
+            "drop_id": drop_id.to_string(),
+            "entrants": entrants,
+            "left_out": left_out,
+            "root": hex(root),
+            "round": round,
+            "round_at": rfc3339(*round_at),
         }),
         Drawn { drop_id, randomness, .. } => {
             json!({ "drop_id": drop_id.to_string(), "randomness": hex(randomness) })

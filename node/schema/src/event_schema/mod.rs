@@ -52,11 +52,20 @@ pub const MESSAGE_KIND: &str = "message.received";
 /// The type of an event; `None` for internal ones.
 pub fn kind(event: &Event) -> Option<&'static str> {
     match event {
-        Event::Drops(event) => Some(drop_event_parts(event).2),
-        Event::Orders(event) => Some(order_event_parts(event).1),
+        Event::Drops(event) => {
+            let (_, _, kind) = drop_event_parts(event);
+            Some(kind)
+        }
+        Event::Orders(event) => {
+            let (_, kind) = order_event_parts(event);
+            Some(kind)
+        }
         Event::Waitlist(waitlist::Event::Offered { .. }) => Some("waitlist.offered"),
-        Event::Draws(event) => Some(draw_event_parts(event).2),
-        Event::Notifications(event) => event.message_id().map(|_| MESSAGE_KIND),
+        Event::Draws(event) => {
+            let (_, _, kind) = draw_event_parts(event);
+            Some(kind)
+        }
+        Event::Notifications(event) if event.message_id().is_some() => Some(MESSAGE_KIND),
         _ => None,
     }
 }
@@ -79,7 +88,10 @@ pub fn audience(event: &Event) -> Option<Audience> {
             let (drop_id, creator_id, _) = drop_event_parts(event);
             Some(Audience::Drop { drop_id, creator_id })
         }
-        Event::Orders(event) => Some(Audience::Account(order_event_parts(event).0.buyer_id)),
+        Event::Orders(event) => {
+            let (order, _) = order_event_parts(event);
+            Some(Audience::Account(order.buyer_id))
+        }
         Event::Waitlist(waitlist::Event::Offered { account_id, .. }) => Some(Audience::Account(*account_id)),
         Event::Draws(event) => {
             let (drop_id, creator_id, _) = draw_event_parts(event);
@@ -98,10 +110,19 @@ pub fn audience(event: &Event) -> Option<Audience> {
 /// The drop that an event concerns, if any.
 pub fn drop_of(event: &Event) -> Option<DropId> {
     match event {
-        Event::Drops(event) => Some(drop_event_parts(event).0),
-        Event::Orders(event) => Some(order_event_parts(event).0.drop_id),
+        Event::Drops(event) => {
+            let (drop_id, _, _) = drop_event_parts(event);
+            Some(drop_id)
+        }
+        Event::Orders(event) => {
+            let (order, _) = order_event_parts(event);
+            Some(order.drop_id)
+        }
         Event::Waitlist(waitlist::Event::Offered { drop_id, .. }) => Some(*drop_id),
-        Event::Draws(event) => Some(draw_event_parts(event).0),
+        Event::Draws(event) => {
+            let (drop_id, _, _) = draw_event_parts(event);
+            Some(drop_id)
+        }
         _ => None,
     }
 }
