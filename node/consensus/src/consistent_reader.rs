@@ -32,17 +32,19 @@ impl ConsistentReader {
         if fault_injection::is_active(Bug::LocalReads) {
             return Ok(self.reader.applied_index());
         }
+
         let deadline = Instant::now() + self.deadline;
         // All errors have the same consequence: nothing could confirm in time that the state is up to date.
         let index = self.consensus.read_index(deadline).await.map_err(|obstacle| {
             tracing::debug!(%obstacle, "a linearizable read failed");
             ProposeError::NoQuorum
         })?;
+
         self.wait_applied_until(index, deadline).await?;
         Ok(index)
     }
 
-    /// Waits until this node has applied `min_index`. Errors: `NoQuorum` when it has not after a second.
+    /// Waits until this node has applied `min_index`. Fails with `NoQuorum` if that takes more than a second.
     pub async fn wait_applied(&self, min_index: Option<u64>) -> Result<(), ProposeError> {
         match min_index {
             Some(index) => self.wait_applied_until(index, Instant::now() + CATCH_UP_TIMEOUT).await,
@@ -54,6 +56,7 @@ impl ConsistentReader {
         if self.reader.applied_index() >= index {
             return Ok(());
         }
+
         let waited = tokio::time::timeout_at(deadline, self.reader.wait_applied(index)).await;
         waited.map_err(|_| ProposeError::NoQuorum)
     }

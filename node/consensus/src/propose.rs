@@ -29,14 +29,14 @@ use livedrop_domain::fault_injection::{self, Bug};
 use livedrop_domain::{Command, Outcome, Request, codec};
 use metrics::{Counter, Gauge};
 use tokio::runtime::Handle;
-use tokio::sync::{Notify, Semaphore, oneshot};
+use tokio::sync::{Notify, Semaphore, oneshot, watch};
 use tokio::time::Instant;
 use tokio_util::sync::{CancellationToken, DropGuard};
 
 use self::trace::{BatchFailure, BatchTrace, BatchTracer};
 use crate::clock::EntryClock;
 use crate::disk::DiskHealth;
-use crate::raft::{Consensus, ForwardOutcome, ForwardedBatch, Forwarder, ProposeForwarded, Refusal};
+use crate::raft::{Consensus, ForwardOutcome, ForwardedBatch, Forwarder, Leadership, ProposeForwarded, Refusal};
 use crate::telemetry::{Telemetry, TraceContext};
 
 /// Why a command has no outcome.
@@ -77,8 +77,8 @@ pub struct WritePathLimits {
 pub trait Propose: Send + Sync {
     /// Proposes a command and returns its outcome, within the deadline. `within` is the parent span of a traced request.
     ///
-    /// Errors, in this order: `DiskFull`, unless the command changes the members; `Overloaded`, then `NoQuorum` or
-    /// `Unknown`.
+    /// The errors are checked in this order: `DiskFull`, unless the command changes the members, then `Overloaded`, and
+    /// then `NoQuorum` or `Unknown`.
     fn propose_traced(
         &self,
         request: Request,
@@ -110,6 +110,21 @@ struct Item {
     traced: Vec<(usize, TraceContext)>,
 }
 
+impl Item {
+    fn commands(&self) -> usize {
+        self.requests.len()
+    }
+
+    fn bytes(&self) -> usize {
+        self.requests.iter().map(Bytes::len).sum()
+    }
+
+    fn is_forwarded(&self) -> bool {
+        matches!(self.responder, Responder::Peer(..))
+    }
+}
+
+/// Where the outcomes of an item go.
 enum Responder {
     Caller(oneshot::Sender<Result<Outcome, ProposeError>>),
     /// Another node, by its id.
@@ -121,12 +136,16 @@ impl Proposer {
     /// the runtime of the callers, where all outcomes of a batch are delivered together.
     pub fn start(consensus: Consensus, limits: WritePathLimits, callers: Handle, telemetry: Telemetry) -> Self {
         let (queue, batcher) = queue(limits.queue_commands);
-        let (deadline, admission) = (limits.deadline, AdmissionControl::new(limits.queue_wait, limits.batch_commands));
-        let (forwarder, disk) = (consensus.forwarder(), consensus.disk().clone());
+        let deadline = limits.deadline;
+        let admission = AdmissionControl::new(limits.queue_wait, limits.batch_commands);
+        let forwarder = consensus.forwarder();
+        let disk = consensus.disk().clone();
         let tracer = BatchTracer::new(consensus.clone(), telemetry);
         let clock = EntryClock::default();
+
         let stop_watching = CancellationToken::new();
         tokio::spawn(crate::clock::watch(consensus.clone(), consensus.reader().clone(), stop_watching.clone()));
+
         let submitter = Arc::new(Submitter {
             consensus,
             forwarder,
@@ -137,6 +156,7 @@ impl Proposer {
             _watching_clocks: stop_watching.drop_guard(),
         });
         tokio::spawn(run_batcher(submitter, batcher, DrainRate::new(admission.clone()), limits));
+
         Proposer { queue, admission, deadline, disk, clock }
     }
 
@@ -152,7 +172,7 @@ impl Proposer {
 
     /// Queues an item, or returns it when it would wait too long or the queue is full.
     fn enqueue(&self, item: Item) -> Result<(), Item> {
-        let commands = item.requests.len();
+        let commands = item.commands();
         if !self.admission.try_admit(commands) {
             return Err(item);
         }
@@ -167,12 +187,17 @@ impl Propose for Proposer {
         within: Option<TraceContext>,
     ) -> BoxFuture<'_, Result<Outcome, ProposeError>> {
         Box::pin(async move {
-            // Nodes with room can take the place of full ones.
+            // The members may still change, so that nodes with free space can replace the full ones.
             if self.disk.refuses_writes() && !matches!(request.command, Command::Members(_)) {
                 return Err(ProposeError::DiskFull);
             }
+
             let (sender, outcome) = oneshot::channel();
             let enqueued_at = Instant::now();
+            let traced = match within {
+                Some(parent) => vec![(0, parent.child())],
+                None => Vec::new(),
+            };
             let item = Item {
                 idempotent: request.idempotency.is_some(),
                 maybe_proposed: false,
@@ -180,8 +205,9 @@ impl Propose for Proposer {
                 enqueued_at,
                 deadline: enqueued_at + self.deadline,
                 responder: Responder::Caller(sender),
-                traced: within.map(|within| (0, within.child())).into_iter().collect(),
+                traced,
             };
+
             self.enqueue(item).map_err(|_| ProposeError::Overloaded)?;
             outcome.await.unwrap_or(Err(ProposeError::Unknown))
         })
@@ -199,6 +225,7 @@ impl ProposeForwarded for Proposer {
         let enqueued_at = Instant::now();
         let item =
             Item { requests, idempotent: false, maybe_proposed: false, enqueued_at, deadline, responder, traced };
+
         if self.enqueue(item).is_err() {
             return ForwardOutcome::Refused(Refusal::Overloaded);
         }
@@ -228,9 +255,9 @@ struct AdmissionState {
 }
 
 impl AdmissionControl {
-    fn new(wait_max: Duration, batch: usize) -> Self {
+    fn new(wait_max: Duration, batch_max: usize) -> Self {
         AdmissionControl(Arc::new(AdmissionState {
-            batch_max: batch,
+            batch_max,
             queued: AtomicUsize::new(0),
             drained_per_second: AtomicU64::new(0),
             wait_max,
@@ -239,14 +266,14 @@ impl AdmissionControl {
         }))
     }
 
-    /// Admits new commands; `false` when they would wait too long and must not be queued.
+    /// Admits new commands. Returns `false` if they would wait too long and must not be queued.
     fn try_admit(&self, commands: usize) -> bool {
-        let before = self.0.queued.fetch_add(commands, Ordering::Relaxed);
-        let admitted = before < self.0.batch_max || self.estimated_wait(before) <= self.0.wait_max;
-        if !admitted {
+        let ahead = self.0.queued.fetch_add(commands, Ordering::Relaxed);
+        if ahead >= self.0.batch_max && self.estimated_wait(ahead) > self.0.wait_max {
             self.reject(commands);
+            return false;
         }
-        admitted
+        true
     }
 
     /// Reverts the admission of commands that could not be queued.
@@ -266,12 +293,15 @@ impl AdmissionControl {
 
 /// Creates a queue for at most `limit` items.
 ///
-/// The callers append to one list, and the batcher takes it over as a whole. A channel would cost a permit and a look for
-/// each item.
+/// The callers append to one list, and the batcher takes it over as a whole. A channel would cost a permit and a
+/// receive operation for each item.
 fn queue<T>(limit: usize) -> (Queue<T>, Batcher<T>) {
     let list = List { items: VecDeque::new(), taken: 0, wake_at: usize::MAX, is_closed: false };
     let shared = Arc::new(SharedList { list: Mutex::new(list), limit, woken: Notify::new() });
-    (Queue(Arc::new(Callers(shared.clone()))), Batcher { shared, taken: VecDeque::new(), last_batch_len: 1 })
+
+    let queue = Queue(Arc::new(Callers(shared.clone())));
+    let batcher = Batcher { shared, taken: VecDeque::new(), last_batch_len: 1 };
+    (queue, batcher)
 }
 
 /// The list between the callers and the batcher.
@@ -330,13 +360,11 @@ impl<T> Queue<T> {
             return Err(item);
         }
         list.items.push_back(item);
+
         // The batcher is woken once per batch, not once per item.
-        let wakes = list.items.len() >= list.wake_at;
-        if wakes {
+        if list.items.len() >= list.wake_at {
             list.wake_at = usize::MAX;
-        }
-        drop(list);
-        if wakes {
+            drop(list);
             shared.woken.notify_one();
         }
         Ok(())
@@ -361,31 +389,22 @@ async fn run_batcher(
     limits: WritePathLimits,
 ) {
     let in_flight = Arc::new(Semaphore::new(limits.in_flight));
-    let mut carried_over = None;
+    let mut next_item = None;
     loop {
         // The permit is acquired first, so that commands accumulate while all batches are in flight.
         let permit = in_flight.clone().acquire_owned().await.expect("the semaphore is never closed");
-        let Some(first) = (match carried_over.take() {
-            Some(item) => Some(item),
-            None => batcher.recv().await,
-        }) else {
-            return;
-        };
-        batcher.wait_for_batch().await;
-        let (mut commands, mut bytes) = size(&first);
-        let mut items = vec![first];
-        while commands < limits.batch_commands && bytes < limits.batch_bytes {
-            let Some(item) = batcher.try_recv() else { break };
-            let (more_commands, more_bytes) = size(&item);
-            if commands + more_commands > limits.batch_commands {
-                carried_over = Some(item);
-                break;
-            }
-            (commands, bytes) = (commands + more_commands, bytes + more_bytes);
-            items.push(item);
+
+        if next_item.is_none() {
+            next_item = batcher.recv().await;
         }
+        let Some(first) = next_item else { return };
+        batcher.wait_for_batch().await;
+
+        let Batch { items, commands, left_over } = fill_batch(first, &mut batcher, &limits);
+        next_item = left_over;
         batcher.record_batch(items.len());
         drain_rate.record_batch(commands, Instant::now());
+
         let submitter = submitter.clone();
         tokio::spawn(async move {
             submitter.submit(items).await;
@@ -394,8 +413,31 @@ async fn run_batcher(
     }
 }
 
-fn size(item: &Item) -> (usize, usize) {
-    (item.requests.len(), item.requests.iter().map(Bytes::len).sum())
+/// The items that are submitted together.
+struct Batch {
+    items: Vec<Item>,
+    commands: usize,
+    /// An item that has left the queue but did not fit. It begins the next batch.
+    left_over: Option<Item>,
+}
+
+/// Adds queued items to `first` until the batch is full or the queue is empty.
+fn fill_batch(first: Item, batcher: &mut Batcher<Item>, limits: &WritePathLimits) -> Batch {
+    let mut commands = first.commands();
+    let mut bytes = first.bytes();
+    let mut items = vec![first];
+
+    while commands < limits.batch_commands && bytes < limits.batch_bytes {
+        let Some(item) = batcher.try_recv() else { break };
+        if commands + item.commands() > limits.batch_commands {
+            return Batch { items, commands, left_over: Some(item) };
+        }
+
+        commands += item.commands();
+        bytes += item.bytes();
+        items.push(item);
+    }
+    Batch { items, commands, left_over: None }
 }
 
 /// The longest that a batch waits for more commands.
@@ -408,7 +450,7 @@ const MIN_ITEMS_TO_WAIT_FOR: usize = 8;
 /// Callers that received their outcomes together tend to send their next commands together, but not at exactly the same
 /// time. If a batch left with the first of them, the others would wait for another round. So a batch waits briefly until
 /// it is as large as the previous one (group commit, like PostgreSQL's `commit_siblings`). At low load nothing waits, and
-/// neither does a batch of which half is there already: then commands come at a pace of their own.
+/// neither does a batch that is already half complete, because then commands arrive independently of the outcomes.
 struct Batcher<T> {
     shared: Arc<SharedList<T>>,
     /// What was taken over from the list, in order.
@@ -428,11 +470,18 @@ impl<T> Batcher<T> {
 
     /// Returns when the queue is as long as the previous batch, or after a short timeout.
     async fn wait_for_batch(&mut self) {
-        let lacking = (self.last_batch_len - 1).saturating_sub(self.taken.len());
-        if self.last_batch_len < MIN_ITEMS_TO_WAIT_FOR || lacking <= self.last_batch_len / 2 {
+        if self.last_batch_len < MIN_ITEMS_TO_WAIT_FOR {
             return;
         }
-        if tokio::time::timeout(MAX_BATCH_DELAY, self.shared.wait_for_items(lacking)).await.is_err() {
+
+        // The first item of the batch has been received already.
+        let missing = (self.last_batch_len - 1).saturating_sub(self.taken.len());
+        if missing <= self.last_batch_len / 2 {
+            return;
+        }
+
+        let waited = tokio::time::timeout(MAX_BATCH_DELAY, self.shared.wait_for_items(missing)).await;
+        if waited.is_err() {
             self.shared.lock().wake_at = usize::MAX;
         }
     }
@@ -482,24 +531,31 @@ impl DrainRate {
 
     /// Records a batch that leaves the queue.
     fn record_batch(&mut self, commands: usize, now: Instant) {
-        let AdmissionControl(inside) = &self.admission;
-        let behind = inside.queued.fetch_sub(commands, Ordering::Relaxed).saturating_sub(commands);
-        inside.queue_gauge.set(behind as f64);
-        if let Some(last) = self.last_batch_at.filter(|_| commands >= inside.batch_max) {
-            let took = now.saturating_duration_since(last).as_micros().max(1) as u64;
-            let measured = (commands as u64 * 1_000_000 / took).max(1);
-            let rate = match inside.drained_per_second.load(Ordering::Relaxed) {
+        let AdmissionControl(admission) = &self.admission;
+        let queued_before = admission.queued.fetch_sub(commands, Ordering::Relaxed);
+        let still_queued = queued_before.saturating_sub(commands);
+        admission.queue_gauge.set(still_queued as f64);
+
+        if let Some(last_batch_at) = self.last_batch_at
+            && commands >= admission.batch_max
+        {
+            let micros = now.saturating_duration_since(last_batch_at).as_micros().max(1) as u64;
+            let measured = (commands as u64 * 1_000_000 / micros).max(1);
+            let rate = match admission.drained_per_second.load(Ordering::Relaxed) {
                 0 => measured,
                 before => (before * (SMOOTHING - 1) + measured).div_ceil(SMOOTHING),
             };
-            inside.drained_per_second.store(rate, Ordering::Relaxed);
+            admission.drained_per_second.store(rate, Ordering::Relaxed);
         }
-        self.last_batch_at = (behind > 0).then_some(now);
+
+        self.last_batch_at = if still_queued > 0 { Some(now) } else { None };
     }
 }
 
 /// How long a former leader may still respond to a forwarded batch.
 const FORMER_LEADER_GRACE: Duration = Duration::from_millis(100);
+/// The pause between two attempts to submit a batch, unless leadership changes sooner.
+const RETRY_PAUSE: Duration = Duration::from_millis(20);
 
 /// Submits batches to the current leader.
 struct Submitter {
@@ -528,16 +584,19 @@ impl Submitter {
     async fn submit(&self, mut items: Vec<Item>) {
         let mut leadership = self.consensus.leadership();
         let mut trace = self.tracer.start(&items);
-        // An attempt ends at the earliest deadline of its items. After a stall their deadlines are milliseconds apart, so
-        // every attempt would time out, and the next batch would wait as long and fail the same way. So after a timeout
-        // the next attempt gets twice the time, by giving up the items that do not have it.
+
+        // An attempt ends at the earliest deadline of its items. After a stall their deadlines are milliseconds apart,
+        // so every attempt would time out, and the next batch would wait as long and fail the same way. After a timeout
+        // the next attempt therefore gets twice the time, and the items that do not have that much left are given up.
         let mut time_needed = Duration::ZERO;
         while !items.is_empty() {
-            let deadlines = || items.iter().map(|item| item.deadline);
-            let (deadline, latest) = deadlines().min().zip(deadlines().max()).expect("a batch is never empty");
+            let deadline = items.iter().map(|item| item.deadline).min().expect("a batch is never empty");
+            let last_deadline = items.iter().map(|item| item.deadline).max().expect("a batch is never empty");
             let began = Instant::now();
-            // The newest items are always tried until their deadline.
-            let cutoff = began + time_needed.min(latest.saturating_duration_since(began) / 2);
+            // The cutoff stays well before the last deadline, so that the newest items are tried until they expire.
+            let longest_time_left = last_deadline.saturating_duration_since(began);
+            let cutoff = began + time_needed.min(longest_time_left / 2);
+
             let known = leadership.borrow_and_update().clone();
             if deadline <= cutoff {
                 let (late, in_time) = items.into_iter().partition(|item| item.deadline <= cutoff);
@@ -546,6 +605,7 @@ impl Submitter {
                 items = in_time;
                 continue;
             }
+
             let attempt = match known.leader {
                 // The time of entries does not go back by itself, so a leader first compares its clock with the others.
                 Some(_) if known.is_leader && known.has_quorum && self.consensus.clock().is_checked() => {
@@ -553,8 +613,7 @@ impl Submitter {
                 }
                 Some(leader) if !known.is_leader => {
                     // A forwarded batch is not forwarded again: its sender looks for the leader itself.
-                    let (forwarded, own): (Vec<_>, Vec<_>) =
-                        items.into_iter().partition(|item| matches!(item.responder, Responder::Peer(..)));
+                    let (forwarded, own): (Vec<_>, Vec<_>) = items.into_iter().partition(Item::is_forwarded);
                     self.reject(forwarded, Refusal::NotLeader { leader: Some(leader) }, &mut trace);
                     items = own;
                     if items.is_empty() {
@@ -564,6 +623,7 @@ impl Submitter {
                 }
                 _ => Attempt::NotProposed,
             };
+
             match attempt {
                 Attempt::Answered(outcomes) => return self.respond(items, outcomes, &mut trace),
                 Attempt::NotProposed => {}
@@ -578,30 +638,32 @@ impl Submitter {
             if items.is_empty() {
                 return;
             }
-            // Until leadership changes, a moment passes, or the deadline. After consensus has ended `changed` returns
-            // immediately; the sleep keeps this loop from starving the task that ends the process.
-            let pause = deadline.min(Instant::now() + Duration::from_millis(20));
-            if let Ok(Err(_)) = tokio::time::timeout_at(pause, leadership.changed()).await {
-                tokio::time::sleep_until(pause).await;
-            }
+
+            wait_before_retry(&mut leadership, deadline).await;
         }
     }
 
+    /// Proposes the items as one log entry, on the leader.
     async fn propose_locally(&self, items: &[Item], deadline: Instant, trace: &mut BatchTrace) -> Attempt {
         trace.start_local_attempt();
+
         let mut batch = BatchBuilder::new();
         for request in items.iter().flat_map(|item| &item.requests) {
             batch.push(request);
         }
-        let payload = Bytes::from(batch.finish(self.clock.stamp(self.consensus.clock().now())));
+        let proposed_at = self.clock.stamp(self.consensus.clock().now());
+        let payload = Bytes::from(batch.finish(proposed_at));
+
         if self.executes_ahead {
-            let (consensus, payload) = (self.consensus.clone(), payload.clone());
+            let consensus = self.consensus.clone();
+            let payload = payload.clone();
             tokio::spawn(async move {
-                // First it is sent to the disk and to the followers.
+                // Yielding lets the entry set off for the disk and the followers first.
                 tokio::task::yield_now().await;
                 consensus.execute_ahead(payload);
             });
         }
+
         let proposal = self.consensus.propose(payload);
         match tokio::time::timeout_at(deadline, proposal).await {
             Ok(Ok(outcomes)) => Attempt::Answered(outcomes),
@@ -614,28 +676,31 @@ impl Submitter {
     /// Delivers the outcomes, as many per item as it has requests.
     fn respond(&self, items: Vec<Item>, outcomes: Vec<Outcome>, trace: &mut BatchTrace) {
         self.tracer.record_outcomes(&items, &outcomes, trace);
+
         let mut outcomes = outcomes.into_iter();
         let mut callers = Vec::with_capacity(items.len());
         for item in items {
             match item.responder {
-                Responder::Caller(to) => callers.push((to, outcomes.next())),
-                Responder::Peer(_, to) => {
-                    let these = outcomes.by_ref().take(item.requests.len()).collect();
-                    let _closed = to.send(ForwardOutcome::Answered(these));
+                Responder::Caller(sender) => callers.push((sender, outcomes.next())),
+                Responder::Peer(_, sender) => {
+                    let of_item = outcomes.by_ref().take(item.requests.len()).collect();
+                    let _closed = sender.send(ForwardOutcome::Answered(of_item));
                 }
             }
         }
         if callers.is_empty() {
             return;
         }
-        // Spawned on the callers' runtime: waking a task from its own runtime avoids a cross-thread signal each.
+
+        // The callers are woken from their own runtime, which saves a signal across threads for each of them.
         self.caller_runtime.spawn(async move {
-            for (to, outcome) in callers {
-                let _closed = to.send(outcome.ok_or(ProposeError::Unknown));
+            for (sender, outcome) in callers {
+                let _closed = sender.send(outcome.ok_or(ProposeError::Unknown));
             }
         });
     }
 
+    /// Sends the items to `leader`, on a follower.
     async fn forward(&self, leader: u64, items: &[Item], deadline: Instant, trace: &mut BatchTrace) -> Attempt {
         let requests = items.iter().flat_map(|item| item.requests.iter().cloned()).collect();
         let traced = trace.start_forwarded_attempt(leader, items);
@@ -645,6 +710,7 @@ impl Submitter {
             () = self.leader_replaced(leader) => ForwardOutcome::Unknown,
         };
         self.tracer.record_forwarded(items, trace);
+
         match outcome {
             ForwardOutcome::Answered(outcomes) => Attempt::Answered(outcomes),
             ForwardOutcome::Refused(Refusal::Overloaded) => Attempt::Overloaded,
@@ -653,35 +719,39 @@ impl Submitter {
         }
     }
 
-    /// Returns shortly after another node than `leader` leads. A leader that stepped down has responded by then; one
-    /// that froze or lost power never will, and its broken connections are not detected at once.
+    /// Returns shortly after a node other than `leader` has begun to lead. A leader that stepped down has responded by
+    /// then. One that froze or lost power never will, and its broken connections are not detected at once.
     async fn leader_replaced(&self, leader: u64) {
         let mut leadership = self.consensus.leadership();
-        let by_another = leadership.wait_for(|seen| seen.leader.is_some_and(|now| now != leader)).await.is_ok();
-        match by_another {
-            true => tokio::time::sleep(FORMER_LEADER_GRACE).await,
+        let is_replaced = leadership.wait_for(|seen| seen.leader.is_some_and(|now| now != leader)).await.is_ok();
+        if is_replaced {
+            tokio::time::sleep(FORMER_LEADER_GRACE).await;
+        } else {
             // Consensus has ended, and the process will end too.
-            false => std::future::pending().await,
+            std::future::pending::<()>().await;
         }
     }
 
     /// Rejects items that were not proposed. They are not retried at an overloaded leader, which would only add load.
     fn reject(&self, items: Vec<Item>, refusal: Refusal, trace: &mut BatchTrace) {
-        let overloaded = refusal == Refusal::Overloaded;
         for item in items {
             // An earlier attempt may still be applied.
             let failure = if item.maybe_proposed { BatchFailure::Unknown } else { BatchFailure::Refused(refusal) };
             self.tracer.record_failure(&item, &failure, trace);
+
             match item.responder {
-                Responder::Caller(to) => {
-                    let _closed = to.send(Err(match (item.maybe_proposed, overloaded) {
-                        (true, _) => ProposeError::Unknown,
-                        (false, true) => ProposeError::Overloaded,
-                        (false, false) => ProposeError::NoQuorum,
-                    }));
+                Responder::Caller(sender) => {
+                    let error = if item.maybe_proposed {
+                        ProposeError::Unknown
+                    } else if refusal == Refusal::Overloaded {
+                        ProposeError::Overloaded
+                    } else {
+                        ProposeError::NoQuorum
+                    };
+                    let _closed = sender.send(Err(error));
                 }
-                Responder::Peer(_, to) => {
-                    let _closed = to.send(ForwardOutcome::Refused(refusal));
+                Responder::Peer(_, sender) => {
+                    let _closed = sender.send(ForwardOutcome::Refused(refusal));
                 }
             }
         }
@@ -691,21 +761,34 @@ impl Submitter {
     fn keep_idempotent(&self, items: Vec<Item>, trace: &mut BatchTrace) -> Vec<Item> {
         let mut repeatable = Vec::new();
         for item in items {
-            if matches!(item.responder, Responder::Caller(_)) && item.idempotent {
+            if item.idempotent && !item.is_forwarded() {
                 repeatable.push(Item { maybe_proposed: true, ..item });
                 continue;
             }
+
             self.tracer.record_failure(&item, &BatchFailure::Unknown, trace);
             match item.responder {
-                Responder::Caller(to) => {
-                    let _closed = to.send(Err(ProposeError::Unknown));
+                Responder::Caller(sender) => {
+                    let _closed = sender.send(Err(ProposeError::Unknown));
                 }
-                Responder::Peer(_, to) => {
-                    let _closed = to.send(ForwardOutcome::Unknown);
+                Responder::Peer(_, sender) => {
+                    let _closed = sender.send(ForwardOutcome::Unknown);
                 }
             }
         }
         repeatable
+    }
+}
+
+/// Waits until leadership changes, a short pause has passed, or `deadline` is reached.
+async fn wait_before_retry(leadership: &mut watch::Receiver<Leadership>, deadline: Instant) {
+    let retry_at = deadline.min(Instant::now() + RETRY_PAUSE);
+    let changed = tokio::time::timeout_at(retry_at, leadership.changed()).await;
+
+    // After consensus has ended, `changed` fails immediately. Without this sleep, the retries would starve the task
+    // that ends the process.
+    if let Ok(Err(_ended)) = changed {
+        tokio::time::sleep_until(retry_at).await;
     }
 }
 

@@ -102,22 +102,24 @@ impl Consensus {
         if self.0.stopping.load(Ordering::Acquire) {
             return Err(WriteError::Stopped);
         }
+
         match self.0.raft.client_write(Payload(payload)).await {
             Ok(written) => Ok(written.data.0),
-            Err(RaftError::APIError(ClientWriteError::ForwardToLeader(forward))) => Err(match forward.reason {
-                ForwardReason::LeaseExpired => WriteError::NoQuorum,
+            Err(RaftError::APIError(ClientWriteError::ForwardToLeader(forward))) => match forward.reason {
+                ForwardReason::LeaseExpired => Err(WriteError::NoQuorum),
                 ForwardReason::NotLeader | ForwardReason::LeadershipTransfer => {
-                    WriteError::NotLeader { leader: forward.leader_id.filter(|leader| *leader != self.node_id()) }
+                    let other_leader = forward.leader_id.filter(|leader| *leader != self.node_id());
+                    Err(WriteError::NotLeader { leader: other_leader })
                 }
-            }),
+            },
             // An entry that another leader has overwritten here may still be committed, and an ended consensus may have
             // stopped at any point.
             Err(_) => Err(WriteError::Unknown),
         }
     }
 
-    /// Executes a payload that was just proposed while it is being committed, so that its outcomes come sooner. Only
-    /// useful while no other one is being committed.
+    /// Executes a payload that was just proposed, while it is being committed, so that its outcomes come sooner. This
+    /// only helps if no other payload is being committed.
     pub fn execute_ahead(&self, payload: Bytes) {
         self.0.reader.execute_ahead(Payload(payload));
     }
@@ -130,21 +132,22 @@ impl Consensus {
         let mut leadership = self.0.leadership.clone();
         loop {
             let known = leadership.borrow_and_update().clone();
-            let found = match known {
+            let round = match known {
                 Leadership { is_leader: true, .. } => self.0.leader_reads.next_round(deadline).await,
                 Leadership { leader: Some(_), .. } => self.0.follower_reads.next_round(deadline).await,
                 Leadership { leader: None, .. } => Err(ReadError::NotLeader { leader: None }),
             };
-            match found {
+            let error = match round {
                 Ok(index) => return Ok(index),
                 Err(error @ (ReadError::Stopped | ReadError::Overloaded)) => return Err(error),
-                Err(error) => {
-                    let retry_at = (Instant::now() + READ_RETRY).min(deadline);
-                    let ended = matches!(timeout_at(retry_at, leadership.changed()).await, Ok(Err(_)));
-                    if ended || Instant::now() >= deadline {
-                        return Err(error);
-                    }
-                }
+                Err(error) => error,
+            };
+
+            let retry_at = (Instant::now() + READ_RETRY).min(deadline);
+            let changed = timeout_at(retry_at, leadership.changed()).await;
+            let has_consensus_ended = matches!(changed, Ok(Err(_)));
+            if has_consensus_ended || Instant::now() >= deadline {
+                return Err(error);
             }
         }
     }
@@ -176,8 +179,8 @@ impl Consensus {
     /// Fails when this node does not lead, or when the target is no voter, lags by more than 100 entries, or has not
     /// responded to a heartbeat within an election timeout.
     pub async fn transfer_leader(&self, to: u64) -> Result<(), TransferError> {
-        transfer::transfer_to(&self.0.raft, &self.status(), self.leadership(), to, self.0.settings.election_max_ms)
-            .await
+        let alive_ms = self.0.settings.election_max_ms;
+        transfer::transfer_to(&self.0.raft, &self.status(), self.leadership(), to, alive_ms).await
     }
 
     /// Transfers leadership to the most up-to-date follower, preferably one without disk alarms. Returns the current
@@ -197,6 +200,7 @@ impl Consensus {
         if !known.is_leader {
             return Ok(known.leader);
         }
+
         let status = self.status();
         let alive_ms = self.0.settings.election_max_ms;
         let best = transfer::best_follower(&status, alive_ms, excluded).ok_or(TransferError::NoCandidate)?;
@@ -233,9 +237,15 @@ impl Consensus {
     /// the other nodes: the followers alone cannot tell whether their leader still has a quorum.
     pub fn knows_quorum(&self, others: &BTreeMap<u64, NodeStatus>) -> bool {
         let known = self.0.leadership.borrow().clone();
-        let status = known.leader.and_then(|leader| others.get(&leader));
-        let leads = |status: &NodeStatus| status.leads_quorum(self.0.settings.election_max_ms);
-        known.has_quorum && (known.is_leader || status.is_some_and(leads))
+        if !known.has_quorum {
+            return false;
+        }
+        if known.is_leader {
+            return true;
+        }
+
+        let leader_status = known.leader.and_then(|leader| others.get(&leader));
+        leader_status.is_some_and(|status| status.leads_quorum(self.0.settings.election_max_ms))
     }
 
     /// The disk alarms of this node and its peers.

@@ -111,28 +111,94 @@ impl PeerNetwork {
         if self.missed_heartbeats == SILENT_HEARTBEATS {
             tracing::warn!(node = self.target, "a member does not respond");
         }
-        // Counted first, because a timeout drops this future.
+        // The heartbeat counts as missed until its response arrives, because a timeout drops this future.
         self.missed_heartbeats = self.missed_heartbeats.saturating_add(1);
+
         let mut heartbeats = match self.heartbeats.take() {
             Some(open) => open,
-            None => self.check_status(HeartbeatStream::open(self.link()?.raft()).await)?,
+            None => {
+                let client = self.link()?.raft();
+                self.check_status(HeartbeatStream::open(client).await)?
+            }
         };
-        let response = self.check_status(heartbeats.send(convert::append_to_pb(request)).await)?;
+        let response = heartbeats.send(convert::append_to_pb(request)).await;
+        let response = self.check_status(response)?;
         let response = convert::appended_from_pb(response).map_err(network_error)?;
-        if std::mem::take(&mut self.missed_heartbeats) > SILENT_HEARTBEATS {
+
+        if self.missed_heartbeats > SILENT_HEARTBEATS {
             tracing::info!(node = self.target, "a member responds again");
         }
-        // After a conflict or a higher vote the peer ends the stream.
-        self.heartbeats = response.is_ok().then_some(heartbeats);
+        self.missed_heartbeats = 0;
+
+        // The stream is only kept after a success, because the peer ends it after a conflict or a higher vote.
+        if response.is_ok() {
+            self.heartbeats = Some(heartbeats);
+        }
         match response {
-            // A heartbeat names an acknowledged entry.
+            // A heartbeat names an entry that the peer has acknowledged, so a conflict means that it has lost the
+            // entry.
             Err(AppendError::Conflict { log_id: missing, .. }) => Err(lost_entries::as_unreachable(missing.index)),
             response => Ok(response),
         }
     }
 
+    /// Sends the first of `requests` as a heartbeat, and returns a stream with only its response.
+    async fn stream_heartbeat<S>(
+        &mut self,
+        mut requests: S,
+        timeout: Duration,
+    ) -> Result<BoxStream<'_, AppendResponse>, RpcError>
+    where
+        S: Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 'static,
+    {
+        let Some(request) = requests.next().await else { return Ok(stream::empty().boxed()) };
+
+        // openraft sends this peer no other heartbeat until this one has ended.
+        let response = match tokio::time::timeout(timeout, self.send_heartbeat(request)).await {
+            Ok(response) => response,
+            Err(_) => Err(self.timeout_error(RPCTypes::AppendEntries, timeout).into()),
+        };
+        Ok(stream::iter([response]).boxed())
+    }
+
+    /// Opens a stream that replicates entries, and returns its responses.
+    async fn stream_entries<S>(
+        &mut self,
+        requests: S,
+        timeout: Duration,
+    ) -> Result<BoxStream<'_, AppendResponse>, RpcError>
+    where
+        S: Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 'static,
+    {
+        let mut client = self.link()?.raft();
+        let unanswered = Arc::new(UnansweredRequests::default());
+        let sent = unanswered.clone();
+        let mut requests = Box::pin(coalesce_commits(requests).map(move |request| {
+            sent.increment();
+            convert::append_to_pb(request)
+        }));
+
+        // The peer is only called once there is something to send: openraft may hold the first request back.
+        let Some(first) = requests.next().await else { return Ok(stream::empty().boxed()) };
+        let requests = stream::iter([first]).chain(requests);
+        let responses = match tokio::time::timeout(timeout, client.append(requests)).await {
+            Ok(opened) => self.check_status(opened)?.into_inner(),
+            Err(_) => return Err(Unreachable::from_string(format!("no stream within {timeout:?}")).into()),
+        };
+
+        let timeout_error = self.timeout_error(RPCTypes::AppendEntries, timeout);
+        let reader = ResponseReader { responses, unanswered, timeout, timeout_error };
+        let responses = stream::unfold(Some(reader), ResponseReader::next);
+        let acknowledged = &self.acknowledged;
+        Ok(Box::pin(responses.map(|response| acknowledged.check(response))))
+    }
+
+    /// Converts the error of a call, and notices if it says that this node was evicted.
     fn check_status<T>(&self, response: Result<T, Status>) -> Result<T, RpcError> {
-        response.inspect_err(|status| self.peers.check_evicted(self.target, status)).map_err(status_error)
+        response.map_err(|status| {
+            self.peers.check_evicted(self.target, &status);
+            status_error(status)
+        })
     }
 
     /// Runs one call with openraft's timeout.
@@ -160,40 +226,10 @@ impl NetStreamAppend<TypeConfig> for PeerNetwork {
     {
         let timeout = option.hard_ttl() * STREAM_TIMEOUT_FACTOR;
         if self.heartbeats_only {
-            return Box::pin(async move {
-                let mut requests = requests;
-                let Some(request) = requests.next().await else { return Ok(stream::empty().boxed()) };
-                // openraft sends this peer no other heartbeat until this one has ended.
-                let response = match tokio::time::timeout(timeout, self.send_heartbeat(request)).await {
-                    Ok(response) => response,
-                    Err(_) => Err(self.timeout_error(RPCTypes::AppendEntries, timeout).into()),
-                };
-                Ok(stream::iter([response]).boxed())
-            });
+            Box::pin(self.stream_heartbeat(requests, timeout))
+        } else {
+            Box::pin(self.stream_entries(requests, timeout))
         }
-        Box::pin(async move {
-            let mut client = self.link()?.raft();
-            let unanswered = Arc::new(UnansweredRequests::default());
-            let sent = unanswered.clone();
-            let mut requests = Box::pin(coalesce_commits(requests).map(move |request| {
-                sent.increment();
-                convert::append_to_pb(request)
-            }));
-            // The peer is only called once there is something to send: openraft may hold the first request back.
-            let Some(first) = requests.next().await else { return Ok(stream::empty().boxed()) };
-            let requests = stream::iter([first]).chain(requests);
-            let responses = match tokio::time::timeout(timeout, client.append(requests)).await {
-                Ok(opened) => self.check_status(opened)?.into_inner(),
-                Err(_) => return Err(Unreachable::from_string(format!("no stream within {timeout:?}")).into()),
-            };
-            let timeout_error = self.timeout_error(RPCTypes::AppendEntries, timeout);
-            let reading = ResponseReader { responses, unanswered, timeout, timeout_error };
-            let acknowledged = &self.acknowledged;
-            let responses = stream::unfold(Some(reading), ResponseReader::next);
-            let responses: BoxStream<'s, AppendResponse> =
-                Box::pin(responses.map(|response| acknowledged.check(response)));
-            Ok(responses)
-        })
     }
 }
 
@@ -254,13 +290,14 @@ impl NetSnapshot<TypeConfig> for PeerNetwork {
         let client = self.link()?.snapshots();
         let timeout_error = self.timeout_error(RPCTypes::InstallSnapshot, option.soft_ttl());
         let sending = snapshot::send(client, vote, snapshot, option.soft_ttl());
+
         tokio::select! {
             closed = cancel => Err(closed.into()),
             sent = sending => sent.map_err(|error| match error {
                 snapshot::SendError::Rejected(status) => status_error(*status).into(),
                 snapshot::SendError::TimedOut => timeout_error.into(),
                 snapshot::SendError::Malformed(malformed) => network_error(malformed).into(),
-                // Not reported as a storage error, which would stop this leader: a newer snapshot may be readable.
+                // A storage error would stop this leader, although a newer snapshot may be readable.
                 snapshot::SendError::Unreadable(why) => {
                     tracing::error!(to = self.target, why, "a snapshot cannot be sent");
                     Unreachable::from_string(why).into()
@@ -304,32 +341,39 @@ pub(super) fn describe(status: &Status) -> String {
 }
 
 /// Counts the requests of one stream that have no response yet.
-pub(super) struct UnansweredRequests(Mutex<(u64, Instant)>);
+pub(super) struct UnansweredRequests(Mutex<Unanswered>);
+
+struct Unanswered {
+    count: u64,
+    /// When the wait for the next response began.
+    since: Instant,
+}
 
 impl Default for UnansweredRequests {
     fn default() -> Self {
-        Self(Mutex::new((0, Instant::now())))
+        Self(Mutex::new(Unanswered { count: 0, since: Instant::now() }))
     }
 }
 
 impl UnansweredRequests {
     pub(super) fn increment(&self) {
-        let mut waiting = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if waiting.0 == 0 {
-            waiting.1 = Instant::now();
+        let mut unanswered = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if unanswered.count == 0 {
+            unanswered.since = Instant::now();
         }
-        waiting.0 += 1;
+        unanswered.count += 1;
     }
 
     fn decrement(&self) {
-        let mut waiting = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        *waiting = (waiting.0.saturating_sub(1), Instant::now());
+        let mut unanswered = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        unanswered.count = unanswered.count.saturating_sub(1);
+        unanswered.since = Instant::now();
     }
 
     /// When the wait for the next response began; `None` when none is outstanding.
-    fn oldest(&self) -> Option<Instant> {
-        let waiting = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        (waiting.0 > 0).then_some(waiting.1)
+    fn waiting_since(&self) -> Option<Instant> {
+        let unanswered = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if unanswered.count > 0 { Some(unanswered.since) } else { None }
     }
 }
 
@@ -342,27 +386,30 @@ pub(super) struct ResponseReader {
 }
 
 impl ResponseReader {
-    /// The next response. An idle stream never times out; one with outstanding requests does.
+    /// The next response, and the reader if the stream goes on, as [`stream::unfold`] needs them. A stream only times
+    /// out while it has outstanding requests.
     pub(super) async fn next(state: Option<Self>) -> Option<(AppendResponse, Option<Self>)> {
         let mut reader = state?;
-        loop {
-            let due = reader.unanswered.oldest().unwrap_or_else(Instant::now) + reader.timeout;
-            let response = match tokio::time::timeout_at(due, reader.responses.message()).await {
-                Ok(answer) => answer,
-                Err(_) if reader.unanswered.oldest().is_some_and(|since| since.elapsed() >= reader.timeout) => {
-                    return Some((Err(reader.timeout_error.into()), None));
-                }
-                Err(_) => continue,
-            };
-            reader.unanswered.decrement();
-            return match response {
-                Ok(Some(answer)) => match convert::appended_from_pb(answer) {
-                    Ok(appended) => Some((Ok(appended), Some(reader))),
-                    Err(malformed) => Some((Err(network_error(malformed)), None)),
-                },
-                Ok(None) => None,
-                Err(status) => Some((Err(status_error(status)), None)),
-            };
+        let response = loop {
+            let due = reader.unanswered.waiting_since().unwrap_or_else(Instant::now) + reader.timeout;
+            if let Ok(response) = tokio::time::timeout_at(due, reader.responses.message()).await {
+                break response;
+            }
+
+            let is_overdue = reader.unanswered.waiting_since().is_some_and(|since| since.elapsed() >= reader.timeout);
+            if is_overdue {
+                return Some((Err(reader.timeout_error.into()), None));
+            }
+        };
+        reader.unanswered.decrement();
+
+        match response {
+            Ok(Some(answer)) => match convert::appended_from_pb(answer) {
+                Ok(appended) => Some((Ok(appended), Some(reader))),
+                Err(malformed) => Some((Err(network_error(malformed)), None)),
+            },
+            Ok(None) => None,
+            Err(status) => Some((Err(status_error(status)), None)),
         }
     }
 }

@@ -29,7 +29,7 @@ use super::peers::Peers;
 
 /// Most reads that may wait for the next round; more are rejected.
 const READS_MAX: usize = 16 * 1024;
-/// Timeout of a round: the next may find another leader.
+/// The timeout of a round. It is short, because the next round may find another leader.
 const ROUND_MAX: Duration = Duration::from_millis(500);
 
 /// Why no index was determined.
@@ -67,9 +67,9 @@ impl ReadIndex {
         F: Fn(Instant) -> Asking + Send + 'static,
         Asking: Future<Output = Result<u64, ReadError>> + Send + 'static,
     {
-        let (waiting, reads) = mpsc::channel(READS_MAX);
+        let (pending, reads) = mpsc::channel(READS_MAX);
         tokio::spawn(run(reads, ask));
-        Self { pending: waiting }
+        Self { pending }
     }
 
     /// The result of the next round.
@@ -79,6 +79,7 @@ impl ReadIndex {
             mpsc::error::TrySendError::Full(_) => ReadError::Overloaded,
             mpsc::error::TrySendError::Closed(_) => ReadError::Stopped,
         })?;
+
         match timeout_at(deadline, result).await {
             Ok(Ok(result)) => result,
             Ok(Err(_ended)) => Err(ReadError::Stopped),
@@ -94,11 +95,12 @@ where
 {
     let mut round = Vec::new();
     while reads.recv_many(&mut round, READS_MAX).await > 0 {
-        let Some(last) = round.iter().map(|read| read.deadline).max() else {
+        let Some(last_deadline) = round.iter().map(|read| read.deadline).max() else {
             continue;
         };
-        let until = last.min(Instant::now() + ROUND_MAX);
+        let until = last_deadline.min(Instant::now() + ROUND_MAX);
         let result = timeout_at(until, ask(until)).await.unwrap_or(Err(ReadError::TimedOut));
+
         for read in round.drain(..) {
             // The reader may have given up.
             let _ = read.sender.send(result.clone());
@@ -112,6 +114,7 @@ pub(super) async fn confirm_quorum(raft: Raft, until: Instant) -> Result<u64, Re
         let applied = raft.data_metrics().borrow_watched().last_applied;
         return Ok(applied.map_or(0, |id| id.index));
     }
+
     let wait = until.saturating_duration_since(Instant::now());
     let option = LinearizerOption::new(Some(Duration::ZERO), true).with_wait_timeout(wait);
     match raft.get_read_log_id(option).await {
@@ -127,19 +130,24 @@ pub(super) async fn confirm_quorum(raft: Raft, until: Instant) -> Result<u64, Re
 /// A round on a follower: asks the leader.
 pub(super) async fn ask_leader_for_index(raft: Raft, peers: Arc<Peers>, until: Instant) -> Result<u64, ReadError> {
     use pb::read_index_response::Result as PbResult;
-    let leader = raft.server_metrics().borrow_watched().current_leader;
-    let no_leader = ReadError::NotLeader { leader };
-    let Some(leader) = leader.filter(|leader| *leader != peers.identity().node_id) else {
-        return Err(no_leader);
+
+    let current_leader = raft.server_metrics().borrow_watched().current_leader;
+    let Some(leader) = current_leader else {
+        return Err(ReadError::NotLeader { leader: None });
     };
-    let mut client = link(&raft, &peers, leader).ok_or(no_leader)?.raft();
+    if leader == peers.identity().node_id {
+        return Err(ReadError::NotLeader { leader: Some(leader) });
+    }
+
+    let mut client = link(&raft, &peers, leader).ok_or(ReadError::NotLeader { leader: Some(leader) })?.raft();
     let remaining_ms = until.saturating_duration_since(Instant::now()).as_millis() as u64;
     let response = client.read_index(pb::ReadIndexRequest { remaining_ms }).await;
-    match response.map_err(|status| ReadError::Unreachable(describe(&status)))?.into_inner().result {
+    let response = response.map_err(|status| ReadError::Unreachable(describe(&status)))?;
+
+    match response.into_inner().result {
         Some(PbResult::Index(index)) => Ok(index),
-        Some(PbResult::NotLeader(other)) => {
-            Err(ReadError::NotLeader { leader: Some(other.leader).filter(|id| *id != 0) })
-        }
+        Some(PbResult::NotLeader(other)) if other.leader == 0 => Err(ReadError::NotLeader { leader: None }),
+        Some(PbResult::NotLeader(other)) => Err(ReadError::NotLeader { leader: Some(other.leader) }),
         Some(PbResult::NoQuorum(_)) => Err(ReadError::NoQuorum),
         None => Err(ReadError::Unreachable("the response is empty".to_owned())),
     }

@@ -18,7 +18,7 @@ use super::lost_entries::{self, LostEntry};
 use super::network::describe;
 use super::peer_services::PeerServices;
 use super::read_index::ReadError;
-use super::{lone_node, picture_service, snapshot, status, vote_request};
+use super::{lone_node, older_release, picture_service, snapshot, status, vote_request};
 
 /// Upper limit of a read's deadline.
 const READ_WAIT_MAX: Duration = Duration::from_secs(10);
@@ -26,7 +26,7 @@ const READ_WAIT_MAX: Duration = Duration::from_secs(10);
 /// The Raft service.
 pub(super) struct RaftService {
     services: PeerServices,
-    /// One snapshot at a time: each needs much disk space.
+    /// Held while a snapshot is received. Only one is received at a time, because each needs much disk space.
     receiving: Mutex<()>,
 }
 
@@ -62,6 +62,7 @@ impl pb::raft_server::Raft for RaftService {
         let raft = &self.services.consensus()?.raft;
         let leader_contact = self.services.leader_contact().clone();
         let is_heartbeats = lost_entries::is_heartbeats(&request);
+
         // An unreadable message ends the stream; the leader opens another one and resends what was not acknowledged.
         let requests = request.into_inner().map(move |message| match message {
             Ok(message) => {
@@ -76,15 +77,20 @@ impl pb::raft_server::Raft for RaftService {
         });
         let requests = requests.take_while(|request| std::future::ready(request.is_some()));
         let requests = requests.filter_map(std::future::ready);
-        let (own_raft, lost) = (raft.clone(), self.services.lost_entries().clone());
+
+        let own_raft = raft.clone();
+        let lost = self.services.lost_entries().clone();
         let responses = raft.stream_append(requests).map(move |response| {
             let appended = response.map_err(stopped)?;
+            // A heartbeat names an entry that this node has acknowledged. If the node has lost that entry, it must not
+            // stand for election.
             if is_heartbeats && let Err(AppendError::Conflict { log_id: missing, .. }) = &appended {
                 own_raft.runtime_config().elect(false);
                 lost.record(LostEntry { leader, index: missing.index });
             }
             Ok(convert::appended_to_pb(appended))
         });
+
         Ok(Response::new(Box::pin(responses.take_until(self.services.closing()))))
     }
 
@@ -92,8 +98,10 @@ impl pb::raft_server::Raft for RaftService {
         self.services.authorize(&request)?;
         self.services.lost_entries().ensure_none()?;
         let raft = &self.services.consensus()?.raft;
+
         let own_vote = raft.server_metrics().borrow_watched().vote;
-        let response = raft.vote(vote_request::from_grpc(request, own_vote)?).await.map_err(stopped)?;
+        let request = vote_request::from_grpc(request, own_vote)?;
+        let response = raft.vote(request).await.map_err(stopped)?;
         Ok(Response::new(convert::vote_response_to_pb(&response)))
     }
 
@@ -101,8 +109,10 @@ impl pb::raft_server::Raft for RaftService {
         self.services.authorize(&request)?;
         self.services.lost_entries().ensure_none()?;
         let raft = &self.services.consensus()?.raft;
+
         let own_vote = raft.server_metrics().borrow_watched().vote;
-        let response = raft.pre_vote(vote_request::from_grpc(request, own_vote)?).await.map_err(stopped)?;
+        let request = vote_request::from_grpc(request, own_vote)?;
+        let response = raft.pre_vote(request).await.map_err(stopped)?;
         Ok(Response::new(convert::vote_response_to_pb(&response)))
     }
 
@@ -112,6 +122,7 @@ impl pb::raft_server::Raft for RaftService {
     ) -> Result<Response<pb::TransferLeaderResponse>, Status> {
         self.services.authorize(&request)?;
         let raft = &self.services.consensus()?.raft;
+
         let request = convert::transfer_from_pb(request.into_inner())?;
         let response: Result<_, Fatal<_>> = raft.handle_transfer_leader(request).await;
         Ok(Response::new(convert::transferred_to_pb(response.map_err(stopped)?)))
@@ -122,13 +133,15 @@ impl pb::raft_server::Raft for RaftService {
         request: Request<Streaming<pb::SnapshotPart>>,
     ) -> Result<Response<pb::SnapshotResponse>, Status> {
         let leader = self.services.authorize(&request)?;
-        let opened = self.services.consensus()?;
-        let Ok(_only) = self.receiving.try_lock() else {
+        let consensus = self.services.consensus()?;
+        let Ok(_receiving) = self.receiving.try_lock() else {
             return Err(Status::unavailable("another snapshot is being received"));
         };
+
         tracing::info!(leader, "receiving a snapshot");
-        let (vote, snapshot) = snapshot::receive(request.into_inner(), &opened.snapshots, self.services.disk()).await?;
-        let response = opened.raft.install_full_snapshot(vote, snapshot).await.map_err(stopped)?;
+        let (vote, snapshot) =
+            snapshot::receive(request.into_inner(), &consensus.snapshots, self.services.disk()).await?;
+        let response = consensus.raft.install_full_snapshot(vote, snapshot).await.map_err(stopped)?;
         Ok(Response::new(convert::installed_to_pb(&response)))
     }
 
@@ -137,9 +150,12 @@ impl pb::raft_server::Raft for RaftService {
         request: Request<pb::ReadIndexRequest>,
     ) -> Result<Response<pb::ReadIndexResponse>, Status> {
         use pb::read_index_response::{NoQuorum, NotLeader, Result as PbResult};
+
         self.services.authorize(&request)?;
         let wait = Duration::from_millis(request.get_ref().remaining_ms).min(READ_WAIT_MAX);
-        let response = match self.services.consensus()?.read_index.next_round(Instant::now() + wait).await {
+        let rounds = &self.services.consensus()?.read_index;
+
+        let response = match rounds.next_round(Instant::now() + wait).await {
             Ok(index) => PbResult::Index(index),
             Err(ReadError::NotLeader { leader }) => PbResult::NotLeader(NotLeader { leader: leader.unwrap_or(0) }),
             Err(ReadError::NoQuorum | ReadError::TimedOut) => PbResult::NoQuorum(NoQuorum {}),
@@ -183,6 +199,7 @@ impl admin_pb::admin_server::Admin for AdminService {
                 own.node_id
             )));
         }
+
         Ok(Response::new(admin_pb::HelloResponse {
             cluster_id: own.cluster_id.clone(),
             node_id: own.node_id,
@@ -211,8 +228,10 @@ impl admin_pb::admin_server::Admin for AdminService {
         self.services.authorize(&request)?;
         let own = self.services.identity();
         let status = status::local_status(&self.services.consensus()?.raft, own, self.services.disk());
+
         let mut response = Response::new(status::to_pb(status));
         response.metadata_mut().insert(status::CLOCK_HEADER, crate::clock::now().0.into());
+        older_release::write_active_version(&self.services.consensus()?.reader, response.metadata_mut());
         if let Some(load) = self.services.health().load() {
             load.write(response.metadata_mut());
         }

@@ -49,16 +49,14 @@ impl SendState {
     const SENT: u8 = 1;
     const WITHDRAWN: u8 = 2;
 
-    fn transition(&self, stage: u8) -> bool {
-        self.0.compare_exchange(Self::QUEUED, stage, Ordering::AcqRel, Ordering::Acquire).is_ok()
+    /// Leaves the state `QUEUED` for `state`. Returns `false` if the batch has left it before.
+    fn transition(&self, state: u8) -> bool {
+        self.0.compare_exchange(Self::QUEUED, state, Ordering::AcqRel, Ordering::Acquire).is_ok()
     }
 
     /// The outcome without a response: `refusal` if the batch was never sent, else unknown.
     fn outcome_if_unanswered(&self, refusal: Refusal) -> ForwardOutcome {
-        match self.transition(Self::WITHDRAWN) {
-            true => ForwardOutcome::Refused(refusal),
-            false => ForwardOutcome::Unknown,
-        }
+        if self.transition(Self::WITHDRAWN) { ForwardOutcome::Refused(refusal) } else { ForwardOutcome::Unknown }
     }
 }
 
@@ -87,28 +85,33 @@ impl LeaderStream {
         bytes: usize,
         deadline: Instant,
     ) -> ForwardOutcome {
-        let weight = u32::try_from(bytes).expect("a batch was checked against BATCH_BYTES_MAX");
-        let slots = async {
-            let permit = self.batch_permits.clone().acquire_owned().await.expect("the semaphore is never closed");
-            let bytes =
-                self.byte_permits.clone().acquire_many_owned(weight).await.expect("the semaphore is never closed");
-            [permit, bytes]
-        };
-        let Ok(slots) = timeout_at(deadline, slots).await else {
+        let Ok(permits) = timeout_at(deadline, self.acquire_permits(bytes)).await else {
             return ForwardOutcome::Refused(Refusal::Overloaded);
         };
-        let stage = Arc::new(SendState::default());
+
+        let state = Arc::new(SendState::default());
         let (responder, outcome) = oneshot::channel();
-        let ticket = PendingBatch { requests, traced, deadline, state: stage.clone(), responder, permits: slots };
+        let batch = PendingBatch { requests, traced, deadline, state: state.clone(), responder, permits };
         // The queue has room for every permit, so this does not wait.
-        if self.queue.send(ticket).await.is_err() {
+        if self.queue.send(batch).await.is_err() {
             return ForwardOutcome::Refused(Refusal::Unreachable);
         }
+
         match timeout_at(deadline, outcome).await {
             Ok(Ok(outcome)) => outcome,
-            Ok(Err(_ended)) => stage.outcome_if_unanswered(Refusal::Unreachable),
-            Err(_late) => stage.outcome_if_unanswered(Refusal::Expired),
+            Ok(Err(_ended)) => state.outcome_if_unanswered(Refusal::Unreachable),
+            Err(_late) => state.outcome_if_unanswered(Refusal::Expired),
         }
+    }
+
+    /// Waits until the stream has room for one more batch of this size.
+    async fn acquire_permits(&self, bytes: usize) -> [OwnedSemaphorePermit; 2] {
+        const NEVER_CLOSED: &str = "the semaphore is never closed";
+        let bytes = u32::try_from(bytes).expect("a batch was checked against BATCH_BYTES_MAX");
+
+        let for_batch = self.batch_permits.clone().acquire_owned().await.expect(NEVER_CLOSED);
+        let for_bytes = self.byte_permits.clone().acquire_many_owned(bytes).await.expect(NEVER_CLOSED);
+        [for_batch, for_bytes]
     }
 }
 
@@ -133,6 +136,7 @@ async fn run(leader: u64, link: Arc<Link>, pending: mpsc::Receiver<PendingBatch>
     }
 }
 
+/// Sends the pending batches on an open stream, and matches the responses to them by their sequence numbers.
 async fn exchange(
     leader: u64,
     mut pending: mpsc::Receiver<PendingBatch>,
@@ -142,11 +146,12 @@ async fn exchange(
     let mut sent: BTreeMap<u64, SentBatch> = BTreeMap::new();
     let mut next: Option<PendingBatch> = None;
     let mut sequence = 0;
-    let mut more = true;
-    while more || next.is_some() || !sent.is_empty() {
+    let mut is_queue_open = true;
+
+    while is_queue_open || next.is_some() || !sent.is_empty() {
         tokio::select! {
             biased;
-            // Polled first, so that nothing is sent on a stream that has ended.
+            // Responses are polled first, so that nothing is sent on a stream that has ended.
             response = responses.message() => match response {
                 Ok(Some(response)) => {
                     let Some(batch) = sent.remove(&response.sequence) else { continue };
@@ -159,27 +164,30 @@ async fn exchange(
                     break;
                 }
             },
-            ticket = pending.recv(), if more && next.is_none() => {
-                more = ticket.is_some();
-                next = ticket;
+            batch = pending.recv(), if is_queue_open && next.is_none() => {
+                is_queue_open = batch.is_some();
+                next = batch;
             }
             permit = outgoing.reserve(), if next.is_some() => {
-                let (Ok(permit), Some(ticket)) = (permit, next.take()) else { break };
-                let remaining_ms = ticket.deadline.saturating_duration_since(Instant::now()).as_millis() as u64;
-                // The leader would reject it, and the response would come too late.
+                let Some(batch) = next.take() else { break };
+                let Ok(permit) = permit else { break };
+
+                // The leader would reject a batch without time left, and its response would come too late.
+                let remaining_ms = batch.deadline.saturating_duration_since(Instant::now()).as_millis() as u64;
                 if remaining_ms == 0 {
-                    let _ = ticket.responder.send(ForwardOutcome::Refused(Refusal::Expired));
+                    let _ = batch.responder.send(ForwardOutcome::Refused(Refusal::Expired));
                     continue;
                 }
                 // A withdrawn batch has its outcome already.
-                if !ticket.state.transition(SendState::SENT) {
+                if !batch.state.transition(SendState::SENT) {
                     continue;
                 }
+
                 sequence += 1;
-                let requests = ticket.requests.len();
-                let traced = ticket.traced.into_iter().map(codec::traced_to_pb).collect();
-                permit.send(pb::Batch { sequence, remaining_ms, requests: ticket.requests, traced });
-                sent.insert(sequence, SentBatch { requests, responder: ticket.responder, _permits: ticket.permits });
+                let requests = batch.requests.len();
+                let traced = batch.traced.into_iter().map(codec::traced_to_pb).collect();
+                permit.send(pb::Batch { sequence, remaining_ms, requests: batch.requests, traced });
+                sent.insert(sequence, SentBatch { requests, responder: batch.responder, _permits: batch.permits });
             }
         }
     }

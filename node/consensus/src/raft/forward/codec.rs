@@ -9,27 +9,27 @@ use crate::telemetry::TraceContext;
 /// An unreadable response leaves the outcome unknown.
 pub(super) fn outcome_from_pb(answer: pb::Answer, requests: usize) -> ForwardOutcome {
     match answer.result {
-        Some(pb::answer::Result::Answered(answered)) => {
-            let outcomes = answered.outcomes.iter().map(|bytes| codec::decode(bytes, "an outcome"));
-            match outcomes.collect::<Result<Vec<Outcome>, _>>() {
-                Ok(outcomes) if outcomes.len() == requests => ForwardOutcome::Answered(outcomes),
-                Ok(outcomes) => {
-                    tracing::error!(
-                        requests,
-                        outcomes = outcomes.len(),
-                        "the leader returned a wrong number of outcomes"
-                    );
-                    ForwardOutcome::Unknown
-                }
-                Err(error) => {
-                    tracing::error!(%error, "the leader's response cannot be decoded");
-                    ForwardOutcome::Unknown
-                }
-            }
-        }
+        Some(pb::answer::Result::Answered(answered)) => answered_from_pb(&answered, requests),
         Some(pb::answer::Result::Refused(refused)) => ForwardOutcome::Refused(refusal_from_pb(refused)),
         Some(pb::answer::Result::Unknown(_)) | None => ForwardOutcome::Unknown,
     }
+}
+
+fn answered_from_pb(answered: &pb::Answered, requests: usize) -> ForwardOutcome {
+    let decoded = answered.outcomes.iter().map(|bytes| codec::decode(bytes, "an outcome"));
+    let outcomes = match decoded.collect::<Result<Vec<Outcome>, _>>() {
+        Ok(outcomes) => outcomes,
+        Err(error) => {
+            tracing::error!(%error, "the leader's response cannot be decoded");
+            return ForwardOutcome::Unknown;
+        }
+    };
+
+    if outcomes.len() != requests {
+        tracing::error!(requests, outcomes = outcomes.len(), "the leader returned a wrong number of outcomes");
+        return ForwardOutcome::Unknown;
+    }
+    ForwardOutcome::Answered(outcomes)
 }
 
 pub(super) fn outcome_to_pb(sequence: u64, outcome: ForwardOutcome) -> pb::Answer {
@@ -62,7 +62,8 @@ fn refusal_to_pb(refusal: Refusal) -> pb::Refused {
 fn refusal_from_pb(refused: pb::Refused) -> Refusal {
     use pb::refused::Reason;
     match refused.reason() {
-        Reason::NotLeader => Refusal::NotLeader { leader: (refused.leader != 0).then_some(refused.leader) },
+        Reason::NotLeader if refused.leader == 0 => Refusal::NotLeader { leader: None },
+        Reason::NotLeader => Refusal::NotLeader { leader: Some(refused.leader) },
         Reason::NoQuorum => Refusal::NoQuorum,
         Reason::Overloaded => Refusal::Overloaded,
         Reason::Expired => Refusal::Expired,
@@ -72,14 +73,18 @@ fn refusal_from_pb(refused: pb::Refused) -> Refusal {
     }
 }
 
-pub(super) fn traced_to_pb((request, place): (usize, TraceContext)) -> pb::Traced {
-    let trace_id = place.trace_id.to_be_bytes().to_vec().into();
-    pb::Traced { request: request as u32, trace_id, span_id: place.span_id }
+pub(super) fn traced_to_pb((request, context): (usize, TraceContext)) -> pb::Traced {
+    let trace_id = context.trace_id.to_be_bytes().to_vec().into();
+    pb::Traced { request: request as u32, trace_id, span_id: context.span_id }
 }
 
 /// An invalid trace context is ignored.
 pub(super) fn traced_from_pb(traced: pb::Traced) -> Option<(usize, TraceContext)> {
-    let trace = u128::from_be_bytes(traced.trace_id[..].try_into().ok()?);
-    let known = trace != 0 && traced.span_id != 0;
-    known.then_some((traced.request as usize, TraceContext { trace_id: trace, span_id: traced.span_id, parent_id: 0 }))
+    let trace_id = u128::from_be_bytes(traced.trace_id[..].try_into().ok()?);
+    if trace_id == 0 || traced.span_id == 0 {
+        return None;
+    }
+
+    let context = TraceContext { trace_id, span_id: traced.span_id, parent_id: 0 };
+    Some((traced.request as usize, context))
 }

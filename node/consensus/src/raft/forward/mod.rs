@@ -108,25 +108,33 @@ impl Forwarder {
         if bytes > BATCH_BYTES_MAX {
             return ForwardOutcome::Refused(Refusal::TooLarge);
         }
+
         let leadership = self.consensus.leadership().borrow().clone();
-        let Some(leader) = leadership.leader.filter(|_| !leadership.is_leader) else {
-            return ForwardOutcome::Refused(Refusal::NotLeader { leader: leadership.leader });
+        let Some(leader) = leadership.leader else {
+            return ForwardOutcome::Refused(Refusal::NotLeader { leader: None });
         };
-        let Some(line) = self.stream_to(leader) else {
+        if leadership.is_leader {
+            return ForwardOutcome::Refused(Refusal::NotLeader { leader: Some(leader) });
+        }
+
+        let Some(stream) = self.stream_to(leader) else {
             return ForwardOutcome::Refused(Refusal::Unreachable);
         };
-        line.send(requests, traced, bytes, deadline).await
+        stream.send(requests, traced, bytes, deadline).await
     }
 
     /// The open stream to `leader`, or a new one. The stream to a former leader ends by itself after its last response.
     fn stream_to(&self, leader: u64) -> Option<Arc<LeaderStream>> {
         let mut current = self.stream.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(line) = current.as_ref().filter(|line| line.is_open_to(leader)) {
-            return Some(line.clone());
+        if let Some(stream) = current.as_ref()
+            && stream.is_open_to(leader)
+        {
+            return Some(stream.clone());
         }
+
         let link = self.consensus.link(leader)?;
-        let line = Arc::new(LeaderStream::open(leader, link));
-        *current = Some(line.clone());
-        Some(line)
+        let stream = Arc::new(LeaderStream::open(leader, link));
+        *current = Some(stream.clone());
+        Some(stream)
     }
 }

@@ -34,16 +34,18 @@ impl pb::forward_server::Forward for ForwardService {
     async fn propose(&self, request: Request<Streaming<pb::Batch>>) -> Result<Response<Self::ProposeStream>, Status> {
         let caller = self.services.authorize(&request)?;
         let proposer = self.services.proposer()?;
+
         let (responses, stream) = mpsc::channel(BATCHES_MAX);
         let taking = take_batches(caller, request.into_inner(), proposer, responses);
         let closing = self.services.closing();
-        // Batches that were received before still get a response.
+        // Each batch has a task of its own, so those that arrived before the node closes still get a response.
         tokio::spawn(async {
             tokio::select! {
                 () = taking => {}
                 () = closing => {}
             }
         });
+
         Ok(Response::new(ReceiverStream::new(stream)))
     }
 }
@@ -58,17 +60,19 @@ async fn take_batches(
     let permits = Arc::new(Semaphore::new(BATCHES_MAX));
     loop {
         let permit = permits.clone().acquire_owned().await.expect("the semaphore is never closed");
-        match batches.message().await {
-            Ok(Some(batch)) => tokio::spawn(propose(caller, batch, proposer.clone(), responses.clone(), permit)),
+        let batch = match batches.message().await {
+            Ok(Some(batch)) => batch,
             Ok(None) => return,
             Err(status) => {
                 tracing::debug!(caller, error = %describe(&status), "a stream of forwarded commands broke");
                 return;
             }
         };
+        tokio::spawn(propose(caller, batch, proposer.clone(), responses.clone(), permit));
     }
 }
 
+/// Proposes one batch and sends its outcome. The permit is held until then.
 async fn propose(
     from: u64,
     batch: pb::Batch,
@@ -86,6 +90,7 @@ async fn propose(
         let traced = batch.traced.into_iter().filter_map(codec::traced_from_pb).collect();
         proposer.propose_forwarded(ForwardedBatch { from, requests: batch.requests, traced, deadline }).await
     };
+
     // If the follower is gone, its clients retry with their idempotency keys.
     let _ = responses.send(Ok(codec::outcome_to_pb(batch.sequence, outcome))).await;
     drop(permit);
