@@ -1,5 +1,5 @@
 //! Who gets which committed events. Consumers subscribe to all of them or to one group, so that the purchases of a sale
-//! do not wake those whom they do not concern.
+//! do not wake consumers that have no use for them.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -9,7 +9,7 @@ use tokio::sync::broadcast::{Receiver, Sender};
 
 use crate::CommittedEvents;
 
-/// Events that are of use for the same consumers.
+/// Events that concern the same consumers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum EventGroup {
     /// Sessions that end, and signing keys.
@@ -23,9 +23,9 @@ pub enum EventGroup {
 impl EventGroup {
     const COUNT: usize = 3;
 
-    /// The group of an event. `None` if only those get it who subscribe to everything.
+    /// The group of an event. `None` if it only goes to consumers that subscribe to everything.
     pub fn of(event: &Event) -> Option<EventGroup> {
-        // Without a wildcard: a consumer would not hear of a new event that is forgotten here.
+        // This match has no wildcard, because a consumer would never hear of a new event that was forgotten here.
         match event {
             Event::Accounts(event) => match event {
                 accounts::Event::Registered { .. }
@@ -71,18 +71,25 @@ impl EventChannels {
     }
 
     pub(crate) fn subscribe(&self, group: Option<EventGroup>) -> Receiver<Arc<CommittedEvents>> {
-        group.map_or(&self.all, |group| &self.groups[group as usize]).subscribe()
+        match group {
+            Some(group) => self.groups[group as usize].subscribe(),
+            None => self.all.subscribe(),
+        }
     }
 
     /// Sends the events of one entry to all subscribers whom they concern. There may be none.
     pub(crate) fn send(&self, events: CommittedEvents) {
+        // An installed snapshot concerns every group.
         let mut concerned = [events.resync; EventGroup::COUNT];
         for group in events.events.iter().filter_map(EventGroup::of) {
             concerned[group as usize] = true;
         }
+
         let events = Arc::new(events);
-        for (channel, _) in self.groups.iter().zip(concerned).filter(|(_, concerned)| *concerned) {
-            channel.send(events.clone()).ok();
+        for (channel, is_concerned) in self.groups.iter().zip(concerned) {
+            if is_concerned {
+                channel.send(events.clone()).ok();
+            }
         }
         self.all.send(events).ok();
     }

@@ -37,6 +37,7 @@ impl EventReceiver {
             sleep_until(until).await;
             self.idle_until = None;
         }
+
         let next = self.events.recv().await;
         if self.events.is_empty() {
             self.idle_until = Some(Instant::now() + self.wake_interval);

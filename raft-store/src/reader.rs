@@ -59,8 +59,8 @@ impl Reader {
         Reader { state, log }
     }
 
-    /// Runs `read` on a consistent view. Apply waits meanwhile, so it must be short. `read` must not use a reader
-    /// again.
+    /// Runs `read` on a consistent view. No entry is applied meanwhile, so `read` must be short, and must not use a
+    /// reader again.
     pub fn read<T>(&self, read: impl FnOnce(&ReadView<'_>) -> T) -> Result<T, StoreError> {
         let state = self.state.current.get();
         let rows = state.rows_or_fail_stop();
@@ -103,7 +103,8 @@ impl Reader {
     }
 
     /// Executes the entry that was just proposed, while it is being committed, so that applying it takes less time.
-    /// Nothing changes by that. Only useful while it is the only one. Takes as long as applying it would.
+    /// This changes no state, and takes as long as applying the entry would. It only helps if no other entry is being
+    /// committed.
     pub fn execute_ahead(&self, payload: Payload) {
         self.state.execute_ahead(payload.0);
     }
@@ -114,7 +115,7 @@ impl Reader {
     }
 
     /// Returns when everything that is applied now is durable in the state, so that a restart need not apply it again.
-    /// Blocks.
+    /// This blocks the thread.
     pub fn flush(&self) -> Result<(), StoreError> {
         self.state.current.flush()
     }

@@ -8,7 +8,7 @@
 //!
 //! An entry can be read when `append` returns, and is durable when its callback is called.
 //!
-//! In this file an entry passes `append`, the queue and the writer. Opening and closing the log come last.
+//! In this file, an entry passes through `append`, the queue and the writer. Opening and closing the log come last.
 
 mod cache;
 mod database;
@@ -45,14 +45,14 @@ use crate::{Options, StoreError};
 /// How long a commit position may wait for another write to join.
 const MAX_LAZY_DELAY: Duration = Duration::from_millis(250);
 
-/// Purged entries after which whole files are deleted: each time costs a synced write of RocksDB's own.
+/// Whole files are deleted once per this many purged entries, because RocksDB makes a synced write each time.
 const DELETE_FILES_EVERY: u64 = 4096;
 
 /// The log of this node. Clones share it; the writer thread ends with the last one.
 #[derive(Clone)]
 pub struct LogStore {
     handle: Arc<Handle>,
-    /// Of a reader: who led when it was opened.
+    /// For a reader, the leader at the time when it was opened.
     leader: Option<LeaderId>,
 }
 
@@ -74,8 +74,9 @@ struct Inner {
     path: PathBuf,
     cache_bytes: usize,
     max_read_bytes: usize,
-    /// Bytes that are not written yet, and the notification when they get fewer.
+    /// Bytes that are not written yet.
     pending_bytes: AtomicUsize,
+    /// Notified when `pending_bytes` has decreased.
     space_freed: Notify,
     /// Keeps the directory locked while one of its databases is open.
     directory: Arc<DataDirectory>,
@@ -91,17 +92,21 @@ impl RaftLogStorage<TypeConfig> for LogStore {
     {
         let shared = &self.handle.inner;
         shared.stop.check()?;
+
         let entries: Vec<Entry> = entries.into_iter().collect();
-        shared.reserve(entries.iter().map(cache::entry_size).sum()).await;
-        let mut waiting = shared.queue.lock();
-        let write = waiting.next_write();
+        shared.reserve(total_size(&entries)).await;
+
+        let mut locked = shared.queue.lock();
+        let operation_number = locked.last_number + 1;
         for entry in &entries {
-            let memory = &mut waiting.memory;
-            memory.first = memory.first.or(Some(entry.log_id.index));
+            let memory = &mut locked.memory;
+            if memory.first.is_none() {
+                memory.first = Some(entry.log_id.index);
+            }
             memory.last = Some(entry.log_id);
-            memory.cache.push(entry.clone(), write);
+            memory.cache.push(entry.clone(), operation_number);
         }
-        shared.queue.push(waiting, Operation::Append(entries, callback));
+        shared.queue.push(locked, Operation::Append(entries, callback));
         Ok(())
     }
 
@@ -109,11 +114,12 @@ impl RaftLogStorage<TypeConfig> for LogStore {
     async fn save_vote(&mut self, vote: &Vote) -> Result<(), io::Error> {
         let shared = &self.handle.inner;
         shared.stop.check()?;
+
         let (sender, done) = oneshot::channel();
         {
-            let mut waiting = shared.queue.lock();
-            waiting.memory.vote = Some(*vote);
-            shared.queue.push(waiting, Operation::Vote(*vote, sender));
+            let mut locked = shared.queue.lock();
+            locked.memory.vote = Some(*vote);
+            shared.queue.push(locked, Operation::Vote(*vote, sender));
         }
         completed(done).await
     }
@@ -121,23 +127,26 @@ impl RaftLogStorage<TypeConfig> for LogStore {
     async fn truncate_after(&mut self, last: Option<LogId>) -> Result<(), io::Error> {
         let shared = &self.handle.inner;
         shared.stop.check()?;
+
         let (sender, done) = oneshot::channel();
         let index = last.map_or(0, |last| last.index + 1);
         {
-            let mut waiting = shared.queue.lock();
-            waiting.memory.truncate(index, last);
-            shared.queue.push(waiting, Operation::Truncate(index, sender));
+            let mut locked = shared.queue.lock();
+            locked.memory.truncate(index, last);
+            shared.queue.push(locked, Operation::Truncate(index, sender));
         }
         completed(done).await
     }
 
-    /// Written with the next group: if it is lost, a restart has more to do, and nothing acknowledged is affected.
+    /// The position is written with the next group. If it is lost, a restart has more to do, but nothing that was
+    /// acknowledged is affected.
     async fn save_committed(&mut self, committed: Option<LogId>) -> Result<(), io::Error> {
         let shared = &self.handle.inner;
         shared.stop.check()?;
-        let mut waiting = shared.queue.lock();
-        waiting.memory.committed = committed;
-        shared.queue.push(waiting, Operation::Committed(committed));
+
+        let mut locked = shared.queue.lock();
+        locked.memory.committed = committed;
+        shared.queue.push(locked, Operation::Committed(committed));
         Ok(())
     }
 
@@ -146,15 +155,16 @@ impl RaftLogStorage<TypeConfig> for LogStore {
     async fn purge(&mut self, upto: LogId) -> Result<(), io::Error> {
         let shared = &self.handle.inner;
         shared.stop.check()?;
-        let mut waiting = shared.queue.lock();
-        waiting.memory.purge(upto);
-        shared.queue.push(waiting, Operation::Purge(upto));
+
+        let mut locked = shared.queue.lock();
+        locked.memory.purge(upto);
+        shared.queue.push(locked, Operation::Purge(upto));
         Ok(())
     }
 
     async fn get_log_state(&mut self) -> Result<LogState<TypeConfig>, io::Error> {
-        let waiting = self.handle.inner.queue.lock();
-        Ok(LogState { last_purged_log_id: waiting.memory.purged, last_log_id: waiting.memory.last })
+        let locked = self.handle.inner.queue.lock();
+        Ok(LogState { last_purged_log_id: locked.memory.purged, last_log_id: locked.memory.last })
     }
 
     async fn get_log_reader(&mut self) -> LogReader {
@@ -167,6 +177,11 @@ impl RaftLogStorage<TypeConfig> for LogStore {
     }
 }
 
+fn total_size(entries: &[Entry]) -> usize {
+    entries.iter().map(cache::entry_size).sum()
+}
+
+/// Waits until the writer has completed an operation.
 async fn completed(done: oneshot::Receiver<Result<(), StoreError>>) -> io::Result<()> {
     match done.await {
         Ok(result) => Ok(result?),
@@ -225,26 +240,25 @@ struct Queue {
 struct QueueState {
     memory: InMemoryLog,
     operations: Vec<Operation>,
+    /// Whether a caller waits for one of the operations.
     urgent: bool,
     closed: bool,
     /// The writer has been idle for a while and must be notified of new operations.
     writer_is_idle: bool,
-    /// The number of the next operation, from 1.
-    next: u64,
+    /// The number of the last operation that was queued. Operations are numbered from 1.
+    last_number: u64,
 }
 
 impl QueueState {
-    /// The number of the next operation.
-    fn next_write(&self) -> u64 {
-        self.next + 1
-    }
-
-    fn group(&mut self) -> Option<WriteGroup> {
+    /// Takes all queued operations, if there are any.
+    fn take_group(&mut self) -> Option<WriteGroup> {
         if self.operations.is_empty() {
             return None;
         }
+
         let operations = std::mem::take(&mut self.operations);
-        Some(WriteGroup { operations, last: self.next, urgent: std::mem::take(&mut self.urgent) })
+        let urgent = std::mem::take(&mut self.urgent);
+        Some(WriteGroup { operations, last_number: self.last_number, urgent })
     }
 }
 
@@ -252,15 +266,15 @@ impl QueueState {
 struct WriteGroup {
     operations: Vec<Operation>,
     /// The number of its last operation.
-    last: u64,
+    last_number: u64,
     /// Whether a caller waits for it.
     urgent: bool,
 }
 
 impl Queue {
     fn new(memory: InMemoryLog) -> Self {
-        let waiting = QueueState { memory, ..QueueState::default() };
-        Queue { state: Mutex::new(waiting), arrived: Condvar::new() }
+        let state = QueueState { memory, ..QueueState::default() };
+        Queue { state: Mutex::new(state), arrived: Condvar::new() }
     }
 
     fn lock(&self) -> MutexGuard<'_, QueueState> {
@@ -269,18 +283,23 @@ impl Queue {
 
     /// Appends an operation. `state` is the lock guard under which the in-memory log was changed accordingly.
     fn push(&self, mut state: MutexGuard<'_, QueueState>, operation: Operation) {
-        state.next += 1;
-        // The newer commit position replaces the older one, as nothing came in between.
-        if let (Operation::Committed(new), Some(Operation::Committed(old))) = (&operation, state.operations.last_mut())
+        state.last_number += 1;
+
+        // A commit position replaces the previous one if nothing came in between.
+        if let Operation::Committed(new) = &operation
+            && let Some(Operation::Committed(old)) = state.operations.last_mut()
         {
             *old = *new;
             return;
         }
-        let wake = operation.is_urgent() && !state.urgent || state.writer_is_idle && state.operations.is_empty();
+
+        let is_first_urgent = operation.is_urgent() && !state.urgent;
+        let is_first_for_idle_writer = state.writer_is_idle && state.operations.is_empty();
         state.urgent |= operation.is_urgent();
         state.operations.push(operation);
         drop(state);
-        if wake {
+
+        if is_first_urgent || is_first_for_idle_writer {
             self.arrived.notify_one();
         }
     }
@@ -288,28 +307,32 @@ impl Queue {
     /// Waits for operations and takes all of them; `None` once the queue is closed and empty.
     fn recv(&self) -> Option<WriteGroup> {
         const NOT_POISONED: &str = "no panic while it is locked";
-        let mut waiting = self.lock();
-        while !waiting.urgent && !waiting.closed {
-            if waiting.writer_is_idle {
-                waiting = self.arrived.wait(waiting).expect(NOT_POISONED);
-                waiting.writer_is_idle = waiting.operations.is_empty();
+
+        let mut state = self.lock();
+        while !state.urgent && !state.closed {
+            // An idle writer sleeps without a timeout, and any operation wakes it.
+            if state.writer_is_idle {
+                state = self.arrived.wait(state).expect(NOT_POISONED);
+                state.writer_is_idle = state.operations.is_empty();
                 continue;
             }
-            // Operations that are not urgent do not wake the writer in the meantime.
-            let (guard, waited) = self.arrived.wait_timeout(waiting, MAX_LAZY_DELAY).expect(NOT_POISONED);
-            waiting = guard;
-            if waited.timed_out() && !waiting.operations.is_empty() {
+
+            // Operations that are not urgent do not wake the writer here. They are written when the delay is over.
+            let (guard, waited) = self.arrived.wait_timeout(state, MAX_LAZY_DELAY).expect(NOT_POISONED);
+            state = guard;
+            if waited.timed_out() && !state.operations.is_empty() {
                 break;
             }
-            waiting.writer_is_idle = waited.timed_out();
+            state.writer_is_idle = waited.timed_out();
         }
-        waiting.writer_is_idle = false;
-        waiting.group()
+
+        state.writer_is_idle = false;
+        state.take_group()
     }
 
     /// Takes all queued operations without waiting.
     fn try_recv(&self) -> Option<WriteGroup> {
-        self.lock().group()
+        self.lock().take_group()
     }
 
     /// Lets the writer end after it has written everything.
@@ -319,7 +342,8 @@ impl Queue {
     }
 }
 
-/// The state of the disk after everything taken from the queue is written.
+/// Writes the queued operations. Its indices describe the disk as it is once everything taken from the queue is
+/// written.
 struct Writer {
     log: Arc<Inner>,
     first: Option<u64>,
@@ -334,20 +358,22 @@ struct Writer {
 impl Worker for Writer {
     /// Runs until the queue is closed and empty. Nothing is written after a failure.
     fn run(mut self) {
-        let mut goes_on = true;
+        let mut is_healthy = true;
         while let Some(group) = self.log.queue.recv() {
-            match goes_on {
-                true => goes_on = self.commit(group),
-                false => self.reject(group),
+            if is_healthy {
+                is_healthy = self.commit(group);
+            } else {
+                self.reject(group);
             }
         }
     }
 
     fn run_pending(&mut self) {
         while let Some(group) = self.log.queue.try_recv() {
-            match self.log.stop.check() {
-                Ok(()) => drop(self.commit(group)),
-                Err(_) => self.reject(group),
+            if self.log.stop.check().is_ok() {
+                self.commit(group);
+            } else {
+                self.reject(group);
             }
         }
     }
@@ -355,7 +381,7 @@ impl Worker for Writer {
 
 impl Writer {
     fn new(shared: Arc<Inner>, found: &RecoveredLog) -> Self {
-        let last = found.first.and(found.last).map(|last| last.index);
+        let last = if found.first.is_some() { found.last.map(|last| last.index) } else { None };
         Writer {
             syncs: SyncCount::open(&shared.directory.sync_count(), found.syncs),
             log: shared,
@@ -367,87 +393,124 @@ impl Writer {
         }
     }
 
-    /// Writes a group and completes its operations. Returns whether to go on.
+    /// Writes a group and completes its operations. Returns `false` after a failure, when nothing more may be written.
     fn commit(&mut self, group: WriteGroup) -> bool {
         let started = Instant::now();
-        let (purged, synced) = (self.purged, group.urgent);
-        if synced {
+        let purged_before = self.purged;
+        let is_urgent = group.urgent;
+
+        if is_urgent {
             self.log.metrics.group_started(started);
         }
         let written = self.write(&group);
         self.log.metrics.group_finished();
-        match written {
-            Ok(bytes) => {
-                self.complete(group);
-                if synced {
-                    self.log.metrics.record_group(started.elapsed(), bytes);
-                }
-                self.syncs.copy(started);
-                if self.purged != purged {
-                    self.delete_files();
-                }
-                true
-            }
+
+        let bytes = match written {
+            Ok(bytes) => bytes,
             Err(error) => {
                 self.fail(group, error);
-                false
+                return false;
             }
+        };
+        self.complete(group);
+
+        if is_urgent {
+            self.log.metrics.record_group(started.elapsed(), bytes);
         }
+        self.syncs.copy(started);
+        if self.purged != purged_before {
+            self.delete_files();
+        }
+        true
     }
 
+    /// Writes a group as one batch, which is synced if a caller waits for it. Returns the size of the batch.
     fn write(&mut self, group: &WriteGroup) -> Result<usize, StoreError> {
         let shared = self.log.clone();
         shared.stop.fail_point(FailPoint::LogWrite).map_err(StoreError::file("writing", &shared.path))?;
+
         let mut batch = shared.database.batch();
         for operation in &group.operations {
             match operation {
                 Operation::Vote(vote, _) => batch.vote(vote),
                 Operation::Committed(committed) => batch.committed(committed.as_ref()),
-                Operation::Append(entries, _) => {
-                    for entry in entries {
-                        self.check_contiguous(&mut batch, entry.log_id.index)?;
-                        batch.append(entry);
-                        self.first = self.first.or(Some(entry.log_id.index));
-                        self.last = Some(entry.log_id.index);
-                    }
-                }
-                Operation::Truncate(index, _) => {
-                    batch.truncate(*index);
-                    self.first = self.first.filter(|first| first < index);
-                    self.last = self.first.and(self.last).map(|last| last.min(index - 1));
-                }
-                Operation::Purge(upto) => {
-                    self.pending_purge = Some(*upto);
-                    // Nearly always the snapshot that caused the purge has flushed the state already.
-                    if shared.state.flushed_index()? < Some(upto.index) {
-                        shared.state.flush_soon();
-                    }
-                }
+                Operation::Append(entries, _) => self.append(&mut batch, entries)?,
+                Operation::Truncate(index, _) => self.truncate(&mut batch, *index),
+                Operation::Purge(upto) => self.schedule_purge(*upto)?,
             }
         }
         self.purge(&mut batch)?;
-        let synced = group.urgent && !skips_sync(group);
+
+        let synced = group.urgent && !injected_bug_skips_sync(group);
         if synced {
             batch.syncs(self.syncs.increment());
         }
         let bytes = batch.bytes();
         shared.database.write(batch, synced).map_err(StoreError::database("writing the log"))?;
+
         shared.stop.fail_point(FailPoint::LogWritten).map_err(StoreError::file("writing", &shared.path))?;
         Ok(bytes)
     }
 
+    fn append(&mut self, batch: &mut LogBatch<'_>, entries: &[Entry]) -> Result<(), StoreError> {
+        for entry in entries {
+            let index = entry.log_id.index;
+            self.check_contiguous(batch, index)?;
+            batch.append(entry);
+
+            if self.first.is_none() {
+                self.first = Some(index);
+            }
+            self.last = Some(index);
+        }
+        Ok(())
+    }
+
+    /// Deletes the entries from `index` on.
+    fn truncate(&mut self, batch: &mut LogBatch<'_>, index: u64) {
+        batch.truncate(index);
+
+        let has_entries_left = self.first.is_some_and(|first| first < index);
+        if has_entries_left {
+            self.last = self.last.map(|last| last.min(index - 1));
+        } else {
+            self.first = None;
+            self.last = None;
+        }
+    }
+
+    /// Remembers a purge, which has to wait until the state has flushed those entries.
+    fn schedule_purge(&mut self, upto: LogId) -> Result<(), StoreError> {
+        self.pending_purge = Some(upto);
+
+        // Nearly always the snapshot that caused the purge has flushed the state already.
+        if self.log.state.flushed_index()? < Some(upto.index) {
+            self.log.state.flush_soon();
+        }
+        Ok(())
+    }
+
+    /// The index that the next entry must have. `None` if the log has no entries and has never purged any.
+    fn next_index(&self) -> Option<u64> {
+        if let Some(last) = self.last {
+            return Some(last + 1);
+        }
+        self.purged.map(|purged| purged.index + 1)
+    }
+
     /// Checks that the entry at `index` directly follows the last one.
     fn check_contiguous(&mut self, batch: &mut LogBatch<'_>, index: u64) -> Result<(), StoreError> {
-        let next = |writer: &Self| writer.last.or(writer.purged.map(|purged| purged.index)).map(|last| last + 1);
-        if next(self).is_some_and(|next| next == index) {
+        if self.next_index() == Some(index) {
             return Ok(());
         }
-        // A snapshot was installed beyond the end of the log: the purge that closes the gap goes first.
+
+        // If a snapshot was installed beyond the end of the log, the purge that closes the gap has to go first.
         if self.pending_purge.is_some_and(|upto| upto.index + 1 == index) {
             self.log.state.flush()?;
             self.purge(batch)?;
         }
-        match next(self) {
+
+        match self.next_index() {
             Some(next) if next != index => {
                 Err(StoreError::corrupt("the log", format!("entry {index} would come after entry {}", next - 1)))
             }
@@ -465,12 +528,13 @@ impl Writer {
                 Operation::Vote(_, done) | Operation::Truncate(_, done) => drop(done.send(Ok(()))),
                 Operation::Append(entries, callback) => {
                     callback.io_completed(Ok(()));
-                    self.log.release(entries.iter().map(cache::entry_size).sum());
+                    self.log.release(total_size(&entries));
                 }
                 Operation::Purge(_) | Operation::Committed(_) => {}
             }
         }
-        self.log.queue.lock().memory.cache.shrink(self.log.cache_bytes, group.last);
+
+        self.log.queue.lock().memory.cache.shrink(self.log.cache_bytes, group.last_number);
     }
 
     /// Stops the node: nothing is written after the first failure, and all waiting operations fail.
@@ -479,6 +543,7 @@ impl Writer {
         self.reject(group);
     }
 
+    /// Fails the operations of a group with the reason why the node has stopped.
     fn reject(&self, group: WriteGroup) {
         for operation in group.operations {
             let stopped = || self.log.stop.check();
@@ -486,7 +551,7 @@ impl Writer {
                 Operation::Vote(_, done) | Operation::Truncate(_, done) => drop(done.send(stopped())),
                 Operation::Append(entries, callback) => {
                     callback.io_completed(stopped().map_err(Into::into));
-                    self.log.release(entries.iter().map(cache::entry_size).sum());
+                    self.log.release(total_size(&entries));
                 }
                 Operation::Purge(_) | Operation::Committed(_) => {}
             }
@@ -501,30 +566,41 @@ impl Writer {
         } else if self.log.state.flushed_index()? < Some(upto.index) {
             return Ok(());
         }
+
         self.pending_purge = None;
         batch.purge(self.first.unwrap_or(upto.index), &upto);
         self.purged = Some(upto);
-        self.first = self.last.filter(|last| *last > upto.index).map(|_| upto.index + 1);
-        self.last = self.last.filter(|last| *last > upto.index);
+
+        let has_entries_left = self.last.is_some_and(|last| last > upto.index);
+        if has_entries_left {
+            self.first = Some(upto.index + 1);
+        } else {
+            self.first = None;
+            self.last = None;
+        }
         Ok(())
     }
 
     fn delete_files(&mut self) {
         let Some(purged) = self.purged.map(|purged| purged.index) else { return };
-        if purged >= self.files_deleted_up_to + DELETE_FILES_EVERY {
-            self.files_deleted_up_to = purged;
-            if let Err(error) = self.log.database.delete_files(purged) {
-                // A later compaction frees the space.
-                tracing::warn!(%error, "cannot delete the files of purged log entries yet");
-            }
+        if purged < self.files_deleted_up_to + DELETE_FILES_EVERY {
+            return;
+        }
+
+        self.files_deleted_up_to = purged;
+        if let Err(error) = self.log.database.delete_files(purged) {
+            // A later compaction frees the space.
+            tracing::warn!(%error, "cannot delete the files of purged log entries yet");
         }
     }
 }
 
-fn skips_sync(group: &WriteGroup) -> bool {
+/// Whether a bug that tests have injected leaves this group unsynced. Released programs have no such bugs.
+fn injected_bug_skips_sync(group: &WriteGroup) -> bool {
     let has_vote = || group.operations.iter().any(|operation| matches!(operation, Operation::Vote(..)));
-    fault_injection::is_active(Bug::UnsyncedEntries) && !has_vote()
-        || fault_injection::is_active(Bug::UnsyncedVotes) && has_vote()
+    let skips_entries = fault_injection::is_active(Bug::UnsyncedEntries) && !has_vote();
+    let skips_vote = fault_injection::is_active(Bug::UnsyncedVotes) && has_vote();
+    skips_entries || skips_vote
 }
 
 impl LogStore {
@@ -536,10 +612,11 @@ impl LogStore {
     ) -> Result<Self, StoreError> {
         let path = directory.log();
         check_log_damage(directory.path())?;
-        let (disk, found) = LogDatabase::open(&path, options)?;
+        let (database, found) = LogDatabase::open(&path, options)?;
         sync_count::verify(&directory.sync_count(), found.syncs)?;
+
         let shared = Arc::new(Inner {
-            database: disk,
+            database,
             queue: Queue::new(InMemoryLog::new(&found)),
             state,
             stop,
@@ -551,6 +628,7 @@ impl LogStore {
             space_freed: Notify::new(),
             directory,
         });
+
         let writer = options.hooks.spawn("log-writer", Writer::new(shared.clone(), &found));
         let writer = writer.map_err(StoreError::file("starting the writer of", &shared.path))?;
         Ok(LogStore { handle: Arc::new(Handle { inner: shared, writer }), leader: None })
@@ -564,9 +642,12 @@ impl LogStore {
     /// Current metrics.
     pub(crate) fn metrics(&self) -> LogMetrics {
         let shared = &self.handle.inner;
-        let waiting = shared.queue.lock();
-        let (first, last) = (waiting.memory.first, waiting.memory.last.map(|last| last.index));
-        drop(waiting);
+
+        let locked = shared.queue.lock();
+        let first = locked.memory.first;
+        let last = locked.memory.last.map(|last| last.index);
+        drop(locked);
+
         shared.metrics.snapshot(first, last, shared.database.bytes())
     }
 }
@@ -574,7 +655,9 @@ impl LogStore {
 impl Drop for Handle {
     fn drop(&mut self) {
         self.inner.queue.close();
-        if let Some(Err(_)) = self.writer.take().map(JoinHandle::join) {
+        if let Some(writer) = self.writer.take()
+            && writer.join().is_err()
+        {
             tracing::error!("the log writer panicked");
         }
     }

@@ -1,8 +1,8 @@
 //! Executes the commands of entries on the current rows.
 //!
-//! What an entry does follows from the rows before it, its index and its payload. So a leader executes it while it is
-//! still on its way to the disks and to the other nodes, and apply only writes the result. When another entry takes that
-//! place in the log, the result is dropped.
+//! What an entry does follows from the rows before it, its index and its payload. So a leader executes an entry
+//! *ahead*, while it is still on its way to the disks and to the other nodes, and applying it only writes the result.
+//! If another entry takes its place in the log, the result is dropped.
 
 use std::cell::{Cell, RefCell};
 use std::time::{Duration, Instant};
@@ -16,21 +16,21 @@ use openraft::storage::EntryResponder;
 use super::merged_view::MergedView;
 use super::row_cache::RowCache;
 use crate::blocking::run_blocking_in_place;
-use crate::types::{Entry, EntryPayload, Payload, TypeConfig};
+use crate::types::{EntryPayload, Payload, TypeConfig};
 
 /// How long commands may block their thread. Later reads let another thread take over its tasks, such as heartbeats.
 const MAX_BLOCKING_TIME: Duration = Duration::from_millis(10);
-/// Reads after which the time is checked.
+/// The clock is checked once in this many reads.
 const READS_PER_TIME_CHECK: u32 = 8;
 
 #[derive(Debug)]
 pub(crate) struct Executor {
     cache: RowCache,
-    /// The changes of the last batch, of which the next one uses the memory.
+    /// The changes of the last batch. The next batch reuses their memory.
     pub(super) writes: WriteBuffer,
     /// The index of the entry after the current rows.
     next_index: u64,
-    /// What `writes` has, if it was executed ahead.
+    /// The entry that was executed ahead, if there is one. Its changes are in `writes`.
     ahead: Option<Ahead>,
 }
 
@@ -40,35 +40,44 @@ struct Ahead {
     result: Applied,
 }
 
+impl Ahead {
+    /// Whether `entries` is exactly the one entry that was executed.
+    fn matches(&self, entries: &[EntryResponder<TypeConfig>]) -> bool {
+        let [(entry, _)] = entries else { return false };
+        let EntryPayload::Normal(Payload(payload)) = &entry.payload else { return false };
+
+        let has_same_payload = *payload == self.payload || fault_injection::is_active(Bug::ResultOfAnother);
+        has_same_payload && entry.log_id.index == self.result.index
+    }
+}
+
 impl Executor {
     pub(super) fn new(cache_bytes: usize, writes: WriteBuffer, next_index: u64) -> Self {
         Executor { cache: RowCache::new(cache_bytes), writes, next_index, ahead: None }
     }
 
-    /// Executes the payload as the next entry. A fault is left for apply to find.
+    /// Executes the payload as the next entry. A fault is ignored here, because applying the entry will find it again.
     pub(super) fn execute_ahead(&mut self, rows: MergedView<'_>, payload: Bytes) {
         self.ahead = None;
         self.writes.clear();
+
         let view = CachedRows::new(rows, &mut self.cache, Instant::now());
         if let Ok(result) = state_machine::apply(&view, &mut self.writes, self.next_index, &payload) {
             self.ahead = Some(Ahead { payload, result });
         }
     }
 
-    /// Begins with these entries. Returns what the only one of them does if it was executed ahead; `writes` has its
-    /// changes then.
+    /// Begins a batch of entries. If it is only the entry that was executed ahead, this returns that entry's result,
+    /// and `writes` keeps its changes.
     pub(super) fn begin(&mut self, entries: &[EntryResponder<TypeConfig>]) -> Option<Applied> {
-        let ahead = self.ahead.take().filter(|ahead| match entries {
-            [(Entry { log_id, payload: EntryPayload::Normal(Payload(payload)) }, _)] => {
-                let is_same = *payload == ahead.payload || fault_injection::is_active(Bug::ResultOfAnother);
-                is_same && log_id.index == ahead.result.index
-            }
-            _ => false,
-        });
-        if ahead.is_none() {
-            self.writes.clear();
+        if let Some(ahead) = self.ahead.take()
+            && ahead.matches(entries)
+        {
+            return Some(ahead.result);
         }
-        ahead.map(|ahead| ahead.result)
+
+        self.writes.clear();
+        None
     }
 
     /// The rows as the next entry finds them, and where it writes.
@@ -84,7 +93,7 @@ impl Executor {
         self.next_index = last_index + 1;
     }
 
-    /// Goes on from the rows of an installed snapshot.
+    /// Continues from the rows of an installed snapshot.
     pub(super) fn reset(&mut self, next_index: u64) {
         self.cache.clear();
         self.ahead = None;
@@ -117,13 +126,17 @@ impl<'a> CachedRows<'a> {
 
     /// Reads rows that may be on the disk.
     fn read_rows<T>(&self, read: impl FnOnce(&MergedView<'a>) -> T) -> T {
-        self.reads.set(self.reads.get().wrapping_add(1));
-        if !self.reads.get().is_multiple_of(READS_PER_TIME_CHECK) || Instant::now() < self.yield_at.get() {
+        let reads = self.reads.get().wrapping_add(1);
+        self.reads.set(reads);
+
+        let has_blocked_too_long = reads.is_multiple_of(READS_PER_TIME_CHECK) && Instant::now() >= self.yield_at.get();
+        if !has_blocked_too_long {
             return read(&self.rows);
         }
-        let done = run_blocking_in_place(|| read(&self.rows));
+
+        let result = run_blocking_in_place(|| read(&self.rows));
         self.yield_at.set(Instant::now() + MAX_BLOCKING_TIME);
-        done
+        result
     }
 }
 
@@ -139,11 +152,13 @@ impl View for CachedRows<'_> {
         if is_uncached(key) {
             return self.read_rows(|rows| rows.read(key, with));
         }
+
         let mut cache = self.cache.borrow_mut();
         if let Some(value) = cache.get(key) {
             with(value);
             return Ok(());
         }
+
         self.read_rows(|rows| {
             rows.read(key, &mut |value| {
                 cache.insert(key, value);

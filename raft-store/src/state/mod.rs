@@ -6,7 +6,7 @@
 //!                                                           memtable ◄─────┘ ──(flush)──► the database
 //! ```
 //!
-//! In this file entries pass `apply`, `apply_batch` and `publish`. The start and snapshots come last.
+//! In this file, entries pass through `apply`, `apply_batch` and `publish`. Startup and snapshots come last.
 
 mod database;
 mod executor;
@@ -30,7 +30,7 @@ use foldhash::fast::RandomState;
 use futures_util::{Stream, TryStreamExt};
 use livedrop_domain::{Applied, WriteBuffer, state_machine};
 use openraft::OptionalSend;
-use openraft::storage::{EntryResponder, RaftSnapshotBuilder, RaftStateMachine};
+use openraft::storage::{ApplyResponder, EntryResponder, RaftSnapshotBuilder, RaftStateMachine};
 use tokio::sync::watch;
 
 pub(crate) use self::database::{
@@ -87,19 +87,20 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
     {
         let mut batch = Vec::with_capacity(entries.size_hint().0.min(BATCH_ENTRIES));
         let mut bytes = 0;
-        while let Some(item) = entries.try_next().await? {
-            bytes += payload_bytes(&item.0);
-            batch.push(item);
+        while let Some((entry, responder)) = entries.try_next().await? {
+            bytes += payload_bytes(&entry);
+            batch.push((entry, responder));
             if batch.len() >= BATCH_ENTRIES || bytes >= BATCH_BYTES {
-                let done = self.apply_batch(&mut batch);
-                self.or_fail_stop("applying entries", done)?;
+                let result = self.apply_batch(&mut batch);
+                self.or_fail_stop("applying entries", result)?;
                 bytes = 0;
-                // So that a node that is catching up still answers heartbeats.
+                // Yielding lets a node that is catching up still answer heartbeats.
                 tokio::task::yield_now().await;
             }
         }
-        let done = self.apply_batch(&mut batch);
-        self.or_fail_stop("applying entries", done)
+
+        let result = self.apply_batch(&mut batch);
+        self.or_fail_stop("applying entries", result)
     }
 
     async fn applied_state(&mut self) -> Result<(Option<LogId>, StoredMembership), io::Error> {
@@ -115,8 +116,8 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
     }
 
     async fn install_snapshot(&mut self, meta: &SnapshotMeta, snapshot: SnapshotHandle) -> Result<(), io::Error> {
-        let done = self.install(meta, snapshot).await;
-        self.or_fail_stop("installing a snapshot", done)
+        let result = self.install(meta, snapshot).await;
+        self.or_fail_stop("installing a snapshot", result)
     }
 
     async fn get_current_snapshot(&mut self) -> Result<Option<Snapshot>, io::Error> {
@@ -131,6 +132,56 @@ fn payload_bytes(entry: &Entry) -> usize {
     }
 }
 
+/// What a batch of entries has produced, apart from its changes of rows.
+struct ExecutedBatch {
+    responses: Vec<(ApplyResponder<TypeConfig>, Response)>,
+    events: Vec<CommittedEvents>,
+    commands: usize,
+    /// The last membership in the batch, if it has one.
+    membership: Option<StoredMembership>,
+}
+
+/// Executes the entries in order, and leaves `batch` empty and their changes in the executor. The rows are locked for
+/// reading until this returns.
+fn execute_batch(
+    executor: &mut Executor,
+    state: &StateDatabase,
+    batch: &mut Vec<EntryResponder<TypeConfig>>,
+    started: Instant,
+) -> Result<ExecutedBatch, StoreError> {
+    let mut executed_ahead = executor.begin(batch);
+    let mut executed =
+        ExecutedBatch { responses: Vec::with_capacity(batch.len()), events: Vec::new(), commands: 0, membership: None };
+
+    let (view, writes) = executor.open(state.rows_or_fail_stop(), started);
+    for (entry, responder) in batch.drain(..) {
+        let response = match entry.payload {
+            EntryPayload::Blank => Response::default(),
+            EntryPayload::Membership(changed) => {
+                executed.membership = Some(StoredMembership::new(Some(entry.log_id), changed));
+                Response::default()
+            }
+            EntryPayload::Normal(payload) => {
+                let Applied { index, at, outcomes, events, .. } = match executed_ahead.take() {
+                    Some(applied) => applied,
+                    None => state_machine::apply(&view, writes, entry.log_id.index, &payload.0)?,
+                };
+                executed.commands += outcomes.len();
+                if !events.is_empty() {
+                    let events = CommittedEvents { index, proposed_at: at, events, applied_at: started, resync: false };
+                    executed.events.push(events);
+                }
+                Response(outcomes)
+            }
+        };
+
+        if let Some(responder) = responder {
+            executed.responses.push((responder, response));
+        }
+    }
+    Ok(executed)
+}
+
 impl StateMachine {
     /// Applies the entries atomically and in order, and leaves `batch` empty.
     fn apply_batch(&mut self, batch: &mut Vec<EntryResponder<TypeConfig>>) -> Result<(), StoreError> {
@@ -142,77 +193,48 @@ impl StateMachine {
 
         let state = self.shared.current.get();
         let mut executor = self.shared.executor();
-        let mut executed_ahead = executor.begin(batch);
-        let mut answers = Vec::with_capacity(batch.len());
-        let mut committed = Vec::new();
-        let mut commands = 0;
-        let mut membership = None;
-        let (view, writes) = executor.open(state.rows_or_fail_stop(), started);
-        for (entry, responder) in batch.drain(..) {
-            let response = match entry.payload {
-                EntryPayload::Blank => Response::default(),
-                EntryPayload::Membership(changed) => {
-                    membership = Some(StoredMembership::new(Some(entry.log_id), changed));
-                    Response::default()
-                }
-                EntryPayload::Normal(payload) => {
-                    let applied = match executed_ahead.take() {
-                        Some(applied) => applied,
-                        None => state_machine::apply(&view, writes, entry.log_id.index, &payload.0)?,
-                    };
-                    commands += applied.outcomes.len();
-                    let Applied { index, at, outcomes, events, .. } = applied;
-                    if !events.is_empty() {
-                        committed.push(CommittedEvents {
-                            index,
-                            proposed_at: at,
-                            events,
-                            applied_at: started,
-                            resync: false,
-                        });
-                    }
-                    Response(outcomes)
-                }
-            };
-            answers.extend(responder.map(|responder| (responder, response)));
-        }
-
-        // It holds a read lock on the rows, which are about to change.
-        drop(view);
-
+        let ExecutedBatch { responses, events, commands, membership } =
+            execute_batch(&mut executor, &state, batch, started)?;
         executor.finish(last.index);
-        self.shared
-            .stop
-            .fail_point(FailPoint::StateWrite)
-            .map_err(StoreError::file("writing", self.shared.directory.path()))?;
+
+        self.fail_point(FailPoint::StateWrite)?;
         state.write(StateChanges { writes: &executor.writes, applied: &last, membership: membership.as_ref() })?;
         drop(executor);
-        self.shared
-            .stop
-            .fail_point(FailPoint::StateWritten)
-            .map_err(StoreError::file("writing", self.shared.directory.path()))?;
+        self.fail_point(FailPoint::StateWritten)?;
+
         self.applied = Some(last);
-        self.membership = membership.unwrap_or_else(|| std::mem::take(&mut self.membership));
+        if let Some(membership) = membership {
+            self.membership = membership;
+        }
 
         self.shared.metrics.record_timing(last.index, started);
-        for (responder, response) in answers {
+        for (responder, response) in responses {
             responder.send(response);
         }
-        self.publish(last, committed);
+        self.publish(last, events);
         self.shared.metrics.record_batch(commands, started.elapsed());
         Ok(())
     }
 
+    /// Lets tests inject a failure at this step of a write.
+    fn fail_point(&self, step: FailPoint) -> Result<(), StoreError> {
+        self.shared.stop.fail_point(step).map_err(StoreError::file("writing", self.shared.directory.path()))
+    }
+
     /// A skipped or repeated entry would make this state diverge from the cluster's.
     fn check_contiguous(&self, batch: &[EntryResponder<TypeConfig>]) -> Result<(), StoreError> {
-        let mut before = self.applied.map(|id| id.index);
+        let mut previous = self.applied.map(|id| id.index);
         for (entry, _) in batch {
             let index = entry.log_id.index;
-            if before.is_some_and(|before| index <= before || index > before + 1 && !self.shared.stop.allows_gaps()) {
-                let why = format!("entry {index} comes after entry {}", before.unwrap_or_default());
-                return Err(StoreError::corrupt("the run of committed entries", why));
+            if let Some(previous) = previous {
+                let goes_back = index <= previous;
+                let leaves_gap = index > previous + 1 && !self.shared.stop.allows_gaps();
+                if goes_back || leaves_gap {
+                    let why = format!("entry {index} comes after entry {previous}");
+                    return Err(StoreError::corrupt("the run of committed entries", why));
+                }
             }
-            before = Some(index);
+            previous = Some(index);
         }
         Ok(())
     }
@@ -220,6 +242,7 @@ impl StateMachine {
     /// Notifies readers and subscribers.
     fn publish(&self, last: LogId, events: Vec<CommittedEvents>) {
         self.shared.applied.send_replace(last.index);
+
         let applied_at = Instant::now();
         for committed in events {
             self.shared.events.send(CommittedEvents { applied_at, ..committed });
@@ -237,8 +260,8 @@ impl StateMachine {
 }
 
 impl SharedState {
-    /// Waits while an entry is executed ahead. That may take long, so the other tasks of this thread, such as heartbeats,
-    /// go on elsewhere.
+    /// Locks the executor, and so waits while an entry is executed ahead. That may take long, so the other tasks of
+    /// this thread, such as heartbeats, move to another thread meanwhile.
     fn executor(&self) -> MutexGuard<'_, Executor> {
         // The error of a poisoned lock holds its guard, so it must be dropped before locking again.
         if let Ok(executor) = self.executor.try_lock() {
@@ -248,8 +271,10 @@ impl SharedState {
     }
 
     pub fn execute_ahead(&self, payload: Bytes) {
-        // While an earlier entry is applied, which may wait for the disk, this one is not the next.
+        // If the executor is locked, an earlier entry is being applied and may be waiting for the disk. This entry is
+        // not the next one then.
         let Ok(mut executor) = self.executor.try_lock() else { return };
+
         let started = Instant::now();
         executor.execute_ahead(self.current.get().rows_or_fail_stop(), payload);
         self.metrics.record_time(started.elapsed());
@@ -265,15 +290,17 @@ impl StateMachine {
         options: &Options,
     ) -> Result<Self, StoreError> {
         let StateMetadata { applied, membership, .. } = current.get().metadata()?;
-        let index = applied.map_or(0, |id| id.index);
+        let applied_index = applied.map_or(0, |id| id.index);
+        let next_index = applied.map_or(0, |id| id.index + 1);
+
         let writes = WriteBuffer::with_seed(RandomState::default().hash_one(0u8));
-        let executor = Executor::new(options.row_cache_bytes, writes, applied.map_or(0, |id| id.index + 1));
+        let executor = Executor::new(options.row_cache_bytes, writes, next_index);
         let shared = SharedState {
             current,
             executor: Mutex::new(executor),
             snapshots,
-            applied: watch::Sender::new(index),
-            events: EventChannels::new(options.events_capacity, index),
+            applied: watch::Sender::new(applied_index),
+            events: EventChannels::new(options.events_capacity, applied_index),
             metrics: ApplyMetricsRecorder::default(),
             stop,
             options: options.clone(),
@@ -303,6 +330,7 @@ impl RaftSnapshotBuilder<TypeConfig> for SnapshotBuilder {
     async fn build_snapshot(&mut self) -> Result<Snapshot, io::Error> {
         let shared = self.shared.clone();
         shared.stop.check()?;
+
         let built = run_blocking(move || shared.snapshots.build(&shared.current.get())).await;
         let snapshot = built.map_err(io::Error::other)?.inspect_err(|error| {
             self.shared.stop.fail_stop(format_args!("building a snapshot: {error}"));
