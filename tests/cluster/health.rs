@@ -117,14 +117,48 @@ async fn a_new_cluster_is_ready_only_when_it_accepts_what_a_shop_needs() {
         .await?;
         let report = api.get(&readiness, None).await?.expect_status(503, "a new cluster without its fifth member")?;
         ensure!(report.body["checks"]["state_version"]["ok"] == false, "{}", report.body);
+        for path in ["/v1/drops", "/", "/v1/admin/accounts"] {
+            let refused = api.get(&format!("{}{path}", cluster.url(1)), None).await?.expect_status(503, path)?;
+            ensure!(refused.code() == "behind", "{path}: {}", refused.body);
+        }
 
         cluster.start(5)?;
         cluster.wait_ready(STATE_TIMEOUT).await?;
         for url in cluster.urls() {
             let view = api.get(&format!("{url}/v1/cluster"), None).await?;
-            ensure!(view.body["rules"].as_u64() > Some(1), "{url} is ready with {}", view.body);
+            ensure!(view.body["rules"].as_u64() > Some(6), "{url} is ready with {}", view.body);
         }
         Ok(())
+    };
+    Cluster::before_start(Options::of(5), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_cluster_that_waits_for_a_lost_member_serves_once_that_is_removed() {
+    let run = async |cluster: &mut Cluster| {
+        for id in 1..=4 {
+            cluster.start(id)?;
+        }
+        let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
+
+        let operator = cluster.operator(leader)?;
+        for path in ["/metrics", "/v1/cluster/health", "/v1/admin/status", "/v1/admin/nodes", "/v1/admin/doctor"] {
+            cluster
+                .api()
+                .get(&format!("{}{path}", cluster.url(leader)), Some(&operator))
+                .await?
+                .expect_status(200, path)?;
+        }
+        let (report, _) = status(cluster)?;
+        ensure!(report["nodes"][leader - 1]["alarms"].to_string().contains("state_version: "), "{report}");
+
+        wait::until_every(wait::PROGRAM_INTERVAL, "the removal", STATE_TIMEOUT, async || {
+            cluster.operate(&["member", "list"])?;
+            cluster.operate(&["--yes", "member", "remove", "5"])
+        })
+        .await?;
+        cluster.wait_ready(STATE_TIMEOUT).await?;
+        cluster.api().open_account(cluster.url(leader), "ada", "buyer").await.map(drop)
     };
     Cluster::before_start(Options::of(5), run).await.unwrap();
 }

@@ -19,6 +19,7 @@ mod messaging;
 mod pictures;
 mod purchases;
 mod recovery;
+mod releases;
 mod reseller;
 mod stall;
 mod stripe;

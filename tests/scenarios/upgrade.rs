@@ -1,7 +1,10 @@
 //! A rolling upgrade from an older release, with a rollback before the new state version activates. Purchases and
 //! payments run throughout, and the leader is killed after each step. In each phase a cart is sold, a
 //! drop with large carts is cancelled, and further buyers take [`places`] that they must keep.
+//!
+//! A release before the last one is upgraded [`all_at_once`] instead.
 
+mod all_at_once;
 mod carts;
 mod places;
 
@@ -21,7 +24,7 @@ use super::rolling_restart::{versions, wait_version_activated};
 use super::{Report, conclude, payments};
 use places::Places;
 
-/// The state version of the last release. A new cluster activates it shortly after its start.
+/// The state version of the last release.
 const OLDER_STATE_VERSION: u64 = 6;
 const BUYERS: usize = 30;
 const PAYERS: usize = 8;
@@ -37,12 +40,17 @@ pub struct Releases<'a> {
     pub newer: &'a Path,
 }
 
-/// Needs a cluster that was started with the older release, and with [`gateway::with_gateway`].
+/// Needs a cluster that was started with the older release, with [`gateway::with_gateway`] and room for one more node.
 pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, releases: Releases<'_>) -> Result<Report> {
+    // A new cluster goes from the first state version to the newest one of its release in one step.
+    let state = cluster.api().get(&format!("{}/v1/cluster", cluster.url(1)), None).await?;
+    if state.body["rules"].as_u64() < Some(OLDER_STATE_VERSION) {
+        return all_at_once::run(cluster, seed.seed(), releases).await;
+    }
+
     let mut report = Report::new("upgrade, rollback and upgrade, with payments and a killed leader after each step");
     let older_livedropctl = releases.older.with_file_name("livedropctl");
     ensure!(older_livedropctl.is_file(), "the older release needs {} too", older_livedropctl.display());
-    cluster.wait_state_version(OLDER_STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let (held, paid) = (shop.open_drop(1_000_000, 0).await?, shop.open_short_drop(1_000_000, 5).await?);
     let pieces = shop.create_pieces(carts::PIECES, "EUR").await?;

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use arc_swap::ArcSwap;
 use futures_util::future::{BoxFuture, join, join_all};
-use livedrop_domain::{FatalError, OperatorIdentity, Timestamp, View, state_version};
+use livedrop_domain::{FatalError, OperatorIdentity, Timestamp, View, backups};
 use livedrop_proto::rest::admin::{Happened, Member, NodeStatus};
 use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::health::ClusterHealth;
@@ -28,7 +28,7 @@ use crate::raft::{
 use crate::readiness::{Check, Readiness};
 use crate::telemetry::Telemetry;
 use crate::tls::PeerTls;
-use crate::{clock, collector};
+use crate::{clock, collector, upgrade};
 pub use interface::{Backend, EventLogPage, ReadFn, Versioned, read_event_log, read_state};
 
 /// How often the status of the other members is polled.
@@ -49,6 +49,8 @@ pub struct NodeBackend {
     cluster_id: String,
     started: Instant,
     recovered: AtomicBool,
+    /// Set once the state was seen to be served, so that requests need not read its version.
+    served: AtomicBool,
     /// The latest status of each member that responded to the last poll.
     peer_statuses: ArcSwap<BTreeMap<u64, raft::NodeStatus>>,
     reported_settings: ArcSwap<Reported>,
@@ -89,6 +91,7 @@ impl NodeBackend {
             cluster_id,
             started,
             recovered,
+            served: AtomicBool::new(false),
             peer_statuses: others,
             reported_settings: ArcSwap::default(),
             peer_services,
@@ -264,9 +267,21 @@ impl Backend for NodeBackend {
         let leads = has_quorum && status.role == raft::Role::Leader;
         collector::health(&self.consensus.health().latest(), leads, to);
         self.consensus.disk().collect(to);
-        if let Ok(state) = read_state(self, collector::backup_status) {
-            collector::backups(state.value.as_ref(), self.now(), to);
+        if let Ok(state) = read_state(self, backups::status) {
+            collector::backups(&state.value, self.now(), to);
         }
+    }
+
+    fn is_served(&self) -> bool {
+        if self.served.load(Ordering::Acquire) {
+            return true;
+        }
+
+        let is_served = upgrade::is_served(self.reads.reader());
+        if is_served {
+            self.served.store(true, Ordering::Release);
+        }
+        is_served
     }
 
     fn checks(&self) -> Vec<Check> {
@@ -275,9 +290,6 @@ impl Backend for NodeBackend {
         let member = self.consensus.members().contains_key(&self.consensus.node_id());
         let known = leadership.leader.is_some();
         let behind = self.applied_lag();
-        // A new cluster refuses most of what a shop needs until it has activated a state version.
-        let version = self.reads.reader().try_read(|view| state_version::current(view));
-        let is_activated = version.is_ok_and(|version| version > state_version::INITIAL);
         let mut checks = vec![
             Check::new("recovered", recovered, || "catching up with the entries from before the start".to_owned()),
             Check::new("member", member, || "this node is not a member of the cluster (yet)".to_owned()),
@@ -286,7 +298,9 @@ impl Backend for NodeBackend {
             Check::new("applied_lag", behind <= READY_LAG_ENTRIES, || {
                 format!("{behind} entries behind; the limit is {READY_LAG_ENTRIES}")
             }),
-            Check::new("state_version", is_activated, || "a new cluster waits for all of its members".to_owned()),
+            Check::new("state_version", self.is_served(), || {
+                "a new cluster, or one with the data of an older release, waits for all of its members".to_owned()
+            }),
         ];
         checks.extend(self.readiness.checks());
         checks

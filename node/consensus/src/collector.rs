@@ -2,7 +2,7 @@
 //!
 //! Names end in their unit (`_bytes`, `_seconds`, `_entries`); counters end in `_total`.
 
-use livedrop_domain::{FatalError, Feature, Timestamp, View, backups};
+use livedrop_domain::{Timestamp, backups};
 use livedrop_store::StoreMetrics;
 
 use crate::exposition::Exposition;
@@ -22,27 +22,22 @@ pub fn collect(status: &NodeStatus, has_quorum: bool, store: &StoreMetrics, expo
     state(store, exposition);
 }
 
-/// The results of backups; `None` while the cluster cannot record any, so that an upgrade raises no alert.
-pub fn backup_status(view: &dyn View) -> Result<Option<backups::Status>, FatalError> {
-    Feature::BackupResults.is_active(view)?.then(|| backups::status(view)).transpose()
-}
-
 /// Adds the metrics of scheduled backups.
-pub fn backups(status: Option<&backups::Status>, now: Timestamp, exposition: &mut Exposition) {
+pub fn backups(status: &backups::Status, now: Timestamp, exposition: &mut Exposition) {
     exposition.gauge(
         "livedrop_backup_age_seconds",
         "Time since the last good backup was taken; absent if none was recorded.",
-        status.and_then(|status| status.last_success).map(|taken_at| now.since_ms(taken_at) as f64 / MILLIS),
+        status.last_success.map(|taken_at| now.since_ms(taken_at) as f64 / MILLIS),
     );
     exposition.gauge(
         "livedrop_backup_failed",
         "1 if the last scheduled backup failed, 0 otherwise.",
-        status.map(|status| f64::from(u8::from(status.failure.is_some()))),
+        f64::from(u8::from(status.failure.is_some())),
     );
     exposition.gauge(
         "livedrop_backup_missing",
         "1 if no good backup was ever recorded, 0 otherwise.",
-        status.map(|status| f64::from(u8::from(status.last_success.is_none()))),
+        f64::from(u8::from(status.last_success.is_none())),
     );
 }
 

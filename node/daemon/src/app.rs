@@ -27,6 +27,7 @@ use anyhow::Context;
 use livedrop_config::NodeConfig;
 use livedrop_consensus::join::{self, JoiningNode};
 use livedrop_consensus::listen::listen;
+use livedrop_consensus::raft::StartError;
 use livedrop_consensus::readiness::Check;
 use livedrop_consensus::telemetry::{Telemetry, otlp, statsd};
 use livedrop_consensus::tls::{HttpTls, PublicTls};
@@ -143,7 +144,7 @@ async fn serve(
     let mut http_served = http_ports.serve(config, &state, http_stop.clone());
     // Not earlier: the CA would find port 80 closed, and a failed validation is followed by a pause.
     if let Some(worker) = certificate_worker {
-        tokio::spawn(worker.run(cluster.consensus.leadership(), stop.clone()));
+        cluster.spawn_worker(stop, worker.run(cluster.consensus.leadership(), stop.clone()));
     }
     tracing::info!(node = config.node.id, http = %config.http.listen, peer = %config.peer.listen, "serving");
     spawn_reporting(&startup, &cluster, &state);
@@ -158,6 +159,7 @@ async fn serve(
         }
         refused = join::wait_for_rejection(registration) => return Err(refused),
         excluded = consensus.wait_until_excluded() => return Err(cluster::explain(config, excluded.into())),
+        older = consensus.wait_for_older_member() => return Err(StartError::from(older).into()),
         gone = &mut removal => gone.ok().flatten(),
         () = &mut shutdown_signal => None,
     };

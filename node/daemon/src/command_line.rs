@@ -11,7 +11,7 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use clap_complete::Shell;
 use livedrop_client::ctl::roles::{Group, with_groups};
 use livedrop_config::{ConfigErrors, Flags, NodeConfig};
-use livedrop_domain::state_version;
+use livedrop_domain::state_version::{LATEST, OLDEST_SERVED};
 use livedrop_http::rest::site::OpenSite;
 use livedrop_proto::PEER_PROTOCOL;
 use livedrop_proto::backup_file::FORMAT as BACKUP_FORMAT;
@@ -37,10 +37,10 @@ use livedrop_workers::pictures::run_converter;
 
 /// The long form of `--version`: everything that has to be compatible in an upgrade.
 static VERSIONS: LazyLock<String> = LazyLock::new(|| {
-    let (program, rules, data, peers) = (version::get(), state_version::LATEST, FORMAT, PEER_PROTOCOL);
+    let program = version::get();
     format!(
-        "{program}\nrules          1 to {rules}; a cluster uses the newest version that all its nodes support\n\
-         data           format {data}\npeer protocol  {peers}\nbackups        format {BACKUP_FORMAT}"
+        "{program}\nrules          {OLDEST_SERVED} to {LATEST}; data of earlier versions is upgraded when all nodes have started\n\
+         data           format {FORMAT}\npeer protocol  {PEER_PROTOCOL}\nbackups        format {BACKUP_FORMAT}"
     )
 });
 
@@ -48,7 +48,7 @@ const EXIT_CODES: &str = "\
 Exit codes:
   0    stopped on request
   1    failed; the last messages give the reason
-  2    invalid arguments or configuration; nothing was started
+  2    invalid arguments or configuration, or a member has a release that is too old
   78   the data directory is unusable: it is damaged, or belongs to another node or cluster
   79   the node was removed from the cluster; its id is never used again
   134  aborted (SIGABRT), because continuing could have violated a guarantee; start it again";
@@ -495,16 +495,21 @@ fn exit_code(result: anyhow::Result<()>) -> ExitCode {
     if error.chain().any(was_removed) {
         return ExitCode::from(EXIT_REMOVED);
     }
-    if error
-        .chain()
-        .any(|cause| cause.is::<ConfigErrors>() || cause.is::<JoinSetupError>() || cause.is::<init::UsageError>())
-    {
+    if error.chain().any(is_setup_wrong) {
         return ExitCode::from(EXIT_CONFIGURATION);
     }
     if error.is::<EmptiedFounder>() || error.chain().any(is_data_refused) {
         return ExitCode::from(EXIT_DATA_REFUSED);
     }
     ExitCode::FAILURE
+}
+
+/// Whether the operator must change the arguments, the configuration or the binary.
+fn is_setup_wrong(cause: &(dyn Error + 'static)) -> bool {
+    cause.is::<ConfigErrors>()
+        || cause.is::<JoinSetupError>()
+        || cause.is::<init::UsageError>()
+        || matches!(cause.downcast_ref(), Some(StartError::OlderMember(_)))
 }
 
 fn was_removed(cause: &(dyn Error + 'static)) -> bool {

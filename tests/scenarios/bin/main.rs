@@ -498,7 +498,8 @@ enum Scenario {
     },
     /// A rolling upgrade and a rollback, with payments and killed leaders. Not part of `all`.
     Upgrade {
-        /// The livedropd of the last release, with its livedropctl in the same folder.
+        /// The livedropd of the last release, with its livedropctl in the same folder. With an earlier release, the nodes
+        /// must refuse a rolling upgrade, and are then upgraded all at once.
         #[arg(long, value_name = "LIVEDROPD")]
         from: PathBuf,
     },

@@ -424,7 +424,8 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         }
         Scenario::Upgrade { from } => {
             let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
-            let options = gateway::with_gateway(options, &gateway.url(), folder.path())?.started_with(&from);
+            let options = gateway::with_gateway(options, &gateway.url(), folder.path())?;
+            let options = options.started_with(&from).with_extra_nodes(1);
             let releases = upgrade::Releases { older: &from, newer: &binary::find("livedropd")? };
             let run = async |cluster: &mut Cluster| upgrade::run(cluster, &gateway, seed, releases).await;
             reports.push(Cluster::with(options, run).await?);

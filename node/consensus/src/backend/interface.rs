@@ -86,6 +86,11 @@ pub trait Backend: Send + Sync + 'static {
     /// Adds the metrics of consensus and the store.
     fn collect(&self, to: &mut Exposition);
 
+    /// Whether the state has a version at which this node serves. Every request asks, so it must be cheap.
+    fn is_served(&self) -> bool {
+        true
+    }
+
     /// The readiness checks.
     fn checks(&self) -> Vec<Check>;
 

@@ -7,14 +7,14 @@ use livedrop_domain::scheduler::{
     LeaderClock, REWIND_MIN_MS, Retention, Tick, audit_trail_needs_trim, deletion_time, event_log_needs_trim,
     is_draw_due, is_due_besides_draws, needs_backfill, needs_clock,
 };
-use livedrop_domain::{Command, FatalError, Feature, Request, Timestamp, drops, event_log, members};
+use livedrop_domain::{Command, FatalError, Request, Timestamp, drops, event_log, members};
 use livedrop_store::{ReadView, Reader};
 use tokio_util::sync::CancellationToken;
 
 use super::interval;
 use crate::propose::Proposer;
 use crate::raft::{Consensus, run_leader_term};
-use crate::retention;
+use crate::{retention, upgrade};
 
 /// Poll interval of the leader: holds expire at most this much late.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -49,7 +49,8 @@ pub struct RetentionLimits {
     pub deletion_delay_ms: u64,
 }
 
-/// While this node leads, proposes a tick whenever one has something to do. A lost tick is proposed again.
+/// While this node leads, proposes a tick whenever one has something to do. A lost tick is proposed again. There
+/// are none before the state is served.
 pub fn run_ticker(
     consensus: Consensus,
     reader: Reader,
@@ -58,6 +59,10 @@ pub fn run_ticker(
     stop: CancellationToken,
 ) -> BoxFuture<'static, ()> {
     Box::pin(async move {
+        if stop.run_until_cancelled(upgrade::wait_until_served(&reader)).await.is_none() {
+            return;
+        }
+
         let mut leadership = consensus.leadership();
         let ticks = || propose_due_ticks(&consensus, &reader, &proposer, settings);
         while run_leader_term(&mut leadership, &stop, ticks()).await {
@@ -110,12 +115,10 @@ async fn propose_due_ticks(consensus: &Consensus, reader: &Reader, proposer: &Pr
         while is_tick_due(reader, trimming, times_in(0)) {
             let began = tokio::time::Instant::now();
             let leader = times_in(0).leader;
-            let mut tick = Tick::with_event_log_retention(TICK_BUDGET, limits.event_log)
+            let tick = Tick::with_event_log_retention(TICK_BUDGET, limits.event_log)
                 .with_audit_retention(limits.audit_ms)
-                .with_backfill();
-            if reader.try_read(|view| Feature::ClockJumps.is_active(view)).unwrap_or_default() {
-                tick = tick.with_clock(leader);
-            }
+                .with_backfill()
+                .with_clock(leader);
             let request = Request::new(format!("clock-{}", leader.now.0), Command::Scheduler(tick));
             if proposer.propose(request).await.is_err() {
                 break;
@@ -168,10 +171,7 @@ struct Times {
 
 impl Times {
     fn deleting(self, view: &ReadView<'_>) -> Result<Timestamp, FatalError> {
-        match Feature::ClockJumps.is_active(view)? {
-            true => deletion_time(view, self.leader.now),
-            false => Ok(self.entry),
-        }
+        deletion_time(view, self.leader.now)
     }
 }
 

@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use livedrop_domain::{Feature, backup_needs, shipping};
+use livedrop_domain::{backup_needs, shipping};
 use livedrop_proto::backup as pb;
 use livedrop_proto::backup_file::{Encoder, FIRST_KEY_DAY_HEADER, FORMAT, Manifest, Needs};
 use livedrop_store::types::{Raft, Snapshot};
@@ -79,12 +79,6 @@ impl pb::backup_server::Backup for BackupService {
         let reader = &self.services.consensus()?.reader;
         let text = match self.services.address_keys()?.export().await {
             Ok(text) => text,
-            // During an upgrade, older nodes do not respond to this. There are no addresses yet.
-            Err(KeyError::NoQuorum)
-                if matches!(reader.try_read(|view| Feature::Shipping.is_active(view)), Ok(false)) =>
-            {
-                String::new()
-            }
             // An incomplete list would replace a complete one.
             Err(error @ KeyError::NoQuorum) => {
                 return Err(Status::unavailable(format!(

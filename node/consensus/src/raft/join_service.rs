@@ -19,6 +19,7 @@ use tonic::{Code, Request, Response, Status};
 
 use super::accept;
 use super::network::describe;
+use super::older_release::{self, OlderMember};
 use super::peer_services::PeerServices;
 use super::peers::{self, Link, PeerError};
 use crate::tls::PeerTls;
@@ -35,9 +36,11 @@ pub enum JoinRequestError {
     Peer(#[from] PeerError),
     #[error("the cluster rejects this node: {0}")]
     Rejected(String),
+    #[error(transparent)]
+    OlderMember(#[from] OlderMember),
 }
 
-/// Fetches the invitation of a token, retrying until a member responds.
+/// Fetches the invitation of a token, retrying until a member responds. Fails if a member has a release that is too old.
 pub async fn fetch_invitation(
     peers: &[String],
     tls: Option<&PeerTls>,
@@ -47,7 +50,12 @@ pub async fn fetch_invitation(
         let request = request.clone();
         async move { member.look(request).await }.boxed()
     };
-    call_any_member(peers, tls, call).await
+    let (metadata, invitation, _) = call_any_member(peers, tls, call).await?.into_parts();
+
+    if !older_release::has_served_state(&metadata) {
+        older_release::check_before_joining(&invitation.peers, tls).await?;
+    }
+    Ok(invitation)
 }
 
 /// Requests to join, retrying until a member accepts.
@@ -60,21 +68,21 @@ pub async fn request_join(
         let request = request.clone();
         async move { member.enter(request).await }.boxed()
     };
-    call_any_member(peers, tls, call).await
+    Ok(call_any_member(peers, tls, call).await?.into_inner())
 }
 
 async fn call_any_member<T>(
     peers: &[String],
     tls: Option<&PeerTls>,
     call: impl Fn(JoinClient<Channel>) -> BoxFuture<'static, Result<Response<T>, Status>>,
-) -> Result<T, JoinRequestError> {
+) -> Result<Response<T>, JoinRequestError> {
     let channels: Vec<_> =
         peers.iter().map(|peer| Ok((peer, peers::channel(None, peer, tls)?))).collect::<Result<_, PeerError>>()?;
     let mut logged = false;
     loop {
         for (peer, channel) in &channels {
             let status = match tokio::time::timeout(ANSWER_TIMEOUT, call(JoinClient::new(channel.clone()))).await {
-                Ok(Ok(response)) => return Ok(response.into_inner()),
+                Ok(Ok(response)) => return Ok(response),
                 Ok(Err(status)) if is_final(status.code()) => {
                     return Err(JoinRequestError::Rejected(status.message().to_owned()));
                 }
@@ -143,10 +151,13 @@ impl JoinService {
 impl pb::join_server::Join for JoinService {
     async fn look(&self, request: Request<pb::LookRequest>) -> Result<Response<pb::LookResponse>, Status> {
         let node = request.get_ref().node_id;
-        match self.remote_leader(&request, node)? {
-            Some(leader) => leader.join().look(request.into_inner()).await,
-            None => Ok(Response::new(self.services.join_handler()?.invitation(request.into_inner()).await?)),
+        if let Some(leader) = self.remote_leader(&request, node)? {
+            return leader.join().look(request.into_inner()).await;
         }
+
+        let mut response = Response::new(self.services.join_handler()?.invitation(request.into_inner()).await?);
+        older_release::write_active_version(&self.services.consensus()?.reader, response.metadata_mut());
+        Ok(response)
     }
 
     async fn enter(&self, request: Request<pb::EnterRequest>) -> Result<Response<pb::EnterResponse>, Status> {

@@ -6,8 +6,9 @@
 //!
 //! In the order of a start: [`peer_services`](self::peer_services), [`accept`](self::accept) and
 //! [`server`](self::server) (the peer listener), [`identity_check`](self::identity_check),
-//! [`lone_node`](self::lone_node), [`start`](self::start) and [`consensus`](self::consensus); then the client side
-//! (`network`) and the server side (`service`) of the Raft protocol, with the conversions in `convert`.
+//! [`lone_node`](self::lone_node), [`older_release`](self::older_release), [`start`](self::start) and
+//! [`consensus`](self::consensus); then the client side (`network`) and the server side (`service`) of the Raft
+//! protocol, with the conversions in `convert`.
 
 mod accept;
 mod address_key_service;
@@ -26,6 +27,7 @@ mod lone_node;
 mod lost_entries;
 mod membership;
 mod network;
+mod older_release;
 mod operator_auth;
 mod operator_service;
 mod peer_client;
@@ -55,6 +57,7 @@ pub use self::leadership::{Leadership, OnFatal, abort_process, run_leader_term};
 pub use self::limits::{LeaseProvider, OwnerClient};
 pub(crate) use self::log_filter::RepeatFilter;
 pub use self::membership::{ChangeError, MemberChange, Membership};
+pub use self::older_release::OlderMember;
 pub use self::operator_auth::{OperatorAuth, OperatorCaller, OperatorRole, bearer_token};
 pub use self::operator_service::{
     OperatorCommand, OperatorHandler, ProgressChannel, is_outcome_unknown, mark_unknown, outcome_unknown,

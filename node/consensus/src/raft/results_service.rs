@@ -1,12 +1,13 @@
 //! Receives the results of scheduled backups. It is at the peer port, so that the job's certificate is sufficient.
 
+use livedrop_domain::Timestamp;
 use livedrop_domain::backups::Record;
-use livedrop_domain::{Feature, Timestamp};
 use livedrop_proto::results as pb;
 use tonic::{Request, Response, Status};
 
 use super::operator_auth::{self, OperatorRole};
 use super::peer_services::PeerServices;
+use crate::upgrade;
 
 pub(super) struct ResultsService(pub(super) PeerServices);
 
@@ -14,9 +15,8 @@ pub(super) struct ResultsService(pub(super) PeerServices);
 impl pb::results_server::Results for ResultsService {
     async fn backup(&self, request: Request<pb::BackupRequest>) -> Result<Response<pb::BackupResponse>, Status> {
         let caller = operator_auth::caller(&self.0, &request, OperatorRole::Operator).await?;
-        let is_active = self.0.consensus()?.reader.try_read(|view| Feature::BackupResults.is_active(view));
-        // Older nodes could not decode the command.
-        if !is_active.map_err(|error| Status::internal(error.to_string()))? {
+        // A member that is down may return with a release that cannot decode the command.
+        if !upgrade::is_served(&self.0.consensus()?.reader) {
             return Err(Status::unimplemented("results of backups are recorded once all nodes are upgraded"));
         }
         let request = request.into_inner();

@@ -5,8 +5,9 @@ use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
 
 use futures_util::future::BoxFuture;
-use livedrop_store::types::{Member, Raft};
+use livedrop_store::types::{Member, Raft, TypeConfig};
 use livedrop_store::{LogStore, Reader, Snapshots, StateMachine};
+use openraft::StorageHelper;
 use openraft::errors::{InitializeError, RaftError};
 use openraft::storage::{RaftLogReader, RaftLogStorage};
 use tokio::sync::watch;
@@ -15,11 +16,13 @@ use super::consensus::{Consensus, Inner};
 use super::identity_check::{self, JoinError};
 use super::leadership::{self, Leadership, OnFatal};
 use super::network::Network;
+use super::older_release::{self, OlderMember};
 use super::peer_services::{ConsensusHandles, PeerServices};
 use super::peers::{PeerError, Peers};
 use super::read_index::{ReadIndex, ask_leader_for_index, confirm_quorum};
 use super::settings::ConsensusSettings;
 use crate::clock::NodeClock;
+use crate::upgrade;
 
 /// Parameters of the start.
 pub struct StartParams {
@@ -45,6 +48,8 @@ pub enum StartError {
     Peer(#[from] PeerError),
     #[error(transparent)]
     Join(#[from] JoinError),
+    #[error(transparent)]
+    OlderMember(#[from] OlderMember),
     #[error("reading the log's state")]
     Log(#[source] std::io::Error),
     #[error("consensus did not start: {0}")]
@@ -64,7 +69,7 @@ impl Consensus {
     }
 
     async fn start_inner(start: StartParams) -> Result<Self, StartError> {
-        let StartParams { mut log, machine, reader, snapshots, members, settings, services, on_fatal } = start;
+        let StartParams { mut log, mut machine, reader, snapshots, members, settings, services, on_fatal } = start;
         let identity = services.identity().clone();
         let own = identity.node_id;
         let config = settings.config(&identity.cluster_id).map_err(|error| StartError::Settings(error.to_string()))?;
@@ -82,6 +87,11 @@ impl Consensus {
                 services.lone_node().confirm_founder(own).await?;
             }
         }
+        if !upgrade::is_served(&reader) {
+            let known = if is_new { members.clone() } else { stored_members(&mut log, &mut machine).await? };
+            older_release::check_before_start(&peers, &known).await?;
+        }
+
         let started = Raft::new(own, Arc::new(config), Network::new(peers.clone()), log, machine).await;
         let raft = started.map_err(|error| StartError::Fatal(error.to_string()))?;
         // Once the core answers, its metrics have the membership, by which calls of other nodes are judged.
@@ -144,6 +154,13 @@ impl Consensus {
         };
         Ok(Self(Arc::new(inner)))
     }
+}
+
+/// The members by the newest membership in the log or the state.
+async fn stored_members(log: &mut LogStore, machine: &mut StateMachine) -> Result<BTreeMap<u64, Member>, StartError> {
+    let stored = StorageHelper::<TypeConfig, _, _>::new(log, machine).get_membership().await;
+    let stored = stored.map_err(|error| StartError::Fatal(error.to_string()))?;
+    Ok(stored.effective().membership().nodes().map(|(id, member)| (*id, member.clone())).collect())
 }
 
 async fn is_empty(log: &mut LogStore) -> Result<bool, std::io::Error> {

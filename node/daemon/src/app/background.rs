@@ -9,6 +9,7 @@ use livedrop_store::Reader;
 use tokio::runtime::Runtime;
 use tokio_util::sync::CancellationToken;
 
+use super::cluster::Cluster;
 use super::{founder, members_file, settings};
 use livedrop_consensus::backend::NodeBackend;
 use livedrop_consensus::propose::Proposer;
@@ -73,18 +74,13 @@ pub(super) fn open_pictures(config: &NodeConfig, consensus: &Consensus) -> anyho
 }
 
 /// The signing keys of access tokens: replicated to all nodes and rotated automatically.
-pub(super) fn spawn_auth(
-    config: &NodeConfig,
-    consensus: &Consensus,
-    reader: &Reader,
-    proposer: &Proposer,
-    stop: &CancellationToken,
-) -> Arc<Auth> {
+pub(super) fn spawn_auth(config: &NodeConfig, cluster: &Cluster, stop: &CancellationToken) -> Arc<Auth> {
+    let Cluster { consensus, reader, proposer, .. } = cluster;
     let auth = Arc::new(Auth::new(config.cluster.id.clone(), settings::auth(config)));
     tokio::spawn(session_cache_sync::run(auth.clone(), reader.clone(), stop.clone()));
     tokio::spawn(session_cache_sync::ensure_signing_key(auth.clone(), proposer.clone(), stop.clone()));
     let rotating = key_rotation::run(auth.clone(), consensus.clone(), reader.clone(), proposer.clone(), stop.clone());
-    tokio::spawn(rotating);
+    cluster.spawn_worker(stop, rotating);
     auth
 }
 

@@ -13,12 +13,14 @@ use livedrop_consensus::propose::Proposer;
 use livedrop_consensus::raft::{self, Consensus, JoinError, PeerServices, StartError, StartParams};
 use livedrop_consensus::readiness::Readiness;
 use livedrop_consensus::tls::{PeerTls, TicketKeys};
+use livedrop_consensus::upgrade::{self, BackfillCheck};
 use livedrop_files::address_keys::AddressKeys;
 use livedrop_store::{Reader, Store};
 use livedrop_workers::pictures::Pictures;
 use tokio::net::TcpListener;
 use tokio::runtime::Handle;
 use tokio::task::JoinHandle;
+use tokio_util::sync::CancellationToken;
 
 use super::{Startup, access, background, settings, shared_settings};
 
@@ -56,6 +58,10 @@ impl Cluster {
     ) -> anyhow::Result<Self> {
         let Startup { config, consensus_runtime, telemetry, stop } = startup;
         let Store { log, state_machine: machine, reader, snapshots, incarnation, .. } = store;
+
+        // Both depend on the version of the stored state, which changes when consensus replays the log.
+        let backfill = BackfillCheck::new(reader.clone());
+        tokio::spawn(stop.clone().run_until_cancelled_owned(upgrade::store_served_version(reader.clone())));
 
         // The peer listener comes first: a starting node must be able to answer the hello of other nodes.
         let PeerPort { listener, tls: peer_tls } = port;
@@ -102,7 +108,7 @@ impl Cluster {
             proposer: proposer.clone(),
             reads: ConsistentReader::new(consensus.clone(), reader.clone(), deadline),
             telemetry: telemetry.clone(),
-            readiness: readiness(&consensus, &pictures),
+            readiness: readiness(&consensus, &reader, &pictures, backfill),
             peer_tls: peer_tls.clone(),
         }));
         background::spawn_progress_polling(&backend, stop);
@@ -119,6 +125,20 @@ impl Cluster {
             peers_served,
             registration,
             removal,
+        })
+    }
+
+    /// Runs `work` once the state has a version that is served. The task returns `None` if the node stops before.
+    pub fn spawn_worker<T: Send + 'static>(
+        &self,
+        stop: &CancellationToken,
+        work: impl Future<Output = T> + Send + 'static,
+    ) -> JoinHandle<Option<T>> {
+        let reader = self.reader.clone();
+        let stop = stop.clone();
+        tokio::spawn(async move {
+            stop.run_until_cancelled(upgrade::wait_until_served(&reader)).await?;
+            Some(work.await)
         })
     }
 
@@ -164,14 +184,20 @@ fn spawn_membership(
 }
 
 /// Every part that can make this node unready adds its check here.
-fn readiness(consensus: &Consensus, pictures: &Pictures) -> Readiness {
+fn readiness(consensus: &Consensus, reader: &Reader, pictures: &Pictures, backfill: BackfillCheck) -> Readiness {
     let readiness = Readiness::default();
+    readiness.add("backfill", move || backfill.problem());
     let disk = consensus.disk().clone();
     readiness.add("disk", move || disk.problem());
     let consensus = consensus.clone();
     readiness.add("hash", move || consensus.divergence().map(str::to_owned));
     let pictures = pictures.clone();
-    readiness.add("pictures", move || pictures.problem());
+    let reader = reader.clone();
+    readiness.add("pictures", move || {
+        let problem = pictures.problem()?;
+        // The worker that fetches them waits for the state version, which has a check of its own.
+        if upgrade::is_served(&reader) { Some(problem) } else { None }
+    });
     readiness
 }
 

@@ -9,10 +9,10 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use super::scaling;
+use super::workers::IndexerTask;
 use crate::systemd;
 use livedrop_consensus::raft::Consensus;
 use livedrop_http::rest::AppState;
-use livedrop_workers::search::IndexerThread;
 
 /// Everything that has to be shut down on a serving node.
 pub(super) struct RunningNode {
@@ -23,7 +23,7 @@ pub(super) struct RunningNode {
     pub peers_served: JoinHandle<Result<(), tonic::transport::Error>>,
     pub stop: CancellationToken,
     pub reader: Reader,
-    pub indexer: Option<IndexerThread>,
+    pub indexer: Option<IndexerTask>,
     /// Whether it removes itself from the cluster if it is a learner.
     pub leaves_as_learner: bool,
 }
@@ -55,7 +55,11 @@ impl RunningNode {
             .context("flushing")?
             .context("flushing the state")?;
         // What the search index does not commit now, the next start replays from the event log.
-        let _ended = tokio::task::spawn_blocking(move || self.indexer.map(IndexerThread::join)).await;
+        if let Some(indexer) = self.indexer
+            && let Ok(Some(thread)) = indexer.await
+        {
+            let _ended = tokio::task::spawn_blocking(move || thread.join()).await;
+        }
         tracing::info!("stopped");
         Ok(())
     }

@@ -1,4 +1,7 @@
 //! Starts the background work of the shop, one function for each feature. Most of it runs only on the leader.
+//!
+//! Everything is prepared at once, so that a mistake in the configuration shows. Work that depends on the state version
+//! waits for it in [`Cluster::spawn_worker`].
 
 use std::sync::Arc;
 
@@ -19,6 +22,7 @@ use livedrop_workers::push::{PushSender, PushWorker};
 use livedrop_workers::search::{self, IndexerThread, Search};
 use livedrop_workers::webhooks::Dispatcher;
 use livedrop_workers::{address_retention, cdn};
+use tokio::task::JoinHandle;
 
 use super::cluster::Cluster;
 use super::{Startup, background, settings};
@@ -35,8 +39,11 @@ pub(super) struct Workers {
     pub event_hub: Arc<Hub>,
     /// Both are `None` if search is disabled.
     pub search: Option<Search>,
-    pub indexer: Option<IndexerThread>,
+    pub indexer: Option<IndexerTask>,
 }
+
+/// Starts the thread of the indexer, and returns it.
+pub(super) type IndexerTask = JoinHandle<Option<IndexerThread>>;
 
 pub(super) struct Payments {
     pub connect: Connect,
@@ -48,7 +55,7 @@ pub(super) struct Payments {
 impl Workers {
     pub fn start(startup: &Startup<'_>, cluster: &Cluster, shop: ShopIdentity) -> anyhow::Result<Self> {
         let Startup { config, stop, .. } = startup;
-        let auth = background::spawn_auth(config, &cluster.consensus, &cluster.reader, &cluster.proposer, stop);
+        let auth = background::spawn_auth(config, cluster, stop);
         // It keeps Stripe's budget even if requests are not limited.
         let limiter = start_rate_limits(startup, cluster);
         let payments = start_payments(startup, cluster, limiter.clone())?;
@@ -62,7 +69,7 @@ impl Workers {
         let event_hub = start_event_streams(startup, cluster)?;
         start_cdn_purging(startup, cluster)?;
         let search = config.search.enabled.then(Search::default);
-        let indexer = search.clone().map(|search| start_indexer(startup, cluster, search)).transpose()?;
+        let indexer = search.clone().map(|search| start_indexer(startup, cluster, search));
         Ok(Workers { auth, limits, payments, mailer, push, beacon, event_hub, search, indexer })
     }
 }
@@ -88,9 +95,12 @@ fn start_payments(startup: &Startup<'_>, cluster: &Cluster, limiter: Arc<Cluster
         stripe_gateway: gateways.stripe(),
         stripe_refusals: gateways.refusals(),
     };
-    tokio::spawn(GatewaySetting::new(config, &gateways, backend.clone()).run(consensus.clone(), stop.clone()));
+    cluster.spawn_worker(
+        stop,
+        GatewaySetting::new(config, &gateways, backend.clone()).run(consensus.clone(), stop.clone()),
+    );
     let worker = PaymentWorker::new(backend.clone(), gateways, &livedrop_payments::worker_limits(&config.payments));
-    tokio::spawn(worker.run(consensus.leadership(), reader.clone(), stop.clone()));
+    cluster.spawn_worker(stop, worker.run(consensus.leadership(), reader.clone(), stop.clone()));
     Ok(payments)
 }
 
@@ -98,8 +108,14 @@ fn start_payments(startup: &Startup<'_>, cluster: &Cluster, limiter: Arc<Cluster
 fn start_file_upkeep(startup: &Startup<'_>, cluster: &Cluster) {
     let stop = &startup.stop;
     let Cluster { backend, consensus, address_keys, pictures, .. } = cluster;
-    tokio::spawn(address_retention::run(address_keys.clone(), backend.clone(), consensus.leadership(), stop.clone()));
-    tokio::spawn(PictureWorker::new(backend.clone(), pictures.clone()).run(consensus.leadership(), stop.clone()));
+    cluster.spawn_worker(
+        stop,
+        address_retention::run(address_keys.clone(), backend.clone(), consensus.leadership(), stop.clone()),
+    );
+    cluster.spawn_worker(
+        stop,
+        PictureWorker::new(backend.clone(), pictures.clone()).run(consensus.leadership(), stop.clone()),
+    );
 }
 
 fn start_webhooks(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<()> {
@@ -107,7 +123,7 @@ fn start_webhooks(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<()
     let sender = settings::webhook_sender(config)?;
     let public_url = settings::public_url(config);
     let dispatcher = Dispatcher::new(cluster.backend.clone(), sender, config.webhooks.concurrency, &public_url);
-    tokio::spawn(dispatcher.run(cluster.consensus.leadership(), stop.clone()));
+    cluster.spawn_worker(stop, dispatcher.run(cluster.consensus.leadership(), stop.clone()));
     Ok(())
 }
 
@@ -115,7 +131,7 @@ fn start_push(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<PushSe
     let Startup { config, stop, .. } = startup;
     let push = settings::push_sender(config)?;
     let worker = PushWorker::new(cluster.backend.clone(), config.node.id, push.clone());
-    tokio::spawn(worker.run(cluster.consensus.leadership(), stop.clone()));
+    cluster.spawn_worker(stop, worker.run(cluster.consensus.leadership(), stop.clone()));
     Ok(push)
 }
 
@@ -129,14 +145,17 @@ fn start_mail(
     let mailer = Mailer::open(&config.mail, shop, settings::outbox(config)).context("preparing mail")?;
     let worker = MailWorker::new(cluster.backend.clone(), mailer.clone(), cluster.address_keys.clone(), config.node.id);
     worker.push_offers_with(push.clone());
-    tokio::spawn(worker.run(cluster.consensus.leadership(), stop.clone()));
+    cluster.spawn_worker(stop, worker.run(cluster.consensus.leadership(), stop.clone()));
     Ok(mailer)
 }
 
 fn start_draws(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<Arc<Beacon>> {
     let Startup { config, stop, .. } = startup;
     let beacon = Beacon::open(&config.draws, settings::is_demo(config)).context("preparing draws")?;
-    tokio::spawn(draws::run(cluster.backend.clone(), beacon.clone(), cluster.consensus.leadership(), stop.clone()));
+    cluster.spawn_worker(
+        stop,
+        draws::run(cluster.backend.clone(), beacon.clone(), cluster.consensus.leadership(), stop.clone()),
+    );
     Ok(beacon)
 }
 
@@ -153,14 +172,20 @@ fn start_cdn_purging(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result
     let providers = cdn::open(&startup.config.cdn)?;
     if !providers.is_empty() {
         let purger = cdn::Purger::new(cluster.backend.clone(), providers);
-        tokio::spawn(purger.run(cluster.consensus.leadership(), startup.stop.clone()));
+        cluster.spawn_worker(&startup.stop, purger.run(cluster.consensus.leadership(), startup.stop.clone()));
     }
     Ok(())
 }
 
-fn start_indexer(startup: &Startup<'_>, cluster: &Cluster, search: Search) -> anyhow::Result<IndexerThread> {
-    let events = cluster.reader.subscribe_to(EventGroup::Catalog).into();
-    let source = search::IndexSource { backend: cluster.backend.clone(), events };
+fn start_indexer(startup: &Startup<'_>, cluster: &Cluster, search: Search) -> IndexerTask {
+    let reader = cluster.reader.clone();
+    let backend = cluster.backend.clone();
     let settings = settings::search(startup.config, cluster.incarnation);
-    search::spawn(settings, source, search, startup.stop.clone()).context("starting search")
+    let stop = startup.stop.clone();
+
+    cluster.spawn_worker(&startup.stop, async move {
+        let source = search::IndexSource { backend, events: reader.subscribe_to(EventGroup::Catalog).into() };
+        // A panic ends the process, and its supervisor starts it again.
+        search::spawn(settings, source, search, stop).expect("the system has room for the thread of search")
+    })
 }

@@ -440,7 +440,8 @@ pub static BEHIND: ErrorCode = code(
     503,
     named::BEHIND,
     "problem-behind",
-    "It has not applied Livedrop-Min-Index in time. Try again, or use another node.",
+    "It has not applied Livedrop-Min-Index in time, or its cluster is still being started or upgraded. Try again, or \
+     use another node.",
 );
 
 /// All codes.

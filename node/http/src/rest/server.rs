@@ -24,6 +24,7 @@ mod request_body;
 mod service;
 mod timeouts;
 mod uploader;
+mod version_gate;
 
 pub(super) use admission::InFlightGuard;
 pub use admission::{PREFETCH_IN_FLIGHT, SESSIONS_AT_ONCE};

@@ -63,8 +63,10 @@ impl Cluster {
     /// Gives the cluster another name, with new certificates, for all nodes that are started later.
     pub fn rename(&self, name: &str) -> Result<()> {
         let file = std::fs::read_to_string(&self.config)?;
-        let renamed = file.replacen("id = \"test\"", &format!("id = \"{name}\""), 1);
-        ensure!(renamed != file, "the configuration does not name the cluster");
+        let key = "[cluster]\nid = ";
+        let (before, rest) = file.split_once(key).context("the configuration does not name the cluster")?;
+        let (_, after) = rest.split_once('\n').context("the members follow the name")?;
+        let renamed = format!("{before}{key}\"{name}\"\n{after}");
         std::fs::write(&self.config, renamed).context("writing the configuration")?;
         let folder = self.folder().join("certificates");
         std::fs::remove_dir_all(&folder)?;
