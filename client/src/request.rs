@@ -19,8 +19,8 @@ pub(crate) struct Request<'a> {
     pub if_match: Option<&'a str>,
     /// Safe to send twice.
     pub idempotent: bool,
-    /// The idempotency key is only honoured once all nodes have activated state version 3.
-    pub needs_key_support: bool,
+    /// A caller who repeats the call would send another idempotency key.
+    pub has_new_key: bool,
     /// The largest response body that is read, in bytes.
     pub answer_max: usize,
 }
@@ -33,7 +33,7 @@ impl Request<'_> {
             key: None,
             if_match: None,
             idempotent: false,
-            needs_key_support: false,
+            has_new_key: false,
             answer_max: BODY_MAX,
         }
     }
@@ -41,8 +41,7 @@ impl Request<'_> {
     /// Whether the retry policy may send it twice.
     pub(crate) fn repeat(&self) -> Repeat {
         let says_the_same = matches!(self.operation.method, Method::GET | Method::PUT | Method::DELETE);
-        let has_key = self.key.is_some() && !self.needs_key_support;
-        if says_the_same || has_key || self.idempotent { Repeat::Safe } else { Repeat::Unsafe }
+        if says_the_same || self.key.is_some() || self.idempotent { Repeat::Safe } else { Repeat::Unsafe }
     }
 }
 
@@ -64,15 +63,15 @@ impl<'a, R> Call<'a, R> {
         self
     }
 
-    /// Adds an idempotency key that nodes of every release honour, which makes the request safe to retry.
+    /// Adds an idempotency key, which makes the request safe to retry.
     pub(crate) fn with_key(mut self, key: &'a IdempotencyKey) -> Self {
         self.request.key = Some(key);
         self
     }
 
-    /// Adds an idempotency key, which makes the request safe to retry once all nodes honour it.
+    /// As [`Call::with_key`], for a key that lasts for this call only.
     pub(crate) fn with_new_key(mut self, key: &'a IdempotencyKey) -> Self {
-        self.request.needs_key_support = true;
+        self.request.has_new_key = true;
         self.with_key(key)
     }
 
@@ -95,7 +94,7 @@ mod tests {
         let post = || Call::new(op::PauseDrop::new("drp_1"));
         assert_eq!(post().request.repeat(), Repeat::Unsafe);
         assert_eq!(post().with_key(&key).request.repeat(), Repeat::Safe);
-        assert_eq!(post().with_new_key(&key).request.repeat(), Repeat::Unsafe, "an older node applies it again");
+        assert_eq!(post().with_new_key(&key).request.repeat(), Repeat::Safe);
         assert_eq!(post().idempotent().request.repeat(), Repeat::Safe);
         assert_eq!(Call::new(op::ReadMe::new()).request.repeat(), Repeat::Safe);
         assert_eq!(Call::new(op::EndCurrentSession::new()).request.repeat(), Repeat::Safe);

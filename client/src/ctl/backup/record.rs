@@ -38,7 +38,7 @@ pub async fn run(context: &Context, args: RecordArgs, reach: &PeerArgs) -> Resul
         Ok(_) => print_note("the result of the backup was recorded"),
         // Backups matter most during an upgrade, so this does not fail them.
         Err(error) if error.code() == Code::Unimplemented => {
-            print_note("warning: nothing was recorded, because not all nodes have version 0.3.0 or later yet");
+            print_note("warning: nothing was recorded, because not all nodes are upgraded yet");
         }
         Err(error) => return Err(command_error(&error, FAILURE)),
     }
