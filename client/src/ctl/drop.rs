@@ -19,7 +19,7 @@ use super::context::Context;
 use super::drop_items::{self, AddItemsArgs, ItemFlags};
 use super::error::{CommandError, ErrorContext, Exit};
 use super::item_changes;
-use super::output::print_note;
+use super::output::{print_deprecation, print_note};
 use super::pickup::{PickupFlags, show_slot};
 use super::product::{PageFlags, print_next_cursor};
 use super::{checks, delivery, draw, drop_stats, money, prompt, shared_addresses, shipping_rates};
@@ -49,13 +49,15 @@ pub enum Command {
     // The aliases in this list are abbreviations that were unique in the release.
     #[command(alias = "l")]
     List(ListDropsArgs),
-    /// Change a drop or correct its prices; its start time cannot change once it is live (its creator)
+    /// Change a drop, its prices or its stock; its start time cannot change once it is live (its creator)
     Edit(Box<EditDropArgs>),
     /// Add items to a drop, until it ends (its creator)
     AddItems(AddItemsArgs),
-    /// Add units, or put an item of a timed edition back on sale (its creator)
+    /// Deprecated: use `drop edit --item-stock` or `--on-sale`. Adds units, or puts an item of a timed edition back on sale
+    #[command(hide = true)]
     Restock(UnitsArgs),
-    /// Take available units, or an item of a timed edition, off sale (its creator)
+    /// Deprecated: use `drop edit --item-stock` or `--off-sale`. Takes available units, or an item of a timed edition, off sale
+    #[command(hide = true)]
     Withdraw(UnitsArgs),
     /// Postpone the ship-by date, and notify the buyers of unshipped orders (its creator)
     #[command(alias = "d")]
@@ -68,11 +70,14 @@ pub enum Command {
         #[arg(long, value_name = "TEXT")]
         reason: String,
     },
-    /// List or export unshipped orders, or record shipments (its creator)
+    /// Deprecated: use `sales list`, `sales to-ship` and `sales ship`. Lists or exports unshipped orders, or records shipments
+    #[command(hide = true)]
     Parcels(delivery::ParcelsArgs),
-    /// List paid orders that go to the same address, largest group first (its creator)
+    /// Deprecated: use `sales shared-addresses`. Lists paid orders that go to the same address, largest group first
+    #[command(hide = true)]
     SharedAddresses(shared_addresses::SharedAddressesArgs),
-    /// Refund orders in full and restock their units, after showing the amount; exit code 1 if one is skipped (its creator)
+    /// Deprecated: use `sales refund-orders`. Refunds orders in full and restocks their units; exit code 1 if one is skipped
+    #[command(hide = true)]
     Refund(shared_addresses::RefundOrdersArgs),
     /// Pause sales (its creator)
     #[command(aliases = ["p", "pa"])]
@@ -190,9 +195,8 @@ pub struct EditDropArgs {
     /// The maximum number of units per customer; it can only be raised while the drop is live
     #[arg(long, value_name = "UNITS")]
     per_customer_limit: Option<u32>,
-    /// The new price of one item, such as vase=340, while none of its units is held; can be repeated
-    #[arg(long, value_name = "SKU=AMOUNT")]
-    item_price: Vec<String>,
+    #[command(flatten)]
+    item_changes: item_changes::ChangeFlags,
     #[command(flatten)]
     options: OptionFlags,
     /// Require a confirmed email address, and apply the limit per mailbox and per card; only before the start
@@ -357,7 +361,21 @@ enum StatusFilter {
     Ended,
 }
 
+/// Scripts that use these commands keep working, so the notice goes to standard error.
+fn warn_if_deprecated(command: &Command) {
+    match command {
+        Command::Restock(_) => print_deprecation("drop restock", "`drop edit --item-stock` or `--on-sale`"),
+        Command::Withdraw(_) => print_deprecation("drop withdraw", "`drop edit --item-stock` or `--off-sale`"),
+        Command::Parcels(_) => print_deprecation("drop parcels", "`sales list`, `sales to-ship` and `sales ship`"),
+        Command::SharedAddresses(_) => print_deprecation("drop shared-addresses", "`sales shared-addresses`"),
+        Command::Refund(_) => print_deprecation("drop refund", "`sales refund-orders`"),
+        _ => {}
+    }
+}
+
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
+    warn_if_deprecated(&command);
+
     let drop = match command {
         Command::Create(args) => {
             if let Some(path) = args.item_flags.file_to_preview()? {
@@ -483,8 +501,8 @@ async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandErro
         .maybe_waiting_room((args.waiting_room || args.no_waiting_room).then_some(args.waiting_room))
         .build()
         .with_options(options);
-    let prices = item_changes::prices(&args.item_price, currency)?;
-    item_changes::edit(context, &what, &drop, change, prices).await
+    let items = args.item_changes.into_changes(currency)?;
+    item_changes::edit(context, &what, &drop, change, items).await
 }
 
 /// A start in the past opens the drop at once, and is usually a mistake, such as last year's date in January.

@@ -1,15 +1,59 @@
-//! Correcting the prices of a drop's items, and taking an item of a timed edition off sale.
+//! Changing the prices and the stock of a drop's items, and taking an item of a timed edition off sale.
 
-use livedrop_proto::rest::drops::DropStatus;
+use clap::Args;
+use livedrop_proto::rest::drops::{DropStatus, NewItem};
 use livedrop_proto::rest::items::{ItemChange, NewDropItem};
 use livedrop_proto::rest::models::{ChangeDrop, Drop};
 
 use super::context::Context;
+use super::drop::parse_item;
 use super::error::{CommandError, Exit};
 use super::money;
 
+// The flags of `drop edit` that change single items. Clap would use a doc comment as help text.
+#[derive(Debug, Args)]
+pub struct ChangeFlags {
+    /// The new price of one item, such as vase=340, while none of its units is held; can be repeated
+    #[arg(long, value_name = "SKU=AMOUNT")]
+    item_price: Vec<String>,
+    /// All units of one item, including those that are held or sold, such as L=120; can be repeated
+    #[arg(long, value_name = "SKU=UNITS", value_parser = parse_item)]
+    item_stock: Vec<NewItem>,
+    /// Take an item of a timed edition off sale; can be repeated
+    #[arg(long, value_name = "SKU")]
+    off_sale: Vec<String>,
+    /// Put an item of a timed edition back on sale; can be repeated
+    #[arg(long, value_name = "SKU")]
+    on_sale: Vec<String>,
+}
+
+impl ChangeFlags {
+    pub fn into_changes(self, currency: &str) -> Result<Vec<ItemChange>, CommandError> {
+        let mut changes = prices(&self.item_price, currency)?;
+        for NewItem { sku, stock } in self.item_stock {
+            change_of(&mut changes, sku).stock = Some(stock);
+        }
+        for sku in self.off_sale {
+            change_of(&mut changes, sku).on_sale = Some(false);
+        }
+        for sku in self.on_sale {
+            change_of(&mut changes, sku).on_sale = Some(true);
+        }
+        Ok(changes)
+    }
+}
+
+/// The change of an item, which is added if there is none. A request names each item once.
+fn change_of(changes: &mut Vec<ItemChange>, sku: String) -> &mut ItemChange {
+    let position = changes.iter().position(|change| change.sku == sku).unwrap_or(changes.len());
+    if position == changes.len() {
+        changes.push(ItemChange::builder().sku(sku).build());
+    }
+    &mut changes[position]
+}
+
 /// Reads the values of `--item-price`.
-pub fn prices(typed: &[String], currency: &str) -> Result<Vec<ItemChange>, CommandError> {
+fn prices(typed: &[String], currency: &str) -> Result<Vec<ItemChange>, CommandError> {
     let read = |typed: &String| -> Result<ItemChange, String> {
         let (sku, amount) = typed.rsplit_once('=').ok_or_else(|| format!("`{typed}` has no `=`"))?;
         Ok(ItemChange::builder().sku(sku).price(money::read(amount, currency)?).build())
@@ -19,20 +63,24 @@ pub fn prices(typed: &[String], currency: &str) -> Result<Vec<ItemChange>, Comma
     typed.iter().map(|typed| read(typed).map_err(invalid)).collect()
 }
 
-/// Sends an edit and new prices in one request, so that both are made or neither.
+/// Sends an edit and the changes of items in one request, so that both are made or neither.
 pub async fn edit(
     context: &Context,
     what: &str,
     drop: &Drop,
     mut change: ChangeDrop,
-    prices: Vec<ItemChange>,
+    items: Vec<ItemChange>,
 ) -> Result<Drop, CommandError> {
     let id = &drop.id;
-    if !prices.is_empty() {
+    if !items.is_empty() {
         if change == ChangeDrop::default() {
             return context
-                .signed_in(what, async |client| client.sales().change_drop_items(id, prices.clone()).await)
+                .signed_in(what, async |client| client.sales().change_drop_items(id, items.clone()).await)
                 .await;
+        }
+        if items.iter().any(|item| item.stock.is_some() || item.on_sale.is_some()) {
+            let why = "--item-stock, --off-sale and --on-sale can only be combined with --item-price";
+            return Err(CommandError::new(Exit::Usage, what, why, "run the command once for each"));
         }
         // Until then, the items of an edit replace those that the drop has.
         if drop.status == DropStatus::Upcoming {
@@ -40,7 +88,7 @@ pub async fn edit(
             return Err(CommandError::new(Exit::Usage, what, why, "run the command once for each"));
         }
         let item = |change: ItemChange| NewDropItem::builder().sku(change.sku).maybe_price(change.price).build();
-        change.drop_items = Some(prices.into_iter().map(item).collect());
+        change.drop_items = Some(items.into_iter().map(item).collect());
     }
     context.signed_in(what, async |client| client.sales().edit_drop(id, &change).await).await
 }

@@ -73,6 +73,38 @@ async fn a_drop_changes_while_it_sells() {
 }
 
 #[tokio::test]
+async fn the_stock_of_an_item_is_set_by_an_edit() {
+    let (_cluster, shell) = shipping_shop().await;
+    let shown = shell.run("drop show drp_1 -o json").await;
+    let drop: serde_json::Value = serde_json::from_str(&shown.stdout).unwrap();
+    let edit = format!("drop edit drp_1 --token ada --item-stock {}=12", drop["items"][0]["sku"].as_str().unwrap());
+
+    let changed = shell.run(&edit).await;
+    assert!(changed.code == 0 && changed.stdout.contains("12 available") && changed.stderr.is_empty(), "{changed:?}");
+    assert_eq!(shell.run(&format!("{edit} --hold-seconds 900")).await.code, 2, "it would need two requests");
+}
+
+#[tokio::test]
+async fn deprecated_commands_leave_the_help_and_name_their_replacement() {
+    let (_cluster, shell) = shipping_shop().await;
+    let help = shell.run("drop --help").await.stdout;
+    for (command, arguments, replacement) in [
+        ("restock", "--quantity 1", "drop edit --item-stock"),
+        ("withdraw", "--quantity 1", "drop edit --item-stock"),
+        ("parcels", "", "sales to-ship"),
+        ("shared-addresses", "", "sales shared-addresses"),
+        ("refund", "ord_1 --dry-run", "sales refund-orders"),
+    ] {
+        assert!(!help.contains(&format!("\n  {command} ")), "{help}");
+
+        let ended = shell.run(&format!("drop {command} drp_1 {arguments} --token ada")).await;
+        let notice = ended.stderr.lines().next().unwrap_or_default();
+        assert!(notice.contains("is deprecated") && notice.contains(replacement), "{command}: {ended:?}");
+        assert!(!ended.stdout.contains("deprecated"), "{command}: {ended:?}");
+    }
+}
+
+#[tokio::test]
 async fn an_order_gets_an_address_before_it_is_paid() {
     let (_cluster, shell) = shipping_shop().await;
     let refused = shell.run("buy drp_1 --key k1 --pay pm_card_ok --token ada").await;

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use clap::{Arg, ArgAction, Command};
 
+use livedrop_client::ctl::roles::{is_public_argument, is_public_command};
 use livedrop_testing::released::{Lines, NEEDS, hold, keeps, paths};
 
 #[test]
@@ -65,7 +66,7 @@ fn command(one: &Command, name: &str, lines: &mut Lines) {
     let about_exits = one.get_after_help().map(ToString::to_string).unwrap_or_default();
     let exits = about_exits.lines().filter_map(|line| line.split_whitespace().next()?.parse::<u8>().ok());
     lines.extend(exits.map(|code| format!("{name} ends with {code}")));
-    for flag in one.get_arguments().filter(|argument| !argument.is_positional() && !argument.is_hide_set()) {
+    for flag in one.get_arguments().filter(|argument| !argument.is_positional() && is_public_argument(argument)) {
         let long = flag.get_long().into_iter().chain(flag.get_all_aliases().unwrap_or_default());
         let short = flag.get_short().into_iter().chain(flag.get_all_short_aliases().unwrap_or_default());
         for spelled in long.map(|long| format!("--{long}")).chain(short.map(|short| format!("-{short}"))) {
@@ -75,7 +76,7 @@ fn command(one: &Command, name: &str, lines: &mut Lines) {
     for (place, positional) in one.get_positionals().enumerate() {
         argument(positional, name, &format!("<{}>", place + 1), lines);
     }
-    for below in one.get_subcommands().filter(|below| !below.is_hide_set()) {
+    for below in one.get_subcommands().filter(|below| is_public_command(below)) {
         for spelled in std::iter::once(below.get_name()).chain(below.get_all_aliases()) {
             command(below, &format!("{name} {spelled}"), lines);
         }

@@ -91,7 +91,8 @@ pub struct NewEntry {
     /// In place of `picks`: one item, in an order of its own. May be left out when the drop has one item.
     #[schema(min_length = 1, max_length = 64)]
     pub sku: Option<String>,
-    /// In place of `sku`: different skus, in order of preference, of which the first free one is wanted.
+    /// Deprecated: use `picks` with `up_to` 1. In place of `sku`: different skus, in order of preference, of which the first
+    /// free one is wanted.
     #[schema(min_items = 1, max_items = 5)]
     pub choices: Option<Vec<String>>,
     /// With `sku` or `choices`: the units wanted, 1 to 10; 1 when absent.

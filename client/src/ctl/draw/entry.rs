@@ -5,7 +5,7 @@ use livedrop_proto::rest::entries::{DropEntry, WaitingRoom};
 
 use crate::ctl::context::Context;
 use crate::ctl::error::CommandError;
-use crate::ctl::output::print_note;
+use crate::ctl::output::{print_deprecation, print_note};
 use crate::ctl::picks::{self, PickArgs};
 
 #[derive(Debug, Args)]
@@ -13,15 +13,19 @@ pub struct EnterArgs {
     drop: String,
     #[command(flatten)]
     wanted: PickArgs,
-    /// In place of --sku: up to five variants in order of preference; you get the first that is still available
-    #[arg(long = "choice", value_name = "SKU", conflicts_with_all = ["sku", "picks", "up_to", "picks_version"])]
+    /// Deprecated: use --pick with --up-to 1. Up to five variants in order of preference; you get the first that is available
+    #[arg(long = "choice", value_name = "SKU", hide = true, conflicts_with_all = ["sku", "picks", "up_to", "picks_version"])]
     choices: Vec<String>,
 }
 
 pub async fn enter(context: &Context, args: EnterArgs) -> Result<(), CommandError> {
     let EnterArgs { drop, wanted, choices } = args;
     let mut request = wanted.into_request();
-    request.choices = Some(choices).filter(|choices| !choices.is_empty());
+    if !choices.is_empty() {
+        print_deprecation("--choice", "`--pick` with `--up-to 1`");
+        request.choices = Some(choices);
+    }
+
     let what = format!("you cannot enter {drop}");
     let entry = context.signed_in(&what, async |client| client.enter_drop(&drop, &request).await).await?;
     context.output.record(&entry, fields(&entry))?;

@@ -28,8 +28,11 @@ struct Superseded {
 }
 
 /// These keep working, like all released operations.
-const SUPERSEDED: &[Superseded] =
-    &[Superseded { operation: op::RefundOrder::SIGNATURE, successor: op::CreateRefund::SIGNATURE }];
+const SUPERSEDED: &[Superseded] = &[
+    Superseded { operation: op::RefundOrder::SIGNATURE, successor: op::CreateRefund::SIGNATURE },
+    Superseded { operation: op::RestockDrop::SIGNATURE, successor: op::AddDropItems::SIGNATURE },
+    Superseded { operation: op::WithdrawUnits::SIGNATURE, successor: op::AddDropItems::SIGNATURE },
+];
 
 /// Fields that `lines` and `picks` supersede, by schema and field.
 pub(super) const SUPERSEDED_FIELDS: &[(&str, &str)] = &[
