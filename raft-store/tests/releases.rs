@@ -9,7 +9,8 @@ use crate::common::{apply, directory, log_ends, options};
 use livedrop_domain::sellers::{Subject, Takedown};
 use livedrop_domain::view::{Row, ScanOrder};
 use livedrop_domain::{
-    View, accounts, claims, codec, connect, draws, https, invariants, keys, orders, payments, state_version,
+    View, accounts, claims, codec, connect, creator_messages, draws, drops, https, invariants, keys, orders, payments,
+    state_version,
 };
 use livedrop_store::types::EntryPayload;
 use livedrop_store::{Identity, Store};
@@ -17,6 +18,7 @@ use openraft::storage::RaftLogReader;
 
 const RELEASE_0_3_0: &str = "0.3.0.tar.gz";
 const RELEASE_0_4_0: &str = "0.4.0.tar.gz";
+const RELEASE_0_5_0: &str = "0.5.0.tar.gz";
 
 /// The archives, each named after its release.
 fn release_archives() -> Vec<PathBuf> {
@@ -37,7 +39,7 @@ fn open(directory: &Path, whose: &Identity) -> Store {
 #[tokio::test]
 async fn data_of_every_release_opens_and_replays_to_the_same_state() {
     let releases = release_archives();
-    for expected in [RELEASE_0_3_0, RELEASE_0_4_0] {
+    for expected in [RELEASE_0_3_0, RELEASE_0_4_0, RELEASE_0_5_0] {
         assert!(releases.iter().any(|release| release.ends_with(expected)), "{expected} is missing: {releases:?}");
     }
     for release in releases {
@@ -69,6 +71,8 @@ async fn data_of_every_release_opens_and_replays_to_the_same_state() {
                 store.reader.read(|view| assert_content_of_0_3_0(view)).expect("no fault");
             } else if release.ends_with(RELEASE_0_4_0) {
                 store.reader.read(|view| assert_content_of_0_4_0(view)).expect("no fault");
+            } else if release.ends_with(RELEASE_0_5_0) {
+                store.reader.read(|view| assert_content_of_0_5_0(view)).expect("no fault");
             }
         }
     }
@@ -92,6 +96,53 @@ fn assert_content_of_0_4_0(view: &dyn View) {
     assert_pickups(&orders);
     assert_waiting_rooms(view);
     assert_certificate(view);
+}
+
+fn assert_content_of_0_5_0(view: &dyn View) {
+    assert_eq!(state_version::current(view).expect("no fault"), 6);
+    assert_connect(view);
+    assert_takedowns(view);
+    assert_certificate(view);
+
+    let orders: Vec<orders::Order> = values(view, keys::ORDER);
+    assert_pickups(&orders);
+    assert_swap_in_a_taxed_parcel(&orders);
+    assert_picks(view);
+    assert_moved_units(view);
+    assert_message_to_buyers(view);
+}
+
+/// Two orders with added tax share a parcel. The first had two small shirts, of which one was swapped for a large one.
+fn assert_swap_in_a_taxed_parcel(orders: &[orders::Order]) {
+    let is_taxed = |order: &&orders::Order| order.added_tax_rate.is_some();
+    let taxed: Vec<&orders::Order> = orders.iter().filter(is_taxed).collect();
+    let [first, second] = taxed[..] else { panic!("two orders have added tax: {taxed:?}") };
+
+    let lines: Vec<(&str, u32)> = first.lines().map(|line| (line.sku, line.quantity)).collect();
+    assert_eq!(lines, [("small", 1), ("large", 1)]);
+
+    let shipping = second.shipping.as_ref().expect("it has an address");
+    assert_eq!(shipping.ships_with, Some(first.id));
+    assert!(shipping.region.is_some());
+}
+
+/// An entrant of a room that is still filling wants three units of one item, and two of another.
+fn assert_picks(view: &dyn View) {
+    let entrants: Vec<draws::Entrant> = values(view, keys::DRAW_ENTRANT);
+    let mut picks = entrants.iter().filter_map(|entrant| entrant.picks.as_ref());
+    assert!(picks.any(|picks| picks.quantities.ends_with(&[2]) && picks.up_to == 2), "{entrants:?}");
+}
+
+/// What was left of three sizes has moved to another drop.
+fn assert_moved_units(view: &dyn View) {
+    let drops: Vec<drops::Drop> = values(view, keys::DROP);
+    let moved_units = |drop: &drops::Drop| drop.moved_items.iter().flatten().map(|item| item.units).collect::<Vec<_>>();
+    assert!(drops.iter().any(|drop| moved_units(drop) == [4, 4, 4]));
+}
+
+fn assert_message_to_buyers(view: &dyn View) {
+    let messages: Vec<creator_messages::Message> = values(view, keys::MESSAGE);
+    assert!(messages.iter().any(|message| message.has_started && message.recipients == 1), "{messages:?}");
 }
 
 fn assert_carts(orders: &[orders::Order]) {

@@ -34,3 +34,5 @@ mod program_0_2_0;
 mod program_0_3_0;
 #[path = "0.4.0/program.rs"]
 mod program_0_4_0;
+#[path = "0.5.0/program.rs"]
+mod program_0_5_0;
