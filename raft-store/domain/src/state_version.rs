@@ -268,9 +268,20 @@ features! {
     PublicationNews = 6,
     /// A follower can let a creator see their email address.
     SharedEmails = 6,
-    /// Waiters and entrants have a list of picks, which is served in rounds. A source's share is counted in units, and a
-    /// buyer waits only after holds that they have kept for long. The waiters of early access move to its main drop.
+    /// Waiters and entrants have a list of picks, which is served in rounds, and reviewed when a limit or a wait changes.
     Picks = 6,
+    /// What is left after the opening of a drop with a cart is only for its entrants at first.
+    HeadStart = 6,
+    /// The waiters of early access move to its main drop.
+    EarlyWaiters = 6,
+    /// An edit of a main drop reaches the offer of its early access: its rates, product limits, items and settings.
+    EarlyOfferEdits = 6,
+    /// Waiters, entrants and buyers are told of changes that concern them, such as a new start or the loss of their picks.
+    ChangeAnnouncements = 6,
+    /// The email about an offer is sent before other emails.
+    OfferMailsFirst = 6,
+    /// Carts keep the time that they had when a drop's hold is shortened.
+    ShortenedHolds = 6,
     /// Pickups are moved, reminded of, and closed as no-shows. A slot can have a capacity, and no hold outlasts the last.
     PickupChanges = 6,
     /// Orders have metadata.

@@ -114,7 +114,7 @@ fn join(tx: &mut Tx, mut announcement: Announcement) -> Result<(), FatalError> {
 
 /// Announces a change to all who have a place in the drop, if there may be any.
 pub(super) fn to_waiters(tx: &mut Tx, drop: &Drop, reason: Reason) -> Result<(), FatalError> {
-    if may_have_places(tx, drop)? {
+    if tx.has(Feature::ChangeAnnouncements) && may_have_places(tx, drop)? {
         add(tx, drop.id, reason, &[])?;
     }
     Ok(())
@@ -122,7 +122,7 @@ pub(super) fn to_waiters(tx: &mut Tx, drop: &Drop, reason: Reason) -> Result<(),
 
 fn may_have_places(tx: &Tx, drop: &Drop) -> Result<bool, FatalError> {
     let table = if drop.awaits_draw() { keys::DRAW_ENTRANT } else { keys::WAITLIST };
-    Ok(tx.has(Feature::Picks) && has_rows(tx, &keys::of_id(table, drop.id.bytes()))?)
+    has_rows(tx, &keys::of_id(table, drop.id.bytes()))
 }
 
 /// Announces the new prices of these items to those who have picked one of them.
@@ -138,20 +138,24 @@ pub(super) fn after_new_prices(tx: &mut Tx, drop: &Drop, items: &[u16]) -> Resul
 
 /// Announces the end of a drop that awaits its draw. Other waiters are told as the waitlists are closed.
 pub(super) fn after_end(tx: &mut Tx, drop: &Drop) {
-    if tx.has(Feature::Picks) && drop.awaits_draw() {
-        let reason = Reason::DrawCalledOff;
-        tx.put(
-            key(drop.id, reason, 0),
-            &Announcement { drop_id: drop.id, reason, slots: Vec::new(), progress: None, items: None },
-        );
+    if !tx.has(Feature::ChangeAnnouncements) || !drop.awaits_draw() {
+        return;
     }
+
+    let reason = Reason::DrawCalledOff;
+    let announcement = Announcement { drop_id: drop.id, reason, slots: Vec::new(), progress: None, items: None };
+    tx.put(key(drop.id, reason, 0), &announcement);
 }
 
 /// Announces a loss if the last units of an item with waiters have just been sold or withdrawn.
 pub(super) fn after_units_left(tx: &mut Tx, id: DropId, item: u16) -> Result<(), FatalError> {
-    if !tx.has(Feature::Picks) || !cache::stock(tx, id)?.0.get(usize::from(item)).is_some_and(Item::is_gone) {
+    if !tx.has(Feature::ChangeAnnouncements) {
         return Ok(());
     }
+    if !cache::stock(tx, id)?.0.get(usize::from(item)).is_some_and(Item::is_gone) {
+        return Ok(());
+    }
+
     // The drop does not know of waiters who are parked.
     if tx.get(&keys::key(keys::WAITLIST, &[&id.bytes(), &item.to_be_bytes()]))?.is_some() {
         add(tx, id, Reason::PicksGone, &[])?;
@@ -161,22 +165,29 @@ pub(super) fn after_units_left(tx: &mut Tx, id: DropId, item: u16) -> Result<(),
 
 /// Announces new prices in a waiting room, a new start, and pickup times whose orders have to move.
 pub(super) fn after_edit(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &Drop) -> Result<(), FatalError> {
-    if tx.has(Feature::Picks) && drop.awaits_room() {
+    if !tx.has(Feature::ChangeAnnouncements) {
+        return Ok(());
+    }
+
+    if drop.awaits_room() {
         let count = cache::stock(tx, drop.id)?.0.len() as u16;
         let price = |of: &Drop, item: u16| of.product_and_price(item.into()).1;
         let repriced: Vec<u16> = (0..count).filter(|item| price(drop, *item) != price(before, *item)).collect();
         after_new_prices(tx, drop, &repriced)?;
     }
+
     if drop.starts_at != before.starts_at {
         to_waiters(tx, drop, Reason::StartMoved)?;
     }
+
     let changes = slot_changes::between(before, drop, entry.now);
     // Going through the orders also books those from before state version 6, which a first capacity has to count.
     let has_capacities = |drop: &Drop| drop.pickup().is_some_and(|pickup| pickup.capacities.is_some());
     let gets_capacities = has_capacities(drop) && !has_capacities(before);
-    if !tx.has(Feature::PickupChanges) || changes.is_empty() && !gets_capacities {
+    if changes.is_empty() && !gets_capacities {
         return Ok(());
     }
+
     // Early access has the pickup times of its main drop.
     for id in [Some(drop.id), drop.early_drop_id].into_iter().flatten() {
         add(tx, id, Reason::PickupMoved, &changes)?;

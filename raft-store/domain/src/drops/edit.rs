@@ -52,7 +52,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
     drop.sold_out &= drop.for_sale(&stock) == 0;
     // A new stock begins a new ledger.
     drop.moved_units.take_if(|_| has_new_stock);
-    if tx.has(Feature::Picks) {
+    if tx.has(Feature::ShortenedHolds) {
         drop.note_shorter_hold(entry, before.hold_ms);
     }
     table::put(tx, &drop, Some(&before));
@@ -60,16 +60,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
     if has_new_stock {
         ledger::record_stock(tx, entry, &drop, &stock);
     }
-    let has_new_limit = tx.has(Feature::Picks) && drop.per_customer_limit != before.per_customer_limit;
-    let has_new_pickup = tx.has(Feature::PickupChanges) && drop.pickup() != before.pickup();
-    for id in [Some(drop.id), drop.main_drop_id, drop.early_drop_id].into_iter().flatten() {
-        if has_new_limit || drop.share_rule() != before.share_rule() {
-            super::reconsider_shares(tx, id)?;
-        }
-        if has_new_limit || has_new_pickup {
-            super::waitlist_link::schedule_review_of_all(tx, entry, id)?;
-        }
-    }
+    super::waitlist_link::reconsider_after_edit(tx, entry, &before, &drop)?;
     super::announcements::after_edit(tx, entry, &before, &drop)?;
     tx.emit(edited_event(&before, &drop, state_version));
     Ok(Reply::Changed(drop, stock))

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use minicbor::{Decode, Encode};
 
-use super::{Drop, Event, table};
+use super::{Drop, early, table};
 use crate::time::Rewind;
 use crate::transaction::{self, Tx};
 use crate::{AccountId, DropId, Entry, FatalError, Feature, MINUTE_MS, Timestamp, View, keys};
@@ -43,8 +43,10 @@ pub fn is_entrant(view: &dyn View, drop: DropId, account: AccountId) -> Result<b
 
 /// The head start of a drop whose entrants are about to be served.
 pub(super) fn begin(tx: &Tx, entry: &Entry, drop: &Drop) -> Option<HeadStart> {
-    let head_start = HeadStart { ends_at: entry.now.after_ms(HEAD_START_MS), is_needed: false };
-    (tx.has(Feature::Picks) && drop.has_cart()).then_some(head_start)
+    if !tx.has(Feature::HeadStart) || !drop.has_cart() {
+        return None;
+    }
+    Some(HeadStart { ends_at: entry.now.after_ms(HEAD_START_MS), is_needed: false })
 }
 
 pub(crate) fn confirm_head_start(tx: &mut Tx, before: &Drop) {
@@ -56,15 +58,7 @@ pub(crate) fn confirm_head_start(tx: &mut Tx, before: &Drop) {
 pub(crate) fn end_head_start(tx: &mut Tx, entry: &Entry, before: &Drop) {
     table::put(tx, &Drop { head_start: None, version: entry.index, ..before.clone() }, Some(before));
     if before.head_start.is_some_and(|head_start| head_start.ends_at < entry.now.after_ms(HEAD_START_MS)) {
-        tx.emit(Event::Edited {
-            drop_id: before.id,
-            creator_id: before.creator_id,
-            starts_at: None,
-            ends_at: None,
-            per_customer_limit: None,
-            hold_ms: None,
-            items: None,
-        });
+        early::emit_edited(tx, before, None);
     }
 }
 

@@ -15,32 +15,48 @@ pub(super) fn notify_units_freed(tx: &mut Tx, drop: &Drop) {
     }
 }
 
+/// The early access whose waiters this drop takes over when it begins to sell.
+pub(crate) fn early_access_to_take_over(tx: &Tx, drop: &Drop) -> Option<DropId> {
+    if !tx.has(Feature::EarlyWaiters) {
+        return None;
+    }
+    drop.early_drop_id
+}
+
 /// Queues the waitlists of a drop that begins to sell, so that they take over the waiters of its early access.
 pub(super) fn notify_sale_begun(tx: &mut Tx, drop: &Drop) {
-    if tx.has(Feature::Picks) && drop.early_drop_id.is_some() {
+    if early_access_to_take_over(tx, drop).is_some() {
         queue_waitlists(tx, drop.id);
     }
 }
 
 /// Whether waiters of a drop's early access have yet to move to it.
 pub(crate) fn awaits_early_waiters(tx: &Tx, drop: &Drop) -> Result<bool, FatalError> {
-    let Some(early_id) = drop.early_drop_id.filter(|_| tx.has(Feature::Picks)) else { return Ok(false) };
+    let Some(early_id) = early_access_to_take_over(tx, drop) else { return Ok(false) };
     let prefix = keys::of_id(keys::WAITLIST, early_id.bytes());
     if tx.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, 1)?.is_empty() {
         return Ok(false);
     }
-    let phase = super::early::get_linked(tx, early_id)?.phase;
-    Ok(phase == Phase::Ended || phase != Phase::Cancelled && drop.phase == Phase::Scheduled)
+
+    Ok(match super::early::get_linked(tx, early_id)?.phase {
+        Phase::Ended => true,
+        Phase::Cancelled => false,
+        // The opening of the main drop is about to end it.
+        Phase::Scheduled | Phase::Live | Phase::Paused => drop.phase == Phase::Scheduled,
+    })
 }
 
 /// Queues the waitlists of a drop that is over, to be closed.
 pub(super) fn notify_drop_over(tx: &mut Tx, drop: &Drop) {
-    if drop.waitlisted_items.is_some()
-        || tx.has(Feature::Picks)
-        || tx.has(Feature::WaitingRooms) && drop.may_have_sources()
-    {
-        queue_waitlists(tx, drop.id);
+    if !tx.has(Feature::Picks) && !needs_closing_in_version_5(tx, drop) {
+        return;
     }
+    queue_waitlists(tx, drop.id);
+}
+
+/// Up to state version 5 a waiter is parked only for a source, so the drop knows whether anything may be left.
+fn needs_closing_in_version_5(tx: &Tx, drop: &Drop) -> bool {
+    drop.waitlisted_items.is_some() || (tx.has(Feature::WaitingRooms) && drop.may_have_sources())
 }
 
 /// Queues the waitlists of a drop to be processed after the command.
@@ -53,15 +69,35 @@ pub(crate) fn queue_waitlists(tx: &mut Tx, id: DropId) {
 /// Queues the parked waiters of a drop whose share may have grown, as if a hold of each of their sources had ended.
 pub(crate) fn reconsider_shares(tx: &mut Tx, drop: DropId) -> Result<(), FatalError> {
     let prefix = keys::of_id(keys::PARKED_BY_SOURCE, drop.bytes());
-    let (mut from, end) = (prefix.to_vec(), keys::prefix_end(&prefix));
-    while tx.has(Feature::WaitingRooms)
-        && let Some((row, _)) = tx.scan(&from, &end, ScanOrder::Forward, 1)?.pop()
-    {
-        let source =
-            keys::id_at(&row, prefix.len()).ok_or_else(|| FatalError::new("reading sources", "a short key"))?;
-        from = keys::prefix_end(&keys::of_ids(keys::PARKED_BY_SOURCE, drop.bytes(), source));
+    let end = keys::prefix_end(&prefix);
+    let short_key = || FatalError::new("reading sources", "a short key");
+
+    let mut from = prefix.to_vec();
+    while let Some((row, _)) = tx.scan(&from, &end, ScanOrder::Forward, 1)?.pop() {
+        let source = keys::id_at(&row, prefix.len()).ok_or_else(short_key)?;
         tx.freed_sources.push((drop, source));
         queue_waitlists(tx, drop);
+
+        from = keys::prefix_end(&keys::of_ids(keys::PARKED_BY_SOURCE, drop.bytes(), source));
+    }
+    Ok(())
+}
+
+/// Looks at the parked waiters of an edited drop and of its linked drop again, if the edit may allow them more.
+pub(super) fn reconsider_after_edit(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &Drop) -> Result<(), FatalError> {
+    // Up to state version 5 no share depends on the limit, and there are no reviews.
+    let has_picks = tx.has(Feature::Picks);
+    let has_new_limit = has_picks && drop.per_customer_limit != before.per_customer_limit;
+    let has_new_pickup = has_picks && drop.pickup() != before.pickup();
+    let has_new_share_rule = drop.share_rule() != before.share_rule();
+
+    for id in [Some(drop.id), drop.main_drop_id, drop.early_drop_id].into_iter().flatten() {
+        if has_new_limit || has_new_share_rule {
+            reconsider_shares(tx, id)?;
+        }
+        if has_new_limit || has_new_pickup {
+            schedule_review_of_all(tx, entry, id)?;
+        }
     }
     Ok(())
 }
@@ -81,9 +117,11 @@ pub(crate) fn queue_review(
     account_id: AccountId,
     given_back: &[u16],
 ) -> Result<(), FatalError> {
-    if tx.has(Feature::Picks)
-        && tx.get(&keys::of_ids(keys::WAITLIST_ENTRY, drop_id.bytes(), account_id.bytes()))?.is_some()
-    {
+    if !tx.has(Feature::Picks) {
+        return Ok(());
+    }
+
+    if tx.get(&keys::of_ids(keys::WAITLIST_ENTRY, drop_id.bytes(), account_id.bytes()))?.is_some() {
         tx.reviews.push(Review { drop_id, account_id, given_back: given_back.to_vec() });
         queue_waitlists(tx, drop_id);
     }
@@ -109,7 +147,7 @@ pub(crate) fn review_key(at: Timestamp, drop: DropId, account: AccountId) -> Vec
 }
 
 /// Lets the next ticks review the picks of all waiters, after the limit or the pickup times have changed.
-pub(super) fn schedule_review_of_all(tx: &mut Tx, entry: &Entry, drop: DropId) -> Result<(), FatalError> {
+fn schedule_review_of_all(tx: &mut Tx, entry: &Entry, drop: DropId) -> Result<(), FatalError> {
     let prefix = keys::of_id(keys::PARKED_WAITER, drop.bytes());
     if !tx.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, 1)?.is_empty() {
         tx.put(review_key(entry.now, drop, AccountId::from_u128(0)), &true);

@@ -29,8 +29,10 @@ pub(super) fn enqueue(tx: &mut Tx, entry: &Entry, command: Enqueue) -> Result<Re
     ensure(from == table::cursor(tx)?, Rejection::Stale)?;
     // No rejections from here on.
     for NewMail { id, kind, account_id, order_id, subject, reason } in mails {
-        let goes_first = (tx.has(Feature::Picks) && kind == Kind::WaitlistOffer).then_some(true);
-        let mail = Mail { order_id, subject, reason, goes_first, ..Mail::new(entry, id, kind, account_id) };
+        let mut mail = Mail { order_id, subject, reason, ..Mail::new(entry, id, kind, account_id) };
+        if kind == Kind::WaitlistOffer && tx.has(Feature::OfferMailsFirst) {
+            mail.goes_first = Some(true);
+        }
         table::insert(tx, entry, &mail)?;
         tx.flush();
     }

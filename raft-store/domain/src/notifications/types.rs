@@ -168,10 +168,10 @@ impl Kind {
             DrawLost => Some(Feature::DrawResults),
             PlacePriceChanged => Some(Feature::ItemChanges),
             ShipmentCorrected | ShipmentUndone | AddressCorrected => Some(Feature::ShipmentCorrections),
-            PlaceCancelled | PlaceEnded | DrawCalledOff | PlaceMoved | PlaceSuspended | PlaceLost | PickupRemoved => {
-                Some(Feature::Picks)
+            PlaceCancelled | PlaceEnded | DrawCalledOff | PlaceMoved | PlaceSuspended | PlaceLost => {
+                Some(Feature::ChangeAnnouncements)
             }
-            PickupMoved | PickupSoon => Some(Feature::PickupChanges),
+            PickupMoved | PickupRemoved | PickupSoon => Some(Feature::PickupChanges),
         }
     }
 }

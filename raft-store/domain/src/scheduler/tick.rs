@@ -150,7 +150,7 @@ impl Sweep<'_, '_> {
     }
 
     fn reviews(&mut self) -> Result<(), FatalError> {
-        while self.budget > 0 && self.tx.has(Feature::Picks) {
+        while self.budget > 0 {
             match waitlist::queue_due_review(self.tx, self.entry, self.budget)? {
                 0 => break,
                 done => self.spend(done),
@@ -172,7 +172,7 @@ impl Sweep<'_, '_> {
     }
 
     fn announcements(&mut self) -> Result<(), FatalError> {
-        while self.tx.has(Feature::Picks) && self.budget.min(self.entrants) > 0 {
+        while self.budget.min(self.entrants) > 0 {
             let done = notifications::continue_announcement(self.tx, self.entry, self.budget.min(self.entrants))?;
             if done == 0 {
                 break;
