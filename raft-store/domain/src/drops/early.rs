@@ -9,6 +9,8 @@
 //! Since state version 6, early access that is cancelled before its start returns its units at once. It still names its
 //! main drop, which no longer names it.
 
+mod version_5;
+
 use std::collections::BTreeMap;
 
 use super::early_offer::MainEdit;
@@ -58,15 +60,18 @@ pub(super) fn link(tx: &mut Tx, entry: &Entry, early: &mut Drop, stock: &Stock) 
     if early.ends_at == Timestamp::NEVER {
         early.ends_at = before.early_access_ends_at(early);
     }
+
     let is_free = before.linked_drop_id().is_none() && before.stage() != Stage::Ended;
     ensure(is_free && fits(early, &before), Rejection::BadEarlyAccess)?;
     ensure(!super::is_stopped(tx, &before)?, Rejection::TakenDown)?;
     ensure(early.pickup().is_none() || early.pickup() == before.pickup(), Rejection::PickupFixed)?;
+
     early.options.pickup.clone_from(&before.options.pickup);
     early.options.limit_per_card = before.options.limit_per_card;
     if Feature::MovedUnits.is_active(tx)? {
         early.inherit_product_limits(stock, &before);
     }
+
     let mut main = Drop { early_drop_id: Some(early.id), version: entry.index, ..before.clone() };
     extend_main_stock(tx, entry, &mut main, (early, stock), 0)?;
     table::put(tx, &main, Some(&before));
@@ -99,65 +104,119 @@ pub(super) fn follow_edit(
     stock: &mut Stock,
 ) -> Result<(), ApplyError> {
     let Some(linked_id) = edited.linked_drop_id() else { return Ok(()) };
-    let before = get_linked(tx, linked_id)?;
+    let linked = get_linked(tx, linked_id)?;
+
     if edited.main_drop_id.is_some() {
-        ensure(fits(edited, &before), Rejection::BadEarlyAccess)?;
-        ensure(edited.pickup() == before.pickup(), Rejection::PickupFixed)?;
-        ensure(edited.options.limit_per_card == before.options.limit_per_card, Rejection::BadEarlyAccess)?;
-        return extend_main(tx, entry, &before, (edited, stock), 0);
+        ensure(fits(edited, &linked), Rejection::BadEarlyAccess)?;
+        ensure(edited.pickup() == linked.pickup(), Rejection::PickupFixed)?;
+        ensure(edited.options.limit_per_card == linked.options.limit_per_card, Rejection::BadEarlyAccess)?;
+        return extend_main(tx, entry, &linked, (edited, stock), 0);
     }
-    ensure(edited.is_timed_edition() == before.is_timed_edition(), Rejection::BadEarlyAccess)?;
-    let early_stock = table::stock(tx, linked_id)?;
-    ensure_same_products((edited, stock), 0, (&before, &early_stock))?;
-    let listed = stock.0.len();
-    add_missing_variants(tx, (edited, stock), (&before, &early_stock))?;
-    let mut early = Drop { per_customer_limit: edited.per_customer_limit, ..before.clone() };
-    early.follow_price(unedited, edited);
-    if Feature::Regions.is_active(tx)? {
-        early.follow_rates(unedited, edited);
+
+    if !tx.has(Feature::EarlyOfferEdits) {
+        return version_5::follow_main_edit(tx, entry, unedited, edited, stock, &linked);
     }
-    if early.stage() != Stage::Ended && Feature::MovedUnits.is_active(tx)? {
-        early.follow_product_limits(&early_stock, unedited, edited)?;
+    follow_main_edit(tx, entry, unedited, edited, stock, &linked)
+}
+
+/// Keeps early access, which is `before` so far, in step with an edit of its main drop.
+fn follow_main_edit(
+    tx: &mut Tx,
+    entry: &Entry,
+    unedited: &Drop,
+    main: &mut Drop,
+    main_stock: &mut Stock,
+    before: &Drop,
+) -> Result<(), ApplyError> {
+    let listed = main_stock.0.len();
+    let early_stock = cover_early_items(tx, main, main_stock, before)?;
+
+    let mut early = Drop { per_customer_limit: main.per_customer_limit, ..before.clone() };
+    early.follow_price(unedited, main);
+    early.follow_rates(unedited, main);
+    if early.stage() != Stage::Ended {
+        early.follow_product_limits(&early_stock, unedited, main)?;
     }
-    early.options.pickup.clone_from(&edited.options.pickup);
-    early.options.limit_per_card = edited.options.limit_per_card;
-    super::pickup::ensure_same_place(&early, &before)?;
+    follow_shared_rules(&mut early, before, main)?;
+
+    let edit = MainEdit::read(tx, unedited, main, main_stock, listed)?;
+    edit.empty_removed_items(before, main_stock);
+    edit.pass_on_settings(entry, &mut early, &early_stock);
+    let changes = edit.item_changes(entry, before, &early_stock);
+
+    store_followed(tx, entry, &mut early, before, &early_stock)?;
+    super::change_items::in_early_access(tx, entry, early, &changes, main)
+}
+
+/// Gives an edited main drop the items of its early access that the edit has left out. Returns the stock of early access.
+///
+/// Rejects: `BadEarlyAccess`, `SkuTaken`.
+fn cover_early_items(tx: &Tx, main: &mut Drop, main_stock: &mut Stock, early: &Drop) -> Result<Stock, ApplyError> {
+    ensure(main.is_timed_edition() == early.is_timed_edition(), Rejection::BadEarlyAccess)?;
+
+    let early_stock = table::stock(tx, early.id)?;
+    ensure_same_products((main, main_stock), 0, (early, &early_stock))?;
+    add_missing_variants(tx, (main, main_stock), (early, &early_stock))?;
+    Ok(early_stock)
+}
+
+/// Gives early access the pickup, the protection and the end that its main drop asks for, and checks that it can take
+/// them and its new limit.
+///
+/// Rejects: `PickupFixed`, `BadEarlyAccess`, `LimitNotRaised`.
+fn follow_shared_rules(early: &mut Drop, before: &Drop, main: &Drop) -> Result<(), ApplyError> {
+    early.options.pickup.clone_from(&main.options.pickup);
+    early.options.limit_per_card = main.options.limit_per_card;
+    super::pickup::ensure_same_place(early, before)?;
+
     if let Some(terms) = &mut early.terms {
-        (terms.verified_email, terms.per_card) = edited.protection();
+        (terms.verified_email, terms.per_card) = main.protection();
     }
     if early.stage() != Stage::Ended {
-        early.ends_at = edited.early_access_ends_at(&before);
+        early.ends_at = main.early_access_ends_at(before);
     }
-    let (limit, new_limit) = (before.per_customer_limit, early.per_customer_limit);
+
     if early.phase == Phase::Scheduled {
-        ensure(early.starts_at < early.ends_at, Rejection::BadEarlyAccess)?;
-    } else {
-        ensure(new_limit == limit || limit != 0 && new_limit > limit, Rejection::LimitNotRaised { limit })?;
-        let keeps_checks = early.protection() == before.protection() && early.limits_cards() == before.limits_cards();
-        ensure(keeps_checks, Rejection::BadEarlyAccess)?;
+        return ensure(early.starts_at < early.ends_at, Rejection::BadEarlyAccess);
     }
-    let mut changes = Vec::new();
-    if Feature::ItemChanges.is_active(tx)? {
-        let edit = MainEdit::read(tx, unedited, edited, stock, listed)?;
-        edit.empty_removed_items(&before, stock);
-        edit.pass_on_settings(entry, &mut early, &early_stock);
-        changes = edit.item_changes(entry, &before, &early_stock);
+
+    // Its orders so far were counted under the former limit and checks.
+    let limit = before.per_customer_limit;
+    let is_raised = limit != 0 && early.per_customer_limit > limit;
+    ensure(early.per_customer_limit == limit || is_raised, Rejection::LimitNotRaised { limit })?;
+    ensure(early.protection() == before.protection(), Rejection::BadEarlyAccess)?;
+    ensure(early.limits_cards() == before.limits_cards(), Rejection::BadEarlyAccess)
+}
+
+/// Stores early access if an edit of its main drop has changed it. Rejects: `HasEntrants`. Emits `Edited`.
+fn store_followed(
+    tx: &mut Tx,
+    entry: &Entry,
+    early: &mut Drop,
+    before: &Drop,
+    stock: &Stock,
+) -> Result<(), ApplyError> {
+    super::room::ensure_entrants_stay(tx, before, early, stock)?;
+    if early == before {
+        return Ok(());
     }
-    super::room::ensure_entrants_stay(tx, &before, &early, &early_stock)?;
-    if early != before {
-        early.version = entry.index;
-        table::put(tx, &early, Some(&before));
-        tx.emit(Event::Edited {
-            drop_id: early.id,
-            creator_id: early.creator_id,
-            starts_at: None,
-            ends_at: (early.ends_at != before.ends_at).then_some(early.ends_at),
-            per_customer_limit: (new_limit != limit).then_some(new_limit),
-            hold_ms: (early.hold_ms != before.hold_ms).then_some(early.hold_ms),
-            items: None,
-        });
-    }
-    super::change_items::in_early_access(tx, entry, early, &changes, edited)
+
+    early.version = entry.index;
+    table::put(tx, early, Some(before));
+    tx.emit(Event::Edited {
+        drop_id: early.id,
+        creator_id: early.creator_id,
+        starts_at: None,
+        ends_at: if_changed(before.ends_at, early.ends_at),
+        per_customer_limit: if_changed(before.per_customer_limit, early.per_customer_limit),
+        hold_ms: if_changed(before.hold_ms, early.hold_ms),
+        items: None,
+    });
+    Ok(())
+}
+
+fn if_changed<T: PartialEq>(old: T, new: T) -> Option<T> {
+    if new == old { None } else { Some(new) }
 }
 
 /// The index of each sku.
@@ -274,12 +333,17 @@ pub(super) fn hand_over(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), F
         (None, Some(early_id)) => (drop.id, early_id),
         (None, None) => return Ok(()),
     };
+
     let main = get_linked(tx, main_id)?;
     let before = get_linked(tx, early_id)?;
     let is_selling = main.stage() == Stage::Live && main.early_access_ends_at(&before) <= entry.now;
-    if main.early_drop_id != Some(early_id) || !is_selling && main.stage() != Stage::Ended {
+    if main.early_drop_id != Some(early_id) {
         return Ok(());
     }
+    if !is_selling && main.stage() != Stage::Ended {
+        return Ok(());
+    }
+
     let mut early = before.clone();
     if early.stage() != Stage::Ended {
         transitions::end(tx, entry, &mut early);
@@ -290,10 +354,10 @@ pub(super) fn hand_over(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), F
     if early != before {
         table::put(tx, &early, Some(&before));
     }
+
     // Early access may have had all units, and sold them.
-    let may_be_empty =
-        is_selling && main.phase == Phase::Live && !main.sold_out && Feature::MovedUnits.is_active(tx)?;
-    if may_be_empty && table::stock(tx, main_id)?.available() == 0 {
+    let may_be_empty = is_selling && main.phase == Phase::Live && !main.sold_out;
+    if may_be_empty && Feature::MovedUnits.is_active(tx)? && table::stock(tx, main_id)?.available() == 0 {
         let main = get_linked(tx, main_id)?;
         raise_stock_alerts(tx, entry, &main, false, 0);
     }
@@ -364,9 +428,15 @@ fn move_units(tx: &mut Tx, entry: &Entry, early: &mut Drop, main: &Drop) -> Resu
 }
 
 pub(super) fn emit_edited(tx: &mut Tx, drop: &Drop, items: Option<Vec<Item>>) {
-    let (drop_id, creator_id) = (drop.id, drop.creator_id);
-    let (starts_at, ends_at, per_customer_limit, hold_ms) = (None, None, None, None);
-    tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });
+    tx.emit(Event::Edited {
+        drop_id: drop.id,
+        creator_id: drop.creator_id,
+        starts_at: None,
+        ends_at: None,
+        per_customer_limit: None,
+        hold_ms: None,
+        items,
+    });
 }
 
 #[cfg(test)]
