@@ -81,7 +81,9 @@ pub fn pause_drops(
     marker: RestoreMarker,
 ) -> Result<PausedDrops, FatalError> {
     let newest = event_log::meta(view)?.newest_order;
-    let mut tx = Tx::new(view, writes, 0, NewestOrderIds { stored: newest, applied: newest });
+    let mut tx = Tx::new(view, writes, 0, NewestOrderIds { stored: newest, applied: newest })?;
+    // A restore writes the same rows in every state version.
+    tx.state_version = crate::state_version::INITIAL;
     drops::pause_for_restore(&mut tx, marker.to)
 }
 

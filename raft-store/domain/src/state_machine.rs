@@ -14,9 +14,9 @@ use crate::transaction::Tx;
 use crate::view::View;
 use crate::write_buffer::WriteBuffer;
 use crate::{
-    Feature, Timestamp, accounts, audit, batch, cdn, codec, connect, draws, drops, earnings, follows, handles, members,
+    Timestamp, accounts, audit, batch, cdn, codec, connect, draws, drops, earnings, follows, handles, members,
     messaging, names, notifications, orders, payments, pictures, products, profiles, reports, sales, sandbox,
-    scheduler, seller_details, sellers, shipping, state_version, waitlist, webhooks, withdrawals,
+    scheduler, seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
 };
 
 /// The context of a command handler, besides the state.
@@ -53,15 +53,11 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
     let stored = event_log::meta(view)?;
     let before = event_log::pending_meta(writes)?.unwrap_or(stored);
     let newest_order_ids = NewestOrderIds { stored: stored.newest_order, applied: before.newest_order };
-    let mut tx = Tx::new(view, writes, 4 * payload.len(), newest_order_ids);
+    let mut tx = Tx::new(view, writes, 4 * payload.len(), newest_order_ids)?;
     let now = fault_injection::clock_override().unwrap_or(batch.proposed_at);
     let mut entry = Entry { index, now: before.clock.max(now) };
     tx.add_to_hash(&before.hash);
     tx.add_to_hash(&index.to_be_bytes());
-    let active = state_version::read(&tx)?;
-    tx.may_share_writes = Feature::SharedWrites.is_in(active.version);
-    tx.may_have_fences = active.has_fences();
-    tx.state_version = active.version;
     let mut outcomes = Vec::with_capacity(batch.requests.len());
     for request in batch.requests {
         outcomes.push(apply_request(&mut tx, &entry, codec::decode(request, "a request")?)?);

@@ -45,11 +45,11 @@ pub struct Tx<'a> {
     pub(crate) recently_disabled: Option<accounts::RecentlyDisabled>,
     /// The length of the arena and the number of events when the current command began.
     savepoint: (usize, usize),
-    /// Whether purchases may share writes in this entry: since state version 3.
-    pub(crate) may_share_writes: bool,
+    /// Whether purchases may share writes. An entry that activates [`Feature::SharedWrites`] does not use it yet.
+    may_share_writes: bool,
     /// Whether takedowns may stop drops that are not marked yet: see `drops::Fence`.
     pub(crate) may_have_fences: bool,
-    /// The active state version, which the entry has read once.
+    /// The active state version, which is read once for each entry.
     pub(crate) state_version: u32,
     /// The time for the rest of the entry, if the current command has set it back.
     pub(crate) rewound_to: Option<Timestamp>,
@@ -78,22 +78,22 @@ enum WriteKind {
 }
 
 impl<'a> Tx<'a> {
-    /// Begins an entry that will add about `capacity` bytes to the arena.
+    /// Begins an entry that will add about `capacity` bytes to the arena, and reads the active state version.
     pub fn new(
         view: &'a dyn View,
         writes: &'a mut WriteBuffer,
         capacity: usize,
         newest_order_ids: orders::NewestOrderIds,
-    ) -> Self {
+    ) -> Result<Self, FatalError> {
         writes.arena_mut().reserve(capacity);
-        let (start, pending) = (writes.arena_mut().len(), Vec::with_capacity(16));
-        Tx {
+        let start = writes.arena_mut().len();
+        let mut tx = Tx {
             view,
             writes,
             arena_start: start,
             hasher: blake3::Hasher::new(),
             events: Vec::new(),
-            pending_writes: pending,
+            pending_writes: Vec::with_capacity(16),
             drop_cache: drops::DecodedDropCache::default(),
             waitlists_to_serve: Vec::new(),
             freed_sources: Vec::new(),
@@ -109,7 +109,14 @@ impl<'a> Tx<'a> {
             committed_sale_changes: 0,
             sharing: None,
             shared_appends: Vec::new(),
-        }
+        };
+
+        // The row is read through the transaction, because an earlier entry of the apply batch may have changed it.
+        let active = state_version::read(&tx)?;
+        tx.state_version = active.version;
+        tx.may_share_writes = tx.has(Feature::SharedWrites);
+        tx.may_have_fences = active.has_fences();
+        Ok(tx)
     }
 
     /// Whether the cluster has activated the feature. Unlike [`Feature::is_active`], it reads no row.
@@ -444,6 +451,7 @@ mod tests {
     fn begin_tx<'a>(stored: &'a MemView, writes: &'a mut WriteBuffer) -> Tx<'a> {
         let none = crate::OrderId::from_u128(0);
         Tx::new(stored, writes, 0, orders::NewestOrderIds { stored: none, applied: none })
+            .expect("in-memory reads do not fail")
     }
 
     fn view(rows: &[(&[u8], &[u8])]) -> MemView {

@@ -180,7 +180,7 @@ mod tests {
         let mut writes = crate::WriteBuffer::default();
         let none = crate::OrderId::from_u128(0);
         let newest = crate::orders::NewestOrderIds { stored: none, applied: none };
-        let mut tx = Tx::new(&machine.view, &mut writes, 0, newest);
+        let mut tx = Tx::new(&machine.view, &mut writes, 0, newest).expect("in-memory reads do not fail");
         let entry = Entry { index: 9, now: machine.now };
         let command = Follow { follower_id: AccountId::from_u128(7), creator_id: CREATOR };
         let refused = super::follow(&mut tx, &entry, &command);

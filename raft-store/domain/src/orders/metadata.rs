@@ -46,13 +46,13 @@ impl Metadata {
 
 /// The metadata to store after these changes. Rejects: `BadMetadata`, also before state version 6.
 pub(super) fn changed(
-    view: &dyn View,
+    tx: &Tx,
     before: Option<&Metadata>,
     changes: Metadata,
 ) -> Result<Option<Box<Metadata>>, ApplyError> {
     let after = changes.applied_to(before);
     let fits = after.as_deref().is_none_or(Metadata::is_within_limits);
-    ensure(fits && Feature::OrderMetadata.is_active(view)?, Rejection::BadMetadata)?;
+    ensure(fits && tx.has(Feature::OrderMetadata), Rejection::BadMetadata)?;
     Ok(after)
 }
 

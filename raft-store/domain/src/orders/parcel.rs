@@ -87,7 +87,7 @@ pub(crate) fn split_parcel(
     follow: fn(&Order) -> bool,
 ) -> Result<(), FatalError> {
     let others = same_parcel(tx, order)?;
-    if others.iter().all(follow) || !Feature::ShipmentLines.is_active(tx)? {
+    if others.iter().all(follow) || !tx.has(Feature::ShipmentLines) {
         return Ok(());
     }
     let (mut moving, mut staying): (Vec<Order>, Vec<Order>) = others.into_iter().partition(follow);

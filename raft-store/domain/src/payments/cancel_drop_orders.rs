@@ -22,7 +22,7 @@ pub(crate) fn cancel_drop_order(tx: &mut Tx, entry: &Entry, order: Order) -> Res
             // Ticks read many orders at once, and those that were cancelled since have left its parcel.
             let order = if order.joined_by().is_empty() { order } else { orders::get(tx, order.id)?.unwrap_or(order) };
             let has_delivered_units = order.lines().any(|line| line.undelivered_units() < line.units_left());
-            if has_delivered_units && Feature::MovedUnits.is_active(tx)? {
+            if has_delivered_units && tx.has(Feature::MovedUnits) {
                 return refund_delivered(tx, entry, order, before);
             }
             let (_, payment) = refund::refund_remaining(tx, entry, order, before.clone(), true)?;

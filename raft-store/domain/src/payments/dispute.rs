@@ -24,7 +24,7 @@ pub(super) fn report_dispute(tx: &mut Tx, entry: &Entry, command: ReportDispute)
     if before.stage != Stage::Charged || !is_news {
         return Ok(Reply::Changed(order, before.into()));
     }
-    if Feature::MoneyMails.is_active(tx)?
+    if tx.has(Feature::MoneyMails)
         && let Some(drop) = drops::get(tx, order.drop_id)?
     {
         tx.emit(Event::DisputeChanged { order_id: order.id, creator_id: drop.creator_id });

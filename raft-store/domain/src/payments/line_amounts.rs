@@ -43,7 +43,7 @@ pub(super) fn has_kept_money(order: &Order, payment: &Payment) -> bool {
 /// Notes which refunds came before a withdrawal notice. `order` is as it was before the notice. A notice that adds to
 /// an open one keeps the count of that, so that money which has gone back in between is not paid again.
 pub(crate) fn record_withdrawal(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<(), FatalError> {
-    if !Feature::GivenUpUnits.is_active(tx)? {
+    if !tx.has(Feature::GivenUpUnits) {
         return Ok(());
     }
     let Some(before) = table::get(tx, order.id)?.filter(|payment| payment.stage == Stage::Charged) else {

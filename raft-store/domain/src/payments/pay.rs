@@ -21,7 +21,7 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64
     let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
     if order.status == Status::Confirmed
         && order.amount().amount == 0
-        && Feature::FreeOrders.is_active(tx)?
+        && tx.has(Feature::FreeOrders)
         && let Some(payment) = table::get(tx, order.id)?
     {
         return Ok(Reply::Changed(order, payment.into()));
@@ -81,7 +81,7 @@ pub(super) fn begin_payment(
         Some(_) => table::get(tx, order.id)?,
         None => None,
     };
-    let hold_on_decline = terms.hold_on_decline == Some(true) && Feature::HoldOnDecline.is_active(tx)?;
+    let hold_on_decline = terms.hold_on_decline == Some(true) && tx.has(Feature::HoldOnDecline);
     let payment = Payment {
         order_id: order.id,
         gateway: terms.gateway,
@@ -135,7 +135,7 @@ pub(super) fn place_and_pay(
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
     ensure(order.pickup.is_none(), Rejection::SlotRequired)?;
     // The node took the item for free, and its price was corrected meanwhile.
-    let was_free = terms.method == FREE_METHOD && order.amount().amount > 0 && Feature::ItemChanges.is_active(tx)?;
+    let was_free = terms.method == FREE_METHOD && order.amount().amount > 0 && tx.has(Feature::ItemChanges);
     ensure(!was_free, Rejection::AmountChanged)?;
     match expected {
         Some(amount) => ensure(amount == order.amount().amount, Rejection::AmountChanged)?,
