@@ -1,7 +1,8 @@
 //! Cancels payments for any reason: the buyer, a timeout, a decline, or a cancelled drop.
 
 use super::{
-    Cancel, CancelHold, CancelReason, DECLINES_PER_ORDER, Event, GATEWAY_ERROR, Payment, Rejection, Reply, Stage, table,
+    Cancel, CancelHold, CancelReason, DECLINES_PER_ORDER, Event, GATEWAY_ERROR, Payment, Rejection, Reply, Stage,
+    table, version_4,
 };
 use crate::drops::Phase;
 use crate::orders::{Order, Status};
@@ -124,15 +125,8 @@ pub(super) fn close(
     // It is not the buyer's doing if the seller cannot be paid.
     let is_card_declined =
         reason == CancelReason::Declined && before.decline_code.as_deref() != Some("seller_unavailable");
-    if is_card_declined && Feature::HoldLimits.is_active(tx)? {
-        let is_gateway_error =
-            before.decline_code.as_deref() == Some(GATEWAY_ERROR) && Feature::GatewayErrors.is_active(tx)?;
-        if !is_gateway_error || before.attempt > FREE_ATTEMPTS {
-            *before.declines.get_or_insert_default() += 1;
-        }
-        if !is_gateway_error {
-            orders::record_decline(tx, entry, order.buyer_id)?;
-        }
+    if is_card_declined {
+        count_decline(tx, entry, &order, &mut before)?;
     }
     if reason == CancelReason::Declined && may_retry(tx, entry, &order, &before)? {
         let payment = Payment {
@@ -158,6 +152,22 @@ pub(super) fn close(
         ..before.clone()
     };
     Ok((order, table::put(tx, entry, payment, Some(&before))))
+}
+
+/// Counts a declined payment against its order and its buyer. An error of the gateway is not the buyer's doing.
+fn count_decline(tx: &mut Tx, entry: &Entry, order: &Order, payment: &mut Payment) -> Result<(), FatalError> {
+    if !tx.has(Feature::GatewayErrors) {
+        return version_4::count_decline(tx, entry, order, payment);
+    }
+
+    let is_gateway_error = payment.decline_code.as_deref() == Some(GATEWAY_ERROR);
+    if !is_gateway_error || payment.attempt > FREE_ATTEMPTS {
+        *payment.declines.get_or_insert_default() += 1;
+    }
+    if !is_gateway_error {
+        orders::record_decline(tx, entry, order.buyer_id)?;
+    }
+    Ok(())
 }
 
 /// Whether the units stay held after a decline: the hold has not expired, the order has tries left and the drop was not

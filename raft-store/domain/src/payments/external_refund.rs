@@ -2,8 +2,9 @@
 
 use super::line_units::keeps_only_free_units;
 use super::refund::{next_refund, refundable, report_refund};
-use super::{Event, Refund, Rejection, Reply, ReportExternalRefunds, ReportRefund, Stage, table};
+use super::{Event, Payment, Refund, Rejection, Reply, ReportExternalRefunds, ReportRefund, Stage, table, version_5};
 use crate::error::ensure;
+use crate::orders::Order;
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, Feature, orders};
 
@@ -35,8 +36,7 @@ pub(super) fn report_external_refunds(
         let before = payment.clone();
         payment.refunds.push(refund);
         payment = table::put(tx, entry, payment, Some(&before));
-        let leaves_free_units = Feature::GivenUpUnits.is_active(tx)? && keeps_only_free_units(&order, &payment);
-        if refundable(&payment) == 0 && !leaves_free_units {
+        if ends_order(tx, &order, &payment) {
             order = orders::begin_refund(tx, entry, order);
         }
         let result = payment.refund_outcome(external.refund_id, amount);
@@ -51,6 +51,15 @@ pub(super) fn report_external_refunds(
         tx.emit(Event::Due { order_id });
     }
     Ok(Reply::Changed(order, payment.into()))
+}
+
+/// Whether the order ends with the refund that was just added to its payment.
+fn ends_order(tx: &Tx, order: &Order, payment: &Payment) -> bool {
+    if !tx.has(Feature::GivenUpUnits) {
+        return version_5::external_refund_ends_order(payment);
+    }
+
+    refundable(payment) == 0 && !keeps_only_free_units(order, payment)
 }
 
 #[cfg(test)]

@@ -42,7 +42,11 @@ pub fn history(view: &dyn View, id: OrderId) -> Result<PaymentHistory, FatalErro
 
 /// Records that a payment is charged now, so that the sale does not count for a day that is over.
 pub(super) fn record_charge(tx: &mut Tx, entry: &Entry, payment: &Payment) -> Result<(), FatalError> {
-    if payment.started_at.day() != entry.now.day() && tx.has(Feature::Earnings) {
+    if !tx.has(Feature::Earnings) {
+        return Ok(());
+    }
+
+    if payment.started_at.day() != entry.now.day() {
         let history = PaymentHistory { charged_at: Some(entry.now), failed_refunds: Vec::new() };
         tx.put(history_key(payment.order_id), &history);
     }
@@ -51,7 +55,11 @@ pub(super) fn record_charge(tx: &mut Tx, entry: &Entry, payment: &Payment) -> Re
 
 /// Records that a completed refund has failed now. Its retry overwrites the time at which it was completed.
 pub(super) fn record_failed_refund(tx: &mut Tx, entry: &Entry, id: OrderId, refund: &Refund) -> Result<(), FatalError> {
-    if refund.done_at.is_some_and(|at| at.day() != entry.now.day()) && tx.has(Feature::Earnings) {
+    if !tx.has(Feature::Earnings) {
+        return Ok(());
+    }
+
+    if refund.done_at.is_some_and(|at| at.day() != entry.now.day()) {
         let mut history = history(tx, id)?;
         history.failed_refunds.push(FailedRefund { refund: refund.clone(), failed_at: entry.now });
         tx.put(history_key(id), &history);

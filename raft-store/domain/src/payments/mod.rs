@@ -50,6 +50,8 @@ mod shop_gateway;
 mod table;
 mod types;
 mod undeliverable;
+mod version_4;
+mod version_5;
 
 pub(crate) use cancel::cancel_unpaid;
 pub(crate) use cancel_drop_orders::cancel_drop_order;

@@ -1,9 +1,9 @@
 //! What a refund would be: the units that are given up, and the money that goes back.
 
 use super::line_amounts::{already_refunded, cost_of, has_kept_money};
-use super::line_units::{check_lines, keeps_only_free_units, price};
+use super::line_units::{check_lines, keeps_only_free_units};
 use super::refund::{refundable, units_as_lines};
-use super::{Dispute, Payment, REFUNDS_MAX, RefundItems, Rejection};
+use super::{Dispute, Payment, REFUNDS_MAX, RefundItems, Rejection, version_5};
 use crate::drops::{self, Drop, ItemUnits};
 use crate::orders::{self, Line, LineUnits, Order, PostageRates, Status};
 use crate::{FatalError, Feature, OrderId, View};
@@ -58,7 +58,7 @@ pub struct Refundable {
 impl Refundable {
     pub fn read(view: &dyn View, order: Order, payment: Payment) -> Result<Self, FatalError> {
         let gives_up_units = Feature::GivenUpUnits.is_active(view)?;
-        let needs_rates = gives_up_units && order.awaits_parcel();
+        let needs_rates = order.awaits_parcel();
         let mut drop = if needs_rates { drops::get(view, order.drop_id)? } else { None };
         let mut same_parcel = if needs_rates { orders::same_parcel(view, &order)? } else { Vec::new() };
         same_parcel.retain(needs_parcel);
@@ -85,8 +85,9 @@ impl Refundable {
     pub fn quote(&self, items: RefundItems, lines: &[LineUnits]) -> Result<RefundQuote, Rejection> {
         let Refundable { order, payment, .. } = self;
         if !self.gives_up_units {
-            return quote_until_version_5(order, payment, items, lines);
+            return version_5::quote(order, payment, items, lines);
         }
+
         require(order.status == Status::Confirmed, Rejection::WrongStatus { status: order.status })?;
         require(payment.dispute != Some(Dispute::Open), Rejection::Disputed)?;
         let bad_units = Rejection::BadUnits { left: order.units_left() };
@@ -130,7 +131,7 @@ impl Refundable {
 
     /// The items of a refund that restocks. All the money then stands for everything, also for free units.
     pub(super) fn with_restock(&self, items: RefundItems, lines: &[LineUnits]) -> RefundItems {
-        let is_mere_amount = self.gives_up_units && items.units.is_none() && lines.is_empty();
+        let is_mere_amount = items.units.is_none() && lines.is_empty();
         let amount = items.amount.filter(|amount| !(is_mere_amount && self.leaves_free_units(*amount)));
         RefundItems { amount, ..items }
     }
@@ -228,60 +229,6 @@ fn units_in(lines: &[LineUnits], line: &Line) -> u32 {
     lines.iter().find(|named| named.sku == line.sku).map_or(0, |named| named.units)
 }
 
-fn require(holds: bool, rejection: Rejection) -> Result<(), Rejection> {
+pub(super) fn require(holds: bool, rejection: Rejection) -> Result<(), Rejection> {
     if holds { Ok(()) } else { Err(rejection) }
-}
-
-/// The rules of released state versions, in which every refund has money, and all the money ends the order.
-fn quote_until_version_5(
-    order: &Order,
-    payment: &Payment,
-    items: RefundItems,
-    lines: &[LineUnits],
-) -> Result<RefundQuote, Rejection> {
-    require(order.status == Status::Confirmed, Rejection::WrongStatus { status: order.status })?;
-    require(!payment.is_disputed(), Rejection::Disputed)?;
-    let (left, shipping_left, units_left) =
-        (refundable(payment), refundable_shipping(order, payment), order.units_left());
-    let bad_units = || Rejection::BadUnits { left: units_left };
-    let forms = [items.units.is_some(), !lines.is_empty(), items.amount.is_some()];
-    require(forms.into_iter().filter(|is_used| *is_used).count() <= 1, bad_units())?;
-    check_lines(order, lines).map_err(Rejection::BadLine)?;
-    let lines = items.units.map_or_else(|| Ok(lines.to_vec()), |units| units_as_lines(order, units))?;
-    let (amount, units, shipping) = match (lines.iter().map(|named| named.units).sum::<u32>(), items) {
-        (0, RefundItems { shipping: false, amount, .. }) => match amount.unwrap_or(left) {
-            all if all == left => (left, units_left, shipping_left),
-            part => (part, 0, 0),
-        },
-        (_, RefundItems { amount: Some(_), .. }) => return Err(bad_units()),
-        (0, _) => {
-            require(shipping_left > 0, Rejection::NoShippingLeft)?;
-            (shipping_left, 0, shipping_left)
-        }
-        (units, RefundItems { shipping, .. }) if units == units_left => {
-            let shipping = if shipping || !order.is_shipped() { shipping_left } else { 0 };
-            (left - shipping_left + shipping, units, shipping)
-        }
-        (units, RefundItems { shipping, .. }) => {
-            let price = price(order, &lines);
-            require(price > 0, if items.units.is_some() { bad_units() } else { Rejection::FreeUnits })?;
-            let shipping = if shipping { shipping_left } else { 0 };
-            (price + shipping, units, shipping)
-        }
-    };
-    require(amount <= left && (amount > 0 || payment.amount.amount == 0), Rejection::BadAmount { left })?;
-    require(payment.refunds.len() < REFUNDS_MAX, Rejection::TooManyRefunds)?;
-    let lines = if amount == left && units == units_left { Vec::new() } else { lines };
-    let can_restock = units > 0 && !order.is_handed_over();
-    let ends_order = amount == left;
-    Ok(RefundQuote {
-        amount,
-        units,
-        lines,
-        shipping,
-        refundable: left,
-        ends_order,
-        can_restock,
-        ..RefundQuote::default()
-    })
 }

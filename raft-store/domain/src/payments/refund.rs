@@ -2,7 +2,7 @@
 
 use super::{
     Event, Payment, REFUNDS_MAX, Refund, RefundItems, RefundOutcome, RefundQuote, Refundable, Rejection, Reply,
-    ReportRefund, RequestRefund, history, line_units, table, undeliverable,
+    ReportRefund, RequestRefund, history, table, undeliverable, version_4, version_5,
 };
 use crate::error::ensure;
 use crate::orders::{LineUnits, Order, Status, UnitsAfterRefund};
@@ -16,6 +16,10 @@ use crate::{ApplyError, Entry, FatalError, Feature, Money, drops, orders};
 /// `LinesRequired`, `BadAmount`, `RestockNeedsAll`, `RestockShipped` (if it was collected), `TooManyRefunds`. Emits
 /// `Due`; without money `Refunded` or `PartiallyRefunded`.
 pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: RequestRefund) -> Result<Reply, ApplyError> {
+    if !tx.has(Feature::GivenUpUnits) {
+        return version_5::refund(tx, entry, command);
+    }
+
     let order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
     let drop = drops::get(tx, order.drop_id)?;
     let is_allowed = command.is_operator || drop.is_some_and(|drop| drop.creator_id == command.requested_by);
@@ -26,54 +30,17 @@ pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: RequestRefund) -> Resu
     ensure(!before.is_disputed(), Rejection::Disputed)?;
     let refundable = Refundable::read(tx, order, before)?;
     let Refundable { order, payment, .. } = &refundable;
-    let quote = if Feature::GivenUpUnits.is_active(tx)? {
-        ensure(command.units.is_none() || command.amount.is_none(), Rejection::BadUnits { left: order.units_left() })?;
-        // Here the last units return all that is left, also the shipping cost of an order that was shipped.
-        let units = command.units.filter(|units| *units == 0 || *units != order.units_left());
-        let items = RefundItems { units, amount: command.amount, ..RefundItems::default() };
-        refundable.quote(if command.restock { refundable.with_restock(items, &[]) } else { items }, &[])?
-    } else {
-        quote_until_version_5(tx, order, payment, &command)?
-    };
+    ensure(command.units.is_none() || command.amount.is_none(), Rejection::BadUnits { left: order.units_left() })?;
+    // Here the last units return all that is left, also the shipping cost of an order that was shipped.
+    let units = command.units.filter(|units| *units == 0 || *units != order.units_left());
+    let items = RefundItems { units, amount: command.amount, ..RefundItems::default() };
+    let quote = refundable.quote(if command.restock { refundable.with_restock(items, &[]) } else { items }, &[])?;
     ensure(!command.restock || quote.ends_order || !quote.lines.is_empty(), Rejection::RestockNeedsAll)?;
     // Released state versions let this command restock a shipped order, so only pickups are checked.
     ensure(!command.restock || order.collected_at().is_none(), Rejection::RestockShipped)?;
     ensure(payment.refunds.len() < REFUNDS_MAX, Rejection::TooManyRefunds)?;
     // No rejections from here on.
     Ok(request_refund(tx, entry, refundable.order, refundable.payment, quote, command.restock)?)
-}
-
-/// Rejects, in this order: `BadUnits`, `LinesRequired`, `BadAmount`.
-fn quote_until_version_5(
-    tx: &Tx,
-    order: &Order,
-    payment: &Payment,
-    command: &RequestRefund,
-) -> Result<RefundQuote, ApplyError> {
-    let left = refundable(payment);
-    let lines = units_of_part(tx, order, command)?;
-    let amount = if lines.is_empty() { command.amount.unwrap_or(left) } else { line_units::price(order, &lines) };
-    let is_free = payment.amount.amount == 0;
-    ensure(amount <= left && (amount > 0 || is_free), Rejection::BadAmount { left })?;
-    Ok(RefundQuote { amount, lines, ends_order: amount == left, ..RefundQuote::default() })
-}
-
-/// The units to refund while the buyer keeps others; none if the refund is by amount or of all that remains. Rejects:
-/// `BadUnits`, `LinesRequired`.
-fn units_of_part(tx: &Tx, order: &Order, command: &RequestRefund) -> Result<Vec<LineUnits>, ApplyError> {
-    let Some(units) = command.units else { return Ok(Vec::new()) };
-    // Older programs do not know the field.
-    if !Feature::PartialRefunds.is_active(tx)? {
-        return Ok(Vec::new());
-    }
-    let left = order.units_left();
-    ensure(command.amount.is_none(), Rejection::BadUnits { left })?;
-    let lines = units_as_lines(order, units)?;
-    if units == left {
-        return Ok(Vec::new());
-    }
-    ensure(line_units::price(order, &lines) > 0, Rejection::BadUnits { left })?;
-    Ok(lines)
 }
 
 /// The lines that a mere number of units stands for. Rejects: `BadUnits`, `LinesRequired`.
@@ -197,6 +164,10 @@ pub(super) fn complete_refund(
 /// Rejects, in this order: `NotFound`, `Stale`. Emits `Refunded` at the end, `PartiallyRefunded` once for each refund
 /// before it, and `Due` for a retry or `RefundUndeliverable` instead.
 pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -> Result<Reply, ApplyError> {
+    if !tx.has(Feature::UndeliverableRefunds) {
+        return version_4::report_refund(tx, entry, command);
+    }
+
     let order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
     let before = table::get(tx, order.id)?.ok_or(Rejection::NotFound)?;
     let mut payment = before.clone();
@@ -204,14 +175,14 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
     let refund = refund.ok_or(Rejection::NotFound)?;
     ensure(refund.attempt == command.attempt, Rejection::Stale { attempt: refund.attempt })?;
     // No rejections from here on.
-    let gives_up = undeliverable::is_final(refund, &command.result) && Feature::UndeliverableRefunds.is_active(tx)?;
+    let gives_up = undeliverable::is_final(refund, &command.result);
     if refund.done_at.is_some() {
         // Refunds of free orders are not known to the gateway.
         let was_returned = matches!(command.result, RefundOutcome::Failed { .. }) && refund.refund_id.is_some();
-        let (order, payment) = match was_returned && Feature::RefundRetries.is_active(tx)? {
-            true => reopen_refund(tx, entry, order, before, command.number, gives_up)?,
-            false => (order, before),
-        };
+        if !was_returned {
+            return Ok(Reply::Changed(order, before.into()));
+        }
+        let (order, payment) = reopen_refund(tx, entry, order, before, command.number, gives_up)?;
         return Ok(Reply::Changed(order, payment.into()));
     }
     match command.result {
@@ -237,7 +208,7 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
         }
         if order.status == Status::Refunding && is_fully_refunded(&payment) {
             order = complete_refund(tx, entry, order, &payment)?;
-        } else if refund.was_returned.is_none() && Feature::PartialRefunds.is_active(tx)? {
+        } else if refund.was_returned.is_none() {
             // Reported amounts can be added up, and a repeated refund was reported before.
             let amount = Money { amount: refund.amount, ..payment.amount };
             orders::report_partial_refund(tx, &order, amount, refund.units);
@@ -252,7 +223,7 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
 }
 
 /// Makes a refund owed again that was completed and failed later.
-fn reopen_refund(
+pub(super) fn reopen_refund(
     tx: &mut Tx,
     entry: &Entry,
     order: Order,
