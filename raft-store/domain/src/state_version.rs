@@ -290,6 +290,21 @@ features! {
     CompleteSaleChanges = 6,
     /// A sealed address or name may have a note from the buyer.
     BuyerNotes = 6,
+
+    /// A mailbox has one place among the entrants, even if the drop has no limit.
+    EntrantMailboxes = 5,
+    /// The unpaid holds of a network or an email domain are limited to a share of the drop.
+    SourceShares = 5,
+    /// A buyer can have unpaid orders in only a few of a creator's drops.
+    UnpaidDropLimit = 5,
+    /// A hold that somebody else cancels does not count against its buyer, who is told of it.
+    ExcusedHolds = 6,
+    /// An unpaid hold counts against its buyer only if it ends in its second half.
+    LateLapses = 6,
+    /// The share of a source is counted in units from its first order on.
+    UnitShares = 6,
+    /// All addresses at a user's subdomain of a mail provider are one mailbox.
+    UserSubdomains = 6,
 }
 
 impl Feature {

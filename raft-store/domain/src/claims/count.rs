@@ -1,5 +1,9 @@
 //! Taking and releasing claims.
 
+mod version_5;
+
+use std::rc::Rc;
+
 use super::checks::has_orders_or_entrants;
 use super::table::{self, ClaimId};
 use super::{Claims, Digest, DropClaims, Key, Kind, Place, mailbox, retention};
@@ -19,6 +23,7 @@ pub(crate) fn is_active(view: &dyn View, drop: &Drop) -> Result<bool, FatalError
 /// A buyer's mailbox in one drop. Reading it changes nothing.
 pub(crate) struct Mailbox {
     drop: DropId,
+    /// The drop whose limit applies. Early access counts against that of its main drop.
     limit_drop: DropId,
     digest: Digest,
     /// The units that its accounts hold or have bought.
@@ -31,40 +36,61 @@ pub(crate) struct Mailbox {
 impl Mailbox {
     /// The mailbox of a confirmed email address. `None` if the drop does not count mailboxes.
     pub(crate) fn read(view: &dyn View, drop: &Drop, email: Option<&str>) -> Result<Option<Self>, FatalError> {
-        Mailbox::of(view, drop, email.filter(|_| drop.limits_mailboxes()))
+        if !drop.limits_mailboxes() {
+            return Ok(None);
+        }
+
+        let Some(email) = email else { return Ok(None) };
+        Mailbox::of_email(view, drop, email)
     }
 
-    /// [`read`](Self::read) for its [`Place`] among the entrants, which since state version 5 needs no limit.
+    /// [`read`](Self::read) for its [`Place`] among the entrants, which a drop counts even if it has no limit.
     pub(crate) fn of_entrant(tx: &Tx, drop: &Drop, email: Option<&str>) -> Result<Option<Self>, FatalError> {
-        Mailbox::of(tx, drop, email.filter(|_| drop.limits_mailboxes() || tx.has(Feature::WaitingRooms)))
+        if !tx.has(Feature::EntrantMailboxes) {
+            return Mailbox::read(tx, drop, email);
+        }
+
+        let Some(email) = email else { return Ok(None) };
+        Mailbox::of_email(tx, drop, email)
     }
 
     /// The mailbox that a reserved order was placed with, if it counts against one.
     pub(crate) fn of_order(view: &dyn View, drop: &Drop, claims: Option<&Claims>) -> Result<Option<Self>, FatalError> {
         let Some(claims) = claims else { return Ok(None) };
         debug_assert!(claims.card.is_none(), "the card of a declined payment was released");
+
         let digest = claims.mailbox.expect("claims have a mailbox or a card");
-        let limit_drop = drop.limit_drop_id();
-        let units = table::units(view, (limit_drop, Kind::Mailbox, digest))?;
-        Ok(Some(Mailbox { drop: drop.id, limit_drop, digest, units, limit: drop.per_customer_limit, new_row: None }))
+        Ok(Some(Mailbox::of_digest(view, drop, digest)?))
     }
 
-    fn of(view: &dyn View, drop: &Drop, email: Option<&str>) -> Result<Option<Self>, FatalError> {
-        let Some(email) = email else { return Ok(None) };
+    fn of_email(view: &dyn View, drop: &Drop, email: &str) -> Result<Option<Self>, FatalError> {
+        if !Feature::UserSubdomains.is_active(view)? {
+            return version_5::mailbox_of_email(view, drop, email);
+        }
+
+        Mailbox::of_canonical(view, drop, &mailbox::canonical_user(email))
+    }
+
+    /// The mailbox of an address in its canonical spelling. `None` once the drop's digests are being deleted.
+    fn of_canonical(view: &dyn View, drop: &Drop, address: &[u8]) -> Result<Option<Self>, FatalError> {
+        if let Some(row) = table::of_drop(view, drop.id)? {
+            let Some(key) = row.key else { return Ok(None) };
+            let digest = key.digest(Kind::Mailbox, address);
+            return Ok(Some(Mailbox::of_digest(view, drop, digest)?));
+        }
+
+        // The drop's row is stored with its first claim or place.
+        let key = new_key(view, drop.limit_drop_id())?;
+        let is_partial = has_orders_or_entrants(view, drop.id)?;
+        let new_row = DropClaims { key: Some(key), is_partial, over_at: None };
+        let mailbox = Mailbox::of_digest(view, drop, key.digest(Kind::Mailbox, address))?;
+        Ok(Some(Mailbox { new_row: Some(new_row), ..mailbox }))
+    }
+
+    fn of_digest(view: &dyn View, drop: &Drop, digest: Digest) -> Result<Self, FatalError> {
         let limit_drop = drop.limit_drop_id();
-        let (key, new_row) = match table::of_drop(view, drop.id)? {
-            Some(row) => (row.key, None),
-            None if Feature::Claims.is_active(view)? => {
-                let key = Some(new_key(view, limit_drop)?);
-                (key, Some(DropClaims { key, is_partial: has_orders_or_entrants(view, drop.id)?, over_at: None }))
-            }
-            None => return Ok(None),
-        };
-        let Some(key) = key else { return Ok(None) };
-        let canonical = if Feature::Picks.is_active(view)? { mailbox::canonical_user } else { mailbox::canonical };
-        let digest = key.digest(Kind::Mailbox, &canonical(email));
         let units = table::units(view, (limit_drop, Kind::Mailbox, digest))?;
-        Ok(Some(Mailbox { drop: drop.id, limit_drop, digest, units, limit: drop.per_customer_limit, new_row }))
+        Ok(Mailbox { drop: drop.id, limit_drop, digest, units, limit: drop.per_customer_limit, new_row: None })
     }
 
     /// How many more units it may have.
@@ -120,36 +146,48 @@ pub(crate) fn derive_key(view: &dyn View, context: &str, drop: DropId) -> Result
 
 /// Stores the key of a drop that counts only cards, before its first payment.
 pub(crate) fn prepare_cards(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), FatalError> {
-    if table::of_drop(tx, drop.id)?.is_none() {
-        let key = Some(new_key(tx, drop.limit_drop_id())?);
-        table::put_drop(tx, drop.id, &DropClaims { key, is_partial: false, over_at: None });
-        retention::schedule_check(tx, entry, drop.id);
+    if table::of_drop(tx, drop.id)?.is_some() {
+        return Ok(());
     }
+
+    let key = new_key(tx, drop.limit_drop_id())?;
+    table::put_drop(tx, drop.id, &DropClaims { key: Some(key), is_partial: false, over_at: None });
+    retention::schedule_check(tx, entry, drop.id);
     Ok(())
 }
 
 /// What an order with so many units counts against before it has a card, in a drop that counts only cards. `None` once
 /// the drop's digests are being deleted.
 pub(crate) fn without_mailbox(view: &dyn View, drop: DropId, units: u32) -> Result<Option<Box<Claims>>, FatalError> {
-    let has_key = table::of_drop(view, drop)?.is_some_and(|row| row.key.is_some());
-    Ok(has_key.then(|| Box::new(Claims { units, mailbox: None, card: None })))
+    if stored_key(view, drop)?.is_none() {
+        return Ok(None);
+    }
+    Ok(Some(Box::new(Claims { units, mailbox: None, card: None })))
 }
 
 /// The digest of a card's fingerprint in a drop. `None` if the drop has no key.
 pub fn card_digest(view: &dyn View, drop: DropId, fingerprint: &str) -> Result<Option<Digest>, FatalError> {
-    let key = table::of_drop(view, drop)?.and_then(|row| row.key);
-    Ok(key.map(|key| key.digest(Kind::Card, fingerprint.as_bytes())))
+    let Some(key) = stored_key(view, drop)? else { return Ok(None) };
+    Ok(Some(key.digest(Kind::Card, fingerprint.as_bytes())))
+}
+
+fn stored_key(view: &dyn View, drop: DropId) -> Result<Option<Key>, FatalError> {
+    let Some(row) = table::of_drop(view, drop)? else { return Ok(None) };
+    Ok(row.key)
 }
 
 /// Counts the units of an order against a card. Returns `false`, and changes nothing, if that would exceed the limit.
-pub(crate) fn claim_card(tx: &mut Tx, drop: DropId, claims: &mut Claims, card: Digest) -> Result<bool, FatalError> {
+pub(crate) fn claim_card(tx: &mut Tx, drop_id: DropId, claims: &mut Claims, card: Digest) -> Result<bool, FatalError> {
     debug_assert!(claims.card.is_none(), "the card of a declined payment was released");
-    let (limit_drop, limit) = limit_of(tx, drop)?;
-    let units = table::units(tx, (limit_drop, Kind::Card, card))?.saturating_add(claims.units);
-    if units > limit {
+
+    let drop = existing_drop(tx, drop_id)?;
+    let claim = (drop.limit_drop_id(), Kind::Card, card);
+    let units = table::units(tx, claim)?.saturating_add(claims.units);
+    if units > drop.per_customer_limit {
         return Ok(false);
     }
-    table::put_units(tx, (limit_drop, Kind::Card, card), units);
+
+    table::put_units(tx, claim, units);
     claims.card = Some(card);
     Ok(true)
 }
@@ -157,33 +195,41 @@ pub(crate) fn claim_card(tx: &mut Tx, drop: DropId, claims: &mut Claims, card: D
 /// Releases the card of an order whose payment was declined.
 pub(crate) fn release_card(
     tx: &mut Tx,
-    drop: DropId,
+    drop_id: DropId,
     order_claims: &mut Option<Box<Claims>>,
 ) -> Result<(), FatalError> {
     let Some(claims) = order_claims else { return Ok(()) };
     let Some(card) = claims.card.take() else { return Ok(()) };
-    let (limit_drop, _) = limit_of(tx, drop)?;
-    subtract(tx, (limit_drop, Kind::Card, card), claims.units)?;
-    order_claims.take_if(|claims| claims.mailbox.is_none());
+
+    let drop = existing_drop(tx, drop_id)?;
+    subtract(tx, (drop.limit_drop_id(), Kind::Card, card), claims.units)?;
+
+    if claims.mailbox.is_none() {
+        *order_claims = None;
+    }
     Ok(())
 }
 
 /// Releases `units` of an order from its mailbox and its card, and removes the digests with the last unit.
 pub(crate) fn release(
     tx: &mut Tx,
-    drop: DropId,
+    drop_id: DropId,
     order_claims: &mut Option<Box<Claims>>,
     units: u32,
 ) -> Result<(), FatalError> {
     let Some(claims) = order_claims else { return Ok(()) };
-    let (limit_drop, _) = limit_of(tx, drop)?;
-    if let Some(mailbox) = claims.mailbox.filter(|_| !fault_injection::is_active(Bug::ClaimKept)) {
-        subtract(tx, (limit_drop, Kind::Mailbox, mailbox), units)?;
-        review_waiter_of(tx, drop, mailbox)?;
+    let drop = existing_drop(tx, drop_id)?;
+
+    if let Some(mailbox) = claims.mailbox
+        && !fault_injection::is_active(Bug::ClaimKept)
+    {
+        subtract(tx, (drop.limit_drop_id(), Kind::Mailbox, mailbox), units)?;
+        review_waiters_of(tx, &drop, mailbox)?;
     }
     if let Some(card) = claims.card {
-        subtract(tx, (limit_drop, Kind::Card, card), units)?;
+        subtract(tx, (drop.limit_drop_id(), Kind::Card, card), units)?;
     }
+
     claims.units = claims.units.checked_sub(units).expect("no count is ever negative");
     if claims.units == 0 {
         *order_claims = None;
@@ -191,10 +237,14 @@ pub(crate) fn release(
     Ok(())
 }
 
-/// Another account of a mailbox may be parked at the mailbox's limit.
-fn review_waiter_of(tx: &mut Tx, id: DropId, mailbox: Digest) -> Result<(), FatalError> {
-    let Some(drop) = drops::get_cached(tx, id)?.filter(|_| tx.has(Feature::Picks)) else { return Ok(()) };
-    for id in [Some(id), drop.main_drop_id, drop.early_drop_id].into_iter().flatten() {
+/// Has the picks of a mailbox's waiters looked at again, because they may be parked at the limit of the mailbox. A drop
+/// and its early access share that limit.
+fn review_waiters_of(tx: &mut Tx, drop: &Drop, mailbox: Digest) -> Result<(), FatalError> {
+    if !tx.has(Feature::Picks) {
+        return Ok(());
+    }
+
+    for id in [Some(drop.id), drop.main_drop_id, drop.early_drop_id].into_iter().flatten() {
         if let Some(place) = table::place(tx, id, mailbox)? {
             drops::queue_review(tx, id, place.account_id, &[])?;
         }
@@ -208,9 +258,6 @@ fn subtract(tx: &mut Tx, claim: ClaimId, units: u32) -> Result<(), FatalError> {
     Ok(())
 }
 
-/// The drop whose limit applies, and the limit.
-fn limit_of(tx: &mut Tx, id: DropId) -> Result<(DropId, u32), FatalError> {
-    let drop = drops::get_cached(tx, id)?;
-    let drop = drop.ok_or_else(|| FatalError::new("counting claims", format!("{id} does not exist")))?;
-    Ok((drop.limit_drop_id(), drop.per_customer_limit))
+fn existing_drop(tx: &mut Tx, id: DropId) -> Result<Rc<Drop>, FatalError> {
+    drops::get_cached(tx, id)?.ok_or_else(|| FatalError::new("counting claims", format!("{id} does not exist")))
 }

@@ -3,6 +3,8 @@
 //! Nodes compute the digests: the log then has no IP address, and no result depends on the version of the list of public
 //! suffixes. An order keeps them while it is unpaid, and the counts are deleted when the drop is over.
 
+mod version_5;
+
 use minicbor::{Decode, Encode};
 
 use super::count::new_key;
@@ -14,12 +16,11 @@ use crate::{DropId, FatalError, Feature, View, codec, keys};
 
 /// A source may hold one of this many units unpaid.
 pub const SHARE_DIVISOR: u64 = 10;
-/// Before state version 6, it may always have this many unpaid orders.
-const ORDERS_ALWAYS: u32 = 2;
 /// The share of a [`Sources::site`] is this many times that of a network.
 const SITE_SHARES: u64 = 2;
-/// After this many unpaid holds, and [`LAPSES_PER_PAYMENT`] more for each paid one, its waiters go behind all others.
+/// After this many unpaid holds, the waiters of a source go behind all others.
 const LAPSES_TOLERATED: u32 = 3;
+/// Each paid hold lets a source have this many more unpaid ones.
 const LAPSES_PER_PAYMENT: u32 = 2;
 
 /// Where a buyer comes from, as digests for one drop.
@@ -46,7 +47,8 @@ impl Sources {
     }
 
     pub fn with_site(self, view: &dyn View, drop: DropId, site: &[u8]) -> Result<Self, FatalError> {
-        Ok(Sources { site: Some(new_key(view, drop)?.digest(Kind::Site, site)), ..self })
+        let key = new_key(view, drop)?;
+        Ok(Sources { site: Some(key.digest(Kind::Site, site)), ..self })
     }
 
     /// The domain is first: it often spans many networks, so its waiters are best kept together.
@@ -56,8 +58,13 @@ impl Sources {
 
     /// The sources of a command, if the drop counts them.
     pub(crate) fn counted(tx: &Tx, drop: &Drop, sources: Option<&Sources>) -> Option<Sources> {
-        let is_counted = tx.has(Feature::WaitingRooms) && drop.share_rule() != ShareRule::Nobody;
-        sources.copied().filter(|sources| is_counted && sources.digests().next().is_some())
+        if !tx.has(Feature::SourceShares) || drop.share_rule() == ShareRule::Nobody {
+            return None;
+        }
+
+        let sources = *sources?;
+        let is_empty = sources.digests().next().is_none();
+        if is_empty { None } else { Some(sources) }
     }
 }
 
@@ -81,6 +88,42 @@ pub struct SourceUsage {
     pub is_site: Option<bool>,
 }
 
+impl SourceUsage {
+    /// How many more units the source may hold, if a network may hold `share`.
+    fn units_left(&self, share: u64) -> u32 {
+        let share = if self.is_site.is_some() { share * SITE_SHARES } else { share };
+        u32::try_from(share).unwrap_or(u32::MAX).saturating_sub(self.units)
+    }
+
+    fn count(&mut self, change: HoldChange) {
+        match change {
+            HoldChange::Placed(units) => {
+                self.orders += 1;
+                self.units += units;
+            }
+            HoldChange::Added(units) => self.units += units,
+            HoldChange::Removed(units) => self.remove_units(units),
+            HoldChange::Paid(units) => {
+                self.remove_order(units);
+                self.paid = self.paid.saturating_add(1);
+            }
+            HoldChange::Lapsed(units) => {
+                self.remove_order(units);
+                self.lapses = self.lapses.saturating_add(1);
+            }
+        }
+    }
+
+    fn remove_order(&mut self, units: u32) {
+        self.orders = self.orders.checked_sub(1).expect("no count is ever negative");
+        self.remove_units(units);
+    }
+
+    fn remove_units(&mut self, units: u32) {
+        self.units = self.units.checked_sub(units).expect("no count is ever negative");
+    }
+}
+
 /// What happens to an unpaid order, with the units concerned.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum HoldChange {
@@ -101,22 +144,26 @@ fn stored(view: &dyn View, drop: DropId, source: Digest) -> Result<Option<Source
 
 /// How many more units a source may hold in a new order, or, if `is_placed`, in one that it has.
 pub(crate) fn remaining_share(tx: &mut Tx, drop: &Drop, source: Digest, is_placed: bool) -> Result<u32, FatalError> {
-    let usage = stored(tx, drop.id, source)?.unwrap_or_default();
-    let orders = usage.orders + u32::from(!is_placed);
-    // Where a customer may have any number of units, so may the only order of a source.
-    let unlimited_orders = if tx.has(Feature::Picks) { u32::from(drop.per_customer_limit == 0) } else { ORDERS_ALWAYS };
-    if orders <= unlimited_orders || drop.share_rule() == ShareRule::Nobody {
+    if !tx.has(Feature::UnitShares) {
+        return version_5::remaining_share(tx, drop, source, is_placed);
+    }
+
+    if drop.share_rule() == ShareRule::Nobody {
         return Ok(u32::MAX);
     }
-    let mut share = drops::total_units(tx, drop.id)? / SHARE_DIVISOR;
-    if tx.has(Feature::Picks) {
-        // One customer at the limit leaves something for the rest of the household.
-        share = share.max(u64::from(drop.per_customer_limit.max(1)) + 1);
+
+    // Where a customer may have any number of units, so may the only order of a source.
+    let usage = stored(tx, drop.id, source)?.unwrap_or_default();
+    let orders = if is_placed { usage.orders } else { usage.orders + 1 };
+    let unlimited_orders = if drop.per_customer_limit == 0 { 1 } else { 0 };
+    if orders <= unlimited_orders {
+        return Ok(u32::MAX);
     }
-    if usage.is_site.is_some() {
-        share *= SITE_SHARES;
-    }
-    Ok(u32::try_from(share).unwrap_or(u32::MAX).saturating_sub(usage.units))
+
+    // One customer at the limit leaves something for the rest of the household.
+    let smallest_share = u64::from(drop.per_customer_limit.max(1)) + 1;
+    let share = drops::total_units(tx, drop.id)? / SHARE_DIVISOR;
+    Ok(usage.units_left(share.max(smallest_share)))
 }
 
 /// The first of the sources whose share has no room for a new order of these units.
@@ -126,7 +173,9 @@ pub(crate) fn exceeded_share(
     sources: Option<Sources>,
     units: u32,
 ) -> Result<Option<Digest>, FatalError> {
-    for source in sources.unwrap_or_default().digests() {
+    let Some(sources) = sources else { return Ok(None) };
+
+    for source in sources.digests() {
         if remaining_share(tx, drop, source, false)? < units {
             return Ok(Some(source));
         }
@@ -136,9 +185,14 @@ pub(crate) fn exceeded_share(
 
 /// Whether one of the sources has let so many holds lapse that its waiters go behind all others.
 pub(crate) fn has_lapsed_often(view: &dyn View, drop: &Drop, sources: Sources) -> Result<bool, FatalError> {
-    for source in sources.digests().filter(|_| drop.share_rule() != ShareRule::Nobody) {
+    if drop.share_rule() == ShareRule::Nobody {
+        return Ok(false);
+    }
+
+    for source in sources.digests() {
         let usage = stored(view, drop.id, source)?.unwrap_or_default();
-        if usage.lapses >= LAPSES_TOLERATED.saturating_add(usage.paid.saturating_mul(LAPSES_PER_PAYMENT)) {
+        let earned = usage.paid.saturating_mul(LAPSES_PER_PAYMENT);
+        if usage.lapses >= LAPSES_TOLERATED.saturating_add(earned) {
             return Ok(true);
         }
     }
@@ -147,29 +201,23 @@ pub(crate) fn has_lapsed_often(view: &dyn View, drop: &Drop, sources: Sources) -
 
 /// Counts a change of an order against its sources, and queues their waiters if units are freed.
 pub(crate) fn count_hold(tx: &mut Tx, drop: DropId, sources: Sources, change: HoldChange) -> Result<(), FatalError> {
-    let less = |count: u32, by: u32| count.checked_sub(by).expect("no count is ever negative");
     for source in sources.digests() {
-        let before = match (stored(tx, drop, source)?, change) {
-            (Some(before), _) => before,
-            (None, HoldChange::Placed(_)) => {
-                SourceUsage { is_site: (sources.site == Some(source)).then_some(true), ..SourceUsage::default() }
+        let mut usage = match stored(tx, drop, source)? {
+            Some(usage) => usage,
+            None if matches!(change, HoldChange::Placed(_)) => {
+                let is_site = if sources.site == Some(source) { Some(true) } else { None };
+                SourceUsage { is_site, ..SourceUsage::default() }
             }
             // The drop is over, and its counts are deleted.
-            (None, _) => continue,
+            None => continue,
         };
-        let ended = |units| SourceUsage { orders: less(before.orders, 1), units: less(before.units, units), ..before };
-        let usage = match change {
-            HoldChange::Placed(units) => {
-                SourceUsage { orders: before.orders + 1, units: before.units + units, ..before }
-            }
-            HoldChange::Added(units) => SourceUsage { units: before.units + units, ..before },
-            HoldChange::Removed(units) => SourceUsage { units: less(before.units, units), ..before },
-            HoldChange::Paid(units) => SourceUsage { paid: before.paid.saturating_add(1), ..ended(units) },
-            HoldChange::Lapsed(units) => SourceUsage { lapses: before.lapses.saturating_add(1), ..ended(units) },
-        };
+
+        let units_before = usage.units;
+        usage.count(change);
         tx.put(key(drop, source), &usage);
+
         // A purchase that shares writes frees only what it has just taken, by confirming a free order.
-        if usage.units < before.units && !tx.shares_writes() {
+        if usage.units < units_before && !tx.shares_writes() {
             tx.freed_sources.push((drop, source.0));
             drops::queue_waitlists(tx, drop);
         }
@@ -181,7 +229,8 @@ pub(crate) fn count_hold(tx: &mut Tx, drop: DropId, sources: Sources, change: Ho
 pub(crate) fn has_sources(view: &dyn View, drop: DropId) -> Result<bool, FatalError> {
     for table in [keys::SOURCE, keys::ENTRANT_SOURCES] {
         let prefix = keys::of_id(table, drop.bytes());
-        if !view.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, 1)?.is_empty() {
+        let rows = view.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, 1)?;
+        if !rows.is_empty() {
             return Ok(true);
         }
     }
@@ -190,23 +239,26 @@ pub(crate) fn has_sources(view: &dyn View, drop: DropId) -> Result<bool, FatalEr
 
 /// Deletes at most `limit` of those rows, and returns how many.
 pub(crate) fn delete_sources(tx: &mut Tx, drop: DropId, limit: usize) -> Result<usize, FatalError> {
-    let mut done = 0;
+    let mut deleted = 0;
     for table in [keys::SOURCE, keys::ENTRANT_SOURCES] {
-        if done < limit {
-            done += tx.delete_rows(&keys::of_id(table, drop.bytes()), limit - done)?;
+        if deleted < limit {
+            deleted += tx.delete_rows(&keys::of_id(table, drop.bytes()), limit - deleted)?;
         }
     }
-    Ok(done)
+    Ok(deleted)
 }
 
 /// Every source with its drop, for checks.
 pub fn all_sources(view: &dyn View) -> Result<Vec<(DropId, Digest, SourceUsage)>, FatalError> {
     let rows = view.scan(&[keys::SOURCE], &[keys::SOURCE + 1], ScanOrder::Forward, usize::MAX)?;
-    let id_at = |row, at| keys::id_at(row, at).ok_or_else(|| FatalError::new("reading sources", "a short key"));
-    rows.iter()
-        .map(|(row, bytes)| {
-            let usage = codec::decode(bytes, "the usage of a source")?;
-            Ok((DropId::from_bytes(id_at(row, 1)?), Digest(id_at(row, 17)?), usage))
-        })
-        .collect()
+    let short_key = || FatalError::new("reading sources", "a short key");
+
+    let mut all = Vec::new();
+    for (key, bytes) in rows {
+        let usage = codec::decode(&bytes, "the usage of a source")?;
+        let drop = keys::id_at(&key, 1).ok_or_else(short_key)?;
+        let source = keys::id_at(&key, 17).ok_or_else(short_key)?;
+        all.push((DropId::from_bytes(drop), Digest(source), usage));
+    }
+    Ok(all)
 }

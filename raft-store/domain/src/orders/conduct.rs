@@ -2,6 +2,8 @@
 //!
 //! Only lapses, declines and a hand-over write the row. A purchase reads it only while its drop says that somebody has to wait.
 
+mod version_5;
+
 use minicbor::{Decode, Encode};
 
 use super::{Order, Status, table};
@@ -12,7 +14,7 @@ use crate::{AccountId, DropId, Entry, FatalError, Feature, HOUR_MS, OrderId, Tim
 
 /// The number of declined payments within an hour after which an account has to wait.
 pub const DECLINES_PER_HOUR: usize = 10;
-/// People cancel once to change a size.
+/// The number of lapses that cause no wait, because people cancel once to change a size.
 const FREE_LAPSES: u32 = 1;
 const WAIT_MAX_MS: u64 = 7 * 24 * HOUR_MS;
 /// The number of drops whose lapses are remembered.
@@ -56,21 +58,18 @@ struct Lapses {
     at: Timestamp,
     #[n(4)]
     waits_until: Timestamp,
-    /// The order of the latest one, in a drop with a cart. Since state version 5, like the next one.
+    /// The order of the latest one, in a drop with a cart. Since state version 5.
     #[n(5)]
     order_id: Option<OrderId>,
-    /// Its other variants that were sold out; absent without any.
+    /// The other variants of that order that were sold out, if there are any. Since state version 5.
     #[n(6)]
     more_items: Option<Vec<u16>>,
 }
 
 impl Lapses {
+    /// For how long the account still has to wait.
     fn wait_ms(&self, entry: &Entry) -> u64 {
         self.waits_until.since_ms(entry.now)
-    }
-
-    fn was_of(&self, item: u16) -> bool {
-        self.item == item || self.more_items.iter().flatten().any(|other| *other == item)
     }
 }
 
@@ -86,42 +85,46 @@ fn lapses(view: &dyn View, account: AccountId, drop_id: DropId) -> Result<Option
     Ok(get(view, account)?.lapses.into_iter().find(|lapses| lapses.drop_id == drop_id))
 }
 
-/// A closed account is disabled, and its row must stay deleted.
-fn is_recorded(tx: &Tx, account: AccountId) -> Result<bool, FatalError> {
-    Ok(Feature::HoldLimits.is_active(tx)? && !accounts::is_disabled(tx, account)?)
-}
-
 /// Counts an order whose units are about to be released unpaid, if it has kept others from buying for long.
-///
-/// Before state version 6 it counts however soon it ends, and whoever ends it.
 pub(super) fn record_unpaid_end(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<(), FatalError> {
-    let unpaid = order.unpaid.as_deref();
-    if unpaid.is_some_and(|unpaid| unpaid.is_excused.is_some())
-        || tx.has(Feature::Picks) && !is_in_second_half(entry, order)
-    {
+    if !tx.has(Feature::LateLapses) {
+        return version_5::record_unpaid_end(tx, entry, order);
+    }
+
+    if order.is_excused() || !is_in_second_half(entry, order) {
         return Ok(());
     }
-    let mut items = sold_out_items(tx, order, order.lines().map(|line| line.sku))?;
-    items.extend(unpaid.and_then(|unpaid| unpaid.removed_late));
+
+    let mut items = sold_out_items(tx, order)?;
+    if let Some(unpaid) = &order.unpaid
+        && let Some(item) = unpaid.removed_late
+    {
+        items.push(item);
+    }
     record_lapse(tx, entry, order, items)
 }
 
-/// Notes that units of a line are about to be released. That counts if the order ends unpaid, or else units could be moved
-/// from hold to hold without end. Before state version 6 it counts at once.
+/// Notes that units of a line are about to be released. If they were held for long, they still count when the order ends
+/// unpaid. Without that, a buyer could move units from one hold to the next and never have to wait.
 pub(super) fn record_removal(tx: &mut Tx, entry: &Entry, order: &mut Order, sku: &str) -> Result<(), FatalError> {
-    let items = sold_out_items(tx, order, [sku])?;
-    if !tx.has(Feature::Picks) {
-        return record_lapse(tx, entry, order, items);
+    if !tx.has(Feature::LateLapses) {
+        return version_5::record_removal(tx, entry, order, sku);
     }
-    if let Some(item) = items.first().filter(|_| is_in_second_half(entry, order)) {
-        order.unpaid.get_or_insert_default().removed_late = Some(*item);
+
+    let Some(item) = sold_out_item(tx, order.drop_id, sku)? else { return Ok(()) };
+    if is_in_second_half(entry, order) {
+        order.unpaid.get_or_insert_default().removed_late = Some(item);
     }
     Ok(())
 }
 
-/// Marks an unpaid order that somebody else than its buyer is about to cancel, so that it does not count against them.
+/// Marks an unpaid order that somebody other than its buyer is about to cancel, so that it does not count against them.
 pub(crate) fn excuse(tx: &mut Tx, mut order: Order) -> Order {
-    if tx.has(Feature::Picks) && matches!(order.status, Status::Reserved | Status::Paying) {
+    if !tx.has(Feature::ExcusedHolds) {
+        return order;
+    }
+
+    if matches!(order.status, Status::Reserved | Status::Paying) {
         order.unpaid.get_or_insert_default().is_excused = Some(true);
         table::put_internal_change(tx, &order);
     }
@@ -129,60 +132,83 @@ pub(crate) fn excuse(tx: &mut Tx, mut order: Order) -> Order {
 }
 
 fn is_in_second_half(entry: &Entry, order: &Order) -> bool {
-    order.hold_expires_at.since_ms(entry.now) <= order.hold_expires_at.since_ms(order.created_at) / 2
+    let hold_ms = order.hold_expires_at.since_ms(order.created_at);
+    let left_ms = order.hold_expires_at.since_ms(entry.now);
+    left_ms <= hold_ms / 2
 }
 
-/// Those of these items that nobody else could buy while the order held them.
-fn sold_out_items<'a>(
-    tx: &mut Tx,
-    order: &Order,
-    skus: impl IntoIterator<Item = &'a str>,
-) -> Result<Vec<u16>, FatalError> {
+/// The items of an order that it keeps others from buying.
+fn sold_out_items(tx: &mut Tx, order: &Order) -> Result<Vec<u16>, FatalError> {
     let mut items = Vec::new();
-    for sku in skus {
-        // Nobody could have bought an item that is taken down.
-        if let Some((drop, item)) = drops::sold_out_variant(tx, order.drop_id, sku)?
-            && (drop.item_terms().is_empty() || !drops::is_item_stopped(tx, &drop, sku)?)
-        {
+    for line in order.lines() {
+        if let Some(item) = sold_out_item(tx, order.drop_id, line.sku)? {
             items.push(item);
         }
     }
     Ok(items)
 }
 
-/// Counts an order that has kept these items from others. From the second one on, the account waits as long as a hold
-/// lasts, and twice as long each further time.
+/// The index of an item, if a hold of its units keeps others from buying it.
+fn sold_out_item(tx: &mut Tx, drop_id: DropId, sku: &str) -> Result<Option<u16>, FatalError> {
+    let Some((drop, item)) = drops::sold_out_variant(tx, drop_id, sku)? else { return Ok(None) };
+
+    // Nobody could have bought an item that is taken down.
+    if !drop.item_terms().is_empty() && drops::is_item_stopped(tx, &drop, sku)? {
+        return Ok(None);
+    }
+    Ok(Some(item))
+}
+
+/// Counts an order that has kept these items from others.
 fn record_lapse(tx: &mut Tx, entry: &Entry, order: &Order, mut items: Vec<u16>) -> Result<(), FatalError> {
     let Some(item) = items.pop() else { return Ok(()) };
-    let Some(drop) = drops::get_cached(tx, order.drop_id)?.filter(|drop| drop.phase == Phase::Live) else {
-        return Ok(());
-    };
-    if !is_recorded(tx, order.buyer_id)? {
+    let Some(drop) = drops::get_cached(tx, order.drop_id)? else { return Ok(()) };
+    if drop.phase != Phase::Live {
         return Ok(());
     }
-    let more_items = Some(items).filter(|items| !items.is_empty());
+    // A closed account is disabled, and its row must stay deleted.
+    if accounts::is_disabled(tx, order.buyer_id)? {
+        return Ok(());
+    }
+
     let mut conduct = get(tx, order.buyer_id)?;
-    let earlier = conduct.lapses.iter().position(|lapses| lapses.drop_id == drop.id);
-    let count = match earlier.map(|index| conduct.lapses.remove(index)) {
-        Some(earlier) if earlier.order_id == Some(order.id) => earlier.count,
-        Some(earlier) => earlier.count.saturating_add(1),
-        None => 1,
-    };
-    let wait_ms = match count.checked_sub(FREE_LAPSES + 1) {
-        Some(doublings) => drop.hold_ms.saturating_mul(2_u64.saturating_pow(doublings)).min(WAIT_MAX_MS),
-        None => 0,
-    };
+    let mut count = 1;
+    if let Some(index) = conduct.lapses.iter().position(|lapses| lapses.drop_id == drop.id) {
+        let earlier = conduct.lapses.remove(index);
+        let is_same_order = earlier.order_id == Some(order.id);
+        count = if is_same_order { earlier.count } else { earlier.count.saturating_add(1) };
+    }
+    let wait_ms = wait_ms_after_lapses(count, drop.hold_ms);
     let waits_until = entry.now.after_ms(wait_ms);
+
     if conduct.lapses.len() == DROPS_MAX {
         conduct.lapses.remove(0);
     }
-    let order_id = drop.has_cart().then_some(order.id);
-    conduct.lapses.push(Lapses { drop_id: drop.id, count, item, at: entry.now, waits_until, order_id, more_items });
+    conduct.lapses.push(Lapses {
+        drop_id: drop.id,
+        count,
+        item,
+        at: entry.now,
+        waits_until,
+        order_id: if drop.has_cart() { Some(order.id) } else { None },
+        more_items: if items.is_empty() { None } else { Some(items) },
+    });
     tx.put(key(order.buyer_id), &conduct);
+
     if wait_ms > 0 {
         drops::note_wait(tx, &drop, waits_until);
     }
     Ok(())
+}
+
+/// After the free lapses, an account waits as long as a hold lasts, and twice as long after each further lapse.
+fn wait_ms_after_lapses(count: u32, hold_ms: u64) -> u64 {
+    if count <= FREE_LAPSES {
+        return 0;
+    }
+
+    let doublings = count - FREE_LAPSES - 1;
+    hold_ms.saturating_mul(2_u64.saturating_pow(doublings)).min(WAIT_MAX_MS)
 }
 
 /// For how long the account may not hold units of the drop, if it has to wait.
@@ -192,76 +218,105 @@ pub(super) fn wait_ms(
     drop: &Drop,
     account: AccountId,
 ) -> Result<Option<u64>, FatalError> {
-    Ok(running_wait(view, entry, drop, account)?.map(|lapses| lapses.wait_ms(entry)))
+    let Some(lapses) = running_wait(view, entry, drop, account)? else { return Ok(None) };
+    Ok(Some(lapses.wait_ms(entry)))
 }
 
-/// [`wait_ms`] for further units of an order. A wait that this order has caused does not apply to it: swapping items in a
-/// cart never extends a hold.
+/// [`wait_ms`] for further units of an order.
 pub(super) fn wait_ms_to_add(
     view: &dyn View,
     entry: &Entry,
     drop: &Drop,
     order: &Order,
 ) -> Result<Option<u64>, FatalError> {
-    let wait = running_wait(view, entry, drop, order.buyer_id)?.filter(|lapses| lapses.order_id != Some(order.id));
-    Ok(wait.map(|lapses| lapses.wait_ms(entry)))
-}
+    let Some(lapses) = running_wait(view, entry, drop, order.buyer_id)? else { return Ok(None) };
 
-fn running_wait(view: &dyn View, entry: &Entry, drop: &Drop, account: AccountId) -> Result<Option<Lapses>, FatalError> {
-    if drop.waits_end_at.is_none_or(|end| end <= entry.now) {
+    // Swapping items in a cart never extends its hold, so a wait that this order has caused does not apply to it.
+    if lapses.order_id == Some(order.id) {
         return Ok(None);
     }
-    Ok(lapses(view, account, drop.id)?.filter(|lapses| lapses.waits_until > entry.now))
+    Ok(Some(lapses.wait_ms(entry)))
 }
 
-/// [`wait_ms`] for an offer before state version 6. A waiter who has let go of units of this item since they joined gets none
-/// either, even with a wait of 0. Otherwise an account could prolong its hold by queueing for its own units.
+/// [`wait_ms`] for an offer that becomes a new order.
 pub(super) fn wait_ms_of_waiter(
-    view: &dyn View,
+    tx: &Tx,
     entry: &Entry,
     drop: &Drop,
     account: AccountId,
     item: u16,
     joined_at: Timestamp,
 ) -> Result<Option<u64>, FatalError> {
-    let prevents_offer = |last: &Lapses| last.waits_until > entry.now || (last.was_of(item) && last.at >= joined_at);
-    Ok(lapses(view, account, drop.id)?.filter(prevents_offer).map(|lapses| lapses.wait_ms(entry)))
+    if !tx.has(Feature::LateLapses) {
+        return version_5::wait_ms_of_waiter(tx, entry, drop, account, item, joined_at);
+    }
+
+    wait_ms(tx, entry, drop, account)
+}
+
+/// The lapses of an account in the drop, if it still has to wait for them.
+fn running_wait(view: &dyn View, entry: &Entry, drop: &Drop, account: AccountId) -> Result<Option<Lapses>, FatalError> {
+    // The drop knows when its last wait ends, which saves most purchases a read.
+    let does_anybody_wait = drop.waits_end_at.is_some_and(|end| end > entry.now);
+    if !does_anybody_wait {
+        return Ok(None);
+    }
+
+    let Some(lapses) = lapses(view, account, drop.id)? else { return Ok(None) };
+    if lapses.waits_until <= entry.now {
+        return Ok(None);
+    }
+    Ok(Some(lapses))
 }
 
 /// Counts a declined payment for [`DECLINES_PER_HOUR`].
 pub(crate) fn record_decline(tx: &mut Tx, entry: &Entry, account: AccountId) -> Result<(), FatalError> {
-    if is_recorded(tx, account)? {
-        let mut conduct = get(tx, account)?;
-        if conduct.declines.len() == DECLINES_PER_HOUR {
-            conduct.declines.remove(0);
-        }
-        conduct.declines.push(entry.now);
-        tx.put(key(account), &conduct);
+    // A closed account is disabled, and its row must stay deleted.
+    if accounts::is_disabled(tx, account)? {
+        return Ok(());
     }
+
+    let mut conduct = get(tx, account)?;
+    if conduct.declines.len() == DECLINES_PER_HOUR {
+        conduct.declines.remove(0);
+    }
+    conduct.declines.push(entry.now);
+    tx.put(key(account), &conduct);
     Ok(())
 }
 
 /// How long the account has to wait for its next payment, in milliseconds, if it has had too many declines.
 pub fn wait_after_declines(view: &dyn View, account: AccountId, now: Timestamp) -> Result<Option<u64>, FatalError> {
     let declines = get(view, account)?.declines;
-    let end = declines.first().filter(|_| declines.len() == DECLINES_PER_HOUR).map(|first| first.after_ms(HOUR_MS));
-    Ok(end.filter(|end| *end > now).map(|end| end.since_ms(now)))
+    if declines.len() != DECLINES_PER_HOUR {
+        return Ok(None);
+    }
+
+    let waits_until = declines[0].after_ms(HOUR_MS);
+    if waits_until <= now {
+        return Ok(None);
+    }
+    Ok(Some(waits_until.since_ms(now)))
 }
 
 /// Whether a payment of the account was declined within the last hour.
 pub fn had_recent_decline(view: &dyn View, account: AccountId, now: Timestamp) -> Result<bool, FatalError> {
-    Ok(get(view, account)?.declines.last().is_some_and(|last| last.after_ms(HOUR_MS) > now))
+    let declines = get(view, account)?.declines;
+    Ok(declines.last().is_some_and(|last| last.after_ms(HOUR_MS) > now))
 }
 
 /// Lets waits end when they would have, although the time is set back.
 pub(crate) fn rewind_conduct(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
     transaction::visit_rows(tx, keys::CONDUCT, "the conduct of an account", |tx, row, mut conduct: Conduct| {
-        let times = conduct.lapses.iter_mut().flat_map(|lapses| [&mut lapses.at, &mut lapses.waits_until]);
+        let lapse_times = conduct.lapses.iter_mut().flat_map(|lapses| [&mut lapses.at, &mut lapses.waits_until]);
         let mut has_changed = false;
-        for at in times.chain(&mut conduct.declines).filter(|at| **at > rewind.to) {
-            *at = rewind.past(*at);
-            has_changed = true;
+        for at in lapse_times.chain(&mut conduct.declines) {
+            if *at > rewind.to {
+                *at = rewind.past(*at);
+                has_changed = true;
+            }
         }
+
         if has_changed {
             conduct.declines.sort();
             tx.put(row, &conduct);
@@ -271,18 +326,25 @@ pub(crate) fn rewind_conduct(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalErr
 
 /// Forgets what the earlier user of an account has done.
 pub(crate) fn record_hand_over(tx: &mut Tx, entry: &Entry, before: &accounts::Account) -> Result<(), FatalError> {
-    if Feature::HandOver.is_active(tx)? {
-        let hand_over = HandOver { index: entry.index, was_confirmed: before.email_verified_at.is_some() };
-        tx.put(key(before.id), &Conduct { hand_over: Some(hand_over), ..Conduct::default() });
+    if !tx.has(Feature::HandOver) {
+        return Ok(());
     }
+
+    let hand_over = HandOver { index: entry.index, was_confirmed: before.email_verified_at.is_some() };
+    tx.put(key(before.id), &Conduct { hand_over: Some(hand_over), ..Conduct::default() });
     Ok(())
 }
 
-/// Whether somebody else than the present user of its account may have placed an order. That is not assumed of a paid one
-/// whose receipt went to a confirmed address.
+/// Whether somebody other than the present user of its account may have placed an order.
 pub(crate) fn may_be_of_stranger(view: &dyn View, order: &Order) -> Result<bool, FatalError> {
-    let Some(HandOver { index, was_confirmed }) = get(view, order.buyer_id)?.hand_over else { return Ok(false) };
-    Ok(order.placed_index <= index && !(was_confirmed && order.status == Status::Confirmed))
+    let Some(hand_over) = get(view, order.buyer_id)?.hand_over else { return Ok(false) };
+    if order.placed_index > hand_over.index {
+        return Ok(false);
+    }
+
+    // A paid order whose receipt went to a confirmed address is taken to belong to the owner of that address.
+    let has_confirmed_receipt = hand_over.was_confirmed && order.status == Status::Confirmed;
+    Ok(!has_confirmed_receipt)
 }
 
 /// Deletes the row of a closed account, if `limit` allows it, and returns the number of deleted rows.

@@ -16,11 +16,13 @@ use crate::{Entry, FatalError, Feature, Money, claims, drops};
 pub(crate) fn set_slot(tx: &mut Tx, entry: &Entry, mut order: Order, slot: drops::Slot) -> Result<Order, FatalError> {
     parcel::leave(tx, entry, &mut order)?;
     bookings::leave_slot(tx, &order);
+
     let pickup = Box::new(Pickup { slot: Some(slot), ..Pickup::default() });
     let mut order = Order { shipping: None, pickup: Some(pickup), version: entry.index, ..order };
     bookings::schedule_reminder(tx, entry, &order);
     parcel::update_postage(tx, entry, &mut order)?;
     table::put(tx, &order);
+
     if tx.has(Feature::PickupChanges) && order.status != Status::Reserved {
         tx.emit(Event::PickupMoved(summary(&order)));
     }
@@ -36,24 +38,27 @@ pub(crate) fn renew(tx: &mut Tx, entry: &Entry, order: Order) -> Order {
 
 /// Marks an order as collected now, or removes the mark.
 pub(crate) fn set_collected(tx: &mut Tx, entry: &Entry, order: Order, is_collected: bool) {
-    let pickup =
-        Box::new(Pickup { slot: order.slot(), collected_at: is_collected.then_some(entry.now), no_show_at: None });
+    let collected_at = if is_collected { Some(entry.now) } else { None };
+    let pickup = Box::new(Pickup { slot: order.slot(), collected_at, no_show_at: None });
     table::put(tx, &Order { pickup: Some(pickup), version: entry.index, ..order });
 }
 
 /// Closes an order that is not collected as a no-show, or opens it again.
 pub(crate) fn set_no_show(tx: &mut Tx, entry: &Entry, order: Order, is_no_show: bool) {
-    let pickup =
-        Box::new(Pickup { slot: order.slot(), collected_at: None, no_show_at: is_no_show.then_some(entry.now) });
+    let no_show_at = if is_no_show { Some(entry.now) } else { None };
+    let pickup = Box::new(Pickup { slot: order.slot(), collected_at: None, no_show_at });
     table::put(tx, &Order { pickup: Some(pickup), version: entry.index, ..order });
 }
 
 /// Marks an order when a parcel was sent; the time of the first one counts. Emits `Shipped`.
 pub(crate) fn mark_shipped(tx: &mut Tx, entry: &Entry, order: Order) -> Order {
     let mut order = Order { version: entry.index, ..order };
-    if let Some(shipping) = &mut order.shipping {
-        shipping.shipped_at = shipping.shipped_at.or(Some(entry.now));
+    if let Some(shipping) = &mut order.shipping
+        && shipping.shipped_at.is_none()
+    {
+        shipping.shipped_at = Some(entry.now);
     }
+
     table::put(tx, &order);
     tx.emit(Event::Shipped(summary(&order)));
     order
@@ -69,30 +74,40 @@ pub(crate) fn record_correction(tx: &mut Tx, entry: &Entry, order: Order, event:
 /// Flags an order as withdrawn, or removes the flag. Without `lines` the notice is for the whole order. Emits `Withdrawn` or
 /// `WithdrawalRevoked`.
 pub(crate) fn set_withdrawn(tx: &mut Tx, entry: &Entry, order: Order, is_withdrawn: bool, lines: &[LineUnits]) {
-    let mut order = Order { withdrawn_at: is_withdrawn.then_some(entry.now), version: entry.index, ..order };
+    let withdrawn_at = if is_withdrawn { Some(entry.now) } else { None };
+    let mut order = Order { withdrawn_at, version: entry.index, ..order };
+
     let mut stored = order.stored_lines();
     for line in &mut stored {
-        line.withdrawn_units = units_of(lines, &line.sku).filter(|_| is_withdrawn);
+        line.withdrawn_units = if is_withdrawn { units_of(lines, &line.sku) } else { None };
     }
     order.set_lines(stored);
     table::put(tx, &order);
-    let summary = summary(&order);
-    tx.emit(if is_withdrawn { Event::Withdrawn(summary) } else { Event::WithdrawalRevoked(summary) });
+
+    if is_withdrawn {
+        tx.emit(Event::Withdrawn(summary(&order)));
+    } else {
+        tx.emit(Event::WithdrawalRevoked(summary(&order)));
+    }
 }
 
-/// Starts the payment of a reserved order and extends its hold to `hold_ms` from now, if that is later. Another payment
-/// after a declined one extends it no further than the first one could have, so that units cannot be held forever by
-/// paying again and again. Emits `Paying`.
+/// Starts the payment of a reserved order and extends its hold to `hold_ms` from now, if that is later. Emits `Paying`.
 pub(crate) fn begin_payment(tx: &mut Tx, entry: &Entry, order: Order, hold_ms: u64) -> Order {
     debug_assert_eq!(order.status, Status::Reserved);
-    let wanted = entry.now.after_ms(hold_ms);
-    let held_until = order.held_until().max(match order.extended_to {
-        None => wanted,
-        Some(_) => wanted.min(order.hold_expires_at.after_ms(hold_ms)),
-    });
-    if held_until > order.held_until() {
+
+    // A payment after a declined one extends the hold no further than the first one could have. Otherwise a buyer could
+    // hold units forever by paying again and again.
+    let mut wanted = entry.now.after_ms(hold_ms);
+    if order.extended_to.is_some() {
+        wanted = wanted.min(order.hold_expires_at.after_ms(hold_ms));
+    }
+
+    let mut held_until = order.held_until();
+    if wanted > held_until {
+        held_until = wanted;
         table::schedule_hold_check(tx, entry, order.id, held_until);
     }
+
     let order = Order { status: Status::Paying, extended_to: Some(held_until), version: entry.index, ..order };
     table::put(tx, &order);
     tx.emit(Event::Paying(summary(&order)));
@@ -112,9 +127,11 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
     for line in order.lines() {
         drops::sell_held(tx, order.drop_id, line.sku, line.quantity)?;
     }
+
     let mut order = Order { status: Status::Confirmed, version: entry.index, ..order };
     unpaid::end(tx, &mut order, HoldChange::Paid)?;
     table::put(tx, &order);
+
     bookings::schedule_reminder(tx, entry, &order);
     stats::record_sale(tx, entry, &order)?;
     tx.emit(Event::Confirmed(summary(&order)));
@@ -124,13 +141,19 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
 /// Ends an unpaid order as `Cancelled`, `Expired` or `Failed`, releases its units and emits the event.
 pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, order: Order, status: Status) -> Result<Order, FatalError> {
     conduct::record_unpaid_end(tx, entry, &order)?;
-    tell_of_released_hold(tx, &order, status)?;
-    let kept = usize::from(order.has_several_lines() && fault_injection::is_active(Bug::LineNotReleased));
-    let held: Vec<ItemUnits> =
-        order.lines().skip(kept).map(|line| ItemUnits { sku: line.sku, quantity: line.quantity }).collect();
+    if status == Status::Cancelled {
+        tell_of_cancelled_hold(tx, &order)?;
+    }
+
+    let mut held: Vec<ItemUnits> =
+        order.lines().map(|line| ItemUnits { sku: line.sku, quantity: line.quantity }).collect();
+    if order.has_several_lines() && fault_injection::is_active(Bug::LineNotReleased) {
+        held.remove(0);
+    }
     for lines in held.chunks(lines_at_once(tx)) {
         drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Held, lines)?;
     }
+
     let units = order.units();
     let mut order = Order { status, version: entry.index, ..order };
     claims::release(tx, order.drop_id, &mut order.claims, units)?;
@@ -138,13 +161,31 @@ pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, order: Order, status: St
     parcel::leave(tx, entry, &mut order)?;
     table::put(tx, &order);
     stats::record_unsold(tx, &order)?;
-    let summary = summary(&order);
-    tx.emit(match status {
-        Status::Expired => Event::Expired(summary),
-        Status::Failed => Event::Failed(summary),
-        _ => Event::Cancelled(summary),
-    });
+
+    let event = match status {
+        Status::Expired => Event::Expired(summary(&order)),
+        Status::Failed => Event::Failed(summary(&order)),
+        _ => Event::Cancelled(summary(&order)),
+    };
+    tx.emit(event);
     Ok(order)
+}
+
+/// Tells the buyer of an unpaid order that is about to be cancelled, unless they have cancelled it themselves.
+fn tell_of_cancelled_hold(tx: &mut Tx, order: &Order) -> Result<(), FatalError> {
+    if !tx.has(Feature::ExcusedHolds) {
+        return Ok(());
+    }
+
+    if order.is_excused() || is_drop_cancelled(tx, order)? {
+        updates::tell(tx, order.drop_id, order.buyer_id, Some(order.id), Reason::HoldCancelled)?;
+    }
+    Ok(())
+}
+
+fn is_drop_cancelled(tx: &mut Tx, order: &Order) -> Result<bool, FatalError> {
+    let drop = drops::get_cached(tx, order.drop_id)?;
+    Ok(drop.is_some_and(|drop| drop.phase == drops::Phase::Cancelled))
 }
 
 /// The number of lines whose units return in one step. After each step the drop announces them, and early access hands
@@ -169,6 +210,7 @@ pub(crate) fn refund_units(
     restock: bool,
 ) -> Result<Order, FatalError> {
     let mut order = Order { version: entry.index, ..order };
+
     let mut stored = order.stored_lines();
     let mut refunded = Vec::new();
     for line in &mut stored {
@@ -180,23 +222,29 @@ pub(crate) fn refund_units(
         }
         refunded.push(ItemUnits { sku: &line.sku, quantity: units });
     }
-    let units_in = |lines: &[ItemUnits]| lines.iter().map(|line| line.quantity).sum::<u32>();
+    let refunded_units = total_units(&refunded);
+
     if restock {
         for lines in refunded.chunks(lines_at_once(tx)) {
             drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Sold, lines)?;
-            claims::release(tx, order.drop_id, &mut order.claims, units_in(lines))?;
+            claims::release(tx, order.drop_id, &mut order.claims, total_units(lines))?;
         }
     }
-    let total = units_in(&refunded);
+
     order.set_lines(stored);
     table::put(tx, &order);
-    stats::record_refunded_units(tx, &order, total)?;
+    stats::record_refunded_units(tx, &order, refunded_units)?;
     Ok(order)
+}
+
+fn total_units(lines: &[ItemUnits]) -> u32 {
+    lines.iter().map(|line| line.quantity).sum()
 }
 
 /// The units that are named for a line, if any are.
 fn units_of(lines: &[LineUnits], sku: &str) -> Option<u32> {
-    lines.iter().find(|named| named.sku == sku).map(|named| named.units).filter(|units| *units > 0)
+    let named = lines.iter().find(|named| named.sku == sku)?;
+    if named.units == 0 { None } else { Some(named.units) }
 }
 
 /// Counts a refund of a sold order, in minor units.
@@ -223,6 +271,7 @@ pub(crate) fn revert_refund(
     if order.status != Status::Refunded {
         return Ok(order);
     }
+
     if was_counted {
         stats::revert_full_refund(tx, &order)?;
     }
@@ -248,33 +297,27 @@ pub(crate) fn complete_refund(
     mut order: Order,
     units: UnitsAfterRefund,
 ) -> Result<Order, FatalError> {
-    if units == UnitsAfterRefund::Restocked && order.units_left() > 0 {
-        let returned = order.units_left();
-        let lines_left = order.lines().filter(|line| line.units_left() > 0);
-        let sold: Vec<ItemUnits> =
-            lines_left.map(|line| ItemUnits { sku: line.sku, quantity: line.units_left() }).collect();
+    let units_left = order.units_left();
+    if units == UnitsAfterRefund::Restocked && units_left > 0 {
+        let mut sold = Vec::new();
+        for line in order.lines() {
+            if line.units_left() > 0 {
+                sold.push(ItemUnits { sku: line.sku, quantity: line.units_left() });
+            }
+        }
         for lines in sold.chunks(lines_at_once(tx)) {
             drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Sold, lines)?;
         }
-        claims::release(tx, order.drop_id, &mut order.claims, returned)?;
+        claims::release(tx, order.drop_id, &mut order.claims, units_left)?;
     }
+
     let order = Order { status: Status::Refunded, version: entry.index, ..order };
     table::put(tx, &order);
+
+    // An order whose charge came late was never counted as a sale.
     if units != UnitsAfterRefund::AlreadyReleased {
         stats::record_full_refund(tx, &order)?;
     }
     tx.emit(Event::Refunded(summary(&order)));
     Ok(order)
-}
-
-/// Tells the buyer of an unpaid order that is about to get this status, if somebody else has cancelled it.
-fn tell_of_released_hold(tx: &mut Tx, order: &Order, status: Status) -> Result<(), FatalError> {
-    if !tx.has(Feature::Picks) || status != Status::Cancelled {
-        return Ok(());
-    }
-    let is_excused = order.unpaid.as_ref().is_some_and(|unpaid| unpaid.is_excused.is_some());
-    if is_excused || drops::get_cached(tx, order.drop_id)?.is_some_and(|drop| drop.phase == drops::Phase::Cancelled) {
-        updates::tell(tx, order.drop_id, order.buyer_id, Some(order.id), Reason::HoldCancelled)?;
-    }
-    Ok(())
 }

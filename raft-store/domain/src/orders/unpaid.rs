@@ -22,34 +22,58 @@ pub struct Unpaid {
     /// Whether it counts for [`UNPAID_DROPS_MAX`].
     #[n(1)]
     pub is_of_limited_drop: bool,
-    /// A sold-out item that was removed in the second half of the hold. Since state version 6, like the next ones.
+    /// A sold-out item that was removed in the second half of the hold. Since state version 6.
     #[n(2)]
     pub removed_late: Option<u16>,
-    /// Present if somebody else than the buyer has cancelled the order.
+    /// Present if somebody other than the buyer has cancelled the order. Since state version 6.
     #[n(3)]
     pub is_excused: Option<bool>,
-    /// Present if a waitlist has offered any of its units, in a drop with pickup.
+    /// Present if a waitlist has offered any of its units, in a drop with pickup. Since state version 6.
     #[n(4)]
     pub is_offer: Option<bool>,
 }
 
-/// The numbers of a buyer's unpaid orders in the drops of a creator.
-type UnpaidDrops = Vec<(DropId, u32)>;
-
-fn key(buyer: AccountId, creator: AccountId) -> [u8; 33] {
-    keys::of_ids(keys::UNPAID_DROPS, buyer.bytes(), creator.bytes())
+/// The number of a buyer's unpaid orders in one drop. The buyer has a row for each creator, with a list of these.
+#[derive(Encode, Decode)]
+struct UnpaidDrop {
+    #[n(0)]
+    drop_id: DropId,
+    #[n(1)]
+    orders: u32,
 }
 
-fn unpaid_drops(view: &dyn View, key: &[u8]) -> Result<UnpaidDrops, FatalError> {
-    Ok(transaction::read_row(view, key, "the drops with unpaid orders")?.unwrap_or_default())
+/// The drops of one creator in which a buyer has unpaid orders.
+struct BuyerRow {
+    key: [u8; 33],
+    drops: Vec<UnpaidDrop>,
+}
+
+impl BuyerRow {
+    fn read(view: &dyn View, buyer: AccountId, creator: AccountId) -> Result<Self, FatalError> {
+        let key = keys::of_ids(keys::UNPAID_DROPS, buyer.bytes(), creator.bytes());
+        let drops = transaction::read_row(view, &key, "the drops with unpaid orders")?.unwrap_or_default();
+        Ok(BuyerRow { key, drops })
+    }
+
+    fn find(&mut self, drop_id: DropId) -> Option<&mut UnpaidDrop> {
+        self.drops.iter_mut().find(|unpaid| unpaid.drop_id == drop_id)
+    }
+
+    fn store(&self, tx: &mut Tx) {
+        if self.drops.is_empty() {
+            tx.delete(self.key);
+        } else {
+            tx.put(self.key, &self.drops);
+        }
+    }
 }
 
 /// What a new order may count against. Nothing is changed yet.
 pub(super) struct Allowance {
-    drop: DropId,
+    drop_id: DropId,
     sources: Option<Sources>,
-    /// The buyer's row with the new order, if that counts there.
-    row: Option<([u8; 33], UnpaidDrops)>,
+    /// The buyer's row with the new order, if the order counts there.
+    row: Option<BuyerRow>,
     /// Whether the order is in one drop too many. If it is made anyway, it does not count in the buyer's row.
     pub has_too_many_drops: bool,
 }
@@ -57,31 +81,37 @@ pub(super) struct Allowance {
 impl Allowance {
     pub(super) fn read(tx: &Tx, drop: &Drop, buyer: AccountId, sources: Option<&Sources>) -> Result<Self, FatalError> {
         let sources = Sources::counted(tx, drop, sources);
-        let mut allowance = Allowance { drop: drop.id, sources, row: None, has_too_many_drops: false };
-        if tx.has(Feature::WaitingRooms) && drop.per_customer_limit != 0 {
-            let key = key(buyer, drop.creator_id);
-            let mut drops = unpaid_drops(tx, &key)?;
-            match drops.iter().position(|(id, _)| *id == drop.id) {
-                Some(index) => drops[index].1 += 1,
-                None if drops.len() < UNPAID_DROPS_MAX as usize => drops.push((drop.id, 1)),
-                None => return Ok(Allowance { has_too_many_drops: true, ..allowance }),
-            }
-            allowance.row = Some((key, drops));
+        let allowance = Allowance { drop_id: drop.id, sources, row: None, has_too_many_drops: false };
+        if !tx.has(Feature::UnpaidDropLimit) || drop.per_customer_limit == 0 {
+            return Ok(allowance);
         }
-        Ok(allowance)
+
+        let mut row = BuyerRow::read(tx, buyer, drop.creator_id)?;
+        if let Some(unpaid) = row.find(drop.id) {
+            unpaid.orders += 1;
+        } else if row.drops.len() < UNPAID_DROPS_MAX as usize {
+            row.drops.push(UnpaidDrop { drop_id: drop.id, orders: 1 });
+        } else {
+            return Ok(Allowance { has_too_many_drops: true, ..allowance });
+        }
+        Ok(Allowance { row: Some(row), ..allowance })
     }
 
     /// Counts the order, and returns what it keeps.
     pub(super) fn take(self, tx: &mut Tx, units: u32) -> Result<Option<Box<Unpaid>>, FatalError> {
-        let Allowance { drop, sources, row, .. } = self;
-        if let Some((key, drops)) = &row {
-            tx.put(key, drops);
+        if self.row.is_none() && self.sources.is_none() {
+            return Ok(None);
         }
-        if let Some(sources) = sources {
-            claims::count_hold(tx, drop, sources, HoldChange::Placed(units))?;
+
+        if let Some(row) = &self.row {
+            row.store(tx);
         }
-        let is_counted = row.is_some() || sources.is_some();
-        Ok(is_counted.then(|| Box::new(Unpaid { sources, is_of_limited_drop: row.is_some(), ..Unpaid::default() })))
+        if let Some(sources) = self.sources {
+            claims::count_hold(tx, self.drop_id, sources, HoldChange::Placed(units))?;
+        }
+
+        let unpaid = Unpaid { sources: self.sources, is_of_limited_drop: self.row.is_some(), ..Unpaid::default() };
+        Ok(Some(Box::new(unpaid)))
     }
 }
 
@@ -94,38 +124,50 @@ impl Order {
     pub(crate) fn is_unpaid_offer(&self) -> bool {
         self.unpaid.as_ref().is_some_and(|unpaid| unpaid.is_offer.is_some())
     }
+
+    /// Whether it is still held, and somebody other than its buyer has cancelled it.
+    pub(super) fn is_excused(&self) -> bool {
+        self.unpaid.as_ref().is_some_and(|unpaid| unpaid.is_excused.is_some())
+    }
 }
 
 /// Counts a change of the order's lines against its sources.
 pub(super) fn change(tx: &mut Tx, order: &Order, change: HoldChange) -> Result<(), FatalError> {
-    order.sources().map_or(Ok(()), |sources| claims::count_hold(tx, order.drop_id, sources, change))
+    let Some(sources) = order.sources() else { return Ok(()) };
+    claims::count_hold(tx, order.drop_id, sources, change)
 }
 
 /// Stops counting an order whose hold ends, as `HoldChange::Paid` or `HoldChange::Lapsed`.
 pub(super) fn end(tx: &mut Tx, order: &mut Order, how: fn(u32) -> HoldChange) -> Result<(), FatalError> {
     change(tx, order, how(order.units()))?;
-    if order.unpaid.take().is_some_and(|unpaid| unpaid.is_of_limited_drop) {
-        let missing = || FatalError::new("ending a hold", format!("{} is not counted", order.id));
-        let key = key(order.buyer_id, drops::get_cached(tx, order.drop_id)?.ok_or_else(missing)?.creator_id);
-        let mut drops = unpaid_drops(tx, &key)?;
-        drops.iter_mut().find(|(id, _)| *id == order.drop_id).ok_or_else(missing)?.1 -= 1;
-        drops.retain(|(_, orders)| *orders > 0);
-        if drops.is_empty() {
-            tx.delete(key);
-        } else {
-            tx.put(key, &drops);
-        }
+
+    let Some(unpaid) = order.unpaid.take() else { return Ok(()) };
+    if !unpaid.is_of_limited_drop {
+        return Ok(());
     }
+
+    let not_counted = || FatalError::new("ending a hold", format!("{} is not counted", order.id));
+    let drop = drops::get_cached(tx, order.drop_id)?.ok_or_else(not_counted)?;
+    let mut row = BuyerRow::read(tx, order.buyer_id, drop.creator_id)?;
+    let counted = row.find(order.drop_id).ok_or_else(not_counted)?;
+    counted.orders -= 1;
+
+    row.drops.retain(|unpaid| unpaid.orders > 0);
+    row.store(tx);
     Ok(())
 }
 
 /// The counted orders of every buyer and drop, for invariant checks.
 pub(crate) fn all_unpaid(view: &dyn View) -> Result<Vec<(AccountId, DropId, u32)>, FatalError> {
+    let rows = view.scan(&[keys::UNPAID_DROPS], &[keys::UNPAID_DROPS + 1], ScanOrder::Forward, usize::MAX)?;
+
     let mut all = Vec::new();
-    for (row, bytes) in view.scan(&[keys::UNPAID_DROPS], &[keys::UNPAID_DROPS + 1], ScanOrder::Forward, usize::MAX)? {
-        let buyer = keys::id_at(&row, 1).ok_or_else(|| FatalError::new("reading unpaid orders", "a short key"))?;
-        let drops: UnpaidDrops = codec::decode(&bytes, "the drops with unpaid orders")?;
-        all.extend(drops.into_iter().map(|(drop, orders)| (AccountId::from_bytes(buyer), drop, orders)));
+    for (key, bytes) in rows {
+        let buyer = keys::id_at(&key, 1).ok_or_else(|| FatalError::new("reading unpaid orders", "a short key"))?;
+        let drops: Vec<UnpaidDrop> = codec::decode(&bytes, "the drops with unpaid orders")?;
+        for unpaid in drops {
+            all.push((AccountId::from_bytes(buyer), unpaid.drop_id, unpaid.orders));
+        }
     }
     Ok(all)
 }

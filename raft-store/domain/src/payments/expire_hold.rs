@@ -1,6 +1,8 @@
+//! What becomes of an unpaid order when its time is up.
+
 use super::cancel::request_cancellation;
 use super::{CancelReason, Event, Payment, Stage, table};
-use crate::orders::{self, Status};
+use crate::orders::{self, Order, Status};
 use crate::time::Rewind;
 use crate::transaction::Tx;
 use crate::{Entry, FatalError, OrderId};
@@ -9,38 +11,48 @@ use crate::{Entry, FatalError, OrderId};
 /// cancelled, and a payment that is being cancelled is abandoned.
 ///
 /// Emits the final event of the order, or `Due` if the gateway must be called.
-pub(crate) fn expire_hold(tx: &mut Tx, entry: &Entry, order: orders::Order) -> Result<(), FatalError> {
+pub(crate) fn expire_hold(tx: &mut Tx, entry: &Entry, order: Order) -> Result<(), FatalError> {
+    // A payment may have extended the hold since this check was scheduled.
     let is_expired = order.held_until() <= entry.now;
+
     match order.status {
-        Status::Reserved if is_expired => {
-            orders::release_units(tx, entry, order, Status::Expired)?;
-        }
-        Status::Paying => {
-            let before = table::get_existing(tx, &order)?;
-            if before.stage == Stage::Cancelling {
-                abandon(tx, entry, order, before)?;
-            } else if is_expired {
-                request_cancellation(tx, entry, order, before, CancelReason::Expired)?;
+        Status::Reserved => {
+            if is_expired {
+                orders::release_units(tx, entry, order, Status::Expired)?;
             }
         }
-        _ => {}
+        Status::Paying => {
+            let payment = table::get_existing(tx, &order)?;
+            if payment.stage == Stage::Cancelling {
+                abandon(tx, entry, order, payment)?;
+            } else if is_expired {
+                request_cancellation(tx, entry, order, payment, CancelReason::Expired)?;
+            }
+        }
+        Status::Confirmed
+        | Status::Cancelled
+        | Status::Expired
+        | Status::Failed
+        | Status::Refunding
+        | Status::Refunded => {}
     }
     Ok(())
 }
 
 /// Releases the units without the gateway's confirmation that it cannot charge any more, if they have waited long
 /// enough.
-fn abandon(tx: &mut Tx, entry: &Entry, order: orders::Order, before: Payment) -> Result<(), FatalError> {
-    let (Some(give_up_at), Some(reason)) = (before.give_up_at, before.cancel_reason) else {
-        return Err(FatalError::new(
-            "abandoning a payment",
-            format!("the payment of {} is not being cancelled", order.id),
-        ));
-    };
+fn abandon(tx: &mut Tx, entry: &Entry, order: Order, before: Payment) -> Result<(), FatalError> {
+    let not_cancelling =
+        || FatalError::new("abandoning a payment", format!("the payment of {} is not being cancelled", order.id));
+    let give_up_at = before.give_up_at.ok_or_else(not_cancelling)?;
+    let reason = before.cancel_reason.ok_or_else(not_cancelling)?;
     if give_up_at > entry.now {
         return Ok(());
     }
+
     let order = orders::release_units(tx, entry, order, reason.order_status())?;
+
+    // The gateway is still polled, because a charge that arrives later must be refunded.
     let payment = Payment { stage: Stage::Abandoned, attempt: before.attempt + 1, give_up_at: None, ..before.clone() };
     table::put(tx, entry, payment, Some(&before));
     tx.emit(Event::Due { order_id: order.id });
@@ -49,13 +61,14 @@ fn abandon(tx: &mut Tx, entry: &Entry, order: orders::Order, before: Payment) ->
 
 /// Lets a payment that is being cancelled wait no longer than it would have, although the time is set back.
 pub(crate) fn rewind_payment(tx: &mut Tx, entry: &Entry, id: OrderId, rewind: Rewind) -> Result<(), FatalError> {
-    if let Some(before) = table::get(tx, id)?
-        && let Some(give_up_at) = before.give_up_at.map(|at| rewind.deadline(at))
-    {
-        table::put(tx, entry, Payment { give_up_at: Some(give_up_at), ..before.clone() }, Some(&before));
-        orders::schedule_hold_check(tx, entry, id, give_up_at);
-        tx.flush();
-    }
+    let Some(before) = table::get(tx, id)? else { return Ok(()) };
+    let Some(deadline) = before.give_up_at else { return Ok(()) };
+
+    let give_up_at = rewind.deadline(deadline);
+    let payment = Payment { give_up_at: Some(give_up_at), ..before.clone() };
+    table::put(tx, entry, payment, Some(&before));
+    orders::schedule_hold_check(tx, entry, id, give_up_at);
+    tx.flush();
     Ok(())
 }
 

@@ -3,32 +3,39 @@
 //! A new limit is a [`Rule`] in this file, and a line at the end of [`apply_all`]. Its check finds no excess until its
 //! `Feature` is active.
 
+mod version_5;
+
 use super::Effect::{Reduce, Refuse, Skip, Tolerate};
-use super::{Admission, Excess, RequestKind, Rule};
+use super::{Admission, Excess, Request, RequestKind, Rule};
 use crate::claims::{self, Mailbox, Sources};
 use crate::orders::access::{self, Access};
 use crate::orders::unpaid::Allowance;
 use crate::orders::{Rejection, UNPAID_DROPS_MAX, conduct, id_filter};
+use crate::transaction::Tx;
 use crate::{ApplyError, FatalError, Feature, accounts, drops};
 
 /// Applies every rule to a request. The rejection is part of the state hash, so the order of released rules never changes.
 pub(super) fn apply_all(admission: &mut Admission) -> Result<(), ApplyError> {
     let kind = admission.request.kind;
     let is_for_later = matches!(kind, RequestKind::Waitlist | RequestKind::Entry { .. });
+
     if is_for_later {
         admission.apply(&ACCESS)?;
         admission.apply(&WAIT)?;
     }
+
+    // Most purchases of a rush end with these three, before the reads that may go to the disk.
     admission.apply(&CUSTOMER_LIMIT)?;
     admission.apply(&PRODUCT_LIMIT)?;
-    // Most purchases of a rush end here, before the reads that may go to the disk.
     admission.apply(&STOCK)?;
+
     admission.apply(&NEW_ORDER_ID)?;
     admission.apply(&ENABLED_ACCOUNT)?;
     if !is_for_later {
         admission.apply(&WAIT)?;
         admission.apply(&ACCESS)?;
     }
+
     if matches!(kind, RequestKind::Line { .. }) {
         admission.apply(&SHARE)?;
         admission.apply(&MAILBOX_LIMIT)?;
@@ -38,6 +45,7 @@ pub(super) fn apply_all(admission: &mut Admission) -> Result<(), ApplyError> {
         admission.apply(&UNPAID_DROPS)?;
         admission.apply(&SHARE)?;
     }
+
     admission.apply(&HEAD_START)?;
     admission.apply(&PICKUP_TIME)
 }
@@ -49,16 +57,9 @@ const ACCESS: Rule =
 
 fn has_access(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
     let request = admission.request;
-    let drop = request.drop;
-    let names_free_item = || request.items.iter().any(|item| drop.product_and_price(usize::from(*item)).1.amount == 0);
-    let is_free = match request.kind {
-        RequestKind::Order | RequestKind::Line { .. } | RequestKind::Offer { .. } => names_free_item(),
-        RequestKind::Waitlist if Feature::Picks.is_active(admission.tx)? => names_free_item(),
-        RequestKind::Waitlist => access::has_free_item(drop),
-        // Entering a waiting room costs no payment either.
-        RequestKind::Entry { .. } => drop.has_room() || access::has_free_item(drop),
-    };
-    match access::check(admission.tx, drop, request.buyer_id, is_free)? {
+    let is_free = is_free(admission.tx, request);
+
+    match access::check(admission.tx, request.drop, request.buyer_id, is_free)? {
         Access::Granted { email } => {
             admission.email = email;
             Ok(None)
@@ -67,27 +68,51 @@ fn has_access(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
     }
 }
 
+/// Whether a request may get the buyer something without a payment.
+fn is_free(tx: &Tx, request: &Request) -> bool {
+    if !tx.has(Feature::Picks) {
+        return version_5::is_free(request);
+    }
+
+    match request.kind {
+        RequestKind::Order | RequestKind::Line { .. } | RequestKind::Offer { .. } | RequestKind::Waitlist => {
+            names_free_item(request)
+        }
+        // Entering a waiting room costs no payment either.
+        RequestKind::Entry { .. } => request.drop.has_room() || access::has_free_item(request.drop),
+    }
+}
+
+fn names_free_item(request: &Request) -> bool {
+    request.items.iter().any(|item| {
+        let (_, price) = request.drop.product_and_price(usize::from(*item));
+        price.amount == 0
+    })
+}
+
 /// The buyer does not have to wait after unpaid holds. An entrant's wait is checked when their turn comes.
 const WAIT: Rule =
     Rule { check: has_no_wait, order: Refuse, line: Refuse, offer: Refuse, waitlist: Refuse, entry: Skip };
 
 fn has_no_wait(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
-    let Admission { tx, entry, request, .. } = admission;
+    let tx = &*admission.tx;
+    let entry = admission.entry;
+    let request = admission.request;
+
     let wait_ms = match request.kind {
         RequestKind::Order | RequestKind::Waitlist | RequestKind::Entry { .. } => {
-            conduct::wait_ms(*tx, entry, request.drop, request.buyer_id)?
+            conduct::wait_ms(tx, entry, request.drop, request.buyer_id)?
         }
         RequestKind::Line { order } | RequestKind::Offer { cart: Some(order), .. } => {
-            conduct::wait_ms_to_add(*tx, entry, request.drop, order)?
+            conduct::wait_ms_to_add(tx, entry, request.drop, order)?
         }
-        RequestKind::Offer { .. } if tx.has(Feature::Picks) => {
-            conduct::wait_ms(*tx, entry, request.drop, request.buyer_id)?
-        }
-        RequestKind::Offer { joined_at, .. } => {
-            conduct::wait_ms_of_waiter(*tx, entry, request.drop, request.buyer_id, request.items[0], joined_at)?
+        RequestKind::Offer { cart: None, joined_at } => {
+            conduct::wait_ms_of_waiter(tx, entry, request.drop, request.buyer_id, request.items[0], joined_at)?
         }
     };
-    Ok(wait_ms.map(|wait_ms| Excess::total(Rejection::MustWait { wait_ms })))
+
+    let Some(wait_ms) = wait_ms else { return Ok(None) };
+    Ok(Some(Excess::total(Rejection::MustWait { wait_ms })))
 }
 
 /// The drop's limit per customer.
@@ -100,12 +125,14 @@ fn fits_customer_limit(admission: &mut Admission) -> Result<Option<Excess>, Fata
     if limit == 0 {
         return Ok(None);
     }
+
     // What an entrant of a draw has bought in early access counts only when their turn comes.
     let enters_draw = matches!(request.kind, RequestKind::Entry { .. }) && !request.drop.has_room();
     if !enters_draw {
         admission.admitted.customer_units =
             drops::units_of(admission.tx, request.drop.limit_drop_id(), request.buyer_id)?;
     }
+
     let allowed = limit.saturating_sub(admission.admitted.customer_units);
     Ok(admission.excess_over(allowed, Rejection::LimitReached { limit }))
 }
@@ -116,13 +143,16 @@ const PRODUCT_LIMIT: Rule =
 
 fn fits_product_limits(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
     let request = admission.request;
-    for item in request.items.iter().copied().map(usize::from) {
+
+    for item in request.items {
+        let item = usize::from(*item);
         let Some(limit) = request.drop.product_limit(item) else { continue };
+
         let (product_id, _) = request.drop.product_and_price(item);
         let units = drops::product_units_of(admission.tx, request.drop, request.buyer_id, product_id)?;
-        let excess = admission.excess_over(limit.saturating_sub(units), Rejection::ProductLimitReached { limit });
-        if excess.is_some() {
-            return Ok(excess);
+        let allowed = limit.saturating_sub(units);
+        if let Some(excess) = admission.excess_over(allowed, Rejection::ProductLimitReached { limit }) {
+            return Ok(Some(excess));
         }
     }
     Ok(None)
@@ -135,12 +165,15 @@ const STOCK: Rule =
 fn is_in_stock(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
     let request = admission.request;
     let item = request.items[0];
+
     let units = if matches!(request.kind, RequestKind::Offer { .. }) {
         drops::free_units(admission.tx, request.drop, item)?
     } else {
         drops::units_for_sale(admission.tx, request.drop, item)?
     };
-    Ok(admission.excess_over(u32::try_from(units).unwrap_or(u32::MAX), Rejection::SoldOut))
+
+    let allowed = u32::try_from(units).unwrap_or(u32::MAX);
+    Ok(admission.excess_over(allowed, Rejection::SoldOut))
 }
 
 /// No order has the id yet. Waitlists and draws check it themselves, since their own rejections come first.
@@ -148,8 +181,10 @@ const NEW_ORDER_ID: Rule =
     Rule { check: has_new_order_id, order: Refuse, line: Skip, offer: Refuse, waitlist: Skip, entry: Skip };
 
 fn has_new_order_id(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
-    let is_taken = id_filter::is_taken(admission.tx, admission.request.order_id)?;
-    Ok(is_taken.then(|| Excess::total(Rejection::IdTaken)))
+    if id_filter::is_taken(admission.tx, admission.request.order_id)? {
+        return Ok(Some(Excess::total(Rejection::IdTaken)));
+    }
+    Ok(None)
 }
 
 /// The account is not disabled. Its own commands are rejected before they get here.
@@ -157,8 +192,10 @@ const ENABLED_ACCOUNT: Rule =
     Rule { check: is_enabled, order: Skip, line: Skip, offer: Refuse, waitlist: Skip, entry: Skip };
 
 fn is_enabled(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
-    let is_disabled = accounts::is_disabled(admission.tx, admission.request.buyer_id)?;
-    Ok(is_disabled.then(|| Excess::total(accounts::Rejection::Disabled)))
+    if accounts::is_disabled(admission.tx, admission.request.buyer_id)? {
+        return Ok(Some(Excess::total(accounts::Rejection::Disabled)));
+    }
+    Ok(None)
 }
 
 /// The limit per customer, for all accounts of one mailbox. An entrant needs the mailbox only to take its one place.
@@ -169,27 +206,35 @@ fn fits_mailbox_limit(admission: &mut Admission) -> Result<Option<Excess>, Fatal
     let tx = &*admission.tx;
     let request = admission.request;
     let drop = request.drop;
+
     let mailbox = match request.kind {
         RequestKind::Order | RequestKind::Waitlist => Mailbox::read(tx, drop, admission.email.as_deref())?,
         RequestKind::Line { order } | RequestKind::Offer { cart: Some(order), .. } => {
             Mailbox::of_order(tx, drop, order.claims.as_deref())?
         }
-        RequestKind::Offer { .. } if claims::is_active(tx, drop)? => {
+        RequestKind::Offer { cart: None, .. } => {
+            if !claims::is_active(tx, drop)? {
+                return Ok(None);
+            }
             // The waiter may have changed to an address that is not confirmed, and then the mailbox is unknown.
             let Some(email) = accounts::confirmed_email(tx, request.buyer_id)? else {
                 return Ok(Some(Excess::total(Rejection::EmailNotVerified)));
             };
             Mailbox::read(tx, drop, Some(&email))?
         }
-        RequestKind::Offer { .. } => None,
         // An entry keeps the mailbox that it was made with.
         RequestKind::Entry { takes_part: true } => None,
-        RequestKind::Entry { .. } if drop.has_room() => {
-            Mailbox::of_entrant(tx, drop, accounts::confirmed_email(tx, request.buyer_id)?.as_deref())?
+        RequestKind::Entry { takes_part: false } => {
+            if drop.has_room() {
+                let email = accounts::confirmed_email(tx, request.buyer_id)?;
+                Mailbox::of_entrant(tx, drop, email.as_deref())?
+            } else {
+                Mailbox::of_entrant(tx, drop, admission.email.as_deref())?
+            }
         }
-        RequestKind::Entry { .. } => Mailbox::of_entrant(tx, drop, admission.email.as_deref())?,
     };
     let Some(mailbox) = mailbox else { return Ok(None) };
+
     let allowed = mailbox.remaining();
     admission.admitted.mailbox = Some(mailbox);
     Ok(admission.excess_over(allowed, Rejection::MailboxLimitReached { limit: drop.per_customer_limit }))
@@ -204,7 +249,11 @@ fn has_few_unpaid_drops(admission: &mut Admission) -> Result<Option<Excess>, Fat
     let allowance = Allowance::read(admission.tx, request.drop, request.buyer_id, request.sources)?;
     let has_too_many = allowance.has_too_many_drops;
     admission.admitted.allowance = Some(allowance);
-    Ok(has_too_many.then(|| Excess::total(Rejection::TooManyUnpaid { limit: UNPAID_DROPS_MAX })))
+
+    if has_too_many {
+        return Ok(Some(Excess::total(Rejection::TooManyUnpaid { limit: UNPAID_DROPS_MAX })));
+    }
+    Ok(None)
 }
 
 /// The share of the buyer's network and email domain. Waiters and entrants of a full source are parked instead.
@@ -215,11 +264,11 @@ fn fits_shares(admission: &mut Admission) -> Result<Option<Excess>, FatalError> 
     let request = admission.request;
     let Some(sources) = Sources::counted(admission.tx, request.drop, request.sources) else { return Ok(None) };
     let is_placed = matches!(request.kind, RequestKind::Line { .. } | RequestKind::Offer { cart: Some(_), .. });
+
     for source in sources.digests() {
         let allowed = claims::remaining_share(admission.tx, request.drop, source, is_placed)?;
-        let excess = admission.excess_over(allowed, Rejection::ShareReached);
-        if excess.is_some() {
-            return Ok(excess);
+        if let Some(excess) = admission.excess_over(allowed, Rejection::ShareReached) {
+            return Ok(Some(excess));
         }
     }
     Ok(None)
@@ -235,6 +284,7 @@ fn respects_head_start(admission: &mut Admission) -> Result<Option<Excess>, Fata
     if drops::is_entrant(admission.tx, request.drop.id, request.buyer_id)? {
         return Ok(None);
     }
+
     let wait_ms = head_start.ends_at.since_ms(admission.entry.now).max(1);
     Ok(Some(Excess::total(Rejection::EntrantsFirst { wait_ms })))
 }
@@ -245,8 +295,13 @@ const PICKUP_TIME: Rule =
     Rule { check: has_pickup_time, order: Refuse, line: Refuse, offer: Refuse, waitlist: Skip, entry: Skip };
 
 fn has_pickup_time(admission: &mut Admission) -> Result<Option<Excess>, FatalError> {
+    if !admission.tx.has(Feature::PickupChanges) {
+        return Ok(None);
+    }
+
     let request = admission.request;
-    let is_too_late = admission.tx.has(Feature::PickupChanges)
-        && request.drop.lacks_pickup_time(request.items[0].into(), admission.entry.now);
-    Ok(is_too_late.then(|| Excess::total(Rejection::NoPickupTime)))
+    if request.drop.lacks_pickup_time(request.items[0].into(), admission.entry.now) {
+        return Ok(Some(Excess::total(Rejection::NoPickupTime)));
+    }
+    Ok(None)
 }
