@@ -14,9 +14,10 @@ use crate::transaction::Tx;
 use crate::view::View;
 use crate::write_buffer::WriteBuffer;
 use crate::{
-    Timestamp, accounts, audit, batch, cdn, codec, connect, draws, drops, earnings, follows, handles, members,
-    messaging, names, notifications, orders, payments, pictures, products, profiles, reports, sales, sandbox,
-    scheduler, seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
+    Timestamp, accounts, audit, backups, batch, cdn, codec, connect, creator_messages, draws, drop_defaults, drops,
+    earnings, follows, handles, https, members, messaging, names, notifications, orders, payments, pictures, products,
+    profiles, reports, restore_marker, sales, sandbox, scheduler, seller_details, sellers, shipping, waitlist,
+    webhooks, withdrawals,
 };
 
 /// The context of a command handler, besides the state.
@@ -52,28 +53,44 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
     let batch = batch::decode(payload)?;
     let stored = event_log::meta(view)?;
     let before = event_log::pending_meta(writes)?.unwrap_or(stored);
-    let newest_order_ids = NewestOrderIds { stored: stored.newest_order, applied: before.newest_order };
-    let mut tx = Tx::new(view, writes, 4 * payload.len(), newest_order_ids)?;
+
     let now = fault_injection::clock_override().unwrap_or(batch.proposed_at);
     let mut entry = Entry { index, now: before.clock.max(now) };
+
+    let newest_order_ids = NewestOrderIds { stored: stored.newest_order, applied: before.newest_order };
+    let mut tx = Tx::new(view, writes, 4 * payload.len(), newest_order_ids)?;
     tx.add_to_hash(&before.hash);
     tx.add_to_hash(&index.to_be_bytes());
+
     let mut outcomes = Vec::with_capacity(batch.requests.len());
-    for request in batch.requests {
-        outcomes.push(apply_request(&mut tx, &entry, codec::decode(request, "a request")?)?);
-        entry.now = tx.rewound_to.take().unwrap_or(entry.now);
+    for encoded in batch.requests {
+        let request = codec::decode(encoded, "a request")?;
+        let outcome = apply_request(&mut tx, &entry, request)?;
+        outcomes.push(outcome);
+
+        if let Some(confirmed_time) = tx.rewound_to.take() {
+            entry.now = confirmed_time;
+        }
     }
+
+    // The last purchases may have shared writes that are not made yet.
     tx.share_writes(None)?;
     sales::update(&mut tx, &entry)?;
     notifications::record(&mut tx, &entry)?;
+
     let newest_order = tx.newest_order_ids.applied;
     let (mut hasher, events) = tx.finish();
     let events = fault_injection::maybe_shuffle(events);
+
+    // The events are encoded once, for both the hash and the event log.
     let start = writes.arena_mut().len();
     codec::encode_into(&events, writes.arena_mut());
     let encoded_events = start..writes.arena_mut().len();
-    let hash = hasher.update(writes.arena_slice(encoded_events.clone())).finalize().into();
-    event_log::write_record(writes, Meta { clock: entry.now, hash, index, newest_order }, encoded_events);
+    hasher.update(writes.arena_slice(encoded_events.clone()));
+    let hash = hasher.finalize().into();
+
+    let meta = Meta { clock: entry.now, hash, index, newest_order };
+    event_log::write_record(writes, meta, encoded_events);
     Ok(Applied { index, at: entry.now, outcomes, hash, events })
 }
 
@@ -81,77 +98,98 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
 /// key.
 fn apply_request(tx: &mut Tx, entry: &Entry, request: BorrowedRequest) -> Result<Outcome, FatalError> {
     let BorrowedRequest { request_id, idempotency, command, operator } = request;
-    tx.share_writes(match &command {
+
+    let purchased_drop = match &command {
         Command::Orders(orders::Command::Place(place)) => Some(place.drop_id),
         _ => None,
-    })?;
+    };
+    tx.share_writes(purchased_drop)?;
+
     if let Some(key) = &idempotency
         && let Some(first) = idempotency_record(tx, key.account, &key.key_hash)?
     {
-        let outcome = match first.body_hash == key.body_hash {
-            true => Outcome { replayed: true, ..first.outcome },
-            false => Outcome { index: entry.index, replayed: false, result: Err(Rejection::KeyReused) },
+        let outcome = if first.body_hash == key.body_hash {
+            Outcome { replayed: true, ..first.outcome }
+        } else {
+            Outcome { index: entry.index, replayed: false, result: Err(Rejection::KeyReused) }
         };
         tx.commit(|record| idempotency::encode_outcome(&outcome, record));
         return Ok(outcome);
     }
-    let outcome =
-        Outcome { index: entry.index, replayed: false, result: execute(tx, entry, command, (request_id, operator))? };
-    let decides = outcome.result.as_ref().err().is_none_or(|rejection| !rejection.is_too_early());
-    let decides = decides && !(fault_injection::is_active(Bug::ForgottenRejections) && outcome.result.is_err());
-    if let Some(key) = idempotency.filter(|_| decides) {
-        idempotency::store(tx, entry, &key, &outcome);
+
+    let result = execute(tx, entry, command, request_id, operator.as_ref())?;
+    let outcome = Outcome { index: entry.index, replayed: false, result };
+
+    // A request that came too early may be sent again with the same key.
+    let decides_key = match &outcome.result {
+        Ok(_) => true,
+        Err(rejection) => !rejection.is_too_early() && !fault_injection::is_active(Bug::ForgottenRejections),
+    };
+    if decides_key && let Some(key) = &idempotency {
+        idempotency::store(tx, entry, key, &outcome);
     }
+
     tx.commit(|record| idempotency::encode_outcome(&outcome, record));
     Ok(outcome)
 }
 
-/// Executes a command and writes its audit record. A rejected command writes nothing.
+/// Executes a command, writes its audit record, and offers the units that it has freed to waiters. A rejected command
+/// writes nothing.
 fn execute(
     tx: &mut Tx,
     entry: &Entry,
     command: Command,
-    (request_id, operator): (&str, Option<OperatorIdentity>),
+    request_id: &str,
+    operator: Option<&OperatorIdentity>,
 ) -> Result<Result<Reply, Rejection>, FatalError> {
-    if !authorize::is_authorized(tx, entry, &command, operator.as_ref())? {
+    if !authorize::is_authorized(tx, entry, &command, operator)? {
         return Ok(Err(accounts::Rejection::Disabled.into()));
     }
-    let (event, before) = (audited::event_for(tx, &command, operator.as_ref())?, tx.bytes_written());
-    match dispatch(tx, entry, command) {
-        Ok(reply) => {
-            // A command that changed nothing is not audited.
-            if let Some(event) =
-                event.filter(|event| tx.bytes_written() > before && audited::took_effect(event, &reply))
-            {
-                audit::record(tx, entry, request_id, event)?;
-            }
-            Ok(Ok(match waitlist::offer_freed_units(tx, entry, waitlist::OFFERS_PER_COMMAND)? {
-                0 => reply,
-                _ => refresh_reply(tx, reply)?,
-            }))
-        }
+
+    let audit_event = audited::event_for(tx, &command, operator)?;
+    let bytes_before = tx.bytes_written();
+    let reply = match dispatch(tx, entry, command) {
+        Ok(reply) => reply,
         Err(ApplyError::Rejected(rejection)) => {
             tx.rollback();
-            Ok(Err(rejection))
+            return Ok(Err(rejection));
         }
-        Err(ApplyError::Fatal(fault)) => Err(fault),
+        Err(ApplyError::Fatal(fault)) => return Err(fault),
+    };
+
+    // A command that changed nothing is not audited.
+    if let Some(event) = audit_event
+        && tx.bytes_written() > bytes_before
+        && audited::took_effect(&event, &reply)
+    {
+        audit::record(tx, entry, request_id, event)?;
     }
+
+    let offers = waitlist::offer_freed_units(tx, entry, waitlist::OFFERS_PER_COMMAND)?;
+    if offers == 0 {
+        return Ok(Ok(reply));
+    }
+    let reply = refresh_reply(tx, reply)?;
+    Ok(Ok(reply))
 }
 
 /// The reply to a command that freed units, after those were offered to waiters.
 fn refresh_reply(tx: &mut Tx, reply: Reply) -> Result<Reply, FatalError> {
-    Ok(match reply {
-        Reply::Drops(reply) => Reply::Drops(drops::refresh_reply(tx, reply)?),
-        other => other,
-    })
+    match reply {
+        Reply::Drops(reply) => Ok(Reply::Drops(drops::refresh_reply(tx, reply)?)),
+        other => Ok(other),
+    }
 }
 
+/// Hands a command to its module. What another module must do about the command is called here if the first one may not
+/// depend on it.
 fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     restricted::check(tx, &command)?;
-    Ok(match command {
+
+    let reply = match command {
         Command::Scheduler(command) => Reply::Scheduler(scheduler::tick(tx, entry, &command)?),
         Command::Members(command) => {
-            crate::restore_marker::follow_recovery(tx, entry, &command)?;
+            restore_marker::follow_recovery(tx, entry, &command)?;
             members::apply(tx, entry, command)?.into()
         }
         Command::Accounts(command) => {
@@ -191,20 +229,21 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Waitlist(command) => waitlist::apply(tx, entry, command)?.into(),
         Command::Shipping(command) => shipping::apply(tx, entry, command)?.into(),
         Command::Messaging(command) => messaging::apply(tx, entry, command)?.into(),
-        Command::CreatorMessages(command) => crate::creator_messages::apply(tx, entry, command)?.into(),
+        Command::CreatorMessages(command) => creator_messages::apply(tx, entry, command)?.into(),
         Command::Pictures(command) => pictures::apply(tx, entry, command)?.into(),
         Command::Profiles(command) => profiles::apply(tx, entry, command)?.into(),
         Command::SellerDetails(command) => seller_details::apply(tx, command)?.into(),
-        Command::DropDefaults(command) => crate::drop_defaults::apply(tx, command)?.into(),
-        Command::Backups(command) => crate::backups::apply(tx, entry, command)?.into(),
-        Command::Https(command) => crate::https::apply(tx, entry, command)?.into(),
+        Command::DropDefaults(command) => drop_defaults::apply(tx, command)?.into(),
+        Command::Backups(command) => backups::apply(tx, entry, command)?.into(),
+        Command::Https(command) => https::apply(tx, entry, command)?.into(),
         Command::Handles(command) => handles::apply(tx, command)?.into(),
         Command::Reports(command) => reports::apply(tx, entry, command)?.into(),
         Command::Withdrawals(command) => withdrawals::apply(tx, entry, command)?.into(),
         Command::Earnings(command) => earnings::apply(tx, entry, command)?.into(),
         Command::Draws(command) => draws::apply(tx, entry, command)?.into(),
         Command::Sellers(command) => sellers::apply(tx, entry, command)?.into(),
-    })
+    };
+    Ok(reply)
 }
 
 pub mod testing;

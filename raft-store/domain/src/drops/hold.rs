@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use super::types::{EVENT_ITEMS_MAX, STOCK_MAX};
 use super::{
-    ChangeKind, Drop, Event, Item, Phase, Rejection, Reply, Restock, Withdraw, cache, ledger, of_creator,
-    product_limit, table, transitions, waitlist_link,
+    ChangeKind, Drop, Event, Item, Phase, Rejection, Reply, Restock, Withdraw, announcements, cache, early, edition,
+    is_item_stopped_at, ledger, of_creator, product_limit, reconsider_shares, table, transitions, waitlist_link,
 };
 use crate::error::ensure;
 use crate::fault_injection::Bug;
@@ -54,22 +54,30 @@ pub(crate) enum ReturnFrom {
 /// The index of an item in the stock. The sku may be omitted if there is only one item.
 #[inline]
 pub(crate) fn item_index(tx: &mut Tx, id: DropId, sku: Option<&str>) -> Result<Option<u16>, FatalError> {
-    Ok(cache::stock(tx, id)?.index_of(sku).map(|index| index as u16))
+    let stock = cache::stock(tx, id)?;
+    Ok(stock.index_of(sku).map(|index| index as u16))
 }
 
-/// The units of an item that a purchase can get, with those that early access hands over when the drop opens. There are
-/// none while the item has waiters, and those that are kept for entrants do not count.
+/// The units of an item that a purchase can get.
 #[inline]
 pub(crate) fn units_for_sale(tx: &mut Tx, drop: &Drop, item: u16) -> Result<u64, FatalError> {
-    if drop.is_waitlisted(item.into()) {
+    let item = usize::from(item);
+
+    // While an item has waiters, its units are only for them.
+    if drop.is_waitlisted(item) {
         return Ok(0);
     }
-    let counts = &cache::stock(tx, drop.id)?.0[usize::from(item)];
-    if drop.phase != Phase::Scheduled {
-        return Ok(counts.available.saturating_sub(drop.kept_units(item.into())));
+
+    let counts = &cache::stock(tx, drop.id)?.0[item];
+    if drop.phase == Phase::Scheduled {
+        // The purchase will open the drop, and early access then hands over what it has left.
+        let counts = counts.clone();
+        let incoming = early::incoming_units(tx, drop, &counts)?;
+        return Ok(counts.available + incoming);
     }
-    let counts = counts.clone();
-    Ok(counts.available + super::early::incoming_units(tx, drop, &counts)?)
+
+    let kept_for_entrants = drop.kept_units(item);
+    Ok(counts.available.saturating_sub(kept_for_entrants))
 }
 
 /// Holds the units until `entry.now + hold_ms`. Emits `Live` for the first purchase after the start, `LowStock` and
@@ -77,15 +85,19 @@ pub(crate) fn units_for_sale(tx: &mut Tx, drop: &Drop, item: u16) -> Result<u64,
 pub(crate) fn hold(tx: &mut Tx, entry: &Entry, hold: &Hold) -> Result<HeldUnits, FatalError> {
     let mut drop = hold.drop;
     let mut opens_now = drop.phase == Phase::Scheduled;
+
+    // The purchase may need units that early access hands over at the opening, so such a drop is opened first.
     let opened;
     if opens_now && drop.early_drop_id.is_some() {
-        // The purchase may need units that move when the drop opens.
         transitions::apply_schedule(tx, entry, drop.id)?;
         opened = waitlist_link::get_existing(tx, drop.id)?;
         drop = &opened;
         opens_now = false;
     }
-    let held = hold_units(tx, hold, entry.now.after_ms(drop.payable_ms(tx, entry.now, drop.hold_ms)))?;
+
+    let hold_ms = drop.payable_ms(tx, entry.now, drop.hold_ms);
+    let held = hold_units(tx, hold, entry.now.after_ms(hold_ms))?;
+
     let left = drop.for_sale(cache::stock(tx, drop.id)?);
     raise_stock_alerts(tx, entry, drop, opens_now, left);
     Ok(held)
@@ -101,16 +113,19 @@ pub(crate) fn hold_more(tx: &mut Tx, entry: &Entry, more: &Hold) -> Result<HeldU
 pub(super) fn hold_units(tx: &mut Tx, hold: &Hold, expires_at: Timestamp) -> Result<HeldUnits, FatalError> {
     let Hold { drop, buyer_id, quantity, customer_units, .. } = *hold;
     let item = usize::from(hold.item);
+
     if drop.per_customer_limit != 0 {
         table::put_units(tx, drop.limit_drop_id(), buyer_id, customer_units + quantity);
     }
     product_limit::count(tx, drop, item, buyer_id, quantity.into())?;
+
     let counts = &mut cache::stock(tx, drop.id)?.0[item];
     let is_forgotten = fault_injection::is_active(Bug::OneTooMany) && counts.available == u64::from(quantity);
     let moved = if is_forgotten { 0 } else { i64::from(quantity) };
     counts.shift(-moved, moved, 0);
     let sku = counts.sku.clone();
     cache::put_stock(tx);
+
     let (product_id, unit_price) = drop.product_and_price(item);
     let no_shipping = drop.item_terms().get(item).is_some_and(|terms| !terms.needs_shipping());
     Ok(HeldUnits {
@@ -124,30 +139,32 @@ pub(super) fn hold_units(tx: &mut Tx, hold: &Hold, expires_at: Timestamp) -> Res
     })
 }
 
-/// Opens the drop if this is the first purchase, and emits `LowStock` and `SoldOut` once each. While units are kept for
-/// a draw, nothing is for sale, and how many there are is no news.
+/// Opens the drop if this is the first purchase, and emits `LowStock` and `SoldOut` once each.
+///
+/// Neither is emitted while the units are kept for a draw, because they are not for sale yet.
 pub(super) fn raise_stock_alerts(tx: &mut Tx, entry: &Entry, before: &Drop, opens_now: bool, left: u64) {
-    let threshold = before.low_stock_threshold;
-    let gets_low = threshold != 0 && left <= threshold && !before.low_stock_notified && !before.awaits_draw();
+    let is_low = before.low_stock_threshold != 0 && left <= before.low_stock_threshold;
+    let gets_low = is_low && !before.low_stock_notified && !before.awaits_draw();
     let sells_out = left == 0 && !before.sold_out;
-    if !(opens_now || gets_low || sells_out) {
+    if !opens_now && !gets_low && !sells_out {
         return;
     }
+
     let mut drop = before.clone();
     if opens_now {
         transitions::open(tx, entry, &mut drop);
     }
-    let (drop_id, creator_id) = (drop.id, drop.creator_id);
     if gets_low {
         drop.low_stock_notified = true;
-        tx.emit(Event::LowStock { drop_id, creator_id, available: left });
+        tx.emit(Event::LowStock { drop_id: drop.id, creator_id: drop.creator_id, available: left });
     }
     if sells_out {
         drop.sold_out = true;
         if !drop.awaits_draw() {
-            tx.emit(Event::SoldOut { drop_id, creator_id });
+            tx.emit(Event::SoldOut { drop_id: drop.id, creator_id: drop.creator_id });
         }
     }
+
     table::put(tx, &drop, Some(before));
 }
 
@@ -161,22 +178,33 @@ pub(crate) fn raise_alerts_after_offers(tx: &mut Tx, entry: &Entry, drop: &Drop)
 
 /// The units of all variants of a drop, whether available, held or sold.
 pub(crate) fn total_units(tx: &mut Tx, id: DropId) -> Result<u64, FatalError> {
-    Ok(cache::stock(tx, id)?.0.iter().map(|item| item.stock).sum())
+    let stock = cache::stock(tx, id)?;
+    Ok(stock.0.iter().map(|item| item.stock).sum())
 }
 
 /// A live drop and the index of its variant, if that variant has no units for sale.
 pub(crate) fn sold_out_variant(tx: &mut Tx, id: DropId, sku: &str) -> Result<Option<(Rc<Drop>, u16)>, FatalError> {
-    let Some(drop) = cache::get(tx, id)?.filter(|drop| drop.phase == Phase::Live) else { return Ok(None) };
+    let Some(drop) = cache::get(tx, id)? else { return Ok(None) };
+    if drop.phase != Phase::Live {
+        return Ok(None);
+    }
+
     let stock = cache::stock(tx, id)?;
-    let item = stock.index_of(Some(sku)).filter(|item| stock.0[*item].available == 0 || drop.is_waitlisted(*item));
-    Ok(item.map(|item| (drop, item as u16)))
+    let Some(item) = stock.index_of(Some(sku)) else { return Ok(None) };
+    if stock.0[item].available > 0 && !drop.is_waitlisted(item) {
+        return Ok(None);
+    }
+    Ok(Some((drop, item as u16)))
 }
 
 /// Records that an account has to wait until then, so that purchases check for it.
 pub(crate) fn note_wait(tx: &mut Tx, before: &Drop, until: Timestamp) {
-    if before.waits_end_at < Some(until) {
-        table::put(tx, &Drop { waits_end_at: Some(until), ..before.clone() }, Some(before));
+    if before.waits_end_at.is_some_and(|end| end >= until) {
+        return;
     }
+
+    let drop = Drop { waits_end_at: Some(until), ..before.clone() };
+    table::put(tx, &drop, Some(before));
 }
 
 /// Turns held units into sold ones.
@@ -187,7 +215,7 @@ pub(crate) fn note_wait(tx: &mut Tx, before: &Drop, until: Timestamp) {
 pub(crate) fn sell_held(tx: &mut Tx, id: DropId, sku: &str, quantity: u32) -> Result<(), FatalError> {
     let moved = i64::from(quantity);
     let item = change_counts(tx, id, sku, |counts| counts.shift(0, -moved, moved))?;
-    super::announcements::after_units_left(tx, id, item)
+    announcements::after_units_left(tx, id, item)
 }
 
 /// Makes units of a buyer available again, and reduces their counts for the limits. Emits `Restocked` if a live drop was
@@ -205,13 +233,15 @@ pub(crate) fn return_units(
     lines: &[ItemUnits],
 ) -> Result<(), FatalError> {
     let drop = cache::get(tx, id)?.ok_or_else(|| FatalError::new("moving units", format!("{id} does not exist")))?;
-    let mut given_back = Vec::new();
+
+    let mut released_items = Vec::new();
     for ItemUnits { sku, quantity } in lines.iter().copied() {
         if drop.per_customer_limit != 0 && !fault_injection::is_active(Bug::WrongCount) {
             let units = table::units_of(tx, drop.limit_drop_id(), buyer)?;
             let left = units.checked_sub(quantity).expect("no count is ever negative");
             table::put_units(tx, drop.limit_drop_id(), buyer, left);
         }
+
         let moved = i64::from(quantity);
         let item = change_counts(tx, id, sku, |counts| match from {
             ReturnFrom::Held => counts.shift(moved, -moved, 0),
@@ -219,17 +249,21 @@ pub(crate) fn return_units(
         })?;
         product_limit::count(tx, &drop, item.into(), buyer, -moved)?;
         ledger::record(tx, entry, &drop, ChangeKind::GivenBack, item, quantity.into(), Some(buyer));
+
         if matches!(from, ReturnFrom::Held) {
-            given_back.push(item);
+            released_items.push(item);
         }
     }
-    let drop = super::edition::keep_off_sale(tx, entry, drop)?;
-    waitlist_link::queue_limit_reviews(tx, &drop, buyer, &given_back)?;
+
+    let drop = edition::keep_off_sale(tx, entry, drop)?;
+    waitlist_link::queue_limit_reviews(tx, &drop, buyer, &released_items)?;
     waitlist_link::notify_units_freed(tx, &drop);
+
     let left = drop.for_sale(cache::stock(tx, id)?);
     reset_stock_alerts(tx, entry, &drop, left)?;
+
     if drop.main_drop_id.is_some() {
-        super::early::hand_over(tx, entry, &drop)?;
+        early::hand_over(tx, entry, &drop)?;
     }
     Ok(())
 }
@@ -244,15 +278,19 @@ pub(super) fn event_items(tx: &Tx, items: &[Item]) -> Vec<Item> {
 pub(super) fn reset_stock_alerts(tx: &mut Tx, entry: &Entry, before: &Drop, left: u64) -> Result<(), FatalError> {
     let low_stock_notified = before.low_stock_notified && left <= before.low_stock_threshold;
     let sold_out = before.sold_out && left == 0;
-    if (low_stock_notified, sold_out) == (before.low_stock_notified, before.sold_out) {
+    if low_stock_notified == before.low_stock_notified && sold_out == before.sold_out {
         return Ok(());
     }
+
     let mut drop = Drop { low_stock_notified, sold_out, ..before.clone() };
-    if before.sold_out && !sold_out && drop.phase == Phase::Live && !drop.awaits_draw() {
+    let is_back_in_stock = before.sold_out && !sold_out;
+    if is_back_in_stock && drop.phase == Phase::Live && !drop.awaits_draw() {
         drop.version = entry.index;
-        let items = event_items(tx, &table::stock(tx, drop.id)?.0);
+        let stock = table::stock(tx, drop.id)?;
+        let items = event_items(tx, &stock.0);
         tx.emit(Event::Restocked { drop_id: drop.id, creator_id: drop.creator_id, items });
     }
+
     table::put(tx, &drop, Some(before));
     Ok(())
 }
@@ -260,8 +298,10 @@ pub(super) fn reset_stock_alerts(tx: &mut Tx, entry: &Entry, before: &Drop, left
 /// Changes the counts of a variant. Returns its index in the stock.
 fn change_counts(tx: &mut Tx, id: DropId, sku: &str, change: impl FnOnce(&mut Item)) -> Result<u16, FatalError> {
     let stock = cache::stock(tx, id)?;
-    let index = stock.index_of(Some(sku));
-    let index = index.ok_or_else(|| FatalError::new("moving units", format!("{id} has no variant {sku}")))?;
+    let Some(index) = stock.index_of(Some(sku)) else {
+        return Err(FatalError::new("moving units", format!("{id} has no variant {sku}")));
+    };
+
     change(&mut stock.0[index]);
     cache::put_stock(tx);
     Ok(index as u16)
@@ -272,35 +312,40 @@ fn change_counts(tx: &mut Tx, id: DropId, sku: &str, change: impl FnOnce(&mut It
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `NoQuantity`, `UnknownSku`, `TakenDown`, `BadField`.
 /// Emits `Restocked`, unless the variant has waiters, who get the units first; `Edited` while they are kept for a draw.
 pub(super) fn restock(tx: &mut Tx, entry: &Entry, command: Restock) -> Result<Reply, ApplyError> {
-    let drop = of_creator(tx, command.drop_id, command.creator_id)?;
-    let is_over = matches!(drop.phase, Phase::Ended | Phase::Cancelled);
-    ensure(!is_over, Rejection::WrongStatus { status: drop.status() })?;
-    ensure(!drop.is_timed_edition(), Rejection::NoQuantity)?;
-    let mut stock = table::stock(tx, drop.id)?;
-    let index = stock.index_of(Some(&command.sku)).ok_or(Rejection::UnknownSku)?;
-    ensure(!super::is_item_stopped_at(tx, &drop, index)?, Rejection::TakenDown)?;
+    let Restock { drop_id, creator_id, sku, quantity } = command;
+
+    let drop = of_creator(tx, drop_id, creator_id)?;
+    ensure_stock_may_change(&drop)?;
+
+    let mut stock = table::stock(tx, drop_id)?;
+    let index = stock.index_of(Some(&sku)).ok_or(Rejection::UnknownSku)?;
+    ensure(!is_item_stopped_at(tx, &drop, index)?, Rejection::TakenDown)?;
+
     let item = &mut stock.0[index];
-    let remaining = STOCK_MAX - item.stock;
-    ensure((1..=remaining).contains(&command.quantity), Rejection::BadField)?;
+    ensure(quantity > 0, Rejection::BadField)?;
+    ensure(quantity <= STOCK_MAX - item.stock, Rejection::BadField)?;
+
     // No rejections from here on.
-    item.stock += command.quantity;
-    item.available += command.quantity;
+    item.stock += quantity;
+    item.available += quantity;
     item.assert_conserved();
-    let items = Some(vec![item.clone()]);
-    table::put_stock(tx, drop.id, &stock);
-    ledger::record(tx, entry, &drop, ChangeKind::Restocked, index as u16, command.quantity, None);
+    table::put_stock(tx, drop_id, &stock);
+    ledger::record(tx, entry, &drop, ChangeKind::Restocked, index as u16, quantity, None);
+
+    // `reset_stock_alerts` emits `Restocked` for a drop that was sold out.
+    let was_sold_out = drop.sold_out && drop.phase == Phase::Live;
     if drop.awaits_draw() {
-        let (starts_at, ends_at, per_customer_limit, hold_ms) = (None, None, None, None);
-        let (drop_id, creator_id) = (drop.id, drop.creator_id);
-        tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });
-    } else if !(drop.sold_out && drop.phase == Phase::Live || drop.is_waitlisted(index)) {
-        // `reset_stock_alerts` emits this event for a drop that was sold out.
-        tx.emit(Event::Restocked { drop_id: drop.id, creator_id: drop.creator_id, items: event_items(tx, &stock.0) });
+        emit_edited_item(tx, &drop, &stock.0[index]);
+    } else if !was_sold_out && !drop.is_waitlisted(index) {
+        let items = event_items(tx, &stock.0);
+        tx.emit(Event::Restocked { drop_id, creator_id, items });
     }
+
     waitlist_link::notify_units_freed(tx, &drop);
-    super::reconsider_shares(tx, drop.id)?;
+    reconsider_shares(tx, drop_id)?;
     reset_stock_alerts(tx, entry, &drop, drop.for_sale(&stock))?;
-    let drop = table::get(tx, drop.id)?.unwrap_or(drop);
+
+    let drop = table::get(tx, drop_id)?.unwrap_or(drop);
     Ok(Reply::Changed(drop, stock))
 }
 
@@ -310,34 +355,61 @@ pub(super) fn restock(tx: &mut Tx, entry: &Entry, command: Restock) -> Result<Re
 /// Emits `Edited`, and after the start `LowStock` and `SoldOut` like a purchase, unless the units are kept for a draw.
 pub(super) fn withdraw(tx: &mut Tx, entry: &Entry, command: Withdraw) -> Result<Reply, ApplyError> {
     let Withdraw { drop_id, creator_id, sku, quantity } = command;
+
     let before = of_creator(tx, drop_id, creator_id)?;
-    let is_over = matches!(before.phase, Phase::Ended | Phase::Cancelled);
-    ensure(!is_over, Rejection::WrongStatus { status: before.status() })?;
-    ensure(!before.is_timed_edition(), Rejection::NoQuantity)?;
+    ensure_stock_may_change(&before)?;
+
     let mut stock = table::stock(tx, drop_id)?;
     let index = stock.index_of(Some(&sku)).ok_or(Rejection::UnknownSku)?;
+
     let item = &mut stock.0[index];
     ensure(quantity > 0, Rejection::BadField)?;
     ensure(quantity <= item.available, Rejection::NotAvailable { available: item.available })?;
+
     // No rejections from here on.
     item.stock -= quantity;
     item.available -= quantity;
     item.assert_conserved();
-    let items = Some(vec![item.clone()]);
     table::put_stock(tx, drop_id, &stock);
-    let mut drop = Drop { set_aside: Some(before.set_aside.unwrap_or_default() + quantity), ..before.clone() };
-    let (has_started, left) = (drop.phase != Phase::Scheduled, drop.for_sale(&stock));
-    drop.sold_out |= !has_started && left == 0;
+
+    let set_aside = before.set_aside.unwrap_or_default() + quantity;
+    let mut drop = Drop { set_aside: Some(set_aside), ..before.clone() };
+    let has_started = drop.phase != Phase::Scheduled;
+    let left = drop.for_sale(&stock);
+    if !has_started && left == 0 {
+        drop.sold_out = true;
+    }
     table::put(tx, &drop, Some(&before));
     ledger::record(tx, entry, &drop, ChangeKind::SetAside, index as u16, quantity, None);
-    let (starts_at, ends_at, per_customer_limit, hold_ms) = (None, None, None, None);
-    tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });
+
+    emit_edited_item(tx, &drop, &stock.0[index]);
     if has_started {
         raise_stock_alerts(tx, entry, &drop, false, left);
-        super::announcements::after_units_left(tx, drop_id, index as u16)?;
+        announcements::after_units_left(tx, drop_id, index as u16)?;
     }
+
     let drop = table::get(tx, drop_id)?.unwrap_or(drop);
     Ok(Reply::Changed(drop, stock))
+}
+
+/// Rejects, in this order: `WrongStatus`, `NoQuantity`.
+fn ensure_stock_may_change(drop: &Drop) -> Result<(), ApplyError> {
+    let is_over = matches!(drop.phase, Phase::Ended | Phase::Cancelled);
+    ensure(!is_over, Rejection::WrongStatus { status: drop.status() })?;
+    ensure(!drop.is_timed_edition(), Rejection::NoQuantity)
+}
+
+/// Emits `Edited` with the new counts of one item.
+fn emit_edited_item(tx: &mut Tx, drop: &Drop, item: &Item) {
+    tx.emit(Event::Edited {
+        drop_id: drop.id,
+        creator_id: drop.creator_id,
+        starts_at: None,
+        ends_at: None,
+        per_customer_limit: None,
+        hold_ms: None,
+        items: Some(vec![item.clone()]),
+    });
 }
 
 #[cfg(test)]

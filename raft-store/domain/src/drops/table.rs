@@ -1,6 +1,6 @@
 //! Row keys and typed reads.
 
-use super::{Drop, Phase, Stage, Stock, cache};
+use super::{Drop, Phase, Stage, Stock, cache, creator_index, direct};
 use crate::keys::{self, key};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
@@ -14,8 +14,8 @@ pub(super) fn stock_key(id: DropId) -> [u8; 17] {
     keys::of_id(keys::STOCK, id.bytes())
 }
 
-fn stage_key(drop: &Drop) -> Vec<u8> {
-    key(keys::DROP_BY_STAGE, &[&[drop.stage() as u8], &drop.id.bytes()])
+fn stage_key(stage: Stage, id: DropId) -> Vec<u8> {
+    key(keys::DROP_BY_STAGE, &[&[stage as u8], &id.bytes()])
 }
 
 fn product_key(product: ProductId, drop: DropId) -> [u8; 33] {
@@ -26,63 +26,96 @@ fn customer_key(drop: DropId, account: AccountId) -> [u8; 33] {
     keys::of_ids(keys::CUSTOMER_UNITS, drop.bytes(), account.bytes())
 }
 
-/// The time of the next scheduled transition, if any: also the closing of a draw, and the end of a head start.
-fn due_at(drop: &Drop) -> Option<Timestamp> {
-    match drop.phase {
-        Phase::Scheduled => Some(drop.starts_at),
-        Phase::Live | Phase::Paused => {
-            let open_draw = drop.draw.as_ref().filter(|draw| draw.closed_at.is_none());
-            let closes_at = open_draw.map_or(Timestamp::NEVER, |draw| draw.closes_at);
-            let head_start_ends_at = drop.head_start.map_or(Timestamp::NEVER, |head_start| head_start.ends_at);
-            Some(drop.ends_at.min(closes_at).min(head_start_ends_at)).filter(|at| *at != Timestamp::NEVER)
-        }
-        Phase::Ended | Phase::Cancelled => None,
-    }
+fn due_key(at: Timestamp, id: DropId) -> Vec<u8> {
+    key(keys::DROP_DUE, &[&at.0.to_be_bytes(), &id.bytes()])
 }
 
-fn due_key(drop: &Drop) -> Option<Vec<u8>> {
-    due_at(drop).map(|at| key(keys::DROP_DUE, &[&at.0.to_be_bytes(), &drop.id.bytes()]))
+/// The key from which on the drops are due later than `at`.
+fn due_after(at: Timestamp) -> Vec<u8> {
+    key(keys::DROP_DUE, &[&at.after_ms(1).0.to_be_bytes()])
+}
+
+/// The smallest key that is greater than this one.
+fn next_key(key: &[u8]) -> Vec<u8> {
+    [key, &[0]].concat()
+}
+
+/// When a tick next has to change the drop: at its start, its end, the closing of its draw or the end of its head start.
+fn due_at(drop: &Drop) -> Option<Timestamp> {
+    match drop.phase {
+        Phase::Scheduled => return Some(drop.starts_at),
+        Phase::Ended | Phase::Cancelled => return None,
+        Phase::Live | Phase::Paused => {}
+    }
+
+    let mut at = drop.ends_at;
+    if let Some(draw) = &drop.draw
+        && draw.closed_at.is_none()
+    {
+        at = at.min(draw.closes_at);
+    }
+    if let Some(head_start) = drop.head_start {
+        at = at.min(head_start.ends_at);
+    }
+
+    if at == Timestamp::NEVER { None } else { Some(at) }
 }
 
 /// Stores a drop and its index rows; `before` is the stored version.
+///
+/// The state hash covers the order of these writes, so it must not change.
 pub(super) fn put(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
     cache::invalidate_drop(tx);
-    if let Some(before) = before {
-        if stage_key(before) != stage_key(drop) {
-            tx.delete(stage_key(before));
-        }
-        if let Some(due) = due_key(before).filter(|due| Some(due) != due_key(drop).as_ref()) {
-            tx.delete(due);
-        }
-        if before.options.title != drop.options.title || pickup_place(before) != pickup_place(drop) {
-            tx.drop_renamed(drop.id);
-        }
+
+    let old_stage = before.map(Drop::stage);
+    let has_new_stage = old_stage != Some(drop.stage());
+    let old_due_at = before.and_then(due_at);
+    let new_due_at = due_at(drop);
+    let has_new_due_at = old_due_at != new_due_at;
+
+    if has_new_stage && let Some(stage) = old_stage {
+        tx.delete(stage_key(stage, drop.id));
     }
+    if has_new_due_at && let Some(at) = old_due_at {
+        tx.delete(due_key(at, drop.id));
+    }
+    if before.is_some_and(|before| is_renamed(before, drop)) {
+        tx.drop_renamed(drop.id);
+    }
+
     tx.put(drop_key(drop.id), drop);
-    super::direct::index(tx, drop, before);
-    super::creator_index::update(tx, drop, before);
-    if before.is_none_or(|before| stage_key(before) != stage_key(drop)) {
-        tx.put_empty(stage_key(drop));
+
+    direct::index(tx, drop, before);
+    creator_index::update(tx, drop, before);
+    if has_new_stage {
+        tx.put_empty(stage_key(drop.stage(), drop.id));
     }
     if before.is_none() {
         tx.put_empty(keys::of_ids(keys::DROP_BY_CREATOR, drop.creator_id.bytes(), drop.id.bytes()));
     }
     index_products(tx, drop, before);
-    if let Some(due) = due_key(drop).filter(|due| before.and_then(due_key).as_ref() != Some(due)) {
-        tx.put_empty(due);
+    if has_new_due_at && let Some(at) = new_due_at {
+        tx.put_empty(due_key(at, drop.id));
     }
+}
+
+/// Whether the title or the pickup place has changed.
+fn is_renamed(before: &Drop, drop: &Drop) -> bool {
+    before.options.title != drop.options.title || pickup_place(before) != pickup_place(drop)
 }
 
 fn pickup_place(drop: &Drop) -> Option<&str> {
     drop.pickup().map(|terms| terms.place.as_str())
 }
 
-/// Only a drop that has not opened can lose a product.
+/// Updates the index by product. Only a drop that has not opened can lose a product.
 fn index_products(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
     if before.is_some_and(|before| before.item_terms() == drop.item_terms()) {
         return;
     }
-    let (old, new) = (before.map(Drop::product_ids).unwrap_or_default(), drop.product_ids());
+
+    let old = before.map(Drop::product_ids).unwrap_or_default();
+    let new = drop.product_ids();
     for product in old.difference(&new) {
         tx.delete(product_key(*product, drop.id));
     }
@@ -96,15 +129,18 @@ pub(super) fn put_stock(tx: &mut Tx, id: DropId, stock: &Stock) {
     tx.put(stock_key(id), stock);
 }
 
-/// Units that the account holds or bought; counted only for drops with a limit, under [`Drop::limit_drop_id`].
+/// The units that the account holds or has bought. They are counted only for drops with a limit, under
+/// [`Drop::limit_drop_id`].
 pub fn units_of(view: &dyn View, drop: DropId, account: AccountId) -> Result<u32, FatalError> {
     Ok(transaction::read_row(view, &customer_key(drop, account), "a customer's units")?.unwrap_or(0))
 }
 
 pub(super) fn put_units(tx: &mut Tx, drop: DropId, account: AccountId, units: u32) {
-    match units {
-        0 => tx.delete(customer_key(drop, account)),
-        units => tx.put(customer_key(drop, account), &units),
+    let key = customer_key(drop, account);
+    if units == 0 {
+        tx.delete(key);
+    } else {
+        tx.put(key, &units);
     }
 }
 
@@ -119,7 +155,8 @@ pub fn stock(view: &dyn View, id: DropId) -> Result<Stock, FatalError> {
         .ok_or_else(|| FatalError::new("reading stock", format!("{id} has no stock")))
 }
 
-/// Visits the rows of a drop and of its stock as they are stored. That tells a change much faster than decoding them.
+/// Visits the rows of a drop and of its stock as they are stored. Comparing these bytes finds a change much faster than
+/// decoding them.
 pub fn visit_encoded(view: &dyn View, id: DropId, visit: &mut dyn FnMut(&[u8])) -> Result<(), FatalError> {
     view.read(&drop_key(id), visit)?;
     view.read(&stock_key(id), visit)
@@ -127,40 +164,54 @@ pub fn visit_encoded(view: &dyn View, id: DropId, visit: &mut dyn FnMut(&[u8])) 
 
 /// The drops that are due by `now`, longest overdue first.
 pub(crate) fn due(view: &dyn View, now: Timestamp, limit: usize) -> Result<Vec<DropId>, FatalError> {
-    let end = key(keys::DROP_DUE, &[&now.after_ms(1).0.to_be_bytes()]);
-    view.scan(&[keys::DROP_DUE], &end, ScanOrder::Forward, limit)?.iter().map(|(row, _)| due_drop(row)).collect()
+    let rows = view.scan(&[keys::DROP_DUE], &due_after(now), ScanOrder::Forward, limit)?;
+    rows.iter().map(|(row, _)| due_drop(row)).collect()
 }
 
 /// At most `limit` scheduled drops that start after `after` and by `until`, earliest first.
 pub fn starting(view: &dyn View, after: Timestamp, until: Timestamp, limit: usize) -> Result<Vec<Drop>, FatalError> {
-    let due_after = |at: Timestamp| key(keys::DROP_DUE, &[&at.after_ms(1).0.to_be_bytes()]);
-    let (mut from, end) = (due_after(after), due_after(until));
-    let mut drops: Vec<Drop> = Vec::new();
+    let mut from = due_after(after);
+    let end = due_after(until);
+
+    // The index also has the drops that end in that time, so one scan may not find enough.
+    let mut drops = Vec::new();
     while drops.len() < limit {
         let rows = view.scan(&from, &end, ScanOrder::Forward, limit - drops.len())?;
         let Some((last, _)) = rows.last() else { break };
-        // Drops that end then are in between.
-        from = [&last[..], &[0]].concat();
+        from = next_key(last);
+
         for (row, _) in &rows {
-            drops.extend(get(view, due_drop(row)?)?.filter(|drop| drop.phase == Phase::Scheduled));
+            let Some(drop) = get(view, due_drop(row)?)? else { continue };
+            if drop.phase == Phase::Scheduled {
+                drops.push(drop);
+            }
         }
     }
     Ok(drops)
 }
 
-/// Scheduled drops, in no order: all, if there are at most `limit`, else about `limit` of the newest and as many of those
-/// that open first. Unlike [`starting`] it reads a bounded number of rows, however many drops end before the next opens.
+/// The scheduled drops, in no order. If there are more than `limit`, it returns about `limit` of the newest, and as many
+/// of those that open first.
+///
+/// Unlike [`starting`], it reads a bounded number of rows, however many drops end before the next one opens.
 pub fn next_to_open(view: &dyn View, limit: usize) -> Result<Vec<Drop>, FatalError> {
-    let mut drops = list(view, Filter { stage: Some(Stage::Upcoming), ..Filter::default() }, None, limit + 1)?;
+    let upcoming = Filter { stage: Some(Stage::Upcoming), ..Filter::default() };
+    let mut drops = list(view, upcoming, None, limit + 1)?;
     if drops.len() <= limit {
         return Ok(drops);
     }
-    for (row, _) in view.scan(&[keys::DROP_DUE], &[keys::DROP_DUE + 1], ScanOrder::Forward, 4 * limit)? {
+
+    let first_due = view.scan(&[keys::DROP_DUE], &[keys::DROP_DUE + 1], ScanOrder::Forward, 4 * limit)?;
+    for (row, _) in first_due {
         let id = due_drop(&row)?;
-        let is_upcoming = view.get(&key(keys::DROP_BY_STAGE, &[&[Stage::Upcoming as u8], &id.bytes()]))?.is_some();
-        if is_upcoming && drops.iter().all(|known| known.id != id) {
-            drops.extend(get(view, id)?);
+        let is_upcoming = view.get(&stage_key(Stage::Upcoming, id))?.is_some();
+        if is_upcoming
+            && drops.iter().all(|known| known.id != id)
+            && let Some(drop) = get(view, id)?
+        {
+            drops.push(drop);
         }
+
         if drops.len() > 2 * limit {
             break;
         }
@@ -168,9 +219,10 @@ pub fn next_to_open(view: &dyn View, limit: usize) -> Result<Vec<Drop>, FatalErr
     Ok(drops)
 }
 
+/// The drop of a [`due_key`].
 fn due_drop(row: &[u8]) -> Result<DropId, FatalError> {
-    let id = keys::id_at(row, 9).map(DropId::from_bytes);
-    id.ok_or_else(|| FatalError::new("reading due drops", "a key without a drop id"))
+    let id = keys::id_at(row, 9).ok_or_else(|| FatalError::new("reading due drops", "a key without a drop id"))?;
+    Ok(DropId::from_bytes(id))
 }
 
 /// Which drops to list.
@@ -181,30 +233,51 @@ pub struct Filter {
     pub product: Option<ProductId>,
 }
 
+impl Filter {
+    /// The prefix of the narrowest index that has all matching drops. In its keys, the id of a drop comes next.
+    fn index_prefix(&self) -> Vec<u8> {
+        if let Some(product) = self.product {
+            return key(keys::DROP_BY_PRODUCT, &[&product.bytes()]);
+        }
+        if let Some(creator) = self.creator {
+            return key(keys::DROP_BY_CREATOR, &[&creator.bytes()]);
+        }
+        if let Some(stage) = self.stage {
+            return vec![keys::DROP_BY_STAGE, stage as u8];
+        }
+        vec![keys::DROP]
+    }
+
+    /// Whether a drop from that index is listed. The index has matched the product already.
+    fn matches(&self, drop: &Drop) -> bool {
+        let has_stage = self.stage.is_none_or(|stage| drop.stage() == stage);
+        let has_creator = self.creator.is_none_or(|creator| drop.creator_id == creator);
+        has_stage && has_creator
+    }
+}
+
 /// At most `limit` drops, newest first, older than `before`.
 pub fn list(view: &dyn View, filter: Filter, before: Option<DropId>, limit: usize) -> Result<Vec<Drop>, FatalError> {
-    let prefix = match filter {
-        Filter { product: Some(product), .. } => key(keys::DROP_BY_PRODUCT, &[&product.bytes()]),
-        Filter { creator: Some(creator), .. } => key(keys::DROP_BY_CREATOR, &[&creator.bytes()]),
-        Filter { stage: Some(stage), .. } => vec![keys::DROP_BY_STAGE, stage as u8],
-        Filter { stage: None, .. } => vec![keys::DROP],
-    };
-    let is_listed = |drop: &Drop| {
-        filter.stage.is_none_or(|stage| drop.stage() == stage)
-            && filter.creator.is_none_or(|creator| drop.creator_id == creator)
-    };
-    let mut drops: Vec<Drop> = Vec::new();
-    let mut before = before;
+    let prefix = filter.index_prefix();
+    let mut cursor = before.map(|id| id.bytes());
+
+    let mut drops = Vec::new();
     while drops.len() < limit {
         let remaining = limit - drops.len();
-        let rows =
-            transaction::rows_before(view, &prefix, before.map(|id| id.bytes()).as_ref().map(|id| &id[..]), remaining)?;
+        let rows = transaction::rows_before(view, &prefix, cursor.as_ref().map(|id| id.as_slice()), remaining)?;
+
         for (row, _) in &rows {
-            let id = keys::id_at(row, prefix.len()).map(DropId::from_bytes);
-            let id = id.ok_or_else(|| FatalError::new("listing drops", "a key without a drop id"))?;
-            before = Some(id);
-            drops.extend(get(view, id)?.filter(is_listed));
+            let Some(id) = keys::id_at(row, prefix.len()) else {
+                return Err(FatalError::new("listing drops", "a key without a drop id"));
+            };
+            cursor = Some(id);
+
+            let Some(drop) = get(view, DropId::from_bytes(id))? else { continue };
+            if filter.matches(&drop) {
+                drops.push(drop);
+            }
         }
+
         if rows.len() < remaining {
             break;
         }
@@ -226,7 +299,9 @@ pub fn of_product(
 pub fn ids_of_product(view: &dyn View, product: ProductId, limit: usize) -> Result<Vec<DropId>, FatalError> {
     let prefix = keys::of_id(keys::DROP_BY_PRODUCT, product.bytes());
     let rows = transaction::rows_before(view, &prefix, None, limit)?;
-    Ok(rows.iter().filter_map(|(row, _)| keys::id_at(row, prefix.len())).map(DropId::from_bytes).collect())
+
+    let ids = rows.iter().filter_map(|(row, _)| keys::id_at(row, prefix.len()));
+    Ok(ids.map(DropId::from_bytes).collect())
 }
 
 /// Whether there is a drop of a product, in any stage.
@@ -236,7 +311,11 @@ pub(crate) fn was_in_drop(view: &dyn View, product: ProductId) -> Result<bool, F
 
 /// At most `limit` drops with ids after `after`, lowest first.
 pub(crate) fn list_after(view: &dyn View, after: Option<DropId>, limit: usize) -> Result<Vec<Drop>, FatalError> {
-    let from = after.map_or(vec![keys::DROP], |id| [&drop_key(id)[..], &[0]].concat());
+    let from = match after {
+        Some(id) => next_key(&drop_key(id)),
+        None => vec![keys::DROP],
+    };
+
     let rows = view.scan(&from, &[keys::DROP + 1], ScanOrder::Forward, limit)?;
     rows.iter().map(|(_, bytes)| codec::decode(bytes, "a drop")).collect()
 }
@@ -252,14 +331,12 @@ pub(crate) fn ensure_product_index(tx: &mut Tx, drop: &Drop) -> Result<(), Fatal
 
 /// Every drop with its stock, for invariant checks.
 pub(crate) fn all(view: &dyn View) -> Result<Vec<(Drop, Stock)>, FatalError> {
-    view.scan(&[keys::DROP], &[keys::DROP + 1], ScanOrder::Forward, usize::MAX)?
-        .into_iter()
-        .map(|(_, bytes)| {
-            let drop: Drop = codec::decode(&bytes, "a drop")?;
-            let stock = stock(view, drop.id)?;
-            Ok((drop, stock))
-        })
-        .collect()
+    let mut all = Vec::new();
+    for drop in list_after(view, None, usize::MAX)? {
+        let stock = stock(view, drop.id)?;
+        all.push((drop, stock));
+    }
+    Ok(all)
 }
 
 #[cfg(test)]

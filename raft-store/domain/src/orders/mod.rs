@@ -87,9 +87,10 @@ use crate::{ApplyError, Entry, FatalError};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     match command {
-        // A repeated request restores this reply from the order's row, whose claims and metadata may have changed by then.
         Command::Place(command) => {
-            Ok(Reply::Placed(Order { claims: None, unpaid: None, metadata: None, ..place(tx, entry, command)? }))
+            let order = place(tx, entry, command)?;
+            // A repeated request restores this reply from the order's row, so it leaves out what may have changed by then.
+            Ok(Reply::Placed(Order { claims: None, unpaid: None, metadata: None, ..order }))
         }
         Command::Unlock(command) => access::unlock(tx, command),
         Command::SetLine(command) => Ok(Reply::Changed(set_line::set_line(tx, entry, command)?)),
@@ -105,17 +106,20 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
 /// `AccessNeeded`, `MailboxLimitReached`, `TooManyUnpaid`, `ShareReached`, `EntrantsFirst`, `NoPickupTime`. Emits `Reserved`,
 /// after the events of the drop.
 ///
-/// The buyer is only looked up if not every account may order: the request had a valid token of that account, and
-/// commands of disabled accounts are rejected before.
+/// The buyer's account is read only if the drop restricts who may order. The request had a valid token of that account,
+/// and commands of disabled accounts are rejected before they get here.
 pub(crate) fn place(tx: &mut Tx, entry: &Entry, command: PlaceOrder) -> Result<Order, ApplyError> {
     let PlaceOrder { order_id, buyer_id, drop_id, sku, quantity, sources, metadata } = command;
+
     ensure((1..=QUANTITY_MAX).contains(&quantity), Rejection::BadQuantity)?;
     let metadata = match metadata {
         Some(changes) => metadata::changed(tx, None, *changes)?,
         None => None,
     };
+
     let drop = drops::get_cached(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
     let item = item_on_sale(tx, entry, &drop, sku.as_deref())?;
+
     let request = Request {
         kind: RequestKind::Order,
         drop: &drop,
@@ -126,10 +130,12 @@ pub(crate) fn place(tx: &mut Tx, entry: &Entry, command: PlaceOrder) -> Result<O
         sources: sources.as_deref(),
     };
     let admitted = admit(tx, entry, &request)?;
-    // No rejections from here on: what purchases write together cannot be rolled back.
+
+    // Nothing is rejected from here on, because what purchases write together cannot be rolled back.
     let hold = Hold { drop: &drop, item, buyer_id, quantity, customer_units: admitted.customer_units };
     let held = drops::hold(tx, entry, &hold)?;
-    Ok(reserve(tx, entry, &request, admitted, held, metadata)?)
+    let order = reserve(tx, entry, &request, admitted, held, metadata)?;
+    Ok(order)
 }
 
 /// The index of an item that buyers can order now.
@@ -137,25 +143,36 @@ pub(crate) fn place(tx: &mut Tx, entry: &Entry, command: PlaceOrder) -> Result<O
 /// Rejects, in this order: `NotOpen`, `Paused` or `Ended`, `DrawOnly`, `UnknownSku`, `ItemUnavailable`.
 #[inline]
 fn item_on_sale(tx: &mut Tx, entry: &Entry, drop: &Drop, sku: Option<&str>) -> Result<u16, ApplyError> {
-    // Ticks open and end drops with a delay; a purchase does not wait for them.
+    // Ticks open and end drops with a delay, and a purchase does not wait for them.
     ensure(drop.ends_at > entry.now, Rejection::Ended)?;
     match drop.phase {
-        Phase::Scheduled => {
-            ensure(!drops::is_stopped(tx, drop)?, Rejection::Paused)?;
-            // Only a tick opens a waiting room, so that its entrants are served first.
-            ensure(drop.starts_at <= entry.now && !drop.has_room(), Rejection::NotOpen { opens_at: drop.starts_at })?;
-            ensure(drops::is_payable(tx, drop)? && drop.awaits_early_check.is_none(), Rejection::Paused)?;
-            // The waiters of early access are served first, too.
-            ensure(!drops::awaits_early_waiters(tx, drop)?, Rejection::NotOpen { opens_at: drop.starts_at })?;
-        }
+        Phase::Scheduled => ensure_purchase_may_open(tx, entry, drop)?,
         Phase::Live => ensure(!drops::is_stopped(tx, drop)?, Rejection::Paused)?,
         Phase::Paused => return Err(Rejection::Paused.into()),
         Phase::Ended | Phase::Cancelled => return Err(Rejection::Ended.into()),
     }
     ensure(!drop.awaits_draw(), Rejection::DrawOnly)?;
+
     let item = drops::item_index(tx, drop.id, sku)?.ok_or(Rejection::UnknownSku)?;
     ensure(!drops::is_item_stopped_at(tx, drop, item.into())?, Rejection::ItemUnavailable)?;
     Ok(item)
+}
+
+/// Checks that a purchase may open a scheduled drop. Rejects: `Paused`, `NotOpen`.
+fn ensure_purchase_may_open(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), ApplyError> {
+    let opens_at = drop.starts_at;
+
+    ensure(!drops::is_stopped(tx, drop)?, Rejection::Paused)?;
+    ensure(opens_at <= entry.now, Rejection::NotOpen { opens_at })?;
+
+    // Only a tick opens a waiting room, so that its entrants are served first.
+    ensure(!drop.has_room(), Rejection::NotOpen { opens_at })?;
+
+    ensure(drops::is_payable(tx, drop)?, Rejection::Paused)?;
+    ensure(drop.awaits_early_check.is_none(), Rejection::Paused)?;
+
+    // The waiters of early access are served first, too.
+    ensure(!drops::awaits_early_waiters(tx, drop)?, Rejection::NotOpen { opens_at })
 }
 
 /// Creates an order for held units, and counts it against its mailbox and its sources. Emits `Reserved`.
@@ -174,6 +191,7 @@ fn reserve(
         Some(allowance) => allowance.take(tx, quantity)?,
         None => None,
     };
+
     let mut order = Order {
         id: request.order_id,
         buyer_id: request.buyer_id,
@@ -188,22 +206,23 @@ fn reserve(
         placed_index: entry.index,
         version: entry.index,
         extended_to: None,
-        shipping: held.ships.then(Box::default),
+        shipping: if held.ships { Some(Box::default()) } else { None },
         refunded_units: None,
         restocked_units: None,
         withdrawn_at: None,
-        pickup: held.is_pickup_only.then(Box::default),
+        pickup: if held.is_pickup_only { Some(Box::default()) } else { None },
         claims,
         more_lines: None,
         withdrawn_units: None,
         delivered_units: None,
-        no_shipping: held.no_shipping.then_some(true),
+        no_shipping: if held.no_shipping { Some(true) } else { None },
         placed_line: None,
         unpaid,
         added_tax_rate: None,
         metadata,
     };
     order.update_tax(request.drop);
+
     table::insert(tx, entry, &order);
     tx.emit(Event::Reserved(summary(&order)));
     Ok(order)
