@@ -19,12 +19,22 @@ use crate::{ApplyError, DropId, Entry, FatalError, Feature, accounts, drops, ord
 /// `drops::TakenDown`, `BadQuantity`, those of a [`waitlist::PickRequest`], `EmailNotVerified`, `AccessNeeded`,
 /// `LimitReached`, `orders::ProductLimitReached`, `MailboxEntered`, `Full`, `IdTaken`, `waitlist::PicksChanged`.
 /// Emits nothing of its own.
-pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply, ApplyError> {
+pub(super) fn enter(tx: &mut Tx, entry: &Entry, mut command: Enter) -> Result<Reply, ApplyError> {
+    // A state version ignores the fields that it does not know.
+    if !tx.has(Feature::Picks) {
+        command.picks = None;
+    }
+    if !tx.has(Feature::WaitingRooms) {
+        command.choices = None;
+    }
+
     let Enter { drop_id, alias, account_id, order_id, is_verified, is_returning, .. } = command;
     let drop = drops::get(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
     ensure(drop.draw.is_some() || drop.has_room(), Rejection::NoDraw)?;
     let before = table::entrant(tx, drop_id, alias)?;
-    let takes_part = before.as_ref().is_some_and(|before| before.status == EntrantStatus::In);
+    let current = before.as_ref().filter(|before| before.status == EntrantStatus::In);
+    let takes_part = current.is_some();
+
     let opens_at = if drop.has_room() { drop.room_opens_at() } else { drop.starts_at };
     match drop.phase {
         _ if drop.ends_at <= entry.now => return Err(Rejection::Ended.into()),
@@ -37,12 +47,14 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
     if drop.has_room() || !fault_injection::is_active(Bug::LateEntrant) {
         ensure_open(entry, &drop)?;
     }
-    let entered = before.as_ref().filter(|_| takes_part).map(|before| before.wanted().picks).unwrap_or_default();
-    let request = command.picks.as_deref().filter(|_| tx.has(Feature::Picks));
+
+    let entered = current.map(|current| current.wanted().picks).unwrap_or_default();
+    let request = command.picks.as_deref();
     let wanted = match request {
-        Some(request) => request.resolve(tx, &drop, &entered.iter().map(|pick| pick.item).collect::<Vec<_>>())?,
+        Some(request) => request.resolve(tx, &drop, &entered)?,
         None => chosen_items(tx, &drop, &command)?,
     };
+
     let mailbox = admit(tx, entry, &drop, &command, &wanted, &entered)?;
     if let Some(mailbox) = &mailbox {
         ensure(!has_mailbox_entered(tx, drop_id, mailbox)?, Rejection::MailboxEntered)?;
@@ -50,6 +62,7 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
     let mut draw = table::get(tx, drop_id)?.unwrap_or_default();
     ensure(takes_part || draw.entrants < ENTRANTS_MAX, Rejection::Full)?;
     ensure(before.is_some() || !orders::is_taken(tx, order_id)?, Rejection::IdTaken)?;
+
     let further = &wanted.picks[1..];
     let price = |pick: &Pick| drop.product_and_price(usize::from(pick.item)).1.amount;
     let quantities = further.iter().map(|pick| pick.quantity).collect();
@@ -71,8 +84,9 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
         return Ok(Reply::Entered(entrant));
     }
     if let Some(request) = request {
-        request.ensure_version(before.as_ref().filter(|_| takes_part).map_or(0, |before| before.index))?;
+        request.ensure_version(current.map_or(0, |current| current.index))?;
     }
+
     // No rejections from here on.
     let entrant = Entrant { index: entry.index, at: entry.now, ..entrant };
     table::put_entrant(tx, drop_id, alias, &entrant);
@@ -84,6 +98,7 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
         draw.left_out -= u64::from(before.is_some());
         table::put(tx, drop_id, &draw, draw.due_at);
     }
+
     let sources = Sources::counted(tx, &drop, command.sources.as_deref());
     if drop.has_room() {
         let rank = order::place(&order::room_key(tx, drop_id)?, alias);
@@ -139,7 +154,7 @@ fn admit(
 fn chosen_items(tx: &Tx, drop: &Drop, command: &Enter) -> Result<Wanted, ApplyError> {
     let stock = drops::stock(tx, drop.id)?;
     let first = command.sku.as_deref();
-    let further = command.choices.as_deref().filter(|_| tx.has(Feature::WaitingRooms)).unwrap_or_default();
+    let further = command.choices.as_deref().unwrap_or_default();
     ensure(further.len() < CHOICES_MAX, Rejection::BadChoices)?;
     let mut items = Vec::new();
     for sku in [first].into_iter().chain(further.iter().map(|sku| Some(sku.as_str()))) {

@@ -118,8 +118,9 @@ pub use types::{
     SaleTerms, Stage, Status, Stock, TAX_RATE_MAX, TERMS_TEXT_MAX, TakedownMark,
 };
 pub(crate) use waitlist_link::{
-    Review, awaits_early_waiters, free_units, free_waitlisted_units, hold_for_waitlist, queue_review, queue_waitlists,
-    reconsider_shares, refresh_reply, review_key, set_waitlist_demand, take_queued_waitlists,
+    Review, awaits_early_waiters, early_access_to_take_over, free_units, free_waitlisted_units, hold_for_waitlist,
+    queue_review, queue_waitlists, reconsider_shares, refresh_reply, review_key, set_waitlist_demand,
+    take_queued_waitlists,
 };
 
 pub use crate::connect::Settlement;

@@ -1,9 +1,11 @@
+//! Empties the waitlists of a drop that is over.
+
 use super::lists::Lists;
-use super::{Sequence, Waiter, losses, parked_waiters, picks, table};
+use super::{Sequence, Spot, Waiter, losses, parked_waiters, picks, table, version_5};
 use crate::budget::Meter;
 use crate::drops::Drop;
 use crate::transaction::Tx;
-use crate::{Entry, FatalError, Feature, claims};
+use crate::{DropId, Entry, FatalError, Feature, View, claims};
 
 /// The number of waiters read at a time.
 const PAGE_SIZE: usize = 256;
@@ -12,52 +14,72 @@ const PAGE_SIZE: usize = 256;
 /// offers stay valid.
 pub(super) fn close(tx: &mut Tx, entry: &Entry, drop: &Drop, limit: usize) -> Result<usize, FatalError> {
     let mut done = 0;
-    while done < limit
-        && let Some((item, _)) = table::waitlists(tx, drop.id, 1)?.pop()
-    {
-        // Closing the waitlist before may have changed it.
-        let drop = table::existing_drop(tx, drop.id)?;
-        let mut lists = Lists::new(&drop);
-        while done < limit && lists.read(tx, item)?.total() > 0 {
-            let page_size = PAGE_SIZE.min(limit - done);
-            let next = match lists.first(tx, item, page_size)? {
-                Some(first) => vec![first.clone()],
-                None => {
-                    let parked = parked_waiters(tx, drop.id, item, page_size)?.into_iter();
-                    parked.map(|(sequence, parked)| (sequence, parked.waiter)).collect()
-                }
-            };
-            if next.is_empty() {
-                return Err(FatalError::new("closing a waitlist", format!("waiters of {} do not exist", drop.id)));
-            }
-            for (sequence, waiter) in next {
-                remove(tx, &mut lists, (item, sequence), &waiter)?;
-                done += 1;
-                tx.flush();
-            }
-        }
-        // This writes the drop, which is large if it has many items.
-        let meter = Meter::start(tx);
-        lists.store(tx, entry)?;
-        done += meter.cost(tx, 0);
-        tx.flush();
+    while done < limit {
+        let Some((item, _)) = table::waitlists(tx, drop.id, 1)?.pop() else { break };
+        done += close_waitlist(tx, entry, drop.id, item, limit - done)?;
     }
+
     done += losses::delete_known_losses(tx, drop.id, limit.saturating_sub(done))?;
-    Ok(done + claims::delete_sources(tx, drop.id, limit.saturating_sub(done))?)
+    done += claims::delete_sources(tx, drop.id, limit.saturating_sub(done))?;
+    Ok(done)
+}
+
+/// Removes at most `limit` waiters of one item, and returns the cost.
+fn close_waitlist(tx: &mut Tx, entry: &Entry, id: DropId, item: u16, limit: usize) -> Result<usize, FatalError> {
+    // Closing the previous waitlist may have changed the drop.
+    let drop = table::existing_drop(tx, id)?;
+    let mut lists = Lists::new(&drop);
+
+    let mut done = 0;
+    while done < limit && lists.read(tx, item)?.total() > 0 {
+        for (sequence, waiter) in next_waiters(tx, &mut lists, item, PAGE_SIZE.min(limit - done))? {
+            remove(tx, &mut lists, Spot { item, sequence }, &waiter)?;
+            done += 1;
+            tx.flush();
+        }
+    }
+
+    // This writes the drop, which is large if it has many items.
+    let meter = Meter::start(tx);
+    lists.store(tx, entry)?;
+    done += meter.cost(tx, 0);
+    tx.flush();
+    Ok(done)
+}
+
+/// The first waiter of a waitlist that is not empty, or a page of parked waiters if only those are left.
+fn next_waiters(
+    view: &dyn View,
+    lists: &mut Lists,
+    item: u16,
+    page_size: usize,
+) -> Result<Vec<(Sequence, Waiter)>, FatalError> {
+    if let Some(first) = lists.first(view, item, page_size)? {
+        return Ok(vec![first.clone()]);
+    }
+
+    let id = lists.drop().id;
+    let parked = parked_waiters(view, id, item, page_size)?;
+    if parked.is_empty() {
+        return Err(FatalError::new("closing a waitlist", format!("waiters of {id} do not exist")));
+    }
+    Ok(parked.into_iter().map(|(sequence, parked)| (sequence, parked.waiter)).collect())
 }
 
 /// Removes a waiter with all their picks.
-fn remove(tx: &mut Tx, lists: &mut Lists, spot: (u16, Sequence), waiter: &Waiter) -> Result<(), FatalError> {
-    let drop_id = lists.drop().id;
-    if tx.has(Feature::Picks)
-        && let Some(list) = picks::list_of(tx, drop_id, waiter.account_id)?
-    {
-        losses::tell_of_end(tx, lists.drop(), waiter.account_id, &list)?;
-        return picks::end_picks(tx, lists, waiter.account_id, &list, |_| true);
+fn remove(tx: &mut Tx, lists: &mut Lists, spot: Spot, waiter: &Waiter) -> Result<(), FatalError> {
+    if !tx.has(Feature::Picks) {
+        return version_5::remove_with_entry(tx, lists, spot, waiter);
     }
-    lists.remove(tx, spot, waiter)?;
-    table::delete_entry(tx, drop_id, waiter.account_id);
-    Ok(())
+
+    let drop = lists.drop();
+    let Some(list) = picks::list_of(tx, drop.id, waiter.account_id)? else {
+        // Without an entry there are no picks, and only the waiter's own rows are left.
+        return version_5::remove_with_entry(tx, lists, spot, waiter);
+    };
+
+    losses::tell_of_end(tx, drop, waiter.account_id, &list)?;
+    picks::end_all(tx, lists, waiter.account_id, &list)
 }
 
 #[cfg(test)]

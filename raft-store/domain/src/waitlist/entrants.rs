@@ -1,7 +1,7 @@
 //! The entrants of a draw or a waiting room in the waitlists, and the minutes in which what is left is theirs.
 
 use super::lists::Lists;
-use super::{Pick, PickList, Rank, Sequence, Waiter, Wanted, offer, parked_waiters, picks, places, table};
+use super::{Pick, PickList, Rank, Sequence, Wanted, offer, parked_waiters, picks, places, table, version_5};
 use crate::claims::Sources;
 use crate::drops::{self, Drop};
 use crate::transaction::Tx;
@@ -26,13 +26,13 @@ pub(crate) fn add_entrants(
     drop: &Drop,
     entrants: impl IntoIterator<Item = RankedEntrant>,
 ) -> Result<(), FatalError> {
+    if !tx.has(Feature::Picks) {
+        return version_5::add_entrants(tx, entry, drop, entrants);
+    }
+
     let mut lists = Lists::new(drop);
     for entrant in entrants {
-        if tx.has(Feature::Picks) {
-            picks::save(tx, &mut lists, entrant.account_id, None, entrant.list(entry))?;
-        } else {
-            lists.add_entrant(tx, (entrant.wanted.picks[0].item, entrant.place), &entrant.waiter())?;
-        }
+        picks::save(tx, &mut lists, entrant.account_id, None, entrant.list(entry))?;
         // Reads search all pending writes.
         tx.flush();
     }
@@ -56,20 +56,6 @@ impl RankedEntrant {
             is_converted: false,
         }
     }
-
-    /// The row that is stored for each choice before state version 6.
-    fn waiter(&self) -> Waiter {
-        let picks = &self.wanted.picks;
-        Waiter {
-            account_id: self.account_id,
-            order_id: self.order_id,
-            quantity: picks[0].quantity,
-            joined_at: self.entered_at,
-            choices: (picks.len() > 1).then(|| picks.iter().map(|pick| pick.item).collect()),
-            sources: self.sources,
-            is_unconfirmed: self.is_unconfirmed.then_some(true),
-        }
-    }
 }
 
 /// Decides whether entrants keep their head start. They do if one of them has not got a pick, which may be known only
@@ -81,25 +67,38 @@ pub(super) fn decide_head_start(
     has_missed_pick: bool,
 ) -> Result<bool, FatalError> {
     let drop = table::existing_drop(tx, id)?;
-    if drop.head_start.is_none_or(|head_start| head_start.is_needed) {
+    let Some(head_start) = drop.head_start else { return Ok(false) };
+    if head_start.is_needed {
         return Ok(false);
     }
-    if !has_missed_pick && offer::has_offers_to_make(tx, &drop)? {
-        return Ok(false);
-    }
-    if has_missed_pick || has_waiting_entrant(tx, &drop)? {
+
+    if has_missed_pick {
         drops::confirm_head_start(tx, &drop);
         return Ok(false);
     }
+    if offer::has_offers_to_make(tx, &drop)? {
+        return Ok(false);
+    }
+    if has_waiting_entrant(tx, &drop)? {
+        drops::confirm_head_start(tx, &drop);
+        return Ok(false);
+    }
+
     end_head_start(tx, entry, &drop)?;
     Ok(true)
 }
 
 fn has_waiting_entrant(tx: &Tx, drop: &Drop) -> Result<bool, FatalError> {
     for (item, waitlist) in table::waitlists(tx, drop.id, usize::MAX)? {
-        let first = table::waiters(tx, drop.id, item, waitlist.first, 1)?.pop().map(|(sequence, _)| sequence);
-        let first_parked = parked_waiters(tx, drop.id, item, 1)?.pop().map(|(sequence, _)| sequence);
-        if first.into_iter().chain(first_parked).any(|sequence| places::is_of_entrant(drop, sequence)) {
+        if let Some((sequence, _)) = table::waiters(tx, drop.id, item, waitlist.first, 1)?.pop()
+            && places::is_of_entrant(drop, sequence)
+        {
+            return Ok(true);
+        }
+
+        if let Some((sequence, _)) = parked_waiters(tx, drop.id, item, 1)?.pop()
+            && places::is_of_entrant(drop, sequence)
+        {
             return Ok(true);
         }
     }
@@ -109,16 +108,20 @@ fn has_waiting_entrant(tx: &Tx, drop: &Drop) -> Result<bool, FatalError> {
 /// Ends the head start of a drop's entrants if its time is over.
 pub(crate) fn expire_head_start(tx: &mut Tx, entry: &Entry, id: DropId) -> Result<(), FatalError> {
     let drop = table::existing_drop(tx, id)?;
-    if drop.head_start.is_some_and(|head_start| head_start.ends_at <= entry.now) {
-        end_head_start(tx, entry, &drop)?;
-        drops::queue_waitlists(tx, id);
+    let Some(head_start) = drop.head_start else { return Ok(()) };
+    if head_start.ends_at > entry.now {
+        return Ok(());
     }
+
+    end_head_start(tx, entry, &drop)?;
+    drops::queue_waitlists(tx, id);
     Ok(())
 }
 
-/// The drop learns of the latecomers who have queued meanwhile, so that no purchase gets ahead of them.
 fn end_head_start(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), FatalError> {
     drops::end_head_start(tx, entry, drop);
+
+    // The drop learns of the latecomers who have queued meanwhile, so that no purchase gets ahead of them.
     let drop = table::existing_drop(tx, drop.id)?;
     let mut lists = Lists::new(&drop);
     lists.change_all(tx)?;

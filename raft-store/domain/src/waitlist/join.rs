@@ -1,7 +1,7 @@
 //! Joining and leaving a waitlist.
 
 use super::lists::Lists;
-use super::{Join, Leave, QUANTITY_MAX, Rejection, Reply, WAITLIST_MAX, before_picks, change, picks, table};
+use super::{Join, Leave, QUANTITY_MAX, Rejection, Reply, WAITLIST_MAX, change, picks, table, version_5};
 use crate::claims::Mailbox;
 use crate::drops::{Drop, Phase};
 use crate::error::ensure;
@@ -18,26 +18,37 @@ use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, drops, or
 /// `MailboxWaiting`, `UnitsAvailable`, `LineFull`, `IdTaken`. Emits nothing of its own.
 pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, ApplyError> {
     let drop = drops::get_cached(tx, command.drop_id)?.ok_or(Rejection::DropNotFound)?;
-    match drop.phase {
-        _ if drop.ends_at <= entry.now => return Err(Rejection::Ended.into()),
-        Phase::Scheduled if drop.starts_at > entry.now || drop.has_room() => {
-            return Err(Rejection::NotOpen { opens_at: drop.starts_at }.into());
-        }
-        Phase::Paused if drop.awaits_room() => return Err(orders::Rejection::Paused.into()),
-        Phase::Scheduled | Phase::Live | Phase::Paused => {}
-        Phase::Ended | Phase::Cancelled => return Err(Rejection::Ended.into()),
+    ensure_takes_waiters(entry, &drop)?;
+
+    if !tx.has(Feature::Picks) {
+        return version_5::join(tx, entry, &drop, command);
     }
-    ensure(!drop.awaits_draw(), Rejection::DrawOnly)?;
+
     // Those who have waited in early access get their places first.
     if drops::awaits_early_waiters(tx, &drop)? {
         ensure(drop.phase != Phase::Paused, orders::Rejection::Paused)?;
         return Err(Rejection::NotOpen { opens_at: drop.starts_at }.into());
     }
-    if tx.has(Feature::Picks) {
-        change::replace(tx, entry, &drop, &command)
-    } else {
-        before_picks::join(tx, entry, &drop, command)
+
+    change::replace(tx, entry, &drop, &command)
+}
+
+/// Rejects, in this order: `Ended`, `NotOpen`, `orders::Paused`, `DrawOnly`.
+fn ensure_takes_waiters(entry: &Entry, drop: &Drop) -> Result<(), ApplyError> {
+    ensure(drop.ends_at > entry.now, Rejection::Ended)?;
+
+    match drop.phase {
+        Phase::Scheduled => {
+            // Only a tick opens a drop with a waiting room.
+            let can_open = drop.starts_at <= entry.now && !drop.has_room();
+            ensure(can_open, Rejection::NotOpen { opens_at: drop.starts_at })?;
+        }
+        Phase::Live => {}
+        Phase::Paused => ensure(!drop.awaits_room(), orders::Rejection::Paused)?,
+        Phase::Ended | Phase::Cancelled => return Err(Rejection::Ended.into()),
     }
+
+    ensure(!drop.awaits_draw(), Rejection::DrawOnly)
 }
 
 /// The item of a command without picks. Rejects: `UnknownSku`, `drops::TakenDown`, `BadQuantity`.
@@ -55,8 +66,11 @@ pub(super) fn ensure_mailbox_is_free(
     mailbox: &Mailbox,
     account: AccountId,
 ) -> Result<(), ApplyError> {
-    let Some(place) = mailbox.place(tx)?.filter(|place| place.account_id != account) else { return Ok(()) };
-    ensure(!table::is_waiting(tx, drop, place.account_id)?, Rejection::MailboxWaiting)
+    let Some(holder) = mailbox.place(tx)? else { return Ok(()) };
+    if holder.account_id == account {
+        return Ok(());
+    }
+    ensure(!table::is_waiting(tx, drop, holder.account_id)?, Rejection::MailboxWaiting)
 }
 
 /// Rejects: `LineFull`.
@@ -66,20 +80,20 @@ pub(super) fn ensure_room_in_line(tx: &Tx, drop: DropId, item: u16) -> Result<()
 
 /// Whether an offered order is the reply to joining again: while it is open, or, if it was free and so confirmed at
 /// once, until its hold would have expired.
-pub(super) fn is_open_offer(tx: &Tx, entry: &Entry, order: &Order) -> Result<bool, FatalError> {
-    Ok(match order.status {
+pub(super) fn is_open_offer(entry: &Entry, order: &Order) -> bool {
+    match order.status {
         Status::Reserved | Status::Paying => true,
-        Status::Confirmed => {
-            order.amount().amount == 0 && order.held_until() > entry.now && Feature::FreeOrders.is_active(tx)?
-        }
+        Status::Confirmed => order.amount().amount == 0 && order.held_until() > entry.now,
         _ => false,
-    })
+    }
 }
 
 /// Leaves a waitlist. Changes nothing for accounts that do not wait, or are still in a waiting room. Offers stay. Never
 /// rejected.
 pub(super) fn leave(tx: &mut Tx, entry: &Entry, command: Leave) -> Result<Reply, ApplyError> {
-    if let Some(drop) = drops::get_cached(tx, command.drop_id)?.filter(|drop| !drop.awaits_room()) {
+    if let Some(drop) = drops::get_cached(tx, command.drop_id)?
+        && !drop.awaits_room()
+    {
         drop_out(tx, entry, &drop, command.account_id)?;
     }
     Ok(Reply::Left)
@@ -102,20 +116,29 @@ pub(crate) fn leave_next(
 /// Removes a waiter for good. An entrant stays in the published list.
 fn drop_out(tx: &mut Tx, entry: &Entry, drop: &Drop, account: AccountId) -> Result<(), FatalError> {
     if !tx.has(Feature::Picks) {
-        before_picks::note_leaving(tx, drop, account)?;
+        return version_5::drop_out(tx, entry, drop, account);
     }
-    remove_waiter(tx, entry, drop, account)
+    end_wait(tx, entry, drop, account)
 }
 
-/// Removes an account from the waitlists of a drop, if it waits.
+/// Removes an entrant of a waiting room from the waitlists before the opening, if they are there.
 pub(crate) fn remove_waiter(tx: &mut Tx, entry: &Entry, drop: &Drop, account: AccountId) -> Result<(), FatalError> {
     if !tx.has(Feature::Picks) {
-        return before_picks::remove_waiter(tx, entry, drop, account);
+        return version_5::remove_waiter(tx, entry, drop, account);
     }
-    let Some(list) = picks::list_of(tx, drop.id, account)?.filter(|list| list.is_waiting()) else { return Ok(()) };
+    end_wait(tx, entry, drop, account)
+}
+
+fn end_wait(tx: &mut Tx, entry: &Entry, drop: &Drop, account: AccountId) -> Result<(), FatalError> {
+    let Some(list) = picks::list_of(tx, drop.id, account)? else { return Ok(()) };
+    if !list.is_waiting() {
+        return Ok(());
+    }
+
     let mut lists = Lists::new(drop);
-    picks::end_picks(tx, &mut lists, account, &list, |_| true)?;
+    picks::end_all(tx, &mut lists, account, &list)?;
     lists.store(tx, entry)?;
+
     // The drop may be marked as due, or have to be.
     drops::queue_waitlists(tx, drop.id);
     Ok(())

@@ -3,11 +3,11 @@
 use minicbor::{Decode, Encode};
 
 use super::{PickList, list_of};
-use crate::drops::{Drop, Phase, Stock};
+use crate::drops::{Drop, Item, Phase, Stock};
 use crate::transaction::{self, Tx};
 use crate::updates::{self, Reason};
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, FatalError, Feature, Timestamp, View, accounts, keys};
+use crate::{AccountId, DropId, FatalError, Timestamp, View, accounts, keys};
 
 /// What a waiter knows to be gone. It does not cover a later pick or a later place.
 #[derive(Debug, Encode, Decode)]
@@ -22,25 +22,39 @@ fn key(drop: DropId, account: AccountId) -> [u8; 33] {
     keys::of_ids(keys::KNOWN_LOSS, drop.bytes(), account.bytes())
 }
 
+/// Whether the waiter was told already that all their waiting picks are gone.
 fn is_known(view: &dyn View, drop: DropId, account: AccountId, list: &PickList) -> Result<bool, FatalError> {
     let known: Option<KnownLoss> = transaction::read_row(view, &key(drop, account), "a known loss")?;
-    let known = known.filter(|known| known.joined_at == list.joined_at);
-    Ok(known.is_some_and(|known| list.waiting().all(|pick| known.items.contains(&pick.item))))
+    let Some(known) = known else { return Ok(false) };
+    if known.joined_at != list.joined_at {
+        return Ok(false);
+    }
+    Ok(list.waiting().all(|pick| known.items.contains(&pick.item)))
 }
 
-/// Tells a waiter whose waiting picks are all sold, withdrawn or taken down.
+/// Whether an item is sold, withdrawn or taken down.
+fn is_gone(drop: &Drop, stock: &Stock, item: u16) -> bool {
+    let index = usize::from(item);
+    drop.is_item_marked(index) || stock.0.get(index).is_some_and(Item::is_gone)
+}
+
+/// Tells a waiter whose waiting picks are all gone.
 pub(crate) fn tell_if_lost(tx: &mut Tx, drop: &Drop, stock: &Stock, account: AccountId) -> Result<(), FatalError> {
     let Some(list) = list_of(tx, drop.id, account)? else { return Ok(()) };
-    let is_gone = |item: usize| drop.is_item_marked(item) || stock.0.get(item).is_some_and(|item| item.is_gone());
-    if !list.waiting().all(|pick| is_gone(pick.item.into())) || is_known(tx, drop.id, account, &list)? {
+    if !list.waiting().all(|pick| is_gone(drop, stock, pick.item)) {
         return Ok(());
     }
+    if is_known(tx, drop.id, account, &list)? {
+        return Ok(());
+    }
+
     // A disabled account gets no news, so it must still hear of the end if it is enabled again.
     if accounts::is_marked_disabled(tx, account)? {
         return Ok(());
     }
-    let known = KnownLoss { joined_at: list.joined_at, items: list.waiting().map(|pick| pick.item).collect() };
-    tx.put(key(drop.id, account), &known);
+
+    let items = list.waiting().map(|pick| pick.item).collect();
+    tx.put(key(drop.id, account), &KnownLoss { joined_at: list.joined_at, items });
     updates::tell(tx, drop.id, account, None, Reason::PicksGone)
 }
 
@@ -50,6 +64,7 @@ pub(super) fn tell_of_end(tx: &mut Tx, drop: &Drop, account: AccountId, list: &P
     if drop.awaits_draw() || is_known(tx, drop.id, account, list)? {
         return Ok(());
     }
+
     let reason = if drop.phase == Phase::Cancelled { Reason::DropCancelled } else { Reason::DropEnded };
     updates::tell(tx, drop.id, account, None, reason)
 }
@@ -61,7 +76,7 @@ pub(super) fn has_known_losses(view: &dyn View, drop: DropId) -> Result<bool, Fa
 
 /// Deletes at most `limit` rows of a drop whose waiters are removed, and returns how many.
 pub(super) fn delete_known_losses(tx: &mut Tx, drop: DropId, limit: usize) -> Result<usize, FatalError> {
-    if !tx.has(Feature::Picks) || limit == 0 {
+    if limit == 0 {
         return Ok(0);
     }
     tx.delete_rows(&keys::of_id(keys::KNOWN_LOSS, drop.bytes()), limit)

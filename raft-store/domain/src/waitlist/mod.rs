@@ -15,14 +15,14 @@
 //! of a waiting room are put there when they enter, and the drop learns of them when it opens. The waiters of `early` access
 //! move to its main drop.
 //!
-//! Before state version 6 a waiter gets one offer and is removed. `before_picks` keeps that, for logs and rolling upgrades.
+//! Before state version 6 a waiter gets one offer and is removed. `version_5` keeps those rules, so that released logs
+//! replay. Each operation checks the version once, at its top.
 //!
 //! **Freed units are offered by the log entry that frees them.** The state machine calls [`offer_freed_units`] after
 //! each command, and ticks after each operation. An offer is a normal order: it is paid, cancelled or expires, and then
 //! its units go to the next waiter. The number of offers per command is bounded; ticks make the others, and until then
 //! the units stay reserved.
 
-mod before_picks;
 mod change;
 mod close;
 mod early;
@@ -39,6 +39,7 @@ mod review;
 mod table;
 mod turn;
 mod types;
+mod version_5;
 mod wanted;
 
 pub use early::keeps_waiters;
@@ -64,6 +65,7 @@ pub use types::{
 };
 pub use wanted::{PickRequest, RequestedPick, Wanted};
 
+use self::types::Spot;
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry};
 

@@ -7,7 +7,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Sequence, Waiter};
+use super::{Sequence, Spot, Waiter};
 use crate::claims::Digest;
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
@@ -26,24 +26,23 @@ pub struct Parked {
     pub kept: Option<u32>,
 }
 
-/// An item and a sequence number.
-type Spot = (u16, Sequence);
-
-fn row_key(drop: DropId, (item, sequence): Spot) -> Vec<u8> {
-    key(keys::PARKED_WAITER, &[&drop.bytes(), &item.to_be_bytes(), &sequence.to_be_bytes()])
+fn row_key(drop: DropId, spot: Spot) -> Vec<u8> {
+    key(keys::PARKED_WAITER, &[&drop.bytes(), &spot.item.to_be_bytes(), &spot.sequence.to_be_bytes()])
 }
 
-fn source_key(drop: DropId, source: Digest, (item, sequence): Spot) -> Vec<u8> {
-    key(keys::PARKED_BY_SOURCE, &[&drop.bytes(), &source.0, &item.to_be_bytes(), &sequence.to_be_bytes()])
+fn source_key(drop: DropId, source: Digest, spot: Spot) -> Vec<u8> {
+    key(keys::PARKED_BY_SOURCE, &[&drop.bytes(), &source.0, &spot.item.to_be_bytes(), &spot.sequence.to_be_bytes()])
 }
 
 fn passed_over_key(drop: DropId, account: AccountId) -> [u8; 33] {
     keys::of_ids(keys::PASSED_OVER, drop.bytes(), account.bytes())
 }
 
-fn spot_at(row: &[u8], at: usize) -> Result<Spot, FatalError> {
-    let item = row.get(at..).and_then(<[u8]>::first_chunk).map(|bytes| u16::from_be_bytes(*bytes));
-    item.zip(keys::u64_at(row, at + 2)).ok_or_else(bad_key)
+/// The spot with which a [`row_key`] or a [`source_key`] ends.
+fn spot_of(row: &[u8]) -> Result<Spot, FatalError> {
+    let (rest, sequence) = row.split_last_chunk().ok_or_else(bad_key)?;
+    let item = rest.last_chunk().ok_or_else(bad_key)?;
+    Ok(Spot { item: u16::from_be_bytes(*item), sequence: u64::from_be_bytes(*sequence) })
 }
 
 fn bad_key() -> FatalError {
@@ -70,9 +69,11 @@ pub(super) fn delete(tx: &mut Tx, drop: DropId, spot: Spot, source: Option<Diges
 
 /// The first parked waiter of a source for this item, or else for the next item that has one.
 pub(super) fn first_of(view: &dyn View, drop: DropId, source: Digest, item: u16) -> Result<Option<Spot>, FatalError> {
+    let from = source_key(drop, source, Spot { item, sequence: 0 });
     let end = keys::prefix_end(&keys::of_ids(keys::PARKED_BY_SOURCE, drop.bytes(), source.0));
-    let rows = view.scan(&source_key(drop, source, (item, 0)), &end, ScanOrder::Forward, 1)?;
-    rows.first().map(|(row, _)| spot_at(row, 33)).transpose()
+
+    let Some((row, _)) = view.scan(&from, &end, ScanOrder::Forward, 1)?.pop() else { return Ok(None) };
+    Ok(Some(spot_of(&row)?))
 }
 
 /// At most `limit` parked waiters of an item, in order.
@@ -84,7 +85,12 @@ pub fn parked_waiters(
 ) -> Result<Vec<(Sequence, Parked)>, FatalError> {
     let prefix = key(keys::PARKED_WAITER, &[&drop.bytes(), &item.to_be_bytes()]);
     let rows = view.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, limit)?;
-    rows.iter().map(|(row, bytes)| Ok((spot_at(row, 17)?.1, codec::decode(bytes, "a parked waiter")?))).collect()
+
+    let mut waiters = Vec::with_capacity(rows.len());
+    for (row, bytes) in rows {
+        waiters.push((spot_of(&row)?.sequence, codec::decode(&bytes, "a parked waiter")?));
+    }
+    Ok(waiters)
 }
 
 pub(super) fn note_passed_over(tx: &mut Tx, drop: DropId, account: AccountId) {
@@ -99,19 +105,27 @@ pub fn was_passed_over(view: &dyn View, drop: DropId, account: AccountId) -> Res
 
 /// Every parked waiter, for invariant checks. Fails if the index by source does not match them.
 pub(crate) fn all_parked(view: &dyn View) -> Result<Vec<(DropId, u16, Sequence, Parked)>, FatalError> {
-    let all = |table: u8| view.scan(&[table], &[table + 1], ScanOrder::Forward, usize::MAX);
-    let (mut parked, mut index) = (Vec::new(), Vec::new());
-    for (row, bytes) in all(keys::PARKED_WAITER)? {
-        let (drop, spot) = (DropId::from_bytes(keys::id_at(&row, 1).ok_or_else(bad_key)?), spot_at(&row, 17)?);
-        let waiter: Parked = codec::decode(&bytes, "a parked waiter")?;
-        index.extend(waiter.source.map(|source| source_key(drop, source, spot)));
-        parked.push((drop, spot.0, spot.1, waiter));
+    let all_rows = |table: u8| view.scan(&[table], &[table + 1], ScanOrder::Forward, usize::MAX);
+
+    let mut waiters = Vec::new();
+    let mut expected_index = Vec::new();
+    for (row, bytes) in all_rows(keys::PARKED_WAITER)? {
+        let drop = DropId::from_bytes(keys::id_at(&row, 1).ok_or_else(bad_key)?);
+        let spot = spot_of(&row)?;
+        let parked: Parked = codec::decode(&bytes, "a parked waiter")?;
+
+        if let Some(source) = parked.source {
+            expected_index.push(source_key(drop, source, spot));
+        }
+        waiters.push((drop, spot.item, spot.sequence, parked));
     }
-    index.sort();
-    if !all(keys::PARKED_BY_SOURCE)?.into_iter().map(|(row, _)| row).eq(index) {
+    expected_index.sort();
+
+    let stored_index = all_rows(keys::PARKED_BY_SOURCE)?.into_iter().map(|(row, _)| row);
+    if stored_index.ne(expected_index) {
         return Err(FatalError::new("reading parked waiters", "the index by source is wrong"));
     }
-    Ok(parked)
+    Ok(waiters)
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@
 use minicbor::{Decode, Encode};
 
 use super::lists::Lists;
-use super::{Sequence, Waiter, WaitlistEntry, parked, places, table};
+use super::{Sequence, Spot, Waiter, WaitlistEntry, parked, places, table};
 use crate::claims::Sources;
 use crate::drops::{Drop, RANKS};
 use crate::transaction::Tx;
@@ -80,6 +80,13 @@ pub struct Rank {
     pub rounds: u32,
 }
 
+impl Rank {
+    /// Whether the published entry asks for a further round.
+    pub(super) fn has_rounds_left(&self) -> bool {
+        self.turns < self.rounds
+    }
+}
+
 impl Pick {
     /// A pick without a place.
     pub fn new(item: u16, quantity: u32) -> Self {
@@ -91,24 +98,30 @@ impl Pick {
         self.quantity.saturating_sub(self.offered)
     }
 
+    pub(super) fn is_waiting(&self) -> bool {
+        self.sequence.is_some()
+    }
+
+    /// Whether some of its units were offered.
     pub fn is_begun(&self) -> bool {
         self.offered > 0
     }
 
     /// The order with the units that it got last.
     pub(crate) fn last_order(&self, view: &dyn View) -> Result<Option<orders::Order>, FatalError> {
-        self.order_id.map_or(Ok(None), |id| orders::get(view, id))
+        let Some(id) = self.order_id else { return Ok(None) };
+        orders::get(view, id)
     }
 
     /// Its item and its place, while it waits.
-    pub(super) fn spot(&self) -> Option<(u16, Sequence)> {
-        Some((self.item, self.sequence?))
+    pub(super) fn spot(&self) -> Option<Spot> {
+        Some(Spot { item: self.item, sequence: self.sequence? })
     }
 }
 
 impl PickList {
     pub fn waiting(&self) -> impl Iterator<Item = &Pick> {
-        self.picks.iter().filter(|pick| pick.sequence.is_some())
+        self.picks.iter().filter(|pick| pick.is_waiting())
     }
 
     pub fn is_waiting(&self) -> bool {
@@ -121,13 +134,18 @@ impl PickList {
 
     /// How many of the waiting picks the buyer can still get.
     pub fn up_to(&self) -> u32 {
+        let waiting = self.waiting().count() as u32;
         let begun = self.waiting().filter(|pick| pick.is_begun()).count() as u32;
-        (begun + self.turns_left).min(self.waiting().count() as u32)
+        waiting.min(begun + self.turns_left)
     }
 
     /// The waiters that it adds to the counts of the waitlists, beyond one.
     pub(crate) fn further_places(&self) -> u64 {
-        if self.is_converted { 0 } else { self.waiting().count().saturating_sub(1) as u64 }
+        // The choices of earlier state versions were never counted.
+        if self.is_converted {
+            return 0;
+        }
+        self.waiting().count().saturating_sub(1) as u64
     }
 
     fn waiter(&self, account_id: AccountId, pick: &Pick) -> Waiter {
@@ -154,35 +172,51 @@ pub fn list_of(view: &dyn View, drop: DropId, account: AccountId) -> Result<Opti
 
 /// The list of a waiter who has joined before state version 6, and wants one of their choices.
 fn converted(view: &dyn View, drop: DropId, entry: &WaitlistEntry) -> Result<PickList, FatalError> {
-    let is_rank = RANKS.contains(&entry.sequence);
-    let rank = is_rank.then_some(Rank { place: entry.sequence, turns: 0, rounds: 1 });
-    let list = |picks: Vec<Pick>, order_id: OrderId, joined_at: Timestamp| PickList {
+    let mut rank = None;
+    if RANKS.contains(&entry.sequence) {
+        rank = Some(Rank { place: entry.sequence, turns: 0, rounds: 1 });
+    }
+
+    if let Some(order_id) = entry.offered {
+        let Some(order) = orders::get(view, order_id)? else {
+            return Err(FatalError::new("reading an offer", format!("{order_id} does not exist")));
+        };
+        let quantity = order.as_first_held().quantity;
+        let pick = Pick { item: entry.item, quantity, offered: quantity, sequence: None, order_id: Some(order_id) };
+
+        return Ok(PickList {
+            picks: vec![pick],
+            turns_left: 0,
+            joins_cart: false,
+            rank,
+            order_id,
+            last_offer: Some(order_id),
+            joined_at: order.created_at,
+            sources: None,
+            is_unconfirmed: false,
+            version: 1,
+            is_converted: true,
+        });
+    }
+
+    let waiter = table::waiter(view, drop, Spot { item: entry.item, sequence: entry.sequence })?;
+    let mut picks = Vec::new();
+    for item in waiter.items(entry.item) {
+        picks.push(Pick { sequence: Some(entry.sequence), ..Pick::new(item, waiter.quantity) });
+    }
+
+    Ok(PickList {
         picks,
-        turns_left: u32::from(entry.offered.is_none()),
+        turns_left: 1,
         joins_cart: false,
         rank,
-        order_id,
-        last_offer: entry.offered,
-        joined_at,
-        sources: None,
-        is_unconfirmed: false,
-        version: 1,
-        is_converted: true,
-    };
-    if let Some(order_id) = entry.offered {
-        let missing = || FatalError::new("reading an offer", format!("{order_id} does not exist"));
-        let order = orders::get(view, order_id)?.ok_or_else(missing)?;
-        let quantity = order.as_first_held().quantity;
-        let pick = Pick { offered: quantity, order_id: Some(order_id), ..Pick::new(entry.item, quantity) };
-        return Ok(list(vec![pick], order_id, order.created_at));
-    }
-    let (waiter, _) = table::waiter(view, drop, (entry.item, entry.sequence))?;
-    let pick = |item: u16| Pick { sequence: Some(entry.sequence), ..Pick::new(item, waiter.quantity) };
-    let picks = waiter.items(entry.item).into_iter().map(pick).collect();
-    Ok(PickList {
+        order_id: waiter.order_id,
+        last_offer: None,
+        joined_at: waiter.joined_at,
         sources: waiter.sources,
         is_unconfirmed: waiter.is_unconfirmed.is_some(),
-        ..list(picks, waiter.order_id, waiter.joined_at)
+        version: 1,
+        is_converted: true,
     })
 }
 
@@ -194,34 +228,55 @@ pub(super) fn save(
     before: Option<&PickList>,
     mut list: PickList,
 ) -> Result<(), FatalError> {
-    let old_picks = before.map_or(&[][..], |before| &before.picks);
-    for spot in old_picks.iter().filter(|old| !list.picks.contains(old)).filter_map(Pick::spot) {
-        lists.remove_pick(tx, spot, before.and_then(|before| before.sources))?;
-    }
-    for index in 0..list.picks.len() {
-        let pick = list.picks[index];
-        if let Some(spot) = pick.spot().filter(|_| !old_picks.contains(&pick)) {
-            list.picks[index].sequence = Some(lists.insert_pick(tx, spot, &list.waiter(account, &pick))?);
+    if let Some(before) = before {
+        for old in &before.picks {
+            let Some(spot) = old.spot() else { continue };
+            if !list.picks.contains(old) {
+                lists.remove_pick(tx, spot, before.sources)?;
+            }
         }
     }
+
+    for index in 0..list.picks.len() {
+        let pick = list.picks[index];
+        let Some(spot) = pick.spot() else { continue };
+        if before.is_some_and(|before| before.picks.contains(&pick)) {
+            continue;
+        }
+
+        let waiter = list.waiter(account, &pick);
+        list.picks[index].sequence = Some(lists.insert_pick(tx, spot, &waiter)?);
+    }
+
     list.is_converted = false;
     lists.count_further_places(before.map_or(0, PickList::further_places), list.further_places());
-    let drop = lists.drop();
-    let first = list.waiting().find_map(Pick::spot);
-    if first.is_none() {
+
+    store_entry(tx, lists.drop(), account, list);
+    Ok(())
+}
+
+/// Stores an account's entry, or deletes it if the list has nothing left to tell.
+fn store_entry(tx: &mut Tx, drop: &Drop, account: AccountId, mut list: PickList) {
+    if !list.is_waiting() {
         list.sources = None;
+
         // Entrants stay known, because what is left after the opening may be for them only.
         let is_entrant = list.rank.is_some() && drop.is_after_entries();
         if list.last_offer.is_none() && !is_entrant {
             table::delete_entry(tx, drop.id, account);
-            return Ok(());
+            return;
         }
     }
-    let item = first.map_or(0, |(item, _)| item);
+
+    let item = list.waiting().next().map_or(0, |pick| pick.item);
     let sequence = list.rank.map_or(0, |rank| rank.place);
     let entry = WaitlistEntry { item, sequence, offered: list.last_offer, list: Some(Box::new(list)) };
     table::put_entry(tx, drop.id, account, &entry);
-    Ok(())
+}
+
+/// Ends the wait of all picks of an account.
+pub(super) fn end_all(tx: &mut Tx, lists: &mut Lists, account: AccountId, before: &PickList) -> Result<(), FatalError> {
+    end_picks(tx, lists, account, before, |_| true)
 }
 
 /// Ends the wait of the picks that `ends` selects.
@@ -233,11 +288,14 @@ pub(super) fn end_picks(
     ends: impl Fn(&Pick) -> bool,
 ) -> Result<(), FatalError> {
     let mut list = before.clone();
-    for pick in list.picks.iter_mut().filter(|pick| ends(pick)) {
-        if let Some(sequence) = pick.sequence.take() {
+    for pick in &mut list.picks {
+        let Some(sequence) = pick.sequence else { continue };
+        if ends(pick) {
+            pick.sequence = None;
             note_exception(tx, lists.drop(), account, sequence);
         }
     }
+
     if list == *before {
         return Ok(());
     }

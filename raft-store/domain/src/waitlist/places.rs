@@ -25,17 +25,21 @@ pub(super) fn in_round(rank: Sequence, turns: u32) -> Sequence {
 
 /// Whether a draw or a waiting room has given this place.
 pub(crate) fn is_of_entrant(drop: &Drop, sequence: Sequence) -> bool {
-    drop.has_entrants() && (sequence < FIRST_AFTER_DRAW || (in_round(0, 1)..FIRST_LATE).contains(&sequence))
+    let is_in_first_round = sequence < FIRST_AFTER_DRAW;
+    let is_in_later_round = (in_round(0, 1)..FIRST_LATE).contains(&sequence);
+    drop.has_entrants() && (is_in_first_round || is_in_later_round)
 }
 
 /// The place of a waiter who goes behind all others. Those who go there keep their order.
 pub(super) fn behind(drop: &Drop, sequence: Sequence) -> Sequence {
-    let offset = match sequence.checked_sub(FIRST_LATE) {
-        Some(later) => (FIRST_LATE >> 2) + later,
-        None if drop.has_entrants() => sequence >> 2,
-        None => sequence,
-    };
-    FIRST_BEHIND + offset
+    // Only a quarter of all numbers is left there, so the places of entrants are scaled down. Latecomers follow them.
+    if sequence >= FIRST_LATE {
+        return FIRST_BEHIND + (FIRST_LATE >> 2) + (sequence - FIRST_LATE);
+    }
+    if drop.has_entrants() {
+        return FIRST_BEHIND + (sequence >> 2);
+    }
+    FIRST_BEHIND + sequence
 }
 
 impl Waitlist {
@@ -43,7 +47,9 @@ impl Waitlist {
     /// evenly, and the error is about the square root of the position.
     pub fn estimated_position(&self, rank: Sequence) -> u64 {
         let first_late = if self.next >= FIRST_LATE { FIRST_LATE } else { FIRST_AFTER_DRAW };
-        let entrants = self.waiting.saturating_sub(self.next.saturating_sub(first_late));
+        let latecomers = self.next.saturating_sub(first_late);
+        let entrants = self.waiting.saturating_sub(latecomers);
+
         let ranks_before = u128::from(rank.min(FIRST_AFTER_DRAW).saturating_sub(self.first));
         let ranks = u128::from(FIRST_AFTER_DRAW.saturating_sub(self.first).max(1));
         (u128::from(entrants) * ranks_before / ranks) as u64 + 1

@@ -1,8 +1,7 @@
 //! Looks at a buyer's picks again when their units go back, their wait ends, or the limit or the pickup times change.
-//! Since state version 6.
 
 use super::lists::Lists;
-use super::{picks, table};
+use super::{Pick, picks, table};
 use crate::drops::{self, Review};
 use crate::keys;
 use crate::time::Rewind;
@@ -16,9 +15,11 @@ use crate::{AccountId, DropId, Entry, FatalError, Timestamp, View, codec};
 pub(super) fn run_queued(tx: &mut Tx, lists: &mut Lists) -> Result<(), FatalError> {
     let drop_id = lists.drop().id;
     let reviews: Vec<Review> = tx.reviews.extract_if(.., |review| review.drop_id == drop_id).collect();
+
     for Review { account_id, given_back, .. } in reviews {
         let Some(list) = picks::list_of(tx, drop_id, account_id)? else { continue };
-        for spot in list.waiting().filter_map(picks::Pick::spot) {
+
+        for spot in list.picks.iter().filter_map(Pick::spot) {
             lists.unpark_at_limit(tx, spot)?;
         }
         picks::end_picks(tx, lists, account_id, &list, |pick| given_back.contains(&pick.item))?;
@@ -33,7 +34,7 @@ pub(super) fn schedule(tx: &mut Tx, drop: DropId, account: AccountId, at: Timest
 }
 
 /// A review that waits for its time.
-struct Scheduled {
+struct ScheduledReview {
     key: Vec<u8>,
     at: Timestamp,
     drop_id: DropId,
@@ -42,12 +43,14 @@ struct Scheduled {
     is_for_rest: bool,
 }
 
-fn scheduled(view: &dyn View, before: Timestamp, limit: usize) -> Result<Vec<Scheduled>, FatalError> {
+/// At most `limit` reviews whose time is before `before`, the earliest first.
+fn scheduled(view: &dyn View, before: Timestamp, limit: usize) -> Result<Vec<ScheduledReview>, FatalError> {
     let end = keys::key(keys::PICKS_REVIEW, &[&before.0.to_be_bytes()]);
     let short_key = || FatalError::new("reading reviews of picks", "a short key");
+
     let mut found = Vec::new();
     for (key, value) in view.scan(&[keys::PICKS_REVIEW], &end, ScanOrder::Forward, limit)? {
-        found.push(Scheduled {
+        found.push(ScheduledReview {
             at: Timestamp(keys::u64_at(&key, 1).ok_or_else(short_key)?),
             drop_id: DropId::from_bytes(keys::id_at(&key, 9).ok_or_else(short_key)?),
             account_id: AccountId::from_bytes(keys::id_at(&key, 25).ok_or_else(short_key)?),
@@ -58,23 +61,35 @@ fn scheduled(view: &dyn View, before: Timestamp, limit: usize) -> Result<Vec<Sch
     Ok(found)
 }
 
+fn first_due(view: &dyn View, now: Timestamp) -> Result<Option<ScheduledReview>, FatalError> {
+    Ok(scheduled(view, now.after_ms(1), 1)?.pop())
+}
+
 pub(crate) fn is_review_due(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
-    Ok(!scheduled(view, now.after_ms(1), 1)?.is_empty())
+    Ok(first_due(view, now)?.is_some())
 }
 
 /// Queues the first review that is due, for at most `limit` accounts. Returns its cost, or 0 if none is due.
 pub(crate) fn queue_due_review(tx: &mut Tx, entry: &Entry, limit: usize) -> Result<usize, FatalError> {
-    let Some(review) = scheduled(tx, entry.now.after_ms(1), 1)?.pop() else { return Ok(0) };
+    let Some(review) = first_due(tx, entry.now)? else { return Ok(0) };
     tx.delete(&review.key);
+
     if !review.is_for_rest {
         drops::queue_review(tx, review.drop_id, review.account_id, &[])?;
         return Ok(1);
     }
+
     let accounts = table::accounts(tx, review.drop_id, Some(review.account_id), limit)?;
-    for (account, _) in accounts.iter().filter(|(_, awaited)| awaited.is_some()) {
-        drops::queue_review(tx, review.drop_id, *account, &[])?;
+    for (account, awaited_item) in &accounts {
+        if awaited_item.is_some() {
+            drops::queue_review(tx, review.drop_id, *account, &[])?;
+        }
     }
-    if let Some((last, _)) = accounts.last().filter(|_| accounts.len() == limit) {
+
+    // More accounts may follow a full page.
+    if accounts.len() == limit
+        && let Some((last, _)) = accounts.last()
+    {
         tx.put(drops::review_key(review.at, review.drop_id, *last), &true);
     }
     Ok(accounts.len().max(1))
@@ -82,7 +97,11 @@ pub(crate) fn queue_due_review(tx: &mut Tx, entry: &Entry, limit: usize) -> Resu
 
 /// Makes all reviews due when the time is set back. One that finds a wait still running is scheduled again.
 pub(crate) fn rewind(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
-    for review in scheduled(tx, Timestamp::NEVER, usize::MAX)?.into_iter().filter(|review| review.at > rewind.to) {
+    for review in scheduled(tx, Timestamp::NEVER, usize::MAX)? {
+        if review.at <= rewind.to {
+            continue;
+        }
+
         tx.delete(&review.key);
         tx.put(drops::review_key(rewind.to, review.drop_id, review.account_id), &review.is_for_rest);
         tx.flush();

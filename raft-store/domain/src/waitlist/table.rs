@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use super::parked::{self, Parked};
-use super::{COUNTED_MAX, Position, Sequence, Standing, Waiter, Waitlist, WaitlistEntry, WaitlistStatus, picks};
+use super::{
+    COUNTED_MAX, Position, Sequence, Spot, Standing, Waiter, Waitlist, WaitlistEntry, WaitlistStatus, parked, picks,
+};
 use crate::keys::{self, key};
 use crate::orders::{self, Status};
 use crate::transaction::Tx;
@@ -26,12 +27,12 @@ fn due_key(drop: DropId) -> [u8; 17] {
     keys::of_id(keys::WAITLIST_DUE, drop.bytes())
 }
 
-pub(super) fn put_waiter(tx: &mut Tx, drop: DropId, (item, sequence): (u16, Sequence), waiter: &Waiter) {
-    tx.put(waiter_key(drop, item, sequence), waiter);
+pub(super) fn put_waiter(tx: &mut Tx, drop: DropId, spot: Spot, waiter: &Waiter) {
+    tx.put(waiter_key(drop, spot.item, spot.sequence), waiter);
 }
 
-pub(super) fn delete_waiter(tx: &mut Tx, drop: DropId, (item, sequence): (u16, Sequence)) {
-    tx.delete(waiter_key(drop, item, sequence));
+pub(super) fn delete_waiter(tx: &mut Tx, drop: DropId, spot: Spot) {
+    tx.delete(waiter_key(drop, spot.item, spot.sequence));
 }
 
 pub(super) fn put_entry(tx: &mut Tx, drop: DropId, account: AccountId, waitlist_entry: &WaitlistEntry) {
@@ -65,36 +66,21 @@ pub(super) fn set_due(tx: &mut Tx, drop: DropId, is_due: bool) -> Result<(), Fat
     Ok(())
 }
 
-/// A waiter, and whether it is parked.
-pub(super) fn waiter(view: &dyn View, drop: DropId, spot: (u16, Sequence)) -> Result<(Waiter, bool), FatalError> {
-    let (item, sequence) = spot;
+/// The waiter at a spot, parked or not.
+pub(super) fn waiter(view: &dyn View, drop: DropId, spot: Spot) -> Result<Waiter, FatalError> {
+    let Spot { item, sequence } = spot;
     if let Some(waiter) = transaction::read_row(view, &waiter_key(drop, item, sequence), "a waiter")? {
-        return Ok((waiter, false));
+        return Ok(waiter);
     }
-    parked::get(view, drop, spot)?.map(|parked| (parked.waiter, true)).ok_or_else(|| {
-        FatalError::new("reading a waitlist", format!("there is no waiter {sequence} in waitlist {item} of {drop}"))
-    })
+    if let Some(parked) = parked::get(view, drop, spot)? {
+        return Ok(parked.waiter);
+    }
+    Err(FatalError::new("reading a waitlist", format!("there is no waiter {sequence} in waitlist {item} of {drop}")))
 }
 
-/// Changes a waiter in the waitlists of all its choices.
-pub(super) fn replace_waiter(
-    tx: &mut Tx,
-    drop: DropId,
-    (item, sequence): (u16, Sequence),
-    waiter: &Waiter,
-) -> Result<(), FatalError> {
-    for spot in waiter.items(item).into_iter().map(|item| (item, sequence)) {
-        match parked::get(tx, drop, spot)? {
-            Some(before) => parked::put(tx, drop, spot, &Parked { waiter: waiter.clone(), ..before }),
-            None => put_waiter(tx, drop, spot, waiter),
-        }
-    }
-    Ok(())
-}
-
-/// Whether there is a waiter with this sequence number.
-pub(super) fn has_waiter(view: &dyn View, drop: DropId, item: u16, sequence: Sequence) -> Result<bool, FatalError> {
-    Ok(view.get(&waiter_key(drop, item, sequence))?.is_some())
+/// Whether a waiter who is not parked has this spot.
+pub(super) fn has_waiter(view: &dyn View, drop: DropId, spot: Spot) -> Result<bool, FatalError> {
+    Ok(view.get(&waiter_key(drop, spot.item, spot.sequence))?.is_some())
 }
 
 pub(super) fn account_entry(
@@ -194,11 +180,12 @@ pub fn standing(
     pick: &picks::Pick,
     counted: usize,
 ) -> Result<Option<Standing>, FatalError> {
-    let Some(sequence) = pick.sequence else { return Ok(None) };
-    let waitlist = get(view, drop, pick.item)?;
-    let parked = waitlist.parked.map(|_| parked::get(view, drop, (pick.item, sequence))).transpose()?.flatten();
+    let Some(spot) = pick.spot() else { return Ok(None) };
+    let waitlist = get(view, drop, spot.item)?;
+    let parked = if waitlist.parked.is_some() { parked::get(view, drop, spot)? } else { None };
+
     Ok(Some(Standing {
-        position: position(view, drop, (pick.item, sequence), &waitlist, counted)?,
+        position: position(view, drop, spot, &waitlist, counted)?,
         is_source_full: parked.as_ref().is_some_and(|parked| parked.source.is_some()),
         is_held_back: parked.is_some_and(|parked| parked.source.is_none()),
     }))
@@ -264,10 +251,11 @@ pub fn confirmed_offer(view: &dyn View, drop: DropId, account: AccountId) -> Res
 fn position(
     view: &dyn View,
     drop: DropId,
-    (item, sequence): (u16, Sequence),
+    spot: Spot,
     waitlist: &Waitlist,
     most: usize,
 ) -> Result<Position, FatalError> {
+    let Spot { item, sequence } = spot;
     let Waitlist { waiting, first, next, is_irregular, .. } = *waitlist;
     let count = |from, to| {
         let (from, to) = (waiter_key(drop, item, from), waiter_key(drop, item, to));
@@ -415,7 +403,8 @@ mod tests {
             let id = drop(1).drop_id;
             let waitlist = get(view, id, 0).expect("in-memory reads do not fail");
             for sequence in [0, 2_500, 4_999] {
-                assert_eq!(position(view, id, (0, sequence), &waitlist, COUNTED_MAX).ok(), Some(Exact(sequence + 1)));
+                let spot = Spot { item: 0, sequence };
+                assert_eq!(position(view, id, spot, &waitlist, COUNTED_MAX).ok(), Some(Exact(sequence + 1)));
             }
         });
         assert_eq!(scanned, 0);

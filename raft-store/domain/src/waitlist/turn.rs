@@ -1,9 +1,11 @@
-//! One turn: the first of all waiters gets units of one pick, and goes behind the others for the next. Since state
-//! version 6.
+//! One turn: the first of all waiters gets units of one pick, and goes behind the others for the next.
 
 use super::lists::Lists;
 use super::parked::Parked;
-use super::{Event, FIRST_BEHIND, Pick, PickList, Sequence, Turn, Waiter, offer, picks, places, review, wanted};
+use super::{
+    Event, FIRST_BEHIND, OFFER_MIN_MS, Pick, PickList, Rank, Sequence, Spot, Turn, Waiter, offer, picks, places,
+    review, wanted,
+};
 use crate::claims::Sources;
 use crate::drops::{self, Drop};
 use crate::fault_injection::{self, Bug};
@@ -20,14 +22,14 @@ const ORDERS_SEARCHED: usize = 8;
 struct FirstWaiter<'a> {
     drop: &'a Drop,
     account_id: AccountId,
+    /// The list as it was before the turn.
     list: PickList,
-    /// The item and the place that have brought the turn.
-    item: u16,
-    sequence: Sequence,
+    /// Where the pick that has brought the turn waits.
+    spot: Spot,
 }
 
 /// A pick for which units were admitted.
-struct Choice {
+struct AdmittedPick {
     /// The index in the list.
     index: usize,
     offer: WaitlistOffer,
@@ -35,112 +37,151 @@ struct Choice {
 }
 
 enum Decision {
-    Serve(Box<Choice>),
-    /// No pick is admitted. This is why the one that has brought the turn is not.
+    Serve(Box<AdmittedPick>),
+    /// No pick is admitted. The rejection is that of the pick that has brought the turn.
     Refuse(Rejection),
 }
 
-/// Serves, parks or moves the waiter at this place, which is the first with free units.
+/// Serves, parks or moves the waiter at this spot, which is the first with free units.
 pub(super) fn take(
     tx: &mut Tx,
     entry: &Entry,
     lists: &mut Lists,
-    (item, sequence): (u16, Sequence),
+    spot: Spot,
     waiter: Waiter,
 ) -> Result<(), FatalError> {
     let drop = lists.drop();
     let account_id = waiter.account_id;
-    let missing = || FatalError::new("serving a waiter", format!("{account_id} has no picks in {}", drop.id));
-    let list = picks::list_of(tx, drop.id, account_id)?.ok_or_else(missing)?;
-    let first = FirstWaiter { drop, account_id, list, item, sequence };
+    let Some(list) = picks::list_of(tx, drop.id, account_id)? else {
+        return Err(FatalError::new("serving a waiter", format!("{account_id} has no picks in {}", drop.id)));
+    };
+    let first = FirstWaiter { drop, account_id, list, spot };
+
     if let Some(sources) = waiter.sources
-        && sequence < FIRST_BEHIND
+        && spot.sequence < FIRST_BEHIND
         && claims::has_lapsed_often(tx, drop, sources)?
     {
         return first.go_behind(tx, lists);
     }
+
     match first.decide(tx, entry, lists, &waiter)? {
-        Decision::Serve(choice) => first.serve(tx, entry, lists, *choice),
+        Decision::Serve(pick) => first.serve(tx, entry, lists, *pick),
         Decision::Refuse(rejection) => first.pass_over(tx, entry, lists, waiter, &rejection),
     }
 }
 
 impl FirstWaiter<'_> {
     fn is_entrant_turn(&self) -> bool {
-        places::is_of_entrant(self.drop, self.sequence)
+        places::is_of_entrant(self.drop, self.spot.sequence)
     }
 
+    fn note_exception(&self, tx: &mut Tx) {
+        picks::note_exception(tx, self.drop, self.account_id, self.spot.sequence);
+    }
+
+    /// Moves the pick that has brought the turn behind all other waiters.
     fn go_behind(&self, tx: &mut Tx, lists: &mut Lists) -> Result<(), FatalError> {
         let mut list = self.list.clone();
-        for pick in list.picks.iter_mut().filter(|pick| pick.item == self.item) {
-            pick.sequence = Some(places::behind(self.drop, self.sequence));
+        for pick in &mut list.picks {
+            if pick.item == self.spot.item {
+                pick.sequence = Some(places::behind(self.drop, self.spot.sequence));
+            }
         }
-        picks::note_exception(tx, self.drop, self.account_id, self.sequence);
+
+        self.note_exception(tx);
         picks::save(tx, lists, self.account_id, Some(&self.list), list)
     }
 
     /// Chooses the first pick that is admitted in full, or else the first that is admitted in part.
     fn decide(&self, tx: &mut Tx, entry: &Entry, lists: &mut Lists, waiter: &Waiter) -> Result<Decision, FatalError> {
-        let hold_ms = self.drop.payable_ms(tx, entry.now, offer::duration_ms(tx, entry, self.drop, waiter)?);
+        let duration_ms = offer::duration_ms(tx, entry, self.drop, waiter)?;
+        let offer_ms = self.drop.payable_ms(tx, entry.now, duration_ms);
         let mut partial = None;
         let mut refusal = None;
+
         for (index, pick) in self.list.picks.iter().enumerate() {
             let units = self.units_for(tx, lists, pick)?;
             if units == 0 {
-                // The ledger does not show takedowns, so verifiers take such an item for free.
-                if pick.sequence.is_some() && self.drop.is_item_marked(pick.item.into()) {
-                    picks::note_exception(tx, self.drop, self.account_id, self.sequence);
+                // The ledger does not show takedowns, so verifiers would expect this pick to be served.
+                if pick.is_waiting() && self.drop.is_item_marked(pick.item.into()) {
+                    self.note_exception(tx);
                 }
                 continue;
             }
+
             let offer = WaitlistOffer {
                 order_id: self.new_order_id(tx, entry)?,
                 buyer_id: self.account_id,
                 item: pick.item,
                 max_quantity: units,
                 joined_at: self.list.joined_at,
-                expires_at: entry.now.after_ms(hold_ms),
+                expires_at: entry.now.after_ms(offer_ms),
                 sources: self.list.sources,
-                cart: self.open_order(tx, entry, pick, hold_ms)?,
+                cart: self.cart_for(tx, entry, pick, offer_ms)?,
             };
             let admitted = match orders::admit_offer(tx, entry, self.drop, &offer) {
-                Ok(admitted) => Some(admitted),
+                Ok(admitted) => admitted,
                 Err(ApplyError::Fatal(fault)) => return Err(fault),
                 Err(ApplyError::Rejected(rejection)) => {
-                    refusal = refusal.or((pick.item == self.item).then_some(rejection));
-                    None
+                    self.note_exception(tx);
+                    if pick.item == self.spot.item && refusal.is_none() {
+                        refusal = Some(rejection);
+                    }
+                    continue;
                 }
             };
-            if admitted.as_ref().is_none_or(|admitted| admitted.quantity < units) {
-                picks::note_exception(tx, self.drop, self.account_id, self.sequence);
+
+            if admitted.quantity < units {
+                self.note_exception(tx);
             }
-            let Some(admitted) = admitted else { continue };
-            let choice = Box::new(Choice { index, offer, admitted });
-            if choice.admitted.quantity == pick.missing() {
-                return Ok(Decision::Serve(choice));
+            if admitted.quantity == pick.missing() {
+                return Ok(Decision::Serve(Box::new(AdmittedPick { index, offer, admitted })));
             }
-            partial.get_or_insert(choice);
+            if partial.is_none() {
+                partial = Some(Box::new(AdmittedPick { index, offer, admitted }));
+            }
         }
-        let decision = partial.map(Decision::Serve).or(refusal.map(Decision::Refuse));
-        decision.ok_or_else(|| FatalError::new("serving a waiter", format!("{} has no such pick", self.account_id)))
+
+        if let Some(pick) = partial {
+            return Ok(Decision::Serve(pick));
+        }
+        if let Some(rejection) = refusal {
+            return Ok(Decision::Refuse(rejection));
+        }
+        Err(FatalError::new("serving a waiter", format!("{} has no such pick", self.account_id)))
     }
 
     /// The units that this turn can take for a pick, before any limit.
     fn units_for(&self, tx: &mut Tx, lists: &mut Lists, pick: &Pick) -> Result<u32, FatalError> {
-        let Some(sequence) = pick.sequence else { return Ok(0) };
-        let free = lists.units_at(tx, pick.item, sequence)?;
+        let Some(spot) = pick.spot() else { return Ok(0) };
+        let free = lists.units_at(tx, spot)?;
         let units = u32::try_from(free).unwrap_or(u32::MAX).min(pick.missing());
-        if units == 0 || pick.item == self.item {
+        if units == 0 || pick.item == self.spot.item {
             return Ok(units);
         }
-        // The rest of a pick keeps an earlier place, which is good for nothing else.
-        let is_for_rest = pick.is_begun() || self.list.pick(self.item).is_some_and(Pick::is_begun);
-        let is_of_same_kind = places::is_of_entrant(self.drop, sequence) == self.is_entrant_turn();
-        if is_for_rest || !is_of_same_kind {
+
+        // A partly served pick keeps its position in the queue. That position must not serve the buyer's other picks.
+        if self.list.pick(self.spot.item).is_some_and(Pick::is_begun) {
             return Ok(0);
         }
-        let is_first = lists.first(tx, pick.item, 1)?.is_none_or(|(first, _)| *first >= sequence);
-        Ok(if is_first { units } else { 0 })
+        // Its rest is served at that position only.
+        if pick.is_begun() {
+            return Ok(0);
+        }
+
+        // An entrant's turn serves no pick that was added later, and a latecomer's turn none that was entered.
+        if places::is_of_entrant(self.drop, spot.sequence) != self.is_entrant_turn() {
+            return Ok(0);
+        }
+
+        // The pick must not pass a waiter of its own item.
+        if let Some((first, _)) = lists.first(tx, pick.item, 1)?
+            && *first < spot.sequence
+        {
+            return Ok(0);
+        }
+
+        Ok(units)
     }
 
     /// A further order gets an id with the present time, since a buyer's orders are sorted by their ids.
@@ -154,56 +195,89 @@ impl FirstWaiter<'_> {
         Ok(id)
     }
 
-    /// The order that the units of a pick join: one that is not being paid, and has at least half of its time left.
-    fn open_order(&self, tx: &mut Tx, entry: &Entry, pick: &Pick, offer_ms: u64) -> Result<Option<Order>, FatalError> {
+    /// The order that the units of a pick join. Without one they get a new order.
+    fn cart_for(&self, tx: &mut Tx, entry: &Entry, pick: &Pick, offer_ms: u64) -> Result<Option<Order>, FatalError> {
         if !self.drop.has_cart() {
             return Ok(None);
         }
-        let is_open = |order: &Order, duration_ms: u64| {
-            order.drop_id == self.drop.id
-                && order.status == Status::Reserved
-                && order.held_until().since_ms(entry.now) >= duration_ms.div_ceil(2)
-                && order.lines().count() < orders::LINES_MAX
-                && order.units() + pick.missing() <= orders::QUANTITY_MAX
-        };
-        let offered = if self.list.joins_cart { self.list.last_offer } else { pick.order_id };
-        // The buyer may be away, so an offer needs half of an offer's time.
-        let mut order = offered.map(|id| orders::get(tx, id)).transpose()?.flatten();
-        order.take_if(|order| !is_open(order, offer_ms));
-        if order.is_none() && self.list.joins_cart && self.may_have_orders(tx)? {
-            let mut newest = orders::of_buyer(tx, self.account_id, None, ORDERS_SEARCHED)?.into_iter();
-            order = newest.find(|order| Some(order.id) != offered && is_open(order, self.drop.hold_ms));
+        let Some(order) = self.open_order(tx, entry, pick, offer_ms)? else { return Ok(None) };
+
+        // A waiter can be parked only for their own sources, so an order whose other sources are full is not used.
+        let has_other_sources = order.sources() != self.list.sources;
+        if has_other_sources && claims::exceeded_share(tx, self.drop, order.sources(), 1)?.is_some() {
+            return Ok(None);
         }
-        // A waiter can be parked only for their own sources.
-        let other_sources = order.as_ref().and_then(Order::sources).filter(|it| Some(*it) != self.list.sources);
-        let is_full = claims::exceeded_share(tx, self.drop, other_sources, 1)?.is_some();
-        Ok(order.filter(|_| !is_full))
+
+        Ok(Some(order))
+    }
+
+    /// The order that was offered last, if the pick can join it, or else the buyer's newest order that it can join.
+    fn open_order(&self, tx: &Tx, entry: &Entry, pick: &Pick, offer_ms: u64) -> Result<Option<Order>, FatalError> {
+        let offered_id = if self.list.joins_cart { self.list.last_offer } else { pick.order_id };
+
+        // The buyer may be away, so an offer needs half of an offer's time.
+        if let Some(id) = offered_id
+            && let Some(order) = orders::get(tx, id)?
+            && self.can_join(entry, pick, &order, offer_ms)
+        {
+            return Ok(Some(order));
+        }
+
+        if !self.list.joins_cart || !self.may_have_orders(tx)? {
+            return Ok(None);
+        }
+        for order in orders::of_buyer(tx, self.account_id, None, ORDERS_SEARCHED)? {
+            if Some(order.id) != offered_id && self.can_join(entry, pick, &order, self.drop.hold_ms) {
+                return Ok(Some(order));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Whether an order has room for a pick, is not being paid, and has at least half of `duration_ms` left.
+    fn can_join(&self, entry: &Entry, pick: &Pick, order: &Order, duration_ms: u64) -> bool {
+        order.drop_id == self.drop.id
+            && order.status == Status::Reserved
+            && order.held_until().since_ms(entry.now) >= duration_ms.div_ceil(2)
+            && order.lines().count() < orders::LINES_MAX
+            && order.units() + pick.missing() <= orders::QUANTITY_MAX
     }
 
     /// Most waiters have none, and this lookup costs much less than a scan.
     fn may_have_orders(&self, tx: &Tx) -> Result<bool, FatalError> {
-        Ok(self.drop.per_customer_limit == 0 || drops::units_of(tx, self.drop.limit_drop_id(), self.account_id)? > 0)
+        // Without a limit, the units of buyers are not counted.
+        if self.drop.per_customer_limit == 0 {
+            return Ok(true);
+        }
+        Ok(drops::units_of(tx, self.drop.limit_drop_id(), self.account_id)? > 0)
     }
 
     /// Holds the units, and moves the other picks. Emits `orders::Reserved` or `orders::Changed`, and `Offered`.
-    fn serve(&self, tx: &mut Tx, entry: &Entry, lists: &mut Lists, choice: Choice) -> Result<(), FatalError> {
-        let Choice { index, offer, admitted } = choice;
+    fn serve(&self, tx: &mut Tx, entry: &Entry, lists: &mut Lists, chosen: AdmittedPick) -> Result<(), FatalError> {
+        let AdmittedPick { index, offer, admitted } = chosen;
         let quantity = admitted.quantity;
         let is_new_order = offer.cart.is_none();
         let order = orders::hold_offer(tx, entry, self.drop, offer, admitted)?;
-        let is_recent_offer =
-            self.list.last_offer == Some(order.id) && entry.now.since_ms(order.created_at) < SAME_NEWS_MS;
+
         let mut list = self.list.clone();
         list.last_offer = Some(order.id);
         let pick = &mut list.picks[index];
         pick.offered += quantity;
         pick.order_id = Some(order.id);
-        pick.sequence.take_if(|_| pick.quantity == pick.offered);
-        let turn = Turn { item: pick.item, wanted: pick.quantity, offered: pick.offered, is_news: !is_recent_offer };
+        if pick.offered == pick.quantity {
+            pick.sequence = None;
+        }
+
+        let is_last_offer = self.list.last_offer == Some(order.id);
+        let is_same_news = is_last_offer && entry.now.since_ms(order.created_at) < SAME_NEWS_MS;
+        let turn = Turn { item: pick.item, wanted: pick.quantity, offered: pick.offered, is_news: !is_same_news };
+
+        // Only the first units of a pick cost a turn.
         if !self.list.picks[index].is_begun() {
             self.end_round(tx, lists, &mut list)?;
         }
         picks::save(tx, lists, self.account_id, Some(&self.list), list)?;
+
         let event = Event::Offered {
             drop_id: self.drop.id,
             creator_id: self.drop.creator_id,
@@ -220,35 +294,64 @@ impl FirstWaiter<'_> {
         Ok(())
     }
 
-    /// Moves the picks that have no units yet behind the other waiters, or ends them if the buyer wants no more.
+    /// Counts the turn. Moves the picks that have no units yet behind the other waiters, or ends them if it was the last.
     fn end_round(&self, tx: &mut Tx, lists: &mut Lists, list: &mut PickList) -> Result<(), FatalError> {
         list.turns_left = list.turns_left.saturating_sub(1);
         if list.turns_left > 0 && wanted::turns_max(self.drop) == 1 {
             // The seller has switched the cart off, or lowered the limit, since the buyer entered.
             list.turns_left = 0;
-            picks::note_exception(tx, self.drop, self.account_id, self.sequence);
+            self.note_exception(tx);
         }
-        if let Some(rank) = list.rank.as_mut().filter(|_| self.is_entrant_turn()) {
+
+        if let Some(rank) = &mut list.rank
+            && self.is_entrant_turn()
+        {
             rank.turns += 1;
         }
-        let next_round = list.rank.filter(|rank| rank.turns < rank.rounds);
-        for pick in list.picks.iter_mut().filter(|pick| !pick.is_begun()) {
-            let Some(sequence) = pick.sequence else { continue };
-            let is_of_entrant = places::is_of_entrant(self.drop, sequence);
-            pick.sequence = match next_round.filter(|_| is_of_entrant) {
-                _ if list.turns_left == 0 => None,
-                Some(_) if !self.is_entrant_turn() || fault_injection::is_active(Bug::SecondHelping) => Some(sequence),
-                Some(rank) => Some(places::in_round(rank.place, rank.turns)),
-                None => Some(lists.next_place(tx, pick.item)?),
-            };
-            if is_of_entrant && pick.sequence.is_none() {
+        let rank = list.rank.filter(Rank::has_rounds_left);
+
+        for pick in &mut list.picks {
+            let Some(spot) = pick.spot() else { continue };
+            if pick.is_begun() {
+                continue;
+            }
+
+            if list.turns_left > 0 {
+                pick.sequence = Some(self.place_in_next_round(tx, lists, spot, rank)?);
+                continue;
+            }
+
+            pick.sequence = None;
+            if places::is_of_entrant(self.drop, spot.sequence) {
                 lists.has_missed_pick = true;
-                if next_round.is_some() {
-                    picks::note_exception(tx, self.drop, self.account_id, sequence);
+                // The published entry asks for a further round.
+                if rank.is_some() {
+                    picks::note_exception(tx, self.drop, self.account_id, spot.sequence);
                 }
             }
         }
         Ok(())
+    }
+
+    /// Where another pick waits after this turn. `rank` is present if the buyer's entry has rounds left.
+    fn place_in_next_round(
+        &self,
+        tx: &Tx,
+        lists: &mut Lists,
+        spot: Spot,
+        rank: Option<Rank>,
+    ) -> Result<Sequence, FatalError> {
+        let Some(rank) = rank else { return lists.next_place(tx, spot.item) };
+        if !places::is_of_entrant(self.drop, spot.sequence) {
+            return lists.next_place(tx, spot.item);
+        }
+
+        // A turn that the buyer has had as a latecomer is none of their rounds as an entrant.
+        if !self.is_entrant_turn() || fault_injection::is_active(Bug::SecondHelping) {
+            return Ok(spot.sequence);
+        }
+
+        Ok(places::in_round(rank.place, rank.turns))
     }
 
     /// Parks the pick that has brought the turn, until what forbids it may have changed.
@@ -261,26 +364,30 @@ impl FirstWaiter<'_> {
         rejection: &Rejection,
     ) -> Result<(), FatalError> {
         let mut parked = Parked { source: None, waiter, kept: None };
+
         match rejection {
             Rejection::Accounts(accounts::Rejection::Disabled) => {
-                return picks::end_picks(tx, lists, self.account_id, &self.list, |_| true);
+                return picks::end_all(tx, lists, self.account_id, &self.list);
             }
             Rejection::Orders(orders::Rejection::ShareReached) => {
                 let sources = Sources::counted(tx, self.drop, self.list.sources.as_ref());
                 parked.source = claims::exceeded_share(tx, self.drop, sources, 1)?;
-                parked.kept = (self.is_entrant_turn() && parked.source.is_some()).then_some(parked.waiter.quantity);
+                if parked.source.is_some() && self.is_entrant_turn() {
+                    parked.kept = Some(parked.waiter.quantity);
+                }
             }
             Rejection::Orders(orders::Rejection::MustWait { wait_ms }) => {
                 review::schedule(tx, self.drop.id, self.account_id, entry.now.after_ms(*wait_ms));
             }
             // Nothing tells a drop that an address was confirmed.
             Rejection::Orders(orders::Rejection::EmailNotVerified) => {
-                review::schedule(tx, self.drop.id, self.account_id, entry.now.after_ms(super::OFFER_MIN_MS));
+                review::schedule(tx, self.drop.id, self.account_id, entry.now.after_ms(OFFER_MIN_MS));
             }
             // A limit holds until units go back or it is raised, and either reviews the list. So does a new pickup time.
             _ => {}
         }
-        lists.park(tx, (self.item, self.sequence), &parked)
+
+        lists.park(tx, self.spot, &parked)
     }
 }
 

@@ -23,6 +23,14 @@ pub const COUNTED_MAX: usize = 1_000;
 /// waitlist exists.
 pub type Sequence = u64;
 
+/// Where a waiter is stored: the waitlist of an item, and the place in it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Spot {
+    /// The index of the item in the stock.
+    pub item: u16,
+    pub sequence: Sequence,
+}
+
 /// The waitlist of a variant. Deleted when it is empty.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
 pub struct Waitlist {

@@ -42,26 +42,43 @@ pub struct Wanted {
 impl Wanted {
     /// The first of these items that is free, in an order of its own.
     pub(crate) fn one_of(items: impl IntoIterator<Item = u16>, quantity: u32) -> Self {
-        Wanted { picks: items.into_iter().map(|item| Pick::new(item, quantity)).collect(), up_to: 1, joins_cart: false }
+        let picks = items.into_iter().map(|item| Pick::new(item, quantity)).collect();
+        Wanted { picks, up_to: 1, joins_cart: false }
+    }
+
+    pub(super) fn has_item(&self, item: u16) -> bool {
+        self.picks.iter().any(|pick| pick.item == item)
     }
 }
 
 impl PickRequest {
-    /// Finds the items. One that is taken down may stay in a list that has it, so that the rest can still be changed.
+    /// Finds the items. One that is taken down may stay if it is `listed` already, so that the rest can still be changed.
     ///
     /// Rejects, in this order: `BadPicks`, and for each pick `UnknownPick`, `BadPicks`, `UnavailablePick`.
-    pub(crate) fn resolve(&self, tx: &mut Tx, drop: &Drop, listed: &[u16]) -> Result<Wanted, ApplyError> {
-        ensure((1..=PICKS_MAX).contains(&self.picks.len()) && self.up_to != Some(0), Rejection::BadPicks)?;
+    pub(crate) fn resolve(&self, tx: &mut Tx, drop: &Drop, listed: &[Pick]) -> Result<Wanted, ApplyError> {
+        ensure((1..=PICKS_MAX).contains(&self.picks.len()), Rejection::BadPicks)?;
+        ensure(self.up_to != Some(0), Rejection::BadPicks)?;
+
         let mut picks: Vec<Pick> = Vec::with_capacity(self.picks.len());
-        for (index, RequestedPick { sku, quantity }) in (0..).zip(&self.picks) {
-            let item = drops::item_index(tx, drop.id, sku.as_deref())?.ok_or(Rejection::UnknownPick { index })?;
+        for (index, requested) in (0..).zip(&self.picks) {
+            let Some(item) = drops::item_index(tx, drop.id, requested.sku.as_deref())? else {
+                return Err(Rejection::UnknownPick { index }.into());
+            };
+
             let is_repeated = picks.iter().any(|pick| pick.item == item);
-            ensure(!is_repeated && (1..=QUANTITY_MAX).contains(quantity), Rejection::BadPicks)?;
-            let is_allowed = listed.contains(&item) || !drops::is_item_stopped_at(tx, drop, item.into())?;
-            ensure(is_allowed, Rejection::UnavailablePick { index })?;
-            picks.push(Pick::new(item, *quantity));
+            ensure(!is_repeated, Rejection::BadPicks)?;
+            ensure((1..=QUANTITY_MAX).contains(&requested.quantity), Rejection::BadPicks)?;
+
+            let is_listed = listed.iter().any(|pick| pick.item == item);
+            if !is_listed && drops::is_item_stopped_at(tx, drop, item.into())? {
+                return Err(Rejection::UnavailablePick { index }.into());
+            }
+
+            picks.push(Pick::new(item, requested.quantity));
         }
-        let up_to = self.up_to.unwrap_or(u32::MAX).min(picks.len() as u32).min(turns_max(drop));
+
+        let most = turns_max(drop).min(picks.len() as u32);
+        let up_to = self.up_to.unwrap_or(most).min(most);
         Ok(Wanted { picks, up_to, joins_cart: true })
     }
 
@@ -73,9 +90,11 @@ impl PickRequest {
 
 /// The most picks that one buyer can get in a drop.
 pub(super) fn turns_max(drop: &Drop) -> u32 {
-    match drop.per_customer_limit {
-        _ if !drop.has_cart() => 1,
-        0 => u32::MAX,
-        limit => limit,
+    if !drop.has_cart() {
+        return 1;
     }
+    if drop.per_customer_limit == 0 {
+        return u32::MAX;
+    }
+    drop.per_customer_limit
 }

@@ -30,7 +30,7 @@ struct PickId {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-struct Place {
+struct WaitingPick {
     sequence: Sequence,
     waiter: Waiter,
     /// Whether it is parked because of the buyer's own limit or wait.
@@ -43,7 +43,7 @@ struct Place {
 pub struct Waitlists {
     has_picks: bool,
     /// Each waiting pick, parked or not.
-    places: BTreeMap<PickId, Place>,
+    places: BTreeMap<PickId, WaitingPick>,
     lists: BTreeMap<(DropId, AccountId), PickList>,
     unpaid: Unpaid,
 }
@@ -87,7 +87,7 @@ impl Waitlists {
             let drop = DropId::from_bytes(keys::id_at(key, 1).expect("a drop"));
             let item = u16::from_be_bytes(key[17..19].try_into().expect("an item"));
             let parked: Option<Parked> = (key[0] == keys::PARKED_WAITER).then(|| decode(row));
-            let place = Place {
+            let place = WaitingPick {
                 sequence: keys::u64_at(key, 19).expect("a sequence number"),
                 is_at_limit: parked.as_ref().is_some_and(|parked| parked.source.is_none()),
                 kept: parked.as_ref().and_then(|parked| parked.kept).unwrap_or_default().into(),
@@ -101,7 +101,7 @@ impl Waitlists {
         Waitlists { has_picks, places, lists, unpaid: self.unpaid.next(view, has_picks) }
     }
 
-    fn waiting_for(&self, drop: DropId, item: u16) -> impl Iterator<Item = (&PickId, &Place)> {
+    fn waiting_for(&self, drop: DropId, item: u16) -> impl Iterator<Item = (&PickId, &WaitingPick)> {
         self.places.iter().filter(move |(id, _)| id.drop == drop && id.item == item)
     }
 
@@ -218,7 +218,7 @@ impl Step<'_> {
     }
 
     /// The picks that were waiting for the item of an offer, each with a place that it had then or got later.
-    fn latest_places(&self, id: PickId, served: &[PickId], later: &[Event]) -> Vec<(PickId, Place)> {
+    fn latest_places(&self, id: PickId, served: &[PickId], later: &[Event]) -> Vec<(PickId, WaitingPick)> {
         let mut places = Vec::new();
         for (other, place) in self.after.waiting_for(id.drop, id.item) {
             // A turn brings back the picks that have gone behind all others, until they are first again.
@@ -226,7 +226,7 @@ impl Step<'_> {
                 continue;
             }
             let before = self.before.places.get(other).map_or(0, |before| before.sequence);
-            places.push((*other, Place { sequence: place.sequence.max(before), ..place.clone() }));
+            places.push((*other, WaitingPick { sequence: place.sequence.max(before), ..place.clone() }));
         }
         let mut served = served.to_vec();
         for other in later.iter().filter_map(|event| self.served_by(event)) {
@@ -263,7 +263,7 @@ impl Step<'_> {
     }
 
     /// Whether one of a waiter's sources has let three holds lapse.
-    fn has_lapsed(&self, drop: DropId, place: &Place) -> bool {
+    fn has_lapsed(&self, drop: DropId, place: &WaitingPick) -> bool {
         claims::all_sources(self.view).expect(READS).iter().any(|(of, source, usage)| {
             *of == drop && digests(place.waiter.sources).any(|own| own == *source) && usage.lapses >= 3
         })
