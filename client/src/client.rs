@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use http::header::{AUTHORIZATION, CONTENT_TYPE, ETAG, IF_MATCH, USER_AGENT};
 use http::{HeaderMap, HeaderName, Method};
-use livedrop_proto::rest::operations::{Operation, Raw};
+use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::{
     IDEMPOTENCY_KEY_HEADER, INDEX_HEADER, MIN_INDEX_HEADER, NODE_HEADER, REPLAYED_HEADER, REQUEST_ID_HEADER,
