@@ -1,12 +1,13 @@
-# make demo   a three-node shop on this machine
-# make check  formatting, clippy and the quick tests
-# make test   all tests
-# make lint   all linters; a change must pass both
-# make help   the rest
+# make demo      a three-node shop on this machine
+# make check     formatting, clippy and the quick tests
+# make test      the first tier of tests
+# make lint      the linters; a change must pass both
+# make test-all  both tiers of tests; a release must pass them
+# make help      the rest
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package release container-test archive-test go-live-test recipes-test check format clippy other-workspaces lint test countries proto scenarios jepsen simulation simulation-build simulation-test decoders random-test ledger injected-bugs bench bench-peers instructions
+.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package release container-test archive-test go-live-test recipes-test check format clippy simulation-clippy other-workspaces lint test test-all countries proto scenarios jepsen simulation simulation-build simulation-test decoders random-test ledger injected-bugs bench bench-peers instructions
 
 # Absolute, so that the other workspaces (bench, simulation) share what is compiled.
 export CARGO_TARGET_DIR ?= $(CURDIR)/target
@@ -17,6 +18,9 @@ binaries := --locked --package livedrop-node --package livedrop-client --bins
 # What `make bin` prints: the folder of the build that was asked for last.
 last := $(CARGO_TARGET_DIR)/last
 remember = ln -sfn $(1) $(last)
+# Tells .ci/run, in any checkout on this machine, where the dependencies are compiled already, and by which script.
+compiled := $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/livedrop/compiled
+share-dependencies = { mkdir -p "$(compiled)" && ln -sfn "$(dev)" "$(CURDIR)/scripts/rocksdb-cxx" "$(compiled)"; } 2>/dev/null || true
 
 help: ## lists the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -53,6 +57,7 @@ bin: ## prints the folder of the binaries, for PATH
 demo-build: set-up
 	@cargo build $(binaries)
 	@$(call remember,$(dev))
+	@$(share-dependencies)
 
 demo: demo-build ## runs three nodes with sample data on 8081, 8082, 8083; DEMO="--empty --dir DIR" passes flags
 	@exec $(dev)/livedropd demo $(DEMO)
@@ -97,30 +102,37 @@ check: format clippy ## checks formatting and clippy, and runs the tests that ne
 
 format:
 	@cargo fmt --all --check
+	@rustfmt --edition 2024 --check bench/build.rs {bench,proto/generate,jepsen-tests/simulation}/src/main.rs \
+		jepsen-tests/simulation/rocksdb/src/lib.rs
 
 clippy: set-up
 	@cargo clippy --workspace --all-targets --locked -- --deny warnings
 
+simulation-clippy: set-up
+	@$(call in-simulation,clippy) -- --deny warnings
+
 # Clippy links nothing, so it does without the build script that takes two minutes to compile jemalloc.
 without-jemalloc = --config "target.$$(rustc --print host-tuple).jemalloc.rustc-link-lib=[]"
 
-# Formatting and clippy for the workspaces that are never released.
+# Clippy for the workspaces that are never released and seldom change. It is part of `make test-all`.
 other-workspaces: set-up
-	@rustfmt --edition 2024 --check bench/build.rs {bench,proto/generate,jepsen-tests/simulation}/src/main.rs \
-		jepsen-tests/simulation/rocksdb/src/lib.rs
-	@$(call in-simulation,clippy) -- --deny warnings
 	@for folder in bench proto/generate; do \
 		(cd $$folder && CARGO_PROFILE_DEV_DEBUG=false cargo clippy $(without-jemalloc) --quiet --locked --all-targets -- --deny warnings); \
 	done
 
-lint: set-up ## checks formatting and clippy in all workspaces, and lints dependencies, scripts, stylesheets and container files
+lint: set-up ## checks formatting and clippy, and lints dependencies, scripts, stylesheets and container files
 	@scripts/lint
 
 # It lists the missing system packages and, on a terminal, asks before it installs them. Tools are installed while the
 # tests compile. A test whose tool is missing is counted as ignored, with the reason. With CI=true that fails the run if the
 # tool could have been installed; with REQUIRE_ALL=1 every skipped test does.
-test: ## runs all tests, with the simulation
+test: ## runs the first tier of tests, which every change must pass
+	@$(share-dependencies)
 	@scripts/test
+
+test-all: ## runs every test, also long stories, the largest inputs and those with other software
+	@$(share-dependencies)
+	@scripts/test all
 
 countries: ## regenerates the country and address format tables, after a change to scripts/countries or tests/tools/addresses
 	@scripts/set-up countries
@@ -154,10 +166,11 @@ simulation: simulation-build ## runs deterministic cluster simulations, continui
 simulation-build: set-up
 	@$(call in-simulation,build)
 
-# The seeds that have found bugs, and new ones each time.
+# The seeds that have found bugs, and NEW_SEEDS others each time.
+NEW_SEEDS ?= 100
 simulation-test: simulation-build
 	@$(simulate) regressions
-	@$(simulate) many --from $$((RANDOM * 32768 + RANDOM + 1000000)) --seeds 100 --jobs $$(nproc)
+	@$(simulate) many --from $$((RANDOM * 32768 + RANDOM + 1000000)) --seeds $(NEW_SEEDS) --jobs $$(nproc)
 
 # By `cargo test`, which has no time limit.
 decoders: set-up ## fuzzes the decoders of external input; CASES=1000000 sets the cases for each

@@ -31,7 +31,7 @@ async function beforeOpening(seller, prepare) {
   throw new Error("the page was never ready before its drop opened");
 }
 
-test("a new buyer buys", async ({ page, nora }) => {
+test("a new buyer buys", { tag: "@first-tier" }, async ({ page, nora }) => {
   const drop = await createDrop(nora, { stock: 10 });
   await page.goto(`/drops/${drop.id}`);
   await signUpFromDrop(page, `${crypto.randomUUID()}@example.com`, "a-lamp-for-every-9-ships");
@@ -90,7 +90,7 @@ test("a search works after one that failed", async ({ page, request }) => {
   await expect(page.locator("main")).toHaveCount(1);
 });
 
-test("buying works without JavaScript", async ({ newVisitor, nora }) => {
+test("buying works without JavaScript", { tag: "@first-tier" }, async ({ newVisitor, nora }) => {
   const page = await newVisitor({ javaScriptEnabled: false });
   const drop = await createDrop(nora, { stock: 2 });
   await page.goto(`/drops/${drop.id}`);

@@ -3,7 +3,7 @@ import { placeOrder } from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
 import { idInUrl, publishDrop, signInAs } from "../support/steps.js";
 
-test("a seller creates a drop and watches it sell", async ({ page, ben, nora }) => {
+test("a seller creates a drop and watches it sell", { tag: "@first-tier" }, async ({ page, ben, nora }) => {
   await signInAs(page, "seller");
   await page.goto("/studio/products/new");
   await page.getByLabel("Name", { exact: true }).fill("Bottle Lamp");
