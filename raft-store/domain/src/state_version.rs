@@ -219,7 +219,7 @@ features! {
     /// Drops have a title, items with their own product and price, and a shipping rate for further units. Orders have
     /// several lines, which refunds and withdrawal notices name.
     Carts = 5,
-    /// Drops have a waiting room, and entrants several choices. Unpaid holds are limited per source and per buyer.
+    /// Drops have a waiting room, and entrants several choices.
     WaitingRooms = 5,
     /// Creators get an email about each dispute and each payout.
     MoneyMails = 5,
@@ -229,6 +229,12 @@ features! {
     RerunMails = 5,
     /// The cluster orders and keeps the certificate of its public ports.
     Https = 5,
+    /// A mailbox has one place among the entrants, even if the drop has no limit.
+    EntrantMailboxes = 5,
+    /// The unpaid holds of a network or an email domain are limited to a share of the drop.
+    SourceShares = 5,
+    /// A buyer can have unpaid orders in only a few of a creator's drops.
+    UnpaidDropLimit = 5,
 
     /// A webhook delivery has room for the largest order, and for all items of a drop.
     LargeWebhooks = 6,
@@ -290,13 +296,6 @@ features! {
     CompleteSaleChanges = 6,
     /// A sealed address or name may have a note from the buyer.
     BuyerNotes = 6,
-
-    /// A mailbox has one place among the entrants, even if the drop has no limit.
-    EntrantMailboxes = 5,
-    /// The unpaid holds of a network or an email domain are limited to a share of the drop.
-    SourceShares = 5,
-    /// A buyer can have unpaid orders in only a few of a creator's drops.
-    UnpaidDropLimit = 5,
     /// A hold that somebody else cancels does not count against its buyer, who is told of it.
     ExcusedHolds = 6,
     /// An unpaid hold counts against its buyer only if it ends in its second half.

@@ -29,7 +29,7 @@ use livedrop_testing::stub_server::StubServer;
 const KEY: &str = "sk_test_of_this_test";
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Each test has its own localstripe. `make test` runs them where it is installed.
+/// Each test has its own localstripe. `make test-all` runs them where it is installed.
 macro_rules! with_localstripe {
     ($($name:ident),+ $(,)?) => {
         mod with_localstripe {
