@@ -93,7 +93,7 @@ fn webhook_of(shop: &Shop, kind: &str, event: &Event) -> Vec<u8> {
 
 #[tokio::test]
 async fn every_type_of_event_matches_its_schemas() {
-    let shop = Shop::at_version(6).await.with_drop(json!({"stock": 50, "per_customer_limit": 0})).await;
+    let shop = Shop::new().await.with_drop(json!({"stock": 50, "per_customer_limit": 0})).await;
     let document = Document::of(&shop.node).await;
     let mut checked = BTreeSet::new();
     for (_, event) in examples() {
@@ -116,7 +116,7 @@ async fn every_type_of_event_matches_its_schemas() {
 
 #[tokio::test]
 async fn the_events_of_a_purchase_match_their_schemas_and_have_its_metadata() {
-    let shop = Shop::at_version(6).await.with_drop(json!({"stock": 1})).await;
+    let shop = Shop::new().await.with_drop(json!({"stock": 1})).await;
     let document = Document::of(&shop.node).await;
     shop.node.backend.take_events();
     let metadata = json!({"campaign": "spring"});
@@ -139,7 +139,7 @@ async fn the_events_of_a_purchase_match_their_schemas_and_have_its_metadata() {
 
 #[tokio::test]
 async fn the_position_and_the_stock_in_a_stream_match_their_schemas() {
-    let shop = Shop::at_version(6).await.with_drop(json!({"stock": 1})).await;
+    let shop = Shop::new().await.with_drop(json!({"stock": 1})).await;
     let document = Document::of(&shop.node).await;
     let request = shop.node.get(&format!("/v1/drops/{}/events", shop.drop)).header("accept", "text/event-stream");
     let mut stream = request.send_streaming().await.into_body();

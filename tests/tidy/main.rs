@@ -4,6 +4,7 @@
 
 mod forbidden;
 mod module_deps;
+mod old_features;
 mod set_up;
 mod source;
 mod texts;
@@ -40,6 +41,14 @@ fn the_domain_has_no_io_dependencies() {
 #[test]
 fn openraft_is_named_only_in_the_store_and_in_one_module_of_the_node() {
     check_all_files(forbidden::openraft_elsewhere);
+}
+
+#[test]
+fn only_the_domain_checks_features_that_every_serving_node_has() {
+    let declarations = every_file().into_iter().find(|file| file.path == old_features::DECLARATIONS).unwrap();
+    let always_active = old_features::always_active(&declarations);
+    assert!(!always_active.is_empty(), "no features were found in {}", declarations.path);
+    check_all_files(|file| old_features::named_outside_the_domain(file, &always_active));
 }
 
 #[test]

@@ -17,26 +17,8 @@ pub trait Engine: Send + Sync + 'static {
     /// The time that the cluster goes by, which a wrong system clock does not move.
     fn now(&self) -> Timestamp;
 
-    /// Whether drops can have a description and a cover, which need state version 6.
-    fn has_drop_presentation(&self) -> bool;
-
-    /// Whether creators can write to followers and buyers, which needs state version 6.
-    fn has_creator_messages(&self) -> bool;
-
-    /// Whether followers can share their email address with a creator, which needs state version 6.
-    fn has_shared_emails(&self) -> bool;
-
-    /// Whether the prices and quantities of a drop's items can be changed together, which needs state version 6.
-    fn has_item_changes(&self) -> bool;
-
     /// The log index that this node has applied.
     fn applied(&self) -> u64;
-
-    /// Whether drops can have a waiting room and shares per source, which need state version 5.
-    fn has_waiting_rooms(&self) -> bool;
-
-    /// Whether the API takes `picks`, which need state version 6. Until then an entry has `choices`, and a waiter one `sku`.
-    fn has_picks(&self) -> bool;
 
     /// The width and the height of an uploaded picture.
     fn picture_size(&self, picture_id: &str) -> Option<(u32, u32)>;

@@ -7,17 +7,9 @@ use livedrop_texts::Text;
 
 use crate::DemoAccount;
 
-/// An extension of the request: the shop sends mail and the cluster supports guest accounts.
+/// An extension of the request: the shop sends mail, which guest accounts need.
 #[derive(Debug, Clone, Copy)]
 pub struct OffersGuests;
-
-/// An extension of the request: the cluster supports phone numbers in shipping addresses.
-#[derive(Debug, Clone, Copy)]
-pub struct StoresPhoneNumbers;
-
-/// An extension of the request: the cluster supports notes from buyers, and changes of paid pickups.
-#[derive(Debug, Clone, Copy)]
-pub struct ChangesPickups;
 
 /// A request extension with the demo accounts that exist. An empty demo has none.
 #[derive(Debug, Clone, Default)]

@@ -48,7 +48,7 @@ pub use livedrop_texts::{t, text};
 pub use orders::card_payments::CardPayments;
 pub use placeholder_images::draw_products;
 pub use serving::page_cache::{CacheStats, PageCache};
-pub use serving::request_context::{ChangesPickups, OffersGuests, StoresPhoneNumbers};
+pub use serving::request_context::OffersGuests;
 use serving::routing::{Routes, get, post};
 pub use serving::session::session_tokens;
 

@@ -7,7 +7,7 @@ use std::time::Duration;
 use futures_util::future::BoxFuture;
 use livedrop_config::{GatewaySource, NodeConfig, PaymentGateway};
 use livedrop_domain::payments::{self, Command, GatewayMode, ReportGateway, SettingSource, ShopGateway};
-use livedrop_domain::{Feature, Request, View};
+use livedrop_domain::{Request, View};
 use tokio_util::sync::CancellationToken;
 
 use super::Gateways;
@@ -71,9 +71,6 @@ impl GatewaySetting {
 
     /// Returns the shop's gateway if it includes this node's setting; otherwise reports the setting.
     async fn record(&self) -> Option<ShopGateway> {
-        if !self.backend.is_active(Feature::GatewaySetting) {
-            return None;
-        }
         let report = self.report;
         let read = |view: &dyn View| Ok((payments::shop_gateway(view)?, payments::shop_gateway_after(view, report)?));
         // Another task stops the node when the state cannot be read.

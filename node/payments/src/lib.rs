@@ -31,9 +31,9 @@ use std::time::Duration;
 
 use anyhow::Context;
 use livedrop_config::{GatewaySource, NodeConfig, PaymentGateway, Payments};
+use livedrop_domain::Timestamp;
 use livedrop_domain::fault_injection::{self, Bug};
-use livedrop_domain::payments::{self as domain, Command, GatewayMode};
-use livedrop_domain::{Feature, Timestamp};
+use livedrop_domain::payments::{self as domain, GatewayMode};
 use livedrop_proto::input::trim_invisible;
 
 use self::gateway::Gateway;
@@ -244,15 +244,6 @@ fn read_secret(file: &str) -> anyhow::Result<String> {
         "{file} must contain a single key"
     );
     Ok(key.to_owned())
-}
-
-/// Whether every member supports a command about a payment.
-pub fn is_supported(backend: &dyn Backend, command: &Command) -> bool {
-    match command {
-        Command::ReportDispute(_) => backend.is_active(Feature::Disputes),
-        Command::ReportExternalRefunds(_) => backend.is_active(Feature::ExternalRefunds),
-        _ => true,
-    }
 }
 
 #[cfg(test)]

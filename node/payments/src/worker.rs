@@ -417,9 +417,6 @@ impl PaymentWorker {
 
     /// Proposes the result and returns the updated payment; `None` when the proposal failed or was stale.
     async fn report(&self, order_id: OrderId, command: Command) -> Option<Payment> {
-        if !super::is_supported(&*self.backend, &command) {
-            return None;
-        }
         metrics::count_report(&command);
         let request = Request::new(format!("pay-{order_id}"), command);
         match self.backend.propose(request).await.map(|seen| seen.result) {

@@ -10,7 +10,7 @@ use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::drops::{self, ChangeStatus, NewItem, Schedule};
 use livedrop_domain::{
     AccountId, Command, DropId, Event, FatalError, Feature, MemView, Outcome, Request, Timestamp, WriteBuffer, apply,
-    codec, keys, products, scheduler,
+    codec, keys, products, scheduler, state_version,
 };
 use livedrop_proto::rest::admin::NodeStatus;
 use livedrop_proto::rest::cluster::{Cluster, ClusterNode, NodeRole};
@@ -56,8 +56,12 @@ struct State {
 }
 
 impl FakeBackend {
+    /// An empty shop at the newest state version.
     pub fn at(now: Timestamp) -> Self {
-        FakeBackend(Mutex::new(State { now, ..State::default() }), broadcast::Sender::new(EVENT_CHANNEL_CAPACITY))
+        let state = State { now, ..State::default() };
+        let backend = FakeBackend(Mutex::new(state), broadcast::Sender::new(EVENT_CHANNEL_CAPACITY));
+        backend.activate_latest_version();
+        backend
     }
 
     fn state(&self) -> std::sync::MutexGuard<'_, State> {
@@ -138,7 +142,11 @@ impl FakeBackend {
         self.state().publishes = true;
     }
 
-    /// Activates a state version by writing its row.
+    pub fn activate_latest_version(&self) {
+        self.activate_version(state_version::LATEST as u8);
+    }
+
+    /// Sets the state version by writing its row. An empty shop can go back, to get the data of an earlier release.
     pub fn activate_version(&self, rules: u8) {
         let rows = &mut self.state().view.0;
         rows.insert(keys::key(keys::META, &[&[3]]), vec![0x81, rules]);
@@ -146,7 +154,9 @@ impl FakeBackend {
         let has_payments = rows.range(vec![keys::PAYMENT]..vec![keys::PAYMENT + 1]).next().is_some();
         let backfills = [(Feature::SalesIndex, keys::SALE_BACKFILL), (Feature::ItemSales, keys::SALE_ITEM_BACKFILL)];
         for (feature, key) in backfills {
-            if feature.is_in(rules.into()) && !has_payments {
+            if !feature.is_in(rules.into()) {
+                rows.remove(&vec![key]);
+            } else if !has_payments {
                 rows.insert(vec![key], vec![0x82, 0xf6, 0xf5]);
             }
         }

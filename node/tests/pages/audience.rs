@@ -117,15 +117,3 @@ async fn customers_have_their_names_and_what_they_paid_after_refunds() {
     assert_has(&page, &["Closed account", "€107.80", ">Kim</bdi>", "Fully refunded: 1"]);
     assert!(!page.contains(&email("ada")), "{page}");
 }
-
-#[tokio::test]
-async fn pages_work_before_state_version_6() {
-    let shop = new_shop(Options { state_version: 5, ..Options::default() }).await;
-    let mut ada = Browser::signed_in(&shop, "ada").await;
-    assert!(!ada.get(FOLLOW).await.text.contains("share_email"));
-    ada.submit_form(FOLLOW, FOLLOW, &[]).await;
-    assert_has(&ada.get("/following").await.text, &["Mira"]);
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    assert_has(&mira.get("/studio/followers").await.text, &[">Ada</bdi>"]);
-    assert_has(&mira.get("/studio/customers").await.text, &["being upgraded"]);
-}

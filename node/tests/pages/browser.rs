@@ -131,8 +131,6 @@ impl Browser {
         let body = self.shop.bytes_with_ids(&to_bytes(body, usize::MAX).await.unwrap());
         let mut request = Request::from_parts(head, Body::from(body));
         request.headers_mut().extend(self.user_agent.map(|agent| (header::USER_AGENT, agent.parse().unwrap())));
-        request.extensions_mut().insert(livedrop_pages::StoresPhoneNumbers);
-        request.extensions_mut().insert(livedrop_pages::ChangesPickups);
         if self.offers_guests {
             request.extensions_mut().insert(livedrop_pages::OffersGuests);
         }

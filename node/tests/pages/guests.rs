@@ -218,26 +218,24 @@ async fn a_follower_corrects_the_address_and_gets_the_link_there() {
 
 #[tokio::test]
 async fn without_guests_the_press_is_carried_out_after_signing_in_and_only_in_that_browser() {
-    for options in [Options { mail: false, ..Options::default() }, Options { state_version: 3, ..Options::default() }] {
-        let settings = Settings { mail: options.mail, ..settings() };
-        let shop = Shop::new(options);
-        for (name, role) in [("mira", "creator"), ("ada", "buyer"), ("ben", "buyer")] {
-            shop.add_account(name, role).await;
-        }
-        add_drop(&shop, "live", "Lamp", json!({"ends_at": null})).await;
-        assert_eq!(shop.try_call("", "POST /v1/guests", json!({"email": KIM.1})).await.0, 409);
-        let mut ada = Browser::with_settings(&shop, settings);
-        assert!(!ada.get("/drops/drp_live").await.text.contains("type=\"email\""));
-        let sign_in = press(&mut ada, BUY, &[]).await;
-        let resume = ada.submit_form(sign_in.location(), "/sign-in", &[ADA, ("password", PASSWORD)]).await;
-
-        let mut ben = Browser::with_settings(&shop, settings).sign_in("ben").await;
-        assert_eq!(ben.get(resume.location()).await.location(), "/drops/drp_live");
-        assert_eq!(units(&shop, "held").await, 0);
-        let order = ada.get(resume.location()).await;
-        assert_eq!(ada.get(resume.location()).await.location(), order.location());
-        assert!(order.location().starts_with("/orders/") && units(&shop, "held").await == 1);
+    let settings = Settings { mail: false, ..settings() };
+    let shop = Shop::new(Options { mail: false, ..Options::default() });
+    for (name, role) in [("mira", "creator"), ("ada", "buyer"), ("ben", "buyer")] {
+        shop.add_account(name, role).await;
     }
+    add_drop(&shop, "live", "Lamp", json!({"ends_at": null})).await;
+    assert_eq!(shop.try_call("", "POST /v1/guests", json!({"email": KIM.1})).await.0, 409);
+    let mut ada = Browser::with_settings(&shop, settings);
+    assert!(!ada.get("/drops/drp_live").await.text.contains("type=\"email\""));
+    let sign_in = press(&mut ada, BUY, &[]).await;
+    let resume = ada.submit_form(sign_in.location(), "/sign-in", &[ADA, ("password", PASSWORD)]).await;
+
+    let mut ben = Browser::with_settings(&shop, settings).sign_in("ben").await;
+    assert_eq!(ben.get(resume.location()).await.location(), "/drops/drp_live");
+    assert_eq!(units(&shop, "held").await, 0);
+    let order = ada.get(resume.location()).await;
+    assert_eq!(ada.get(resume.location()).await.location(), order.location());
+    assert!(order.location().starts_with("/orders/") && units(&shop, "held").await == 1);
 }
 
 #[tokio::test]

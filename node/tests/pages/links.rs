@@ -1,11 +1,11 @@
 //! Readable links, in the pages and in the API.
 
 use http::{StatusCode, header};
-use livedrop_test_shop::{Options, Shop, euros, text_at};
+use livedrop_test_shop::{Shop, euros, text_at};
 use serde_json::{Value, json};
 
 use super::browser::Browser;
-use super::sample_shop::{add_drop, add_drop_of, add_product, change_status, sample_shop, shop_with_options};
+use super::sample_shop::{add_drop, add_drop_of, add_product, change_status, sample_shop};
 
 const LAMP: &str = "/@mira/ceramic-moon-lamp";
 
@@ -130,17 +130,6 @@ async fn operators_and_reports_understand_readable_links() {
     shop.call("", "POST /v1/abuse_reports", report).await;
     let reports = shop.get("ops", "/v1/admin/abuse_reports").await;
     assert_eq!(shop.with_names(&text_at(&reports["items"][0]["details"], "subject_id")), "prd_live");
-}
-
-#[tokio::test]
-async fn links_have_ids_before_state_version_4() {
-    let shop = shop_with_options(Options { state_version: 3, ..Options::default() }).await;
-    let mut ada = Browser::signed_in(&shop, "ada").await;
-    shop.call("ada", "PUT /v1/me/following/usr_mira", Value::Null).await;
-    assert!(ada.get("/").await.text.contains("<a href=\"/drops/drp_live\">"));
-    assert!(ada.get("/creators/usr_mira").await.text.contains(&canonical("/creators/usr_mira")));
-    assert_eq!(ada.get("/@mira").await.status, StatusCode::NOT_FOUND);
-    assert_eq!(set_handle(&shop, "mira", "mira").await.0, 409);
 }
 
 #[tokio::test]

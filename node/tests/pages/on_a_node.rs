@@ -84,7 +84,6 @@ async fn page_sessions_are_valid_on_every_node() {
 #[tokio::test]
 async fn an_order_on_a_page_counts_for_the_network_of_its_visitor() {
     let node = Node::new();
-    node.backend.activate_version(5);
     let creator = node.account("nora", "creator").await;
     let drop = node.drop(&creator, json!({"stock": 5, "per_customer_limit": 1, "share_per_source": true})).await;
     for name in ["ada", "ben"] {
@@ -260,7 +259,6 @@ async fn a_large_form_is_read_only_from_a_creator_whose_access_token_may_have_ex
 #[tokio::test]
 async fn a_form_brings_its_photos_along() {
     let node = Node::new();
-    node.backend.activate_version(3);
     node.account("nora", "creator").await;
     let session = node.sign_in_by_form("nora").await;
     let as_nora =
@@ -306,9 +304,9 @@ async fn studio_forms_submitted_twice_are_applied_once() {
         assert_eq!((first.status, first.headers.get("location")), (again.status, again.headers.get("location")));
         (first, again)
     };
-    let plan = format!("product={product}&stock=5&limit=1&hold=10");
-    let third = format!("/studio/drops/new?step=3&{plan}");
-    let (planned, _) = submit_twice(&third, "/studio/drops/new", &format!("{plan}&start=now")).await;
+    let plan = format!("items=on&item0={product}&item_name0=Poster&item_price0=49.99&item_units0=5&ships=no&limit=1");
+    let planner = format!("/studio/drops/new?product={product}");
+    let (planned, _) = submit_twice(&planner, "/studio/drops/new", &format!("{plan}&start=now")).await;
     let drop = planned.expect(303).header("location").replace("/studio/drops/", "").replace("?created=1", "");
     let page = format!("/studio/drops/{drop}");
     let table = format!("{page}/items");

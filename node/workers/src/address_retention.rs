@@ -10,7 +10,7 @@ use std::time::Duration;
 use anyhow::bail;
 use livedrop_domain::orders::{Order, Status};
 use livedrop_domain::shipping::{self, AddressChange, Retain, SEALED_MAX, StoredAddress};
-use livedrop_domain::{FatalError, Feature, View, drops, scheduler};
+use livedrop_domain::{FatalError, View, drops, scheduler};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
@@ -56,7 +56,7 @@ pub async fn run(
 
 async fn apply_retention(keys: &AddressKeys, backend: &dyn Backend, is_leader: bool) -> anyhow::Result<()> {
     keys.destroy_before(read_state(backend, shipping::first_key_day)?.value).await?;
-    if is_leader && backend.is_active(Feature::Shipping) {
+    if is_leader {
         delete_due(keys, backend).await?;
     }
     Ok(())
@@ -241,7 +241,6 @@ mod tests {
 
     /// Sells a drop that ships to Germany: one order is paid, the other not, and both have an address.
     async fn sell(backend: &FakeBackend, keys: &AddressKeys) {
-        backend.activate_version(3);
         backend.add_product();
         let country: Country = "DE".parse().unwrap();
         let ships_to = Some(vec![Destination {
@@ -298,7 +297,6 @@ mod tests {
     async fn after_a_jump_of_the_clock_addresses_and_keys_stay_for_days_of_running_time() {
         let (backend, keys) = (FakeBackend::at(Timestamp(1_795_000_000_000)), AddressKeys::in_memory());
         sell(&backend, &keys).await;
-        backend.activate_version(5);
         let tick_after = |ms: u64| {
             backend.advance(ms);
             let clock = scheduler::LeaderClock { now: backend.now(), deletion_delay_ms: 3 * DAY_MS };

@@ -1,4 +1,4 @@
-//! When followers hear of a new drop. Since state version 6.
+//! When followers hear of a new drop.
 //!
 //! | The drop, or its waiting room, opens | At the publication | A day ahead |
 //! |---|---|---|
@@ -8,7 +8,7 @@
 
 use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::messaging::Kind;
-use livedrop_domain::{DAY_MS, FatalError, Feature, HOUR_MS, MINUTE_MS, Timestamp, View, sellers};
+use livedrop_domain::{DAY_MS, FatalError, HOUR_MS, MINUTE_MS, Timestamp, View, sellers};
 
 /// News that comes so soon after the publication takes the place of the announcement.
 const SOON_MS: u64 = 15 * MINUTE_MS;
@@ -28,7 +28,6 @@ pub fn is_announced(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
         && drop.main_drop_id.is_none()
         && !needs_code
         && first_opening(drop).since_ms(drop.created_at) > SOON_MS
-        && Feature::PublicationNews.is_active(view)?
         && !sellers::is_drop_hidden(view, drop)?)
 }
 
@@ -45,10 +44,6 @@ fn leaves_time_for_both(drop: &Drop) -> bool {
 pub fn is_reminder_due(view: &dyn View, drop: &Drop, now: Timestamp) -> Result<bool, FatalError> {
     if drop.has_room() && drop.room_opens_at() <= now {
         return Ok(true);
-    }
-    // Before state version 6 a drop has one reminder, and a waiting room needs it.
-    if drop.has_room() && !Feature::PublicationNews.is_active(view)? {
-        return Ok(false);
     }
     let is_planned_ahead = drop.starts_at.since_ms(drop.created_at) > DAY_MS;
     Ok(leaves_time_for_both(drop) || is_planned_ahead && !is_announced(view, drop)?)

@@ -17,8 +17,7 @@ pub struct Link {
     /// `usr_…`, `prd_…` or `drp_…`
     pub id: String,
     /// The path in the shop, not percent-encoded. It has the id if there is no readable link: for a drop that has no
-    /// slug and is not its product's current or next one, for a creator who is not approved yet, and before state
-    /// version 4.
+    /// slug and is not its product's current or next one, and for a creator who is not approved yet.
     #[schema(example = "/@nora/heron-tee")]
     pub path: String,
     /// `usr_…`
@@ -96,7 +95,7 @@ impl NewHandle {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[non_exhaustive]
 pub struct Handle {
-    /// Null until the creator is approved, and before state version 4.
+    /// Null until the creator is approved.
     #[schema(required)]
     pub handle: Option<String>,
     /// Former handles, oldest first. They lead to the current one, and the creator can return to them.

@@ -227,7 +227,7 @@ impl AppState {
     }
 
     /// Whether the cluster has activated `feature`. That stays so, and purchases and pages do not read it again.
-    fn is_active(&self, feature: Feature) -> bool {
+    pub fn is_active(&self, feature: Feature) -> bool {
         let known = &self.0.known_version;
         if !feature.is_in(known.load(Ordering::Relaxed))
             && let Ok(current) = read_state(&*self.backend, state_version::current)
@@ -237,8 +237,9 @@ impl AppState {
         feature.is_in(known.load(Ordering::Relaxed))
     }
 
-    /// Rejects a request that needs `feature`, until the cluster has activated it.
-    fn require(&self, feature: Feature) -> Result<(), Problem> {
+    /// Rejects a request that needs `feature`, until the cluster has activated it. Only features that are newer than
+    /// [`state_version::OLDEST_SERVED`] can be inactive.
+    pub fn require(&self, feature: Feature) -> Result<(), Problem> {
         if self.is_active(feature) {
             Ok(())
         } else {
@@ -282,18 +283,13 @@ impl AppState {
         let request_id = request_id.as_str().to_owned();
         let request = Request { request_id, idempotency: None, command, operator: by };
         let outcome = self.backend.proposer().propose_traced(request, span).await;
-        into_reply::<C>(outcome).map_err(|problem| self.explain(problem))
+        into_reply::<C>(outcome)
     }
 
     /// Lets `livedropctl trace` follow a request to the payment, emails and webhooks of an order.
     fn trace_to_order(&self, request_id: &context::RequestId, id: livedrop_domain::OrderId) {
         let field = livedrop_consensus::telemetry::ORDER_FIELD;
         self.telemetry.record_origin(request_id.as_str(), request_id.span, field, id.to_string());
-    }
-
-    /// Adds to a rejection what depends on the state version.
-    fn explain(&self, problem: Problem) -> Problem {
-        if self.is_active(Feature::CharacterLimits) { problem } else { problem.before_upgrade() }
     }
 }
 

@@ -12,7 +12,7 @@ use livedrop_bridge::engine::{
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::notifications::InboxQuery;
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, View, accounts, follows, messaging, orders, pictures};
+use livedrop_domain::{AccountId, DropId, FatalError, View, accounts, follows, messaging, orders, pictures};
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
 use livedrop_texts::text;
@@ -189,32 +189,8 @@ impl Engine for PageEngine {
         jiff::Timestamp::from_millisecond(self.state.now().0 as i64).unwrap_or_default()
     }
 
-    fn has_creator_messages(&self) -> bool {
-        self.state.is_active(livedrop_domain::Feature::CreatorMessages)
-    }
-
-    fn has_shared_emails(&self) -> bool {
-        self.state.is_active(livedrop_domain::Feature::SharedEmails)
-    }
-
-    fn has_drop_presentation(&self) -> bool {
-        self.state.is_active(livedrop_domain::Feature::DropPresentation)
-    }
-
     fn applied(&self) -> u64 {
         self.state.backend.applied()
-    }
-
-    fn has_waiting_rooms(&self) -> bool {
-        self.state.is_active(livedrop_domain::Feature::WaitingRooms)
-    }
-
-    fn has_item_changes(&self) -> bool {
-        self.state.is_active(Feature::ItemChanges)
-    }
-
-    fn has_picks(&self) -> bool {
-        self.state.is_active(livedrop_domain::Feature::Picks)
     }
 
     fn picture_size(&self, picture_id: &str) -> Option<(u32, u32)> {

@@ -47,8 +47,8 @@ struct Inner {
     /// The log index of the rejection.
     index: Option<u64>,
     headers: Vec<(HeaderName, HeaderValue)>,
-    /// If the state machine rejected a field without naming it: the field that it is before state version 3.
-    bad_field: Option<&'static str>,
+    /// Whether the state machine rejected a field without naming it.
+    is_bad_field: bool,
 }
 
 impl Problem {
@@ -64,7 +64,7 @@ impl Problem {
             retry_after: matches!(code.status, 429 | 503).then_some(1),
             index: None,
             headers: Vec::new(),
-            bad_field: None,
+            is_bad_field: false,
         }))
     }
 
@@ -122,18 +122,10 @@ impl Problem {
 
     /// Names the cause if the state machine rejected a field without naming it. Other problems stay as they are.
     pub fn explain_bad_field(mut self, pointer: &str, detail: Text) -> Self {
-        if self.0.bad_field.is_some() {
+        if self.0.is_bad_field {
             self.0.errors = vec![InvalidField { pointer: pointer.into(), detail }];
         }
         self
-    }
-
-    /// Before state version 3 the state machine counts bytes, and so rejects texts that passed validation.
-    pub fn before_upgrade(self) -> Self {
-        match self.0.bad_field {
-            Some(pointer) => self.explain_bad_field(pointer, text("field-too-long-until-upgraded")),
-            None => self,
-        }
     }
 
     pub fn at(mut self, index: u64) -> Self {
@@ -386,7 +378,7 @@ fn account(rejection: accounts::Rejection) -> Problem {
         EmailTaken => Problem::new(&error_codes::EMAIL_TAKEN, text("detail-email-taken")),
         AccountNotFound => Problem::unauthenticated(text("detail-account-gone")),
         SessionEnded => Problem::unauthenticated(text("detail-session-ended")),
-        BadField => bad_field("/display_name"),
+        BadField => bad_field(),
         Disabled => super::handlers::accounts::account_disabled(),
         ChangedSince => Problem::new(&error_codes::ACCOUNT_CHANGED, text("detail-account-changed")),
         KeyNotFound => Problem::not_found("key"),
@@ -417,10 +409,9 @@ pub fn day(at: Timestamp) -> Value {
     Value::Time(at.to_zoned(jiff::tz::TimeZone::UTC), TimeStyle::Day)
 }
 
-/// `pointer` is for [`Problem::before_upgrade`].
-fn bad_field(pointer: &'static str) -> Problem {
+fn bad_field() -> Problem {
     let mut problem = out_of_range();
-    problem.0.bad_field = Some(pointer);
+    problem.0.is_bad_field = true;
     problem
 }
 
@@ -431,7 +422,7 @@ fn product(rejection: products::Rejection) -> Problem {
         NotFound => Problem::not_found("product"),
         Changed { version } => changed_since(version),
         Retired => Problem::new(&error_codes::PRODUCT_RETIRED, text("detail-product-retired")),
-        BadField => bad_field(""),
+        BadField => bad_field(),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-product-unknown")),
         PictureNotFound => picture_not_found("/pictures"),
         InDrop => Problem::field("/draft", text("field-draft-in-drop")),
@@ -465,7 +456,7 @@ fn drop(rejection: drops::Rejection) -> Problem {
         }
         UnknownSku => Problem::field("/sku", text("field-variant")),
         EndsTooEarly => Problem::field("/ends_at", text("field-ends-at")),
-        BadField => bad_field("/items"),
+        BadField => bad_field(),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-drop-unknown")),
         ChangedSince { version } => changed_since(version),
         LimitNotRaised { limit: 0 } => Problem::field("/per_customer_limit", text("field-limit-not-now")),

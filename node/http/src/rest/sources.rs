@@ -11,7 +11,7 @@ use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Account};
 use livedrop_domain::claims::{self, Sources};
 use livedrop_domain::drops::{self, Phase, ShareRule};
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, Timestamp, View};
+use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 use quick_cache::sync::Cache;
 
 use super::AppState;
@@ -38,11 +38,9 @@ impl AppState {
         if !policy.is_enabled || rules.leaves_out(drop_id, account_id, now) {
             return Ok(None);
         }
-        let is_active = self.is_active(Feature::WaitingRooms);
-        let has_picks = self.is_active(Feature::Picks);
         let read = |view: &dyn View| {
             let Some(drop) = drops::get(view, drop_id)? else { return Ok(None) };
-            let rule = if is_active { drop.share_rule() } else { ShareRule::Nobody };
+            let rule = drop.share_rule();
             if drop.phase != Phase::Scheduled {
                 rules.remember(drop_id, rule, now);
             }
@@ -61,10 +59,10 @@ impl AppState {
             }
             let octets = network.map(|network| network.octets());
             // The waiters of early access take their digests along to the main drop.
-            let key_drop_id = if has_picks { drop.limit_drop_id() } else { drop_id };
+            let key_drop_id = drop.limit_drop_id();
             let mut sources =
                 Sources::of(view, key_drop_id, octets.as_ref().map(|octets| &octets[..]), domain.as_deref())?;
-            if let Some(site) = network.and_then(site_of).filter(|_| has_picks) {
+            if let Some(site) = network.and_then(site_of) {
                 sources = sources.with_site(view, key_drop_id, &site.octets())?;
             }
             Ok(Some(Box::new(sources)))

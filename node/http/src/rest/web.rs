@@ -17,10 +17,8 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use futures_util::StreamExt;
 use http::{HeaderValue, Method, header};
-use livedrop_bridge::{
-    ChangesPickups, DemoAccount, ExistingDemoAccounts, ForwardedExtensions, OffersGuests, StoresPhoneNumbers,
-};
-use livedrop_domain::{Feature, accounts};
+use livedrop_bridge::{DemoAccount, ExistingDemoAccounts, ForwardedExtensions, OffersGuests};
+use livedrop_domain::accounts;
 use livedrop_proto::rest::events::MEDIA_TYPE;
 
 use super::AppState;
@@ -50,18 +48,12 @@ pub fn merge_pages(api: Router, state: &AppState, body_bytes: usize) -> (Router,
     (api.merge(pages.router().layer(from_fn_with_state(state.clone(), serve_page))), pages)
 }
 
-/// Passes the request's id and body to a page, and tells it what the cluster supports.
+/// Passes the request's id and body to a page, and tells it what the shop offers.
 pub(super) fn prepare_request(state: &AppState, context: &Context, request: &mut Request) {
     request.headers_mut().insert(REQUEST_ID, context.request_id.header());
     *request.body_mut() = Body::from(context.body.clone());
-    if state.is_active(Feature::PickupChanges) && state.is_active(Feature::BuyerNotes) {
-        request.extensions_mut().insert(ChangesPickups);
-    }
-    if state.is_active(Feature::PhoneNumbers) {
-        request.extensions_mut().insert(StoresPhoneNumbers);
-        if state.mailer.is_some() && state.is_active(Feature::Guests) {
-            request.extensions_mut().insert(OffersGuests);
-        }
+    if state.mailer.is_some() {
+        request.extensions_mut().insert(OffersGuests);
     }
     if !state.site.demo_accounts().is_empty() && request.uri().path().starts_with("/sign-in") {
         request.extensions_mut().insert(existing_demo_accounts(state));

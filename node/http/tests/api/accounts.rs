@@ -191,7 +191,6 @@ async fn the_state_hash_is_returned_or_waited_for() {
 #[tokio::test]
 async fn lengths_are_counted_in_characters() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let open = |name: &str, password: &str| {
         let body = json!({"email": "som@example.com", "password": password, "display_name": name, "role": "buyer"});
         node.post("/v1/accounts", body).send()

@@ -49,7 +49,6 @@ fn released_problem_codes_keep_their_status() {
 #[tokio::test]
 async fn released_export_columns_keep_their_position() {
     let shop = lanterns().await;
-    shop.node.backend.activate_version(4);
     let mut lines = Lines::new();
     for (name, list) in [("orders of a drop", "orders"), ("shipments of a drop", "shipments")] {
         let request = shop.node.get(&format!("/v1/drops/{}/{list}", shop.drop)).token(&shop.creator);
@@ -230,4 +229,17 @@ fn only_enums_of_released_responses_are_closed() {
         added_response_values(&released, &offered),
         ["the enum is closed, add a field instead: POST /v1/orders gives 200 application/json/status = sent"]
     );
+}
+
+/// Handlers guard the features of the next state version in this way.
+#[tokio::test]
+async fn a_feature_is_refused_until_the_cluster_has_activated_it() {
+    let node = Node::new();
+    let feature = livedrop_domain::Feature::Picks;
+    node.backend.activate_version(feature.version() as u8 - 1);
+    let refusal = node.state.require(feature).expect_err("the feature is not active");
+    assert_eq!(refusal.code().name, "wrong_status");
+
+    node.backend.activate_latest_version();
+    assert!(node.state.require(feature).is_ok());
 }

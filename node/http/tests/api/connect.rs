@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use livedrop_config::{Flags, NodeConfig};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::{members, payments as domain_payments, state_version};
+use livedrop_domain::payments as domain_payments;
 use livedrop_http::event_streams;
 use livedrop_http::rest::Parts;
 use livedrop_testing::FakeBackend;
@@ -15,9 +15,8 @@ use crate::fixture::{NOW, Node, ONE, OPERATOR_TOKEN, Shop, TestResponse, caller_
 const CONNECT: &str = "payment = \"connect\"\ncountries = [\"DE\", \"BR\"]\nfee_percent = 5";
 
 impl Shop {
-    async fn with_sellers(sellers: &str, version: u32) -> Self {
+    async fn with_sellers(sellers: &str) -> Self {
         let backend = Arc::new(FakeBackend::at(NOW));
-        backend.execute(members::Command::ActivateVersion(members::ActivateVersion { version }));
         let text = format!("{ONE}\n[sellers]\n{sellers}");
         let config = NodeConfig::parse(Some(("shop.toml", &text)), std::iter::empty(), Flags::default()).unwrap();
         let gateway = (domain_payments::Gateway::Sandbox, None);
@@ -51,7 +50,7 @@ impl Shop {
 
 #[tokio::test]
 async fn a_creator_connects_sells_and_refunds() {
-    let shop = Shop::with_sellers(CONNECT, state_version::LATEST).await;
+    let shop = Shop::with_sellers(CONNECT).await;
     shop.schedule().await.expect_problem(409, "seller_account_inactive");
     shop.onboard("US").await.expect_invalid_fields(&["/country"]);
     let account = shop.onboard("de").await.expect(200).text_at("account_id");
@@ -83,7 +82,7 @@ async fn a_creator_connects_sells_and_refunds() {
 
 #[tokio::test]
 async fn a_suspended_account_pauses_the_sale_until_the_creator_resumes_it() {
-    let shop = Shop::with_sellers(CONNECT, state_version::LATEST).await;
+    let shop = Shop::with_sellers(CONNECT).await;
     shop.onboard("DE").await.expect(200);
     shop.review("active").await;
     let drop = shop.schedule().await.expect(201).text_at("id");
@@ -104,7 +103,7 @@ async fn a_suspended_account_pauses_the_sale_until_the_creator_resumes_it() {
 
 #[tokio::test]
 async fn only_the_owner_of_a_drop_has_the_account_read_again_by_resuming() {
-    let shop = Shop::with_sellers(CONNECT, state_version::LATEST).await;
+    let shop = Shop::with_sellers(CONNECT).await;
     shop.onboard("DE").await.expect(200);
     shop.review("active").await;
     let drop = shop.schedule().await.expect(201).text_at("id");
@@ -127,7 +126,7 @@ async fn only_the_owner_of_a_drop_has_the_account_read_again_by_resuming() {
 
 #[tokio::test]
 async fn operators_set_a_creators_fee_except_where_stripe_refuses_one() {
-    let shop = Shop::with_sellers(CONNECT, state_version::LATEST).await;
+    let shop = Shop::with_sellers(CONNECT).await;
     let id = shop.node.get("/v1/me").token(&shop.creator).send().await.text_at("id");
     let path = format!("/v1/admin/creators/{id}/fee");
     let set = async |body| shop.node.call("PUT", &path).json(body).token(OPERATOR_TOKEN).send().await;
@@ -139,13 +138,4 @@ async fn operators_set_a_creators_fee_except_where_stripe_refuses_one() {
     assert!(audit.contains("basis_points=250") && audit.contains("basis_points=default"), "{audit}");
     shop.onboard("BR").await.expect(200);
     assert_eq!(shop.payments().await["fee_basis_points"], 0);
-}
-
-#[tokio::test]
-async fn settings_that_older_nodes_would_ignore_schedule_nothing() {
-    let shop = Shop::with_sellers(CONNECT, 3).await;
-    shop.onboard("DE").await.expect_problem(409, "wrong_status");
-    shop.schedule().await.expect_problem(409, "wrong_status");
-    let default = Shop::with_sellers("", 3).await;
-    assert_eq!(default.schedule().await.expect(201).json().get("stripe_account"), None);
 }

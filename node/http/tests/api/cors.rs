@@ -15,7 +15,7 @@ const SHOWN: &str = "etag, livedrop-index, location, retry-after, idempotent-rep
 
 /// A shop with a drop whose creator sells on [`SITE`].
 async fn shop() -> Shop {
-    let shop = Shop::at_version(3).await.with_drop(json!({"stock": 5})).await;
+    let shop = Shop::new().await.with_drop(json!({"stock": 5})).await;
     shop.set_sites(json!([SITE])).await;
     shop
 }

@@ -1,6 +1,5 @@
 //! Tests of what creators write to their followers. The tests of the pages cover buyers and emails.
 
-use livedrop_domain::state_version::LATEST;
 use serde_json::{Value, json};
 
 use crate::fixture::Node;
@@ -9,15 +8,9 @@ fn message(subject: &str) -> Value {
     json!({"to": {}, "subject": subject, "text": "The kiln opens on Friday.", "delay_seconds": 0})
 }
 
-fn upgraded() -> Node {
-    let node = Node::new();
-    node.backend.activate_version(LATEST as u8);
-    node
-}
-
 #[tokio::test]
 async fn a_message_is_in_the_stream_and_the_inbox_of_followers_only() {
-    let node = upgraded();
+    let node = Node::new();
     let creator = node.account("cleo", "creator").await;
     let bob = node.account("bob", "buyer").await;
     let eve = node.account("eve", "buyer").await;
@@ -38,7 +31,7 @@ async fn a_message_is_in_the_stream_and_the_inbox_of_followers_only() {
 
 #[tokio::test]
 async fn invalid_fields_are_named_and_a_third_message_in_a_week_is_refused() {
-    let node = upgraded();
+    let node = Node::new();
     let creator = node.account("cleo", "creator").await;
     let send = async |body: Value| node.post("/v1/me/messages", body).token(&creator).send().await;
     let invalid =

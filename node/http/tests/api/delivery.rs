@@ -263,22 +263,8 @@ async fn units_are_refunded_without_postage_and_the_receipt_says_so() {
 }
 
 #[tokio::test]
-async fn parcels_wait_for_the_upgrade_of_every_node() {
-    let node = Node::new();
-    let creator = node.account("ada", "creator").await;
-    let product = node.product(&creator).await.text_at("id");
-    let body = json!({"product_id": product, "stock": 1, "ships_to": [{"country": "DE", "postage": euros(490)}]});
-    node.post("/v1/drops", body).token(&creator).send().await.expect_problem(409, "wrong_status");
-    let drop = node.drop(&creator, json!({"stock": 1})).await;
-    let withdraw = node.post(&format!("/v1/drops/{drop}/withdraw"), json!({"quantity": 1}));
-    withdraw.token(&creator).send().await.expect_problem(409, "wrong_status");
-    node.get("/v1/me/address").token(&creator).send().await.expect_problem(409, "wrong_status");
-}
-
-#[tokio::test]
 async fn receipts_and_tables_keep_the_names_of_the_day_of_purchase() {
     let node = Node::new();
-    node.backend.activate_version(4);
     let terms = json!({"stock": 9, "ships_to": [{"country": "DE", "postage": euros(490)}]});
     let shop = Shop::selling(node, terms).await;
     let early = shop.paid_parcel("early").await;
@@ -308,14 +294,12 @@ async fn receipts_and_tables_keep_the_names_of_the_day_of_purchase() {
 }
 
 #[tokio::test]
-async fn a_phone_number_needs_version_4_and_the_api_checks_no_country_rules() {
+async fn a_phone_number_is_checked_and_the_api_checks_no_country_rules() {
     let shop = lanterns().await;
     let id = shop.buy("key", None).await.expect(201).text_at("id");
     let to =
         |phone: &str| json!({"name": "Eve", "line1": "1 Elm St", "city": "Austin", "country": "US", "phone": phone});
-    shop.set_address(&id, to("+1 555 0100")).await.expect_problem(409, "wrong_status");
     shop.set_address(&id, to(" ")).await.expect(200);
-    shop.node.backend.activate_version(4);
     let refused = shop.set_address(&id, to("call me")).await.expect(422).json();
     assert_eq!(refused["errors"][0]["pointer"], "/phone");
     shop.set_address(&id, to("+1 555 0100")).await.expect(200);
@@ -324,29 +308,23 @@ async fn a_phone_number_needs_version_4_and_the_api_checks_no_country_rules() {
 }
 
 #[tokio::test]
-async fn only_the_expected_amount_is_paid_in_versions_3_and_4() {
-    for version in [3, 4] {
-        let shop = lanterns().await;
-        if version == 4 {
-            shop.node.backend.activate_version(4);
-        }
-        let id = shop.buy("key", None).await.expect(201).text_at("id");
-        shop.set_address(&id, home()).await.expect(200);
-        let pay = async |key: &str, amount: u64| {
-            let path = format!("/v1/orders/{id}/pay?expected_amount={amount}");
-            shop.post_with_key(&path, &shop.buyer, key, json!({"payment_method": "pm_card_ok"})).await
-        };
-        pay("a", 4_999).await.expect_problem(409, "amount_changed");
-        for _ in 0..2 {
-            assert_eq!(pay("b", 5_489).await.expect(202).json()["amount"], euros(5_489));
-        }
+async fn only_the_expected_amount_is_paid() {
+    let shop = lanterns().await;
+    let id = shop.buy("key", None).await.expect(201).text_at("id");
+    shop.set_address(&id, home()).await.expect(200);
+    let pay = async |key: &str, amount: u64| {
+        let path = format!("/v1/orders/{id}/pay?expected_amount={amount}");
+        shop.post_with_key(&path, &shop.buyer, key, json!({"payment_method": "pm_card_ok"})).await
+    };
+    pay("a", 4_999).await.expect_problem(409, "amount_changed");
+    for _ in 0..2 {
+        assert_eq!(pay("b", 5_489).await.expect(202).json()["amount"], euros(5_489));
     }
 }
 
 #[tokio::test]
 async fn the_postal_code_of_a_territory_decides_the_country() {
     let node = Node::new();
-    node.backend.activate_version(4);
     let ships_to = json!([{"country": "FR", "postage": euros(500)}, {"country": "RE", "postage": euros(2_500)}]);
     let shop = Shop::selling(node, json!({"stock": 9, "ships_to": ships_to})).await;
     let french =

@@ -224,15 +224,3 @@ async fn a_node_that_lags_reports_no_error_for_a_change_that_was_made() {
     let changed = restock.token(&ada).send().await.expect(200).json();
     assert_eq!(changed["items"][0]["stock"], json!(6));
 }
-
-#[tokio::test]
-async fn a_draw_waits_until_all_nodes_have_been_upgraded() {
-    let node = Node::new();
-    let ada = node.account("ada", "creator").await;
-    let mut body = terms(1);
-    body["product_id"] = node.product(&ada).await.json()["id"].clone();
-    let refused = node.post("/v1/drops", body).token(&ada).send().await.expect_problem(409, "wrong_status");
-    assert!(refused["detail"].as_str().is_some_and(|detail| detail.contains("every node")), "{refused}");
-    let drop = node.drop(&ada, json!({"stock": 1})).await;
-    entry(&node, "PUT", &drop, &ada).json(json!({})).send().await.expect_problem(409, "wrong_status");
-}

@@ -33,9 +33,7 @@ async fn product(node: &Node, creator: &str, body: Value) -> String {
 
 impl Pottery {
     async fn new() -> Self {
-        let node = Node::new();
-        node.backend.activate_version(5);
-        Pottery::on(node).await
+        Pottery::on(Node::new()).await
     }
 
     async fn on(node: Node) -> Self {
@@ -168,32 +166,9 @@ async fn a_drop_has_at_most_500_items() {
 }
 
 #[tokio::test]
-async fn the_new_fields_wait_for_state_version_5() {
-    let node = Node::new();
-    node.backend.activate_version(4);
-    let shop = Pottery::on(node).await;
-    let id = shop.create(json!({"stock": 1, "starts_at": LATER})).await.expect(201).text_at("id");
-    let own_product = json!({"items": [{"sku": "bowl", "stock": 1, "product_id": shop.bowl}]});
-    let rates = json!({"ships_to": [rate("DE", 490, 100)]});
-    for mut body in [json!({"title": "Kiln"}), json!({"cart": true}), rates.clone(), own_product.clone()] {
-        shop.edit(&id, body.clone()).await.expect_problem(409, "wrong_status");
-        if body.get("items").is_none() {
-            body["stock"] = json!(1);
-        }
-        shop.create(body).await.expect_problem(409, "wrong_status");
-    }
-    shop.post(&format!("/v1/drops/{id}/items"), own_product).await.expect_problem(409, "wrong_status");
-    let defaults = shop.node.call("PUT", "/v1/me/drop_defaults").json(rates).token(&shop.creator);
-    defaults.send().await.expect_problem(409, "wrong_status");
-    let sizes: Vec<Value> = (0..101).map(|size| json!({"sku": size.to_string(), "stock": 1})).collect();
-    shop.create(json!({"items": sizes})).await.expect_invalid_fields(&["/items"]);
-}
-
-#[tokio::test]
 #[allow(deprecated)]
 async fn released_types_read_the_new_responses() {
     let (node, _outbox) = with_mail(caller_limits());
-    node.backend.activate_version(5);
     let shop = Pottery::on(node).await;
     let defaults = shop.node.call("PUT", "/v1/me/drop_defaults").json(json!({"ships_to": [rate("DE", 490, 100)]}));
     let defaults = defaults.token(&shop.creator).send().await.expect(200).json();
@@ -355,19 +330,9 @@ async fn a_cart_keeps_to_the_limits_and_is_paid_without_an_item_that_was_taken_d
 }
 
 #[tokio::test]
-async fn description_and_cover_wait_for_state_version_6() {
-    let shop = Pottery::new().await;
-    let id = shop.kiln(json!({})).await;
-    for change in [json!({"description": "Wood fired."}), json!({"cover_sku": "bowl"})] {
-        shop.edit(&id, change).await.expect_problem(409, "wrong_status");
-    }
-}
-
-#[tokio::test]
 async fn description_and_cover_change_while_it_sells_and_are_duplicated() {
     const PHOTO: &str = "https://images.example/jug.jpg";
     let shop = Pottery::new().await;
-    shop.node.backend.activate_version(6);
     let jug = product(&shop.node, &shop.creator, json!({"name": "Jug", "price": euros(900), "image_url": PHOTO})).await;
     let listed = json!([{"sku": "mug", "stock": 1}, {"sku": "jug", "stock": 1, "product_id": jug}]);
     shop.create(json!({"items": listed, "cover_sku": "vase"})).await.expect_invalid_fields(&["/cover_sku"]);

@@ -49,9 +49,6 @@ async fn a_drop_keeps_the_time_zone_that_it_was_planned_in() {
     let creator = node.account("ada", "creator").await;
     let planned = json!({"stock": 5, "starts_at": "2037-06-15T18:00[Europe/Berlin]"});
     let read = async |id: &str| node.get(&format!("/v1/drops/{id}")).send().await.expect(200).json();
-    let early = node.drop(&creator, planned.clone()).await;
-    assert_eq!(read(&early).await.get("time_zone"), None, "older nodes may still be members");
-    node.backend.activate_version(3);
     let drop = node.drop(&creator, planned).await;
     let seen = read(&drop).await;
     assert_eq!((&seen["time_zone"], &seen["starts_at"]), (&json!("Europe/Berlin"), &json!("2037-06-15T16:00:00.000Z")));
@@ -65,7 +62,6 @@ async fn a_drop_keeps_the_time_zone_that_it_was_planned_in() {
 #[tokio::test]
 async fn a_drop_without_a_time_zone_gets_that_of_the_shop() {
     let node = Node::in_time_zone("Europe/Berlin");
-    node.backend.activate_version(3);
     let creator = node.account("ada", "creator").await;
     for (starts_at, zone) in [(Value::Null, "Europe/Berlin"), (json!("1970-01-01T00:00:00Z[Asia/Tokyo]"), "Asia/Tokyo")]
     {
@@ -212,7 +208,6 @@ async fn a_drop_is_edited_before_it_starts_only() {
 #[tokio::test]
 async fn the_rules_of_a_drop_change_while_it_sells() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let creator = node.account("ada", "creator").await;
     let drop = node.drop(&creator, json!({"stock": 5, "per_customer_limit": 2})).await;
     let path = format!("/v1/drops/{drop}");
@@ -243,7 +238,6 @@ async fn the_rules_of_a_drop_change_while_it_sells() {
 #[tokio::test]
 async fn a_drop_says_where_it_is_sent_and_what_tax_it_includes() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let creator = node.account("ada", "creator").await;
     let to =
         |country: &str, currency: &str| json!({"country": country, "postage": {"amount": 490, "currency": currency}});
@@ -415,29 +409,27 @@ async fn the_unrouted_drop_response_equals_the_routed_one() {
 
 #[tokio::test]
 async fn a_restock_past_the_limit_names_the_quantity_and_the_limit() {
-    for version in [2, 4] {
-        let node = Node::new();
-        node.backend.activate_version(version);
-        let creator = node.account("ada", "creator").await;
-        let drop = node.drop(&creator, json!({"stock": 999_999_999})).await;
-        let restock = |key: &str, quantity: u64| {
-            let call = node.post(&format!("/v1/drops/{drop}/restock"), json!({"quantity": quantity}));
-            call.token(&creator).header("idempotency-key", key).send()
-        };
-        let refused = restock("a", 2).await.expect_problem(422, "invalid_request");
-        let error = &refused["errors"][0];
-        assert_eq!(error["pointer"], "/quantity");
-        assert!(error["detail"].as_str().is_some_and(|detail| detail.contains("at most 1000000000 units")), "{error}");
-        restock("b", 1).await.expect(200);
-    }
+    let node = Node::new();
+    let creator = node.account("ada", "creator").await;
+    let drop = node.drop(&creator, json!({"stock": 999_999_999})).await;
+    let restock = |key: &str, quantity: u64| {
+        let call = node.post(&format!("/v1/drops/{drop}/restock"), json!({"quantity": quantity}));
+        call.token(&creator).header("idempotency-key", key).send()
+    };
+    let refused = restock("a", 2).await.expect_problem(422, "invalid_request");
+    let error = &refused["errors"][0];
+    assert_eq!(error["pointer"], "/quantity");
+    assert!(error["detail"].as_str().is_some_and(|detail| detail.contains("at most 1000000000 units")), "{error}");
+    restock("b", 1).await.expect(200);
 }
 
 #[tokio::test]
 async fn a_drop_from_before_ledgers_says_that_it_has_none() {
     let node = Node::new();
+    node.backend.activate_version(2);
     let creator = node.account("ada", "creator").await;
     let drop = node.drop(&creator, json!({"stock": 1})).await;
-    node.backend.activate_version(3);
+    node.backend.activate_latest_version();
     let missing = node.get(&format!("/v1/drops/{drop}/ledger")).send().await.expect_problem(404, "not_found");
     assert_eq!(missing["detail"], "This drop has no ledger: it was created before the shop kept ledgers.");
 }

@@ -9,7 +9,6 @@ use crate::fixture::{OPERATOR_TOKEN, Shop, TestResponse, items, lanterns};
 /// A shop with a paid order of 49.99 and 4.90 shipping. Returns the order and the path of the creator for operators.
 async fn shop_with_a_sale() -> (Shop, String, String) {
     let shop = lanterns().await;
-    shop.node.backend.activate_version(4);
     let order = shop.paid_parcel("first").await;
     let creator = shop.read("/v1/me", &shop.creator).await["id"].as_str().map(|id| format!("/v1/admin/creators/{id}"));
     (shop, order, creator.expect("an account has an id"))
@@ -109,7 +108,6 @@ async fn a_payout_is_recorded_once_however_it_is_repeated() {
 async fn only_an_operator_closes_an_account_that_is_owed_real_money() {
     let shop = Shop::selling(crate::fixture::Node::new(), json!({"stock": 5})).await;
     let backend = &shop.node.backend;
-    backend.activate_version(4);
     backend.execute(members::Register { node_id: 1, incarnation: [1; 16], secret: None });
     backend.execute(payments::ReportGateway {
         node_id: 1,

@@ -62,7 +62,7 @@ impl Shop {
 
 #[tokio::test]
 async fn the_opening_serves_entrants_by_their_places() {
-    let shop = Shop::with_mail(5).await;
+    let shop = Shop::with_mail().await;
     let drop = shop.add_drop(room(&["bowl", "cup"])).await;
     let mut entrants = Vec::new();
     for name in ["bo", "cleo", "dana", "finn"] {
@@ -94,7 +94,7 @@ async fn the_opening_serves_entrants_by_their_places() {
 
 #[tokio::test]
 async fn nothing_reveals_a_rank_before_the_opening() {
-    let shop = Shop::with_mail(5).await;
+    let shop = Shop::with_mail().await;
     let drop = shop.add_drop(room(&["cup"])).await;
     let (bo, cleo) = (shop.add_buyer("bo").await, shop.add_buyer("cleo").await);
     let mut secrets = vec![format::hex(&shop.room_key(&drop))];
@@ -133,7 +133,7 @@ async fn nothing_reveals_a_rank_before_the_opening() {
 
 #[tokio::test]
 async fn a_room_takes_entries_for_half_an_hour() {
-    let shop = Shop::with_mail(5).await;
+    let shop = Shop::with_mail().await;
     let bo = shop.add_buyer("bo").await;
     let made = shop.create(json!({"stock": 1, "waiting_room": true, "starts_at": after(35 * MINUTE_MS)})).await;
     let (drop, announced) = (made.text_at("id"), made.json());
@@ -151,7 +151,7 @@ async fn a_room_takes_entries_for_half_an_hour() {
 
 #[tokio::test]
 async fn an_entry_changes_the_etag_but_does_not_block_an_edit() {
-    let shop = Shop::with_mail(5).await;
+    let shop = Shop::with_mail().await;
     let (drop, bo) = (shop.add_drop(room(&["cup"])).await, shop.add_buyer("bo").await);
     let path = format!("/v1/drops/{drop}");
     let empty = shop.node.get(&path).send().await.expect(200);
@@ -169,7 +169,7 @@ async fn an_entry_changes_the_etag_but_does_not_block_an_edit() {
 
 #[tokio::test]
 async fn choices_are_different_items_of_the_drop() {
-    let shop = Shop::with_mail(5).await;
+    let shop = Shop::with_mail().await;
     let skus = ["a", "b", "c", "d", "e", "f"];
     let draw = json!({"items": items(&skus), "mode": "draw", "draw_at": after(START_MS)});
     let bo = shop.add_buyer("bo").await;
@@ -187,7 +187,7 @@ async fn choices_are_different_items_of_the_drop() {
 
 #[tokio::test]
 async fn the_creator_sees_who_wants_each_item_and_adds_stock() {
-    let shop = Shop::with_mail(5).await;
+    let shop = Shop::with_mail().await;
     let drop = shop.add_drop(room(&["bowl", "cup", "jug"])).await;
     let (bo, cleo) = (shop.add_buyer("bo").await, shop.add_buyer("cleo").await);
     shop.enter(&drop, &bo, json!({"choices": ["cup", "bowl"]})).await.expect(200);
@@ -208,7 +208,7 @@ async fn the_creator_sees_who_wants_each_item_and_adds_stock() {
 
 #[tokio::test]
 async fn entrants_limit_edits_and_learn_of_a_higher_price() {
-    let shop = Shop::with_mail(5).await;
+    let shop = Shop::with_mail().await;
     let (drop, bo) = (shop.add_drop(room(&["bowl", "cup"])).await, shop.add_buyer("bo").await);
     assert_eq!(shop.enter(&drop, &bo, json!({"sku": "cup"})).await.json()["price_has_risen"], false);
     for change in [json!({"waiting_room": false}), json!({"items": items(&["cup", "bowl"])})] {
@@ -221,7 +221,7 @@ async fn entrants_limit_edits_and_learn_of_a_higher_price() {
 
 #[tokio::test]
 async fn a_room_needs_a_start_and_excludes_draws_and_timed_editions() {
-    let shop = Shop::with_mail(5).await;
+    let shop = Shop::with_mail().await;
     shop.create(json!({"stock": 1, "waiting_room": true})).await.expect_invalid_fields(&["/starts_at"]);
     let (start, end) = (after(START_MS), after(2 * START_MS));
     let draw = json!({"stock": 1, "starts_at": start, "mode": "draw", "draw_at": end});
@@ -240,7 +240,7 @@ async fn a_room_needs_a_start_and_excludes_draws_and_timed_editions() {
 
 #[tokio::test]
 async fn the_room_is_fixed_at_the_opening_and_the_share_is_not() {
-    let shop = Shop::with_mail(5).await;
+    let shop = Shop::with_mail().await;
     let drop = shop.add_drop(room(&["cup"])).await;
     let plain = shop.edit_drop(&drop, json!({"waiting_room": false})).await.expect(200).json();
     assert_eq!((plain.get("waiting_room"), plain.get("share_per_source")), (None, None));
@@ -255,7 +255,7 @@ async fn the_room_is_fixed_at_the_opening_and_the_share_is_not() {
 
 #[tokio::test]
 async fn a_duplicate_has_a_room_of_its_own_unless_it_opens_at_once() {
-    let shop = Shop::with_mail(5).await;
+    let shop = Shop::with_mail().await;
     let original = shop.create(room(&["cup"])).await.expect(201);
     let path = format!("/v1/drops/{}/duplicate", original.text_at("id"));
     let duplicate = async |body| shop.node.post(&path, body).token(&shop.creator).send().await.expect(201).json();
@@ -267,22 +267,8 @@ async fn a_duplicate_has_a_room_of_its_own_unless_it_opens_at_once() {
 }
 
 #[tokio::test]
-async fn rooms_shares_and_further_choices_wait_for_state_version_5() {
-    let shop = Shop::with_mail(4).await;
-    shop.create(room(&["cup"])).await.expect_problem(409, "wrong_status");
-    shop.create(json!({"stock": 1, "share_per_source": true})).await.expect_problem(409, "wrong_status");
-    let plain = shop.add_drop(json!({"stock": 1, "starts_at": after(START_MS)})).await;
-    shop.edit_drop(&plain, json!({"waiting_room": true})).await.expect_problem(409, "wrong_status");
-    let draw =
-        shop.add_drop(json!({"items": items(&["bowl", "cup"]), "mode": "draw", "draw_at": after(START_MS)})).await;
-    let bo = shop.add_buyer("bo").await;
-    shop.enter(&draw, &bo, json!({"choices": ["cup", "bowl"]})).await.expect_problem(409, "wrong_status");
-    shop.enter(&draw, &bo, json!({"choices": ["cup"]})).await.expect(200);
-}
-
-#[tokio::test]
 async fn entrants_of_one_network_get_its_share_and_are_told_so() {
-    let shop = Shop::with_mail(5).await;
+    let shop = Shop::with_mail().await;
     let drop = shop.add_drop(json!({"stock": 10, "waiting_room": true, "starts_at": after(START_MS)})).await;
     let mut tokens = Vec::new();
     for name in ["bo", "cleo", "dana"] {
@@ -303,7 +289,7 @@ async fn entrants_of_one_network_get_its_share_and_are_told_so() {
 
 #[tokio::test]
 async fn a_cart_over_the_share_is_not_sent_to_the_waitlist() {
-    let shop = Shop::with_mail(5).await;
+    let shop = Shop::with_mail().await;
     let drop = shop.add_drop(json!({"stock": 30, "cart": true, "share_per_source": true})).await;
     let bo = shop.add_buyer("bo").await;
     let buy = |key| shop.node.buy(&bo, &drop, 1, key).with_peer("192.0.2.7").send();
@@ -318,7 +304,7 @@ async fn a_cart_over_the_share_is_not_sent_to_the_waitlist() {
 
 #[tokio::test]
 async fn a_buyer_has_unpaid_orders_in_at_most_five_drops_of_a_creator() {
-    let shop = Shop::with_mail(5).await;
+    let shop = Shop::with_mail().await;
     let bo = shop.add_buyer("bo").await;
     let buy_in_new_drop = async || {
         let drop = shop.add_drop(json!({"stock": 1, "per_customer_limit": 1})).await;

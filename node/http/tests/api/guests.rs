@@ -13,7 +13,6 @@ const KEY: &str = "0b9c7f0e-5d1a-4c52-9a63-2f1de0c4a7b8";
 
 fn shop(limits: CallerOptions) -> (Node, TempDir) {
     let (node, outbox) = with_mail(limits);
-    node.backend.activate_version(4);
     (node, outbox)
 }
 

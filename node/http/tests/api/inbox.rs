@@ -90,11 +90,9 @@ async fn preferences_mute_creators_and_types() {
 }
 
 #[tokio::test]
-async fn newer_types_wait_for_the_upgrade_of_every_node() {
+async fn newer_types_can_be_turned_off() {
     let node = Node::new();
     let buyer = node.account("bo", "buyer").await;
     let newer = json!({"types_off": ["order.partially_refunded"]});
-    set(&node, &buyer, newer.clone()).await.expect_problem(409, "wrong_status");
-    node.backend.activate_version(3);
     assert_eq!(set(&node, &buyer, newer).await.expect(200).json()["types_off"], json!(["order.partially_refunded"]));
 }

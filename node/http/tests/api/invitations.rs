@@ -161,7 +161,6 @@ async fn the_first_thousand_rows_that_failed_are_named() {
 #[tokio::test]
 async fn reported_addresses_get_no_invitations_and_their_accounts_no_news() {
     let (node, _outbox) = with_mail(caller_limits());
-    node.backend.activate_version(4);
     let (ada, fan) = (node.account("ada", "creator").await, node.account("fan", "buyer").await);
     node.verify_email("ada").await;
     let report = |body: Value| node.post("/v1/admin/mail/bounces", body).token(crate::fixture::OPERATOR_TOKEN).send();
@@ -194,7 +193,6 @@ async fn the_relay_reports_bounces_with_a_password_of_its_own() {
     };
     assert!(open("short").is_err());
     let (other, _outbox) = with_mail(caller_limits());
-    other.backend.activate_version(4);
     other.account("fan", "buyer").await;
     let (streams, gateway) =
         (livedrop_http::event_streams::Settings::default(), livedrop_domain::payments::Gateway::Sandbox);

@@ -19,7 +19,7 @@ async fn order(shop: &Shop, key: &str) -> TestResponse {
 
 #[tokio::test]
 async fn an_edit_corrects_prices_and_nothing_else_of_the_items() {
-    let shop = Shop::at_version(6).await.with_drop(json!({"stock": 5})).await;
+    let shop = Shop::new().await.with_drop(json!({"stock": 5})).await;
     for (body, cents) in [
         (json!({"price": euros(900)}), 900),
         (json!({"price": euros(9_000), "hold_seconds": 300}), 9_000),
@@ -36,20 +36,18 @@ async fn an_edit_corrects_prices_and_nothing_else_of_the_items() {
 
 #[tokio::test]
 async fn flawed_and_stale_changes_are_named() {
-    let shop = Shop::at_version(6).await.with_drop(json!({"stock": 5})).await;
+    let shop = Shop::new().await.with_drop(json!({"stock": 5})).await;
     let flawed = json!([{"sku": "default", "price": {"amount": 900, "currency": "USD"}, "on_sale": false}]);
     change(&shop, flawed).await.expect_invalid_fields(&["/changes/0/on_sale", "/changes/0/price/currency"]);
     change(&shop, json!([{"sku": "xl", "stock": 1}])).await.expect_invalid_fields(&["/changes"]);
     change(&shop, json!([{"sku": "default", "stock": 9, "expected_stock": 4}]))
         .await
         .expect_problem(409, "item_changed");
-    let older = Shop::at_version(5).await.with_drop(json!({"stock": 5})).await;
-    change(&older, json!([{"sku": "default", "stock": 9}])).await.expect_problem(409, "wrong_status");
 }
 
 #[tokio::test]
 async fn free_item_that_gets_a_price_is_no_longer_confirmed_at_once() {
-    let shop = Shop::at_version(6).await.with_drop(json!({"stock": 5, "price": euros(0)})).await;
+    let shop = Shop::new().await.with_drop(json!({"stock": 5, "price": euros(0)})).await;
     assert_eq!(order(&shop, "free").await.expect(201).text_at("status"), "confirmed");
     change(&shop, json!([{"sku": "default", "price": euros(900)}])).await.expect(200);
     assert_eq!(order(&shop, "paid").await.expect(201).text_at("status"), "reserved");

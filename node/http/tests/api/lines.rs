@@ -21,7 +21,7 @@ fn lines(order: &Value) -> Value {
 
 impl Shop {
     async fn selling_lines(terms: Value) -> Self {
-        Shop::at_version(5).await.with_drop(terms).await
+        Shop::new().await.with_drop(terms).await
     }
 
     /// A cart for one mug, one bowl and five cups. Shipping costs 9 euros, and 2 for each further unit.

@@ -257,9 +257,6 @@ async fn without_mail_nothing_is_promised() {
     let node = Node::new();
     let ada = node.account("ada", "buyer").await;
     let refused = node.ask("/v1/password_resets", "ada").await.expect_problem(409, "wrong_status");
-    assert!(refused["detail"].as_str().is_some_and(|detail| detail.contains("every node")), "{refused}");
-    node.backend.activate_version(3);
-    let refused = node.ask("/v1/password_resets", "ada").await.expect_problem(409, "wrong_status");
     assert!(refused["detail"].as_str().is_some_and(|detail| detail.contains("no email")), "{refused}");
     node.call("POST", "/v1/me/email/verify").token(&ada).send().await.expect_problem(409, "wrong_status");
     node.get("/v1/outbox").send().await.expect_problem(404, "not_found");

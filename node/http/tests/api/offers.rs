@@ -13,7 +13,6 @@ fn euros(amount: u64) -> Value {
 }
 
 async fn with_creator(node: Node) -> (Node, String) {
-    node.backend.activate_version(5);
     let ada = node.account("ada", "creator").await;
     (node, ada)
 }
@@ -24,17 +23,6 @@ async fn edit(node: &Node, creator: &str, drop: &str, change: Value) -> TestResp
 
 async fn duplicate(node: &Node, creator: &str, drop: &str, body: Value) -> TestResponse {
     node.post(&format!("/v1/drops/{drop}/duplicate"), body).token(creator).send().await
-}
-
-#[tokio::test]
-async fn the_options_wait_for_state_version_5() {
-    let node = Node::new();
-    node.backend.activate_version(4);
-    let ada = node.account("ada", "creator").await;
-    let drop = node.drop(&ada, json!({"stock": 5, "starts_at": LATER, "ends_at": END})).await;
-    for change in [json!({"price": euros(900)}), json!({"timed_edition": true}), json!({MESSAGE: "Hello"})] {
-        edit(&node, &ada, &drop, change).await.expect_problem(409, "wrong_status");
-    }
 }
 
 #[tokio::test]

@@ -8,12 +8,6 @@ use crate::messaging::subscription;
 
 const NEW_PASSWORD: &str = "marble-heron-4-compass";
 
-fn upgraded() -> Node {
-    let node = Node::new();
-    node.backend.activate_version(3);
-    node
-}
-
 impl Node {
     pub async fn change_email(&self, token: &str, email: &str) -> TestResponse {
         self.call("PUT", "/v1/me/email").json(json!({"email": email})).token(token).send().await
@@ -30,8 +24,6 @@ async fn everybody_sees_the_new_name_of_a_creator() {
     let node = Node::new();
     let ada = node.account("ada", "creator").await;
     let edit = |body: Value| node.call("PATCH", "/v1/me").json(body).token(&ada).send();
-    edit(json!({"display_name": "Ada & Co"})).await.expect_problem(409, "wrong_status");
-    node.backend.activate_version(3);
     let changed = edit(json!({"display_name": "Ada & Co"})).await.expect(200).json();
     assert_eq!(changed["display_name"], json!("Ada & Co"));
     assert_eq!(edit(json!({})).await.expect(200).json(), changed, "what is absent stays");
@@ -45,7 +37,7 @@ async fn everybody_sees_the_new_name_of_a_creator() {
 
 #[tokio::test]
 async fn an_account_speaks_the_language_it_was_opened_in_until_another_is_chosen() {
-    let node = upgraded();
+    let node = Node::new();
     let open = |name: &str| {
         let email = format!("{name}@example.com");
         node.post("/v1/accounts", json!({"email": email, "password": PASSWORD, "display_name": name, "role": "buyer"}))
@@ -117,7 +109,7 @@ async fn only_who_reads_its_mail_learns_that_an_address_is_taken() {
 
 #[tokio::test]
 async fn a_shop_without_mail_changes_an_address_at_once() {
-    let node = upgraded();
+    let node = Node::new();
     let ada = node.account("ada", "buyer").await;
     node.account("eve", "buyer").await;
     node.change_email(&ada, "Eve@example.com").await.expect_problem(409, "email_taken");
@@ -153,7 +145,7 @@ async fn the_former_address_wins_the_account_back() {
 
 #[tokio::test]
 async fn open_sessions_are_listed_and_ended() {
-    let node = upgraded();
+    let node = Node::new();
     let (ada, eve) = (node.account("ada", "buyer").await, node.account("eve", "buyer").await);
     node.backend.advance(1);
     let firefox = "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0";
@@ -184,7 +176,7 @@ async fn open_sessions_are_listed_and_ended() {
 
 #[tokio::test]
 async fn a_session_of_more_than_an_hour_cannot_take_an_account_over() {
-    let node = upgraded();
+    let node = Node::new();
     node.account("ada", "buyer").await;
     let session = node.sign_in("ada").await;
     node.backend.advance(3_600_000);
@@ -247,7 +239,7 @@ async fn a_creator_leaves_once_all_buyers_have_their_parcels() {
 
 #[tokio::test]
 async fn an_operator_closes_an_account_for_its_owner() {
-    let node = upgraded();
+    let node = Node::new();
     let (ada, bo) = (node.account("ada", "creator").await, node.account("bo", "buyer").await);
     let id = async |token: &str| node.get("/v1/me").token(token).send().await.expect(200).text_at("id");
     let (creator, buyer) = (id(&ada).await, id(&bo).await);

@@ -44,7 +44,6 @@ impl Node {
 /// A node of an upgraded cluster, a session of Ada, and her phone.
 async fn with_passkey() -> (Node, String, Device) {
     let node = Node::new();
-    node.backend.activate_version(3);
     let ada = node.account("ada", "buyer").await;
     let device = node.add_passkey(&ada).await;
     (node, ada, device)

@@ -1,6 +1,5 @@
 //! Tests of payments and refunds with the payment worker and the sandbox gateway.
 
-use livedrop_domain::{members, state_version};
 use serde_json::{Value, json};
 
 use crate::fixture::{Node, Shop};
@@ -51,13 +50,6 @@ async fn free_orders_are_confirmed_at_once() {
     let product = node.post("/v1/products", free).token(&creator).send().await.expect(201).text_at("id");
     let drop = json!({"product_id": product, "stock": 2});
     let drop = node.post("/v1/drops", drop).token(&creator).send().await.expect(201).text_at("id");
-    // Before state version 3, a free order can still be paid afterwards.
-    let order = node.buy(&buyer, &drop, 1, "before").send().await.expect(201);
-    assert_eq!(order.text_at("status"), "reserved");
-    let pay = node.post(&format!("/v1/orders/{}/pay", order.text_at("id")), json!({"payment_method": "pm_card_ok"}));
-    let paid = pay.token(&buyer).header("idempotency-key", "pay").send().await.expect(202);
-    assert_eq!(paid.text_at("status"), "confirmed");
-    node.backend.activate_version(3);
     for replayed in [false, true] {
         let order = node.buy(&buyer, &drop, 1, "key").send().await.expect(201);
         assert_eq!((order.text_at("status"), order.has("idempotent-replayed")), ("confirmed".into(), replayed));
@@ -89,8 +81,6 @@ async fn every_sandbox_method_has_its_documented_outcome() {
 #[tokio::test]
 async fn hold_on_decline_allows_another_card() {
     let shop = Shop::with_stock(1).await;
-    let activate = members::ActivateVersion { version: state_version::LATEST };
-    shop.node.backend.execute(members::Command::ActivateVersion(activate));
     let id = shop.buy("a", None).await.expect(201).text_at("id");
     let pay = format!("/v1/orders/{id}/pay?hold_on_decline=true");
     for (method, status) in [("pm_card_declined", "reserved"), ("pm_card_ok", "confirmed")] {

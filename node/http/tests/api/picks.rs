@@ -38,7 +38,7 @@ impl Shop {
 
 #[tokio::test]
 async fn entrants_get_their_picks_in_one_order_and_choose_again_before_latecomers() {
-    let shop = Shop::with_mail(6).await;
+    let shop = Shop::with_mail().await;
     let drop = shop.add_drop(with(room(&PIECES), "cart", true.into())).await;
     let entrants = [shop.add_buyer("bo").await, shop.add_buyer("cleo").await];
     for entrant in &entrants {
@@ -70,7 +70,7 @@ async fn entrants_get_their_picks_in_one_order_and_choose_again_before_latecomer
 
 #[tokio::test]
 async fn a_bad_list_names_its_fault_and_leaves_the_entry_as_it_was() {
-    let shop = Shop::with_mail(6).await;
+    let shop = Shop::with_mail().await;
     let drop = shop.add_drop(room(&PIECES)).await;
     let entered = shop.enter(&drop, &shop.buyer, picks(&["mug", "cup"])).await.expect(200).json();
     assert_eq!(entered["up_to"], 1);
@@ -104,7 +104,7 @@ async fn a_bad_list_names_its_fault_and_leaves_the_entry_as_it_was() {
 
 #[tokio::test]
 async fn a_second_device_cannot_overwrite_a_list_that_it_has_not_seen() {
-    let shop = Shop::with_mail(6).await;
+    let shop = Shop::with_mail().await;
     let room_drop = shop.add_drop(room(&PIECES)).await;
     let sold_out = shop.add_drop(json!({"items": items(&PIECES), "cart": true})).await;
     let holder = shop.add_buyer("holder").await;
@@ -128,7 +128,7 @@ async fn a_second_device_cannot_overwrite_a_list_that_it_has_not_seen() {
 
 #[tokio::test]
 async fn an_entrant_whose_free_item_was_confirmed_has_no_list_to_overwrite() {
-    let shop = Shop::with_mail(6).await;
+    let shop = Shop::with_mail().await;
     let free = json!({"amount": 0, "currency": "EUR"});
     let items = json!([{"sku": "sticker", "stock": 1, "price": free}, {"sku": "mug", "stock": 1}]);
     let drop = shop.add_drop(with(room(&[]), "items", items)).await;
@@ -141,7 +141,7 @@ async fn an_entrant_whose_free_item_was_confirmed_has_no_list_to_overwrite() {
 
 #[tokio::test]
 async fn an_added_pick_passes_nobody_and_costs_no_place() {
-    let shop = Shop::with_mail(6).await;
+    let shop = Shop::with_mail().await;
     let drop = shop.add_drop(json!({"items": items(&PIECES), "cart": true})).await;
     let holder = shop.add_buyer("holder").await;
     for sku in ["mug", "cup"] {
@@ -157,12 +157,12 @@ async fn an_added_pick_passes_nobody_and_costs_no_place() {
 }
 
 #[tokio::test]
-async fn picks_wait_for_the_upgrade_and_earlier_entrants_keep_their_places() {
-    let shop = Shop::with_mail(5).await;
+async fn entrants_from_before_picks_keep_their_places() {
+    let shop = Shop::with_mail().await;
+    shop.node.backend.activate_version(5);
     let drop = shop.add_drop(room(&PIECES)).await;
-    shop.enter(&drop, &shop.buyer, picks(&["mug"])).await.expect_problem(409, "wrong_status");
     shop.enter(&drop, &shop.buyer, json!({"choices": ["jug", "mug"]})).await.expect(200);
-    shop.node.backend.activate_version(6);
+    shop.node.backend.activate_latest_version();
     shop.open_drops();
     assert_eq!(skus(&shop.own_orders(&shop.buyer).await[0]["lines"]), ["jug"]);
 }

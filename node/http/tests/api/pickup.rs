@@ -53,15 +53,8 @@ impl Shop {
 }
 
 #[tokio::test]
-async fn pickup_waits_for_state_version_5() {
-    let shop = Shop::at_version(4).await;
-    let drop = shop.node.drop(&shop.creator, json!({"stock": 5, "starts_at": "2040-01-01T00:00:00Z"})).await;
-    shop.set_pickup(&drop, market()).await.expect_problem(409, "wrong_status");
-}
-
-#[tokio::test]
 async fn slots_are_checked_sorted_and_not_duplicated() {
-    let shop = Shop::at_version(5).await;
+    let shop = Shop::new().await;
     let drop = shop.free_drop().await;
     let read = shop.ask("GET", &format!("/v1/drops/{drop}")).await.expect(200).json();
     assert_eq!(read["pickup"], json!({"place": "Market", "slots": [slot(SATURDAY), slot(SUNDAY)]}));
@@ -82,7 +75,7 @@ async fn slots_are_checked_sorted_and_not_duplicated() {
 
 #[tokio::test]
 async fn even_a_free_order_needs_a_name_which_is_no_address() {
-    let shop = Shop::at_version(5).await;
+    let shop = Shop::new().await;
     let order = shop.reserve(&shop.free_drop().await, 1, "buy").await;
     let path = format!("/v1/orders/{order}/pickup");
     shop.pay_nothing(&order, "early").await.expect_problem(409, "address_required");
@@ -103,7 +96,7 @@ async fn even_a_free_order_needs_a_name_which_is_no_address() {
 
 #[tokio::test]
 async fn a_slot_has_the_orders_and_totals_of_all_drops() {
-    let shop = Shop::at_version(5).await;
+    let shop = Shop::new().await;
     let (rye, buns) = (shop.free_drop().await, shop.free_drop().await);
     shop.sell_for_pickup(&rye, 1, "Lea", SUNDAY).await;
     let first = shop.sell_for_pickup(&rye, 2, "Kim", SATURDAY).await;
@@ -132,7 +125,7 @@ async fn a_slot_has_the_orders_and_totals_of_all_drops() {
 
 #[tokio::test]
 async fn full_slot_is_refused_until_an_order_moves_away() {
-    let shop = Shop::at_version(6).await;
+    let shop = Shop::new().await;
     let drop = shop.free_drop().await;
     let limited = |capacity: u32| {
         let mut saturday = slot(SATURDAY);
@@ -160,7 +153,7 @@ async fn full_slot_is_refused_until_an_order_moves_away() {
 
 #[tokio::test]
 async fn full_slot_is_open_to_a_buyer_who_has_it_already() {
-    let shop = Shop::at_version(6).await;
+    let shop = Shop::new().await;
     let drop = shop.free_drop().await;
     let mut saturday = slot(SATURDAY);
     saturday["capacity"] = json!(1);
@@ -174,7 +167,7 @@ async fn full_slot_is_open_to_a_buyer_who_has_it_already() {
 
 #[tokio::test]
 async fn note_stays_until_it_is_replaced_or_removed() {
-    let shop = Shop::at_version(6).await;
+    let shop = Shop::new().await;
     let order = shop.sell_for_pickup(&shop.free_drop().await, 1, "Kim", SATURDAY).await;
     let path = format!("/v1/orders/{order}/pickup");
     let set = |note: Value| {

@@ -13,12 +13,6 @@ use serde_json::{Value, json};
 
 use crate::fixture::{Node, TestResponse, photo};
 
-fn upgraded() -> Node {
-    let node = Node::new();
-    node.backend.activate_version(3);
-    node
-}
-
 impl Node {
     pub async fn upload(&self, creator: &str, file: impl Into<Body>) -> TestResponse {
         self.call("POST", "/v1/pictures").token(creator).body(file).send().await
@@ -31,7 +25,7 @@ impl Node {
 
 #[tokio::test]
 async fn every_node_serves_a_picture_in_each_size() {
-    let node = upgraded();
+    let node = Node::new();
     let creator = node.account("ada", "creator").await;
     let picture = node.upload(&creator, photo(2_000, 1_000)).await.expect(201).json();
     let id = picture["id"].as_str().expect("it is text");
@@ -59,12 +53,9 @@ async fn products_show_pictures_of_their_creator() {
         node.post("/v1/products", body).token(&ada).send()
     };
     let never = PictureId::from_u128(1 << 80).to_string();
-    create(json!([never])).await.expect_problem(409, "wrong_status");
-    node.upload(&ada, photo(20, 10)).await.expect_problem(409, "wrong_status");
     let plain = create(json!([])).await.expect(201).json();
     assert!(plain.get("pictures").is_none(), "as in the first release: {plain}");
 
-    node.backend.activate_version(3);
     let (first, second, foreign) = (node.picture(&ada).await, node.picture(&ada).await, node.picture(&bob).await);
     let many: Vec<String> = (0..9).map(|n| PictureId::from_u128(n).to_string()).collect();
     for wrong in [json!([foreign]), json!([first, never]), json!([first, first]), json!(["lamp.jpg"]), json!(many)] {
@@ -89,7 +80,7 @@ async fn products_show_pictures_of_their_creator() {
 
 #[tokio::test]
 async fn unusable_files_are_refused_with_a_reason() {
-    let node = upgraded();
+    let node = Node::new();
     let creator = node.account("ada", "creator").await;
     let refused = node.upload(&creator, "no picture").await.expect_problem(422, "invalid_request");
     assert_eq!(refused["detail"], json!("This is not a JPEG, PNG or WebP picture."));
@@ -102,7 +93,7 @@ async fn unusable_files_are_refused_with_a_reason() {
 
 #[tokio::test]
 async fn pictures_of_a_creator_take_a_limited_amount_of_room() {
-    let node = upgraded();
+    let node = Node::new();
     let creator = node.account("ada", "creator").await;
     let creator_id: AccountId = node.get("/v1/me").token(&creator).send().await.text_at("id").parse().expect("an id");
     let quota_bytes = node.state.pictures.quota_bytes();
@@ -116,7 +107,7 @@ async fn pictures_of_a_creator_take_a_limited_amount_of_room() {
 
 #[tokio::test]
 async fn uploads_into_a_bucket_need_one() {
-    let node = upgraded();
+    let node = Node::new();
     let creator = node.account("ada", "creator").await;
     let begin = |bytes: usize| node.post("/v1/picture_uploads", json!({"bytes": bytes})).token(&creator).send();
     for wrong in [0, UPLOAD_MAX + 1] {
@@ -136,7 +127,7 @@ async fn uploads_into_a_bucket_need_one() {
 
 #[tokio::test]
 async fn only_some_pictures_arrive_at_once() {
-    let node = upgraded();
+    let node = Node::new();
     let creator = node.account("ada", "creator").await;
     let begin = Bytes::from(vec![b'x'; 70_000]);
     let stalled = || Body::from_stream(stream::iter([Ok::<_, Infallible>(begin.clone())]).chain(stream::pending()));

@@ -12,7 +12,6 @@ fn money(amount: u64, currency: &str) -> Value {
 
 async fn node_with_creator() -> (Node, String) {
     let node = Node::new();
-    node.backend.activate_version(4);
     let ada = node.account("ada", "creator").await;
     (node, ada)
 }
@@ -58,13 +57,9 @@ async fn a_draft_does_not_exist_for_others_until_its_drop_is_scheduled() {
 }
 
 #[tokio::test]
-async fn drafts_and_defaults_need_state_version_4_and_the_search_does_not() {
+async fn a_new_creator_has_no_defaults_and_finds_their_products() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let ada = node.account("ada", "creator").await;
-    let draft = json!({"name": "Tee", "price": money(3_000, "EUR"), "draft": true});
-    node.post("/v1/products", draft).token(&ada).send().await.expect_problem(409, "wrong_status");
-    node.call("PUT", DEFAULTS).json(json!({})).token(&ada).send().await.expect_problem(409, "wrong_status");
     assert_eq!(node.get(DEFAULTS).token(&ada).send().await.expect(200).json(), json!({"ships_to": []}));
     add_product(&node, &ada, "Heron Tee", false).await;
     let found = node.get("/v1/me/products?q=tee").token(&ada).send().await.expect(200).json();

@@ -74,7 +74,6 @@ async fn large_responses_are_compressed_for_clients_that_accept_gzip() {
 #[tokio::test]
 async fn the_longest_description_may_be_escaped() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let creator = node.account("ada", "creator").await;
     let created = node.product(&creator).await;
     let path = format!("/v1/products/{}", created.text_at("id"));
@@ -184,9 +183,6 @@ async fn variants_and_more_images_are_checked_and_outlast_other_edits() {
     let creator = node.account("ada", "creator").await;
     let money = |amount: u64, currency: &str| json!({"amount": amount, "currency": currency});
     let body = |variants: Value, url: &str| json!({"name": "Print", "price": money(3_000, "EUR"), "variants": variants, "more_image_urls": [url]});
-    let early = node.post("/v1/products", body(json!([{"name": "A4"}]), "https://a.example/b"));
-    early.token(&creator).send().await.expect_problem(409, "wrong_status");
-    node.backend.activate_version(5);
     let wrong = json!([{"name": " "}, {"name": "A4"}, {"name": "A4 ", "price": money(900, "USD")}]);
     let fields = ["/variants/0/name", "/variants/2/name", "/variants/2/price/currency", "/more_image_urls/0"];
     let refused = node.post("/v1/products", body(wrong, "http://a.example/b")).token(&creator).send().await;
@@ -301,10 +297,6 @@ async fn name_length_is_counted_in_characters() {
         let body = json!({"name": name, "tags": ["ถ้วย".repeat(16)], "price": {"amount": 1, "currency": "EUR"}});
         node.post("/v1/products", body).token(&creator).send()
     };
-    // Before state version 3 the limit is in bytes.
-    let refused = make("แก้ว ".repeat(40)).await.expect_problem(422, "invalid_request");
-    assert!(refused["errors"][0]["detail"].as_str().is_some_and(|why| why.contains("has been upgraded")), "{refused}");
-    node.backend.activate_version(3);
     let created = make("แก้ว ".repeat(40)).await.expect(201);
     make("แก้ว ".repeat(41)).await.expect_invalid_fields(&["/name"]);
     let items = json!([{"sku": "大".repeat(64), "stock": 1}]);

@@ -14,12 +14,10 @@ async fn the_page_of_a_creator_has_a_text_links_and_a_portrait() {
     let set = |profile: Value| node.call("PUT", "/v1/me/profile").json(profile).token(&creator).send();
     let empty = json!({"text": "", "links": []});
     assert_eq!(read().await, empty);
-    set(json!({"text": "Lamps."})).await.expect_problem(409, "wrong_status");
     let plain = page().await;
     let fields = ["text", "links", "picture"];
     assert!(fields.iter().all(|field| plain.json().get(field).is_none()), "as in the first release: {}", plain.text);
 
-    node.backend.activate_version(3);
     let picture = node.upload(&creator, photo(20, 10)).await.expect(201).text_at("id");
     let profile = json!({"text": "Lamps.\n\nFrom bottles.", "links": ["https://ada.example/me"], "picture": picture});
     let typed = json!({"text": "Lamps.\n\nFrom bottles. ", "links": ["ada.example/me"], "picture": picture});
@@ -36,7 +34,6 @@ async fn the_page_of_a_creator_has_a_text_links_and_a_portrait() {
 #[tokio::test]
 async fn invalid_profiles_are_rejected_with_every_error() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let (ada, bob) = (node.account("ada", "creator").await, node.account("bob", "creator").await);
     let set = |profile: Value| node.call("PUT", "/v1/me/profile").json(profile).token(&ada).send();
     let links = ["https://ada.example", "http://ada.example", "javascript:alert(1)"];

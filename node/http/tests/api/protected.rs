@@ -15,7 +15,6 @@ use crate::fixture::{NOW, OPERATOR_TOKEN, Shop, TestResponse, caller_limits, wit
 
 async fn selling(mut terms: Value) -> (Shop, TempDir) {
     let (node, outbox) = with_mail(caller_limits());
-    node.backend.activate_version(4);
     (terms["stock"], terms["per_customer_limit"], terms["protected"]) = (json!(5), json!(1), json!(true));
     (Shop::selling(node, terms).await, outbox)
 }
@@ -96,7 +95,6 @@ async fn no_response_or_export_has_the_digest_of_a_mailbox_or_card() {
 #[tokio::test]
 async fn an_account_that_does_not_pay_is_told_how_long_to_wait() {
     let (node, _outbox) = with_mail(caller_limits());
-    node.backend.activate_version(4);
     let shop = Shop::selling(node, json!({"stock": 1, "hold_seconds": 600})).await;
     for (key, canceller) in [("first", &shop.buyer), ("second", &shop.creator)] {
         let order = shop.reserve_as(&shop.buyer, key).await.expect(201).text_at("id");
@@ -109,7 +107,6 @@ async fn an_account_that_does_not_pay_is_told_how_long_to_wait() {
 #[tokio::test]
 async fn an_account_with_ten_declines_cannot_pay() {
     let (node, _outbox) = with_mail(caller_limits());
-    node.backend.activate_version(4);
     let shop = Shop::selling(node, json!({"stock": 5})).await;
     for number in 0..10 {
         let order = shop.buy(&format!("key-{number}"), Some("pm_card_declined")).await.expect(201).text_at("id");
@@ -157,15 +154,6 @@ async fn protection_is_validated_and_can_change_before_the_start() {
     unlimited.token(&shop.creator).send().await.expect_invalid_fields(&["/per_customer_limit"]);
     shop.node.backend.advance(60_000);
     edit(json!({"protected": true})).await.expect_problem(409, "wrong_status");
-}
-
-#[tokio::test]
-async fn protection_waits_for_the_upgrade() {
-    let (node, _outbox) = with_mail(caller_limits());
-    let ada = node.account("ada", "creator").await;
-    let product_id = node.product(&ada).await.text_at("id");
-    let drop = json!({"product_id": product_id, "stock": 1, "per_customer_limit": 1, "protected": true});
-    node.post("/v1/drops", drop).token(&ada).send().await.expect_problem(409, "wrong_status");
 }
 
 #[tokio::test]

@@ -81,7 +81,6 @@ async fn plain_requests_are_redirected_to_the_public_url_whatever_host_they_name
 #[tokio::test]
 async fn a_node_answers_a_challenge_that_it_has_not_applied_yet() {
     let node = Node::new();
-    node.backend.activate_version(5);
     let server = Server::start(&node, Port::Redirect).await;
     let key = SealedKey { day: 1, key_id: [1; 8], sealed: vec![1] };
     let target = Target { domain: "shop.example".to_owned(), directory: "https://ca.example".to_owned() };

@@ -84,7 +84,6 @@ async fn an_order_is_found_by_its_idempotency_key() {
 #[tokio::test]
 async fn quoted_and_unquoted_keys_are_the_same() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let ada = node.account("ada", "creator").await;
     let drop = node.drop(&ada, json!({"stock": 5})).await;
     for (first, again) in [("\"a\"", "a"), ("b", "\"b\"")] {
@@ -100,11 +99,10 @@ async fn quoted_keys_stored_by_older_releases_still_match() {
     let node = Node::new();
     let ada = node.account("ada", "creator").await;
     let drop = node.drop(&ada, json!({"stock": 5})).await;
-    // Before state version 3, old and new nodes must store quoted keys the same way.
-    let placed = node.buy(&ada, &drop, 1, "\"a\"").send().await.expect(201).text_at("id");
+    // The content of this key has quotes, so it is stored as `"a"` was before state version 3.
+    let placed = node.buy(&ada, &drop, 1, r#""\"a\"""#).send().await.expect(201).text_at("id");
     let another = node.buy(&ada, &drop, 1, "a").send().await.expect(201).text_at("id");
     assert_ne!(another, placed);
-    node.backend.activate_version(3);
     for (key, order) in [("\"a\"", &placed), ("a", &another)] {
         assert_eq!(&node.buy(&ada, &drop, 1, key).send().await.expect(201).text_at("id"), order, "{key}");
     }

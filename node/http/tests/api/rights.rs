@@ -74,13 +74,6 @@ const CLOSED: &[&str] = &[
 
 const RIGHTS: [&str; 4] = ["read", "buy", "sell", "fulfil"];
 
-/// A node whose cluster has been upgraded.
-fn upgraded() -> Node {
-    let node = Node::new();
-    node.backend.activate_version(3);
-    node
-}
-
 /// Creates an API key.
 async fn create(node: &Node, owner: &str, body: Value) -> Value {
     node.post("/v1/me/api_keys", body).token(owner).send().await.expect(201).json()
@@ -135,7 +128,7 @@ async fn refusal(node: &Node, key: &str, route: &str) -> Option<String> {
 
 #[tokio::test]
 async fn each_right_opens_its_routes_and_no_other_is_open() {
-    let node = upgraded();
+    let node = Node::new();
     let creator = node.account("cora", "creator").await;
     let routes = guarded_routes(&node).await;
     for held in RIGHTS {
@@ -158,7 +151,7 @@ async fn each_right_opens_its_routes_and_no_other_is_open() {
 
 #[tokio::test]
 async fn operators_commands_take_no_key() {
-    let node = upgraded();
+    let node = Node::new();
     let operator = node.account("olga", "operator").await;
     let key = text(&create(&node, &operator, json!({"name": "Backup", "rights": RIGHTS})).await, "key");
     let refused = OperatorAuth::authenticate(&node.state, &key).await.err();
@@ -168,7 +161,7 @@ async fn operators_commands_take_no_key() {
 
 #[tokio::test]
 async fn the_key_of_an_operator_sees_no_orders_of_others() {
-    let node = upgraded();
+    let node = Node::new();
     let (cora, bo) = (node.account("cora", "creator").await, node.account("bo", "buyer").await);
     let operator = node.account("olga", "operator").await;
     let drop = node.drop(&cora, json!({"stock": 5})).await;
@@ -183,7 +176,7 @@ async fn the_key_of_an_operator_sees_no_orders_of_others() {
 
 #[tokio::test]
 async fn invalid_and_expired_keys_are_refused() {
-    let node = upgraded();
+    let node = Node::new();
     let ada = node.account("ada", "buyer").await;
     let made = create(&node, &ada, json!({"name": "Books", "rights": ["read"], "expires_in_days": 1})).await;
     let key = text(&made, "key");
@@ -204,7 +197,7 @@ async fn invalid_and_expired_keys_are_refused() {
 
 #[tokio::test]
 async fn a_revoked_key_ends_on_every_node_with_its_streams() {
-    let node = upgraded();
+    let node = Node::new();
     let ada = node.account("ada", "buyer").await;
     let made = create(&node, &ada, json!({"name": "Books", "rights": ["read"]})).await;
     let (id, key) = (text(&made, "id"), text(&made, "key"));
@@ -227,7 +220,7 @@ async fn a_revoked_key_ends_on_every_node_with_its_streams() {
 
 #[tokio::test]
 async fn keys_are_listed_without_their_secrets_and_with_their_last_use() {
-    let node = upgraded();
+    let node = Node::new();
     let ada = node.account("ada", "buyer").await;
     let mut made = create(&node, &ada, json!({"name": "Books", "rights": ["buy", "read"], "per_minute": 60})).await;
     let key = text(&made, "key");
@@ -243,7 +236,7 @@ async fn keys_are_listed_without_their_secrets_and_with_their_last_use() {
 
 #[tokio::test]
 async fn creating_a_key_needs_a_recent_sign_in() {
-    let node = upgraded();
+    let node = Node::new();
     node.account("ada", "buyer").await;
     let session = node.sign_in("ada").await;
     node.backend.advance(3_600_000);
@@ -257,7 +250,7 @@ async fn creating_a_key_needs_a_recent_sign_in() {
 
 #[tokio::test]
 async fn invalid_fields_of_a_key_are_named() {
-    let node = upgraded();
+    let node = Node::new();
     let ada = node.account("ada", "buyer").await;
     let create_with = |body: Value| node.post("/v1/me/api_keys", body).token(&ada);
     let wrong = json!({"name": "a\nb", "rights": [], "expires_in_days": 0, "per_minute": 4_000_000_000_u32});
@@ -271,7 +264,6 @@ async fn invalid_fields_of_a_key_are_named() {
 #[tokio::test]
 async fn the_key_of_a_site_only_orders_and_queues_for_its_creator() {
     let (node, _outbox) = with_mail(caller_limits());
-    node.backend.activate_version(6);
     let (cora, oz) = (node.account("cora", "creator").await, node.account("oz", "creator").await);
     let bo = node.account("bo", "buyer").await;
     let (of_cora, of_oz) = (node.drop(&cora, json!({"stock": 5})).await, node.drop(&oz, json!({"stock": 5})).await);
@@ -315,7 +307,7 @@ async fn the_key_of_a_site_only_orders_and_queues_for_its_creator() {
 
 #[tokio::test]
 async fn sites_are_different_origins() {
-    let node = upgraded();
+    let node = Node::new();
     let cora = node.account("cora", "creator").await;
     let set = |origins: Value| node.call("PUT", "/v1/me/sites").json(json!({"origins": origins})).token(&cora);
     let wrong = json!(["https://cora.example", "http://cora.example", "https://CORA.example"]);
@@ -327,7 +319,7 @@ async fn sites_are_different_origins() {
 
 #[tokio::test]
 async fn a_key_has_a_limit_of_its_own() {
-    let node = upgraded();
+    let node = Node::new();
     let ada = node.account("ada", "buyer").await;
     let key = text(&create(&node, &ada, json!({"name": "Books", "rights": ["read"], "per_minute": 6})).await, "key");
     let ask = async |token: &str| node.get("/v1/me").token(token).send().await;
@@ -344,7 +336,7 @@ async fn a_key_has_a_limit_of_its_own() {
 
 #[tokio::test]
 async fn a_key_that_cannot_sell_sees_no_credential_in_a_webhook_url() {
-    let node = upgraded();
+    let node = Node::new();
     let cora = node.account("cora", "creator").await;
     let url = "https://chat.example/api/webhooks/1/Tok3n";
     let endpoint = node.post("/v1/webhook_endpoints", json!({"url": url, "format": "discord"}));
@@ -362,7 +354,7 @@ async fn a_key_that_cannot_sell_sees_no_credential_in_a_webhook_url() {
 
 #[tokio::test]
 async fn a_key_that_cannot_buy_cannot_continue_a_payment() {
-    let shop = crate::fixture::Shop::selling(upgraded(), json!({"stock": 1})).await;
+    let shop = crate::fixture::Shop::selling(Node::new(), json!({"stock": 1})).await;
     let id = shop.buy("challenged", Some("pm_card_ok")).await.text_at("id");
     let challenge = Outcome::ActionRequired { url: "pi_1_secret_2".to_owned() };
     for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".to_owned() }), (2, challenge)] {

@@ -54,7 +54,6 @@ pub struct Fixture {
 impl Fixture {
     async fn new() -> Self {
         let (node, outbox) = with_mail(caller_limits());
-        node.backend.activate_version(6);
         let mut tokens = [const { None }; 5];
         let accounts = [("bo", "buyer"), ("cora", "creator"), ("oz", "creator"), ("olga", "operator")];
         for ((name, role), token) in accounts.into_iter().zip(&mut tokens[1..]) {

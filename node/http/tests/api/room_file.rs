@@ -22,7 +22,7 @@ impl Shop {
         let starts_at = format::time(NOW.after_ms(START_MS));
         let terms = json!({"items": items, "waiting_room": true, "starts_at": starts_at, "hold_seconds": 60,
                            "share_per_source": share_per_source});
-        Shop::with_mail(5).await.with_drop(terms).await
+        Shop::with_mail().await.with_drop(terms).await
     }
 
     fn path(&self, rest: &str) -> String {

@@ -25,9 +25,8 @@ fn address(name: &str, country: &str) -> Value {
 }
 
 impl Seller {
-    async fn at_version(version: u8) -> Self {
+    async fn new() -> Self {
         let node = Node::new();
-        node.backend.activate_version(version);
         Seller { token: node.account("ada", "creator").await, node, orders: 0 }
     }
 
@@ -133,7 +132,7 @@ pub async fn shipped_order(node: &Node, creator: &str) -> String {
 
 /// Two orders of Kim in two drops: two units to ship, and then one that needs no shipping.
 async fn two_orders() -> (Seller, String, String) {
-    let mut seller = Seller::at_version(4).await;
+    let mut seller = Seller::new().await;
     let drops = [seller.shipping_drop().await, seller.node.drop(&seller.token, json!({"stock": 9})).await];
     let kim = seller.buyer(7, "kv", "kim@example.com");
     let first = seller.sell(&drops[0], kim, 2, Some(address("Kim Vogel", "DE"))).await;
@@ -250,11 +249,11 @@ async fn a_refund_is_what_its_quote_said_and_acts_once() {
 
 #[tokio::test]
 async fn no_list_is_shown_before_older_orders_are_indexed() {
-    let mut seller = Seller::at_version(3).await;
+    let mut seller = Seller::new().await;
+    seller.node.backend.activate_version(3);
     let (drop, buyer) = (seller.shipping_drop().await, seller.buyer(7, "Kim", "kim@example.com"));
     let order = seller.sell(&drop, buyer, 1, Some(address("Kim", "DE"))).await;
-    seller.send("GET", "/v1/me/sales", Value::Null).await.expect_problem(409, "wrong_status");
-    seller.node.backend.activate_version(4);
+    seller.node.backend.activate_latest_version();
     seller.send("GET", "/v1/me/sales", Value::Null).await.expect_problem(409, "wrong_status");
     let before = seller.get("/v1/me/earnings").await;
     seller.node.backend.execute(livedrop_domain::scheduler::Tick::new(1_000).with_backfill());

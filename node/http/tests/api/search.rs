@@ -266,7 +266,6 @@ async fn price_filters_are_per_currency() {
 #[tokio::test]
 async fn a_product_has_its_own_price_and_units_in_a_drop_of_many() {
     let node = Node::new();
-    node.backend.activate_version(5);
     let (creator, buyer) = (node.account("nora", "creator").await, node.account("eve", "buyer").await);
     let (mug, bowl) = (product(&node, &creator, "Mug", 6_400).await, product(&node, &creator, "Bowl", 4_800).await);
     let listed = json!([
@@ -298,7 +297,6 @@ async fn a_product_has_its_own_price_and_units_in_a_drop_of_many() {
 #[tokio::test]
 async fn titles_and_variants_are_found_unless_their_drop_is_restricted_or_taken_down() {
     let node = Node::new();
-    node.backend.activate_version(5);
     let creator = node.account("nora", "creator").await;
     let loaf = product(&node, &creator, "Loaf", 600).await;
     let bun = product(&node, &creator, "Bun", 200).await;

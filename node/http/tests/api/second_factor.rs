@@ -49,7 +49,6 @@ fn ticket(refused: TestResponse) -> String {
 #[tokio::test]
 async fn each_code_of_an_app_signs_in_once() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let ada = node.account("ada", "buyer").await;
     let wrong = json!({"secret": "A".repeat(32), "code": "12345"});
     let confirm = node.call("PUT", "/v1/me/authenticator_app").json(wrong).token(&ada);
@@ -77,7 +76,6 @@ async fn each_code_of_an_app_signs_in_once() {
 #[tokio::test]
 async fn a_replaced_app_opens_nothing_on_a_lagging_node() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let ada = node.account("ada", "buyer").await;
     let old = node.add_app(&ada).await;
     let ticket = node.ticket("ada", PASSWORD).await;
@@ -92,7 +90,6 @@ async fn a_replaced_app_opens_nothing_on_a_lagging_node() {
 #[tokio::test]
 async fn a_right_password_gives_no_more_guesses_of_codes() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let ada = node.account("ada", "buyer").await;
     let app = node.add_app(&ada).await;
     node.backend.advance(30_000);
@@ -114,7 +111,6 @@ async fn a_right_password_gives_no_more_guesses_of_codes() {
 #[tokio::test]
 async fn strangers_cannot_make_a_creator_wait_before_the_second_step() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let ada = node.account("ada", "creator").await;
     let app = node.add_app(&ada).await;
     node.backend.advance(30_000);
@@ -131,7 +127,6 @@ async fn strangers_cannot_make_a_creator_wait_before_the_second_step() {
 #[tokio::test]
 async fn a_passkey_is_a_second_step_without_a_check_of_its_owner() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let ada = node.account("ada", "buyer").await;
     let require = || node.call("PUT", "/v1/me/second_factor").token(&ada).send();
     require().await.expect_problem(409, "wrong_status");
@@ -157,7 +152,6 @@ async fn a_passkey_is_a_second_step_without_a_check_of_its_owner() {
 #[tokio::test]
 async fn a_ticket_ends_after_five_minutes_and_with_the_password() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let ada = node.account("ada", "buyer").await;
     let app = node.add_app(&ada).await;
     let ended = async |ticket: &str| {
@@ -220,7 +214,6 @@ async fn the_mailbox_alone_opens_no_account_with_a_second_step() {
 #[tokio::test]
 async fn an_operator_switches_a_lost_second_step_off() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let ada = node.account("ada", "buyer").await;
     node.add_app(&ada).await;
     node.lose(&node.ticket("ada", PASSWORD).await).await.expect_problem(409, "wrong_status");
@@ -233,7 +226,6 @@ async fn an_operator_switches_a_lost_second_step_off() {
 #[tokio::test]
 async fn a_session_of_more_than_an_hour_cannot_change_how_an_account_is_entered() {
     let node = Node::new();
-    node.backend.activate_version(3);
     let ada = node.account("ada", "buyer").await;
     let device = node.add_passkey(&ada).await;
     let session = node.sign_in("ada").await;

@@ -7,7 +7,7 @@ use crate::fixture::Node;
 const PATH: &str = "/v1/me/seller_details";
 
 #[tokio::test]
-async fn seller_details_are_normalized_and_need_state_version_4() {
+async fn seller_details_are_normalized() {
     let node = Node::new();
     let ada = node.account("ada", "creator").await;
     let typed = json!({
@@ -15,11 +15,8 @@ async fn seller_details_are_normalized_and_need_state_version_4() {
         "email": "shop@Ada.example", "phone": "",
     });
     let set = || node.call("PUT", PATH).json(typed.clone()).token(&ada).send();
-    node.backend.activate_version(3);
-    set().await.expect_problem(409, "wrong_status");
     node.get(PATH).token(&ada).send().await.expect_problem(404, "not_found");
 
-    node.backend.activate_version(4);
     let stored = json!({
         "kind": "trader", "legal_name": "Ada Ltd", "address": "Hauptstraße 5\n01067 Dresden",
         "email": "shop@ada.example",
@@ -31,7 +28,6 @@ async fn seller_details_are_normalized_and_need_state_version_4() {
 #[tokio::test]
 async fn invalid_seller_details_are_rejected_with_every_error() {
     let node = Node::new();
-    node.backend.activate_version(4);
     let ada = node.account("ada", "creator").await;
     let set = |details: Value| node.call("PUT", PATH).json(details).token(&ada).send();
     let email = "a@ada.example\r\nBcc: eve@example.com";

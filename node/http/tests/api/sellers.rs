@@ -14,7 +14,6 @@ const STRICT: SellerPolicy = SellerPolicy { requires_approval: true, hides_follo
 
 fn shop(sellers: SellerPolicy) -> Node {
     let backend = Arc::new(FakeBackend::at(NOW));
-    backend.activate_version(4);
     backend.execute(livedrop_domain::messaging::AddKeys(livedrop_workers::push::generate_keys()));
     let parts =
         Node::parts(&backend, event_streams::Settings::default(), caller_limits(), (Gateway::Sandbox, None), None);
@@ -189,7 +188,6 @@ async fn a_new_creator_is_hidden_and_cannot_sell_until_approved() {
 #[tokio::test]
 async fn an_applicant_is_told_the_quota_of_products() {
     let node = shop(STRICT);
-    node.backend.activate_version(5);
     sign_up(&node, "Nell").await.expect(201);
     let nell = node.sign_in("new").await["access_token"].as_str().expect("it is text").to_owned();
     let most = livedrop_domain::sellers::APPLICANT_PRODUCTS_MAX;

@@ -25,7 +25,6 @@ async fn selling(terms: Value) -> (Shop, TempDir) {
 
 async fn selling_with(limits: CallerOptions, terms: Value) -> (Shop, TempDir) {
     let (node, outbox) = with_mail(limits);
-    node.backend.activate_version(5);
     (Shop::selling(node, terms).await, outbox)
 }
 
@@ -117,7 +116,6 @@ async fn an_ipv6_56_is_one_network_and_the_own_machine_none() {
 #[tokio::test]
 async fn an_ipv6_48_has_twice_the_share_of_a_network() {
     let (shop, _outbox) = selling(shared()).await;
-    shop.node.backend.activate_version(6);
     let tunnel =
         ["2001:db8:0:100::1", "2001:db8:0:200::1", "2001:db8:0:300::1", "2001:db8:0:400::1", "2001:db8:0:500::1"];
     assert_eq!(shop.guests_order_from("tunnel", &tunnel).await, [201, 201, 201, 201, 409]);
@@ -158,13 +156,8 @@ async fn a_limit_alone_counts_guests_until_the_creator_chooses() {
 }
 
 #[tokio::test]
-async fn nothing_is_counted_without_a_limit_or_before_the_upgrade() {
+async fn nothing_is_counted_without_a_limit() {
     let (shop, _outbox) = selling(json!({"stock": 10})).await;
-    assert_eq!(shop.guests_order_from("guest", &[CAMPUS; 3]).await, [201; 3]);
-
-    let (node, _outbox) = with_mail(caller_limits());
-    node.backend.activate_version(4);
-    let shop = Shop::selling(node, json!({"stock": 10, "per_customer_limit": 1})).await;
     assert_eq!(shop.guests_order_from("guest", &[CAMPUS; 3]).await, [201; 3]);
 }
 
@@ -176,7 +169,6 @@ async fn operators_exempt_networks_or_switch_shares_off() {
         let streams = event_streams::Settings::default();
         let parts = Node::parts(&backend, streams, caller_limits(), (Gateway::Sandbox, None), None);
         let node = Node::with_parts(backend, Parts { source_policy: SourcePolicy::from(&limits), ..parts });
-        node.backend.activate_version(5);
         let shop = Shop::selling(node, json!({"stock": 10, "share_per_source": true})).await;
         for (peer, third) in [(CAMPUS, 201), (HOME, at_home)] {
             for (number, status) in [201, 201, third].into_iter().enumerate() {

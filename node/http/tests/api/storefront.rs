@@ -14,7 +14,7 @@ const ORIGIN: &str = "https://ada.example";
 
 async fn kiln() -> Shop {
     let items = ["mug", "bowl"].map(|sku| json!({"sku": sku, "stock": 5, "price": euros(3_000)}));
-    Shop::at_version(6).await.with_drop(json!({"cart": true, "items": items, "per_customer_limit": 0})).await
+    Shop::new().await.with_drop(json!({"cart": true, "items": items, "per_customer_limit": 0})).await
 }
 
 /// The key that `visitor` gives to the site of the shop's creator.
@@ -112,7 +112,7 @@ async fn a_site_reaches_no_order_of_another_creator_or_another_buyer() {
 
 #[tokio::test]
 async fn the_storefront_comes_first_and_is_open_to_sites() {
-    let shop = Shop::at_version(6).await;
+    let shop = Shop::new().await;
     let document = shop.node.get("/openapi.json").send().await.expect(200).json();
     assert_eq!(document["tags"][0]["name"], json!("storefront"));
     for definition in STOREFRONT.map(|signature| &signature.definition) {
@@ -157,13 +157,6 @@ async fn metadata_goes_from_the_purchase_to_the_sale_and_ends_with_the_account()
     let sale = sale().await;
     assert_eq!((&sale["id"], sale.get("metadata")), (&json!(order), None));
     send(&shop, &shop.creator, &change, body).await.expect_problem(409, "wrong_status");
-}
-
-#[tokio::test]
-async fn metadata_waits_for_the_upgrade() {
-    let shop = Shop::at_version(5).await.with_drop(json!({"items": [{"sku": "mug", "stock": 5}]})).await;
-    place_mug(&shop, &shop.buyer, json!({"campaign": "spring"})).await.expect_problem(409, "wrong_status");
-    place_mug(&shop, &shop.buyer, json!({})).await.expect(201);
 }
 
 #[tokio::test]

@@ -4,8 +4,8 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use aws_lc_rs::hmac;
+use livedrop_domain::OrderId;
 use livedrop_domain::payments::{Command, Dispute, Outcome, RefundOutcome, Report, ReportRefund};
-use livedrop_domain::{OrderId, members, state_version};
 use livedrop_payments::StripeWebhooks;
 use livedrop_payments::gateway::{Refund, RefundState};
 use livedrop_payments::testing::FakeGateway;
@@ -63,7 +63,6 @@ async fn disputes_and_late_refunds_appear_on_the_order() {
     let (backend, gateway) =
         (Arc::new(FakeBackend::at(NOW)), Arc::new(FakeGateway { answers_refunds: true, ..FakeGateway::default() }));
     let node = Node::with_stripe(backend.clone(), Some(StripeWebhooks::for_test(gateway.clone(), SECRET)));
-    backend.execute(members::Command::ActivateVersion(members::ActivateVersion { version: state_version::LATEST }));
     let (creator, buyer) = (node.account("ada", "creator").await, node.account("eve", "buyer").await);
     let drop = node.drop(&creator, json!({"stock": 1})).await;
     let body = json!({"drop_id": drop, "quantity": 1, "payment_method": "pm_card_visa"});

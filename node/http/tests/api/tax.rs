@@ -15,7 +15,7 @@ fn rates() -> Value {
 }
 
 async fn nursery() -> Shop {
-    Shop::at_version(6).await.with_drop(json!({"stock": 9, "ships_to": rates(), "tax_added": true})).await
+    Shop::new().await.with_drop(json!({"stock": 9, "ships_to": rates(), "tax_added": true})).await
 }
 
 fn address(state: &str, postal_code: &str) -> Value {
@@ -49,7 +49,7 @@ async fn earlier_clients_get_a_summary_by_country_without_rates_of_added_tax() {
 
 #[tokio::test]
 async fn rows_that_cannot_apply_are_refused() {
-    let shop = Shop::at_version(6).await;
+    let shop = Shop::new().await;
     let state = |region: &str| json!({"country": "US", "region": region, "postage": euros(800)});
     for (ships_to, pointer) in [
         (json!([state("CA"), state("california")]), "/ships_to/1/region"),
@@ -61,10 +61,6 @@ async fn rows_that_cannot_apply_are_refused() {
     ] {
         schedule(&shop, json!({"ships_to": ships_to})).await.expect_invalid_fields(&[pointer]);
     }
-    let older = Shop::at_version(5).await;
-    schedule(&older, json!({"ships_to": rates()})).await.expect(409);
-    schedule(&older, json!({"tax_added": true})).await.expect(409);
-    schedule(&older, json!({"tax_added": false})).await.expect(201);
 }
 
 #[tokio::test]
@@ -101,8 +97,7 @@ async fn tax_is_added_for_the_state_and_stays_in_the_books() {
 
 #[tokio::test]
 async fn a_payment_in_one_request_must_state_a_total_with_added_tax() {
-    let shop =
-        Shop::at_version(6).await.with_drop(json!({"stock": 9, "tax_percent": "8.875", "tax_added": true})).await;
+    let shop = Shop::new().await.with_drop(json!({"stock": 9, "tax_percent": "8.875", "tax_added": true})).await;
     shop.buy("unstated", Some("pm_card_ok")).await.expect_problem(409, "amount_changed");
     assert_eq!(shop.counts().await, json!([9, 0, 0]));
     let body = json!({"drop_id": shop.drop, "quantity": 1, "payment_method": "pm_card_ok"});
@@ -112,7 +107,7 @@ async fn a_payment_in_one_request_must_state_a_total_with_added_tax() {
 
 #[tokio::test]
 async fn defaults_keep_states_and_added_tax() {
-    let shop = Shop::at_version(6).await;
+    let shop = Shop::new().await;
     let defaults = json!({"ships_to": rates(), "tax_added": true});
     let saved = shop.node.call("PUT", "/v1/me/drop_defaults").json(defaults).token(&shop.creator).send().await;
     let saved = saved.expect(200).json();

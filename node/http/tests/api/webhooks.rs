@@ -69,8 +69,6 @@ async fn an_endpoint_can_be_a_channel_of_discord() {
         let body = json!({"url": "https://discord.example/api/webhooks/1/a", "format": "discord"});
         node.post("/v1/webhook_endpoints", body).token(&creator).send()
     };
-    create().await.expect_problem(409, "wrong_status");
-    node.backend.activate_version(3);
     assert_eq!(create().await.expect(201).text_at("format"), "discord");
 }
 

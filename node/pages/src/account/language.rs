@@ -4,7 +4,6 @@ use axum::extract::rejection::FormRejection;
 use http::HeaderMap;
 use livedrop_proto::rest::accounts::EditAccount;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::problem::code;
 use livedrop_texts::Language;
 use serde::Deserialize;
 
@@ -36,11 +35,7 @@ pub async fn choose(
     let chosen = Language::from_code(&form.language).unwrap_or_default().code();
     if context.account().is_some() {
         let edit = EditAccount { language: Some(chosen.to_owned()), ..EditAccount::default() };
-        match context.api().request(op::EditMe::new(edit)).execute().await {
-            // Until all nodes are upgraded, only the cookie has it.
-            Err(error) if error.code() == Some(code::WRONG_STATUS) => {}
-            saved => saved?,
-        }
+        context.api().request(op::EditMe::new(edit)).execute().await?;
     }
     let cookie = CookieJar::for_request(&headers).set(LANGUAGE_COOKIE, chosen, Some(LANGUAGE_TTL_S));
     Ok(Page::redirect(local_redirect(form.next.as_deref())).with_cookie(cookie))

@@ -142,35 +142,9 @@ impl ApiClient {
         }
     }
 
-    pub fn has_creator_messages(&self) -> bool {
-        self.api.engine.has_creator_messages()
-    }
-
-    pub fn has_shared_emails(&self) -> bool {
-        self.api.engine.has_shared_emails()
-    }
-
-    pub fn has_drop_presentation(&self) -> bool {
-        self.api.engine.has_drop_presentation()
-    }
-
     /// See [`Engine::now`].
     pub fn now(&self) -> jiff::Timestamp {
         self.api.engine.now()
-    }
-
-    pub fn has_waiting_rooms(&self) -> bool {
-        self.api.engine.has_waiting_rooms()
-    }
-
-    /// See [`Engine::has_item_changes`].
-    pub fn has_item_changes(&self) -> bool {
-        self.api.engine.has_item_changes()
-    }
-
-    /// See [`Engine::has_picks`].
-    pub fn has_picks(&self) -> bool {
-        self.api.engine.has_picks()
     }
 
     /// See [`Engine::picture_size`].

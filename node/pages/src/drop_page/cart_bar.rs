@@ -144,7 +144,7 @@ impl<'a> CartBar<'a> {
             is_at_limit: visitor.is_at_limit(shown.and_then(|sku| listing.shown_item(sku))),
             full_items,
             full_html: render(&FullItem),
-            pick_list: picks.and_then(|picks| PickList::new(drop, Some(listing), picks, visitor.has_picks)),
+            pick_list: picks.and_then(|picks| PickList::new(drop, Some(listing), picks)),
             entered: if drop.draw.is_some() { "drop-entered" } else { "room-page-entered" },
             is_entrant: visitor.is_entrant(),
             waitlist,

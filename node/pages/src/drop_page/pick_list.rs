@@ -58,7 +58,7 @@ struct PickControls<'a> {
 
 impl PickList {
     /// `None` if no pick is open. `listing` is absent for a drop that sells the sizes of one product.
-    pub fn new(drop: &Drop, listing: Option<&Listing>, picks: &Picks, has_picks: bool) -> Option<Self> {
+    pub fn new(drop: &Drop, listing: Option<&Listing>, picks: &Picks) -> Option<Self> {
         let is_waiting = !picks.is_pending;
         let mut rows = Vec::new();
         for pick in open_picks(picks) {
@@ -79,13 +79,13 @@ impl PickList {
                 picture: details.map(|details| items::picture_url(details, 160)),
                 price: details.map(|details| format::money(&details.price)),
                 quantity: pick.quantity,
-                can_lower: has_picks && pick.quantity > pick.offered + 1,
+                can_lower: pick.quantity > pick.offered + 1,
                 // A place on the waitlist cannot grow, because those behind it have joined while it was smaller.
-                can_raise: has_picks && picks.is_pending && has_more,
+                can_raise: picks.is_pending && has_more,
                 controls,
             });
         }
-        let up_to_max = if has_picks { up_to_max(drop, rows.len()) } else { 1 };
+        let up_to_max = up_to_max(drop, rows.len());
         (!rows.is_empty()).then_some(PickList { rows, is_waiting, up_to: picks.up_to, up_to_max })
     }
 

@@ -102,7 +102,7 @@ impl<'a> StandingFragment<'a> {
 
 impl Standing {
     /// `drop` is absent while it is taken down. `is_settled` must not have been read after `picks`.
-    pub fn new(drop: Option<&Drop>, is_settled: bool, picks: Option<&Picks>, has_picks: bool, now: Timestamp) -> Self {
+    pub fn new(drop: Option<&Drop>, is_settled: bool, picks: Option<&Picks>, now: Timestamp) -> Self {
         let Some(picks) = picks else { return Standing::default() };
         let Some(drop) = drop.filter(|drop| !drop.taken_down) else {
             return Standing { stage: Stage::Over(t("room-page-unavailable")), ..Standing::default() };
@@ -110,9 +110,9 @@ impl Standing {
         let places = places(picks);
         let mut standing = Standing { stage: Stage::of(drop, is_settled, picks, &places), ..Standing::default() };
         match &standing.stage {
-            Stage::InRoom | Stage::InDraw => standing.describe_picks(drop, picks, has_picks),
+            Stage::InRoom | Stage::InDraw => standing.describe_picks(drop, picks),
             Stage::Waiting(_) => {
-                standing.describe_picks(drop, picks, has_picks);
+                standing.describe_picks(drop, picks);
                 standing.describe_wait(drop, picks, &places, now);
             }
             Stage::Turn(_) if places.iter().any(|place| place.pick.offered == 0) => {
@@ -139,7 +139,7 @@ impl Standing {
         }
     }
 
-    fn describe_picks(&mut self, drop: &Drop, picks: &Picks, has_picks: bool) {
+    fn describe_picks(&mut self, drop: &Drop, picks: &Picks) {
         let open: Vec<&Pick> = open_picks(picks).collect();
         let gone = |pick: &Pick| sold_early(drop, pick).filter(|_| picks.is_pending);
         let numbered = open.iter().zip(1..);
@@ -151,7 +151,7 @@ impl Standing {
             return;
         }
         let [only] = open.as_slice() else {
-            self.list = PickList::new(drop, None, picks, has_picks);
+            self.list = PickList::new(drop, None, picks);
             self.list_fingerprint = list_fingerprint(Some(picks));
             return;
         };

@@ -25,8 +25,6 @@ pub struct Visitor {
     is_room_settled: bool,
     /// Whether the live stream tells of their place, as it does for an entrant of a waiting room.
     has_live_place: bool,
-    /// Whether the API takes a list of picks, and not only `choices` or one `sku`.
-    pub has_picks: bool,
     /// For a follower before the opening: the id of the text that says how they will be notified.
     pub notified_by: Option<&'static str>,
     pub allowance: Allowance,
@@ -47,7 +45,6 @@ impl Visitor {
             is_creator: false,
             unpaid_orders,
             has_live_place: drop.waiting_room.is_some() && picks.as_ref().is_some_and(|picks| picks.is_entrant),
-            has_picks: context.api().has_picks(),
             picks,
             is_room_settled,
             notified_by,
@@ -128,7 +125,7 @@ impl Visitor {
 
     /// Whether the waitlist takes a first or a further pick. Without a cart a buyer has one offer at a time.
     pub fn can_wait(&self, drop: &Drop) -> bool {
-        let takes_more = self.has_picks && drop.items.len() > 1 && (drop.has_cart() || !self.has_open_offer());
+        let takes_more = drop.items.len() > 1 && (drop.has_cart() || !self.has_open_offer());
         !self.is_in_line() || takes_more
     }
 
@@ -142,7 +139,7 @@ impl Visitor {
     }
 
     pub fn standing(&self, drop: &Drop, now: Timestamp) -> Standing {
-        Standing::new(Some(drop), self.is_room_settled, self.picks.as_ref(), self.has_picks, now)
+        Standing::new(Some(drop), self.is_room_settled, self.picks.as_ref(), now)
     }
 }
 

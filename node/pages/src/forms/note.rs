@@ -5,7 +5,6 @@ use livedrop_proto::input::single_line;
 use livedrop_proto::rest::models::ShippingAddress;
 
 use super::address::TypedAddress;
-use crate::serving::request_context::RequestContext;
 use crate::text;
 
 pub const FIELD: &str = "note";
@@ -21,12 +20,12 @@ pub struct NoteField {
 impl askama::filters::HtmlSafe for NoteField {}
 
 impl NoteField {
-    /// The field with what was submitted, or else with the stored note. `None` while the cluster cannot store one.
-    pub fn new(context: &RequestContext, submitted: Option<&TypedAddress>, stored: Option<String>) -> Option<Self> {
+    /// The field with what was submitted, or else with the stored note.
+    pub fn new(submitted: Option<&TypedAddress>, stored: Option<String>) -> Self {
         let value = submitted.and_then(typed).or(stored).unwrap_or_default();
         let too_long = || text("address-too-long").with("most", ShippingAddress::NOTE_MAX).to_string();
         let error = is_too_long(&value).then(too_long);
-        context.changes_pickups().then_some(NoteField { value, error })
+        NoteField { value, error }
     }
 }
 

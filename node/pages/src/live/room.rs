@@ -203,8 +203,7 @@ impl Follower {
             let api = self.context.api();
             let picks = api.read_room_picks(&self.drop_id, &self.account_id, has_opened).await.ok()?;
             let now = self.context.current_time();
-            let standing =
-                Standing::new(snapshot.drop.as_ref(), snapshot.is_settled, picks.as_ref(), api.has_picks(), now);
+            let standing = Standing::new(snapshot.drop.as_ref(), snapshot.is_settled, picks.as_ref(), now);
             if self.shown.as_ref() == Some(&standing) {
                 continue;
             }

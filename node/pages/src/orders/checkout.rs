@@ -108,7 +108,7 @@ impl Checkout {
     ) -> Result<Self, PageError> {
         let chosen_method = input.typed.as_ref().and_then(|(typed, _)| typed.get("payment_method").cloned());
         let submitted = input.typed.as_ref().map(|(typed, _)| typed);
-        let note = NoteField::new(context, submitted, pickup::stored_note(context, order).await?);
+        let note = NoteField::new(submitted, pickup::stored_note(context, order).await?);
         let is_untouched = input.typed.is_none() && input.country.is_none();
         let (ships, has_slots) =
             (!drop.ships_to.is_empty(), !sale_terms::open_slots(drop, context.current_time()).is_empty());
@@ -166,7 +166,7 @@ impl Checkout {
                 Some(_) => Some(t("order-with-tax")),
                 None => (drop.adds_tax() && tax_rates.words().is_some()).then(|| t("terms-plus-tax")),
             },
-            note: note.filter(|_| address.is_some() || pickup.is_some()),
+            note: if address.is_some() || pickup.is_some() { Some(note) } else { None },
             can_switch: !pickup::is_required(order, drop) && (has_slots || pickup.is_some()),
             pickup,
             method,
@@ -218,9 +218,6 @@ async fn address_form(
     let rates = drop.shipping_rates();
     served.retain(|(code, _)| !sale_terms::possible_rates(&rates, code, None).is_empty());
     let mut form = AddressForm::new(known, served);
-    if !context.stores_phone_numbers() {
-        form.hide_phone();
-    }
     if let Some(account) = context.account().filter(|account| !account.is_guest()) {
         form.suggest("name", &account.display_name);
     }

@@ -34,7 +34,7 @@ pub struct Confirmation {
     pub pickup_change: Option<PickupChange>,
     /// The buyer's note to the seller, and its field in either form.
     pub note: Option<String>,
-    pub note_field: Option<NoteField>,
+    pub note_field: NoteField,
 }
 
 impl Confirmation {
@@ -70,7 +70,7 @@ impl Confirmation {
 
         let pickup_change = PickupChange::load(context, order, drop, &input).await?;
         let note = pickup::stored_note(context, order).await?;
-        let note_field = NoteField::new(context, input.typed.as_ref().map(|(typed, _)| typed), note.clone());
+        let note_field = NoteField::new(input.typed.as_ref().map(|(typed, _)| typed), note.clone());
         let lines = address.as_ref().map(|address| address::lines(&address.postal())).unwrap_or_default();
         // Shipping cost and tax depend on the country, so it cannot change.
         let mut form = order.shipping.as_ref().filter(|_| awaits_parcel(order)).map(|shipping| {
@@ -78,13 +78,10 @@ impl Confirmation {
             country.retain(|(code, _)| shipping.country.as_deref() == Some(*code));
             AddressForm::new(address, country)
         });
-        if let Some(form) = &mut form {
-            if !context.stores_phone_numbers() {
-                form.hide_phone();
-            }
-            if let Some((typed, wrong)) = input.typed {
-                form.refuse(typed, wrong);
-            }
+        if let Some(form) = &mut form
+            && let Some((typed, wrong)) = input.typed
+        {
+            form.refuse(typed, wrong);
         }
         let (creator, is_following) = creator.unzip();
         Ok(Confirmation {

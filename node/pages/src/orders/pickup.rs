@@ -68,7 +68,7 @@ impl PickupChange {
         drop: Option<&Drop>,
         input: &Input,
     ) -> Result<Option<Self>, PageError> {
-        let is_awaited = context.changes_pickups() && !is_collected(order) && !is_no_show(order);
+        let is_awaited = !is_collected(order) && !is_no_show(order);
         let own = order.pickup.as_ref().and_then(|pickup| pickup.slot.as_ref()).filter(|_| is_awaited);
         let Some((own, drop)) = own.zip(drop) else { return Ok(None) };
         // Early access ends when the main sale starts, and has its times.

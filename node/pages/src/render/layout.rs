@@ -87,14 +87,6 @@ impl Frame {
         self.sends_mail() && self.account().is_some_and(|account| account.email_verified_at.is_none())
     }
 
-    pub fn offers_email_sharing(&self) -> bool {
-        self.api().has_shared_emails()
-    }
-
-    pub fn offers_messages(&self) -> bool {
-        self.api().has_creator_messages()
-    }
-
     pub fn account_id(&self) -> &str {
         self.account().map_or("", |account| &account.id)
     }

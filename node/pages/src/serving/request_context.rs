@@ -13,7 +13,7 @@ use axum::extract::FromRequestParts;
 use http::request::Parts;
 use http::{HeaderValue, Uri};
 use jiff::Timestamp;
-pub use livedrop_bridge::{ChangesPickups, OffersGuests, StoresPhoneNumbers};
+pub use livedrop_bridge::OffersGuests;
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::accounts::{Account, Role, Session};
 use livedrop_texts::Language;
@@ -65,8 +65,6 @@ struct Inner {
     /// Whether there are unread notifications.
     has_unread: bool,
     offers_guests: bool,
-    stores_phone_numbers: bool,
-    changes_pickups: bool,
     jar: CookieJar,
     /// The cookie of a session that was opened during the request. It is set whatever the response is.
     new_session: Arc<OnceLock<HeaderValue>>,
@@ -124,15 +122,6 @@ impl RequestContext {
     /// Whether the shop sends mail.
     pub fn sends_mail(&self) -> bool {
         self.0.settings.mail
-    }
-
-    pub fn stores_phone_numbers(&self) -> bool {
-        self.0.stores_phone_numbers
-    }
-
-    /// Whether the cluster supports notes from buyers, and changes of paid pickups.
-    pub fn changes_pickups(&self) -> bool {
-        self.0.changes_pickups
     }
 
     /// Whether an email address is enough to buy or follow.

@@ -32,7 +32,7 @@ pub async fn lower(
     let has_changes = !quantities.is_empty() || !removed.is_empty();
     let Some(id) = main.early_drop_id.as_ref().filter(|_| has_changes) else { return Ok(()) };
     let early = context.api().get(op::ReadDrop::new(id)).await?;
-    if !is_open(&early) || !context.api().has_item_changes() {
+    if !is_open(&early) {
         for quantity in quantities {
             errors.add(&quantity.field, text("planner-error-in-early-access").with("count", quantity.shown));
         }

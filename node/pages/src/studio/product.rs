@@ -91,7 +91,7 @@ pub async fn create(context: RequestContext, upload: UploadForm) -> Result<Page,
         match context.api().request(op::CreateProduct::new(product)).idempotent().send().await {
             Ok(product) if form.then == "stay" => return Ok(saved(&product.id)),
             Ok(product) => return Ok(Page::redirect(&format!("/studio/drops/new?product={}", product.id))),
-            Err(error) => add_refusal(&mut errors, error, &form)?,
+            Err(error) => add_refusal(&mut errors, error)?,
         }
     }
     render(&context, None, &form, &errors, false).await
@@ -123,7 +123,7 @@ pub async fn change(context: RequestContext, Path(id): Path<String>, upload: Upl
                 errors.add_general(t("catalog-error-changed"));
                 form.version = current.version;
             }
-            Err(error) => add_refusal(&mut errors, error, &form)?,
+            Err(error) => add_refusal(&mut errors, error)?,
         }
     }
     render(&context, Some(&product), &form, &errors, false).await
@@ -143,13 +143,9 @@ fn saved(id: &str) -> Page {
     Page::redirect(&format!("/studio/products/{id}?saved=1"))
 }
 
-fn add_refusal(errors: &mut FieldErrors, error: PageError, form: &ProductForm) -> Result<(), PageError> {
-    // A cluster that is being upgraded refuses these in the same way as drafts.
-    let has_lists = !form.variant_lines().is_empty() || !form.image_lines().is_empty();
+fn add_refusal(errors: &mut FieldErrors, error: PageError) -> Result<(), PageError> {
     match error.code() {
         Some(code::IDEMPOTENCY_KEY_REUSED) => errors.add_general(t("catalog-error-sent-before")),
-        // The cluster is being upgraded. The product is not published without the creator's consent.
-        Some(code::WRONG_STATUS) if form.is_draft() && !has_lists => errors.add("status", t("catalog-error-no-drafts")),
         _ => errors.add_refusal(error, field_of)?,
     }
     Ok(())

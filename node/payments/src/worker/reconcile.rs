@@ -4,20 +4,18 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use livedrop_domain::payments::Stage;
-use livedrop_domain::{DAY_MS, Feature, Timestamp, payments};
+use livedrop_domain::{DAY_MS, Timestamp, payments};
 
 use super::PaymentWorker;
 use super::accounts::ACCOUNT_PAUSE;
 use crate::gateway::{ChangedIntent, Gateway, GatewayError};
-use crate::{is_supported, steps};
+use crate::steps;
 
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(600);
-/// How often the state version is read during an upgrade.
-const UPGRADE_POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// How often a new leader checks whether it has caught up.
+const CATCH_UP_POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How far back a new leader searches, in milliseconds: as long as Stripe retries a webhook.
 const FIRST_LOOKBACK_MS: u64 = 3 * DAY_MS;
-/// How far back it searches once refunds at the gateway can be recorded, in milliseconds: as long as Stripe keeps events.
-const UPGRADE_LOOKBACK_MS: u64 = 30 * DAY_MS;
 /// Overlap of consecutive searches, in milliseconds: an event may be listed a little later than it happened.
 const OVERLAP_MS: u64 = 300_000;
 /// For how many days after its latest payment a creator's account is searched. Most disputes begin within 120 days.
@@ -46,20 +44,13 @@ impl PaymentWorker {
         let ago = |ms| Timestamp(self.backend.now().0.saturating_sub(ms));
         let mut since = ago(FIRST_LOOKBACK_MS);
         loop {
-            let records_refunds = self.backend.is_active(Feature::ExternalRefunds);
-            // Until then a member does not know disputes, as during an upgrade.
-            if self.backend.is_active(Feature::Disputes) {
-                since = search_start(since, self.backend.now());
-                let next = ago(OVERLAP_MS);
-                match self.reconcile_since(gateway, None, since).await {
-                    Ok(()) => since = next,
-                    Err(error) => tracing::warn!(%error, "disputes and refunds will be checked again"),
-                }
+            since = search_start(since, self.backend.now());
+            let next = ago(OVERLAP_MS);
+            match self.reconcile_since(gateway, None, since).await {
+                Ok(()) => since = next,
+                Err(error) => tracing::warn!(%error, "disputes and refunds will be checked again"),
             }
-            tokio::select! {
-                () = tokio::time::sleep(RECONCILE_INTERVAL) => {}
-                () = self.wait_for(Feature::ExternalRefunds), if !records_refunds => since = ago(UPGRADE_LOOKBACK_MS),
-            }
+            tokio::time::sleep(RECONCILE_INTERVAL).await;
         }
     }
 
@@ -96,16 +87,10 @@ impl PaymentWorker {
         }
     }
 
-    async fn wait_for(&self, feature: Feature) {
-        while !self.backend.is_active(feature) {
-            tokio::time::sleep(UPGRADE_POLL_INTERVAL).await;
-        }
-    }
-
     /// A new leader needs a moment, and the next search is minutes away.
     async fn wait_until_current(&self) {
         while self.backend.linearizable().await.is_err() {
-            tokio::time::sleep(self.backoff_max.min(UPGRADE_POLL_INTERVAL)).await;
+            tokio::time::sleep(self.backoff_max.min(CATCH_UP_POLL_INTERVAL)).await;
         }
     }
 
@@ -156,7 +141,6 @@ impl PaymentWorker {
         if !changed.is_only_refunded {
             updates.extend(steps::dispute_update(gateway, &payment).await?);
         }
-        updates.retain(|command| is_supported(&*self.backend, command));
         for command in updates {
             if self.report(payment.order_id, command).await.is_none() {
                 return Err(GatewayError::Unavailable("a change was not committed".to_owned()));

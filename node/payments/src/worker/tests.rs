@@ -159,7 +159,6 @@ async fn a_payment_that_is_cancelled_while_it_waits_is_not_charged() {
 #[tokio::test]
 async fn a_dispute_is_found_beside_a_payment_that_cannot_be_read() {
     let (backend, order_id) = (shop_with_refunds(0), OrderId::from_u128(1));
-    backend.activate_version(3);
     pay(&backend, 1);
     let gateway = Arc::new(FakeGateway {
         order: Some(order_id).into(),
@@ -206,7 +205,6 @@ async fn a_payment_that_the_gateway_does_not_know_is_named_once_and_polled_rarel
 #[test]
 fn a_refund_waits_since_it_was_requested_unless_a_bank_decides() {
     let backend = shop_with_refunds(0);
-    backend.activate_version(3);
     let order_id = OrderId::from_u128(1);
     let since = || {
         let payment = read_state(&*backend, |view| payments::get(view, order_id)).unwrap().value.unwrap();
@@ -230,7 +228,6 @@ fn a_refund_waits_since_it_was_requested_unless_a_bank_decides() {
 #[tokio::test]
 async fn the_gateway_refunds_what_a_bank_has_left_of_the_charge() {
     let (backend, order_id) = (shop_with_refunds(1), OrderId::from_u128(1));
-    backend.activate_version(3);
     let dispute = ReportDispute { order_id, from: None, to: payments::Dispute::Lost, amount: Some(1_000) };
     backend.execute(Command::ReportDispute(dispute));
     let gateway = Arc::new(FakeGateway { answers_refunds: true, ..FakeGateway::default() });
@@ -246,7 +243,6 @@ async fn the_gateway_refunds_what_a_bank_has_left_of_the_charge() {
 #[tokio::test]
 async fn a_test_key_charges_nothing_in_a_shop_that_takes_real_money() {
     let (backend, gateway) = (shop_with_refunds(0), Arc::new(FakeGateway::default()));
-    backend.activate_version(4);
     backend.execute(members::Command::Register(members::Register { node_id: 1, incarnation: [1; 16], secret: None }));
     let gateways = Gateways::with_stripe(backend.clone(), gateway.clone());
     let limits = WorkerLimits { concurrent_calls: 1, backoff_max: Duration::from_millis(10) };

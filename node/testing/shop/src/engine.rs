@@ -52,32 +52,8 @@ impl Engine for FaultyEngine {
         self.engine.now()
     }
 
-    fn has_creator_messages(&self) -> bool {
-        self.engine.has_creator_messages()
-    }
-
-    fn has_shared_emails(&self) -> bool {
-        self.engine.has_shared_emails()
-    }
-
-    fn has_drop_presentation(&self) -> bool {
-        self.engine.has_drop_presentation()
-    }
-
     fn applied(&self) -> u64 {
         self.engine.applied()
-    }
-
-    fn has_waiting_rooms(&self) -> bool {
-        self.engine.has_waiting_rooms()
-    }
-
-    fn has_item_changes(&self) -> bool {
-        self.engine.has_item_changes()
-    }
-
-    fn has_picks(&self) -> bool {
-        self.engine.has_picks()
     }
 
     fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn> {

@@ -53,6 +53,7 @@ pub const PUBLIC_URL: &str = "https://shop.example";
 /// How a shop is configured.
 pub struct Options {
     pub nodes: usize,
+    /// An older one than the newest makes the data of an earlier release. Activate the newest before testing anything.
     pub state_version: u32,
     /// Whether it sends mail, into an outbox.
     pub mail: bool,

@@ -122,7 +122,7 @@ async fn the_released_forms_change_only_their_own_fields() {
     shop.call("mira", "PATCH /v1/drops/drp_soon", json!({"ships_to": ships_to})).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let token = mira.get(PLANNED).await.hidden(PLANNED, "form_token");
-    let plan = [("stock", "40"), ("sizes", ""), ("ships_to", "CH 12"), ("limit", "1"), ("offer", "")];
+    let plan = [("limit", "1"), ("offer", "")];
     let times = [("start", "later"), ("starts", "2026-11-23T14:30"), ("ends", ""), ("zone", "Europe/Berlin")];
     for (form, fields) in [("plan", &plan[..]), ("times", &times)] {
         let fields = [fields, &[("form_token", &token)]].concat();
@@ -130,9 +130,9 @@ async fn the_released_forms_change_only_their_own_fields() {
         assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
     }
     let drop = shop.get("", "/v1/drops/drp_soon").await;
-    assert_eq!(drop["ships_to"], json!([{"country": "CH", "postage": euros(1_200), "tax_percent": "0"}]));
-    let found = json!([drop["items"][0]["stock"], drop["starts_at"], drop["ends_at"]]);
-    assert_eq!(found, json!([40, "2026-11-23T13:30:00.000Z", "2026-11-23T14:00:00.000Z"]));
+    assert_eq!(drop["ships_to"], ships_to);
+    let found = json!([drop["per_customer_limit"], drop["starts_at"], drop["ends_at"]]);
+    assert_eq!(found, json!([1, "2026-11-23T13:30:00.000Z", "2026-11-23T14:00:00.000Z"]));
 }
 
 /// Entries are open for a day, and winners have another to pay.

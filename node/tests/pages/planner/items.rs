@@ -224,17 +224,9 @@ async fn items_are_edited_until_the_opening_and_no_older_form_wipes_their_terms(
     }
 
     let token = page.hidden(EDITOR, "form_token");
-    let rows = [("other_sizes", ""), ("has_sizes", "on"), ("size0", "cup"), ("units0", "1"), ("size1", "bowl")];
     let rates = [("other_rates", ""), ("country0", "Germany"), ("postage0", "6"), ("tax0", "")];
-    for (path, fields, status) in [
-        ("plan", vec![("sizes", "cup 1, bowl 2"), ("stock", ""), ("ships_to", "DE 7")], StatusCode::SEE_OTHER),
-        ("edit", [&rows[..], &rates, &[("units1", "2")]].concat(), StatusCode::SEE_OTHER),
-        ("edit", [&rows[..], &[("units1", "many")]].concat(), StatusCode::UNPROCESSABLE_ENTITY),
-    ] {
-        let fields = [&fields[..], &[("form_token", &token)]].concat();
-        let response = mira.post(&format!("/studio/drops/drp_kiln/{path}"), &fields).await;
-        assert_eq!(response.status, status, "{}", response.text);
-    }
+    let saved = mira.post(EDITOR, &[&rates[..], &[("form_token", &token)]].concat()).await;
+    assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
     let drop = shop.get("", "/v1/drops/drp_kiln").await;
     assert_eq!(items_of(&drop), json!([["Cup", null, 2_400, 1], ["Bowl", null, 4_600, 2]]));
     let rate = [&drop["ships_to"][0]["postage"], &drop["additional_postage"][0]["postage"]];

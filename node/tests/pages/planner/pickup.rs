@@ -12,7 +12,7 @@ const PICKUPS: &str = "/studio/shipping/pickups";
 const SATURDAY: &str = "2026-11-28T08:00:00.000Z";
 const SHOWN: &str = "Sat 28 Nov, 09:00–12:00";
 const MENU: [(&str, &str); 9] = [
-    ("stock", "20"),
+    ("item_units0", "20"),
     ("limit", "0"),
     ("ships", "no"),
     ("zone", "Europe/Berlin"),

@@ -2,11 +2,11 @@
 
 use http::StatusCode;
 use livedrop_pages::Settings;
-use livedrop_test_shop::{Options, Shop};
+use livedrop_test_shop::Shop;
 use serde_json::{Value, json};
 
 use super::super::browser::{Browser, PageResponse, settings};
-use super::super::sample_shop::{add_drop, sample_shop, shop_with_options};
+use super::super::sample_shop::{add_drop, sample_shop};
 use super::{NEW_DROP, PLANNER, SIMPLE, created_drop, fill, submit, value_of};
 
 type Fields = &'static [(&'static str, &'static str)];
@@ -111,16 +111,6 @@ async fn early_access_has_shares_but_no_room_and_a_duplicate_keeps_the_choice() 
     for (id, expected) in [(planned, "rush"), ("drp_room", "room-open"), ("drp_soon", "steady")] {
         assert_eq!(value_of(&mira.get(&format!("{PLANNER}?from={id}")).await, PLANNER, "demand"), expected);
     }
-}
-
-#[tokio::test]
-async fn neither_is_offered_or_sent_before_state_version_5() {
-    let shop = shop_with_options(Options { state_version: 4, ..Options::default() }).await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let page = mira.get(NEW_DROP).await;
-    assert!(!page.text.contains("waiting room"));
-    let created = fill(&mut mira, &page, PLANNER, &[&SIMPLE[..], LATER, &[("demand", "rush")]].concat()).await;
-    assert_eq!(rules_of(&created_drop(&shop, &created).await), json!([false, null]));
 }
 
 #[tokio::test]

@@ -4,7 +4,7 @@ use super::*;
 
 #[tokio::test]
 async fn an_order_is_found_by_name_email_address_reference_or_id() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_kim", "drp_mug", 2, address("Kim Vogel")).await;
     buy(&shop, "ben", "ord_lea", "drp_tee", 1, address("Lea <b>Kern")).await;
     let all = mira.get("/studio/orders").await;
@@ -29,7 +29,7 @@ async fn an_order_is_found_by_name_email_address_reference_or_id() {
 
 #[tokio::test]
 async fn tabs_filters_and_the_export_select_the_same_orders() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     for (order, drop) in [("ord_1", "drp_mug"), ("ord_2", "drp_mug"), ("ord_3", "drp_tee")] {
         buy(&shop, "ada", order, drop, 1, address("Kim Vogel")).await;
     }
@@ -60,7 +60,7 @@ async fn tabs_filters_and_the_export_select_the_same_orders() {
 
 #[tokio::test]
 async fn an_order_is_found_by_what_people_paste() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
     buy(&shop, "ben", "ord_2", "drp_mug", 1, address("Bo Vogel")).await;
     ship(&shop, "ord_1", "RR123456785DE").await;
@@ -79,7 +79,7 @@ async fn an_order_is_found_by_what_people_paste() {
 
 #[tokio::test]
 async fn filters_and_exports_have_the_date_of_the_receipt() {
-    let (shop, _) = shop_that_ships(4).await;
+    let (shop, _) = shop_that_ships().await;
     for (drop, zone) in [("east", "Pacific/Auckland"), ("west", "Pacific/Honolulu")] {
         let terms = json!({"starts_at": format!("2026-11-01T00:00[{zone}]"), "ends_at": null});
         add_drop(&shop, drop, "Print", terms).await;
@@ -118,7 +118,7 @@ async fn filters_and_exports_have_the_date_of_the_receipt() {
 
 #[tokio::test]
 async fn orders_of_other_creators_are_not_found() {
-    let (shop, _) = shop_that_ships(4).await;
+    let (shop, _) = shop_that_ships().await;
     shop.add_account("otto", "creator").await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
     buy(&shop, "otto", "ord_own", "drp_mug", 1, address("Otto")).await;
@@ -143,7 +143,7 @@ async fn orders_of_other_creators_are_not_found() {
 
 #[tokio::test]
 async fn an_unpaid_order_is_listed_and_cancelled() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     shop.reserve("ada", "ord_1", "drp_mug", 2).await;
     shop.advance(10);
     shop.reserve("ben", "ord_2", "drp_live", 1).await;
@@ -170,7 +170,7 @@ async fn an_unpaid_order_is_listed_and_cancelled() {
 
 #[tokio::test]
 async fn an_address_is_corrected_until_the_order_is_shipped() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
     let url = link(&mira.get("/studio/orders/ord_1").await, "Edit address");
     let page = mira.get(&url).await;
@@ -195,7 +195,7 @@ async fn an_address_is_corrected_until_the_order_is_shipped() {
 
 #[tokio::test]
 async fn orders_are_listed_refunded_and_shipped_by_drop_during_an_upgrade() {
-    let (shop, mut mira) = shop_that_ships(3).await;
+    let (shop, mut mira) = super::upgraded_shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 3, address("Kim Vogel")).await;
     assert_page(&mira.get("/studio/orders").await, 200, &["being upgraded", "Heron Mug"]);
     for list in ["/studio/orders?drop=drp_mug", "/studio/shipping?drop=drp_mug", "/studio/drops/drp_mug"] {

@@ -68,7 +68,7 @@ async fn previews_of_people_and_shipments_name_the_rows_that_are_left_out() {
 
 #[tokio::test]
 async fn tracking_numbers_are_imported_by_the_number_on_the_slip() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     for order in ["ord_1", "ord_2", "ord_3"] {
         buy(&shop, "ada", order, "drp_mug", 1, address("Kim Vogel")).await;
     }

@@ -15,8 +15,18 @@ use super::browser::{Browser, PageResponse};
 use super::sample_shop::{add_drop, add_drop_of, shop_with_options};
 
 /// The sample shop with `drp_mug` and `drp_tee`, which cost €49 and ship to Germany and Puerto Rico for €4.90.
-async fn shop_that_ships(state_version: u32) -> (Shop, Browser) {
-    let shop = shop_with_options(Options { state_version, ..Options::default() }).await;
+async fn shop_that_ships() -> (Shop, Browser) {
+    with_drops_that_ship(shop_with_options(Options::default()).await).await
+}
+
+/// As [`shop_that_ships`], just after an upgrade: its earlier orders are not indexed yet.
+async fn upgraded_shop_that_ships() -> (Shop, Browser) {
+    let shop = shop_with_options(Options { state_version: 3, ..Options::default() }).await;
+    shop.backend().activate_latest_version();
+    with_drops_that_ship(shop).await
+}
+
+async fn with_drops_that_ship(shop: Shop) -> (Shop, Browser) {
     add_drop(&shop, "mug", "Heron Mug", shipping_terms()).await;
     add_drop(&shop, "tee", "Heron Tee", shipping_terms()).await;
     let mira = Browser::signed_in(&shop, "mira").await;

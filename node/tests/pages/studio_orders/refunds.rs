@@ -23,7 +23,7 @@ async fn available(shop: &Shop, drop: &str) -> Value {
 
 #[tokio::test]
 async fn units_shipping_an_amount_and_the_rest_are_refunded_once_after_the_sum_is_shown() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 3, address("Kim Vogel")).await;
     let mut expected = Vec::new();
     for (typed, shown, amount, restock) in [
@@ -50,7 +50,7 @@ async fn units_shipping_an_amount_and_the_rest_are_refunded_once_after_the_sum_i
 
 #[tokio::test]
 async fn wrong_input_is_kept_with_its_error_at_the_field() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 2, address("Kim Vogel")).await;
     for (typed, kept, error) in [
         ("amount=5", "value=\"5\"", "Choose what to refund."),
@@ -70,7 +70,7 @@ async fn wrong_input_is_kept_with_its_error_at_the_field() {
 
 #[tokio::test]
 async fn the_refund_of_a_lost_shipment_does_not_put_it_on_sale_again() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
     let before_shipping = review(&mut mira, "what=all").await;
     assert_page(&before_shipping, 200, &["name=\"restock\" value=\"on\">"]);
@@ -88,7 +88,7 @@ async fn the_refund_of_a_lost_shipment_does_not_put_it_on_sale_again() {
 
 #[tokio::test]
 async fn a_second_window_the_back_button_and_a_lost_response_refund_nothing_twice() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
     let url = format!("{ACTION}/review?seen=5390&what=part&amount=10");
     let (first, second) = (mira.get(&url).await, mira.get(&url).await);
@@ -103,7 +103,7 @@ async fn a_second_window_the_back_button_and_a_lost_response_refund_nothing_twic
 
 #[tokio::test]
 async fn a_free_order_is_taken_back() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     shop.add_product("mira", "prd_free", json!({"name": "Sticker", "price": euros(0)})).await;
     add_drop_of(&shop, "free", "prd_free", json!({})).await;
     let order = json!({"drop_id": "drp_free", "quantity": 1, "payment_method": livedrop_domain::payments::FREE_METHOD});
@@ -116,7 +116,7 @@ async fn a_free_order_is_taken_back() {
 
 #[tokio::test]
 async fn the_form_of_the_last_release_still_refunds_but_restocks_nothing_that_was_shipped() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 3, address("Kim Vogel")).await;
     ship(&shop, "ord_1", "001").await;
     let token = mira.get(ACTION).await.hidden("/sign-out", "form_token");
@@ -134,7 +134,7 @@ async fn the_form_of_the_last_release_still_refunds_but_restocks_nothing_that_wa
 async fn a_refund_that_the_card_cannot_receive_is_explained_and_recorded_when_it_was_paid() {
     use livedrop_domain::payments::{RefundOutcome, ReportRefund};
 
-    let (shop, mut mira) = shop_that_ships(5).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
     shop.verify_email("mira").await;
     let page = review(&mut mira, "what=all").await;
@@ -161,7 +161,7 @@ async fn a_refund_that_the_card_cannot_receive_is_explained_and_recorded_when_it
 async fn operators_see_a_refund_that_was_given_up_until_they_record_it() {
     use livedrop_domain::payments::{RefundOutcome, ReportRefund};
 
-    let (shop, mut mira) = shop_that_ships(5).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
     let page = review(&mut mira, "what=all").await;
     submit(&mut mira, &page, ACTION, &[]).await;
@@ -183,7 +183,7 @@ async fn operators_see_a_refund_that_was_given_up_until_they_record_it() {
 
 #[tokio::test]
 async fn a_refund_that_hides_the_email_address_says_so_and_claims_no_closed_account() {
-    let (shop, mut mira) = shop_that_ships(6).await;
+    let (shop, mut mira) = shop_that_ships().await;
     add_drop(&shop, "ticket", "Ticket", json!({})).await;
     shop.buy("ada", "ord_1", "drp_ticket", 1).await;
     let page = review(&mut mira, "what=all").await;
@@ -197,7 +197,7 @@ async fn a_refund_that_hides_the_email_address_says_so_and_claims_no_closed_acco
 
 #[tokio::test]
 async fn the_form_begins_with_everything_after_a_withdrawal_from_the_whole_order() {
-    let (shop, mut mira) = shop_that_ships(6).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 2, address("Kim Vogel")).await;
     let notice = json!({"name": "Ada", "order_id": "ord_1", "email": email("ada")});
     shop.call("", "POST /v1/withdrawal_notices", notice).await;

@@ -15,7 +15,7 @@ async fn tracking(shop: &Shop, order: &str) -> Vec<String> {
 
 #[tokio::test]
 async fn a_shipment_is_recorded_corrected_and_undone() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
     let (order, action) = (mira.get("/studio/orders/ord_1").await, "/studio/orders/ord_1/ship");
     let refused = submit(&mut mira, &order, action, &[("carrier", "DHL"), ("link", "ftp://dhl.example")]).await;
@@ -47,7 +47,7 @@ async fn a_shipment_is_recorded_corrected_and_undone() {
 
 #[tokio::test]
 async fn selected_orders_of_several_drops_are_shipped_once_with_a_remembered_carrier() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     for (order, drop) in [("ord_1", "drp_mug"), ("ord_2", "drp_tee"), ("ord_3", "drp_tee"), ("ord_4", "drp_tee")] {
         buy(&shop, "ada", order, drop, 1, address("Kim Vogel")).await;
     }
@@ -83,7 +83,7 @@ async fn selected_orders_of_several_drops_are_shipped_once_with_a_remembered_car
 
 #[tokio::test]
 async fn full_lists_with_long_names_are_paged_and_cut_no_name() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     for index in 0..15 {
         add_drop(&shop, &format!("long{index}"), &"<W>".repeat(30), shipping_terms()).await;
     }
@@ -127,7 +127,7 @@ async fn full_lists_with_long_names_are_paged_and_cut_no_name() {
 
 #[tokio::test]
 async fn a_slip_has_the_address_in_local_order_and_the_phone_number() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     let address = json!({
         "name": "Sam Doe", "line1": "8 Calle Sol", "city": "San Juan", "postal_code": "00901", "country": "PR",
         "phone": "+1 787 555 0100",
@@ -145,7 +145,7 @@ async fn a_slip_has_the_address_in_local_order_and_the_phone_number() {
 
 #[tokio::test]
 async fn a_table_of_shipments_is_exported_and_imported() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     for (order, drop) in [("ord_1", "drp_mug"), ("ord_2", "drp_tee"), ("ord_3", "drp_tee")] {
         buy(&shop, "ada", order, drop, 1, address("Kim Vogel")).await;
     }
@@ -174,7 +174,7 @@ async fn an_order_with_test_money_is_kept_apart_once_the_shop_is_live() {
     use livedrop_domain::members::Register;
     use livedrop_domain::payments::{GatewayMode, ReportGateway, SettingSource};
 
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
     let mut lists_it = async || {
         let paths = ["/studio/shipping/slips?all=on", "/studio/shipping", "/studio/shipping/slips?slips=page"];
@@ -196,7 +196,7 @@ async fn an_order_with_test_money_is_kept_apart_once_the_shop_is_live() {
 #[tokio::test]
 async fn orders_to_one_address_are_found_and_refunded_across_drops() {
     const PAGE: &str = "/studio/shipping/shared-addresses";
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     for (order, drop) in [("ord_old", "drp_mug"), ("ord_1", "drp_mug"), ("ord_2", "drp_tee")] {
         buy(&shop, "ada", order, drop, 1, address("Ada Lind")).await;
     }
@@ -224,7 +224,7 @@ async fn orders_to_one_address_are_found_and_refunded_across_drops() {
 
 #[tokio::test]
 async fn during_an_upgrade_shared_addresses_are_those_of_the_newest_drop() {
-    let (_shop, mut mira) = shop_that_ships(3).await;
+    let (_shop, mut mira) = super::upgraded_shop_that_ships().await;
     let page = mira.get("/studio/shipping/shared-addresses").await;
     assert!(page.status == 200 && !page.text.contains("All drops"), "{}", page.text);
 }

@@ -6,7 +6,7 @@ use livedrop_domain::members::Register;
 use livedrop_domain::payments::{
     Dispute, Gateway, GatewayMode, Outcome, Pay, PaymentTerms, Report, ReportDispute, ReportGateway, SettingSource,
 };
-use livedrop_domain::{DAY_MS, orders, state_version};
+use livedrop_domain::{DAY_MS, orders};
 use livedrop_test_shop::{email, text_at};
 
 use super::super::sample_shop::add_product;
@@ -65,7 +65,7 @@ const HELD: [&str; 6] = ["ord_test", "ord_disputed", "ord_withdrawn", "ord_half"
 const OTHERS: [&str; 4] = ["ord_lost", "ord_refunded", "ord_shipped", "ord_pickup"];
 
 async fn shop_with_orders_in_every_state() -> Shop {
-    let (shop, _) = shop_that_ships(state_version::LATEST).await;
+    let (shop, _) = shop_that_ships().await;
     buy(&shop, "ada", "ord_test", "drp_mug", 1, address("Tess")).await;
     add_product(&shop, "bowl", "Deep Bowl").await;
     let item = |sku: &str| json!({"sku": sku, "stock": 99, "product_id": format!("prd_{sku}"), "price": euros(2_000)});
@@ -186,7 +186,7 @@ async fn every_list_file_and_count_has_the_same_orders_to_ship() {
 
 #[tokio::test]
 async fn a_dispute_stops_a_shipment_that_is_being_prepared_and_the_seller_is_told() {
-    let (shop, mut mira) = shop_that_ships(state_version::LATEST).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
     let _worker = shop.run_mail_worker().await;
     let form = mira.get("/studio/shipping/ship?all=on").await;
@@ -205,7 +205,7 @@ async fn a_dispute_stops_a_shipment_that_is_being_prepared_and_the_seller_is_tol
 
 #[tokio::test]
 async fn the_refund_of_what_came_back_ends_a_withdrawal() {
-    let (shop, mut mira) = shop_that_ships(4).await;
+    let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 2, address("Kim Vogel")).await;
     ship(&shop, "ord_1", "001").await;
     refund(&shop, "ord_1", json!({"amount": 100})).await;

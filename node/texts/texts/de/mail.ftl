@@ -153,8 +153,6 @@ mail-closed-text =
     } für { $units } Stück { $product }. Verlost wird am { $time }, mit Runde { $round } einer öffentlichen Zufallsquelle.
 mail-closed-root = Fingerabdruck der Teilnahmeliste: { $root }
 mail-closed-keep = Heb diese E-Mail auf. Mit ihr kannst du prüfen, ob die Liste noch dieselbe ist.
-mail-drawn-subject = { $product } wurde verlost
-mail-drawn-text = { $product } von { $creator } wurde verlost. Auf der Seite des Drops steht dein Platz.
 mail-no-draw-subject = { $product } wird nicht verlost
 mail-no-draw-text =
     { $product } von { $creator } wird nicht verlost: { $why ->

@@ -9,7 +9,6 @@ detail-refundable-changed = Für diese Bestellung gab es inzwischen eine andere 
 field-shipment-exists = gehört zu einer anderen Sendung dieser Bestellung
 field-no-shipping-left = lässt sich nicht erstatten: Es sind keine Versandkosten mehr offen
 field-restock-shipped = geht nach dem Versand oder der Abholung nicht mehr; füge Retouren dem Bestand des Drops hinzu
-field-amount-or-items = lässt sich nicht mit Stückzahl oder Versandkosten kombinieren
 field-nothing-to-refund = muss mindestens 1 sein, außer du erstattest Versandkosten oder einen Betrag
 field-no-lines = muss mindestens eine Position nennen; lass es für die ganze Bestellung weg
 field-line-of-order = muss die SKU einer Position der Bestellung sein und darf nur einmal vorkommen

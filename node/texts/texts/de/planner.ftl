@@ -124,7 +124,6 @@ planner-error-before-draw = Wähle einen Zeitpunkt nach der Verlosung.
 planner-error-before-runners-up = Wer gewinnt, hat { $time } zum Bezahlen, und Unbezahltes wird nur bis zum Ende weitergegeben. Wähle einen späteren Zeitpunkt oder keinen.
 planner-error-early-needs-later = Abonnenten kaufen zuerst. Gib daher an, wann er für alle startet.
 planner-error-early-too-late = Wähle eine Zeit vor dem Start für alle.
-planner-error-early-upgrade = Den Vorabzugang gibt es erst, wenn das Upgrade dieses Shops abgeschlossen ist. Versuch es später noch einmal.
 planner-error-end-stays = Ein Ende lässt sich verschieben, aber nicht entfernen.
 planner-error-zone = Gib eine Zeitzone wie Europe/Berlin oder UTC ein.
 planner-error-code = Verwende 6 bis 64 Zeichen.
@@ -199,7 +198,6 @@ catalog-error-name = Gib einen Namen ein.
 catalog-error-currency = Wähle die Währung des Preises.
 catalog-error-changed = Dieses Produkt wurde inzwischen geändert. Speichere erneut, um seine Angaben durch diese zu ersetzen.
 catalog-error-sent-before = Dieses Formular wurde schon gesendet. Prüfe deine Produkte und speichere erneut, wenn du ein weiteres willst.
-catalog-error-no-drafts = Entwürfe gibt es erst, wenn das Update dieses Shops abgeschlossen ist. Wähle „Öffentlich“ oder versuche es später.
 
 ## Errors of the API
 

@@ -398,7 +398,6 @@ field-product-id = muss eine ID `prd_…` sein
 field-creator-id = muss eine ID `usr_…` sein
 field-notification-id = muss die ID einer Neuigkeit sein
 field-picture-id = muss die ID eines Bildes sein
-field-too-long-until-upgraded = ist zu lang, bis jeder Server aktualisiert ist: Ältere Versionen zählen Bytes, nicht Zeichen
 field-email = muss eine E-Mail-Adresse mit höchstens { $most } Bytes sein
 field-email-long = Die E-Mail-Adresse ist zu lang
 field-language = muss en, de, fr oder es sein

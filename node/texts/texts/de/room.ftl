@@ -66,7 +66,6 @@ picks-too-many = Du kannst bis zu { $count } Artikel wählen. Entferne zuerst ei
 picks-out-of-range = Wähle eine Zahl von 1 bis { $count }.
 picks-no-option = Wähle zuerst eine Variante.
 picks-merged = Deine Auswahl hatte sich inzwischen geändert, vielleicht auf einem anderen Gerät. So sieht sie jetzt aus.
-picks-fixed = Diese Auswahl lässt sich nicht mehr ändern. Du behältst deinen Platz.
 picks-not-in-draw = Du nimmst noch nicht teil. Wähle einen Artikel, dann bist du dabei.
 picks-left-draw = Du hast keinen Artikel mehr gewählt und nimmst deshalb nicht mehr teil.
 picks-withdrawn = Deine { $number }. Wahl wurde aus dem Verkauf genommen. Für den Rest deiner Auswahl ändert sich nichts.

@@ -152,8 +152,6 @@ mail-closed-text =
     } for { $product }, { $units } available. The draw is on { $time }, using round { $round } of a public source of randomness.
 mail-closed-root = Fingerprint of the entry list: { $root }
 mail-closed-keep = Keep this email to verify later that the list wasn't changed.
-mail-drawn-subject = The draw of { $product } is done
-mail-drawn-text = The draw of { $product } by { $creator } is done. The page of the drop shows your place.
 mail-no-draw-subject = The draw for { $product } won't take place
 mail-no-draw-text =
     The draw for { $product } by { $creator } won't take place: { $why ->

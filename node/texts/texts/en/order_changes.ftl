@@ -9,7 +9,6 @@ detail-refundable-changed = Another refund was made for this order in the meanti
 field-shipment-exists = belongs to another shipment of this order
 field-no-shipping-left = cannot be refunded: there is no shipping cost left
 field-restock-shipped = is not possible once the order was shipped or collected; add returned units to the stock of the drop
-field-amount-or-items = cannot be combined with units or shipping
 field-nothing-to-refund = must be at least 1, unless shipping or an amount is refunded
 field-no-lines = must name at least one line; leave it out for the whole order
 field-line-of-order = must be the sku of a line of the order, and be named only once

@@ -127,7 +127,6 @@ planner-error-before-draw = Choose a time after the draw.
 planner-error-before-runners-up = Winners have { $time } to pay, and what they leave is passed on only until the end. Choose a later time, or none.
 planner-error-early-needs-later = Subscribers buy first, so enter when it opens for everyone.
 planner-error-early-too-late = Choose a time before it opens for everyone.
-planner-error-early-upgrade = Early access isn't available until this shop's upgrade is finished. Try again later.
 planner-error-end-stays = An end date can be moved, but not removed.
 planner-error-zone = Enter a time zone such as Europe/London or UTC.
 planner-error-code = Use 6 to 64 characters.
@@ -199,7 +198,6 @@ catalog-error-name = Enter a name.
 catalog-error-currency = Choose the currency of the price.
 catalog-error-changed = This product changed while you were editing. Save again to replace its values with these.
 catalog-error-sent-before = This form was submitted before. Check your products, then save again if you want another one.
-catalog-error-no-drafts = Drafts aren't available until this shop's upgrade is finished. Choose “Published”, or try again later.
 
 ## Errors of the API
 

@@ -361,7 +361,6 @@ field-product-id = must be `prd_…`
 field-creator-id = must be `usr_…`
 field-notification-id = must be the id of a notification
 field-picture-id = must be a picture's id
-field-too-long-until-upgraded = is too long until every node of the cluster has been upgraded: older releases count bytes, not characters
 field-email = must be an email address of at most { $most } bytes
 field-email-long = the email address is too long
 field-language = must be en, de, fr or es

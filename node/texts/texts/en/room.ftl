@@ -66,7 +66,6 @@ picks-too-many = You can pick up to { $count } items. Remove one first.
 picks-out-of-range = Choose a number from 1 to { $count }.
 picks-no-option = Select an option first.
 picks-merged = Your picks had changed since this page was loaded, perhaps on another device. This is your list now.
-picks-fixed = These picks can't be changed any more. You keep your place.
 picks-not-in-draw = You're not in the draw yet. Choose an item to enter.
 picks-left-draw = That was your last pick, so you've left the draw.
 picks-withdrawn = Your pick number { $number } has been withdrawn from sale. Nothing changes for any other pick.

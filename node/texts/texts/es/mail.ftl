@@ -157,8 +157,6 @@ mail-closed-text =
     } de { $product }. El sorteo es el { $time }, con el número de la ronda { $round } de una fuente pública de azar.
 mail-closed-root = Huella de la lista de participaciones: { $root }
 mail-closed-keep = Guarda este correo. Con él puedes comprobar que la lista sigue siendo la misma.
-mail-drawn-subject = Ya se ha sorteado { $product }
-mail-drawn-text = Ya se ha sorteado { $product } de { $creator }. La página del drop muestra tu puesto.
 mail-no-draw-subject = No hay sorteo de { $product }
 mail-no-draw-text =
     No hay sorteo de { $product } de { $creator }: { $why ->

@@ -9,7 +9,6 @@ detail-refundable-changed = Entretanto se ha hecho otro reembolso de este pedido
 field-shipment-exists = pertenece a otro envío de este pedido
 field-no-shipping-left = no se puede reembolsar: no quedan gastos de envío
 field-restock-shipped = no es posible una vez enviado o recogido el pedido; añade las unidades devueltas a las existencias del drop
-field-amount-or-items = no se puede combinar con unidades ni con gastos de envío
 field-nothing-to-refund = debe ser al menos 1, salvo que reembolses los gastos de envío o un importe
 field-no-lines = debe indicar al menos una línea; omítelo para el pedido completo
 field-line-of-order = debe ser el SKU de una línea del pedido y aparecer solo una vez

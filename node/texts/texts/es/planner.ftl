@@ -127,7 +127,6 @@ planner-error-before-draw = Elige una hora posterior al sorteo.
 planner-error-before-runners-up = Los ganadores tienen { $time } para pagar, y lo que no paguen solo pasa a otros hasta el final. Elige una hora posterior, o ninguna.
 planner-error-early-needs-later = Los suscriptores compran primero, así que indica cuándo empieza para todo el mundo.
 planner-error-early-too-late = Elige una hora anterior al inicio para todo el mundo.
-planner-error-early-upgrade = El acceso anticipado no estará disponible hasta que termine la actualización de la tienda. Inténtalo más tarde.
 planner-error-end-stays = La fecha de fin se puede mover, pero no quitar.
 planner-error-zone = Escribe una zona horaria como Europe/Madrid o UTC.
 planner-error-code = Usa de 6 a 64 caracteres.
@@ -199,7 +198,6 @@ catalog-error-name = Escribe un nombre.
 catalog-error-currency = Elige la moneda del precio.
 catalog-error-changed = Este producto cambió mientras lo editabas. Guarda de nuevo para sustituir sus datos por estos.
 catalog-error-sent-before = Este formulario ya se envió. Revisa tus productos y guarda de nuevo si quieres otro.
-catalog-error-no-drafts = Los borradores no estarán disponibles hasta que termine la actualización de la tienda. Elige «Publicado» o inténtalo más tarde.
 
 ## Errors of the API
 

@@ -398,7 +398,6 @@ field-product-id = debe ser un id `prd_…`
 field-creator-id = debe ser un id `usr_…`
 field-notification-id = debe ser el id de un aviso
 field-picture-id = debe ser el id de una imagen
-field-too-long-until-upgraded = es demasiado largo hasta que todos los servidores estén actualizados: las versiones anteriores cuentan bytes, no caracteres
 field-email = debe ser una dirección de correo de como máximo { $most } bytes
 field-email-long = la dirección de correo es demasiado larga
 field-language = debe ser en, de, fr o es

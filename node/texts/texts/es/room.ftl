@@ -70,7 +70,6 @@ picks-too-many = Puedes elegir hasta { $count } artículos. Quita uno primero.
 picks-out-of-range = Elige un número del 1 al { $count }.
 picks-no-option = Elige primero una opción.
 picks-merged = Tu selección había cambiado mientras tanto, quizá en otro dispositivo. Así queda ahora.
-picks-fixed = Esta selección ya no se puede cambiar. Conservas tu puesto.
 picks-not-in-draw = Aún no participas en el sorteo. Elige un artículo para participar.
 picks-left-draw = Era tu última elección, así que has salido del sorteo.
 picks-withdrawn = Tu opción { $number } se ha retirado de la venta. El resto de tu selección no cambia.

@@ -156,8 +156,6 @@ mail-closed-text =
     }. Le tirage au sort a lieu le { $time }, avec le tour { $round } d'une source publique de hasard.
 mail-closed-root = Empreinte de la liste des participations : { $root }
 mail-closed-keep = Gardez cet e-mail. Il vous permet de vérifier que la liste est toujours la même.
-mail-drawn-subject = Le tirage au sort pour { $product } a eu lieu
-mail-drawn-text = Le tirage au sort pour { $product } par { $creator } a eu lieu. La page du drop montre votre rang.
 mail-no-draw-subject = Pas de tirage au sort pour { $product }
 mail-no-draw-text =
     Il n'y a pas de tirage au sort pour { $product } par { $creator } : { $why ->

@@ -124,7 +124,6 @@ planner-error-before-draw = Choisissez une heure après le tirage.
 planner-error-before-runners-up = Les gagnants ont { $time } pour payer, et ce qu’ils laissent ne passe aux suivants que jusqu’à la fin. Choisissez une heure plus tardive, ou aucune.
 planner-error-early-needs-later = Vos lecteurs achètent en premier : indiquez quand il ouvre pour tout le monde.
 planner-error-early-too-late = Choisissez une heure avant l’ouverture pour tout le monde.
-planner-error-early-upgrade = L’accès anticipé sera disponible une fois la mise à niveau de la boutique terminée. Réessayez plus tard.
 planner-error-end-stays = Une date de fin peut être déplacée, mais pas supprimée.
 planner-error-zone = Saisissez un fuseau horaire comme Europe/Paris ou UTC.
 planner-error-code = Utilisez de 6 à 64 caractères.
@@ -199,7 +198,6 @@ catalog-error-name = Saisissez un nom.
 catalog-error-currency = Choisissez la devise du prix.
 catalog-error-changed = Ce produit a changé entre-temps. Enregistrez à nouveau pour remplacer ses valeurs par celles-ci.
 catalog-error-sent-before = Ce formulaire a déjà été envoyé. Vérifiez vos produits, puis enregistrez à nouveau si vous en voulez un autre.
-catalog-error-no-drafts = Les brouillons ne seront disponibles qu'après la mise à jour de la boutique. Choisissez « Publié » ou réessayez plus tard.
 
 ## Errors of the API
 

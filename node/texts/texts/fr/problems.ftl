@@ -399,7 +399,6 @@ field-product-id = doit être un identifiant `prd_…`
 field-creator-id = doit être un identifiant `usr_…`
 field-notification-id = doit être l'identifiant d'une actualité
 field-picture-id = doit être l'identifiant d'une image
-field-too-long-until-upgraded = est trop long tant que tous les serveurs ne sont pas à jour : les anciennes versions comptent les octets, pas les caractères
 field-email = doit être une adresse e-mail d'au plus { $most } octets
 field-email-long = l'adresse e-mail est trop longue
 field-language = doit être en, de, fr ou es

@@ -70,7 +70,6 @@ picks-too-many = Vous pouvez choisir jusqu'à { $count } articles. Retirez-en d'
 picks-out-of-range = Choisissez un nombre entre 1 et { $count }.
 picks-no-option = Choisissez d'abord une option.
 picks-merged = Votre sélection avait changé entre-temps, peut-être sur un autre appareil. La voici à jour.
-picks-fixed = Cette sélection ne peut plus être modifiée. Vous gardez votre place.
 picks-not-in-draw = Vous ne participez pas encore au tirage. Choisissez un article pour participer.
 picks-left-draw = C'était votre dernier choix : vous ne participez plus au tirage.
 picks-withdrawn = Votre choix n° { $number } a été retiré de la vente. Rien ne change pour le reste de votre sélection.

@@ -18,7 +18,6 @@ use std::time::Duration;
 
 use anyhow::{Context, anyhow};
 use livedrop_config::NodeConfig;
-use livedrop_domain::Feature;
 use livedrop_domain::https::{self, Certificate, Record, SealedKey, State, Step, Target};
 use tokio::sync::watch;
 use tokio::time::Instant;
@@ -129,10 +128,7 @@ impl CertificateWorker {
         let failures = targets.filter_map(|target| state.failure_of(target)).map(|failure| failure.count).max();
         metrics::gauge!("livedrop_https_renewal_failures").set(f64::from(failures.unwrap_or(0)));
 
-        // State version 5 has room for one certificate, and a leader of 0.4.0 orders it by its own file alone.
-        let is_only_one_stored = !self.backend.is_active(Feature::SeveralCertificates);
-        let remembered = installed.iter().filter(|_| is_only_one_stored);
-        let wanted = served::choose(state.certificates().chain(remembered), &self.target, self.backend.now());
+        let wanted = served::choose(state.certificates(), &self.target, self.backend.now());
         if are_same(&wanted, installed) {
             return Ok(());
         }
@@ -184,9 +180,6 @@ impl CertificateWorker {
     }
 
     async fn do_what_is_due(&self, timers: &mut Timers) -> anyhow::Result<()> {
-        if !self.backend.is_active(Feature::Https) {
-            return Ok(());
-        }
         // A new leader may not have applied everything yet. Its first step is then rejected, before any request.
         let state = self.state()?;
         let targets = self.targets(&state);
@@ -219,9 +212,6 @@ impl CertificateWorker {
     /// What the leader keeps a certificate for, the shop's own name first.
     fn targets(&self, state: &State) -> Vec<Target> {
         let mut targets = vec![self.target.clone()];
-        if !self.backend.is_active(Feature::SeveralCertificates) {
-            return targets;
-        }
         targets.extend_from_slice(&self.further);
         // Links to a former domain would break with the revocation, so it gets one attempt at a replacement.
         for certificate in state.certificates().filter(|it| it.is_exposed() && it.not_after > self.backend.now()) {

@@ -31,7 +31,6 @@ impl Shop {
     async fn new() -> Self {
         let ca = StubServer::start([], Some(|| StatusCode::BAD_GATEWAY.into_response())).await;
         let backend = Arc::new(FakeBackend::at(NOW));
-        backend.activate_version(5);
         let text = r#"
             cluster = { id = "shop", members = [{ id = 1, peer = "127.0.0.1:9090", http = "http://127.0.0.1:8080" }] }
             http.public_url = "https://shop.example"
@@ -221,26 +220,11 @@ async fn a_leader_whose_file_differs_from_the_majority_orders_nothing() {
 }
 
 #[tokio::test]
-async fn a_node_keeps_its_certificate_when_a_leader_of_the_last_release_stores_another_one() {
-    let shop = Shop::new().await;
-    let mut installed = Vec::new();
-    for domain in ["shop.example", "old.example"] {
-        shop.add_certificate_for(domain).await;
-        shop.worker.install(&mut installed).await.unwrap();
-        assert_eq!(shop.worker.tls.current().unwrap().info.hosts, ["shop.example"]);
-    }
-    assert_eq!(shop.state().certificates().count(), 1);
-}
-
-#[tokio::test]
-async fn a_further_name_waits_for_the_upgrade_and_its_failure_has_its_own_pause() {
+async fn the_failure_of_a_further_name_has_its_own_pause() {
     let mut shop = Shop::new().await;
     let www = Target { domain: "www.shop.example".to_owned(), ..shop.worker.target.clone() };
     shop.worker.further = vec![www.clone()];
     shop.add_certificate().await;
-    shop.work().await;
-    assert_eq!(shop.state().failure, None);
-    shop.backend.activate_version(6);
     shop.work().await;
     shop.add_certificate().await;
     shop.work().await;
@@ -250,7 +234,6 @@ async fn a_further_name_waits_for_the_upgrade_and_its_failure_has_its_own_pause(
 #[tokio::test]
 async fn an_exposed_certificate_is_revoked_only_once_it_is_replaced() {
     let shop = Shop::new().await;
-    shop.backend.activate_version(6);
     let old = shop.add_certificate().await;
     shop.backend.execute(Revoke {});
     shop.respond_with_directory();

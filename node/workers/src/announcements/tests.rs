@@ -9,7 +9,6 @@ use super::*;
 
 fn backend() -> FakeBackend {
     let backend = FakeBackend::at(Timestamp(1_800_000_000_000));
-    backend.activate_version(4);
     backend.add_product();
     backend
 }

@@ -1,6 +1,6 @@
 //! The mail relay, and what a node knows without asking anybody: its disk, the last backup and the other members.
 
-use livedrop_domain::{Feature, View, backups};
+use livedrop_domain::backups;
 use livedrop_proto::rest::doctor::Finding;
 
 use super::finding::{Check, duration, problems_or};
@@ -74,15 +74,8 @@ fn size(bytes: u64) -> String {
 
 fn backup(doctor: &Doctor) -> Vec<Finding> {
     let (check, backend) = (Check::Backup, &*doctor.parts.backend);
-    let read =
-        read_state(backend, |view: &dyn View| Ok((Feature::BackupResults.is_active(view)?, backups::status(view)?)));
-    let status = match read.map(|read| read.value) {
-        Ok((true, status)) => status,
-        Ok(_) => {
-            let message = "Backups are not recorded until all nodes run this version.";
-            return vec![check.unknown(message, "Finish the upgrade, then try again.")];
-        }
-        Err(_) => return vec![check.unknown("The state could not be read.", "See this node's log.")],
+    let Ok(status) = read_state(backend, backups::status).map(|read| read.value) else {
+        return vec![check.unknown("The state could not be read.", "See this node's log.")];
     };
     let mut findings = Vec::from_iter(status.failure.map(|failure| {
         let message = format!("The last backup failed: {}", failure.reason);

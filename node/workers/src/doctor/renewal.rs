@@ -1,7 +1,7 @@
 //! Whether the cluster gets and renews the certificate of its public ports.
 
 use livedrop_domain::https::{self, Cause, Failure, State, Target};
-use livedrop_domain::{Feature, MINUTE_MS, Timestamp, View};
+use livedrop_domain::{MINUTE_MS, Timestamp};
 use livedrop_proto::rest::doctor::Finding;
 
 use super::finding::Check;
@@ -19,14 +19,8 @@ const SEE_LEADER: &str = "If this lasts, check that all nodes have the same [htt
 pub(super) fn check(doctor: &Doctor) -> Vec<Finding> {
     let Some(target) = acme::target(&doctor.config) else { return Vec::new() };
     let backend = &*doctor.parts.backend;
-    let read = read_state(backend, |view: &dyn View| Ok((Feature::Https.is_active(view)?, https::state(view)?)));
-    let state = match read.map(|read| read.value) {
-        Ok((true, state)) => state,
-        Ok(_) => {
-            let message = "No certificate is ordered until all nodes run this version.";
-            return vec![Check::Renewal.error(message, "Finish the upgrade.")];
-        }
-        Err(_) => return vec![Check::Renewal.unknown("The state could not be read.", "See this node's log.")],
+    let Ok(state) = read_state(backend, https::state).map(|read| read.value) else {
+        return vec![Check::Renewal.unknown("The state could not be read.", "See this node's log.")];
     };
     let now = backend.now();
     let mut findings = vec![progress(&state, &target, now)];
@@ -37,12 +31,7 @@ pub(super) fn check(doctor: &Doctor) -> Vec<Finding> {
         ));
     }
     let further = acme::further_targets(&doctor.config);
-    if backend.is_active(Feature::SeveralCertificates) {
-        findings.extend(further.iter().map(|target| progress(&state, target, now)));
-    } else if !further.is_empty() {
-        let message = "No certificate is ordered for https.redirect_domains until all nodes run this version.";
-        findings.push(Check::Renewal.warning(message, "Finish the upgrade."));
-    }
+    findings.extend(further.iter().map(|target| progress(&state, target, now)));
     findings.extend(former_domains(&state, &target, &further, now));
     findings.extend(exposure(&state));
     match doctor.parts.public_tls.current() {

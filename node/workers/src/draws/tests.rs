@@ -104,7 +104,6 @@ async fn the_leader_hands_in_the_beacon_and_a_late_clock_ends_the_draw() {
     for (after_closing_ms, stage) in [(GAP_MS, Stage::Placing), (GAP_MS / 10, Stage::Late)] {
         let server = StubServer::start([], Some(|| signature(ROUND).into_response())).await;
         let (backend, beacon) = (Arc::new(FakeBackend::at(Timestamp(1_804_179_600_000))), open(&server.url, false));
-        backend.activate_version(3);
         backend.add_product();
         backend.execute(messaging::Command::AddKeys(generate_keys()));
         backend.execute(accounts::Command::Register(livedrop_testing::account(2, Role::Buyer)));

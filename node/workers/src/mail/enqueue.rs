@@ -7,8 +7,8 @@ use livedrop_domain::event_log::EntryRecord;
 use livedrop_domain::messaging::{self, AddKeys, BATCH_MAX, Enqueue, Kind, NewBroadcast, NewMail};
 use livedrop_domain::notifications::Reason;
 use livedrop_domain::{
-    AccountId, DAY_MS, DropId, Event, FatalError, Feature, MailId, OrderId, Timestamp, View, accounts, draws, drops,
-    event_log, notifications, orders, sellers, waitlist,
+    AccountId, DAY_MS, DropId, Event, FatalError, MailId, OrderId, Timestamp, View, accounts, draws, drops, event_log,
+    notifications, orders, sellers, waitlist,
 };
 use tokio::sync::Notify;
 use tokio::time::Instant;
@@ -97,11 +97,8 @@ impl MailWorker {
         }
     }
 
-    /// Whether the cluster knows these commands, and has its keys, which the first leader creates.
+    /// Whether the cluster has its keys, which the first leader creates.
     async fn is_prepared(&self) -> bool {
-        if !self.backend.is_active(Feature::Mail) {
-            return false;
-        }
         match read_state(&*self.backend, messaging::keys) {
             Ok(seen) if seen.value.is_some() => true,
             Ok(_) => self.propose(AddKeys(push::generate_keys())).await.is_some(),
@@ -172,14 +169,13 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
     let start = seen.max(from);
     let EventLogPage { floor, mut records, .. } = read_event_log(backend, start, ENTRIES_PER_READ)?.value;
     records.truncate(settled_entries(backend, &records)?);
-    let tells_buyers = backend.is_active(Feature::Picks);
     let (mut mails, mut broadcasts, mut sells_again) = (Vec::<NewMail>::new(), Vec::new(), false);
     let mut sold = BTreeMap::new();
     let mut offers = Vec::new();
     for (index, entry) in &records {
         let mut offered = BTreeSet::new();
         for (ordinal, event) in (0..).zip(&entry.events) {
-            if let Some((drop_id, creator_id, kind)) = broadcast_of(backend, event)? {
+            if let Some((drop_id, creator_id, kind)) = broadcast_of(event) {
                 let new = NewBroadcast { drop_id, creator_id, kind, by_mail };
                 // The result of a draw is an event for each entrant, but one broadcast.
                 if broadcasts.last() != Some(&new) {
@@ -191,13 +187,11 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
             }
             if let Event::Drops(drops::Event::Delayed { drop_id, .. }) = event
                 && by_mail
-                && backend.is_active(Feature::DelayMails)
             {
                 mails.extend(delays::mails(backend, *drop_id, entry.at, (*index, ordinal))?);
             }
             if let Event::Drops(drops::Event::Scheduled { drop_id, .. } | drops::Event::Live { drop_id, .. }) = event
                 && by_mail
-                && backend.is_active(Feature::RerunMails)
             {
                 mails.extend(reruns::mails(backend, *drop_id, entry.at)?);
             }
@@ -208,7 +202,7 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
                 }
                 offers.push(*order_id);
             }
-            if by_mail && tells_buyers {
+            if by_mail {
                 mails.extend(update_of(event, MailId::of_event(entry.at, (*index, ordinal))));
             }
             sells_again |= matches!(event, Event::Drops(drops::Event::Restocked { .. }));
@@ -234,7 +228,7 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
     if !broadcasts.is_empty() {
         broadcasts = read_state(backend, |view| worker.leads.combine(view, broadcasts, now))?.value;
     }
-    if !sold.is_empty() && backend.is_active(Feature::CreatorAlerts) {
+    if !sold.is_empty() {
         broadcasts.extend(read_state(backend, |view| creator_alerts::after_sales(view, &sold, now))?.value);
     }
     Ok(MessageBatch {
@@ -373,34 +367,20 @@ fn subject_of(event: &Event) -> Option<sellers::Subject> {
 }
 
 /// The broadcast that follows from an event: its drop, the creator, and its kind.
-fn broadcast_of(backend: &dyn Backend, event: &Event) -> Result<Option<(DropId, AccountId, Kind)>, FatalError> {
+fn broadcast_of(event: &Event) -> Option<(DropId, AccountId, Kind)> {
     use drops::Event as Drop;
     let (drop_id, creator_id, kind) = match event {
         Event::Drops(Drop::Live { drop_id, creator_id }) => (drop_id, creator_id, Kind::Opening),
-        Event::Drops(Drop::Scheduled { drop_id, creator_id, .. }) if backend.is_active(Feature::PublicationNews) => {
-            (drop_id, creator_id, Kind::Published)
-        }
+        Event::Drops(Drop::Scheduled { drop_id, creator_id, .. }) => (drop_id, creator_id, Kind::Published),
         Event::Drops(Drop::SoldOut { drop_id, creator_id }) => (drop_id, creator_id, Kind::SoldOut),
         Event::Notifications(notifications::Event::MessageStarted { message_id, creator_id }) => {
-            return Ok(Some((message_id.broadcast(), *creator_id, Kind::Message)));
+            return Some((message_id.broadcast(), *creator_id, Kind::Message));
         }
         Event::Draws(draws::Event::Closed { drop_id, creator_id, .. })
         | Event::Waitlist(waitlist::Event::NotDrawn { drop_id, creator_id, .. }) => (drop_id, creator_id, Kind::Draw),
-        Event::Drops(Drop::Ended { drop_id, creator_id } | Drop::Cancelled { drop_id, creator_id })
-            if !backend.is_active(Feature::Picks)
-                && read_state(backend, |view| has_failed_draw(view, *drop_id))?.value =>
-        {
-            (drop_id, creator_id, Kind::Draw)
-        }
-        _ => return Ok(None),
+        _ => return None,
     };
-    Ok(Some((*drop_id, *creator_id, kind)))
-}
-
-/// Whether a drop is over before its draw, and people have entered it. Since state version 6 they get updates instead.
-fn has_failed_draw(view: &dyn View, drop: DropId) -> Result<bool, FatalError> {
-    let awaits_draw = drops::get(view, drop)?.is_some_and(|drop| drop.awaits_draw());
-    Ok(awaits_draw && draws::get(view, drop)?.is_some_and(|draw| draw.entrants > 0))
+    Some((*drop_id, *creator_id, kind))
 }
 
 /// Reminders of drops that open within a day and were scheduled earlier, and of waiting rooms that have opened. People are
@@ -516,7 +496,6 @@ mod tests {
     fn a_change_of_how_one_signs_in_is_not_lost_while_no_command_is_accepted() {
         let now = Timestamp(1_800_000_000_000);
         let backend = Arc::new(FakeBackend::at(now));
-        backend.activate_version(3);
         backend.add_product();
         let worker = MailWorker::new(backend.clone(), Some(Mailer::unused()), AddressKeys::in_memory(), 1);
         let first = collect_messages(&worker, 0).unwrap().commands.remove(0);
@@ -539,7 +518,6 @@ mod tests {
     fn many_drops_with_one_start_have_one_reminder_and_hide_no_later_drop() {
         let now = Timestamp(1_800_000_000_000);
         let backend = FakeBackend::at(now);
-        backend.activate_version(4);
         backend.add_product();
         let (start, later) = (now.after_ms(2 * DAY_MS), REMINDERS_MAX as u128 + 10);
         for id in 1..=later {
@@ -560,7 +538,6 @@ mod tests {
     fn the_reminder_of_a_waiting_room_comes_when_it_opens() {
         let now = Timestamp(1_800_000_000_000);
         let backend = FakeBackend::at(now);
-        backend.activate_version(5);
         backend.add_product();
         let (minutes, later) = (|count: u64| count * 60_000, 3 * DAY_MS);
         for (id, start_ms) in [(1, minutes(5)), (2, later)] {
@@ -578,7 +555,6 @@ mod tests {
     fn a_drop_that_was_scheduled_early_has_a_reminder_on_the_day_before() {
         let now = Timestamp(1_800_000_000_000);
         let backend = FakeBackend::at(now);
-        backend.activate_version(3);
         backend.add_product();
         for (id, days) in [(1, 1), (2, 3)] {
             let starts_at = Some(now.after_ms(days * DAY_MS));

@@ -43,7 +43,6 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 /// A creator, a drop, and buyers who have confirmed their addresses.
 pub(super) fn backend(buyers: u128) -> FakeBackend {
     let backend = FakeBackend::at(NOW);
-    backend.activate_version(3);
     backend.add_product();
     backend.add_drop(DROP, 100);
     for n in 1..=buyers {
@@ -240,7 +239,6 @@ async fn replies_to_a_receipt_go_to_the_seller() {
     use livedrop_domain::seller_details::{self, SellerDetails};
 
     let shop = Shop::start(backend(2)).await;
-    shop.backend.activate_version(4);
     shop.buy(1);
     shop.tried_mail(1).await;
     let (legal_name, email) = ("Ada".to_owned(), "shop@ada.example".to_owned());
@@ -448,7 +446,6 @@ async fn entrants_hear_when_a_draw_is_closed_and_when_it_fails() {
 #[tokio::test]
 async fn each_entrant_gets_one_mail_with_the_result_of_a_draw() {
     let backend = backend(3);
-    backend.activate_version(4);
     let shop = Shop::start(backend).await;
     let (draw, items) = (Some(testing::terms(NOW, [0; 96])), vec![drops::NewItem { sku: "default".into(), stock: 1 }]);
     let schedule = Schedule { draw, items, ..livedrop_testing::drop(2) };
@@ -620,7 +617,6 @@ async fn a_distant_relay_gets_the_connections_that_the_rate_needs() {
 #[tokio::test]
 async fn news_leave_the_reserve_of_the_quota_to_receipts() {
     let backend = backend(90);
-    backend.activate_version(4);
     follow(&backend, 90);
     let shop = Shop::start_with_quota(backend, 1_000, 40).await;
     shop.backend.add_drop(DropId::from_u128(2), 5);

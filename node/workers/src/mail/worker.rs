@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use livedrop_domain::messaging::{self, BATCH_MAX, Kind, Mail, MailResult, MailState, MarkUnreachable, RecordMail};
-use livedrop_domain::{AccountId, FatalError, Feature, MailId, Timestamp, TypedCommand};
+use livedrop_domain::{AccountId, FatalError, MailId, Timestamp, TypedCommand};
 use quick_cache::sync::Cache;
 use tokio::sync::{Mutex, Notify, watch};
 use tokio::task::{JoinError, JoinSet};
@@ -499,8 +499,7 @@ async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Conn
             true => BLOCKED_URGENT_RETRY_MS,
             false => retry_in_ms(mail.tries - URGENT_RETRIES),
         },
-        // Before state version 4, quick tries would soon be used up.
-        Some(Delivery::Blocked(_)) if is_down && worker.backend.is_active(Feature::MailQuota) => BLOCKED_RETRY_MS,
+        Some(Delivery::Blocked(_)) if is_down => BLOCKED_RETRY_MS,
         _ => retry_in_ms(mail.tries),
     };
     if let Some(delivery) = &delivery {

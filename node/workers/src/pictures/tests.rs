@@ -103,7 +103,6 @@ impl PicturePeers for Peer {
 /// A creator whose pictures can be stored, at the time of the files.
 fn backend() -> Arc<FakeBackend> {
     let backend = FakeBackend::at(clock::now());
-    backend.activate_version(3);
     backend.add_product();
     Arc::new(backend)
 }

@@ -8,9 +8,9 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use anyhow::bail;
+use livedrop_domain::PictureId;
 use livedrop_domain::pictures::{self, Clean, Picture, PictureState};
 use livedrop_domain::scheduler::deletion_time;
-use livedrop_domain::{Feature, PictureId};
 use tokio::sync::watch;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
@@ -143,9 +143,6 @@ impl PictureWorker {
     /// Reports the pictures whose bytes are gone, and deletes those of the next ones. What is not reported is due again
     /// later, for whichever node leads then.
     pub(super) async fn clean_due(&self, removed: &mut Vec<PictureId>) -> anyhow::Result<()> {
-        if !self.backend.is_active(Feature::Pictures) {
-            return Ok(());
-        }
         let now = self.backend.now();
         let due = read_state(&*self.backend, |view| pictures::due(view, deletion_time(view, now)?, DUE_MAX))?.value;
         if due.is_empty() && removed.is_empty() {

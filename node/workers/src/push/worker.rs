@@ -21,7 +21,7 @@ use livedrop_domain::messaging::{
     self, Advance, BATCH_MAX, Broadcast, Channel, Device, FinishedRange, Keys, Kind, MarkUnreachable, NextRange,
     Progress, RANGES_MAX, TakenRange,
 };
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, Timestamp, View, follows};
+use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View, follows};
 use livedrop_proto::rest::cluster::NodeRole;
 use livedrop_texts::Language;
 use tokio::sync::{Mutex, watch};
@@ -374,9 +374,6 @@ impl PushWorker {
         loop {
             interval.tick().await;
             self.sender.close_idle();
-            if !self.backend.is_active(Feature::Push) {
-                continue;
-            }
             let now = self.backend.now();
             let starting = |view: &dyn View| drops::starting(view, now, now.after_ms(PREPARE_MS), PREPARED_DROPS_MAX);
             let soon = match read_state(&*self.backend, starting) {

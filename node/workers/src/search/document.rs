@@ -160,7 +160,6 @@ fn early_access_does_not_hide_the_drop_for_all() {
     use livedrop_testing::{FakeBackend, drop};
 
     let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
-    backend.activate_version(3);
     backend.add_product();
     let current = || {
         let read =

@@ -198,7 +198,7 @@ impl Collector<'_> {
             let EventPosition { index, ordinal } = *position;
             let mut body = payload::body(view, kind, at, event)?;
             if body.len() > body_max {
-                // A large cart does not fit before state version 6. Waiting for that would block all other events.
+                // The state machine would reject the whole batch, which would block all other events.
                 tracing::warn!(
                     index,
                     ordinal,
@@ -274,9 +274,8 @@ mod tests {
 
     /// Fills a cart with the most lines and the longest skus, enqueues the deliveries of its changes, and returns the
     /// body of the last one.
-    fn last_delivery_of_the_largest_cart(state_version: u8) -> serde_json::Value {
+    fn last_delivery_of_the_largest_cart() -> serde_json::Value {
         let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
-        backend.activate_version(state_version);
         backend.add_product();
         let skus: Vec<String> = ('🌀'..).take(LINES_MAX).map(|sign| sign.to_string().repeat(SKU_MAX)).collect();
         let schedule = Schedule {
@@ -327,13 +326,8 @@ mod tests {
 
     #[test]
     fn the_largest_cart_is_delivered_with_all_its_lines() {
-        let body = last_delivery_of_the_largest_cart(6);
+        let body = last_delivery_of_the_largest_cart();
         assert_eq!(body["data"]["order"]["lines"].as_array().map(Vec::len), Some(LINES_MAX));
-    }
-
-    #[test]
-    fn a_cart_that_is_too_large_during_an_upgrade_is_reported_as_missed() {
-        assert_eq!(last_delivery_of_the_largest_cart(5)["type"], payload::MISSED);
     }
 
     #[test]
@@ -345,7 +339,6 @@ mod tests {
     #[test]
     fn a_channel_of_discord_gets_messages_but_no_notice_of_gaps() {
         let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
-        backend.activate_version(3);
         backend.add_product();
         for (n, discord) in [(1, None), (2, Some(true))] {
             let (endpoint_id, url) = (WebhookId::from_u128(n), "https://hooks.example/".to_owned());

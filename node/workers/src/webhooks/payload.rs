@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use livedrop_domain::draws::{self, Stage};
 use livedrop_domain::drops::Drop;
-use livedrop_domain::{AccountId, DropId, Event, FatalError, Feature, Timestamp, View, drops, orders, waitlist};
+use livedrop_domain::{AccountId, DropId, Event, FatalError, Timestamp, View, drops, orders, waitlist};
 use livedrop_proto::input::single_line;
 use serde_json::{Value, json};
 
@@ -70,14 +70,14 @@ pub fn body(view: &dyn View, kind: &str, at: Timestamp, event: &Event) -> Result
         }
         // The stored event has only the first items.
         Event::Drops(drops::Event::Restocked { drop_id, creator_id, items })
-            if items.len() == drops::EVENT_ITEMS_MAX && Feature::LargeWebhooks.is_active(view)? =>
+            if items.len() == drops::EVENT_ITEMS_MAX =>
         {
             let items = drops::stock(view, *drop_id)?.0;
             let complete = drops::Event::Restocked { drop_id: *drop_id, creator_id: *creator_id, items };
             Value::Object(complete_fields(&complete.into()))
         }
-        Event::Drops(_) if Feature::LargeWebhooks.is_active(view)? => Value::Object(complete_fields(event)),
-        Event::Drops(_) | Event::Waitlist(_) | Event::Draws(_) => Value::Object(fields(event)),
+        Event::Drops(_) => Value::Object(complete_fields(event)),
+        Event::Waitlist(_) | Event::Draws(_) => Value::Object(fields(event)),
         _ => Value::Null,
     };
     let body = json!({ "type": kind, "timestamp": rfc3339(at), "data": data });
@@ -229,7 +229,6 @@ mod tests {
     #[test]
     fn discord_invites_to_a_draw() {
         let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
-        backend.activate_version(3);
         backend.add_product();
         let draw = Some(crate::draws::testing::terms(backend.now(), [0; 96]));
         let schedule = Schedule { draw, ..livedrop_testing::drop(7) };
@@ -245,7 +244,6 @@ mod tests {
     #[test]
     fn discord_tells_early_access_from_the_sale_to_all() {
         let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
-        backend.activate_version(3);
         backend.add_product();
         let terms = Some(NewTerms { code: Some([7; 16]), ..NewTerms::default() });
         backend.execute(drops::Command::Schedule(Schedule { terms, ..livedrop_testing::drop(7) }));
@@ -271,7 +269,6 @@ mod tests {
     #[test]
     fn a_restock_lists_the_items_that_its_event_has_left_out() {
         let backend = FakeBackend::at(Timestamp(0));
-        backend.activate_version(6);
         backend.add_product();
         let items = (0..30).map(|number| drops::NewItem { sku: format!("mug-{number}"), stock: 1 }).collect();
         let schedule = Schedule { items, ..livedrop_testing::drop(7) };
@@ -292,13 +289,10 @@ mod tests {
         let (drop_id, creator_id) = (DropId::from_u128(1), AccountId::from_u128(2));
         let item = drops::Item { sku: "\u{7}".repeat(SKU_MAX), stock: u64::MAX, available: u64::MAX, held: 0, sold: 0 };
         let event = drops::Event::Restocked { drop_id, creator_id, items: vec![item; ITEMS_MAX] }.into();
-        for (version, listed) in [(5, 20), (6, ITEMS_MAX)] {
-            let backend = FakeBackend::at(Timestamp(0));
-            backend.activate_version(version);
-            let body = read_state(&backend, |view| body(view, "drop.restocked", Timestamp(0), &event)).unwrap().value;
-            assert!(body.len() <= read_state(&backend, body_max).unwrap().value, "{} bytes", body.len());
-            let body: Value = serde_json::from_slice(&body).unwrap();
-            assert_eq!(body["data"]["items"].as_array().unwrap().len(), listed, "state version {version}");
-        }
+        let backend = FakeBackend::at(Timestamp(0));
+        let body = read_state(&backend, |view| body(view, "drop.restocked", Timestamp(0), &event)).unwrap().value;
+        assert!(body.len() <= read_state(&backend, body_max).unwrap().value, "{} bytes", body.len());
+        let body: Value = serde_json::from_slice(&body).unwrap();
+        assert_eq!(body["data"]["items"].as_array().unwrap().len(), ITEMS_MAX);
     }
 }

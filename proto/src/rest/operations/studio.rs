@@ -18,7 +18,7 @@ operations! {
 
     /// List the caller's followers, newest first.
     ///
-    /// While the cluster is being upgraded to state version 4, they are in no particular order.
+    /// While those from before an upgrade are being indexed, they are in no particular order.
     ListOwnFollowers {
         GET "/v1/me/followers",
         tag: "creators",

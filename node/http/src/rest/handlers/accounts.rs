@@ -5,7 +5,7 @@ use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::accounts::{
     self, Account, ChangePassword, DISPLAY_NAME_MAX, EMAIL_MAX, PasswordCheck, Register, Role,
 };
-use livedrop_domain::{AccountId, FatalError, Feature, OperatorIdentity, Rejection, View};
+use livedrop_domain::{AccountId, FatalError, OperatorIdentity, Rejection, View};
 use livedrop_proto::input;
 use livedrop_proto::input::email_variants;
 use livedrop_proto::rest::{Consistency, accounts as api};
@@ -93,9 +93,7 @@ pub async fn register(
     ensure_no_legacy_spelling(state, &email).await?;
     let password_hash = hash_password(state, wait_limit, password, &email, &display_name).await?;
     let account_id = ids::account(state.now());
-    // Older nodes do not know it.
-    let language =
-        language.filter(|_| state.is_active(Feature::AccountLanguage)).map(|language| language.code().to_owned());
+    let language = language.map(|language| language.code().to_owned());
     // A creator whom an operator adds is approved, under any name.
     let name_keys = match (role, &by) {
         (Role::Creator, None) => super::sellers::required_name_keys(state, context, &display_name).await?,
@@ -216,7 +214,7 @@ pub async fn change_password(
     let account = load_account(&state, caller.account_id()).await?;
     let wait_limit = context.wait_limit();
     let is_first = account.password_hash.is_empty() && body.current_password.is_empty();
-    let owner = if is_first && state.is_active(Feature::Guests) {
+    let owner = if is_first {
         first_password_owner(&state, &caller).await?
     } else {
         check_credentials(&state, &context, wait_limit, &account.email, body.current_password).await?

@@ -4,7 +4,7 @@ use axum::extract::{Path, State};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::connect::{self, Account, FEE_BASIS_POINTS_MAX, Mode, Rejection, SellerTerms, SetFee, Status};
-use livedrop_domain::{AccountId, Country, FatalError, Feature, Money, View, payments, sandbox};
+use livedrop_domain::{AccountId, Country, FatalError, Money, View, payments, sandbox};
 use livedrop_payments::connect::{ConnectError, NewAccount, status};
 use livedrop_payments::gateway::GatewayError;
 use livedrop_proto::rest;
@@ -55,7 +55,6 @@ pub async fn onboard(
 ) -> Result<ApiResponse<api::OnboardingLink>, Problem> {
     let not_used = || Problem::new(&error_codes::WRONG_STATUS, text("connect-detail-not-used"));
     let mode = state.connect.terms.direct.ok_or_else(not_used)?;
-    state.require(Feature::Connect)?;
     caller.ensure_recent(&state).await?;
     // A country that was removed from the list still has its accounts.
     let own = current_account(&state, creator_id).await?.filter(|it| it.status != Status::Disconnected);
@@ -157,11 +156,9 @@ pub async fn list_accounts(
     Ok(paged.respond(read.value).at(read.index))
 }
 
-/// The shop's terms for a new drop of a creator. Without state version 4 they would be ignored, and buyers would pay the
-/// wrong account.
+/// The shop's terms for a new drop of a creator.
 pub async fn seller_terms(state: &AppState, creator_id: AccountId) -> Result<Option<Box<SellerTerms>>, Problem> {
     let Some(terms) = state.connect.seller_terms() else { return Ok(None) };
-    state.require(Feature::Connect)?;
     if terms.direct.is_some() {
         refresh_before_opening(state, current_account(state, creator_id).await?).await;
     }

@@ -11,7 +11,7 @@ use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::orders::{self, LINES_MAX, Order, Status};
 use livedrop_domain::shipping::{self, NewParcel, Ship, ShipResult, TRACKING_MAX};
-use livedrop_domain::{AccountId, FatalError, Feature, OrderId, View, drops, payments};
+use livedrop_domain::{AccountId, FatalError, OrderId, View, drops, payments};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::lines::LineUnits;
@@ -43,7 +43,6 @@ pub async fn ship(
     let models::NewOrderShipment { carrier, number, link, lines, after, .. } = body;
     let mut parcel = checked_parcel(api::NewParcel { order_id: id, carrier, number, link })?;
     if let Some(lines) = lines {
-        state.require(Feature::ShipmentLines)?;
         parcel.lines = Some(checked_lines(lines)?);
         parcel.after = after;
     }
@@ -117,7 +116,6 @@ pub async fn read_order<T>(
     headers: &HeaderMap,
     get: impl FnOnce(&dyn View, &Order) -> Result<T, FatalError>,
 ) -> Result<(Order, T, u64), Problem> {
-    state.require(Feature::Shipping)?;
     let id = parse_id(id)?;
     let get = |view: &dyn View| {
         let Some(order) = orders::get(view, id)? else { return Ok(None) };

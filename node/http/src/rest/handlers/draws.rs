@@ -53,7 +53,7 @@ pub async fn enter(
     // The sources depend on the drop, which a node that lags may not have yet.
     let drop = load_drop(&state, drop_id).await?;
     let has_choices = body.choices.is_some();
-    let Asked { sku, quantity, choices, picks } = picks::checked(&state, body, drop.has_cart())?;
+    let Asked { sku, quantity, choices, picks } = picks::checked(body, drop.has_cart())?;
     let alias = state.statement_key()?.alias(drop_id, account_id);
     let get = |view: &dyn View| Ok((accounts::is_email_verified(view, account_id)?, has_bought(view, account_id)?));
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;

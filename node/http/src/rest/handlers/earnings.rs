@@ -9,7 +9,7 @@ use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::earnings::{self, Balance, Books, Funds, OrderScan, Totals};
-use livedrop_domain::{AccountId, FatalError, Feature, View, sales};
+use livedrop_domain::{AccountId, FatalError, View, sales};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::earnings as api;
@@ -144,7 +144,6 @@ async fn find_creator(state: &AppState, id: &str) -> Result<AccountId, Problem> 
 /// Operators pay by these figures, so a lagging node must not leave out a payout. Returns the applied log index.
 async fn catch_up(state: &AppState, headers: &HeaderMap, requested: Option<Consistency>) -> Result<u64, Problem> {
     consistency::wait_until_fresh(state, headers, requested, Consistency::Linearizable).await?;
-    state.require(Feature::Earnings)?;
     Ok(state.backend.applied())
 }
 

@@ -115,12 +115,8 @@ pub async fn set_preferences(
         disabled_kinds.extend(validator.require(kind, &format!("/types_off/{at}"), detail));
     }
     validator.finish()?;
-    // Older nodes know neither the later kinds nor lists that are longer than theirs.
     disabled_kinds.sort();
     disabled_kinds.dedup();
-    for feature in disabled_kinds.iter().filter_map(|kind| kind.feature()) {
-        state.require(feature)?;
-    }
     let command = notifications::SetPreferences { account_id: caller.account_id(), muted, disabled_kinds };
     let (inbox, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::ok(&preferences_of(&inbox)).at(index))

@@ -12,7 +12,7 @@ use livedrop_domain::accounts::{self, Account, EMAIL_MAX};
 use livedrop_domain::messaging::{
     self, AnswerInvitation, INVITATIONS_MAX, Invitation, InvitationStatus, Invite, Kind, NewFollower, NewInvitation,
 };
-use livedrop_domain::{AccountId, FatalError, Feature, InvitationId, Rejection, View, follows};
+use livedrop_domain::{AccountId, FatalError, InvitationId, Rejection, View, follows};
 use livedrop_proto::input::file::{EntryLocation, ListKind, PEOPLE_COLUMNS};
 use livedrop_proto::input::{self, InputError};
 use livedrop_proto::rest;
@@ -197,7 +197,7 @@ async fn find_strangers<'a>(
     let (mut strangers, mut ids) = (Vec::new(), HashSet::new());
     for addresses in addresses.chunks(COMMAND_PEOPLE) {
         let found = read_state(&*state.backend, |view| strangers_among(view, creator_id, addresses))?.value;
-        // The leader adds the keys when all nodes have been upgraded, so they are there in a moment.
+        // The first leader adds the keys, so they are there in a moment.
         strangers.extend(found.ok_or(Overloaded)?.into_iter().filter(|stranger| ids.insert(stranger.id)));
         // A long list does not keep other requests waiting.
         tokio::task::yield_now().await;
@@ -246,7 +246,6 @@ async fn new_invitations(state: &AppState, strangers: &[Stranger<'_>]) -> Result
 }
 
 async fn load(state: &AppState, id: &str) -> Result<(InvitationId, Invitation), Problem> {
-    state.require(Feature::Invitations)?;
     let id: InvitationId = id.parse().map_err(|_| ended())?;
     state.backend.linearizable().await?;
     let invitation = read_state(&*state.backend, |view| messaging::invitation(view, id))?.value;

@@ -7,13 +7,11 @@ use axum::extract::{Path, State};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::accounts::{
-    Account, ChangePassword, ConfirmEmail, DisownEmail, PasswordCheck, SignIn, VerifyEmail,
-};
+use livedrop_domain::accounts::{Account, ChangePassword, ConfirmEmail, DisownEmail, PasswordCheck, SignIn};
 use livedrop_domain::messaging::{
     self, AddDevice, Channel, Channels, ENDPOINT_MAX, Kind, RemoveDevices, RequestMail, SetChannels,
 };
-use livedrop_domain::{AccountId, FatalError, Feature, View, drops};
+use livedrop_domain::{AccountId, FatalError, View, drops};
 use livedrop_proto::input::{normalize_char, trim_invisible};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts::Session;
@@ -343,7 +341,6 @@ async fn request_mail(
     email: &str,
     kind: Kind,
 ) -> Result<ApiResponse<()>, Problem> {
-    state.require(Feature::Mail)?;
     state.ensure_mail()?;
     state.count_mail_request(context.client).await?;
     state.backend.linearizable().await?;
@@ -370,7 +367,6 @@ pub async fn propose_mail(
 
 /// The account that the link in a mail belongs to.
 pub async fn open_link(state: &AppState, purpose: Purpose, token: &str) -> Result<Account, Problem> {
-    state.require(Feature::Mail)?;
     state.backend.linearizable().await?;
     let now = state.now();
     let account = read_state(&*state.backend, |view| links::open(view, purpose, token, now))?.value;
@@ -384,11 +380,8 @@ pub fn link_ended() -> Problem {
 /// Marks the address of an account as confirmed, and returns the log index.
 async fn confirm_email(state: &AppState, context: &Context, account: Account) -> Result<u64, Problem> {
     let Account { id: account_id, email, .. } = account;
-    let (_, index) = match state.is_active(Feature::Guests) {
-        // The address may be corrected between the check of the link and this command.
-        true => state.propose(&context.request_id, ConfirmEmail { account_id, email }).await?,
-        false => state.propose(&context.request_id, VerifyEmail { account_id }).await?,
-    };
+    // The address may be corrected between the check of the link and this command.
+    let (_, index) = state.propose(&context.request_id, ConfirmEmail { account_id, email }).await?;
     Ok(index)
 }
 
@@ -410,13 +403,12 @@ async fn create_session(
 ) -> Result<Option<ApiResponse<Session>>, Problem> {
     state.backend.linearizable().await?;
     let account = read_state(&*state.backend, |view| find_account(view, email))?.value;
-    let has_guests = state.is_active(Feature::Guests);
-    let repeatable = repeatable_token(state, headers, &format!("{code} {email}")).filter(|_| has_guests);
+    let repeatable = repeatable_token(state, headers, &format!("{code} {email}"));
     let is_repeatable = repeatable.is_some().then_some(true);
     let mut token = repeatable.unwrap_or_else(|| RefreshToken::generate(ids::session(state.now())));
     let caller = match bearer(headers) {
-        Ok(token) if has_guests => identify(state, token).await.ok().filter(|caller| caller.key.is_none()),
-        _ => None,
+        Ok(token) => identify(state, token).await.ok().filter(|caller| caller.key.is_none()),
+        Err(_) => None,
     };
     let sign_in = SignIn {
         session_id: token.session_id,

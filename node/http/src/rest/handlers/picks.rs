@@ -1,13 +1,12 @@
 //! The picks in the requests and responses of entries and waitlists.
 
+use livedrop_domain::FatalError;
 use livedrop_domain::draws::CHOICES_MAX;
 use livedrop_domain::drops::{Drop, SKU_MAX, Stock};
 use livedrop_domain::waitlist::{self, PICKS_MAX, PickRequest, QUANTITY_MAX, RequestedPick};
-use livedrop_domain::{FatalError, Feature};
 use livedrop_proto::rest::entries::{NewEntry, NewPick, Pick};
 use livedrop_texts::text;
 
-use crate::rest::AppState;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::validation::Validator;
 
@@ -23,20 +22,18 @@ pub struct Asked {
 
 impl Asked {
     /// Turns several choices into picks of which one is wanted, since the waitlist has no other form for them.
-    pub fn without_choices(self, state: &AppState) -> Result<Self, Problem> {
-        let Some(further) = self.choices else { return Ok(self) };
-        state.require(Feature::Picks)?;
+    pub fn without_choices(self) -> Self {
+        let Some(further) = self.choices else { return self };
         let skus = self.sku.into_iter().chain(further);
         let picks = skus.map(|sku| RequestedPick { sku: Some(sku), quantity: self.quantity }).collect();
         let request = PickRequest { picks, up_to: Some(1), version: None };
-        Ok(Asked { sku: None, quantity: 1, choices: None, picks: Some(Box::new(request)) })
+        Asked { sku: None, quantity: 1, choices: None, picks: Some(Box::new(request)) }
     }
 }
 
 /// Checks all but the items, which the state machine finds.
-pub fn checked(state: &AppState, body: NewEntry, has_cart: bool) -> Result<Asked, Problem> {
-    let Some(picks) = body.picks else { return checked_without_picks(state, body) };
-    state.require(Feature::Picks)?;
+pub fn checked(body: NewEntry, has_cart: bool) -> Result<Asked, Problem> {
+    let Some(picks) = body.picks else { return checked_without_picks(body) };
     let mut validator = Validator::default();
     validator.ensure(body.sku.is_none(), "/sku", text("field-not-with-picks"));
     validator.ensure(body.choices.is_none(), "/choices", text("field-not-with-picks"));
@@ -73,7 +70,7 @@ fn check_picks(validator: &mut Validator, picks: &[NewPick]) {
 }
 
 /// The released forms: one `sku`, or `choices`.
-fn checked_without_picks(state: &AppState, body: NewEntry) -> Result<Asked, Problem> {
+fn checked_without_picks(body: NewEntry) -> Result<Asked, Problem> {
     let quantity = body.quantity.unwrap_or(1);
     let mut validator = Validator::default();
     validator.ensure((1..=QUANTITY_MAX).contains(&quantity), "/quantity", from_to(1, QUANTITY_MAX));
@@ -91,9 +88,6 @@ fn checked_without_picks(state: &AppState, body: NewEntry) -> Result<Asked, Prob
         return Err(invalid_choices());
     }
     let first = choices.remove(0);
-    if !choices.is_empty() {
-        state.require(Feature::WaitingRooms)?;
-    }
     Ok(Asked { sku: Some(first), quantity, choices: Some(choices).filter(|further| !further.is_empty()), picks: None })
 }
 

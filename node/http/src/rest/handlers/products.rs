@@ -7,7 +7,7 @@ use livedrop_domain::products::{
     Retire, SAFETY_INFORMATION_MAX, TAGS_MAX, VARIANT_IMAGE_URL_MAX, VARIANT_NAME_MAX, VARIANTS_MAX, Variant, is_tag,
 };
 use livedrop_domain::sellers::is_product_hidden;
-use livedrop_domain::{AccountId, Currency, Feature, PictureId, ProductId, View};
+use livedrop_domain::{AccountId, Currency, PictureId, ProductId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::products as api;
@@ -176,14 +176,11 @@ pub(super) fn checked_create(
     let image_url = body.image_url.map(|url| validate_image_url(&mut validator, &url));
     validate_tags(&mut validator, &body.tags);
     let price = validator.price(&body.price, "/price", &state.payments);
-    let pictures = checked_pictures(state, &mut validator, &body.pictures)?;
-    let safety_information = checked_safety_information(state, &mut validator, body.safety_information)?;
-    let variants = checked_variants(state, &mut validator, body.variants, price.map(|price| price.currency))?;
-    let more_image_urls = checked_more_images(state, &mut validator, &body.more_image_urls)?;
+    let pictures = checked_pictures(&mut validator, &body.pictures);
+    let safety_information = checked_safety_information(&mut validator, body.safety_information);
+    let variants = checked_variants(state, &mut validator, body.variants, price.map(|price| price.currency));
+    let more_image_urls = checked_more_images(&mut validator, &body.more_image_urls);
     validator.finish()?;
-    if body.draft {
-        state.require(Feature::Drafts)?;
-    }
     Ok(Create {
         product_id,
         creator_id,
@@ -213,8 +210,8 @@ pub(super) fn checked_edit(
         body.image_url.map(|url| if url.is_empty() { url } else { validate_image_url(&mut validator, &url) });
     validate_tags(&mut validator, body.tags.as_deref().unwrap_or_default());
     let price = body.price.as_ref().and_then(|price| validator.price(price, "/price", &state.payments));
-    let pictures = body.pictures.map(|ids| checked_pictures(state, &mut validator, &ids)).transpose()?;
-    let safety_information = checked_safety_information(state, &mut validator, body.safety_information)?;
+    let pictures = body.pictures.map(|ids| checked_pictures(&mut validator, &ids));
+    let safety_information = checked_safety_information(&mut validator, body.safety_information);
     // The price and the variants share a currency, so a change of only one depends on what is stored.
     let mut stored = None;
     if price.is_some() != body.variants.is_some() {
@@ -225,13 +222,9 @@ pub(super) fn checked_edit(
     let kept = stored.iter().filter(|_| body.variants.is_none()).flat_map(Product::variants);
     let is_mixed = kept.filter_map(|variant| variant.price).any(|price| Some(price.currency) != currency);
     validator.ensure(!is_mixed, "/variants", text("field-variants-currency"));
-    let variants = body.variants.map(|list| checked_variants(state, &mut validator, list, currency)).transpose()?;
-    let more_image_urls =
-        body.more_image_urls.map(|urls| checked_more_images(state, &mut validator, &urls)).transpose()?;
+    let variants = body.variants.map(|list| checked_variants(state, &mut validator, list, currency));
+    let more_image_urls = body.more_image_urls.map(|urls| checked_more_images(&mut validator, &urls));
     validator.finish()?;
-    if body.draft == Some(true) {
-        state.require(Feature::Drafts)?;
-    }
     Ok(Edit {
         product_id,
         creator_id,
@@ -275,16 +268,13 @@ fn validate_image_url(validator: &mut Validator, typed: &str) -> String {
     }
 }
 
-fn checked_more_images(state: &AppState, validator: &mut Validator, typed: &[String]) -> Result<Vec<String>, Problem> {
-    if !typed.is_empty() {
-        state.require(Feature::ProductVariants)?;
-    }
+fn checked_more_images(validator: &mut Validator, typed: &[String]) -> Vec<String> {
     validator.ensure(typed.len() <= MORE_IMAGES_MAX, "/more_image_urls", list_of(MORE_IMAGES_MAX));
     let mut urls = Vec::new();
     for (place, typed) in typed.iter().take(MORE_IMAGES_MAX).enumerate() {
         urls.extend(checked_url(validator, typed, IMAGE_URL_MAX, &format!("/more_image_urls/{place}")));
     }
-    Ok(urls)
+    urls
 }
 
 fn checked_url(validator: &mut Validator, typed: &str, most: usize, pointer: &str) -> Option<String> {
@@ -306,13 +296,7 @@ fn checked_variants(
     validator: &mut Validator,
     typed: Vec<models::NewVariant>,
     currency: Option<Currency>,
-) -> Result<Vec<Variant>, Problem> {
-    if !typed.is_empty() {
-        state.require(Feature::ProductVariants)?;
-    }
-    if typed.iter().any(|variant| variant.image_url.is_some()) {
-        state.require(Feature::VariantImages)?;
-    }
+) -> Vec<Variant> {
     validator.ensure(typed.len() <= VARIANTS_MAX, "/variants", list_of(VARIANTS_MAX));
     let mut variants: Vec<Variant> = Vec::new();
     for (place, variant) in typed.into_iter().take(VARIANTS_MAX).enumerate() {
@@ -330,7 +314,7 @@ fn checked_variants(
         let image_url = variant.image_url.and_then(|url| checked_url(validator, &url, VARIANT_IMAGE_URL_MAX, &pointer));
         variants.push(Variant { name, price, image_url });
     }
-    Ok(variants)
+    variants
 }
 
 fn validate_tags(validator: &mut Validator, tags: &[String]) {
@@ -342,34 +326,23 @@ fn validate_tags(validator: &mut Validator, tags: &[String]) {
 }
 
 /// The ids of pictures. Invalid ones are recorded as an error.
-fn checked_pictures(state: &AppState, validator: &mut Validator, ids: &[String]) -> Result<Vec<PictureId>, Problem> {
-    if !ids.is_empty() {
-        state.require(Feature::Pictures)?;
-    }
+fn checked_pictures(validator: &mut Validator, ids: &[String]) -> Vec<PictureId> {
     let pictures: Vec<PictureId> = ids.iter().filter_map(|id| id.parse().ok()).collect();
     let are_valid = ids.len() <= PICTURES_MAX
         && pictures.len() == ids.len()
         && pictures.iter().enumerate().all(|(place, id)| !pictures[..place].contains(id));
     validator.ensure(are_valid, "/pictures", text("field-pictures").with("most", PICTURES_MAX));
-    Ok(pictures)
+    pictures
 }
 
 fn parse_id(id: &str) -> Result<ProductId, Problem> {
     id.parse().map_err(|_| Problem::not_found("product"))
 }
 
-fn checked_safety_information(
-    state: &AppState,
-    validator: &mut Validator,
-    typed: Option<String>,
-) -> Result<Option<String>, Problem> {
-    let Some(trimmed) = typed.as_deref().map(input::trim_invisible) else { return Ok(None) };
-    // Forms send the field also when it is empty, which changes nothing before state version 4.
-    if !trimmed.is_empty() {
-        state.require(Feature::SafetyInformation)?;
-    }
+fn checked_safety_information(validator: &mut Validator, typed: Option<String>) -> Option<String> {
+    let trimmed = input::trim_invisible(typed.as_deref()?);
     validator.length(trimmed, 0..=SAFETY_INFORMATION_MAX, "/safety_information");
-    Ok(Some(trimmed.to_owned()))
+    Some(trimmed.to_owned())
 }
 
 pub(super) fn product_shape(product: &Product) -> models::Product {

@@ -14,7 +14,7 @@ use axum::extract::{OriginalUri, Path, State};
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::sales::{self, ChangePosition, Position};
-use livedrop_domain::{AccountId, Feature, OrderId, Timestamp, View};
+use livedrop_domain::{AccountId, OrderId, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::Page;
@@ -112,7 +112,7 @@ pub async fn changes(
     };
     let read = paged.read(&state, read).await?;
     let (is_complete, mut found) = read.value;
-    ensure_complete(&state, is_complete)?;
+    ensure_complete(is_complete)?;
     let has_more = found.len() > request.limit;
     found.truncate(request.limit);
     let items = shape::read_all(&state, reader, found.iter().map(|(_, id)| *id), sales::Filter::All).await?;
@@ -150,14 +150,13 @@ pub async fn catch_up(
 ) -> Result<u64, Problem> {
     consistency::wait_until_fresh(state, headers, requested, default).await?;
     let read = read_state(&*state.backend, sales::is_complete)?;
-    ensure_complete(state, read.value)?;
+    ensure_complete(read.value)?;
     Ok(read.index)
 }
 
-fn ensure_complete(state: &AppState, is_complete: bool) -> Result<(), Problem> {
+fn ensure_complete(is_complete: bool) -> Result<(), Problem> {
     if is_complete {
         return Ok(());
     }
-    state.require(Feature::SalesIndex)?;
     Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-orders-indexing")))
 }

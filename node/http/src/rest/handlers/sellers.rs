@@ -7,7 +7,7 @@ use livedrop_domain::sellers::{
     self, Application, ApplicationState, Apply, CreatorName, Decide, IndexNames, MESSAGE_MAX, NAMES_MAX, NameKeys,
     Position, REASON_MAX, Rejection,
 };
-use livedrop_domain::{AccountId, FatalError, Feature, View};
+use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_proto::rest::{Consistency, sellers as api};
 use livedrop_proto::{input, rest};
 use livedrop_texts::text;
@@ -153,7 +153,6 @@ pub async fn required_name_keys(state: &AppState, context: &Context, name: &str)
     if !state.sellers.requires_approval {
         return Ok(None);
     }
-    state.require(Feature::SellerApproval)?;
     if look_alike(name, state.site.shop_name()) {
         return Err(Problem::field("/display_name", text("field-name-of-shop")));
     }

@@ -3,7 +3,7 @@
 use axum::extract::State;
 use http::{HeaderMap, HeaderName};
 use livedrop_domain::payments::{self, Command, Payment, Rejection as PaymentRejection, Stage};
-use livedrop_domain::{Feature, OrderId, Rejection, Request, connect};
+use livedrop_domain::{OrderId, Rejection, Request, connect};
 use livedrop_proto::rest::payments as api;
 use livedrop_texts::text;
 
@@ -14,7 +14,7 @@ use crate::rest::{AppState, consistency, error_codes};
 use livedrop_consensus::backend::read_state;
 use livedrop_payments::gateway::{Gateway, GatewayError, IntentState};
 use livedrop_payments::signature::{SignatureError, StripeEvent};
-use livedrop_payments::{is_supported, steps};
+use livedrop_payments::steps;
 use livedrop_workers::doctor::WebhookKind;
 
 const SIGNATURE: HeaderName = HeaderName::from_static("stripe-signature");
@@ -103,7 +103,7 @@ async fn refresh_payment(
             tracing::warn!(event = event.id, account, %order_id, "ignored an event about an order of another account");
             return Ok(false);
         }
-        let updates = missing_updates(state, gateway, &payment, event).await;
+        let updates = missing_updates(gateway, &payment, event).await;
         // Stripe would retry for days. The leader finds the change if access returns.
         if updates == Err(GatewayError::AccountRefused) {
             return Ok(false);
@@ -112,10 +112,6 @@ async fn refresh_payment(
         // The charge is recorded first, and then what the event is about.
         let mut is_outdated = payment.stage != Stage::Charged && !updates.is_empty() && is_after_charge(&event.kind);
         for command in updates {
-            if !is_supported(&*state.backend, &command) {
-                let error = GatewayError::Unavailable("not all nodes can record this change yet".to_owned());
-                return Err(gateway_unavailable(event, &error));
-            }
             let is_external = matches!(command, Command::ReportExternalRefunds(_));
             match state.backend.propose(Request::new(context.request_id.as_str(), command)).await?.result {
                 Ok(_) => {}
@@ -162,17 +158,15 @@ async fn find_order(gateway: &dyn Gateway, event: &StripeEvent) -> Result<Option
 
 /// The updates that the state machine does not have yet.
 async fn missing_updates(
-    state: &AppState,
     gateway: &dyn Gateway,
     payment: &Payment,
     event: &StripeEvent,
 ) -> Result<Vec<Command>, GatewayError> {
     let kind = event.kind.as_str();
     match (payment.stage, payment.intent_id.as_deref()) {
-        (Stage::Charged, _) if is_dispute(kind) => match state.is_active(Feature::Disputes) {
-            true => Ok(steps::dispute_update(gateway, payment).await?.into_iter().collect()),
-            false => Err(GatewayError::Unavailable("not all nodes support disputes yet".to_owned())),
-        },
+        (Stage::Charged, _) if is_dispute(kind) => {
+            Ok(steps::dispute_update(gateway, payment).await?.into_iter().collect())
+        }
         // Saves a call for each order of a cancelled drop.
         (Stage::Charged, _) if is_new_refund(kind) && steps::is_all_requested(payment) => Ok(Vec::new()),
         (Stage::Charged, _) if is_refund(kind) => steps::refund_updates(gateway, payment).await,

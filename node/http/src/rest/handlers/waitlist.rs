@@ -6,7 +6,7 @@ use livedrop_consensus::backend::read_state;
 use livedrop_domain::drops::Stock;
 use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::waitlist::{self, COUNTED_MAX, Join, Leave, PickList, Position, WaitlistStatus};
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, View, accounts, drops};
+use livedrop_domain::{AccountId, DropId, FatalError, View, accounts, drops};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::entries::{NewEntry, WaitlistEntry};
 use livedrop_proto::rest::waitlist as api;
@@ -35,7 +35,7 @@ pub async fn join(
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     // Only a wish for several picks needs the drop.
     let has_cart = body.up_to <= Some(1) || load_drop(&state, drop_id).await?.has_cart();
-    let Asked { sku, quantity, mut picks, .. } = picks::checked(&state, body, has_cart)?.without_choices(&state)?;
+    let Asked { sku, quantity, mut picks, .. } = picks::checked(body, has_cart)?.without_choices();
     if let Some(request) = picks.as_mut().filter(|request| request.version == Some(0)) {
         // A list whose free offer was just confirmed is not shown, so the caller could not read its version.
         let list = read_state(&*state.backend, |view| waitlist::list_of(view, drop_id, account_id))?.value;
@@ -55,7 +55,7 @@ pub async fn join(
 
 /// Whether the account could have confirmed its email address, and has not. The state machine looks again at the offer.
 fn is_unconfirmed(state: &AppState, id: AccountId) -> Result<bool, FatalError> {
-    if state.mailer.is_none() || !state.is_active(Feature::WaitingRooms) {
+    if state.mailer.is_none() {
         return Ok(false);
     }
     let account = read_state(&*state.backend, |view| accounts::get(view, id))?.value;

@@ -7,7 +7,7 @@ use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::accounts::Right;
 use livedrop_domain::webhooks::{self, EVENT_NAME_MAX, EVENTS_MAX, Endpoint, SecretBytes, URL_MAX};
-use livedrop_domain::{Feature, View, WebhookId};
+use livedrop_domain::{View, WebhookId};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::webhooks as api;
@@ -44,13 +44,7 @@ pub async fn create(
     let api::NewWebhookEndpoint { url, events, format } = body;
     let url = with_ascii_host(&url).into_owned();
     validate(&state, Some(&url), Some(&events))?;
-    let discord = match format {
-        Some(api::WebhookFormat::Discord) => {
-            state.require(Feature::DiscordWebhooks)?;
-            Some(true)
-        }
-        None => None,
-    };
+    let discord = format.map(|api::WebhookFormat::Discord| true);
     let (endpoint_id, secret) = (ids::webhook(state.now()), SecretBytes(ids::secret()));
     let command = webhooks::Create { endpoint_id, creator_id, url, events, secret, discord };
     let (endpoint, index) = idempotency.propose(&state, &context, creator_id, command).await?;

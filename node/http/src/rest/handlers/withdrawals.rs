@@ -9,7 +9,7 @@ use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::orders::{self, Order};
 use livedrop_domain::withdrawals::{self, Notice, RETENTION_DAYS, Revoke, Submit};
-use livedrop_domain::{AccountId, FatalError, Feature, OrderId, Timestamp, View, accounts, sales};
+use livedrop_domain::{AccountId, FatalError, OrderId, Timestamp, View, accounts, sales};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::order_reference::{order_reference, parse_reference};
 use livedrop_proto::rest::withdrawals::{self as api, NAME_MAX};
@@ -46,7 +46,7 @@ pub async fn create(
     let email = checked_email(&mut validator, trim_invisible(&body.email));
     validator.finish()?;
     let (number, email) = number.zip(email).expect("invalid fields were rejected");
-    let lines = checked_lines(&state, body.lines)?;
+    let lines = checked_lines(body.lines)?;
     let buyer_id = if lines.is_some() { Some(caller?.account_id()) } else { None };
     state.count_mail_request(context.client).await?;
     state.backend.linearizable().await?;
@@ -76,7 +76,7 @@ pub async fn create(
         buyer_mail_id: state.new_mail_id(),
         creator_mail_id: state.new_mail_id(),
         lines,
-        sender_id: sender_id.filter(|_| state.is_active(Feature::UnmatchedWithdrawals)),
+        sender_id,
     };
     let (at, index) = state.propose(&context.request_id, command).await?;
     let mut notice = notice_shape(typed_id, at, Some(sender));
@@ -135,7 +135,7 @@ fn find_order(state: &AppState, reference: u64, email: &str) -> Result<OrderId, 
         Ok(Some(OrderId::from_u128(reference.into())))
     })?;
     // Just after the upgrade, earlier orders cannot be found by their reference yet.
-    read.value.ok_or_else(|| Problem::new(&error_codes::WRONG_STATUS, text("detail-upgrade-first")))
+    read.value.ok_or_else(|| Problem::new(&error_codes::WRONG_STATUS, text("detail-orders-indexing")))
 }
 
 /// Read the withdrawal notice of an order.

@@ -1,6 +1,5 @@
 //! What a route can declare besides its operation and its handler.
 
-use livedrop_domain::Feature;
 use livedrop_domain::accounts::Right;
 use livedrop_proto::rest::operations::signature::{Content, add_schema};
 use utoipa::ToSchema;
@@ -12,7 +11,6 @@ use crate::rest::openapi::{Header, RouteDocs};
 
 pub struct Declaration {
     pub(super) policy: Policy,
-    pub(super) feature: Option<Feature>,
     pub(super) docs: RouteDocs,
 }
 
@@ -27,14 +25,7 @@ impl Declaration {
                 Requirement::Header(header) => docs.extracted_headers.push(*header),
             }
         }
-        Declaration { policy: Policy { needs_token: docs.needs_token, ..Policy::default() }, feature: None, docs }
-    }
-
-    /// Rejects requests until the cluster has activated the feature. The problems of extractors take precedence.
-    pub fn needs(&mut self, feature: Feature) -> &mut Self {
-        assert!(self.feature.is_none(), "a route names only its newest feature");
-        self.feature = Some(feature);
-        self
+        Declaration { policy: Policy { needs_token: docs.needs_token, ..Policy::default() }, docs }
     }
 
     /// Opens the route to API keys with this scope.

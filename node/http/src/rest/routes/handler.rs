@@ -9,7 +9,6 @@ use axum::extract::{FromRequestParts, Request};
 use axum::response::{IntoResponse, Response};
 use futures_util::future::BoxFuture;
 use http::request::Parts;
-use livedrop_domain::Feature;
 
 use super::arguments::{Argument, Requirement};
 use crate::rest::AppState;
@@ -32,8 +31,7 @@ impl<T> Responds<T> for Result<ApiResponse<T>, Problem> {}
 
 /// A tuple of extractors.
 pub trait Extractors: Sized + Send + 'static {
-    /// Runs them in order and then checks the feature, so that an invalid request gets the same problem before and
-    /// after an upgrade.
+    /// Runs them in order.
     fn extract(call: Call) -> impl Future<Output = Result<Self, Response>> + Send;
 }
 
@@ -46,13 +44,6 @@ pub trait Arguments<O>: Extractors {
 pub struct Call {
     parts: Parts,
     state: AppState,
-    feature: Option<Feature>,
-}
-
-impl Call {
-    fn require_feature(&self) -> Result<(), Problem> {
-        self.feature.map_or(Ok(()), |feature| self.state.require(feature))
-    }
 }
 
 macro_rules! impl_handler {
@@ -72,7 +63,7 @@ macro_rules! impl_handler {
 
         impl<$($argument: FromRequestParts<AppState> + Send + 'static),*> Extractors for ($($argument,)*) {
             #[allow(non_snake_case, reason = "the values are named after their types")]
-            #[allow(unused_mut, reason = "a handler may have no arguments")]
+            #[allow(unused_mut, unused_variables, reason = "a handler may have no arguments")]
             async fn extract(mut call: Call) -> Result<Self, Response> {
                 $(
                     let $argument = match $argument::from_request_parts(&mut call.parts, &call.state).await {
@@ -80,7 +71,6 @@ macro_rules! impl_handler {
                         Err(rejection) => return Err(rejection.into_response()),
                     };
                 )*
-                call.require_feature().map_err(IntoResponse::into_response)?;
                 Ok(($($argument,)*))
             }
         }
@@ -121,7 +111,6 @@ pub fn erase<A: Extractors>(handler: impl Handler<A>) -> ErasedHandler {
 #[derive(Clone)]
 pub struct Endpoint {
     pub handler: Arc<ErasedHandler>,
-    pub feature: Option<Feature>,
 }
 
 impl axum::handler::Handler<(), AppState> for Endpoint {
@@ -129,6 +118,6 @@ impl axum::handler::Handler<(), AppState> for Endpoint {
 
     fn call(self, request: Request, state: AppState) -> Self::Future {
         let (parts, _) = request.into_parts();
-        (self.handler)(Call { parts, state, feature: self.feature })
+        (self.handler)(Call { parts, state })
     }
 }

@@ -64,13 +64,12 @@ impl Registry {
         let mut router = Router::new();
         let mut table = RouteTable::default();
         let mut documented = Vec::new();
-        for (target, Declaration { policy, feature, docs }) in self.routes {
-            assert!(feature.is_none() || matches!(target, Target::Operation(..)), "`needs` requires a handler");
+        for (target, Declaration { policy, docs }) in self.routes {
             match target {
                 Target::Operation(signature, handler) => {
                     let definition = &signature.definition;
                     let method = MethodFilter::try_from(definition.method.clone()).expect("a standard method");
-                    let endpoint = Endpoint { handler: Arc::new(handler), feature };
+                    let endpoint = Endpoint { handler: Arc::new(handler) };
                     router = router.route(definition.path, on(method, endpoint));
                     table.add_operation(definition.method.clone(), definition.path, policy);
                     documented.push((signature, docs));

@@ -3,9 +3,8 @@
 use super::*;
 
 impl Pottery {
-    async fn with_moves() -> Self {
+    async fn with_mail() -> Self {
         let (node, _outbox) = with_mail(caller_limits());
-        node.backend.activate_version(6);
         Pottery::on(node).await
     }
 
@@ -24,7 +23,7 @@ fn stocks(drop: &Value) -> Value {
 
 #[tokio::test]
 async fn what_is_left_moves_once() {
-    let shop = Pottery::with_moves().await;
+    let shop = Pottery::with_mail().await;
     let first = shop.kiln(json!({})).await;
     shop.end(&first).await;
     let path = format!("/v1/drops/{first}/duplicate");
@@ -51,7 +50,7 @@ async fn what_is_left_moves_once() {
 
 #[tokio::test]
 async fn a_skipped_item_is_kept_but_a_drop_needs_units() {
-    let shop = Pottery::with_moves().await;
+    let shop = Pottery::with_mail().await;
     let menu = |loaves| json!({"items": [{"sku": "rye", "stock": 0}, {"sku": "loaf", "stock": loaves}]});
     shop.create(menu(0)).await.expect_invalid_fields(&["/items/0/stock"]);
     let id = shop.create(menu(30)).await.expect(201).text_at("id");
@@ -61,7 +60,7 @@ async fn a_skipped_item_is_kept_but_a_drop_needs_units() {
 
 #[tokio::test]
 async fn shifted_dates_keep_their_time_of_day_when_clocks_change() {
-    let shop = Pottery::with_moves().await;
+    let shop = Pottery::with_mail().await;
     let pickup = |day: &str| {
         let at = |hour| format!("2040-03-{day}T{hour}:00[Europe/Berlin]");
         json!({"place": "Market", "slots": [{"starts_at": at("09"), "ends_at": at("11")}]})
@@ -84,7 +83,7 @@ async fn shifted_dates_keep_their_time_of_day_when_clocks_change() {
 
 #[tokio::test]
 async fn a_main_drop_lists_the_units_that_its_early_access_has_taken() {
-    let shop = Pottery::with_moves().await;
+    let shop = Pottery::with_mail().await;
     let main = shop.kiln(json!({"starts_at": LATER})).await;
     let all = json!([{"sku": "mug", "stock": 1}, {"sku": "bowl", "stock": 2}]);
     let early = json!({"items": all, "main_drop_id": main, "access_code": "LANTERN", "units_from": {"drop_id": main}});

@@ -165,7 +165,7 @@ async fn summary_list_earnings_and_exports_agree_to_the_cent() {
     let seed = std::env::var("SEED").ok().and_then(|seed| seed.parse().ok());
     let seed = seed.unwrap_or_else(|| getrandom::u64().expect("the system has random bytes"));
     println!("SEED={seed}");
-    let mut seller = Seller::at_version(4).await;
+    let mut seller = Seller::new().await;
     let fee = format!("/v1/admin/creators/{}/fee", seller.get("/v1/me").await["id"].as_str().expect("it is text"));
     seller.node.call("PUT", &fee).json(json!({"fee_basis_points": 250})).token(OPERATOR_TOKEN).send().await.expect(200);
     let digital = seller.node.drop(&seller.token, json!({"stock": 10_000, "tax_percent": "21"})).await;

@@ -8,7 +8,7 @@ use crate::fixture::Shop;
 impl Shop {
     /// Sells mugs for 60 euros and cups for 10. Shipping costs 9, and 2 for each further unit.
     async fn winter_kiln() -> Self {
-        Shop::at_version(5).await.with_winter_kiln().await
+        Shop::new().await.with_winter_kiln().await
     }
 
     async fn with_winter_kiln(self) -> Self {
@@ -93,7 +93,7 @@ async fn quote_refund_receipt_and_exports_agree_by_line() {
 
 #[tokio::test]
 async fn exports_and_sales_by_item_follow_units_that_are_given_up() {
-    let shop = Shop::at_version(6).await.with_winter_kiln().await;
+    let shop = Shop::new().await.with_winter_kiln().await;
     let id = shop.sell_cart(3).await;
     let quote = shop.json(&format!("/v1/orders/{id}/refund_quote?line_units=0,1&shipping_share=true")).await;
     assert_eq!([&quote["amount"]["amount"], &quote["shipping"]["amount"]], [1_200, 200]);
@@ -118,7 +118,7 @@ async fn exports_and_sales_by_item_follow_units_that_are_given_up() {
 
 #[tokio::test]
 async fn a_bulk_refund_keeps_shipping_only_for_orders_that_it_leaves_out() {
-    let shop = Shop::at_version(6).await.with_winter_kiln().await;
+    let shop = Shop::new().await.with_winter_kiln().await;
     let first = shop.sell_cart(1).await;
     let later = shop.sell_cart(2).await;
     for (ids, cents) in [(vec![&first], 8_100 - 700), (vec![&first, &later], 8_100 + 8_600)] {
@@ -164,7 +164,7 @@ async fn a_shared_parcel_has_one_address_and_one_label() {
 
 #[tokio::test]
 async fn orders_with_different_notes_share_a_parcel_and_keep_them() {
-    let shop = Shop::at_version(6).await.with_winter_kiln().await;
+    let shop = Shop::new().await.with_winter_kiln().await;
     let first = shop.sell_cart(1).await;
     let mut with_note = address("Eve", "DE");
     with_note["note"] = json!("Leave it next door");

@@ -13,7 +13,7 @@ use livedrop_http::rest::testing::buyer_indexes;
 #[tokio::test]
 async fn buyers_are_found_until_their_data_ends() {
     for other_orders in [2, 300] {
-        let mut seller = Seller::at_version(4).await;
+        let mut seller = Seller::new().await;
         let drop = seller.shipping_drop().await;
         let (kim, bo) = (seller.buyer(7, "Zoë", "k.v@example.com"), seller.buyer(8, "Bo", "bo@example.com"));
         let order = seller.sell(&drop, kim, 1, Some(address("Kimberly Müller", "DE"))).await;
@@ -58,7 +58,7 @@ async fn buyers_are_found_until_their_data_ends() {
 
 #[tokio::test]
 async fn the_summary_builds_the_index_and_the_newest_orders_are_found_without_it() {
-    let mut seller = Seller::at_version(4).await;
+    let mut seller = Seller::new().await;
     let drop = seller.node.drop(&seller.token, json!({"stock": 2_000})).await;
     let [zoe, kim, bo] =
         [(7, "Zoe"), (8, "Kim"), (9, "Bo")].map(|(id, name)| seller.buyer(id, name, &format!("{id}@example.com")));

@@ -7,7 +7,7 @@ use crate::fixture::Shop;
 #[tokio::test]
 async fn repeated_swap_is_made_once_and_a_sold_out_size_is_refused() {
     let items = [json!({"sku": "M", "stock": 2}), json!({"sku": "L", "stock": 1})];
-    let shop = Shop::at_version(6).await.with_drop(json!({"cart": true, "items": items})).await;
+    let shop = Shop::new().await.with_drop(json!({"cart": true, "items": items})).await;
     let order = json!({"drop_id": shop.drop, "sku": "M", "quantity": 2, "payment_method": "pm_card_ok"});
     let id = shop.post_with_key("/v1/orders", &shop.buyer, "order", order).await.text_at("id");
     shop.process_payment(&id).await;

@@ -19,7 +19,6 @@ pub struct AddressForm {
     wrong: Vec<String>,
     /// The countries to choose from: code and name.
     countries: Vec<(&'static str, &'static str)>,
-    has_phone: bool,
     /// Whether the postal code has changed the country.
     is_moved: bool,
     /// Those of the drop, at the checkout. Empty once the order is paid.
@@ -62,7 +61,6 @@ impl AddressForm {
             typed: typed.unwrap_or_default(),
             wrong: Vec::new(),
             countries,
-            has_phone: true,
             is_moved: false,
             rates: Vec::new(),
         }
@@ -72,11 +70,6 @@ impl AddressForm {
     pub fn fixed(known: ShippingAddress) -> Self {
         let countries = countries::all().into_iter().filter(|(code, _)| *code == known.country).collect();
         AddressForm::new(Some(known), countries)
-    }
-
-    /// For clusters that cannot store a phone number yet.
-    pub fn hide_phone(&mut self) {
-        self.has_phone = false;
     }
 
     /// Shows input that was refused, with errors at the `wrong` fields. The country follows the postal code.
@@ -166,8 +159,7 @@ impl AddressForm {
     /// The fields after the country. City, region and postal code share a row where they are adjacent.
     fn rows(&self) -> Vec<Vec<Field>> {
         let is_short = |name: &str| matches!(name, "city" | "region" | "postal_code");
-        let mut fields = check::fields(self.country());
-        fields.retain(|(name, _)| self.has_phone || *name != "phone");
+        let fields = check::fields(self.country());
         let rows = fields.chunk_by(|(one, _), (next, _)| is_short(one) && is_short(next));
         rows.map(|row| row.iter().map(|(name, is_required)| self.field(name, *is_required)).collect()).collect()
     }

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use livedrop_proto::rest::accounts::Account;
 use livedrop_texts::Language;
 
-use super::{ChangesPickups, OffersGuests, StoresPhoneNumbers};
+use super::OffersGuests;
 use crate::serving::cookies::{CSRF_COOKIE, CookieJar, LANGUAGE_COOKIE};
 
 /// The fields that the context takes over are described there.
@@ -22,8 +22,6 @@ pub(super) struct RequestFacts {
     pub has_cached_assets: bool,
     pub accepts_gzip: bool,
     pub offers_guests: bool,
-    pub stores_phone_numbers: bool,
-    pub changes_pickups: bool,
     /// Whether the response has the header of a page, which shows whether there are unread notifications.
     pub checks_inbox: bool,
     requested_language: Language,
@@ -45,8 +43,6 @@ impl RequestFacts {
             has_cached_assets: has_cached_assets(headers),
             accepts_gzip: livedrop_bridge::accepts_gzip(headers),
             offers_guests: request.extensions().get::<OffersGuests>().is_some(),
-            stores_phone_numbers: request.extensions().get::<StoresPhoneNumbers>().is_some(),
-            changes_pickups: request.extensions().get::<ChangesPickups>().is_some(),
             checks_inbox: request.method() == Method::GET && !wants_fragment && request.uri().path() != "/live",
             requested_language: requested_language(jar, headers),
         }

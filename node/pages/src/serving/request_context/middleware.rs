@@ -68,8 +68,6 @@ fn new_context(pages: &Pages, facts: RequestFacts, visitor: Visitor) -> RequestC
         has_cached_assets: facts.has_cached_assets,
         accepts_gzip: facts.accepts_gzip,
         offers_guests: facts.offers_guests,
-        stores_phone_numbers: facts.stores_phone_numbers,
-        changes_pickups: facts.changes_pickups,
         new_csrf_token: OnceLock::new(),
         new_session: Arc::default(),
         has_form: AtomicBool::new(false),

@@ -55,8 +55,7 @@ impl RequestContext {
     /// Writes all that the stand-in takes over from the request and that a page can show.
     fn write_class(&self, key: &mut KeyBytes) {
         let inner = &*self.0;
-        [inner.is_form, inner.wants_fragment, inner.has_cached_assets, inner.has_unread].hash(key);
-        [inner.offers_guests, inner.stores_phone_numbers, inner.changes_pickups].hash(key);
+        [inner.is_form, inner.wants_fragment, inner.has_cached_assets, inner.has_unread, inner.offers_guests].hash(key);
         self.account().map(|account| discriminant(&account.role)).hash(key);
         if let Some(account) = self.account() {
             [account.is_guest(), account.email_verified_at.is_some()].hash(key);

@@ -2,7 +2,7 @@
 //! that its page showed, so two devices can add to it.
 
 use livedrop_proto::rest::draws::DrawStatus;
-use livedrop_proto::rest::entries::{CHOICES_MAX, NewEntry, NewPick, PICKS_MAX};
+use livedrop_proto::rest::entries::{NewEntry, NewPick, PICKS_MAX};
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
@@ -120,17 +120,6 @@ impl List {
         let picks: Vec<NewPick> = self.picks.iter().map(new_pick).collect();
         NewEntry::builder().picks(picks).maybe_up_to(self.up_to).picks_version(version.to_string()).build()
     }
-
-    /// An entry for state version 5, which has one quantity and no item that is taken down.
-    fn as_choices(&self, drop: &Drop, quantity: Option<u32>) -> NewEntry {
-        let quantity = quantity.or(self.picks.first().map(|pick| pick.quantity));
-        let skus = self.picks.iter().map(|pick| pick.sku.clone());
-        let mut choices: Vec<String> = skus.filter(|sku| !is_taken_down(drop, sku)).collect();
-        if choices.len() == 1 {
-            return NewEntry::builder().maybe_sku(choices.pop()).maybe_quantity(quantity).build();
-        }
-        NewEntry::builder().choices(choices).maybe_quantity(quantity).build()
-    }
 }
 
 /// Joins with the first pick, and leaves when the last one is removed. The drop decides where: a press for the waiting
@@ -203,9 +192,8 @@ impl Change<'_> {
         if list == before && self.edit != PickEdit::Add {
             return Ok(Outcome::Done);
         }
-        let most = if api.has_picks() { PICKS_MAX } else { CHOICES_MAX };
-        if list.picks.len() > most {
-            return Ok(Outcome::Refused(text("picks-too-many").with("count", most).to_string()));
+        if list.picks.len() > PICKS_MAX {
+            return Ok(Outcome::Refused(text("picks-too-many").with("count", PICKS_MAX).to_string()));
         }
         let is_merged =
             self.press.picks_shown.as_ref().is_some_and(|shown| *shown != list_fingerprint(stored.as_ref()));
@@ -214,15 +202,7 @@ impl Change<'_> {
             self.leave().await?;
             return Ok(if self.is_entry { Outcome::Left { is_draw: self.drop.draw.is_some() } } else { done });
         }
-        let body = if api.has_picks() {
-            list.as_picks(stored.as_ref().map_or(0, |stored| stored.version))
-        } else if self.is_entry {
-            list.as_choices(self.drop, quantity)
-        } else if self.edit == PickEdit::Add {
-            NewEntry::builder().sku(self.sku).maybe_quantity(quantity).build()
-        } else {
-            return Ok(Outcome::Refused(t("picks-fixed").to_owned()));
-        };
+        let body = list.as_picks(stored.as_ref().map_or(0, |stored| stored.version));
         if self.is_entry {
             return api.request(op::EnterDrop::new(id, body)).execute().await.map(|()| done);
         }

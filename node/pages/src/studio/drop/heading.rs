@@ -63,7 +63,7 @@ impl Heading {
     pub fn new(context: &RequestContext, drop: &Drop, to_ship: u64) -> Self {
         let view = DropView::new(drop, context.now());
         let primary = primary_action(drop, to_ship);
-        let others = possible_actions(drop, context.api().has_creator_messages()).filter(|action| *action != primary);
+        let others = possible_actions(drop).filter(|action| *action != primary);
         Heading {
             frame: context.frame(),
             name: drop_name(drop),
@@ -99,7 +99,7 @@ fn sells_leftovers(drop: &Drop) -> bool {
     is_over && has_leftovers && !is_menu && !drop.is_timed_edition()
 }
 
-fn possible_actions(drop: &Drop, has_messages: bool) -> impl Iterator<Item = Action> {
+fn possible_actions(drop: &Drop) -> impl Iterator<Item = Action> {
     let is_open = !matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled);
     let is_public = is_open && !drop.taken_down;
     let has_opened = drop.status != DropStatus::Upcoming;
@@ -115,7 +115,7 @@ fn possible_actions(drop: &Drop, has_messages: bool) -> impl Iterator<Item = Act
         (Action::RunAgain, !drop.taken_down),
         (Action::Ship, ships && may_have_orders),
         (Action::Pickups, drop.pickup.is_some() && may_have_orders),
-        (Action::Write, has_messages && may_have_orders && !drop.taken_down),
+        (Action::Write, may_have_orders && !drop.taken_down),
         (Action::Delay, ships && may_have_orders),
         (Action::Export, may_have_orders),
         (Action::Pause, matches!(drop.status, DropStatus::Live | DropStatus::SoldOut)),

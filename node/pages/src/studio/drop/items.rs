@@ -9,7 +9,7 @@ pub mod table;
 use askama::Template;
 use aws_lc_rs::digest::SHA256;
 use axum::extract::{Path, Query};
-use livedrop_proto::rest::drops::{DropStatus, Restock, Withdraw};
+use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::items::{ItemChange, NewDropItem, NewDropItems};
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
@@ -109,37 +109,21 @@ pub async fn save(
     render(&context, &listed, &params, &edits, &new_rows, &errors).await
 }
 
-/// Saves everything in one request. Until state version 6 is active, each quantity takes its own.
+/// Saves everything in one request.
 async fn send(
     context: &RequestContext,
     drop: &Drop,
     items: Vec<NewDropItem>,
     changes: &[ItemChange],
 ) -> Result<(), PageError> {
-    let api = context.api();
-    let (together, separate) = changes.split_at(if api.has_item_changes() { changes.len() } else { 0 });
-    if !items.is_empty() || !together.is_empty() {
-        let body = NewDropItems::new(items).with_changes(together.to_vec());
-        // The back button leads to a form whose key is used, and other input there is another request.
-        let part = digest(&format!("{body:?}"));
-        api.request(op::AddDropItems::new(&drop.id, body)).idempotent_part(&part).execute().await?;
+    if items.is_empty() && changes.is_empty() {
+        return Ok(());
     }
-    for change in separate {
-        let Some((stock, before)) = change.stock.zip(change.expected_stock) else { continue };
-        let sku = Some(change.sku.clone());
-        let quantity = stock.abs_diff(before);
-        let part = digest(&format!("{change:?}"));
-        if stock > before {
-            api.request(op::RestockDrop::new(&drop.id, Restock { sku, quantity }))
-                .idempotent_part(&part)
-                .execute()
-                .await?;
-        } else {
-            let withdraw = op::WithdrawUnits::new(&drop.id, Withdraw { sku, quantity });
-            api.request(withdraw).idempotent_part(&part).execute().await?;
-        }
-    }
-    Ok(())
+
+    let body = NewDropItems::new(items).with_changes(changes.to_vec());
+    // The back button leads to a form whose key is used, and other input there is another request.
+    let part = digest(&format!("{body:?}"));
+    context.api().request(op::AddDropItems::new(&drop.id, body)).idempotent_part(&part).execute().await
 }
 
 fn digest(request: &str) -> String {
@@ -160,16 +144,14 @@ async fn render(
     if !drop.is_timed_edition() {
         notes.push(t("table-quantity-note"));
     }
-    if context.api().has_item_changes() {
-        notes.push(t("table-price-note"));
-    }
+    notes.push(t("table-price-note"));
     let page = ItemsPage {
         frame: context.frame().with_linked_styles().without_live_updates(),
         title: t(title(drop)),
         back: BackLink::to(drop),
         action: params.url(&url(&drop.id)),
         errors,
-        table: ItemTable::for_creator(context, listed, params, edits, errors),
+        table: ItemTable::for_creator(listed, params, edits, errors),
         new_rows,
         notes,
         early_id: drop.early_drop_id.as_deref().filter(|_| drop.status == DropStatus::Upcoming),

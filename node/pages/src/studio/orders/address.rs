@@ -22,7 +22,7 @@ struct AddressPage {
     frame: Frame,
     order: SellerOrder,
     fields: Fields,
-    note: Option<NoteField>,
+    note: NoteField,
     summary: Option<String>,
 }
 
@@ -33,7 +33,7 @@ enum Fields {
 
 impl AddressPage {
     fn new(context: &RequestContext, order: SellerOrder, fields: Fields, typed: Option<&TypedAddress>) -> Self {
-        let note = NoteField::new(context, typed, order.sale.note.clone());
+        let note = NoteField::new(typed, order.sale.note.clone());
         AddressPage { frame: context.frame().with_linked_styles(), order, fields, note, summary: None }
     }
 

@@ -1,11 +1,9 @@
 //! The filter by drop.
 
-use livedrop_proto::rest::drops::ListDrops;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::OwnDrops;
 
-use super::query::unless_upgrading;
 use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -29,16 +27,10 @@ pub struct DropOption {
 impl DropPicker {
     /// Fails if `selected_id` is neither empty nor a drop of the visitor.
     pub async fn load(context: &RequestContext, selected_id: &str) -> Result<Self, PageError> {
-        let (api, creator) = (context.api(), context.require_creator()?);
+        context.require_creator()?;
+        let api = context.api();
         let newest = op::ListOwnDrops::new().with_query(OwnDrops::builder().limit(DROPS).build());
-        let mut drops = match unless_upgrading(api.get(newest).await)? {
-            Some(list) => list.items,
-            None => {
-                let query =
-                    ListDrops { creator_id: Some(creator.id.clone()), limit: Some(DROPS), ..Default::default() };
-                api.get(op::ListDrops::new().with_query(query)).await?.items
-            }
-        };
+        let mut drops = api.get(newest).await?.items;
         // The main drop includes the orders of its early access.
         drops.retain(|drop| drop.main_drop_id.is_none());
         if !selected_id.is_empty() && drops.iter().all(|drop| drop.id != selected_id) {

@@ -45,7 +45,7 @@ pub async fn read_up_to<T: DeserializeOwned, O: Operation<Response = List<T>>>(
     Ok(found)
 }
 
-/// `None` while the cluster is being upgraded and cannot read orders across drops yet.
+/// `None` while the orders from before an upgrade are being indexed, so that they cannot be read across drops yet.
 pub fn unless_upgrading<T>(result: Result<T, PageError>) -> Result<Option<T>, PageError> {
     match result {
         Err(error) if error.code() == Some(code::WRONG_STATUS) => Ok(None),

@@ -95,7 +95,7 @@ pub async fn show(
         email: sale.buyer_email.as_ref().map(email),
         address: sale.address.as_ref().map(|known| address::lines(&known.postal())).unwrap_or_default(),
         phone: sale.address.as_ref().and_then(|known| known.phone.clone()),
-        can_move_pickup: context.changes_pickups() && order.awaits_pickup(),
+        can_move_pickup: order.awaits_pickup(),
         has_pickup_begun: sale.pickup.as_ref().is_some_and(|pickup| pickups::has_begun(&pickup.slot, context.now())),
         shipments: sale.shipments.iter().map(|shipment| ShipmentView::new(sale, shipment)).collect(),
         new_shipment,

@@ -10,7 +10,7 @@ use livedrop_proto::rest::sales::Sale;
 use livedrop_proto::rest::studio::OwnDrops;
 
 use super::order::as_sales;
-use super::query::{Found, given, unless_upgrading};
+use super::query::{Found, given};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 
@@ -35,10 +35,10 @@ pub async fn of_all_drops(
     limit: usize,
 ) -> Result<(Vec<Sale>, bool), PageError> {
     let live = OwnDrops::builder().status(DropStage::Live).limit(LIVE_DROPS).build();
-    let live = unless_upgrading(context.api().get(op::ListOwnDrops::new().with_query(live)).await)?;
-    let mut has_more = live.as_ref().is_some_and(|list| list.has_more);
+    let live = context.api().get(op::ListOwnDrops::new().with_query(live)).await?;
+    let mut has_more = live.has_more;
     let mut drops = recent.to_vec();
-    for drop in live.into_iter().flat_map(|list| list.items) {
+    for drop in live.items {
         if drop.main_drop_id.is_none() && recent.iter().all(|other| other.id != drop.id) {
             drops.push(drop);
         }

@@ -51,7 +51,7 @@ impl Progress {
             api.get(op::ReadCreator::new(creator_id)),
             api.get(op::ReadSignInMethods::new()),
         );
-        // What cannot be read, as during an upgrade, is not asked for.
+        // What cannot be read is not asked for.
         Ok(Progress {
             has_profile: profile.ok().is_none_or(|profile| !profile.text.is_empty() || profile.picture.is_some()),
             has_seller_details: !matches!(details, Ok(None)),

@@ -14,7 +14,6 @@ use livedrop_proto::rest::problem::code;
 use livedrop_texts::t;
 
 use super::check::{Checker, field_of};
-use super::demand::Lacks;
 use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::items::{ItemRow, Origin, TABLE};
@@ -91,7 +90,7 @@ pub async fn show(
         Some(Original { drop, early, .. }) => PlanForm::copy_of(drop, early.as_ref(), &currency, context.now()),
         None => PlanForm::new(&defaults, &currency),
     };
-    form.lacks = Lacks::of(&context);
+    form.lacks_mail = !context.sends_mail();
     if original.is_none()
         && defaults.ships_to.is_empty()
         && let Some(country) = home_country::load(&context).await?.or(home_country::of_currency(&currency))
@@ -129,7 +128,7 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
     form.set(Field::Access, Field::Access.spec().initial);
     form.receive(&fields, currency, &[]);
     form.set(Field::Currency, currency);
-    form.lacks = Lacks::of(&context);
+    form.lacks_mail = !context.sends_mail();
     rerun_dates::follow(&mut form, context.now());
     if form.is(Field::Intent, "summary") {
         return Page::render(&Summary::of(&form, currency, context.now()));
@@ -207,15 +206,15 @@ fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
     options.cover_sku.clone_from(&stock.cover);
     options.cart = form.has_cart(stock.rows.len()).then_some(true);
     options.pickup = checker.pickup(&[]);
-    options.share_per_source = form.shares(limit).filter(|_| !form.lacks.rooms);
-    options.limit_per_card = (limit > 0 && form.limits_cards() && !form.lacks.rooms).then_some(true);
+    options.share_per_source = form.shares(limit);
+    options.limit_per_card = (limit > 0 && form.limits_cards()).then_some(true);
     let terms = NewDrop::builder()
         .product_id(first.and_then(|first| first.product_id.as_deref()).unwrap_or_default())
         .maybe_timed_edition(is_edition.then_some(true))
         .per_customer_limit(limit)
         .maybe_shipping_rates(Some(rates.ships_to.clone()).filter(|ships_to| !ships_to.is_empty()))
         .maybe_ships_by(checker.ships_by())
-        .maybe_verified_email((form.is(Field::Protection, "email") && !form.lacks.mail).then_some(true))
+        .maybe_verified_email((form.is(Field::Protection, "email") && !form.lacks_mail).then_some(true))
         .maybe_protected(checker.is_protected(limit).then_some(true))
         .build()
         .with_options(options);
@@ -243,9 +242,6 @@ fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
         early.starts_at = checker.with_zone(times.early_starts.or(at_once));
         // The id follows once the main drop exists.
         early.units_from = has_first_pick.then(UnitsFrom::default);
-        if has_first_pick && form.lacks.moves {
-            checker.errors.add(Field::EarlyStarts.name(), t("planner-error-early-upgrade"));
-        }
         // Without its own, it follows the main drop's when they are corrected.
         (early.price, early.message_after_payment) = (None, None);
     }

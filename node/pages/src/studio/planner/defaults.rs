@@ -7,7 +7,6 @@ use livedrop_proto::rest::planning::NewDropDefaults;
 use serde::Deserialize;
 
 use super::check::{Checker, field_of};
-use super::demand::Lacks;
 use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::places::place_names;
@@ -49,7 +48,7 @@ pub async fn show(context: RequestContext, Query(params): Query<DefaultsParams>)
     };
     let mut form = PlanForm::empty();
     form.set_terms(&defaults, &currency);
-    form.lacks = Lacks::of(&context);
+    form.lacks_mail = !context.sends_mail();
     render(&context, &form, &currency, &FieldErrors::default(), params.saved.is_some()).await
 }
 
@@ -58,7 +57,7 @@ pub async fn save(context: RequestContext, UploadForm { fields, .. }: UploadForm
     let (mut form, currency) = (PlanForm::empty(), submitted(&fields, "currency").unwrap_or("EUR"));
     let known = context.api().get(op::ReadDropDefaults::new()).await?.shipping_rates();
     form.receive(&fields, currency, &known);
-    form.lacks = Lacks::of(&context);
+    form.lacks_mail = !context.sends_mail();
     if form.press(&fields) {
         return render(&context, &form, currency, &FieldErrors::default(), false).await;
     }

@@ -11,7 +11,6 @@ use livedrop_texts::t;
 use super::field::Field;
 use super::form::PlanForm;
 use super::items::Cell;
-use crate::serving::request_context::RequestContext;
 
 /// The name of the question's radio buttons.
 pub const DEMAND: &str = "demand";
@@ -49,30 +48,6 @@ impl Demand {
     }
 }
 
-/// What the shop cannot do. An answer then sets the rest of what it stands for.
-#[derive(Clone, Copy, Default)]
-pub struct Lacks {
-    /// State version 5 is not active, so there are no waiting rooms, carts or shares.
-    pub rooms: bool,
-    /// State version 6 is not active, so no units can move to early access.
-    pub moves: bool,
-    /// State version 6 is not active, so prices include their tax.
-    pub added_tax: bool,
-    /// Without email, nobody can confirm an address.
-    pub mail: bool,
-}
-
-impl Lacks {
-    pub fn of(context: &RequestContext) -> Self {
-        Lacks {
-            rooms: !context.api().has_waiting_rooms(),
-            moves: !context.api().has_picks(),
-            added_tax: !context.api().has_picks(),
-            mail: !context.sends_mail(),
-        }
-    }
-}
-
 /// A radio button of the question.
 pub struct Answer {
     pub value: String,
@@ -102,7 +77,7 @@ impl PlanForm {
 
     /// `None` for a combination from the API or from an earlier release.
     pub fn demand(&self) -> Option<Demand> {
-        let has_protection = |demand: Demand| self.lacks.mail || demand.protection() == self.protection();
+        let has_protection = |demand: Demand| self.lacks_mail || demand.protection() == self.protection();
         Demand::ALL.into_iter().find(|demand| demand.mode() == self.mode() && has_protection(*demand))
     }
 
@@ -113,10 +88,7 @@ impl PlanForm {
             return Vec::new();
         }
         let chosen = self.demand();
-        let is_offered = |demand: &Demand| {
-            let fits = edited.is_none_or(|drop| drop.draw.is_some() == (*demand == Demand::Draw));
-            fits && (*demand != Demand::Rush || !self.lacks.rooms || chosen == Some(Demand::Rush))
-        };
+        let is_offered = |demand: &Demand| edited.is_none_or(|drop| drop.draw.is_some() == (*demand == Demand::Draw));
         let answer = |demand: Demand| Answer {
             value: demand.name().to_owned(),
             label: t(match demand {
@@ -147,8 +119,8 @@ impl PlanForm {
             _ => "demand-turns-first",
         });
         let checks = match protection {
-            "protected" if !self.lacks.mail => t("demand-checks-protected"),
-            "email" if !self.lacks.mail => t("demand-checks-email"),
+            "protected" if !self.lacks_mail => t("demand-checks-protected"),
+            "email" if !self.lacks_mail => t("demand-checks-email"),
             _ => return turns.to_owned(),
         };
         format!("{turns} {checks}")

@@ -12,7 +12,6 @@ use livedrop_proto::rest::problem::code;
 use livedrop_texts::t;
 
 use super::check::{Checker, field_of};
-use super::demand::Lacks;
 use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::items::{Cell, ItemRow, TABLE};
@@ -63,9 +62,7 @@ pub async fn save(
     }
     let mut checker = Checker::new(&form, currency, context.now());
     let (mut change, mut stock, rates) = changes(&mut checker, &current, &drop, context.sends_mail());
-    if context.api().has_waiting_rooms() {
-        turns::change(&mut change, &form, &current, &drop);
-    }
+    turns::change(&mut change, &form, &current, &drop);
     // Another time zone must not move an end that the form did not show.
     let ends = submitted(&fields, Field::Ends.name()).and_then(|_| new_end(&mut checker, &current));
     change.ends_at = checker.with_zone(ends);
@@ -140,7 +137,7 @@ async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), Pa
     super::message::load(context, &mut drop).await?;
     let mut form = PlanForm::of(&drop, &drop.product.price.currency);
     form.set(Field::Version, version);
-    form.lacks = Lacks::of(context);
+    form.lacks_mail = !context.sends_mail();
     if drop.status != DropStatus::Upcoming {
         // The rows are for further countries.
         form.rates.rows.clear();

@@ -6,16 +6,17 @@ use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::planning::DropDefaults;
 
-use super::demand::{DEMAND, Lacks};
+use super::demand::DEMAND;
 use super::field::Field;
 use super::items::{self, ItemRow, TABLE};
 use super::rows::Rows;
-use super::{legacy, pickup, rates};
+use super::{pickup, rates};
 
 #[derive(Clone)]
 pub struct PlanForm {
     values: [String; Field::ALL.len()],
-    pub lacks: Lacks,
+    /// Without email, nobody can confirm an address. An answer then sets the rest of what it stands for.
+    pub lacks_mail: bool,
     pub items: Vec<ItemRow>,
     /// Whether the seller has asked for the table's optional columns.
     pub wants_all_columns: bool,
@@ -27,7 +28,7 @@ impl PlanForm {
     pub fn empty() -> Self {
         PlanForm {
             values: std::array::from_fn(|_| String::new()),
-            lacks: Lacks::default(),
+            lacks_mail: false,
             items: Vec::new(),
             wants_all_columns: false,
             rates: Rows::new(&rates::RATES, Vec::new()),
@@ -97,7 +98,6 @@ impl PlanForm {
                 self.set(field, value.replace("\r\n", "\n"));
             }
         }
-        legacy::convert(self, fields, currency, known);
     }
 
     /// Carries out the button that adds rows, columns or a section, and returns whether one was pressed.
@@ -155,7 +155,7 @@ impl PlanForm {
 
     /// Whether a drop with this many items gets a cart.
     pub fn has_cart(&self, items: usize) -> bool {
-        !self.lacks.rooms && (self.is(Field::Cart, "on") || items > 1 && !self.is(Field::Cart, "off"))
+        self.is(Field::Cart, "on") || items > 1 && !self.is(Field::Cart, "off")
     }
 }
 

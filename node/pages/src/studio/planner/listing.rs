@@ -9,7 +9,6 @@ use livedrop_texts::{Language, t, text};
 
 use super::check::Checker;
 use super::field::Field;
-use super::form::PlanForm;
 use super::items::{Cell, ItemRow, Origin, TABLE};
 use super::stock::Stock;
 
@@ -25,11 +24,11 @@ impl Checker<'_> {
         // The first row of each product, and how many of its rows are on sale.
         let mut products = BTreeMap::<&str, (usize, usize)>::new();
         for (index, row) in form.items.iter().enumerate() {
-            products.entry(&row.product).or_insert((index, 0)).1 += usize::from(is_edition || !is_left_out(row, form));
+            products.entry(&row.product).or_insert((index, 0)).1 += usize::from(is_edition || !is_left_out(row));
         }
         let mut skus = Skus::new(&form.items, taken, products.len() == 1 && taken.is_empty());
         let mut listed = BTreeSet::new();
-        for (index, row) in form.items.iter().enumerate().filter(|(_, row)| is_edition || !is_left_out(row, form)) {
+        for (index, row) in form.items.iter().enumerate().filter(|(_, row)| is_edition || !is_left_out(row)) {
             if row.product.is_empty() {
                 self.errors.add(&Cell::Name.field(index), t("items-error-no-photo"));
                 continue;
@@ -105,8 +104,8 @@ impl Checker<'_> {
 
 /// A product brings all its variants, of which those without a quantity are not sold. An item that a drop has had
 /// stays with a quantity of 0, so that the next run has it again.
-fn is_left_out(row: &ItemRow, form: &PlanForm) -> bool {
-    let is_skipped = row.get(Cell::Units) == "0" && (row.sku.is_empty() || form.lacks.moves);
+fn is_left_out(row: &ItemRow) -> bool {
+    let is_skipped = row.get(Cell::Units) == "0" && row.sku.is_empty();
     let is_suggested = row.origin == Origin::Catalog && !row.get(Cell::Variant).is_empty() && row.sku.is_empty();
     row.get(Cell::Early).is_empty() && (is_skipped || row.get(Cell::Units).is_empty() && is_suggested)
 }

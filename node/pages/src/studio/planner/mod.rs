@@ -21,7 +21,6 @@ mod finder;
 mod form;
 mod items;
 mod kept;
-mod legacy;
 mod listing;
 mod message;
 mod page;

@@ -57,8 +57,6 @@ struct PlannerPage<'a> {
     draw_delay: String,
     /// Only a new drop has one.
     summary: Option<Summary>,
-    /// Whether drops can have a description and a cover.
-    has_presentation: bool,
     covers: Vec<CoverChoice<'a>>,
     /// To the question about demand.
     answers: Vec<Answer>,
@@ -96,10 +94,9 @@ pub async fn render(
     let finder = if is_selling { None } else { Finder::load(context, form).await? };
     let gains_cart = !is_selling && !form.is(Field::Cart, "off") && !drop.is_some_and(Drop::has_cart);
     let warns_of_lines = gains_cart && is_first_cart_of_integrator(context).await;
-    let has_presentation = context.api().has_drop_presentation();
     let table = || {
         let view = ItemsView::new(form, errors, currency, context.bucket().is_some());
-        if has_presentation { view.with_cover(form.get(Field::Cover)) } else { view }
+        view.with_cover(form.get(Field::Cover))
     };
     let has_currency = drop.is_some() || form.items.iter().any(|row| row.origin == Origin::Catalog);
     let back_url = drop.map_or_else(|| "/studio/drops".to_owned(), |drop| format!("/studio/drops/{}", drop.id));
@@ -124,7 +121,6 @@ pub async fn render(
         places: place_names(),
         draw_delay: duration(context.draw_delay_s()),
         summary: drop.is_none().then(|| Summary::of(form, currency, context.now())),
-        has_presentation,
         covers: drop.filter(|_| is_selling).map(|drop| cover::choices(form, drop)).unwrap_or_default(),
         answers: form.answers(drop),
         kept: kept::options(form, drop),

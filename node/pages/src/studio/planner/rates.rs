@@ -70,7 +70,7 @@ pub fn rows_of(ships_to: &[ShippingRate], currency: &str) -> Vec<Row<4>> {
 /// Lets the form of a seller without default rates begin with their country, and with tax as shops there state it.
 pub fn start_from_home(form: &mut PlanForm, country: &str, defaults: &DropDefaults) {
     form.rates.rows = vec![[places::name(country, None), String::new(), String::new(), String::new()]];
-    if defaults.tax_percent.is_none() && home_country::adds_tax(country) && !form.lacks.added_tax {
+    if defaults.tax_percent.is_none() && home_country::adds_tax(country) {
         form.set(Field::TaxAdded, "on");
     }
 }

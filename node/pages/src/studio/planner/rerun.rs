@@ -44,7 +44,6 @@ pub struct Original {
 struct Units {
     /// All that it had, also those that have moved to a later drop.
     quantity: u64,
-    early: u64,
     available: u64,
     held: u64,
     sold: u64,
@@ -166,10 +165,6 @@ impl Original {
             let mut row = found.row;
             if !self.drop.is_timed_edition() {
                 row.set(Cell::Units, quantity.to_string());
-                // Without moves, early access needs units of its own.
-                if form.lacks.moves && units.early > 0 {
-                    row.set(Cell::Early, units.early.min(quantity).to_string());
-                }
             }
             rows.push(row);
         }
@@ -230,7 +225,6 @@ fn count(drop: &Drop, early: Option<&Drop>, sales: Option<&[ItemSales]>) -> Vec<
         let sum = |count: fn(&Item) -> u64| count(item) + other.map_or(0, count);
         all.push(Units {
             quantity: sum(|item| item.stock) + moved.get(item.sku.as_str()).copied().unwrap_or_default(),
-            early: other.map_or(0, |other| other.stock),
             available: sum(|item| item.available),
             held: sum(|item| item.held),
             sold: sum(|item| item.sold),
@@ -263,7 +257,7 @@ pub async fn units_for(
     new: &NewDrop,
     form: &PlanForm,
 ) -> Result<Option<UnitsFrom>, PageError> {
-    if !form.has(Field::From) || form.lacks.moves {
+    if !form.has(Field::From) {
         return Ok(None);
     }
     Ok(Original::load(context, form.get(Field::From)).await?.units_for(new, form))

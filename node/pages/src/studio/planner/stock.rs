@@ -74,7 +74,7 @@ impl Checker<'_> {
         };
         // The main drop of an edit keeps the items whose units are all in early access.
         // An item that is skipped stays too.
-        if rest > 0 || (is_edited || total == 0) && !form.lacks.moves {
+        if rest > 0 || is_edited || total == 0 {
             stock.main.push(with_units(rest));
         }
         if early > 0 && !is_edited {

@@ -55,7 +55,7 @@ impl Checker<'_> {
 
     /// The time to pay for an offer in a drop that is given none.
     pub fn default_offer_seconds(&mut self) -> u32 {
-        if self.form.lacks.mail {
+        if self.form.lacks_mail {
             offer_seconds_like_hold(self.hold_seconds())
         } else {
             DropOptions::MAILED_OFFER_SECONDS

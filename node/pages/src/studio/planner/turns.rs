@@ -9,7 +9,7 @@ use super::form::PlanForm;
 impl PlanForm {
     /// Whether the drop gets a waiting room. Where there can be none, it keeps the rest of its answer about demand.
     pub fn has_room(&self) -> bool {
-        self.is(Field::Mode, "room") && !self.opens_now() && !self.has(Field::Edition) && !self.lacks.rooms
+        self.is(Field::Mode, "room") && !self.opens_now() && !self.has(Field::Edition)
     }
 
     /// Whether the choice is first come, first served. The released form sent nothing for it.
@@ -18,7 +18,7 @@ impl PlanForm {
     }
 
     pub fn wants_protection(&self) -> bool {
-        self.is(Field::Protection, "protected") && !self.lacks.mail
+        self.is(Field::Protection, "protected") && !self.lacks_mail
     }
 
     /// Whether a limit applies per card, which costs buyers no step. Only one level of protection says otherwise.

@@ -1,4 +1,4 @@
-//! Drops of one product at one price. Their items are plain variants, which every client and state version knows.
+//! Drops of one product at one price. Their items are plain variants, which every client knows.
 
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::NewDropItem;

@@ -63,7 +63,7 @@ impl TypedUnits {
         fields
     }
 
-    /// The lines of the request. `None` stands for the whole order, which is all that a cluster can record during an upgrade.
+    /// The lines of the request. `None` stands for the whole order.
     pub fn lines(&self, sale: &Sale) -> Result<Option<Vec<LineUnits>>, InvalidUnits> {
         let mut chosen = BTreeMap::new();
         for (sku, typed) in &self.0 {

@@ -120,7 +120,7 @@ impl SlotView {
             no_shows: totals.no_show_orders,
             items: items.collect(),
             rows: Vec::new(),
-            can_close: context.changes_pickups() && has_begun(&totals.slot, context.now()),
+            can_close: has_begun(&totals.slot, context.now()),
             more: None,
         }
     }

@@ -16,7 +16,6 @@ const ACCOUNT: &str = "acct_1";
 /// A drop on an account that is recorded as active, and that the gateway has suspended without an event.
 fn shop(starts_at: Option<Timestamp>) -> (Arc<FakeBackend>, Arc<PaymentWorker>) {
     let backend = Arc::new(FakeBackend::at(NOW));
-    backend.activate_version(4);
     backend.add_product();
     let (mode, account_id) = (Mode::Sandbox, || ACCOUNT.to_owned());
     backend.execute(BeginOnboarding { creator_id: CREATOR, mode, country: "DE".parse().unwrap(), parameters: 0 });

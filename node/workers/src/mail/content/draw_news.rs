@@ -4,7 +4,7 @@ use livedrop_domain::draws::{self, Draw, Stage};
 use livedrop_domain::drops::{self, Phase};
 use livedrop_domain::messaging::Broadcast;
 use livedrop_domain::waitlist::{self, Position, WaitlistStatus};
-use livedrop_domain::{AccountId, FatalError, Feature, View};
+use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_schema::format;
 use livedrop_texts::{Text, text};
 
@@ -22,13 +22,9 @@ pub(super) fn story(
     if draw.stage == Stage::Drawn {
         return result(view, announced, &draw, broadcast, entrant);
     }
-    if let Some(failure) = failure(draw.stage, drop.phase) {
+    if failure(draw.stage, drop.phase).is_some() {
         // Each entrant gets an update instead.
-        if Feature::Picks.is_active(view)? {
-            return Ok(None);
-        }
-        let why = announced.say("mail-no-draw-text").with("why", failure);
-        return Ok(Some(for_entrants(announced, "mail-no-draw-subject", vec![why])));
+        return Ok(None);
     }
     let Some(root) = draw.root else { return Ok(None) };
     let units = drops::stock(view, drop.id)?.available();
@@ -60,9 +56,6 @@ fn result(
     broadcast: &Broadcast,
     entrant: AccountId,
 ) -> Result<Option<Story>, FatalError> {
-    if !Feature::DrawResults.is_active(view)? {
-        return Ok(Some(for_entrants(announced, "mail-drawn-subject", vec![announced.say("mail-drawn-text")])));
-    }
     if draw.results_at.is_none_or(|at| broadcast.created_at < at) {
         return Ok(None);
     }

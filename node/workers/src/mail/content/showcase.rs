@@ -3,7 +3,7 @@
 use livedrop_domain::drops::{self, Drop, ItemTerms};
 use livedrop_domain::messaging::{self, Kind};
 use livedrop_domain::products::{self, Product};
-use livedrop_domain::{FatalError, Feature, PictureId, View};
+use livedrop_domain::{FatalError, PictureId, View};
 use livedrop_proto::input::{is_displayable, single_line};
 
 use crate::search::representative;
@@ -50,7 +50,7 @@ impl Showcase {
     /// Every news has the photos. The description is in the announcement, or in other news if the drop had none.
     pub fn of(view: &dyn View, drop: &Drop, kind: Kind) -> Result<Self, FatalError> {
         let mut showcase = Showcase::default();
-        if kind == Kind::Draw || !Feature::PublicationNews.is_active(view)? {
+        if kind == Kind::Draw {
             return Ok(showcase);
         }
         let items = drop.item_terms();

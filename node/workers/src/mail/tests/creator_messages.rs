@@ -2,7 +2,6 @@
 
 use livedrop_domain::MessageId;
 use livedrop_domain::creator_messages::{Audience, Content, SendMessage, StopMessage};
-use livedrop_domain::state_version::LATEST;
 
 use super::*;
 
@@ -11,7 +10,6 @@ const MESSAGE: MessageId = MessageId::from_u128(7);
 /// The creator has written to so many followers. The message has started, and has no broadcast yet.
 fn written(followers: u128, subject: &str, text: &str) -> FakeBackend {
     let backend = backend(followers);
-    backend.activate_version(LATEST as u8);
     backend.execute(VerifyEmail { account_id: CREATOR });
     backend.execute(messaging::AddKeys(crate::push::generate_keys()));
     follow(&backend, followers);

@@ -15,7 +15,6 @@ const NEW: DropId = DropId::from_u128(9);
 /// A follower, and a drop that was just published and opens after so long.
 fn published(lead_ms: u64, options: DropOptions) -> FakeBackend {
     let backend = backend(1);
-    backend.activate_version(6);
     backend.execute(Command::AddKeys(generate_keys()));
     follow(&backend, 1);
     backend.execute(Schedule { starts_at: Some(NOW.after_ms(lead_ms)), options, ..livedrop_testing::drop(9) });

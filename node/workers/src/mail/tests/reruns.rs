@@ -8,7 +8,6 @@ use super::*;
 /// Buyer 1 has all units, and the next two wait.
 fn sold_out() -> FakeBackend {
     let backend = backend(4);
-    backend.activate_version(5);
     place(&backend, 1, 100);
     for n in [2, 3] {
         let (account_id, order_id) = (buyer(n), OrderId::from_u128(n));

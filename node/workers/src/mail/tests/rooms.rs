@@ -16,7 +16,6 @@ const START_MS: u64 = 300_000;
 /// Three followers, and a drop with so many units whose waiting room is open.
 fn with_room(stock: u64) -> FakeBackend {
     let backend = backend(3);
-    backend.activate_version(5);
     backend.execute(Command::AddKeys(generate_keys()));
     follow(&backend, 3);
     let items = vec![NewItem { sku: "default".into(), stock }];

@@ -34,7 +34,6 @@ async fn mistyped_domains_hold_up_no_other_mail() {
     const MISTYPED: u128 = 40;
     for dialect in Dialect::ALL {
         let shop = Shop::start(backend(1)).await;
-        shop.backend.activate_version(4);
         shop.relay.refuse_unknown_domains(dialect);
         for n in 2..2 + MISTYPED {
             register(&shop, n, format!("kim-{n}@exmaple.invalid"));

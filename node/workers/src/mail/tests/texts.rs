@@ -184,7 +184,6 @@ fn a_mail_about_an_order_says_what_is_true_now() {
     "#]]
     .assert_eq(&about(Kind::Shipped).unwrap());
 
-    backend.activate_version(4);
     let parcel = NewParcel::new(order, "UPS", Some("1Z9".into()));
     backend.execute(shipping::CorrectShipment { creator_id: CREATOR, shipment_id: 1, parcel });
     for kind in [Kind::Shipped, Kind::ShipmentChanged] {
@@ -651,7 +650,6 @@ fn news(backend: &FakeBackend, drop_id: DropId, kind: Kind, created_at: Timestam
 
 /// A drop with a title, of a lamp for 49.99 and a shade for 12.50.
 fn add_collection(backend: &FakeBackend) -> DropId {
-    backend.activate_version(5);
     let schedule = livedrop_testing::drop(5);
     let item_terms =
         [("lamp", None, 4_999), ("shade", Some("Shade"), 1_250)].map(|(sku, variant, amount)| drops::ItemTerms {
@@ -684,7 +682,6 @@ fn a_drop_of_many_items_is_announced_by_its_title_and_lowest_price() {
 #[test]
 fn each_parcel_says_what_it_has_and_what_follows() {
     let backend = shop();
-    backend.activate_version(6);
     let order_id = reserve(&backend, 1);
     pay(&backend, 1);
     let ship = |number: &str| {
@@ -738,7 +735,6 @@ fn receipt_and_refund_list_their_lines() {
 fn units_that_are_given_up_without_money_are_not_called_a_refund() {
     let backend = shop();
     let drop_id = add_collection(&backend);
-    backend.activate_version(6);
     let order_id = OrderId::from_u128(1);
     let buyer_id = buyer(1);
     backend.execute(PlaceOrder {

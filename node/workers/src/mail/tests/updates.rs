@@ -9,7 +9,6 @@ use super::*;
 /// Buyer 1 holds all units, and buyer 2 waits for five.
 fn sold_out() -> FakeBackend {
     let backend = backend(2);
-    backend.activate_version(6);
     place(&backend, 1, 100);
     backend.execute(waitlist::Command::Join(Join {
         drop_id: DROP,

@@ -22,7 +22,6 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 /// A live drop whose followers have a device each, and the broadcast that says so.
 fn shop(service: &PushService, followers: u128) -> Arc<FakeBackend> {
     let backend = FakeBackend::at(NOW);
-    backend.activate_version(3);
     backend.add_product();
     backend.execute(Command::AddKeys(generate_keys()));
     for n in 0..followers {
@@ -149,7 +148,6 @@ async fn followers_in_the_waiting_room_are_not_told_of_its_opening() {
     let service = PushService::start().await;
     let backend = shop(&service, 3);
     finish(&backend).await;
-    backend.activate_version(5);
     let room = testing::room(8, NOW.after_ms(1_000));
     let drop_id = room.drop_id;
     backend.execute(Schedule { items: vec![drops::NewItem { sku: "default".into(), stock: 5 }], ..room });
@@ -310,7 +308,6 @@ async fn an_alert_for_a_creator_goes_to_the_creators_device_only() {
     let service = PushService::start().await;
     let backend = shop(&service, 3);
     finish(&backend).await;
-    backend.activate_version(4);
     let Device { endpoint, p256dh, auth, .. } = service.device(77);
     backend.execute(Command::AddDevice(AddDevice { account_id: CREATOR, endpoint: endpoint.clone(), p256dh, auth }));
     let alert = NewBroadcast { drop_id: DROP, creator_id: CREATOR, kind: Kind::FirstSale, by_mail: false };
@@ -331,7 +328,6 @@ async fn a_message_of_a_creator_is_pushed_to_followers_with_the_beginning_of_its
     let service = PushService::start().await;
     let backend = shop(&service, 3);
     finish(&backend).await;
-    backend.activate_version(6);
     let message_id = MessageId::from_u128(9);
     backend.execute(SendMessage {
         message_id,

@@ -59,7 +59,6 @@ async fn entries_without_products_are_not_read_from_the_event_log() {
 async fn all_products_of_a_creator_are_found_by_a_new_name() {
     let directory = tempfile::tempdir().expect("a temporary directory is created");
     let mut shop = TestShop::empty();
-    shop.backend.activate_version(3);
     let account_id = shop.creator("Harbor Press").await;
     // More than are read at a time.
     let count = 2 * PRODUCTS_PER_READ as u64 + 1;

@@ -78,7 +78,6 @@ struct Market {
 impl Market {
     fn empty(root: &Path) -> Self {
         let shop = TestShop::empty();
-        shop.backend.activate_version(5);
         shop.backend.execute(accounts::Command::Register(livedrop_testing::account(BUYER, Role::Buyer)));
         let (indexer, index) = shop.build_index(root);
         Market { shop, indexer, index, orders: 0 }

@@ -170,7 +170,6 @@ async fn retry_after_is_honoured_unless_the_creator_resends() {
 async fn a_chat_hears_once_that_a_drop_is_sold_out() {
     let (backend, drop_id) = (Arc::new(FakeBackend::at(NOW)), DropId::from_u128(7));
     let channel = StubServer::start([], Some(|| StatusCode::NO_CONTENT.into_response())).await;
-    backend.activate_version(3);
     backend.add_product();
     let (endpoint_id, url, secret) = (ids_of(10).0, format!("{}/", channel.url), SecretBytes(vec![7; 32]));
     let events = vec!["drop.sold_out".to_owned(), "drop.restocked".to_owned()];
@@ -211,7 +210,6 @@ async fn a_chat_hears_once_that_a_drop_is_sold_out() {
 async fn a_deleted_discord_webhook_is_called_once() {
     let backend = Arc::new(FakeBackend::at(NOW));
     let channel = StubServer::start([], Some(|| StatusCode::NOT_FOUND.into_response())).await;
-    backend.activate_version(3);
     backend.add_product();
     let ((endpoint_id, creator_id), url) = (ids_of(10), format!("{}/hook?thread_id=7", channel.url));
     let (events, secret) = (vec!["drop.live".to_owned()], SecretBytes(vec![7; 32]));

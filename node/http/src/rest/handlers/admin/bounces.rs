@@ -6,7 +6,7 @@ use base64::prelude::BASE64_STANDARD;
 use http::{HeaderMap, HeaderValue, header};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::messaging::{self, BATCH_MAX, Bounce, ReportBounces, ResumeInvitations};
-use livedrop_domain::{FatalError, Feature, OperatorIdentity, View};
+use livedrop_domain::{FatalError, OperatorIdentity, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::bounces::{self as api, BOUNCES_MAX};
 use livedrop_texts::text;
@@ -44,7 +44,6 @@ pub async fn receive(
     context: Context,
 ) -> Result<ApiResponse<api::BouncesReported>, Problem> {
     authenticate_relay(&state, &headers)?;
-    state.require(Feature::Bounces)?;
     let events = BounceEvents::parse(&context.body);
     let events = events.ok_or_else(|| Problem::new(&error_codes::BAD_REQUEST, text("detail-bounce-format")))?;
     if let Some(url) = &events.subscribe_url {

@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use livedrop_domain::accounts::{self, IMPORT_MAX, Import};
-use livedrop_domain::{AccountId, Feature, follows};
+use livedrop_domain::{AccountId, follows};
 use livedrop_proto::input;
 use livedrop_proto::rest::admin as api;
 use livedrop_proto::rest::follows as follows_shape;
@@ -31,9 +31,6 @@ pub async fn accounts(
     Json(body): Json<api::ImportAccounts>,
 ) -> Result<ApiResponse<api::ImportedAccounts>, Problem> {
     let verified = query.verified.filter(|is_known| *is_known);
-    if verified.is_some() {
-        state.require(Feature::Mail)?;
-    }
     let mut validator = Validator::default();
     validator.ensure(body.accounts.len() <= IMPORT_MAX, "/accounts", format!("must be at most {IMPORT_MAX}"));
     let accounts = body.accounts.into_iter().enumerate();

@@ -9,9 +9,7 @@ use livedrop_domain::orders::{self, Order};
 use livedrop_domain::payments::Rehearsals;
 use livedrop_domain::sales::Dispatch;
 use livedrop_domain::shipping::{self, SealedAddress, SetAddress, StoredAddress};
-use livedrop_domain::{
-    AccountId, Country, FatalError, Feature, Location, OrderId, Outcome, Rejection, Request, View, payments,
-};
+use livedrop_domain::{AccountId, Country, FatalError, Location, OrderId, Outcome, Rejection, Request, View, payments};
 use livedrop_proto::input::address::parse_phone;
 use livedrop_proto::input::{country, trim_invisible};
 use livedrop_proto::rest;
@@ -43,7 +41,7 @@ pub async fn set_address(
     Json(body): Json<ShippingAddress>,
 ) -> Result<ApiResponse<rest::models::Order>, Problem> {
     let (order_id, buyer_id) = (parse_id(&id)?, caller.account_id());
-    let (mut address, country) = locate(&state, order_id, Some(buyer_id), checked_address(&state, body)?).await?;
+    let (mut address, country) = locate(&state, order_id, Some(buyer_id), checked_address(body)?).await?;
     let location = location_of(&state, order_id, Some(buyer_id), &mut address, country).await?;
     let mut outcome = propose_address(&state, &context, (order_id, buyer_id), location, &address).await?;
     if outcome.result == Err(Rejection::Shipping(shipping::Rejection::KeyDestroyed)) {
@@ -126,9 +124,6 @@ async fn parcel_to_join(
     country: Country,
     address: &ShippingAddress,
 ) -> Result<Option<OrderId>, Problem> {
-    if !state.is_active(Feature::Carts) {
-        return Ok(None);
-    }
     let candidates = |view: &dyn View| {
         let Some(order) = orders::get(view, order_id)? else { return Ok(None) };
         let joinable =
@@ -188,16 +183,12 @@ pub async fn decrypt(
 }
 
 /// Trims and checks an address.
-pub fn checked_address(state: &AppState, body: ShippingAddress) -> Result<(ShippingAddress, Country), Problem> {
+pub fn checked_address(body: ShippingAddress) -> Result<(ShippingAddress, Country), Problem> {
     let trimmed = |text: String| trim_invisible(&text).to_owned();
     let optional = |text: Option<String>| text.map(trimmed).filter(|text| !text.is_empty());
     let mut validator = Validator::default();
     let phone =
         optional(body.phone).and_then(|typed| validator.require(parse_phone(&typed), "/phone", text("field-phone")));
-    if phone.is_some() {
-        // Older nodes cannot read an address that has one.
-        state.require(Feature::PhoneNumbers)?;
-    }
     let address = ShippingAddress::builder()
         .name(trimmed(body.name))
         .line1(trimmed(body.line1))
@@ -207,7 +198,7 @@ pub fn checked_address(state: &AppState, body: ShippingAddress) -> Result<(Shipp
         .maybe_region(optional(body.region))
         .country(body.country)
         .maybe_phone(phone)
-        .maybe_note(checked_note(state, &mut validator, body.note.as_deref())?)
+        .maybe_note(checked_note(&mut validator, body.note.as_deref()))
         .build();
     let (line2, region) = (address.line2.as_deref(), address.region.as_deref());
     for (pointer, typed, characters) in [

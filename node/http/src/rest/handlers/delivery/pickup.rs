@@ -5,7 +5,7 @@ use http::{HeaderMap, StatusCode};
 use livedrop_domain::accounts::{Right, Role};
 use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::shipping::{self, CorrectPickup, SetPickup};
-use livedrop_domain::{Feature, OrderId, Rejection, Request, View, drops, payments};
+use livedrop_domain::{OrderId, Rejection, Request, View, drops, payments};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::pickup::{Pickup, PickupChoice};
@@ -38,7 +38,7 @@ pub async fn set(
     let name = trim_invisible(&body.name);
     validator.line(name, 1..=100, "/name");
     let starts_at = validator.time(Some(&body.starts_at), "/starts_at");
-    let note = checked_note(&state, &mut validator, body.note.as_deref())?;
+    let note = checked_note(&mut validator, body.note.as_deref());
     validator.finish()?;
     let starts_at = starts_at.expect("invalid times were rejected");
     let is_seller = acts_as_seller(&state, &caller, order_id).await?;
@@ -69,7 +69,7 @@ pub async fn set(
 
 /// Whether the caller sells the order. A creator who buys from their own drop is its buyer until they have paid.
 async fn acts_as_seller(state: &AppState, caller: &Caller, id: OrderId) -> Result<bool, Problem> {
-    if caller.0.role != Role::Creator || caller.0.is_taken_down || !state.is_active(Feature::PickupChanges) {
+    if caller.0.role != Role::Creator || caller.0.is_taken_down {
         return Ok(false);
     }
     let read = |view: &dyn View| {

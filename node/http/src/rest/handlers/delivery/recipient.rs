@@ -2,7 +2,7 @@
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::shipping::{self, SealedAddress, StoredAddress};
-use livedrop_domain::{FatalError, Feature, OrderId, View, orders};
+use livedrop_domain::{FatalError, OrderId, View, orders};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::models::ShippingAddress;
 use serde::{Deserialize, Serialize};
@@ -24,18 +24,10 @@ pub enum Recipient {
 }
 
 /// Trims and checks the field `/note`. An empty note stays, because it removes an earlier one.
-pub fn checked_note(
-    state: &AppState,
-    validator: &mut Validator,
-    typed: Option<&str>,
-) -> Result<Option<String>, Problem> {
-    let Some(note) = typed.map(trim_invisible) else { return Ok(None) };
+pub fn checked_note(validator: &mut Validator, typed: Option<&str>) -> Option<String> {
+    let note = trim_invisible(typed?);
     validator.line(note, 0..=ShippingAddress::NOTE_MAX, "/note");
-    if !note.is_empty() {
-        // Older nodes cannot read an address that has one.
-        state.require(Feature::BuyerNotes)?;
-    }
-    Ok(Some(note.to_owned()))
+    Some(note.to_owned())
 }
 
 impl Recipient {
@@ -53,9 +45,6 @@ impl Recipient {
     }
 
     async fn stored_note(state: &AppState, id: OrderId) -> Result<Option<String>, Problem> {
-        if !state.is_active(Feature::BuyerNotes) {
-            return Ok(None);
-        }
         let read = |view: &dyn View| orders::get(view, id)?.map_or(Ok(None), |order| shipping::address(view, &order));
         let stored = read_state(&*state.backend, read)?.value;
         let mut recipient = Recipient::decrypt(state, id, stored).await?;

@@ -4,12 +4,12 @@ use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::drop_defaults::{self, DropDefaults, Set};
 use livedrop_domain::drops::{DropOptions, TERMS_TEXT_MAX};
-use livedrop_domain::{AccountId, Currency, Feature, View};
+use livedrop_domain::{AccountId, Currency, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::{Consistency, planning as api};
 use livedrop_texts::text;
 
-use super::destinations::{RateFields, checked_destinations, rate_shapes, require_features};
+use super::destinations::{RateFields, checked_destinations, rate_shapes};
 use super::terms::{RequestedTerms, checked_rate};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
@@ -48,11 +48,7 @@ pub async fn set(
     let seller = input::trim_invisible(body.seller.as_deref().unwrap_or_default());
     validator.length(seller, 0..=TERMS_TEXT_MAX, "/seller");
     validator.finish()?;
-    require_features(&state, &ships_to)?;
     let tax_added = body.tax_added.filter(|is_added| *is_added);
-    if tax_added.is_some() {
-        state.require(Feature::AddedTax)?;
-    }
     let seller = Some(seller.to_owned()).filter(|seller| !seller.is_empty());
     let defaults = DropDefaults { ships_to, currency, tax_rate: tax_rate.filter(|rate| *rate > 0), seller, tax_added };
     let (defaults, index) = state.propose(&context.request_id, Set { creator_id, defaults }).await?;

@@ -1,7 +1,7 @@
 //! The destinations of a drop or of a creator's defaults, in requests and responses.
 
-use livedrop_domain::drops::{DESTINATIONS_MAX, DESTINATIONS_MAX_WITHOUT_REGIONS, Destination};
-use livedrop_domain::{Country, Currency, Feature, Location, Money, Region};
+use livedrop_domain::drops::{DESTINATIONS_MAX, Destination};
+use livedrop_domain::{Country, Currency, Location, Money, Region};
 use livedrop_proto::input::place::Place;
 use livedrop_proto::input::{self, address, country};
 use livedrop_proto::rest;
@@ -12,19 +12,7 @@ use livedrop_texts::text;
 
 use super::terms::checked_rate;
 use crate::rest::AppState;
-use crate::rest::problem::Problem;
 use crate::rest::validation::Validator;
-
-/// Older nodes would ship further units for nothing, and take a region or an exclusion for the rate of a country.
-pub(super) fn require_features(state: &AppState, ships_to: &[Destination]) -> Result<(), Problem> {
-    if ships_to.iter().any(|to| to.additional_postage.is_some()) {
-        state.require(Feature::Carts)?;
-    }
-    if ships_to.iter().any(|to| to.region.is_some() || !to.is_shipped()) {
-        state.require(Feature::Regions)?;
-    }
-    Ok(())
-}
 
 /// Checks the field `/ships_to`. `check_postage` checks the rate for a first unit, and returns it in minor units.
 pub(super) fn checked_destinations(
@@ -33,13 +21,16 @@ pub(super) fn checked_destinations(
     rates: &[ShippingRate],
     check_postage: impl Fn(&mut Validator, &rest::Money, &str) -> Option<u64>,
 ) -> Vec<Destination> {
-    let most = if state.is_active(Feature::Regions) { DESTINATIONS_MAX } else { DESTINATIONS_MAX_WITHOUT_REGIONS };
-    validator.ensure(rates.len() <= most, "/ships_to", text("field-destinations").with("most", most));
+    validator.ensure(
+        rates.len() <= DESTINATIONS_MAX,
+        "/ships_to",
+        text("field-destinations").with("most", DESTINATIONS_MAX),
+    );
     let is_any_shipped = rates.is_empty() || rates.iter().any(|rate| !rate.not_shipped);
     validator.ensure(is_any_shipped, "/ships_to", text("field-destinations-all-excluded"));
     let mut checked = Vec::with_capacity(rates.len());
     let mut locations: Vec<Option<Location>> = Vec::with_capacity(rates.len());
-    for (at, rate) in rates.iter().enumerate().take(most) {
+    for (at, rate) in rates.iter().enumerate().take(DESTINATIONS_MAX) {
         let pointer = format!("/ships_to/{at}");
         let location = checked_location(validator, rate, &pointer);
         if let Some(earlier) = locations.iter().position(|known| known.is_some() && *known == location) {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::{Path, State};
 use livedrop_domain::drops::{self, Drop, Item, Phase, Stage};
-use livedrop_domain::{FatalError, Feature, ProductId, View, sales, sellers};
+use livedrop_domain::{FatalError, ProductId, View, sales, sellers};
 use livedrop_proto::input::moment_with_zone;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::NewItem;
@@ -59,8 +59,7 @@ pub async fn create(
         ensure_final(&original, &items, given.is_some())?;
     }
     items.retain(|item| !withdrawn.contains(&item.product_id));
-    let moves_units = state.is_active(Feature::MovedUnits);
-    let totals = totals(&original, &items, is_unsold_only, moves_units);
+    let totals = totals(&original, &items, is_unsold_only);
     if given.is_none() && totals.iter().all(|total| total.stock == 0) {
         return Err(nothing_left(&original));
     }
@@ -79,7 +78,7 @@ pub async fn create(
     let code = original.terms.as_ref().and_then(|terms| terms.code);
     let copied = Copied { code, item_terms: original.item_terms().to_vec() };
     let mut request = copy(&original, cover, (totals, given), body);
-    if moves_units && original.stage() == Stage::Ended {
+    if original.stage() == Stage::Ended {
         request.units_from = Some(leftovers(&original, &items, &request));
     }
     schedule::schedule(&state, creator_id, idempotency, &context, request, copied).await
@@ -103,8 +102,7 @@ struct ItemUnits {
 fn load_units(view: &dyn View, drop: &Drop) -> Result<Vec<ItemUnits>, FatalError> {
     let early = drop.early_drop_id.map(|id| drops::stock(view, id)).transpose()?;
     let early: BTreeMap<&str, &Item> = early.iter().flat_map(|stock| &stock.0).map(|it| (&*it.sku, it)).collect();
-    let has_moves = Feature::MovedUnits.is_active(view)?;
-    let elsewhere = if has_moves { drops::pieces_elsewhere(view, drop)? } else { BTreeMap::new() };
+    let elsewhere = drops::pieces_elsewhere(view, drop)?;
     let kept: Option<BTreeMap<String, u64>> =
         sales::by_item(view, drop.id)?.map(|items| items.into_iter().map(|item| (item.sku, item.units)).collect());
     let mut all = Vec::new();
@@ -227,7 +225,7 @@ fn copy(
 
 /// The units of each item in the new drop. With `moves_units` it has a piece that came back only once, and lists an item
 /// that had no units in the original either.
-fn totals(original: &Drop, items: &[ItemUnits], is_unsold_only: bool, moves_units: bool) -> Vec<NewItem> {
+fn totals(original: &Drop, items: &[ItemUnits], is_unsold_only: bool) -> Vec<NewItem> {
     let is_series =
         |item: &&ItemUnits| original.is_timed_edition() || !is_single_unit(item.stock + item.moved, item.refunded);
     let in_series: BTreeSet<ProductId> = items.iter().filter(is_series).map(|item| item.product_id).collect();
@@ -240,12 +238,12 @@ fn totals(original: &Drop, items: &[ItemUnits], is_unsold_only: bool, moves_unit
         let is_one_off = !in_series.contains(&item.product_id);
         let stock = if is_unsold_only || is_one_off && is_elsewhere {
             item.available
-        } else if is_one_off && moves_units {
+        } else if is_one_off {
             quantity.min(1)
         } else {
             quantity
         };
-        if stock > 0 || moves_units && quantity == 0 && !is_unsold_only {
+        if stock > 0 || quantity == 0 && !is_unsold_only {
             totals.push(NewItem { sku: item.sku.clone(), stock });
         }
     }

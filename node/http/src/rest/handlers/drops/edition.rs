@@ -9,16 +9,10 @@ use livedrop_proto::rest::models::NewDrop;
 use livedrop_texts::text;
 
 use super::items;
-use crate::rest::AppState;
 use crate::rest::validation::Validator;
 
 /// The variants of a new timed edition. Records the fields that contradict it.
-pub fn checked_new(
-    state: &AppState,
-    validator: &mut Validator,
-    body: &NewDrop,
-    given: Option<&[NewDropItem]>,
-) -> Vec<NewItem> {
+pub fn checked_new(validator: &mut Validator, body: &NewDrop, given: Option<&[NewDropItem]>) -> Vec<NewItem> {
     let has_end = body.ends_at.is_some() || body.main_drop_id.is_some();
     validator.ensure(has_end, "/ends_at", text("field-edition-end"));
     for (is_given, pointer) in [
@@ -31,13 +25,13 @@ pub fn checked_new(
     if let Some(given) = given {
         validator.ensure(body.skus.is_none(), "/skus", text("field-skus-and-items"));
         items::check_quantities(validator, given, true);
-        return items::checked(state, validator, given);
+        return items::checked(validator, given);
     }
-    checked_skus(state, validator, body.skus.clone().unwrap_or_else(|| vec![DEFAULT_SKU.to_owned()]))
+    checked_skus(validator, body.skus.clone().unwrap_or_else(|| vec![DEFAULT_SKU.to_owned()]))
 }
 
-pub fn checked_skus(state: &AppState, validator: &mut Validator, skus: Vec<String>) -> Vec<NewItem> {
-    items::check_count(state, validator, skus.len(), "/skus");
+pub fn checked_skus(validator: &mut Validator, skus: Vec<String>) -> Vec<NewItem> {
+    items::check_count(validator, skus.len(), "/skus");
     let mut seen = BTreeSet::new();
     for (position, sku) in skus.iter().enumerate().take(ITEMS_MAX) {
         let pointer = format!("/skus/{position}");

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::drops::{self, Drop, ITEMS_MAX, Item, ItemChange, SKU_MAX, STOCK_MAX, Stage, Stock};
-use livedrop_domain::{AccountId, DropId, Feature, View};
+use livedrop_domain::{AccountId, DropId, View};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::items::{self as api, NewDropItem};
 use livedrop_texts::text;
@@ -20,9 +20,8 @@ pub fn checked(state: &AppState, drop: &Drop, given: &[api::ItemChange]) -> Resu
     if given.is_empty() {
         return Ok(None);
     }
-    state.require(Feature::ItemChanges)?;
     let mut validator = Validator::default();
-    items::check_count(state, &mut validator, given.len(), "/changes");
+    items::check_count(&mut validator, given.len(), "/changes");
     let is_edition = drop.is_timed_edition();
     let mut skus = BTreeSet::new();
     let mut changes = Vec::new();
@@ -57,7 +56,7 @@ pub async fn take_corrections(
     given: &mut Option<Vec<NewDropItem>>,
 ) -> Result<Option<Vec<ItemChange>>, Problem> {
     let names_price = price.is_some() || given.iter().flatten().any(|item| item.price.is_some());
-    if !names_price || !state.is_active(Feature::ItemChanges) {
+    if !names_price {
         return Ok(None);
     }
     state.backend.linearizable().await?;
@@ -70,7 +69,7 @@ pub async fn take_corrections(
     let mut validator = Validator::default();
     let mut changes = Vec::new();
     if let Some(items) = given.take() {
-        items::check_count(state, &mut validator, items.len(), "/items");
+        items::check_count(&mut validator, items.len(), "/items");
         let mut skus = BTreeSet::new();
         for (index, item) in items.iter().enumerate().take(ITEMS_MAX) {
             ensure_rest_stays(&drop, &stock, item)?;

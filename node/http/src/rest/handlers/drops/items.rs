@@ -3,11 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::{Path, State};
-use livedrop_domain::drops::{
-    self, AddItems, Drop, ITEMS_MAX, ITEMS_MAX_WITHOUT_CARTS, ItemTerms, NewItem, SKU_MAX, STOCK_MAX,
-};
+use livedrop_domain::drops::{self, AddItems, Drop, ITEMS_MAX, ItemTerms, NewItem, SKU_MAX, STOCK_MAX};
 use livedrop_domain::products::{self, Product};
-use livedrop_domain::{AccountId, FatalError, Feature, Money, PictureId, ProductId, View};
+use livedrop_domain::{AccountId, FatalError, Money, PictureId, ProductId, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{NewDropItem, NewDropItems};
@@ -56,9 +54,9 @@ pub async fn add(
     let mut validator = Validator::default();
     let changes = super::item_changes::checked(&state, &drop, &body.changes)?;
     let has_only_changes = body.items.is_empty() && changes.is_some();
-    let items = if has_only_changes { Vec::new() } else { checked(&state, &mut validator, &body.items) };
+    let items = if has_only_changes { Vec::new() } else { checked(&mut validator, &body.items) };
     check_quantities(&mut validator, &body.items, drop.is_timed_edition());
-    check_some_units(&state, &mut validator, &body.items);
+    check_some_units(&mut validator, &body.items);
     validator.finish()?;
     let has_terms = !drop.item_terms().is_empty();
     let sold: Vec<ProductId> = match has_terms {
@@ -74,31 +72,28 @@ pub async fn add(
 }
 
 /// Checks the length of the list of items or skus at `pointer`.
-pub fn check_count(state: &AppState, validator: &mut Validator, count: usize, pointer: &str) {
-    let most = if state.is_active(Feature::Carts) { ITEMS_MAX } else { ITEMS_MAX_WITHOUT_CARTS };
-    validator.ensure((1..=most).contains(&count), pointer, text("field-items").with("most", most));
+pub fn check_count(validator: &mut Validator, count: usize, pointer: &str) {
+    validator.ensure((1..=ITEMS_MAX).contains(&count), pointer, text("field-items").with("most", ITEMS_MAX));
 }
 
 /// Checks skus and units. An item without units gets those of a timed edition: see [`check_quantities`].
-pub fn checked(state: &AppState, validator: &mut Validator, items: &[NewDropItem]) -> Vec<NewItem> {
-    check_count(state, validator, items.len(), "/items");
-    let fewest = u64::from(!state.is_active(Feature::MovedUnits));
+pub fn checked(validator: &mut Validator, items: &[NewDropItem]) -> Vec<NewItem> {
+    check_count(validator, items.len(), "/items");
     let (mut skus, mut checked) = (BTreeSet::new(), Vec::new());
     for (index, item) in items.iter().enumerate().take(ITEMS_MAX) {
         validator.line(&item.sku, 1..=SKU_MAX, &pointer(index, "sku"));
         validator.ensure(skus.insert(&item.sku), &pointer(index, "sku"), text("field-unique"));
         let stock = item.stock.unwrap_or(STOCK_MAX);
-        validator.ensure((fewest..=STOCK_MAX).contains(&stock), &pointer(index, "stock"), from_to(fewest, STOCK_MAX));
+        validator.ensure(stock <= STOCK_MAX, &pointer(index, "stock"), from_to(0, STOCK_MAX));
         checked.push(NewItem { sku: item.sku.clone(), stock });
     }
     checked
 }
 
-/// Single items can have no units, but not all of them. Before state version 6, [`checked`] refuses each.
-pub fn check_some_units(state: &AppState, validator: &mut Validator, items: &[NewDropItem]) {
+/// Single items can have no units, but not all of them.
+pub fn check_some_units(validator: &mut Validator, items: &[NewDropItem]) {
     let is_empty = !items.is_empty() && items.iter().all(|item| item.stock == Some(0));
-    let is_refused = is_empty && state.is_active(Feature::MovedUnits);
-    validator.ensure(!is_refused, &pointer(0, "stock"), from_to(1, STOCK_MAX));
+    validator.ensure(!is_empty, &pointer(0, "stock"), from_to(1, STOCK_MAX));
 }
 
 /// Items have a stock, except in a timed edition.
@@ -126,7 +121,6 @@ pub async fn terms(
     if is_plain && !has_variant_images(state, cover.product_id, items)? {
         return Ok(None);
     }
-    state.require(Feature::Carts)?;
     let plain = |item: &NewItem| NewDropItem::builder().sku(item.sku.as_str()).build();
     let given = given.unwrap_or_else(|| items.iter().map(plain).collect());
     // The products may just have been created or repriced on another node.
@@ -159,9 +153,6 @@ fn resolve(
     kept: &BTreeMap<&str, &ItemTerms>,
     sold: &[ProductId],
 ) -> Result<Vec<ItemTerms>, Problem> {
-    if items.iter().any(|item| item.postage.is_some() || item.no_shipping) {
-        state.require(Feature::ItemShipping)?;
-    }
     let product_of = |item: &NewDropItem| match (kept.get(item.sku.as_str()), &item.product_id) {
         (Some(terms), _) => Some(terms.product_id),
         (None, Some(id)) => id.parse().ok(),

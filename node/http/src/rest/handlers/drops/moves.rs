@@ -1,7 +1,7 @@
 //! Units that move between drops, in requests and responses.
 
 use livedrop_domain::drops::{self, Drop, NewItem, Stage, Stock};
-use livedrop_domain::{DropId, FatalError, Feature, View};
+use livedrop_domain::{DropId, FatalError, View};
 use livedrop_proto::rest::moves::{UnitsElsewhere, UnitsFrom};
 use livedrop_texts::text;
 
@@ -15,7 +15,6 @@ pub async fn checked(
     items: &[NewItem],
 ) -> Result<Option<Box<drops::UnitsFrom>>, Problem> {
     let Some(from) = from else { return Ok(None) };
-    state.require(Feature::MovedUnits)?;
     let unfit = || Problem::field("/units_from", text("field-units-from"));
     let drop_id: DropId = from.drop_id.parse().map_err(|_| unfit())?;
     let load = |view: &dyn View| {

@@ -4,7 +4,6 @@
 
 use std::ops::RangeInclusive;
 
-use livedrop_domain::Feature;
 use livedrop_domain::drops::{Drop, DropOptions, ShareRule, Shares, TITLE_MAX};
 use livedrop_proto::input::{format_day, format_percent, is_control, trim_invisible};
 use livedrop_proto::rest::models::{self, DropOptions as ApiOptions};
@@ -15,7 +14,7 @@ use super::destinations::{RateFields, rate_shapes};
 use super::pickup;
 use super::terms::RequestedTerms;
 use crate::rest::AppState;
-use crate::rest::problem::{Problem, from_to};
+use crate::rest::problem::from_to;
 use crate::rest::validation::Validator;
 
 /// The options of a request, as the commands group them.
@@ -27,7 +26,7 @@ pub struct Requested {
 }
 
 /// Converts the options of a request, and records the invalid ones. Fails if one needs a feature that is not active.
-pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) -> Result<Requested, Problem> {
+pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) -> Requested {
     let ApiOptions {
         hold_seconds,
         offer_seconds,
@@ -56,8 +55,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
     let hold_ms = checked_ms(validator, hold_seconds, ApiOptions::HOLD_SECONDS, "/hold_seconds");
     let offer_ms = checked_ms(validator, offer_seconds, ApiOptions::OFFER_SECONDS, "/offer_seconds");
     let options = DropOptions {
-        // Left out and not refused, because a new drop gets it by default.
-        offer_ms: offer_ms.filter(|_| state.is_active(Feature::OfferDuration)),
+        offer_ms,
         message_after_payment: message_after_payment
             .map(|typed| checked_text(validator, &typed, ApiOptions::MESSAGE_LENGTH, "/message_after_payment")),
         price: price.and_then(|price| validator.price(&price, "/price", &state.payments)),
@@ -74,18 +72,9 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         waiting_room,
         shares: share_per_source.map(|applies| if applies { Shares::Everybody } else { Shares::Nobody }),
         limit_per_card,
-        // Prices include the tax in any case while the feature is not active.
-        tax_added: tax_added.filter(|is_added| *is_added || state.is_active(Feature::AddedTax)),
-        // Left out and not refused, because nothing is announced while the feature is not active.
-        unannounced: announce.map(|announces| !announces).filter(|_| state.is_active(Feature::PublicationNews)),
+        tax_added,
+        unannounced: announce.map(|announces| !announces),
     };
-    // Older nodes could not decode the command.
-    for rule in options.rules() {
-        state.require(rule.feature)?;
-    }
-    if options.pickup.as_ref().is_some_and(|pickup| pickup.capacities.is_some()) {
-        state.require(Feature::PickupChanges)?;
-    }
     let terms = RequestedTerms {
         ships_to,
         ships_by,
@@ -96,7 +85,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         access_code,
         followers_since,
     };
-    Ok(Requested { hold_ms, options, terms })
+    Requested { hold_ms, options, terms }
 }
 
 /// The options that a request for this drop would have.

@@ -6,8 +6,8 @@ use axum::extract::{Path, State};
 use futures_util::future::join_all;
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::payments::{self, ItemizedRefund, RefundItems, RefundQuote, Refundable, RequestRefund};
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, Money, OrderId, Rejection, View, drops};
+use livedrop_domain::payments::{self, ItemizedRefund, RefundItems, RefundQuote, Refundable};
+use livedrop_domain::{AccountId, DropId, FatalError, Money, OrderId, Rejection, View, drops};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
 use livedrop_schema::format;
@@ -173,10 +173,6 @@ async fn request_refund(
     quote: RefundQuote,
 ) -> Result<u64, Problem> {
     let amount = Some(quote.amount);
-    if !state.is_active(Feature::GivenUpUnits) {
-        let refund = RequestRefund { order_id, requested_by, is_operator: false, amount, restock: true, units: None };
-        return Ok(state.propose(&context.request_id, refund).await?.1);
-    }
     let refund = ItemizedRefund {
         order_id,
         creator_id: Some(requested_by),

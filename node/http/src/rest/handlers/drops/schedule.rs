@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::drops::{self, DrawTerms, Edit, ItemTerms, NewItem, NewTerms, STOCK_MAX, Schedule};
-use livedrop_domain::{AccountId, DropId, Feature, Timestamp};
+use livedrop_domain::{AccountId, DropId, Timestamp};
 use livedrop_proto::input::zone;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops as api;
@@ -63,19 +63,19 @@ pub(super) async fn schedule(
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
     let first_slot = body.pickup.as_ref().and_then(|pickup| pickup.slots.first()).map(|slot| slot.starts_at.clone());
-    let time_zone = zone_of(state, &[&body.starts_at, &body.ends_at, &body.draw_at, &first_slot]);
-    let time_zone = time_zone.or_else(|| state.time_zone.clone().filter(|_| state.is_active(Feature::TimeZones)));
+    let time_zone = zone_of(&[&body.starts_at, &body.ends_at, &body.draw_at, &first_slot]);
+    let time_zone = time_zone.or_else(|| state.time_zone.clone());
     let draw = checked_draw(state, &mut validator, (body.mode, body.draw_at.as_deref()), ends_at);
     waiting_room::check_new(&mut validator, &body);
     let is_edition = body.timed_edition == Some(true);
     validator.ensure(is_edition || body.skus.is_none(), "/skus", text("field-only-in-edition"));
     let given = body.take_items();
     let items = match (given.as_deref(), body.stock) {
-        (given, _) if is_edition => edition::checked_new(state, &mut validator, &body, given),
+        (given, _) if is_edition => edition::checked_new(&mut validator, &body, given),
         (Some(given), None) => {
             items::check_quantities(&mut validator, given, false);
-            items::check_some_units(state, &mut validator, given);
-            items::checked(state, &mut validator, given)
+            items::check_some_units(&mut validator, given);
+            items::checked(&mut validator, given)
         }
         (None, Some(stock)) => {
             validator.ensure((1..=STOCK_MAX).contains(&stock), "/stock", from_to(1, STOCK_MAX));
@@ -88,7 +88,7 @@ pub(super) async fn schedule(
         }
     };
     body.offer_seconds = body.offer_seconds.or(state.mailer.is_some().then_some(DropOptions::MAILED_OFFER_SECONDS));
-    let Requested { hold_ms, mut options, mut terms } = options::from_api(state, &mut validator, body.take_options())?;
+    let Requested { hold_ms, mut options, mut terms } = options::from_api(state, &mut validator, body.take_options());
     check_threshold(&mut validator, body.low_stock_threshold);
     let main_drop_id: Option<DropId> = body
         .main_drop_id
@@ -96,13 +96,7 @@ pub(super) async fn schedule(
         .and_then(|id| validator.require(id.parse().ok(), "/main_drop_id", text("field-main-drop")));
     validator.finish()?;
     super::cover::ensure_among(&options, &items)?;
-    if main_drop_id.is_some() {
-        state.require(Feature::EarlyAccess)?;
-    }
     checks::ensure_limit(terms.protected, body.per_customer_limit)?;
-    if draw.is_some() {
-        state.require(Feature::Draws)?;
-    }
     // Loaded first, because the response contains it and a missing product is rejected early.
     let product = load_product(state, product_id).await?;
     // The errors below would reveal that another creator's draft exists, and its currency.
@@ -178,16 +172,16 @@ pub async fn edit(
     let mut validator = Validator::default();
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
-    let time_zone = zone_of(&state, &[&body.starts_at, &body.ends_at]);
+    let time_zone = zone_of(&[&body.starts_at, &body.ends_at]);
     let mut given = body.take_items();
     let changes =
         super::item_changes::take_corrections(&state, drop_id, creator_id, &mut body.price, &mut given).await?;
     let skus = body.skus.take();
     validator.ensure(given.is_none() || skus.is_none(), "/skus", text("field-skus-and-items"));
     let has_skus = skus.is_some();
-    let items = given.as_deref().map(|given| items::checked(&state, &mut validator, given));
-    let items = items.or_else(|| skus.map(|skus| edition::checked_skus(&state, &mut validator, skus)));
-    let Requested { hold_ms, mut options, terms } = options::from_api(&state, &mut validator, body.take_options())?;
+    let items = given.as_deref().map(|given| items::checked(&mut validator, given));
+    let items = items.or_else(|| skus.map(|skus| edition::checked_skus(&mut validator, skus)));
+    let Requested { hold_ms, mut options, terms } = options::from_api(&state, &mut validator, body.take_options());
     check_threshold(&mut validator, body.low_stock_threshold.unwrap_or_default());
     validator.finish()?;
     match &items {
@@ -207,7 +201,7 @@ pub async fn edit(
             (Validator::default(), options.timed_edition.unwrap_or(drop.is_timed_edition()));
         items::check_quantities(&mut validator, given.as_deref().unwrap_or_default(), is_edition);
         if drop.early_drop_id.is_none() {
-            items::check_some_units(&state, &mut validator, given.as_deref().unwrap_or_default());
+            items::check_some_units(&mut validator, given.as_deref().unwrap_or_default());
         }
         validator.ensure(is_edition || !has_skus, "/skus", text("field-only-in-edition"));
         validator.finish()?;
@@ -269,8 +263,8 @@ pub async fn edit(
 }
 
 /// The first time zone named in the times of a drop.
-fn zone_of(state: &AppState, times: &[&Option<String>]) -> Option<String> {
-    times.iter().copied().flatten().find_map(|time| zone(time)).filter(|_| state.is_active(Feature::TimeZones))
+fn zone_of(times: &[&Option<String>]) -> Option<String> {
+    times.iter().copied().flatten().find_map(|time| zone(time))
 }
 
 /// The terms of a draw. The beacon that decides is named now, when its number cannot be known.

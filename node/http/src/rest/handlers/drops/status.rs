@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use http::header;
 use livedrop_domain::drops::{self, ChangeStatus, Drop, STOCK_MAX, Stock, TERMS_TEXT_MAX};
-use livedrop_domain::{AccountId, DropId, Feature, TypedCommand};
+use livedrop_domain::{AccountId, DropId, TypedCommand};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::models;
@@ -129,7 +129,6 @@ pub async fn cancel(
     let Manager::Operator(by) = manager else {
         return change_status(state, manager, id, (idempotency, context), drops::Cancel).await;
     };
-    state.require(Feature::Takedowns)?;
     let command = livedrop_domain::sellers::CancelDrop { drop_id: parse_id(&id)? };
     drop_response(&state, idempotency.propose_as(&state, &context, by, command).await?).await
 }
@@ -147,8 +146,6 @@ async fn change_status<C: TypedCommand<Reply = (Drop, Stock)>>(
             once.propose(&state, &context, creator_id, command(ChangeStatus { drop_id, creator_id })).await?
         }
         Manager::Operator(by) => {
-            // Older nodes would name the creator in the audit trail.
-            state.require(Feature::Takedowns)?;
             let drop = crate::rest::consistency::read_existing(&state, |view| drops::get(view, drop_id)).await?;
             let creator_id = drop.ok_or_else(|| Problem::not_found("drop"))?.creator_id;
             once.propose_as(&state, &context, by, command(ChangeStatus { drop_id, creator_id })).await?

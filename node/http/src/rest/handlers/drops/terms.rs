@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use livedrop_domain::drops::{NewTerms, SHIPS_BY_DAYS_MAX, SaleTerms, TERMS_TEXT_MAX};
 use livedrop_domain::orders::Unlock;
-use livedrop_domain::{Feature, Money, Timestamp};
+use livedrop_domain::{Money, Timestamp};
 use livedrop_proto::input;
 use livedrop_proto::rest::draws;
 use livedrop_proto::rest::drops::DropAccess;
@@ -11,7 +11,7 @@ use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::DropOptions;
 use livedrop_texts::text;
 
-use super::destinations::{checked_destinations, require_features};
+use super::destinations::checked_destinations;
 use super::parse_id;
 use crate::rest::AppState;
 use crate::rest::body::Json;
@@ -57,10 +57,6 @@ impl RequestedTerms {
         if self.is_empty() {
             return Ok(None);
         }
-        state.require(Feature::SaleTerms)?;
-        if self.protected == Some(true) {
-            state.require(Feature::Claims)?;
-        }
         let mut validator = Validator::default();
         let is_contradictory = (self.protected, self.verified_email) == (Some(true), Some(false));
         validator.ensure(!is_contradictory, "/verified_email", text("field-protected-needs-email"));
@@ -88,9 +84,8 @@ impl RequestedTerms {
             false => validator.time(Some(&text), "/followers_since"),
         });
         validator.finish()?;
-        require_features(state, ships_to.as_deref().unwrap_or_default())?;
         let verified_email = self.verified_email.or(self.protected);
-        // Giving up confirmed addresses ends the protection. Nodes of state version 3 ignore the field.
+        // Giving up confirmed addresses ends the protection.
         let per_card = self.protected.or(verified_email.filter(|is_needed| !is_needed));
         Ok(Some(NewTerms { ships_to, ships_by, tax_rate, seller, verified_email, code, followers_since, per_card }))
     }

@@ -5,7 +5,7 @@ use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::earnings::{self, PAYOUT_MAX, Payout, REFERENCE_MAX, RecordPayout, Rejection, VoidPayout};
 use livedrop_domain::payments::{self, GatewayMode};
-use livedrop_domain::{AccountId, Feature, Money, View};
+use livedrop_domain::{AccountId, Money, View};
 use livedrop_proto::rest::earnings as api;
 use livedrop_proto::{input, rest};
 use livedrop_schema::format;
@@ -80,7 +80,6 @@ pub async fn record(
     Json(body): Json<api::NewPayout>,
 ) -> Result<ApiResponse<api::Payout>, Problem> {
     let creator_id = find_creator(&state, &id).await?;
-    state.require(Feature::Earnings)?;
     let missing = || Problem::new(&error_codes::IF_MATCH_REQUIRED, text("detail-payout-version"));
     let precondition = if_match(&headers)?.ok_or_else(missing)?;
     let (amount, reference) = validated(&body)?;
@@ -122,7 +121,6 @@ pub async fn void(
     context: Context,
 ) -> Result<ApiResponse<api::Payout>, Problem> {
     let creator_id = id.parse().map_err(|_| problem(Rejection::PayoutNotFound))?;
-    state.require(Feature::Earnings)?;
     let number = number.parse().map_err(|_| problem(Rejection::PayoutNotFound))?;
     let (payout, index) =
         state.propose_as(&context.request_id, Some(operator), VoidPayout { creator_id, number }).await?;

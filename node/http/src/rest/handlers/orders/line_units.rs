@@ -1,19 +1,16 @@
 //! The lines that a refund or a withdrawal notice names.
 
-use livedrop_domain::Feature;
 use livedrop_domain::drops::SKU_MAX;
 use livedrop_domain::orders::{LINES_MAX, LineUnits, Order};
 use livedrop_domain::payments::BadLine;
 use livedrop_proto::rest::lines as api;
 use livedrop_texts::text;
 
-use crate::rest::AppState;
 use crate::rest::problem::{Problem, list_of};
 
 /// Checks what needs no order. An empty list is refused: it must not pass for the whole order.
-pub fn checked_lines(state: &AppState, lines: Option<Vec<api::LineUnits>>) -> Result<Option<Vec<LineUnits>>, Problem> {
+pub fn checked_lines(lines: Option<Vec<api::LineUnits>>) -> Result<Option<Vec<LineUnits>>, Problem> {
     let Some(lines) = lines else { return Ok(None) };
-    state.require(Feature::Carts)?;
     if lines.is_empty() {
         return Err(Problem::field("/lines", text("field-no-lines")));
     }

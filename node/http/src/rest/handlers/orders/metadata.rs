@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use axum::extract::{Path, State};
 use livedrop_domain::accounts::Right;
 use livedrop_domain::orders::{self, Metadata, Order, SetMetadata, Status};
-use livedrop_domain::{Feature, View, drops, payments};
+use livedrop_domain::{View, drops, payments};
 use livedrop_proto::rest::models;
 use livedrop_texts::text;
 
@@ -60,16 +60,9 @@ fn ensure_allowed(caller: &Identity, order: &Order, drop: &drops::Drop) -> Resul
 }
 
 /// The metadata of a purchase; `None` without any value.
-pub(super) fn of_purchase(
-    state: &AppState,
-    values: Option<BTreeMap<String, String>>,
-) -> Result<Option<Box<Metadata>>, Problem> {
+pub(super) fn of_purchase(values: Option<BTreeMap<String, String>>) -> Result<Option<Box<Metadata>>, Problem> {
     let Some(values) = values else { return Ok(None) };
-    let metadata = within_limits(Metadata(values))?;
-    if metadata.is_some() {
-        state.require(Feature::OrderMetadata)?;
-    }
-    Ok(metadata)
+    within_limits(Metadata(values))
 }
 
 /// The keys that a change sets. Those that no order could have are refused here, so that they do not get into the log.

@@ -3,7 +3,7 @@
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, Uri};
 use livedrop_domain::payments::{self, METHOD_MAX, PaymentTerms};
-use livedrop_domain::{AccountId, Feature, Money, OrderId, Rejection, drops, orders};
+use livedrop_domain::{AccountId, Money, OrderId, Rejection, drops, orders};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_texts::text;
@@ -24,7 +24,7 @@ use crate::rest::validation::amount_detail;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::OperatorIdentity;
 use livedrop_domain::accounts::{Right, Role};
-use livedrop_payments::stripe::{amounts, is_card_token};
+use livedrop_payments::stripe::amounts;
 
 /// The terms of a payment with this method. Rejects malformed methods, and buyers or networks with too many declines.
 pub async fn payment_terms(
@@ -37,9 +37,6 @@ pub async fn payment_terms(
     if !(1..=METHOD_MAX).contains(&method.len()) || !method.bytes().all(allowed) {
         return Err(invalid_method());
     }
-    if is_card_token(&method) {
-        state.require(Feature::CardTokens)?;
-    }
     if method != payments::FREE_METHOD && lacks_shop_settings(state)? {
         return Err(Rejection::from(payments::Rejection::WrongGateway).into());
     }
@@ -50,7 +47,7 @@ pub async fn payment_terms(
 }
 
 /// Whether this node uses the sandbox only by default, in a shop that seems to use Stripe. Once the shop's gateway is
-/// recorded, which needs state version 4, the state machine decides.
+/// recorded, the state machine decides.
 fn lacks_shop_settings(state: &AppState) -> Result<bool, Problem> {
     if state.payments.is_gateway_named {
         return Ok(false);
@@ -84,19 +81,12 @@ pub async fn pay(
     let idempotency = required_key(&headers, buyer_id, "POST", &path, &context.body)?;
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
     let body: api::PayOrder = body::parse(&headers, &context.body)?;
-    // Older nodes do not know the option, so it is ignored until all are upgraded: a decline then ends the order.
-    let hold_on_decline = (hold_on_decline_requested && state.is_active(Feature::HoldOnDecline)).then_some(true);
+    let hold_on_decline = hold_on_decline_requested.then_some(true);
     let terms = payment_terms(&state, &context, buyer_id, body.payment_method).await?;
     let terms = PaymentTerms { hold_on_decline, ..terms };
     let pay = payments::Pay { order_id, buyer_id, terms };
     let paid = match expected_amount {
-        Some(amount) if state.is_active(Feature::ExpectedAmount) => {
-            propose_idempotent(&state, &context, idempotency, payments::PayAmount { pay, amount }).await
-        }
-        Some(amount) => {
-            ensure_amount(&state, &pay, amount).await?;
-            propose_idempotent(&state, &context, idempotency, pay).await
-        }
+        Some(amount) => propose_idempotent(&state, &context, idempotency, payments::PayAmount { pay, amount }).await,
         None => propose_idempotent(&state, &context, idempotency, pay).await,
     };
     let ((order, payment), commit) = match paid {
@@ -129,21 +119,6 @@ async fn leave_closed_parcel(
     Ok(Some(state.propose(&context.request_id, command).await?.1))
 }
 
-/// Before state version 4 the state machine cannot compare the amount, so the node does it just before.
-async fn ensure_amount(state: &AppState, pay: &payments::Pay, amount: u64) -> Result<(), Problem> {
-    state.backend.linearizable().await?;
-    let order = read_state(&*state.backend, |view| orders::get(view, pay.order_id))?.value;
-    let payable = order.filter(|order| {
-        order.buyer_id == pay.buyer_id && order.status == orders::Status::Reserved && !order.needs_address()
-    });
-    match payable {
-        Some(order) if order.amount().amount != amount => {
-            Err(Rejection::from(payments::Rejection::AmountChanged).into())
-        }
-        _ => Ok(()),
-    }
-}
-
 /// The options of a payment whose names begin with `prefix`. The first release ignored all parameters here, so a wrong
 /// one is refused only if it begins as an option does.
 pub(super) fn options<T: serde::de::DeserializeOwned>(uri: &Uri, prefix: &str) -> Result<T, Problem> {
@@ -162,7 +137,6 @@ pub async fn cancel(
     let order_id = id.parse().map_err(|_| Problem::not_found("order"))?;
     let account_id = caller.account_id();
     let ((order, payment), index) = if is_managed_order(&state, &caller, order_id).await? {
-        state.require(Feature::HoldLimits)?;
         let operator = (caller.0.role == Role::Operator).then(|| OperatorIdentity::account(account_id));
         let command = payments::CancelHold { order_id, creator_id: operator.is_none().then_some(account_id) };
         state.propose_as(&context.request_id, operator, command).await?
@@ -201,11 +175,8 @@ pub async fn refund(
     let body: api::RefundRequest = body::parse(&headers, &context.body)?;
     let is_operator = operator.is_some();
     let api::RefundRequest { amount, restock, units } = body;
-    if units.is_some() {
-        state.require(Feature::PartialRefunds)?;
-        if amount.is_some() {
-            return Err(Problem::field("/units", text("field-units-or-amount")));
-        }
+    if units.is_some() && amount.is_some() {
+        return Err(Problem::field("/units", text("field-units-or-amount")));
     }
     if let Some(part) = amount {
         ensure_refundable(&state, order_id, (requested_by, is_operator), part)?;

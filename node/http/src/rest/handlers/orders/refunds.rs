@@ -5,7 +5,7 @@ use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::orders::{self, LineUnits, Order};
 use livedrop_domain::payments::{self, Gateway, ItemizedRefund, Payment, RefundItems, Refundable};
-use livedrop_domain::{AccountId, FatalError, Feature, Money, OrderId, Rejection, View, drops};
+use livedrop_domain::{AccountId, FatalError, Money, OrderId, Rejection, View, drops};
 use livedrop_payments::stripe::amounts;
 use livedrop_proto::rest::refunds as api;
 use livedrop_proto::rest::{Consistency, models};
@@ -48,7 +48,7 @@ pub async fn quote(
         shipping_share: query.shipping_share,
         amount: query.amount,
     };
-    let items = checked_items(&state, named, lines.as_deref())?;
+    let items = checked_items(named, lines.as_deref())?;
     let quote = refundable.quote(items, &lines.unwrap_or_default()).map_err(Rejection::Payments)?;
     ensure_divisible(payment, items)?;
     let money = |amount| format::money(Money { amount, ..payment.amount });
@@ -82,18 +82,17 @@ pub async fn create(
     // As with `units`, a form may name no line beside the shipping cost or an amount.
     let is_void =
         body.lines.as_ref().is_some_and(Vec::is_empty) && (body.shipping == Some(true) || body.amount.is_some());
-    let lines = checked_lines(&state, body.lines.filter(|_| !is_void))?;
+    let lines = checked_lines(body.lines.filter(|_| !is_void))?;
     let named =
         Named { units: body.units, shipping: body.shipping, shipping_share: body.shipping_share, amount: body.amount };
-    let items = checked_items(&state, named, lines.as_deref())?;
+    let items = checked_items(named, lines.as_deref())?;
     // Everything else is left to the state machine, so that a repeated request gets its first response.
     if let Some((_, Some(payment))) = read_state(&*state.backend, |view| managed_order(view, &manager, order_id))?.value
     {
         ensure_divisible(&payment, items)?;
     }
     let (restock, expected_refundable) = (body.restock == Some(true), body.expected_refundable);
-    // Before that feature, the amount cannot change while `expected_refundable` holds and the order is not shipped.
-    let expected_amount = body.expected_amount.filter(|_| state.is_active(Feature::GivenUpUnits));
+    let expected_amount = body.expected_amount;
     let refund = ItemizedRefund { order_id, creator_id, items, restock, expected_refundable, lines, expected_amount };
     let ((order, payment), commit) = propose_idempotent_as(&state, &context, operator, idempotency, refund).await?;
     state.trace_to_order(&context.request_id, order.id);
@@ -125,7 +124,7 @@ struct Named {
 }
 
 /// Only a request that names nothing refunds everything; one that names no units and no shipping is a mistake.
-fn checked_items(state: &AppState, named: Named, lines: Option<&[LineUnits]>) -> Result<RefundItems, Problem> {
+fn checked_items(named: Named, lines: Option<&[LineUnits]>) -> Result<RefundItems, Problem> {
     let items = RefundItems {
         units: named.units.filter(|units| *units > 0),
         shipping: named.shipping == Some(true),
@@ -141,14 +140,8 @@ fn checked_items(state: &AppState, named: Named, lines: Option<&[LineUnits]>) ->
     if items.amount.is_some() && (items.shipping || has_share) {
         return Err(Problem::field("/amount", text("field-amount-or-shipping")));
     }
-    if items.amount.is_some() && has_units && !state.is_active(Feature::GivenUpUnits) {
-        return Err(Problem::field("/amount", text("field-amount-or-items")));
-    }
-    if has_share {
-        state.require(Feature::GivenUpUnits)?;
-        if !has_units {
-            return Err(Problem::field("/shipping_share", text("field-share-needs-units")));
-        }
+    if has_share && !has_units {
+        return Err(Problem::field("/shipping_share", text("field-share-needs-units")));
     }
     if items == RefundItems::default() && !has_lines && (named != Named::default() || lines.is_some()) {
         return Err(Problem::field("/units", text("field-nothing-to-refund")));

@@ -62,7 +62,7 @@ pub async fn correct_address(
     Json(body): Json<ShippingAddress>,
 ) -> Result<ApiResponse<api::Sale>, Problem> {
     let (reader, order_id) = (Reader::new(seller, &caller), parse_id(&id)?);
-    let checked = checked_address(&state, body)?;
+    let checked = checked_address(body)?;
     let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
     read_one(&state, reader, order_id).await?;
     let (mut address, country) = locate(&state, order_id, None, checked).await?;

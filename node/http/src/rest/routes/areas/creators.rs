@@ -1,6 +1,5 @@
 //! Routes for creators and their followers.
 
-use livedrop_domain::Feature;
 use livedrop_domain::accounts::Right;
 use livedrop_proto::rest::operations as op;
 
@@ -18,10 +17,9 @@ pub fn register(routes: &mut Registry) {
     routes.add::<op::ReadHandle, _>(links::read_handle);
     routes
         .add::<op::SetHandle, _>(links::set_handle)
-        .needs(Feature::Handles)
         .rejects_with(422, "`invalid_request`, also if the handle is taken or no changes are left");
     routes.add::<op::ReadProfile, _>(profiles::read);
-    routes.add::<op::SetProfile, _>(profiles::set).needs(Feature::Profiles).rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::SetProfile, _>(profiles::set).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ReadSellerPayments, _>(connect::read);
     routes.add::<op::RefreshSellerPayments, _>(connect::refresh).rejects(&[&NO_QUORUM, &GATEWAY_UNAVAILABLE]);
     routes
@@ -33,17 +31,14 @@ pub fn register(routes: &mut Registry) {
         .add::<op::ReviewSandboxAccount, _>(connect::review_sandbox_account)
         .rejects_if(&NOT_FOUND, "the caller has no sandbox account.");
     routes.add::<op::ReadSellerDetails, _>(seller_details::read).rejects_if(&NOT_FOUND, "none were set.");
-    routes
-        .add::<op::SetSellerDetails, _>(seller_details::set)
-        .needs(Feature::SellerDetails)
-        .rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::SetSellerDetails, _>(seller_details::set).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ListFollowers, _>(follows::followers).cors_any_origin().rejects(&[&NOT_FOUND]);
     routes.add::<op::ListOwnFollowers, _>(audience::followers::list_names).scope(Right::Read);
     routes.add::<op::ListFollowerDetails, _>(audience::followers::list).scope(Right::Read);
     routes.add::<op::ExportFollowers, _>(audience::followers::export).scope(Right::Read);
     routes.add::<op::ReadFollower, _>(audience::followers::read).scope(Right::Read).rejects_if(&NOT_FOUND, "no.");
-    routes.add::<op::ListCustomers, _>(audience::customers::list).needs(Feature::ItemSales).scope(Right::Read);
-    routes.add::<op::ExportCustomers, _>(audience::customers::export).needs(Feature::ItemSales).scope(Right::Read);
+    routes.add::<op::ListCustomers, _>(audience::customers::list).scope(Right::Read);
+    routes.add::<op::ExportCustomers, _>(audience::customers::export).scope(Right::Read);
     routes.add::<op::ReadFollowerHistory, _>(own_followers::history).scope(Right::Read);
     routes.add::<op::ListFollowing, _>(follows::following).scope(Right::Read);
     routes.add::<op::CheckFollowing, _>(follows::follows).scope(Right::Read).rejects_if(&NOT_FOUND, "no.");
@@ -56,13 +51,9 @@ pub fn register(routes: &mut Registry) {
     routes.add::<op::ListEmailShares, _>(audience::email_shares::list);
     routes
         .add::<op::ShareEmail, _>(audience::email_shares::share)
-        .needs(Feature::SharedEmails)
         .rejects(&[&NOT_FOUND, &TOO_MANY_FOLLOWED])
         .rejects_if(&INVALID_REQUEST, "an account cannot follow itself.");
-    routes
-        .add::<op::StopSharingEmail, _>(audience::email_shares::stop)
-        .needs(Feature::SharedEmails)
-        .rejects_if(&NOT_FOUND, "the id is invalid.");
+    routes.add::<op::StopSharingEmail, _>(audience::email_shares::stop).rejects_if(&NOT_FOUND, "the id is invalid.");
     routes.add::<op::ListInbox, _>(inbox::list).scope(Right::Read);
     routes.add::<op::MarkNotificationsRead, _>(inbox::mark_read).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ReadNotificationPreferences, _>(inbox::preferences);

@@ -1,6 +1,5 @@
 //! Routes for drops, with their draws and waitlists.
 
-use livedrop_domain::Feature;
 use livedrop_domain::accounts::Right;
 use livedrop_proto::rest::operations as op;
 
@@ -48,7 +47,6 @@ pub fn register(routes: &mut Registry) {
         .add::<op::AddDropItems, _>(drops::items::add)
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
-        .needs(Feature::Carts)
         .rejects(&[&INVALID_REQUEST, &ITEM_CHANGED, &TAKEN_DOWN])
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_if(&SOLD_OUT, "a new `stock` is less than the units that are held or sold.")
@@ -58,19 +56,16 @@ pub fn register(routes: &mut Registry) {
         .add::<op::SetDropDefaults, _>(drops::defaults::set)
         .scope(Right::Sell)
         .body_limit(BodyLimit::Lines)
-        .needs(Feature::DropDefaults)
         .rejects(&[&INVALID_REQUEST]);
     routes.add::<op::RestockDrop, _>(drops::status::restock).scope(Right::Sell);
     routes
         .add::<op::WithdrawUnits, _>(drops::status::withdraw)
         .scope(Right::Sell)
-        .needs(Feature::DropChanges)
         .rejects_if(&SOLD_OUT, "fewer units are available.")
         .rejects(&[&WRONG_STATUS]);
     routes
         .add::<op::DelayDrop, _>(drops::status::delay)
         .scope(Right::Sell)
-        .needs(Feature::DropChanges)
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the drop was cancelled, or needs no shipping.");
     routes.add::<op::PauseDrop, _>(drops::status::pause).scope(Right::Sell).rejects(&[&WRONG_STATUS]);
@@ -91,27 +86,20 @@ pub fn register(routes: &mut Registry) {
         .add::<op::ExportParcels, _>(drops::parcels::export)
         .scope(Right::Fulfil)
         .cors_any_origin()
-        .needs(Feature::Shipping)
         .rejects(&[&NOT_FOUND]);
     routes
         .add::<op::ListParcels, _>(drops::parcels::list)
         .scope(Right::Fulfil)
         .cors_any_origin()
-        .needs(Feature::Shipping)
         .rejects(&[&NOT_FOUND]);
     routes
         .add::<op::ShipParcels, _>(drops::parcels::ship)
         .scope(Right::Fulfil)
         .body_limit(BodyLimit::Table)
-        .needs(Feature::Shipping)
         .accepts_csv()
         .rejects(&[&NOT_FOUND])
         .rejects_if(&INVALID_REQUEST, "the body cannot be read. Nothing was recorded.");
-    routes
-        .add::<op::ListSharedAddresses, _>(drops::shared_addresses::list)
-        .scope(Right::Fulfil)
-        .needs(Feature::Shipping)
-        .rejects(&[&NOT_FOUND]);
+    routes.add::<op::ListSharedAddresses, _>(drops::shared_addresses::list).scope(Right::Fulfil).rejects(&[&NOT_FOUND]);
     routes.add::<op::ListOwnSharedAddresses, _>(drops::shared_addresses::list_own).scope(Right::Fulfil);
     routes
         .add::<op::RefundSales, _>(drops::refunds::refund_own)
@@ -162,7 +150,6 @@ pub fn register(routes: &mut Registry) {
         .add::<op::EnterDrop, _>(draws::enter)
         .scope(Right::Buy)
         .site_keys()
-        .needs(Feature::Draws)
         .rejects(&[
             &DRAW_CLOSED,
             &PICKS_CHANGED,
@@ -187,7 +174,6 @@ pub fn register(routes: &mut Registry) {
         .add::<op::LeaveDraw, _>(draws::leave)
         .scope(Right::Buy)
         .site_keys()
-        .needs(Feature::Draws)
         .rejects(&[&DRAW_CLOSED])
         .rejects_if(&NOT_FOUND, "no such drop.");
     routes
@@ -202,7 +188,6 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&WRONG_STATUS, "the drop has not opened yet.");
     routes
         .add::<op::HandInBeacon, _>(draws::hand_in)
-        .needs(Feature::Draws)
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_if(&WRONG_STATUS, "no draw waits for it.")
         .rejects_if(&INVALID_REQUEST, "the signature is not for the deciding round.");
@@ -210,7 +195,6 @@ pub fn register(routes: &mut Registry) {
         .add::<op::UnlockDrop, _>(drops::terms::unlock)
         .scope(Right::Buy)
         .site_keys()
-        .needs(Feature::SaleTerms)
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_if(&INVALID_REQUEST, "the code is wrong.")
         .rejects_if(&TOO_MANY_REQUESTS, "too many wrong codes.");

@@ -1,6 +1,5 @@
 //! Routes for emails, push notifications and invitations.
 
-use livedrop_domain::Feature;
 use livedrop_domain::accounts::Right;
 use livedrop_proto::rest::operations as op;
 
@@ -12,7 +11,6 @@ use crate::rest::routes::{BodyLimit, Registry, Wait};
 pub fn register(routes: &mut Registry) {
     routes
         .add::<op::RequestEmailVerification, _>(messaging::request_verification)
-        .needs(Feature::Mail)
         .rejects_if(&WRONG_STATUS, "the shop sends no email.")
         .rejects_if(&TOO_MANY_REQUESTS, "too many emails were requested.");
     routes
@@ -37,7 +35,6 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::SignInByCode, _>(messaging::sign_in_by_code)
         .wait(Wait::SessionQueue)
-        .needs(Feature::Mail)
         .header(Header::idempotency_key().optional().about(
             "With a random key of at least 20 characters, the request can be repeated and returns the same session.",
         ))
@@ -45,13 +42,12 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&BAD_CREDENTIALS, "the code is wrong or has expired.")
         .rejects(&[&SECOND_FACTOR_REQUIRED])
         .rejects_if(&TOO_MANY_REQUESTS, "too many wrong codes or passwords.");
-    routes.add::<op::ReadEmailStatus, _>(email_status::read).needs(Feature::Mail);
-    routes.add::<op::ReadChannels, _>(messaging::channels).needs(Feature::Mail);
-    routes.add::<op::SetChannels, _>(messaging::set_channels).needs(Feature::Mail).rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::ReadEmailStatus, _>(email_status::read);
+    routes.add::<op::ReadChannels, _>(messaging::channels);
+    routes.add::<op::SetChannels, _>(messaging::set_channels).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ReadSellerAlerts, _>(seller_alerts::read);
     routes
         .add::<op::SetSellerAlerts, _>(seller_alerts::set)
-        .needs(Feature::CreatorAlerts)
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the cluster is not at state version 4 yet.");
     routes.add::<op::Unsubscribe, _>(messaging::unsubscribe).rejects(&[&NOT_FOUND]);
@@ -63,36 +59,26 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&NOT_FOUND, "`mail.bounce_secret_file` is not set.");
     routes.add::<op::ReadPushKey, _>(messaging::push_key).rejects_if(&NOT_FOUND, "there is none yet.");
     routes.add::<op::ListPushSubscriptions, _>(messaging::devices);
-    routes.add::<op::AddPushSubscription, _>(messaging::add_device).needs(Feature::Push).rejects(&[&INVALID_REQUEST]);
-    routes.add::<op::RemovePushSubscriptions, _>(messaging::remove_devices).needs(Feature::Push);
-    routes.add::<op::TestPushSubscriptions, _>(messaging::test_devices).needs(Feature::Push);
+    routes.add::<op::AddPushSubscription, _>(messaging::add_device).rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::RemovePushSubscriptions, _>(messaging::remove_devices);
+    routes.add::<op::TestPushSubscriptions, _>(messaging::test_devices);
     routes.add::<op::ReadDropAlerts, _>(messaging::alerts).scope(Right::Read).cors_any_origin().rejects(&[&NOT_FOUND]);
     routes
         .add::<op::SendMessage, _>(creator_messages::send)
         .scope(Right::Sell)
-        .needs(Feature::CreatorMessages)
         .rejects(&[&INVALID_REQUEST, &SELLER_NOT_APPROVED, &TAKEN_DOWN, &TOO_MANY_MESSAGES])
         .rejects_if(&EMAIL_NOT_VERIFIED, "a test needs a confirmed address.")
         .rejects_if(&WRONG_STATUS, "a test needs a shop that sends email.");
     routes.add::<op::ListMessages, _>(creator_messages::list).scope(Right::Read);
     routes.add::<op::ReadMessage, _>(creator_messages::read).scope(Right::Read).rejects(&[&NOT_FOUND]);
-    routes
-        .add::<op::StopMessage, _>(creator_messages::stop)
-        .scope(Right::Sell)
-        .needs(Feature::CreatorMessages)
-        .rejects(&[&NOT_FOUND]);
-    routes
-        .add::<op::ReadMessageReach, _>(creator_messages::reach)
-        .scope(Right::Read)
-        .needs(Feature::CreatorMessages)
-        .rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::StopMessage, _>(creator_messages::stop).scope(Right::Sell).rejects(&[&NOT_FOUND]);
+    routes.add::<op::ReadMessageReach, _>(creator_messages::reach).scope(Right::Read).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ReadOutbox, _>(messaging::outbox).rejects_if(&NOT_FOUND, "this is not a demo.");
-    routes.add::<op::CountInvitations, _>(invitations::counts).scope(Right::Read).needs(Feature::Invitations);
+    routes.add::<op::CountInvitations, _>(invitations::counts).scope(Right::Read);
     routes.add::<op::ReadInvitationDelivery, _>(invitations::delivery).scope(Right::Read);
     routes
         .add::<op::InvitePeople, _>(invitations::invite)
         .body_limit(BodyLimit::Table)
-        .needs(Feature::Invitations)
         .accepts_csv()
         .rejects_with(
             409,

@@ -1,6 +1,5 @@
 //! Routes for abuse reports and withdrawal notices.
 
-use livedrop_domain::Feature;
 use livedrop_domain::accounts::Right;
 use livedrop_proto::rest::operations as op;
 
@@ -9,14 +8,10 @@ use crate::rest::handlers::{abuse_reports, admin, withdrawals};
 use crate::rest::routes::{BodyLimit, Registry};
 
 pub fn register(routes: &mut Registry) {
-    routes
-        .add::<op::CreateAbuseReport, _>(abuse_reports::create)
-        .needs(Feature::AbuseReports)
-        .rejects(&[&INVALID_REQUEST])
-        .rejects_if(
-            &TOO_MANY_REQUESTS,
-            "the network or the email address has sent too many reports today, or too many are open.",
-        );
+    routes.add::<op::CreateAbuseReport, _>(abuse_reports::create).rejects(&[&INVALID_REQUEST]).rejects_if(
+        &TOO_MANY_REQUESTS,
+        "the network or the email address has sent too many reports today, or too many are open.",
+    );
     routes.add::<op::ListAbuseReports, _>(admin::abuse_reports::list);
     routes.add::<op::ReadAbuseReport, _>(admin::abuse_reports::read).rejects(&[&NOT_FOUND]);
     routes
@@ -26,7 +21,6 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::CreateWithdrawalNotice, _>(withdrawals::create)
         .body_limit(BodyLimit::Lines)
-        .needs(Feature::WithdrawalNotices)
         .rejects(&[&INVALID_REQUEST, &TOO_MANY_REQUESTS])
         .rejects_if(&NOT_FOUND, "`lines` are named, and the order is not the caller's.");
     routes
@@ -36,7 +30,6 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::RevokeWithdrawalNotice, _>(withdrawals::revoke)
         .scope(Right::Buy)
-        .needs(Feature::WithdrawalNotices)
         .rejects(&[&NOT_FOUND, &TOO_MANY_REQUESTS])
         .rejects_if(&WRONG_STATUS, "the order is being refunded, was refunded, or its payment failed.");
 }

@@ -1,6 +1,5 @@
 //! Routes for the cluster and its administration.
 
-use livedrop_domain::Feature;
 use livedrop_proto::rest::operations as op;
 
 use crate::rest::error_codes::*;
@@ -35,13 +34,9 @@ pub fn register(routes: &mut Registry) {
     routes.add::<op::ListAccounts, _>(admin::accounts::list);
     routes.add::<op::ReadAnyAccount, _>(admin::accounts::read).rejects(&[&NOT_FOUND]);
     routes.add::<op::ListAccountOrders, _>(admin::accounts::orders).rejects(&[&NOT_FOUND]);
-    routes
-        .add::<op::FindOrdersByReference, _>(orders::by_reference::find)
-        .needs(Feature::SalesIndex)
-        .rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::FindOrdersByReference, _>(orders::by_reference::find).rejects(&[&INVALID_REQUEST]);
     routes
         .add::<op::CloseAnyAccount, _>(admin::accounts::close)
-        .needs(Feature::AccountManagement)
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "it has drops that have not ended, or orders to ship.");
     routes.add::<op::SetRole, _>(admin::accounts::set_role).rejects(&[&NOT_FOUND]);
@@ -52,48 +47,36 @@ pub fn register(routes: &mut Registry) {
     ]);
     routes
         .add::<op::CorrectAnyEmail, _>(admin::accounts::correct_email)
-        .needs(Feature::Guests)
         .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
         .rejects_if(&EMAIL_TAKEN, "orders cannot be moved to another account.")
         .rejects_if(&WRONG_STATUS, "the address is confirmed or was corrected too often, or the shop sends no email.");
-    routes
-        .add::<op::RemoveAnySecondFactor, _>(admin::accounts::remove_second_factor)
-        .needs(Feature::SecondFactor)
-        .rejects(&[&NOT_FOUND]);
+    routes.add::<op::RemoveAnySecondFactor, _>(admin::accounts::remove_second_factor).rejects(&[&NOT_FOUND]);
     routes.add::<op::SignOutAccount, _>(admin::accounts::sign_out).rejects(&[&NOT_FOUND]);
     routes.add::<op::DisableAccount, _>(admin::accounts::disable).rejects(&[&NOT_FOUND]);
     routes.add::<op::EnableAccount, _>(admin::accounts::enable).rejects(&[&NOT_FOUND]);
     routes.add::<op::ListSigningKeys, _>(admin::keys::list);
     routes.add::<op::RotateSigningKey, _>(admin::keys::rotate).rejects(&[&TOO_MANY_KEYS]);
     routes.add::<op::RevokeSigningKey, _>(admin::keys::revoke).rejects(&[&NOT_FOUND]);
-    routes
-        .add::<op::ConfirmTime, _>(admin::clock::confirm)
-        .needs(Feature::TimeRepair)
-        .rejects(&[&INVALID_REQUEST, &TOO_MANY_KEYS]);
+    routes.add::<op::ConfirmTime, _>(admin::clock::confirm).rejects(&[&INVALID_REQUEST, &TOO_MANY_KEYS]);
     routes
         .add::<op::RenewCertificate, _>(admin::certificate::renew)
-        .needs(Feature::Https)
         .rejects_if(&WRONG_STATUS, "`https.listen` is not set.");
     routes
         .add::<op::RevokeCertificates, _>(admin::certificate::revoke)
-        .needs(Feature::SeveralCertificates)
         .rejects_if(&WRONG_STATUS, "`https.listen` is not set.");
     routes.add::<op::ListAuditRecords, _>(admin::audit::list);
-    routes.add::<op::ListMail, _>(admin::mail::list).needs(Feature::Mail);
+    routes.add::<op::ListMail, _>(admin::mail::list);
     routes
         .add::<op::ResendMail, _>(admin::mail::resend)
-        .needs(Feature::Mail)
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "it is being sent already.");
     routes
         .add::<op::TestMail, _>(admin::mail::test)
-        .needs(Feature::Mail)
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the shop sends no email.");
-    routes.add::<op::ReportBounces, _>(admin::bounces::report).needs(Feature::Bounces).rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::ReportBounces, _>(admin::bounces::report).rejects(&[&INVALID_REQUEST]);
     routes
         .add::<op::ResumeInvitations, _>(admin::bounces::resume_invitations)
-        .needs(Feature::Bounces)
         .rejects_if(&NOT_FOUND, "the invitations are not stopped.");
     routes
         .add::<op::ImportAccounts, _>(admin::import::accounts)
@@ -115,8 +98,5 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&SELLER_ACCOUNT_INACTIVE, "Stripe denies access to the account.");
     routes.add::<op::ListConnectedAccounts, _>(connect::list_accounts);
     routes.add::<op::ReadCreatorPayments, _>(connect::read_of_creator).rejects(&[&NOT_FOUND]);
-    routes
-        .add::<op::SetCreatorFee, _>(connect::set_fee)
-        .needs(Feature::Connect)
-        .rejects(&[&NOT_FOUND, &INVALID_REQUEST]);
+    routes.add::<op::SetCreatorFee, _>(connect::set_fee).rejects(&[&NOT_FOUND, &INVALID_REQUEST]);
 }

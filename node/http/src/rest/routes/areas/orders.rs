@@ -1,6 +1,5 @@
 //! Routes for orders, payments and shipping.
 
-use livedrop_domain::Feature;
 use livedrop_domain::accounts::Right;
 use livedrop_proto::rest::operations as op;
 
@@ -47,28 +46,26 @@ pub fn register(routes: &mut Registry) {
         ])
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_with(425, "`drop_not_open`, with `opens_at`");
-    routes.add::<op::SetOrderLine, _>(orders::lines::set).scope(Right::Buy).site_keys().needs(Feature::Carts).rejects(
-        &[
-            &NOT_FOUND,
-            &NO_CART,
-            &WRONG_STATUS,
-            &HOLD_ENDED,
-            &CART_FULL,
-            &SHARE_REACHED,
-            &ENTRANTS_FIRST,
-            &SOLD_OUT,
-            &LIMIT_REACHED,
-            &PRODUCT_LIMIT_REACHED,
-            &MAILBOX_LIMIT_REACHED,
-            &ITEM_UNAVAILABLE,
-            &TOO_MANY_UNPAID_HOLDS,
-            &DROP_PAUSED,
-            &DROP_ENDED,
-            &EMAIL_NOT_VERIFIED,
-            &ACCESS_NEEDED,
-            &INVALID_REQUEST,
-        ],
-    );
+    routes.add::<op::SetOrderLine, _>(orders::lines::set).scope(Right::Buy).site_keys().rejects(&[
+        &NOT_FOUND,
+        &NO_CART,
+        &WRONG_STATUS,
+        &HOLD_ENDED,
+        &CART_FULL,
+        &SHARE_REACHED,
+        &ENTRANTS_FIRST,
+        &SOLD_OUT,
+        &LIMIT_REACHED,
+        &PRODUCT_LIMIT_REACHED,
+        &MAILBOX_LIMIT_REACHED,
+        &ITEM_UNAVAILABLE,
+        &TOO_MANY_UNPAID_HOLDS,
+        &DROP_PAUSED,
+        &DROP_ENDED,
+        &EMAIL_NOT_VERIFIED,
+        &ACCESS_NEEDED,
+        &INVALID_REQUEST,
+    ]);
     routes
         .add::<op::FindOrder, _>(orders::read::find)
         .scope(Right::Read)
@@ -92,7 +89,6 @@ pub fn register(routes: &mut Registry) {
         .scope(Right::Buy)
         .or_scope(Right::Sell)
         .site_keys()
-        .needs(Feature::OrderMetadata)
         .rejects(&[&NOT_FOUND, &HOLD_ENDED, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the buyer can no longer change it, or has closed their account.");
     routes.add::<op::PayOrder, _>(orders::pay::pay).scope(Right::Buy).header(Header::idempotency_key()).rejects(&[
@@ -121,23 +117,22 @@ pub fn register(routes: &mut Registry) {
             &IDEMPOTENCY_KEY_REUSED,
         ],
     );
-    routes
-        .add::<op::QuoteRefund, _>(orders::refunds::quote)
-        .scope(Right::Sell)
-        .needs(Feature::ItemizedRefunds)
-        .rejects(&[&NOT_FOUND, &WRONG_STATUS, &TOO_MANY_REFUNDS, &INVALID_REQUEST]);
+    routes.add::<op::QuoteRefund, _>(orders::refunds::quote).scope(Right::Sell).rejects(&[
+        &NOT_FOUND,
+        &WRONG_STATUS,
+        &TOO_MANY_REFUNDS,
+        &INVALID_REQUEST,
+    ]);
     routes
         .add::<op::CreateRefund, _>(orders::refunds::create)
         .body_limit(BodyLimit::Lines)
         .scope(Right::Sell)
-        .needs(Feature::ItemizedRefunds)
         .header(Header::idempotency_key())
         .rejects(&[&IDEMPOTENCY_KEY_REQUIRED, &BAD_REQUEST, &NOT_FOUND, &INVALID_REQUEST, &IDEMPOTENCY_KEY_REUSED])
         .rejects_with(409, "`wrong_status`, also if `expected_refundable` is out of date; `too_many_refunds`");
     routes
         .add::<op::RecordOutsideRefund, _>(orders::refunds::record_outside)
         .scope(Right::Sell)
-        .needs(Feature::UndeliverableRefunds)
         .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
         .rejects_with(409, "`wrong_status`: `amount` is not the order's `undeliverable_refund`, or a dispute is open");
     routes.add::<op::ListOwnOrders, _>(orders::read::mine).scope(Right::Read);
@@ -151,7 +146,6 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::SetOrderAddress, _>(delivery::address::set_address)
         .scope(Right::Buy)
-        .needs(Feature::Shipping)
         .rejects(&[&NOT_FOUND, &SHARED_PARCEL, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the order has ended, was shipped or needs no shipping.");
     routes
@@ -163,7 +157,6 @@ pub fn register(routes: &mut Registry) {
         .add::<op::SetOrderPickup, _>(delivery::pickup::set)
         .scope(Right::Buy)
         .or_scope(Right::Fulfil)
-        .needs(Feature::Pickup)
         .rejects(&[&NOT_FOUND, &SLOT_FULL, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "its drop offers no pickup, or the caller can no longer move the order.");
     routes
@@ -185,37 +178,31 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::MarkCollected, _>(sales::pickups::collect)
         .scope(Right::Fulfil)
-        .needs(Feature::Pickup)
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "the order is not confirmed, or is not picked up.");
     routes
         .add::<op::MarkNoShow, _>(sales::pickups::close)
         .scope(Right::Fulfil)
-        .needs(Feature::PickupChanges)
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "the order does not wait for its pickup, or its slot has not begun.");
     routes
         .add::<op::UndoNoShow, _>(sales::pickups::reopen)
         .scope(Right::Fulfil)
-        .needs(Feature::PickupChanges)
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "the order is not confirmed, is not picked up, or was collected.");
     routes
         .add::<op::UndoCollected, _>(sales::pickups::undo)
         .scope(Right::Fulfil)
-        .needs(Feature::Pickup)
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "the order is not confirmed, or is not picked up.");
     routes
         .add::<op::ReadLatestAddress, _>(delivery::address::latest_address)
         .scope(Right::Buy)
-        .needs(Feature::Shipping)
         .rejects_if(&NOT_FOUND, "there is none, or it was deleted.");
     routes
         .add::<op::RecordShipment, _>(delivery::ship)
         .scope(Right::Fulfil)
         .body_limit(BodyLimit::Table)
-        .needs(Feature::Shipping)
         .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the order is not paid, was refunded or needs no shipping.");
     routes.add::<op::ListOrderShipments, _>(delivery::shipments).scope(Right::Read).rejects(&[&NOT_FOUND]);
@@ -253,7 +240,6 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::SwapItem, _>(sales::swaps::create)
         .scope(Right::Sell)
-        .needs(Feature::Swaps)
         .header(Header::idempotency_key())
         .rejects(&[&IDEMPOTENCY_KEY_REQUIRED, &BAD_REQUEST, &NOT_FOUND, &INVALID_REQUEST, &IDEMPOTENCY_KEY_REUSED])
         .rejects(&[&SOLD_OUT, &ITEM_UNAVAILABLE, &PRODUCT_LIMIT_REACHED])
@@ -261,20 +247,17 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::CorrectShipment, _>(sales::corrections::correct_shipment)
         .scope(Right::Fulfil)
-        .needs(Feature::ShipmentCorrections)
         .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the order was refunded, or has too many corrections.");
     routes
         .add::<op::UndoShipment, _>(sales::corrections::undo_shipment)
         .scope(Right::Fulfil)
-        .needs(Feature::ShipmentCorrections)
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "all units were refunded, or the order has too many corrections.");
     routes
         .add::<op::ShipOrders, _>(drops::parcels::ship_any)
         .scope(Right::Fulfil)
         .body_limit(BodyLimit::Table)
-        .needs(Feature::Shipping)
         .accepts_csv()
         .rejects_if(&INVALID_REQUEST, "the body cannot be read. Nothing was recorded.");
     routes

@@ -1,6 +1,5 @@
 //! Routes for products, pictures and search.
 
-use livedrop_domain::Feature;
 use livedrop_domain::accounts::Right;
 use livedrop_proto::rest::operations as op;
 
@@ -30,14 +29,12 @@ pub fn register(routes: &mut Registry) {
         .add::<op::UploadPicture, _>(pictures::upload)
         .scope(Right::Sell)
         .body_limit(BodyLimit::Pictures)
-        .needs(Feature::Pictures)
         .body_description("The file, at most 15 MiB.")
         .rejects(&[&PICTURES_FULL, &BODY_TOO_LARGE])
         .rejects_if(&INVALID_REQUEST, "`detail` says what is wrong with the file.");
     routes
         .add::<op::BeginPictureUpload, _>(pictures::begin_upload)
         .scope(Right::Sell)
-        .needs(Feature::Pictures)
         .rejects(&[&WRONG_STATUS, &INVALID_REQUEST]);
     routes
         .add::<op::CompletePictureUpload, _>(pictures::complete_upload)

@@ -1,6 +1,5 @@
 //! Routes for seller applications and takedowns.
 
-use livedrop_domain::Feature;
 use livedrop_domain::accounts::Right;
 use livedrop_proto::rest::operations as op;
 
@@ -12,18 +11,16 @@ pub fn register(routes: &mut Registry) {
     routes.add::<op::ReadOwnApplication, _>(sellers::own).scope(Right::Read);
     routes
         .add::<op::ApplyToSell, _>(sellers::apply)
-        .needs(Feature::SellerApproval)
         .rejects_with(422, "`invalid_request`, also for the name of another creator or of the shop");
     routes.add::<op::ListApplications, _>(sellers::list);
     routes.add::<op::ReadApplication, _>(sellers::read).rejects(&[&NOT_FOUND]);
     routes
         .add::<op::DecideApplication, _>(sellers::decide)
-        .needs(Feature::SellerApproval)
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "the creator is approved already, or another one has its name.");
     routes.add::<op::ListOwnTakedowns, _>(takedowns::own).scope(Right::Read);
     routes.add::<op::ListTakedowns, _>(takedowns::list);
     routes.add::<op::ReadTakedown, _>(takedowns::read).rejects(&[&NOT_FOUND]);
-    routes.add::<op::TakeDown, _>(takedowns::take_down).needs(Feature::Takedowns).rejects(&[&NOT_FOUND]);
-    routes.add::<op::RestoreTakedown, _>(takedowns::restore).needs(Feature::Takedowns).rejects(&[&NOT_FOUND]);
+    routes.add::<op::TakeDown, _>(takedowns::take_down).rejects(&[&NOT_FOUND]);
+    routes.add::<op::RestoreTakedown, _>(takedowns::restore).rejects(&[&NOT_FOUND]);
 }

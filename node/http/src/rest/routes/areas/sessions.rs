@@ -1,6 +1,5 @@
 //! Routes for signing in and out.
 
-use livedrop_domain::Feature;
 use livedrop_proto::rest::operations as op;
 
 use crate::rest::error_codes::*;
@@ -14,22 +13,19 @@ pub fn register(routes: &mut Registry) {
         .wait(Wait::PasswordQueue)
         .rejects(&[&BAD_CREDENTIALS, &SECOND_FACTOR_REQUIRED, &ACCOUNT_DISABLED])
         .rejects_if(&TOO_MANY_REQUESTS, "too many wrong passwords.");
-    routes.add::<op::ListSessions, _>(own_account::sessions).needs(Feature::SessionList);
+    routes.add::<op::ListSessions, _>(own_account::sessions);
     routes.add::<op::SignOutEverywhere, _>(sessions::sign_out_everywhere);
     routes
         .add::<op::CreatePasskeyChallenge, _>(passkeys::challenge)
-        .needs(Feature::Passkeys)
         .rejects_if(&WRONG_STATUS, "the shop's URL does not support passkeys.");
     routes
         .add::<op::SignInByPasskey, _>(passkeys::sign_in)
         .wait(Wait::SessionQueue)
-        .needs(Feature::Passkeys)
         .rejects(&[&BAD_CREDENTIALS, &ACCOUNT_DISABLED])
         .rejects_if(&WRONG_STATUS, "the shop's URL does not support passkeys.");
     routes
         .add::<op::SignInBySecondFactor, _>(second_factor::sign_in)
         .wait(Wait::SessionQueue)
-        .needs(Feature::SecondFactor)
         .rejects(&[&ACCOUNT_DISABLED, &INVALID_REQUEST])
         .rejects_if(&BAD_CREDENTIALS, "try again.")
         .rejects_if(&UNAUTHENTICATED, "the ticket has expired, so sign in again.")
@@ -45,6 +41,6 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&UNAUTHENTICATED, "the session has ended.")
         .rejects_if(&IDEMPOTENCY_KEY_REUSED, "the key was used with another token.");
     routes.add::<op::EndCurrentSession, _>(sessions::sign_out);
-    routes.add::<op::EndSession, _>(own_account::end_session).needs(Feature::SessionList).rejects(&[&NOT_FOUND]);
+    routes.add::<op::EndSession, _>(own_account::end_session).rejects(&[&NOT_FOUND]);
     routes.add::<op::ReadJwks, _>(sessions::jwks);
 }

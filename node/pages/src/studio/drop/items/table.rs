@@ -174,8 +174,6 @@ struct Cells {
     shown: String,
     price: Input,
     quantity: Input,
-    /// Prices, and an edition's items, can change once state version 6 is active.
-    is_only_quantity: bool,
     error: String,
 }
 
@@ -191,16 +189,9 @@ impl ItemTable {
         ItemTable::new(listed, params, path, "/ops/takedowns", |_| None)
     }
 
-    pub(super) fn for_creator(
-        context: &RequestContext,
-        listed: &Listed,
-        params: &ItemParams,
-        edits: &Edits,
-        errors: &FieldErrors,
-    ) -> Self {
+    pub(super) fn for_creator(listed: &Listed, params: &ItemParams, edits: &Edits, errors: &FieldErrors) -> Self {
         let drop = listed.drop;
-        let is_only_quantity = !context.api().has_item_changes();
-        let is_editable = is_open(drop) && !(is_only_quantity && drop.is_timed_edition());
+        let is_editable = is_open(drop);
         let cells = |item: &ListedItem| {
             let edit = edits.of(&item.details.sku);
             let price_name = edits::price_field(item.index);
@@ -217,7 +208,6 @@ impl ItemTable {
                 shown: edits::shown(item),
                 price: input(price_name, edit.and_then(|edit| edit.price.as_ref()), present_price),
                 quantity: input(units_name, edit.and_then(|edit| edit.quantity.as_ref()), item.quantity.to_string()),
-                is_only_quantity,
                 error,
             })
         };
