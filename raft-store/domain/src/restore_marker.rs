@@ -82,8 +82,6 @@ pub fn pause_drops(
 ) -> Result<PausedDrops, FatalError> {
     let newest = event_log::meta(view)?.newest_order;
     let mut tx = Tx::new(view, writes, 0, NewestOrderIds { stored: newest, applied: newest })?;
-    // A restore writes the same rows in every state version.
-    tx.state_version = crate::state_version::INITIAL;
     drops::pause_for_restore(&mut tx, marker.to)
 }
 
@@ -136,6 +134,21 @@ mod tests {
             machine.tick();
             machine.place(2, 1, 1).expect("it is live");
         }
+    }
+
+    #[test]
+    fn a_scheduled_drop_that_a_restore_pauses_moves_in_its_creators_lists() {
+        let mut machine = Machine::with_product();
+        machine.activate_latest_version();
+        let schedule = Schedule { starts_at: Some(machine.now.after_ms(9_000)), ..testing::drop(1) };
+        let creator_id = schedule.creator_id;
+        machine.run(drops::Command::Schedule(schedule)).expect("the creator is allowed");
+
+        assert_eq!(restore(&mut machine), PausedDrops { live: 0, scheduled: 1 });
+
+        let count = |stage| drops::list_of_creator(&machine.view, creator_id, Some(stage), None, 9).unwrap().len();
+        assert_eq!(count(drops::Stage::Upcoming), 0);
+        assert_eq!(count(drops::Stage::Live), 1);
     }
 
     #[test]
