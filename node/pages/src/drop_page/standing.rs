@@ -67,7 +67,7 @@ struct Waiting {
 }
 
 /// A pick on the waitlist.
-struct Place<'a> {
+struct WaitingPick<'a> {
     pick: &'a Pick,
     standing: &'a engine::Standing,
 }
@@ -163,11 +163,11 @@ impl Standing {
         }
     }
 
-    fn describe_wait(&mut self, drop: &Drop, picks: &Picks, places: &[Place], now: Timestamp) {
+    fn describe_wait(&mut self, drop: &Drop, picks: &Picks, places: &[WaitingPick], now: Timestamp) {
         if places.iter().any(|place| place.standing.is_source_full) {
             self.warnings.push(t("share-page-passed-over"));
         }
-        let lacks_pickup_time = |place: &Place| sale_terms::lacks_pickup_time(drop, place.pick.item, now);
+        let lacks_pickup_time = |place: &WaitingPick| sale_terms::lacks_pickup_time(drop, place.pick.item, now);
         if places.iter().any(lacks_pickup_time) {
             self.warnings.push(t("picks-no-pickup-time"));
         }
@@ -190,7 +190,7 @@ impl Standing {
 }
 
 impl Stage {
-    fn of(drop: &Drop, is_settled: bool, picks: &Picks, places: &[Place]) -> Self {
+    fn of(drop: &Drop, is_settled: bool, picks: &Picks, places: &[WaitingPick]) -> Self {
         let is_from_room = drop.waiting_room.is_some() && (picks.is_entrant || picks.is_pending);
         let is_selling = matches!(drop.status, DropStatus::Live | DropStatus::SoldOut);
         let is_over = matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled);
@@ -221,10 +221,10 @@ impl Stage {
 }
 
 impl Waiting {
-    fn new(drop: &Drop, picks: &Picks, places: &[Place]) -> Self {
+    fn new(drop: &Drop, picks: &Picks, places: &[WaitingPick]) -> Self {
         // Of equal places it is the first, which the visitor prefers.
         let best = places.iter().min_by_key(|place| place.position().unwrap_or(u64::MAX));
-        let position = best.and_then(Place::position);
+        let position = best.and_then(WaitingPick::position);
         let item = best.filter(|_| has_items(drop)).map(|place| item_name(drop, place.pick.item));
         let has_lost_draw = drop.draw.is_some() && picks.is_entrant && picks.offer.is_none();
         let headline = match (item, position) {
@@ -241,7 +241,7 @@ impl Waiting {
     }
 }
 
-impl Place<'_> {
+impl WaitingPick<'_> {
     /// Whether those behind it are served first.
     fn is_parked(&self) -> bool {
         self.standing.is_source_full || self.standing.is_held_back
@@ -277,19 +277,19 @@ impl Outlook {
     }
 }
 
-fn places(picks: &Picks) -> Vec<Place<'_>> {
+fn places(picks: &Picks) -> Vec<WaitingPick<'_>> {
     let mut places = Vec::new();
     for pick in &picks.picks {
         if let PickState::Waiting(standing) = &pick.state {
-            places.push(Place { pick, standing });
+            places.push(WaitingPick { pick, standing });
         }
     }
     places
 }
 
 /// Offers take a moment after a large draw, and wait while a drop is paused. Until then an entrant has not lost.
-fn is_draw_offering(drop: &Drop, picks: &Picks, places: &[Place]) -> bool {
-    let can_be_served = |place: &Place| place.standing.drawn_place.is_some() && place.free_units(drop) > 0;
+fn is_draw_offering(drop: &Drop, picks: &Picks, places: &[WaitingPick]) -> bool {
+    let can_be_served = |place: &WaitingPick| place.standing.drawn_place.is_some() && place.free_units(drop) > 0;
     let mut served_in_turn = places.iter().filter(|place| !place.is_parked() && !is_withdrawn(drop, place.pick));
     drop.draw.is_some() && picks.is_entrant && served_in_turn.any(can_be_served)
 }

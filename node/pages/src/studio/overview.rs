@@ -15,7 +15,7 @@ use super::orders::recent::RecentOrders;
 use super::period::Period;
 use super::revenue;
 use super::shipping::pickups::{self, SlotView};
-use super::standing::Standing;
+use super::standing::SellerNotices;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -37,7 +37,7 @@ pub struct OverviewParams {
 #[template(path = "studio/overview.html")]
 struct OverviewPage {
     frame: Frame,
-    standing: Standing,
+    standing: SellerNotices,
     /// Empty once the creator has got started.
     checklist: Vec<Step>,
     tasks: Vec<Task>,
@@ -64,7 +64,7 @@ pub async fn show(context: RequestContext, Query(params): Query<OverviewParams>)
         context.api().get(op::ListOwnDrops::new().with_query(query))
     };
     let (standing, summary, progress, live, scheduled) = tokio::try_join!(
-        Standing::load(&context),
+        SellerNotices::load(&context),
         revenue::of_period(&context, &period),
         Progress::load(&context, &account.id),
         drops(DropStage::Live),

@@ -21,15 +21,15 @@ const APPROVAL_SHOWN_S: i64 = 3 * 86_400;
 /// The notices at the top of the overview.
 #[derive(Template)]
 #[template(path = "studio/standing.html")]
-pub struct Standing {
+pub struct SellerNotices {
     /// Absent if there is nothing to say about it.
     application: Option<Application>,
     takedowns: Vec<Takedown>,
 }
 
-impl askama::filters::HtmlSafe for Standing {}
+impl askama::filters::HtmlSafe for SellerNotices {}
 
-impl Standing {
+impl SellerNotices {
     pub fn is_approved(&self) -> bool {
         self.application.as_ref().is_none_or(|application| application.status == ApplicationStatus::Approved)
     }
@@ -44,7 +44,7 @@ impl Standing {
             application.status != ApplicationStatus::Approved
                 || decided_at.is_some_and(|at| context.now().as_second() - at.as_second() < APPROVAL_SHOWN_S)
         };
-        Ok(Standing { application: Some(application?).filter(is_news), takedowns: takedowns?.items })
+        Ok(SellerNotices { application: Some(application?).filter(is_news), takedowns: takedowns?.items })
     }
 }
 

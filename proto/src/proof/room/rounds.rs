@@ -32,9 +32,9 @@ impl<'a> Change<'a> {
     }
 }
 
-/// Smaller places are served first.
+/// When a pick is served: smaller values go first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Place {
+struct ServingOrder {
     round: usize,
     rank: usize,
 }
@@ -146,7 +146,7 @@ pub(super) struct Rounds<'a> {
     entrants: Vec<Entrant<'a>>,
     ranks: HashMap<&'a str, usize>,
     /// For each item, the places of those who have picked it, in order. A place is brought up to date when it is the first.
-    queues: HashMap<usize, VecDeque<Place>>,
+    queues: HashMap<usize, VecDeque<ServingOrder>>,
     /// For each item, the units that are certain to be free.
     free: HashMap<usize, i128>,
 }
@@ -157,7 +157,7 @@ impl<'a> Rounds<'a> {
         for (rank, line) in check_room(room)?.into_iter().enumerate() {
             let entrant = Entrant::read(line, room).ok_or(RoomError::Choices)?;
             for pick in &entrant.picks {
-                rounds.queues.entry(pick.item).or_default().push_back(Place { round: 0, rank });
+                rounds.queues.entry(pick.item).or_default().push_back(ServingOrder { round: 0, rank });
             }
             rounds.ranks.insert(entrant.alias, rank);
             rounds.entrants.push(entrant);
@@ -211,7 +211,7 @@ impl<'a> Rounds<'a> {
     fn check_offer(&mut self, offer: &Change, last_taken: &HashMap<usize, usize>) -> Result<(), RoomError> {
         let rank = self.ranks.get(offer.alias).copied();
         let round = rank.and_then(|rank| self.entrants[rank].round_for(offer.item, offer.quantity));
-        let place = round.zip(rank).map(|(round, rank)| Place { round, rank });
+        let place = round.zip(rank).map(|(round, rank)| ServingOrder { round, rank });
         let first = self.first_for(offer.item);
         if let Some(first) = first.filter(|first| place.is_none_or(|place| *first < place)) {
             return Err(self.overtaken(offer.line, first.rank));
@@ -231,7 +231,7 @@ impl<'a> Rounds<'a> {
     }
 
     /// The first place at which an entrant waits for an item. Places only grow, so each is moved at most once in a round.
-    fn first_for(&mut self, item: usize) -> Option<Place> {
+    fn first_for(&mut self, item: usize) -> Option<ServingOrder> {
         let queue = self.queues.get_mut(&item)?;
         loop {
             let place = *queue.front()?;
@@ -241,7 +241,7 @@ impl<'a> Rounds<'a> {
             }
             queue.pop_front();
             if round.is_some() {
-                queue.push_back(Place { round: place.round + 1, ..place });
+                queue.push_back(ServingOrder { round: place.round + 1, ..place });
             }
         }
     }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::checks::has_orders_or_entrants;
 use super::table::{self, ClaimId};
-use super::{Claims, Digest, DropClaims, Key, Kind, Place, mailbox, retention};
+use super::{Claims, Digest, DropClaims, Key, Kind, MailboxPlace, mailbox, retention};
 use crate::drops::{self, Drop};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
@@ -44,7 +44,7 @@ impl Mailbox {
         Mailbox::of_email(view, drop, email)
     }
 
-    /// [`read`](Self::read) for its [`Place`] among the entrants, which a drop counts even if it has no limit.
+    /// [`read`](Self::read) for its [`MailboxPlace`] among the entrants, which a drop counts even if it has no limit.
     pub(crate) fn of_entrant(tx: &Tx, drop: &Drop, email: Option<&str>) -> Result<Option<Self>, FatalError> {
         if !tx.has(Feature::EntrantMailboxes) {
             return Mailbox::read(tx, drop, email);
@@ -112,12 +112,12 @@ impl Mailbox {
     }
 
     /// The account that last took its place in the draw or the waitlists.
-    pub(crate) fn place(&self, view: &dyn View) -> Result<Option<Place>, FatalError> {
+    pub(crate) fn place(&self, view: &dyn View) -> Result<Option<MailboxPlace>, FatalError> {
         table::place(view, self.drop, self.digest)
     }
 
     /// Gives its place to an account.
-    pub(crate) fn take_place(self, tx: &mut Tx, entry: &Entry, place: Place) {
+    pub(crate) fn take_place(self, tx: &mut Tx, entry: &Entry, place: MailboxPlace) {
         self.store_new_row(tx, entry);
         table::put_place(tx, self.drop, self.digest, &place);
     }

@@ -9,7 +9,7 @@
 //! | mailbox | when units are held, by a purchase, an offer or a new line | whenever the account's own count falls |
 //! | card | when the payment is created, before it can be charged | likewise, and when the payment is declined |
 //!
-//! A mailbox also has one [`Place`] in the draw or the waitlists of a drop. Otherwise its accounts could fill them, and
+//! A mailbox also has one [`MailboxPlace`] in the draw or the waitlists of a drop. Otherwise its accounts could fill them, and
 //! pass unpaid offers from one to the next.
 //!
 //! Digests are keyed per drop, so they cannot be compared between drops. Ticks delete them [`RETENTION_MS`] after the
@@ -35,7 +35,7 @@ pub(crate) use sources::{
 };
 pub use sources::{SHARE_DIVISOR, SourceUsage, Sources, all_sources};
 pub(crate) use table::{all_claims, all_drops, all_due, all_places, first_due};
-pub use types::{Claims, Digest, DropClaims, Key, Kind, Place, RETENTION_MS};
+pub use types::{Claims, Digest, DropClaims, Key, Kind, MailboxPlace, RETENTION_MS};
 
 #[cfg(test)]
 mod tests;

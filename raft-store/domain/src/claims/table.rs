@@ -1,6 +1,6 @@
 //! Row keys and typed reads.
 
-use super::{Digest, DropClaims, Kind, Place};
+use super::{Digest, DropClaims, Kind, MailboxPlace};
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
@@ -48,11 +48,11 @@ pub(super) fn put_drop(tx: &mut Tx, drop: DropId, row: &DropClaims) {
     tx.put(drop_key(drop), row);
 }
 
-pub(super) fn place(view: &dyn View, drop: DropId, mailbox: Digest) -> Result<Option<Place>, FatalError> {
+pub(super) fn place(view: &dyn View, drop: DropId, mailbox: Digest) -> Result<Option<MailboxPlace>, FatalError> {
     transaction::read_row(view, &place_key(drop, mailbox), "the place of a mailbox")
 }
 
-pub(super) fn put_place(tx: &mut Tx, drop: DropId, mailbox: Digest, place: &Place) {
+pub(super) fn put_place(tx: &mut Tx, drop: DropId, mailbox: Digest, place: &MailboxPlace) {
     tx.put(place_key(drop, mailbox), place);
 }
 

@@ -81,7 +81,7 @@ pub struct DropClaims {
 /// The account that last entered the draw or joined a waitlist with a mailbox. The row is not changed when the account
 /// leaves, so readers check whether it is still there.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
-pub struct Place {
+pub struct MailboxPlace {
     #[n(0)]
     pub account_id: AccountId,
     /// Present if it entered the draw.

@@ -6,7 +6,7 @@ use super::wanted::turns_max;
 use super::{
     Join, OFFERS_PER_COMMAND, PICKS_MAX, Pick, PickList, Rejection, Reply, Wanted, offer, picks, places, table,
 };
-use crate::claims::{self, Mailbox, Place, Sources};
+use crate::claims::{self, Mailbox, MailboxPlace, Sources};
 use crate::drops::{self, Drop, Phase};
 use crate::error::ensure;
 use crate::orders::{self, Order, Request, RequestKind, Status};
@@ -54,7 +54,7 @@ pub(super) fn replace(tx: &mut Tx, entry: &Entry, drop: &Drop, command: &Join) -
         drops::apply_schedule(tx, entry, drop.id)?;
     }
     if let Some(mailbox) = mailbox {
-        mailbox.take_place(tx, entry, Place { account_id, alias: None });
+        mailbox.take_place(tx, entry, MailboxPlace { account_id, alias: None });
     }
     drops::stop_if_fenced(tx, entry, drop.id)?;
 

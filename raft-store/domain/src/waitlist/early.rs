@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, VecDeque};
 use super::lists::Lists;
 use super::wanted::turns_max;
 use super::{PICKS_MAX, Pick, PickList, losses, parked_waiters, picks, table};
-use crate::claims::{Mailbox, Place, Sources};
+use crate::claims::{Mailbox, MailboxPlace, Sources};
 use crate::drops::{self, Drop, Phase};
 use crate::transaction::Tx;
 use crate::{AccountId, DropId, Entry, FatalError, Feature, View, accounts};
@@ -234,6 +234,6 @@ fn take_mailbox(tx: &mut Tx, entry: &Entry, main: &Drop, account_id: AccountId) 
         }
     }
 
-    mailbox.take_place(tx, entry, Place { account_id, alias: None });
+    mailbox.take_place(tx, entry, MailboxPlace { account_id, alias: None });
     Ok(true)
 }

@@ -60,8 +60,8 @@ pub use table::{
 };
 pub(crate) use table::{all_entries, all_waiters, all_waitlists, due};
 pub use types::{
-    COUNTED_MAX, OFFER_MIN_MS, OFFERS_PER_COMMAND, PICKS_MAX, Position, QUANTITY_MAX, Sequence, Standing, WAITLIST_MAX,
-    Waiter, Waitlist, WaitlistEntry, WaitlistStatus,
+    COUNTED_MAX, OFFER_MIN_MS, OFFERS_PER_COMMAND, PICKS_MAX, PickStanding, Position, QUANTITY_MAX, Sequence,
+    WAITLIST_MAX, Waiter, Waitlist, WaitlistEntry, WaitlistStatus,
 };
 pub use wanted::{PickRequest, RequestedPick, Wanted};
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::{
-    COUNTED_MAX, Position, Sequence, Spot, Standing, Waiter, Waitlist, WaitlistEntry, WaitlistStatus, parked, picks,
+    COUNTED_MAX, PickStanding, Position, Sequence, Spot, Waiter, Waitlist, WaitlistEntry, WaitlistStatus, parked, picks,
 };
 use crate::keys::{self, key};
 use crate::orders::{self, Status};
@@ -179,12 +179,12 @@ pub fn standing(
     drop: DropId,
     pick: &picks::Pick,
     counted: usize,
-) -> Result<Option<Standing>, FatalError> {
+) -> Result<Option<PickStanding>, FatalError> {
     let Some(spot) = pick.spot() else { return Ok(None) };
     let waitlist = get(view, drop, spot.item)?;
     let parked = if waitlist.parked.is_some() { parked::get(view, drop, spot)? } else { None };
 
-    Ok(Some(Standing {
+    Ok(Some(PickStanding {
         position: position(view, drop, spot, &waitlist, counted)?,
         is_source_full: parked.as_ref().is_some_and(|parked| parked.source.is_some()),
         is_held_back: parked.is_some_and(|parked| parked.source.is_none()),

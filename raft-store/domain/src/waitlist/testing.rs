@@ -1,7 +1,7 @@
 //! Test helpers for waitlists.
 
 use super::{
-    Join, Leave, PickList, PickRequest, Position, Reply, RequestedPick, Standing, Waitlist, WaitlistStatus, get,
+    Join, Leave, PickList, PickRequest, PickStanding, Position, Reply, RequestedPick, Waitlist, WaitlistStatus, get,
     list_of, standing, status, waiters,
 };
 use crate::drops::{self, ChangeStatus, DropOptions, NewItem, Schedule};
@@ -174,7 +174,7 @@ impl Machine {
     }
 
     /// Where a buyer's waiting pick of the item at this index stands.
-    pub fn standing_of(&self, buyer: u128, item: u16) -> Standing {
+    pub fn standing_of(&self, buyer: u128, item: u16) -> PickStanding {
         let list = self.pick_list(buyer).expect("the buyer has a list");
         let pick = list.pick(item).expect("the list has the item");
         standing(&self.view, drop(1).drop_id, pick, 100).expect("in-memory reads do not fail").expect("the pick waits")

@@ -116,7 +116,7 @@ impl WaitlistEntry {
 
 /// Where a waiting pick stands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Standing {
+pub struct PickStanding {
     pub position: Position,
     /// Whether later waiters are served first, until a hold of the buyer's source ends.
     pub is_source_full: bool,

@@ -120,7 +120,7 @@ fn of_entrant(entrant: &Entrant, is_pending: bool) -> Picks {
     }
 }
 
-fn standing_shape(standing: waitlist::Standing) -> Standing {
+fn standing_shape(standing: waitlist::PickStanding) -> Standing {
     let (Position::Exact(position) | Position::AtLeast(position)) = standing.position;
     Standing {
         position,

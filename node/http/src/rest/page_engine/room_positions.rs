@@ -6,7 +6,7 @@
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use livedrop_domain::waitlist::{self, FIRST_AFTER_DRAW, Pick, Position, Sequence, Standing, Waitlist};
+use livedrop_domain::waitlist::{self, FIRST_AFTER_DRAW, Pick, PickStanding, Position, Sequence, Waitlist};
 use livedrop_domain::{DropId, FatalError, View};
 
 /// How many waiters are counted for a position.
@@ -32,7 +32,7 @@ struct Front {
 
 /// Where a pick stands.
 pub struct RoomPosition {
-    pub standing: Standing,
+    pub standing: PickStanding,
     /// About the position, if it is in the first round and too far back to be counted.
     pub estimate: Option<u64>,
 }
@@ -53,9 +53,9 @@ impl RoomPositions {
             return Ok(standing.map(|standing| RoomPosition { standing, estimate: None }));
         }
         let position = Position::AtLeast(COUNTED as u64 + 1);
-        let mut standing = Standing { position, is_source_full: false, is_held_back: false };
+        let mut standing = PickStanding { position, is_source_full: false, is_held_back: false };
         if waitlist.parked.is_some() {
-            standing = Standing { position, ..waitlist::standing(view, drop, pick, 0)?.unwrap_or(standing) };
+            standing = PickStanding { position, ..waitlist::standing(view, drop, pick, 0)?.unwrap_or(standing) };
         }
         Ok(Some(RoomPosition { standing, estimate: Some(waitlist.estimated_position(sequence)) }))
     }

@@ -1,7 +1,7 @@
 //! Joining and leaving a waitlist.
 
 use super::waiters;
-use crate::claims::{self, Place, Sources};
+use crate::claims::{self, MailboxPlace, Sources};
 use crate::drops::{self, Drop, Phase};
 use crate::error::ensure;
 use crate::orders::{self, Request, RequestKind, Status};
@@ -55,7 +55,7 @@ pub(in crate::waitlist) fn join(tx: &mut Tx, entry: &Entry, drop: &Drop, command
         drops::apply_schedule(tx, entry, drop_id)?;
     }
     if let Some(mailbox) = mailbox {
-        mailbox.take_place(tx, entry, Place { account_id, alias: None });
+        mailbox.take_place(tx, entry, MailboxPlace { account_id, alias: None });
     }
 
     let mut lists = Lists::new(drop);
