@@ -30,11 +30,11 @@ pub(super) async fn run(cluster: &mut Cluster, seed: u64, releases: Releases<'_>
     cluster.operate(&["backup", backup])?;
 
     restart_one_member(cluster, releases).await?;
-    buy_at_each_node(cluster, &shop, &drop_id, "after one").await?;
+    buy_at_each_node(cluster, &shop, &drop_id, "after-one").await?;
     report.add_line("a restarted member stopped with advice, and the older release opened its data again");
 
     start_older_member_late(cluster, releases).await?;
-    buy_at_each_node(cluster, &shop, &drop_id, "after two").await?;
+    buy_at_each_node(cluster, &shop, &drop_id, "after-two").await?;
     ensure!(versions(cluster, &shop).await? == before, "the cluster has changed");
     report.add_line("a majority served nothing, and stopped when an older member returned; their data opened again");
 
@@ -58,7 +58,7 @@ pub(super) async fn run(cluster: &mut Cluster, seed: u64, releases: Releases<'_>
 
 async fn buy_at_each_node(cluster: &Cluster, shop: &Shop, drop_id: &str, phase: &str) -> Result<()> {
     for id in cluster.ids() {
-        let purchase = Purchase { drop_id: drop_id.to_owned(), buyer: 0, key: format!("{phase} {id}"), quantity: 1 };
+        let purchase = Purchase { drop_id: drop_id.to_owned(), buyer: 0, key: format!("{phase}-{id}"), quantity: 1 };
         let outcome = shop.buy(&purchase, id, STATE_TIMEOUT).await;
         ensure!(outcome.is_ok(), "{phase}: {outcome:?}");
     }
