@@ -123,7 +123,7 @@ async fn invalid_drops_are_rejected_with_every_error() {
         "/stock",
         "/hold_seconds",
     ]);
-    let twice = json!([{"sku": "a", "stock": 1}, {"sku": "a", "stock": 1}, {"sku": "", "stock": 0}]);
+    let twice = json!([{"sku": "a", "stock": 1}, {"sku": "a", "stock": 1}, {"sku": "", "stock": 1_000_000_001}]);
     create(json!({"items": twice})).send().await.expect_invalid_fields(&[
         "/items/1/sku",
         "/items/2/sku",
@@ -187,7 +187,7 @@ async fn a_restock_names_a_variant_when_there_are_several() {
 }
 
 #[tokio::test]
-async fn a_drop_is_edited_before_it_starts_only() {
+async fn the_items_of_a_drop_are_replaced_before_it_starts_only() {
     let node = Node::new();
     let creator = node.account("ada", "creator").await;
     let drop = node.drop(&creator, json!({"stock": 1, "starts_at": format::time(NOW.after_ms(5_000))})).await;
@@ -202,7 +202,7 @@ async fn a_drop_is_edited_before_it_starts_only() {
     edit(json!({"hold_seconds": 100_000})).send().await.expect_invalid_fields(&["/hold_seconds"]);
     edit(json!({"items": [{"sku": "A", "stock": 7}]})).send().await.expect(200);
     node.backend.advance(5_000);
-    edit(json!({"per_customer_limit": 5})).send().await.expect_problem(409, "wrong_status");
+    edit(json!({"items": [{"sku": "B", "stock": 7}]})).send().await.expect_problem(409, "wrong_status");
 }
 
 #[tokio::test]

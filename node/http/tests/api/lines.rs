@@ -115,6 +115,8 @@ async fn emptying_carts_of_a_sold_out_item_makes_the_buyer_wait() {
     for key in ["a", "b"] {
         let id = shop.cart("cup", key).await;
         shop.set(&id, "mug", 1).await.expect(200);
+        // Only what is kept into the second half of the hold counts.
+        shop.node.backend.advance(301_000);
         shop.set(&id, "mug", 0).await.expect(200);
         assert_eq!(shop.set(&id, "cup", 0).await.expect(200).text_at("status"), "cancelled");
     }

@@ -63,7 +63,8 @@ async fn a_price_is_corrected_in_its_currency_and_copied_to_a_duplicate() {
     edit(&node, &ada, &drop, json!({"price": euros(9_000)})).await.expect(200);
     let copy = duplicate(&node, &ada, &drop, json!({})).await.expect(201);
     assert_eq!((&copy.json()["product"]["price"], &copy.json()["own_price"]), (&euros(9_000), &json!(true)));
-    edit(&node, &ada, &copy.text_at("id"), json!({"price": euros(900)})).await.expect_problem(409, "wrong_status");
+    let corrected = edit(&node, &ada, &copy.text_at("id"), json!({"price": euros(900)})).await.expect(200).json();
+    assert_eq!(corrected["item_details"][0]["price"], euros(900), "also after the opening");
 }
 
 #[tokio::test]

@@ -87,8 +87,7 @@ async fn an_order_is_for_its_buyer_the_creator_and_operators() {
         assert_eq!(node.get(&path).token(who).send().await.expect(200).text_at("id"), id);
     }
     node.get(&path).token(OPERATOR_TOKEN).send().await.expect_problem(401, "unauthenticated");
-    // Creators can cancel it from state version 4 on.
-    node.post(&cancel, json!({})).token(&creator).send().await.expect_problem(409, "wrong_status");
+    node.post(&cancel, json!({})).token(&rival).send().await.expect_problem(404, "not_found");
     let foreign = node.get("/v1/orders/ord_01KAS0FJX0D2W8NMC0D3F5H7KA").token(&creator).send().await;
     foreign.expect_problem(404, "not_found");
     assert_eq!(node.post(&cancel, json!({})).token(&buyer).send().await.expect(200).text_at("status"), "cancelled");

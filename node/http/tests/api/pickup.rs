@@ -86,7 +86,7 @@ async fn even_a_free_order_needs_a_name_which_is_no_address() {
     shop.ask("GET", &path).await.expect_problem(409, "wrong_status");
     shop.pay_nothing(&order, "pay").await.expect(202);
     assert_eq!(shop.ask("GET", &path).await.expect(200).text_at("name"), "Kim Vogel");
-    shop.choose(&order, "Kim Vogel", SUNDAY).await.expect_problem(409, "wrong_status");
+    shop.choose(&order, "Kim Vogel", SUNDAY).await.expect(200);
     for path in [format!("/v1/orders/{order}/address"), "/v1/me/address".to_owned()] {
         shop.node.get(&path).token(&shop.buyer).send().await.expect(404);
     }

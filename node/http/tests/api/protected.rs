@@ -96,9 +96,11 @@ async fn no_response_or_export_has_the_digest_of_a_mailbox_or_card() {
 async fn an_account_that_does_not_pay_is_told_how_long_to_wait() {
     let (node, _outbox) = with_mail(caller_limits());
     let shop = Shop::selling(node, json!({"stock": 1, "hold_seconds": 600})).await;
-    for (key, canceller) in [("first", &shop.buyer), ("second", &shop.creator)] {
+    for key in ["first", "second"] {
         let order = shop.reserve_as(&shop.buyer, key).await.expect(201).text_at("id");
-        shop.node.post(&format!("/v1/orders/{order}/cancel"), json!({})).token(canceller).send().await.expect(200);
+        // Only what is kept into the second half of the hold counts.
+        shop.node.backend.advance(301_000);
+        shop.node.post(&format!("/v1/orders/{order}/cancel"), json!({})).token(&shop.buyer).send().await.expect(200);
     }
     let refused = shop.reserve_as(&shop.buyer, "third").await.expect_problem(409, "too_many_unpaid_holds");
     assert!(refused.to_string().contains("again in 10 minutes"), "{refused}");

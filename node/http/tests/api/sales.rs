@@ -235,7 +235,7 @@ async fn a_refund_is_what_its_quote_said_and_acts_once() {
         (json!({"shipping": true}), "/shipping"),
         (json!({"units": 0, "shipping": false}), "/units"),
         (json!({"units": 2}), "/units"),
-        (json!({"units": 1, "amount": 1}), "/amount"),
+        (json!({"shipping": true, "amount": 1}), "/amount"),
         (json!({"amount": 5_000}), "/amount"),
         (json!({"units": 1, "restock": true}), "/restock"),
     ] {

@@ -119,7 +119,7 @@ async fn a_disabled_account_is_rejected_and_its_data_stays() {
         sign_in(node, "ada", "wrong").send().await.expect_problem(401, "bad_credentials");
     }
     refresh(&node, &session).send().await.expect_problem(401, "unauthenticated");
-    node.buy(&buyer, &drop, 1, "key").send().await.expect(201);
+    node.buy(&buyer, &drop, 1, "key").send().await.expect_problem(409, "drop_paused");
     operator("enable").send().await.expect(200);
     node.get("/v1/me").token(&creator).send().await.expect_problem(401, "unauthenticated");
     sign_in(&node, "ada", PASSWORD).send().await.expect(201);

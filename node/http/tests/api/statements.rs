@@ -110,8 +110,10 @@ async fn the_ledger_of_a_drop_says_where_each_unit_went() {
 #[tokio::test]
 async fn a_drop_from_before_has_no_ledger() {
     let node = Node::new();
+    node.backend.activate_version(2);
     let ada = node.account("ada", "creator").await;
     let drop = node.drop(&ada, json!({"stock": 1})).await;
+    node.backend.activate_latest_version();
     node.post(&format!("/v1/drops/{drop}/end"), json!({})).token(&ada).send().await.expect(200);
     node.get(&format!("/v1/drops/{drop}/ledger")).send().await.expect_problem(404, "not_found");
     node.get("/v1/statement_key").send().await.expect_problem(503, "overloaded");

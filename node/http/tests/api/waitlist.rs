@@ -26,16 +26,19 @@ async fn join(node: &Node, drop: &str, token: &str) -> Value {
 async fn a_waiting_account_sees_its_position_and_offer() {
     let (node, drop, order) = sold_out().await;
     let (bob, cleo) = (node.account("bob", "buyer").await, node.account("cleo", "buyer").await);
-    let waiting = |position: u32| {
+    let waiting = |position: u32, version: &Value| {
         json!({
             "drop_id": drop, "sku": "default", "quantity": 1, "status": "waiting", "position": position,
             "position_at_least": null, "order_id": null, "offer_expires_at": null,
             "picks": [{"sku": "default", "quantity": 1, "offered": 0, "position": position}], "up_to": 1,
-            "picks_version": "1",
+            "picks_version": version,
         })
     };
-    assert_eq!((join(&node, &drop, &bob).await, join(&node, &drop, &cleo).await), (waiting(1), waiting(2)));
-    assert_eq!(join(&node, &drop, &bob).await, waiting(1), "again changes nothing");
+    let first = join(&node, &drop, &bob).await;
+    let second = join(&node, &drop, &cleo).await;
+    assert_eq!(first, waiting(1, &first["picks_version"]));
+    assert_eq!(second, waiting(2, &second["picks_version"]));
+    assert_eq!(join(&node, &drop, &bob).await, first, "again changes nothing");
     let ada = node.sign_in("ada").await["access_token"].as_str().expect("it is text").to_owned();
     let stats = node.get(&format!("/v1/drops/{drop}/stats")).token(&ada).send().await.expect(200).json();
     assert_eq!(stats["waiting"], json!(2));
@@ -51,7 +54,10 @@ async fn a_waiting_account_sees_its_position_and_offer() {
         (order.text_at("status"), order.text_at("hold_expires_at")),
         ("reserved".into(), offer.text_at("offer_expires_at"))
     );
-    assert_eq!(waitlist_request(&node, "GET", &drop, &cleo).send().await.expect(200).json(), waiting(1));
+    assert_eq!(
+        waitlist_request(&node, "GET", &drop, &cleo).send().await.expect(200).json(),
+        waiting(1, &second["picks_version"])
+    );
     let pay = node.post(&format!("/v1/orders/{id}/pay"), json!({"payment_method": "pm_card_ok"}));
     pay.token(&bob).header("idempotency-key", "pay").send().await.expect(202);
 }

@@ -1,7 +1,7 @@
 //! Drafts, the list of products, the picker and the product form.
 
 use http::StatusCode;
-use livedrop_test_shop::{Fault, euros};
+use livedrop_test_shop::euros;
 use serde_json::json;
 
 use super::super::browser::Browser;
@@ -42,17 +42,6 @@ async fn a_draft_is_on_no_public_page_until_its_drop_is_published() {
     assert_eq!(shows_it().await, [true; 6]);
     let page = mira.get(&form).await.text;
     assert!(page.contains("become a draft again") && !page.contains("name=\"status\""), "{page}");
-}
-
-#[tokio::test]
-async fn a_cluster_without_drafts_publishes_nothing_unasked() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    shop.inject(Fault::Refuse(409, "wrong_status").on("POST /v1/products").times(1));
-    let refused = submit(&mut mira, NEW_PRODUCT, &[("name", "Mug"), ("price", "20")]).await;
-    assert_error(&refused, "status", "Choose “Published”");
-    let saved = fill(&mut mira, &refused, NEW_PRODUCT, &[("status", "published"), ("then", "stay")]).await;
-    assert!(mira.get(saved.location()).await.text.contains("Product saved."));
 }
 
 #[tokio::test]

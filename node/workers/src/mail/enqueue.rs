@@ -535,7 +535,7 @@ mod tests {
     }
 
     #[test]
-    fn the_reminder_of_a_waiting_room_comes_when_it_opens() {
+    fn a_waiting_room_has_a_reminder_a_day_ahead_or_when_it_opens() {
         let now = Timestamp(1_800_000_000_000);
         let backend = FakeBackend::at(now);
         backend.add_product();
@@ -547,7 +547,8 @@ mod tests {
             due(&backend, None, now.after_ms(after_ms)).0.into_iter().map(|reminder| reminder.drop_id).collect()
         };
         assert_eq!(reminded(0), [DropId::from_u128(1)], "at its opening it would be too late");
-        assert_eq!(reminded(later - minutes(30) - 1), []);
+        assert_eq!(reminded(later - DAY_MS - 1), []);
+        assert_eq!(reminded(later - DAY_MS + 1), [DropId::from_u128(2)]);
         assert_eq!(reminded(later - minutes(30)), [DropId::from_u128(2)]);
     }
 

@@ -85,6 +85,19 @@ pub(super) fn announce(backend: &FakeBackend, news: &[(DropId, AccountId, Kind)]
     backend.execute(Command::Enqueue(Enqueue { from: None, through: backend.applied(), mails: vec![], broadcasts }));
 }
 
+/// Raises the creator's alert and moves the cursor past it, so that its mail takes no answer that a test has planned for
+/// a receipt. A test that has set the cursor keeps it.
+fn skip_alert_of_first_sale(backend: &FakeBackend) {
+    if read_state(backend, messaging::cursor).unwrap().value.is_some() {
+        return;
+    }
+
+    let before = backend.applied();
+    let alert = NewBroadcast { drop_id: DROP, creator_id: CREATOR, kind: Kind::FirstSale, by_mail: false };
+    let through = backend.execute(Enqueue { from: None, through: before, mails: vec![], broadcasts: vec![alert] });
+    backend.execute(Enqueue { from: Some(before), through, mails: vec![], broadcasts: vec![] });
+}
+
 /// Order `n` of buyer `n`, which is reserved.
 fn place(backend: &FakeBackend, n: u128, quantity: u32) {
     let (order_id, buyer_id) = (OrderId::from_u128(n), buyer(n));
@@ -146,6 +159,7 @@ impl Shop {
     }
 
     async fn start_with_quota(backend: FakeBackend, per_second: u32, per_day: u32) -> Shop {
+        skip_alert_of_first_sale(&backend);
         let (backend, relay) = (Arc::new(backend), Relay::start(Upstream::Store).unwrap());
         let config = config(&relay, per_second, per_day);
         let mailer = Mailer::open(&config, ShopIdentity::new("https://shop.example"), None).unwrap();
@@ -153,7 +167,7 @@ impl Shop {
         let (leadership, leads) = watch::channel(Leadership { is_leader: true, ..Leadership::default() });
         tokio::spawn(worker.run(leads, CancellationToken::new()));
         let shop = Shop { backend, relay, leadership };
-        shop.wait_for("the cursor", |shop| read_state(&*shop.backend, messaging::cursor).unwrap().value).await;
+        shop.wait_for("the keys", |shop| read_state(&*shop.backend, messaging::keys).unwrap().value).await;
         shop
     }
 
@@ -433,6 +447,7 @@ async fn entrants_hear_when_a_draw_is_closed_and_when_it_fails() {
     testing::advance_to(&shop.backend, drop_id, testing::OPEN_MS, Stage::Sealed);
     assert_eq!(shop.finished(drop_id, Kind::Draw).await.mail.sent, 3);
     shop.backend.execute(drops::Command::Cancel(ChangeStatus { drop_id, creator_id: CREATOR }));
+    shop.backend.advance(1);
     shop.wait_for("the second mails", |shop| (shop.relay.message_count() == 6).then_some(())).await;
 
     let messages = shop.relay.messages();

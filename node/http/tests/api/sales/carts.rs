@@ -74,7 +74,7 @@ async fn quote_refund_receipt_and_exports_agree_by_line() {
         (json!({"lines": []}), "/lines"),
         (json!({"lines": cups(4)}), "/lines/0/units"),
         (json!({"lines": [{"sku": "vase", "units": 1}]}), "/lines/0/sku"),
-        (json!({"lines": cups(1), "amount": 1}), "/amount"),
+        (json!({"lines": cups(1), "shipping": true, "amount": 1}), "/amount"),
     ] {
         shop.refund(&id, field, body).await.expect_invalid_fields(&[field]);
     }

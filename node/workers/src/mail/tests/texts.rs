@@ -641,10 +641,20 @@ fn invited_people_are_asked_in_the_name_of_the_creator() {
 
 /// What buyer 1 reads of a broadcast from `created_at`, with the address.
 fn news(backend: &FakeBackend, drop_id: DropId, kind: Kind, created_at: Timestamp) -> Option<(String, String)> {
+    news_for(backend, buyer(1), drop_id, kind, created_at)
+}
+
+fn news_for(
+    backend: &FakeBackend,
+    reader: AccountId,
+    drop_id: DropId,
+    kind: Kind,
+    created_at: Timestamp,
+) -> Option<(String, String)> {
     let (mail, push) = (Progress::default(), Progress::default());
     let broadcast = Broadcast { drop_id, kind, creator_id: CREATOR, created_at, mail, push };
     let now = backend.now();
-    let written = read_state(backend, |view| content::news(view, &broadcast, buyer(1), now));
+    let written = read_state(backend, |view| content::news(view, &broadcast, reader, now));
     written.unwrap().value.map(|(address, content)| (address, whole_text(&content)))
 }
 
@@ -809,11 +819,12 @@ fn followers_hear_that_early_access_is_not_for_all() {
     .assert_eq(&text);
 }
 
-/// A draw of five lamps, which three buyers have entered.
+/// A draw of one lamp, which three buyers have entered.
 fn draw() -> FakeBackend {
     let backend = shop();
     let (draw, time_zone) = (Some(testing::terms(NOW, [0; 96])), Some("Europe/Berlin".into()));
-    backend.execute(drops::Command::Schedule(Schedule { draw, time_zone, ..livedrop_testing::drop(4) }));
+    let items = vec![NewItem { sku: "default".into(), stock: 1 }];
+    backend.execute(drops::Command::Schedule(Schedule { draw, time_zone, items, ..livedrop_testing::drop(4) }));
     (1..=3).for_each(|n| testing::enter(&backend, DRAW, buyer(n)));
     backend
 }
@@ -857,7 +868,7 @@ fn followers_are_asked_to_enter_a_draw_and_entrants_hear_how_it_goes() {
 
         Hi Ben,
 
-        3 entries for Lamp, 5 available. The draw is on Thursday, 4 March, 19:10 (Europe/Berlin), using round 37,154,412 of a public source of randomness.
+        3 entries for Lamp, 1 available. The draw is on Thursday, 4 March, 19:10 (Europe/Berlin), using round 37,154,412 of a public source of randomness.
 
         Fingerprint of the entry list: ROOT
 
@@ -874,29 +885,25 @@ fn followers_are_asked_to_enter_a_draw_and_entrants_hear_how_it_goes() {
     backend.advance(GAP_MS);
     hand_in(&backend);
     testing::advance_to(&backend, DRAW, 0, Stage::Drawn);
-    expect![[r#"
-        The draw of Lamp is done
-
-        Hi Ben,
-
-        The draw of Lamp by Ada is done. The page of the drop shows your place.
-
-        View the drop:
-        https://shop.example/drops/drp_00000000000000000000000004
-
-        You are receiving this email because you entered the draw.
-        Unsubscribe: https://shop.example/leave/TOKEN
-    "#]]
-    .assert_eq(&draw_text(&backend).unwrap());
-    assert!(news(&backend, DRAW, Kind::Draw, NOW).is_some());
+    let drawn_at = backend.now();
+    let results = || -> Vec<String> {
+        let written = (1..=3).filter_map(|n| news_for(&backend, buyer(n), DRAW, Kind::Draw, drawn_at));
+        written.map(|(_, text)| text).collect()
+    };
+    assert_eq!(results().len(), 2, "the winner gets an offer instead");
+    assert!(results().iter().all(|text| text.starts_with("Not this time: Lamp")), "{:?}", results());
     backend.advance(DAY_MS);
-    assert_eq!(news(&backend, DRAW, Kind::Draw, NOW), None, "the round is a day old");
+    assert!(results().is_empty(), "the round is a day old");
 }
 
 fn draw_text_after(change: impl FnOnce(&FakeBackend)) -> String {
     let backend = draw();
     change(&backend);
-    draw_text(&backend).unwrap()
+    assert_eq!(draw_text(&backend), None, "each entrant gets an update instead");
+
+    let subject = Some(livedrop_domain::sellers::Subject::Drop(DRAW));
+    let reason = Some(livedrop_domain::notifications::Reason::DrawCalledOff);
+    text(&backend, &Mail { subject, reason, ..mail(Kind::Update, buyer(1), None) }).unwrap()
 }
 
 #[test]
@@ -911,8 +918,8 @@ fn entrants_hear_why_there_is_no_draw() {
         View the drop:
         https://shop.example/drops/drp_00000000000000000000000004
 
-        You are receiving this email because you entered the draw.
-        Unsubscribe: https://shop.example/leave/TOKEN
+        You are receiving this email because you were waiting for this drop.
+        Email settings: https://shop.example/settings
     "#]]
     .assert_eq(&draw_text_after(|backend| {
         backend.execute(drops::Command::Cancel(ChangeStatus { drop_id: DRAW, creator_id: CREATOR }));
