@@ -7,7 +7,8 @@ use std::time::{Duration, Instant};
 
 use http::header::{AUTHORIZATION, CONTENT_TYPE, ETAG, IF_MATCH, USER_AGENT};
 use http::{HeaderMap, HeaderName, Method};
-use livedrop_proto::rest::operations::Raw;
+use livedrop_proto::rest::cluster::Cluster;
+use livedrop_proto::rest::operations::{self as op, Operation, Raw};
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::{
     IDEMPOTENCY_KEY_HEADER, INDEX_HEADER, MIN_INDEX_HEADER, NODE_HEADER, REPLAYED_HEADER, REQUEST_ID_HEADER,
@@ -19,6 +20,9 @@ use crate::request::{Call, Request};
 use crate::response::{self, RawResponse};
 use crate::retry::{Failure, Policy, Repeat, again, leaves_open};
 use crate::{Attempt, Endpoint, Endpoints, Error, ids};
+
+/// The state version from which on all nodes honour the idempotency key of every write.
+const IDEMPOTENCY_KEYS_VERSION: u32 = 3;
 
 /// How long a node may take to start a streaming response.
 const STREAM_OPEN_TIMEOUT: Duration = Duration::from_secs(10);
@@ -180,12 +184,20 @@ impl Client {
             let too_late =
                 attempt >= self.policy.attempts || began.elapsed().saturating_add(pause) > self.policy.patience;
             let failure = Failure::of(&error);
-            if too_late || !again(request.repeat(), failure) {
+            let repeat = match request.needs_key_support
+                && !too_late
+                && leaves_open(failure)
+                && self.supports_idempotency_keys(&request_id).await
+            {
+                true => Repeat::Safe,
+                false => request.repeat(),
+            };
+            if too_late || !again(repeat, failure) {
                 // This attempt was certainly not applied, but an earlier one with a lost response may have been. Nodes
                 // look a key up for a valid token only, and a caller with a new token would send another key. A node
                 // that fails (500) does not know the outcome of an earlier attempt either.
                 let is_unchecked = match error.status() {
-                    Some(401) => request.has_new_key && !request.idempotent,
+                    Some(401) => request.needs_key_support && !request.idempotent,
                     status => status == Some(500),
                 };
                 return Err(match (open, refused) {
@@ -202,6 +214,22 @@ impl Client {
             tokio::time::sleep(pause).await;
         }
         unreachable!("the loop ends with an answer or an error")
+    }
+
+    /// Whether all nodes honour the idempotency key of every write, according to any node that responds.
+    async fn supports_idempotency_keys(&self, request_id: &str) -> bool {
+        let request = Request::new(op::ReadCluster::new().encode());
+        for _ in self.endpoints.all() {
+            let (place, endpoint) = self.endpoints.preferred();
+            match self.attempt(&request, endpoint, request_id).await {
+                Ok(answer) => {
+                    let cluster = serde_json::from_slice::<Cluster>(&answer.body);
+                    return cluster.is_ok_and(|cluster| cluster.rules >= IDEMPOTENCY_KEYS_VERSION);
+                }
+                Err(_) => self.endpoints.fail_over_from(place),
+            }
+        }
+        false
     }
 
     async fn attempt(

@@ -19,8 +19,8 @@ pub(crate) struct Request<'a> {
     pub if_match: Option<&'a str>,
     /// Safe to send twice.
     pub idempotent: bool,
-    /// A caller who repeats the call would send another idempotency key.
-    pub has_new_key: bool,
+    /// The idempotency key is only honoured once all nodes have activated state version 3.
+    pub needs_key_support: bool,
     /// The largest response body that is read, in bytes.
     pub answer_max: usize,
 }
@@ -33,7 +33,7 @@ impl Request<'_> {
             key: None,
             if_match: None,
             idempotent: false,
-            has_new_key: false,
+            needs_key_support: false,
             answer_max: BODY_MAX,
         }
     }
@@ -41,7 +41,8 @@ impl Request<'_> {
     /// Whether the retry policy may send it twice.
     pub(crate) fn repeat(&self) -> Repeat {
         let says_the_same = matches!(self.operation.method, Method::GET | Method::PUT | Method::DELETE);
-        if says_the_same || self.key.is_some() || self.idempotent { Repeat::Safe } else { Repeat::Unsafe }
+        let has_key = self.key.is_some() && !self.needs_key_support;
+        if says_the_same || has_key || self.idempotent { Repeat::Safe } else { Repeat::Unsafe }
     }
 }
 
@@ -63,15 +64,15 @@ impl<'a, R> Call<'a, R> {
         self
     }
 
-    /// Adds an idempotency key, which makes the request safe to retry.
+    /// Adds an idempotency key that nodes of every release honour, which makes the request safe to retry.
     pub(crate) fn with_key(mut self, key: &'a IdempotencyKey) -> Self {
         self.request.key = Some(key);
         self
     }
 
-    /// As [`Call::with_key`], for a key that lasts for this call only.
+    /// Adds an idempotency key, which makes the request safe to retry once all nodes honour it.
     pub(crate) fn with_new_key(mut self, key: &'a IdempotencyKey) -> Self {
-        self.request.has_new_key = true;
+        self.request.needs_key_support = true;
         self.with_key(key)
     }
 
@@ -94,7 +95,7 @@ mod tests {
         let post = || Call::new(op::PauseDrop::new("drp_1"));
         assert_eq!(post().request.repeat(), Repeat::Unsafe);
         assert_eq!(post().with_key(&key).request.repeat(), Repeat::Safe);
-        assert_eq!(post().with_new_key(&key).request.repeat(), Repeat::Safe);
+        assert_eq!(post().with_new_key(&key).request.repeat(), Repeat::Unsafe, "an older node applies it again");
         assert_eq!(post().idempotent().request.repeat(), Repeat::Safe);
         assert_eq!(Call::new(op::ReadMe::new()).request.repeat(), Repeat::Safe);
         assert_eq!(Call::new(op::EndCurrentSession::new()).request.repeat(), Repeat::Safe);

@@ -8,6 +8,9 @@
 //! | any other 503 from a node, 429: nothing was applied | retry | retry |
 //! | any other response | never: it is final | never |
 //!
+//! All nodes honour the idempotency keys of purchases, payments and refunds. Those of other writes need a cluster with
+//! state version 3 or later; in older clusters, which the client detects first, these are "other writes".
+//!
 //! The client tries nodes that this request has not tried yet without a delay, or after a second if one was overloaded.
 //! After that it waits for the time in `Retry-After`, or with exponential backoff and jitter. When it gives up and any
 //! attempt may have applied the write, the error says so, even if the last attempt certainly did not.

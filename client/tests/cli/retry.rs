@@ -9,7 +9,7 @@ use livedrop_client::{Client, Error, IdempotencyKey, Policy};
 use livedrop_proto::rest::accounts::{CreateAccount, PublicRole};
 use livedrop_proto::rest::drops::Withdraw;
 use livedrop_proto::rest::problem::code;
-use livedrop_test_shop::{Fault, PASSWORD, photo, text_at};
+use livedrop_test_shop::{Fault, Options, PASSWORD, photo, text_at};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpListener;
 
@@ -137,9 +137,13 @@ async fn an_unknown_purchase_outcome_is_reported_whatever_later_attempts_say() {
 }
 
 #[tokio::test]
-async fn a_keyed_write_without_a_response_is_retried() {
-    let cluster = Cluster::selling(5, 1).await;
+async fn a_keyed_write_is_retried_when_all_nodes_support_its_key() {
+    let cluster = Cluster::with_options(Options { state_version: 2, ..Options::default() }).await;
     let endpoints = format!("{},{}", hanging_node().await, cluster.endpoints);
+    let error = client(&endpoints).create_account(&new_account()).await.unwrap_err();
+    assert!(matches!(error, Error::Unanswered { .. }), "{error:?}");
+    assert_eq!((cluster.requests().len(), cluster.count("GET /v1/cluster")), (1, 1));
+    cluster.backend().activate_version(3);
     client(&endpoints).create_account(&new_account()).await.unwrap();
     assert_eq!(cluster.count("POST /v1/accounts"), 1);
 }
