@@ -91,12 +91,12 @@ async fn an_operator_gets_the_keys_of_all_nodes() {
         assert_eq!(count_keys(&keys), 2, "from node {id}");
         clients.push(client);
     }
-    // As older nodes during an upgrade, the others do not respond.
+    // Without the others, the list could be incomplete.
     for id in [2, 3] {
         cluster.set_link(id, LinkState::BlackHole);
     }
-    let keys = clients[0].address_keys(AddressKeysRequest {}).await.unwrap().into_inner().text;
-    assert_eq!(keys, "", "no address was accepted yet");
+    let refusal = clients[0].address_keys(AddressKeysRequest {}).await.unwrap_err();
+    assert_eq!(refusal.code(), tonic::Code::Unavailable);
     drop(clients);
     for id in [2, 3] {
         cluster.set_link(id, LinkState::Up);
