@@ -304,6 +304,9 @@ features! {
     UnitShares = 6,
     /// All addresses at a user's subdomain of a mail provider are one mailbox.
     UserSubdomains = 6,
+
+    /// Whom verifiers let others pass is derived from each change of a list, and draws publish it too.
+    DerivedExceptions = 7,
 }
 
 impl Feature {

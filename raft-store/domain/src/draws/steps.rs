@@ -132,6 +132,7 @@ fn seal(
         sealed_at: Some(entry.now),
         root: Some(root),
         sealed_index: Some(entry.index),
+        lists_exceptions: tx.has(Feature::DerivedExceptions).then_some(true),
         ..draw
     };
     table::put(tx, drop.id, &draw, due_before);

@@ -55,6 +55,9 @@ pub struct Draw {
     /// When every unit had been offered, and the other entrants began to be told. Since state version 4.
     #[n(12)]
     pub results_at: Option<Timestamp>,
+    /// Present if its file lists who was passed over, which earlier draws may not have recorded. Since state version 7.
+    #[n(13)]
+    pub lists_exceptions: Option<bool>,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]

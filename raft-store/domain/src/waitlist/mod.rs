@@ -27,6 +27,7 @@ mod change;
 mod close;
 mod early;
 mod entrants;
+mod exceptions;
 mod join;
 mod lists;
 mod losses;
@@ -44,6 +45,7 @@ mod wanted;
 
 pub use early::keeps_waiters;
 pub(crate) use entrants::{RankedEntrant, add_entrants, expire_head_start};
+pub use exceptions::is_exception;
 pub(crate) use join::{leave_next, remove_waiter};
 pub(crate) use losses::tell_if_lost;
 pub use messages::{Command, Event, Join, Leave, Rejection, Reply, Turn};

@@ -6,11 +6,11 @@
 use minicbor::{Decode, Encode};
 
 use super::lists::Lists;
-use super::{Sequence, Spot, Waiter, WaitlistEntry, parked, places, table};
+use super::{Sequence, Spot, Waiter, WaitlistEntry, exceptions, table};
 use crate::claims::Sources;
 use crate::drops::{Drop, RANKS};
 use crate::transaction::Tx;
-use crate::{AccountId, DropId, FatalError, OrderId, Timestamp, View, orders};
+use crate::{AccountId, DropId, FatalError, Feature, OrderId, Timestamp, View, orders};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct PickList {
@@ -229,6 +229,8 @@ pub(super) fn save(
     mut list: PickList,
 ) -> Result<(), FatalError> {
     if let Some(before) = before {
+        exceptions::mark_if_departed(tx, lists.drop(), account, before, &list)?;
+
         for old in &before.picks {
             let Some(spot) = old.spot() else { continue };
             if !list.picks.contains(old) {
@@ -302,9 +304,9 @@ pub(super) fn end_picks(
     save(tx, lists, account, Some(before), list)
 }
 
-/// Marks an entrant who does not get at this place what the published entry says, so that verifiers let others pass them.
+/// In state version 6, each rule that changes a list marks the entrant itself. Since then [`save`] derives the mark.
 pub(super) fn note_exception(tx: &mut Tx, drop: &Drop, account: AccountId, sequence: Sequence) {
-    if places::is_of_entrant(drop, sequence) && drop.is_after_entries() {
-        parked::note_passed_over(tx, drop.id, account);
+    if !tx.has(Feature::DerivedExceptions) {
+        exceptions::mark_held_back(tx, drop, account, sequence);
     }
 }

@@ -3,8 +3,8 @@
 use super::lists::Lists;
 use super::parked::Parked;
 use super::{
-    Event, FIRST_BEHIND, OFFER_MIN_MS, Pick, PickList, Rank, Sequence, Spot, Turn, Waiter, offer, picks, places,
-    review, wanted,
+    Event, FIRST_BEHIND, OFFER_MIN_MS, Pick, PickList, Rank, Sequence, Spot, Turn, Waiter, exceptions, offer, picks,
+    places, review, wanted,
 };
 use crate::claims::Sources;
 use crate::drops::{self, Drop};
@@ -75,6 +75,10 @@ impl FirstWaiter<'_> {
         places::is_of_entrant(self.drop, self.spot.sequence)
     }
 
+    fn mark_held_back(&self, tx: &mut Tx) {
+        exceptions::mark_held_back(tx, self.drop, self.account_id, self.spot.sequence);
+    }
+
     fn note_exception(&self, tx: &mut Tx) {
         picks::note_exception(tx, self.drop, self.account_id, self.spot.sequence);
     }
@@ -104,7 +108,7 @@ impl FirstWaiter<'_> {
             if units == 0 {
                 // The ledger does not show takedowns, so verifiers would expect this pick to be served.
                 if pick.is_waiting() && self.drop.is_item_marked(pick.item.into()) {
-                    self.note_exception(tx);
+                    self.mark_held_back(tx);
                 }
                 continue;
             }
@@ -123,7 +127,7 @@ impl FirstWaiter<'_> {
                 Ok(admitted) => admitted,
                 Err(ApplyError::Fatal(fault)) => return Err(fault),
                 Err(ApplyError::Rejected(rejection)) => {
-                    self.note_exception(tx);
+                    self.mark_held_back(tx);
                     if pick.item == self.spot.item && refusal.is_none() {
                         refusal = Some(rejection);
                     }
@@ -132,7 +136,7 @@ impl FirstWaiter<'_> {
             };
 
             if admitted.quantity < units {
-                self.note_exception(tx);
+                self.mark_held_back(tx);
             }
             if admitted.quantity == pick.missing() {
                 return Ok(Decision::Serve(Box::new(AdmittedPick { index, offer, admitted })));

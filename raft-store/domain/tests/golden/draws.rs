@@ -122,11 +122,16 @@ pub fn draw() -> Draw {
         signature: Some([0xb1; 48]),
         sealed_index: Some(VERSION),
         results_at: None,
+        lists_exceptions: None,
     }
 }
 
 pub fn draw_with_results() -> Draw {
     Draw { stage: Stage::Drawn, results_at: Some(NOW), ..draw() }
+}
+
+pub fn draw_with_exceptions() -> Draw {
+    Draw { lists_exceptions: Some(true), ..draw() }
 }
 
 pub fn tree() -> Tree {

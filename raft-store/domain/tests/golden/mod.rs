@@ -382,7 +382,14 @@ fn rows_of_pictures_keep_their_bytes() {
 
 #[test]
 fn rows_of_draws_keep_their_bytes() {
-    check("draws.txt", vec![("draw", draws::draw()), ("draw with results", draws::draw_with_results())]);
+    check(
+        "draws.txt",
+        vec![
+            ("draw", draws::draw()),
+            ("draw with results", draws::draw_with_results()),
+            ("draw with exceptions", draws::draw_with_exceptions()),
+        ],
+    );
     check("entrants.txt", vec![("entrant", draws::entrant())]);
     check("stock-changes.txt", vec![("change", draws::stock_change())]);
 }
