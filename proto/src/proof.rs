@@ -9,7 +9,9 @@ use sha2::{Digest, Sha256};
 
 use crate::beacon;
 use crate::rest::draws::{DrawProof, Statement, StatementKind, StockLedger};
-pub use room::{CheckedOffers, RoomError, check_offers, check_room, find_room_entry};
+pub use room::{
+    CheckedOffers, RoomError, check_draw_exceptions, check_draw_offers, check_offers, check_room, find_room_entry,
+};
 
 /// Why a file proves nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -33,10 +35,7 @@ pub enum ProofError {
 /// Checks root and beacon. Returns the entries that take part, in the order in which they were drawn; none before the
 /// beacon has come.
 pub fn check_draw(draw: &DrawProof) -> Result<Vec<&str>, ProofError> {
-    let root = check_root(&draw.entries, &draw.root)?;
-    if !draw.entries.is_sorted_by(|one, next| alias(one) < alias(next)) {
-        return Err(ProofError::Order);
-    }
+    let root = check_list(&draw.entries, &draw.root)?;
     let Some(signature) = &draw.signature else { return Ok(Vec::new()) };
     let (key, signature) = (beacon::from_hex(&draw.public_key), beacon::from_hex(signature));
     let (key, signature) = key.zip(signature).ok_or(ProofError::Beacon)?;
@@ -133,6 +132,15 @@ fn alias(entry: &str) -> &str {
     entry.split_once(' ').map_or(entry, |(alias, _)| alias)
 }
 
+/// The root of a list that has each alias once and in order, if it is the stated one.
+fn check_list(lines: &[String], stated: &str) -> Result<[u8; 32], ProofError> {
+    let root = check_root(lines, stated)?;
+    if !lines.is_sorted_by(|one, next| alias(one) < alias(next)) {
+        return Err(ProofError::Order);
+    }
+    Ok(root)
+}
+
 /// The root of these lines, if it is the stated one.
 fn check_root(lines: &[String], stated: &str) -> Result<[u8; 32], ProofError> {
     beacon::from_hex::<32>(stated).filter(|stated| *stated == tree(lines)).ok_or(ProofError::Root)
@@ -158,6 +166,7 @@ fn hash(parts: &[&[u8]]) -> [u8; 32] {
 mod tests {
     use super::*;
     use crate::rest::Wide;
+    use crate::rest::checks::DrawFile;
     use crate::rest::drops::Item;
 
     /// Root and order are those of the program in the documentation.
@@ -269,6 +278,34 @@ mod tests {
         for other in [of_another, about_sales] {
             assert_eq!(find_entry(&draw(), &other), Err(ProofError::Statement));
         }
+    }
+
+    #[test]
+    fn offers_of_a_draw_follow_its_order_unless_an_entrant_was_passed_over() {
+        let first = "als_5T1R9Y7WQ2K4M6N8BXZC3V5DFG";
+        let second = "als_04QX7M2K9TRZB3W5N8VCD1FGHJ";
+        let offered_to = |alias: &str| {
+            let lines = vec!["1 - stocked 0 1 -".to_owned(), format!("9 - offered 0 1 {alias}")];
+            let items = vec![Item { sku: "M".to_owned(), stock: 1, available: 0, held: 0, sold: 1 }];
+            let root = to_hex(&tree(&lines));
+            StockLedger { skus: vec!["M".to_owned()], items, set_aside: 0, lines, root, ..ledger() }
+        };
+        let file = |passed_over: Vec<String>| {
+            let root = to_hex(&tree(&passed_over));
+            DrawFile::builder().proof(draw()).passed_over(passed_over).passed_over_root(root).build()
+        };
+        let served = |file: &DrawFile, alias| check_draw_offers(file, &offered_to(alias)).map(|checked| checked.served);
+
+        assert_eq!(served(&file(vec![]), first), Ok(1));
+        assert_eq!(served(&file(vec![]), second), Err(RoomError::Overtaken { line: 2, alias: first.to_owned() }));
+        assert_eq!(served(&file(vec![first.to_owned()]), second), Ok(1));
+
+        let changed = DrawFile { passed_over: Some(vec![first.to_owned()]), ..file(vec![]) };
+        assert_eq!(served(&changed, second), Err(ProofError::Root.into()));
+        let too_early = DrawFile::builder().proof(draw()).build();
+        assert_eq!(served(&too_early, first), Err(RoomError::NoExceptions));
+        let undecided = DrawFile { proof: DrawProof { signature: None, ..draw() }, ..file(vec![]) };
+        assert_eq!(served(&undecided, first), Err(RoomError::NotDrawn));
     }
 
     /// The leaves and roots that implementations of Certificate Transparency are tested with.

@@ -33,9 +33,46 @@ pub struct DrawFile {
     /// Absent unless all entries were checked per mailbox. Neither the root nor the statement covers it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checks: Option<DropChecks>,
-    // Keep this field last: the server streams its entries.
+    // The server streams `entries` and `passed_over`, and computes the fields after them meanwhile.
     #[serde(flatten)]
     pub proof: DrawProof,
+    /// The aliases of the entrants whom others were allowed to pass, in order. This is the shop's own statement:
+    /// outsiders cannot verify the reasons. Like the next two fields, it is absent until the drop is over, and for draws
+    /// that closed under version 0.5.0 or earlier. Once present, it never changes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = json!(["als_6EME3RMCTB4G26KMASZY20PS1M"]))]
+    pub passed_over: Option<Vec<String>>,
+    /// The root hash of `passed_over`, 64 hex digits.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub passed_over_root: Option<String>,
+    /// A statement with that root, signed with `statement_key`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub passed_over_statement: Option<String>,
+}
+
+/// The claims of `passed_over_statement` in a [`DrawFile`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct PassedOverStatement {
+    /// The shop's URL.
+    pub iss: String,
+    /// Always `passed_over`.
+    pub kind: String,
+    /// `drp_…`
+    pub drop_id: String,
+    pub passed_over_root: String,
+}
+
+impl PassedOverStatement {
+    /// What the shop at the URL `iss` signs for this file.
+    pub fn new(iss: impl Into<String>, file: &DrawFile) -> Self {
+        PassedOverStatement {
+            iss: iss.into(),
+            kind: "passed_over".to_owned(),
+            drop_id: file.proof.drop_id.clone(),
+            passed_over_root: file.passed_over_root.clone().unwrap_or_default(),
+        }
+    }
 }
 
 /// `GET /v1/drops/{id}/ledger`: the stock ledger of a drop, and its checks.

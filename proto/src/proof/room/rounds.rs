@@ -1,14 +1,13 @@
-//! Replays a stock ledger against the picks of a waiting room's entrants.
+//! Replays a stock ledger against the picks of the entrants of a waiting room or a draw.
 //!
 //! A pick waits at a place: the number of turns that its entrant has had, then the entrant's rank. The rest of a partly served
 //! pick keeps its place. Latecomers and purchases have no place, and come after all entrants.
 
 use std::collections::{HashMap, VecDeque};
 
-use super::{CheckedOffers, RoomError, check_room};
+use super::{CheckedOffers, RoomError};
 use crate::proof::{ProofError, alias, read_change};
 use crate::rest::entries::PICKS_MAX;
-use crate::rest::room_file::RoomFile;
 
 /// A line of the ledger.
 pub(super) struct Change<'a> {
@@ -30,6 +29,20 @@ impl<'a> Change<'a> {
     pub(super) fn takes_units(&self) -> bool {
         matches!(self.kind, "offered" | "held")
     }
+}
+
+/// Whether a log entry has an offer or a purchase. In a swap, the buyer gives back as many units as they get.
+fn has_sale(log_entry: &[Change]) -> bool {
+    let mut gains: HashMap<&str, i128> = HashMap::new();
+    for change in log_entry {
+        match change.kind {
+            "offered" => return true,
+            "held" => *gains.entry(change.alias).or_default() += change.quantity,
+            "given_back" => *gains.entry(change.alias).or_default() -= change.quantity,
+            _ => {}
+        }
+    }
+    gains.values().any(|units| *units > 0)
 }
 
 /// When a pick is served: smaller values go first.
@@ -62,7 +75,7 @@ struct Entrant<'a> {
 
 impl<'a> Entrant<'a> {
     /// Reads `ALIAS ITEM QUANTITY … choices=3,5 quantities=1,2 up_to=2`.
-    fn read(line: &'a str, room: &RoomFile) -> Option<Self> {
+    fn read(line: &'a str, passed_over: &[String], item_count: usize) -> Option<Self> {
         let field = |name: &str| line.split(' ').find_map(|word| word.strip_prefix(name));
         let first_item = line.split(' ').nth(1)?;
         let first_quantity = line.split(' ').nth(2)?;
@@ -73,7 +86,7 @@ impl<'a> Entrant<'a> {
         for item in items {
             let item: usize = item.parse().ok()?;
             let quantity: u32 = quantities.next().unwrap_or(first_quantity).parse().ok()?;
-            if item >= room.skus.len() || picks.len() == PICKS_MAX {
+            if item >= item_count || picks.len() == PICKS_MAX {
                 return None;
             }
             picks.push(Pick { item, missing: quantity.into(), begun_in: None });
@@ -85,7 +98,7 @@ impl<'a> Entrant<'a> {
             up_to: field("up_to=").unwrap_or("1").parse().ok()?,
             has_up_to: field("up_to=").is_some(),
             turns: 0,
-            is_passed_over: room.passed_over.binary_search_by(|other| other.as_str().cmp(alias)).is_ok(),
+            is_passed_over: passed_over.binary_search_by(|other| other.as_str().cmp(alias)).is_ok(),
             is_served: false,
         })
     }
@@ -140,7 +153,7 @@ impl<'a> Entrant<'a> {
     }
 }
 
-/// The waitlists, as they follow from the room's file and the ledger so far. A rank is an index in `entrants`.
+/// The waitlists, as they follow from the entries and the ledger so far. A rank is an index in `entrants`.
 #[derive(Default)]
 pub(super) struct Rounds<'a> {
     entrants: Vec<Entrant<'a>>,
@@ -152,10 +165,11 @@ pub(super) struct Rounds<'a> {
 }
 
 impl<'a> Rounds<'a> {
-    pub(super) fn new(room: &'a RoomFile) -> Result<Self, RoomError> {
+    /// `order` has the entries that take part, by rank. `passed_over` is sorted.
+    pub(super) fn new(order: &[&'a str], passed_over: &[String], item_count: usize) -> Result<Self, RoomError> {
         let mut rounds = Rounds::default();
-        for (rank, line) in check_room(room)?.into_iter().enumerate() {
-            let entrant = Entrant::read(line, room).ok_or(RoomError::Choices)?;
+        for (rank, line) in order.iter().copied().enumerate() {
+            let entrant = Entrant::read(line, passed_over, item_count).ok_or(RoomError::Choices)?;
             for pick in &entrant.picks {
                 rounds.queues.entry(pick.item).or_default().push_back(ServingOrder { round: 0, rank });
             }
@@ -165,16 +179,24 @@ impl<'a> Rounds<'a> {
         Ok(rounds)
     }
 
-    pub(super) fn checked(&self) -> CheckedOffers {
-        CheckedOffers {
+    /// Replays a ledger up to its last sale. Nobody waits after the end of a drop, which the ledger does not show. Only
+    /// swaps can take units then.
+    pub(super) fn check(mut self, changes: &[Change]) -> Result<CheckedOffers, RoomError> {
+        let log_entries: Vec<&[Change]> = changes.chunk_by(|one, next| one.index == next.index).collect();
+        let end = log_entries.iter().rposition(|log_entry| has_sale(log_entry)).map_or(0, |last| last + 1);
+        for log_entry in &log_entries[..end] {
+            self.replay(log_entry)?;
+        }
+
+        Ok(CheckedOffers {
             served: self.entrants.iter().filter(|entrant| entrant.is_served).count(),
             passed_over: self.entrants.iter().filter(|entrant| entrant.is_passed_over).count(),
-        }
+        })
     }
 
     /// Checks the lines of one log entry. Only its offers are in the order of time, so the rest is taken in the order that
     /// favours the shop: units are set aside before the offers, and are bought or come back after them.
-    pub(super) fn replay(&mut self, changes: &[Change]) -> Result<(), RoomError> {
+    fn replay(&mut self, changes: &[Change]) -> Result<(), RoomError> {
         let mut last_taken = HashMap::new();
         for change in changes {
             let free = self.free.entry(change.item).or_default();

@@ -1,4 +1,4 @@
-use super::super::tree;
+use super::super::{alias, tree};
 use super::*;
 use crate::rest::Wide;
 use crate::rest::drops::Item;
@@ -230,6 +230,21 @@ fn a_turn_serves_the_first_pick_that_is_free_in_full() {
 fn a_pick_that_was_given_up_and_got_later_costs_no_turn() {
     let room = room_with([BOTH, SECOND_ONLY, SECOND_ONLY, SECOND_ONLY], &[0]);
     assert_eq!(skipped_rank(&room, &ledger(&[(10, "offered", 0, 0), (20, "offered", 1, 0)])), None);
+}
+
+#[test]
+fn a_swap_passes_nobody_only_after_the_last_sale() {
+    let check = |later: &[Line]| {
+        let returned = after_opening(&[(20, "given_back", 0, 0)]);
+        skipped_rank(&room(&[]), &ledger(&[&returned[..], later].concat()))
+    };
+    // Rank 1 has waited for variant 0, which rank 2 gets in exchange for variant 1.
+    let gives = (30, "given_back", 1, 2);
+    let takes = (30, "held", 0, 2);
+    assert_eq!(check(&[gives, takes]), None);
+    assert_eq!(check(&[gives, takes, (40, "offered", 1, 3)]), Some(1), "the drop was still selling");
+    assert_eq!(check(&[gives, (30, "held", 0, OUTSIDER)]), Some(1), "another buyer gives nothing back");
+    assert_eq!(check(&[gives, takes, (30, "held", 1, 2)]), Some(1), "one unit is given for two");
 }
 
 #[test]

@@ -42,7 +42,8 @@ operations! {
 
     /// Read the list of entrants of a draw, with everything that is needed to verify it.
     ///
-    /// The list never changes. `livedropctl draw verify` checks the file, and so does the page of the draw.
+    /// The list never changes. Once the drop is over, the file also says who was passed over.
+    /// `livedropctl draw verify` checks the file, and so does the page of the draw.
     ReadDraw(id: "`drp_…`") {
         GET "/v1/drops/{id}/draw",
         tag: "drops",
