@@ -19,7 +19,7 @@ section! {
         /// http.public_url. The CA must reach it as port 80.
         redirect_listen: SocketAddr = (Ipv6Addr::UNSPECIFIED, 80).into(), SocketAddress;
         /// Whether a load balancer that passes TLS through may name the client by the PROXY protocol, version 1 or 2.
-        /// Only the addresses in http.trusted_proxies may, and only at https.listen.
+        /// Only the addresses in http.trusted_proxies may, at https.listen and https.redirect_listen.
         proxy_protocol: bool = false, Boolean;
         /// Further names that get a certificate and redirect to http.public_url, such as the one with "www." and former
         /// domains. Their DNS records must lead to the nodes. The same on every node.

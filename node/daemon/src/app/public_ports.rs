@@ -51,8 +51,9 @@ impl PublicPorts {
             server::serve(listener, tls, Arc::new(service.at(port)), timeouts.clone(), stop.clone())
         };
         let PublicPorts { secure, redirect, hsts_seconds, proxies } = self;
+        let redirect_port = Port::Redirect { proxies: proxies.clone() };
         let redirecting = async {
-            serve(redirect.listen()?, None, Port::Redirect).await;
+            serve(redirect.listen()?, None, redirect_port).await;
             anyhow::Ok(())
         };
         let serving = async {

@@ -63,7 +63,7 @@ async fn only_the_secure_port_has_hsts_and_it_has_no_metrics() {
 
 #[tokio::test]
 async fn plain_requests_are_redirected_to_the_public_url_whatever_host_they_name() {
-    let server = Server::start(&Node::new(), Port::Redirect).await;
+    let server = Server::start(&Node::new(), Port::Redirect { proxies: Vec::new() }).await;
     for (line, rest) in [
         ("GET /@mira?a=%20b", "/@mira?a=%20b"),
         ("POST /v1/orders", "/v1/orders"),
@@ -81,7 +81,7 @@ async fn plain_requests_are_redirected_to_the_public_url_whatever_host_they_name
 #[tokio::test]
 async fn a_node_answers_a_challenge_that_it_has_not_applied_yet() {
     let node = Node::new();
-    let server = Server::start(&node, Port::Redirect).await;
+    let server = Server::start(&node, Port::Redirect { proxies: Vec::new() }).await;
     let key = SealedKey { day: 1, key_id: [1; 8], sealed: vec![1] };
     let target = Target { domain: "shop.example".to_owned(), directory: "https://ca.example".to_owned() };
     node.backend.freeze_reads();
@@ -95,4 +95,24 @@ async fn a_node_answers_a_challenge_that_it_has_not_applied_yet() {
     node.backend.fail_with(Some(ProposeError::NoQuorum));
     assert!(server.ask("GET /.well-known/acme-challenge/token").await.starts_with("HTTP/1.1 200"));
     assert!(server.ask("GET /.well-known/acme-challenge/other").await.starts_with("HTTP/1.1 503"));
+}
+
+#[tokio::test]
+async fn the_plain_port_takes_an_optional_proxy_header_from_trusted_proxies() {
+    const VERSION_1: &str = "PROXY TCP4 198.51.100.7 203.0.113.1 99 80\r\n";
+    const VERSION_2: &str = "\r\n\r\n\0\r\nQUIT\n\x21\x11\0\x0c\x0a\0\0\x07\x0a\0\0\x01\0\x63\0\x50";
+    let node = Node::new();
+    let trusting = |proxy: &str| Port::Redirect { proxies: vec![proxy.parse().expect("it is an address")] };
+
+    let server = Server::start(&node, trusting("127.0.0.1")).await;
+    for header in [VERSION_1, VERSION_2, "PROXY UNKNOWN\r\n", ""] {
+        for method in ["GET", "POST", "PROPFIND"] {
+            let response = server.ask(&format!("{header}{method} /")).await;
+            assert!(response.starts_with("HTTP/1.1 308"), "{header:?} {method}: {response}");
+        }
+    }
+
+    let server = Server::start(&node, trusting("10.0.0.250")).await;
+    let response = server.ask(&format!("{VERSION_1}GET /")).await;
+    assert!(response.starts_with("HTTP/1.1 400"), "{response}");
 }

@@ -176,6 +176,12 @@ async fn identify_client(stream: &mut TcpStream, peer: SocketAddr, server: &Serv
     if !server.service.port.takes_proxy_header_from(peer.ip()) {
         return Some(peer);
     }
+    if server.tls.is_none() {
+        // The plain port only redirects, so it has no use for the client's address.
+        Box::pin(proxy_protocol::skip_header(stream)).await.ok()?;
+        return Some(peer);
+    }
+
     match Box::pin(proxy_protocol::read_client(stream)).await {
         Ok(client) => Some(client.unwrap_or(peer)),
         Err(error) => {

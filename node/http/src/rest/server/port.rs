@@ -26,7 +26,10 @@ pub enum Port {
     /// `https.listen`.
     Secure(SecurePort),
     /// `https.redirect_listen`.
-    Redirect,
+    Redirect {
+        /// The proxies that may send a header of the PROXY protocol.
+        proxies: Vec<IpNetwork>,
+    },
 }
 
 pub struct SecurePort {
@@ -76,7 +79,12 @@ impl Port {
     }
 
     pub(super) fn takes_proxy_header_from(&self, peer: IpAddr) -> bool {
-        matches!(self, Port::Secure(port) if port.proxies.iter().any(|network| network.contains(peer)))
+        let proxies = match self {
+            Port::Private => return false,
+            Port::Secure(port) => &port.proxies,
+            Port::Redirect { proxies } => proxies,
+        };
+        proxies.iter().any(|network| network.contains(peer))
     }
 
     /// Whether this port does not serve a path, which must be normalized.

@@ -1,10 +1,11 @@
 //! The PROXY protocol, versions 1 and 2: a load balancer that passes TLS through names the client before the handshake.
 //!
 //! The header is optional, so that nodes and balancer can be changed one after the other. That is unambiguous, since no
-//! header begins like a TLS handshake.
+//! header begins like a TLS handshake or an HTTP request.
 
 use std::io::{self, ErrorKind};
 use std::net::SocketAddr;
+use std::time::Duration;
 
 use livedrop_consensus::tls::HANDSHAKE_TIMEOUT;
 use proxy_header::{Error, ParseConfig, ProxyHeader};
@@ -15,10 +16,37 @@ use tokio::net::TcpStream;
 const HEADER_BYTES_MAX: usize = 2_048;
 /// The first byte of a TLS record with a handshake.
 const TLS_HANDSHAKE: u8 = 22;
+/// The first bytes of a header in each version.
+const BEGINNINGS: [&[u8; 6]; 2] = [b"PROXY ", b"\r\n\r\n\0\r"];
+const PEEK_PAUSE: Duration = Duration::from_millis(20);
 
 /// Reads the header and nothing after it. Returns `None` if there is none, or if it names no client, as in a health check.
 pub(super) async fn read_client(stream: &mut TcpStream) -> io::Result<Option<SocketAddr>> {
     tokio::time::timeout(HANDSHAKE_TIMEOUT, read_header(stream)).await?
+}
+
+/// Reads the header before a plain HTTP request, if there is one. Some balancers send it to all ports or to none.
+pub(super) async fn skip_header(stream: &mut TcpStream) -> io::Result<()> {
+    if tokio::time::timeout(HANDSHAKE_TIMEOUT, begins_with_header(stream)).await?? {
+        read_client(stream).await?;
+    }
+    Ok(())
+}
+
+/// Takes no bytes, since a request such as `POST` begins with the same letter as a header.
+async fn begins_with_header(stream: &TcpStream) -> io::Result<bool> {
+    let mut first = [0; 6];
+    loop {
+        let seen = stream.peek(&mut first).await?;
+        if seen == 0 || !BEGINNINGS.iter().any(|beginning| beginning.starts_with(&first[..seen])) {
+            return Ok(false);
+        }
+        if seen == first.len() {
+            return Ok(true);
+        }
+        // A peek does not wait for further bytes.
+        tokio::time::sleep(PEEK_PAUSE).await;
+    }
 }
 
 async fn read_header(stream: &mut TcpStream) -> io::Result<Option<SocketAddr>> {

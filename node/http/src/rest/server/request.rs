@@ -108,7 +108,7 @@ impl HttpService {
     where
         B: HttpBody<Data = Bytes> + Unpin,
     {
-        if matches!(self.port, Port::Redirect) {
+        if matches!(self.port, Port::Redirect { .. }) {
             return Box::pin(redirect_or_answer(&self.state, &parts)).await;
         }
         if let Port::Secure(port) = &self.port
