@@ -5,7 +5,7 @@ use crate::value::{Boolean, count, seconds};
 
 section! {
     /// How the cluster estimates the nodes that the next hour needs, which it publishes as livedrop_nodes_needed and
-    /// livedrop_learners_needed. Except for leave_on_stop, this section must be the same on every node.
+    /// livedrop_learners_needed. Except for leave_on_stop and slot, this section must be the same on every node.
     Scaling = "scaling", own {
         /// The visitors that one node serves at an opening. At most half of a node's limit of streams counts, so that
         /// the others can take the visitors of a lost node. From a tenth of this number on, a node that has more than
@@ -20,5 +20,8 @@ section! {
         /// Whether a learner removes itself from the cluster when it is stopped. It then cannot start again, so this is
         /// for machines and pods that an autoscaler deletes. Voters ignore it.
         leave_on_stop: bool = false, Boolean;
+        /// The slot in which livedrop-learners has started this machine, or 0. `livedropd join` sets it, so that the
+        /// autoscaler of any voter can stop the machine again.
+        slot: u64 = 0, count("slots", 0..=1_000);
     }
 }

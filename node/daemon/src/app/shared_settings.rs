@@ -32,7 +32,8 @@ const SHARED: &[&str] = &[
     "webhooks.allow_private",
 ];
 /// Options of those sections that depend on the machine.
-const PER_NODE: [&str; 3] = ["pictures.cache_bytes", "pictures.conversion_timeout_ms", "scaling.leave_on_stop"];
+const PER_NODE: [&str; 4] =
+    ["pictures.cache_bytes", "pictures.conversion_timeout_ms", "scaling.leave_on_stop", "scaling.slot"];
 
 /// The meaning of each shared option, by its path.
 pub(super) fn meanings(config: &NodeConfig) -> BTreeMap<String, Vec<u8>> {
