@@ -270,6 +270,9 @@ impl Backend for NodeBackend {
         if let Ok(state) = read_state(self, backups::status) {
             collector::backups(&state.value, self.now(), to);
         }
+        if let Ok(index) = read_state(self, backups::last_sale_index) {
+            collector::last_sale(index.value, to);
+        }
     }
 
     fn is_served(&self) -> bool {

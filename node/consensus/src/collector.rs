@@ -41,6 +41,15 @@ pub fn backups(status: &backups::Status, now: Timestamp, exposition: &mut Exposi
     );
 }
 
+/// Adds the metric from which the backup job knows that a backup is due.
+pub fn last_sale(index: u64, exposition: &mut Exposition) {
+    exposition.gauge(
+        "livedrop_last_sale_index",
+        "The last log entry that paid, shipped or refunded an order. A backup follows it.",
+        index as f64,
+    );
+}
+
 fn consensus(status: &NodeStatus, exposition: &mut Exposition) {
     let one_if = |is: bool| f64::from(u8::from(is));
     let index = |index: Option<u64>| index.map(|index| index as f64);

@@ -53,7 +53,7 @@ pub fn read(view: &dyn View) -> Result<BackupNeeds, FatalError> {
     Ok(needs)
 }
 
-fn for_each_row(
+pub(crate) fn for_each_row(
     view: &dyn View,
     prefix: u8,
     mut visit: impl FnMut(&[u8]) -> Result<(), FatalError>,

@@ -84,6 +84,19 @@ pub fn status(view: &dyn View) -> Result<Status, FatalError> {
     Ok(transaction::read_row(view, &row_key(), "the status of backups")?.unwrap_or_default())
 }
 
+/// The last log entry in which an order was paid, or a paid one was shipped, refunded, withdrawn or disputed. A backup
+/// is due while the newest one ends before it. It is 0 if there has been none since state version 7.
+pub fn last_sale_index(view: &dyn View) -> Result<u64, FatalError> {
+    Ok(transaction::read_row(view, &keys::LAST_SALE, "the index of the last sale")?.unwrap_or(0))
+}
+
+pub(crate) fn note_sale(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
+    if Feature::BackupsAfterSales.is_active(tx)? {
+        tx.put(keys::LAST_SALE, &entry.index);
+    }
+    Ok(())
+}
+
 /// Rejects: `BadField`.
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, Command::Record(record): Command) -> Result<Reply, ApplyError> {
     ensure(Feature::BackupResults.is_active(tx)?, Rejection::BadField)?;
@@ -115,7 +128,8 @@ pub(crate) fn rewind(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state_machine::testing::Machine;
+    use crate::state_machine::testing::{Machine, terms};
+    use crate::{drops, members, sample_shop};
 
     fn record(machine: &mut Machine, record: Record) -> Result<Status, crate::Rejection> {
         machine.run(Command::Record(record))?;
@@ -149,6 +163,28 @@ mod tests {
         let newest = record(&mut machine, succeeded(u64::MAX)).expect("it is valid").last_success;
         assert_eq!(newest, Some(machine.now));
         assert_eq!(record(&mut machine, succeeded(5)).expect("it is valid").last_success, newest);
+    }
+
+    #[test]
+    fn a_paid_order_makes_a_backup_due_and_a_hold_does_not() {
+        let last_sale = |machine: &Machine| last_sale_index(&machine.view).expect("in-memory reads do not fail");
+        let mut machine = Machine::with_product();
+        machine.run(members::ActivateVersion { version: 6 }).expect("it is supported");
+        let mut schedule = drops::Schedule { terms: Some(terms()), per_customer_limit: 0, ..sample_shop::drop(1) };
+        schedule.items[0].stock = 100;
+        machine.run(schedule).expect("it is valid");
+        machine.paid_parcel(1, 1, 1);
+        assert_eq!(last_sale(&machine), 0, "before state version 7");
+
+        machine.activate_latest_version();
+        machine.paid_parcel(2, 1, 1);
+        let paid_index = machine.index;
+        assert_eq!(last_sale(&machine), paid_index);
+
+        machine.place(3, 1, 1).expect("there are enough");
+        machine.tick();
+        record(&mut machine, succeeded(5)).expect("it is valid");
+        assert_eq!(last_sale(&machine), paid_index);
     }
 
     #[test]

@@ -385,6 +385,8 @@ pub const LAST_INVITER: u8 = 0xf2;
 
 /// The results of scheduled backups: one row.
 pub const BACKUP_STATUS: u8 = 0xf8;
+/// The log index that a backup must reach to have all sales: one row. Since state version 7.
+pub const LAST_SALE: [u8; 2] = [BACKUP_STATUS, 1];
 /// The certificate of the public ports, and the order of the next one: one row.
 pub const HTTPS: u8 = 0xfa;
 

@@ -11,6 +11,7 @@
 
 pub mod accounts;
 pub mod audit;
+pub mod backup_contents;
 pub mod backup_needs;
 pub mod backups;
 pub mod batch;

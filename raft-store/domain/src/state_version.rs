@@ -307,6 +307,8 @@ features! {
 
     /// Whom verifiers let others pass is derived from each change of a list, and draws publish it too.
     DerivedExceptions = 7,
+    /// The log index of the last sale is stored, so that a backup can follow it.
+    BackupsAfterSales = 7,
 }
 
 impl Feature {

@@ -11,7 +11,7 @@ use crate::orders::{self, Order, Status};
 use crate::payments::{self, Gateway, Payment, StripeModes};
 use crate::transaction::{self, Tx};
 use crate::view::Row;
-use crate::{AccountId, DropId, Entry, FatalError, Feature, OrderId, View, codec};
+use crate::{AccountId, DropId, Entry, FatalError, Feature, OrderId, View, backups, codec};
 
 /// What a command has changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,6 +44,7 @@ pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
     }
     let (mut sums, mut modes) = (Sums::default(), None);
     let counts_items = Feature::ItemSales.is_active(tx)?;
+    let mut needs_backup = false;
     for id in ids {
         let Some((order, payment)) = paid_order(tx, id)? else { continue };
         let drop = drops::get_cached(tx, order.drop_id)?.ok_or_else(|| without_drop(id))?;
@@ -65,6 +66,7 @@ pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
                 sums.add(Some(&*tx), before, -1)?;
             }
             sums.add(Some(&*tx), &sale, 1)?;
+            needs_backup = true;
         }
         if counts_items {
             let counted = before.as_ref().filter(|before| before.items.is_some());
@@ -77,6 +79,9 @@ pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
             sums.add_items(Some(&*tx), &sale, 1)?;
         }
         tx.flush();
+    }
+    if needs_backup {
+        backups::note_sale(tx, entry)?;
     }
     for (key, value) in sums.into_rows() {
         match value {

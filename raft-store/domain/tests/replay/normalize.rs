@@ -120,6 +120,7 @@ fn row(view: &MemView, key: &[u8], value: &[u8]) -> Vec<u8> {
         // The progress is a log index and an ordinal.
         keys::DROP_CANCELLATION | keys::CLAIMS_DUE | keys::ANNOUNCEMENT => vec![],
         _ if key.starts_with(&keys::TAKEDOWN_PAYMENTS) => vec![],
+        _ if key == keys::LAST_SALE => vec![],
         keys::MEMBER => map_row(value, member),
         keys::WEBHOOK_ENDPOINT => map_row(value, endpoint),
         keys::AUDIT => map_row(value, |record: Record| {
