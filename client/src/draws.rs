@@ -40,7 +40,8 @@ impl Client {
         Ok(self.draw_file(drop).await?.proof)
     }
 
-    /// As [`draw_proof`](Client::draw_proof), with the checks that the drop ran.
+    /// As [`draw_proof`](Client::draw_proof), with the checks that the drop ran. Once the drop is over it also says who
+    /// was passed over, for [`livedrop_proto::proof::check_draw_offers`].
     pub async fn draw_file(&self, drop: &str) -> Result<DrawFile, Error> {
         self.file(Call::new(op::ReadDraw::new(drop))).await
     }

@@ -191,6 +191,47 @@ async fn a_draw_is_repeated_without_a_node() {
 }
 
 #[tokio::test]
+async fn the_offers_of_a_draw_are_verified_once_it_is_over() {
+    let cluster = Cluster::with_drop(json!({"stock": 1, "mode": "draw", "draw_at": "2037-03-05T18:00:00Z"})).await;
+    let shell = cluster.shell();
+    for name in ["ada", "ben"] {
+        cluster.call(name, "PUT /v1/drops/drp_1/entry", json!({})).await;
+    }
+    cluster.draw("drp_1").await;
+    let too_early = cluster.get("", "/v1/drops/drp_1/draw").await;
+
+    // The loser leaves, and the winner's offer stays.
+    for name in ["ada", "ben"] {
+        cluster.sign_in(name).await;
+        cluster.call(name, "DELETE /v1/drops/drp_1/waitlist", Value::Null).await;
+    }
+    cluster.call("ada", "POST /v1/drops/drp_1/end", Value::Null).await;
+    let [draw, ledger] = ["draw.json", "ledger.json"].map(|name| shell.home.path().join(name).display().to_string());
+    for save in [format!("draw show drp_1 --file {draw}"), format!("drop ledger drp_1 --file {ledger}")] {
+        assert_eq!(shell.run(&save).await.code, 0);
+    }
+
+    let saved: Value = serde_json::from_str(&std::fs::read_to_string(&draw).unwrap()).unwrap();
+    let mut shortened = saved.clone();
+    shortened["passed_over"] = json!([]);
+    let mut with_new_root = shortened.clone();
+    with_new_root["passed_over_root"] = json!("e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
+
+    let key = hex(&beacon::public_key(DEMO_SECRET));
+    for (file, code, words) in [
+        (&saved, 0, "in order; entrants with an offer: 1"),
+        (&saved, 0, "passed over: 1"),
+        (&too_early, 1, "download it again"),
+        (&shortened, 1, "the root does not match"),
+        (&with_new_root, 1, "not signed by this shop"),
+    ] {
+        std::fs::write(&draw, file.to_string()).unwrap();
+        let ended = shell.run(&format!("draw verify {draw} --ledger {ledger} --beacon-key {key}")).await;
+        assert!(ended.code == code && ended.stderr.contains(words), "{words}: {ended:?}");
+    }
+}
+
+#[tokio::test]
 async fn a_draw_that_proves_nothing_exits_with_1() {
     let shell = Shell::new("http://127.0.0.1:1");
     let verify = async |changed: DrawProof, more: &str| {

@@ -1,10 +1,11 @@
 // Repeats a draw in the browser: the root of the list, the number of the beacon, and the order that follows from both.
-// For a waiting room: its key, the order that follows from it, and whether the ledger keeps to that order.
+// For a waiting room: its key, and the order that follows from it. For both: whether the ledger keeps to that order.
 (() => {
   "use strict";
   const { verifier } = document.currentScript.dataset;
   const [button, progress, findings] = ["check", "progress", "findings"].map((id) => document.getElementById(id));
   const { list, ledger, alias, place } = button.dataset;
+  const isRoom = Boolean(document.getElementById("key-hash"));
   const { lang } = document.documentElement;
   const texts = JSON.parse(findings.dataset.texts);
   // Of drand's network for everybody, as drand publishes it.
@@ -69,6 +70,17 @@
     return people.sort((one, other) => (isBefore(one, other) ? -1 : 1));
   };
 
+  // Whether a log entry has an offer or a purchase. In a swap, the buyer gives back as many units as they get.
+  const hasSale = (logEntry) => {
+    const gains = new Map();
+    for (const { kind, units, name } of logEntry) {
+      if (kind === "offered") return true;
+      if (kind === "held") gains.set(name, (gains.get(name) ?? 0) + units);
+      if (kind === "given_back") gains.set(name, (gains.get(name) ?? 0) - units);
+    }
+    return [...gains.values()].some((units) => units > 0);
+  };
+
   // Nobody gets an item while an entrant waits for it who has had fewer turns, or as many and has an earlier rank. Returns the
   // number of entrants with an offer, or a line that breaks the rules and whom it skips.
   const compareOffers = (order, exempt, changes) => {
@@ -106,9 +118,12 @@
       if (!logEntries.has(change.index)) logEntries.set(change.index, []);
       logEntries.get(change.index).push(change);
     }
+    // After the last sale the drop may be over, and then a swap passes nobody.
+    const whileSelling = [...logEntries.values()];
+    while (whileSelling.length && !hasSale(whileSelling.at(-1))) whileSelling.pop();
     const served = new Set();
     // Only the offers of a log entry are in the order of time. The rest is taken in the order that favours the shop.
-    for (const logEntry of logEntries.values()) {
+    for (const logEntry of whileSelling) {
       const lastTaken = {};
       for (const { line, kind, item, units, takes } of logEntry) {
         if (kind === "stocked") free[item] = units;
@@ -180,15 +195,33 @@
     const isSame = !place || found === Number(place);
     const values = { place: ordinal(found), size: skus[own.variant] };
     const sentence = t(skus.length > 1 ? `${id}-for` : id, values);
-    say(isSame, isSame ? sentence : `${sentence} ${t(ledger ? "shuffle-finds-other-place" : "draw-finds-other-place", { place: ordinal(Number(place)) })}`);
+    say(isSame, isSame ? sentence : `${sentence} ${t(isRoom ? "shuffle-finds-other-place" : "draw-finds-other-place", { place: ordinal(Number(place)) })}`);
   };
 
   const checkEntry = (entries) => {
     if (alias && !entries.some((line) => line.startsWith(`${alias} `))) say(false, t("draw-finds-no-entry"));
   };
 
+  const tellPassedOver = (aliases) => {
+    if (!aliases.length) return;
+    const sentence = t("shuffle-finds-passed-over", { count: number(aliases.length) });
+    say(true, aliases.includes(alias) ? `${sentence} ${t("shuffle-finds-you-passed-over")}` : sentence);
+  };
+
+  // A draw's file says who was passed over once the drop has ended.
+  const checkDrawOffers = async (draw, order) => {
+    if (!draw.passed_over) return say(true, t("draw-finds-no-offers"));
+    const response = await fetch(ledger);
+    if (!response.ok) throw new Error(t("shuffle-finds-nothing"));
+    const sales = await response.json();
+    progress.max += (draw.passed_over.length + sales.lines.length) * 2;
+    if (toHex(await rootOf(draw.passed_over)) !== draw.passed_over_root) return say(false, t("shuffle-finds-other-list"));
+    tellPassedOver(draw.passed_over);
+    await checkOffers(draw, order, sales);
+  };
+
   const checkDraw = async () => {
-    const response = await fetch(list);
+    const response = await fetch(list, { cache: "no-cache" });
     if (!response.ok) throw new Error(t("draw-finds-nothing"));
     const draw = await response.json();
     // Leaves, nodes and places.
@@ -202,24 +235,26 @@
       const randomness = await sha(fromHex(draw.signature));
       await checkBeacon(draw, randomness);
       const seed = await sha(text(draw.drop_id), root, randomness);
-      checkPlace(await orderOf(draw.entries, seed), draw.skus, "draw-finds-place");
+      const order = await orderOf(draw.entries, seed);
+      checkPlace(order, draw.skus, "draw-finds-place");
+      await checkDrawOffers(draw, order);
     } else {
       say(true, t("draw-finds-no-number"));
     }
     say(isRight, t(isRight ? "draw-finds-right" : "draw-finds-wrong"));
   };
 
-  const checkOffers = async (room, order, { lines, root }) => {
+  const checkOffers = async (file, order, { lines, root }) => {
     if (toHex(await rootOf(lines)) !== root) return say(false, t("shuffle-finds-other-ledger"));
     const changes = lines.map((line, at) => {
       const [index, , kind, item, units, name] = line.split(" ");
       return { line: at + 1, index, kind, item, units: Number(units), name, takes: kind === "offered" || kind === "held" };
     });
     // A cache may still have the room's file from before the last offers.
-    if (changes.some(({ takes, index }) => takes && BigInt(index) > BigInt(room.through))) {
+    if (isRoom && changes.some(({ takes, index }) => takes && BigInt(index) > BigInt(file.through))) {
       throw new Error(t("shuffle-finds-nothing"));
     }
-    const { served, line, skipped } = compareOffers(order, new Set(room.passed_over), changes);
+    const { served, line, skipped } = compareOffers(order, new Set(file.passed_over), changes);
     if (skipped) say(false, t("shuffle-finds-overtaken", { count: number(line), alias: skipped }));
     else say(true, t("shuffle-finds-offers", { count: number(served) }));
   };
@@ -241,10 +276,7 @@
     checkEntry(room.entries);
     const order = await orderOf(room.entries, key);
     checkPlace(order, room.skus, "shuffle-finds-place");
-    if (room.passed_over.length) {
-      const sentence = t("shuffle-finds-passed-over", { count: number(room.passed_over.length) });
-      say(true, room.passed_over.includes(alias) ? `${sentence} ${t("shuffle-finds-you-passed-over")}` : sentence);
-    }
+    tellPassedOver(room.passed_over);
     if (sales) await checkOffers(room, order, sales);
     else say(true, t("shuffle-finds-offers-later"));
     const verdict = sales ? "shuffle-finds-right" : "shuffle-finds-right-so-far";
@@ -257,8 +289,8 @@
     [isRight, progress.value, progress.hidden, button.disabled] = [true, 0, false, true];
     try {
       // Browsers compute hashes on safe connections only.
-      if (!crypto.subtle) throw new Error(t(ledger ? "shuffle-finds-no-https" : "draw-finds-no-https"));
-      await (ledger ? checkRoom() : checkDraw());
+      if (!crypto.subtle) throw new Error(t(isRoom ? "shuffle-finds-no-https" : "draw-finds-no-https"));
+      await (isRoom ? checkRoom() : checkDraw());
     } catch ({ message }) {
       say(false, message);
     }

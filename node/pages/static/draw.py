@@ -38,9 +38,18 @@ class Entrant:
             elif is_earlier and free[other] >= (1 if is_partial else missing): yield other
             elif is_partial and not self.may_be_old and free[other] >= missing: yield other
 
+def has_sale(changes):  # in a swap, the buyer gives back as many units as they get
+    gains = defaultdict(int)
+    for kind, _, units, alias in changes:
+        if kind == "offered": return True
+        if kind == "held": gains[alias] += units
+        if kind == "given_back": gains[alias] -= units
+    return any(units > 0 for units in gains.values())
+
 def check_offers(room, order, ledger):  # each item goes to the entrant with the fewest turns, then the earliest rank
     if ledger["drop_id"] != room["drop_id"]: sys.exit("this is the ledger of another drop")
     if tree(ledger["lines"]).hex() != ledger["root"]: sys.exit("the ledger was changed")
+    if "passed_over" not in room: sys.exit("this file does not say who was passed over: download it after the drop's end")
     exempt, entrants, served = set(room["passed_over"]), {}, set()
     queues, log, free = defaultdict(deque), defaultdict(list), defaultdict(int)
     for rank, line in enumerate(order):
@@ -48,6 +57,7 @@ def check_offers(room, order, ledger):  # each item goes to the entrant with the
         for item in entrant.missing: queues[item].append((0, entrant))
     for index, _, kind, item, units, alias in map(str.split, ledger["lines"]):
         log[int(index)].append((kind, item, int(units), alias))
+    last_sale = max((index for index, changes in log.items() if has_sale(changes)), default=0)
 
     def fail(entrant): sys.exit(f"the order was changed: log entry {index} passes {entrant.alias}")
 
@@ -61,7 +71,8 @@ def check_offers(room, order, ledger):  # each item goes to the entrant with the
 
     for index, changes in log.items():  # only offers are in the order of time; the rest is taken in the shop's favour
         on_sale = {item for kind, item, _, _ in changes if kind in ("offered", "held")}  # others may be taken down
-        if on_sale and index > int(room["through"]): sys.exit("the ledger is newer: download the waiting room again")
+        if on_sale and index > int(room.get("through", index)): sys.exit("the ledger is newer: download the waiting room again")
+        if index > last_sale: continue  # the drop may be over, and then a swap passes nobody
         for kind, item, units, _ in changes:
             if kind == "stocked": free[item] = units
             if kind == "set_aside": free[item] -= units
@@ -89,15 +100,16 @@ if root.hex() != draw["root"]: sys.exit("this is not the list that was closed")
 if "key" in draw:  # a waiting room
     seed = bytes.fromhex(draw["key"])
     if sha(seed).hex() != draw["key_hash"]: sys.exit("this is not the key whose hash was published")
-    if tree(draw["passed_over"]).hex() != draw["passed_over_root"]: sys.exit("passed_over was changed")
     note("the hash published before the opening must be", draw["key_hash"])
-    note("passed over, according to the shop:", len(draw["passed_over"]))
 else:
     if "signature" not in draw: sys.exit("this is the list that was closed, and its number has not come yet")
     randomness = sha(bytes.fromhex(draw["signature"]))
     note("round", draw["round"], "of the beacon must be", randomness.hex())
     seed = sha(draw["drop_id"].encode(), root, randomness)
+if "passed_over" in draw:
+    if tree(draw["passed_over"]).hex() != draw["passed_over_root"]: sys.exit("passed_over was changed")
+    note("passed over, according to the shop:", len(draw["passed_over"]))
 place = lambda line: (int.from_bytes(sha(seed, line.split()[0].encode())[:8], "big") >> 1, line)
 order = sorted((line for line in draw["entries"] if line.split()[3] == "in"), key=place)
-if "key" in draw and sys.argv[2:]: check_offers(draw, order, json.load(open(sys.argv[2])))
+if sys.argv[2:]: check_offers(draw, order, json.load(open(sys.argv[2])))
 for line in order: print(line)

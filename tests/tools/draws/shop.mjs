@@ -1,5 +1,5 @@
 // A model of how a shop serves a waiting room, with what makes its ledger hard to check: several commands in one log entry,
-// items that are taken down, and entrants who give picks up or join again. It can break one rule.
+// items that are taken down, entrants who give picks up or join again, and a swap after the end. It can break one rule.
 export const SKUS = ["XS", "S", "M", "L", "XL"];
 export const CHANGES = ["later rank", "second helping", "beyond up_to", "latecomer", "purchase", "worse pick"];
 
@@ -158,6 +158,17 @@ export function sell(entrants, { random, isOld, plannedChange }) {
     changes.sort((one, other) => KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind));
     lines.push(...changes.map(({ text }) => `${index} - ${text}`));
   }
+
+  // Nobody waits after the end, so a unit that comes back then can be swapped for.
+  const [unpaid, paid] = holds;
+  if (paid && paid.item !== unpaid.item) {
+    changes = [];
+    record("given_back", unpaid.item, unpaid.units, unpaid.alias);
+    record("given_back", paid.item, 1, paid.alias);
+    record("held", unpaid.item, 1, paid.alias);
+    lines.push(...changes.map(({ text }) => `${10 + LOG_ENTRIES} - ${text}`));
+  }
+
   const items = SKUS.map((sku, item) => {
     return { sku, stock: stock[item], available: available[item], held: 0, sold: stock[item] - available[item] };
   });

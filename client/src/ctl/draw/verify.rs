@@ -10,8 +10,8 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use clap::Args;
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
 use livedrop_proto::input::parse_timestamp;
-use livedrop_proto::proof::{self, ProofError, RoomError};
-use livedrop_proto::rest::checks::{DrawFile, DropChecks, LedgerFile};
+use livedrop_proto::proof::{self, CheckedOffers, ProofError, RoomError};
+use livedrop_proto::rest::checks::{DrawFile, DropChecks, LedgerFile, PassedOverStatement};
 use livedrop_proto::rest::draws::{DrawProof, Statement, StatementKind, StockLedger};
 use livedrop_proto::rest::room_file::{RoomFile, RoomStatement};
 use serde::de::DeserializeOwned;
@@ -38,8 +38,8 @@ pub struct VerifyArgs {
     /// For a waiting room: the hash of its key, as `drop show` printed it before the opening
     #[arg(long, value_name = "HEX", value_parser = parse_hex::<32>, conflicts_with = "beacon_key")]
     key_hash: Option<[u8; 32]>,
-    /// For a waiting room: the file of `drop ledger --file`, whose offers must follow the order in every round
-    #[arg(long, value_name = "FILE", conflicts_with = "beacon_key")]
+    /// For a draw or a waiting room: the file of `drop ledger --file`, whose offers must follow the order in every round
+    #[arg(long, value_name = "FILE")]
     ledger: Option<PathBuf>,
 }
 
@@ -58,21 +58,28 @@ pub fn run(context: &Context, args: &VerifyArgs) -> Result<Exit, CommandError> {
         print_order(context, &order)?;
         return Ok(Exit::Ok);
     }
-    if args.key_hash.is_some() || args.ledger.is_some() {
-        let (what, why) = (format!("{file} cannot be verified"), "it is not the file of a waiting room");
-        return Err(CommandError::new(Exit::Usage, what, why, "leave out --key-hash and --ledger"));
+
+    let misused =
+        |why: &str, advice: &str| CommandError::new(Exit::Usage, format!("{file} cannot be verified"), why, advice);
+    if args.key_hash.is_some() {
+        return Err(misused("it is not the file of a waiting room", "leave out --key-hash"));
     }
     if let Ok(file) = serde_json::from_str::<LedgerFile>(&text) {
+        if args.ledger.is_some() {
+            return Err(misused("it is not the file of a waiting room or a draw", "leave out --ledger"));
+        }
         check_ledger(&file.ledger, args).map_err(|why| wrong(why.to_string()))?;
         note_checks(file.checks);
         drop::show_ledger(context, &file)?;
         return Ok(Exit::Ok);
     }
-    let DrawFile { proof: draw, checks, .. } = serde_json::from_str(&text).map_err(|why| wrong(why.to_string()))?;
-    let order = check_draw(&draw, args).map_err(|why| wrong(why.to_string()))?;
-    note_checks(checks);
+
+    let draw: DrawFile = serde_json::from_str(&text).map_err(|why| wrong(why.to_string()))?;
+    let ledger = args.ledger.as_deref().map(read_ledger).transpose()?;
+    let order = check_draw(&draw, ledger.as_ref(), args).map_err(|why| wrong(why.to_string()))?;
+    note_checks(draw.checks);
     print_order(context, &order)?;
-    check_beacon(&draw, args.beacon_key).map_err(wrong)?;
+    check_beacon(&draw.proof, args.beacon_key).map_err(wrong)?;
     Ok(Exit::Ok)
 }
 
@@ -117,17 +124,45 @@ fn check_ledger(ledger: &StockLedger, args: &VerifyArgs) -> Result<(), ProofErro
 }
 
 /// Returns the entries that take part, in the order in which they were drawn.
-fn check_draw<'a>(draw: &'a DrawProof, args: &VerifyArgs) -> Result<Vec<&'a str>, ProofError> {
+fn check_draw<'a>(
+    file: &'a DrawFile,
+    ledger: Option<&StockLedger>,
+    args: &VerifyArgs,
+) -> Result<Vec<&'a str>, RoomError> {
+    let draw = &file.proof;
     let order = proof::check_draw(draw)?;
     print_note(&format!("entries: {}, closed at {}", draw.entries.len(), draw.closed_at.escape_debug()));
     let claims = open(&draw.statement, &draw.statement_key, &draw.drop_id)?;
     check_root(&draw.root, StatementKind::Draw, &claims, args)?;
+
+    if file.passed_over.is_some() {
+        check_draw_exceptions(file)?;
+    }
     if let Some(token) = &args.statement {
         let entry = proof::find_entry(draw, &open(token, &draw.statement_key, &draw.drop_id)?)?;
-        print_note(&format!("your entry: {}", entry.escape_debug()));
+        note_own_entry(entry, file.passed_over.as_deref().unwrap_or_default());
     }
-    print_note("offers: not checked, as a draw's file does not say who was passed over");
+
+    let Some(ledger) = ledger else {
+        print_note("offers: not checked; once the drop has ended, save the draw again and add --ledger");
+        return Ok(order);
+    };
+    check_ledger_origin(ledger, &draw.statement_key, &draw.drop_id)?;
+    note_offers(proof::check_draw_offers(file, ledger)?);
     Ok(order)
+}
+
+/// Whether the shop has signed the list of those whom a draw has passed over.
+fn check_draw_exceptions(file: &DrawFile) -> Result<(), RoomError> {
+    let passed_over = proof::check_draw_exceptions(file)?;
+    let token = file.passed_over_statement.as_deref().unwrap_or_default();
+    let claims: PassedOverStatement = signed_claims(token, &file.proof.statement_key).ok_or(ProofError::Statement)?;
+    if claims != PassedOverStatement::new(&claims.iss, file) {
+        return Err(ProofError::Statement.into());
+    }
+
+    note_passed_over(passed_over);
+    Ok(())
 }
 
 /// Returns the entries that take part, in their order.
@@ -151,29 +186,42 @@ fn check_room<'a>(
     };
     print_note(&format!("entries: {}, closed at {}", room.entries.len(), room.closed_at.escape_debug()));
     print_note(&format!("key hash: {}, {advice}", room.key_hash.escape_debug()));
-    print_note(&format!("passed over: {}, according to the shop; others may overtake them", room.passed_over.len()));
+    note_passed_over(&room.passed_over);
     if let Some(token) = &args.statement {
         let entry = proof::find_room_entry(room, &open(token, &room.statement_key, &room.drop_id)?)?;
-        let is_passed_over = room.passed_over.iter().any(|alias| entry.split(' ').next() == Some(alias.as_str()));
-        print_note(&format!(
-            "your entry: {}{}",
-            entry.escape_debug(),
-            if is_passed_over { ", passed over" } else { "" }
-        ));
+        note_own_entry(entry, &room.passed_over);
     }
     let Some(ledger) = ledger else {
         print_note("offers: not checked; add --ledger once the drop has ended");
         return Ok(order);
     };
-    // With the room's key, so that both files are of the same shop.
-    let claims = open(&ledger.statement, &room.statement_key, &room.drop_id).map_err(|_| RoomError::OtherDrop)?;
+    check_ledger_origin(ledger, &room.statement_key, &room.drop_id)?;
+    note_offers(proof::check_offers(room, ledger)?);
+    Ok(order)
+}
+
+/// Whether a ledger is signed with the key of the entrants' file, so that both are of the same shop.
+fn check_ledger_origin(ledger: &StockLedger, key: &str, drop: &str) -> Result<(), RoomError> {
+    let claims = open(&ledger.statement, key, drop).map_err(|_| RoomError::OtherDrop)?;
     if (claims.kind, claims.root.as_deref()) != (StatementKind::Ledger, Some(ledger.root.as_str())) {
         return Err(ProofError::Statement.into());
     }
-    let checked = proof::check_offers(room, ledger)?;
+    Ok(())
+}
+
+fn note_passed_over(aliases: &[String]) {
+    print_note(&format!("passed over: {}, according to the shop; others may overtake them", aliases.len()));
+}
+
+fn note_own_entry(entry: &str, passed_over: &[String]) {
+    let is_passed_over = passed_over.iter().any(|alias| entry.split(' ').next() == Some(alias.as_str()));
+    let remark = if is_passed_over { ", passed over" } else { "" };
+    print_note(&format!("your entry: {}{remark}", entry.escape_debug()));
+}
+
+fn note_offers(checked: CheckedOffers) {
     print_note(&format!("offers: in order; entrants with an offer: {}", checked.served));
     print_note("checked: in every round, each entrant's turn and best free pick, and that latecomers came last");
-    Ok(order)
 }
 
 /// Whether the root of a file, which fits its lines, is the one that the shop has signed and announced.

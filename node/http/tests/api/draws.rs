@@ -174,6 +174,19 @@ async fn a_large_draw_is_read_in_parts() {
     let entry = entry(&node, "GET", &drop, &bo).send().await.expect(200).json();
     let place = entry["place"].as_u64().expect("there was a draw") as usize;
     assert!(order[place - 1].starts_with(entry["alias"].as_str().expect("it is text")));
+
+    // Who was passed over follows at the end, and then the file is final.
+    let path = format!("/v1/drops/{drop}");
+    let read = async |name: &str| node.get(&format!("{path}/{name}")).send().await.expect(200).text;
+    assert!(!read("draw").await.contains("passed_over"));
+    node.post(&format!("{path}/end"), json!({})).token(&ada).send().await.expect(200);
+    let at_the_end = read("draw").await;
+    pass(&node, 0);
+    assert_eq!(read("draw").await, at_the_end);
+
+    let file = serde_json::from_str(&at_the_end).expect("the file has its type");
+    let ledger = serde_json::from_str(&read("ledger").await).expect("the file has its type");
+    assert_eq!(proof::check_draw_offers(&file, &ledger).map(|checked| checked.served), Ok(1));
 }
 
 #[tokio::test]

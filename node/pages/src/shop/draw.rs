@@ -22,7 +22,7 @@ use crate::views::drop_view::DropView;
 const PROGRAM: &str = include_str!("../../static/draw.py");
 
 /// What the script that checks a draw says.
-const FINDINGS: [&str; 16] = [
+const FINDINGS: [&str; 24] = [
     "draw-finds-list",
     "draw-finds-other-list",
     "draw-finds-no-entry",
@@ -35,6 +35,14 @@ const FINDINGS: [&str; 16] = [
     "draw-finds-place",
     "draw-finds-place-for",
     "draw-finds-other-place",
+    "draw-finds-no-offers",
+    "shuffle-finds-other-list",
+    "shuffle-finds-passed-over",
+    "shuffle-finds-you-passed-over",
+    "shuffle-finds-offers",
+    "shuffle-finds-overtaken",
+    "shuffle-finds-other-ledger",
+    "shuffle-finds-nothing",
     "draw-finds-right",
     "draw-finds-wrong",
     "draw-finds-nothing",
@@ -111,6 +119,8 @@ mod tests {
             assert!(!is_missing, "{language:?}: {texts}");
         }
         assert!(findings().contains(r#""draw-finds-place":"You were drawn {place}.""#));
-        assert!(Language::French.within(findings).contains(r#""one":"1er","other":"4e","two":"2e""#));
+        for ordinal in [r#""one":"1er""#, r#""two":"2e""#, r#""other":"4e""#] {
+            assert!(Language::French.within(findings).contains(ordinal), "{ordinal}");
+        }
     }
 }

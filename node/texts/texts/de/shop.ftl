@@ -278,7 +278,7 @@ draw-check-here = Verlosung prüfen
 draw-get-list = Liste herunterladen
 draw-progress = Fortschritt
 draw-own-program = Mit einem eigenen Programm nachprüfen
-draw-own-program-use = Speichere <a href="{ $program }" download="draw.py">dieses Programm</a> und die Liste, und starte <code>python3 draw.py { $drop }-draw.json</code>. Es zeigt alle, die teilnehmen, in ihrer Reihenfolge.
+draw-own-program-use = Speichere <a href="{ $program }" download="draw.py">dieses Programm</a> und die Liste, und starte <code>python3 draw.py { $drop }-draw.json</code>. Es zeigt alle, die teilnehmen, in ihrer Reihenfolge. Speichere die Liste nach dem Ende des Drops erneut und gib zusätzlich die Datei des Verkaufsprotokolls an, um auch die Angebote zu prüfen.
 draw-limits = Was keine Verlosung zeigen kann
 draw-limits-text = Keine Liste beweist, dass hinter ihren Einträgen verschiedene Menschen stehen. Und ein Shop könnte eine Verlosung beenden, die ihm nicht gefällt, aber alle würden es sehen.
 # What the check on the page finds. It fills in what stands in braces.
@@ -294,6 +294,7 @@ draw-finds-other-number = Die Zufallszahl ist nicht die angekündigte.
 draw-finds-place = Du wurdest als { $place } gezogen.
 draw-finds-place-for = Du wurdest als { $place } für { $size } gezogen.
 draw-finds-other-place = Laut Shop wurdest du als { $place } gezogen.
+draw-finds-no-offers = Die Angebote lassen sich nach dem Ende des Drops mit der Reihenfolge vergleichen, außer bei älteren Verlosungen.
 draw-finds-right = Verlosung bestätigt
 draw-finds-wrong = Etwas stimmt nicht. Heb die Liste auf, und frag den Shop.
 draw-finds-nothing = Die Liste wurde nicht geladen. Versuch es gleich noch einmal.

@@ -281,7 +281,7 @@ draw-check-here = Verify the draw
 draw-get-list = Download entry list
 draw-progress = Progress
 draw-own-program = Verify it on your own computer
-draw-own-program-use = Download <a href="{ $program }" download="draw.py">this script</a> and the entry list, and run <code>python3 draw.py { $drop }-draw.json</code>. It prints all entries in the order they were drawn.
+draw-own-program-use = Download <a href="{ $program }" download="draw.py">this script</a> and the entry list, and run <code>python3 draw.py { $drop }-draw.json</code>. It prints all entries in the order they were drawn. Once the drop has ended, download the list again and add the file of the sales record to check the offers too.
 draw-limits = What this can't prove
 draw-limits-text = The list can't prove that every entry is a different person. A shop could also cancel a draw whose result it doesn't like, but everyone would see that.
 # What the check on the page finds. It fills in what stands in braces.
@@ -297,6 +297,7 @@ draw-finds-other-number = The random number is not the one that was announced.
 draw-finds-place = You were drawn { $place }.
 draw-finds-place-for = You were drawn { $place } for { $size }.
 draw-finds-other-place = The shop says { $place }.
+draw-finds-no-offers = The offers can be compared with the order once the drop has ended, except in older draws.
 draw-finds-right = Draw verified
 draw-finds-wrong = Verification failed. Download the entry list and contact the shop.
 draw-finds-nothing = The entry list couldn't be loaded. Try again in a moment.

@@ -322,7 +322,7 @@ draw-check-here = Comprobar el sorteo
 draw-get-list = Descargar lista
 draw-progress = Progreso
 draw-own-program = Comprobarlo con tu propio programa
-draw-own-program-use = Guarda <a href="{ $program }" download="draw.py">este programa</a> y la lista, y ejecuta <code>python3 draw.py { $drop }-draw.json</code>. Muestra a todos los participantes en su orden.
+draw-own-program-use = Guarda <a href="{ $program }" download="draw.py">este programa</a> y la lista, y ejecuta <code>python3 draw.py { $drop }-draw.json</code>. Muestra a todos los participantes en su orden. Cuando el drop haya terminado, vuelve a guardar la lista y añade el archivo del registro de ventas para comprobar también las ofertas.
 draw-limits = Lo que ningún sorteo puede mostrar
 draw-limits-text = Ninguna lista demuestra que sus participaciones son de personas distintas. Y una tienda podría terminar un sorteo que no le gusta, pero todo el mundo lo vería.
 # What the check on the page finds. It fills in what stands in braces.
@@ -338,6 +338,7 @@ draw-finds-other-number = El número aleatorio no es el anunciado.
 draw-finds-place = Tienes el puesto { $place }.
 draw-finds-place-for = Tienes el puesto { $place } para { $size }.
 draw-finds-other-place = La tienda dice que tienes el puesto { $place }.
+draw-finds-no-offers = Las ofertas se pueden comparar con el orden cuando el drop ha terminado, salvo en los sorteos antiguos.
 draw-finds-right = Sorteo verificado
 draw-finds-wrong = Algo no cuadra. Guarda la lista y pregunta a la tienda.
 draw-finds-nothing = La lista no se ha cargado. Inténtalo de nuevo en un momento.

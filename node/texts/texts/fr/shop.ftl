@@ -301,7 +301,7 @@ draw-check-here = Vérifier le tirage
 draw-get-list = Télécharger la liste
 draw-progress = Progression
 draw-own-program = Vérifier avec votre propre programme
-draw-own-program-use = Enregistrez <a href="{ $program }" download="draw.py">ce programme</a> et la liste, puis lancez <code>python3 draw.py { $drop }-draw.json</code>. Il affiche tous les participants dans leur ordre.
+draw-own-program-use = Enregistrez <a href="{ $program }" download="draw.py">ce programme</a> et la liste, puis lancez <code>python3 draw.py { $drop }-draw.json</code>. Il affiche tous les participants dans leur ordre. Une fois le drop terminé, enregistrez de nouveau la liste et ajoutez le fichier du registre des ventes pour vérifier aussi les offres.
 draw-limits = Ce qu'aucun tirage ne peut prouver
 draw-limits-text = Aucune liste ne prouve que ses participations viennent de personnes différentes. Une boutique pourrait aussi arrêter un tirage qui ne lui plaît pas, mais tout le monde le verrait.
 # What the check on the page finds. It fills in what stands in braces.
@@ -317,6 +317,7 @@ draw-finds-other-number = Le nombre aléatoire n'est pas celui qui était annonc
 draw-finds-place = Votre rang : { $place }.
 draw-finds-place-for = Votre rang pour { $size } : { $place }.
 draw-finds-other-place = Selon la boutique : { $place }.
+draw-finds-no-offers = Les offres peuvent être comparées à l'ordre une fois le drop terminé, sauf pour les anciens tirages.
 draw-finds-right = Tirage vérifié
 draw-finds-wrong = Quelque chose ne va pas. Gardez la liste et contactez la boutique.
 draw-finds-nothing = La liste ne s'est pas chargée. Réessayez dans un instant.

@@ -3,9 +3,6 @@
 
 mod places;
 
-use std::fmt::Write;
-use std::future::ready;
-
 use axum::extract::{Path, State};
 use http::{HeaderMap, Uri};
 use livedrop_domain::draws::{self, Draw, Enter, Entrant, EntrantStatus, Stage};
@@ -14,12 +11,13 @@ use livedrop_domain::orders::{self, Status};
 use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View, accounts};
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::checks::DrawFile;
+use livedrop_proto::rest::checks::{DrawFile, PassedOverStatement};
 use livedrop_proto::rest::draws as api;
 use livedrop_proto::rest::entries::{DropEntry, NewEntry, Pick};
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::text;
 
+use super::drops::entrant_lists::{self, EntrantFile, Roots};
 use super::drops::{checks, parse_id};
 use super::picks::{self, Asked};
 use crate::rest::AppState;
@@ -31,7 +29,7 @@ use crate::rest::ids;
 use crate::rest::middleware::identity::Caller;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
-use livedrop_consensus::backend::{Versioned, read_state};
+use livedrop_consensus::backend::Versioned;
 use livedrop_schema::format;
 pub use places::Places;
 
@@ -147,11 +145,11 @@ pub async fn proof(
         let Some(drop) = drops::get(view, id)? else { return Ok(None) };
         // A file that was published before the checks began must not change.
         let checks = checks::load(view, &drop)?.filter(|checks| checks.mailbox && !checks.partial);
-        let Some(terms) = drop.draw else { return Ok(None) };
-        Ok(Some((terms, draws::get(view, id)?, drops::stock(view, id)?, checks)))
+        let Some(terms) = drop.draw.clone() else { return Ok(None) };
+        Ok(Some((drop, terms, draws::get(view, id)?, drops::stock(view, id)?, checks)))
     };
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
-    let (terms, draw, stock, checks) = read.value.ok_or_else(no_draw)?;
+    let (drop, terms, draw, stock, checks) = read.value.ok_or_else(no_draw)?;
     let Some((root, draw)) = draw.and_then(|draw| Some((format::hex(&draw.root?), draw))) else {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-draw-open")).at(read.index));
     };
@@ -180,32 +178,22 @@ pub async fn proof(
         statement_key: key.public().x,
         entries: Vec::new(),
     };
-    let file = DrawFile::builder().maybe_checks(checks).proof(proof).build();
-    let file = serde_json::to_string(&file).expect("API types serialize to JSON");
-    // The entries are last, and there may be a million.
-    let start = file.strip_suffix("]}").expect("the last field is a list").to_owned();
-    let reader = state.clone();
-    let next = move |progress| ready(read_entries(&reader, id, progress));
-    Ok(state.public_file(&format!("{id}-draw.json"), (start, None), next).at(read.index))
+
+    let mut file = DrawFile::builder().maybe_checks(checks).proof(proof).build();
+    // This list is published only when it is final, so that all nodes send the same bytes.
+    if draw.lists_exceptions == Some(true) && drop.stage() == drops::Stage::Ended {
+        file.passed_over = Some(Vec::new());
+    }
+    Ok(entrant_lists::stream(&state, &format!("{id}-draw.json"), drop, file).at(read.index))
 }
 
-/// The next part of a file so far, and the entrant up to whom it was written.
-type Progress = (String, Option<AliasId>);
-
-/// Appends the next entries, or the last ones with the end of the file. They need no escaping.
-fn read_entries(
-    state: &AppState,
-    drop: DropId,
-    (mut text, after): Progress,
-) -> Result<(String, Option<Progress>), Problem> {
-    let entrants = read_state(&*state.backend, |view| draws::entrants(view, drop, after, ENTRANTS_PER_READ))?.value;
-    for (at, (alias, entrant)) in entrants.iter().enumerate() {
-        let comma = if at > 0 || after.is_some() { "," } else { "" };
-        write!(text, "{comma}\"{}\"", entrant.line(*alias)).expect("writing to memory cannot fail");
-    }
-    match entrants.last() {
-        Some((last, _)) if entrants.len() == ENTRANTS_PER_READ => Ok((text, Some((String::new(), Some(*last))))),
-        _ => Ok((text + "]}", None)),
+impl EntrantFile for DrawFile {
+    fn signed(&self, state: &AppState, roots: Roots) -> Result<Self, Problem> {
+        let mut file = self.clone();
+        file.passed_over_root = Some(roots.passed_over);
+        let claims = PassedOverStatement::new(&state.public_url, &file);
+        file.passed_over_statement = Some(state.statement_key()?.sign(&claims));
+        Ok(file)
     }
 }
 

@@ -9,6 +9,7 @@ mod destinations;
 pub mod duplicate;
 mod early;
 mod edition;
+pub mod entrant_lists;
 mod item_changes;
 mod item_details;
 pub mod items;
