@@ -1,6 +1,7 @@
 //! Delivery of orders: addresses, pickups, shipments and receipts.
 
 pub mod address;
+pub mod disclosure;
 pub mod pickup;
 pub mod recipient;
 pub mod region;

@@ -18,7 +18,7 @@ use livedrop_texts::text;
 
 use super::abuse_reports::checked_email;
 use super::accounts::find_account;
-use super::delivery::read_order;
+use super::delivery::{disclosure, read_order};
 use super::orders::line_units::{bad_line, checked_lines};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
@@ -145,8 +145,8 @@ pub async fn read(
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<api::WithdrawalNotice>, Problem> {
-    let get = |view: &dyn View, order: &Order| withdrawals::get(view, order.id);
-    let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
+    let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, disclosure::notice).await?;
+    let stored = if disclosure::is_open_to(&caller.0, &order) { stored } else { None };
     let notice = decrypt(&state, &order, stored).await?;
     Ok(ApiResponse::ok(&notice.ok_or_else(|| Problem::missing("detail-no-withdrawal").at(index))?).at(index))
 }

@@ -5,7 +5,7 @@
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::orders::{self, Order};
+use livedrop_domain::orders;
 use livedrop_domain::payments::Rehearsals;
 use livedrop_domain::sales::Dispatch;
 use livedrop_domain::shipping::{self, SealedAddress, SetAddress, StoredAddress};
@@ -21,7 +21,7 @@ use livedrop_texts::text;
 use super::recipient::{Recipient, checked_note};
 use super::region::location_of;
 use super::territory::locate;
-use super::{is_paid, parse_id, read_order};
+use super::{disclosure, is_paid, parse_id, read_order};
 use crate::rest::body::{Json, Params};
 use crate::rest::context::Context;
 use crate::rest::handlers::orders::order_response;
@@ -60,15 +60,14 @@ pub async fn address(
     Params(query): Params<api::ReadAddress>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<ShippingAddress>, Problem> {
-    let get = |view: &dyn View, order: &Order| shipping::address(view, order);
-    let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
+    let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, disclosure::recipient).await?;
     // Creators need no addresses of orders that are given up.
     if !is_paid(&order) && !may_see(&caller.0, &order) {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-address-later")).at(index));
     }
     // A cart that has lost its last physical item may still have the address that was given for it.
     let stored = stored.filter(|_| order.location().is_some());
-    let stored = stored.filter(|_| !caller.0.is_taken_down || may_see(&caller.0, &order));
+    let stored = if disclosure::is_open_to(&caller.0, &order) { stored } else { None };
     let address =
         decrypt_with_phone(&state, order.id, stored).await?.ok_or_else(|| Problem::not_found("address").at(index))?;
     Ok(address_response(address, &query).at(index))

@@ -13,7 +13,7 @@ use livedrop_schema::format;
 use livedrop_texts::text;
 
 use super::recipient::{Recipient, checked_note};
-use super::{is_paid, parse_id, read_order};
+use super::{disclosure, is_paid, parse_id, read_order};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::handlers::orders::order_response;
@@ -113,8 +113,7 @@ pub async fn read(
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<PickupChoice>, Problem> {
-    let get = |view: &dyn View, order: &Order| shipping::address(view, order);
-    let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
+    let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, disclosure::recipient).await?;
     if order.pickup.is_none() {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-no-pickup")).at(index));
     }
@@ -123,7 +122,7 @@ pub async fn read(
     if !is_paid(&order) && !may_see(&caller.0, &order) {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-pickup-name-later")).at(index));
     }
-    let stored = stored.filter(|_| !caller.0.is_taken_down || may_see(&caller.0, &order));
+    let stored = if disclosure::is_open_to(&caller.0, &order) { stored } else { None };
     let mut recipient = Recipient::decrypt(&state, order.id, stored).await?;
     let choice = PickupChoice::builder().maybe_note(Recipient::take_note(&mut recipient));
     let choice = choice.name(recipient.ok_or_else(missing)?.name()).starts_at(format::time(slot.starts_at)).build();

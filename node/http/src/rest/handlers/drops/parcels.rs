@@ -6,7 +6,7 @@ use livedrop_domain::drops::Drop;
 use livedrop_domain::orders::{self, Order, Position};
 use livedrop_domain::payments::{self, Rehearsals};
 use livedrop_domain::sales::{Dispatch, Hold};
-use livedrop_domain::shipping::{self, NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
+use livedrop_domain::shipping::{NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
 use livedrop_domain::{AccountId, DropId, FatalError, View, drops};
 use livedrop_proto::input::InputError;
 use livedrop_proto::input::file::{EntryLocation, PARCEL_COLUMNS, shipment_row, shipments_csv};
@@ -26,7 +26,9 @@ use super::status::ensure_owner;
 use crate::rest::AppState;
 use crate::rest::context::Context;
 use crate::rest::handlers::delivery::address::is_same_recipient;
-use crate::rest::handlers::delivery::{checked_parcel, decrypt_with_phone, propose_parcels, refused_parcel};
+use crate::rest::handlers::delivery::{
+    checked_parcel, decrypt_with_phone, disclosure, propose_parcels, refused_parcel,
+};
 use crate::rest::handlers::sales::drop_cache::DropCache;
 use crate::rest::handlers::sales::named_orders;
 use crate::rest::middleware::identity::Seller;
@@ -101,7 +103,8 @@ impl OrderToSend {
             let payment = if order.withdrawn_at.is_some() { payments::get(view, order.id)? } else { None };
             let is_withdrawn =
                 payments::unrefunded_withdrawal(&order, payment.as_ref()).is_none_or(|open| !open.is_empty());
-            let (lines, address) = (drops.named_lines(view, &order)?, shipping::address(view, &order)?);
+            let lines = drops.named_lines(view, &order)?;
+            let address = disclosure::recipient(view, &order)?;
             Ok(OrderToSend { order, lines, address, is_withdrawn })
         };
         orders.into_iter().map(read).collect()

@@ -19,7 +19,7 @@ use super::early::all_orders;
 use super::parse_id;
 use super::status::ensure_owner;
 use crate::rest::AppState;
-use crate::rest::handlers::delivery::decrypt;
+use crate::rest::handlers::delivery::{decrypt, disclosure};
 use crate::rest::handlers::sales::catch_up;
 use crate::rest::handlers::sales::drop_cache::DropCache;
 use crate::rest::long_reads::{LongRead, STEP_ORDERS};
@@ -173,7 +173,7 @@ fn with_addresses(
     orders: impl Iterator<Item = Order>,
 ) -> Result<Vec<(Order, Option<shipping::StoredAddress>)>, FatalError> {
     let paid = orders.filter(|order| order.status == Status::Confirmed);
-    paid.map(|order| shipping::address(view, &order).map(|address| (order, address))).collect()
+    paid.map(|order| disclosure::recipient(view, &order).map(|address| (order, address))).collect()
 }
 
 /// Reads the listed orders again, so that the addresses of a whole drop are never in memory at once.

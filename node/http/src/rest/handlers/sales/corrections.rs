@@ -15,7 +15,7 @@ use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::handlers::delivery::region::location_of;
 use crate::rest::handlers::delivery::territory::locate;
-use crate::rest::handlers::delivery::{checked_address, checked_parcel, decrypt_with_phone, seal_address};
+use crate::rest::handlers::delivery::{checked_address, checked_parcel, decrypt_with_phone, disclosure, seal_address};
 use crate::rest::middleware::identity::{Caller, Seller};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -93,7 +93,9 @@ async fn replace_address(
 ) -> Result<u64, Problem> {
     // A second try follows if the same request came twice at once, or a key has just ended.
     for is_last_try in [false, true] {
-        let read = |view: &dyn View| orders::get(view, order_id)?.map_or(Ok(None), |it| shipping::address(view, &it));
+        // Comparing with a hidden address would confirm a guess.
+        let read =
+            |view: &dyn View| orders::get(view, order_id)?.map_or(Ok(None), |it| disclosure::recipient(view, &it));
         let stored = consistency::read_after(state, index, read).await?.value;
         let replaces = stored.as_ref().map(|stored| stored.address.clone());
         if decrypt_with_phone(state, order_id, stored).await?.is_some_and(|stored| is_unchanged(stored, address)) {

@@ -23,6 +23,7 @@ use livedrop_schema::swaps::named_swaps;
 use super::Reader;
 use super::drop_cache::DropCache;
 use crate::rest::AppState;
+use crate::rest::handlers::delivery::disclosure;
 use crate::rest::handlers::delivery::recipient::Recipient;
 use crate::rest::problem::Problem;
 
@@ -138,11 +139,7 @@ impl Rows {
         let same_parcel =
             orders::same_parcel(view, &order)?.into_iter().filter(|other| other.status == Status::Confirmed);
         let buyer = accounts::get(view, order.buyer_id)?.filter(|buyer| buyer.closed_at.is_none());
-        let ships = order.shipping.is_some();
-        let is_awaited = sale.is_in(Filter::ToShip)
-            || sale.pickup_at.is_some() && order.collected_at().or(order.no_show_at()).is_none();
-        let shows_address =
-            (ships || order.pickup.is_some()) && reader.sees_addresses && (buyer.is_some() || is_awaited);
+        let shows_address = reader.sees_addresses && (order.shipping.is_some() || order.pickup.is_some());
         let pickup = order.slot().zip(drop.pickup()).map(|(slot, terms)| {
             let pickup = SalePickup::builder().place(terms.place.as_str()).time_zone(format::time_zone(drop).1);
             let pickup = pickup.lines(line_units_shape(&sales::pickup_units(&order, Some(&payment))));
@@ -163,7 +160,7 @@ impl Rows {
             is_rehearsal: sale.mode == Mode::Test && rehearsals.has(&payment),
             dispatch: Dispatch::of(&order, Some(&payment), rehearsals),
             receipt_date: format::receipt_date(drop, &payment).to_string(),
-            address: if shows_address { shipping::address(view, &order)? } else { None },
+            address: if shows_address { disclosure::recipient(view, &order)? } else { None },
             shipments: shipping::shipment_ids(&corrections).zip(shipments).collect(),
             pickup,
             corrections,
