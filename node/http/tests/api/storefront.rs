@@ -71,6 +71,17 @@ async fn a_site_fills_finds_and_cancels_the_visitors_cart() {
 }
 
 #[tokio::test]
+async fn a_site_cannot_pay_with_its_order() {
+    let shop = kiln().await;
+    let key = site_key(&shop, &shop.buyer).await;
+    let order = |method| json!({"drop_id": shop.drop, "sku": "mug", "quantity": 1, "payment_method": method});
+
+    shop.post_with_key("/v1/orders", &key, "card", order("pm_card_ok")).await.expect_problem(403, "missing_right");
+    shop.post_with_key("/v1/orders", &key, "free", order("free")).await.expect(409);
+    assert_eq!(shop.counts().await, json!([5, 0, 0]));
+}
+
+#[tokio::test]
 async fn from_the_checkout_on_a_site_reads_only_the_order() {
     let shop = kiln().await;
     let key = site_key(&shop, &shop.buyer).await;

@@ -132,6 +132,7 @@ async fn propose_purchase(
     let metadata = metadata::of_purchase(body.metadata)?;
     let drop_id: DropId = body.drop_id.parse().map_err(|_| Problem::not_found("drop"))?;
     if let Some(creator_id) = caller.0.key.and_then(|key| key.creator_id) {
+        rights::ensure_site_pays_nothing(body.payment_method.as_deref())?;
         rights::ensure_sold_by(state, creator_id, drop_id).await?;
     }
 

@@ -7,7 +7,7 @@ use http::Method;
 use http::request::Parts;
 use livedrop_domain::accounts::Right;
 use livedrop_domain::orders::{self, Status};
-use livedrop_domain::{AccountId, DropId, OrderId, drops};
+use livedrop_domain::{AccountId, DropId, OrderId, drops, payments};
 use livedrop_texts::text;
 
 use crate::auth::Identity;
@@ -112,6 +112,15 @@ pub fn ensure_purchase(identity: &Identity) -> Result<(), Problem> {
     match identity.key {
         Some(key) if !key.has(PURCHASE) => Err(lacking(PURCHASE)),
         _ => Ok(()),
+    }
+}
+
+/// Rejects the purchase of a creator's site if it names a way to pay, because the visitor pays only in the shop. The
+/// method of free orders charges nothing.
+pub fn ensure_site_pays_nothing(payment_method: Option<&str>) -> Result<(), Problem> {
+    match payment_method {
+        None | Some(payments::FREE_METHOD) => Ok(()),
+        Some(_) => Err(not_for_site_keys()),
     }
 }
 
