@@ -8,14 +8,15 @@ use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_proto::rest::orders::{Dispute, OrderStatus, PayOrder, Payment, PaymentStatus, RefundRequest};
+use livedrop_proto::rest::orders::{Dispute, OrderStatus, PayOrder, Payment, PaymentStatus};
 use livedrop_proto::rest::problem::code;
+use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund};
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::product::{PageFlags, print_next_cursor};
 use super::{delivery, money, prompt};
-use crate::{Answer, Client, IdempotencyKey};
+use crate::{Answer, Client, Error, IdempotencyKey};
 
 /// How long one long poll waits for a change. A node that does not answer is abandoned soon enough to try another one.
 pub const LONG_POLL_WAIT: Duration = Duration::from_secs(5);
@@ -101,7 +102,7 @@ pub struct RefundOrderArgs {
     /// The amount in the currency's minor unit [default: all that is not refunded yet]
     #[arg(long)]
     amount: Option<u64>,
-    /// Put the units back on sale; with --amount, only if it is all that is left
+    /// Put the units back on sale, unless they were shipped or collected; with --amount, only if it is all that is left
     #[arg(long)]
     restock: bool,
     /// Send no money, but record that a refund of --amount which the card could not receive was paid in another way
@@ -267,10 +268,31 @@ async fn refund(context: &Context, args: RefundOrderArgs) -> Result<Order, Comma
         return Ok(context.signed_in(&what, async |client| client.record_outside_refund(id, amount).await).await?.body);
     }
     prompt::confirm(context, &format!("Refund the order {}?", args.id))?;
-    let key = args.key.unwrap_or_else(IdempotencyKey::random);
-    let (id, body) = (args.id, RefundRequest { amount: args.amount, restock: args.restock, units: args.units });
-    let what = format!("the order {id} cannot be refunded (key {key})");
-    Ok(context.signed_in(&what, async |client| client.sales().refund_order(&id, &body, &key).await).await?.body)
+    let key = args.key.clone().unwrap_or_else(IdempotencyKey::random);
+    let what = format!("the order {} cannot be refunded (key {key})", args.id);
+    Ok(context.signed_in(&what, async |client| send_refund(&client, &args, &key).await).await?.body)
+}
+
+/// In this command the last units include the shipping cost even of a shipped order, so they are sent as all that is left.
+async fn send_refund(client: &Client, args: &RefundOrderArgs, key: &IdempotencyKey) -> Result<Answer<Order>, Error> {
+    let id = &args.id;
+    let as_typed = NewRefund::builder().maybe_units(args.units).maybe_amount(args.amount).restock(args.restock).build();
+    let Some(units @ 1..) = args.units else { return client.create_refund(id, &as_typed, key).await };
+
+    let are_last = match client.quote_refund(id, &QuoteRefund::builder().build()).await {
+        Ok(rest) => rest.units == units,
+        // The refund reports why the order has no quote, or gets its first response again.
+        Err(error) if error.status() == Some(409) => false,
+        Err(error) => return Err(error),
+    };
+    let everything = NewRefund::builder().restock(args.restock).build();
+    let (refund, other) = if are_last { (everything, as_typed) } else { (as_typed, everything) };
+
+    match client.create_refund(id, &refund, key).await {
+        // An earlier run with this key has changed which units are the last. A used key refunds nothing more.
+        Err(error) if error.code() == Some(code::IDEMPOTENCY_KEY_REUSED) => client.create_refund(id, &other, key).await,
+        outcome => outcome,
+    }
 }
 
 async fn list(context: &Context, args: ListOrdersArgs) -> Result<Exit, CommandError> {

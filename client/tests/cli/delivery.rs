@@ -148,9 +148,30 @@ async fn an_order_is_sent_receipted_and_refunded_in_part() {
         assert!(receipt.code == 0 && receipt.stdout.contains(words), "{words}: {receipt:?}");
     }
     assert_eq!(shell.run("order refund ord_1 --units 1 --amount 5 --yes --token ada").await.code, 2);
-    let refunded = shell.run("order refund ord_1 --units 1 --restock --yes --token ada -o json").await;
+    let refunded = shell.run("order refund ord_1 --units 1 --yes --token ada -o json").await;
     let order: Value = serde_json::from_str(&refunded.stdout).unwrap();
     assert_eq!((refunded.code, &order["refunded_units"]), (0, &json!(1)));
+}
+
+#[tokio::test]
+async fn a_refund_restocks_only_what_was_not_shipped() {
+    let (cluster, shell) = shipping_shop().await;
+    buy_parcel(&cluster, "ord_1", 3).await;
+    let refund = async |flags: &str| shell.run(&format!("order refund ord_1 {flags} --yes --token ada")).await.code;
+    assert_eq!(refund("--units 1 --restock").await, 0);
+
+    cluster.call("ada", "POST /v1/orders/ord_1/shipments", json!({"carrier": "DHL"})).await;
+    for flags in ["--restock", "--units 1 --restock", "--units 2 --restock"] {
+        assert_ne!(refund(flags).await, 0, "{flags}");
+    }
+
+    // The last unit includes the shipping cost, and a repeated key refunds nothing more.
+    for (key, left) in [("first", 5_489), ("first", 5_489), ("last", 0), ("last", 0)] {
+        assert_eq!(refund(&format!("--units 1 --key {key}")).await, 0, "{key}");
+        assert_eq!(cluster.get("ada", "/v1/me/sales/ord_1").await["refundable"], euros(left), "{key}");
+    }
+    cluster.finish_payments().await;
+    assert_eq!(cluster.get("ada", "/v1/drops/drp_1").await["items"][0]["available"], 7);
 }
 
 #[tokio::test]
