@@ -1,10 +1,13 @@
 //! TLS for clients of the HTTP ports, without client certificates.
 
+use std::os::unix::fs::MetadataExt;
+use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use livedrop_certificates::CertificateInfo;
 use livedrop_config::{ConfigError, NodeConfig};
+use livedrop_domain::Timestamp;
 use rustls::ServerConfig;
 use rustls::server::{NoServerSessionStorage, ResolvesServerCert};
 use rustls::sign::SingleCertAndKey;
@@ -57,7 +60,9 @@ impl HttpTls {
         let keys = ticket_keys.clone();
         let has_certificate = AtomicBool::new(false);
         let files = Reloading::open("http", files, move |files, contents| {
-            build(files, contents, Ticketer::new(keys.clone(), has_certificate.swap(true, Ordering::Relaxed)))
+            let is_reload = has_certificate.swap(true, Ordering::Relaxed);
+            let replaced_at = if is_reload { crate::clock::now() } else { changed_at(&files.certificate) };
+            build(files, contents, Ticketer::for_own(keys.clone(), replaced_at))
         })?;
         Ok(HttpTls { source: Source::Files(files), ticket_keys })
     }
@@ -101,6 +106,15 @@ impl HttpTls {
             Source::Issued(public) => public.in_use().server.into(),
         }
     }
+}
+
+/// When a file got its content or its name, or now if that is not known. A copy can keep the time of modification, but
+/// not this one.
+fn changed_at(file: &Path) -> Timestamp {
+    let now = crate::clock::now();
+    let Ok(metadata) = std::fs::metadata(file) else { return now };
+    let changed_ms = metadata.ctime().saturating_mul(1_000).saturating_add(metadata.ctime_nsec() / 1_000_000);
+    u64::try_from(changed_ms).map_or(now, Timestamp).min(now)
 }
 
 fn build(files: &Files, contents: &Certificates, ticketer: Ticketer) -> Result<Arc<ServerConfig>, ConfigError> {

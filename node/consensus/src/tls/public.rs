@@ -48,8 +48,12 @@ struct ByName {
 }
 
 impl ByName {
+    fn all(&self) -> impl Iterator<Item = &IssuedCertificate> {
+        std::iter::once(&*self.main).chain(&self.further)
+    }
+
     fn find(&self, name: &str) -> Option<&IssuedCertificate> {
-        std::iter::once(&*self.main).chain(&self.further).find(|certificate| certificate.is_for(name))
+        self.all().find(|certificate| certificate.is_for(name))
     }
 }
 
@@ -92,7 +96,8 @@ impl PublicTls {
     pub fn install(&self, main: IssuedCertificate, further: Vec<IssuedCertificate>) -> anyhow::Result<()> {
         expiry::set_metric("https", "own", main.info.not_after);
         let certificates = Arc::new(ByName { main: Arc::new(main), further });
-        let ticketer = Ticketer::new(self.ticket_keys(), self.current().is_some());
+        let fingerprints = certificates.all().map(|certificate| certificate.info.fingerprint.as_str()).collect();
+        let ticketer = Ticketer::for_shared(self.ticket_keys(), fingerprints);
         let server = server_config(certificates.clone(), ticketer)?;
         self.installed.send_replace(Some(Installed { certificates, server }));
         Ok(())

@@ -151,17 +151,29 @@ impl TicketKeys {
     }
 }
 
-/// Issues and opens the tickets of one certificate.
+/// Issues and opens tickets. A resumed session shows no certificate, so it must not outlast the one that it began with.
 pub(super) struct Ticketer {
     keys: TicketKeys,
+    /// The fingerprints of the certificates that all nodes share. A ticket opens only with the same ones.
+    fingerprints: String,
     /// Tickets up to this time are refused.
     replaced_at: Option<Timestamp>,
 }
 
 impl Ticketer {
-    /// A resumed session shows no certificate. So where one replaces another, earlier sessions do not resume.
-    pub(super) fn new(keys: TicketKeys, replaces_certificate: bool) -> Self {
-        Ticketer { keys, replaced_at: replaces_certificate.then(clock::now) }
+    /// For certificates that are the same on every node.
+    pub(super) fn for_shared(keys: TicketKeys, mut fingerprints: Vec<&str>) -> Self {
+        fingerprints.sort_unstable();
+        Ticketer { keys, fingerprints: fingerprints.concat(), replaced_at: None }
+    }
+
+    /// For a certificate from a file. Each node may have another, so only the time tells which sessions came before it.
+    pub(super) fn for_own(keys: TicketKeys, replaced_at: Timestamp) -> Self {
+        Ticketer { keys, fingerprints: String::new(), replaced_at: Some(replaced_at) }
+    }
+
+    fn associated_data(&self, key_id: [u8; 8]) -> Aad<Vec<u8>> {
+        Aad::from([&key_id[..], self.fingerprints.as_bytes()].concat())
     }
 
     fn seal(&self, session: &[u8], now: Timestamp) -> Option<Vec<u8>> {
@@ -172,7 +184,7 @@ impl Ticketer {
         };
         let id = key.id.to_be_bytes();
         let mut sealed = [&now.0.to_be_bytes()[..], session].concat();
-        let nonce = key.cipher.seal_in_place_append_tag(Aad::from(id), &mut sealed).ok()?;
+        let nonce = key.cipher.seal_in_place_append_tag(self.associated_data(id), &mut sealed).ok()?;
         let nonce: &[u8; NONCE_LEN] = nonce.as_ref();
         Some([&id[..], &nonce[..], &sealed[..]].concat())
     }
@@ -183,7 +195,8 @@ impl Ticketer {
         let key = self.keys.ring().keys.iter().find(|key| key.id == u64::from_be_bytes(*id)).cloned();
         let key = key.filter(|key| key.is_valid(now))?;
         let mut sealed = sealed.to_vec();
-        let plain = key.cipher.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::from(*id), &mut sealed).ok()?;
+        let nonce = Nonce::assume_unique_for_key(*nonce);
+        let plain = key.cipher.open_in_place(nonce, self.associated_data(*id), &mut sealed).ok()?;
         let (issued_at, session) = plain.split_first_chunk::<8>()?;
         let issued_at = Timestamp(u64::from_be_bytes(*issued_at));
         self.replaced_at.is_none_or(|replaced_at| issued_at > replaced_at).then(|| session.to_vec())
@@ -233,7 +246,7 @@ mod tests {
     const SESSION: &[u8] = b"the secret of a session";
 
     fn node() -> Ticketer {
-        Ticketer::new(TicketKeys::default(), false)
+        Ticketer::for_own(TicketKeys::default(), Timestamp(0))
     }
 
     fn give(from: &Ticketer, to: &Ticketer, now: Timestamp) {
@@ -299,10 +312,22 @@ mod tests {
     }
 
     #[test]
+    fn a_restarted_node_refuses_the_sessions_of_a_replaced_certificate() {
+        let running = Ticketer::for_shared(TicketKeys::default(), vec!["shop", "www"]);
+        let ticket = running.seal(SESSION, START).unwrap();
+
+        for (fingerprints, resumes) in [(["www", "shop"], true), (["new", "www"], false), (["shop", "new"], false)] {
+            let restarted = Ticketer::for_shared(TicketKeys::default(), fingerprints.to_vec());
+            give(&running, &restarted, START);
+            assert_eq!(opens(&restarted, &ticket, START), resumes, "{fingerprints:?}");
+        }
+    }
+
+    #[test]
     fn a_new_certificate_ends_earlier_sessions() {
         let before = node();
         let ticket = before.seal(SESSION, START).unwrap();
-        let after = Ticketer { keys: before.keys.clone(), replaced_at: Some(START) };
+        let after = Ticketer::for_own(before.keys.clone(), START);
         let later = START.after_ms(1);
         assert!(!opens(&after, &ticket, later) && opens(&after, &after.seal(SESSION, later).unwrap(), later));
     }
