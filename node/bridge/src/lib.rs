@@ -7,6 +7,6 @@ mod request_head;
 pub mod reruns;
 mod settings;
 
-pub use extensions::{ExistingDemoAccounts, ForwardedExtensions, OffersGuests, UnreadForm};
+pub use extensions::{ExistingDemoAccounts, ForwardedExtensions, NeedsPlainToken, OffersGuests, UnreadForm};
 pub use request_head::{Shortcut, accepts_gzip};
 pub use settings::{BrandingSources, DemoAccount};

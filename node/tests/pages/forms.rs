@@ -52,6 +52,17 @@ async fn cross_site_forms_are_refused() {
 }
 
 #[tokio::test]
+async fn no_two_pages_have_the_same_token_and_each_stays_valid() {
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let first = ada.get("/search?q=lamp").await.hidden("/sign-out", "form_token");
+
+    let second = ada.get("/search?q=lamp").await.text;
+    assert!(!second.contains(&first) && !second.contains(&ada.cookies["livedrop_form"]));
+    assert_eq!(ada.post("/sign-out", &[("form_token", &first)]).await.status, StatusCode::SEE_OTHER);
+}
+
+#[tokio::test]
 async fn a_form_of_another_type_or_without_its_end_gets_a_page() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;

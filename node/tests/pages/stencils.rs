@@ -69,7 +69,7 @@ impl Sent {
     }
 }
 
-/// The lines of a page without its idempotency keys, which must all differ from those in `keys`.
+/// The lines of a page without its idempotency keys and CSRF token, which must all differ from those in `keys`.
 fn lines_without_keys(html: &str, keys: &mut Vec<String>) -> Vec<String> {
     let mut rest = html.to_owned();
     for field in ["name=\"press\" value=\"", "name=\"key\" value=\""] {
@@ -79,6 +79,12 @@ fn lines_without_keys(html: &str, keys: &mut Vec<String>) -> Vec<String> {
             keys.push(key.to_owned());
             rest = rest.replace(key, "KEY");
         }
+    }
+    if let Some((_, after)) = html.split_once("name=\"form_token\" value=\"") {
+        let token = after.split('"').next().unwrap();
+        assert!(keys.iter().all(|known| known != token), "{token} was sent before");
+        keys.push(token.to_owned());
+        rest = rest.replace(token, "TOKEN");
     }
     rest.lines().map(str::to_owned).collect()
 }

@@ -309,6 +309,8 @@ features! {
     DerivedExceptions = 7,
     /// The log index of the last sale is stored, so that a backup can follow it.
     BackupsAfterSales = 7,
+    /// Every node accepts a masked CSRF token, so pages have one.
+    MaskedFormTokens = 7,
 }
 
 impl Feature {

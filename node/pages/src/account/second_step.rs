@@ -33,7 +33,7 @@ struct SecondStepPage<'a> {
 /// Where to go on if the API asks for the second step; `None` for other errors.
 pub fn address(context: &RequestContext, error: &PageError, next: &str) -> Option<String> {
     let PageError::Refused(problem) = error else { return None };
-    let key = sealed::seal(context.csrf_token(), problem.ticket.as_deref()?);
+    let key = sealed::seal(context.csrf_secret(), problem.ticket.as_deref()?);
     Some(format!("/second-step?key={key}&next={}", percent_encode(next)))
 }
 
@@ -47,7 +47,7 @@ pub struct StepParams {
 /// Without a ticket, as at the address of a form or in another browser, people begin with the first step.
 pub async fn show(context: RequestContext, Query(params): Query<StepParams>) -> Result<Page, PageError> {
     let next = local_redirect(params.next.as_deref());
-    match sealed::open(context.csrf_token(), &params.key) {
+    match sealed::open(context.csrf_secret(), &params.key) {
         Some(ticket) => Page::render(&SecondStepPage { frame: context.frame(), ticket: &ticket, next, wrong: None }),
         None => Ok(first_step(next)),
     }

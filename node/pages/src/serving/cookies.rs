@@ -7,7 +7,7 @@ use http::{HeaderMap, HeaderValue};
 
 /// The access and refresh token of a session.
 pub const SESSION_COOKIE: &str = "livedrop_session";
-/// The CSRF token that every form must send.
+/// The secret that the CSRF token of every form stands for.
 pub const CSRF_COOKIE: &str = "livedrop_form";
 /// The language that was chosen on this browser.
 pub const LANGUAGE_COOKIE: &str = "livedrop_language";

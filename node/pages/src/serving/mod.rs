@@ -2,6 +2,7 @@
 
 pub mod assets;
 pub mod cookies;
+mod csrf;
 pub mod dispatch;
 pub mod error_page;
 pub mod page_cache;

@@ -23,6 +23,7 @@ use crate::branding::Branding;
 use crate::render::layout::Frame;
 use crate::render::stencil::{Marks, Slot};
 use crate::serving::cookies::CookieJar;
+use crate::serving::csrf;
 use crate::serving::error_page::PageError;
 use crate::serving::page_cache::{Cacheable, Subject};
 use crate::serving::session::Tokens;
@@ -48,9 +49,12 @@ struct Inner {
     address: String,
     /// Whether the request sends a form.
     is_form: bool,
-    /// The CSRF token that the browser sent, or a new one that is set with the first form.
+    /// The CSRF secret that the browser sent, or a new one that is set with the first form.
     csrf_cookie: Option<String>,
-    new_csrf_token: OnceLock<String>,
+    new_csrf_secret: OnceLock<String>,
+    /// The token that the forms of this response have.
+    csrf_token: OnceLock<String>,
+    needs_plain_token: bool,
     /// Whether the page contains such a form, and so must not be cached.
     has_form: AtomicBool,
     /// Whether the page may contain Stripe's card field, which needs a wider content security policy.
@@ -153,7 +157,8 @@ impl RequestContext {
             obstacle: None,
             address: String::new(),
             csrf_cookie: None,
-            new_csrf_token: OnceLock::new(),
+            new_csrf_secret: OnceLock::new(),
+            csrf_token: OnceLock::new(),
             has_form: AtomicBool::new(false),
             has_card_field: AtomicBool::new(false),
             uploads: AtomicBool::new(false),
@@ -271,10 +276,20 @@ impl RequestContext {
 
     /// The CSRF token for a form on the page.
     pub fn csrf_token(&self) -> &str {
+        let secret = self.csrf_secret();
+        // A stand-in has a mark, which must stay as it is.
+        if self.0.needs_plain_token || self.0.marks.is_some() {
+            return secret;
+        }
+        self.0.csrf_token.get_or_init(|| csrf::mask(secret))
+    }
+
+    /// The secret of this browser, which is the same in every request. It does not belong into a page.
+    pub fn csrf_secret(&self) -> &str {
         self.0.has_form.store(true, Ordering::Relaxed);
         match &self.0.csrf_cookie {
-            Some(token) => token,
-            None => self.0.new_csrf_token.get_or_init(random_token),
+            Some(secret) => secret,
+            None => self.0.new_csrf_secret.get_or_init(random_token),
         }
     }
 
@@ -285,7 +300,7 @@ impl RequestContext {
 
     /// Whether a form's token matches the browser's cookie.
     pub fn is_csrf_token_valid(&self, token: &str) -> bool {
-        self.0.csrf_cookie.as_deref().is_some_and(|ours| !ours.is_empty() && ours == token)
+        self.0.csrf_cookie.as_deref().is_some_and(|secret| csrf::is_token_of(secret, token))
     }
 
     pub fn has_unread(&self) -> bool {

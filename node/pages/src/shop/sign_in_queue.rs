@@ -192,7 +192,7 @@ impl QueuedVisitor {
 fn address_of(pages: &Pages, context: &RequestContext, session: &Session, next: &str) -> String {
     let now = pages.now();
     let text = format!("{} {}", now.as_second() + SEALED_S, Tokens::new(session, now).to_text());
-    let key = sealed::seal(context.csrf_token(), &text);
+    let key = sealed::seal(context.csrf_secret(), &text);
     format!("/sign-in/done?key={key}&next={}", percent_encode(next))
 }
 
@@ -219,7 +219,7 @@ pub async fn done(
     Query(params): Query<DoneParams>,
 ) -> Page {
     let (next, settings) = (local_redirect(params.next.as_deref()), &pages.0.settings);
-    let opened = sealed::open(context.csrf_token(), &params.key);
+    let opened = sealed::open(context.csrf_secret(), &params.key);
     let tokens = opened.as_deref().and_then(|text| {
         let (until, tokens) = text.split_once(' ')?;
         let is_fresh = until.parse::<i64>().is_ok_and(|until| context.now().as_second() < until);

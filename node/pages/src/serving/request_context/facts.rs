@@ -4,6 +4,7 @@ use axum::extract::Request;
 use http::header::ACCEPT_LANGUAGE;
 use http::{HeaderMap, Method};
 use jiff::Timestamp;
+use livedrop_bridge::NeedsPlainToken;
 use livedrop_proto::rest::accounts::Account;
 use livedrop_texts::Language;
 
@@ -22,6 +23,7 @@ pub(super) struct RequestFacts {
     pub has_cached_assets: bool,
     pub accepts_gzip: bool,
     pub offers_guests: bool,
+    pub needs_plain_token: bool,
     /// Whether the response has the header of a page, which shows whether there are unread notifications.
     pub checks_inbox: bool,
     requested_language: Language,
@@ -43,6 +45,7 @@ impl RequestFacts {
             has_cached_assets: has_cached_assets(headers),
             accepts_gzip: livedrop_bridge::accepts_gzip(headers),
             offers_guests: request.extensions().get::<OffersGuests>().is_some(),
+            needs_plain_token: request.extensions().get::<NeedsPlainToken>().is_some(),
             checks_inbox: request.method() == Method::GET && !wants_fragment && request.uri().path() != "/live",
             requested_language: requested_language(jar, headers),
         }

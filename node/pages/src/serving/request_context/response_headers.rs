@@ -49,8 +49,8 @@ fn set_cookies(headers: &mut HeaderMap, context: &RequestContext, session_cookie
     if let Some(cookie) = cookie.filter(|_| !headers.get_all(SET_COOKIE).iter().any(is_session)) {
         headers.append(SET_COOKIE, cookie);
     }
-    if let Some(token) = context.0.new_csrf_token.get() {
-        headers.append(SET_COOKIE, jar.set(CSRF_COOKIE, token, None));
+    if let Some(secret) = context.0.new_csrf_secret.get() {
+        headers.append(SET_COOKIE, jar.set(CSRF_COOKIE, secret, None));
     }
     if let Some(index) = context.api().min_index().filter(|index| Some(*index) != context.min_index_before()) {
         headers.append(SET_COOKIE, jar.set(MIN_INDEX_COOKIE, &index.to_string(), Some(MIN_INDEX_TTL_S)));

@@ -32,7 +32,7 @@ impl Intent {
             Intent::Drop(press) => press.page_url(),
             Intent::Follow(follow) => follow.next.clone(),
         };
-        format!("/continue?intent={}&page={}", sealed::seal(context.csrf_token(), &json), percent_encode(&page))
+        format!("/continue?intent={}&page={}", sealed::seal(context.csrf_secret(), &json), percent_encode(&page))
     }
 
     pub fn sign_in_url(&self, context: &RequestContext) -> String {
@@ -50,7 +50,7 @@ pub struct ResumeParams {
 
 pub async fn resume(context: RequestContext, Query(params): Query<ResumeParams>) -> Result<Page, PageError> {
     context.require_account()?;
-    let opened = sealed::open(context.csrf_token(), &params.intent);
+    let opened = sealed::open(context.csrf_secret(), &params.intent);
     let intent = opened.and_then(|json| serde_json::from_str::<(i64, Intent)>(&json).ok());
     match intent.filter(|(expires_s, _)| context.now().as_second() < *expires_s) {
         Some((_, Intent::Drop(press))) => match new_price::refusal(&context, &press, "").await? {

@@ -44,8 +44,8 @@ impl<S: Send + Sync> FromRequest<S> for PublicForm {
         if uri.query() == Some(RETRY_QUERY) {
             return Err(PageError::InvalidForm(crate::t("guest-needs-cookies").to_owned()).into_response());
         }
-        // Asking for the token sets the cookie, and status 307 makes the browser repeat the form.
-        context.csrf_token();
+        // Asking for the secret sets the cookie, and status 307 makes the browser repeat the form.
+        context.csrf_secret();
         Err(Redirect::temporary(&format!("{}?{RETRY_QUERY}", uri.path())).into_response())
     }
 }
@@ -61,7 +61,7 @@ fn is_same_origin(headers: &HeaderMap) -> bool {
 
 /// An idempotency key that is the same whenever this browser sends these `parts`, and that nobody else can compute.
 pub fn browser_key(context: &RequestContext, parts: &[&str]) -> String {
-    let secret = hmac::Key::new(hmac::HMAC_SHA256, context.csrf_token().as_bytes());
+    let secret = hmac::Key::new(hmac::HMAC_SHA256, context.csrf_secret().as_bytes());
     BASE64_URL_SAFE_NO_PAD.encode(hmac::sign(&secret, parts.join("\0").as_bytes()))
 }
 
