@@ -4,7 +4,8 @@ use http::{StatusCode, header};
 use livedrop_test_shop::PASSWORD;
 use serde_json::json;
 
-use super::browser::Browser;
+use super::browser::{Browser, PageResponse};
+use super::guests::{press, stranger};
 use super::sample_shop::sample_shop;
 
 const CONNECT: &str = "/connect?drop=drp_live&origin=https://mira.example";
@@ -41,6 +42,43 @@ async fn a_visitor_allows_a_site_to_place_orders() {
         }
     }
     assert_eq!(shop.count_requests("POST /v1/me/api_keys"), 1);
+}
+
+/// Presses the button of the popup, with one field filled in.
+async fn allow(browser: &mut Browser, page: &PageResponse, field: (&str, &str)) -> PageResponse {
+    let hidden = page.form(&CONNECT.replace('&', "&#38;"));
+    let mut fields: Vec<_> = hidden.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+    fields.retain(|(name, _)| *name != field.0);
+    fields.push(field);
+    browser.post(CONNECT, &fields).await
+}
+
+#[tokio::test]
+async fn an_email_address_and_its_code_are_enough_to_allow_a_site() {
+    let shop = sample_shop().await;
+    for name in ["newcomer", "ada", "guest", "confirmed"] {
+        let email = livedrop_test_shop::email(name);
+        let mut browser = stranger(&shop);
+        if matches!(name, "guest" | "confirmed") {
+            press(&mut browser, "/creators/usr_mira/follow", &[("email", &email)]).await;
+        }
+        if name == "confirmed" {
+            shop.verify_email(name).await;
+        }
+
+        let popup = browser.get(CONNECT).await;
+        assert!(popup.text.contains("class=\"maker\"") && !popup.text.contains("name=\"password\""), "{name}");
+        let asked = allow(&mut browser, &popup, ("email", &email)).await;
+        assert!(asked.text.contains("name=\"email_code\"") && !asked.text.contains("ldk_"), "{name}: {}", asked.text);
+        let wrong = allow(&mut browser, &asked, ("email_code", "12345")).await;
+        assert!(wrong.status == StatusCode::UNPROCESSABLE_ENTITY && !wrong.text.contains("ldk_"), "{name}");
+
+        let allowed = allow(&mut browser, &wrong, ("email_code", &shop.mailed_code(name))).await;
+        let (_, after) = allowed.text.split_once("data-key=\"").expect("the page hands the key over");
+        let (key, _) = after.split_once('"').unwrap();
+        shop.reserve(key, &format!("ord_{name}"), "drp_live", 1).await;
+        assert_eq!(browser.get(&format!("/orders/ord_{name}")).await.status, StatusCode::OK, "{name} can pay");
+    }
 }
 
 #[tokio::test]

@@ -1,4 +1,4 @@
-//! Lets a creator's own page place orders for the visitor. `embed.js` opens this in a window of its own.
+//! Lets a creator's own page place orders for the visitor. That page opens this in a window of its own.
 
 use askama::Template;
 use axum::extract::Query;
@@ -6,13 +6,17 @@ use http::StatusCode;
 use livedrop_proto::rest::api_keys::{KeySite, NewApiKey, Right};
 use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
-use crate::forms::form::{EmptyForm, Form};
+use crate::forms::form::Form;
 use crate::render::format::percent_encode;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::shop::actions::{Credentials, Identity, Intent, Prompt, identify};
+use crate::views::links;
+use crate::views::masthead::Masthead;
 
 /// How long a page can place orders before it has to ask again.
 const DAYS: u32 = 90;
@@ -31,6 +35,8 @@ struct ConnectPage {
     frame: Frame,
     params: ConnectParams,
     creator: Creator,
+    creator_url: String,
+    prompt: Prompt,
     /// For the page, once the visitor has allowed it.
     key: Option<String>,
 }
@@ -54,42 +60,74 @@ impl ConnectParams {
 }
 
 impl ConnectPage {
+    async fn load(context: &RequestContext, params: ConnectParams) -> Result<Self, PageError> {
+        context.ensure_known()?;
+        if !context.offers_guests() {
+            context.require_account()?;
+        }
+
+        let creator = params.creator(context).await?;
+        let creator_url = links::path(context, &creator.id).await;
+        Ok(ConnectPage { frame: context.frame(), params, creator, creator_url, prompt: Prompt::default(), key: None })
+    }
+
+    fn masthead(&self) -> Masthead<'_> {
+        Masthead { creator: &self.creator, url: &self.creator_url }
+    }
+
     /// Whether the creator has named the site as their own.
     fn may_sell(&self) -> bool {
         self.creator.sites.contains(&self.params.origin)
     }
 
+    /// A key that does what a buyer does in this creator's drops up to the checkout, and nothing else.
+    fn new_key(&self) -> op::CreateApiKey {
+        let site = KeySite { creator_id: self.creator.id.clone(), origin: self.params.origin.clone() };
+        op::CreateApiKey::new(NewApiKey {
+            rights: vec![Right::Buy],
+            expires_in_days: Some(DAYS),
+            site: Some(site),
+            ..NewApiKey::default()
+        })
+    }
+
     fn respond(self) -> Result<Page, PageError> {
-        let status = if self.may_sell() { StatusCode::OK } else { StatusCode::FORBIDDEN };
+        let status = if self.may_sell() { self.prompt.status() } else { StatusCode::FORBIDDEN };
         Page::render_with_status(status, &self)
     }
 }
 
 pub async fn show(context: RequestContext, Query(params): Query<ConnectParams>) -> Result<Page, PageError> {
-    context.require_account()?;
-    let creator = params.creator(&context).await?;
-    ConnectPage { frame: context.frame(), params, creator, key: None }.respond()
+    ConnectPage::load(&context, params).await?.respond()
 }
 
-/// Creates a key that does what a buyer does in this creator's drops up to the checkout, and nothing else.
+/// Gives the site a key. Newcomers and guests first enter a mailed code, because anybody can type any address.
 pub async fn allow(
     context: RequestContext,
     Query(params): Query<ConnectParams>,
-    Form(EmptyForm {}): Form<EmptyForm>,
+    Form(credentials): Form<Credentials>,
 ) -> Result<Page, PageError> {
-    context.require_account()?;
-    let creator = params.creator(&context).await?;
-    let mut page = ConnectPage { frame: context.frame(), params, creator, key: None };
-    if page.may_sell() {
-        let site = KeySite { creator_id: page.creator.id.clone(), origin: page.params.origin.clone() };
-        let new = NewApiKey {
-            rights: vec![Right::Buy],
-            expires_in_days: Some(DAYS),
-            site: Some(site),
-            ..NewApiKey::default()
-        };
-        let key = context.api().request(op::CreateApiKey::new(new)).send().await?;
-        page.key = key.key;
+    let page = ConnectPage::load(&context, params).await?;
+    if !page.may_sell() {
+        return page.respond();
     }
-    page.respond()
+
+    if context.account().is_some() {
+        match context.api().request(page.new_key()).send().await {
+            Ok(created) => return ConnectPage { key: created.key, ..page }.respond(),
+            // Only the API knows for certain who is a guest.
+            Err(error) if error.code() == Some(code::SIGN_IN_AGAIN) => {}
+            Err(error) => return Err(error),
+        }
+    }
+
+    let intent = Intent::Connect(context.address().to_owned());
+    match identify(&context, credentials, true, &intent).await? {
+        Identity::Known(context) => {
+            let created = context.api().request(page.new_key()).send().await?;
+            ConnectPage { frame: context.frame(), key: created.key, ..page }.respond()
+        }
+        Identity::Incomplete(prompt) => ConnectPage { prompt, ..page }.respond(),
+        Identity::Elsewhere(url) => Ok(Page::redirect(&url)),
+    }
 }

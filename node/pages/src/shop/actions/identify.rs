@@ -1,7 +1,7 @@
 //! Finds the account for a form: the one that is signed in, a new guest, or the one that a mailed code opens.
 
 use http::StatusCode;
-use livedrop_proto::rest::accounts::Session;
+use livedrop_proto::rest::accounts::{Account, Session};
 use livedrop_proto::rest::guests::NewGuest;
 use livedrop_proto::rest::messaging::{MailRequest, SignInByCode};
 use livedrop_proto::rest::operations as op;
@@ -78,7 +78,7 @@ pub async fn identify(
     let wants_code = credentials.wants_code(needs_proof);
     let Credentials { email, email_code, resend, asked_email, other_email } = credentials;
     let email = match (context.account(), &email) {
-        (Some(account), _) if account.email_verified_at.is_none() && wants_code && context.offers_guests() => {
+        (Some(account), _) if !is_proven(account, intent) && wants_code && context.offers_guests() => {
             account.email.as_str()
         }
         (Some(_), _) => return Ok(Identity::Known(context.clone())),
@@ -105,6 +105,11 @@ pub async fn identify(
         }
     }
     send_code(context, email).await.map(Identity::Incomplete)
+}
+
+/// A link confirms the address of a guest, but only a code allows a key, which outlasts the guest's session.
+fn is_proven(account: &Account, intent: &Intent) -> bool {
+    account.email_verified_at.is_some() && !matches!(intent, Intent::Connect(_))
 }
 
 /// Asks for a code to be mailed.

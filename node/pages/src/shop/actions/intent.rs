@@ -22,6 +22,8 @@ const LIFETIME_S: i64 = 3_600;
 pub enum Intent {
     Drop(Press),
     Follow(Follow),
+    /// Allowing a creator's site to order. The page at this URL asks again, once the account is known.
+    Connect(String),
 }
 
 impl Intent {
@@ -31,6 +33,7 @@ impl Intent {
         let page = match self {
             Intent::Drop(press) => press.page_url(),
             Intent::Follow(follow) => follow.next.clone(),
+            Intent::Connect(url) => url.clone(),
         };
         format!("/continue?intent={}&page={}", sealed::seal(context.csrf_secret(), &json), percent_encode(&page))
     }
@@ -58,6 +61,7 @@ pub async fn resume(context: RequestContext, Query(params): Query<ResumeParams>)
             None => drop::carry_out(&context, &press).await,
         },
         Some((_, Intent::Follow(follow))) => follow::carry_out(&context, &follow).await,
+        Some((_, Intent::Connect(url))) => Ok(Page::redirect(&url)),
         None => Ok(Page::redirect(local_redirect(params.page.as_deref()))),
     }
 }

@@ -21,6 +21,6 @@ mod reserve;
 
 pub use cart::show_cart;
 pub use drop::{buy, change_cart, enter, leave, needs_confirmed_email, quit, unlock, verify, wait};
-pub use identify::{send_code, sign_in_by_code};
-pub use intent::resume;
+pub use identify::{Credentials, Identity, Prompt, identify, send_code, sign_in_by_code};
+pub use intent::{Intent, resume};
 pub use public_form::PublicForm;
