@@ -9,6 +9,7 @@ use livedrop_proto::input::{InputError, format_timestamp, moment_with_zone, pars
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::LedgerFile;
 use livedrop_proto::rest::draws::DropMode;
+use livedrop_proto::rest::drop_warnings;
 use livedrop_proto::rest::drops::{DelayDrop, DropStage, DropStatus, Item, ListDrops, NewItem, Restock, Withdraw};
 use livedrop_proto::rest::models::{ChangeDrop, Drop, DropOptions, NewDrop};
 use livedrop_proto::rest::moves::UnitsFrom;
@@ -466,7 +467,21 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
     };
     show(context, &drop)?;
+    for code in &drop.warnings {
+        print_note(&format!("warning: {}", warning_words(code)));
+    }
     Ok(Exit::Ok)
+}
+
+fn warning_words(code: &str) -> &str {
+    match code {
+        drop_warnings::NO_TIME_FOR_RUNNERS_UP => {
+            "the drop ends before unpaid wins are passed on; change --ends-at or --offer-hours with `drop edit`"
+        }
+        drop_warnings::SHIPS_BY_PAST => "the ship-by date is in the past",
+        drop_warnings::PICKUP_SLOT_OVER => "a new pickup slot is already over",
+        unknown => unknown,
+    }
 }
 
 async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandError> {

@@ -154,6 +154,14 @@ async fn an_order_is_sent_receipted_and_refunded_in_part() {
 }
 
 #[tokio::test]
+async fn a_past_ship_by_date_is_accepted_with_a_warning() {
+    let cluster = Cluster::with_product().await;
+    let line = "drop create --product prd_1 --stock 5 --ships-by 2020-03-14 --token ada";
+    let created = cluster.shell().run_with(line, &["--ships-to", "DE 4.90"]).await;
+    assert!(created.code == 0 && created.stderr.contains("warning: the ship-by date is in the past"), "{created:?}");
+}
+
+#[tokio::test]
 async fn a_refund_restocks_only_what_was_not_shipped() {
     let (cluster, shell) = shipping_shop().await;
     buy_parcel(&cluster, "ord_1", 3).await;

@@ -100,6 +100,8 @@ async fn refused_forms_keep_their_input_and_have_the_error_at_its_field() {
         assert_has(&refused.text, &[&format!("id=\"field-{field}-error\">{error}"), &kept]);
     }
     let url = format!("{PAGE}/delay");
+    let last_year = [("ships_by", "2025-12-24"), ("reason", "The glass arrived broken.")];
+    assert_has(&mira.submit_form(&url, &url, &last_year).await.text, &["This date is in the past."]);
     let typed = [("ships_by", "2026-12-24"), ("reason", "The glass arrived broken.")];
     assert_eq!(mira.submit_form(&url, &url, &typed).await.location(), format!("{PAGE}?saved=1"));
     assert_has(&mira.get(&format!("{PAGE}?saved=1")).await.text, &["Changes saved", "24 December"]);

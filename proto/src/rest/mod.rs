@@ -24,6 +24,7 @@ mod deprecated;
 pub mod destinations;
 pub mod doctor;
 pub mod draws;
+pub mod drop_warnings;
 pub mod drops;
 pub mod earnings;
 pub mod entries;

@@ -15,6 +15,7 @@ mod creator_messages;
 mod delivery;
 mod draws;
 mod drop_items;
+mod drop_warnings;
 mod drops;
 mod earnings;
 mod entries;

@@ -12,6 +12,7 @@ pub mod unchecked;
 
 use askama::Template;
 use axum::extract::{Path, Query};
+use livedrop_proto::rest::drop_warnings;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::messaging::AlertCounts;
 use livedrop_proto::rest::models::Drop;
@@ -21,7 +22,6 @@ use serde::Deserialize;
 
 use super::open_drops::OpenDrop;
 use super::orders::recent::{OldOrderParams, RecentOrders};
-use super::planner::offer_seconds_like_hold;
 use super::wording::{drop_name, drop_price, duration, local_time};
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
@@ -161,7 +161,7 @@ fn facts(context: &RequestContext, drop: &Drop, alerts: &[AlertCounts]) -> Vec<(
     };
     let awaited_room = drop.waiting_room.as_ref().filter(|_| drop.status == DropStatus::Upcoming);
     // The winners of a draw get offers, as people on a waitlist do.
-    let offer_seconds = drop.offer_seconds.unwrap_or(offer_seconds_like_hold(drop.hold_seconds));
+    let offer_seconds = drop_warnings::seconds_to_pay(drop.offer_seconds, drop.hold_seconds);
     let facts = [
         ("watch-price", Some(drop_price(drop))),
         ("watch-room-opens", awaited_room.and_then(|room| time(&room.opens_at))),

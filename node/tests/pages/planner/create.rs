@@ -118,6 +118,9 @@ async fn early_access_and_a_draw_are_scheduled_and_duplicated_together() {
     let too_soon = [("ends", "2026-11-27T19:00"), ("offer", "2")];
     let refused = submit(&mut mira, NEW_DROP, &[&typed[..], &too_soon].concat()).await;
     assert_error(&refused, "ends", "Winners have 2 hours to pay");
+    let counted_from_closing = [("ends", "2026-11-27T20:08"), ("offer", "2")];
+    let refused = submit(&mut mira, NEW_DROP, &[&typed[..], &counted_from_closing].concat()).await;
+    assert_error(&refused, "ends", "Winners have 2 hours to pay");
     let at_once = [&stock[..], &access, &[("demand", "draw"), ("draws", "2026-11-27T18:00")]].concat();
     assert_error(&submit(&mut mira, NEW_DROP, &at_once).await, "starts", "Subscribers buy first");
     assert!(!shop.requests().iter().any(|request| request.contains("LANTERN")), "no early access is left alone");

@@ -161,6 +161,8 @@ async fn an_edit_leaves_the_runners_up_of_a_draw_their_turn() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     add_drop(&shop, "knife", "Knife", draw_terms()).await;
+    let counted_from_closing = [("zone", "UTC"), ("ends", "2026-11-26T08:05")];
+    assert_error(&submit(&mut mira, EDITOR, &counted_from_closing).await, "ends", "Winners have 24 hours to pay");
     let too_soon = [("ends", "2026-11-25T20:00")];
     assert_error(&submit(&mut mira, EDITOR, &too_soon).await, "ends", "Winners have 24 hours to pay");
     submit(&mut mira, EDITOR, &[too_soon[0], ("offer", "2")]).await;

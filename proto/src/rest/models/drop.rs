@@ -396,6 +396,11 @@ pub struct Drop {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub paused_by_restore: bool,
+    /// Probable mistakes that were accepted, only in the response that creates, duplicates, edits or delays the drop:
+    /// `no_time_for_runners_up`, `ships_by_past` or `pickup_slot_over`. More may be added.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub warnings: Vec<String>,
     // Keep this field last: cached responses replace the end of the JSON.
     /// Whether an operator has taken it down, or its product or its creator. Only they and the creator can read it then.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

@@ -31,6 +31,7 @@ pub mod status;
 pub mod storefront;
 pub mod terms;
 mod waiting_room;
+mod warnings;
 
 use std::sync::Arc;
 

@@ -4,6 +4,7 @@ use std::ops::RangeInclusive;
 
 use jiff::Timestamp;
 use livedrop_proto::input;
+use livedrop_proto::rest::drop_warnings;
 use livedrop_proto::rest::models::DropOptions;
 use livedrop_texts::{t, text};
 
@@ -113,8 +114,7 @@ impl<'a> Checker<'a> {
     pub fn ships_by(&mut self) -> Option<String> {
         let typed = self.given(Field::ShipsBy).filter(|_| self.form.is(Field::Ships, "yes"))?;
         let day = self.errors.parsed(Field::ShipsBy.name(), input::parse_day(typed))?;
-        // Somewhere yesterday in UTC is not over yet.
-        if i64::from(day) + 1 < self.now.as_second() / 86_400 {
+        if drop_warnings::is_day_past(day, self.now.as_millisecond()) {
             self.errors.add(Field::ShipsBy.name(), t("planner-error-past-day"));
         }
         Some(input::format_day(day))

@@ -143,7 +143,7 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
     let mut checker = Checker { errors, ..Checker::new(&form, currency, context.now()) };
     let mut preview = None;
     if form.is(Field::Intent, "preview") && !has_new_rows {
-        let Plan { stock, .. } = plan(&mut checker, None);
+        let Plan { stock, .. } = plan(&context, &mut checker, None);
         preview = checker.errors.is_empty().then(|| Preview::of(&form, &stock));
     } else if !is_unfinished && let Some(drop) = publish(&context, &mut checker).await? {
         return Ok(Page::redirect(&format!("/studio/drops/{}?created=1", drop.id)));
@@ -184,7 +184,7 @@ struct Plan {
 }
 
 /// The first item stands for the drop. It needs no price of its own if it costs what `product` does.
-fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
+fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Product>) -> Plan {
     let form = checker.form;
     let is_edition = form.has(Field::Edition);
     if is_edition {
@@ -199,7 +199,9 @@ fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
     let limit = checker.limit();
     let mut options = checker.options();
     let offer_seconds = options.offer_seconds.unwrap_or_else(|| checker.default_offer_seconds());
-    checker.check_time_for_runners_up(times.draws, times.ends, offer_seconds);
+    let draw_delay = std::time::Duration::from_secs(context.draw_delay_s());
+    let round_at = times.draws.and_then(|closes_at| closes_at.checked_add(draw_delay).ok());
+    checker.check_time_for_runners_up(round_at, times.ends, offer_seconds);
     let price = first.and_then(|first| first.price.clone());
     let product = product.filter(|product| first.is_some_and(|first| first.product_id.as_ref() == Some(&product.id)));
     options.price = price.filter(|price| !is_plain || product.is_none_or(|product| *price != product.price));
@@ -263,7 +265,7 @@ async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<
             Some(row) => context.api().get_optional(op::ReadProduct::new(&row.product)).await?,
             None => None,
         };
-    let mut plan = plan(checker, product.as_ref());
+    let mut plan = plan(context, checker, product.as_ref());
     if checker.errors.is_empty() {
         plan.main.units_from = rerun::units_for(context, &plan.main, checker.form).await?;
         drafts::complete(context, checker, &plan.stock).await?;

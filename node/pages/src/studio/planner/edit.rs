@@ -5,6 +5,7 @@
 
 use axum::extract::Path;
 use jiff::Timestamp;
+use livedrop_proto::rest::drop_warnings;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::{ChangeDrop, Drop};
 use livedrop_proto::rest::operations as op;
@@ -18,7 +19,6 @@ use super::items::{Cell, ItemRow, TABLE};
 use super::rates::Rates;
 use super::sources;
 use super::stock::{Stock, units};
-use super::times::offer_seconds_like_hold;
 use super::{drafts, page, turns, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
@@ -256,13 +256,15 @@ fn new_end(checker: &mut Checker, current: &PlanForm) -> Option<Timestamp> {
 
 /// A drop that is too short already can still be changed in other ways.
 fn check_runners_up(checker: &mut Checker, drop: &Drop, change: &ChangeDrop, new_end: Option<Timestamp>) {
-    if new_end.is_none() && change.offer_seconds.is_none() {
+    let hold_seconds = change.hold_seconds.unwrap_or(drop.hold_seconds);
+    let seconds_to_pay = drop_warnings::seconds_to_pay(change.offer_seconds.or(drop.offer_seconds), hold_seconds);
+    if new_end.is_none() && seconds_to_pay == drop_warnings::seconds_to_pay(drop.offer_seconds, drop.hold_seconds) {
         return;
     }
-    let draws = drop.draw.as_ref().and_then(|draw| draw.draw_at.parse().ok());
+
+    let round_at = drop.draw.as_ref().and_then(|draw| draw.round_at.parse().ok());
     let ends = new_end.or_else(|| drop.ends_at.as_deref()?.parse().ok());
-    let like_hold = offer_seconds_like_hold(change.hold_seconds.unwrap_or(drop.hold_seconds));
-    checker.check_time_for_runners_up(draws, ends, change.offer_seconds.or(drop.offer_seconds).unwrap_or(like_hold));
+    checker.check_time_for_runners_up(round_at, ends, seconds_to_pay);
 }
 
 /// Puts new items or quantities into `change`, and returns them.

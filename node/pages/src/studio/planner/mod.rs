@@ -37,5 +37,3 @@ mod summary;
 mod times;
 mod turns;
 mod variants;
-
-pub use times::offer_seconds_like_hold;

@@ -3,6 +3,7 @@
 use jiff::civil::{Date, DateTime, Time};
 use jiff::{SignedDuration, Span, Timestamp};
 use livedrop_proto::input::{moment_to_type, parse_timestamp};
+use livedrop_proto::rest::drop_warnings;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::pickup::{Pickup, PickupSlot};
 use livedrop_texts::{t, text};
@@ -90,9 +91,10 @@ impl Checker<'_> {
             let Some((starts, ends)) = self.slot_times(row, cells) else { continue };
             let slot = PickupSlot::builder().starts_at(starts.to_string()).ends_at(ends.to_string());
             let slot = slot.maybe_capacity(capacity).build();
+            let is_over = drop_warnings::is_slot_over(ends.as_millisecond(), self.now.as_millisecond());
             if ends <= starts {
                 self.errors.add(&form.slots.field(row, UNTIL), t("planner-error-slot-end"));
-            } else if ends <= self.now && !known.iter().any(|other| other[..CAPACITY] == cells[..CAPACITY]) {
+            } else if is_over && !known.iter().any(|other| other[..CAPACITY] == cells[..CAPACITY]) {
                 self.errors.add(&form.slots.field(row, DAY), t("planner-error-slot-over"));
             } else if slots.iter().any(|other| other.starts_at == slot.starts_at) {
                 self.errors.add(&form.slots.field(row, FROM), t("planner-error-slot-twice"));

@@ -2,15 +2,13 @@
 
 use jiff::{SignedDuration, Timestamp};
 use livedrop_proto::input::{self, find_time_zone, moment_with_zone};
+use livedrop_proto::rest::drop_warnings;
 use livedrop_proto::rest::models::DropOptions;
 use livedrop_texts::{t, text};
 
 use super::check::Checker;
 use super::field::Field;
 use crate::studio::wording::{duration, local_time};
-
-/// The winners' time begins a little after entries close, when the draw has taken place.
-const RUNNER_UP_MARGIN: SignedDuration = SignedDuration::from_mins(5);
 
 /// What starts without a time starts at once.
 pub struct Times {
@@ -19,11 +17,6 @@ pub struct Times {
     /// When entries close, if the units are drawn.
     pub draws: Option<Timestamp>,
     pub ends: Option<Timestamp>,
-}
-
-/// The time to pay for an offer in a drop that has none of its own.
-pub fn offer_seconds_like_hold(hold_seconds: u32) -> u32 {
-    hold_seconds.max(*DropOptions::OFFER_SECONDS.start())
 }
 
 impl Checker<'_> {
@@ -56,17 +49,21 @@ impl Checker<'_> {
     /// The time to pay for an offer in a drop that is given none.
     pub fn default_offer_seconds(&mut self) -> u32 {
         if self.form.lacks_mail {
-            offer_seconds_like_hold(self.hold_seconds())
+            drop_warnings::seconds_to_pay(None, self.hold_seconds())
         } else {
             DropOptions::MAILED_OFFER_SECONDS
         }
     }
 
     /// Refuses an end that comes before the winners' time to pay is over, since no runner-up could then get a turn.
-    pub fn check_time_for_runners_up(&mut self, draws: Option<Timestamp>, ends: Option<Timestamp>, offer_seconds: u32) {
-        let Some((draws, ends)) = draws.zip(ends) else { return };
-        let earliest = SignedDuration::from_secs(i64::from(offer_seconds)) + RUNNER_UP_MARGIN;
-        if ends > draws && ends.duration_since(draws) < earliest {
+    pub fn check_time_for_runners_up(
+        &mut self,
+        round_at: Option<Timestamp>,
+        ends: Option<Timestamp>,
+        offer_seconds: u32,
+    ) {
+        let Some((round_at, ends)) = round_at.zip(ends) else { return };
+        if drop_warnings::lacks_time_for_runners_up(round_at.as_millisecond(), ends.as_millisecond(), offer_seconds) {
             let error = text("planner-error-before-runners-up").with("time", duration(offer_seconds.into()));
             self.errors.add(Field::Ends.name(), error);
         }

@@ -14,6 +14,7 @@ use livedrop_texts::text;
 use super::items::{self, Cover};
 use super::options::{self, Requested, milliseconds};
 use super::status::ensure_owner;
+use super::warnings::NewDates;
 use super::{checks, details_after_change, edition, load_product, parse_id, price, waiting_room};
 use crate::rest::AppState;
 use crate::rest::body::Json;
@@ -150,7 +151,9 @@ pub(super) async fn schedule(
     };
     let (scheduled, index) = idempotency.propose(state, context, creator_id, command).await?;
     let details = details_after_change(state, scheduled, product)?;
-    let response = ApiResponse::json(StatusCode::CREATED, &details.shape_for_manager(state.now())).at(index);
+    let mut shape = details.shape_for_manager(state.now());
+    shape.warnings = NewDates::of_new_drop(&details.drop).warnings(&details.drop, details.drop.created_at);
+    let response = ApiResponse::json(StatusCode::CREATED, &shape).at(index);
     let response = response.with(header::ETAG, details.etag());
     Ok(response.with_text(header::LOCATION, format!("/v1/drops/{}", details.drop.id)))
 }

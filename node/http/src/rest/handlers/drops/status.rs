@@ -10,6 +10,7 @@ use livedrop_proto::rest::models;
 use livedrop_texts::text;
 
 use super::terms::checked_day;
+use super::warnings::NewDates;
 use super::{details_after_change, load_product, parse_id};
 use crate::rest::AppState;
 use crate::rest::body::Json;
@@ -71,7 +72,8 @@ pub async fn delay(
     validator.finish()?;
     let ships_by = ships_by.expect("invalid days were rejected");
     let command = drops::Delay { drop_id, creator_id, ships_by, reason };
-    drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
+    let delayed = idempotency.propose(&state, &context, creator_id, command).await?;
+    response_with_warnings(&state, delayed, NewDates { has_ships_by: true, ..NewDates::default() }).await
 }
 
 /// Pause sales.
@@ -160,13 +162,22 @@ pub async fn propose_change(
     request_id: &RequestId,
     command: drops::Edit,
 ) -> Result<ApiResponse<models::Drop>, Problem> {
+    let dates = NewDates::of_edit(state, &command)?;
     let (reply, index) = state.propose(request_id, command).await?;
-    drop_response(state, (reply, index.into())).await
+    response_with_warnings(state, (reply, index.into()), dates).await
 }
 
 pub(super) async fn drop_response(
     state: &AppState,
+    changed: ((Drop, Stock), CommitInfo),
+) -> Result<ApiResponse<models::Drop>, Problem> {
+    response_with_warnings(state, changed, NewDates::default()).await
+}
+
+async fn response_with_warnings(
+    state: &AppState,
     ((drop, stock), at): ((Drop, Stock), CommitInfo),
+    dates: NewDates,
 ) -> Result<ApiResponse<models::Drop>, Problem> {
     let product = load_product(state, drop.product_id).await.map_err(Problem::after_change)?;
     if drop.draw.is_some() || drop.has_room() || !drop.item_terms().is_empty() {
@@ -175,7 +186,9 @@ pub(super) async fn drop_response(
         let _late = state.backend.wait_applied(at.index).await;
     }
     let details = details_after_change(state, (drop, stock), product)?;
-    Ok(ApiResponse::ok(&details.shape_for_manager(state.now())).at(at).with(header::ETAG, details.etag()))
+    let mut shape = details.shape_for_manager(state.now());
+    shape.warnings = dates.warnings(&details.drop, state.now());
+    Ok(ApiResponse::ok(&shape).at(at).with(header::ETAG, details.etag()))
 }
 
 fn checked_quantity(units: u64) -> Result<u64, Problem> {
