@@ -13,6 +13,7 @@ mod connections;
 mod cors;
 mod creator_messages;
 mod delivery;
+mod disclosure;
 mod draws;
 mod drop_items;
 mod drop_warnings;
