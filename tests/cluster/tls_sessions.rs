@@ -70,3 +70,29 @@ async fn a_session_resumes_on_any_node_until_one_is_removed() {
     };
     Cluster::with(Options::three().with_client_tls(), run).await.unwrap();
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_that_starts_with_a_new_certificate_file_refuses_earlier_sessions() {
+    let run = async |cluster: &mut Cluster| {
+        let mut visitor = wait_until_shared(cluster, 1).await?;
+        cluster.kill(1)?;
+        let file = cluster.authority().with_file_name("node-1.pem");
+        let content = std::fs::read(&file)?;
+        // The times of files are coarser than those of tickets.
+        #[allow(clippy::disallowed_methods, reason = "files have the time of the wall clock")]
+        let visited_at = std::time::SystemTime::now();
+        wait::until("a newer file", STATE_TIMEOUT, async || {
+            std::fs::write(&file, &content)?;
+            ensure!(std::fs::metadata(&file)?.modified()? > visited_at, "the file is as old as the ticket");
+            Ok(())
+        })
+        .await?;
+
+        cluster.start(1)?;
+        cluster.wait_ready(STATE_TIMEOUT).await?;
+        wait_until_shared(cluster, 2).await?;
+        assert!(!resumes(cluster, &mut visitor, 1).await?);
+        anyhow::Ok(())
+    };
+    Cluster::with(Options::three().with_client_tls(), run).await.unwrap();
+}
