@@ -1,10 +1,13 @@
 //! Defaults for the global flags on a machine that `livedropd init` has set up, so that `sudo livedropctl` needs none.
 
+use std::io::ErrorKind;
+use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use super::error::{CommandError, Exit};
 use super::options::GlobalArgs;
+use super::output::print_note;
 use super::session;
 use crate::{Endpoint, Endpoints};
 
@@ -19,7 +22,23 @@ pub fn livedropd() -> Command {
 /// Applies the file if this user can read it. Call this only if no endpoints were given, so that the node's credentials
 /// go to no other cluster.
 pub fn apply_defaults(global: &mut GlobalArgs) -> Result<(), CommandError> {
-    std::fs::read_to_string(FILE).map_or(Ok(()), |text| apply(&text, global))
+    match std::fs::read_to_string(FILE) {
+        Ok(text) => apply(&text, global),
+        Err(error) if error.kind() == ErrorKind::PermissionDenied => require_demo(&global.endpoints),
+        Err(_) => Ok(()),
+    }
+}
+
+/// A user who may not read the file has forgotten `sudo`, unless a demo or a trial runs at the default endpoints.
+fn require_demo(defaults: &Endpoints) -> Result<(), CommandError> {
+    if let Some(demo) = defaults.all().iter().find(|endpoint| TcpStream::connect(endpoint.authority()).is_ok()) {
+        print_note(&format!("using the cluster at {demo}; for the shop that is installed on this machine, use sudo"));
+        return Ok(());
+    }
+
+    let why = format!("this user may not read {FILE}");
+    let advice = "use sudo, or name a shop with --endpoints";
+    Err(CommandError::new(Exit::Unreachable, "the shop on this machine cannot be reached", why, advice))
 }
 
 fn apply(text: &str, global: &mut GlobalArgs) -> Result<(), CommandError> {
@@ -68,6 +87,17 @@ pub fn with_other_members(endpoints: Endpoints, file: Option<&Path>) -> Endpoint
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_user_who_may_not_read_the_settings_is_told_to_use_sudo_unless_a_demo_runs() {
+        let demo = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let defaults: Endpoints = format!("http://{}", demo.local_addr().unwrap()).parse().unwrap();
+        assert!(require_demo(&defaults).is_ok());
+
+        drop(demo);
+        let error = format!("{:?}", require_demo(&defaults).unwrap_err());
+        assert!(error.contains("use sudo"), "{error}");
+    }
 
     #[test]
     fn other_members_are_added_only_for_the_same_cluster_and_with_tls() {

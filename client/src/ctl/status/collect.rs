@@ -74,6 +74,11 @@ impl Row {
         self.alarms.iter().any(|alarm| name_of(alarm) == "quorum")
     }
 
+    /// Whether the certificate of its public port has expired. Only operators are told.
+    pub fn has_expired_certificate(&self) -> bool {
+        self.alarms.iter().any(|alarm| name_of(alarm) == "https_expired")
+    }
+
     /// How many log entries this node has applied less than the leader.
     pub fn lag(&self, leader_applied: Option<u64>) -> Option<u64> {
         Some(leader_applied?.saturating_sub(self.applied?))

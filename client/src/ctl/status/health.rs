@@ -26,6 +26,8 @@ pub struct ClusterHealth {
     pub learners: (usize, usize),
     /// Problems that nodes report.
     pub alarms: usize,
+    /// A node serves an expired public certificate. All nodes have the same one.
+    pub has_expired_certificate: bool,
 }
 
 impl ClusterHealth {
@@ -45,12 +47,18 @@ impl ClusterHealth {
             writes_blocked: view.writes_blocked,
             learners: (learners.clone().count(), learners.filter(|row| is_healthy(row, view)).count()),
             alarms: view.nodes.iter().map(|row| row.alarms.len()).sum(),
+            has_expired_certificate: view.nodes.iter().any(Row::has_expired_certificate),
         }
     }
 
     /// Whether writes can be committed.
     pub fn can_decide(self) -> bool {
         self.has_leader && self.has_quorum && self.taking > self.voters / 2 && !self.writes_blocked && self.has_room()
+    }
+
+    /// Whether visitors can connect and buy.
+    pub fn can_sell(self) -> bool {
+        self.can_decide() && !self.has_expired_certificate
     }
 
     /// Whether a majority has room on its disk; else the nodes refuse writes.
@@ -75,6 +83,7 @@ impl ClusterHealth {
             writes_blocked,
             learners,
             alarms,
+            has_expired_certificate,
         } = self;
         let counted = match learners {
             (0, _) => format!("{healthy} of {voters} voters healthy"),
@@ -98,6 +107,7 @@ impl ClusterHealth {
                 format!("no majority takes entries, purchases fail: {} more must take them", majority - taking)
             }
             _ if writes_blocked => "the leader completes no writes, purchases fail: see its log".to_owned(),
+            _ if has_expired_certificate => "the public certificate has expired, visitors cannot connect".to_owned(),
             0 => "survives no failure".to_owned(),
             1 => "survives 1 failure".to_owned(),
             more => format!("survives {more} failures"),
@@ -216,6 +226,7 @@ mod tests {
             writes_blocked: false,
             learners,
             alarms,
+            has_expired_certificate: false,
         }
     }
 
@@ -264,6 +275,17 @@ mod tests {
         };
         let (cluster_id, leader) = ("shop".to_owned(), Some("1".to_owned()));
         ClusterView { cluster_id, leader, term: 4, writes_blocked: false, nodes: ["1", "2", "3"].map(row).into() }
+    }
+
+    #[test]
+    fn an_expired_public_certificate_keeps_visitors_out() {
+        let mut view = view(&["1", "2", "3"], &[], &[]);
+        assert!(ClusterHealth::of(&view).can_sell());
+
+        view.nodes[0].alarms.push("https_expired: yesterday".to_owned());
+        let health = ClusterHealth::of(&view);
+        assert!(!health.can_sell());
+        assert!(health.summary().contains("visitors cannot connect"), "{}", health.summary());
     }
 
     #[test]

@@ -15,7 +15,7 @@ const HEADER: [&str; 11] =
     ["NODE", "ADDRESS", "ROLE", "TERM", "APPLIED", "LAG", "DISK FREE", "SNAPSHOT", "CERTIFICATE", "VERSION", "UP"];
 
 /// Exits with 0 while the cluster can sell: a majority of the voters takes the leader's entries and has room on its
-/// disks. Else with 1, and with 3 when no node responds.
+/// disks, and the public certificate has not expired. Else with 1, and with 3 when no node responds.
 pub async fn run(context: &Context) -> Result<Exit, CommandError> {
     let view = collect::collect(context).await?;
     let verdict = ClusterHealth::of(&view);
@@ -29,7 +29,7 @@ pub async fn run(context: &Context) -> Result<Exit, CommandError> {
             view.nodes.iter().flat_map(|row| row.alarms.iter().map(|alarm| format!("! node {}: {alarm}\n", row.id)));
         context.output.text(&format!("\n{}{}", alarms.collect::<String>(), report.summary))?;
     }
-    Ok(if verdict.can_decide() { Exit::Ok } else { Exit::Failed })
+    Ok(if verdict.can_sell() { Exit::Ok } else { Exit::Failed })
 }
 
 fn columns(row: &Row, view: &ClusterView, leader_applied: Option<u64>) -> Vec<String> {

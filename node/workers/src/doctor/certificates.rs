@@ -11,6 +11,24 @@ use super::finding::{Check, duration};
 /// a fifth of it.
 const WARNING_MAX_S: u64 = 30 * 86_400;
 
+impl Doctor {
+    /// The alarm of a node that serves the public port itself, and has no certificate that browsers accept.
+    pub fn https_alarm(&self) -> Option<String> {
+        if !self.config.https.is_on() {
+            return None;
+        }
+
+        let effect = "so visitors cannot connect; `livedropctl doctor` says why";
+        let Some(own) = self.parts.public_tls.current() else {
+            return Some(format!("https_missing: there is no public certificate yet, {effect}"));
+        };
+        if own.info.not_after > self.parts.backend.now().0 / 1_000 {
+            return None;
+        }
+        Some(format!("https_expired: the public certificate expired at {}, {effect}", own.info.not_after_text()))
+    }
+}
+
 /// The certificates that this node has loaded.
 pub(super) fn of_node(doctor: &Doctor) -> Vec<Finding> {
     let now = doctor.parts.backend.now();

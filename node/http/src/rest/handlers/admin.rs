@@ -28,6 +28,7 @@ pub mod trace;
 pub async fn status(State(state): State<AppState>, _: Operator) -> ApiResponse<api::NodeStatus> {
     let mut status = state.backend.status();
     status.alarms.extend(not_draining(&state).describe_problem());
+    status.alarms.extend(state.doctor.as_ref().and_then(|doctor| doctor.https_alarm()));
     ApiResponse::ok(&status)
 }
 
