@@ -144,6 +144,11 @@ impl Client {
         Ok((answer.node, failing.map(|line| line.replacen(" failed: ", ": ", 1)).collect()))
     }
 
+    /// The metrics of the responding node, in the text format of Prometheus. Needs no token.
+    pub(crate) async fn metrics(&self) -> Result<String, Error> {
+        Ok(self.text(Call::new(op::ReadMetrics::new())).await?.body)
+    }
+
     /// The status of the responding node.
     pub async fn node_status(&self) -> Result<NodeStatus, Error> {
         Ok(self.execute(Call::new(op::ReadNodeStatus::new())).await?.body)

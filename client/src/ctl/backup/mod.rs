@@ -5,6 +5,7 @@ mod contents;
 mod keys;
 mod pictures;
 mod record;
+mod status;
 mod take;
 
 use std::collections::BTreeSet;
@@ -51,6 +52,8 @@ enum Command {
     Verify(VerifyArgs),
     /// Record the result of a scheduled backup, which every node then reports in its metrics (operators)
     Record(record::RecordArgs),
+    /// Show the log index that a backup must reach to have all sales, and whether the last scheduled backup failed
+    Status,
 }
 
 #[derive(Debug, Args)]
@@ -83,6 +86,7 @@ pub async fn run(context: &Context, args: BackupArgs) -> Result<Exit, CommandErr
     match (args.command, args.file) {
         (Some(Command::Verify(args)), _) => verify(context, &args),
         (Some(Command::Record(result)), _) => record::run(context, result, &args.reach).await,
+        (Some(Command::Status), _) => status::run(context).await,
         (None, Some(file)) => {
             let beside = Beside { keys: args.keys, pictures: args.pictures, config: args.config };
             take(context, &file, beside, &args.reach).await
