@@ -42,6 +42,7 @@ use tokio::runtime::{Handle, Runtime};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
+use crate::offline::rehearse;
 use crate::systemd;
 use api::HttpPorts;
 use cluster::{Cluster, PeerPort};
@@ -50,9 +51,18 @@ use scaling::Scaler;
 use shutdown::{RunningNode, ShutdownSignal};
 use workers::Workers;
 
+/// Why a node runs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Purpose {
+    Shop,
+    /// It shows a copy of a shop that sells elsewhere, so it must contact nobody whom its data names.
+    Rehearsal,
+}
+
 /// What all parts of a node are started with.
 struct Startup<'a> {
     config: &'a NodeConfig,
+    purpose: Purpose,
     consensus_runtime: &'a Runtime,
     telemetry: Telemetry,
     /// Stops all background tasks.
@@ -60,7 +70,7 @@ struct Startup<'a> {
 }
 
 /// Runs a node until SIGTERM or SIGINT; a second signal ends the process at once.
-pub fn run(mut config: NodeConfig, telemetry: Telemetry, open_site: OpenSite) -> anyhow::Result<()> {
+pub fn run(mut config: NodeConfig, purpose: Purpose, telemetry: Telemetry, open_site: OpenSite) -> anyhow::Result<()> {
     let consensus_runtime = runtimes::start_consensus(config.raft.threads)?;
     let http_runtime = runtimes::start_http(config.http.threads)?;
     // One future for the whole run: a signal that arrives while the data is opened must not be missed.
@@ -84,8 +94,13 @@ pub fn run(mut config: NodeConfig, telemetry: Telemetry, open_site: OpenSite) ->
         // A node that has joined may listen on every interface, and needs no file that names its address.
         config.node.http_address.clone_from(&own.http);
     }
-    let startup =
-        Startup { config: &config, consensus_runtime: &consensus_runtime, telemetry, stop: CancellationToken::new() };
+    let startup = Startup {
+        config: &config,
+        purpose,
+        consensus_runtime: &consensus_runtime,
+        telemetry,
+        stop: CancellationToken::new(),
+    };
     // Boxed, so that the runtime does not compile it again for each way to block on it.
     let serving: Pin<Box<dyn Future<Output = _>>> =
         Box::pin(serve(startup, open_site, store, new_node, shutdown_signal));
@@ -148,6 +163,9 @@ async fn serve(
     }
     tracing::info!(node = config.node.id, http = %config.http.listen, peer = %config.peer.listen, "serving");
     spawn_reporting(&startup, &cluster, &state);
+    if startup.purpose == Purpose::Rehearsal {
+        tokio::spawn(rehearse::report_when_ready(state.backend.clone(), startup.config.clone()));
+    }
     tokio::spawn(Scaler::new(config, state.clone(), cluster.consensus.clone()).run(outlooks, stop.clone()));
 
     let Cluster { consensus, reader, mut peers_served, registration, mut removal, .. } = cluster;

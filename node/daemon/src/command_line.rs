@@ -96,6 +96,13 @@ enum Command {
     Restore {
         #[command(flatten)]
         restore: offline::RestoreArgs,
+        /// Only try the backup, also beside the live shop: start a copy on loopback that contacts no other service,
+        /// print what it holds, and delete it at Ctrl-C. No configuration is read. The copy is kept below --dir, or
+        /// else /var/tmp
+        #[arg(long, conflicts_with_all = [
+            "secrets", "node_id", "data_dir", "peer_listen", "join", "peers", "certificates", "set",
+        ])]
+        rehearse: bool,
         #[command(flatten)]
         machine: NewMachineArgs,
         #[command(flatten)]
@@ -167,6 +174,9 @@ struct NodeArguments {
     /// Stop when standard input is closed, which means that the parent process has exited
     #[arg(long, hide = true)]
     exit_with_parent: bool,
+    /// Run as the copy that `restore --rehearse` starts
+    #[arg(long, hide = true)]
+    as_rehearsal: bool,
     #[arg(skip)]
     service_environment: BTreeMap<String, String>,
 }
@@ -302,7 +312,10 @@ pub fn main(open_site: OpenSite) -> ExitCode {
         Some(Command::Check(node)) => node.or_packaged(|node| check(node, open_site)),
         Some(Command::ReplaceCa(options)) => exit_code(grow::replace_ca::run(&options)),
         Some(Command::ExportConfig(options)) => exit_code(saved_config::export(&options, &mut stdout())),
-        Some(Command::Restore { restore: backup, machine, node }) => {
+        Some(Command::Restore { restore: backup, rehearse: true, machine, node }) => {
+            exit_code(offline::rehearse::run(&backup, machine.dir.as_deref(), node.http_listen.as_deref()))
+        }
+        Some(Command::Restore { restore: backup, rehearse: false, machine, node }) => {
             set_up_and_restore(node, &backup, &machine, open_site)
         }
         Some(Command::Recover { yes, dir, node }) => find_and_recover(node, dir.as_deref(), yes),
@@ -355,7 +368,8 @@ fn serve(arguments: &NodeArguments, open_site: OpenSite) -> ExitCode {
         return exit_code(Err(error.into()));
     }
     let data = config.node.data_dir.clone();
-    let ran = app::run(config, telemetry, open_site);
+    let purpose = if arguments.as_rehearsal { app::Purpose::Rehearsal } else { app::Purpose::Shop };
+    let ran = app::run(config, purpose, telemetry, open_site);
     if ran.as_ref().is_err_and(|error| error.chain().any(was_removed)) {
         grow::leave::record_removal(&data);
     }

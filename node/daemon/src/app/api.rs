@@ -17,7 +17,7 @@ use tokio_util::sync::CancellationToken;
 use super::cluster::Cluster;
 use super::public_ports::PublicPorts;
 use super::workers::Workers;
-use super::{Startup, settings};
+use super::{Purpose, Startup, settings};
 
 /// Builds the state of all handlers.
 pub(super) fn build(
@@ -51,7 +51,7 @@ pub(super) fn build(
         pictures: cluster.pictures.clone(),
         private_webhooks: config.webhooks.allow_private,
         mailer,
-        push: Some(push),
+        push: if startup.purpose == Purpose::Shop { Some(push) } else { None },
         relying_party: RelyingParty::new(&public_url),
         public_url,
         time_zone: settings::time_zone(config),

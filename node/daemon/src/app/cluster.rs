@@ -22,7 +22,7 @@ use tokio::runtime::Handle;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
-use super::{Startup, access, background, settings, shared_settings};
+use super::{Purpose, Startup, access, background, settings, shared_settings};
 
 /// The port for other nodes.
 pub(super) struct PeerPort {
@@ -32,6 +32,7 @@ pub(super) struct PeerPort {
 
 /// This node as a running member of its cluster.
 pub(super) struct Cluster {
+    purpose: Purpose,
     pub consensus: Consensus,
     pub reader: Reader,
     pub proposer: Proposer,
@@ -56,7 +57,7 @@ impl Cluster {
         port: PeerPort,
         joining_node: Option<JoiningNode>,
     ) -> anyhow::Result<Self> {
-        let Startup { config, consensus_runtime, telemetry, stop } = startup;
+        let Startup { config, purpose, consensus_runtime, telemetry, stop } = startup;
         let Store { log, state_machine: machine, reader, snapshots, incarnation, .. } = store;
 
         // Both depend on the version of the stored state, which changes when consensus replays the log.
@@ -113,6 +114,7 @@ impl Cluster {
         }));
         background::spawn_progress_polling(&backend, stop);
         Ok(Cluster {
+            purpose: *purpose,
             consensus,
             reader,
             proposer,
@@ -128,8 +130,20 @@ impl Cluster {
         })
     }
 
-    /// Runs `work` once the state has a version that is served. The task returns `None` if the node stops before.
+    /// Runs `work` once the state has a version that is served, except in a rehearsal.
     pub fn spawn_worker<T: Send + 'static>(
+        &self,
+        stop: &CancellationToken,
+        work: impl Future<Output = T> + Send + 'static,
+    ) {
+        if self.purpose == Purpose::Shop {
+            self.spawn_essential_worker(stop, work);
+        }
+    }
+
+    /// As [`Self::spawn_worker`], but also in a rehearsal, so `work` may contact only what the configuration names. The
+    /// task returns `None` if the node stops before the version is served.
+    pub fn spawn_essential_worker<T: Send + 'static>(
         &self,
         stop: &CancellationToken,
         work: impl Future<Output = T> + Send + 'static,

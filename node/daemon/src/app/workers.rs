@@ -112,7 +112,7 @@ fn start_file_upkeep(startup: &Startup<'_>, cluster: &Cluster) {
         stop,
         address_retention::run(address_keys.clone(), backend.clone(), consensus.leadership(), stop.clone()),
     );
-    cluster.spawn_worker(
+    cluster.spawn_essential_worker(
         stop,
         PictureWorker::new(backend.clone(), pictures.clone()).run(consensus.leadership(), stop.clone()),
     );
@@ -183,7 +183,7 @@ fn start_indexer(startup: &Startup<'_>, cluster: &Cluster, search: Search) -> In
     let settings = settings::search(startup.config, cluster.incarnation);
     let stop = startup.stop.clone();
 
-    cluster.spawn_worker(&startup.stop, async move {
+    cluster.spawn_essential_worker(&startup.stop, async move {
         let source = search::IndexSource { backend, events: reader.subscribe_to(EventGroup::Catalog).into() };
         // A panic ends the process, and its supervisor starts it again.
         search::spawn(settings, source, search, stop).expect("the system has room for the thread of search")

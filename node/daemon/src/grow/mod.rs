@@ -52,12 +52,12 @@ pub(crate) fn layout(directory: Option<&Path>) -> anyhow::Result<Layout> {
     Layout::choose(Some(directory), "")
 }
 
-fn block_on(work: Pin<Box<dyn Future<Output = anyhow::Result<()>> + '_>>) -> anyhow::Result<()> {
+pub(crate) fn block_on(work: Pin<Box<dyn Future<Output = anyhow::Result<()>> + '_>>) -> anyhow::Result<()> {
     tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(work)
 }
 
 /// Unlike `eprintln!`, this does not panic when the terminal is gone, which is when there is most to clean up.
-fn note(text: &str) {
+pub(crate) fn note(text: &str) {
     let _ = writeln!(io::stderr(), "{text}");
 }
 
@@ -66,15 +66,15 @@ fn now_seconds() -> u64 {
 }
 
 /// The signals that end a command. They take effect only where it waits for them, so no step is cut in half.
-struct Interrupts([Signal; 3]);
+pub(crate) struct Interrupts([Signal; 3]);
 
 impl Interrupts {
-    fn catch() -> io::Result<Self> {
+    pub fn catch() -> io::Result<Self> {
         Ok(Self([signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?, signal(SignalKind::hangup())?]))
     }
 
     /// The result of `work`, or `None` after a signal.
-    async fn or<T>(&mut self, work: impl Future<Output = T>) -> Option<T> {
+    pub async fn or<T>(&mut self, work: impl Future<Output = T>) -> Option<T> {
         let [interrupt, terminate, hangup] = &mut self.0;
         tokio::select! {
             biased;

@@ -4,6 +4,7 @@
 pub(crate) mod new_machine;
 pub(crate) mod ownership;
 mod recover;
+pub(crate) mod rehearse;
 mod restore;
 pub(crate) mod saved_config;
 
