@@ -65,14 +65,20 @@ fn write_stubs(folder: &Path, cluster: Cluster) {
                  if [ -e done ]; then jq '{status_after_drain}' status; else jq '{status}' status; fi
                  exit {status_exit_code} ;;
                *list) exec jq '{{members: .nodes}}' status ;;
-               *"invite --learner") echo "livedropd join TOKEN"; {joins} && echo "Node 9 is a learner." >&2; exit ;;
+               *"invite --learner")
+                 echo "livedropd join TOKEN"
+                 {joins} && [ "$LEARNER_SLOT" != "$DEAD_SLOT" ] && echo "Node 9 is a learner." >&2
+                 exit ;;
                esac
                echo "livedropctl $*" >>done
                case "$*" in *add*) echo "livedropd --join TOKEN" ;; esac"#
         ),
     );
     write_program(&folder.join("curl"), curl);
-    write_program(&folder.join("start"), r#"read -r line; echo "start $*: $line" >>done"#);
+    write_program(
+        &folder.join("start"),
+        r#"read -r line; echo "start $*: $line" >>done; [ "$1" != "${DEAD_SLOT:-none}" ]"#,
+    );
     write_program(&folder.join("stop"), r#"echo "stop $*" >>done"#);
 }
 
@@ -214,4 +220,38 @@ fn adding_needs_a_majority_and_removing_needs_every_voter() {
     }
     let undone = ["livedropctl drain 5", "livedropctl drain 5 --undo"];
     assert_eq!(run(Cluster { status_after_drain: VOTER_IS_DOWN, ..IDLE }, &[]), undone);
+}
+
+#[test]
+fn a_slot_that_has_failed_is_tried_after_all_others() {
+    if tools_are_missing() {
+        return;
+    }
+    let started = |slot: u32| format!("start {slot}: livedropd join TOKEN");
+    assert_eq!(run(BUSY, &[("DEAD_SLOT", "1")]), [1, 2, 3].map(started));
+
+    let outcome = run_with(BUSY, &[("DEAD_SLOT", "1"), ("SLOTS", "1")], 2);
+    assert_eq!(outcome.done, [started(1)], "there is a pause when no slot is left");
+
+    let mut outcome = run_with(Cluster { joins: false, ..BUSY }, &[("RETRY_SECONDS", "0"), ("SLOTS", "2")], 4);
+    outcome.done.retain(|command| command.starts_with("start"));
+    assert_eq!(outcome.done, [1, 2, 1, 2].map(started));
+}
+
+#[test]
+fn the_oldest_voter_that_is_up_scales_and_knows_the_slots_of_the_others() {
+    if tools_are_missing() {
+        return;
+    }
+    assert_eq!(run(BUSY, &[("NODE_ID", "1")]), BOTH_STARTED);
+    assert_eq!(run(BUSY, &[("NODE_ID", "2")]), NOTHING);
+
+    let curl = "case \"$*\" in *node-4*) echo 'livedrop_learner_slot 1' ;; esac; echo 'livedrop_learners_needed 2'";
+    let first_is_down = Cluster { learners: 1, curl, status: ".nodes[0].reachable = false", ..BUSY };
+    assert_eq!(run(first_is_down, &[("NODE_ID", "2")]), NOTHING, "it may only be restarting");
+    assert_eq!(run(first_is_down, &[("NODE_ID", "2"), ("DEAD_SECONDS", "0")]), BOTH_STARTED[1..]);
+    assert_eq!(run(first_is_down, &[("NODE_ID", "3"), ("DEAD_SECONDS", "0")]), NOTHING);
+
+    let removed = ["livedropctl drain 4", "livedropctl --yes member remove 4", "stop 1"];
+    assert_eq!(run(Cluster { status: ".", ..first_is_down }, &[("NODE_ID", "1"), ("LEARNERS_MAX", "0")]), removed);
 }

@@ -33,6 +33,9 @@ pub struct Options {
     replace: Option<u64>,
     #[arg(long, conflicts_with = "replace")]
     learner: bool,
+    /// `livedrop-learners` sets the variable.
+    #[arg(long, env = "LEARNER_SLOT", value_parser = clap::value_parser!(u16).range(1..=1_000))]
+    slot: Option<u16>,
     #[arg(long, value_parser = address::parse_private)]
     address: Option<IpAddr>,
     #[arg(long)]
@@ -161,7 +164,7 @@ impl<'a> Inviter<'a> {
             check_replaced(old, &members, config.peer.listen)?;
         }
         // What cannot be sent fails now, before a restart and before anybody copies an invitation.
-        Files::read(&layout, &config).await?;
+        Files::read(&layout, &config, options.learner).await?;
         let is_alone = members.len() == 1;
         let address = own_address(options.address, config.peer.listen.ip(), is_alone)?;
         let port = options.port.unwrap_or(config.peer.listen.port().wrapping_add(1));
@@ -269,7 +272,7 @@ impl<'a> Inviter<'a> {
             address::require_open(&port.to_string(), "the new machine").await?;
         }
         let old = members.iter().find(is_replaced).cloned();
-        Ok(Guest { http, peer, old, files: Files::read(&self.layout, &self.config).await? })
+        Ok(Guest { http, peer, old, files: Files::read(&self.layout, &self.config, self.options.learner).await? })
     }
 
     async fn admit(&self, mut channel: Channel, guest: Guest, interrupts: &mut Interrupts) -> anyhow::Result<()> {
@@ -313,6 +316,7 @@ impl<'a> Inviter<'a> {
             join_token: reserved.token,
             replaces,
             is_learner: self.options.learner,
+            slot: self.options.slot,
             files: guest.files,
         })
     }

@@ -310,6 +310,9 @@ impl Joining<'_> {
         if !shop.is_learner {
             lines.push(shop.files.backups.schedule(self.layout, shop.node).await);
         }
+        if let Some(autoscaler) = &shop.files.autoscaler {
+            lines.push(autoscaler.install(self.layout, shop.node).await);
+        }
         lines.extend(self.service.instructions(self.layout));
         // The node has joined, so a closed pipe is no error.
         let _ = writeln!(io::stdout(), "{}", lines.join("\n"));

@@ -18,6 +18,7 @@
 
 pub(crate) mod address;
 mod authority;
+mod autoscaler;
 mod backups;
 mod caddy;
 mod channel;

@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use toml_edit::Array;
 
 use super::authority::Authority;
+use super::autoscaler::Autoscaler;
 use super::backups::Backups;
 use super::channel::Offer;
 use super::config_file::{self, ConfigFile};
@@ -35,6 +36,8 @@ pub(super) struct Shop {
     pub replaces: Option<u64>,
     /// Whether the node stays without a vote.
     pub is_learner: bool,
+    /// The slot of a learner that the autoscaler adds.
+    pub slot: Option<u16>,
     pub files: Files,
 }
 
@@ -42,6 +45,8 @@ pub(super) struct Shop {
 pub(super) struct Files {
     pub authority: Authority,
     pub backups: Backups,
+    /// Only for voters, since its commands may have the keys of a cloud account.
+    pub autoscaler: Option<Autoscaler>,
     config: String,
     has_http_tls: bool,
     /// The same on all nodes, so that `livedropctl` can use any of them.
@@ -84,11 +89,12 @@ impl Addresses {
 }
 
 impl Files {
-    pub async fn read(layout: &Layout, config: &NodeConfig) -> anyhow::Result<Self> {
+    pub async fn read(layout: &Layout, config: &NodeConfig, is_learner: bool) -> anyhow::Result<Self> {
         let pages = Some(Path::new(&config.shop.pages)).filter(|pages| !pages.as_os_str().is_empty());
         Ok(Files {
             authority: Authority::read(layout)?,
             backups: Backups::read(layout).await?,
+            autoscaler: if is_learner { None } else { Autoscaler::read(layout).await? },
             config: text_file::read(&layout.config())?,
             has_http_tls: config.http.tls.is_on(),
             operator_token: read_operator_token(&config.node.data_dir.join(OPERATOR_TOKEN_FILE))?,
@@ -161,6 +167,11 @@ impl Shop {
         config.set_path("node.data_dir", &layout.data());
         config.set("http.listen", own.http.to_string());
         config.set("peer.listen", own.peer.to_string());
+        if let Some(slot) = self.slot {
+            config.set("scaling.slot", i64::from(slot));
+        } else if config.get("scaling.slot").is_some() {
+            config.remove("scaling.slot");
+        }
         if let Some([https, redirect]) = own.public {
             config.set("https.listen", https.to_string());
             config.set("https.redirect_listen", redirect.to_string());

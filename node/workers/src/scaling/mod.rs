@@ -61,6 +61,10 @@ fn describe_metrics() {
     metrics::describe_gauge!("livedrop_nodes_needed", "Nodes that the next hour needs; the same on every node.");
     metrics::describe_gauge!("livedrop_learners_needed", "Needed nodes beyond the voters; what autoscalers follow.");
     metrics::describe_gauge!("livedrop_nodes_serving", "Nodes that are healthy and ready.");
+    metrics::describe_gauge!(
+        "livedrop_learner_slot",
+        "The slot in which livedrop-learners has started this node, or 0."
+    );
 }
 
 /// Turns the members' reports into outlooks.
@@ -80,6 +84,7 @@ struct Shortage {
 impl Planner {
     pub fn new(settings: &Scaling) -> Self {
         describe_metrics();
+        metrics::gauge!("livedrop_learner_slot").set(settings.slot as f64);
         Planner { learners_max: settings.learners_max, shortage: None }
     }
 
