@@ -22,6 +22,8 @@ pub struct Memory {
     pub followers: BTreeMap<Person, BTreeMap<Person, bool>>,
     pub taken_down: Vec<Subject>,
     pub disabled: BTreeSet<Person>,
+    /// They also count as disabled, for good.
+    pub closed: BTreeSet<Person>,
     /// Those who are disabled, or were. They may have lost a place or their rank meanwhile.
     pub ever_disabled: BTreeSet<Person>,
     /// The sellers whose account the gateway has restricted.

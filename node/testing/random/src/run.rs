@@ -11,7 +11,7 @@ use serde_json::json;
 
 use crate::actors::{Act, Actor};
 use crate::changes::Changes;
-use crate::generator::Generator;
+use crate::generator::{self, Generator};
 use crate::known_faults;
 use crate::memory::Memory;
 use crate::people::Person;
@@ -22,7 +22,7 @@ use crate::view::View;
 
 pub const SHOP_RESPONDS: Expectation = Expectation("The shop responds to every request, and does not panic");
 
-/// The number of steps that a seed generates.
+/// The number of random steps that a seed generates.
 const STORY_STEPS: usize = 70;
 /// Handlers that are compiled without optimisation have large frames.
 const STACK_BYTES: usize = 32 << 20;
@@ -58,7 +58,13 @@ impl Fault {
 pub fn play_seed(seed: u64) -> Run {
     let mut generator = Generator::new(seed);
     let mut remaining = 0..STORY_STEPS;
-    play(seed, move |view, memory| remaining.next().map(|_| generator.next_step(view, memory)))
+    let mut last_steps = None;
+    play(seed, move |view, memory| {
+        if remaining.next().is_some() {
+            return Some(generator.next_step(view, memory));
+        }
+        last_steps.get_or_insert_with(|| generator::last_steps(view).into_iter()).next()
+    })
 }
 
 /// Plays these steps. The seed determines the shop's ids and secrets, and whether it has Connect.

@@ -339,6 +339,8 @@ pub enum Operate {
     CancelDrop(Label),
     Disable(Person),
     Enable(Person),
+    /// Closes the account of a buyer who has not paid for anything.
+    CloseAccount(Person),
     /// With Connect, the gateway restricts a seller's account or activates it again.
     ReviewSeller {
         seller: Person,

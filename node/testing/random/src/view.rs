@@ -14,7 +14,7 @@ use livedrop_proto::rest::sales::{Sale, SaleChanges};
 
 use crate::memory::{Memory, Published};
 use crate::people::{Person, SELLERS};
-use crate::site::{Site, seconds_of};
+use crate::site::{Site, html, seconds_of};
 use crate::steps::{Label, SKUS, Sku, Step, Which};
 
 #[derive(Debug, Default, PartialEq)]
@@ -58,6 +58,8 @@ pub struct FeedView {
 pub struct ListView {
     pub picks: Vec<Pick>,
     pub up_to: u32,
+    /// What the drop's page says about the buyer's position, if anything.
+    pub headline: String,
 }
 
 #[derive(Debug, PartialEq)]
@@ -175,16 +177,27 @@ impl DropView {
             let list = if self.is_undecided() {
                 let entry: Option<DropEntry> = site.find(buyer, &format!("/v1/drops/{}/entry", self.id));
                 let entry = entry.filter(|entry| entry.entry.standing == "in" && !self.is_over());
-                entry.map(|entry| ListView { picks: entry.picks, up_to: entry.up_to })
+                entry.map(|entry| (entry.picks, entry.up_to))
             } else {
                 let entry: Option<WaitlistEntry> = site.find(buyer, &format!("/v1/drops/{}/waitlist", self.id));
-                entry.map(|entry| ListView { picks: entry.picks, up_to: entry.up_to })
+                entry.map(|entry| (entry.picks, entry.up_to))
             };
-            if let Some(list) = list.filter(|list| !list.picks.is_empty()) {
+            if let Some((picks, up_to)) = list.filter(|(picks, _)| !picks.is_empty()) {
+                let headline = self.read_headline(site, buyer);
                 self.queue.insert(buyer);
-                self.lists.insert(buyer, list);
+                self.lists.insert(buyer, ListView { picks, up_to, headline });
             }
         }
+    }
+
+    fn read_headline(&self, site: &Site, buyer: Person) -> String {
+        // The guest's session is not in a browser.
+        if !self.is_selling() || buyer.is_guest() {
+            return String::new();
+        }
+
+        let page = site.open_page(buyer, &format!("/drops/{}", self.id)).text;
+        html::elements(&page, "<div class=\"standing waiting", "</p>").map(html::words).collect()
     }
 
     /// Whether only entrants can buy.

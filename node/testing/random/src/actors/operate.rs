@@ -1,9 +1,10 @@
-//! The operator takes down and disables, and the payment gateway stalls or restricts a seller.
+//! The operator takes down, disables and closes, and the payment gateway stalls or restricts a seller.
 
+use livedrop_proto::rest::orders::OrderStatus;
 use serde_json::{Value, json};
 
 use super::{Act, Actor};
-use crate::people::Person::Operator;
+use crate::people::Person::{self, Operator};
 use crate::steps::{Operate, Subject};
 
 impl Actor<'_> {
@@ -33,6 +34,8 @@ impl Actor<'_> {
                     &self.site.call(Operator, &request, Value::Null),
                 ))
             }
+            Operate::Disable(buyer) | Operate::Enable(buyer) if self.memory.closed.contains(buyer) => None,
+            Operate::CloseAccount(buyer) => self.close_account(*buyer),
             Operate::Disable(buyer) => {
                 let request = format!("POST /v1/admin/accounts/{}/disable", self.site.account_id(*buyer));
                 self.site.call(Operator, &request, Value::Null).expect_success();
@@ -68,6 +71,25 @@ impl Actor<'_> {
                 Some(Act::done("The gateway responds again".to_owned()))
             }
         }
+    }
+
+    fn close_account(&mut self, buyer: Person) -> Option<Act> {
+        // The rules about sales need the name and the address of each buyer.
+        let mut orders = self.view.orders().filter(|order| order.buyer == buyer);
+        if orders.any(|order| order.was_paid() || order.status == OrderStatus::Paying) {
+            return None;
+        }
+        if !self.memory.closed.insert(buyer) {
+            return None;
+        }
+
+        let request = format!("DELETE /v1/admin/accounts/{}", self.site.account_id(buyer));
+        self.site.call(Operator, &request, Value::Null).expect_success();
+        self.memory.disabled.insert(buyer);
+        for followers in self.memory.followers.values_mut() {
+            followers.remove(&buyer);
+        }
+        Some(Act::done(format!("{Operator} closes the account of {buyer}")))
     }
 
     fn id_of(&self, subject: Subject) -> Option<String> {

@@ -4,6 +4,7 @@
 //! with what they were doing. So features meet far more often than with evenly random steps.
 
 mod buying;
+mod finishing;
 mod operating;
 mod selling;
 mod serving;
@@ -17,6 +18,8 @@ use crate::people::{BUYERS, Person};
 use crate::rng::Rng;
 use crate::steps::{Label, Step, Which};
 use crate::view::{DropView, OrderView, View};
+
+pub use finishing::last_steps;
 
 /// One kind of step.
 struct Move {

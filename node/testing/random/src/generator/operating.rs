@@ -12,6 +12,7 @@ const STORY_SECONDS_MAX: i64 = 10 * 86_400;
 pub(super) const MOVES: &[Move] = &[
     Move { weight: 10, make: wait },
     Move { weight: 1, make: interfere },
+    Move { weight: 2, make: close_account },
     Move { weight: 1, make: restrict_seller },
     Move { weight: 10, make: recover },
 ];
@@ -46,6 +47,17 @@ fn interfere(scene: &mut Scene) -> Option<Step> {
     Some(Step::Operate(scene.rng().one_of(&actions)))
 }
 
+/// Somebody who has entered or waits goes for good. At least two buyers stay, so that the story goes on.
+fn close_account(scene: &mut Scene) -> Option<Step> {
+    if scene.generator.buyers.len() <= scene.memory.closed.len() + 2 {
+        return None;
+    }
+
+    let drop = scene.drop(|drop| !drop.queue.is_empty())?;
+    let buyer = scene.rng().any(drop.queue.iter().copied())?;
+    Some(Step::Operate(Operate::CloseAccount(buyer)))
+}
+
 /// It is skipped in a shop without Connect.
 fn restrict_seller(scene: &mut Scene) -> Option<Step> {
     let seller = scene.drop(|drop| !drop.is_over())?.seller;
@@ -55,7 +67,7 @@ fn restrict_seller(scene: &mut Scene) -> Option<Step> {
 fn recover(scene: &mut Scene) -> Option<Step> {
     let memory = scene.memory;
     let mut actions: Vec<Operate> = memory.taken_down.iter().copied().map(Operate::Restore).collect();
-    actions.extend(memory.disabled.iter().copied().map(Operate::Enable));
+    actions.extend(memory.disabled.difference(&memory.closed).copied().map(Operate::Enable));
     actions.extend(memory.restricted.iter().map(|seller| Operate::ReviewSeller { seller: *seller, is_active: true }));
     actions.extend(memory.is_gateway_stalled.then_some(Operate::ResumeGateway));
     scene.rng().any(actions).map(Step::Operate)

@@ -52,8 +52,9 @@ fn publish(scene: &mut Scene) -> Option<Step> {
     let rng = scene.rng();
     let stocks: &[u32] = rng.one_of(&[&[1][..], &[1], &[1, 2, 3], &[2, 5], &[12], &[12]]);
     let count = rng.one_of(&[1, 2, 3, 4, 4]);
-    let item =
-        |_| PlannedItem { stock: rng.one_of(stocks), cents: rng.one_of(&[0, 1_000, 1_999, 2_000, 2_500, 4_500]) };
+    // Only items of one price can be swapped.
+    let prices: &[u64] = if rng.chance(30) { &[2_000] } else { &[0, 1_000, 1_999, 2_000, 2_500, 4_500] };
+    let item = |_| PlannedItem { stock: rng.one_of(stocks), cents: rng.one_of(prices) };
     let items = (0..count).map(item).collect();
     let turns = [Turn::Now, Turn::Now, Turn::Now, Turn::Later, Turn::WaitingRoom, Turn::WaitingRoom, Turn::Draw];
     let plan = Plan {

@@ -52,10 +52,38 @@ pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     shipping_of_a_free_item_is_refunded,
     latecomer_wants_what_is_left,
     two_devices_edit_one_list,
+    account_is_closed_in_the_room,
+    awaited_item_is_swapped_for_after_the_end,
 ];
 
 fn refund(what: Refund) -> Step {
     Step::AfterSale { order: ann_in(A), action: AfterSale::Refund { what, restock: false } }
+}
+
+fn account_is_closed_in_the_room() -> Vec<Step> {
+    vec![
+        publish(Plan { turn: Turn::WaitingRoom, ..mugs(1) }),
+        visit(Ann, Visit::Enter { choices: vec!["mug"], units: 1 }),
+        Step::Operate(Operate::CloseAccount(Ann)),
+        OPENING,
+        order(Dee, "mug"),
+        manage(Manage::End),
+    ]
+}
+
+fn awaited_item_is_swapped_for_after_the_end() -> Vec<Step> {
+    let enter = |buyer: Person, sku: Sku| visit(buyer, Visit::Enter { choices: vec![sku], units: 1 });
+    vec![
+        publish(Plan { turn: Turn::WaitingRoom, ..pieces() }),
+        enter(Ann, "mug"),
+        enter(Dee, "bowl"),
+        enter(Kim, "bowl"),
+        OPENING,
+        ann_pays(A),
+        manage(Manage::End),
+        Step::Wait { seconds: 600 },
+        Step::AfterSale { order: ann_in(A), action: AfterSale::Swap { sku: "mug", new_sku: "bowl", restock: true } },
+    ]
 }
 
 fn cart_is_exported() -> Vec<Step> {

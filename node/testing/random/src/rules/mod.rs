@@ -15,7 +15,9 @@ pub mod news;
 pub mod pages;
 pub mod pickups;
 pub mod places;
+mod positions;
 mod prices;
+mod proofs;
 pub mod refunds;
 pub mod refusals;
 pub mod stock;
@@ -35,13 +37,15 @@ use crate::view::{DropView, OrderView, View};
 
 type Rule = fn(&Moment, &mut Vec<Finding>);
 
-const SUBJECTS: [&[Rule]; 17] = [
+const SUBJECTS: [&[Rule]; 19] = [
     stock::RULES,
     copies::RULES,
     fairness::RULES,
     refusals::RULES,
     places::RULES,
     waiting::RULES,
+    positions::RULES,
+    proofs::RULES,
     news::RULES,
     messages::RULES,
     audience::RULES,
