@@ -73,7 +73,7 @@ package: dist ## builds a Debian package; TO=DIR sets the output folder
 download := $(or $(TO),$(CARGO_TARGET_DIR)/download)
 
 release: $(if $(BINARIES),,dist) ## builds the archive, Debian package, image and checksums; TO=DIR, BASE=IMAGE, BINARIES=DIR skips compiling
-	@scripts/set-up release
+	@scripts/set-up release || scripts/set-up package
 	@BASE="$(BASE)" scripts/release "$(or $(BINARIES),$(dist))" "$(download)"
 
 # Both tests build their own release on a base made by debootstrap, unless RELEASE=DIR names one.
