@@ -56,7 +56,22 @@ services:
     ports: ["127.0.0.1:8083:8081"]
     volumes: [*config, *certificates, data-3:/var/lib/livedrop]
 
+  # Write backup.env first, and then: docker compose --profile backup up --detach
+  backup:
+    <<: *node
+    profiles: [backup]
+    entrypoint: [livedrop-backup]
+    command: [schedule]
+    depends_on:
+      node-1:
+        condition: service_healthy
+    env_file: [{ path: backup.env, required: false }]
+    environment: { <<: *environment, BACKUP_DIR: /var/lib/livedrop/work, TMPDIR: /var/lib/livedrop }
+    healthcheck: { disable: true }
+    volumes: [*certificates, backup:/var/lib/livedrop]
+
 volumes:
+  backup:
   certificates:
   data-1:
   data-2:

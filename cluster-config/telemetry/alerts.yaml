@@ -199,7 +199,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "The last scheduled backup failed"
-          action: "`livedropctl doctor` names the step; see `journalctl -u livedrop-backup` or the log of the Kubernetes job"
+          action: "`livedropctl doctor` names the step; see `journalctl -t livedrop-backup` or the log of the Kubernetes job"
       - alert: LivedropBackupOverdue
         # The minimum, because a node that is cut off does not learn of new backups.
         expr: min(livedrop_backup_age_seconds) > 26 * 3600

@@ -125,7 +125,7 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations:
               summary: "The last scheduled backup failed"
-              action: "`livedropctl doctor` names the step; see `journalctl -u livedrop-backup` or the log of the Kubernetes job"
+              action: "`livedropctl doctor` names the step; see `journalctl -t livedrop-backup` or the log of the Kubernetes job"
       - {eval_time: 25m, alertname: LivedropBackupFailed, exp_alerts: []}
   - name: a backup that stopped running pages after 26 hours
     interval: 1m

@@ -11,13 +11,17 @@ case "$*" in *snapshots) echo "$SNAPSHOTS" ;; *) echo "restic $*" >&2; exit 1 ;;
 
 /// The messages of a restore from snapshots with these years, clusters and log indexes. Their ids are `a0`, `a1`, ….
 fn restore(snapshots: &[(u32, &str, u64)]) -> String {
+    restore_tagged(snapshots, "node=1")
+}
+
+fn restore_tagged(snapshots: &[(u32, &str, u64)], tag: &str) -> String {
     let folder = tempfile::tempdir().unwrap();
     let restic = folder.path().join("restic");
     fs::write(&restic, RESTIC).unwrap();
     fs::set_permissions(&restic, fs::Permissions::from_mode(0o755)).unwrap();
     let json = snapshots.iter().enumerate().map(|(id, (year, host, index))| {
         let time = format!("{year}-01-02T03:04:05.123456789+01:00");
-        format!(r#"{{"time":"{time}","hostname":"{host}","tags":["index={index}","node=1"],"id":"a{id}"}}"#)
+        format!(r#"{{"time":"{time}","hostname":"{host}","tags":["index={index}","{tag}"],"id":"a{id}"}}"#)
     });
     let output = Command::new("bash")
         .args([concat!(env!("CARGO_MANIFEST_DIR"), "/backup/livedrop-backup"), "restore", "restored"])
@@ -44,4 +48,11 @@ fn a_backup_dated_in_the_future_is_the_newest_only_if_its_log_is_the_longest() {
         let said = restore(snapshots);
         assert!(said.contains(expected), "{snapshots:?}: {said}");
     }
+}
+
+#[test]
+fn a_backup_that_was_overtaken_is_not_the_newest_but_one_after_an_accepted_loss_is() {
+    let snapshots = [(2020, "shop", 9), (2021, "shop", 7)];
+    assert!(restore_tagged(&snapshots, "after=5").contains("restore a0 "));
+    assert!(restore_tagged(&snapshots, "after=9").contains("restore a1 "));
 }

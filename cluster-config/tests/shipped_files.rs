@@ -77,6 +77,16 @@ fn compose_and_kubernetes_name_the_image_of_this_version() {
 }
 
 #[test]
+fn both_backup_jobs_of_kubernetes_have_the_same_pod() {
+    let pod = |file: &str| {
+        let text = std::fs::read_to_string(format!("kubernetes/backup/{file}")).expect("the file is shipped");
+        let lines = text.lines().skip_while(|line| line.trim() != "template:").take_while(|line| *line != "---");
+        lines.collect::<Vec<_>>().join("\n")
+    };
+    assert_eq!(pod("sales.yaml"), pod("backup.yaml").replace("[livedrop-backup, run]", "[livedrop-backup, follow]"));
+}
+
+#[test]
 fn a_shared_file_is_checked_for_all_its_nodes_at_once() {
     let file = Path::new("clusters/three-local.toml");
     let alone = NodeConfig::load(Some(file), no_environment(), Flags::default()).expect_err("the node id is not set");

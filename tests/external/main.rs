@@ -7,6 +7,7 @@
 
 mod acme;
 mod autoscale;
+mod backups;
 mod browser;
 mod clients;
 mod draws;
@@ -38,6 +39,7 @@ fn main() -> ExitCode {
     let tests = [
         acme::tests(),
         autoscale::tests(),
+        backups::tests(),
         browser::tests(),
         clients::tests(),
         draws::tests(),

@@ -219,6 +219,8 @@ async fn steps(
     // A repository in the job's own volume is enough here; the scenario `backups` uses S3.
     std::fs::write(folder.join("backup.env"), "BACKUP_REPOSITORY=/work/repository\nRESTIC_PASSWORD=secret\n")?;
     plane.shell(&guide.back_up, folder, TIMEOUT).await?;
+    // A second job would have a repository of its own, and report that the earlier backups are gone.
+    plane.shell("kubectl delete cronjob livedrop-backup-sales", folder, TIMEOUT).await?;
     plane.shell("kubectl wait --for=condition=complete --timeout=2m job/first-backup", folder, TIMEOUT).await?;
     let url = format!("{}/metrics", pods["livedrop-1"]);
     wait::until_every(SYNC_INTERVAL, "the record of the backup", TIMEOUT, async || {

@@ -3,6 +3,6 @@
 #   kubectl apply --kustomize cluster-config/kubernetes/backup
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-resources: [backup.yaml]
+resources: [backup.yaml, sales.yaml, rehearsal.yaml]
 images:
   - { name: livedrop, newName: registry.example/livedrop, newTag: "0.6.0" }
