@@ -79,7 +79,7 @@ fn backup(doctor: &Doctor) -> Vec<Finding> {
     };
     let mut findings = Vec::from_iter(status.failure.map(|failure| {
         let message = format!("The last backup failed: {}", failure.reason);
-        check.error(message, "See the job's log, for example with `journalctl -u livedrop-backup`.")
+        check.error(message, "See the job's log, for example with `journalctl -t livedrop-backup`.")
     }));
     let age_ms = status.last_success.map(|taken_at| backend.now().0.saturating_sub(taken_at.0));
     findings.push(match age_ms {
