@@ -29,7 +29,7 @@ pub enum Command {
         #[arg(long)]
         complaint: bool,
     },
-    /// Let a creator invite people again after too many bounces or complaints (operators)
+    /// Let a creator invite people and write to followers again after too many bounces or complaints (operators)
     ResumeInvitations {
         #[arg(value_name = "CREATOR_ID")]
         creator: String,

@@ -153,8 +153,10 @@ async fn list(context: &Context, page: PageFlags) -> Result<(), CommandError> {
 }
 
 fn show(context: &Context, message: &CreatorMessage) -> Result<(), CommandError> {
-    let counts =
-        |counts: DeliveryCounts| format!("{} sent, {} failed, {} unknown", counts.sent, counts.failed, counts.unknown);
+    let counts = |counts: DeliveryCounts| {
+        let pending = counts.pending.map(|count| format!(", {count} pending")).unwrap_or_default();
+        format!("{} sent, {} failed, {} unknown{pending}", counts.sent, counts.failed, counts.unknown)
+    };
     let mut fields = vec![
         ("id", message.id.clone()),
         ("to", if message.test { "you, as a test".to_owned() } else { describe_audience(&message.to) }),
@@ -163,6 +165,7 @@ fn show(context: &Context, message: &CreatorMessage) -> Result<(), CommandError>
     ];
     if let Some(recipients) = message.recipients {
         fields.push(("recipients", recipients.to_string()));
+        fields.extend(message.left_out.map(|count| ("left out", count.to_string())));
         fields.push(("emails", counts(message.emails)));
         fields.push(("pushes", counts(message.pushes)));
     }

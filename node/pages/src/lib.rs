@@ -137,7 +137,7 @@ fn routes() -> Router<Pages> {
         .route("/email/{token}", get(account::links::show_new_email).post(account::links::change_email))
         .route("/email/{token}/undo", get(account::links::show_undo).post(account::links::undo_email_change))
         .route("/lost/{token}", get(account::links::show_lost).post(account::links::reset_second_step))
-        .route("/leave/{token}", get(account::links::show_leave).post(account::links::leave))
+        .route("/leave/{token}", get(account::unsubscribe::show).post(account::unsubscribe::leave))
         .route("/invited/{id}", get(account::invitation::show).post(account::invitation::answer))
         .route("/settings", get(account::settings::show).post(account::settings::change))
         .route("/settings/verify", get(account::settings::back).post(account::settings::send_link))

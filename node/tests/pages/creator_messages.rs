@@ -48,7 +48,9 @@ async fn delivered(shop: &Shop, subject: &str) -> Vec<String> {
     // No push worker runs here, so the status stays `sending`.
     let is_mailed = |broadcast: Broadcast| broadcast.mail.is_complete && broadcast.mail.ranges.is_empty();
     let mailed = async {
-        while !shop.read(|view| messaging::broadcast(view, id.broadcast(), Kind::Message)).is_some_and(is_mailed) {
+        while !shop.read(|view| messaging::broadcast(view, id.broadcast(), Kind::Message)).is_some_and(is_mailed)
+            || shop.get("mira", "/v1/me/messages").await["items"][0]["emails"]["pending"].is_number()
+        {
             tokio::time::sleep(Duration::from_millis(10)).await;
         }
     };
@@ -158,4 +160,63 @@ async fn a_seller_who_is_not_approved_sends_nothing() {
     let test = json!({"to": {}, "subject": "Hello", "text": "Soon.", "test": true});
     let (_, problem) = shop.try_call("nell", "POST /v1/me/messages", test).await;
     assert_eq!(problem["code"], "seller_not_approved");
+}
+
+#[tokio::test]
+async fn a_buyer_gets_six_messages_a_day_however_they_are_addressed_and_the_creator_is_told() {
+    let (shop, mut mira) = start(Options::default()).await;
+    shop.add_account("lou", "buyer").await;
+    for (buyer, order, slot) in [("kim", "ord_1", 0), ("kim", "ord_2", 0), ("lou", "ord_3", 1)] {
+        buy(&shop, buyer, order, SLOTS[slot]).await;
+    }
+    let audiences = [json!({"pickup_at": SLOTS[0]}), json!({"pickup_at": SLOTS[0], "place": "Market"})];
+    for (n, to) in audiences.iter().cycle().take(6).enumerate() {
+        shop.call("mira", "POST /v1/me/messages", json!({"to": to, "subject": "Buy more", "text": n.to_string()}))
+            .await;
+    }
+    shop.advance(DELAY_MS);
+
+    let of_drop = "/studio/messages?drop=drp_bread";
+    assert_has(&mira.get(of_drop).await, &["would not get this one: 1.", "Send to 1 person"]);
+    write(&mut mira, of_drop, "send", "Seventh").await;
+    let _worker = shop.run_mail_worker().await;
+    assert_eq!(delivered(&shop, "Seventh").await, [email("lou")]);
+    assert!(!shop.get("kim", "/v1/me/notifications").await.to_string().contains("Seventh"));
+    assert_has(&mira.get(of_drop).await, &["1 person · 1 email sent · 1 left out"]);
+}
+
+#[tokio::test]
+async fn a_link_leaves_one_creator_and_the_following_page_takes_that_back() {
+    let (shop, mut mira) = start(Options::default()).await;
+    let _worker = shop.run_mail_worker().await;
+    let all = format!("/leave/{}", shop.link(Purpose::Unsubscribe, "kim"));
+    let link = format!("{all}-usr_mira");
+    assert_has(&Browser::new(&shop).get(&link).await, &["Unsubscribe from Mira?", "from all creators"]);
+    assert_has(&Browser::new(&shop).post(&link, &[("List-Unsubscribe", "One-Click")]).await, &["unsubscribed"]);
+    assert!(shop.get("kim", "/v1/me/channels").await["mail"].to_string().contains("opening"));
+    write(&mut mira, URL, "send", "Friday").await;
+    assert!(delivered(&shop, "Friday").await.is_empty());
+
+    let mut kim = Browser::signed_in(&shop, "kim").await;
+    assert_has(&kim.get("/following").await, &["You have unsubscribed", "Get emails again"]);
+    kim.submit_form("/following", "/creators/usr_mira/follow", &[]).await;
+    write(&mut mira, URL, "send", "Saturday").await;
+    assert_eq!(delivered(&shop, "Saturday").await, [email("kim")]);
+}
+
+#[tokio::test]
+async fn a_buyer_who_picks_up_hears_of_a_delay() {
+    let (shop, _) = start(Options::default()).await;
+    let pickup = json!({"place": "Market", "slots": [{"starts_at": SLOTS[0], "ends_at": SLOTS[1]}]});
+    let ships_to = json!([{"country": "DE", "postage": euros(490)}]);
+    let terms = json!({"product_id": "prd_loaf", "stock": 5, "pickup": pickup, "ships_to": ships_to});
+    shop.add_drop("mira", "drp_late", terms).await;
+    shop.reserve("kim", "ord_1", "drp_late", 1).await;
+    shop.call("kim", "PUT /v1/orders/ord_1/pickup", json!({"name": "Kim", "starts_at": SLOTS[0]})).await;
+    shop.pay("kim", "ord_1").await;
+
+    let _worker = shop.run_mail_worker().await;
+    shop.call("mira", "POST /v1/drops/drp_late/delay", json!({"ships_by": "2026-12-20", "reason": "No flour."})).await;
+    shop.expect_mail(&["No flour.", "may not be ready at your pickup time", &email("kim")]).await;
+    assert!(shop.get("kim", "/v1/me/notifications").await.to_string().contains("drop.delayed"));
 }

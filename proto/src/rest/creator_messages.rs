@@ -74,7 +74,8 @@ pub struct CreatorMessage {
     pub text: String,
     pub test: bool,
     /// `waiting`, `sending` or `sent`. If it was stopped, the reason: `withdrawn` by the creator, `taken_down`, `restored`
-    /// from a backup, or `outdated` after three days of sending.
+    /// from a backup, or `outdated` after three days of sending. It is `sending` while any email waits for the relay. A
+    /// message that is `sent` can have `emails.failed`, such as those to addresses that do not exist.
     #[schema(example = "waiting")]
     pub status: String,
     #[schema(format = DateTime)]
@@ -83,6 +84,11 @@ pub struct CreatorMessage {
     pub starts_at: String,
     /// The followers or buyers that it was for, including those who want no emails. Absent unless it has started.
     pub recipients: Option<u64>,
+    /// The buyers who did not get it, if any: they had six messages of the creator in 24 hours, or they wait for no
+    /// goods while complaints have stopped the creator's news.
+    pub left_out: Option<u64>,
+    /// `true` if it is `taken_down` because too many of the creator's messages were marked as spam.
+    pub stopped_by_complaints: Option<bool>,
     pub emails: DeliveryCounts,
     /// One for each device.
     pub pushes: DeliveryCounts,
@@ -97,6 +103,9 @@ pub struct DeliveryCounts {
     pub failed: u64,
     /// These may have arrived.
     pub unknown: u64,
+    /// Emails that are queued for the relay, if any.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pending: Option<u64>,
 }
 
 /// Whom a message would reach now, and whether one can be sent.
@@ -118,6 +127,11 @@ pub struct MessageReach {
     pub reply_to: Option<String>,
     /// Whether the shop sends email.
     pub by_email: bool,
+    /// The buyers among `recipients` who would not get a message now, if any. See `left_out` of a message.
+    pub left_out: Option<u64>,
+    /// `true` if so many messages were marked as spam that they reach only buyers who wait for goods, until an operator
+    /// resumes them.
+    pub stopped_by_complaints: Option<bool>,
 }
 
 /// A message, as its recipients see it.

@@ -56,11 +56,53 @@ pub struct EmailStatus {
     /// Whether a mail server has rejected the account's address. Until it is changed or confirmed again, it only gets
     /// the emails that the account requests.
     pub undeliverable: bool,
+    /// The followed creators whose emails the account has unsubscribed from. Following one again subscribes.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unsubscribed_from: Vec<String>,
+    /// `true` after the mail relay has reported an unsubscription or a complaint. Following then subscribes to nothing,
+    /// until the account turns these emails on again with `PUT /v1/me/channels`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub news_suppressed: bool,
 }
 
 impl EmailStatus {
     pub fn new(receipts: bool, undeliverable: bool) -> Self {
-        EmailStatus { receipts, undeliverable }
+        EmailStatus { receipts, undeliverable, unsubscribed_from: Vec::new(), news_suppressed: false }
+    }
+}
+
+/// The emails that a link unsubscribes from. Its token is the account's, followed by the name of the list.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum MailingList<'a> {
+    All,
+    /// The news of the creator with this id.
+    Creator(&'a str),
+    /// What becomes of the draws that the account has entered.
+    Draws,
+}
+
+impl<'a> MailingList<'a> {
+    /// The length of an account's token, which may itself contain hyphens.
+    const ACCOUNT_TOKEN_LENGTH: usize = 48;
+
+    /// The token that leaves this list. The name needs no signature, since the account's token alone leaves all lists.
+    pub fn token(self, account_token: &str) -> String {
+        match self {
+            MailingList::All => account_token.to_owned(),
+            MailingList::Creator(id) => format!("{account_token}-{id}"),
+            MailingList::Draws => format!("{account_token}-draws"),
+        }
+    }
+
+    /// The account's token and the list. Neither is validated.
+    pub fn split(token: &'a str) -> (&'a str, Self) {
+        let (account_token, rest) = token.split_at_checked(Self::ACCOUNT_TOKEN_LENGTH).unwrap_or((token, ""));
+        match rest.strip_prefix('-') {
+            Some("draws") => (account_token, MailingList::Draws),
+            Some(id) => (account_token, MailingList::Creator(id)),
+            None => (token, MailingList::All),
+        }
     }
 }
 

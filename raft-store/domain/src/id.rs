@@ -187,6 +187,14 @@ impl MailId {
         MailId::from_bytes(bytes)
     }
 
+    /// The mail with a creator's message to one recipient: 48 bits of the message's time, and 80 of a hash.
+    pub fn of_message(message: MessageId, recipient: AccountId) -> MailId {
+        let mut bytes = message.bytes();
+        let hash = blake3::hash(&[bytes, recipient.bytes()].concat());
+        bytes[6..].copy_from_slice(&hash.as_bytes()[..10]);
+        MailId::from_bytes(bytes)
+    }
+
     /// The id of a mail to a waiter of a drop. It is the same all day, so that a waiter gets one such mail a day at most.
     pub fn of_day_and_waiter(at: Timestamp, drop: DropId, waiter: AccountId) -> MailId {
         let mut bytes = MailId::of_event(Timestamp(at.0 - at.0 % crate::DAY_MS), (0, 0)).bytes();

@@ -382,6 +382,12 @@ pub const MAIL_USAGE: u8 = 0xf0;
 pub const INVITATION_DELIVERY: u8 = 0xf1;
 /// `keyed hash of an email address` → the creator whose invitation it got last.
 pub const LAST_INVITER: u8 = 0xf2;
+/// `account` → whose news it has unsubscribed from. Since state version 7, like the next two.
+pub const SUBSCRIPTIONS: u8 = 0xf3;
+/// `account` → the last message of a creator that it got by email.
+pub const LAST_MESSAGE: u8 = 0xf4;
+/// `creator` → how many emails of their messages were sent, and reported as spam.
+pub const MESSAGE_COMPLAINTS: u8 = 0xf5;
 
 /// The results of scheduled backups: one row.
 pub const BACKUP_STATUS: u8 = 0xf8;
@@ -391,7 +397,10 @@ pub const LAST_SALE: [u8; 2] = [BACKUP_STATUS, 1];
 pub const HTTPS: u8 = 0xfa;
 
 /// Rows that end with their account: their keys begin with its id.
-pub const OF_ACCOUNT: [u8; 18] = [
+pub const OF_ACCOUNT: [u8; 21] = [
+    SUBSCRIPTIONS,
+    LAST_MESSAGE,
+    MESSAGE_COMPLAINTS,
     INVITATION_DELIVERY,
     DROP_DEFAULTS,
     FOLLOWER,

@@ -15,9 +15,9 @@ use crate::view::View;
 use crate::write_buffer::WriteBuffer;
 use crate::{
     Timestamp, accounts, audit, backups, batch, cdn, codec, connect, creator_messages, draws, drop_defaults, drops,
-    earnings, follows, handles, https, members, messaging, names, notifications, orders, payments, pictures, products,
-    profiles, reports, restore_marker, sales, sandbox, scheduler, seller_details, sellers, shipping, waitlist,
-    webhooks, withdrawals,
+    earnings, handles, https, members, messaging, names, notifications, orders, payments, pictures, products, profiles,
+    reports, restore_marker, sales, sandbox, scheduler, seller_details, sellers, shipping, waitlist, webhooks,
+    withdrawals,
 };
 
 /// The context of a command handler, besides the state.
@@ -224,7 +224,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Webhooks(command) => webhooks::apply(tx, entry, command)?.into(),
         Command::Cdn(command) => cdn::apply(tx, entry, command)?.into(),
         Command::Connect(command) => connect::apply(tx, entry, command, payments::on_account_problem)?.into(),
-        Command::Follows(command) => follows::apply(tx, entry, command)?.into(),
+        Command::Follows(command) => messaging::apply_to_follows(tx, entry, command)?.into(),
         Command::Notifications(command) => notifications::apply(tx, entry, command)?.into(),
         Command::Waitlist(command) => waitlist::apply(tx, entry, command)?.into(),
         Command::Shipping(command) => shipping::apply(tx, entry, command)?.into(),

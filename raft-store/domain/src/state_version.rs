@@ -311,6 +311,13 @@ features! {
     BackupsAfterSales = 7,
     /// Every node accepts a masked CSRF token, so pages have one.
     MaskedFormTokens = 7,
+    /// A creator's message has a mail of its own for each buyer who waits for goods, and for each deferred recipient.
+    /// Complaints about these emails stop the creator's news.
+    MessageMails = 7,
+    /// A buyer gets a limited number of messages from one creator, however they are addressed.
+    RecipientLimits = 7,
+    /// An account can unsubscribe from one creator, and following subscribes.
+    Subscriptions = 7,
 }
 
 impl Feature {

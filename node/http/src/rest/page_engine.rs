@@ -246,7 +246,7 @@ fn read_participation(view: &dyn View, drop: &Drop, lookup: &Lookup) -> Result<P
     let picks = lookup.read(view)?;
     if drop.phase == Phase::Scheduled {
         let follows = follows::edge(view, account, drop.creator_id)?.is_some();
-        let channels = follows.then(|| messaging::channels(view, account)).transpose()?;
+        let channels = follows.then(|| messaging::channels_for(view, account, drop.creator_id)).transpose()?;
         let channels = channels.as_ref().map(channels_shape);
         return Ok(Participation { picks, channels, allowance, ..Participation::default() });
     }

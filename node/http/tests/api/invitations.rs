@@ -193,7 +193,8 @@ async fn the_relay_reports_bounces_with_a_password_of_its_own() {
     };
     assert!(open("short").is_err());
     let (other, _outbox) = with_mail(caller_limits());
-    other.account("fan", "buyer").await;
+    let fan = other.account("fan", "buyer").await;
+    let creator = other.account("mira", "creator").await;
     let (streams, gateway) =
         (livedrop_http::event_streams::Settings::default(), livedrop_domain::payments::Gateway::Sandbox);
     let node =
@@ -212,6 +213,21 @@ async fn the_relay_reports_bounces_with_a_password_of_its_own() {
     send(&node, "wrong", &large).await.expect(401);
     send(&node, SECRET, &large).await.expect(200);
     send(&node, SECRET, &json!({"hello": 1})).await.expect_problem(400, "bad_request");
+
+    let fan_id = id_of(&other, &fan).await;
+    other.backend.execute(livedrop_domain::accounts::VerifyEmail { account_id: fan_id.parse().unwrap() });
+    let share = format!("/v1/me/email_shares/{}", id_of(&other, &creator).await);
+    for is_suppressed in [true, false] {
+        let change = json!({"RecordType": "SubscriptionChange", "Recipient": "Fan@example.com", "SuppressSending": is_suppressed});
+        send(&node, SECRET, &change).await.expect(200);
+        other.call("PUT", &share).token(&fan).send().await.expect(204);
+
+        let status = other.get("/v1/me/email_status").token(&fan).send().await.expect(200).json();
+        assert_eq!(status["news_suppressed"].is_boolean(), is_suppressed, "{status}");
+        let follower = other.get(&format!("/v1/me/followers/{fan_id}")).token(&creator).send().await.expect(200).json();
+        assert_eq!(follower["email"].is_null(), is_suppressed, "{follower}");
+    }
+
     let reported = send(&node, SECRET, &events).await.expect(200).json();
     assert_eq!(reported, json!({"addresses": 1, "accounts": 1, "skipped": ["nonsense"]}));
 }

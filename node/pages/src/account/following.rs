@@ -20,6 +20,9 @@ struct FollowingPage {
     followed: Vec<Followed>,
     /// The ids of the creators who may see the user's email address.
     shared_with: BTreeSet<String>,
+    /// The ids of those whose emails the user has unsubscribed from.
+    unsubscribed_from: BTreeSet<String>,
+    is_news_suppressed: bool,
     links: Links,
     more: Option<String>,
 }
@@ -31,5 +34,14 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
     let links = Links::load(&context, items.iter().map(|creator| creator.id.as_str())).await;
     let shares = context.api().get(op::ListEmailShares::new()).await?;
     let shared_with = shares.items.into_iter().map(|share| share.creator_id).collect();
-    Page::render(&FollowingPage { frame: context.frame(), followed: items, shared_with, links, more })
+    let email = context.api().get(op::ReadEmailStatus::new()).await?;
+    Page::render(&FollowingPage {
+        frame: context.frame(),
+        followed: items,
+        shared_with,
+        unsubscribed_from: email.unsubscribed_from.into_iter().collect(),
+        is_news_suppressed: email.news_suppressed,
+        links,
+        more,
+    })
 }

@@ -1,4 +1,4 @@
-//! The links in mails that confirm, change or bring back an address, switch the second step off, and end news.
+//! The links in mails that confirm, change or bring back an address, and switch the second step off.
 
 use askama::Template;
 use axum::extract::{Path, Query};
@@ -34,7 +34,7 @@ struct ConfirmPage {
     account: Account,
 }
 
-fn to_the_settings() -> Button {
+pub(super) fn to_the_settings() -> Button {
     (t("settings-title"), "/settings")
 }
 
@@ -162,19 +162,5 @@ pub async fn reset_second_step(
     match context.api().request(op::ResetSecondFactor::new(&token)).execute().await {
         Ok(()) => notice(&context, t("account-lost-done"), t("account-lost-done-text"), sign_in),
         Err(error) => link_ended(&context, error, t("account-lost-ended"), sign_in),
-    }
-}
-
-pub async fn show_leave(context: RequestContext) -> Result<Page, PageError> {
-    let (title, text) = (t("account-leave"), t("account-leave-text"));
-    Page::render(&LinkPage { frame: context.frame(), title, text, button: t("account-leave-button") })
-}
-
-/// Ends news by mail. Mail programs send this by themselves (RFC 8058), without a cookie and with a body of their own:
-/// the link is the proof.
-pub async fn leave(context: RequestContext, Path(token): Path<String>) -> Result<Page, PageError> {
-    match context.api().request(op::Unsubscribe::new(&token)).execute().await {
-        Ok(()) => notice(&context, t("account-done"), t("account-leave-done"), to_the_settings()),
-        Err(error) => link_ended(&context, error, t("account-leave-ended"), to_the_settings()),
     }
 }

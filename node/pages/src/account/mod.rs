@@ -21,6 +21,7 @@ pub mod second_step;
 pub mod sell;
 pub mod sessions;
 pub mod settings;
+pub mod unsubscribe;
 
 use askama::Template;
 use http::StatusCode;

@@ -99,9 +99,13 @@ impl MessagesPage {
         t(if self.is_for_followers { "message-write-followers" } else { "message-write-buyers" })
     }
 
+    fn reachable(&self) -> u64 {
+        self.reach.recipients.saturating_sub(self.reach.left_out.unwrap_or(0))
+    }
+
     fn people(&self) -> Text {
         let id = if self.reach.has_more { "message-people-at-least" } else { "message-people" };
-        text(id).with("count", self.reach.recipients)
+        text(id).with("count", self.reachable())
     }
 
     fn shows_preview(&self) -> bool {
@@ -118,7 +122,7 @@ impl MessagesPage {
     }
 
     fn can_send(&self) -> bool {
-        self.reach.recipients > 0 && self.reach.messages_left > 0
+        self.reachable() > 0 && self.reach.messages_left > 0
     }
 }
 

@@ -230,10 +230,16 @@ account-old-email-ended = Eine Adresse lässt sich eine Woche lang zurückholen.
 ## /leave
 
 account-leave = E-Mails zu Drops abbestellen?
-account-leave-text = Du bekommst dann keine E-Mails mehr zu Drops und keine Nachrichten von Creators. E-Mails zu deinen Bestellungen kommen weiterhin. Creator, mit denen du deine Adresse geteilt hast, können dir weiterhin selbst schreiben, bis du das auf der Seite „Du folgst“ zurücknimmst.
+account-leave-text = Du bekommst dann von keinem Creator mehr E-Mails zu Drops oder Nachrichten. E-Mails zu deinen Bestellungen kommen weiterhin. Wer deine Adresse schon gespeichert hat, kann dir weiterhin selbst schreiben.
 account-leave-button = Abbestellen
-account-leave-done = Du bekommst keine Neuigkeiten mehr per Mail. In den Einstellungen kannst du das ändern.
+account-leave-done = Du bekommst diese Mails nicht mehr. In den Einstellungen kannst du das ändern.
 account-leave-ended = Wähle in den Einstellungen, welche Mails du bekommst.
+account-leave-creator = E-Mails von { $creator } abbestellen?
+account-leave-creator-text = Du bekommst dann von diesem Creator keine Neuigkeiten mehr per Mail. E-Mails zu deinen Bestellungen und von anderen Creators kommen weiterhin. Wer deine Adresse schon gespeichert hat, kann dir weiterhin selbst schreiben.
+account-leave-creator-done = Du bekommst von diesem Creator keine Neuigkeiten mehr per Mail.
+account-leave-draws = E-Mails zu Verlosungen abbestellen?
+account-leave-draws-text = Du bekommst dann keine Neuigkeiten mehr zu Verlosungen, an denen du teilnimmst. Die E-Mail mit deinem Angebot, wenn du gewinnst, betrifft das nicht.
+account-leave-all = Stattdessen E-Mails aller Creator abbestellen
 
 ## /invited
 

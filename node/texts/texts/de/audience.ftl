@@ -14,6 +14,8 @@ follow-share-hint = Freiwillig. Du kannst das in der Liste der Creators widerruf
 mail-shares-email = Mit der Bestätigung dürfen diese Creators auch deine E-Mail-Adresse sehen und dir selbst Neuigkeiten schicken: { $creators }. Du kannst das in der Liste der Creators widerrufen, denen du folgst.
 following-shares-note = Teilst du deine E-Mail-Adresse, kann der Creator sie herunterladen und dir selbst Neuigkeiten schicken. Beendest du das, gibt der Shop sie nicht mehr weiter, kann vorhandene Kopien aber nicht löschen. Bei deinen Bestellungen sehen Verkäufer sie immer.
 following-shared = Du teilst deine E-Mail-Adresse
+following-unsubscribed = Du hast die E-Mails abbestellt
+following-subscribe = Wieder E-Mails erhalten
 following-share = E-Mail-Adresse teilen
 following-unshare = Nicht mehr teilen
 

@@ -23,6 +23,7 @@ follow-submit = Folgen
 follow-other-email = Andere E-Mail-Adresse verwenden
 follow-done = Du folgst <bdi>{ $creator }</bdi>
 follow-done-text = Wir sagen dir Bescheid, wenn neue Drops starten.
+follow-suppressed = E-Mails zu Drops sind ausgeschaltet, weil du sie abbestellt oder eine als Spam markiert hast. Melde dich dort wieder an, wo du sie abbestellt hast, oder bitte den Shop, deine Adresse freizugeben. Schalte sie dann in den Einstellungen ein.
 follow-confirm = Damit du Neuigkeiten per E-Mail bekommst, öffne den Bestätigungslink in unserer E-Mail an <bdi>{ $email }</bdi>.
 follow-continue = Weiter
 

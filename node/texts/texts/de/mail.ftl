@@ -5,6 +5,7 @@ mail-greeting-unknown = Hallo!
 mail-label = { $label }:
 mail-settings = E-Mail-Einstellungen
 mail-leave = Abbestellen
+mail-list-draws = Verlosungen bei { $shop }
 mail-via = { $creator } über { $shop }
 mail-seller-on = Verkauft bei { $shop }
 
@@ -100,6 +101,9 @@ mail-refund-total = Insgesamt erstattet
 mail-cancelled-drop = Dieser Drop wurde abgesagt. Deine Bestellung ist damit storniert.
 mail-delay-subject = Deine Bestellung wird später versendet: { $product } (Bestellung { $reference })
 mail-delay-text = Deine Bestellung soll jetzt bis zum { $date } versendet werden. Als Grund wurde angegeben:
+mail-delay-pickup-subject = Eine Verspätung kann deine Abholung betreffen: { $product } (Bestellung { $reference })
+mail-delay-pickup-text = Du holst deine Bestellung ab. Dieser Drop soll jetzt bis zum { $date } versendet werden. Als Grund wurde angegeben:
+mail-delay-pickup-early = Zu deiner Abholzeit ist deine Bestellung vielleicht noch nicht fertig. Frag nach, bevor du hingehst.
 mail-delay-next = Wenn du nicht warten möchtest, wende dich über die Seite deiner Bestellung an den Verkäufer.
 mail-delay-withdraw = Wenn du nicht warten möchtest, kannst du den Kauf auf der Seite deiner Bestellung widerrufen.
 mail-cancelled-subject = Storniert: { $product } (Bestellung { $reference })

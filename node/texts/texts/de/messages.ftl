@@ -21,6 +21,7 @@ message-test-needs-address = Bestätige zuerst deine E-Mail-Adresse, damit wir d
 message-limit-followers = Du kannst deinen Followern in sieben Tagen { $most }-mal schreiben. Diese Nachricht wurde nicht gesendet.
 message-limit-buyers = Du kannst denselben Käufern in 24 Stunden { $most }-mal schreiben. Diese Nachricht wurde nicht gesendet.
 message-limit-all = Du kannst in 24 Stunden { $most } Nachrichten schreiben, Tests und gestoppte eingerechnet. Diese wurde nicht gesendet.
+message-complaints = Zu viele haben deine Nachrichten als Spam markiert. Bis der Shop die Sperre aufhebt, kannst du nur Käufern schreiben, die auf eine Bestellung warten.
 
 ## Neues
 
@@ -54,6 +55,7 @@ message-left-followers =
        *[other] Du kannst ihnen in sieben Tagen { $count } Nachrichten schicken.
     }
 message-next-at = Du hast die Höchstzahl an Nachrichten erreicht. Du kannst ihnen wieder schreiben: { $time }
+message-buyers-at-limit = Niemand bekommt in 24 Stunden mehr als sechs Nachrichten von dir. Käufer, die diese nicht bekämen: { $count }.
 message-subject = Betreff
 message-text = Deine Nachricht
 message-text-hint = Reiner Text. Die Anrede mit dem jeweiligen Namen ergänzen wir.
@@ -66,11 +68,13 @@ message-list = Deine Nachrichten
 message-status-waiting = Geht gleich raus
 message-status-sending = Wird gesendet
 message-status-sent = Gesendet
+message-status-incomplete = Nicht an alle gesendet
 message-status-stopped = Gestoppt
 message-waiting = Sie geht in { $time } raus. Stoppst du sie vorher, bekommt sie niemand.
 message-stopped-in-time = Niemand hat sie bekommen.
 message-withdrawn = Sie wurde hier aus „Neues“ entfernt. Schon verschickte E-Mails und Benachrichtigungen lassen sich nicht zurückholen.
 message-taken-down = Sie wurde gestoppt, weil deine Seite oder der Drop gesperrt wurde.
+message-reported = Sie wurde gestoppt, weil zu viele deine Nachrichten als Spam markiert haben.
 message-restored = Der Shop wurde aus einer Sicherung wiederhergestellt. Wir wissen daher nicht, wer sie bekommen hat. Es gehen keine weiteren E-Mails raus.
 message-outdated = Der Shop konnte sie nicht binnen drei Tagen an alle schicken. Der Rest wurde nicht mehr gesendet.
 message-emails =
@@ -79,6 +83,8 @@ message-emails =
        *[other] { $count } E-Mails gesendet
     }
 message-emails-failed = { $count } nicht zustellbar
+message-emails-pending = { $count } noch ausstehend
+message-left-out = { $count } wegen eines Limits ausgelassen
 message-emails-unknown = { $count } unbestätigt
 message-show-text = Text anzeigen
 message-stop = Stoppen

@@ -226,10 +226,16 @@ account-old-email-ended = An email address can only be restored within a week.
 ## /leave
 
 account-leave = Unsubscribe from drop emails?
-account-leave-text = You'll stop getting emails about drops and messages from creators. You'll still get emails about your orders. Creators with whom you've shared your address can still write to it, until you take that back on the Following page.
+account-leave-text = You'll stop getting emails about drops and messages from all creators. You'll still get emails about your orders. A creator who has already saved your address can still write to it.
 account-leave-button = Unsubscribe
 account-leave-done = You're unsubscribed. You can change this in your settings.
 account-leave-ended = You can choose which emails you get in your settings.
+account-leave-creator = Unsubscribe from { $creator }?
+account-leave-creator-text = You'll stop getting this creator's news by email. You'll still get emails about your orders, and from other creators. If they have already saved your address, they can still write to it.
+account-leave-creator-done = You're unsubscribed from this creator's news.
+account-leave-draws = Unsubscribe from emails about draws?
+account-leave-draws-text = You'll stop getting updates about the draws you enter. This doesn't affect the email with your offer if you win.
+account-leave-all = Unsubscribe from all creators instead
 
 ## /invited
 

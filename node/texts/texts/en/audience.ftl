@@ -14,6 +14,8 @@ follow-share-hint = Optional. You can take this back in the list of creators you
 mail-shares-email = Confirming also lets these creators see your email address and send you news directly: { $creators }. You can take that back in the list of creators you follow.
 following-shares-note = If you share your email address, that creator can download it and send you news directly. When you stop, the shop no longer gives it out, but can’t delete copies they already have. Sellers always see it on your orders.
 following-shared = You share your email address
+following-unsubscribed = You have unsubscribed from their emails
+following-subscribe = Get emails again
 following-share = Share my email
 following-unshare = Stop sharing
 

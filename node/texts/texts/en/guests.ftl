@@ -23,6 +23,7 @@ follow-submit = Follow
 follow-other-email = Use a different email
 follow-done = You're following <bdi>{ $creator }</bdi>
 follow-done-text = We'll let you know when their drops open.
+follow-suppressed = Emails about drops are turned off, because you unsubscribed or marked one as spam. To get them again, resubscribe on the page where you unsubscribed, or ask the shop to unblock your address. Then turn them on in your settings.
 follow-confirm = To get these updates by email, open the confirmation link in our email to <bdi>{ $email }</bdi>.
 follow-continue = Continue
 

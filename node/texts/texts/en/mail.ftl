@@ -5,6 +5,7 @@ mail-greeting-unknown = Hello,
 mail-label = { $label }:
 mail-settings = Email settings
 mail-leave = Unsubscribe
+mail-list-draws = Draws at { $shop }
 mail-via = { $creator } via { $shop }
 mail-seller-on = Seller on { $shop }
 
@@ -99,6 +100,9 @@ mail-refund-total = Refunded in total
 mail-cancelled-drop = This drop was cancelled, and so was your order.
 mail-delay-subject = Your order will ship later: { $product } (order { $reference })
 mail-delay-text = The seller now expects to ship your order by { $date }, and gives this reason:
+mail-delay-pickup-subject = A delay may affect your pickup: { $product } (order { $reference })
+mail-delay-pickup-text = You chose to pick up your order. The seller now expects to ship this drop by { $date }, and gives this reason:
+mail-delay-pickup-early = Your order may not be ready at your pickup time. Check with the seller before you go.
 mail-delay-next = If you would rather not wait, contact the seller from your order page.
 mail-delay-withdraw = If you would rather not wait, you can withdraw from the purchase on your order page.
 mail-cancelled-subject = Your order was cancelled: { $product } (order { $reference })

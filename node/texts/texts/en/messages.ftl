@@ -21,6 +21,7 @@ message-test-needs-address = Confirm your email address first, so that we can se
 message-limit-followers = You can write to your followers { $most } times in seven days. This message was not sent.
 message-limit-buyers = You can write to the same buyers { $most } times in 24 hours. This message was not sent.
 message-limit-all = You can write { $most } messages in 24 hours, including tests and stopped ones. This one was not sent.
+message-complaints = Too many people marked your messages as spam. Until the shop lifts this stop, you can only write to buyers who are waiting for an order.
 
 ## The inbox
 
@@ -54,6 +55,7 @@ message-left-followers =
        *[other] You can send them { $count } messages in seven days.
     }
 message-next-at = You have reached the limit of messages. You can write to them again: { $time }
+message-buyers-at-limit = Nobody gets more than six of your messages in 24 hours. Buyers who would not get this one: { $count }.
 message-subject = Subject
 message-text = Your message
 message-text-hint = Plain text. We add a greeting with each person’s name.
@@ -66,11 +68,13 @@ message-list = Your messages
 message-status-waiting = About to go out
 message-status-sending = Going out
 message-status-sent = Sent
+message-status-incomplete = Not sent to everyone
 message-status-stopped = Stopped
 message-waiting = It goes out in { $time }. If you stop it before then, nobody gets it.
 message-stopped-in-time = Nobody got it.
 message-withdrawn = It was removed from the inboxes here. Emails and notifications that had gone out can’t be taken back.
 message-taken-down = It was stopped because your page or the drop was taken down.
+message-reported = It was stopped because too many people marked your messages as spam.
 message-restored = The shop was restored from a backup, so we can’t tell who got it. No more emails go out.
 message-outdated = The shop could not send it to everyone within three days, so the rest were not sent.
 message-emails =
@@ -79,6 +83,8 @@ message-emails =
        *[other] { $count } emails sent
     }
 message-emails-failed = { $count } could not be sent
+message-emails-pending = { $count } waiting to go out
+message-left-out = { $count } left out because of a limit
 message-emails-unknown = { $count } unconfirmed
 message-show-text = Show the text
 message-stop = Stop it

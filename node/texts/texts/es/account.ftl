@@ -226,10 +226,16 @@ account-old-email-ended = Una dirección solo se puede recuperar durante una sem
 ## /leave
 
 account-leave = ¿No quieres más novedades?
-account-leave-text = Ya no recibirás correos sobre drops ni mensajes de creadores. Los correos de tus pedidos seguirán llegando. Los creadores con quienes compartes tu dirección pueden seguir escribiéndote por su cuenta hasta que dejes de compartirla en la página Siguiendo.
+account-leave-text = Ya no recibirás correos sobre drops ni mensajes de ningún creador. Los correos de tus pedidos seguirán llegando. Un creador que ya haya guardado tu dirección puede seguir escribiéndote por su cuenta.
 account-leave-button = No recibir más novedades
-account-leave-done = No recibirás más novedades por correo. Puedes cambiarlo en tus ajustes.
+account-leave-done = No recibirás más estos correos. Puedes cambiarlo en tus ajustes.
 account-leave-ended = Elige en tus ajustes qué correos recibes.
+account-leave-creator = ¿No quieres más novedades de { $creator }?
+account-leave-creator-text = Ya no recibirás novedades de este creador por correo. Los correos de tus pedidos y de otros creadores seguirán llegando. Si ya ha guardado tu dirección, puede seguir escribiéndote por su cuenta.
+account-leave-creator-done = No recibirás más novedades de este creador por correo.
+account-leave-draws = ¿No quieres más correos sobre sorteos?
+account-leave-draws-text = Ya no recibirás novedades de los sorteos en los que participes. Esto no afecta al correo con tu oferta si ganas.
+account-leave-all = Darme de baja de todos los creadores
 
 ## /invited
 

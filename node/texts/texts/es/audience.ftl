@@ -14,6 +14,8 @@ follow-share-hint = Es opcional. Puedes retirarlo en la lista de creadores a los
 mail-shares-email = Al confirmar, estos creadores también podrán ver tu correo y enviarte novedades directamente: { $creators }. Puedes retirarlo en la lista de creadores a los que sigues.
 following-shares-note = Si compartes tu correo, ese creador puede descargarlo y enviarte novedades directamente. Si dejas de compartirlo, la tienda ya no lo facilita, pero no puede borrar las copias que ya tenga. Los vendedores siempre lo ven en tus pedidos.
 following-shared = Compartes tu correo
+following-unsubscribed = Te has dado de baja de sus correos
+following-subscribe = Volver a recibir correos
 following-share = Compartir mi correo
 following-unshare = Dejar de compartir
 

@@ -23,6 +23,7 @@ follow-submit = Seguir
 follow-other-email = Usar otro correo
 follow-done = Ya sigues a <bdi>{ $creator }</bdi>
 follow-done-text = Te avisaremos cuando se abran sus drops.
+follow-suppressed = Los correos sobre drops están desactivados porque te diste de baja o marcaste uno como spam. Vuelve a suscribirte en la página donde te diste de baja, o pide a la tienda que desbloquee tu dirección. Después actívalos en tus ajustes.
 follow-confirm = Para recibir los avisos por correo, abre el enlace de confirmación que enviamos a <bdi>{ $email }</bdi>.
 follow-continue = Continuar
 

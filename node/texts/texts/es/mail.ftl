@@ -5,6 +5,7 @@ mail-greeting-unknown = Hola:
 mail-label = { $label }:
 mail-settings = Ajustes de correo
 mail-leave = Darse de baja
+mail-list-draws = Sorteos de { $shop }
 mail-via = { $creator } a través de { $shop }
 mail-seller-on = Vende en { $shop }
 
@@ -101,6 +102,9 @@ mail-refund-total = Total reembolsado
 mail-cancelled-drop = Este drop se ha cancelado y, con él, tu pedido.
 mail-delay-subject = Tu pedido se enviará más tarde: { $product } (pedido { $reference })
 mail-delay-text = El vendedor prevé ahora enviar tu pedido a más tardar el { $date } e indica este motivo:
+mail-delay-pickup-subject = Un retraso puede afectar a tu recogida: { $product } (pedido { $reference })
+mail-delay-pickup-text = Elegiste recoger tu pedido. El vendedor prevé ahora enviar este drop a más tardar el { $date } e indica este motivo:
+mail-delay-pickup-early = Puede que tu pedido no esté listo a tu hora de recogida. Consulta al vendedor antes de ir.
 mail-delay-next = Si prefieres no esperar, contacta con el vendedor desde la página de tu pedido.
 mail-delay-withdraw = Si prefieres no esperar, puedes desistir de la compra desde la página de tu pedido.
 mail-cancelled-subject = Cancelado: { $product } (pedido { $reference })

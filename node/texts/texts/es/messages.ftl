@@ -21,6 +21,7 @@ message-test-needs-address = Confirma primero tu dirección de correo para que p
 message-limit-followers = Puedes escribir a tus seguidores { $most } veces en siete días. Este mensaje no se ha enviado.
 message-limit-buyers = Puedes escribir a los mismos compradores { $most } veces en 24 horas. Este mensaje no se ha enviado.
 message-limit-all = Puedes escribir { $most } mensajes en 24 horas, contando las pruebas y los detenidos. Este no se ha enviado.
+message-complaints = Demasiadas personas han marcado tus mensajes como spam. Hasta que la tienda levante el bloqueo, solo puedes escribir a compradores que esperan un pedido.
 
 ## Los avisos
 
@@ -54,6 +55,7 @@ message-left-followers =
        *[other] Puedes enviarles { $count } mensajes en siete días.
     }
 message-next-at = Has alcanzado el límite de mensajes. Podrás volver a escribirles: { $time }
+message-buyers-at-limit = Nadie recibe más de seis mensajes tuyos en 24 horas. Compradores que no recibirían este: { $count }.
 message-subject = Asunto
 message-text = Tu mensaje
 message-text-hint = Solo texto. Añadimos un saludo con el nombre de cada persona.
@@ -66,11 +68,13 @@ message-list = Tus mensajes
 message-status-waiting = A punto de salir
 message-status-sending = Enviándose
 message-status-sent = Enviado
+message-status-incomplete = No enviado a todos
 message-status-stopped = Detenido
 message-waiting = Sale en { $time }. Si lo detienes antes, nadie lo recibe.
 message-stopped-in-time = Nadie lo ha recibido.
 message-withdrawn = Se ha quitado de los avisos. Los correos y las notificaciones que ya habían salido no se pueden recuperar.
 message-taken-down = Se ha detenido porque se retiró tu página o el drop.
+message-reported = Se detuvo porque demasiadas personas marcaron tus mensajes como spam.
 message-restored = La tienda se restauró desde una copia de seguridad, así que no sabemos quién lo recibió. No saldrán más correos.
 message-outdated = La tienda no pudo enviarlo a todos en tres días, así que el resto no se envió.
 message-emails =
@@ -79,6 +83,8 @@ message-emails =
        *[other] { $count } correos enviados
     }
 message-emails-failed = { $count } sin poder enviarse
+message-emails-pending = { $count } en espera
+message-left-out = { $count } sin incluir por un límite
 message-emails-unknown = { $count } sin confirmar
 message-show-text = Ver el texto
 message-stop = Detenerlo

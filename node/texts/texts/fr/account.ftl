@@ -227,10 +227,16 @@ account-old-email-ended = Une adresse ne peut être reprise que pendant une sema
 ## /leave
 
 account-leave = Ne plus recevoir d'actualités ?
-account-leave-text = Vous ne recevrez plus d'e-mails sur les drops ni de messages des créateurs, seulement les e-mails sur vos commandes. Les créateurs avec qui vous partagez votre adresse peuvent encore vous écrire eux-mêmes, jusqu'à ce que vous y mettiez fin sur la page Créateurs suivis.
+account-leave-text = Vous ne recevrez plus d'e-mails sur les drops ni de messages d'aucun créateur, seulement les e-mails sur vos commandes. Un créateur qui a déjà enregistré votre adresse peut encore vous écrire lui-même.
 account-leave-button = Ne plus en recevoir
-account-leave-done = Vous ne recevrez plus d'actualités par e-mail. Vous pouvez changer d'avis dans vos réglages.
+account-leave-done = Vous ne recevrez plus ces e-mails. Vous pouvez changer d'avis dans vos réglages.
 account-leave-ended = Choisissez dans vos réglages les e-mails que vous recevez.
+account-leave-creator = Ne plus recevoir les actualités de { $creator } ?
+account-leave-creator-text = Vous ne recevrez plus les actualités de ce créateur par e-mail. Les e-mails sur vos commandes et ceux des autres créateurs continuent. S'il a déjà enregistré votre adresse, il peut encore vous écrire lui-même.
+account-leave-creator-done = Vous ne recevrez plus les actualités de ce créateur par e-mail.
+account-leave-draws = Ne plus recevoir d'e-mails sur les tirages ?
+account-leave-draws-text = Vous ne recevrez plus de nouvelles des tirages auxquels vous participez. Cela ne concerne pas l'e-mail contenant votre offre si vous gagnez.
+account-leave-all = Me désabonner plutôt de tous les créateurs
 
 ## /invited
 

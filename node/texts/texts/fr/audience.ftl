@@ -14,6 +14,8 @@ follow-share-hint = Facultatif. Vous pouvez retirer cet accord dans la liste des
 mail-shares-email = En confirmant, vous permettez aussi à ces créateurs de voir votre adresse e-mail et de vous envoyer directement des nouvelles : { $creators }. Vous pouvez retirer cet accord dans la liste des créateurs que vous suivez.
 following-shares-note = Si vous partagez votre adresse e-mail, le créateur peut la télécharger et vous envoyer directement des nouvelles. Si vous arrêtez, la boutique ne la transmet plus, mais ne peut pas effacer les copies existantes. Les vendeurs la voient toujours sur vos commandes.
 following-shared = Vous partagez votre adresse e-mail
+following-unsubscribed = Vous ne recevez plus ses e-mails
+following-subscribe = Recevoir à nouveau les e-mails
 following-share = Partager mon e-mail
 following-unshare = Ne plus partager
 

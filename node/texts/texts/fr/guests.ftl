@@ -23,6 +23,7 @@ follow-submit = Suivre
 follow-other-email = Utiliser une autre adresse
 follow-done = Vous suivez <bdi>{ $creator }</bdi>
 follow-done-text = Nous vous préviendrons à l'ouverture de ses drops.
+follow-suppressed = Les e-mails sur les drops sont désactivés après un désabonnement ou un signalement comme spam. Réabonnez-vous sur la page de désabonnement, ou demandez à la boutique de débloquer votre adresse. Activez-les ensuite dans vos réglages.
 follow-confirm = Pour recevoir ces nouvelles par e-mail, ouvrez le lien de confirmation envoyé à <bdi>{ $email }</bdi>.
 follow-continue = Continuer
 

@@ -5,6 +5,7 @@ mail-greeting-unknown = Bonjour,
 mail-label = { $label } :
 mail-settings = Réglages des e-mails
 mail-leave = Se désabonner
+mail-list-draws = Tirages sur { $shop }
 mail-via = { $creator } sur { $shop }
 mail-seller-on = Vend sur { $shop }
 
@@ -100,6 +101,9 @@ mail-refund-total = Total remboursé
 mail-cancelled-drop = Ce drop a été annulé, ainsi que votre commande.
 mail-delay-subject = Votre commande sera expédiée plus tard : { $product } (commande { $reference })
 mail-delay-text = Le vendeur prévoit désormais d’expédier votre commande d’ici le { $date }, pour la raison suivante :
+mail-delay-pickup-subject = Un retard peut concerner votre retrait : { $product } (commande { $reference })
+mail-delay-pickup-text = Vous avez choisi le retrait. Le vendeur prévoit désormais d’expédier ce drop d’ici le { $date }, pour la raison suivante :
+mail-delay-pickup-early = Votre commande ne sera peut-être pas prête à l’heure de votre retrait. Renseignez-vous auprès du vendeur avant de vous déplacer.
 mail-delay-next = Si vous préférez ne pas attendre, contactez le vendeur depuis la page de votre commande.
 mail-delay-withdraw = Si vous préférez ne pas attendre, vous pouvez vous rétracter depuis la page de votre commande.
 mail-cancelled-subject = Commande { $reference } annulée : { $product }

@@ -21,6 +21,7 @@ message-test-needs-address = Confirmez d’abord votre adresse e-mail pour que n
 message-limit-followers = Vous pouvez écrire à vos abonnés { $most } fois en sept jours. Ce message n’a pas été envoyé.
 message-limit-buyers = Vous pouvez écrire aux mêmes acheteurs { $most } fois en 24 heures. Ce message n’a pas été envoyé.
 message-limit-all = Vous pouvez écrire { $most } messages en 24 heures, essais et messages arrêtés compris. Celui-ci n’a pas été envoyé.
+message-complaints = Trop de personnes ont signalé vos messages comme spam. Tant que la boutique n’a pas levé ce blocage, vous ne pouvez écrire qu’aux acheteurs qui attendent une commande.
 
 ## Les actualités
 
@@ -54,6 +55,7 @@ message-left-followers =
        *[other] Vous pouvez leur envoyer { $count } messages en sept jours.
     }
 message-next-at = Vous avez atteint la limite de messages. Vous pourrez leur écrire à nouveau : { $time }
+message-buyers-at-limit = Personne ne reçoit plus de six de vos messages en 24 heures. Acheteurs qui ne recevraient pas celui-ci : { $count }.
 message-subject = Objet
 message-text = Votre message
 message-text-hint = Texte simple. Nous ajoutons une salutation avec le nom de chacun.
@@ -66,11 +68,13 @@ message-list = Vos messages
 message-status-waiting = Part bientôt
 message-status-sending = En cours d’envoi
 message-status-sent = Envoyé
+message-status-incomplete = Pas envoyé à tous
 message-status-stopped = Arrêté
 message-waiting = Il part dans { $time }. Si vous l’arrêtez avant, personne ne le reçoit.
 message-stopped-in-time = Personne ne l’a reçu.
 message-withdrawn = Il a été retiré des actualités. Les e-mails et les alertes déjà partis ne peuvent pas être rappelés.
 message-taken-down = Il a été arrêté parce que votre page ou le drop a été retiré.
+message-reported = Il a été arrêté, car trop de personnes ont signalé vos messages comme spam.
 message-restored = La boutique a été restaurée depuis une sauvegarde. Nous ne savons donc pas qui l’a reçu. Aucun autre e-mail ne part.
 message-outdated = La boutique n’a pas pu l’envoyer à tout le monde en trois jours. Le reste n’a pas été envoyé.
 message-emails =
@@ -79,6 +83,8 @@ message-emails =
        *[other] { $count } e-mails envoyés
     }
 message-emails-failed = { $count } en échec
+message-emails-pending = { $count } en attente
+message-left-out = { $count } hors envoi à cause d’une limite
 message-emails-unknown = { $count } sans confirmation
 message-show-text = Voir le texte
 message-stop = L’arrêter

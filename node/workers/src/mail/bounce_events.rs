@@ -1,5 +1,5 @@
-//! The webhooks with which hosted relays report bounces and spam complaints: those of Postmark, SendGrid and Amazon SES.
-//! Temporary failures and other events are ignored.
+//! The webhooks with which hosted relays report bounces, spam complaints and unsubscriptions: those of Postmark,
+//! SendGrid and Amazon SES. Temporary failures and other events are ignored.
 
 use serde_json::Value;
 
@@ -8,6 +8,9 @@ use serde_json::Value;
 pub struct BounceEvents {
     pub bounced: Vec<String>,
     pub complained: Vec<String>,
+    /// Those whose news the relay discards from now on, and those whose news it delivers again.
+    pub suppressed: Vec<String>,
+    pub reactivated: Vec<String>,
     /// Amazon SNS sends nothing else until somebody has opened this URL.
     pub subscribe_url: Option<String>,
 }
@@ -19,6 +22,8 @@ impl BounceEvents {
         let mut events = BounceEvents::default();
         if let Some(batch) = body.as_array() {
             batch.iter().for_each(|event| events.add_sendgrid(event));
+        } else if body["RecordType"] == "SubscriptionChange" {
+            events.add_postmark_change(&body);
         } else if body["RecordType"].is_string() {
             events.add_postmark(&body);
         } else if body["TopicArn"].is_string() {
@@ -36,6 +41,8 @@ impl BounceEvents {
         match event["event"].as_str() {
             // A block is about the sender or the content.
             Some("bounce") if event["type"] != "blocked" => self.bounced.extend(string(&event["email"])),
+            Some("unsubscribe" | "group_unsubscribe") => self.suppressed.extend(string(&event["email"])),
+            Some("group_resubscribe") => self.reactivated.extend(string(&event["email"])),
             Some("spamreport") => self.complained.extend(string(&event["email"])),
             _ => {}
         }
@@ -47,6 +54,17 @@ impl BounceEvents {
             Some("SpamComplaint") => self.complained.extend(string(&event["Email"])),
             _ => {}
         }
+    }
+
+    fn add_postmark_change(&mut self, event: &Value) {
+        let list = match (event["SuppressSending"].as_bool(), event["SuppressionReason"].as_str()) {
+            (Some(true), Some("HardBounce")) => &mut self.bounced,
+            (Some(true), Some("SpamComplaint")) => &mut self.complained,
+            (Some(true), _) => &mut self.suppressed,
+            (Some(false), _) => &mut self.reactivated,
+            (None, _) => return,
+        };
+        list.extend(string(&event["Recipient"]));
     }
 
     fn add_sns(&mut self, envelope: &Value) {
@@ -96,7 +114,10 @@ mod tests {
             |kind| json!({"notificationType": "Bounce", "bounce": {"bounceType": kind, "bouncedRecipients": to}});
         let complaint = |kind| json!({"eventType": "Complaint", "complaint": {"complaintFeedbackType": kind, "complainedRecipients": to}});
         let by_sns = |event: Value| json!({"Type": "Notification", "TopicArn": "arn", "Message": event.to_string()});
+        let change = |reason| json!({"RecordType": "SubscriptionChange", "Recipient": "a@b", "SuppressSending": true, "SuppressionReason": reason});
         for (body, bounces, complaints) in [
+            (change("HardBounce"), 1, 0),
+            (change("SpamComplaint"), 0, 1),
             (json!({"RecordType": "Bounce", "Type": "HardBounce", "Email": "a@b"}), 1, 0),
             (json!({"RecordType": "Bounce", "Type": "SoftBounce", "Email": "a@b"}), 0, 0),
             (json!({"RecordType": "SpamComplaint", "Type": "SpamComplaint", "Email": "a@b"}), 0, 1),
@@ -118,7 +139,7 @@ mod tests {
             (by_sns(complaint("not-spam")), 0, 0),
         ] {
             let (bounced, complained) = (vec!["a@b".to_owned(); bounces], vec!["a@b".to_owned(); complaints]);
-            assert_eq!(parse(&body), Some(BounceEvents { bounced, complained, subscribe_url: None }), "{body}");
+            assert_eq!(parse(&body), Some(BounceEvents { bounced, complained, ..BounceEvents::default() }), "{body}");
         }
         assert_eq!(parse(&json!({"email": "a@b"})), None);
     }

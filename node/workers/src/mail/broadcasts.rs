@@ -10,7 +10,7 @@
 //! The log has a cursor for each broadcast and the ranges of people that are being written to, whatever their number. The
 //! ranges of a leader that died are given up: it is unknown which of them got their mail, and a second one would annoy
 //! them. A creator's message is never repeated by later news, so its ranges are small, and those of a dead leader are sent
-//! again with the same `Message-ID`.
+//! again with the same `Message-ID`. Its recipients whom the relay puts off move to the mail queue.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -18,7 +18,7 @@ use std::time::Duration;
 
 use livedrop_domain::drops::Drop;
 use livedrop_domain::messaging::{self, Advance, Broadcast, FinishedRange, Kind, NextRange, RANGES_MAX, TakenRange};
-use livedrop_domain::{AccountId, FatalError, MessageId, Timestamp, View, creator_messages};
+use livedrop_domain::{AccountId, FatalError, Feature, MessageId, Timestamp, View, creator_messages};
 use tokio::sync::Notify;
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep};
@@ -29,7 +29,7 @@ use super::pace::{Pace, Priority};
 use super::ranges::{self, BroadcastKey, OpenRange, Outcome, Range};
 use super::relay::{Delivery, RelayError};
 use super::worker::{BLOCKED_RETRY_MS, MailWorker, retry_in_ms};
-use super::{Connection, Mailer, OutgoingMail, Sender, content, metrics};
+use super::{Connection, Mailer, OutgoingMail, Sender, content, message_mails, metrics};
 use crate::announcements::Subject;
 use crate::push::{Relevance, read_relevance};
 use livedrop_consensus::backend::read_state;
@@ -173,6 +173,12 @@ impl NewsSender {
     /// After the term: reports all ranges, also those with people left.
     async fn finish(mut self) {
         self.pace.set_waiting(Priority::News, false);
+        let now = self.worker.backend.now();
+        self.ranges.iter_mut().for_each(|range| range.put_off_rest(now));
+        while !self.record_messages().await {
+            self.backoff.wait().await;
+        }
+
         self.ranges.iter_mut().for_each(OpenRange::give_up);
         self.worker.mark_refused(&mut self.refused).await;
         while !self.report().await {
@@ -310,8 +316,28 @@ impl NewsSender {
         open.into_iter().filter(is_open).min_by_key(turn).map(|seen| seen.broadcast)
     }
 
+    /// Proposes who got a creator's message, and queues it for those who were put off. Returns `false` if something was
+    /// not accepted.
+    async fn record_messages(&mut self) -> bool {
+        for range in &mut self.ranges {
+            while let Some(record) = range.message_record() {
+                if !self.worker.backend.is_active(Feature::MessageMails) {
+                    return true;
+                }
+                if self.worker.propose(record.clone()).await.is_none() {
+                    return false;
+                }
+                range.confirm_record(&record);
+            }
+        }
+        true
+    }
+
     /// Proposes the results of ranges that the log does not have yet. Returns `false` if something was not accepted.
     async fn report(&mut self) -> bool {
+        if !self.record_messages().await {
+            return false;
+        }
         for range in &mut self.ranges {
             if let Some(report) = range.report(self.worker.node_id) {
                 if self.worker.propose(report).await.is_none() {
@@ -580,8 +606,7 @@ fn write_message(
     tries: u32,
 ) -> Result<OutgoingMail, Outcome> {
     let now = worker.backend.now();
-    let read =
-        read_state(&*worker.backend, |view| content::creator_message(view, &mailer.shop, broadcast, account, now));
+    let read = read_state(&*worker.backend, |view| content::creator_message(view, &mailer.shop, id, account, now));
     let written = read.inspect_err(|fault| tracing::error!(%fault, "a message could not be written"));
     let content::MessageMail { to, content, is_capped } =
         written.ok().and_then(|seen| seen.value).ok_or(Outcome::Skipped)?;
@@ -592,7 +617,7 @@ fn write_message(
     if tries == 0 && is_capped && !has_room() {
         return Err(Outcome::Skipped);
     }
-    Ok(OutgoingMail { id: format!("{id}.{}.{account}", broadcast.kind.name()), to, content, written_at: now })
+    Ok(OutgoingMail { id: message_mails::header_id(id, account), to, content, written_at: now })
 }
 
 #[cfg(test)]

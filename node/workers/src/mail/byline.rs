@@ -4,10 +4,12 @@ use icu_properties::props::{DefaultIgnorableCodePoint, ExtendedPictographic, Gen
 use icu_properties::{CodePointMapData, CodePointSetData};
 use lettre::message::Mailbox;
 use livedrop_domain::messaging::Mail;
-use livedrop_domain::{AccountId, FatalError, View, accounts, drops, orders, profiles, sellers};
+use livedrop_domain::{AccountId, FatalError, View, accounts, drops, orders, profiles, seller_details, sellers};
+use livedrop_proto::input::single_line;
 use livedrop_proto::rest::pictures::WIDTHS;
 
-use super::content::name;
+use super::ShopIdentity;
+use super::content::{MailContent, name};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Byline {
@@ -15,6 +17,8 @@ pub struct Byline {
     pub name: String,
     /// The path of the picture.
     pub portrait: Option<String>,
+    /// The legal name and the postal address in one line, which advertising must have in many countries.
+    pub postal_address: Option<String>,
 }
 
 impl Byline {
@@ -27,7 +31,8 @@ impl Byline {
         }
         let picture = profiles::get(view, creator)?.picture;
         let portrait = picture.map(|id| format!("/pictures/{id}/{}", WIDTHS[0]));
-        Ok(Some(Byline { creator_id: creator, name: name(&account.display_name), portrait }))
+        let postal_address = postal_address(view, creator)?;
+        Ok(Some(Byline { creator_id: creator, name: name(&account.display_name), portrait, postal_address }))
     }
 
     /// The creator of the order or the drop that a mail is about, unless it goes to that creator.
@@ -44,16 +49,28 @@ impl Byline {
     }
 }
 
-/// The shop's address under another name. Signs are left out with which that name could pass for an address or for a
-/// verified sender: Gmail's sender guidelines forbid emojis and other characters that imitate graphics.
+fn postal_address(view: &dyn View, creator: AccountId) -> Result<Option<String>, FatalError> {
+    let Some(details) = seller_details::get(view, creator)? else { return Ok(None) };
+    let Some(address) = &details.address else { return Ok(None) };
+    let lines: Vec<String> = details.legal_name.lines().chain(address.lines()).map(single_line).collect();
+    Ok(Some(lines.join(", ")))
+}
+
+/// The shop's address under another name.
 pub fn sender(shop: &Mailbox, name: &str) -> Mailbox {
+    let named = Mailbox::new(Some(header_name(name)), shop.email.clone());
+    // The message builder reads the header back, and its failure would count as a wrong recipient.
+    named.to_string().parse().unwrap_or_else(|_| shop.clone())
+}
+
+/// Signs are left out with which a name could pass for an address or for a verified sender: Gmail's sender guidelines
+/// forbid emojis and other characters that imitate graphics.
+fn header_name(name: &str) -> String {
     let words = name.split(|letter| !is_of_word(letter));
     // The selector or the joiner of an emoji is left over as a word of its own.
     let is_visible = |letter| !CodePointSetData::new::<DefaultIgnorableCodePoint>().contains(letter);
     let words: Vec<&str> = words.filter(|word| word.contains(is_visible)).collect();
-    let named = Mailbox::new(Some(words.join(" ")), shop.email.clone());
-    // The message builder reads the header back, and its failure would count as a wrong recipient.
-    named.to_string().parse().unwrap_or_else(|_| shop.clone())
+    words.join(" ")
 }
 
 /// Whether a character is a letter, a digit, an accent, or punctuation that names have.
@@ -70,9 +87,17 @@ fn is_of_word(letter: char) -> bool {
     is_text && !is_picture || "-'’&.!+·・\u{200c}\u{200d}".contains(letter)
 }
 
-/// The `List-Id` of a creator's news (RFC 2919), by which mail programs tell it from that of other creators.
-pub fn list_id(creator_id: AccountId, domain: &str) -> String {
-    format!("<{creator_id}.news.{domain}>")
+/// The `List-Id` (RFC 2919) of the list that a mail's link leaves. Mail programs show its name.
+pub fn list_id(content: &MailContent, shop: &ShopIdentity, domain: &str) -> Option<String> {
+    let (name, label) = if content.is_about_draw {
+        let name =
+            content.language.within(|| livedrop_texts::text("mail-list-draws").with("shop", &shop.name).to_string());
+        (name, "draws".to_owned())
+    } else {
+        (content.signature(shop), content.byline.as_ref()?.creator_id.to_string())
+    };
+    // A full stop would need quotes, within which other scripts cannot be encoded.
+    Some(format!("{} <{label}.news.{domain}>", header_name(&name.replace('.', " "))))
 }
 
 #[cfg(test)]

@@ -77,6 +77,8 @@ pub struct MailContent {
     pub is_optional: bool,
     /// The path that ends such mails.
     pub leave: Option<String>,
+    /// Whether that path ends the mails about draws, and not the news of the creator.
+    pub is_about_draw: bool,
     /// The email address that replies go to.
     pub reply_to: Option<String>,
     /// Whether the shop's terms follow in full: a link is no durable copy of a contract.
@@ -107,6 +109,12 @@ impl MailContent {
     pub fn signature(&self, shop: &ShopIdentity) -> String {
         let Some(byline) = self.lead(shop) else { return shop.name.clone() };
         self.language.within(|| text("mail-via").with("creator", &byline.name).with("shop", &shop.name).to_string())
+    }
+
+    /// The seller's postal address, for a mail that can be unsubscribed from.
+    fn postal_address(&self) -> Option<&str> {
+        self.leave.as_ref()?;
+        self.byline.as_ref()?.postal_address.as_deref()
     }
 
     pub fn to_html(&self, shop: &ShopIdentity) -> String {
@@ -171,7 +179,7 @@ pub fn content(view: &dyn View, mail: &Mail, now: Timestamp) -> Addressed {
 
         // These are broadcasts, which `news` writes.
         Kind::Published | Kind::Opening | Kind::Reminder | Kind::SoldOut | Kind::Draw => return Ok(None),
-        // This is a broadcast too, which `creator_message` writes.
+        // `creator_message` writes this, for a broadcast and for the queue.
         Kind::Message => return Ok(None),
         // These have encrypted parts, so `notices` writes them.
         Kind::ReportReceived

@@ -2,13 +2,18 @@
 
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::messaging::{Kind, NewMail};
-use livedrop_domain::orders::{self, Status};
+use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::{DropId, FatalError, MailId, Timestamp};
 
 /// Applying waits while orders are read.
 const ORDERS_PER_READ: usize = 250;
 
-/// A mail for each order that waits for its shipment. `at` and `position` are those of the event.
+/// Goods that are late for a parcel are late for a pickup too.
+pub fn is_waiting(order: &Order) -> bool {
+    order.status == Status::Confirmed && order.awaits_parcel() || order.awaits_pickup()
+}
+
+/// A mail for each order that waits for its goods. `at` and `position` are those of the event.
 pub fn mails(
     backend: &dyn Backend,
     drop: DropId,
@@ -18,7 +23,7 @@ pub fn mails(
     let (mut mails, mut before) = (Vec::new(), None);
     loop {
         let page = read_state(backend, |view| orders::of_drop(view, drop, before, ORDERS_PER_READ))?.value;
-        let waiting = page.iter().filter(|(_, order)| order.status == Status::Confirmed && order.awaits_parcel());
+        let waiting = page.iter().filter(|(_, order)| is_waiting(order));
         mails.extend(waiting.map(|(_, order)| NewMail {
             id: MailId::of_event_and_order(at, position, order.id),
             kind: Kind::Delayed,

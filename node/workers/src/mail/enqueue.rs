@@ -112,7 +112,7 @@ impl MailWorker {
     /// Proposes commands in their order. Returns `false` if one was not accepted, as when another leader was faster.
     async fn enqueue(&self, commands: Vec<Enqueue>) -> bool {
         for command in commands {
-            if self.propose(command).await.is_none() {
+            if !self.queue_for_open_orders(&command).await || self.propose(command).await.is_none() {
                 return false;
             }
         }

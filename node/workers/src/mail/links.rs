@@ -8,6 +8,7 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use livedrop_domain::accounts::{self, Account};
 use livedrop_domain::messaging::{self, Keys, Kind};
 use livedrop_domain::{AccountId, AliasId, DropId, FatalError, InvitationId, Timestamp, View};
+use livedrop_proto::rest::messaging::MailingList;
 use subtle::ConstantTimeEq;
 
 /// What a link is for.
@@ -53,6 +54,17 @@ pub fn token(
         }),
     };
     Ok(rest.map(|rest| BASE64_URL_SAFE_NO_PAD.encode([&account.id.bytes()[..], &rest[..]].concat())))
+}
+
+/// The path of the page that unsubscribes an account from a list.
+pub(super) fn leave_path(
+    view: &dyn View,
+    account: &Account,
+    list: MailingList,
+    now: Timestamp,
+) -> Result<Option<String>, FatalError> {
+    let of_account = token(view, Purpose::Unsubscribe, account, now)?;
+    Ok(of_account.map(|of_account| format!("/leave/{}", list.token(&of_account))))
 }
 
 /// The account of a valid token. A reset ends with its first use, because a new password changes the session epoch. The

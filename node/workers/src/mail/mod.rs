@@ -19,10 +19,12 @@ mod delays;
 mod enqueue;
 mod failure_log;
 pub mod links;
+mod message_mails;
 mod metrics;
 mod notices;
 mod operator_alerts;
 mod outbox;
+pub(crate) mod overdue;
 mod pace;
 mod ranges;
 mod receipt_address;
@@ -329,8 +331,8 @@ impl Mailer {
             message = message
                 .raw_header(header("List-Unsubscribe", format!("<{}{path}>", self.shop.public_url)))
                 .raw_header(header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click".to_owned()));
-            if let Some(byline) = &mail.content.byline {
-                message = message.raw_header(header("List-Id", byline::list_id(byline.creator_id, &connection.domain)));
+            if let Some(list) = byline::list_id(&mail.content, &self.shop, &connection.domain) {
+                message = message.raw_header(header("List-Id", list));
             }
         }
         let (text, html) = (mail.content.to_text(&self.shop), mail.content.to_html(&self.shop));

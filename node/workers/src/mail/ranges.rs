@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use livedrop_domain::draws::{self, EntrantStatus};
 use livedrop_domain::messaging::{
-    self, Advance, Broadcast, Channel, FinishedRange, GivenBack, Kind, NextRange, TakenRange,
+    self, Advance, BATCH_MAX, Broadcast, Channel, FinishedRange, GivenBack, Kind, NextRange, RecordMessage, TakenRange,
 };
 use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View, follows};
 use tokio::task::yield_now;
@@ -108,6 +108,8 @@ pub struct OpenRange {
     /// Those whom the relay has put off: until when, and how many tries they have had.
     later: BTreeSet<(Timestamp, AccountId, u32)>,
     in_flight: usize,
+    /// Those who got it, until the log has them.
+    reached: Vec<AccountId>,
     /// Recipients were given back, and the log does not know it yet.
     gives_back: bool,
     sent: u32,
@@ -141,6 +143,7 @@ impl OpenRange {
             next: 0,
             later: BTreeSet::new(),
             in_flight: 0,
+            reached: Vec::new(),
             gives_back: false,
             sent: 0,
             failed: 0,
@@ -197,7 +200,10 @@ impl OpenRange {
     pub fn record(&mut self, account: AccountId, tries: u32, outcome: Outcome) {
         self.in_flight -= 1;
         match outcome {
-            Outcome::Sent => self.sent += 1,
+            Outcome::Sent => {
+                self.sent += 1;
+                self.reached.push(account);
+            }
             Outcome::Failed => self.failed += 1,
             Outcome::Unknown => self.unknown += 1,
             Outcome::Skipped => {}
@@ -228,6 +234,12 @@ impl OpenRange {
         self.later.clear();
     }
 
+    /// Treats those without a try as put off until now.
+    pub fn put_off_rest(&mut self, now: Timestamp) {
+        let rest = self.recipients.split_off(self.next);
+        self.later.extend(rest.into_iter().map(|account| (now, account, 0)));
+    }
+
     /// Ends it for good: what became of mails that are being sent is unknown.
     pub fn give_up(&mut self) {
         self.failed += (self.fresh() + self.later.len()) as u32;
@@ -244,6 +256,23 @@ impl OpenRange {
         let given_back = gives_back.then(|| GivenBack { after: self.recipients.last().copied().or(after), left });
         let finished = Some(FinishedRange { node, after, sent, failed, unknown, given_back });
         (is_over || gives_back).then(|| Advance { finished, ..advance(self.key()) })
+    }
+
+    /// What the log does not know yet of a creator's message: whom the relay has put off, and at the end who got it.
+    pub fn message_record(&self) -> Option<RecordMessage> {
+        let message_id = self.broadcast.message_id()?;
+        let is_due = !self.later.is_empty() || self.is_over() && !self.reached.is_empty();
+        is_due.then(|| RecordMessage {
+            message_id,
+            sent: self.reached.iter().take(BATCH_MAX).copied().collect(),
+            queue: self.later.iter().take(BATCH_MAX).map(|(_, account, _)| *account).collect(),
+        })
+    }
+
+    /// The log has this record, so the mail queue goes on with those who were put off.
+    pub fn confirm_record(&mut self, record: &RecordMessage) {
+        self.reached.drain(..record.sent.len());
+        self.later.retain(|(_, account, _)| !record.queue.contains(account));
     }
 
     /// The log has the last report.

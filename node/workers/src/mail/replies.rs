@@ -39,7 +39,7 @@ fn is_wrong_address(reply: &str) -> bool {
 }
 
 /// Microsoft 365 uses 5.2.2 also for the sender's own mailbox, so this is never permanent.
-fn is_about_mailbox(reply: &str) -> bool {
+pub fn is_about_mailbox(reply: &str) -> bool {
     matches!(status(reply), "4.2.0" | "4.2.1" | "4.2.2" | "5.2.2")
 }
 

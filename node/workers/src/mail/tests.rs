@@ -1,6 +1,7 @@
 //! The mail worker with an in-memory backend, and a relay that fails on demand.
 
 mod creator_messages;
+mod outage;
 mod publication;
 mod reruns;
 mod rooms;
@@ -371,7 +372,9 @@ async fn each_follower_hears_once_of_an_opening() {
     let header = |name| messages[0].header(name).unwrap();
     assert_eq!(header("List-Unsubscribe-Post"), "List-Unsubscribe=One-Click");
     assert!(header("List-Unsubscribe").starts_with("<https://shop.example/leave/"));
-    assert!(header("List-Id").starts_with("<usr_") && header("List-Id").ends_with(".news.shop.example>"));
+    assert!(
+        header("List-Id").starts_with("Ada via Live Drops <usr_") && header("List-Id").ends_with(".news.shop.example>")
+    );
     assert_eq!(header("From").replace('"', ""), "Ada via Live Drops <news@shop.example>");
 }
 

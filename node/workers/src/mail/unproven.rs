@@ -149,6 +149,7 @@ mod tests {
                 subject: None,
                 reason: None,
                 goes_first: None,
+                message_id: None,
                 report_id: None,
             };
             let to = ["mara@gmail.com", "M.a.ra@googlemail.com"][n as usize % 2];

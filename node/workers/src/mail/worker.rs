@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use livedrop_domain::messaging::{self, BATCH_MAX, Kind, Mail, MailResult, MailState, MarkUnreachable, RecordMail};
-use livedrop_domain::{AccountId, FatalError, MailId, Timestamp, TypedCommand};
+use livedrop_domain::{AccountId, FatalError, HOUR_MS, MailId, Timestamp, TypedCommand};
 use quick_cache::sync::Cache;
 use tokio::sync::{Mutex, Notify, watch};
 use tokio::task::{JoinError, JoinSet};
@@ -24,7 +24,7 @@ use super::content::{self, Recipient};
 use super::pace::{Pace, Priority};
 use super::relay::{Delivery, RelayError};
 use super::unproven::UnprovenMailboxes;
-use super::{Connection, Mailer, OutgoingMail, Sender, metrics, notices, receipt_address};
+use super::{Connection, Mailer, OutgoingMail, Sender, ShopIdentity, metrics, notices, receipt_address};
 use crate::announcements::Leads;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
@@ -247,7 +247,11 @@ impl MailWorker {
     }
 
     /// Writes a mail from the current state. `None` if there is nothing to say any more.
-    async fn write(&self, mail: &Mail) -> anyhow::Result<Option<OutgoingMail>> {
+    async fn write(&self, shop: &ShopIdentity, mail: &Mail) -> anyhow::Result<Option<OutgoingMail>> {
+        if let Some(id) = mail.message_id {
+            return Ok(self.write_queued_message(shop, mail, id)?);
+        }
+
         let now = self.backend.now();
         // A creator can move the day again and again, and anybody can send a notice with a buyer's address.
         let is_limited = mail.kind == Kind::Delayed || notices::is_unmatched_withdrawal(mail);
@@ -476,7 +480,7 @@ impl MailSender {
 /// Sends a mail that was begun.
 async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Connection, mail: Mail) -> Done {
     let priority = if mail.is_bulk() { Priority::Invitations } else { Priority::Orders };
-    let (delivery, connection) = match worker.write(&mail).await {
+    let (delivery, connection) = match worker.write(&mailer.shop, &mail).await {
         Ok(Some(outgoing)) => {
             let (delivery, connection) = mailer.send(connection, &outgoing).await;
             worker.record_delivery(priority, &outgoing.to, &delivery);
@@ -500,6 +504,8 @@ async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Conn
             false => retry_in_ms(mail.tries - URGENT_RETRIES),
         },
         Some(Delivery::Blocked(_)) if is_down => BLOCKED_RETRY_MS,
+        // It may be about today's pickup, so it must follow the end of an outage closely.
+        _ if mail.order_id.is_some() && !mail.is_bulk() => retry_in_ms(mail.tries).min(HOUR_MS),
         _ => retry_in_ms(mail.tries),
     };
     if let Some(delivery) = &delivery {

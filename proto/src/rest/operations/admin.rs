@@ -269,14 +269,14 @@ operations! {
         200: "What the report has changed.",
     }
 
-    /// Resume the invitations of a creator.
+    /// Resume the invitations and messages of a creator.
     ///
     /// Bounces and complaints are counted anew. People whose invitation was not sent can be invited again.
     ResumeInvitations(id: "`usr_…`") {
         DELETE "/v1/admin/creators/{id}/invitation_stop",
         tag: "operations",
         response: (),
-        204: "The creator can invite people again.",
+        204: "The creator can invite people and write to them again.",
     }
 
     /// Send a test email.

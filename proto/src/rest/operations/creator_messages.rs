@@ -9,7 +9,7 @@ operations! {
     /// After its delay, each recipient gets it once in the inbox and the event stream, and by email and push unless they
     /// have unsubscribed. Buyers who still wait for goods always get the email. A creator can send two messages a week to
     /// followers, three a day to the buyers of one drop or pickup time, and 30 a day in all, including tests. The same words
-    /// to the same people within an hour return the first message.
+    /// to the same people within an hour return the first message. One buyer gets at most six messages a day from a creator.
     SendMessage {
         POST "/v1/me/messages",
         tag: "notifications",

@@ -76,14 +76,16 @@ operations! {
         200: "What is sent from now on.",
     }
 
-    /// Unsubscribe from emails about openings and draws, with the link in one of them.
+    /// Unsubscribe from a list, with the link in one of its emails.
     ///
+    /// A token that ends in `-usr_…` leaves that creator's news, and one that ends in `-draws` the emails about draws.
+    /// Without this ending it leaves all of them.
     /// The body is ignored: email clients send their own form (RFC 8058).
     Unsubscribe(token: "The last part of the link.") {
         POST "/v1/unsubscribe/{token}",
         tag: "notifications",
         response: (),
-        204: "The account gets no more emails about openings, reminders and draws.",
+        204: "The account gets no more emails of this list.",
     }
 
     /// Read the public key for push subscriptions.

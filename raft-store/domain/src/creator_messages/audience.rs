@@ -73,7 +73,7 @@ fn as_recipient(view: &dyn View, order: &Order) -> Result<Option<Recipient>, Fat
     // Anybody can place a free order with a stranger's address, who must be able to unsubscribe.
     let is_genuine = order.amount().amount > 0 || buyer.email_verified_at.is_some();
     let awaits_goods = is_genuine && (order.awaits_parcel() || sales::is_expected_for_pickup(view, order)?);
-    Ok(Some(Recipient { order_id: Some(order.id), awaits_goods }))
+    Ok(Some(Recipient { order_id: Some(order.id), awaits_goods, is_left_out: None }))
 }
 
 /// Why an account gets a message that has started; `None` if it does not.
@@ -84,10 +84,11 @@ pub fn recipient(view: &dyn View, message: &Message, account: AccountId) -> Resu
     if message.audience.is_followers() {
         return Ok(follows::edge(view, account, message.creator_id)?.map(|_| Recipient::default()));
     }
-    table::buyer(view, message.id, account)
+    Ok(table::buyer(view, message.id, account)?.filter(|buyer| buyer.is_left_out.is_none()))
 }
 
 /// At most `limit` recipients of a message that has started, after `after`, in the order of [`follows::position`].
+/// Buyers who were left out are among them: [`recipient`] tells.
 pub fn recipients(
     view: &dyn View,
     message: &Message,

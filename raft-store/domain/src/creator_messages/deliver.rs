@@ -1,6 +1,6 @@
 //! What ticks do with a message, and what ends it early.
 
-use super::{Message, SENDING_MS, Status, audience, table};
+use super::{BuyerLimit, Message, QueuedMails, Recipient, SENDING_MS, Status, audience, table};
 use crate::time::Rewind;
 use crate::transaction::{self, Tx};
 use crate::{
@@ -16,6 +16,8 @@ pub fn obstacle(view: &dyn View, message: &Message, now: Timestamp) -> Result<Op
         Some(Status::TakenDown)
     } else if last_restore(view)? != message.last_restore {
         Some(Status::Restored)
+    } else if message.is_for_followers() && super::is_news_stopped(view, message.creator_id)? {
+        Some(Status::Reported)
     } else {
         (now.since_ms(message.starts_at) >= SENDING_MS).then_some(Status::Outdated)
     })
@@ -51,6 +53,20 @@ pub(crate) fn stop_if_obstructed(tx: &mut Tx, entry: &Entry, id: MessageId) -> R
         && let Some(status) = obstacle(tx, &message, entry.now)?
     {
         stop(tx, &message, status);
+    }
+    Ok(())
+}
+
+/// Changes the counts of a message's queued emails, unless the message was deleted.
+pub(crate) fn count_queued(
+    tx: &mut Tx,
+    id: MessageId,
+    change: impl FnOnce(&mut QueuedMails),
+) -> Result<(), FatalError> {
+    if let Some(before) = table::get(tx, id)? {
+        let mut message = before.clone();
+        change(message.queued.get_or_insert_default());
+        table::update(tx, &message, &before);
     }
     Ok(())
 }
@@ -96,24 +112,48 @@ fn collect_buyers(tx: &mut Tx, entry: &Entry, message: &mut Message, limit: usiz
     // Orders that were paid earlier in this entry are not listed yet.
     sales::update(tx, entry)?;
     let page = audience::buyers(tx, message.creator_id, &message.audience, message.collected_through, limit)?;
+    let buyer_limit = BuyerLimit::read(tx, message.creator_id, entry.now)?;
     for (account_id, recipient) in page.buyers {
-        let known = table::buyer(tx, message.id, account_id)?;
-        if known.is_none_or(|known| recipient.awaits_goods && !known.awaits_goods) {
-            table::put_buyer(tx, message.id, account_id, recipient);
-        }
-        if known.is_none() {
-            message.recipients += 1;
-            tx.emit(updates::Event::MessageToBuyer {
-                message_id: message.id,
-                creator_id: message.creator_id,
-                account_id,
-            });
-        }
+        collect_buyer(tx, message, &buyer_limit, account_id, recipient)?;
         // Reads search all pending writes.
         tx.flush();
     }
     message.collected_through = page.next;
     Ok(page.orders)
+}
+
+/// Adds the buyer of one order. Of a buyer's several orders, one that waits for goods decides.
+fn collect_buyer(
+    tx: &mut Tx,
+    message: &mut Message,
+    limit: &BuyerLimit,
+    account_id: AccountId,
+    recipient: Recipient,
+) -> Result<(), FatalError> {
+    let known = table::buyer(tx, message.id, account_id)?;
+    if known.is_some_and(|known| known.awaits_goods || !recipient.awaits_goods) {
+        return Ok(());
+    }
+    if known.is_some_and(|known| known.is_left_out.is_none()) {
+        table::put_buyer(tx, message.id, account_id, recipient);
+        return Ok(());
+    }
+
+    if !limit.admits(tx, account_id, recipient)? {
+        if known.is_none() {
+            *message.left_out.get_or_insert(0) += 1;
+            table::put_buyer(tx, message.id, account_id, Recipient { is_left_out: Some(true), ..recipient });
+        }
+        return Ok(());
+    }
+
+    if known.is_some() {
+        message.left_out = message.left_out.map(|count| count - 1);
+    }
+    message.recipients += 1;
+    table::put_buyer(tx, message.id, account_id, recipient);
+    tx.emit(updates::Event::MessageToBuyer { message_id: message.id, creator_id: message.creator_id, account_id });
+    Ok(())
 }
 
 /// Deletes at most `limit` rows of the messages that a closed account has written. Returns how many.

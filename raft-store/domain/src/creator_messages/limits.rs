@@ -1,11 +1,13 @@
 //! How often a creator may write. Every message uses the shop's sender, whose reputation all creators share.
 
-use super::{Audience, Message, Rejection, Status, table};
-use crate::{AccountId, DAY_MS, FatalError, Timestamp, View};
+use super::{Audience, Message, Recipient, Rejection, Status, table};
+use crate::{AccountId, DAY_MS, FatalError, Feature, MessageId, Timestamp, View};
 
 pub const TO_FOLLOWERS_PER_WEEK: usize = 2;
 /// The most messages to the buyers of one drop or one pickup time.
 pub const PER_AUDIENCE_AND_DAY: usize = 3;
+/// The most messages that one buyer gets from a creator: enough for those about a drop and those about a pickup time.
+pub const PER_BUYER_AND_DAY: usize = 2 * PER_AUDIENCE_AND_DAY;
 /// The most messages of any kind, including tests and those that were stopped.
 pub const PER_DAY: usize = 30;
 
@@ -71,4 +73,46 @@ pub(super) fn after(recent: &[Message], audience: Option<&Audience>, now: Timest
     let limit = if audience.is_followers() { FOLLOWERS } else { BUYERS };
     let of_audience = limit.allowance(counted, now);
     if of_audience.left <= of_all.left { of_audience } else { of_all }
+}
+
+/// Which buyers may get another message of a creator. Audiences overlap, so their limits do not protect a person.
+#[derive(Debug, Default)]
+pub struct BuyerLimit {
+    /// The messages that went to any buyers in the last 24 hours.
+    earlier: Vec<MessageId>,
+    is_news_stopped: bool,
+}
+
+impl BuyerLimit {
+    pub fn read(view: &dyn View, creator: AccountId, now: Timestamp) -> Result<Self, FatalError> {
+        if !Feature::RecipientLimits.is_active(view)? {
+            return Ok(BuyerLimit::default());
+        }
+
+        let mut earlier = Vec::new();
+        for message in recent(view, creator)? {
+            let is_for_buyers = !message.is_test && !message.audience.is_followers();
+            if is_for_buyers && message.has_started && now.since_ms(message.starts_at) < DAY_MS {
+                earlier.push(message.id);
+            }
+        }
+        Ok(BuyerLimit { earlier, is_news_stopped: super::is_news_stopped(view, creator)? })
+    }
+
+    pub fn admits(&self, view: &dyn View, buyer: AccountId, recipient: Recipient) -> Result<bool, FatalError> {
+        if self.is_news_stopped && !recipient.awaits_goods {
+            return Ok(false);
+        }
+        if self.earlier.len() < PER_BUYER_AND_DAY {
+            return Ok(true);
+        }
+
+        let mut received = 0;
+        for id in &self.earlier {
+            if table::buyer(view, *id, buyer)?.is_some_and(|earlier| earlier.is_left_out.is_none()) {
+                received += 1;
+            }
+        }
+        Ok(received < PER_BUYER_AND_DAY)
+    }
 }

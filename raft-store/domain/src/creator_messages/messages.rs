@@ -85,4 +85,7 @@ pub enum Rejection {
         #[n(0)]
         next_at: Timestamp,
     },
+    /// See [`super::is_news_stopped`]. Since state version 7.
+    #[n(7)]
+    Reported,
 }

@@ -2,14 +2,16 @@
 //!
 //! ```text
 //!  send ──► waiting ──tick──► collecting ──ticks──► started ──90 days──► deleted
-//!              └──────────────────┴────────────────────┴──► withdrawn, taken down, restored, outdated
+//!              └──────────────────┴────────────────────┴──► withdrawn, taken down, restored, outdated, reported
 //! ```
 //!
 //! A message waits, so that a mistake can be stopped before anybody has it. Followers then get it with one event,
 //! whatever their number. Buyers are collected from the paid orders first, each with a row, so that several orders give
-//! one message. Emails and pushes are a broadcast, which the leader creates when the message has started.
+//! one message. Emails and pushes are a broadcast, which the leader creates when the message has started. The emails
+//! of buyers who wait for goods take the mail queue instead.
 
 mod audience;
+mod complaints;
 mod deliver;
 mod limits;
 mod messages;
@@ -20,13 +22,19 @@ mod tests;
 mod types;
 
 pub use audience::{BuyersPage, buyers, recipient, recipients};
-pub(crate) use deliver::{continue_first, forget, rewind, stop_if_obstructed};
+pub use complaints::is_news_stopped;
+pub(crate) use complaints::{are_too_many_complaints, count_complaint, count_sent, resume_news};
+pub(crate) use deliver::{continue_first, count_queued, forget, rewind, stop_if_obstructed};
 pub use deliver::{is_readable, obstacle};
-pub use limits::{Allowance, PER_AUDIENCE_AND_DAY, PER_DAY, TO_FOLLOWERS_PER_WEEK, allowance};
+pub use limits::{
+    Allowance, BuyerLimit, PER_AUDIENCE_AND_DAY, PER_BUYER_AND_DAY, PER_DAY, TO_FOLLOWERS_PER_WEEK, allowance,
+};
 pub use messages::{Command, Rejection, Reply, SendMessage, StopMessage};
 pub use table::{content, get, of_creator};
 pub(crate) use table::{expected_index_keys, first_due};
-pub use types::{Audience, Content, DELAY_MAX_MS, Message, Recipient, SENDING_MS, SUBJECT_MAX, Status, TEXT_MAX};
+pub use types::{
+    Audience, Content, DELAY_MAX_MS, Message, QueuedMails, Recipient, SENDING_MS, SUBJECT_MAX, Status, TEXT_MAX,
+};
 
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry};

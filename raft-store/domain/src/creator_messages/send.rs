@@ -15,7 +15,7 @@ const PLACE_MAX: usize = 100;
 
 /// Stores a message, which a tick starts after its delay. A repetition gets the first message.
 ///
-/// Rejects, in this order: `BadField`, `DropNotFound`, `NotVerified`, and what the limits reject.
+/// Rejects, in this order: `BadField`, `DropNotFound`, `NotVerified`, `Reported`, and what the limits reject.
 pub(super) fn send(tx: &mut Tx, entry: &Entry, command: SendMessage) -> Result<Reply, ApplyError> {
     let is_new = table::get(tx, command.message_id)?.is_none();
     ensure(Feature::CreatorMessages.is_active(tx)? && is_valid(&command) && is_new, Rejection::BadField)?;
@@ -24,6 +24,8 @@ pub(super) fn send(tx: &mut Tx, entry: &Entry, command: SendMessage) -> Result<R
         ensure(is_own, Rejection::DropNotFound)?;
     }
     ensure(!command.is_test || accounts::is_email_verified(tx, command.creator_id)?, Rejection::NotVerified)?;
+    let is_news = command.audience.is_followers() && !command.is_test;
+    ensure(!is_news || !super::is_news_stopped(tx, command.creator_id)?, Rejection::Reported)?;
     let recent = limits::recent(tx, command.creator_id)?;
     for earlier in &recent {
         if repeats(tx, entry, &command, earlier)? {
@@ -48,6 +50,8 @@ pub(super) fn send(tx: &mut Tx, entry: &Entry, command: SendMessage) -> Result<R
         recipients: 0,
         collected_through: None,
         last_restore: deliver::last_restore(tx)?,
+        left_out: None,
+        queued: None,
     };
     table::insert(tx, &message, &content);
     Ok(Reply::Message(Box::new(message)))

@@ -130,7 +130,7 @@ pub(crate) fn expected_index_keys(view: &dyn View) -> Result<BTreeSet<Vec<u8>>, 
     for (_, bytes) in view.scan(&[keys::MESSAGE], &[keys::MESSAGE + 1], ScanOrder::Forward, usize::MAX)? {
         let message: Message = codec::decode(&bytes, "a message")?;
         expected.extend([content_key(message.id).to_vec(), creator_key(&message).to_vec(), due_key(&message)]);
-        let counted = usize::try_from(message.recipients).unwrap_or(usize::MAX);
+        let counted = usize::try_from(message.recipients + message.left_out.unwrap_or(0)).unwrap_or(usize::MAX);
         let buyers = collected_buyers(view, message.id, None, counted)?;
         expected.extend(buyers.into_iter().map(|buyer| recipient_key(message.id, buyer)));
     }

@@ -1,4 +1,5 @@
 use super::*;
+use crate::messaging::{Bounce, RecordMessage, ReportBounces, ResumeInvitations};
 use crate::notifications::{self, InboxQuery};
 use crate::state_machine::testing::{Machine, account, drop};
 use crate::{AccountId, DAY_MS, Event, MessageId, accounts, keys};
@@ -134,4 +135,33 @@ fn a_restore_ends_what_the_former_cluster_may_have_sent() {
     let before_restore = Message { last_restore: Some(7), ..stored(&machine, 1).expect("it exists") };
     let found = obstacle(&machine.view, &before_restore, machine.now).expect("in-memory reads do not fail");
     assert_eq!(found, Some(Status::Restored));
+}
+
+#[test]
+fn complaints_of_three_readers_stop_messages_to_followers_until_an_operator_resumes_them() {
+    let mut machine = Machine::with_followers(4);
+    machine.run(to_followers(1)).expect("it is the first");
+    wait(&mut machine, DELAY_MS);
+    let sent = [2, 3, 4].map(AccountId::from_u128).to_vec();
+    machine.run(RecordMessage { message_id: MessageId::from_u128(1), sent, queue: vec![] }).expect("they are few");
+    machine.run(to_followers(2)).expect("it is the second");
+
+    // The first report is repeated, and account 5 got no email.
+    for (n, is_stopped) in [(2, false), (2, false), (3, false), (5, false), (4, true)] {
+        let bounce = Bounce { anyone: crate::InvitationId::from_u128(n), account_id: Some(AccountId::from_u128(n)) };
+        machine.run(ReportBounces { addresses: vec![bounce], are_complaints: true }).expect("it is one");
+        assert_eq!(is_news_stopped(&machine.view, CREATOR).ok(), Some(is_stopped), "account {n}");
+    }
+    wait(&mut machine, DELAY_MS);
+    assert_eq!(stored(&machine, 2).map(|message| message.status), Some(Status::Reported));
+    assert_eq!(machine.run(to_followers(3)), Err(Rejection::Reported.into()));
+
+    let limit = BuyerLimit::read(&machine.view, CREATOR, machine.now).expect("in-memory reads do not fail");
+    for awaits_goods in [true, false] {
+        let buyer = Recipient { awaits_goods, ..Recipient::default() };
+        assert_eq!(limit.admits(&machine.view, FOLLOWER, buyer).ok(), Some(awaits_goods));
+    }
+
+    machine.run(ResumeInvitations { creator_id: CREATOR }).expect("the messages are stopped");
+    machine.run(to_followers(3)).expect("the second has reached nobody");
 }

@@ -67,6 +67,9 @@ pub enum Status {
     /// It had not reached everybody after [`SENDING_MS`].
     #[n(6)]
     Outdated,
+    /// Complaints stopped its creator's news before it had reached everybody. Since state version 7.
+    #[n(7)]
+    Reported,
 }
 
 impl Status {
@@ -107,6 +110,25 @@ pub struct Message {
     /// The log index at which the cluster had last been restored when the message was written.
     #[n(11)]
     pub last_restore: Option<u64>,
+    /// The buyers whom it is withheld from, if any. Since state version 7, like the next one.
+    #[n(12)]
+    pub left_out: Option<u64>,
+    /// Its emails in the mail queue, if any. Its broadcast counts the others.
+    #[n(13)]
+    pub queued: Option<QueuedMails>,
+}
+
+/// What became of the emails of a message that went through the mail queue.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
+pub struct QueuedMails {
+    #[n(0)]
+    pub pending: u64,
+    #[n(1)]
+    pub sent: u64,
+    #[n(2)]
+    pub failed: u64,
+    #[n(3)]
+    pub unknown: u64,
 }
 
 impl Message {
@@ -130,4 +152,7 @@ pub struct Recipient {
     /// unsubscribe from.
     #[n(1)]
     pub awaits_goods: bool,
+    /// Present for a buyer who does not get the message, and is stored only to be counted once. Since state version 7.
+    #[n(2)]
+    pub is_left_out: Option<bool>,
 }

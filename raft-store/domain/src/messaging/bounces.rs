@@ -1,19 +1,20 @@
 //! Bounces and spam complaints. Relays suspend a shop that causes too many, so they end the mail to an address, and the
-//! invitations of a creator whose list is bad. All of it needs state version 4.
+//! invitations or messages of a creator whose list is bad. All of it needs state version 4.
 
 use minicbor::{Decode, Encode};
 
-use super::{BATCH_MAX, Bounce, Kind, Mail, MailState, Rejection, Reply, ReportBounces, ResumeInvitations, table};
+use super::{
+    BATCH_MAX, Bounce, Kind, Mail, MailState, NewsChange, Rejection, Reply, ReportBounces, ResumeInvitations,
+    subscriptions, table,
+};
 use crate::error::ensure;
 use crate::transaction::{self, Tx};
-use crate::{AccountId, ApplyError, Entry, FatalError, Feature, InvitationId, View, accounts, keys};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, InvitationId, View, accounts, creator_messages, keys};
 
-/// Amazon SES reviews an account at 5 % bounces, and Gmail blocks senders at 0.3 % complaints.
+/// Amazon SES reviews an account at 5 % bounces.
 const BOUNCES_PER_MILLE: u64 = 50;
-const COMPLAINTS_PER_MILLE: u64 = 3;
 /// Fewer than these say nothing about a list.
 const BOUNCES_MIN: u64 = 10;
-const COMPLAINTS_MIN: u64 = 3;
 
 /// What became of a creator's invitations since an operator last resumed them.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
@@ -55,9 +56,9 @@ fn update(tx: &mut Tx, creator: AccountId, change: impl FnOnce(&mut InvitationDe
     }
     let mut delivery = invitation_delivery(tx, creator)?;
     change(&mut delivery);
-    let exceeds = |count: u64, least: u64, per_mille: u64| count >= least && count * 1_000 >= delivery.sent * per_mille;
-    delivery.is_stopped |= exceeds(delivery.bounced, BOUNCES_MIN, BOUNCES_PER_MILLE)
-        || exceeds(delivery.complaints, COMPLAINTS_MIN, COMPLAINTS_PER_MILLE);
+    delivery.is_stopped |=
+        delivery.bounced >= BOUNCES_MIN && delivery.bounced * 1_000 >= delivery.sent * BOUNCES_PER_MILLE;
+    delivery.is_stopped |= creator_messages::are_too_many_complaints(delivery.complaints, delivery.sent);
     tx.put(delivery_key(creator), &delivery);
     Ok(())
 }
@@ -110,7 +111,7 @@ pub(super) fn report(tx: &mut Tx, entry: &Entry, command: ReportBounces) -> Resu
             })?;
         }
         match account_id {
-            Some(id) if are_complaints => unsubscribe(tx, id)?,
+            Some(id) if are_complaints => unsubscribe(tx, entry, id)?,
             Some(id) => accounts::mark_email_refused(tx, entry, id)?,
             None => {}
         }
@@ -119,21 +120,35 @@ pub(super) fn report(tx: &mut Tx, entry: &Entry, command: ReportBounces) -> Resu
     Ok(Reply::Accepted)
 }
 
-fn unsubscribe(tx: &mut Tx, id: AccountId) -> Result<(), FatalError> {
+fn unsubscribe(tx: &mut Tx, entry: &Entry, id: AccountId) -> Result<(), FatalError> {
     if accounts::get(tx, id)?.is_some_and(|account| account.closed_at.is_none()) {
         let mut channels = table::channels(tx, id)?;
         channels.mail_off |= Kind::Opening.bit() | Kind::Reminder.bit();
         table::put_channels(tx, id, &channels);
+
+        // Emails about open orders keep coming, and one person's complaints about them must not stop a creator.
+        if !subscriptions::subscriptions(tx, id)?.is_suppressed {
+            creator_messages::count_complaint(tx, entry, id)?;
+        }
+        subscriptions::change_one(tx, id, NewsChange::Suppress)?;
     }
     Ok(())
 }
 
-/// Lets a creator invite again. The counts begin anew.
+/// Lets a creator invite and write again. The counts begin anew.
 ///
-/// Rejects: `NotFound` (the invitations are not stopped).
+/// Rejects: `NotFound` (neither is stopped).
 pub(super) fn resume(tx: &mut Tx, command: ResumeInvitations) -> Result<Reply, ApplyError> {
-    ensure(invitation_delivery(tx, command.creator_id)?.is_stopped, Rejection::NotFound)?;
-    tx.delete(delivery_key(command.creator_id));
+    let are_invitations_stopped = invitation_delivery(tx, command.creator_id)?.is_stopped;
+    let is_news_stopped = creator_messages::is_news_stopped(tx, command.creator_id)?;
+    ensure(are_invitations_stopped || is_news_stopped, Rejection::NotFound)?;
+
+    if are_invitations_stopped {
+        tx.delete(delivery_key(command.creator_id));
+    }
+    if is_news_stopped {
+        creator_messages::resume_news(tx, command.creator_id);
+    }
     Ok(Reply::Accepted)
 }
 

@@ -22,10 +22,13 @@ fn update(tx: &mut Tx, account: AccountId, change: impl FnOnce(&mut Channels)) -
 /// Replaces what is switched off, except the alerts for creators. Never rejected.
 pub(super) fn set_channels(tx: &mut Tx, command: SetChannels) -> Result<Reply, ApplyError> {
     let SetChannels { account_id, mail_off, push_off } = command;
-    update(tx, account_id, |channels| {
+    let before = table::channels(tx, account_id)?;
+    let reply = update(tx, account_id, |channels| {
         replace_bits(&mut channels.mail_off, mail_off, optional_kinds(Channel::Mail));
         replace_bits(&mut channels.push_off, push_off, optional_kinds(Channel::Push));
-    })
+    })?;
+    super::subscriptions::follow_settings(tx, account_id, &before)?;
+    Ok(reply)
 }
 
 /// Replaces which alerts for creators are switched off. Never rejected.

@@ -118,6 +118,7 @@ fn add_follower(
         accounts::mark_email_verified(tx, entry, follower_id)?;
     }
     follows::follow(tx, entry, &Follow { follower_id, creator_id })?;
+    super::subscriptions::subscribe(tx, follower_id, creator_id)?;
     Ok(follower_id)
 }
 

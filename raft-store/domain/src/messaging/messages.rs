@@ -8,7 +8,7 @@ use minicbor::{Decode, Encode};
 use super::{Channel, Channels, Keys, Kind, Mail, MailState};
 use crate::shipping::SealedAddress;
 use crate::typed::replies;
-use crate::{AccountId, DropId, InvitationId, MailId, OrderId, accounts};
+use crate::{AccountId, DropId, InvitationId, MailId, MessageId, OrderId, accounts};
 
 /// Since state version 3.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -48,6 +48,11 @@ pub enum Command {
     ReportBounces(#[n(0)] ReportBounces),
     #[n(52)]
     ResumeInvitations(#[n(0)] ResumeInvitations),
+    /// Since state version 7, like the next one.
+    #[n(53)]
+    RecordMessage(#[n(0)] RecordMessage),
+    #[n(54)]
+    ChangeNews(#[n(0)] ChangeNews),
 }
 
 /// [`Command::AddKeys`] as a typed command.
@@ -189,7 +194,42 @@ pub struct Bounce {
     pub account_id: Option<AccountId>,
 }
 
-/// An operator lets a creator invite people again.
+/// Proposed by the leader: who has got the email of a creator's message, and who is to get it from the mail queue.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct RecordMessage {
+    #[n(0)]
+    pub message_id: MessageId,
+    /// Those whose emails the relay has taken from the broadcast.
+    #[n(1)]
+    pub sent: Vec<AccountId>,
+    #[n(2)]
+    pub queue: Vec<AccountId>,
+}
+
+/// Changes whose news some accounts get by email.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ChangeNews {
+    #[n(0)]
+    pub accounts: Vec<AccountId>,
+    #[n(1)]
+    pub change: NewsChange,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub enum NewsChange {
+    #[n(0)]
+    LeaveCreator(#[n(0)] AccountId),
+    #[n(1)]
+    LeaveAll,
+    /// They have unsubscribed at the relay, which discards their news from now on.
+    #[n(2)]
+    Suppress,
+    /// They have subscribed at the relay again.
+    #[n(3)]
+    Reactivate,
+}
+
+/// An operator lets a creator invite people and write to them again.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct ResumeInvitations {
     #[n(0)]
@@ -427,6 +467,8 @@ replies! {
     RecordMail(RecordMail) -> Vec<Mail> { Reply::Recorded(begun) => begun }
     ReportBounces(ReportBounces) -> () { Reply::Accepted => () }
     ResumeInvitations(ResumeInvitations) -> () { Reply::Accepted => () }
+    RecordMessage(RecordMessage) -> () { Reply::Accepted => () }
+    ChangeNews(ChangeNews) -> () { Reply::Accepted => () }
     Resend(Resend) -> Mail { Reply::Resent(mail) => mail }
     Advance(Advance) -> bool { Reply::Advanced { is_taken } => is_taken }
     MarkUnreachable(MarkUnreachable) -> () { Reply::Accepted => () }

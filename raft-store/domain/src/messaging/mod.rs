@@ -28,12 +28,14 @@ mod creator_alerts;
 mod devices;
 mod guests;
 mod invite;
+mod message_mails;
 mod messages;
 mod notices;
 mod recipients;
 mod request_mail;
 mod rewind;
 mod send;
+mod subscriptions;
 mod table;
 mod types;
 mod usage;
@@ -42,15 +44,17 @@ pub use bounces::{InvitationDelivery, invitation_delivery};
 pub use creator_alerts::may_alert_creator;
 pub(crate) use guests::apply_to_account;
 pub use messages::{
-    AddDevice, AddKeys, Advance, AnswerInvitation, Bounce, Command, Enqueue, FinishedRange, GivenBack, GoneDevice,
-    Invite, InviteCounts, MailResult, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail, NextRange,
-    RecordMail, Rejection, RemoveDevices, Reply, ReportBounces, RequestMail, Resend, ResumeInvitations, SetChannels,
-    SetCreatorChannels, SignInByCode,
+    AddDevice, AddKeys, Advance, AnswerInvitation, Bounce, ChangeNews, Command, Enqueue, FinishedRange, GivenBack,
+    GoneDevice, Invite, InviteCounts, MailResult, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail,
+    NewsChange, NextRange, RecordMail, RecordMessage, Rejection, RemoveDevices, Reply, ReportBounces, RequestMail,
+    Resend, ResumeInvitations, SetChannels, SetCreatorChannels, SignInByCode,
 };
 pub(crate) use notices::{mail_about_order, mail_about_unmatched_withdrawal, mail_reporter};
-pub use recipients::{mail_recipient, push_recipient};
+pub use recipients::{mail_recipient, message_recipient, push_recipient};
 pub(crate) use request_mail::forget;
 pub(crate) use rewind::rewind;
+pub(crate) use subscriptions::apply_to_follows;
+pub use subscriptions::{Subscriptions, channels_for, subscriptions};
 pub(crate) use table::{all_broadcasts, all_due, all_expiries, expire_mail, first_expired};
 pub use table::{
     broadcast, channels, cursor, due_mails, invitation, invitation_counts, keys, mail, mails, may_invite,
@@ -76,6 +80,8 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::Advance(command) => advance::advance(tx, entry, command),
         Command::ReportBounces(command) => bounces::report(tx, entry, command),
         Command::ResumeInvitations(command) => bounces::resume(tx, command),
+        Command::RecordMessage(command) => message_mails::record(tx, entry, command),
+        Command::ChangeNews(command) => subscriptions::change(tx, command),
         Command::MarkUnreachable(command) => devices::mark_unreachable(tx, entry, command),
         Command::SetChannels(command) => devices::set_channels(tx, command),
         Command::SetCreatorChannels(command) => devices::set_creator_channels(tx, command),

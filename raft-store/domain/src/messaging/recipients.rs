@@ -1,9 +1,9 @@
 //! Which followers and entrants hear of a broadcast. An inbox where the creator or the kind of news is muted mutes mails
 //! and pushes, too.
 
-use super::{Broadcast, Channel, Device, Kind, table};
+use super::{Broadcast, Channel, Device, Kind, channels_for, table};
 use crate::accounts::{self, Account};
-use crate::{AccountId, FatalError, MessageId, View, creator_messages, notifications};
+use crate::{AccountId, FatalError, MailId, MessageId, View, creator_messages, notifications};
 
 /// Messages of creators share this setting, so that those who have unsubscribed before there were any get none.
 const MESSAGE_SETTING: Kind = Kind::Opening;
@@ -21,6 +21,12 @@ pub fn push_recipient(
     if !is_wanted {
         return Ok(None);
     }
+    if let Some(id) = broadcast.message_id()
+        && let Some(message) = creator_messages::get(view, id)?
+        && creator_messages::recipient(view, &message, account)?.is_none()
+    {
+        return Ok(None);
+    }
     let recipient = accounts::get(view, account)?.filter(|account| account.disabled_at.is_none());
     Ok(recipient.map(|recipient| (recipient, channels.devices)))
 }
@@ -32,22 +38,19 @@ pub fn mail_recipient(
     broadcast: &Broadcast,
 ) -> Result<Option<Account>, FatalError> {
     if let Some(id) = broadcast.message_id() {
-        return message_recipient(view, account, broadcast, id);
+        let is_queued = table::mail(view, MailId::of_message(id, account))?.is_some();
+        return if is_queued { Ok(None) } else { message_recipient(view, account, id) };
     }
     let reads_mail = |account: &Account| account.reads_mail() && account.disabled_at.is_none();
     let Some(recipient) = accounts::get(view, account)?.filter(reads_mail) else { return Ok(None) };
-    let is_reached =
-        table::channels(view, account)?.wants(Channel::Mail, broadcast.kind) && wants_news(view, account, broadcast)?;
+    let is_reached = channels_for(view, account, broadcast.creator_id)?.wants(Channel::Mail, broadcast.kind)
+        && wants_news(view, account, broadcast)?;
     Ok(is_reached.then_some(recipient))
 }
 
+/// The account, if it gets a creator's message by mail, from the broadcast or from the queue.
 /// Buyers get a message at the address of their receipt, which a guest need not have confirmed.
-fn message_recipient(
-    view: &dyn View,
-    id: AccountId,
-    broadcast: &Broadcast,
-    message_id: MessageId,
-) -> Result<Option<Account>, FatalError> {
+pub fn message_recipient(view: &dyn View, id: AccountId, message_id: MessageId) -> Result<Option<Account>, FatalError> {
     let Some(message) = creator_messages::get(view, message_id)? else { return Ok(None) };
     let Some(recipient) = creator_messages::recipient(view, &message, id)? else { return Ok(None) };
     let is_reachable = |account: &Account| {
@@ -55,9 +58,13 @@ fn message_recipient(
         account.disabled_at.is_none() && (account.reads_mail() || is_buyer)
     };
     let Some(account) = accounts::get(view, id)?.filter(is_reachable) else { return Ok(None) };
-    let is_wanted = message.is_test
-        || recipient.awaits_goods
-        || table::channels(view, id)?.wants(Channel::Mail, MESSAGE_SETTING) && wants_news(view, id, broadcast)?;
+    if message.is_test || recipient.awaits_goods {
+        return Ok(Some(account));
+    }
+
+    let is_wanted = channels_for(view, id, message.creator_id)?.wants(Channel::Mail, MESSAGE_SETTING)
+        && notifications::wants(view, id, Some(message.creator_id), notifications::Kind::Message)?
+        && !creator_messages::is_news_stopped(view, message.creator_id)?;
     Ok(is_wanted.then_some(account))
 }
 

@@ -74,7 +74,14 @@ fn pause_ms(count: u32) -> u64 {
 /// invitations. Returns how many.
 pub(crate) fn forget(tx: &mut Tx, _entry: &Entry, account: AccountId, limit: usize) -> Result<usize, FatalError> {
     let mut done = 0;
-    for prefix in [keys::MAIL_REQUESTS, keys::CHANNELS, keys::INVITATION_DELIVERY] {
+    for prefix in [
+        keys::MAIL_REQUESTS,
+        keys::CHANNELS,
+        keys::INVITATION_DELIVERY,
+        keys::SUBSCRIPTIONS,
+        keys::LAST_MESSAGE,
+        keys::MESSAGE_COMPLAINTS,
+    ] {
         done += tx.delete_rows(&keys::of_id(prefix, account.bytes()), limit - done)?;
     }
     Ok(done)

@@ -2,7 +2,8 @@
 
 use super::{
     ANSWER_MAX, BATCH_MAX, Broadcast, Enqueue, Kind, Mail, MailResult, MailState, NewBroadcast, NewMail, Progress,
-    RecordMail, Rejection, Reply, Resend, SENDING_MS, TRIES_MAX, TRIES_MS, bounces, creator_alerts, table, usage,
+    RecordMail, Rejection, Reply, Resend, SENDING_MS, TRIES_MAX, TRIES_MS, bounces, creator_alerts, message_mails,
+    table, usage,
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -117,16 +118,20 @@ fn record_result(tx: &mut Tx, entry: &Entry, result: MailResult) -> Result<(), F
         usage::count(tx, entry.now, matches!(state, MailState::Sent | MailState::Unknown).into())?;
         bounces::count_result(tx, &before, state)?;
     }
-    let may_come_twice = before.kind.may_come_twice();
+    // Nothing makes up for a lost message of a creator, so it is tried until the message itself is outdated.
+    let is_message = before.message_id.is_some();
+    let may_come_twice = before.kind.may_come_twice() || is_message;
     let is_young = entry.now.since_ms(before.created_at) < TRIES_MS && Feature::MailQuota.is_active(tx)?;
     let (state, due_at) = match state {
-        MailState::Pending if try_number < TRIES_MAX || is_young => (state, Some(entry.now.after_ms(retry_in_ms))),
+        MailState::Pending if try_number < TRIES_MAX || is_young || is_message => {
+            (state, Some(entry.now.after_ms(retry_in_ms)))
+        }
         MailState::Pending => (MailState::Failed, None),
         MailState::Unknown if may_come_twice && try_number < URGENT_TRIES => (MailState::Pending, Some(entry.now)),
         _ => (state, None),
     };
     table::put(tx, &Mail { state, due_at, answer, ..before.clone() }, Some(&before));
-    Ok(())
+    message_mails::count_change(tx, entry, &before, state)
 }
 
 /// Sends a mail again, at once and with the same id.
@@ -137,6 +142,7 @@ pub(super) fn resend(tx: &mut Tx, entry: &Entry, command: Resend) -> Result<Repl
     ensure(!matches!(before.state, MailState::Pending | MailState::Sending), Rejection::WrongState)?;
     let mail = Mail { state: MailState::Pending, due_at: Some(entry.now), ..before.clone() };
     table::put(tx, &mail, Some(&before));
+    message_mails::count_change(tx, entry, &before, mail.state)?;
     Ok(Reply::Resent(mail))
 }
 

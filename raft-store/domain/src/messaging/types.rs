@@ -374,6 +374,9 @@ pub struct Mail {
     /// Present for an offer, which may last only minutes.
     #[n(13)]
     pub goes_first: Option<bool>,
+    /// What a [`Kind::Message`] delivers. It has an order only if its recipient waits for goods. Since state version 7.
+    #[n(14)]
+    pub message_id: Option<MessageId>,
 }
 
 impl Mail {
@@ -382,12 +385,16 @@ impl Mail {
         match self.kind {
             _ if self.goes_first.is_some() => 5,
             Kind::Update if self.is_bulk() => 6,
+            Kind::Message if !self.is_bulk() => Kind::Delayed.urgency(),
             kind => kind.urgency(),
         }
     }
 
     /// Whether it may go to so many people that it must leave the relay's quota to codes, offers and receipts.
     pub fn is_bulk(&self) -> bool {
+        if self.kind == Kind::Message {
+            return self.order_id.is_none();
+        }
         let is_about_order = |reason: Reason| reason == Reason::HoldCancelled || reason.is_about_pickup();
         self.kind == Kind::Invitation || self.reason.is_some_and(|reason| !is_about_order(reason))
     }
@@ -404,6 +411,7 @@ impl Mail {
             subject: None,
             reason: None,
             goes_first: None,
+            message_id: None,
             state: MailState::Pending,
             tries: 0,
             due_at: Some(entry.now),

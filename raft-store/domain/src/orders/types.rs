@@ -216,6 +216,12 @@ impl Order {
         self.is_shipped() && self.units_to_deliver() == 0
     }
 
+    /// Whether it is confirmed, and its buyer has yet to pick it up.
+    pub fn awaits_pickup(&self) -> bool {
+        let is_closed = self.collected_at().is_some() || self.no_show_at().is_some();
+        self.status == Status::Confirmed && self.pickup.is_some() && !is_closed && self.units_to_deliver() > 0
+    }
+
     /// Whether its buyer waits for a parcel: it is reserved, paying or confirmed, and a unit is still to be shipped.
     pub fn awaits_parcel(&self) -> bool {
         matches!(self.status, Status::Reserved | Status::Paying | Status::Confirmed)

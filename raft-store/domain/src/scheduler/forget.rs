@@ -157,6 +157,10 @@ mod tests {
             delay_ms: 60_000,
         };
         machine.run(message).expect("it is the first");
+        let message_id = crate::MessageId::from_u128(1);
+        machine.run(messaging::RecordMessage { message_id, sent: vec![CREATOR], queue: vec![] }).expect("it is one");
+        let change = messaging::NewsChange::LeaveAll;
+        machine.run(messaging::ChangeNews { accounts: vec![CREATOR], change }).expect("it is one");
         machine.request_mail(1, 1, messaging::Kind::ResetPassword);
         let delivery = messaging::InvitationDelivery { sent: 1, ..Default::default() };
         let key = keys::of_id(keys::INVITATION_DELIVERY, CREATOR.bytes());

@@ -83,13 +83,13 @@ fn newest_addresses(view: &dyn View, account: AccountId, limit: usize) -> Result
     rows.into_iter().map(|(row, bytes)| Ok((order_at(&row, 17)?, bytes))).collect()
 }
 
-/// The drops whose parcels an account waits for, each with the log index of its oldest such order, from its newest 64
+/// The drops whose goods an account waits for, each with the log index of its oldest such order, from its newest 64
 /// addresses.
 pub fn awaited_drops(view: &dyn View, account: AccountId) -> Result<Vec<(DropId, u64)>, FatalError> {
     let mut drops: BTreeMap<DropId, u64> = BTreeMap::new();
     for (id, _) in newest_addresses(view, account, AWAITED_MAX)? {
         let order = existing_order(view, id)?;
-        if order.awaits_parcel() {
+        if order.awaits_parcel() || order.awaits_pickup() {
             let oldest = drops.entry(order.drop_id).or_insert(order.placed_index);
             *oldest = order.placed_index.min(*oldest);
         }

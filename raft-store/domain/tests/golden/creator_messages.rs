@@ -1,12 +1,13 @@
 //! One value of each type of the `creator_messages` module.
 
 use livedrop_domain::creator_messages::{
-    Audience, Content, Message, Recipient, Rejection, Reply, SendMessage, Status, StopMessage,
+    Audience, Content, Message, QueuedMails, Recipient, Rejection, Reply, SendMessage, Status, StopMessage,
 };
+use livedrop_domain::messaging::{ChangeNews, Mail, NewsChange, RecordMessage};
 use livedrop_domain::state_machine::testing::{Machine, account, drop};
-use livedrop_domain::{self as domain, MessageId, accounts, codec, notifications};
+use livedrop_domain::{self as domain, MessageId, accounts, codec, keys, notifications};
 
-use crate::golden::file::{check, check_bytes};
+use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::values::{BUYER, CREATOR, DROP, NOW, ORDER};
 
 const MESSAGE: MessageId = MessageId::from_u128(0x0ca1);
@@ -20,7 +21,12 @@ pub fn commands() -> Vec<domain::Command> {
         is_test: false,
         delay_ms: 120_000,
     };
-    vec![send.into(), StopMessage { message_id: MESSAGE, creator_id: CREATOR }.into()]
+    vec![
+        send.into(),
+        StopMessage { message_id: MESSAGE, creator_id: CREATOR }.into(),
+        RecordMessage { message_id: MESSAGE, sent: vec![BUYER], queue: vec![CREATOR] }.into(),
+        ChangeNews { accounts: vec![BUYER], change: NewsChange::LeaveCreator(CREATOR) }.into(),
+    ]
 }
 
 pub fn replies() -> Vec<domain::Reply> {
@@ -30,7 +36,11 @@ pub fn replies() -> Vec<domain::Reply> {
 pub fn rejections() -> Vec<domain::Rejection> {
     use Rejection::*;
     let limits = [TooManyToFollowers { next_at: NOW }, TooManyToBuyers { next_at: NOW }, TooMany { next_at: NOW }];
-    [BadField, NotFound, DropNotFound, NotVerified].into_iter().chain(limits).map(domain::Rejection::from).collect()
+    [BadField, NotFound, DropNotFound, NotVerified, Reported]
+        .into_iter()
+        .chain(limits)
+        .map(domain::Rejection::from)
+        .collect()
 }
 
 pub fn events() -> Vec<domain::Event> {
@@ -57,6 +67,11 @@ pub fn shop() -> Machine {
     };
     machine.run(send).expect("it is the first");
     machine.tick();
+
+    let buyer = domain::AccountId::from_u128(1_007);
+    machine.run(RecordMessage { message_id: MESSAGE, sent: vec![buyer], queue: vec![] }).expect("it is one");
+    let change = NewsChange::LeaveCreator(domain::AccountId::from_u128(1));
+    machine.run(ChangeNews { accounts: vec![buyer], change }).expect("it is one");
     machine
 }
 
@@ -68,7 +83,7 @@ fn content() -> Content {
     Content { subject: "Back door".into(), text: "Please come to the back door.".into() }
 }
 
-/// With all optional fields.
+/// With all optional fields of state version 6.
 fn message() -> Message {
     Message {
         id: MESSAGE,
@@ -83,16 +98,33 @@ fn message() -> Message {
         recipients: 250,
         collected_through: Some((NOW, ORDER)),
         last_restore: Some(1_000),
+        left_out: None,
+        queued: None,
     }
 }
 
 #[test]
 fn messages_of_creators_keep_their_bytes() {
     use Status::*;
-    let statuses = [Waiting, Collecting, Started, Withdrawn, TakenDown, Restored, Outdated];
+    let statuses = [Waiting, Collecting, Started, Withdrawn, TakenDown, Restored, Outdated, Reported];
     let statuses = statuses.iter().map(|status| (format!("{status:?}"), codec::encode(status)));
     check_bytes("creator-message-statuses.txt", statuses.collect());
-    check("creator-messages.txt", vec![("message", message())]);
+    let queued = Some(QueuedMails { pending: 1, sent: 2, failed: 3, unknown: 4 });
+    let counted = Message { left_out: Some(5), queued, ..message() };
+    check("creator-messages.txt", vec![("message", message()), ("with queued mails", counted)]);
     check("creator-message-contents.txt", vec![("content", content())]);
-    check("creator-message-recipients.txt", vec![("buyer", Recipient { order_id: Some(ORDER), awaits_goods: true })]);
+    let buyer = Recipient { order_id: Some(ORDER), awaits_goods: true, is_left_out: None };
+    let left_out = Recipient { is_left_out: Some(true), ..buyer };
+    check("creator-message-recipients.txt", vec![("buyer", buyer), ("left out", left_out)]);
+    let mail = Mail { message_id: Some(MESSAGE), ..crate::golden::messaging::mail() };
+    check("creator-message-mails.txt", vec![("mail", mail)]);
+}
+
+#[test]
+fn subscriptions_and_complaints_keep_their_bytes() {
+    use NewsChange::*;
+    check("news-changes.txt", vec![("leave all", LeaveAll), ("suppress", Suppress), ("reactivate", Reactivate)]);
+    let prefixes = keys::SUBSCRIPTIONS..=keys::MESSAGE_COMPLAINTS;
+    let own = shop().view.0.into_iter().filter(|(key, _)| prefixes.contains(&key[0]));
+    check_bytes("rows-of-subscriptions.txt", own.map(|(key, value)| (hex(&key), value)).collect());
 }

@@ -153,6 +153,7 @@ pub fn mail() -> Mail {
         subject: None,
         reason: None,
         goes_first: None,
+        message_id: None,
         state: MailState::Sending,
         tries: 2,
         due_at: Some(NOW.after_ms(120_000)),

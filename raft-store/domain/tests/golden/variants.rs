@@ -173,6 +173,8 @@ variants! { commands of Command:
     Command::Https(https::Command::Revoke(_)) => "https::Revoke",
     Command::CreatorMessages(creator_messages::Command::Send(_)) => "creator_messages::Send",
     Command::CreatorMessages(creator_messages::Command::Stop(_)) => "creator_messages::Stop",
+    Command::Messaging(messaging::Command::RecordMessage(_)) => "messaging::RecordMessage",
+    Command::Messaging(messaging::Command::ChangeNews(_)) => "messaging::ChangeNews",
 }
 
 variants! { replies of Reply:
@@ -517,6 +519,7 @@ variants! { rejections of Rejection:
     Rejection::CreatorMessages(creator_messages::Rejection::NotFound) => "creator_messages::NotFound",
     Rejection::CreatorMessages(creator_messages::Rejection::DropNotFound) => "creator_messages::DropNotFound",
     Rejection::CreatorMessages(creator_messages::Rejection::NotVerified) => "creator_messages::NotVerified",
+    Rejection::CreatorMessages(creator_messages::Rejection::Reported) => "creator_messages::Reported",
     Rejection::CreatorMessages(creator_messages::Rejection::TooManyToFollowers { .. }) => "creator_messages::TooManyToFollowers",
     Rejection::CreatorMessages(creator_messages::Rejection::TooManyToBuyers { .. }) => "creator_messages::TooManyToBuyers",
     Rejection::CreatorMessages(creator_messages::Rejection::TooMany { .. }) => "creator_messages::TooMany",

@@ -5,8 +5,7 @@ pub mod email_shares;
 pub mod followers;
 
 use livedrop_domain::accounts::Account;
-use livedrop_domain::follows::Edge;
-use livedrop_domain::{AccountId, Timestamp};
+use livedrop_domain::{AccountId, FatalError, Timestamp, View, follows, messaging};
 use livedrop_proto::input::file::quoted_cell;
 
 use super::orders::buyer_email;
@@ -38,9 +37,17 @@ struct Found<T, P> {
 }
 
 /// When a follower agreed to share their email address, if that counts. Anybody can type a stranger's address, so it
-/// counts only once the address is confirmed.
-fn consent(follower: &Account, edge: Edge) -> Option<Timestamp> {
-    edge.email_shared_at.filter(|_| follower.email_verified_at.is_some() && follower.disabled_at.is_none())
+/// counts only once the address is confirmed. It does not count while they are unsubscribed from the creator's news.
+fn consent(view: &dyn View, follower: &Account, creator: AccountId) -> Result<Option<Timestamp>, FatalError> {
+    let shared_at = follows::edge(view, follower.id, creator)?.and_then(|edge| edge.email_shared_at);
+    if shared_at.is_none()
+        || follower.email_verified_at.is_none()
+        || follower.disabled_at.is_some()
+        || messaging::subscriptions(view, follower.id)?.has_left(creator)
+    {
+        return Ok(None);
+    }
+    Ok(shared_at)
 }
 
 /// A cell with what a person has typed, which a spreadsheet does not run as a formula.

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::creator_messages::{
-    self, Audience, Content, DELAY_MAX_MS, Message, PER_AUDIENCE_AND_DAY, PER_DAY, Rejection, SUBJECT_MAX, SendMessage,
-    Status, StopMessage, TEXT_MAX, TO_FOLLOWERS_PER_WEEK,
+    self, Audience, BuyerLimit, Content, DELAY_MAX_MS, Message, PER_AUDIENCE_AND_DAY, PER_DAY, Rejection, SUBJECT_MAX,
+    SendMessage, Status, StopMessage, TEXT_MAX, TO_FOLLOWERS_PER_WEEK,
 };
 use livedrop_domain::messaging::{self, Kind, Progress};
 use livedrop_domain::notifications::Position;
@@ -133,10 +133,13 @@ pub async fn reach(
             return Ok(None);
         }
         let allowance = creator_messages::allowance(view, creator_id, &audience, now)?;
+        let is_stopped = creator_messages::is_news_stopped(view, creator_id)?;
+        let messages_left = if is_stopped && audience.is_followers() { 0 } else { allowance.left };
         let reach = api::MessageReach::builder()
             .recipients(follows::counts(view, creator_id)?.followers)
             .has_more(false)
-            .messages_left(allowance.left as u32)
+            .messages_left(messages_left as u32)
+            .maybe_stopped_by_complaints(is_stopped.then_some(true))
             .maybe_next_at(allowance.refusal.as_ref().and_then(next_at).map(format::time))
             .maybe_reply_to(reply_address(view, creator_id)?)
             .by_email(state.ensure_mail().is_ok());
@@ -156,10 +159,21 @@ async fn count_buyers(
     audience: &Audience,
     reach: &mut api::MessageReach,
 ) -> Result<(), Problem> {
+    let now = state.now();
+    let limit = read_state(&*state.backend, |view| BuyerLimit::read(view, creator_id, now))?.value;
     let mut buyers = BTreeSet::new();
+    let mut admitted = BTreeSet::new();
     let mut before = None;
     for _ in 0..COUNTED_ORDERS_MAX / ORDERS_PER_READ {
-        let read = |view: &dyn View| creator_messages::buyers(view, creator_id, audience, before, ORDERS_PER_READ);
+        let read = |view: &dyn View| {
+            let page = creator_messages::buyers(view, creator_id, audience, before, ORDERS_PER_READ)?;
+            for &(buyer, recipient) in &page.buyers {
+                if limit.admits(view, buyer, recipient)? {
+                    admitted.insert(buyer);
+                }
+            }
+            Ok(page)
+        };
         let page = read_state(&*state.backend, read)?.value;
         buyers.extend(page.buyers.iter().map(|(buyer, _)| *buyer));
         before = page.next;
@@ -169,8 +183,13 @@ async fn count_buyers(
         tokio::task::yield_now().await;
     }
     reach.recipients = buyers.len() as u64;
+    reach.left_out = unless_zero((buyers.len() - admitted.len()) as u64);
     reach.has_more = before.is_some();
     Ok(())
+}
+
+fn unless_zero(count: u64) -> Option<u64> {
+    (count > 0).then_some(count)
 }
 
 /// `prefix` begins the pointers of its fields.
@@ -220,18 +239,30 @@ fn shape(view: &dyn View, message: &Message, now: Timestamp) -> Result<api::Crea
     let broadcast = messaging::broadcast(view, message.id.broadcast(), Kind::Message)?;
     let is_done = |progress: &Progress| progress.is_complete && progress.ranges.is_empty();
     let is_sent = broadcast.as_ref().is_some_and(|broadcast| is_done(&broadcast.mail) && is_done(&broadcast.push));
-    let status = match creator_messages::obstacle(view, message, now)?.unwrap_or(message.status) {
-        _ if is_sent && message.status == Status::Started => "sent",
+    let queued = message.queued.unwrap_or_default();
+    let current = creator_messages::obstacle(view, message, now)?.unwrap_or(message.status);
+    let status = match current {
+        _ if is_sent && queued.pending == 0 && message.status == Status::Started => "sent",
         Status::Waiting => "waiting",
         Status::Collecting | Status::Started => "sending",
         Status::Withdrawn => "withdrawn",
-        Status::TakenDown => "taken_down",
+        Status::TakenDown | Status::Reported => "taken_down",
         Status::Restored => "restored",
         Status::Outdated => "outdated",
     };
+    let is_reported = current == Status::Reported && status != "sent";
+
     let counts = |progress: &Progress| {
         api::DeliveryCounts::builder().sent(progress.sent).failed(progress.failed).unknown(progress.unknown).build()
     };
+    let mut emails = broadcast.as_ref().map(|broadcast| counts(&broadcast.mail)).unwrap_or_default();
+    emails.sent += queued.sent;
+    emails.failed += queued.failed;
+    emails.unknown += queued.unknown;
+    if !current.is_stopped() {
+        emails.pending = unless_zero(queued.pending);
+    }
+
     let to = api::MessageAudience::builder()
         .maybe_drop_id(message.audience.drop_id.map(|id| id.to_string()))
         .maybe_pickup_at(message.audience.pickup_at.map(format::time))
@@ -246,7 +277,9 @@ fn shape(view: &dyn View, message: &Message, now: Timestamp) -> Result<api::Crea
         .created_at(format::time(message.created_at))
         .starts_at(format::time(message.starts_at))
         .maybe_recipients(message.has_started.then_some(message.recipients))
-        .emails(broadcast.as_ref().map(|broadcast| counts(&broadcast.mail)).unwrap_or_default())
+        .maybe_left_out(message.left_out.and_then(unless_zero))
+        .maybe_stopped_by_complaints(is_reported.then_some(true))
+        .emails(emails)
         .pushes(broadcast.as_ref().map(|broadcast| counts(&broadcast.push)).unwrap_or_default())
         .build())
 }
@@ -289,7 +322,7 @@ fn next_at(rejection: &Rejection) -> Option<Timestamp> {
     use Rejection::*;
     match rejection {
         TooManyToFollowers { next_at } | TooManyToBuyers { next_at } | TooMany { next_at } => Some(*next_at),
-        BadField | NotFound | DropNotFound | NotVerified => None,
+        BadField | NotFound | DropNotFound | NotVerified | Reported => None,
     }
 }
 
@@ -302,6 +335,7 @@ pub fn problem(rejection: &Rejection) -> Problem {
         Rejection::NotFound => not_found(),
         Rejection::DropNotFound => Problem::field("/to/drop_id", text("message-field-drop")),
         Rejection::NotVerified => Problem::new(&error_codes::EMAIL_NOT_VERIFIED, text("message-test-needs-address")),
+        Rejection::Reported => Problem::new(&error_codes::TOO_MANY_MESSAGES, text("message-complaints")),
         Rejection::TooManyToFollowers { .. } => too_many("message-limit-followers", TO_FOLLOWERS_PER_WEEK),
         Rejection::TooManyToBuyers { .. } => too_many("message-limit-buyers", PER_AUDIENCE_AND_DAY),
         Rejection::TooMany { .. } => too_many("message-limit-all", PER_DAY),

@@ -2,7 +2,8 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::messaging::{self, Channel, Kind};
+use livedrop_domain::follows::{self, FOLLOWING_MAX};
+use livedrop_domain::messaging::{self, Channel, Kind, Subscriptions};
 use livedrop_domain::{View, accounts};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::messaging::EmailStatus;
@@ -21,10 +22,22 @@ pub async fn read(
     let id = caller.account_id();
     let get = |view: &dyn View| {
         let is_undeliverable = accounts::get(view, id)?.is_some_and(|account| account.email_refused_at.is_some());
-        Ok((is_undeliverable, messaging::channels(view, id)?.wants(Channel::Mail, Kind::Receipt)))
+        let is_wanted = messaging::channels(view, id)?.wants(Channel::Mail, Kind::Receipt);
+        let gets_receipts = state.mailer.is_some() && is_wanted && !is_undeliverable;
+        let mut status = EmailStatus::new(gets_receipts, is_undeliverable);
+
+        let subscriptions = messaging::subscriptions(view, id)?;
+        status.news_suppressed = subscriptions.is_suppressed;
+        // Each order's page reads this, and most accounts have never unsubscribed.
+        if subscriptions != Subscriptions::default() {
+            for (creator, _) in follows::following(view, id, None, FOLLOWING_MAX as usize)? {
+                if subscriptions.has_left(creator) {
+                    status.unsubscribed_from.push(creator.to_string());
+                }
+            }
+        }
+        Ok(status)
     };
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
-    let (is_undeliverable, is_wanted) = read.value;
-    let gets_receipts = state.mailer.is_some() && is_wanted && !is_undeliverable;
-    Ok(ApiResponse::ok(&EmailStatus::new(gets_receipts, is_undeliverable)).at(read.index))
+    Ok(ApiResponse::ok(&read.value).at(read.index))
 }

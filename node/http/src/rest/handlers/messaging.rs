@@ -9,9 +9,10 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::accounts::{Account, ChangePassword, ConfirmEmail, DisownEmail, PasswordCheck, SignIn};
 use livedrop_domain::messaging::{
-    self, AddDevice, Channel, Channels, ENDPOINT_MAX, Kind, RemoveDevices, RequestMail, SetChannels,
+    self, AddDevice, ChangeNews, Channel, Channels, ENDPOINT_MAX, Kind, NewsChange, RemoveDevices, RequestMail,
+    SetChannels,
 };
-use livedrop_domain::{AccountId, FatalError, View, drops};
+use livedrop_domain::{AccountId, FatalError, Feature, View, drops};
 use livedrop_proto::input::{normalize_char, trim_invisible};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts::Session;
@@ -204,15 +205,38 @@ pub async fn set_channels(
     Ok(ApiResponse::ok(&channels_shape(&channels)).at(index))
 }
 
-/// Unsubscribe from emails about openings and draws, with the link in one of them.
+/// Unsubscribe from a list, with the link in one of its emails.
 pub async fn unsubscribe(
     State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
 ) -> Result<ApiResponse<()>, Problem> {
-    let account_id = open_link(&state, Purpose::Unsubscribe, &token).await?.id;
+    let (token, list) = api::MailingList::split(&token);
+    let account_id = open_link(&state, Purpose::Unsubscribe, token).await?.id;
+    let change = match list {
+        api::MailingList::Draws => return switch_off(&state, &context, account_id, bit(Kind::Draw)).await,
+        api::MailingList::Creator(id) => NewsChange::LeaveCreator(id.parse().map_err(|_| link_ended())?),
+        _ => NewsChange::LeaveAll,
+    };
+
+    // A mail program does not try again, so during an upgrade its click leaves all lists instead of none.
+    if !state.is_active(Feature::Subscriptions) {
+        let all = bit(Kind::Opening) | bit(Kind::Reminder) | bit(Kind::Draw);
+        return switch_off(&state, &context, account_id, all).await;
+    }
+    let (_, index) = state.propose(&context.request_id, ChangeNews { accounts: vec![account_id], change }).await?;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// Switches off the kinds of email with these bits.
+async fn switch_off(
+    state: &AppState,
+    context: &Context,
+    account_id: AccountId,
+    kinds: u32,
+) -> Result<ApiResponse<()>, Problem> {
     let channels = read_state(&*state.backend, |view| messaging::channels(view, account_id))?.value;
-    let mail_off = channels.mail_off | bit(Kind::Opening) | bit(Kind::Reminder) | bit(Kind::Draw);
+    let mail_off = channels.mail_off | kinds;
     let command = SetChannels { account_id, mail_off, push_off: channels.push_off };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))

@@ -45,6 +45,9 @@ struct FollowPage<'a> {
     creator: Creator,
     follow: &'a Follow,
     follows: bool,
+    /// Whether the follower has unsubscribed from this creator's emails.
+    has_left: bool,
+    is_news_suppressed: bool,
     prompt: Prompt,
     /// The URL that follows after signing in or up, percent-encoded.
     resume: String,
@@ -66,8 +69,15 @@ async fn render(context: &RequestContext, follow: &Follow, prompt: Prompt) -> Re
         return Ok(Page::redirect(&follow.next));
     }
     let follows = context.account().is_some() && api.request(op::CheckFollowing::new(id)).execute().await.is_ok();
+    let email = if follows { Some(api.get(op::ReadEmailStatus::new()).await?) } else { None };
+    let has_left = email.as_ref().is_some_and(|email| email.unsubscribed_from.contains(&creator.id));
+    let is_news_suppressed = email.is_some_and(|email| email.news_suppressed);
+
     let (status, resume) = (prompt.status(), percent_encode(&Intent::Follow(follow.clone()).url(context)));
-    Page::render_with_status(status, &FollowPage { frame: context.frame(), creator, follow, follows, prompt, resume })
+    Page::render_with_status(
+        status,
+        &FollowPage { frame: context.frame(), creator, follow, follows, has_left, is_news_suppressed, prompt, resume },
+    )
 }
 
 pub async fn follow(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
@@ -84,7 +94,7 @@ pub async fn follow(context: RequestContext, Path(id): Path<String>, form: Publi
     }
 }
 
-/// Follows, for a visitor who is signed in. An unconfirmed guest is told what is left to do.
+/// Follows, for a visitor who is signed in. Whoever would get no emails is told what is left to do.
 pub async fn carry_out(context: &RequestContext, follow: &Follow) -> Result<Page, PageError> {
     let account = context.require_account()?;
     if account.id != follow.creator_id {
@@ -96,6 +106,9 @@ pub async fn carry_out(context: &RequestContext, follow: &Follow) -> Result<Page
     }
     if account.is_guest() && account.email_verified_at.is_none() {
         request_confirmation(context).await;
+        return Ok(Page::redirect(&follow.page_url()));
+    }
+    if context.api().get(op::ReadEmailStatus::new()).await.is_ok_and(|email| email.news_suppressed) {
         return Ok(Page::redirect(&follow.page_url()));
     }
     Ok(Page::redirect(&follow.next))

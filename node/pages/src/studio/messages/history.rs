@@ -29,9 +29,11 @@ impl MessageView {
     pub fn new(context: &RequestContext, message: CreatorMessage, drops: &ProductLookup) -> Self {
         let status = message.status.as_str();
         let has_started = message.recipients.is_some();
+        let has_missed_some = message.emails.failed > 0 || message.left_out.is_some();
         let (label, tone) = match status {
             "waiting" => ("message-status-waiting", "warning"),
             "sending" => ("message-status-sending", "warning"),
+            "sent" if has_missed_some => ("message-status-incomplete", "warning"),
             "sent" => ("message-status-sent", "good"),
             _ => ("message-status-stopped", ""),
         };
@@ -43,6 +45,7 @@ impl MessageView {
             "sending" => Some(text("message-no-recall")),
             "withdrawn" if has_started => Some(text("message-withdrawn")),
             "withdrawn" => Some(text("message-stopped-in-time")),
+            "taken_down" if message.stopped_by_complaints.is_some() => Some(text("message-reported")),
             "taken_down" => Some(text("message-taken-down")),
             "restored" => Some(text("message-restored")),
             "outdated" => Some(text("message-outdated")),
@@ -56,7 +59,8 @@ impl MessageView {
             explanation: explanation.map(|explanation| explanation.html()),
             counts: counts(context, &message),
             can_stop: matches!(status, "waiting" | "sending"),
-            can_remove: has_started && matches!(status, "sent" | "restored" | "outdated"),
+            can_remove: has_started
+                && (matches!(status, "sent" | "restored" | "outdated") || message.stopped_by_complaints.is_some()),
             copy_url: super::url(&message.to, Some(("message", &message.id))),
             message,
         }
@@ -69,11 +73,17 @@ fn counts(context: &RequestContext, message: &CreatorMessage) -> Option<String> 
     if context.sends_mail() {
         parts.push(text("message-emails").with("count", message.emails.sent));
     }
+    if let Some(count) = message.emails.pending {
+        parts.push(text("message-emails-pending").with("count", count));
+    }
     if message.emails.failed > 0 {
         parts.push(text("message-emails-failed").with("count", message.emails.failed));
     }
     if message.emails.unknown > 0 {
         parts.push(text("message-emails-unknown").with("count", message.emails.unknown));
+    }
+    if let Some(count) = message.left_out {
+        parts.push(text("message-left-out").with("count", count));
     }
     Some(parts.iter().map(ToString::to_string).collect::<Vec<_>>().join(" · "))
 }

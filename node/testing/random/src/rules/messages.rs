@@ -21,6 +21,8 @@ pub const RULES: &[Rule] = &[reaches_its_readers, stopped_is_gone, two_a_week];
 
 /// A buyer who waits for nothing gets so many emails of a seller a day.
 const DAILY_CAP: usize = 2;
+/// No buyer gets more messages of a seller in a day.
+const PER_BUYER_AND_DAY: usize = 6;
 const WEEK_SECONDS: i64 = 7 * 86_400;
 
 fn in_inbox(moment: &Moment, buyer: Person, message: &SentMessage) -> usize {
@@ -67,8 +69,14 @@ fn reaches_its_readers(moment: &Moment, findings: &mut Vec<Finding>) {
         let before = readers(moment, moment.before, message);
         let after = readers(moment, moment.after, message);
         let is_below_cap = messages.iter().filter(|other| other.seller == message.seller).count() <= DAILY_CAP;
+        let is_rival = |other: &&SentMessage| {
+            other.seller == message.seller
+                && other.drop.is_some()
+                && (message.starts_at - other.starts_at).abs() <= 86_400
+        };
+        let may_leave_out = message.drop.is_some() && messages.iter().filter(is_rival).count() > PER_BUYER_AND_DAY;
         for buyer in BUYERS.into_iter().filter(|buyer| !moment.memory.disabled.contains(buyer)) {
-            let must = has_started_now && before.contains(&buyer) && after.contains(&buyer);
+            let must = has_started_now && !may_leave_out && before.contains(&buyer) && after.contains(&buyer);
             let may = has_started_now && (before.contains(&buyer) || after.contains(&buyer));
             let emails = emails(moment, buyer, message);
             let notifications = if has_started_now { in_inbox(moment, buyer, message) } else { 0 };

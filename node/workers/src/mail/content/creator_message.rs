@@ -2,9 +2,9 @@
 
 use livedrop_domain::accounts::{self, Account};
 use livedrop_domain::creator_messages::{self, Content, Message, Recipient};
-use livedrop_domain::messaging::{self, Broadcast};
-use livedrop_domain::{AccountId, FatalError, Timestamp, View};
+use livedrop_domain::{AccountId, FatalError, MessageId, Timestamp, View, messaging};
 use livedrop_proto::input::single_line;
+use livedrop_proto::rest::messaging::MailingList;
 use livedrop_texts::{t, text};
 
 use super::showcase::Showcase;
@@ -12,7 +12,7 @@ use super::{MailContent, greeting, name};
 use crate::creator_messages::{reply_address, sendable};
 use crate::mail::ShopIdentity;
 use crate::mail::byline::Byline;
-use crate::mail::links::{self, Purpose};
+use crate::mail::links;
 use crate::wording::language_of;
 
 pub struct MessageMail {
@@ -36,11 +36,11 @@ struct Parts {
 pub fn creator_message(
     view: &dyn View,
     shop: &ShopIdentity,
-    broadcast: &Broadcast,
+    message_id: MessageId,
     account: AccountId,
     now: Timestamp,
 ) -> Result<Option<MessageMail>, FatalError> {
-    let Some(parts) = Parts::read(view, broadcast, account, now)? else { return Ok(None) };
+    let Some(parts) = Parts::read(view, message_id, account, now)? else { return Ok(None) };
     let language = language_of(&parts.account);
     let content = language.within(|| parts.write(view, shop, now))?;
     let is_capped = parts.recipient.order_id.is_some() && !parts.recipient.awaits_goods;
@@ -48,10 +48,9 @@ pub fn creator_message(
 }
 
 impl Parts {
-    fn read(view: &dyn View, broadcast: &Broadcast, id: AccountId, now: Timestamp) -> Result<Option<Self>, FatalError> {
-        let Some(message_id) = broadcast.message_id() else { return Ok(None) };
+    fn read(view: &dyn View, message_id: MessageId, id: AccountId, now: Timestamp) -> Result<Option<Self>, FatalError> {
         let Some(message) = sendable(view, message_id, now)? else { return Ok(None) };
-        let Some(account) = messaging::mail_recipient(view, id, broadcast)? else { return Ok(None) };
+        let Some(account) = messaging::message_recipient(view, id, message_id)? else { return Ok(None) };
         let Some(recipient) = creator_messages::recipient(view, &message, id)? else { return Ok(None) };
         let Some(words) = creator_messages::content(view, message_id)? else { return Ok(None) };
         let Some(creator) = accounts::get(view, message.creator_id)? else { return Ok(None) };
@@ -75,7 +74,9 @@ impl Parts {
             None => (t("mail-order-button"), "/orders".to_owned()),
         };
         let can_leave = !message.is_test && !recipient.awaits_goods;
-        let token = if can_leave { links::token(view, Purpose::Unsubscribe, account, now)? } else { None };
+        let creator_id = creator.id.to_string();
+        let list = MailingList::Creator(&creator_id);
+        let leave = if can_leave { links::leave_path(view, account, list, now)? } else { None };
         let is_known = account.email_verified_at.is_some();
         let mut content = MailContent {
             byline: Byline::of(view, creator.id)?,
@@ -87,7 +88,7 @@ impl Parts {
             showcase: Showcase { lines: words.text.lines().map(single_line).collect(), ..Showcase::default() },
             button: Some(button),
             reason: say(reason),
-            leave: token.map(|token| format!("/leave/{token}")),
+            leave,
             reply_to: reply_address(view, creator.id)?,
             ..MailContent::default()
         };

@@ -4,13 +4,14 @@ use livedrop_domain::accounts::{self, Account};
 use livedrop_domain::drops::Drop;
 use livedrop_domain::messaging::{self, Broadcast, Kind};
 use livedrop_domain::{AccountId, FatalError, Timestamp, View};
+use livedrop_proto::rest::messaging::MailingList;
 use livedrop_texts::{Text, t, text};
 
 use super::showcase::Showcase;
 use super::{MailContent, draw_news, greeting, in_language_of, moment, name};
 use crate::announcements::{Subject, is_in_room};
 use crate::mail::byline::Byline;
-use crate::mail::links::{self, Purpose};
+use crate::mail::links;
 use crate::push::Relevance;
 use crate::wording::{Prices, drop_name};
 
@@ -146,7 +147,10 @@ fn write_news(
         Some(page) => (t("mail-news-button-all"), page),
         None => (t("mail-news-button"), format!("/drops/{}", drop.id)),
     };
-    let leave = links::token(view, Purpose::Unsubscribe, account, now)?.map(|token| format!("/leave/{token}"));
+
+    let is_about_draw = broadcast.kind == Kind::Draw;
+    let creator_id = creator.id.to_string();
+    let list = if is_about_draw { MailingList::Draws } else { MailingList::Creator(&creator_id) };
     let content = MailContent {
         subject: subject.to_string(),
         greeting: greeting(account),
@@ -154,7 +158,8 @@ fn write_news(
         showcase: Showcase::of(view, &drop, broadcast.kind)?,
         button: Some(button),
         reason: reason.to_string(),
-        leave,
+        leave: links::leave_path(view, account, list, now)?,
+        is_about_draw,
         ..MailContent::default()
     };
     Ok(Some((account.email.clone(), content)))

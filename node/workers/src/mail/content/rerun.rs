@@ -3,10 +3,11 @@
 use livedrop_domain::drops::{self, Phase};
 use livedrop_domain::messaging::{self, Channel, Kind};
 use livedrop_domain::{accounts, sellers};
+use livedrop_proto::rest::messaging::MailingList;
 use livedrop_texts::{t, text};
 
 use super::{MailContent, Occasion, Written, moment, name};
-use crate::mail::links::Purpose;
+use crate::mail::links;
 use crate::wording::drop_name;
 
 /// `None` if the drop cannot be bought any more, or the account has unsubscribed from news of openings.
@@ -15,7 +16,7 @@ pub(super) fn content(occasion: &Occasion) -> Written {
     let Some(sellers::Subject::Drop(id)) = mail.subject else { return Ok(None) };
     let Some(drop) = drops::get(view, id)? else { return Ok(None) };
     let Some(creator) = accounts::get(view, drop.creator_id)? else { return Ok(None) };
-    let is_wanted = messaging::channels(view, account.id)?.wants(Channel::Mail, Kind::Opening);
+    let is_wanted = messaging::channels_for(view, account.id, creator.id)?.wants(Channel::Mail, Kind::Opening);
     if !is_wanted || account.disabled_at.is_some() || sellers::is_drop_hidden(view, &drop)? {
         return Ok(None);
     }
@@ -31,7 +32,7 @@ pub(super) fn content(occasion: &Occasion) -> Written {
         paragraphs: vec![sentence.to_string(), t("mail-rerun-place").to_owned()],
         button: Some((t("mail-news-button"), format!("/drops/{id}"))),
         reason: t("mail-rerun-reason").to_owned(),
-        leave: occasion.token(Purpose::Unsubscribe)?.map(|token| format!("/leave/{token}")),
+        leave: links::leave_path(view, account, MailingList::Creator(&creator.id.to_string()), occasion.now)?,
         ..MailContent::default()
     }))
 }

@@ -34,7 +34,7 @@ async fn typed_words_stay_text_and_replies_go_to_the_creator() {
     let backend = written(1, "=?utf-8?b?QmNj?= <b>", "<a href=\"x\">Hi</a>\n\nUnsubscribe: https://other.example");
     announce(&backend, &[broadcast()]);
     let shop = Shop::start(backend).await;
-    let sent = shop.finished(MESSAGE.broadcast(), Kind::Message).await;
+    shop.finished(MESSAGE.broadcast(), Kind::Message).await;
     let mail = shop.relay.messages().remove(0);
     assert_eq!(mail.header("Subject"), Some("=\u{2060}?utf-8?b?QmNj?= <b>"));
     assert_eq!(mail.header("Reply-To"), Some("ada@example.com"));
@@ -42,7 +42,7 @@ async fn typed_words_stay_text_and_replies_go_to_the_creator() {
     assert!(mail.text.contains("\n> Unsubscribe: https://other.example\n"), "{}", mail.text);
 
     let html_in = |identity: &ShopIdentity| {
-        let read = read_state(&*shop.backend, |view| content::creator_message(view, identity, &sent, buyer(1), NOW));
+        let read = read_state(&*shop.backend, |view| content::creator_message(view, identity, MESSAGE, buyer(1), NOW));
         read.unwrap().value.unwrap().content.to_html(identity)
     };
     let html = html_in(&ShopIdentity::new("https://shop.example"));
@@ -98,4 +98,27 @@ fn many_unconfirmed_accounts_of_one_mailbox_get_few_messages() {
         read_state(&backend, |view| mailboxes.admit_message(view, buyer(*n), &to, NOW)).unwrap().value
     };
     assert_eq!((1..=20).filter(is_admitted).count(), 5);
+}
+
+#[tokio::test]
+async fn news_has_the_postal_address_of_the_seller_and_a_link_that_leaves_only_their_list() {
+    use livedrop_domain::seller_details::{self, SellerDetails};
+
+    let backend = written(1, "Friday", "Soon.");
+    let details = SellerDetails {
+        is_trader: true,
+        legal_name: "Ada Ltd".to_owned(),
+        address: Some("5 Kiln Road\nLeeds".to_owned()),
+        email: "shop@ada.example".to_owned(),
+        phone: None,
+        registration: None,
+    };
+    backend.execute(seller_details::Command::Set(seller_details::Set { creator_id: CREATOR, details }));
+    announce(&backend, &[broadcast()]);
+    let shop = Shop::start(backend).await;
+    shop.finished(MESSAGE.broadcast(), Kind::Message).await;
+
+    let mail = shop.relay.messages().remove(0);
+    assert!(mail.text.contains("\nAda Ltd, 5 Kiln Road, Leeds\n"), "{}", mail.text);
+    assert!(mail.header("List-Unsubscribe").unwrap().ends_with(&format!("-{CREATOR}>")));
 }

@@ -15,11 +15,11 @@ use super::*;
 use crate::draws::testing::{self, GAP_MS, OPEN_MS, ROUND};
 
 const KEYS: Keys = Keys { push: Vec::new(), links: [7; 32] };
-const LAMP: DropId = DropId::from_u128(3);
+pub(super) const LAMP: DropId = DropId::from_u128(3);
 const DRAW: DropId = DropId::from_u128(4);
 
 /// Lamps that are sent to Germany, and keys for links.
-fn shop() -> FakeBackend {
+pub(super) fn shop() -> FakeBackend {
     let backend = backend(9);
     backend.execute(Command::AddKeys(KEYS));
     let country: Country = "DE".parse().unwrap();
@@ -46,7 +46,7 @@ fn shop() -> FakeBackend {
 }
 
 /// Order `n` of two lamps, which is reserved and has an address.
-fn reserve(backend: &FakeBackend, n: u128) -> OrderId {
+pub(super) fn reserve(backend: &FakeBackend, n: u128) -> OrderId {
     let (order_id, buyer_id) = (OrderId::from_u128(n), buyer(n));
     backend.execute(orders::Command::Place(PlaceOrder {
         order_id,
@@ -81,6 +81,7 @@ pub(super) fn mail(kind: Kind, account_id: AccountId, order_id: Option<OrderId>)
         subject: None,
         reason: None,
         goes_first: None,
+        message_id: None,
         state: MailState::Sending,
         tries: 1,
         due_at: None,
@@ -980,6 +981,7 @@ fn the_creator_leads_the_mails_about_orders_but_not_in_the_name_of_the_shop() {
 
     let mut html_by = |name: &str| {
         receipt.byline = Some(byline::Byline {
+            postal_address: None,
             creator_id: livedrop_domain::AccountId::from_u128(1),
             name: name.into(),
             portrait: Some("/pictures/pic_1/160".into()),

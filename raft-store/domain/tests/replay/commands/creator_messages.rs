@@ -1,11 +1,14 @@
 //! Random messages of creators.
 
 use livedrop_domain::creator_messages::{Audience, Content, SendMessage, StopMessage};
+use livedrop_domain::messaging::{ChangeNews, NewsChange, RecordMessage};
 use livedrop_domain::{Command, MessageId, Timestamp};
+use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 
+use super::messaging::account;
 use super::{creator, drop_id};
 
 pub fn creator_message_commands() -> BoxedStrategy<Command> {
@@ -20,7 +23,15 @@ pub fn creator_message_commands() -> BoxedStrategy<Command> {
     });
     let stop = (message_id(), creator())
         .prop_map(|(message_id, creator_id)| Command::from(StopMessage { message_id, creator_id }));
-    prop_oneof![3 => send, 1 => stop].boxed()
+    let record = (message_id(), vec(account(), 0..4), vec(account(), 0..4))
+        .prop_map(|(message_id, sent, queue)| Command::from(RecordMessage { message_id, sent, queue }));
+    let change = prop_oneof![
+        creator().prop_map(NewsChange::LeaveCreator),
+        select(vec![NewsChange::LeaveAll, NewsChange::Suppress, NewsChange::Reactivate]),
+    ];
+    let change =
+        (vec(account(), 1..3), change).prop_map(|(accounts, change)| Command::from(ChangeNews { accounts, change }));
+    prop_oneof![6 => send, 2 => stop, 1 => record, 1 => change].boxed()
 }
 
 fn message_id() -> impl Strategy<Value = MessageId> {

@@ -159,7 +159,7 @@ fn mail_id() -> impl Strategy<Value = MailId> {
 }
 
 /// Few, so that a code is entered by the account that has asked for it.
-fn account() -> impl Strategy<Value = AccountId> {
+pub(super) fn account() -> impl Strategy<Value = AccountId> {
     prop_oneof![3 => 1..3_u128, 1 => 3..6_u128].prop_map(AccountId::from_u128)
 }
 

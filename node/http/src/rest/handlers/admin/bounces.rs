@@ -5,8 +5,8 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use http::{HeaderMap, HeaderValue, header};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::messaging::{self, BATCH_MAX, Bounce, ReportBounces, ResumeInvitations};
-use livedrop_domain::{FatalError, OperatorIdentity, View};
+use livedrop_domain::messaging::{self, BATCH_MAX, Bounce, ChangeNews, NewsChange, ReportBounces, ResumeInvitations};
+use livedrop_domain::{FatalError, Feature, OperatorIdentity, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::bounces::{self as api, BOUNCES_MAX};
 use livedrop_texts::text;
@@ -50,7 +50,29 @@ pub async fn receive(
         // A node fetches no URL that a request names.
         tracing::warn!(?url, "open this URL to confirm the subscription to bounces at Amazon SNS");
     }
-    record(&state, &context, None, events.bounced, events.complained).await
+    let response = record(&state, &context, None, events.bounced, events.complained).await?;
+    for (emails, change) in [(events.suppressed, NewsChange::Suppress), (events.reactivated, NewsChange::Reactivate)] {
+        change_news(&state, &context, emails, change).await.map_err(Problem::after_change)?;
+    }
+    Ok(response)
+}
+
+/// Follows what people have chosen with the relay's own link.
+async fn change_news(
+    state: &AppState,
+    context: &Context,
+    emails: Vec<String>,
+    change: NewsChange,
+) -> Result<(), Problem> {
+    let emails = normalized(emails, &mut Vec::new());
+    for emails in emails.chunks(BATCH_MAX) {
+        // During an upgrade, the error makes the relay report it again later.
+        state.require(Feature::Subscriptions)?;
+        let found = read_state(&*state.backend, |view| bounces(view, emails))?.value.ok_or(Overloaded)?;
+        let accounts = found.into_iter().filter_map(|address| address.account_id).collect();
+        state.propose(&context.request_id, ChangeNews { accounts, change }).await?;
+    }
+    Ok(())
 }
 
 pub fn authenticate_relay(state: &AppState, headers: &HeaderMap) -> Result<(), Problem> {
@@ -100,7 +122,7 @@ async fn record(
     .at(index))
 }
 
-/// Resume the invitations of a creator.
+/// Resume the invitations and messages of a creator.
 pub async fn resume_invitations(
     State(state): State<AppState>,
     Operator(by): Operator,

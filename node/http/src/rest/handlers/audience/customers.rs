@@ -8,7 +8,7 @@ use livedrop_domain::earnings::Funds;
 use livedrop_domain::payments::StripeModes;
 use livedrop_domain::sales::{self, Spent};
 use livedrop_domain::shipping::{self, StoredAddress};
-use livedrop_domain::{AccountId, FatalError, Money, OrderId, View, accounts, follows, orders};
+use livedrop_domain::{AccountId, FatalError, Money, OrderId, View, accounts, orders};
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::audience::{Customer, CustomerTotal};
 use livedrop_proto::rest::operations::Raw;
@@ -112,8 +112,10 @@ fn read_one(
     let account = accounts::get(view, buyer)?.filter(|account| account.closed_at.is_none());
     let name = account.as_ref().and_then(chosen_name);
     let email = account.as_ref().map(|account| account.email.as_str());
-    let edge = follows::edge(view, buyer, reader.creator_id)?;
-    let accepts_email = account.as_ref().zip(edge).is_some_and(|(account, edge)| consent(account, edge).is_some());
+    let accepts_email = match &account {
+        Some(account) => consent(view, account, reader.creator_id)?.is_some(),
+        None => false,
+    };
     let mut recipients = Vec::new();
     if account.is_some() && name.is_none() && reader.sees_addresses {
         let earlier = Some(sums.first_order_id).filter(|first| *first != sums.last_order_id);

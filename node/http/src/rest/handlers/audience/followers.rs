@@ -107,7 +107,7 @@ fn follower(view: &dyn View, reader: Reader, id: AccountId) -> Result<Option<Fol
     let Some(edge) = follows::edge(view, id, reader.creator_id)? else { return Ok(None) };
     // What a closed account follows is deleted some time later.
     let Some(account) = accounts::get(view, id)?.filter(|account| account.closed_at.is_none()) else { return Ok(None) };
-    let shared_at = consent(&account, edge).filter(|_| reader.sees_addresses);
+    let shared_at = consent(view, &account, reader.creator_id)?.filter(|_| reader.sees_addresses);
     let follower = Follower::builder()
         .id(id.to_string())
         .maybe_name(chosen_name(&account))
