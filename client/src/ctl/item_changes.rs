@@ -1,4 +1,4 @@
-//! Changing the prices and the stock of a drop's items, and taking an item of a timed edition off sale.
+//! Changing the prices and the stock of a drop's items, taking one off sale, and closing its waitlist.
 
 use clap::Args;
 use livedrop_proto::rest::drops::{DropStatus, NewItem};
@@ -19,12 +19,18 @@ pub struct ChangeFlags {
     /// All units of one item, including those that are held or sold, such as L=120; can be repeated
     #[arg(long, value_name = "SKU=UNITS", value_parser = parse_item)]
     item_stock: Vec<NewItem>,
-    /// Take an item of a timed edition off sale; can be repeated
+    /// Take an item off sale, and its held units unless they are paid; can be repeated
     #[arg(long, value_name = "SKU")]
     off_sale: Vec<String>,
-    /// Put an item of a timed edition back on sale; can be repeated
+    /// Put an item back on sale, without units that were set aside; can be repeated
     #[arg(long, value_name = "SKU")]
     on_sale: Vec<String>,
+    /// Close the waitlist of an item, and tell those on it; can be repeated
+    #[arg(long, value_name = "SKU")]
+    close_waitlist: Vec<String>,
+    /// Let buyers join a closed waitlist again; can be repeated
+    #[arg(long, value_name = "SKU")]
+    open_waitlist: Vec<String>,
 }
 
 impl ChangeFlags {
@@ -38,6 +44,12 @@ impl ChangeFlags {
         }
         for sku in self.on_sale {
             change_of(&mut changes, sku).on_sale = Some(true);
+        }
+        for sku in self.close_waitlist {
+            change_of(&mut changes, sku).waitlist_open = Some(false);
+        }
+        for sku in self.open_waitlist {
+            change_of(&mut changes, sku).waitlist_open = Some(true);
         }
         Ok(changes)
     }
@@ -80,6 +92,10 @@ pub async fn edit(
         }
         if items.iter().any(|item| item.stock.is_some() || item.on_sale.is_some()) {
             let why = "--item-stock, --off-sale and --on-sale can only be combined with --item-price";
+            return Err(CommandError::new(Exit::Usage, what, why, "run the command once for each"));
+        }
+        if items.iter().any(|item| item.waitlist_open.is_some()) {
+            let why = "--close-waitlist and --open-waitlist can only be combined with flags for single items";
             return Err(CommandError::new(Exit::Usage, what, why, "run the command once for each"));
         }
         // Until then, the items of an edit replace those that the drop has.

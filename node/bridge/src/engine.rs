@@ -181,6 +181,8 @@ pub struct Standing {
     /// Whether others are served first because of the buyer's own limit, or their wait after unpaid holds. Also if the pick
     /// was passed over because no pickup time is left.
     pub is_held_back: bool,
+    /// Whether it is behind all others, because of unpaid holds from the buyer's network or email domain.
+    pub is_moved_back: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]

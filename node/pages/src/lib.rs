@@ -245,6 +245,7 @@ fn routes() -> Router<Pages> {
         .route("/studio/drops/{id}/plan", post(studio::planner::edit::save))
         .route("/studio/drops/{id}/rules", post(studio::planner::edit::save))
         .route("/studio/drops/{id}/delay", get(studio::drop::delay::show).post(studio::drop::delay::submit))
+        .route("/studio/drops/{id}/blocked", post(studio::drop::blocked::submit))
         .route("/studio/drops/{id}/share", get(studio::drop::share::show))
         .route("/studio/drops/{id}/qr.svg", get(studio::drop::share::qr_svg))
         .route("/studio/drops/{id}/qr.png", get(studio::drop::share::qr_png))

@@ -150,3 +150,29 @@ async fn a_buyer_is_shown_a_corrected_price_before_anything_is_reserved() {
         assert_eq!(held().await, json!(1));
     }
 }
+
+#[tokio::test]
+async fn a_held_piece_goes_off_sale_or_loses_its_waitlist_and_both_are_undone() {
+    let shop = shop_with_kiln().await;
+    shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_kiln", "sku": "vase", "quantity": 1})).await;
+    let close = json!({"changes": [{"sku": "vase", "waitlist_open": false}]});
+    shop.call("mira", "POST /v1/drops/drp_kiln/items", close).await;
+    let vase = json!({"sku": "vase", "quantity": 1});
+    assert_eq!(
+        shop.try_call("ada", "PUT /v1/drops/drp_kiln/waitlist", vase.clone()).await.1["code"],
+        "waitlist_closed"
+    );
+
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    for (button, field) in [
+        ("Take off sale", ("on_sale", "false")),
+        ("Keep selling it", ("on_sale", "true")),
+        ("Open the waitlist", ("waitlist_open", "true")),
+    ] {
+        let page = mira.get("/studio/drops/drp_kiln").await;
+        assert!(page.text.contains(button), "{button}");
+        assert_eq!(send(&mut mira, &page, "/studio/drops/drp_kiln/blocked", &[field]).await.location(), SAVED);
+    }
+    assert_eq!(shop.get("mira", "/v1/drops/drp_kiln").await.get("blocked_items"), None);
+    shop.call("ada", "PUT /v1/drops/drp_kiln/waitlist", vase).await;
+}

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{self, Kind, NewBroadcast};
 use livedrop_domain::sales::{self, Scope};
-use livedrop_domain::{DAY_MS, DropId, FatalError, MINUTE_MS, OrderId, Timestamp, View, accounts, orders};
+use livedrop_domain::{DAY_MS, DropId, FatalError, MINUTE_MS, OrderId, Timestamp, View, accounts, orders, products};
 use livedrop_texts::{t, text};
 
 use crate::wording::drop_name;
@@ -17,6 +17,7 @@ const DAYS_AFTER_PAYMENT: u64 = 3;
 const DAYS_OF_REMINDERS: u32 = 56;
 /// How many drops one search for due shipments reads. Applying entries waits meanwhile.
 const DROPS_PER_SEARCH: usize = 200;
+const NAMED_ITEMS_MAX: usize = 10;
 
 /// The alerts that follow from paid orders. `sold` has each drop with the time of its earliest new one.
 pub fn after_sales(
@@ -120,6 +121,32 @@ fn is_shipping_due(view: &dyn View, drop: &Drop, now: Timestamp) -> Result<bool,
     sales::has_due(view, Scope::Drop(drop.id), paid)
 }
 
+/// Names the first few unsold items whose offers keep ending unpaid; `None` if there are none any more.
+fn about_unpaid_offers(
+    view: &dyn View,
+    drop: &Drop,
+    shorten: impl Fn(&str) -> String,
+) -> Result<Option<String>, FatalError> {
+    let Some(blocked) = &drop.blocked_items else { return Ok(None) };
+    let stock = drops::stock(view, drop.id)?;
+    let indices = blocked.unpaid.iter().map(|index| usize::from(*index));
+    let unsold = indices.filter(|index| stock.0[*index].sold < stock.0[*index].stock);
+
+    let mut names = Vec::new();
+    for index in unsold.take(NAMED_ITEMS_MAX) {
+        let Some(product) = products::get(view, drop.product_and_price(index).0)? else { continue };
+        names.push(match drop.variant_name(&stock.0[index].sku) {
+            Some(variant) => format!("{} ({})", shorten(&product.name), shorten(variant)),
+            None => shorten(&product.name),
+        });
+    }
+
+    if names.is_empty() || drop.phase == Phase::Ended {
+        return Ok(None);
+    }
+    Ok(Some(text("alert-offers-unpaid-text").with("items", names.join(", ")).to_string()))
+}
+
 /// An alert in the current language.
 pub struct AlertText {
     pub title: String,
@@ -144,6 +171,7 @@ pub fn write(
         Kind::AllSold => {
             ("alert-all-sold-subject", units_if_all_sold(view, drop)?.map(|sold| counted("alert-all-sold-text", sold)))
         }
+        Kind::OffersUnpaid => ("alert-offers-unpaid-subject", about_unpaid_offers(view, drop, &shorten)?),
         _ => {
             let waiting = Some(orders_to_ship(view, drop)?).filter(|waiting| *waiting > 0);
             ("alert-shipments-due-subject", waiting.map(|waiting| counted("alert-shipments-due-text", waiting)))

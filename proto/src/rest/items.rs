@@ -127,8 +127,25 @@ pub struct ItemChange {
     pub stock: Option<u64>,
     /// The stock that the seller saw. If the item has neither this nor `stock`, the response is `item_changed`.
     pub expected_stock: Option<u64>,
-    /// Only in a timed edition. An item that is off sale has no `available` units; those that are held can still be paid.
+    /// An item that is off sale has no `available` units; those that are held can still be paid. In a drop with quantities
+    /// its units are set aside, now and as they come back: `true` stops that, and a higher `stock` brings them back. There it
+    /// is only possible once the drop sells, and not together with `stock`.
     pub on_sale: Option<bool>,
+    /// `false` ends the wait of all who wait for the item, tells them, and lets nobody join. Open offers stay. Only once the
+    /// drop sells.
+    pub waitlist_open: Option<bool>,
+}
+
+/// An item whose offers keep ending unpaid, or that its seller has restricted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct BlockedItem {
+    pub sku: String,
+    /// Whether its unsold units were offered three times without a sale.
+    pub unpaid_offers: bool,
+    pub on_sale: bool,
+    pub waitlist_open: bool,
 }
 
 /// What an item of a drop sells, and at what price.

@@ -107,6 +107,8 @@ pub mod code {
     pub const ALREADY_WAITING: &str = "already_waiting";
     /// 409: the waiting list is full.
     pub const LINE_FULL: &str = "line_full";
+    /// 409: the seller has closed the item's waitlist.
+    pub const WAITLIST_CLOSED: &str = "waitlist_closed";
     /// 409: the drop is paused.
     pub const DROP_PAUSED: &str = "drop_paused";
     /// 409: the drop has ended or was cancelled.

@@ -260,6 +260,8 @@ pub const FURTHER_PLACES: u8 = 0xca;
 pub const ANNOUNCEMENT: u8 = 0xcb;
 /// `drop, account` → the picks whose loss the waiter was told of. Since state version 6.
 pub const KNOWN_LOSS: u8 = 0xcc;
+/// `drop, item (2 bytes)` → its offers that have ended unpaid since its last sale. Since state version 7.
+pub const UNPAID_OFFERS: u8 = 0xcf;
 
 /// `kind (1 byte), id` of a drop, a product or a creator → its takedown.
 pub const TAKEDOWN: u8 = 0xa0;

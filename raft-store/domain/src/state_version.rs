@@ -305,6 +305,17 @@ features! {
     /// All addresses at a user's subdomain of a mail provider are one mailbox.
     UserSubdomains = 6,
 
+    /// Putting units back is no lapse of a source. Its waiters go behind the others at once, and are told.
+    SourceLapses = 7,
+    /// A pick that an entrant adds during the head start comes before those of latecomers.
+    HeadStartPicks = 7,
+    /// The head start after a draw lasts hours, and winners can add what is left to their orders.
+    DrawLeftovers = 7,
+    /// Asking again for the rest of a pick keeps its place, and a buyer is told when giving units back ends their wait.
+    FurtherUnits = 7,
+    /// A seller is told of repeated unpaid offers, and can take a held item off sale or close its waitlist.
+    BlockedItems = 7,
+
     /// Whom verifiers let others pass is derived from each change of a list, and draws publish it too.
     DerivedExceptions = 7,
     /// The log index of the last sale is stored, so that a backup can follow it.

@@ -47,11 +47,21 @@ pub enum Reason {
     /// The pickup time of a paid order begins within a day.
     #[n(11)]
     PickupSoon,
+    /// The buyer's picks have gone behind all others, because of the unpaid holds of their source. Since state version 7,
+    /// like the next two.
+    #[n(12)]
+    MovedBack,
+    /// Held units have gone back unpaid, which has ended the buyer's wait for more of that item.
+    #[n(13)]
+    UnitsGivenBack,
+    /// The seller has closed the waitlist of an item that the buyer has picked.
+    #[n(14)]
+    WaitlistClosed,
 }
 
 impl Reason {
     /// By number.
-    pub const ALL: [Reason; 12] = [
+    pub const ALL: [Reason; 15] = [
         Reason::DropCancelled,
         Reason::DropEnded,
         Reason::DrawCalledOff,
@@ -64,6 +74,9 @@ impl Reason {
         Reason::PriceChanged,
         Reason::PickupMoved,
         Reason::PickupSoon,
+        Reason::MovedBack,
+        Reason::UnitsGivenBack,
+        Reason::WaitlistClosed,
     ];
 
     /// Whether it is about the pickup of a paid order.
@@ -82,6 +95,14 @@ pub(crate) fn tell(
 ) -> Result<(), FatalError> {
     if !accounts::is_marked_disabled(tx, account_id)? {
         tx.emit(notifications::Event::ForBuyer { reason, drop_id, account_id, order_id });
+    }
+    Ok(())
+}
+
+/// Tells a creator that the offers of an item keep ending unpaid, unless the account is disabled.
+pub(crate) fn tell_of_unpaid_offers(tx: &mut Tx, drop_id: DropId, creator_id: AccountId) -> Result<(), FatalError> {
+    if !accounts::is_disabled(tx, creator_id)? {
+        tx.emit(notifications::Event::ForCreator { kind: notifications::Kind::OffersUnpaid, drop_id, creator_id });
     }
     Ok(())
 }

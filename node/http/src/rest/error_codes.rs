@@ -154,8 +154,8 @@ pub static ENTRANTS_FIRST: ErrorCode = code(
     409,
     named::ENTRANTS_FIRST,
     "problem-entrants_first",
-    "For two minutes after the opening or the draw, what is left is only for its entrants. Join the waitlist, or try again \
-     after `Retry-After`.",
+    "For two minutes after the opening, or up to six hours after the draw, what is left is only for its entrants. Join \
+     the waitlist, or try again after `Retry-After`.",
 );
 pub static PICKS_CHANGED: ErrorCode = code(
     409,
@@ -202,6 +202,12 @@ pub static LINE_FULL: ErrorCode = code(
     named::LINE_FULL,
     "problem-line_full",
     "The waitlist of the variant has reached its maximum length. Try again later.",
+);
+pub static WAITLIST_CLOSED: ErrorCode = code(
+    409,
+    named::WAITLIST_CLOSED,
+    "problem-waitlist_closed",
+    "The seller has closed the waitlist of the item. Order it if it becomes available.",
 );
 pub static DROP_PAUSED: ErrorCode =
     code(409, named::DROP_PAUSED, "problem-drop_paused", "The drop is paused. Its creator may resume it later.");
@@ -445,7 +451,7 @@ pub static BEHIND: ErrorCode = code(
 );
 
 /// All codes.
-pub static ALL: [&ErrorCode; 76] = [
+pub static ALL: [&ErrorCode; 77] = [
     &BAD_REQUEST,
     &IDEMPOTENCY_KEY_REQUIRED,
     &BAD_SIGNATURE,
@@ -477,6 +483,7 @@ pub static ALL: [&ErrorCode; 76] = [
     &UNITS_AVAILABLE,
     &ALREADY_WAITING,
     &LINE_FULL,
+    &WAITLIST_CLOSED,
     &DROP_PAUSED,
     &DROP_ENDED,
     &SELLER_ACCOUNT_INACTIVE,

@@ -599,6 +599,7 @@ fn waitlist(rejection: waitlist::Rejection) -> Problem {
         UnavailablePick { index } => Problem::field(format!("/picks/{index}/sku"), text("field-pick-withdrawn")),
         PicksChanged => Problem::new(&error_codes::PICKS_CHANGED, text("detail-picks-changed")),
         UnitsAvailable => Problem::new(&error_codes::UNITS_AVAILABLE, text("detail-units-available")),
+        Closed => Problem::new(&error_codes::WAITLIST_CLOSED, text("detail-waitlist-closed")),
         LineFull => {
             Problem::new(&error_codes::LINE_FULL, text("detail-line-full").with("most", waitlist::WAITLIST_MAX))
         }

@@ -37,7 +37,7 @@ async fn an_edit_corrects_prices_and_nothing_else_of_the_items() {
 #[tokio::test]
 async fn flawed_and_stale_changes_are_named() {
     let shop = Shop::new().await.with_drop(json!({"stock": 5})).await;
-    let flawed = json!([{"sku": "default", "price": {"amount": 900, "currency": "USD"}, "on_sale": false}]);
+    let flawed = json!([{"sku": "default", "price": {"amount": 900, "currency": "USD"}, "stock": 1, "on_sale": false}]);
     change(&shop, flawed).await.expect_invalid_fields(&["/changes/0/on_sale", "/changes/0/price/currency"]);
     change(&shop, json!([{"sku": "xl", "stock": 1}])).await.expect_invalid_fields(&["/changes"]);
     change(&shop, json!([{"sku": "default", "stock": 9, "expected_stock": 4}]))

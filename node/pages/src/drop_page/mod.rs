@@ -36,7 +36,7 @@ pub use item_view::ItemView;
 pub use items::{Availability, ItemState, fingerprint, label as item_label};
 pub use listing::Listing;
 pub use panel::Panel;
-pub use pick_list::{PICKS_SHOWN, list_fingerprint, open_picks, up_to_max};
+pub use pick_list::{PICKS_SHOWN, item_name, list_fingerprint, open_picks, up_to_max};
 pub use public_part::{PublicPart, RELOAD_MIN_S};
 pub use purchase_form::PLACE_MAX;
 pub use shared_drop::{SharedDrop, SharedItem, load_drop};

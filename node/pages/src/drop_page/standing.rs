@@ -120,6 +120,14 @@ impl Standing {
             }
             _ => {}
         }
+
+        if let Some(until) = &drop.entrants_first_until
+            && picks.is_entrant
+            && drop.draw.is_some()
+            && drop.status == DropStatus::Live
+        {
+            standing.notes.push(t("picks-leftovers").with("time", format::near(until)));
+        }
         standing
     }
 
@@ -164,6 +172,9 @@ impl Standing {
     }
 
     fn describe_wait(&mut self, drop: &Drop, picks: &Picks, places: &[WaitingPick], now: Timestamp) {
+        if places.iter().any(|place| place.standing.is_moved_back) {
+            self.warnings.push(t("share-page-moved-back"));
+        }
         if places.iter().any(|place| place.standing.is_source_full) {
             self.warnings.push(t("share-page-passed-over"));
         }

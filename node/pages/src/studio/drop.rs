@@ -1,5 +1,6 @@
 //! The page on which a creator watches a drop. Its forms are pages of their own, which keeps it small.
 
+pub mod blocked;
 pub mod delay;
 mod demand;
 mod heading;
@@ -54,6 +55,7 @@ struct DropPage {
     /// Why its draw did not take place, as the API names it.
     draw_failure: Option<String>,
     heading: Heading,
+    blocked: Vec<blocked::Row>,
     numbers: Numbers,
     orders: RecentOrders,
     /// Absent if there is nothing to share.
@@ -100,6 +102,7 @@ pub async fn show(
         feedback,
         draw_failure: drop.draw.as_ref().and_then(|draw| draw.failed_because.clone()),
         heading: Heading::new(&context, &drop, numbers.to_ship),
+        blocked: if view.is_open() { blocked::rows(&drop) } else { Vec::new() },
         numbers,
         orders: orders?,
         link: Some(link).filter(|_| view.is_open() && !drop.taken_down),

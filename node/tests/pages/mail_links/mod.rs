@@ -21,6 +21,7 @@ const OF_ORDERS: &[Kind] =
     &[Receipt, Delayed, AddressCorrected, Shipped, ShipmentChanged, WithdrawalReceived, Refunded];
 const OF_SWAPS: &[Kind] = &[Receipt, Swapped];
 const OF_TURNS: &[Kind] = &[WaitlistOffer, Rerun, Draw, Update];
+const OF_UNPAID_OFFERS: &[Kind] = &[OffersUnpaid];
 const OF_MESSAGES: &[Kind] = &[Message];
 const OF_FOLLOWERS: &[Kind] = &[VerifyEmail, Invitation, Published, Opening, Reminder, WaitlistOffer];
 const OF_ACCOUNTS: &[Kind] = &[SignInCode, SignInChanged, NewEmail, EmailChanged, ResetPassword, LostFactor];
@@ -101,11 +102,62 @@ fn assert_read(reader: &Reader, kinds: &[Kind]) {
 
 #[test]
 fn every_kind_of_mail_is_in_a_test() {
-    let tested =
-        [OF_ORDERS, OF_MESSAGES, OF_SWAPS, OF_TURNS, OF_FOLLOWERS, OF_ACCOUNTS, OF_SALES, OF_OPERATORS, ONLY_PUSHED]
-            .concat();
+    let tested = [
+        OF_ORDERS,
+        OF_MESSAGES,
+        OF_SWAPS,
+        OF_UNPAID_OFFERS,
+        OF_TURNS,
+        OF_FOLLOWERS,
+        OF_ACCOUNTS,
+        OF_SALES,
+        OF_OPERATORS,
+        ONLY_PUSHED,
+    ]
+    .concat();
     let untested: Vec<_> = Kind::ALL.iter().filter(|kind| !tested.contains(kind)).collect();
     assert!(untested.is_empty(), "no test opens the links of {untested:?}");
+}
+
+#[tokio::test]
+async fn mail_about_unpaid_offers_leads_to_what_the_seller_can_do() {
+    let (shop, mut reader) = start_with(Buyer::Member).await;
+    add_drop(&shop, "drp_lamp", json!({"hold_seconds": 600, "offer_seconds": 600})).await;
+    shop.reserve("kim", "ord_1", "drp_lamp", 1).await;
+    for name in ["ann", "bob", "cem", "dan"] {
+        add_buyer(&shop, Buyer::Member, name).await;
+        shop.call(name, "PUT /v1/drops/drp_lamp/waitlist", json!({"quantity": 1})).await;
+    }
+    for _ in 0..4 {
+        shop.advance(11 * livedrop_domain::MINUTE_MS);
+    }
+    assert_has(&reader.expect(OffersUnpaid, "mira", "Close the waitlist").await, &["unpaid for: Moon Lamp"]);
+    assert_read(&reader, OF_UNPAID_OFFERS);
+}
+
+#[tokio::test]
+async fn results_of_a_draw_tell_winner_and_loser_of_what_is_left() {
+    let (shop, mut reader) = start_with(Buyer::Member).await;
+    add_buyer(&shop, Buyer::Member, "ann").await;
+    let items = json!([{"sku": "jar", "stock": 1}, {"sku": "mug", "stock": 1}]);
+    let terms = json!({"stock": null, "items": items, "cart": true, "mode": "draw", "draw_at": "2026-11-17T12:05:00Z"});
+    add_drop(&shop, "drp_draw", terms).await;
+    for name in ["kim", "ann"] {
+        shop.call(name, "PUT /v1/drops/drp_draw/entry", json!({"picks": [{"sku": "jar"}]})).await;
+    }
+    let signature = shop.close_draw("drp_draw").await;
+    for name in ["kim", "ann"] {
+        reader.expect(Draw, name, "Moon Lamp").await;
+    }
+    shop.advance(1_000);
+    shop.call("", "POST /v1/drops/drp_draw/beacon", json!({"signature": signature})).await;
+    shop.take_draw_steps();
+
+    let has_kim_won = shop.get("kim", "/v1/drops/drp_draw/waitlist").await["status"] == "offered";
+    let [winner, loser] = if has_kim_won { ["kim", "ann"] } else { ["ann", "kim"] };
+    let leftovers = ["Other items are still available"];
+    assert_has(&reader.expect(WaitlistOffer, winner, "Moon Lamp").await, &leftovers);
+    assert_has(&reader.expect(Draw, loser, "Moon Lamp").await, &leftovers);
 }
 
 #[tokio::test]

@@ -311,5 +311,17 @@ alert-shipments-due-text =
         [one] { $count } Bestellung ist noch nicht als versendet markiert.
        *[other] { $count } Bestellungen sind noch nicht als versendet markiert.
     }
+inbox-seller-offers-unpaid = Angebote bei <b dir="auto">{ $product }</b> bleiben immer wieder unbezahlt
+alert-offers-unpaid-subject = Dreimal angeboten, nicht bezahlt: { $product }
+alert-offers-unpaid-text = Mindestens drei Angebote in Folge blieben unbezahlt für: { $items }. Du kannst die Angebote weiterlaufen lassen, einen Artikel aus dem Verkauf nehmen oder seine Warteliste schließen.
+alert-reason-selling = Du bekommst diese Mail, weil du in diesem Shop verkaufst.
+blocked-unpaid = Mindestens drei Angebote für <b dir="auto">{ $item }</b> in Folge blieben unbezahlt.
+blocked-choices = Schließt du die Warteliste, verlieren alle darauf endgültig ihren Platz, und den Artikel bekommt, wer zuerst bestellt. Offene Reservierungen können in jedem Fall noch bezahlt werden.
+blocked-off-sale = Offene Reservierungen für <b dir="auto">{ $item }</b> können noch bezahlt werden. Sonst bleibt der Artikel aus dem Verkauf, bis du die Stückzahl erhöhst.
+blocked-closed = Die Warteliste für <b dir="auto">{ $item }</b> ist geschlossen.
+blocked-take-off-sale = Aus dem Verkauf nehmen
+blocked-keep-selling = Weiter verkaufen
+blocked-close = Warteliste schließen
+blocked-open = Warteliste öffnen
 alert-view-drop = Drop ansehen
 alert-reason = Du bekommst diese E-Mail, weil du in diesem Shop verkaufst. Deine Benachrichtigungen wählst du im Studio unter „Einstellungen“.

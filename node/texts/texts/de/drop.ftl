@@ -51,6 +51,7 @@ mail-won-subject = Du hast gewonnen: { $product }
 mail-won-text = Du hast bei der Verlosung von { $product } gewonnen.
 mail-lost-draw-subject = Diesmal leider nicht: { $product }
 mail-lost-draw-text = Du wurdest für { $product } von { $creator } nicht gezogen. Dir wurde nichts berechnet.
+mail-leftovers = Auf der Seite des Drops gibt es noch andere Artikel. Bis { $time } kann sie nur kaufen, wer teilgenommen hat.
 mail-lost-draw-place = Du stehst an { $place } Stelle der Warteliste.
 mail-lost-draw-next = Wer gewonnen hat und nicht rechtzeitig bezahlt, macht Platz für die nächste Person, solange der Drop läuft. Wir schreiben dir, wenn du dran bist.
 

@@ -191,6 +191,12 @@ mail-place-cancelled-subject = Abgesagt: { $product }
 mail-place-cancelled-text = { $product } wurde abgesagt. Damit entfällt auch dein Platz.
 mail-place-ended-subject = Beendet: { $product }
 mail-place-ended-text = { $product } ist beendet. Damit entfällt auch dein Platz.
+mail-place-moved-back-subject = Dein Platz auf der Warteliste hat sich geändert: { $product }
+mail-place-moved-back-text = Bei { $product } wurden mehrere Reservierungen aus deinem Netzwerk oder mit deiner Mail-Domain nicht bezahlt, deshalb sind andere jetzt vor dir dran. Es müssen nicht deine gewesen sein. Du bleibst auf der Warteliste, und die Seite des Drops zeigt, wo du stehst.
+mail-place-released-subject = Du wartest nicht mehr auf weitere Stücke: { $product }
+mail-place-released-text = Ein Artikel, der bei { $product } für dich reserviert war, ist unbezahlt zurückgegangen. Damit wartest du auch nicht mehr auf weitere Stücke davon. Wenn du ihn noch möchtest, wähle ihn auf der Seite des Drops erneut.
+mail-place-closed-subject = Warteliste geschlossen: { $product }
+mail-place-closed-text = Bei { $product } wurde die Warteliste eines Artikels geschlossen, auf den du gewartet hast. Wird er wieder frei, bekommt ihn, wer zuerst bestellt.
 mail-place-lost-subject = Leider vergriffen: { $product }
 mail-place-lost-text = Worauf du bei { $product } noch gewartet hast, ist vergriffen. Falls vor dem Ende des Drops etwas nachkommt, gilt dein Platz weiter.
 mail-place-moved-subject = Neuer Termin: { $product }
@@ -214,6 +220,9 @@ inbox-place-ended = <b dir="auto">{ $product }</b> ist beendet; dein Platz entf�
 inbox-place-draw-called-off = <b dir="auto">{ $product }</b> wird nicht verlost
 inbox-place-moved = <b dir="auto">{ $product }</b> hat einen neuen Termin; du behältst deinen Platz
 inbox-place-suspended = Der Shop hat den Verkauf von <b dir="auto">{ $product }</b> gestoppt
+inbox-place-moved-back = Bei <b dir="auto">{ $product }</b> sind andere jetzt vor dir dran, wegen unbezahlter Reservierungen aus deinem Netzwerk oder mit deiner Mail-Domain
+inbox-place-released = Ein Artikel bei <b dir="auto">{ $product }</b> ist unbezahlt zurückgegangen, deshalb wartest du nicht mehr auf weitere Stücke davon
+inbox-place-closed = Bei <b dir="auto">{ $product }</b> wurde eine Warteliste geschlossen, auf der du warst
 inbox-place-lost = Worauf du bei <b dir="auto">{ $product }</b> gewartet hast, ist vergriffen
 inbox-pickup-removed = Deine Abholzeit für <b dir="auto">{ $product }</b> wird nicht mehr angeboten
 inbox-pickup-moved = Deine Abholzeit für <b dir="auto">{ $product }</b> hat sich geändert

@@ -222,6 +222,7 @@ planner-error-ended = Nichts wurde gespeichert: Dieser Drop ist inzwischen beend
 field-edition = braucht ein Ende und darf weder Verlosung noch Schwelle für knappen Bestand haben. Gib zum Ausschalten die Varianten mit Stückzahlen an
 field-edition-end = ist für eine zeitlich limitierte Edition nötig
 field-not-in-edition = muss entfallen, weil eine zeitlich limitierte Edition keine Stückzahl hat
+field-not-with-stock = lässt sich nicht mit einer neuen Stückzahl kombinieren
 field-only-in-edition = gilt nur für eine zeitlich limitierte Edition
 field-price-currency = muss die Währung des Drops sein, also die seines Produkts beim Erstellen
 field-price-in = muss { $currency } sein, weil sich die Währung eines Drops nicht ändern lässt

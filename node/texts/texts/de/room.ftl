@@ -83,11 +83,13 @@ picks-in-part = <bdi>{ $item }</bdi>: { $count } von { $wanted } für dich reser
 picks-others-kept = Für den Rest deiner Auswahl stehst du weiter auf der Warteliste.
 picks-no-pickup-time = Ein Artikel, auf den du wartest, kann nur abgeholt werden, und es gibt keine Abholzeiten mehr. Du behältst deinen Platz, falls eine Zeit hinzukommt.
 picks-at-limit = Andere kommen vor dir dran, solange du dein Limit erreicht hast oder nach unbezahlten Reservierungen warten musst. Du behältst deinen Platz.
+picks-leftovers = Was übrig ist, kann nur kaufen, wer teilgenommen hat (bis { $time }).
 picks-entrants-first = Wer vorab dabei war, wählt zuerst (bis { $time }). Du kannst dich auf die Warteliste setzen.
 
 ## Anteile und unbezahlte Bestellungen
 
 share-page-reached = Käufer in deinem Netzwerk oder mit deiner E-Mail-Domain haben ihren Anteil an diesem Drop schon reserviert und noch nicht bezahlt. Auf der Warteliste kommst du dran, sobald sie bezahlen, solange der Vorrat reicht.
+share-page-moved-back = Mehrere Reservierungen aus deinem Netzwerk oder mit deiner Mail-Domain wurden nicht bezahlt. Deshalb sind andere vor dir dran, auch wenn sie später dazukommen.
 share-page-passed-over = Andere kommen vor dir dran, solange Käufer in deinem Netzwerk oder mit deiner E-Mail-Domain ihren Anteil an diesem Drop nicht bezahlt haben. Du behältst deinen Platz.
 share-page-unpaid = Unbezahlte Bestellungen ansehen
 share-page-unconfirmed = Bestätige jetzt deine E-Mail-Adresse. Sonst hast du womöglich nur { $minutes } Min. zum Bezahlen, wenn du dran bist.

@@ -51,6 +51,7 @@ mail-won-subject = You won: { $product }
 mail-won-text = You won the draw for { $product }.
 mail-lost-draw-subject = Not this time: { $product }
 mail-lost-draw-text = You weren't drawn for { $product } by { $creator }, and you haven't been charged.
+mail-leftovers = Other items are still available on the drop's page. Until { $time }, only those who entered can buy them.
 mail-lost-draw-place = You are { $place } in line.
 mail-lost-draw-next = If a winner doesn't pay in time, the next in line gets the offer, unless the drop has ended. We'll email you if it's your turn.
 

@@ -190,6 +190,12 @@ mail-place-cancelled-subject = Cancelled: { $product }
 mail-place-cancelled-text = { $product } was cancelled, so you are no longer in line.
 mail-place-ended-subject = Ended: { $product }
 mail-place-ended-text = { $product } has ended, so you are no longer in line.
+mail-place-moved-back-subject = Your place in line has changed: { $product }
+mail-place-moved-back-text = Several reservations in { $product } from your network or email domain were not paid, so other buyers now come before you. They may have been somebody else's. You are still on the waitlist, and the drop's page shows where you stand.
+mail-place-released-subject = Your wait for more has ended: { $product }
+mail-place-released-text = An item that was reserved for you in { $product } went back unpaid, which also ended your wait for more of it. If you still want it, choose it again on the drop's page.
+mail-place-closed-subject = Waitlist closed: { $product }
+mail-place-closed-text = The seller has closed the waitlist of an item that you were waiting for in { $product }. If the item becomes available, it goes to whoever orders first.
 mail-place-lost-subject = No longer available: { $product }
 mail-place-lost-text = What you were still waiting for in { $product } is gone. If more becomes available before the drop ends, your place still counts.
 mail-place-moved-subject = New start time: { $product }
@@ -213,6 +219,9 @@ inbox-place-ended = <b dir="auto">{ $product }</b> has ended, so you are no long
 inbox-place-draw-called-off = The draw for <b dir="auto">{ $product }</b> won't take place
 inbox-place-moved = <b dir="auto">{ $product }</b> has a new start time; you keep your place
 inbox-place-suspended = The shop has taken <b dir="auto">{ $product }</b> off sale
+inbox-place-moved-back = Others now come before you in <b dir="auto">{ $product }</b>, after unpaid reservations from your network or email domain
+inbox-place-released = An item in <b dir="auto">{ $product }</b> went back unpaid, so you no longer wait for more of it
+inbox-place-closed = A waitlist that you were on in <b dir="auto">{ $product }</b> was closed
 inbox-place-lost = What you were waiting for in <b dir="auto">{ $product }</b> is gone
 inbox-pickup-removed = Your pickup time for <b dir="auto">{ $product }</b> is no longer offered
 inbox-pickup-moved = Your pickup time for <b dir="auto">{ $product }</b> has changed

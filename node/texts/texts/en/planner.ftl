@@ -222,6 +222,7 @@ planner-error-ended = Nothing was saved: this drop has ended in the meantime, so
 field-edition = needs an end, and cannot have a draw or a low-stock threshold. To turn it off, give the variants with their quantities
 field-edition-end = is needed for a timed edition
 field-not-in-edition = must be left out, because a timed edition has no quantity
+field-not-with-stock = cannot be combined with a new quantity
 field-only-in-edition = is only for a timed edition
 field-price-currency = must be the currency of the drop, which is that of its product when it is created
 field-price-in = must be { $currency }, because the currency of a drop cannot change

@@ -87,11 +87,13 @@ picks-in-part =
 picks-others-kept = You're still in line for your other picks.
 picks-no-pickup-time = An item that you're waiting for can only be picked up, and there are no pickup times left. You keep your place in case a time is added.
 picks-at-limit = Others are served before you while you're at your limit or have to wait after unpaid reservations. You keep your place.
+picks-leftovers = What is left is only for those who entered (until { $time }).
 picks-entrants-first = Those who entered in advance choose first (until { $time }). You can join a waitlist.
 
 ## Shares and unpaid orders
 
 share-page-reached = Buyers on your network or with your email domain already hold their share of this drop unpaid. Join the waitlist to get your turn as they pay, while units last.
+share-page-moved-back = Several reservations from your network or email domain were not paid, so others come before you, even if they join later.
 share-page-passed-over = Others are served before you while buyers on your network or with your email domain hold their share of this drop unpaid. You keep your place.
 share-page-unpaid = See your unpaid orders
 share-page-unconfirmed = Confirm your email address now. Otherwise you may have only { $minutes } min to pay when it's your turn.

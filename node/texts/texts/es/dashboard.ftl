@@ -309,5 +309,17 @@ alert-shipments-due-text =
         [one] { $count } pedido aún no está marcado como enviado.
        *[other] { $count } pedidos aún no están marcados como enviados.
     }
+inbox-seller-offers-unpaid = Las ofertas de <b dir="auto">{ $product }</b> siguen quedando sin pagar
+alert-offers-unpaid-subject = Tres ofertas sin pagar: { $product }
+alert-offers-unpaid-text = Al menos tres ofertas seguidas han quedado sin pagar para: { $items }. Puedes dejar que sigan las ofertas, retirar un artículo de la venta o cerrar su lista de espera.
+alert-reason-selling = Recibes este correo porque vendes en esta tienda.
+blocked-unpaid = Al menos tres ofertas seguidas de <b dir="auto">{ $item }</b> han quedado sin pagar.
+blocked-choices = Si cierras la lista de espera, todos pierden su puesto definitivamente y el artículo será para quien lo pida primero. En cualquier caso, las reservas abiertas aún se pueden pagar.
+blocked-off-sale = Las reservas abiertas de <b dir="auto">{ $item }</b> aún se pueden pagar. Si no, queda fuera de la venta hasta que aumentes su cantidad.
+blocked-closed = La lista de espera de <b dir="auto">{ $item }</b> está cerrada.
+blocked-take-off-sale = Retirar de la venta
+blocked-keep-selling = Seguir vendiéndolo
+blocked-close = Cerrar la lista de espera
+blocked-open = Abrir la lista de espera
 alert-view-drop = Ver drop
 alert-reason = Recibes este correo porque vendes en esta tienda. Elige tus notificaciones en los ajustes del estudio.

@@ -51,6 +51,7 @@ mail-won-subject = Has ganado: { $product }
 mail-won-text = Has ganado el sorteo de { $product }.
 mail-lost-draw-subject = Esta vez no: { $product }
 mail-lost-draw-text = No te ha tocado { $product }, de { $creator }. No te hemos cobrado nada.
+mail-leftovers = Aún quedan otros artículos en la página del drop. Por ahora solo pueden comprarlos quienes han participado (fin: { $time }).
 mail-lost-draw-place = Tienes el puesto { $place } en la lista de espera.
 mail-lost-draw-next = Si un ganador no paga a tiempo, la oferta pasa a la siguiente persona, salvo que el drop haya terminado. Te escribiremos si llega tu turno.
 

@@ -199,6 +199,12 @@ mail-place-cancelled-subject = Drop cancelado: { $product }
 mail-place-cancelled-text = El drop { $product } se ha cancelado, así que ya no estás en la cola.
 mail-place-ended-subject = Drop terminado: { $product }
 mail-place-ended-text = El drop { $product } ha terminado, así que ya no estás en la cola.
+mail-place-moved-back-subject = Tu puesto en la cola ha cambiado: { $product }
+mail-place-moved-back-text = Varias reservas de { $product } hechas desde tu red o tu dominio de correo no se pagaron, así que ahora otras personas van antes que tú. Puede que no fueran tuyas. Sigues en la lista de espera, y la página del drop muestra tu situación.
+mail-place-released-subject = Ya no esperas más unidades: { $product }
+mail-place-released-text = Un artículo que tenías reservado en { $product } se liberó sin pagar, y con ello terminó tu espera de más unidades. Si aún lo quieres, vuelve a elegirlo en la página del drop.
+mail-place-closed-subject = Lista de espera cerrada: { $product }
+mail-place-closed-text = Se ha cerrado la lista de espera de un artículo que esperabas en { $product }. Si vuelve a estar disponible, será para quien lo pida primero.
 mail-place-lost-subject = Ya no está disponible: { $product }
 mail-place-lost-text = Lo que aún esperabas de { $product } ya no está disponible. Si hay más unidades antes de que termine el drop, conservas tu puesto.
 mail-place-moved-subject = Nueva hora de inicio: { $product }
@@ -222,6 +228,9 @@ inbox-place-ended = El drop <b dir="auto">{ $product }</b> ha terminado; ya no e
 inbox-place-draw-called-off = No hay sorteo de <b dir="auto">{ $product }</b>
 inbox-place-moved = El drop <b dir="auto">{ $product }</b> tiene nueva hora de inicio; conservas tu puesto
 inbox-place-suspended = La tienda ha suspendido la venta de <b dir="auto">{ $product }</b>
+inbox-place-moved-back = Otras personas van ahora antes que tú en <b dir="auto">{ $product }</b>, por reservas sin pagar de tu red o tu dominio de correo
+inbox-place-released = Un artículo de <b dir="auto">{ $product }</b> se liberó sin pagar, así que ya no esperas más unidades
+inbox-place-closed = Se ha cerrado una lista de espera de <b dir="auto">{ $product }</b> en la que estabas
 inbox-place-lost = Lo que esperabas de <b dir="auto">{ $product }</b> ya no está disponible
 inbox-pickup-removed = Tu hora de recogida de <b dir="auto">{ $product }</b> ya no se ofrece
 inbox-pickup-moved = Tu hora de recogida de <b dir="auto">{ $product }</b> ha cambiado

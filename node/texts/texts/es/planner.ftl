@@ -222,6 +222,7 @@ planner-error-ended = No se ha guardado nada: este drop ya ha terminado, así qu
 field-edition = necesita un fin y no admite sorteo ni umbral de pocas existencias. Para desactivarla, indica las variantes con sus cantidades
 field-edition-end = es necesario en una edición por tiempo limitado
 field-not-in-edition = debe omitirse, porque una edición por tiempo limitado no tiene cantidad
+field-not-with-stock = no se puede combinar con una cantidad nueva
 field-only-in-edition = solo sirve para una edición por tiempo limitado
 field-price-currency = debe ser la moneda del drop, que es la de su producto al crearlo
 field-price-in = debe ser { $currency }, porque la moneda de un drop no se puede cambiar

@@ -87,11 +87,13 @@ picks-in-part = <bdi>{ $item }</bdi>: te hemos reservado { $count } de { $wanted
 picks-others-kept = Sigues en la lista de espera para el resto de tu selección.
 picks-no-pickup-time = Un artículo que esperas solo se puede recoger, y ya no quedan horas de recogida. Conservas tu puesto por si se añade alguna.
 picks-at-limit = Otros pasan antes que tú mientras estés en tu límite o tengas que esperar por reservas sin pagar. Conservas tu puesto.
+picks-leftovers = Lo que queda es solo para quienes han participado (hasta { $time }).
 picks-entrants-first = Quienes se apuntaron antes eligen primero (hasta { $time }). Puedes unirte a la lista de espera.
 
 ## Cuotas y pedidos sin pagar
 
 share-page-reached = Los compradores de tu red o de tu dominio de correo ya tienen reservada su cuota de este drop sin pagar. En la lista de espera tendrás tu turno a medida que paguen, mientras queden unidades.
+share-page-moved-back = Varias reservas de tu red o tu dominio de correo no se pagaron, así que otras personas van antes que tú, aunque se apunten después.
 share-page-passed-over = Otros pasan antes que tú mientras los compradores de tu red o de tu dominio de correo no paguen su parte de este drop. Conservas tu puesto.
 share-page-unpaid = Ver tus pedidos sin pagar
 share-page-unconfirmed = Confirma ahora tu dirección de correo. Si no, puede que solo tengas { $minutes } min para pagar cuando llegue tu turno.

@@ -312,5 +312,17 @@ alert-shipments-due-text =
         [one] { $count } commande n’est pas encore marquée comme expédiée.
        *[other] { $count } commandes ne sont pas encore marquées comme expédiées.
     }
+inbox-seller-offers-unpaid = Des offres du drop <b dir="auto">{ $product }</b> restent impayées à répétition
+alert-offers-unpaid-subject = Trois offres restées impayées : { $product }
+alert-offers-unpaid-text = Au moins trois offres de suite sont restées impayées pour : { $items }. Vous pouvez laisser les offres continuer, retirer un article de la vente ou fermer sa liste d’attente.
+alert-reason-selling = Vous recevez cet e-mail parce que vous vendez dans cette boutique.
+blocked-unpaid = Au moins trois offres de suite pour <b dir="auto">{ $item }</b> sont restées impayées.
+blocked-choices = Si vous fermez la liste d’attente, tout le monde y perd définitivement sa place, et l’article ira à la première personne qui le commande. Dans tous les cas, les réservations en cours peuvent encore être payées.
+blocked-off-sale = Les réservations en cours de <b dir="auto">{ $item }</b> peuvent encore être payées. Sinon, l’article reste retiré de la vente jusqu’à ce que vous augmentiez sa quantité.
+blocked-closed = La liste d’attente de <b dir="auto">{ $item }</b> est fermée.
+blocked-take-off-sale = Retirer de la vente
+blocked-keep-selling = Continuer à le vendre
+blocked-close = Fermer la liste d’attente
+blocked-open = Ouvrir la liste d’attente
 alert-view-drop = Voir le drop
 alert-reason = Vous recevez cet e-mail parce que vous vendez dans cette boutique. Choisissez vos notifications dans les paramètres du studio.

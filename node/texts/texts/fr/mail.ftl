@@ -194,6 +194,12 @@ mail-place-cancelled-subject = Drop annulé : { $product }
 mail-place-cancelled-text = Le drop { $product } a été annulé. Votre attente prend donc fin.
 mail-place-ended-subject = Drop terminé : { $product }
 mail-place-ended-text = Le drop { $product } est terminé. Votre attente prend donc fin.
+mail-place-moved-back-subject = Votre place dans la file a changé : { $product }
+mail-place-moved-back-text = Dans le drop { $product }, plusieurs réservations venant de votre réseau ou de votre domaine de messagerie n'ont pas été payées, et d'autres personnes passent donc avant vous. Ce n'étaient pas forcément les vôtres. Vous restez sur la liste d'attente, et la page du drop indique où vous en êtes.
+mail-place-released-subject = Vous n'attendez plus d'autres exemplaires : { $product }
+mail-place-released-text = Un article qui vous était réservé dans le drop { $product } a été libéré sans être payé, ce qui a aussi mis fin à votre attente d'autres exemplaires. Si vous le voulez encore, choisissez-le de nouveau sur la page du drop.
+mail-place-closed-subject = Liste d'attente fermée : { $product }
+mail-place-closed-text = La liste d'attente d'un article que vous attendiez dans le drop { $product } a été fermée. S'il redevient disponible, il ira à la première personne qui le commande.
 mail-place-lost-subject = Plus disponible : { $product }
 mail-place-lost-text = Ce que vous attendiez encore dans le drop { $product } n'est plus disponible. En cas de réassort avant la fin du drop, votre place reste valable.
 mail-place-moved-subject = Nouvel horaire : { $product }
@@ -217,6 +223,9 @@ inbox-place-ended = Le drop <b dir="auto">{ $product }</b> est terminé ; votre
 inbox-place-draw-called-off = Pas de tirage au sort pour <b dir="auto">{ $product }</b>
 inbox-place-moved = Le drop <b dir="auto">{ $product }</b> change d'horaire ; vous gardez votre place
 inbox-place-suspended = La boutique a suspendu la vente du drop <b dir="auto">{ $product }</b>
+inbox-place-moved-back = D'autres passent désormais avant vous dans le drop <b dir="auto">{ $product }</b>, après des réservations impayées de votre réseau ou domaine de messagerie
+inbox-place-released = Un article du drop <b dir="auto">{ $product }</b> a été libéré sans être payé, vous n'en attendez donc plus d'autres exemplaires
+inbox-place-closed = Une liste d'attente où vous étiez dans le drop <b dir="auto">{ $product }</b> a été fermée
 inbox-place-lost = Ce que vous attendiez dans le drop <b dir="auto">{ $product }</b> n'est plus disponible
 inbox-pickup-removed = Votre créneau de retrait pour <b dir="auto">{ $product }</b> n'est plus proposé
 inbox-pickup-moved = Votre créneau de retrait pour <b dir="auto">{ $product }</b> a changé

@@ -222,6 +222,7 @@ planner-error-ended = Rien n’a été enregistré : ce drop s’est terminé e
 field-edition = a besoin d’une fin et n’admet ni tirage au sort ni seuil de stock bas. Pour la désactiver, indiquez les variantes et leurs quantités
 field-edition-end = est nécessaire pour une édition limitée dans le temps
 field-not-in-edition = doit être omis, car une édition limitée dans le temps n’a pas de quantité
+field-not-with-stock = ne peut pas être combiné avec une nouvelle quantité
 field-only-in-edition = ne vaut que pour une édition limitée dans le temps
 field-price-currency = doit être la devise du drop, celle de son produit à sa création
 field-price-in = doit être { $currency }, car la devise d’un drop ne peut pas changer

@@ -87,11 +87,13 @@ picks-in-part = <bdi>{ $item }</bdi> : nous vous en avons réservé { $count } 
 picks-others-kept = Vous restez sur la liste d'attente pour le reste de votre sélection.
 picks-no-pickup-time = Un article que vous attendez est uniquement disponible en retrait, et il ne reste aucun créneau. Vous gardez votre place au cas où un créneau serait ajouté.
 picks-at-limit = D'autres passent avant vous tant que votre limite est atteinte ou que vous devez patienter après des réservations impayées. Vous gardez votre place.
+picks-leftovers = Ce qui reste est réservé aux participants (fin : { $time }).
 picks-entrants-first = Les inscrits choisissent en premier (fin : { $time }). La liste d'attente vous est ouverte.
 
 ## Parts et commandes impayées
 
 share-page-reached = Des acheteurs de votre réseau ou de votre domaine de messagerie ont déjà réservé leur part de ce drop sans l'avoir payée. Sur la liste d'attente, votre tour viendra à mesure qu'ils paient, s'il reste des exemplaires.
+share-page-moved-back = Plusieurs réservations de votre réseau ou domaine de messagerie n'ont pas été payées. D'autres passent donc avant vous, même en s'inscrivant plus tard.
 share-page-passed-over = D'autres passent avant vous tant que des acheteurs de votre réseau ou de votre domaine de messagerie n'ont pas payé leur part de ce drop. Vous gardez votre place.
 share-page-unpaid = Voir vos commandes impayées
 share-page-unconfirmed = Confirmez votre adresse e-mail maintenant. Sinon, vous pourriez n'avoir que { $minutes } min pour payer quand votre tour viendra.

@@ -169,7 +169,9 @@ pub fn content(view: &dyn View, mail: &Mail, now: Timestamp) -> Addressed {
         Kind::Swapped => Writer::AboutOrder(corrections::swap),
         Kind::AddressCorrected => Writer::AboutOrder(corrections::address),
 
-        Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue => Writer::ToAccount(creator_alerts::content),
+        Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue | Kind::OffersUnpaid => {
+            Writer::ToAccount(creator_alerts::content)
+        }
         Kind::PaymentAccount => Writer::ToAccount(payment_account::content),
         Kind::Dispute => Writer::AboutOrder(money::dispute),
         Kind::Payout => Writer::ToAccount(money::payout),

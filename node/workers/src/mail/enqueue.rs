@@ -337,7 +337,7 @@ fn mail_of(event: &Event) -> Option<(Kind, AccountId, Option<OrderId>)> {
             return Some((Kind::Restored, *creator_id, None));
         }
         Event::Notifications(notifications::Event::ForCreator { kind, creator_id, .. }) => {
-            let kind = Kind::FOR_CREATORS.into_iter().find(|mail| mail.creator_notification() == Some(*kind))?;
+            let kind = Kind::ALL.into_iter().find(|mail| mail.creator_notification() == Some(*kind))?;
             return Some((kind, *creator_id, None));
         }
         Event::Sellers(sellers::Event::Decided { account_id }) => {

@@ -14,7 +14,7 @@ use crate::rest::destinations::{self, DestinationRate};
 use crate::rest::draws::{DropDraw, DropMode};
 use crate::rest::drops::{DropAccess, DropProduct, DropStatus, Item, NewItem};
 use crate::rest::entries::WaitingRoom;
-use crate::rest::items::{AdditionalPostage, ItemDetails, ItemSummary, NewDropItem, ShippingRate};
+use crate::rest::items::{AdditionalPostage, BlockedItem, ItemDetails, ItemSummary, NewDropItem, ShippingRate};
 use crate::rest::moves::{UnitsElsewhere, UnitsFrom};
 use crate::rest::pickup::Pickup;
 use crate::rest::seller_details::SellerDetails;
@@ -388,6 +388,10 @@ pub struct Drop {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub moved_items: Vec<UnitsElsewhere>,
+    /// The items with repeated unpaid offers or a closed waitlist, and those with a quantity that are off sale.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub blocked_items: Vec<BlockedItem>,
     /// The creator's Stripe account that buyers pay, for the `stripeAccount` option of Stripe.js; absent if they pay the
     /// shop's.
     pub stripe_account: Option<String>,

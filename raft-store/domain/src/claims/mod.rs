@@ -31,7 +31,8 @@ pub(crate) use count::{
 pub use mailbox::{canonical as canonical_mailbox, user_subdomain};
 pub(crate) use retention::{advance, begin_step, delete_places};
 pub(crate) use sources::{
-    HoldChange, count_hold, delete_sources, exceeded_share, has_lapsed_often, has_sources, remaining_share,
+    HoldChange, PARTS_PER_HOLD, count_hold, delete_sources, exceeded_share, has_lapsed_often, has_sources,
+    remaining_share,
 };
 pub use sources::{SHARE_DIVISOR, SourceUsage, Sources, all_sources};
 pub(crate) use table::{all_claims, all_drops, all_due, all_places, first_due};

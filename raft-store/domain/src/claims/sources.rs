@@ -22,6 +22,8 @@ const SITE_SHARES: u64 = 2;
 const LAPSES_TOLERATED: u32 = 3;
 /// Each paid hold lets a source have this many more unpaid ones.
 const LAPSES_PER_PAYMENT: u32 = 2;
+/// The time for which an order has kept others waiting is counted in this many parts of its hold.
+pub(crate) const PARTS_PER_HOLD: u64 = 1_000_000;
 
 /// Where a buyer comes from, as digests for one drop.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
@@ -80,12 +82,16 @@ pub struct SourceUsage {
     /// Its holds that were paid.
     #[n(2)]
     pub paid: u32,
-    /// Its holds that ended unpaid.
+    /// Its unpaid holds, as they count against an account. Before state version 7, all its orders that ended unpaid.
     #[n(3)]
     pub lapses: u32,
     /// Present for a [`Sources::site`].
     #[n(4)]
     pub is_site: Option<bool>,
+    /// For how long it has held units that others waited for, and then not bought them, in millionths of a hold. Since
+    /// state version 7.
+    #[n(5)]
+    pub delay: Option<u64>,
 }
 
 impl SourceUsage {
@@ -93,6 +99,18 @@ impl SourceUsage {
     fn units_left(&self, share: u64) -> u32 {
         let share = if self.is_site.is_some() { share * SITE_SHARES } else { share };
         u32::try_from(share).unwrap_or(u32::MAX).saturating_sub(self.units)
+    }
+
+    /// Whether its waiters go behind all others.
+    fn has_lapsed_often(&self) -> bool {
+        let tolerated = LAPSES_TOLERATED.saturating_add(self.paid.saturating_mul(LAPSES_PER_PAYMENT));
+        if self.lapses >= tolerated {
+            return true;
+        }
+
+        // Accounts that hand a unit on just before it would count never lapse. So a source also goes behind once a
+        // further hold could make others wait for longer than the tolerated lapses do.
+        self.delay.unwrap_or_default() > u64::from(tolerated - 1) * PARTS_PER_HOLD
     }
 
     fn count(&mut self, change: HoldChange) {
@@ -107,6 +125,8 @@ impl SourceUsage {
                 self.remove_order(units);
                 self.paid = self.paid.saturating_add(1);
             }
+            HoldChange::PutBack(units) => self.remove_order(units),
+            HoldChange::Delayed { parts } => self.delay = Some(self.delay.unwrap_or_default().saturating_add(parts)),
             HoldChange::Lapsed(units) => {
                 self.remove_order(units);
                 self.lapses = self.lapses.saturating_add(1);
@@ -132,6 +152,12 @@ pub(crate) enum HoldChange {
     Removed(u32),
     Paid(u32),
     Lapsed(u32),
+    /// It ends unpaid, and does not count as a lapse.
+    PutBack(u32),
+    /// It has kept others waiting in vain, for this many of [`PARTS_PER_HOLD`].
+    Delayed {
+        parts: u64,
+    },
 }
 
 fn key(drop: DropId, source: Digest) -> [u8; 33] {
@@ -191,8 +217,7 @@ pub(crate) fn has_lapsed_often(view: &dyn View, drop: &Drop, sources: Sources) -
 
     for source in sources.digests() {
         let usage = stored(view, drop.id, source)?.unwrap_or_default();
-        let earned = usage.paid.saturating_mul(LAPSES_PER_PAYMENT);
-        if usage.lapses >= LAPSES_TOLERATED.saturating_add(earned) {
+        if usage.has_lapsed_often() {
             return Ok(true);
         }
     }
@@ -212,12 +237,16 @@ pub(crate) fn count_hold(tx: &mut Tx, drop: DropId, sources: Sources, change: Ho
             None => continue,
         };
 
-        let units_before = usage.units;
+        let before = usage;
         usage.count(change);
         tx.put(key(drop, source), &usage);
 
+        if tx.has(Feature::SourceLapses) && usage.has_lapsed_often() && !before.has_lapsed_often() {
+            drops::review_all_places(tx, drop)?;
+        }
+
         // A purchase that shares writes frees only what it has just taken, by confirming a free order.
-        if usage.units < units_before && !tx.shares_writes() {
+        if usage.units < before.units && !tx.shares_writes() {
             tx.freed_sources.push((drop, source.0));
             drops::queue_waitlists(tx, drop);
         }

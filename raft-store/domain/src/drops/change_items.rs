@@ -34,9 +34,20 @@ pub struct ItemChange {
     /// The stock that the seller saw.
     #[n(4)]
     pub expected_stock: Option<u64>,
-    /// Only for a timed edition.
+    /// Units of an item that is off sale are set aside, also those that come back later. A higher `stock` ends that too.
+    /// Before state version 7 only for a timed edition.
     #[n(5)]
     pub on_sale: Option<bool>,
+    /// Since state version 7.
+    #[n(6)]
+    pub waitlist_open: Option<bool>,
+}
+
+impl ItemChange {
+    /// Whether it needs [`Feature::BlockedItems`].
+    pub fn is_for_blocked_item(&self, drop: &Drop) -> bool {
+        self.waitlist_open.is_some() || (self.on_sale.is_some() && !drop.is_timed_edition())
+    }
 }
 
 /// Why an item cannot be changed.
@@ -120,6 +131,8 @@ struct Target {
     item: usize,
     price: Option<u64>,
     stock: Option<u64>,
+    is_off_sale: Option<bool>,
+    is_waitlist_closed: Option<bool>,
 }
 
 /// Checks the changes of a command. Returns `None` if it has none, or the state version ignores them.
@@ -144,6 +157,12 @@ fn check(
     let drop = of_creator(tx, drop_id, creator_id)?;
     ensure(!drop.is_over_at(entry.now), Rejection::WrongStatus { status: drop.status() })?;
     ensure(are_well_formed(&drop, &changes), Rejection::BadField)?;
+    if changes.iter().any(|change| change.is_for_blocked_item(&drop)) {
+        ensure(tx.has(Feature::BlockedItems), Rejection::BadField)?;
+        // Until then no unit is held, and an edit may give the items other indices.
+        ensure(drop.is_after_entries() && !drop.awaits_draw(), Rejection::WrongStatus { status: drop.status() })?;
+    }
+
     let items = Items::read(tx, drop)?;
     let linked = items.drop.linked_drop_id().map(|id| early::get_linked(tx, id)).transpose()?;
     let linked =
@@ -158,7 +177,8 @@ fn check(
             && let Some(linked_item) = linked.index_of(&change.sku)
         {
             let price = change.price.filter(|_| linked.price(linked_item) == items.price(item));
-            let same = ItemChange { sku: change.sku.clone(), price, on_sale: change.on_sale, ..ItemChange::default() };
+            let on_sale = if items.drop.is_timed_edition() { change.on_sale } else { None };
+            let same = ItemChange { sku: change.sku.clone(), price, on_sale, ..ItemChange::default() };
             following.extend(linked.target(tx, linked_item, &same)?);
         }
     }
@@ -176,7 +196,7 @@ fn are_well_formed(drop: &Drop, changes: &[ItemChange]) -> bool {
             skus.insert(change.sku.as_str())
                 && change.price.is_none_or(|price| price <= PRICE_MAX)
                 && change.stock.is_none_or(|stock| stock <= STOCK_MAX)
-                && (change.on_sale.is_none() || drop.is_timed_edition())
+                && (change.on_sale.is_none() || change.stock.is_none() || drop.is_timed_edition())
         })
 }
 
@@ -216,8 +236,13 @@ impl Items {
             ensure(is_expected, refused(change, ChangeRefusal::Changed))?;
             ensure(counts.held == 0, refused(change, ChangeRefusal::Held))?;
         }
-        let stock_of_edition = change.on_sale.map(|on_sale| if on_sale { STOCK_MAX } else { taken });
-        let stock = change.stock.or(stock_of_edition).filter(|stock| *stock != counts.stock);
+
+        let implied_stock = match change.on_sale {
+            Some(false) => Some(taken),
+            Some(true) if self.drop.is_timed_edition() => Some(STOCK_MAX),
+            _ => None,
+        };
+        let stock = change.stock.or(implied_stock).filter(|stock| *stock != counts.stock);
         if let Some(stock) = stock {
             let is_expected = change.expected_stock.is_none_or(|expected| expected == counts.stock);
             ensure(is_expected, refused(change, ChangeRefusal::Changed))?;
@@ -225,7 +250,18 @@ impl Items {
             let is_allowed = stock < counts.stock || !super::is_item_stopped_at(tx, &self.drop, item)?;
             ensure(is_allowed, refused(change, ChangeRefusal::TakenDown))?;
         }
-        Ok((price.is_some() || stock.is_some()).then_some(Target { item, price, stock }))
+
+        let mut is_off_sale = None;
+        if !self.drop.is_timed_edition() {
+            is_off_sale =
+                change.on_sale.map(|on_sale| !on_sale).filter(|is_off| *is_off != self.drop.is_off_sale(item as u16));
+        }
+        let was_closed = self.drop.is_waitlist_closed(item as u16);
+        let is_waitlist_closed =
+            change.waitlist_open.map(|is_open| !is_open).filter(|is_closed| *is_closed != was_closed);
+
+        let differs = price.is_some() || stock.is_some() || is_off_sale.is_some() || is_waitlist_closed.is_some();
+        Ok(differs.then_some(Target { item, price, stock, is_off_sale, is_waitlist_closed }))
     }
 
     fn begins_to_charge(&self, targets: &[Target]) -> bool {
@@ -264,7 +300,17 @@ impl CheckedChanges {
             if let Some(units) = target.stock {
                 moved.set_stock(tx, entry, &mut drop, target.item as u16, &mut stock.0[target.item], units);
             }
+            if let Some(is_off_sale) = target.is_off_sale {
+                drop.set_off_sale(target.item as u16, is_off_sale);
+            }
+            if let Some(is_closed) = target.is_waitlist_closed {
+                drop.set_waitlist_closed(target.item as u16, is_closed);
+            }
         }
+        if targets.iter().any(|target| target.is_waitlist_closed == Some(true)) {
+            waitlist_link::review_all_places(tx, id)?;
+        }
+
         if drop.is_paid() != before.is_paid() {
             drop.settlement = self.settlement.clone().filter(|_| drop.is_paid());
         }
@@ -301,6 +347,7 @@ impl Moved {
         let units = stock.abs_diff(counts.stock);
         if stock > counts.stock {
             ledger::record(tx, entry, drop, ChangeKind::Restocked, item, units, None);
+            drop.set_off_sale(item, false);
             self.raised.push(item);
         } else {
             ledger::record(tx, entry, drop, ChangeKind::SetAside, item, units, None);

@@ -424,6 +424,12 @@ fn move_units(tx: &mut Tx, entry: &Entry, early: &mut Drop, main: &Drop) -> Resu
     emit_edited(tx, main, Some(filled));
     waitlist_link::notify_units_freed(tx, main);
     super::reconsider_shares(tx, main.id)?;
+
+    if main.blocked_items.is_some() {
+        let main = super::edition::keep_off_sale(tx, entry, main.clone().into())?;
+        let left = main.for_sale(super::cache::stock(tx, main.id)?);
+        return reset_stock_alerts(tx, entry, &main, left);
+    }
     reset_stock_alerts(tx, entry, main, main.for_sale(&target))
 }
 

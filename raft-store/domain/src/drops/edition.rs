@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use super::{ChangeKind, Drop, Item, Rejection, STOCK_MAX, Stock, cache, ledger, table};
+use super::{ChangeKind, Drop, Item, Rejection, STOCK_MAX, Stock, announcements, cache, ledger, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Timestamp};
@@ -28,14 +28,15 @@ impl Drop {
     }
 }
 
-/// Sets aside the units that have come back to variants which are off sale. Returns the drop as it is then.
+/// Sets aside the units that have come back to variants which are off sale, in any drop. Returns the drop as it is then.
 pub(super) fn keep_off_sale(tx: &mut Tx, entry: &Entry, before: Rc<Drop>) -> Result<Rc<Drop>, FatalError> {
-    if !before.is_timed_edition() {
+    if !before.is_timed_edition() && before.blocked_items.is_none() {
         return Ok(before);
     }
     let mut returned = Vec::new();
     for (index, item) in (0..).zip(&mut cache::stock(tx, before.id)?.0) {
-        if item.stock < STOCK_MAX && item.available > 0 {
+        let is_off_sale = if before.is_timed_edition() { item.stock < STOCK_MAX } else { before.is_off_sale(index) };
+        if is_off_sale && item.available > 0 {
             returned.push((index, item.available));
             item.stock -= item.available;
             item.available = 0;
@@ -49,6 +50,9 @@ pub(super) fn keep_off_sale(tx: &mut Tx, entry: &Entry, before: Rc<Drop>) -> Res
     for (index, units) in returned {
         ledger::record(tx, entry, &drop, ChangeKind::SetAside, index, units, None);
         *drop.set_aside.get_or_insert_default() += units;
+        if !drop.is_timed_edition() {
+            announcements::after_units_left(tx, drop.id, index)?;
+        }
     }
     table::put(tx, &drop, Some(&before));
     Ok(Rc::new(drop))

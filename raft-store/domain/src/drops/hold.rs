@@ -10,7 +10,9 @@ use super::{
 use crate::error::ensure;
 use crate::fault_injection::Bug;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, Money, ProductId, Timestamp, fault_injection};
+use crate::{
+    AccountId, ApplyError, DropId, Entry, FatalError, Feature, Money, OrderId, ProductId, Timestamp, fault_injection,
+};
 
 /// Units of a drop that are held for an order.
 pub(crate) struct HeldUnits {
@@ -47,7 +49,7 @@ pub(crate) struct ItemUnits<'a> {
 /// The count that returned units come from.
 #[derive(Clone, Copy)]
 pub(crate) enum ReturnFrom {
-    Held,
+    Held { by: OrderId },
     Sold,
 }
 
@@ -244,14 +246,14 @@ pub(crate) fn return_units(
 
         let moved = i64::from(quantity);
         let item = change_counts(tx, id, sku, |counts| match from {
-            ReturnFrom::Held => counts.shift(moved, -moved, 0),
+            ReturnFrom::Held { .. } => counts.shift(moved, -moved, 0),
             ReturnFrom::Sold => counts.shift(moved, 0, -moved),
         })?;
         product_limit::count(tx, &drop, item.into(), buyer, -moved)?;
         ledger::record(tx, entry, &drop, ChangeKind::GivenBack, item, quantity.into(), Some(buyer));
 
-        if matches!(from, ReturnFrom::Held) {
-            released_items.push(item);
+        if let ReturnFrom::Held { by } = from {
+            released_items.push(waitlist_link::GivenBack { item, order_id: by });
         }
     }
 
@@ -314,7 +316,7 @@ fn change_counts(tx: &mut Tx, id: DropId, sku: &str, change: impl FnOnce(&mut It
 pub(super) fn restock(tx: &mut Tx, entry: &Entry, command: Restock) -> Result<Reply, ApplyError> {
     let Restock { drop_id, creator_id, sku, quantity } = command;
 
-    let drop = of_creator(tx, drop_id, creator_id)?;
+    let mut drop = of_creator(tx, drop_id, creator_id)?;
     ensure_stock_may_change(&drop)?;
 
     let mut stock = table::stock(tx, drop_id)?;
@@ -331,6 +333,12 @@ pub(super) fn restock(tx: &mut Tx, entry: &Entry, command: Restock) -> Result<Re
     item.assert_conserved();
     table::put_stock(tx, drop_id, &stock);
     ledger::record(tx, entry, &drop, ChangeKind::Restocked, index as u16, quantity, None);
+
+    if drop.is_off_sale(index as u16) {
+        let before = drop.clone();
+        drop.set_off_sale(index as u16, false);
+        table::put(tx, &drop, Some(&before));
+    }
 
     // `reset_stock_alerts` emits `Restocked` for a drop that was sold out.
     let was_sold_out = drop.sold_out && drop.phase == Phase::Live;

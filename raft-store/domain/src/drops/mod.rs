@@ -27,6 +27,7 @@
 mod add_items;
 mod after_payment;
 mod announcements;
+mod blocked;
 mod cache;
 mod cancellation;
 mod change_items;
@@ -65,6 +66,8 @@ mod waitlist_link;
 
 pub use after_payment::message_for;
 pub(crate) use announcements::{Announcement, Progress, first_announcement};
+pub use blocked::BlockedItems;
+pub(crate) use blocked::count_unpaid_offer;
 pub(crate) use cache::{DecodedDropCache, get as get_cached, write_stock};
 pub(crate) use cancellation::{pending_cancellations, save_cancellation_progress};
 pub use change_items::{ChangeRefusal, ItemChange};
@@ -75,8 +78,8 @@ pub use destination::Destination;
 pub use direct::live_on_account;
 pub(crate) use direct::{is_payable, pause_on_account};
 pub(crate) use draw_link::{close_draw, fail_draw, finish_draw};
-pub use head_start::{HEAD_START_MS, HeadStart, RANKS, is_entrant};
-pub(crate) use head_start::{confirm_head_start, end_head_start, rewind_head_starts};
+pub use head_start::{DRAW_HEAD_START_MS, HEAD_START_MS, HeadStart, RANKS, is_entrant, leftovers_until};
+pub(crate) use head_start::{confirm_head_start, end_head_start, is_won_in_draw, rewind_head_starts};
 pub(crate) use hold::{
     HeldUnits, Hold, ItemUnits, ReturnFrom, hold, hold_more, item_index, note_wait, raise_alerts_after_offers,
     return_units, sell_held, sold_out_variant, total_units, units_for_sale,
@@ -119,8 +122,8 @@ pub use types::{
 };
 pub(crate) use waitlist_link::{
     Review, awaits_early_waiters, early_access_to_take_over, free_units, free_waitlisted_units, hold_for_waitlist,
-    queue_review, queue_waitlists, reconsider_shares, refresh_reply, review_key, set_waitlist_demand,
-    take_queued_waitlists,
+    is_awaited, queue_review, queue_waitlists, reconsider_shares, refresh_reply, review_all_places, review_key,
+    set_waitlist_demand, take_queued_waitlists,
 };
 
 pub use crate::connect::Settlement;

@@ -74,6 +74,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         moved_units: None,
         room_closed_at: None,
         head_start: None,
+        blocked_items: None,
         kept_units: None,
         longer_holds_end_at: None,
         moved_items: None,

@@ -65,7 +65,7 @@ pub(crate) fn swap_items(tx: &mut Tx, entry: &Entry, id: DropId, swap: &ItemSwap
         super::table::put(tx, &Drop { set_aside, ..Drop::clone(&before) }, Some(&before));
     }
 
-    if before.is_timed_edition() {
+    if before.is_timed_edition() || before.is_off_sale(old_item) {
         let drop = waitlist_link::get_existing(tx, id)?;
         super::edition::keep_off_sale(tx, entry, drop)?;
         returned = cache::stock(tx, id)?.0[usize::from(old_item)].clone();

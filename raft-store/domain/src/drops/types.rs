@@ -179,6 +179,9 @@ pub struct Drop {
     /// item of both, and early access ends when entries to a draw open.
     #[n(34)]
     pub has_main_units: Option<bool>,
+    /// Since state version 7.
+    #[n(35)]
+    pub blocked_items: Option<Box<super::BlockedItems>>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]

@@ -6,7 +6,7 @@ use super::hold::{HeldUnits, Hold, event_items, hold_units, reset_stock_alerts};
 use super::{ChangeKind, Drop, Event, KeptUnits, Phase, Reply, cache, ledger, table};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, Entry, FatalError, Feature, Timestamp, View, keys};
+use crate::{AccountId, DropId, Entry, FatalError, Feature, OrderId, Timestamp, View, keys};
 
 /// Queues the waitlists of a live drop after units may have been freed.
 pub(super) fn notify_units_freed(tx: &mut Tx, drop: &Drop) {
@@ -95,6 +95,9 @@ pub(super) fn reconsider_after_edit(tx: &mut Tx, entry: &Entry, before: &Drop, d
         if has_new_limit || has_new_share_rule {
             reconsider_shares(tx, id)?;
         }
+        if has_new_share_rule && tx.has(Feature::SourceLapses) {
+            review_all_places(tx, id)?;
+        }
         if has_new_limit || has_new_pickup {
             schedule_review_of_all(tx, entry, id)?;
         }
@@ -107,7 +110,14 @@ pub(crate) struct Review {
     pub drop_id: DropId,
     pub account_id: AccountId,
     /// The items of which the buyer has just given up held units.
-    pub given_back: Vec<u16>,
+    pub given_back: Vec<GivenBack>,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct GivenBack {
+    pub item: u16,
+    /// The order that held the units.
+    pub order_id: OrderId,
 }
 
 /// Queues a review of an account's picks, if it has any.
@@ -115,7 +125,7 @@ pub(crate) fn queue_review(
     tx: &mut Tx,
     drop_id: DropId,
     account_id: AccountId,
-    given_back: &[u16],
+    given_back: &[GivenBack],
 ) -> Result<(), FatalError> {
     if !tx.has(Feature::Picks) {
         return Ok(());
@@ -133,7 +143,7 @@ pub(super) fn queue_limit_reviews(
     tx: &mut Tx,
     drop: &Drop,
     account: AccountId,
-    given_back: &[u16],
+    given_back: &[GivenBack],
 ) -> Result<(), FatalError> {
     queue_review(tx, drop.id, account, given_back)?;
     for linked in drop.main_drop_id.into_iter().chain(drop.early_drop_id) {
@@ -153,6 +163,33 @@ fn schedule_review_of_all(tx: &mut Tx, entry: &Entry, drop: DropId) -> Result<()
         tx.put(review_key(entry.now, drop, AccountId::from_u128(0)), &true);
     }
     Ok(())
+}
+
+/// Lets the next ticks review the picks of all waiters, after a rule has begun to move or end some of them. A review for
+/// this reason that is under way starts again, so a drop has at most one.
+pub(crate) fn review_all_places(tx: &mut Tx, drop: DropId) -> Result<(), FatalError> {
+    let waitlists = keys::of_id(keys::WAITLIST, drop.bytes());
+    if tx.scan(&waitlists, &keys::prefix_end(&waitlists), ScanOrder::Forward, 1)?.is_empty() {
+        return Ok(());
+    }
+
+    let at_once = Timestamp(0);
+    let reviews = keys::key(keys::PICKS_REVIEW, &[&at_once.0.to_be_bytes(), &drop.bytes()]);
+    if let Some((under_way, _)) = tx.scan(&reviews, &keys::prefix_end(&reviews), ScanOrder::Forward, 1)?.pop() {
+        tx.delete(&under_way);
+    }
+    tx.put(review_key(at_once, drop, AccountId::from_u128(0)), &true);
+    Ok(())
+}
+
+/// Whether an item is being sold and has waiters, parked or not.
+pub(crate) fn is_awaited(tx: &mut Tx, id: DropId, sku: &str) -> Result<bool, FatalError> {
+    let drop = get_existing(tx, id)?;
+    let Some(item) = super::item_index(tx, id, Some(sku))? else { return Ok(false) };
+    if drop.phase != Phase::Live || drop.is_item_marked(item.into()) {
+        return Ok(false);
+    }
+    Ok(tx.get(&keys::key(keys::WAITLIST, &[&id.bytes(), &item.to_be_bytes()]))?.is_some())
 }
 
 /// Takes the drops with queued waitlists.

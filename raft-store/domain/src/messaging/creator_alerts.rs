@@ -13,12 +13,13 @@ impl Kind {
     /// What creators are told about their own drops.
     pub const FOR_CREATORS: [Kind; 3] = [Kind::FirstSale, Kind::AllSold, Kind::ShipmentsDue];
 
-    /// The kind in the inbox, if this is one of [`Kind::FOR_CREATORS`].
+    /// The kind in the inbox, if this tells a creator about one of their drops.
     pub const fn creator_notification(self) -> Option<notifications::Kind> {
         match self {
             Kind::FirstSale => Some(notifications::Kind::FirstSale),
             Kind::AllSold => Some(notifications::Kind::AllSold),
             Kind::ShipmentsDue => Some(notifications::Kind::ShipmentsDue),
+            Kind::OffersUnpaid => Some(notifications::Kind::OffersUnpaid),
             _ => None,
         }
     }

@@ -143,6 +143,9 @@ pub enum Kind {
     /// A drop was published, and opens later. Since state version 6.
     #[n(40)]
     Published = 40,
+    /// To the creator: the offers of an item keep ending unpaid. Since state version 7.
+    #[n(45)]
+    OffersUnpaid = 45,
     /// What a creator has written to followers or buyers. Since state version 6.
     #[n(50)]
     Message = 50,
@@ -150,7 +153,7 @@ pub enum Kind {
 
 impl Kind {
     /// By number.
-    pub const ALL: [Kind; 38] = [
+    pub const ALL: [Kind; 39] = [
         Kind::VerifyEmail,
         Kind::ResetPassword,
         Kind::SignInCode,
@@ -188,6 +191,7 @@ impl Kind {
         Kind::Update,
         Kind::Swapped,
         Kind::Published,
+        Kind::OffersUnpaid,
         Kind::Message,
     ];
 
@@ -234,6 +238,7 @@ impl Kind {
             Kind::FirstSale => "first_sale",
             Kind::AllSold => "all_sold",
             Kind::ShipmentsDue => "shipments_due",
+            Kind::OffersUnpaid => "offers_unpaid",
         }
     }
 
@@ -252,7 +257,7 @@ impl Kind {
             Kind::PaymentAccount | Kind::Dispute | Kind::Payout => 1,
             Kind::Delayed | Kind::Update => 4,
             Kind::Rerun | Kind::Published => 3,
-            Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue => 1,
+            Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue | Kind::OffersUnpaid => 1,
             Kind::VerifyEmail | Kind::WaitlistOffer => 1,
             Kind::Takedown | Kind::Restored | Kind::SellerDecision => 1,
             Kind::Receipt | Kind::Shipped | Kind::Refunded => 2,

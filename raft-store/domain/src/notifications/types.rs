@@ -95,10 +95,20 @@ pub enum Kind {
     /// What a creator has written to followers or buyers.
     #[n(50)]
     Message,
+    /// See [`Reason`](super::Reason). Since state version 7, like the next three.
+    #[n(51)]
+    PlaceMovedBack,
+    #[n(52)]
+    PlaceReleased,
+    #[n(53)]
+    PlaceClosed,
+    /// For the creator of a drop.
+    #[n(54)]
+    OffersUnpaid,
 }
 
 /// Every kind, by number.
-pub const KINDS: [Kind; 35] = [
+pub const KINDS: [Kind; 39] = [
     Kind::DropScheduled,
     Kind::DropLive,
     Kind::DropLowStock,
@@ -134,6 +144,10 @@ pub const KINDS: [Kind; 35] = [
     Kind::PickupSoon,
     Kind::OrderSwapped,
     Kind::Message,
+    Kind::PlaceMovedBack,
+    Kind::PlaceReleased,
+    Kind::PlaceClosed,
+    Kind::OffersUnpaid,
 ];
 
 /// Who may read a notification.
@@ -172,6 +186,9 @@ impl Kind {
                 Some(Feature::ChangeAnnouncements)
             }
             PickupMoved | PickupRemoved | PickupSoon => Some(Feature::PickupChanges),
+            PlaceMovedBack => Some(Feature::SourceLapses),
+            PlaceReleased => Some(Feature::FurtherUnits),
+            PlaceClosed | OffersUnpaid => Some(Feature::BlockedItems),
         }
     }
 }
@@ -293,6 +310,9 @@ impl super::Reason {
             Self::PickupRemoved => Some(Kind::PickupRemoved),
             Self::PickupMoved => Some(Kind::PickupMoved),
             Self::PickupSoon => Some(Kind::PickupSoon),
+            Self::MovedBack => Some(Kind::PlaceMovedBack),
+            Self::UnitsGivenBack => Some(Kind::PlaceReleased),
+            Self::WaitlistClosed => Some(Kind::PlaceClosed),
         }
     }
 }

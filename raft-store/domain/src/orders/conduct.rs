@@ -91,8 +91,22 @@ pub(super) fn record_unpaid_end(tx: &mut Tx, entry: &Entry, order: &Order) -> Re
         return version_5::record_unpaid_end(tx, entry, order);
     }
 
+    let items = items_kept_for_long(tx, entry, order)?;
+    record_lapse(tx, entry, order, items)
+}
+
+/// Whether an order whose units are about to be released unpaid counts against its sources, as it does against its buyer.
+pub(super) fn is_lapse_of_sources(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<bool, FatalError> {
+    if !tx.has(Feature::SourceLapses) {
+        return Ok(true);
+    }
+    Ok(order.sources().is_some() && !items_kept_for_long(tx, entry, order)?.is_empty())
+}
+
+/// The sold-out items that an order has kept into the second half of its hold. With any, its unpaid end is a lapse.
+fn items_kept_for_long(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<Vec<u16>, FatalError> {
     if order.is_excused() || !is_in_second_half(entry, order) {
-        return Ok(());
+        return Ok(Vec::new());
     }
 
     let mut items = sold_out_items(tx, order)?;
@@ -101,7 +115,7 @@ pub(super) fn record_unpaid_end(tx: &mut Tx, entry: &Entry, order: &Order) -> Re
     {
         items.push(item);
     }
-    record_lapse(tx, entry, order, items)
+    Ok(items)
 }
 
 /// Notes that units of a line are about to be released. If they were held for long, they still count when the order ends

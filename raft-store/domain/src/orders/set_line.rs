@@ -82,7 +82,10 @@ fn hold_more(
 ) -> Result<Order, ApplyError> {
     // Shortening the hold instead would cost the buyer the offer that they have waited for.
     let latest_end = entry.now.after_ms(drop.hold_ms).max(drop.longer_holds_end_at.unwrap_or_default());
-    ensure(order.hold_expires_at <= latest_end, Rejection::LongHold)?;
+    if order.hold_expires_at > latest_end {
+        ensure(drops::is_won_in_draw(tx, drop, order.buyer_id, order.created_at)?, Rejection::LongHold)?;
+    }
+
     let has_room = order.line(sku).is_some() || order.lines().count() < LINES_MAX;
     ensure(has_room && order.units() + quantity <= QUANTITY_MAX, Rejection::CartFull)?;
     let item = item_on_sale(tx, entry, drop, Some(sku))?;
@@ -143,8 +146,9 @@ pub(super) fn add_held(
 /// Releases some of the units of an order.
 fn release_some(tx: &mut Tx, entry: &Entry, order: &mut Order, sku: &str, units: u32) -> Result<(), FatalError> {
     conduct::record_removal(tx, entry, order, sku)?;
+    unpaid::count_delay(tx, entry, order, Some(sku))?;
     let line = ItemUnits { sku, quantity: units };
-    drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Held, &[line])?;
+    drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Held { by: order.id }, &[line])?;
     unpaid::change(tx, order, HoldChange::Removed(units))?;
     claims::release(tx, order.drop_id, &mut order.claims, units)
 }

@@ -139,8 +139,10 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
 }
 
 /// Ends an unpaid order as `Cancelled`, `Expired` or `Failed`, releases its units and emits the event.
-pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, order: Order, status: Status) -> Result<Order, FatalError> {
+pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, mut order: Order, status: Status) -> Result<Order, FatalError> {
     conduct::record_unpaid_end(tx, entry, &order)?;
+    unpaid::count_delay(tx, entry, &mut order, None)?;
+    let is_lapse = conduct::is_lapse_of_sources(tx, entry, &order)?;
     if status == Status::Cancelled {
         tell_of_cancelled_hold(tx, &order)?;
     }
@@ -151,13 +153,13 @@ pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, order: Order, status: St
         held.remove(0);
     }
     for lines in held.chunks(lines_at_once(tx)) {
-        drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Held, lines)?;
+        drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Held { by: order.id }, lines)?;
     }
 
     let units = order.units();
     let mut order = Order { status, version: entry.index, ..order };
     claims::release(tx, order.drop_id, &mut order.claims, units)?;
-    unpaid::end(tx, &mut order, HoldChange::Lapsed)?;
+    unpaid::end(tx, &mut order, if is_lapse { HoldChange::Lapsed } else { HoldChange::PutBack })?;
     parcel::leave(tx, entry, &mut order)?;
     table::put(tx, &order);
     stats::record_unsold(tx, &order)?;

@@ -9,7 +9,7 @@ use crate::claims::{self, HoldChange, Sources};
 use crate::drops::{self, Drop};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, FatalError, Feature, View, codec, keys};
+use crate::{AccountId, DropId, Entry, FatalError, Feature, View, codec, keys};
 
 /// In how many of a creator's drops with a limit a buyer may have unpaid orders.
 pub const UNPAID_DROPS_MAX: u32 = 5;
@@ -31,6 +31,9 @@ pub struct Unpaid {
     /// Present if a waitlist has offered any of its units, in a drop with pickup. Since state version 6.
     #[n(4)]
     pub is_offer: Option<bool>,
+    /// What it has added to the [delay](claims::SourceUsage::delay) of its sources so far. Since state version 7.
+    #[n(5)]
+    pub delay: Option<u64>,
 }
 
 /// The number of a buyer's unpaid orders in one drop. The buyer has a row for each creator, with a list of these.
@@ -137,7 +140,40 @@ pub(super) fn change(tx: &mut Tx, order: &Order, change: HoldChange) -> Result<(
     claims::count_hold(tx, order.drop_id, sources, change)
 }
 
-/// Stops counting an order whose hold ends, as `HoldChange::Paid` or `HoldChange::Lapsed`.
+/// Counts the age of an order against its sources, if others wait for units that it is about to release: those of the
+/// item `sku`, or else all. No time of one order counts twice.
+pub(super) fn count_delay(tx: &mut Tx, entry: &Entry, order: &mut Order, sku: Option<&str>) -> Result<(), FatalError> {
+    if !tx.has(Feature::SourceLapses) {
+        return Ok(());
+    }
+    if order.sources().is_none() || order.is_excused() || !keeps_others_waiting(tx, order, sku)? {
+        return Ok(());
+    }
+
+    let hold_ms = order.hold_expires_at.since_ms(order.created_at).max(1);
+    let held_ms = entry.now.since_ms(order.created_at).min(hold_ms);
+    let delay = held_ms.saturating_mul(claims::PARTS_PER_HOLD) / hold_ms;
+
+    let unpaid = order.unpaid.get_or_insert_default();
+    let counted = unpaid.delay.unwrap_or_default();
+    if delay <= counted {
+        return Ok(());
+    }
+    unpaid.delay = Some(delay);
+    change(tx, order, HoldChange::Delayed { parts: delay - counted })
+}
+
+fn keeps_others_waiting(tx: &mut Tx, order: &Order, sku: Option<&str>) -> Result<bool, FatalError> {
+    for line in order.lines() {
+        let is_released = sku.is_none_or(|sku| sku == line.sku);
+        if is_released && drops::is_awaited(tx, order.drop_id, line.sku)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Stops counting an order whose hold ends, as `HoldChange::Paid`, `HoldChange::Lapsed` or `HoldChange::PutBack`.
 pub(super) fn end(tx: &mut Tx, order: &mut Order, how: fn(u32) -> HoldChange) -> Result<(), FatalError> {
     change(tx, order, how(order.units()))?;
 

@@ -11,7 +11,7 @@ use crate::drops::{self, Drop, Phase};
 use crate::error::ensure;
 use crate::orders::{self, Order, Request, RequestKind, Status};
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature};
 
 /// A command, and the list that it changes.
 struct ListChange<'a> {
@@ -62,7 +62,7 @@ pub(super) fn replace(tx: &mut Tx, entry: &Entry, drop: &Drop, command: &Join) -
     let mut lists = Lists::new(&drop);
     for pick in &mut list.picks {
         if added.contains(pick) {
-            pick.sequence = Some(lists.next_place(tx, pick.item)?);
+            pick.sequence = Some(lists.next_place_for(tx, pick.item, list.rank.is_some())?);
         }
     }
 
@@ -203,7 +203,9 @@ impl<'a> ListChange<'a> {
 
         // The response to a command with one `sku` counts only the missing units, and so does the command.
         let counts_missing_units = self.command.picks.is_none();
-        if counts_missing_units || (quantity <= pick.offered && is_refunded(tx, pick)?) {
+        // A buyer who has got one unit and asks for one wants a further one. To stop waiting, they leave the pick out.
+        let asks_for_more = quantity <= pick.offered && (tx.has(Feature::FurtherUnits) || is_refunded(tx, pick)?);
+        if counts_missing_units || asks_for_more {
             pick.quantity = pick.quantity.min(pick.offered + quantity);
         } else {
             pick.quantity = quantity.max(pick.offered);
@@ -267,6 +269,7 @@ impl<'a> ListChange<'a> {
             }
 
             ensure(!can_order(tx, self.drop, list, pick)?, Rejection::UnitsAvailable)?;
+            ensure(!self.drop.is_waitlist_closed(pick.item), Rejection::Closed)?;
             ensure_room_in_line(tx, self.drop.id, pick.item)?;
         }
 
@@ -320,7 +323,7 @@ fn can_order(tx: &mut Tx, drop: &Drop, list: &PickList, pick: &Pick) -> Result<b
 
 /// An entrant who changes what they have entered for is no longer served as the published entry says.
 fn note_changed_entry(tx: &mut Tx, drop: &Drop, account: AccountId, before: &PickList, list: &PickList) {
-    let is_entered = |pick: &&Pick| pick.sequence.is_some_and(|sequence| places::is_of_entrant(drop, sequence));
+    let is_entered = |pick: &&Pick| pick.sequence.is_some_and(|sequence| places::is_entered(drop, sequence));
     let Some(first) = before.picks.iter().find(is_entered).and_then(Pick::spot) else { return };
 
     let entered_before = before.picks.iter().filter(is_entered);

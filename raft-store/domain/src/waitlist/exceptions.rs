@@ -26,7 +26,7 @@ pub fn is_exception(view: &dyn View, drop: &Drop, account: AccountId) -> Result<
 
 /// Marks an entrant whose turn at this place leaves them without units that the ledger shows as free.
 pub(super) fn mark_held_back(tx: &mut Tx, drop: &Drop, account: AccountId, sequence: Sequence) {
-    if places::is_of_entrant(drop, sequence) && drop.is_after_entries() {
+    if places::is_entered(drop, sequence) && drop.is_after_entries() {
         parked::note_passed_over(tx, drop.id, account);
     }
 }
@@ -55,7 +55,7 @@ pub(super) fn mark_if_departed(
 /// Whether all entered picks that a verifier still expects to wait do so, for the same units and in the same order.
 fn follows_entry(drop: &Drop, before: &PickList, after: &PickList) -> bool {
     let Some(rank) = after.rank.or(before.rank) else { return true };
-    let is_entered = |pick: &&Pick| pick.sequence.is_some_and(|sequence| places::is_of_entrant(drop, sequence));
+    let is_entered = |pick: &&Pick| pick.sequence.is_some_and(|sequence| places::is_entered(drop, sequence));
     let mut still_entered = after.picks.iter().filter(is_entered);
 
     for old in before.picks.iter().filter(is_entered) {

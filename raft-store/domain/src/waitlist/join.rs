@@ -15,7 +15,7 @@ use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, drops, or
 /// Rejects, in this order: `DropNotFound`, `NotOpen` or `Ended`, `DrawOnly`, `UnknownSku`, `drops::TakenDown`,
 /// `BadQuantity`, those of a [`PickRequest`](super::PickRequest), `AlreadyWaiting`, `PicksChanged`, `EmailNotVerified`,
 /// `AccessNeeded`, `orders::MustWait`, `LimitReached`, `orders::ProductLimitReached`, `MailboxLimitReached`,
-/// `MailboxWaiting`, `UnitsAvailable`, `LineFull`, `IdTaken`. Emits nothing of its own.
+/// `MailboxWaiting`, `UnitsAvailable`, `Closed`, `LineFull`, `IdTaken`. Emits nothing of its own.
 pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, ApplyError> {
     let drop = drops::get_cached(tx, command.drop_id)?.ok_or(Rejection::DropNotFound)?;
     ensure_takes_waiters(entry, &drop)?;

@@ -165,6 +165,15 @@ impl<'a> Lists<'a> {
         Ok(sequence)
     }
 
+    /// Takes the last place that a buyer can get for an item. During the head start, an entrant's is before the latecomers.
+    pub(super) fn next_place_for(&mut self, tx: &Tx, item: u16, is_entrant: bool) -> Result<Sequence, FatalError> {
+        let sequence = self.next_place(tx, item)?;
+        if tx.has(Feature::HeadStartPicks) && is_entrant && self.drop.head_start.is_some() {
+            return Ok(places::added_by_entrant(sequence));
+        }
+        Ok(sequence)
+    }
+
     /// Puts the waiter of a pick at this spot or the next free one, and returns its sequence number.
     pub(super) fn insert_pick(&mut self, tx: &mut Tx, mut spot: Spot, waiter: &Waiter) -> Result<Sequence, FatalError> {
         while self.is_taken(tx, spot)? {

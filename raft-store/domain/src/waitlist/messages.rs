@@ -153,6 +153,9 @@ pub enum Rejection {
     /// The list has been changed since the version that the command names.
     #[n(22)]
     PicksChanged,
+    /// The seller has closed the item's waitlist. Since state version 7.
+    #[n(23)]
+    Closed,
 }
 
 impl Rejection {

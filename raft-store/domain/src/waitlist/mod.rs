@@ -37,6 +37,7 @@ mod parked;
 mod picks;
 mod places;
 mod review;
+mod setbacks;
 mod table;
 mod turn;
 mod types;

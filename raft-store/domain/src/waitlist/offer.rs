@@ -121,7 +121,7 @@ pub(super) fn serve(tx: &mut Tx, entry: &Entry, mut lists: Lists, limit: usize) 
     if is_selling {
         lists.read_with_free_units(tx)?;
     }
-    add_new_waiters(tx, &mut lists)?;
+    add_new_waiters(tx, entry, &mut lists)?;
     let mut done = early::take_over(tx, entry, &mut lists, limit)?;
     if is_selling {
         done += take_turns(tx, entry, &mut lists, limit - done)?;
@@ -149,7 +149,7 @@ pub(super) fn serve(tx: &mut Tx, entry: &Entry, mut lists: Lists, limit: usize) 
 
 /// Adds the waiters that the drop does not know yet: those of its waiting room when it opens, and parked ones whose
 /// source or whose own limit may allow more.
-pub(super) fn add_new_waiters(tx: &mut Tx, lists: &mut Lists) -> Result<(), FatalError> {
+pub(super) fn add_new_waiters(tx: &mut Tx, entry: &Entry, lists: &mut Lists) -> Result<(), FatalError> {
     let drop = lists.drop();
     if drop.stage() != Stage::Live || drop.awaits_room() {
         return Ok(());
@@ -159,7 +159,7 @@ pub(super) fn add_new_waiters(tx: &mut Tx, lists: &mut Lists) -> Result<(), Fata
         lists.change_all(tx)?;
     }
 
-    review::run_queued(tx, lists)?;
+    review::run_queued(tx, entry, lists)?;
 
     for (drop_id, source) in tx.freed_sources.clone() {
         if drop_id == drop.id {

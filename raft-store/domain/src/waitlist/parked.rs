@@ -76,6 +76,12 @@ pub(super) fn first_of(view: &dyn View, drop: DropId, source: Digest, item: u16)
     Ok(Some(spot_of(&row)?))
 }
 
+/// Counts at most `limit` parked waiters who are ahead of a spot.
+pub(super) fn count_before(view: &dyn View, drop: DropId, spot: Spot, limit: usize) -> Result<u64, FatalError> {
+    let from = row_key(drop, Spot { sequence: 0, ..spot });
+    Ok(view.scan(&from, &row_key(drop, spot), ScanOrder::Forward, limit)?.len() as u64)
+}
+
 /// At most `limit` parked waiters of an item, in order.
 pub fn parked_waiters(
     view: &dyn View,

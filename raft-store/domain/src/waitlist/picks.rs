@@ -6,7 +6,7 @@
 use minicbor::{Decode, Encode};
 
 use super::lists::Lists;
-use super::{Sequence, Spot, Waiter, WaitlistEntry, exceptions, table};
+use super::{Sequence, Spot, Waiter, WaitlistEntry, exceptions, places, setbacks, table};
 use crate::claims::Sources;
 use crate::drops::{Drop, RANKS};
 use crate::transaction::Tx;
@@ -100,6 +100,11 @@ impl Pick {
 
     pub(super) fn is_waiting(&self) -> bool {
         self.sequence.is_some()
+    }
+
+    /// Whether it waits behind all others, because of the unpaid holds of its source.
+    pub fn is_moved_back(&self) -> bool {
+        self.sequence.is_some_and(|sequence| sequence >= places::FIRST_BEHIND)
     }
 
     /// Whether some of its units were offered.
@@ -228,6 +233,8 @@ pub(super) fn save(
     before: Option<&PickList>,
     mut list: PickList,
 ) -> Result<(), FatalError> {
+    setbacks::apply(tx, lists.drop(), account, before, &mut list)?;
+
     if let Some(before) = before {
         exceptions::mark_if_departed(tx, lists.drop(), account, before, &list)?;
 

@@ -1,7 +1,7 @@
 //! How sequence numbers order the waiters of a drop with a draw or a waiting room.
 //!
 //! ```text
-//!  0 ── entrants, by rank ── second round, by rank ── … ── tenth round ── latecomers ── sources with many lapses
+//!  0 ── entrants, by rank ── rounds 2 to 10, by rank ── added in the head start ── latecomers ── sources with many lapses
 //! ```
 //!
 //! Other drops have only the last two kinds, and count from 0.
@@ -17,13 +17,30 @@ pub(super) const FIRST_LATE: Sequence = FIRST_AFTER_DRAW + (1 << 61);
 pub const FIRST_BEHIND: Sequence = 3 << 62;
 /// A later round has room for this many bits of a rank.
 const ROUND_BITS: u32 = 57;
+/// The first sequence number of the picks that entrants add during the head start. Since state version 7.
+const FIRST_ADDED: Sequence = FIRST_LATE - (1 << ROUND_BITS);
 
 /// The place of an entrant who has had this many turns, at least one.
 pub(super) fn in_round(rank: Sequence, turns: u32) -> Sequence {
     FIRST_AFTER_DRAW + (u64::from(turns) << ROUND_BITS) + (rank >> (63 - ROUND_BITS))
 }
 
-/// Whether a draw or a waiting room has given this place.
+/// The place of a pick that an entrant adds during the head start, from the place that a latecomer would get.
+pub(super) fn added_by_entrant(late: Sequence) -> Sequence {
+    // The gaps keep these places apart when `behind` scales them down.
+    FIRST_ADDED + ((late - FIRST_LATE) << 2)
+}
+
+pub(super) fn is_added_by_entrant(sequence: Sequence) -> bool {
+    (FIRST_ADDED..FIRST_LATE).contains(&sequence)
+}
+
+/// Whether this place follows from the published entry to a draw or a waiting room.
+pub(super) fn is_entered(drop: &Drop, sequence: Sequence) -> bool {
+    is_of_entrant(drop, sequence) && !is_added_by_entrant(sequence)
+}
+
+/// Whether this place comes before all latecomers: it was entered, or added by an entrant during the head start.
 pub(crate) fn is_of_entrant(drop: &Drop, sequence: Sequence) -> bool {
     let is_in_first_round = sequence < FIRST_AFTER_DRAW;
     let is_in_later_round = (in_round(0, 1)..FIRST_LATE).contains(&sequence);

@@ -1,18 +1,19 @@
 //! Looks at a buyer's picks again when their units go back, their wait ends, or the limit or the pickup times change.
 
 use super::lists::Lists;
-use super::{Pick, picks, table};
+use super::{Pick, picks, setbacks, table};
 use crate::drops::{self, Review};
 use crate::keys;
 use crate::time::Rewind;
 use crate::transaction::Tx;
+use crate::updates::{self, Reason};
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, Entry, FatalError, Timestamp, View, codec};
+use crate::{AccountId, DropId, Entry, FatalError, Feature, Timestamp, View, codec};
 
 /// Does the reviews of a drop that the last operation has queued.
 ///
 /// Giving units back ends the pick of that item. Otherwise a buyer could prolong a hold by queueing for their own units.
-pub(super) fn run_queued(tx: &mut Tx, lists: &mut Lists) -> Result<(), FatalError> {
+pub(super) fn run_queued(tx: &mut Tx, entry: &Entry, lists: &mut Lists) -> Result<(), FatalError> {
     let drop_id = lists.drop().id;
     let reviews: Vec<Review> = tx.reviews.extract_if(.., |review| review.drop_id == drop_id).collect();
 
@@ -22,7 +23,25 @@ pub(super) fn run_queued(tx: &mut Tx, lists: &mut Lists) -> Result<(), FatalErro
         for spot in list.picks.iter().filter_map(Pick::spot) {
             lists.unpark_at_limit(tx, spot)?;
         }
-        picks::end_picks(tx, lists, account_id, &list, |pick| given_back.contains(&pick.item))?;
+
+        // Not all units come back from an offer: the buyer may also have ordered them without waiting.
+        for units in &given_back {
+            if let Some(pick) = list.pick(units.item)
+                && pick.order_id == Some(units.order_id)
+            {
+                drops::count_unpaid_offer(tx, entry, drop_id, pick.item, pick.offered)?;
+            }
+        }
+
+        let is_given_back = |pick: &Pick| given_back.iter().any(|units| units.item == pick.item);
+        if list.waiting().any(is_given_back) {
+            picks::end_picks(tx, lists, account_id, &list, is_given_back)?;
+            if tx.has(Feature::FurtherUnits) {
+                updates::tell(tx, drop_id, account_id, None, Reason::UnitsGivenBack)?;
+            }
+        } else if setbacks::are_due(tx, lists.drop(), &list)? {
+            picks::save(tx, lists, account_id, Some(&list), list.clone())?;
+        }
         tx.flush();
     }
     Ok(())

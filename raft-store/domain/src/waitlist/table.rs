@@ -262,7 +262,11 @@ fn position(
         Ok::<_, FatalError>(view.scan(&from, &to, ScanOrder::Forward, most)?.len() as u64)
     };
     if is_irregular.is_some() {
-        let before = count(first.min(sequence), sequence)?;
+        let mut before = count(first.min(sequence), sequence)?;
+        // Parked waiters have kept their places, and may be back by the time that a unit is free.
+        if waitlist.parked.is_some() {
+            before += parked::count_before(view, drop, spot, most - before as usize)?;
+        }
         return Ok(if before < most as u64 { Position::Exact(before + 1) } else { Position::AtLeast(before + 1) });
     }
     let error = || FatalError::new("reading a waitlist", format!("{sequence} is not in waitlist {item} of {drop}"));

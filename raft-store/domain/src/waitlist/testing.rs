@@ -180,3 +180,18 @@ impl Machine {
         standing(&self.view, drop(1).drop_id, pick, 100).expect("in-memory reads do not fail").expect("the pick waits")
     }
 }
+
+impl Machine {
+    /// What a buyer was told about their place or their orders, in order.
+    pub fn told(&self, buyer: u128) -> Vec<crate::updates::Reason> {
+        let mut reasons = Vec::new();
+        for event in &self.events {
+            if let crate::Event::Notifications(crate::updates::Event::ForBuyer { reason, account_id, .. }) = event
+                && *account_id == self.buyer(buyer)
+            {
+                reasons.push(*reason);
+            }
+        }
+        reasons
+    }
+}

@@ -4,14 +4,14 @@ use super::lists::Lists;
 use super::parked::Parked;
 use super::{
     Event, FIRST_BEHIND, OFFER_MIN_MS, Pick, PickList, Rank, Sequence, Spot, Turn, Waiter, exceptions, offer, picks,
-    places, review, wanted,
+    places, review, setbacks, wanted,
 };
 use crate::claims::Sources;
 use crate::drops::{self, Drop};
 use crate::fault_injection::{self, Bug};
 use crate::orders::{self, Admitted, Order, Status, WaitlistOffer};
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, OrderId, Rejection, accounts, claims};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, OrderId, Rejection, accounts, claims};
 
 /// Units that join an order within this time after it was offered belong to the same news, as the rounds of an opening do.
 const SAME_NEWS_MS: u64 = 10_000;
@@ -55,13 +55,19 @@ pub(super) fn take(
     let Some(list) = picks::list_of(tx, drop.id, account_id)? else {
         return Err(FatalError::new("serving a waiter", format!("{account_id} has no picks in {}", drop.id)));
     };
-    let first = FirstWaiter { drop, account_id, list, spot };
 
-    if let Some(sources) = waiter.sources
+    // The turn may come before the review of this list.
+    if setbacks::are_due(tx, drop, &list)? {
+        return picks::save(tx, lists, account_id, Some(&list), list.clone());
+    }
+
+    let first = FirstWaiter { drop, account_id, list, spot };
+    if !tx.has(Feature::SourceLapses)
+        && let Some(sources) = waiter.sources
         && spot.sequence < FIRST_BEHIND
         && claims::has_lapsed_often(tx, drop, sources)?
     {
-        return first.go_behind(tx, lists);
+        return first.go_behind_in_version_6(tx, lists);
     }
 
     match first.decide(tx, entry, lists, &waiter)? {
@@ -72,7 +78,7 @@ pub(super) fn take(
 
 impl FirstWaiter<'_> {
     fn is_entrant_turn(&self) -> bool {
-        places::is_of_entrant(self.drop, self.spot.sequence)
+        places::is_entered(self.drop, self.spot.sequence)
     }
 
     fn mark_held_back(&self, tx: &mut Tx) {
@@ -84,7 +90,7 @@ impl FirstWaiter<'_> {
     }
 
     /// Moves the pick that has brought the turn behind all other waiters.
-    fn go_behind(&self, tx: &mut Tx, lists: &mut Lists) -> Result<(), FatalError> {
+    fn go_behind_in_version_6(&self, tx: &mut Tx, lists: &mut Lists) -> Result<(), FatalError> {
         let mut list = self.list.clone();
         for pick in &mut list.picks {
             if pick.item == self.spot.item {
@@ -174,7 +180,7 @@ impl FirstWaiter<'_> {
         }
 
         // An entrant's turn serves no pick that was added later, and a latecomer's turn none that was entered.
-        if places::is_of_entrant(self.drop, spot.sequence) != self.is_entrant_turn() {
+        if places::is_entered(self.drop, spot.sequence) != self.is_entrant_turn() {
             return Ok(0);
         }
 
@@ -326,7 +332,7 @@ impl FirstWaiter<'_> {
             }
 
             pick.sequence = None;
-            if places::is_of_entrant(self.drop, spot.sequence) {
+            if places::is_entered(self.drop, spot.sequence) {
                 lists.has_missed_pick = true;
                 // The published entry asks for a further round.
                 if rank.is_some() {
@@ -345,9 +351,15 @@ impl FirstWaiter<'_> {
         spot: Spot,
         rank: Option<Rank>,
     ) -> Result<Sequence, FatalError> {
-        let Some(rank) = rank else { return lists.next_place(tx, spot.item) };
-        if !places::is_of_entrant(self.drop, spot.sequence) {
-            return lists.next_place(tx, spot.item);
+        // It stays before the latecomers, also once the head start is over.
+        if places::is_added_by_entrant(spot.sequence) {
+            return Ok(places::added_by_entrant(lists.next_place(tx, spot.item)?));
+        }
+
+        let is_entrant = self.list.rank.is_some();
+        let Some(rank) = rank else { return lists.next_place_for(tx, spot.item, is_entrant) };
+        if !places::is_entered(self.drop, spot.sequence) {
+            return lists.next_place_for(tx, spot.item, is_entrant);
         }
 
         // A turn that the buyer has had as a latecomer is none of their rounds as an entrant.
@@ -376,7 +388,7 @@ impl FirstWaiter<'_> {
             Rejection::Orders(orders::Rejection::ShareReached) => {
                 let sources = Sources::counted(tx, self.drop, self.list.sources.as_ref());
                 parked.source = claims::exceeded_share(tx, self.drop, sources, 1)?;
-                if parked.source.is_some() && self.is_entrant_turn() {
+                if parked.source.is_some() && places::is_of_entrant(self.drop, self.spot.sequence) {
                     parked.kept = Some(parked.waiter.quantity);
                 }
             }

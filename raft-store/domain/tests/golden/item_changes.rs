@@ -19,6 +19,7 @@ fn changes_of_items_keep_their_bytes() {
         stock: Some(5),
         expected_stock: Some(3),
         on_sale: Some(true),
+        waitlist_open: None,
     };
     let changes = Some(vec![change]);
     let alone = drops::AddItems {
@@ -40,4 +41,19 @@ fn changes_of_items_keep_their_bytes() {
         ("taken down", ChangeRefusal::TakenDown),
     ];
     check("refusals-of-item-changes.txt", refusals);
+}
+
+#[test]
+fn blocked_items_keep_their_bytes() {
+    let change = ItemChange { sku: "mug".into(), waitlist_open: Some(false), ..ItemChange::default() };
+    check("changes-of-waitlists.txt", vec![("closed", change)]);
+
+    let blocked = drops::BlockedItems {
+        unpaid: [0, 1].into(),
+        told_at: Some(values::NOW),
+        off_sale: [0].into(),
+        closed_waitlists: [1].into(),
+    };
+    let drop = drops::Drop { blocked_items: Some(Box::new(blocked)), ..values::drop() };
+    check("drops-with-blocked-items.txt", vec![("one off sale and one closed", drop)]);
 }

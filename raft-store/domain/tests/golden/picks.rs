@@ -24,6 +24,7 @@ pub fn rejections() -> Vec<Rejection> {
         waitlist::Rejection::UnknownPick { index: 1 }.into(),
         waitlist::Rejection::UnavailablePick { index: 2 }.into(),
         waitlist::Rejection::PicksChanged.into(),
+        waitlist::Rejection::Closed.into(),
         orders::Rejection::EntrantsFirst { wait_ms: 90_000 }.into(),
         orders::Rejection::NoPickupTime.into(),
     ]
@@ -99,14 +100,17 @@ fn guards_of_picks_keep_their_bytes() {
         removed_late: Some(1),
         is_excused: Some(true),
         is_offer: None,
+        delay: None,
     };
     let offer = Unpaid { is_offer: Some(true), ..unpaid.clone() };
     let order = Order { unpaid: Some(Box::new(unpaid)), ..values::order() };
     check("excused-orders.txt", vec![("with an item that was removed late", order)]);
     let order = Order { unpaid: Some(Box::new(offer)), ..values::order() };
     check("offered-orders.txt", vec![("in a drop with pickup", order)]);
-    let usage = SourceUsage { orders: 2, units: 5, paid: 1, lapses: 3, is_site: Some(true) };
+    let usage = SourceUsage { orders: 2, units: 5, paid: 1, lapses: 3, is_site: Some(true), delay: None };
     check("usage-of-sites.txt", vec![("all counts", usage)]);
+    check("usage-with-a-delay.txt", vec![("half a hold", SourceUsage { delay: Some(500_000), ..usage })]);
+    check("holds-with-a-delay.txt", vec![("half a hold", Unpaid { delay: Some(500_000), ..Unpaid::default() })]);
 }
 
 /// A room with a cart and a limit of three. Three entrants of one network have had their turns until its share was full, and

@@ -62,11 +62,12 @@ fn sources_keep_their_bytes() {
         is_excused: None,
         is_offer: None,
         removed_late: None,
+        delay: None,
     }));
     check("unpaid-orders.txt", vec![("with sources", Order { unpaid, ..values::order() })]);
     check(
         "usage-of-sources.txt",
-        vec![("all counts", SourceUsage { orders: 2, units: 5, paid: 1, lapses: 3, is_site: None })],
+        vec![("all counts", SourceUsage { orders: 2, units: 5, paid: 1, lapses: 3, is_site: None, delay: None })],
     );
 }
 

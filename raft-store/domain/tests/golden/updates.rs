@@ -44,6 +44,23 @@ fn rows_of_an_announcement_keep_their_keys_and_bytes() {
     check_bytes("rows-of-announcements.txt", own.map(|(key, value)| (hex(&key), value)).collect());
 }
 
+/// A shop in which one offer has ended unpaid.
+pub fn shop_with_unpaid_offer() -> Machine {
+    let mut machine = Machine::with_drop(1);
+    machine.activate_latest_version();
+    machine.place(1, 9, 1).expect("there is one");
+    machine.run(join(&machine, 1)).expect("it is sold out");
+    machine.cancel(1, 9).expect("it is reserved");
+    machine.cancel(101, 1).expect("it was offered");
+    machine
+}
+
+#[test]
+fn unpaid_offers_keep_their_key_and_bytes() {
+    let own = shop_with_unpaid_offer().view.0.into_iter().filter(|(key, _)| key[0] == keys::UNPAID_OFFERS);
+    check_bytes("rows-of-unpaid-offers.txt", own.map(|(key, value)| (hex(&key), value)).collect());
+}
+
 const PICKUP_STARTS: Timestamp = Timestamp(2 * DAY_MS);
 
 /// A shop with a paid order that is picked up the day after tomorrow.

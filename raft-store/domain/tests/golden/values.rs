@@ -619,6 +619,7 @@ pub fn drop() -> Drop {
         settlement: None,
         room_closed_at: None,
         head_start: None,
+        blocked_items: None,
         kept_units: None,
         longer_holds_end_at: None,
         moved_items: None,

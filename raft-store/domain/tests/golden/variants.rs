@@ -510,6 +510,7 @@ variants! { rejections of Rejection:
     Rejection::Waitlist(waitlist::Rejection::UnknownPick { .. }) => "waitlist::UnknownPick",
     Rejection::Waitlist(waitlist::Rejection::UnavailablePick { .. }) => "waitlist::UnavailablePick",
     Rejection::Waitlist(waitlist::Rejection::PicksChanged) => "waitlist::PicksChanged",
+    Rejection::Waitlist(waitlist::Rejection::Closed) => "waitlist::Closed",
     Rejection::Orders(orders::Rejection::EntrantsFirst { .. }) => "orders::EntrantsFirst",
     Rejection::Orders(orders::Rejection::NoPickupTime) => "orders::NoPickupTime",
     Rejection::Orders(orders::Rejection::BadMetadata) => "orders::BadMetadata",
@@ -796,4 +797,8 @@ variants! { notice_kinds of notifications::Kind:
     notifications::Kind::PickupSoon => "pickup soon",
     notifications::Kind::OrderSwapped => "order swapped",
     notifications::Kind::Message => "message",
+    notifications::Kind::PlaceMovedBack => "place moved back",
+    notifications::Kind::PlaceReleased => "place released",
+    notifications::Kind::PlaceClosed => "place closed",
+    notifications::Kind::OffersUnpaid => "offers unpaid",
 }

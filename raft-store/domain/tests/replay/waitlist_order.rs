@@ -21,6 +21,8 @@ type CheckResult = Result<(), TestCaseError>;
 const READS: &str = "in-memory reads do not fail";
 /// The places of the later rounds of entrants.
 const LATER_ROUNDS: std::ops::Range<Sequence> = FIRST_AFTER_DRAW + (1 << 57)..FIRST_AFTER_DRAW + (1 << 61);
+/// The last of those places are for the picks that entrants add during the head start.
+const FIRST_ADDED: Sequence = LATER_ROUNDS.end - (1 << 57);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct PickId {
@@ -180,7 +182,7 @@ impl Step<'_> {
             let is_held_back =
                 place.is_at_limit || was_at_limit || may_have_limit || unpaid.blocks(self.view, &drop, &place.waiter);
             prop_assert!(is_held_back, "{id:?} has passed {place:?}");
-            if self.after.has_picks && is_of_entrant(&drop, place.sequence) {
+            if self.after.has_picks && is_entered(&drop, place.sequence) {
                 let is_published = waitlist::was_passed_over(self.view, drop.id, other.account).expect(READS);
                 prop_assert!(is_published, "no verifier could tell why {id:?} has passed {place:?}");
             }
@@ -191,7 +193,11 @@ impl Step<'_> {
     /// A pick that is served after these others had this place or a later one.
     fn earliest_place(&self, drop: &Drop, id: PickId, served: &[PickId]) -> Sequence {
         let places = || self.before.waiting_for(id.drop, id.item).map(|(_, place)| place.sequence);
-        let end = || places().filter(|sequence| *sequence < FIRST_BEHIND).max().map_or(0, |last| last + 1);
+        let goes_before_latecomers = Feature::HeadStartPicks.is_active(self.view).expect(READS)
+            && drop.head_start.is_some()
+            && drops::is_entrant(self.view, id.drop, id.account).expect(READS);
+        let first_passed = if goes_before_latecomers { LATER_ROUNDS.end } else { FIRST_BEHIND };
+        let end = || places().filter(|sequence| *sequence < first_passed).max().map_or(0, |last| last + 1);
         let rank = || list_of(self.view, id.drop, id.account).and_then(|list| list.rank).map_or(0, |rank| rank.place);
         let first = match self.before.places.get(&id) {
             Some(place) => place.sequence,
@@ -206,7 +212,7 @@ impl Step<'_> {
         let own = served.iter().filter(|other| other.drop == id.drop && other.account == id.account);
         let rounds: BTreeSet<&PickId> = own.take_while(|other| **other != id).filter(|it| !is_begun(it)).collect();
         let is_from_entry = |other: &&PickId| {
-            self.before.places.get(other).map_or(!self.has_joined(id), |place| is_of_entrant(drop, place.sequence))
+            self.before.places.get(other).map_or(!self.has_joined(id), |place| is_entered(drop, place.sequence))
         };
         match rounds.into_iter().filter(is_from_entry).count() as u64 {
             _ if is_begun(&id) => first,
@@ -245,7 +251,7 @@ impl Step<'_> {
     /// An entrant gets the first pick that is free in full, unless the list of those who were passed over has them.
     fn check_preference(&self, id: PickId) -> CheckResult {
         let drop = drop_of(self.view, id.drop);
-        let Some(place) = self.before.places.get(&id).filter(|place| is_of_entrant(&drop, place.sequence)) else {
+        let Some(place) = self.before.places.get(&id).filter(|place| is_entered(&drop, place.sequence)) else {
             return Ok(());
         };
         let list = &self.before.lists[&(id.drop, id.account)];
@@ -262,10 +268,11 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// Whether one of a waiter's sources has let three holds lapse.
+    /// Whether one of a waiter's sources has let three holds lapse, or has kept others waiting for more than two.
     fn has_lapsed(&self, drop: DropId, place: &WaitingPick) -> bool {
         claims::all_sources(self.view).expect(READS).iter().any(|(of, source, usage)| {
-            *of == drop && digests(place.waiter.sources).any(|own| own == *source) && usage.lapses >= 3
+            let is_often = usage.lapses >= 3 || usage.delay > Some(2_000_000);
+            *of == drop && digests(place.waiter.sources).any(|own| own == *source) && is_often
         })
     }
 
@@ -312,7 +319,8 @@ impl Step<'_> {
             if leave.drop_id == id.drop && leave.account_id == id.account);
         let account = accounts::get(self.view, id.account).expect(READS);
         let is_gone = account.is_some_and(|account| account.disabled_at.is_some());
-        is_served || has_enough || has_given_back || has_left || self.has_joined(id) || is_gone
+        let is_closed = drop_of(self.view, id.drop).is_waitlist_closed(id.item);
+        is_closed || is_served || has_enough || has_given_back || has_left || self.has_joined(id) || is_gone
     }
 
     /// Units stay free only if all who want them are held back.
@@ -391,6 +399,10 @@ fn has_turn_in(served: &[PickId], id: PickId) -> bool {
 
 fn is_of_entrant(drop: &Drop, sequence: Sequence) -> bool {
     drop.has_entrants() && (sequence < FIRST_AFTER_DRAW || LATER_ROUNDS.contains(&sequence))
+}
+
+fn is_entered(drop: &Drop, sequence: Sequence) -> bool {
+    is_of_entrant(drop, sequence) && sequence < FIRST_ADDED
 }
 
 fn has_limits(drop: &Drop) -> bool {

@@ -404,6 +404,7 @@ impl DropDetails {
             .maybe_moved_units(moved_units)
             .early_units(early_units.clone())
             .moved_items(moves::moved_items(drop, stock))
+            .blocked_items(item_changes::blocked_items(drop, stock))
             .maybe_access(terms.and_then(terms::access_shape))
             .paused_by_restore(*paused_by_restore)
             .taken_down(drop.takedown.is_some())

@@ -115,6 +115,10 @@ pub async fn set_preferences(
         disabled_kinds.extend(validator.require(kind, &format!("/types_off/{at}"), detail));
     }
     validator.finish()?;
+    for feature in disabled_kinds.iter().filter_map(|kind| kind.feature()) {
+        state.require(feature)?;
+    }
+
     disabled_kinds.sort();
     disabled_kinds.dedup();
     let command = notifications::SetPreferences { account_id: caller.account_id(), muted, disabled_kinds };
@@ -164,6 +168,10 @@ pub fn kind_name(kind: Kind) -> &'static str {
         Kind::PlaceMoved => "place.moved",
         Kind::PlaceSuspended => "place.suspended",
         Kind::PlaceLost => "place.lost",
+        Kind::PlaceMovedBack => "place.moved_back",
+        Kind::PlaceReleased => "place.released",
+        Kind::PlaceClosed => "place.closed",
+        Kind::OffersUnpaid => "seller.offers_unpaid",
         Kind::PickupRemoved => "pickup.removed",
         Kind::PickupMoved => "pickup.moved",
         Kind::PickupSoon => "pickup.soon",

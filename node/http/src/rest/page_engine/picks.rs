@@ -55,13 +55,13 @@ impl Lookup<'_> {
         if let (Ranks::Room { positions, applied }, Some(_)) = (&self.ranks, list.rank) {
             let position = positions.of(view, *applied, self.drop_id, pick)?;
             return Ok(position.map_or(PickState::Ended, |RoomPosition { standing, estimate }| {
-                PickState::Waiting(Standing { estimate, ..standing_shape(standing) })
+                PickState::Waiting(Standing { estimate, ..standing_shape(pick, standing) })
             }));
         }
         let standing = waitlist::standing(view, self.drop_id, pick, waitlist::COUNTED_MAX)?;
         let has_first_place = list.last_offer.is_none() && pick.sequence == list.rank.map(|rank| rank.place);
         Ok(standing.map_or(PickState::Ended, |standing| {
-            PickState::Waiting(Standing { drawn_place: has_first_place.then_some(0), ..standing_shape(standing) })
+            PickState::Waiting(Standing { drawn_place: has_first_place.then_some(0), ..standing_shape(pick, standing) })
         }))
     }
 
@@ -120,7 +120,7 @@ fn of_entrant(entrant: &Entrant, is_pending: bool) -> Picks {
     }
 }
 
-fn standing_shape(standing: waitlist::PickStanding) -> Standing {
+fn standing_shape(pick: &waitlist::Pick, standing: waitlist::PickStanding) -> Standing {
     let (Position::Exact(position) | Position::AtLeast(position)) = standing.position;
     Standing {
         position,
@@ -129,6 +129,7 @@ fn standing_shape(standing: waitlist::PickStanding) -> Standing {
         drawn_place: None,
         is_source_full: standing.is_source_full,
         is_held_back: standing.is_held_back,
+        is_moved_back: pick.is_moved_back(),
     }
 }
 

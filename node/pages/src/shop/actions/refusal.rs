@@ -19,7 +19,7 @@ use crate::shop::feedback::{Action, CartFeedback, Choice, CodeStep, Feedback, La
 use crate::{t, text};
 
 /// The problems that are shown on the drop's page. Others get the error page.
-const ABOUT_THE_DROP: [&str; 21] = [
+const ABOUT_THE_DROP: [&str; 22] = [
     code::ENTRANTS_FIRST,
     code::PICKS_CHANGED,
     code::SHARE_REACHED,
@@ -37,6 +37,7 @@ const ABOUT_THE_DROP: [&str; 21] = [
     code::UNITS_AVAILABLE,
     code::ALREADY_WAITING,
     code::LINE_FULL,
+    code::WAITLIST_CLOSED,
     code::EMAIL_NOT_VERIFIED,
     code::DRAW_ONLY,
     code::DRAW_CLOSED,

@@ -17,7 +17,7 @@ pub const FIRST_PICKS_COME_FIRST: Expectation =
 pub const OFFER_IS_WANTED: Expectation = Expectation("An offer has only what its buyer waits for");
 pub const PICKS_JOIN_ONE_ORDER: Expectation = Expectation("A pick joins the buyer's order while that has time left");
 pub const ENTRANTS_COME_FIRST: Expectation =
-    Expectation("For two minutes only entrants can buy, if one of them has missed a pick in a drop with a cart");
+    Expectation("At first only entrants can buy, if one of them has missed a pick in a drop with a cart");
 
 pub const RULES: &[Rule] = &[
     nobody_waits_in_vain,
@@ -31,6 +31,7 @@ pub const RULES: &[Rule] = &[
 ];
 
 const HEAD_START_SECONDS: i64 = 120;
+const DRAW_HEAD_START_SECONDS: i64 = 6 * 3_600;
 /// A buyer who has made more orders than these since has left a cart behind.
 const NEWER_ORDERS_MAX: usize = 4;
 
@@ -203,7 +204,8 @@ fn head_start_follows_a_missed_pick(moment: &Moment, findings: &mut Vec<Finding>
     let now = moment.after.now;
     for drop in moment.after.drops.values().filter(|drop| drop.is_selling()) {
         let left = drop.entrants_first_until.as_deref().map(|until| seconds_of(until) - now);
-        if let Some(left) = left.filter(|left| !(0..=HEAD_START_SECONDS).contains(left)) {
+        let longest = if drop.draw.is_some() { DRAW_HEAD_START_SECONDS } else { HEAD_START_SECONDS };
+        if let Some(left) = left.filter(|left| !(0..=longest).contains(left)) {
             findings.push(ENTRANTS_COME_FIRST.broken_in(drop, format!("the head start ends in {left} seconds")));
         }
         let has_just_opened = moment.before.drops.get(&drop.label).is_some_and(DropView::is_undecided);

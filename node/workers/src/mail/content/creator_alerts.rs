@@ -1,5 +1,6 @@
 //! Emails to creators about the sales and shipments of their drops.
 
+use livedrop_domain::messaging::Kind;
 use livedrop_domain::sellers::Subject;
 use livedrop_domain::{drops, notifications};
 use livedrop_texts::t;
@@ -17,11 +18,14 @@ pub(super) fn content(occasion: &Occasion) -> Written {
     if !notifications::wants(view, mail.account_id, None, kind)? {
         return Ok(None);
     }
+
+    let has_setting = Kind::FOR_CREATORS.contains(&mail.kind);
+    let reason = if has_setting { t("alert-reason") } else { t("alert-reason-selling") };
     Ok(creator_alerts::write(view, &drop, mail.kind, name)?.map(|AlertText { title, body, link }| MailContent {
         subject: title,
         paragraphs: vec![body],
         button: Some(link),
-        reason: t("alert-reason").to_owned(),
+        reason: reason.to_owned(),
         ..MailContent::default()
     }))
 }

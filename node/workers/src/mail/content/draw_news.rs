@@ -63,11 +63,18 @@ fn result(
         return Ok(None);
     };
     let mut paragraphs = vec![announced.say("mail-lost-draw-text")];
+    paragraphs.extend(leftovers(view, announced.drop, entrant)?);
     if let Position::Exact(position) = position {
         paragraphs.push(text("mail-lost-draw-place").with("place", text("ordinal").with("number", position)));
     }
     paragraphs.push(text("mail-lost-draw-next"));
     Ok(Some(for_entrants(announced, "mail-lost-draw-subject", paragraphs)))
+}
+
+/// Tells an entrant until when what is left is only for entrants, if they can buy any of it.
+pub(super) fn leftovers(view: &dyn View, drop: &drops::Drop, entrant: AccountId) -> Result<Option<Text>, FatalError> {
+    let until = drops::leftovers_until(view, drop, entrant)?;
+    Ok(until.map(|until| text("mail-leftovers").with("time", moment(until, drop))))
 }
 
 fn for_entrants(announced: &Announced, subject: &'static str, paragraphs: Vec<Text>) -> Story {

@@ -9,7 +9,7 @@ use livedrop_schema::order_json::named_lines;
 use livedrop_texts::{t, text};
 
 use super::order_mails::OrderMail;
-use super::{MailContent, Occasion, Written, item_label, line_label, moment};
+use super::{MailContent, Occasion, Written, draw_news, item_label, line_label, moment};
 use crate::announcements::entrant;
 use crate::wording::money;
 
@@ -35,6 +35,9 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     };
     let mut paragraphs = vec![held.with("time", until).to_string(), time_left(order.held_until().since_ms(now))];
     paragraphs.extend(partial_picks(view, order, &lines)?);
+    if let Some(sentence) = draw_news::leftovers(view, &about.drop, order.buyer_id)? {
+        paragraphs.push(sentence.to_string());
+    }
     let mut content = MailContent {
         button: Some((t("mail-offer-button"), format!("/orders/{}", order.id))),
         reason: t("mail-offer-reason").to_owned(),

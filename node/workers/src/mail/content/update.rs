@@ -47,6 +47,9 @@ fn about_place(view: &dyn View, drop: &Drop, reason: Reason) -> Written {
         Reason::DropCancelled => ("mail-place-cancelled-subject", text("mail-place-cancelled-text")),
         Reason::DropEnded => ("mail-place-ended-subject", text("mail-place-ended-text")),
         Reason::PicksGone => ("mail-place-lost-subject", text("mail-place-lost-text")),
+        Reason::MovedBack if !is_over => ("mail-place-moved-back-subject", text("mail-place-moved-back-text")),
+        Reason::UnitsGivenBack => ("mail-place-released-subject", text("mail-place-released-text")),
+        Reason::WaitlistClosed => ("mail-place-closed-subject", text("mail-place-closed-text")),
         Reason::PriceChanged if !is_over => ("mail-place-price-subject", text("mail-place-price-text")),
         Reason::StartMoved if !is_over => {
             ("mail-place-moved-subject", text("mail-place-moved-text").with("time", moment(drop.starts_at, drop)))

@@ -50,8 +50,8 @@ fn a_request_for_one_sku_counts_the_units_that_are_still_missing() {
 
 #[test]
 fn a_list_does_not_count_refunded_units_as_served() {
-    for (is_refunded, awaited) in [(false, ""), (true, "1 a")] {
-        let mut machine = Machine::with_sold_items(0);
+    for (version, is_refunded, awaited) in [(6, false, ""), (6, true, "1 a"), (7, true, "1 a")] {
+        let mut machine = Machine::with_sold_items_in(version, 0);
         machine.wait_for(1, &[("a", 2)]);
         machine.restock_item("a", 1);
         machine.pay_in_full(101, 1);
@@ -144,4 +144,27 @@ fn giving_an_item_back_ends_only_its_pick() {
     machine.cancel(101, 1).expect("it is reserved");
     assert_eq!(machine.awaited(1), "1 b");
     machine.place_sku(1, 2, Some("a"), 1).expect("it is for sale");
+}
+
+#[test]
+fn asking_for_one_more_after_getting_one_of_two_keeps_the_place() {
+    let mut machine = Machine::with_sold_items(0);
+    machine.wait_for(1, &[("a", 2)]);
+    machine.wait_for(2, &[("a", 1)]);
+    machine.restock_item("a", 1);
+    machine.pay_in_full(101, 1);
+    machine.wait_for(1, &[("a", 1)]);
+    assert_eq!(machine.awaited(1), "1 a");
+    assert_eq!(machine.waiting(), [1, 2]);
+}
+
+#[test]
+fn a_buyer_is_told_if_an_unpaid_order_ends_their_wait_for_more() {
+    for (wanted, told) in [(1, vec![]), (2, vec![crate::updates::Reason::UnitsGivenBack])] {
+        let mut machine = Machine::with_sold_items(0);
+        machine.wait_for(1, &[("a", wanted), ("b", 1)]);
+        machine.restock_item("a", 1);
+        machine.cancel(101, 1).expect("it is reserved");
+        assert_eq!(machine.told(1), told);
+    }
 }

@@ -132,6 +132,7 @@ fn buyer_over_the_share_waits_without_blocking_the_sale() {
         machine.run(join(&machine, buyer, network(1))).expect("the share is full");
     }
     assert!(is_passed_over(&machine, 3));
+    assert_eq!(machine.position(5), Some(3), "those who are parked ahead may return");
     buy(&mut machine, 9, network(2)).expect("the units are for sale");
     machine.leave(3);
     pay(&mut machine, 1);
@@ -163,6 +164,7 @@ fn source_that_lets_holds_lapse_goes_behind_even_latecomers() {
     machine.run(join(&machine, 500, network(2))).expect("it is sold out");
     for _ in 0..5 {
         let buyer = holders(&machine, &reseller)[0];
+        machine.now = machine.order(100 + buyer).created_at.after_ms(drop(1).hold_ms / 2);
         machine.cancel(100 + buyer, buyer).expect("it is reserved");
     }
     assert_eq!((holders(&machine, &reseller).len(), holders(&machine, &others).len()), (0, 30));

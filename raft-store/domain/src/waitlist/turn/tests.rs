@@ -3,12 +3,12 @@
 use crate::claims::Sources;
 use crate::draws::Enter;
 use crate::draws::testing::network;
-use crate::drops::{DropOptions, Edit, HEAD_START_MS, NewItem, Schedule};
-use crate::orders::Rejection;
+use crate::drops::{self, DRAW_HEAD_START_MS, DropOptions, Edit, HEAD_START_MS, NewItem, Schedule};
+use crate::orders::{Rejection, SetLine};
 use crate::state_machine::testing::{Machine, drop, empty_edit};
 use crate::waitlist::testing::request;
 use crate::waitlist::{Event, PickRequest, Turn};
-use crate::{MINUTE_MS, members};
+use crate::{DAY_MS, HOUR_MS, MINUTE_MS, OrderId, members};
 
 /// A waiting room whose holds outlast the head start, and its buyers 1 to 3 by rank.
 fn room(items: &[(&str, u64)]) -> (Machine, [u128; 3]) {
@@ -266,4 +266,69 @@ fn entrants_of_version_5_get_one_of_their_choices_in_version_6() {
     machine.open_room(1_000);
     assert_eq!([ranked[0], ranked[1]].map(|buyer| machine.held_by(buyer)), ["1 a", "1 b"]);
     assert_eq!([ranked[0], ranked[1]].map(|buyer| machine.awaited(buyer)), ["", ""]);
+}
+
+#[test]
+fn picks_that_entrants_add_in_the_head_start_come_before_latecomers() {
+    let (mut machine, [winner, second, third]) = room(&[("a", 1), ("b", 1)]);
+    for buyer in [winner, second, third] {
+        enter(&mut machine, buyer, &[("a", 1)]);
+    }
+    machine.open_room(1_000);
+    machine.place_sku(1, winner, Some("b"), 1).expect("it is left");
+    machine.wait_for(9, &[("b", 1)]);
+    for buyer in [third, second] {
+        machine.wait_for(buyer, &[("a", 1), ("b", 1)]);
+    }
+
+    machine.cancel(1, winner).expect("it is reserved");
+    assert_eq!(machine.held_by(third), "1 b");
+    pass(&mut machine, HEAD_START_MS);
+    machine.restock_item("b", 1);
+    assert_eq!([second, 9].map(|buyer| machine.held_by(buyer)), ["1 b", ""]);
+    assert_eq!(machine.pick_list(second).and_then(|list| list.rank).map(|rank| rank.turns), Some(0));
+}
+
+/// Buyers 1 and 2 have entered for `a`, and `b` is left.
+fn drawn(lasts_ms: u64) -> Machine {
+    let items = ["a", "b"].map(|sku| NewItem { sku: sku.into(), stock: 1 }).to_vec();
+    let options = DropOptions::default().cart(Some(true)).offer_ms(Some(DAY_MS));
+    let ends_at = Some(Machine::with_product().now.after_ms(lasts_ms));
+    let mut machine = Machine::with_draw_of(Schedule { items, options, ends_at, ..drop(1) });
+    for buyer in [1, 2] {
+        machine.enter_for(buyer, Some("a"), 1).expect("entries are open");
+    }
+    machine.close_draw();
+    machine.finish_draw();
+    machine
+}
+
+#[test]
+fn leftovers_of_a_draw_wait_hours_for_its_entrants_and_join_a_winners_order() {
+    let mut machine = drawn(7 * DAY_MS);
+    let until = |machine: &Machine, buyer| {
+        drops::leftovers_until(&machine.view, &machine.stored_drop(), machine.buyer(buyer)).expect("it is read")
+    };
+    let end = Some(machine.now.after_ms(DRAW_HEAD_START_MS));
+    assert_eq!([1, 2, 9].map(|buyer| until(&machine, buyer)), [end, end, None]);
+
+    pass(&mut machine, DRAW_HEAD_START_MS - 1);
+    assert_eq!(machine.place_sku(1, 9, Some("b"), 1), Err(Rejection::EntrantsFirst { wait_ms: 1 }.into()));
+    let winner = if machine.won(1).is_some() { 1 } else { 2 };
+    let line = SetLine {
+        order_id: OrderId::from_u128(100 + winner),
+        buyer_id: machine.buyer(winner),
+        sku: "b".into(),
+        quantity: 1,
+    };
+    machine.run(line).expect("the order was won");
+    assert_eq!(machine.held_by(winner), "1 a, 1 b");
+    assert_eq!(until(&machine, 1), None, "nothing is left");
+}
+
+#[test]
+fn a_draw_that_ends_soon_leaves_half_of_its_time_to_everybody() {
+    let mut machine = drawn(4 * HOUR_MS);
+    pass(&mut machine, 2 * HOUR_MS);
+    machine.place_sku(1, 9, Some("b"), 1).expect("the head start is over");
 }

@@ -19,7 +19,7 @@ pub(in crate::waitlist) fn serve(tx: &mut Tx, entry: &Entry, drop: &Drop, limit:
     if is_selling {
         lists.read_with_free_units(tx)?;
     }
-    offer::add_new_waiters(tx, &mut lists)?;
+    offer::add_new_waiters(tx, entry, &mut lists)?;
 
     let done = if is_selling { take_turns(tx, entry, &mut lists, limit)? } else { 0 };
     lists.store(tx, entry)?;

@@ -148,14 +148,16 @@ fn too_many_items(drop_id: DropId) -> Command {
 fn change_items() -> impl Strategy<Value = Command> {
     let price = option::of(select(vec![0, 700, 4_999_u64]));
     let expected_stock = option::weighted(0.1, 0..6_u64);
-    let change = (sku(), price, option::of(0..6_u64), expected_stock, option::weighted(0.1, any::<bool>()));
-    let change = change.prop_map(|(sku, price, stock, expected_stock, on_sale)| drops::ItemChange {
+    let switch = || option::weighted(0.1, any::<bool>());
+    let change = (sku(), price, option::of(0..6_u64), expected_stock, switch(), switch());
+    let change = change.prop_map(|(sku, price, stock, expected_stock, on_sale, waitlist_open)| drops::ItemChange {
         sku,
         price,
         expected_price: None,
         stock,
         expected_stock,
         on_sale,
+        waitlist_open,
     });
     (drop_id(), creator(), vec(change, 1..3), any::<bool>()).prop_map(|(drop_id, creator_id, changes, is_edit)| {
         let changes = Some(changes);

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::drops::{self, Drop, ITEMS_MAX, Item, ItemChange, SKU_MAX, STOCK_MAX, Stage, Stock};
-use livedrop_domain::{AccountId, DropId, View};
+use livedrop_domain::{AccountId, DropId, Feature, View};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::items::{self as api, NewDropItem};
 use livedrop_texts::text;
@@ -31,7 +31,8 @@ pub fn checked(state: &AppState, drop: &Drop, given: &[api::ItemChange]) -> Resu
         validator.ensure(skus.insert(&change.sku), &pointer("sku"), text("field-unique"));
         validator.ensure(change.stock <= Some(STOCK_MAX), &pointer("stock"), from_to(0, STOCK_MAX));
         validator.ensure(change.stock.is_none() || !is_edition, &pointer("stock"), text("field-not-in-edition"));
-        validator.ensure(change.on_sale.is_none() || is_edition, &pointer("on_sale"), text("field-only-in-edition"));
+        let names_both = change.on_sale.is_some() && change.stock.is_some();
+        validator.ensure(!names_both || is_edition, &pointer("on_sale"), text("field-not-with-stock"));
         let price = change.price.as_ref();
         changes.push(ItemChange {
             sku: change.sku.clone(),
@@ -40,10 +41,31 @@ pub fn checked(state: &AppState, drop: &Drop, given: &[api::ItemChange]) -> Resu
             stock: change.stock,
             expected_stock: change.expected_stock,
             on_sale: change.on_sale,
+            waitlist_open: change.waitlist_open,
         });
     }
     validator.finish()?;
+
+    if changes.iter().any(|change| change.is_for_blocked_item(drop)) {
+        state.require(Feature::BlockedItems)?;
+    }
     Ok(Some(changes))
+}
+
+pub fn blocked_items(drop: &Drop, stock: &Stock) -> Vec<api::BlockedItem> {
+    let Some(blocked) = &drop.blocked_items else { return Vec::new() };
+
+    let mut items = Vec::new();
+    for (index, item) in (0_u16..).zip(&stock.0) {
+        let has_unpaid_offers = blocked.unpaid.contains(&index);
+        let is_off_sale = blocked.off_sale.contains(&index);
+        let is_closed = blocked.closed_waitlists.contains(&index);
+        if has_unpaid_offers || is_off_sale || is_closed {
+            let shape = api::BlockedItem::builder().sku(item.sku.as_str()).unpaid_offers(has_unpaid_offers);
+            items.push(shape.on_sale(!is_off_sale).waitlist_open(!is_closed).build());
+        }
+    }
+    items
 }
 
 /// Takes `price` and `items` out of an edit of a drop that has opened, and returns the prices that they correct. For any

@@ -127,6 +127,7 @@ pub fn register(routes: &mut Registry) {
             &MAILBOX_LIMIT_REACHED,
             &TOO_MANY_UNPAID_HOLDS,
             &LINE_FULL,
+            &WAITLIST_CLOSED,
             &DROP_ENDED,
             &EMAIL_NOT_VERIFIED,
             &DRAW_ONLY,
