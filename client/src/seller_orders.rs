@@ -86,6 +86,11 @@ impl Client {
         self.execute(Call::new(op::CreateRefund::new(order, refund.clone())).with_key(key)).await
     }
 
+    /// Sends the order's `undeliverable_refund` to the gateway again.
+    pub async fn retry_refunds(&self, order: &str) -> Result<Answer<Order>, Error> {
+        self.execute(Call::new(op::RetryRefunds::new(order))).await
+    }
+
     /// Records that the order's `undeliverable_refund`, of `amount` minor units, was paid in another way.
     pub async fn record_outside_refund(&self, order: &str, amount: u64) -> Result<Answer<Order>, Error> {
         let refund = OutsideRefund::builder().amount(amount).build();

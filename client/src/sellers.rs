@@ -3,7 +3,7 @@
 use livedrop_proto::rest::admin::AdminAccount;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::Order;
-use livedrop_proto::rest::payments::PaymentLine;
+use livedrop_proto::rest::payments::{PaymentLine, PaymentOutcome, PaymentSettlement};
 use livedrop_proto::rest::sellers::{
     Application, ApplicationDecision, NewApplication, NewTakedown, Takedown, WithEmail,
 };
@@ -75,6 +75,12 @@ impl Client {
     /// One page of an account's orders, newest first.
     pub async fn account_orders(&self, id: &str, page: &Page) -> Result<List<Order>, Error> {
         Ok(self.execute(Call::new(op::ListAccountOrders::new(id).with_query(page.clone()))).await?.body)
+    }
+
+    /// Records how an abandoned payment or an open dispute has ended, if the shop cannot learn that from Stripe.
+    pub async fn settle_payment(&self, order: &str, outcome: PaymentOutcome) -> Result<Order, Error> {
+        let settlement = PaymentSettlement::builder().outcome(outcome).build();
+        Ok(self.execute(Call::new(op::SettlePayment::new(order, settlement))).await?.body)
     }
 
     /// One page of the payments that wait for the gateway, oldest order first.

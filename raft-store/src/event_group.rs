@@ -46,6 +46,7 @@ impl EventGroup {
             Event::Payments(
                 payments::Event::AccountProblem { .. }
                 | payments::Event::RefundUndeliverable { .. }
+                | payments::Event::RefundOverdue { .. }
                 | payments::Event::DisputeChanged { .. }
                 | payments::Event::PaidOut { .. },
             ) => None,

@@ -188,11 +188,13 @@ async fn one_account_returns_403_while_others_sell() {
         buy(&other, &other_drop, "other", "confirmed").await?;
         wait_account(&other, "active").await?;
         ensure!(books_of(gateway, &other_account) == SALE && books_of(gateway, &account) == SALE);
-        wait_for(&shop, "/v1/me/seller/payments", "/open_refunds/0/order_id", json!(sold)).await?;
+        wait_for(&shop, &format!("/v1/me/sales/{sold}"), "/undeliverable_refund/amount", json!(PRICE)).await?;
 
         gateway.set_access(&account, true)?;
         shop.refresh_seller_payments().await?;
-        ensure!(shop.wait_settled(&sold, 0, STATE_TIMEOUT).await?.refunded == PRICE, "the refund has waited");
+        let retry = format!("/v1/orders/{sold}/refunds/retry");
+        post_as_creator(&shop, &retry, json!({})).await?.expect_status(202, "retrying")?;
+        ensure!(shop.wait_settled(&sold, 0, STATE_TIMEOUT).await?.refunded == PRICE, "the refund was still owed");
         ensure!(books_of(gateway, &account) == Balance { refunded: PRICE, fees_refunded: FEE, ..SALE });
         Ok(())
     })

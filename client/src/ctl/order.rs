@@ -105,7 +105,7 @@ pub struct RefundOrderArgs {
     /// Put the units back on sale, unless they were shipped or collected; with --amount, only if it is all that is left
     #[arg(long)]
     restock: bool,
-    /// Send no money, but record that a refund of --amount which the card could not receive was paid in another way
+    /// Send no money, but record that an undeliverable refund of --amount was paid in another way
     #[arg(long, requires = "amount", conflicts_with_all = ["restock", "key"])]
     outside: bool,
     /// The idempotency key: repeating the command with the same key refunds only once [default: a random one]

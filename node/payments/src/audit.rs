@@ -50,8 +50,10 @@ fn compare_payment(payment: &Payment, charge: &ListedCharge) -> ChargeFinding {
     if !is_same || matches!(payment.stage, Stage::Closed | Stage::Declined) {
         return ChargeFinding::NotRecorded;
     }
+    // If the gateway has also paid one of these, the buyer has got it twice.
+    let outside: u64 = payment.refunds.iter().filter(|it| it.is_paid_outside()).map(|it| it.amount).sum();
     // The first release sent some currencies in other units, so their amounts cannot be compared.
-    if charge.charged == payment.amount && charge.refunded > payment.refund_requested() {
+    if charge.charged == payment.amount && charge.refunded > payment.refund_requested() - outside {
         return ChargeFinding::RefundNotRecorded;
     }
     ChargeFinding::Recorded

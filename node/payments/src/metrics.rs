@@ -63,6 +63,9 @@ pub fn count_report(command: &Command) {
         | Command::CancelHold(_)
         | Command::ItemizedRefund(_)
         | Command::RecordOutsideRefund(_)
+        | Command::ReportStall(_)
+        | Command::RetryRefunds(_)
+        | Command::Settle(_)
         | Command::Refund(_) => return,
     };
     metrics::counter!("livedrop_payment_results_total", "result" => result).increment(1);

@@ -18,8 +18,8 @@ use std::time::Duration;
 
 use livedrop_domain::fault_injection::{self, Bug};
 use livedrop_domain::payments::{
-    self, Command, Dispute, ExternalRefund, GATEWAY_ERROR, Outcome, Payment, Refund, RefundOutcome, Report,
-    ReportDispute, ReportExternalRefunds, ReportRefund, Stage,
+    self, Command, Dispute, ExternalRefund, GATEWAY_ERROR, Obstacle, Outcome, Payment, Refund, RefundOutcome, Report,
+    ReportDispute, ReportExternalRefunds, ReportRefund, ReportStall, Stage,
 };
 
 use super::gateway::{self, Charge, Gateway, GatewayError, Goods, Intent, IntentState, RefundRequest, RefundState};
@@ -51,7 +51,7 @@ pub enum Step {
     NotFound(Duration),
     /// The shop has no access to the creator's account.
     AccountRefused,
-    /// A refund on a creator's account is pending, as it is while the account lacks the funds.
+    /// A refund is pending, as it is while the account lacks the funds.
     RefundPending,
     /// The payment no longer needs the gateway.
     Done,
@@ -312,21 +312,30 @@ pub async fn refund_updates(gateway: &dyn Gateway, payment: &Payment) -> Result<
         let RefundState::Failed { code } = &seen.state else { return None };
         Some(report_refund(payment, refund, RefundOutcome::Failed { code: code.clone() }))
     });
-    // The worker polls a pending refund on a creator's account only every few hours.
-    let done = payment.due_refunds().filter(|_| payment.account().is_some()).find_map(|refund| {
-        let seen = find_counterpart(&listed, payment, refund).filter(|seen| seen.state == RefundState::Done)?;
-        Some(report_done_refund(payment, refund, seen))
-    });
+    // The worker polls a pending refund ever more rarely, and one that was given up not at all.
+    let is_slow = payment.account().is_some() || payment.stall.is_some();
+    let mut found = Vec::new();
+    for (refund, seen) in counterparts(&listed, payment) {
+        if !is_slow && !refund.is_undeliverable() {
+            continue;
+        }
+        if seen.state == RefundState::Done {
+            found.push(report_done_refund(payment, refund, &seen));
+        } else if seen.state == RefundState::Pending && refund.given_up_for.is_some() {
+            let Refund { number, attempt, .. } = *refund;
+            let stall = ReportStall { order_id: payment.order_id, number, attempt, obstacle: Obstacle::Pending };
+            found.push(Command::ReportStall(stall));
+        }
+    }
     // External refunds come first, since their report needs the unchanged payment.
-    Ok(report_external_refunds(&listed, payment).into_iter().chain(failed).chain(done).collect())
+    Ok(report_external_refunds(&listed, payment).into_iter().chain(failed).chain(found).collect())
 }
 
 /// Reports the refunds that the log neither knows nor waits for. They include those that the shop made after the backup
 /// from which it was restored.
 fn report_external_refunds(listed: &[gateway::Refund], payment: &Payment) -> Option<Command> {
-    let is_awaited = |seen: &gateway::Refund| {
-        payment.due_refunds().any(|refund| find_counterpart(listed, payment, refund) == Some(seen))
-    };
+    let awaited = counterparts(listed, payment);
+    let is_awaited = |seen: &gateway::Refund| awaited.iter().any(|(_, other)| other.id == seen.id);
     let external = listed.iter().rev().filter(|seen| is_live(seen) && !is_known(seen, payment) && !is_awaited(seen));
     let refunds: Vec<_> = external
         .map(|seen| ExternalRefund {
@@ -338,6 +347,19 @@ fn report_external_refunds(listed: &[gateway::Refund], payment: &Payment) -> Opt
     let (order_id, version, known) = (payment.order_id, payment.version, payment.refunds.len() as u32);
     (!refunds.is_empty() && !is_all_requested(payment))
         .then_some(Command::ReportExternalRefunds(ReportExternalRefunds { order_id, version, known, refunds }))
+}
+
+/// Pairs the open refunds with what the gateway lists for them. One manual refund stands in for at most one of them.
+fn counterparts<'a>(listed: &[gateway::Refund], payment: &'a Payment) -> Vec<(&'a Refund, gateway::Refund)> {
+    let mut unclaimed = listed.to_vec();
+    let mut pairs = Vec::new();
+    for refund in payment.open_refunds() {
+        if let Some(seen) = find_counterpart(&unclaimed, payment, refund).cloned() {
+            unclaimed.retain(|other| other.id != seen.id);
+            pairs.push((refund, seen));
+        }
+    }
+    pairs
 }
 
 /// Finds what the gateway lists for an open refund.
@@ -368,11 +390,13 @@ fn is_live(seen: &gateway::Refund) -> bool {
 }
 
 /// Finds a manual refund at the gateway that was made in place of this one: after it was requested, and of its amount.
-/// An earlier one had another reason. When a refund was returned by the bank, it is unknown what followed.
+/// An earlier one had another reason. When a refund was returned by the bank, it is unknown what followed,
+/// unless the seller was then asked to pay it.
 fn find_manual<'a>(listed: &'a [gateway::Refund], payment: &Payment, refund: &Refund) -> Option<&'a gateway::Refund> {
     let is_later = |seen: &gateway::Refund| seen.created_at.is_some_and(|at| at >= refund.requested_at);
     let mut manual = listed.iter().filter(|seen| is_live(seen) && is_manual(seen, payment));
-    manual.find(|seen| seen.amount == refund.amount && is_later(seen) && refund.was_returned.is_none())
+    let is_replaceable = refund.was_returned.is_none() || refund.is_undeliverable();
+    manual.find(|seen| seen.amount == refund.amount && is_later(seen) && is_replaceable)
 }
 
 /// Whether the whole charge was refunded, by the gateway and by the buyer's bank.
@@ -418,8 +442,7 @@ fn is_known(seen: &gateway::Refund, payment: &Payment) -> bool {
 fn report_listed_refund(payment: &Payment, refund: &Refund, seen: gateway::Refund) -> Step {
     match seen.state {
         RefundState::Done => Step::Report(report_done_refund(payment, refund, &seen)),
-        RefundState::Pending if payment.account().is_some() => Step::RefundPending,
-        RefundState::Pending => Step::Retry,
+        RefundState::Pending => Step::RefundPending,
         RefundState::Failed { code } => report_failed_refund(payment, refund, code),
     }
 }
@@ -430,7 +453,7 @@ fn report_done_refund(payment: &Payment, refund: &Refund, seen: &gateway::Refund
 }
 
 /// The gateway will never complete it under this key. The refund is still owed, so it is retried under the next key,
-/// with growing delays, unless the state machine finds that the card cannot receive it.
+/// with growing delays, until the state machine gives it up.
 fn report_failed_refund(payment: &Payment, refund: &Refund, code: String) -> Step {
     let attempt = refund.attempt;
     tracing::warn!(
@@ -438,7 +461,7 @@ fn report_failed_refund(payment: &Payment, refund: &Refund, code: String) -> Ste
         number = refund.number,
         attempt,
         code,
-        "a refund failed, and is retried unless the card cannot receive it"
+        "a refund failed, and is retried unless it is given up"
     );
     let rest = Duration::from_secs(1 << attempt.min(12)).min(REFUND_RETRY_MAX);
     Step::ReportAndWait(report_refund(payment, refund, RefundOutcome::Failed { code }), rest)

@@ -12,6 +12,7 @@
 
 mod accounts;
 mod reconcile;
+mod stalls;
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::pin::pin;
@@ -20,7 +21,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::payments::{self, Command, Event as PaymentEvent, GatewayMode, Payment, Stage};
+use livedrop_domain::payments::{self, Command, Event as PaymentEvent, GatewayMode, Obstacle, Payment, Stage};
 use livedrop_domain::{Event, OrderId, Rejection, Reply, Request, Timestamp, View, drops, orders};
 use livedrop_schema::order_json::named_lines;
 use livedrop_store::{EventGroup, EventReceiver, Reader};
@@ -87,6 +88,9 @@ pub struct PaymentWorker {
     waiting_for_seller: Mutex<HashSet<OrderId>>,
     /// Creators' accounts whose status is read next, because the gateway has refused a payment.
     suspects: Mutex<BTreeSet<String>>,
+    /// The stalled payments that were polled early, which is done once.
+    hurried: Mutex<HashSet<OrderId>>,
+    started: Instant,
 }
 
 /// The queue and the running tasks.
@@ -121,6 +125,8 @@ impl PaymentWorker {
             not_found: Mutex::default(),
             waiting_for_seller: Mutex::default(),
             suspects: Mutex::default(),
+            hurried: Mutex::default(),
+            started: Instant::now(),
         })
     }
 
@@ -143,6 +149,7 @@ impl PaymentWorker {
             while run_leader_term(&mut leadership, &stop, work()).await {
                 metrics::set_open(0, 0, None);
                 self.waiting_for_seller().clear();
+                self.hurried().clear();
                 metrics::set_waiting_for_seller(0);
             }
         })
@@ -213,7 +220,11 @@ impl PaymentWorker {
             }
         };
         for payment in &page {
-            queue.add(payment.order_id, WorkKind::of(payment));
+            if self.must_hurry(payment) {
+                queue.wake(payment.order_id, WorkKind::of(payment));
+            } else {
+                queue.add(payment.order_id, WorkKind::of(payment));
+            }
         }
         let open = open + page.len();
         let (missing, known): (Vec<_>, Vec<_>) = {
@@ -284,10 +295,13 @@ impl PaymentWorker {
             }
             if !payment.needs_gateway() {
                 self.waiting_for_seller().remove(&order_id);
+                self.not_found().remove(&order_id);
+                self.hurried().remove(&order_id);
                 return None;
             }
             let Some(gateway) = self.gateways.for_payment(&payment) else {
                 tracing::error!(%order_id, gateway = ?payment.gateway, "the gateway of this payment is not configured");
+                self.report_stall(&payment, Obstacle::NoAnswer).await;
                 return Some(Retry { kind, delay: UNCONFIGURED_RETRY, backoff: pause });
             };
             // The sandbox is part of the cluster, which has its own limits, and it can be slow on purpose.
@@ -319,6 +333,16 @@ impl PaymentWorker {
                 None => self.waiting_for_seller().remove(&order_id),
             };
             let mut at_least = wait.unwrap_or_default();
+            // A payment that holds units is ended by its hold.
+            if matches!(payment.stage, Stage::Charged | Stage::Abandoned)
+                && let Some(obstacle) = stalls::obstacle_of(&step)
+            {
+                self.report_stall(&payment, obstacle).await;
+                if self.read_payment(order_id).is_some_and(|payment| !payment.needs_gateway()) {
+                    continue;
+                }
+                at_least = at_least.max(self.stall_delay(&payment, obstacle));
+            }
             match step {
                 Step::Done => return None,
                 Step::Report(command) => {

@@ -460,6 +460,7 @@ mod tests {
             card_check: None,
             added_tax: None,
             refunds_before_withdrawal: None,
+            stall: None,
             declines: None,
             hold_on_decline: None,
             settlement: None,

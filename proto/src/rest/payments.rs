@@ -58,6 +58,28 @@ pub struct PaymentLine {
     pub waits_since: Option<String>,
 }
 
+/// What an operator has found out about a payment.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct PaymentSettlement {
+    pub outcome: PaymentOutcome,
+}
+
+/// How a payment or its dispute has ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum PaymentOutcome {
+    /// The buyer was charged. The order has ended, so all of it is owed as a refund.
+    Charged,
+    /// The buyer was not charged.
+    NotCharged,
+    /// The seller keeps the money.
+    DisputeWon,
+    /// The bank has returned all that was not refunded.
+    DisputeLost,
+}
+
 /// The sums of one payment in the gateway's ledger.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct LedgerSums {

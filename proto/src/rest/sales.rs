@@ -99,8 +99,10 @@ pub struct Sale {
     pub totals: SalesTotals,
     /// Refunds that were requested and are not completed.
     pub pending_refunds: Money,
-    /// The part of `pending_refunds` that the card could not receive, and that has to be paid in another way.
+    /// The part of `pending_refunds` that was given up, and that has to be retried or paid in another way.
     pub undeliverable_refund: Option<Money>,
+    /// `true` if that was given up without an answer of the gateway, which may have paid it. Absent otherwise.
+    pub refund_in_doubt: Option<bool>,
     /// What has no completed or pending refund yet.
     pub refundable: Money,
     /// The part of `refundable` that is shipping cost.

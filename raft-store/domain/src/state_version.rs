@@ -329,6 +329,8 @@ features! {
     RecipientLimits = 7,
     /// An account can unsubscribe from one creator, and following subscribes.
     Subscriptions = 7,
+    /// A refund without progress is given up and can be retried, and an operator can settle a payment.
+    StalledRefunds = 7,
 }
 
 impl Feature {

@@ -2,6 +2,7 @@
 
 mod audit;
 mod self_test;
+mod stuck;
 
 use clap::Subcommand;
 use livedrop_proto::rest::list::Page;
@@ -19,6 +20,10 @@ pub enum Command {
     List(PageFlags),
     /// List the payments that wait for the gateway, and since when (operators)
     Open(PageFlags),
+    /// Send an order's undeliverable refund to the gateway again (the seller, or operators)
+    Retry(stuck::RetryArgs),
+    /// Record how an abandoned payment or a dispute has ended, if Stripe does not tell the shop (operators)
+    Settle(stuck::SettleArgs),
     /// List the charges of the sandbox gateway, oldest first (operators)
     Ledger(PageFlags),
     /// Check that charged = confirmed + refunded, and list the gateway's charges that no order has (operators)
@@ -31,6 +36,8 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     match command {
         Command::List(page) => list(context, page).await,
         Command::Open(page) => open(context, page).await,
+        Command::Retry(args) => stuck::retry(context, args).await,
+        Command::Settle(args) => stuck::settle(context, args).await,
         Command::Ledger(page) => ledger(context, page).await,
         Command::Audit(args) => audit::run(context, &args).await,
         Command::SelfTest(args) => self_test::run(context, args).await,

@@ -87,6 +87,7 @@ async fn creating_operations_accept_an_idempotency_key() {
         "/v1/admin/creators/{id}/payouts/{number}/void",
         "/v1/drops/{id}/refunds",
         "/v1/me/refunds",
+        "/v1/orders/{id}/refunds/retry",
         "/v1/admin/clock",
         "/v1/admin/certificate/renew",
         "/v1/admin/certificate/revoke",

@@ -5,14 +5,17 @@ use std::sync::atomic::Ordering;
 
 use aws_lc_rs::hmac;
 use livedrop_domain::OrderId;
-use livedrop_domain::payments::{Command, Dispute, Outcome, RefundOutcome, Report, ReportRefund};
+use livedrop_domain::payments::{
+    Command, Dispute, Gateway, Obstacle, Outcome, RefundOutcome, Report, ReportRefund, ReportStall,
+};
+use livedrop_http::rest::Parts;
 use livedrop_payments::StripeWebhooks;
 use livedrop_payments::gateway::{Refund, RefundState};
 use livedrop_payments::testing::FakeGateway;
 use livedrop_testing::FakeBackend;
 use serde_json::{Value, json};
 
-use crate::fixture::{NOW, Node};
+use crate::fixture::{NOW, Node, OPERATOR_TOKEN, caller_limits};
 
 const SECRET: &str = "whsec_of_this_test";
 
@@ -142,4 +145,43 @@ async fn prices_that_stripe_cannot_charge_are_rejected_on_creation() {
     };
     drop(&cheap.text_at("id")).await.expect_invalid_fields(&["/product_id"]);
     drop(&good.text_at("id")).await.expect(201);
+}
+
+/// A node that uses this gateway, the token of a creator, and an order of theirs that is being confirmed as `pi_1`.
+async fn confirming(backend: &Arc<FakeBackend>, gateway: &Arc<FakeGateway>) -> (Node, String, OrderId) {
+    let webhooks = StripeWebhooks::for_test(gateway.clone(), SECRET);
+    let parts = Node::parts(backend, Default::default(), caller_limits(), (Gateway::Stripe, Some(webhooks)), None);
+    let node = Node::with_parts(backend.clone(), Parts { stripe_gateway: Some(gateway.clone()), ..parts });
+    let creator = node.account("ada", "creator").await;
+    let buyer = node.account("eve", "buyer").await;
+
+    let drop = node.drop(&creator, json!({"stock": 1})).await;
+    let body = json!({"drop_id": drop, "quantity": 1, "payment_method": "pm_card_visa"});
+    let bought = node.post("/v1/orders", body).token(&buyer).header("idempotency-key", "a").send().await.expect(201);
+    let order_id = bought.text_at("id").parse().expect("an id");
+    backend.execute(Report { order_id, attempt: 1, result: Outcome::Created { intent_id: "pi_1".to_owned() } });
+    (node, creator, order_id)
+}
+
+#[tokio::test]
+async fn a_refund_in_doubt_is_not_recorded_if_stripe_has_it_after_all() {
+    let failed = RefundState::Failed { code: "canceled".to_owned() };
+    for (state, status) in [(RefundState::Done, 409), (RefundState::Pending, 409), (failed, 200)] {
+        let backend = Arc::new(FakeBackend::at(NOW));
+        let gateway = Arc::new(FakeGateway { answers_refunds: true, ..FakeGateway::default() });
+        let (node, creator, order_id) = confirming(&backend, &gateway).await;
+        backend.execute(Report { order_id, attempt: 2, result: Outcome::Succeeded });
+        let refund = node.post(&format!("/v1/orders/{order_id}/refunds"), json!({})).token(&creator);
+        refund.header("idempotency-key", "b").send().await.expect(202);
+        for later_ms in [0, livedrop_domain::DAY_MS] {
+            backend.advance(later_ms);
+            backend.execute(ReportStall { order_id, number: 1, attempt: 1, obstacle: Obstacle::NoAnswer });
+        }
+
+        let id = "re_1".to_owned();
+        let listed = Refund { id, number: Some(1), attempt: Some(1), amount: 4_999, created_at: None, state };
+        gateway.refunds.lock().unwrap().push(listed);
+        let record = node.call("PUT", &format!("/v1/orders/{order_id}/outside_refund")).json(json!({"amount": 4_999}));
+        record.token(OPERATOR_TOKEN).send().await.expect(status);
+    }
 }

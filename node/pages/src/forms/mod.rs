@@ -5,4 +5,5 @@ pub mod email_typos;
 pub mod form;
 pub mod form_errors;
 pub mod note;
+pub mod outside_refund;
 pub mod pickup;

@@ -8,11 +8,11 @@ use livedrop_proto::rest::admin::AdminAccount;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{OrderStatus, RefundRequest};
-use livedrop_proto::rest::refunds::OutsideRefund;
 use serde::Deserialize;
 
 use super::navigation::require_operator;
 use crate::forms::form::{self, Form};
+use crate::forms::outside_refund::OutsideRefundForm;
 use crate::orders::lines::{LineView, Pictures};
 use crate::orders::names::NameLookup;
 use crate::render::layout::{Frame, Page};
@@ -78,24 +78,14 @@ pub async fn refund(
     after_change(&context, &id, error).await
 }
 
-#[derive(Deserialize)]
-pub struct OutsideRefundForm {
-    /// As the page showed it, in minor units.
-    amount: String,
-}
-
-/// Records that a refund which the card could not receive was paid in another way.
+/// Records that a refund which was given up was paid in another way, or tries it again.
 pub async fn record_outside_refund(
     context: RequestContext,
     Path(id): Path<String>,
     Form(form): Form<OutsideRefundForm>,
 ) -> Result<Page, PageError> {
-    let mut error = None;
-    // Otherwise the form was sent twice.
-    if load(&context, &id).await?.order.undeliverable_refund.is_some() {
-        let refund = OutsideRefund::builder().amount(form.amount.parse().unwrap_or_default()).build();
-        error = context.api().request(op::RecordOutsideRefund::new(&id, refund)).execute().await.err();
-    }
+    let is_owed = load(&context, &id).await?.order.undeliverable_refund.is_some();
+    let error = form.submit(&context, &id, is_owed).await.err();
     after_change(&context, &id, error).await
 }
 

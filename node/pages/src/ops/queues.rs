@@ -40,7 +40,7 @@ impl PaymentsPage {
             PaymentStage::Acting => "the buyer's bank",
             PaymentStage::Unknown => "the result of the charge",
             PaymentStage::Cancelling | PaymentStage::Abandoned | PaymentStage::Closed => "the cancellation",
-            PaymentStage::Charged if !payment.open => "a refund in another way: the card cannot receive it",
+            PaymentStage::Charged if !payment.open => "a refund in another way, or a retry",
             PaymentStage::Charged if payment.waits_since.is_some() => "a refund",
             PaymentStage::Charged => "the end of a dispute",
         }

@@ -117,6 +117,7 @@ fn payment(stage: Stage) -> Payment {
         card_check: None,
         added_tax: None,
         refunds_before_withdrawal: None,
+        stall: None,
         declines: None,
         hold_on_decline: None,
         settlement: None,
@@ -137,6 +138,7 @@ fn payment_with_refund(attempt: u32) -> Payment {
         manual_amount: None,
         shipping: None,
         undeliverable: None,
+        given_up_for: None,
         lines: None,
     };
     Payment { refunds: vec![refund], ..payment(Stage::Charged) }
@@ -222,7 +224,7 @@ async fn a_payment_is_retrieved_before_each_cancellation_which_uses_a_new_key() 
 #[tokio::test]
 async fn a_refund_that_failed_after_acceptance_is_retried() {
     let pending = ScriptedGateway::new([ScriptedReply::Refunds(vec![]), ScriptedReply::Refund(RefundState::Pending)]);
-    assert!(matches!(next_step(&pending, &payment_with_refund(1), true).await, Step::Retry));
+    assert!(matches!(next_step(&pending, &payment_with_refund(1), true).await, Step::RefundPending));
     let failed = || RefundState::Failed { code: "expired_card".into() };
     let later = ScriptedGateway::new([ScriptedReply::Refunds(vec![listed(1, 1, 500, failed())])]);
     let code = "expired_card".to_owned();
@@ -451,10 +453,10 @@ async fn refunds_that_the_log_neither_knows_nor_waits_for_are_external() {
 async fn a_pending_external_refund_is_followed_and_never_made_again() {
     let mut payment = payment_with_refund(1);
     payment.refunds[0].refund_id = Some("re_a".to_owned());
-    for listed in [vec![], vec![in_dashboard("re_a", 500, RefundState::Pending)]] {
-        let gateway = ScriptedGateway::new([ScriptedReply::Refunds(listed)]);
-        assert!(matches!(next_step(&gateway, &payment, false).await, Step::Retry));
-    }
+    let unlisted = ScriptedGateway::new([ScriptedReply::Refunds(vec![])]);
+    assert!(matches!(next_step(&unlisted, &payment, false).await, Step::Retry));
+    let pending = ScriptedGateway::new([ScriptedReply::Refunds(vec![in_dashboard("re_a", 500, RefundState::Pending)])]);
+    assert!(matches!(next_step(&pending, &payment, false).await, Step::RefundPending));
     let done = ScriptedGateway::new([ScriptedReply::Refunds(vec![in_dashboard("re_a", 500, RefundState::Done)])]);
     let refund_id = "re_a".to_owned();
     assert_eq!(reported_refund_outcome(next_step(&done, &payment, false).await), RefundOutcome::Done { refund_id });
@@ -529,4 +531,16 @@ async fn a_refused_request_is_no_decline_of_the_card() {
         assert_eq!(step(Stage::Creating).await, Outcome::Refused { code: reported.into() });
         assert_eq!(step(Stage::Confirming).await, Outcome::Declined { code: reported.into() });
     }
+}
+
+#[tokio::test]
+async fn a_refund_in_the_dashboard_completes_one_that_was_given_up_and_no_second_one() {
+    let mut payment = payment_with_refund(1);
+    payment.refunds[0].amount = 100;
+    payment.refunds[0].undeliverable = Some(true);
+    payment.refunds.push(Refund { number: 2, ..payment.refunds[0].clone() });
+
+    let gateway = ScriptedGateway::new([ScriptedReply::Refunds(vec![in_dashboard("re_a", 100, RefundState::Done)])]);
+    let done = report_refund(&payment, &payment.refunds[0], RefundOutcome::Done { refund_id: "re_a".to_owned() });
+    assert_eq!(refund_updates(&gateway, &payment).await, Ok(vec![done]));
 }

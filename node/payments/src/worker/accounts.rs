@@ -43,7 +43,12 @@ impl PaymentWorker {
             sleep(SUSPECT_INTERVAL).await;
             let suspects = std::mem::take(&mut *self.suspects.lock().unwrap_or_else(PoisonError::into_inner));
             for id in suspects {
-                if self.read(|view| connect::account(view, &id)).is_some_and(|account| account.is_active()) {
+                // An account that takes no payments still makes refunds, which end at once if it is closed.
+                let is_due = |account: Account| {
+                    account.is_active()
+                        || (account.status != Status::Disconnected && status::is_outdated(&account, self.backend.now()))
+                };
+                if self.read(|view| connect::account(view, &id)).is_some_and(is_due) {
                     self.refresh_account(&id).await;
                 }
             }
@@ -142,7 +147,7 @@ impl PaymentWorker {
     }
 
     /// Another task stops the node when the state cannot be read.
-    fn read<T: Default>(&self, read: impl FnOnce(&dyn View) -> Result<T, FatalError>) -> T {
+    pub(super) fn read<T: Default>(&self, read: impl FnOnce(&dyn View) -> Result<T, FatalError>) -> T {
         read_state(&*self.backend, read).map(|seen| seen.value).unwrap_or_default()
     }
 }

@@ -133,7 +133,7 @@ impl PaymentWorker {
             return Err(GatewayError::Unavailable("the charge is not recorded yet".to_owned()));
         }
         // Saves the calls for each order of a cancelled drop.
-        let awaits_refund = account.is_some() && payment.needs_gateway();
+        let awaits_refund = payment.open_refunds().next().is_some();
         if changed.is_only_refunded && steps::is_all_requested(&payment) && !awaits_refund {
             return Ok(());
         }

@@ -257,3 +257,49 @@ async fn a_test_key_charges_nothing_in_a_shop_that_takes_real_money() {
         assert_eq!(gateway.charge_keys.lock().unwrap().len(), calls, "{mode:?}");
     }
 }
+
+/// Processes the first order once, and returns its delay.
+async fn poll_refund(worker: &PaymentWorker) -> Option<Duration> {
+    let due = Retry { kind: WorkKind::Refund, delay: Duration::ZERO, backoff: Backoff::new(worker.backoff_max) };
+    worker.process(OrderId::from_u128(1), due).await.map(|retry| retry.delay)
+}
+
+#[tokio::test]
+async fn a_refund_without_an_answer_is_polled_when_its_day_is_over_and_given_up() {
+    let backend = shop_with_refunds(1);
+    let worker = worker(&backend, &Arc::new(FakeGateway { is_other_account: true, ..FakeGateway::default() }));
+    let payment = || worker.read_payment(OrderId::from_u128(1)).unwrap();
+    assert!(poll_refund(&worker).await.is_some());
+    assert!(!worker.must_hurry(&payment()));
+
+    backend.advance(livedrop_domain::DAY_MS);
+    assert!(worker.must_hurry(&payment()));
+    assert!(!worker.must_hurry(&payment()), "once is enough");
+    assert_eq!(poll_refund(&worker).await, None);
+    assert_eq!(payment().undeliverable(), payment().charged());
+}
+
+#[tokio::test]
+async fn a_pending_refund_is_read_hourly_in_the_end_and_never_given_up() {
+    let backend = shop_with_refunds(1);
+    let pending = crate::gateway::Refund {
+        id: "re_1".to_owned(),
+        number: Some(1),
+        attempt: Some(1),
+        amount: u64::from(u32::MAX),
+        created_at: None,
+        state: crate::gateway::RefundState::Pending,
+    };
+    let gateway = FakeGateway { answers_refunds: true, refunds: vec![pending].into(), ..FakeGateway::default() };
+    let worker = worker(&backend, &Arc::new(gateway));
+
+    let mut delay = Duration::ZERO;
+    let mut versions = BTreeSet::new();
+    for _ in 0..120 {
+        backend.advance(delay.as_millis() as u64);
+        delay = poll_refund(&worker).await.expect("it is still pending");
+        versions.insert(worker.read_payment(OrderId::from_u128(1)).unwrap().version);
+    }
+    assert_eq!(delay, Duration::from_secs(3_600));
+    assert_eq!(versions.len(), 2, "the log has the start of the wait, and the end of its first day");
+}

@@ -146,15 +146,45 @@ async fn a_refund_that_the_card_cannot_receive_is_explained_and_recorded_when_it
     shop.backend().execute(ReportRefund { order_id, number: 1, attempt: 1, result });
     shop.expect_mail(&["A refund failed", "53.90"]).await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
-    assert_page(&ada.get("/orders/ord_1").await, 200, &["Your card could not receive the refund."]);
+    assert_page(&ada.get("/orders/ord_1").await, 200, &["The refund to your card could not be completed."]);
 
     let page = mira.get("/studio/orders/ord_1").await;
-    assert_page(&page, 200, &["Refund failed", "could not receive a refund of €53.90"]);
+    assert_page(&page, 200, &["Refund failed", "A refund of €53.90", "could not be completed"]);
     for _ in 0..2 {
         let recorded = submit(&mut mira, &page, "/studio/orders/ord_1/outside-refund", &[]).await;
         assert_eq!(recorded.location(), "/studio/orders/ord_1");
     }
     assert_page(&ada.get("/orders/ord_1").await, 200, &["Refunded", "paying it in another way"]);
+}
+
+#[tokio::test]
+async fn a_seller_hears_of_a_stalled_refund_and_tries_it_again() {
+    use livedrop_domain::payments::{Obstacle, ReportStall};
+
+    let (shop, mut mira) = shop_that_ships().await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
+    shop.verify_email("mira").await;
+    let page = review(&mut mira, "what=all").await;
+    submit(&mut mira, &page, ACTION, &[]).await;
+    let order_id = shop.with_ids("ord_1").parse().unwrap();
+    let _worker = shop.run_mail_worker().await;
+    let for_a_day = |obstacle| {
+        shop.backend().execute(ReportStall { order_id, number: 1, attempt: 1, obstacle });
+        shop.backend().advance(livedrop_domain::DAY_MS);
+        shop.backend().execute(ReportStall { order_id, number: 1, attempt: 1, obstacle });
+    };
+
+    for_a_day(Obstacle::Pending);
+    shop.expect_mail(&["A refund is delayed", "53.90"]).await;
+    for_a_day(Obstacle::NoAnswer);
+    shop.expect_mail(&["A refund failed", "53.90"]).await;
+
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let page = mira.get("/studio/orders/ord_1").await;
+    assert_page(&page, 200, &["whether this refund was paid", "Try the card again"]);
+    let action = "/studio/orders/ord_1/outside-refund";
+    assert_eq!(submit(&mut mira, &page, action, &[("retry", "yes")]).await.location(), "/studio/orders/ord_1");
+    assert_page(&submit(&mut mira, &page, action, &[]).await, 409, &[]);
 }
 
 #[tokio::test]
@@ -173,7 +203,7 @@ async fn operators_see_a_refund_that_was_given_up_until_they_record_it() {
     let mut ops = Browser::signed_in(&shop, "ops").await;
     assert_page(&ops.get("/ops/payments").await, 200, &["/ops/orders/ord_1", "a refund in another way"]);
     let page = ops.get("/ops/orders/ord_1").await;
-    assert_page(&page, 200, &["could not receive a refund of €53.90"]);
+    assert_page(&page, 200, &["A refund of €53.90", "could not be completed"]);
     for _ in 0..2 {
         let recorded = submit(&mut ops, &page, "/ops/orders/ord_1/outside-refund", &[]).await;
         assert_eq!(recorded.location(), "/ops/orders/ord_1");

@@ -23,3 +23,5 @@ mail-cancelled-after-refund = Der Rest dieser Bestellung wurde storniert. Alles,
 field-amount-or-shipping = lässt sich nicht mit Versandkosten kombinieren
 field-share-needs-units = braucht die Stücke, deren Anteil erstattet wird
 field-no-money-left = lässt sich nicht erstatten: Von dieser Bestellung ist kein Geld mehr übrig
+detail-refund-under-way = Diese Erstattung wurde gezahlt oder läuft noch. Zahle sie nicht zusätzlich auf anderem Weg.
+detail-payment-readable = Stripe gibt zu dieser Zahlung noch Auskunft, also erfährt der Shop das Ergebnis von dort.

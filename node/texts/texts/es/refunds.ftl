@@ -35,3 +35,5 @@ mail-cancelled-after-refund = Se ha anulado el resto de este pedido. Todo lo que
 field-amount-or-shipping = no se puede combinar con gastos de envío
 field-share-needs-units = necesita las unidades cuya parte se reembolsa
 field-no-money-left = no se puede reembolsar: no queda dinero en este pedido
+detail-refund-under-way = Este reembolso ya se ha pagado o sigue en curso. No lo pagues además de otra forma.
+detail-payment-readable = Stripe sigue informando sobre este pago, así que la tienda obtendrá allí su resultado.

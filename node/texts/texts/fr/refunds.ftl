@@ -35,3 +35,5 @@ mail-cancelled-after-refund = Le reste de cette commande a été annulé. Tout c
 field-amount-or-shipping = ne peut pas être combiné avec les frais de port
 field-share-needs-units = nécessite les articles dont la part est remboursée
 field-no-money-left = ne peut pas être remboursé : il ne reste aucune somme sur cette commande
+detail-refund-under-way = Ce remboursement a été versé ou est encore en cours. Ne le versez pas en plus par un autre moyen.
+detail-payment-readable = Stripe répond encore au sujet de ce paiement, et la boutique y obtiendra son résultat.

@@ -5,6 +5,7 @@ use livedrop_proto::rest::doctor::{Finding, FindingStatus};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Check {
     LostSales,
+    Payments,
     Gateway,
     Keys,
     Webhook,
@@ -28,8 +29,9 @@ pub(super) enum Check {
 }
 
 /// Name and title of each check, in the order of the report.
-const NAMES: [(Check, &str, &str); 21] = [
+const NAMES: [(Check, &str, &str); 22] = [
     (Check::LostSales, "lost_sales", "Lost sales"),
+    (Check::Payments, "payments", "Payments"),
     (Check::Gateway, "gateway", "Gateway"),
     (Check::Keys, "keys", "Stripe keys"),
     (Check::Webhook, "webhook", "Webhook"),
@@ -85,9 +87,13 @@ impl Check {
             Check::LostSales | Check::HttpCertificate | Check::PeerCertificate | Check::Clock | Check::Disk => {
                 Scope::Node
             }
-            Check::Sellers | Check::Renewal | Check::LegalPages | Check::Backup | Check::Capacity | Check::Cluster => {
-                Scope::Shop
-            }
+            Check::Payments
+            | Check::Sellers
+            | Check::Renewal
+            | Check::LegalPages
+            | Check::Backup
+            | Check::Capacity
+            | Check::Cluster => Scope::Shop,
             _ => Scope::Leader,
         }
     }

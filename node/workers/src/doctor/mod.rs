@@ -18,6 +18,7 @@ mod renewal;
 mod self_test;
 mod sellers;
 mod stripe;
+mod stuck_payments;
 mod waiting;
 mod watch;
 mod webhook;

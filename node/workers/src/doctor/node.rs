@@ -4,7 +4,9 @@ use livedrop_domain::backups;
 use livedrop_proto::rest::doctor::Finding;
 
 use super::finding::{Check, duration, problems_or};
-use super::{Doctor, REQUEST_TIMEOUT, capacity, certificates, legal_pages, lost_sales, renewal, sellers};
+use super::{
+    Doctor, REQUEST_TIMEOUT, capacity, certificates, legal_pages, lost_sales, renewal, sellers, stuck_payments,
+};
 use livedrop_consensus::backend::read_state;
 
 /// With less free space there is a warning, even if the reserve is small.
@@ -16,6 +18,7 @@ pub(super) async fn check(doctor: &Doctor) -> Vec<Finding> {
     findings.extend(disk(doctor));
     findings.push(legal_pages::check(&doctor.parts.legal_pages));
     findings.extend(lost_sales::check(doctor));
+    findings.extend(stuck_payments::check(&*doctor.parts.backend));
     findings.push(sellers::check(doctor));
     findings.extend(backup(doctor));
     findings.extend(capacity::check(&doctor.parts.outlook.borrow()));

@@ -318,7 +318,10 @@ fn mail_of(event: &Event) -> Option<(Kind, AccountId, Option<OrderId>)> {
         Event::Payments(livedrop_domain::payments::Event::AccountProblem { creator_id }) => {
             return Some((Kind::PaymentAccount, *creator_id, None));
         }
-        Event::Payments(livedrop_domain::payments::Event::RefundUndeliverable { order_id, creator_id }) => {
+        Event::Payments(
+            livedrop_domain::payments::Event::RefundUndeliverable { order_id, creator_id }
+            | livedrop_domain::payments::Event::RefundOverdue { order_id, creator_id },
+        ) => {
             return Some((Kind::PaymentAccount, *creator_id, Some(*order_id)));
         }
         Event::Payments(livedrop_domain::payments::Event::DisputeChanged { order_id, creator_id }) => {

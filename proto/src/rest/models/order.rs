@@ -56,7 +56,7 @@ pub struct Order {
     /// `true` if the drop has a limit per card and the gateway has no fingerprint for the card, so that the limit was
     /// not checked. Absent otherwise, and wherever `payment` is.
     pub card_unchecked: Option<bool>,
-    /// Refunds that the card could not receive, and that have to be paid in another way. Absent if there are none, and
+    /// Refunds that were given up, and that have to be retried or paid in another way. Absent if there are none, and
     /// wherever `payment` is.
     pub undeliverable_refund: Option<Money>,
     /// `true` if a refund was recorded as paid in another way. Absent otherwise, and wherever `payment` is.

@@ -157,7 +157,17 @@ operations! {
         202: "The refund was started. The response is the changed order.",
     }
 
-    /// Record that a refund which the card could not receive was paid in another way.
+    /// Send the order's `undeliverable_refund` to the gateway again.
+    ///
+    /// Only for the creator of the drop and for operators. What the gateway has paid meanwhile is not paid again.
+    RetryRefunds(id: "`ord_…`") {
+        POST "/v1/orders/{id}/refunds/retry",
+        tag: "orders",
+        response: models::Order,
+        202: "The refund was started again. The response is the changed order.",
+    }
+
+    /// Record that the order's `undeliverable_refund` was paid in another way.
     ///
     /// Only for the creator of the drop and for operators. It moves no money, and completes the refund.
     RecordOutsideRefund(id: "`ord_…`") {

@@ -130,10 +130,21 @@ operations! {
         200: "A page.",
     }
 
+    /// Record how an `abandoned` payment or an open dispute has ended, if the shop cannot learn that from Stripe.
+    ///
+    /// It has the effects of the same result from Stripe, and cannot be undone.
+    SettlePayment(id: "`ord_…`") {
+        PUT "/v1/admin/orders/{id}/payment_outcome",
+        tag: "operations",
+        body: payments::PaymentSettlement,
+        response: models::Order,
+        200: "The changed order.",
+    }
+
     /// List the payments that wait for the gateway, oldest order first.
     ///
     /// They include open refunds and disputes. `waits_since` tells which ones are stuck. A payment that is not `open` has a
-    /// refund that the card could not receive, and that has to be paid in another way.
+    /// refund that was given up, and that has to be retried or paid in another way.
     ListOpenPayments {
         GET "/v1/admin/payments/open",
         tag: "operations",

@@ -139,6 +139,7 @@ actions! {
     120 TimeConfirmed "clock.confirmed",
     125 RenewalRequested "certificate.renewal_requested",
     126 RevocationRequested "certificate.revocation_requested",
+    140 PaymentSettled "order.payment_settled",
 }
 
 /// An audit record to be written if the command takes effect.

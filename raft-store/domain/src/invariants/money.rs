@@ -93,6 +93,9 @@ pub(super) fn check(view: &dyn View, orders: &[Order], payments: &BTreeMap<Order
         if payment.refunds_before_withdrawal.is_some_and(|count| count as usize > payment.refunds.len()) {
             return violation("the refunds before its withdrawal exist");
         }
+        if payment.stall.is_some() && payment.due_refunds().next().is_none() {
+            return violation("only refunds that are due are stalled");
+        }
         let cancelled = matches!(payment.stage, Stage::Cancelling | Stage::Closed | Stage::Abandoned);
         if cancelled && payment.cancel_reason.is_none() {
             return violation("a cancelled payment has a reason");
@@ -219,6 +222,7 @@ mod tests {
             manual_amount: None,
             shipping: None,
             undeliverable: None,
+            given_up_for: None,
             lines: None,
         };
         assert!(matches!(check_with_payment(|payment| payment.refunds.push(refund)), Err(Violation::Payment { .. })));

@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::types::{Dispute, Gateway, GatewayMode, Payment, SettingSource};
+use super::types::{Dispute, Gateway, GatewayMode, Obstacle, Payment, SettingSource, Verdict};
 use crate::claims::Digest;
 use crate::orders::{LineUnits, Order, PlaceOrder, Status};
 use crate::typed::replies;
@@ -46,6 +46,13 @@ pub enum Command {
     /// Since state version 5.
     #[n(13)]
     PlaceAndPayAmount(#[n(0)] PlaceAndPayAmount),
+    /// Since state version 7, like the next two.
+    #[n(14)]
+    ReportStall(#[n(0)] ReportStall),
+    #[n(15)]
+    RetryRefunds(#[n(0)] RetryRefunds),
+    #[n(16)]
+    Settle(#[n(0)] Settle),
 }
 
 /// How an order is paid.
@@ -287,7 +294,7 @@ pub enum RefundOutcome {
     },
 }
 
-/// Records that the refunds which the card could not receive were paid in another way.
+/// Records that the undeliverable refunds of an order were paid in another way.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct RecordOutsideRefund {
     #[n(0)]
@@ -298,6 +305,38 @@ pub struct RecordOutsideRefund {
     /// Their sum, in minor units.
     #[n(2)]
     pub amount: u64,
+}
+
+/// Reports that the current attempt of a refund has no result.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ReportStall {
+    #[n(0)]
+    pub order_id: OrderId,
+    #[n(1)]
+    pub number: u32,
+    #[n(2)]
+    pub attempt: u32,
+    #[n(3)]
+    pub obstacle: Obstacle,
+}
+
+/// Sends the undeliverable refunds of an order to the gateway again.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct RetryRefunds {
+    #[n(0)]
+    pub order_id: OrderId,
+    /// The creator of the drop; absent for an operator.
+    #[n(1)]
+    pub creator_id: Option<AccountId>,
+}
+
+/// An operator records how an abandoned payment or an open dispute has ended.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Settle {
+    #[n(0)]
+    pub order_id: OrderId,
+    #[n(1)]
+    pub verdict: Verdict,
 }
 
 /// Reports the state of a dispute.
@@ -393,6 +432,9 @@ replies! {
     RecordOutsideRefund(RecordOutsideRefund) -> (Order, Box<Payment>) {
         Reply::Changed(order, payment) => (order, payment),
     }
+    ReportStall(ReportStall) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
+    RetryRefunds(RetryRefunds) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
+    Settle(Settle) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
     ReportGateway(ReportGateway) -> GatewayMode { Reply::Gateway(mode) => mode }
 }
 
@@ -516,6 +558,14 @@ pub enum Event {
     #[n(4)]
     PaidOut {
         #[n(0)]
+        creator_id: AccountId,
+    },
+    /// A refund has been pending at the gateway for a day. Since state version 7.
+    #[n(5)]
+    RefundOverdue {
+        #[n(0)]
+        order_id: OrderId,
+        #[n(1)]
         creator_id: AccountId,
     },
 }

@@ -46,7 +46,9 @@ mod purchase;
 mod quote;
 mod refund;
 mod report;
+mod settle;
 mod shop_gateway;
+mod stall;
 mod table;
 mod types;
 mod undeliverable;
@@ -68,17 +70,19 @@ pub use line_units::{is_withdrawal_open, unrefunded_withdrawal};
 pub use messages::{
     BadLine, Cancel, CancelHold, Command, Event, ExternalRefund, ItemizedRefund, Outcome, Pay, PayAmount, PaymentTerms,
     PlaceAndPay, PlaceAndPayAmount, RecordOutsideRefund, RefundItems, RefundOutcome, Rejection, Reply, Report,
-    ReportDispute, ReportExternalRefunds, ReportGateway, ReportRefund, RequestRefund,
+    ReportDispute, ReportExternalRefunds, ReportGateway, ReportRefund, ReportStall, RequestRefund, RetryRefunds,
+    Settle,
 };
 pub(crate) use pay::confirm_free;
 pub use purchase::Purchase;
 pub use quote::{RefundQuote, Refundable, refundable_shipping};
 pub use shop_gateway::{NodeGateway, ShopGateway, presumed_mode, shop_gateway, shop_gateway_after};
+pub use stall::{Stall, is_disconnected, is_stall_news};
 pub(crate) use table::all;
 pub use table::{get, list, open, with_undeliverable_refund};
 pub use types::{
     CancelReason, CardCheck, DECLINES_PER_ORDER, Dispute, FREE_METHOD, GATEWAY_ERROR, Gateway, GatewayMode, METHOD_MAX,
-    Payment, REFUNDS_MAX, Refund, SettingSource, Stage,
+    Obstacle, Payment, REFUNDS_MAX, Refund, SettingSource, Stage, Verdict,
 };
 
 use crate::transaction::Tx;
@@ -99,6 +103,9 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::ItemizedRefund(command) => itemized_refund::refund(tx, entry, command),
         Command::ReportRefund(command) => refund::report_refund(tx, entry, command),
         Command::RecordOutsideRefund(command) => undeliverable::record(tx, entry, command),
+        Command::ReportStall(command) => stall::report(tx, entry, command),
+        Command::RetryRefunds(command) => undeliverable::retry(tx, entry, command),
+        Command::Settle(command) => settle::settle(tx, entry, command),
         Command::ReportDispute(command) => dispute::report_dispute(tx, entry, command),
         Command::ReportExternalRefunds(command) => external_refund::report_external_refunds(tx, entry, command),
         Command::ReportGateway(command) => shop_gateway::report_gateway(tx, entry, command),

@@ -104,6 +104,7 @@ pub(super) fn begin_payment(
         declines: before.as_ref().and_then(|before| before.declines),
         added_tax: Some(order.added_tax()).filter(|tax| *tax > 0),
         refunds_before_withdrawal: None,
+        stall: None,
         settlement,
         hold_on_decline: hold_on_decline.then_some(true),
     };

@@ -1,8 +1,8 @@
 //! Refunds of charged payments.
 
 use super::{
-    Event, Payment, REFUNDS_MAX, Refund, RefundItems, RefundOutcome, RefundQuote, Refundable, Rejection, Reply,
-    ReportRefund, RequestRefund, history, table, undeliverable, version_4, version_5,
+    Event, Obstacle, Payment, REFUNDS_MAX, Refund, RefundItems, RefundOutcome, RefundQuote, Refundable, Rejection,
+    Reply, ReportRefund, RequestRefund, history, stall, table, undeliverable, version_4, version_5,
 };
 use crate::error::ensure;
 use crate::orders::{LineUnits, Order, Status, UnitsAfterRefund};
@@ -137,6 +137,7 @@ pub(super) fn next_refund(entry: &Entry, payment: &Payment, amount: u64) -> Refu
         manual_amount: None,
         shipping: None,
         undeliverable: None,
+        given_up_for: None,
         lines: None,
     }
 }
@@ -174,6 +175,9 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
     let refund = payment.refunds.iter_mut().find(|refund| refund.number == command.number);
     let refund = refund.ok_or(Rejection::NotFound)?;
     ensure(refund.attempt == command.attempt, Rejection::Stale { attempt: refund.attempt })?;
+    // A late failure must not reopen a refund that the buyer has got in another way.
+    let is_settled = tx.has(Feature::StalledRefunds) && refund.is_paid_outside();
+    ensure(!is_settled, Rejection::Stale { attempt: refund.attempt })?;
     // No rejections from here on.
     let gives_up = undeliverable::is_final(refund, &command.result);
     if refund.done_at.is_some() {
@@ -199,6 +203,10 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
     if gives_up {
         undeliverable::give_up(tx, &order, refund)?;
     }
+    // The gateway has paid it after all.
+    if tx.has(Feature::StalledRefunds) && refund.done_at.is_some() && !refund.is_paid_outside() {
+        refund.resume();
+    }
     let done = refund.done_at.map(|_| refund.clone());
     let mut order = order;
     if let Some(refund) = done {
@@ -213,6 +221,8 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
             let amount = Money { amount: refund.amount, ..payment.amount };
             orders::report_partial_refund(tx, &order, amount, refund.units);
         }
+    } else {
+        stall::note(tx, entry, &order, &mut payment, command.number, Obstacle::Refused)?;
     }
     // After a refund that waited for funds, the worker may not look at the next one for hours.
     if payment.account().is_some() && payment.refunded() > before.refunded() && payment.needs_gateway() {

@@ -21,7 +21,12 @@ pub(super) fn put(tx: &mut Tx, entry: &Entry, payment: Payment, before: Option<&
     if before == Some(&payment) {
         return payment;
     }
-    let payment = Payment { version: entry.index, ..payment };
+
+    let mut payment = Payment { version: entry.index, ..payment };
+    if payment.stall.is_some() && before.is_some_and(|before| super::stall::is_over(before, &payment)) {
+        payment.stall = None;
+    }
+
     tx.put(payment_key(payment.order_id), &payment);
     super::direct::index(tx, &payment, before);
     if payment.stage == Stage::Charged {

@@ -127,6 +127,23 @@ numbered! {
     }
 }
 
+numbered! {
+    /// Why a refund makes no progress.
+    Obstacle {
+        /// The gateway has refused it, or it has failed there.
+        Refused = 0,
+        /// The gateway has accepted it, and not paid it yet.
+        Pending = 1,
+        /// The gateway does not say what has become of it.
+        NoAnswer = 2,
+    }
+}
+
+numbered! {
+    /// What an operator has found out about a payment.
+    Verdict { Charged = 0, NotCharged = 1, DisputeWon = 2, DisputeLost = 3 }
+}
+
 impl CancelReason {
     /// The final status of the order.
     pub fn order_status(self) -> Status {
@@ -204,6 +221,9 @@ pub struct Payment {
     /// version 6.
     #[n(22)]
     pub refunds_before_withdrawal: Option<u32>,
+    /// Present while its due refunds make no progress. Since state version 7.
+    #[n(23)]
+    pub stall: Option<super::Stall>,
 }
 
 /// A refund of a part of the charge.
@@ -242,18 +262,32 @@ pub struct Refund {
     /// The part that was requested as shipping cost. Since state version 4.
     #[n(10)]
     pub shipping: Option<u64>,
-    /// Whether the card could not receive it, so that it is not sent again. Since state version 5.
+    /// Whether it was given up, so that it is not sent again. Since state version 5.
     #[n(11)]
     pub undeliverable: Option<bool>,
     /// The lines of `units`, if the order has several. Since state version 5.
     #[n(12)]
     pub lines: Option<Vec<crate::orders::LineUnits>>,
+    /// Why it is undeliverable, unless the card is the reason. Since state version 7.
+    #[n(13)]
+    pub given_up_for: Option<Obstacle>,
 }
 
 impl Refund {
     /// Whether it is still owed, and has to be paid in another way.
     pub fn is_undeliverable(&self) -> bool {
         self.undeliverable == Some(true) && self.done_at.is_none()
+    }
+
+    /// Whether it was given up without an answer of the gateway, which may have paid it.
+    pub fn is_in_doubt(&self) -> bool {
+        self.is_undeliverable() && self.given_up_for == Some(Obstacle::NoAnswer)
+    }
+
+    /// Leaves it to the gateway again. The attempt stays the same, so a call that took effect is not repeated.
+    pub(super) fn resume(&mut self) {
+        self.undeliverable = None;
+        self.given_up_for = None;
     }
 
     /// Whether the seller or an operator has recorded that it was paid in another way.

@@ -1,13 +1,16 @@
-//! Refunds that the buyer's card cannot receive. The gateway refunds only to the card that has paid, so they stay owed
-//! until they are recorded as paid in another way. Since state version 5.
+//! Refunds that were given up, because the buyer's card cannot receive them or because they have stalled. They stay owed,
+//! and are not sent again until somebody asks for that or records them as paid in another way. Since state version 5.
 
 use super::refund::report_refund;
 use super::types::OUTSIDE;
-use super::{Dispute, Event, RecordOutsideRefund, Refund, RefundOutcome, Rejection, Reply, ReportRefund, table};
+use super::{
+    Dispute, Event, Payment, RecordOutsideRefund, Refund, RefundOutcome, Rejection, Reply, ReportRefund, RetryRefunds,
+    table,
+};
 use crate::error::ensure;
 use crate::orders::Order;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, drops, orders};
+use crate::{ApplyError, Entry, FatalError, Feature, drops, orders};
 
 /// The attempt at which a refund is given up if it fails without a clear reason before it is completed.
 const ATTEMPTS_MAX: u32 = 3;
@@ -52,6 +55,28 @@ pub(super) fn record(tx: &mut Tx, entry: &Entry, command: RecordOutsideRefund) -
         reply = report_refund(tx, entry, ReportRefund { order_id, number, attempt, result })?;
     }
     Ok(reply)
+}
+
+/// Has the gateway asked again for the undeliverable refunds of an order, for the creator of the drop or an operator.
+/// They cannot be recorded as paid in another way until they are given up again.
+///
+/// Rejects, in this order: `NotFound` (also for everybody else), `RefundableChanged`. Emits `Due`.
+pub(super) fn retry(tx: &mut Tx, entry: &Entry, command: RetryRefunds) -> Result<Reply, ApplyError> {
+    ensure(tx.has(Feature::StalledRefunds), Rejection::NotFound)?;
+    let RetryRefunds { order_id, creator_id } = command;
+    let order = orders::get(tx, order_id)?.ok_or(Rejection::NotFound)?;
+    let drop = drops::get(tx, order.drop_id)?;
+    ensure(drop.is_some_and(|drop| creator_id.is_none_or(|id| id == drop.creator_id)), Rejection::NotFound)?;
+    let before = table::get(tx, order_id)?.ok_or(Rejection::RefundableChanged)?;
+    ensure(before.undeliverable() > 0, Rejection::RefundableChanged)?;
+
+    // No rejections from here on.
+    let mut payment = Payment { stall: None, ..before.clone() };
+    for refund in payment.refunds.iter_mut().filter(|refund| refund.is_undeliverable()) {
+        refund.resume();
+    }
+    tx.emit(Event::Due { order_id });
+    Ok(Reply::Changed(order, table::put(tx, entry, payment, Some(&before)).into()))
 }
 
 #[cfg(test)]

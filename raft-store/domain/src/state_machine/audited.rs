@@ -375,6 +375,7 @@ fn payment_event(
         | PlaceAndPayAmount(_)
         | Report(_)
         | ReportRefund(_)
+        | ReportStall(_)
         | ReportDispute(_)
         | ReportExternalRefunds(_)
         | ReportGateway(_) => None,
@@ -382,6 +383,19 @@ fn payment_event(
         CancelHold(it) => {
             let actor = it.creator_id.map_or_else(|| operator_actor(operator), Actor::Account);
             Some(event(actor, Action::OrderCancelled, it.order_id, ""))
+        }
+        RetryRefunds(it) => {
+            let actor = it.creator_id.map_or_else(|| operator_actor(operator), Actor::Account);
+            Some(event(actor, Action::OrderRefunded, it.order_id, "retry=true"))
+        }
+        Settle(it) => {
+            let detail = match it.verdict {
+                payments::Verdict::Charged => "outcome=charged",
+                payments::Verdict::NotCharged => "outcome=not_charged",
+                payments::Verdict::DisputeWon => "outcome=dispute_won",
+                payments::Verdict::DisputeLost => "outcome=dispute_lost",
+            };
+            Some(event(operator_actor(operator), Action::PaymentSettled, it.order_id, detail))
         }
         RecordOutsideRefund(it) => {
             let actor = it.creator_id.map_or_else(|| operator_actor(operator), Actor::Account);

@@ -125,6 +125,8 @@ fn payment_actor(command: &payments::Command) -> Option<AccountId> {
         Refund(it) => Some(it.requested_by),
         ItemizedRefund(it) => it.creator_id,
         RecordOutsideRefund(it) => it.creator_id,
+        RetryRefunds(it) => it.creator_id,
+        ReportStall(_) | Settle(_) => None,
         Report(_) | ReportRefund(_) | ReportDispute(_) | ReportExternalRefunds(_) | ReportGateway(_) => None,
     }
 }

@@ -170,6 +170,7 @@ pub fn payment() -> Payment {
         card_check: None,
         added_tax: None,
         refunds_before_withdrawal: None,
+        stall: None,
         declines: None,
         hold_on_decline: None,
         settlement: None,
@@ -212,6 +213,7 @@ pub fn refunded_payment() -> Payment {
         manual_amount: None,
         shipping: None,
         undeliverable: None,
+        given_up_for: None,
         lines: None,
     };
     let left = Refund {
@@ -227,6 +229,7 @@ pub fn refunded_payment() -> Payment {
         manual_amount: None,
         shipping: None,
         undeliverable: None,
+        given_up_for: None,
         lines: None,
     };
     let (intent_id, refunds) = (Some("pi_1".into()), vec![first, left]);

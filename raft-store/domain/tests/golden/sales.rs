@@ -45,6 +45,9 @@ pub fn commands() -> Vec<Command> {
         shipping::CorrectPickup { creator_id, order_id, starts_at: NOW, name: stored_address().address }.into(),
         shipping::SetNoShow { creator_id, order_id, is_no_show: true }.into(),
         payments::RecordOutsideRefund { order_id, creator_id: Some(CREATOR), amount: 3 }.into(),
+        payments::ReportStall { order_id, number: 1, attempt: 2, obstacle: payments::Obstacle::Pending }.into(),
+        payments::RetryRefunds { order_id, creator_id: Some(CREATOR) }.into(),
+        payments::Settle { order_id, verdict: payments::Verdict::DisputeLost }.into(),
     ]
 }
 
@@ -83,7 +86,8 @@ pub fn events() -> Vec<Event> {
     ];
     let undeliverable = payments::Event::RefundUndeliverable { order_id: ORDER, creator_id: CREATOR };
     let disputed = payments::Event::DisputeChanged { order_id: ORDER, creator_id: CREATOR };
-    let of_money = [undeliverable, disputed, payments::Event::PaidOut { creator_id: CREATOR }];
+    let overdue = payments::Event::RefundOverdue { order_id: ORDER, creator_id: CREATOR };
+    let of_money = [undeliverable, disputed, payments::Event::PaidOut { creator_id: CREATOR }, overdue];
     events.into_iter().map(|event| event(order.clone()).into()).chain(of_money.map(Event::from)).collect()
 }
 
@@ -194,4 +198,12 @@ fn customers_keep_their_bytes() {
     let prefixes = [keys::CUSTOMER, keys::CUSTOMER_BY_FIRST_ORDER];
     let own = machine.view.0.into_iter().filter(|(key, _)| prefixes.contains(&key[0]));
     check_bytes("rows-of-customers.txt", own.map(|(key, value)| (hex(&key), value)).collect());
+}
+
+#[test]
+fn stalled_refunds_keep_their_bytes() {
+    let mut payment = money::refunded_payment();
+    payment.stall = Some(payments::Stall { since: NOW, unanswered_since: Some(NOW), is_overdue: true });
+    payment.refunds[1].given_up_for = Some(payments::Obstacle::NoAnswer);
+    check("stalled-refunds.txt", vec![("payment", payment)]);
 }

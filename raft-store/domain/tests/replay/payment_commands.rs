@@ -3,8 +3,9 @@
 use livedrop_domain::OrderId;
 use livedrop_domain::claims::Digest;
 use livedrop_domain::payments::{
-    Cancel, Command, Dispute, ExternalRefund, Gateway, Outcome, Pay, PaymentTerms, PlaceAndPay, PlaceAndPayAmount,
-    RefundOutcome, Report, ReportDispute, ReportExternalRefunds, ReportRefund, RequestRefund,
+    Cancel, Command, Dispute, ExternalRefund, Gateway, Obstacle, Outcome, Pay, PaymentTerms, PlaceAndPay,
+    PlaceAndPayAmount, RefundOutcome, Report, ReportDispute, ReportExternalRefunds, ReportRefund, ReportStall,
+    RequestRefund, RetryRefunds, Settle, Verdict,
 };
 use proptest::option;
 use proptest::prelude::*;
@@ -38,6 +39,12 @@ pub fn command() -> BoxedStrategy<Command> {
         10 => (order_id(), 1..4_u32, attempt(), refund_outcome()).prop_map(|(order_id, number, attempt, result)| {
             Command::ReportRefund(ReportRefund { order_id, number, attempt, result })
         }),
+        3 => (order_id(), prop_oneof![Just(Obstacle::Pending), Just(Obstacle::NoAnswer)]).prop_map(|(order_id, obstacle)| {
+            Command::ReportStall(ReportStall { order_id, number: 1, attempt: 1, obstacle })
+        }),
+        1 => (order_id(), option::of(creator()))
+            .prop_map(|(order_id, creator_id)| Command::RetryRefunds(RetryRefunds { order_id, creator_id })),
+        1 => (order_id(), verdict()).prop_map(|(order_id, verdict)| Command::Settle(Settle { order_id, verdict })),
         2 => (order_id(), dispute(), option::weighted(0.5, 1..9_000_u64)).prop_map(|(order_id, to, amount)| {
             Command::ReportDispute(ReportDispute { order_id, from: None, to, amount })
         }),
@@ -105,6 +112,10 @@ fn refund() -> impl Strategy<Value = Command> {
 
 fn dispute() -> impl Strategy<Value = Dispute> {
     prop_oneof![Just(Dispute::Open), Just(Dispute::Won), Just(Dispute::Lost)]
+}
+
+fn verdict() -> impl Strategy<Value = Verdict> {
+    prop::sample::select(vec![Verdict::Charged, Verdict::NotCharged, Verdict::DisputeWon, Verdict::DisputeLost])
 }
 
 fn refund_outcome() -> impl Strategy<Value = RefundOutcome> {

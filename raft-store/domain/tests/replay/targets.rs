@@ -78,6 +78,23 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
             resolve_order(replica, &mut record.order_id, |_, payment| payment.is_some_and(|it| it.undeliverable() > 0));
             record.amount = payment(replica, record.order_id).map_or(0, |payment| payment.undeliverable());
         }
+        Command::ReportStall(report) => {
+            resolve_order(replica, &mut report.order_id, |_, payment| {
+                payment.is_some_and(|it| it.open_refunds().next().is_some())
+            });
+            if let Some(open) = payment(replica, report.order_id).as_ref().and_then(|it| it.open_refunds().next()) {
+                report.number = open.number;
+                report.attempt = open.attempt;
+            }
+        }
+        Command::RetryRefunds(retry) => {
+            resolve_order(replica, &mut retry.order_id, |_, payment| payment.is_some_and(|it| it.undeliverable() > 0));
+        }
+        Command::Settle(settle) => {
+            resolve_order(replica, &mut settle.order_id, |_, payment| {
+                payment.is_some_and(|it| it.stage == Stage::Abandoned || it.is_disputed())
+            });
+        }
         Command::ReportDispute(report) => {
             let charged = |_: &Order, payment: Option<&Payment>| payment.is_some_and(|it| it.stage == Stage::Charged);
             resolve_order(replica, &mut report.order_id, charged);

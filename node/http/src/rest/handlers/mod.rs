@@ -47,6 +47,7 @@ pub mod sellers;
 pub mod sessions;
 pub mod statements;
 pub mod stripe;
+pub mod stuck_payments;
 pub mod takedowns;
 pub mod waitlist;
 pub mod webhooks;

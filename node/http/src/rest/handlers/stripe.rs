@@ -168,7 +168,11 @@ async fn missing_updates(
             Ok(steps::dispute_update(gateway, payment).await?.into_iter().collect())
         }
         // Saves a call for each order of a cancelled drop.
-        (Stage::Charged, _) if is_new_refund(kind) && steps::is_all_requested(payment) => Ok(Vec::new()),
+        (Stage::Charged, _)
+            if is_new_refund(kind) && steps::is_all_requested(payment) && payment.undeliverable() == 0 =>
+        {
+            Ok(Vec::new())
+        }
         (Stage::Charged, _) if is_refund(kind) => steps::refund_updates(gateway, payment).await,
         // The payment has ended. The payment worker takes care of its refunds.
         (Stage::Charged | Stage::Closed | Stage::Declined, _) | (_, None) => Ok(Vec::new()),

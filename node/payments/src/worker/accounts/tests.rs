@@ -54,9 +54,8 @@ async fn an_account_is_read_shortly_before_its_drop_opens() {
     }
 }
 
-#[tokio::test]
-async fn a_pending_refund_is_polled_ever_more_rarely_and_its_creator_is_told() {
-    let (backend, worker) = shop(None);
+/// Sells a unit and requests its refund.
+fn refunding(backend: &FakeBackend) -> OrderId {
     let (order_id, buyer_id, drop_id) = (OrderId::from_u128(1), AccountId::from_u128(2), DropId::from_u128(1));
     let place =
         orders::PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None, metadata: None };
@@ -75,7 +74,29 @@ async fn a_pending_refund_is_polled_ever_more_rarely_and_its_creator_is_told() {
         restock: false,
         units: None,
     });
-    let payment = worker.read_payment(order_id).unwrap();
+    order_id
+}
+
+#[tokio::test]
+async fn a_refund_is_given_up_as_soon_as_its_account_is_disconnected() {
+    let (backend, worker) = shop(None);
+    let order_id = refunding(&backend);
+    let payment = || worker.read_payment(order_id).unwrap();
+    worker.report_stall(&payment(), payments::Obstacle::NoAnswer).await;
+    assert_eq!(payment().undeliverable(), 0, "the shop's key may only lack a permission");
+
+    let checks = account(&worker).checks;
+    let status = Status::Disconnected;
+    backend.execute(ReportStatus { account_id: ACCOUNT.to_owned(), checks, status, wallet_domain: None });
+    assert!(worker.must_hurry(&payment()));
+    worker.report_stall(&payment(), payments::Obstacle::NoAnswer).await;
+    assert_eq!(payment().undeliverable(), payment().charged());
+}
+
+#[tokio::test]
+async fn a_pending_refund_is_polled_ever_more_rarely_and_its_creator_is_told() {
+    let (backend, worker) = shop(None);
+    let payment = worker.read_payment(refunding(&backend)).unwrap();
     for (later_hours, delay_hours) in [(0, 0), (4, 1), (44, 6)] {
         backend.advance(later_hours * HOUR_MS);
         let delay = worker.after_direct_step(&payment, &Step::RefundPending).await;

@@ -10,7 +10,7 @@ use crate::wording::money;
 
 pub(super) fn content(occasion: &Occasion) -> Written {
     match occasion.mail.order_id {
-        Some(order_id) => failed_refund(occasion.view, order_id),
+        Some(order_id) => stuck_refund(occasion.view, order_id),
         None => account_problem(occasion.view, occasion.account.id),
     }
 }
@@ -37,15 +37,26 @@ fn account_problem(view: &dyn View, creator: AccountId) -> Written {
     }))
 }
 
-/// Describes a refund that has to be paid in another way; `None` if that was done before the mail is sent.
-fn failed_refund(view: &dyn View, order_id: OrderId) -> Written {
-    let Some(payment) = payments::get(view, order_id)?.filter(|it| it.undeliverable() > 0) else { return Ok(None) };
-    let owed = livedrop_schema::format::money(Money { amount: payment.undeliverable(), ..payment.amount });
+/// Describes a refund that was given up or is overdue; `None` if that is over before the mail is sent.
+fn stuck_refund(view: &dyn View, order_id: OrderId) -> Written {
+    let Some(payment) = payments::get(view, order_id)? else { return Ok(None) };
+    let (subject, lead, amount) = if payment.undeliverable() > 0 {
+        ("sales-refund-mail-subject", "sales-refund-undeliverable", payment.undeliverable())
+    } else if payment.stall.is_some_and(|stall| stall.is_overdue) {
+        ("sales-refund-overdue-subject", "sales-refund-overdue", payment.refund_requested() - payment.refunded())
+    } else {
+        return Ok(None);
+    };
+
+    let owed = livedrop_schema::format::money(Money { amount, ..payment.amount });
+    let mut paragraphs = vec![text(lead).with("amount", money(&owed)).to_string()];
+    if payment.refunds.iter().any(payments::Refund::is_in_doubt) {
+        paragraphs.push(t("sales-refund-in-doubt").to_owned());
+    }
+
     Ok(Some(MailContent {
-        subject: text("sales-refund-mail-subject")
-            .with("reference", order_reference(&order_id.to_string()))
-            .to_string(),
-        paragraphs: vec![text("sales-refund-undeliverable").with("amount", money(&owed)).to_string()],
+        subject: text(subject).with("reference", order_reference(&order_id.to_string())).to_string(),
+        paragraphs,
         button: Some((t("sales-refund-mail-open"), format!("/studio/orders/{order_id}"))),
         reason: t("connect-mail-reason").to_owned(),
         ..MailContent::default()

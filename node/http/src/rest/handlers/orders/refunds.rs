@@ -14,7 +14,7 @@ use livedrop_texts::text;
 
 use super::line_units::{checked_lines, parse_line_units};
 use super::order_response;
-use crate::rest::body::{self, Json, Params};
+use crate::rest::body::{self, Params};
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::{propose_idempotent_as, required_key};
 use crate::rest::middleware::identity::Manager;
@@ -97,21 +97,6 @@ pub async fn create(
     let ((order, payment), commit) = propose_idempotent_as(&state, &context, operator, idempotency, refund).await?;
     state.trace_to_order(&context.request_id, order.id);
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
-}
-
-/// Record that a refund which the card could not receive was paid in another way.
-pub async fn record_outside(
-    State(state): State<AppState>,
-    manager: Manager,
-    Path(id): Path<String>,
-    context: Context,
-    Json(body): Json<api::OutsideRefund>,
-) -> Result<ApiResponse<models::Order>, Problem> {
-    let (creator_id, operator) = manager.parts();
-    let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
-    let record = payments::RecordOutsideRefund { order_id, creator_id, amount: body.amount };
-    let ((order, payment), index) = state.propose_as(&context.request_id, operator, record).await?;
-    Ok(order_response(StatusCode::OK, &order, Some(&payment)).at(index))
 }
 
 /// What a quote or a refund names beside lines, as it was sent.

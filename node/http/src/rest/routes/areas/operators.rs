@@ -3,7 +3,7 @@
 use livedrop_proto::rest::operations as op;
 
 use crate::rest::error_codes::*;
-use crate::rest::handlers::{admin, connect, doctor, events, health, orders, payments};
+use crate::rest::handlers::{admin, connect, doctor, events, health, orders, payments, stuck_payments};
 use crate::rest::routes::{BodyLimit, Registry, Wait};
 
 pub fn register(routes: &mut Registry) {
@@ -89,6 +89,10 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&NOT_FOUND, "no such creator.");
     routes.add::<op::ListPayments, _>(payments::list);
     routes.add::<op::ListOpenPayments, _>(payments::open);
+    routes
+        .add::<op::SettlePayment, _>(stuck_payments::settle)
+        .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
+        .rejects_with(409, "`wrong_status`: the payment does not wait for this outcome, or Stripe reports its own");
     routes.add::<op::ListRehearsedPayments, _>(payments::rehearsed);
     routes.add::<op::ListSandboxLedger, _>(payments::ledger);
     routes

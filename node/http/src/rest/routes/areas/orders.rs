@@ -4,7 +4,7 @@ use livedrop_domain::accounts::Right;
 use livedrop_proto::rest::operations as op;
 
 use crate::rest::error_codes::*;
-use crate::rest::handlers::{delivery, drops, orders, sales, statements, stripe};
+use crate::rest::handlers::{delivery, drops, orders, sales, statements, stripe, stuck_payments};
 use crate::rest::middleware::rights;
 use crate::rest::openapi::Header;
 use crate::rest::routes::{BodyLimit, Registry, Wait};
@@ -131,10 +131,15 @@ pub fn register(routes: &mut Registry) {
         .rejects(&[&IDEMPOTENCY_KEY_REQUIRED, &BAD_REQUEST, &NOT_FOUND, &INVALID_REQUEST, &IDEMPOTENCY_KEY_REUSED])
         .rejects_with(409, "`wrong_status`, also if `expected_refundable` is out of date; `too_many_refunds`");
     routes
-        .add::<op::RecordOutsideRefund, _>(orders::refunds::record_outside)
+        .add::<op::RecordOutsideRefund, _>(stuck_payments::record_outside_refund)
         .scope(Right::Sell)
         .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
         .rejects_with(409, "`wrong_status`: `amount` is not the order's `undeliverable_refund`, or a dispute is open");
+    routes
+        .add::<op::RetryRefunds, _>(stuck_payments::retry_refunds)
+        .scope(Right::Sell)
+        .rejects(&[&NOT_FOUND])
+        .rejects_with(409, "`wrong_status`: the order has no `undeliverable_refund`");
     routes.add::<op::ListOwnOrders, _>(orders::read::mine).scope(Right::Read);
     routes.add::<op::ReadOrderNames, _>(orders::names::read).scope(Right::Read).rejects(&[&INVALID_REQUEST]);
     routes
