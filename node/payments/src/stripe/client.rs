@@ -160,6 +160,7 @@ impl HttpClient {
             // Other programs may use the account too. A webhook that fails here would come again only much later.
             for _ in 0..READ_RETRIES {
                 if response.status() == StatusCode::TOO_MANY_REQUESTS && is_brief_and_global(response.headers()) {
+                    self.rate_limiter.back_off(endpoint, response.headers()).await;
                     response = send().await?;
                 }
             }
@@ -178,11 +179,21 @@ impl HttpClient {
             None => request,
         };
         let response = request.send().await.map_err(|error| transport_error(&error))?;
-        let response = super::self_test::transcript::note(response).await;
-        if response.status() == StatusCode::TOO_MANY_REQUESTS {
-            self.rate_limiter.back_off(endpoint, response.headers()).await;
+        Ok(super::self_test::transcript::note(response).await)
+    }
+
+    /// Pauses other calls after a 429, unless only the object of this one was locked
+    /// (<https://docs.stripe.com/rate-limits#object-lock-timeouts>).
+    async fn too_many_requests(&self, endpoint: Endpoint, response: Response) -> GatewayError {
+        let status = response.status();
+        let headers = response.headers().clone();
+        let body = read_body(response).await.unwrap_or_default();
+
+        let code = serde_json::from_slice::<ErrorResponse>(&body).ok().and_then(|body| body.error.code);
+        if code.as_deref() != Some("lock_timeout") {
+            self.rate_limiter.back_off(endpoint, &headers).await;
         }
-        Ok(response)
+        GatewayError::Unavailable(format!("status {status}: {}", excerpt(&body)))
     }
 
     async fn interpret(&self, endpoint: Endpoint, response: Response) -> Result<ApiResponse, GatewayError> {
@@ -207,7 +218,8 @@ impl HttpClient {
             200..=299 => Ok(ApiResponse::Success(read_body(response).await?)),
             // Its body repeats a part of the key, which must not be logged.
             401 => Err(GatewayError::Unavailable(format!("status {status}: Stripe rejects the secret key"))),
-            403 | 429 => Err(GatewayError::Unavailable(describe(&read_body(response).await.unwrap_or_default()))),
+            429 => Err(self.too_many_requests(endpoint, response).await),
+            403 => Err(GatewayError::Unavailable(describe(&read_body(response).await.unwrap_or_default()))),
             409 => Err(GatewayError::Unknown(describe(&read_body(response).await.unwrap_or_default()))),
             400..=499 => {
                 let request_id =

@@ -105,7 +105,12 @@ pub(super) fn to_dispute(seen: &types::Dispute, scale: Scale) -> Option<gateway:
         "won" => Dispute::Won,
         "lost" => Dispute::Lost,
         "prevented" => prevented_outcome(seen),
-        _ => return None,
+        "warning_needs_response" | "warning_under_review" | "warning_closed" => return None,
+        // Stripe adds statuses to old API versions too. Nothing is shipped or refunded while the money may be gone.
+        other => {
+            tracing::warn!(status = normalize_code(other), "a dispute has an unknown status, and counts as open");
+            Dispute::Open
+        }
     };
     Some(gateway::Dispute { state, amount: seen.amount.map(|amount| scale.to_shop(amount)) })
 }

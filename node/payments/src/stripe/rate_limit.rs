@@ -221,7 +221,7 @@ impl RateLimiter {
     }
 }
 
-/// The limit that a 429 names. `None` if it has another cause, such as a locked object.
+/// The limit that a 429 names. `None` if it names neither.
 fn exceeded_limit(headers: &HeaderMap) -> Option<Scope> {
     let reason = headers.get("stripe-rate-limited-reason")?.as_bytes();
     if reason.starts_with(b"global") {

@@ -288,6 +288,8 @@ async fn inquiries_are_no_disputes() {
         ("won", Some(DisputeState::Won)),
         ("lost", Some(DisputeState::Lost)),
         ("warning_needs_response", None),
+        ("warning_closed", None),
+        ("in_arbitration", Some(DisputeState::Open)),
     ] {
         let stub = json_stub([(200, json!({"data": [{"id": "dp_1", "status": status}]}))]).await;
         let dispute = state.map(|state| Dispute { state, amount: None });

@@ -193,3 +193,13 @@ fn invalid_settings_are_rejected() {
     let line_end = Settings::new("https://api.stripe.com", "sk\n");
     assert!(matches!(Stripe::new(line_end), Err(StripeConfigError::Key)));
 }
+
+#[tokio::test]
+async fn a_locked_payment_pauses_no_other_one() {
+    let body = json!({"error": {"code": "lock_timeout"}}).to_string();
+    let locked = (StatusCode::TOO_MANY_REQUESTS, [("retry-after", "30")], body).into_response();
+    let stub = StubServer::start([locked, intent("succeeded").to_string().into_response()], None).await;
+    let stripe = stripe_at(&stub);
+    assert!(is_unavailable(&stripe.retrieve("pi_2", &charge()).await));
+    assert!(stripe.retrieve("pi_1", &charge()).await.is_ok());
+}
