@@ -107,10 +107,23 @@ pub trait Gateway: Send + Sync + 'static {
         Box::pin(ready(Ok(None)))
     }
 
+    /// The id of the payment that a charge, a refund or a dispute belongs to.
+    fn intent_of<'a>(&'a self, _part: Part, _id: &'a str) -> BoxFuture<'a, Result<Option<String>, GatewayError>> {
+        Box::pin(ready(Ok(None)))
+    }
+
     /// The payments whose refunds or disputes have changed since then.
     fn changed_intents(&self, _since: Timestamp) -> BoxFuture<'_, Result<Vec<ChangedIntent>, GatewayError>> {
         Box::pin(ready(Ok(Vec::new())))
     }
+}
+
+/// The kinds of objects that belong to a payment.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Part {
+    Charge,
+    Refund,
+    Dispute,
 }
 
 /// What to charge.

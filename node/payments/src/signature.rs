@@ -32,7 +32,7 @@ impl Secrets {
 pub struct StripeEvent {
     /// The event's id. The same event may be delivered more than once.
     pub id: String,
-    /// For example `payment_intent.succeeded`.
+    /// For example `payment_intent.succeeded`, without the `v1.` of a thin event.
     pub kind: String,
     /// The payment, charge, refund or dispute.
     pub object_id: String,
@@ -40,6 +40,8 @@ pub struct StripeEvent {
     pub intent_id: Option<String>,
     /// The order of the payment.
     pub order_id: Option<OrderId>,
+    /// Whether it has only the id of its object, and so neither of the two before.
+    pub is_thin: bool,
 }
 
 /// Why a webhook is rejected, in the order of the checks.
@@ -96,6 +98,11 @@ pub fn payment_event(body: &[u8]) -> Result<Option<StripeEvent>, SignatureError>
     event.into_event()
 }
 
+/// The type of an event as its snapshot format names it.
+pub fn snapshot_kind(kind: &str) -> &str {
+    kind.strip_prefix("v1.").unwrap_or(kind)
+}
+
 /// The parsed header.
 struct SignatureHeader<'a> {
     /// In seconds since the epoch.
@@ -137,37 +144,45 @@ struct EventBody {
     id: String,
     #[serde(rename = "type")]
     kind: String,
-    data: Data,
+    /// A snapshot event has its whole object here.
+    data: Option<Data>,
+    /// A thin event has only a reference (<https://docs.stripe.com/event-destinations#thin-events>).
+    related_object: Option<Map<String, Value>>,
 }
 
 #[derive(Deserialize)]
 struct Data {
-    object: Map<String, Value>,
+    object: Option<Map<String, Value>>,
 }
 
 impl EventBody {
     fn into_event(self) -> Result<Option<StripeEvent>, SignatureError> {
-        let is_ours = self.kind.starts_with("payment_intent.")
-            || self.kind.starts_with("refund.")
-            || self.kind.starts_with("charge.dispute.")
-            || self.kind == "charge.refunded"
-            || self.kind == "charge.refund.updated";
+        let kind = snapshot_kind(&self.kind).to_owned();
+        let is_ours = kind.starts_with("payment_intent.")
+            || kind.starts_with("refund.")
+            || kind.starts_with("charge.dispute.")
+            || kind == "charge.refunded"
+            || kind == "charge.refund.updated";
         if !is_ours {
             return Ok(None);
         }
-        let text = |name: &str| self.data.object.get(name).and_then(Value::as_str).map(str::to_owned);
+
+        let snapshot = self.data.and_then(|data| data.object);
+        let is_thin = snapshot.is_none();
+        let object = snapshot.or(self.related_object).ok_or(SignatureError::NotAnEvent)?;
+        let text = |name: &str| object.get(name).and_then(Value::as_str).map(str::to_owned);
         let (object_id, intent_id) = (text("id").ok_or(SignatureError::NotAnEvent)?, text("payment_intent"));
-        if [&self.id, &self.kind, &object_id]
+        if [&self.id, &kind, &object_id]
             .into_iter()
             .chain(&intent_id)
             .any(|word| word.is_empty() || word.len() > ID_MAX)
         {
             return Err(SignatureError::NotAnEvent);
         }
-        let metadata = self.data.object.get("metadata");
+        let metadata = object.get("metadata");
         let order_id = metadata.and_then(|all| all.get("order_id")).and_then(Value::as_str);
         let order_id = order_id.and_then(|text| text.parse().ok());
-        Ok(Some(StripeEvent { id: self.id, kind: self.kind, object_id, intent_id, order_id }))
+        Ok(Some(StripeEvent { id: self.id, kind, object_id, intent_id, order_id, is_thin }))
     }
 }
 
@@ -204,6 +219,15 @@ mod tests {
         assert_eq!((event.id.as_str(), event.kind.as_str()), ("evt_1", "payment_intent.succeeded"));
         assert_eq!(event.object_id, "pi_1");
         assert_eq!(event.order_id, "ord_01KCVBPZ00000000000000000A".parse().ok());
+    }
+
+    #[test]
+    fn a_thin_event_names_only_its_object() {
+        let thin = br#"{"id":"evt_1","type":"v1.charge.dispute.created","related_object":{"id":"du_1"}}"#;
+        let event = payment_event(thin).unwrap().unwrap();
+        assert_eq!((event.kind.as_str(), event.object_id.as_str()), ("charge.dispute.created", "du_1"));
+        assert!(event.is_thin);
+        assert_eq!(payment_event(br#"{"id":"evt_2","type":"v2.core.event_destination.ping"}"#), Ok(None));
     }
 
     #[test]

@@ -95,6 +95,10 @@ impl Gateway for FakeGateway {
         ready(order).boxed()
     }
 
+    fn intent_of<'a>(&'a self, _: gateway::Part, _: &'a str) -> BoxFuture<'a, Result<Option<String>, GatewayError>> {
+        ready(Ok(Some("pi_1".to_owned()))).boxed()
+    }
+
     fn changed_intents(&self, _: Timestamp) -> BoxFuture<'_, Result<Vec<ChangedIntent>, GatewayError>> {
         let changed = |id: &&str| ChangedIntent { id: (*id).to_owned(), order_id: None, is_only_refunded: false };
         ready(Ok(self.problems.iter().map(changed).collect())).boxed()

@@ -21,7 +21,11 @@ const SECRET: &str = "whsec_of_this_test";
 
 /// Sends a signed event, as Stripe does.
 async fn send_event(node: &Node, kind: &str, object: Value) {
-    let body = json!({"id": "evt_1", "type": kind, "data": {"object": object}});
+    deliver(node, json!({"id": "evt_1", "type": kind, "data": {"object": object}})).await;
+}
+
+async fn deliver(node: &Node, body: Value) {
+    let kind = body["type"].clone();
     let at = NOW.0 / 1_000;
     let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, SECRET.as_bytes()), format!("{at}.{body}").as_bytes());
     let hex = livedrop_schema::format::hex(tag.as_ref());
@@ -184,4 +188,27 @@ async fn a_refund_in_doubt_is_not_recorded_if_stripe_has_it_after_all() {
         let record = node.call("PUT", &format!("/v1/orders/{order_id}/outside_refund")).json(json!({"amount": 4_999}));
         record.token(OPERATOR_TOKEN).send().await.expect(status);
     }
+}
+
+#[tokio::test]
+async fn thin_events_have_their_payment_read_and_an_operator_can_end_a_dispute() {
+    let backend = Arc::new(FakeBackend::at(NOW));
+    let gateway = Arc::new(FakeGateway { answers_refunds: true, ..FakeGateway::default() });
+    let (node, _, order_id) = confirming(&backend, &gateway).await;
+    let thin = |kind: &str, id: &str| json!({"id": "evt_1", "type": kind, "related_object": {"id": id}});
+
+    backend.execute(Report { order_id, attempt: 2, result: Outcome::ActionRequired { url: String::new() } });
+    deliver(&node, thin("v1.payment_intent.succeeded", "pi_1")).await;
+    assert_eq!(gateway.reads.load(Ordering::Relaxed), 1);
+
+    backend.execute(Report { order_id, attempt: 3, result: Outcome::Succeeded });
+    *gateway.order.lock().unwrap() = Some(order_id);
+    *gateway.dispute.lock().unwrap() = Some(Dispute::Open);
+    deliver(&node, thin("v1.charge.dispute.created", "du_1")).await;
+    let order = node.get(&format!("/v1/orders/{order_id}")).token(OPERATOR_TOKEN).send().await.expect(200).json();
+    assert_eq!(order["payment"]["dispute"], json!("open"));
+
+    let settle = node.call("PUT", &format!("/v1/admin/orders/{order_id}/payment_outcome")).token(OPERATOR_TOKEN);
+    let settled = settle.json(json!({"outcome": "dispute_lost"})).send().await.expect(200).json();
+    assert_eq!(settled["status"], json!("refunded"));
 }

@@ -39,18 +39,25 @@ fn parse(body: &[u8], is_live: bool) -> Result<Option<AccountEvent>, SignatureEr
     if event["livemode"] != is_live {
         return Ok(None);
     }
+
+    let kind = signature::snapshot_kind(kind);
+    let related = event["related_object"]["id"].as_str();
+    // A thin event has a context instead of an account. In an organization that is a path, which ends with the account.
+    let context = event["context"].as_str().and_then(|path| path.rsplit('/').next());
+    let sender = event["account"].as_str().or(context);
+
     let (account, payment) = if kind.starts_with("v2.core.account") {
-        (&event["related_object"]["id"], None)
+        (related, None)
     } else if ACCOUNT_EVENTS.contains(&kind) {
-        (&event["account"], None)
-    } else if event["account"].is_string()
+        (sender.or(related), None)
+    } else if sender.is_some()
         && let Some(payment) = signature::payment_event(body)?
     {
-        (&event["account"], Some(payment))
+        (sender, Some(payment))
     } else {
         return Ok(None);
     };
-    Ok(account.as_str().map(|id| AccountEvent { account_id: id.to_owned(), payment }))
+    Ok(account.map(|id| AccountEvent { account_id: id.to_owned(), payment }))
 }
 
 #[cfg(test)]
@@ -76,5 +83,13 @@ mod tests {
         assert_eq!(about(&event, false), None);
         let thin = json!({"type": "v2.core.account.closed", "livemode": true, "related_object": {"id": "acct_2"}});
         assert_eq!(about(&thin, true), Some(("acct_2".to_owned(), false)));
+        for (kind, context, is_payment) in
+            [("v1.refund.failed", "acct_3", true), ("v1.account.application.deauthorized", "acct_0/acct_3", false)]
+        {
+            let thin = json!({
+                "id": "evt_1", "type": kind, "livemode": true, "context": context, "related_object": {"id": "x_1"},
+            });
+            assert_eq!(about(&thin, true), Some(("acct_3".to_owned(), is_payment)));
+        }
     }
 }

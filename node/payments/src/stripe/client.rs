@@ -34,7 +34,7 @@ use livedrop_outbound::http_response::{self, BodyError, error_chain, excerpt};
 /// later versions. Without this header the account's default version would apply, which can change in the dashboard.
 pub(super) const API_VERSION: &str = "2024-06-20";
 /// For the requests of API v2, which the other version lacks.
-const V2_API_VERSION: &str = "2026-12-16.endive";
+pub(super) const V2_API_VERSION: &str = "2026-12-16.endive";
 /// Largest response body that is read. A page has 100 objects, and the metadata of each can list a cart in 20,000
 /// characters, which JSON may escape with up to 12 bytes each.
 const BODY_MAX: usize = 32 << 20;

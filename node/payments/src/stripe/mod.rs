@@ -32,7 +32,7 @@ use serde::de::DeserializeOwned;
 use super::audit::ChargePage;
 use super::connect::AccountGateway;
 use super::gateway::{
-    ChangedIntent, Charge, Dispute, Gateway, GatewayError, Goods, Intent, IntentState, Refund, RefundRequest,
+    ChangedIntent, Charge, Dispute, Gateway, GatewayError, Goods, Intent, IntentState, Part, Refund, RefundRequest,
 };
 use amounts::Scale;
 use budget::Budget;
@@ -302,6 +302,22 @@ impl Stripe {
         }
     }
 
+    async fn read_intent_id(&self, part: Part, id: &str) -> Result<Option<String>, GatewayError> {
+        // The path is not taken from the event, so that no event can direct the shop's key elsewhere.
+        let (endpoint, objects) = match part {
+            Part::Charge => (Endpoint::Refunds, "charges"),
+            Part::Refund => (Endpoint::Refunds, "refunds"),
+            Part::Dispute => (Endpoint::Disputes, "disputes"),
+        };
+        let Ok(id) = parse::validate_id(id) else { return Ok(None) };
+
+        match self.client.get(endpoint, &format!("/v1/{objects}/{id}")).await? {
+            ApiResponse::Success(body) => Ok(types::parse::<types::EventObject>(&body)?.payment_intent),
+            ApiResponse::Error(error) if error.status == 404 => Ok(None),
+            ApiResponse::Error(error) => Err(parse::to_gateway_error(&error)),
+        }
+    }
+
     async fn changed_intents(&self, since: Timestamp) -> Result<Vec<ChangedIntent>, GatewayError> {
         let kinds = LATE_EVENTS.map(|kind| format!("types%5B%5D={kind}")).join("&");
         let path = format!("/v1/events?{kinds}&created%5Bgte%5D={}&limit={PAGE_SIZE}", since.0 / 1_000);
@@ -399,6 +415,10 @@ impl Gateway for Stripe {
 
     fn order_of<'a>(&'a self, intent_id: &'a str) -> BoxFuture<'a, Result<Option<OrderId>, GatewayError>> {
         Box::pin(self.order_of(intent_id))
+    }
+
+    fn intent_of<'a>(&'a self, part: Part, id: &'a str) -> BoxFuture<'a, Result<Option<String>, GatewayError>> {
+        Box::pin(self.read_intent_id(part, id))
     }
 
     fn changed_intents(&self, since: Timestamp) -> BoxFuture<'_, Result<Vec<ChangedIntent>, GatewayError>> {

@@ -8,10 +8,11 @@ use reqwest::{Client, RequestBuilder};
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 
-use super::client::API_VERSION;
+use super::client::{API_VERSION, V2_API_VERSION};
 use super::parse::validate_id;
 use super::self_test::transcript;
 use super::types::{List, PaymentIntent};
+use crate::signature::snapshot_kind;
 use livedrop_consensus::backoff::random_u32;
 use livedrop_consensus::clock;
 use livedrop_outbound::http_client;
@@ -44,7 +45,7 @@ pub struct WebhookEndpoint {
     pub status: String,
     /// `*` stands for all events.
     pub enabled_events: Vec<String>,
-    /// The Connect application, if the endpoint gets the events of connected accounts.
+    /// Present if the endpoint gets the events of connected accounts.
     pub application: Option<String>,
 }
 
@@ -52,6 +53,37 @@ pub struct WebhookEndpoint {
 pub struct WebhookEndpoints {
     pub data: Vec<WebhookEndpoint>,
     pub has_more: bool,
+}
+
+/// <https://docs.stripe.com/api/v2/core/event-destinations/object>
+#[derive(Debug, Deserialize)]
+struct EventDestination {
+    status: String,
+    /// `thin` or `snapshot`.
+    event_payload: String,
+    enabled_events: Vec<String>,
+    events_from: Option<Vec<String>>,
+    webhook_endpoint: Option<DestinationUrl>,
+}
+
+#[derive(Debug, Deserialize)]
+struct DestinationUrl {
+    url: Option<String>,
+}
+
+impl EventDestination {
+    /// The same as an endpoint of API v1, if it is a webhook for thin events.
+    fn into_thin_endpoint(self) -> Option<WebhookEndpoint> {
+        if self.event_payload != "thin" {
+            return None;
+        }
+        Some(WebhookEndpoint {
+            url: self.webhook_endpoint?.url?,
+            status: self.status,
+            enabled_events: self.enabled_events.iter().map(|kind| snapshot_kind(kind).to_owned()).collect(),
+            application: self.events_from.into_iter().flatten().find(|source| source.ends_with("accounts")),
+        })
+    }
 }
 
 /// <https://docs.stripe.com/api/payment_method_domains/object>
@@ -125,6 +157,14 @@ impl SetupClient {
         self.get("/v1/webhook_endpoints?limit=100").await.result
     }
 
+    /// The endpoints for thin events, which API v2 lists.
+    pub async fn thin_endpoints(&self) -> Result<Vec<WebhookEndpoint>, SetupError> {
+        let url = format!("{}/v2/core/event_destinations?limit=100&include%5B0%5D=webhook_endpoint.url", self.url);
+        let request = self.client.get(url).bearer_auth(&self.key);
+        let list: List<EventDestination> = self.send_as(V2_API_VERSION, request).await.result?;
+        Ok(list.data.into_iter().filter_map(EventDestination::into_thin_endpoint).collect())
+    }
+
     /// Whether the key may create objects of a kind, such as `refunds`. The request has no parameters, so it creates
     /// nothing: Stripe refuses it either for the permission or for the parameters.
     pub async fn may_create(&self, objects: &str) -> Result<bool, SetupError> {
@@ -194,8 +234,12 @@ impl SetupClient {
     }
 
     async fn send<T: DeserializeOwned>(&self, request: RequestBuilder) -> Timed<T> {
+        self.send_as(API_VERSION, request).await
+    }
+
+    async fn send_as<T: DeserializeOwned>(&self, version: &'static str, request: RequestBuilder) -> Timed<T> {
         let sent_s = clock::since_epoch().as_secs() as i64;
-        let response = match request.header("stripe-version", API_VERSION).send().await {
+        let response = match request.header("stripe-version", version).send().await {
             Ok(response) => transcript::note(response).await,
             Err(error) => {
                 let error = SetupError::Unreachable(error_chain(&error.without_url()));
@@ -226,6 +270,17 @@ fn clock_offset(sent_s: i64, received_s: i64, server_s: i64) -> i64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_destination_for_thin_events_is_an_endpoint() {
+        let listed = serde_json::json!({
+            "status": "enabled", "event_payload": "thin", "enabled_events": ["v1.charge.refunded"],
+            "events_from": ["@accounts"], "webhook_endpoint": {"url": "https://shop.example"},
+        });
+        let endpoint = serde_json::from_value::<EventDestination>(listed).unwrap().into_thin_endpoint().unwrap();
+        assert_eq!(endpoint.enabled_events, ["charge.refunded"]);
+        assert!(endpoint.application.is_some());
+    }
 
     #[test]
     fn a_slow_response_is_no_clock_offset() {

@@ -392,3 +392,15 @@ async fn a_refusal_is_logged_with_its_code_message_and_request_id() {
         assert!(log.text().contains(part), "{}", log.text());
     }
 }
+
+#[tokio::test]
+async fn the_object_of_a_thin_event_names_its_payment() {
+    for (part, objects) in [(Part::Charge, "charges"), (Part::Refund, "refunds"), (Part::Dispute, "disputes")] {
+        let stub = json_stub([(200, json!({"id": "x_1", "payment_intent": "pi_1"})), (404, json!({}))]).await;
+        let stripe = stripe_at(&stub);
+        assert_eq!(stripe.intent_of(part, "no id").await, Ok(None));
+        assert_eq!(stripe.intent_of(part, "x_1").await, Ok(Some("pi_1".to_owned())));
+        assert_eq!(stripe.intent_of(part, "x_2").await, Ok(None));
+        assert_eq!(stub.requests()[0].line, format!("GET /v1/{objects}/x_1"));
+    }
+}

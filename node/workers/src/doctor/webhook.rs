@@ -121,7 +121,7 @@ pub(super) async fn check(doctor: &Doctor) -> Vec<Finding> {
     let Some(client) = &doctor.stripe.client else {
         return vec![CHECK.skipped("The sandbox needs no webhook.")];
     };
-    let endpoints = client.webhook_endpoints().await;
+    let mut endpoints = client.webhook_endpoints().await;
     let uses_connect = doctor.config.sellers.payment == SellerPayment::Connect;
     let mut findings = Vec::new();
     for (kind, is_needed) in [(WebhookKind::Shop, !uses_connect), (WebhookKind::Connect, uses_connect)] {
@@ -130,6 +130,12 @@ pub(super) async fn check(doctor: &Doctor) -> Vec<Finding> {
             continue;
         }
         let url = format!("{}{}", doctor.parts.public_url, kind.path());
+        if let Ok(endpoints) = &mut endpoints
+            && endpoint_problem(kind, &url, endpoints).is_some()
+        {
+            // Servers that are only compatible with Stripe have no such list.
+            endpoints.data.extend(client.thin_endpoints().await.unwrap_or_default());
+        }
         let at_stripe = match &endpoints {
             Ok(endpoints) => endpoint_problem(kind, &url, endpoints),
             Err(error) => Some(not_listed(&url, error)),

@@ -12,7 +12,7 @@ use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, consistency, error_codes};
 use livedrop_consensus::backend::read_state;
-use livedrop_payments::gateway::{Gateway, GatewayError, IntentState};
+use livedrop_payments::gateway::{Gateway, GatewayError, IntentState, Part};
 use livedrop_payments::signature::{SignatureError, StripeEvent};
 use livedrop_payments::steps;
 use livedrop_workers::doctor::WebhookKind;
@@ -20,6 +20,8 @@ use livedrop_workers::doctor::WebhookKind;
 const SIGNATURE: HeaderName = HeaderName::from_static("stripe-signature");
 /// How often a payment is read for one event, if it changes meanwhile.
 const REFRESHES_MAX: usize = 3;
+/// How many open payments are searched for the one that a thin event names, before Stripe is asked.
+const OPEN_SEARCHED_MAX: usize = 500;
 
 /// Receive a Stripe event.
 pub async fn take(
@@ -91,7 +93,7 @@ async fn refresh_payment(
     context: &Context,
     event: &StripeEvent,
 ) -> Result<bool, Problem> {
-    let Some(order_id) = find_order(gateway, event).await? else { return Ok(false) };
+    let Some(order_id) = find_order(state, gateway, event).await? else { return Ok(false) };
     for _ in 0..REFRESHES_MAX {
         state.backend.linearizable().await?;
         let payment = read_state(&*state.backend, |view| payments::get(view, order_id))?.value;
@@ -145,14 +147,51 @@ fn is_new_refund(kind: &str) -> bool {
     matches!(kind, "refund.created" | "charge.refunded")
 }
 
-/// The order of an event. Disputes, and refunds made in Stripe's dashboard, name only the payment.
-async fn find_order(gateway: &dyn Gateway, event: &StripeEvent) -> Result<Option<OrderId>, Problem> {
-    match (event.order_id, &event.intent_id) {
-        (None, Some(intent_id)) if is_after_charge(&event.kind) => match gateway.order_of(intent_id).await {
-            Err(GatewayError::AccountRefused) => Ok(None),
-            found => found.map_err(|error| gateway_unavailable(event, &error)),
-        },
-        (order_id, _) => Ok(order_id),
+fn is_result(kind: &str) -> bool {
+    matches!(kind, "payment_intent.succeeded" | "payment_intent.payment_failed" | "payment_intent.canceled")
+}
+
+/// The order of an event. Disputes, and refunds made in Stripe's dashboard, name only the payment, and thin events only
+/// their object.
+async fn find_order(state: &AppState, gateway: &dyn Gateway, event: &StripeEvent) -> Result<Option<OrderId>, Problem> {
+    if event.order_id.is_some() {
+        return Ok(event.order_id);
+    }
+
+    let found = if is_after_charge(&event.kind) {
+        order_of_part(gateway, event).await
+    } else if event.is_thin && is_result(&event.kind) {
+        // Only an open payment needs its result. Most of these events echo the shop's own calls, and must cost no read.
+        state.backend.linearizable().await?;
+        let open = read_state(&*state.backend, |view| payments::open(view, None, OPEN_SEARCHED_MAX))?.value;
+        match open.iter().find(|payment| payment.intent_id.as_ref() == Some(&event.object_id)) {
+            Some(payment) => Ok(Some(payment.order_id)),
+            None if open.len() < OPEN_SEARCHED_MAX => Ok(None),
+            None => gateway.order_of(&event.object_id).await,
+        }
+    } else {
+        Ok(None)
+    };
+
+    match found {
+        Err(GatewayError::AccountRefused) => Ok(None),
+        found => found.map_err(|error| gateway_unavailable(event, &error)),
+    }
+}
+
+/// The order of the charge, refund or dispute that an event is about.
+async fn order_of_part(gateway: &dyn Gateway, event: &StripeEvent) -> Result<Option<OrderId>, GatewayError> {
+    let part = match event.kind.as_str() {
+        "charge.refunded" => Part::Charge,
+        kind if is_dispute(kind) => Part::Dispute,
+        _ => Part::Refund,
+    };
+    let intent_id =
+        if event.is_thin { gateway.intent_of(part, &event.object_id).await? } else { event.intent_id.clone() };
+
+    match intent_id {
+        Some(intent_id) => gateway.order_of(&intent_id).await,
+        None => Ok(None),
     }
 }
 
@@ -192,12 +231,8 @@ async fn missing_updates(
 /// Whether an event of an open payment may tell what the worker does not learn from its own call. Most events are echoes
 /// of those calls, and in a rush their reads would use up Stripe's rate limit.
 fn is_news(payment: &Payment, event: &StripeEvent) -> bool {
-    let is_result = matches!(
-        event.kind.as_str(),
-        "payment_intent.succeeded" | "payment_intent.payment_failed" | "payment_intent.canceled"
-    );
     // After a decline, the order has another intent.
-    is_result
+    is_result(&event.kind)
         && payment.intent_id.as_ref() == Some(&event.object_id)
         && matches!(payment.stage, Stage::RequiresAction | Stage::Unknown | Stage::Abandoned)
 }
