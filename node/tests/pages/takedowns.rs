@@ -136,3 +136,15 @@ async fn buyers_hear_of_a_takedown_and_its_seller_still_finds_their_orders() {
         assert!(!page.text.contains(&livedrop_test_shop::email("fan")), "{address}");
     }
 }
+
+#[tokio::test]
+async fn a_disabled_account_is_shown_an_id_to_quote() {
+    let shop = sample_shop().await;
+    let mut ops = Browser::signed_in(&shop, "ops").await;
+    ops.submit_form("/ops/accounts/usr_fan", "/ops/accounts/usr_fan/disable", &[]).await;
+
+    let email = livedrop_test_shop::email("fan");
+    let fields = [("email", email.as_str()), ("password", livedrop_test_shop::PASSWORD)];
+    let page = Browser::new(&shop).submit_form("/sign-in", "/sign-in", &fields).await.text;
+    assert!(page.contains("disabled by an operator") && page.contains("include this request id: "), "{page}");
+}

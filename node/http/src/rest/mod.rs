@@ -249,7 +249,9 @@ impl AppState {
 
     /// Rejects what needs a mail in a shop that sends none.
     fn ensure_mail(&self) -> Result<&Arc<Mailer>, Problem> {
-        self.mailer.as_ref().ok_or_else(|| Problem::new(&error_codes::WRONG_STATUS, text("detail-no-mail")))
+        self.mailer
+            .as_ref()
+            .ok_or_else(|| Problem::new(&error_codes::WRONG_STATUS, text("detail-no-mail")).refer_to_operator())
     }
 
     /// The id for a mail that a command is to queue; `None` in a shop that sends none.

@@ -3,6 +3,7 @@
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderName, HeaderValue, header};
+use livedrop_consensus::telemetry::LogBudget;
 use livedrop_domain::{
     FatalError, Rejection, Timestamp, UnexpectedReply, accounts, draws, drops, follows, messaging, notifications,
     orders, payments, pictures, products, profiles, seller_details, shipping, waitlist, webhooks,
@@ -49,6 +50,8 @@ struct Inner {
     headers: Vec<(HeaderName, HeaderValue)>,
     /// Whether the state machine rejected a field without naming it.
     is_bad_field: bool,
+    /// Whether the detail sends its reader to the shop's operator.
+    refers_to_operator: bool,
 }
 
 impl Problem {
@@ -65,6 +68,7 @@ impl Problem {
             index: None,
             headers: Vec::new(),
             is_bad_field: false,
+            refers_to_operator: false,
         }))
     }
 
@@ -102,6 +106,13 @@ impl Problem {
     /// Replaces the detail, where the handler knows more than the state machine's rejection.
     pub fn with_detail(mut self, detail: Text) -> Self {
         self.0.detail = detail;
+        self
+    }
+
+    /// Marks a problem that sends its reader to the operator. Its detail then ends with the request id, on whichever page
+    /// it is shown, and `livedropctl trace` finds it by that id.
+    pub fn refer_to_operator(mut self) -> Self {
+        self.0.refers_to_operator = true;
         self
     }
 
@@ -188,14 +199,24 @@ impl Problem {
         let Inner { code, detail, addition, errors, opens_at, violated_policies, ticket, .. } = &*self.0;
         let error =
             |error: &InvalidField| FieldError { pointer: error.pointer.clone(), detail: error.detail.to_string() };
+
+        let mut detail = match addition {
+            Some(addition) => format!("{detail} {addition}"),
+            None => detail.to_string(),
+        };
+        if self.0.refers_to_operator {
+            static BUDGET: LogBudget = LogBudget::per_second(5);
+            if BUDGET.admits() {
+                tracing::info!(request_id, code = code.name, detail, "a visitor was referred to the operator");
+            }
+            detail = format!("{detail} {}", text("detail-request-id").with("id", request_id));
+        }
+
         rest::Problem {
             kind: format!("/problems/{}", code.name),
             title: t(code.title).into(),
             status: code.status,
-            detail: match addition {
-                Some(addition) => format!("{detail} {addition}"),
-                None => detail.to_string(),
-            },
+            detail,
             code: code.name.into(),
             request_id: request_id.into(),
             errors: errors.iter().map(error).collect(),
@@ -399,7 +420,9 @@ fn account(rejection: accounts::Rejection) -> Problem {
         ProofUsed => Problem::new(&error_codes::BAD_CREDENTIALS, text("detail-proof-used")),
         Guest => Problem::new(&error_codes::SIGN_IN_AGAIN, text("detail-guest")),
         EmailConfirmed => Problem::new(&error_codes::WRONG_STATUS, text("detail-email-confirmed")),
-        TooManyCorrections => Problem::new(&error_codes::WRONG_STATUS, text("detail-too-many-corrections")),
+        TooManyCorrections => {
+            Problem::new(&error_codes::WRONG_STATUS, text("detail-too-many-corrections")).refer_to_operator()
+        }
     }
 }
 
@@ -756,7 +779,7 @@ fn message(rejection: messaging::Rejection) -> Problem {
         NotFound => Problem::not_found("mail or invitation"),
         WrongState => Problem::new(&error_codes::WRONG_STATUS, text("detail-mail-state")),
         NotVerified => email_not_verified(),
-        InvitationsStopped => Problem::new(&error_codes::WRONG_STATUS, text("invitations-stopped")),
+        InvitationsStopped => Problem::new(&error_codes::WRONG_STATUS, text("invitations-stopped")).refer_to_operator(),
         TooMany { left } => {
             let detail = text("field-invitations").with("left", left).with("most", messaging::INVITATIONS_MAX);
             Problem::field("/people", detail)

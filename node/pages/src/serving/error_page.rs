@@ -257,6 +257,11 @@ impl ErrorPage {
 
 /// The title and detail of a problem, reworded for customers.
 fn describe_problem(problem: &Problem) -> (String, String) {
+    // Such a detail says whom to ask, and which id to give them.
+    if !problem.request_id.is_empty() && problem.detail.contains(&problem.request_id) {
+        return (problem.title.clone(), problem.detail.clone());
+    }
+
     let (title, detail) = match problem.code.as_str() {
         code::NOT_FOUND => (t("page-error-not-found"), t("page-error-not-found-detail")),
         code::FORBIDDEN => (t("page-error-forbidden"), t("page-error-forbidden-detail")),

@@ -165,7 +165,6 @@ pub fn refusal(error: PageError, if_wrong: &'static str) -> Result<&'static str,
     match error.code() {
         Some(code::BAD_CREDENTIALS | code::INVALID_REQUEST) => Ok(if_wrong),
         Some(code::TOO_MANY_REQUESTS) => Ok(t("sign-in-too-often")),
-        Some(code::ACCOUNT_DISABLED) => Ok(t("sign-in-disabled")),
         _ => Err(error),
     }
 }

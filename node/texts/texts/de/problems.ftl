@@ -201,6 +201,7 @@ detail-end-drops-first = Beende zuerst deine Drops, oder sag sie ab.
 detail-send-parcels-first = Verschick zuerst die Pakete von { $name }.
 detail-no-https = Dieser Knoten hat kein automatisches HTTPS: https.listen ist nicht gesetzt.
 detail-no-mail = Dieser Shop verschickt keine Mails. Frag den Betreiber.
+detail-request-id = Wenn du uns schreibst, gib bitte diese Nummer an: { $id }
 detail-no-passkeys-here = Browser merken sich Passkeys für Namen, und dieser Shop hat nur eine IP-Adresse.
 detail-upgrade-first = Das geht, sobald jeder Server des Shops aktualisiert ist.
 detail-creators-only = Das können nur Creators.

@@ -355,7 +355,6 @@ sign-in-new = Neu hier? <a href="/sign-up?next={ $next }">Registriere dich</a>.
 sign-in-wrong = Die E-Mail-Adresse oder das Passwort stimmt nicht.
 sign-in-wrong-passkey = Dieser Passkey hat nicht funktioniert. Melde dich auf einem anderen Weg an.
 sign-in-too-often = Zu viele Versuche. Warte eine Minute und versuch es dann noch einmal.
-sign-in-disabled = Dieses Konto ist gesperrt. Bitte melde dich bei uns.
 sign-in-demo = Das ist eine Demo
 sign-in-demo-account = Melde dich mit einem Demo-Konto an. Es wird kein echtes Geld abgebucht.
 sign-in-demo-empty = Diese Demo hat keine Beispielkonten. Registriere dich, um zu kaufen oder zu verkaufen. Wie du ein Betreiberkonto anlegst, steht im Terminal der Demo.

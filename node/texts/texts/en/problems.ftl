@@ -186,6 +186,7 @@ detail-end-drops-first = End or cancel your drops first.
 detail-send-parcels-first = Ship the orders of { $name } first.
 detail-no-https = This node has no automatic HTTPS: https.listen is not set.
 detail-no-mail = This shop sends no email. Contact its operators.
+detail-request-id = If you contact us, please include this request id: { $id }
 detail-no-passkeys-here = Passkeys need a domain name, and this shop is at an IP address.
 detail-upgrade-first = This works once every node of the cluster has been upgraded.
 detail-creators-only = Only creators can do this.

@@ -358,7 +358,6 @@ sign-in-new = New here? <a href="/sign-up?next={ $next }">Create an account</a>.
 sign-in-wrong = Incorrect email address or password.
 sign-in-wrong-passkey = This passkey didn't work. Try another way to sign in.
 sign-in-too-often = Too many attempts. Wait a minute, then try again.
-sign-in-disabled = This account is disabled. Please contact us.
 sign-in-demo = This is a demo
 sign-in-demo-account = Sign in with a demo account. No real money is charged.
 sign-in-demo-empty = This demo has no sample accounts. Create an account to buy or sell. The terminal that runs the demo shows how to create an operator.

@@ -201,6 +201,7 @@ detail-end-drops-first = Termina o cancela primero tus drops.
 detail-send-parcels-first = Envía primero los paquetes de { $name }.
 detail-no-https = Este nodo no tiene HTTPS automático: https.listen no está configurado.
 detail-no-mail = Esta tienda no envía correos. Pregunta a sus operadores.
+detail-request-id = Si nos escribes, incluye este número de solicitud: { $id }
 detail-no-passkeys-here = Los navegadores guardan las llaves de acceso para direcciones con nombre, y esta tienda está en una dirección IP.
 detail-upgrade-first = Funcionará cuando todos los servidores estén actualizados.
 detail-creators-only = Solo los creadores pueden hacer esto.

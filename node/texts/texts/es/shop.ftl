@@ -403,7 +403,6 @@ sign-in-new = ¿Es tu primera vez? <a href="/sign-up?next={ $next }">Crea una cu
 sign-in-wrong = El correo o la contraseña no son correctos.
 sign-in-wrong-passkey = Esta llave de acceso no ha funcionado. Inicia sesión de otra forma.
 sign-in-too-often = Demasiados intentos. Espera un minuto y vuelve a intentarlo.
-sign-in-disabled = Esta cuenta está desactivada. Ponte en contacto con nosotros.
 sign-in-demo = Esto es una demo
 sign-in-demo-account = Inicia sesión con una cuenta de demo. No se cobra dinero real.
 sign-in-demo-empty = Esta demo no tiene cuentas de ejemplo. Crea una cuenta para comprar o vender. El terminal de la demo indica cómo crear una cuenta de operador.

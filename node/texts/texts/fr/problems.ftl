@@ -202,6 +202,7 @@ detail-end-drops-first = Terminez ou annulez d'abord vos drops.
 detail-send-parcels-first = Expédiez d'abord ces colis : { $name }.
 detail-no-https = Ce nœud n'a pas de HTTPS automatique : https.listen n'est pas défini.
 detail-no-mail = Cette boutique n'envoie pas d'e-mails. Adressez-vous à ses opérateurs.
+detail-request-id = Si vous nous contactez, indiquez cet identifiant : { $id }
 detail-no-passkeys-here = Les clés d'accès ne marchent qu'avec un nom de site, et cette boutique est à une adresse IP.
 detail-upgrade-first = Ce sera possible quand tous les serveurs auront été mis à jour.
 detail-creators-only = Seuls les créateurs peuvent faire cela.

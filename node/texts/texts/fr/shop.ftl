@@ -386,7 +386,6 @@ sign-in-new = Première visite ? <a href="/sign-up?next={ $next }">Créez un co
 sign-in-wrong = Adresse e-mail ou mot de passe incorrect.
 sign-in-wrong-passkey = Cette clé d'accès n'a pas fonctionné. Connectez-vous autrement.
 sign-in-too-often = Trop de tentatives. Attendez une minute, puis réessayez.
-sign-in-disabled = Ce compte est désactivé. Contactez-nous.
 sign-in-demo = Ceci est une démo
 sign-in-demo-account = Connectez-vous avec un compte de démo. Aucun paiement n'est réel.
 sign-in-demo-empty = Cette démo ne contient aucun compte d'exemple. Créez un compte pour acheter ou vendre. Le terminal de la démo indique comment créer un compte d'opérateur.

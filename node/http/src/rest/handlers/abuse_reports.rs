@@ -126,7 +126,9 @@ pub async fn seal(
 
 pub fn problem(rejection: reports::Rejection) -> Problem {
     use reports::Rejection::*;
-    let too_many = |detail| Problem::new(&error_codes::TOO_MANY_REQUESTS, text(detail)).retry_after(RETRY_AFTER_S);
+    let too_many = |detail| {
+        Problem::new(&error_codes::TOO_MANY_REQUESTS, text(detail)).refer_to_operator().retry_after(RETRY_AFTER_S)
+    };
     match rejection {
         Unsupported => Problem::new(&error_codes::WRONG_STATUS, text("detail-upgrade-first")),
         BadField => Problem::field("/explanation", text("field-is-out-of-range")),

@@ -344,5 +344,5 @@ pub async fn hash_password(
 }
 
 pub fn account_disabled() -> Problem {
-    Problem::new(&error_codes::ACCOUNT_DISABLED, text("detail-account-disabled"))
+    Problem::new(&error_codes::ACCOUNT_DISABLED, text("detail-account-disabled")).refer_to_operator()
 }

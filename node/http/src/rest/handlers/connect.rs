@@ -290,9 +290,11 @@ impl From<ConnectError> for Problem {
         match error {
             ConnectError::Gateway(GatewayError::Refused { code }) => {
                 Problem::new(&error_codes::WRONG_STATUS, text("connect-detail-refused").with("code", code))
+                    .refer_to_operator()
             }
             ConnectError::Gateway(GatewayError::AccountRefused) => {
                 Problem::new(&error_codes::WRONG_STATUS, text("connect-detail-refused").with("code", "forbidden"))
+                    .refer_to_operator()
             }
             ConnectError::Gateway(error) => {
                 tracing::warn!(%error, "a request about a creator's account failed");

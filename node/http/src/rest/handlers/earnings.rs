@@ -123,7 +123,7 @@ pub async fn ensure_settled(state: &AppState, account_id: AccountId) -> Result<(
         1.. => text("detail-close-owed").with("amount", amount_text(balance.owed(), funds)),
         _ => text("detail-close-owing").with("amount", amount_text(balance.owed().saturating_neg(), funds)),
     };
-    Err(Problem::new(&error_codes::WRONG_STATUS, detail))
+    Err(Problem::new(&error_codes::WRONG_STATUS, detail).refer_to_operator())
 }
 
 /// `-49.50 EUR`

@@ -236,7 +236,9 @@ pub fn problem(rejection: &Rejection) -> Problem {
             &error_codes::SELLER_NOT_APPROVED,
             text("detail-not-approved").with("most", u64::from(livedrop_domain::sellers::APPLICANT_PRODUCTS_MAX)),
         ),
-        Rejection::CannotApply => Problem::new(&error_codes::FORBIDDEN, text("detail-cannot-apply")),
+        Rejection::CannotApply => {
+            Problem::new(&error_codes::FORBIDDEN, text("detail-cannot-apply")).refer_to_operator()
+        }
         Rejection::AlreadyApproved => Problem::new(&error_codes::WRONG_STATUS, text("detail-already-approved")),
         Rejection::Renamed => Problem::new(&error_codes::WRONG_STATUS, text("detail-applicant-renamed")),
     }

@@ -53,5 +53,5 @@ pub async fn ensure_may_leave(state: &AppState, id: AccountId) -> Result<(), Pro
 }
 
 fn refusal() -> Problem {
-    Problem::new(&error_codes::TAKEN_DOWN, text("detail-seller-taken-down"))
+    Problem::new(&error_codes::TAKEN_DOWN, text("detail-seller-taken-down")).refer_to_operator()
 }

@@ -54,7 +54,7 @@ fn ensure_allowed(caller: &Identity, order: &Order, drop: &drops::Drop) -> Resul
         return rights::ensure_held(caller, Right::Buy);
     }
     if caller.is_taken_down {
-        return Err(Problem::new(&error_codes::TAKEN_DOWN, text("detail-seller-taken-down")));
+        return Err(Problem::new(&error_codes::TAKEN_DOWN, text("detail-seller-taken-down")).refer_to_operator());
     }
     rights::ensure_held(caller, Right::Sell)
 }
