@@ -60,6 +60,8 @@ pub(crate) fn further_targets(config: &NodeConfig) -> Vec<Target> {
 struct Timers {
     advice: Instant,
     revocation: Instant,
+    /// An exposed account at a former CA is given up at this time, if the CA still fails.
+    deactivation: Instant,
     /// A leader whose options are those of a minority gives way at this time.
     transfer: Instant,
 }
@@ -67,7 +69,12 @@ struct Timers {
 impl Timers {
     fn new() -> Self {
         let now = Instant::now();
-        Timers { advice: now + advice::FIRST_AFTER, revocation: now, transfer: now + MINORITY_PATIENCE }
+        Timers {
+            advice: now + advice::FIRST_AFTER,
+            revocation: now,
+            deactivation: now + revocation::PATIENCE,
+            transfer: now + MINORITY_PATIENCE,
+        }
     }
 }
 
@@ -183,9 +190,7 @@ impl CertificateWorker {
         // A new leader may not have applied everything yet. Its first step is then rejected, before any request.
         let state = self.state()?;
         let targets = self.targets(&state);
-        if timers.revocation <= Instant::now()
-            && revocation::run(self, &state, &targets, &mut timers.revocation).await?
-        {
+        if timers.revocation <= Instant::now() && revocation::run(self, &state, &targets, timers).await? {
             return Ok(());
         }
         if self.backend.agreement(DECIDING_OPTIONS) == Agreement::Minority {

@@ -17,13 +17,15 @@ use serde::de::DeserializeOwned;
 use serde_json::json;
 use tokio::time::Instant;
 
-use super::CertificateWorker;
 use super::client::RESPONSE_BYTES_MAX;
 use super::failure::kind_of;
+use super::{CertificateWorker, Timers};
 use livedrop_outbound::http_response::read_body;
 
 /// The pause after a request that has failed.
 const PAUSE: Duration = Duration::from_secs(60);
+/// How long a leader asks a CA that the shop no longer uses to deactivate an account. That CA may have shut down.
+pub(super) const PATIENCE: Duration = Duration::from_secs(7 * 86_400);
 /// Every node has long installed a certificate of this age.
 const INSTALLED_AFTER_MS: u64 = 6_000;
 /// The reason `keyCompromise` (RFC 5280, section 5.3.1).
@@ -34,14 +36,27 @@ pub(super) async fn run(
     worker: &CertificateWorker,
     state: &State,
     targets: &[Target],
-    next_at: &mut Instant,
+    timers: &mut Timers,
 ) -> anyhow::Result<bool> {
     let mut revision = state.revision;
     let mut pause = Duration::ZERO;
+    if state.earlier.accounts.is_empty() {
+        timers.deactivation = Instant::now() + PATIENCE;
+    }
+
     // Accounts come first: with the validations that the CA remembers, a thief gets new certificates.
     for (position, account) in (0..).zip(&state.earlier.accounts) {
+        let is_former = targets.iter().all(|target| target.directory != account.directory);
         match deactivate(worker, account).await {
             Ok(()) => return worker.record(&mut revision, Step::Deactivated { position }).await.map(|()| true),
+            Err(_) if is_former && timers.deactivation <= Instant::now() => {
+                tracing::error!(
+                    directory = account.directory,
+                    "an exposed account is given up; ask the CA to close it"
+                );
+                timers.deactivation = Instant::now() + PATIENCE;
+                return worker.record(&mut revision, Step::Deactivated { position }).await.map(|()| true);
+            }
             Err(error) => {
                 tracing::warn!(error = format!("{error:#}"), "the exposed account at the CA is not deactivated yet");
                 pause = PAUSE;
@@ -62,7 +77,7 @@ pub(super) async fn run(
             }
         }
     }
-    *next_at = Instant::now() + pause;
+    timers.revocation = Instant::now() + pause;
     Ok(false)
 }
 

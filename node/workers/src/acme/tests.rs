@@ -18,7 +18,7 @@ const NOW: Timestamp = Timestamp(1_795_000_000_000);
 /// Timers that have all run out.
 fn due() -> Timers {
     let now = Instant::now();
-    Timers { advice: now, revocation: now, transfer: now }
+    Timers { advice: now, revocation: now, deactivation: now + super::revocation::PATIENCE, transfer: now }
 }
 
 struct Shop {
@@ -256,4 +256,19 @@ async fn an_exposed_certificate_is_revoked_only_once_it_is_replaced() {
     shop.respond_with_problem(400, "alreadyRevoked", &[]);
     assert_eq!(shop.work().await, ["GET /directory", "HEAD /nonce", "POST /revoke"]);
     assert!(shop.state().certificates().all(|certificate| certificate.chain != old.chain));
+}
+
+#[tokio::test]
+async fn an_exposed_account_is_given_up_only_at_a_former_ca_that_keeps_failing() {
+    let shop = Shop::new().await;
+    shop.add_certificate().await;
+    shop.backend.execute(Revoke {});
+    let same = shop.worker.target.clone();
+    let moved = Target { directory: format!("{}/other", shop.ca.url), ..same.clone() };
+    let run_out = || Timers { deactivation: Instant::now(), ..due() };
+
+    for (target, mut timers, left) in [(same, run_out(), 1), (moved.clone(), due(), 1), (moved, run_out(), 0)] {
+        revocation::run(&shop.worker, &shop.state(), &[target], &mut timers).await.unwrap();
+        assert_eq!(shop.state().earlier.accounts.len(), left);
+    }
 }
