@@ -93,6 +93,11 @@ impl Client {
         Ok(self.execute(Call::new(op::ConfirmTime::new(ConfirmTime::new(time)))).await?.body)
     }
 
+    /// Ends the warning of [`doctor`](Self::doctor) about the last restore or recovery.
+    pub async fn dismiss_restore_notice(&self) -> Result<(), Error> {
+        self.execute_no_content(Call::new(op::DismissRestoreNotice::new())).await
+    }
+
     /// Has the leader order a new certificate for the public ports. [`doctor`](Self::doctor) shows the outcome.
     pub async fn renew_certificate(&self) -> Result<(), Error> {
         self.execute_no_content(Call::new(op::RenewCertificate::new())).await

@@ -34,7 +34,8 @@ pub use livedrop_domain as domain;
 pub use self::blocking::run_blocking;
 use self::directory::DataDirectory;
 pub use self::directory::{
-    BALLAST, FORMAT, Identity, check_log_damage, create_ballast, mark_diverged, mark_log_damaged,
+    BALLAST, FORMAT, Identity, SET_ASIDE, check_log_damage, create_ballast, mark_diverged, mark_log_damaged,
+    read_incarnation,
 };
 pub use self::error::StoreError;
 pub use self::event_group::EventGroup;

@@ -6,8 +6,8 @@ use std::path::Path;
 use crate::common;
 use crate::common::shop::log_id;
 use crate::common::{
-    append, apply, child_directory, crash_hooks, directory, entries, file_names, hash, indices, log_ends, open,
-    options, snapshot, vote,
+    append, apply, child_directory, crash_hooks, directory, entries, file_names, hash, log_ends, open, options,
+    snapshot, vote,
 };
 use bytes::Bytes;
 use livedrop_domain::view::ScanOrder;
@@ -17,6 +17,8 @@ use livedrop_store::{
     Hooks, INDEX_JUMP, Identity, Options, RestoreRequest, RestoreSummary, StoreError, SurvivingNode, TERM_JUMP, restore,
 };
 use openraft::storage::{RaftLogReader, RaftLogStorage, RaftStateMachine};
+
+const NOW: Timestamp = Timestamp(1_790_000_100_000);
 
 fn member(id: u64) -> Member {
     Member { peer: format!("127.0.0.1:{}", 9_090 + id), http: format!("http://127.0.0.1:{}", 8_080 + id) }
@@ -28,7 +30,7 @@ fn new_node(node_id: u64) -> Identity {
 
 fn restore_request(node_id: u64, (index, hash): (u64, [u8; 32])) -> RestoreRequest {
     let members = BTreeMap::from([(1, member(1)), (2, member(2)), (3, member(3))]);
-    RestoreRequest { identity: new_node(node_id), members, backup_cluster_id: "test".to_owned(), index, hash }
+    RestoreRequest { identity: new_node(node_id), members, backup_cluster_id: "test".to_owned(), index, hash, now: NOW }
 }
 
 /// The frames of a snapshot after `count` entries, with its log index and hash.
@@ -56,15 +58,17 @@ fn open_new(place: &Path, node_id: u64) -> livedrop_store::Store {
 }
 
 #[tokio::test]
-async fn directories_restored_from_one_backup_have_the_same_state() {
+async fn the_first_member_is_restored_with_the_state_of_the_backup() {
     let (frames, of) = backup(40).await;
     let (mut incarnations, mut rows) = (Vec::new(), Vec::new());
-    for node_id in 1..=3 {
+    let node_id = 1;
+    for _ in 0..2 {
         let place = directory();
         let made =
             restore_into(place.path(), &restore_request(node_id, of), &frames, Hooks::default()).expect("it is whole");
         assert_eq!((made.from, made.hash), (log_id(1, 39), of.1));
-        assert_eq!((made.to.index, made.to.leader_id.term), (39 + INDEX_JUMP, 1 + TERM_JUMP));
+        assert!(made.to.index > 39 + INDEX_JUMP);
+        assert_eq!(made.to.leader_id.term, 1 + TERM_JUMP);
         let mut store = open_new(place.path(), node_id);
         assert!(!store.is_new);
         incarnations.push(store.incarnation);
@@ -96,6 +100,27 @@ async fn directories_restored_from_one_backup_have_the_same_state() {
     }
     assert_ne!(incarnations[0], incarnations[1]);
     assert!(rows.iter().all(|of_node| *of_node == rows[0]), "the rows differ");
+}
+
+#[tokio::test]
+async fn each_restore_has_its_own_indices_which_only_the_first_member_chooses() {
+    let (frames, of) = backup(40).await;
+    let restore_at = |node_id, now| {
+        let place = directory();
+        let request = RestoreRequest { now, ..restore_request(node_id, of) };
+        let made = restore_into(place.path(), &request, &frames, Hooks::default()).expect("it is whole");
+        (place, made.to)
+    };
+    let (_, first) = restore_at(1, NOW);
+    let (_, second) = restore_at(1, NOW.after_ms(60_000));
+    assert!(second.index > first.index + 1_000_000);
+
+    let (place, other) = restore_at(2, NOW.after_ms(60_000));
+    assert!(other < first, "it would not vote for the first member");
+    let mut store = open_new(place.path(), 2);
+    assert_eq!(hash(&store).1, of.1);
+    let (_, membership) = store.state_machine.applied_state().await.expect("no fault");
+    assert_eq!(membership.voter_ids().collect::<Vec<_>>(), [1], "it could be elected with indices that were used");
 }
 
 #[tokio::test]
@@ -165,7 +190,7 @@ async fn a_backup_that_does_not_match_is_rejected_and_leaves_no_usable_directory
     assert!(restore_into(place.path(), &restore_request(1, of), &frames[..2], Hooks::default()).is_err(), "cut short");
 }
 
-/// The directory of a surviving node: 20 entries of two purchases, 16 of them known to be committed and applied.
+/// The directory of a surviving node: 20 entries of two purchases, 16 of them known to be committed and 12 applied.
 async fn survivor(place: &Path) {
     let mut store = livedrop_store::open(place, &common::identity(), options()).expect("it is empty");
     let mut all = entries(20, 2);
@@ -176,7 +201,8 @@ async fn survivor(place: &Path) {
     all[3].payload = EntryPayload::Membership(three.expect("all have addresses"));
     store.log.save_vote(&vote(4)).await.expect("no fault");
     append(&mut store.log, all.clone()).await;
-    apply(&mut store.state_machine, &all[..16]).await;
+    apply(&mut store.state_machine, &all[..12]).await;
+    snapshot(&mut store.state_machine).await;
     store.log.save_committed(Some(log_id(1, 15))).await.expect("no fault");
     store.log.save_vote(&vote(5)).await.expect("no fault");
 }
@@ -196,23 +222,32 @@ async fn a_recovered_survivor_keeps_its_whole_log() {
     assert_eq!((status.voters, status.members.len()), (vec![1, 2, 3], 3));
     let refused = livedrop_store::open(place.path(), &common::identity(), options()).err().expect("it is locked");
     assert!(matches!(refused, StoreError::InUse(_)), "{refused}");
-    let last = survivor.recover(Timestamp(1_790_000_100_000)).expect("there is space");
-    assert_eq!((last.index, last.leader_id), (21, LeaderId { term: 6, node_id: 1 }));
+    let last = survivor.recover(NOW).expect("there is space");
+    assert_eq!(last.leader_id, LeaderId { term: 6, node_id: 1 });
+    assert!(last.index > 19 + INDEX_JUMP, "the lost nodes have used the next indices");
 
     let mut store = open(&place);
-    assert_eq!(indices(&mut store.log, 0..99).await, (0..=21).collect::<Vec<_>>());
+    assert_eq!(log_ends(&mut store.log).await, (Some(last), Some(last)));
     assert_eq!(store.log.read_vote().await.expect("no fault").expect("there is one").leader_id, last.leader_id);
-    let entries = store.log.try_get_log_entries(16..22).await.expect("no fault");
-    let EntryPayload::Membership(alone) = &entries[4].payload else { panic!("{:?}", entries[4]) };
-    assert_eq!(alone.nodes().map(|(id, _)| *id).collect::<Vec<_>>(), [1]);
-    apply(&mut store.state_machine, &entries).await;
+    assert!(store.snapshots.newest().is_none(), "a new member would get a snapshot from before the gap");
+    let (applied, alone) = store.state_machine.applied_state().await.expect("no fault");
+    assert_eq!(applied, Some(last));
+    assert_eq!(alone.membership().nodes().map(|(id, _)| *id).collect::<Vec<_>>(), [1]);
+    let stock = store.reader.read(|view| drops::stock(view, common::shop::DROP)).expect("no fault");
+    assert_eq!(stock.expect("it is there").0[0].held, 18 * 2);
+
     let of = |node| store.reader.read(|view| members::get(view, node)).expect("no fault").expect("no fault");
     for node in [2, 3] {
         assert_eq!(of(node).expect("it is given up").incarnation, members::EVICTED, "node {node}");
     }
     assert_eq!(of(1), None, "the survivor registers as it always does");
     let marker = store.reader.read(|view| restore_marker::get(view)).expect("no fault").expect("no fault");
-    assert_eq!(marker, Some(restore_marker::RestoreMarker { from: 19, to: 21 }), "later writes may be lost");
+    assert_eq!(marker, Some(restore_marker::RestoreMarker { from: 19, to: last.index }), "later writes may be lost");
+
+    let made = snapshot(&mut store.state_machine).await;
+    let frames: Vec<Bytes> = made.snapshot.stream().map(|frame| frame.expect("the disk reads")).collect();
+    let restored = restore_into(directory().path(), &restore_request(1, hash(&store)), &frames, Hooks::default());
+    assert_eq!(restored.expect("it is whole").recovered_after, Some(19));
 }
 
 #[tokio::test]
@@ -246,13 +281,13 @@ async fn a_crashed_restore_is_complete_or_can_be_repeated() {
         let place = directory();
         let ended = crashes_at("child_that_restores", step, place.path());
         match livedrop_store::open(place.path(), &new_node(2), options()) {
-            Ok(store) => assert_eq!(hash(&store), (of.0 + INDEX_JUMP, of.1), "step {step}"),
+            Ok(store) => assert_eq!(hash(&store), (of.0 + 1, of.1), "step {step}"),
             Err(error) => {
                 assert!(error.to_string().contains("incompletely restored"), "step {step}: {error}");
                 refused += 1;
                 let again = restore_into(place.path(), &restore_request(2, of), &frames, Hooks::default());
                 again.unwrap_or_else(|error| panic!("step {step}: {error}"));
-                assert_eq!(hash(&open_new(place.path(), 2)), (of.0 + INDEX_JUMP, of.1), "step {step}");
+                assert_eq!(hash(&open_new(place.path(), 2)), (of.0 + 1, of.1), "step {step}");
             }
         }
         if ended {
@@ -266,24 +301,33 @@ async fn a_crashed_restore_is_complete_or_can_be_repeated() {
 #[tokio::test]
 #[ignore = "run by a_recovery_is_atomic"]
 async fn child_that_recovers() {
-    open_survivor(&child_directory(), crash_hooks()).recover(Timestamp(1)).expect("nothing fails");
+    open_survivor(&child_directory(), crash_hooks()).recover(NOW).expect("nothing fails");
 }
 
 #[tokio::test]
 async fn a_recovery_is_atomic() {
-    let mut lasts = Vec::new();
+    let mut outcomes = Vec::new();
     loop {
         let place = directory();
         survivor(place.path()).await;
-        let ended = crashes_at("child_that_recovers", lasts.len() as u64, place.path());
-        let mut store = open(&place);
-        let (vote, (_, last)) = (store.log.read_vote().await.expect("no fault"), log_ends(&mut store.log).await);
-        let (term, last) = (vote.expect("there is one").leader_id.term, last.expect("there is one").index);
-        assert!((term, last) == (5, 19) || (term, last) == (6, 21), "{term} {last}");
-        lasts.push(last);
+        let ended = crashes_at("child_that_recovers", outcomes.len() as u64, place.path());
+        drop(open(&place));
+
+        let status = open_survivor(place.path(), Hooks::default()).status().clone();
+        let is_recovered = status.voters == [1];
+        if is_recovered {
+            assert_eq!(status.term, 6);
+            assert!(status.applied.is_some_and(|id| id.index > INDEX_JUMP), "{status:?}");
+        } else {
+            assert_eq!(status.voters, [1, 2, 3]);
+            assert_eq!(status.last, Some(log_id(1, 19)));
+            assert_eq!(status.committed, Some(log_id(1, 15)));
+        }
+
+        outcomes.push(is_recovered);
         if ended {
             break;
         }
     }
-    assert_eq!(lasts, [19, 21, 21]);
+    assert!(outcomes.is_sorted() && !outcomes[0] && outcomes.ends_with(&[true, true]), "{outcomes:?}");
 }

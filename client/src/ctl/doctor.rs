@@ -47,6 +47,11 @@ pub async fn run(context: &Context) -> Result<Exit, CommandError> {
     Ok(exit_code(report.status))
 }
 
+pub async fn dismiss_restore(context: &Context) -> Result<Exit, CommandError> {
+    context.signed_in("the notice cannot be dismissed", async |client| client.dismiss_restore_notice().await).await?;
+    Ok(Exit::Ok)
+}
+
 pub(super) fn exit_code(worst: FindingStatus) -> Exit {
     match worst {
         FindingStatus::Ok | FindingStatus::Skipped => Exit::Ok,

@@ -16,6 +16,7 @@ pub enum Command {
     /// Revoke a key immediately: all tokens signed with it become invalid, and a new key is created if it was the
     /// current one
     Revoke {
+        /// An id from `key list`, or `statements` for the key of statements and of links that confirm an email address
         // Ids are base64url, so one in 64 begins with a hyphen.
         #[arg(allow_hyphen_values = true)]
         id: String,

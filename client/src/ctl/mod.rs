@@ -132,7 +132,8 @@ async fn run(mut cli: Cli, has_endpoints: bool) -> Result<Exit, CommandError> {
     let context = Context::new(global)?;
     match cli.command {
         Command::Status => status::run(&context).await,
-        Command::Doctor => doctor::run(&context).await,
+        Command::Doctor { dismiss_restore: false } => doctor::run(&context).await,
+        Command::Doctor { dismiss_restore: true } => doctor::dismiss_restore(&context).await,
         Command::Hash(args) => hash::run(&context, args).await,
         Command::Drain(args) => drain::run(&context, args).await,
         Command::Trace(args) => trace::run(&context, args).await,

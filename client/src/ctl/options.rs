@@ -108,7 +108,11 @@ pub enum Command {
     /// Each node checks the payment gateway, Stripe's webhook, the mail relay, the public URL, the proxy, certificates,
     /// its clock and disk, the legal pages and the last backup. Nothing is changed. The exit code is 1 if there is an
     /// error, and 6 if there are only warnings or checks that could not run.
-    Doctor,
+    Doctor {
+        /// Instead, end the warning about the last restore or recovery
+        #[arg(long)]
+        dismiss_restore: bool,
+    },
     /// Compare the state hashes of all nodes at one log index; exit code 1 when they differ (operators)
     // The alias is an abbreviation that was unique in the release.
     #[command(alias = "ha")]

@@ -331,6 +331,10 @@ features! {
     Subscriptions = 7,
     /// A refund without progress is given up and can be retried, and an operator can settle a payment.
     StalledRefunds = 7,
+    /// Operators can dismiss the notice of a restore or recovery.
+    RestoreNotices = 7,
+    /// Operators can replace the secret that signs statements and links to confirm an email address.
+    ReplacedSecrets = 7,
 }
 
 impl Feature {

@@ -60,6 +60,14 @@ fn read_mark(path: &Path) -> Result<Option<String>, StoreError> {
 /// The file in a data directory that only reserves disk space.
 pub const BALLAST: &str = "BALLAST";
 
+/// The folder in a data directory that has the files of former nodes, if they could not be moved off its disk.
+pub const SET_ASIDE: &str = "old";
+
+/// The incarnation in a data directory; none when it is unused. Nothing is locked or changed.
+pub fn read_incarnation(path: &Path) -> Result<Option<[u8; 16]>, StoreError> {
+    Ok(identity::load(&path.join("IDENTITY"))?.map(|(_, incarnation)| incarnation))
+}
+
 /// The identity in a data directory; none when it is unused.
 pub(crate) fn read_identity(path: &Path) -> Result<Option<Identity>, StoreError> {
     Ok(identity::load(&path.join("IDENTITY"))?.map(|(identity, _)| identity))
@@ -182,8 +190,9 @@ fn initialize(
 ) -> Result<[u8; 16], StoreError> {
     let making = path.join("MAKING");
     // A machine that joins a shop gets its operator token before the node's first start.
-    let is_known =
-        |name: &str| matches!(name, "LOCK" | "BALLAST" | "lost+found" | "operator.token") || name.ends_with(".tmp");
+    let is_known = |name: &str| {
+        matches!(name, "LOCK" | "BALLAST" | "lost+found" | SET_ASIDE | "operator.token") || name.ends_with(".tmp")
+    };
     if making.exists() {
         // Without an identity this node has never answered a request.
         for name in file_names(path)?.iter().filter(|name| matches!(name.as_str(), "log" | "state-1" | "snapshots")) {

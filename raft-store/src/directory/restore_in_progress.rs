@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::DirectoryLock;
 use super::files::{create_directory, file_names, remove_directory, sync_directory, write_atomically};
-use super::{DataDirectory, Identity, identity, remove_file, write_current_file};
+use super::{DataDirectory, Identity, SET_ASIDE, identity, remove_file, write_current_file};
 use crate::StoreError;
 
 pub(super) const MARKER_FILE: &str = "RESTORING";
@@ -28,7 +28,8 @@ impl RestoreInProgress {
         if path.join("IDENTITY").exists() {
             return Err(StoreError::NotEmpty(path.to_owned()));
         }
-        let is_known = |name: &str| matches!(name, "LOCK" | "BALLAST" | "lost+found") || name.ends_with(".tmp");
+        let is_known =
+            |name: &str| matches!(name, "LOCK" | "BALLAST" | "lost+found" | SET_ASIDE) || name.ends_with(".tmp");
         if path.join(MARKER_FILE).exists() {
             for part in RESTORED_PARTS {
                 remove_directory(&path.join(part))?;

@@ -1,4 +1,4 @@
-//! Changes to the log while no node runs: creating it after a restored state, or appending the entries of a recovery.
+//! Changes to the log while no node runs: creating it after a restored state, or emptying it after a recovered one.
 
 use std::path::Path;
 
@@ -56,20 +56,24 @@ impl OfflineLog {
         Ok(None)
     }
 
-    /// Atomically writes a vote and the entries after `last`: the end of the log or, if the state is newer than it, the
-    /// last entry that the state reflects.
-    pub(crate) fn append_atomically(
-        &self,
-        vote: &Vote,
-        last: Option<&LogId>,
-        entries: &[Entry],
-    ) -> Result<(), StoreError> {
+    /// The entries after the one that a state reflects. A missing one is an error.
+    pub(crate) fn entries_after(&self, applied: Option<LogId>) -> impl Iterator<Item = Result<Entry, StoreError>> + '_ {
+        let from = applied.map_or(0, |id| id.index + 1);
+        let end = self.recovered.last.map_or(0, |id| id.index + 1);
+        self.database.range(from, end.max(from))
+    }
+
+    pub(crate) fn save_vote(&self, vote: &Vote) -> Result<(), StoreError> {
         let mut batch = self.database.batch();
-        if let Some(last) = last.filter(|last| self.recovered.last.as_ref() != Some(last)) {
-            batch.purge(self.recovered.first.unwrap_or(last.index + 1), last);
-        }
         batch.vote(vote);
-        entries.iter().for_each(|entry| batch.append(entry));
+        self.database.write(batch, true).map_err(StoreError::database("writing the log"))
+    }
+
+    /// Deletes all entries, so that the log begins after the last one that the state reflects.
+    pub(crate) fn begin_after(&self, last: &LogId) -> Result<(), StoreError> {
+        let mut batch = self.database.batch();
+        batch.committed(Some(last));
+        batch.purge(self.recovered.first.unwrap_or(last.index + 1), last);
         self.database.write(batch, true).map_err(StoreError::database("writing the log"))
     }
 }

@@ -1,22 +1,24 @@
 //! Recovers a cluster from a single node after the permanent loss of the majority.
 //!
-//! Atomically appends two entries to its log: a membership with this node alone, and a command that evicts all other
-//! members and pauses the drops. At the next start the node elects itself and commits everything in its log, including
-//! entries that were not known to be committed: they may have been acknowledged, and no other node can tell.
+//! Applies its whole log to the state, including entries that were not known to be committed: they may have been
+//! acknowledged, and no other node can tell. One more entry, at a far later index (`index.rs`), makes this node the only
+//! member, evicts the others and pauses the drops. The log then begins after that entry, as after a restore.
 
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
-use bytes::Bytes;
 use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::{Request, Timestamp, codec, members, state_version};
+use livedrop_domain::members::{self, LastRestore, RestoreSource};
+use livedrop_domain::{Request, Timestamp, WriteBuffer, codec, event_log, state_machine, state_version};
 
+use super::index::continue_after;
 use crate::directory::DataDirectory;
 use crate::fail_stop::{FailPoint, FailStop};
 use crate::log::OfflineLog;
-use crate::state::{self, StateMetadata};
-use crate::types::{Entry, EntryPayload, LeaderId, LogId, Member, Membership, Payload, Vote};
+use crate::snapshot::Snapshots;
+use crate::state::{self, StateChanges, StateDatabase, StateMetadata};
+use crate::types::{EntryPayload, LeaderId, LogId, Member, Membership, StoredMembership, Vote};
 use crate::{Identity, Options, StoreError, log};
 
 /// What the directory contains before the recovery.
@@ -42,7 +44,7 @@ pub struct SurvivingNode {
     directory: Arc<DataDirectory>,
     log: OfflineLog,
     status: RaftStatus,
-    stop: FailStop,
+    options: Options,
 }
 
 impl SurvivingNode {
@@ -75,7 +77,7 @@ impl SurvivingNode {
             let why = format!("node {} is not a member of its cluster: recover another node", identity.node_id);
             return Err(StoreError::CannotRecover(why));
         }
-        Ok(SurvivingNode { directory, log, status, stop: FailStop::new(options.hooks.clone()) })
+        Ok(SurvivingNode { directory, log, status, options: options.clone() })
     }
 
     pub fn status(&self) -> &RaftStatus {
@@ -85,30 +87,89 @@ impl SurvivingNode {
     /// Makes the node the only member of its cluster, in a new term. Atomic. Blocks. Returns the last entry that it
     /// wrote.
     pub fn recover(self, now: Timestamp) -> Result<LogId, StoreError> {
-        let SurvivingNode { directory, log, status, stop } = self;
+        let SurvivingNode { directory, log, status, options } = &self;
+        let Some(kept) = status.last else { return Err(StoreError::CannotRecover("its log is empty".to_owned())) };
         let own = directory.identity.node_id;
         let leader_id = LeaderId { term: status.term + 1, node_id: own };
-        let next = status.last.map_or(0, |last| last.index + 1);
-        let id = |index| LogId { leader_id, index };
+        let to = LogId { leader_id, index: continue_after(kept.index, now) };
+
         let member = status.members[&own].clone();
         let alone = Membership::new(vec![[own].into()], BTreeMap::from([(own, member)]))
             .map_err(|error| StoreError::CannotRecover(format!("the membership: {error}")))?;
+        let alone = StoredMembership::new(Some(to), alone);
+
+        let stop = FailStop::new(options.hooks.clone());
+        let snapshots = Snapshots::open(directory.clone(), stop.clone())?;
+        if snapshots.newest().is_some_and(|newest| newest.meta.last_log_id > status.applied) {
+            let why = "the node was installing a snapshot; start it, stop it again, and repeat this command";
+            return Err(StoreError::CannotRecover(why.to_owned()));
+        }
+
+        let number = directory.current_state()?;
+        let state = StateDatabase::open(directory.state(number), number, options, stop.clone())?;
+        let mut writes = WriteBuffer::default();
+        let kept_until = self.apply_log(&state, &mut writes)?;
         let others = status.members.keys().copied().filter(|other| *other != own).collect();
-        let eviction = evict_members(others, next.saturating_sub(1), now);
-        let entries = [
-            Entry { log_id: id(next), payload: EntryPayload::Membership(alone) },
-            Entry { log_id: id(next + 1), payload: EntryPayload::Normal(eviction) },
-        ];
+        state_machine::apply(&state.rows(), &mut writes, to.index, &evict_members(others, kept.index, now))?;
+        let record = LastRestore {
+            id: to.index,
+            source: RestoreSource::Survivor,
+            at: now,
+            kept_term: kept.leader_id.term,
+            kept_index: kept.index,
+            kept_until,
+            is_dismissed: false,
+        };
+        record.write(&mut writes);
+
+        // Neither step harms the old cluster if the recovery ends here. A snapshot from before the gap would be of no use
+        // to a new member, and the node builds another when it starts.
         let at = |step| stop.fail_point(step).map_err(StoreError::file("recovering", directory.path()));
+        snapshots.discard()?;
+        log.save_vote(&Vote { leader_id, committed: false })?;
         at(FailPoint::RecoverWrite)?;
-        log.append_atomically(&Vote { leader_id, committed: false }, status.last.as_ref(), &entries)?;
+
+        // This write decides. A node that finds its log behind its state purges the log itself.
+        state.write(StateChanges { writes: &writes, applied: &to, membership: Some(&alone) })?;
+        state.flush()?;
         at(FailPoint::RecoverWritten)?;
+
+        log.begin_after(&to)?;
         directory.accept_log()?;
-        Ok(id(next + 1))
+        Ok(to)
+    }
+
+    /// Applies the entries that the state lacks, and returns the time of the last one. The changes of those that may be
+    /// uncommitted stay in `writes`, since the old cluster could still replace them.
+    fn apply_log(&self, state: &StateDatabase, writes: &mut WriteBuffer) -> Result<Timestamp, StoreError> {
+        let mut time = event_log::meta(&state.rows())?.clock;
+        for entry in self.log.entries_after(self.status.applied) {
+            let entry = entry?;
+            let mut membership = None;
+            match entry.payload {
+                EntryPayload::Blank => {}
+                EntryPayload::Membership(changed) => {
+                    membership = Some(StoredMembership::new(Some(entry.log_id), changed))
+                }
+                EntryPayload::Normal(payload) => {
+                    time = state_machine::apply(&state.rows(), writes, entry.log_id.index, &payload.0)?.at;
+                }
+            }
+
+            if Some(entry.log_id) <= self.status.committed {
+                state.write(StateChanges {
+                    writes: &*writes,
+                    applied: &entry.log_id,
+                    membership: membership.as_ref(),
+                })?;
+                *writes = WriteBuffer::default();
+            }
+        }
+        Ok(time)
     }
 }
 
-fn evict_members(node_ids: Vec<u64>, last_kept_index: u64, now: Timestamp) -> Payload {
+fn evict_members(node_ids: Vec<u64>, last_kept_index: u64, now: Timestamp) -> Vec<u8> {
     // The pause needs a recent state version. The only member would activate it after its start, which is too late.
     let activate = members::ActivateVersion { version: state_version::LATEST };
     let evict = members::EvictMembers { node_ids, last_kept_index: Some(last_kept_index) };
@@ -116,5 +177,5 @@ fn evict_members(node_ids: Vec<u64>, last_kept_index: u64, now: Timestamp) -> Pa
     for command in [members::Command::ActivateVersion(activate), members::Command::EvictMembers(evict)] {
         batch.push(&codec::encode(&Request::new("recover", command)));
     }
-    Payload(Bytes::from(batch.finish(now)))
+    batch.finish(now)
 }

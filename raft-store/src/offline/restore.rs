@@ -6,17 +6,20 @@
 //!      from here: an incomplete restore, which can be repeated                     from here: a node's directory
 //! ```
 //!
-//! Every node of the new cluster is restored from the same file with the same members, so all of them start with the
-//! same state at the same log id, as if each had installed the same snapshot.
+//! The new log index comes from the clock (`index.rs`), so only one node may choose it: the member with the lowest id. Any
+//! other member starts as its learner at an earlier index. It can vote for that member but not be elected, and gets the
+//! state and the real membership with a snapshot.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use bytes::Bytes;
 use livedrop_domain::backup_needs::{self, BackupNeeds};
 use livedrop_domain::drops::PausedDrops;
-use livedrop_domain::{WriteBuffer, restore_marker};
+use livedrop_domain::members::{self, LastRestore, RestoreSource};
+use livedrop_domain::{FatalError, Timestamp, View, WriteBuffer, event_log, restore_marker};
 
+use super::index::{INDEX_JUMP, continue_after};
 use crate::directory::RestoreInProgress;
 use crate::directory::files::{rename_directory, sync_directory};
 use crate::fail_stop::{FailPoint, FailStop};
@@ -25,10 +28,7 @@ use crate::state::{StateChanges, StateDatabase, StateMetadata};
 use crate::types::{LeaderId, LogId, Member, Membership, StoredMembership, Vote};
 use crate::{Identity, Options, StoreError, log};
 
-/// How far log indices are advanced. The old cluster may have gone on after the backup, and clients may know its later
-/// event ids and indices: none of them is used again, unless it made a thousand million more entries.
-pub const INDEX_JUMP: u64 = 1_000_000_000;
-/// As [`INDEX_JUMP`], for terms.
+/// How far terms are advanced, since the old cluster may have gone on after the backup.
 pub const TERM_JUMP: u64 = 1_000_000;
 
 /// What to restore.
@@ -43,6 +43,14 @@ pub struct RestoreRequest {
     /// The log index and the rolling hash of the state, as the backup states them.
     pub index: u64,
     pub hash: [u8; 32],
+    pub now: Timestamp,
+}
+
+impl RestoreRequest {
+    /// The member whose state the new cluster begins with.
+    pub fn first_member(&self) -> u64 {
+        self.members.keys().next().copied().unwrap_or(self.identity.node_id)
+    }
 }
 
 /// What was restored.
@@ -60,7 +68,7 @@ pub struct RestoreSummary {
     /// What the state refers to and the backup does not contain.
     pub needs: BackupNeeds,
     /// When the last good backup before this one was taken, if one was recorded.
-    pub earlier_backup: Option<livedrop_domain::Timestamp>,
+    pub earlier_backup: Option<Timestamp>,
     /// The last entry that the survivor had, if the cluster of the backup was recovered from one node.
     pub recovered_after: Option<u64>,
 }
@@ -134,19 +142,33 @@ fn rewrite_metadata(
     };
     // No node has the id 0, so this is no leader of the new cluster.
     let leader_id = LeaderId { term: from.leader_id.term + TERM_JUMP, node_id: 0 };
-    let to = LogId { leader_id, index: from.index + INDEX_JUMP };
-    let voters = vec![request.members.keys().copied().collect()];
-    let membership = Membership::new(voters, request.members.clone());
+    let first = request.first_member();
+    let is_first = request.identity.node_id == first;
+    let index = if is_first { continue_after(from.index, request.now) } else { from.index + 1 };
+    let to = LogId { leader_id, index };
+
+    let voters = if is_first { request.members.keys().copied().collect() } else { BTreeSet::from([first]) };
+    let membership = Membership::new(vec![voters], request.members.clone());
     let membership = membership.map_err(|error| StoreError::CannotRecover(format!("the members: {error}")))?;
     let membership = StoredMembership::new(Some(to), membership);
-    // Only a restore moves the indices far forward.
-    let recovery = restore_marker::get(&state.rows())?.filter(|marker| marker.to - marker.from < INDEX_JUMP);
-    let recovered_after = recovery.map(|marker| marker.from);
+    let recovered_after = recovered_after(&state.rows())?;
+
     let mut writes = WriteBuffer::default();
     let moved = restore_marker::RestoreMarker { from: from.index, to: to.index };
     let members_removed = restore_marker::reset_membership(&state.rows(), &mut writes, moved)?;
     let paused = restore_marker::pause_drops(&state.rows(), &mut writes, moved)?;
     restore_marker::retire_keys(&state.rows(), &mut writes)?;
+    let record = LastRestore {
+        id: to.index,
+        source: RestoreSource::Backup,
+        at: request.now,
+        kept_term: from.leader_id.term,
+        kept_index: from.index,
+        kept_until: event_log::meta(&state.rows())?.clock,
+        is_dismissed: false,
+    };
+    record.write(&mut writes);
+
     let needs = backup_needs::read(&state.rows())?;
     let earlier_backup = livedrop_domain::backups::status(&state.rows())?.last_success;
     state.write(StateChanges { writes: &writes, applied: &to, membership: Some(&membership) })?;
@@ -165,4 +187,14 @@ fn rewrite_metadata(
         }),
         false => Err(StoreError::corrupt(path.display().to_string(), "it differs from what was written")),
     }
+}
+
+/// The last entry that the survivor had, if the state was recovered and not restored since.
+fn recovered_after(view: &dyn View) -> Result<Option<u64>, FatalError> {
+    let Some(marker) = restore_marker::get(view)? else { return Ok(None) };
+    let is_recovery = match members::last_restore(view)? {
+        Some(last) if last.id == marker.to => last.source == RestoreSource::Survivor,
+        _ => marker.to - marker.from < INDEX_JUMP,
+    };
+    Ok(is_recovery.then_some(marker.from))
 }

@@ -162,6 +162,18 @@ impl Snapshots {
         published.as_ref().map(|newest| Snapshot { meta: newest.meta(), snapshot: newest.clone() })
     }
 
+    /// Deletes the snapshots while no node runs.
+    pub(crate) fn discard(self) -> Result<(), StoreError> {
+        let root = &self.inner.root;
+        for name in file_names(root)? {
+            // Under this name, what a crash leaves of it is removed at the next start.
+            let staged = root.join(format!("{STAGING_PREFIX}{name}"));
+            rename_directory(&root.join(name), &staged)?;
+            remove_directory(&staged)?;
+        }
+        Ok(())
+    }
+
     /// Publishes a staged snapshot, unless there is one that is as new. Returns the newest one.
     pub(crate) fn publish(&self, staged: SnapshotHandle) -> Result<SnapshotHandle, StoreError> {
         let mut published = self.inner.published.lock().expect("no panic while it is locked");

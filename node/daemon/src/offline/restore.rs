@@ -12,7 +12,7 @@ use livedrop_files::address_keys::{ADDRESS_KEYS_FILE, write_keys};
 use livedrop_files::pictures::{PICTURES_FOLDER, copy_pictures};
 use livedrop_proto::backup_file::{self, BackupFileError, KeyFile, Manifest, Needs, Part};
 use livedrop_schema::format::{hex, unhex};
-use livedrop_store::{INDEX_JUMP, RestoreRequest, RestoreSummary, StoreError};
+use livedrop_store::{RestoreRequest, RestoreSummary, StoreError};
 
 use crate::app;
 use crate::init::layout::PACKAGE_DATA_DIR;
@@ -134,6 +134,7 @@ fn plan(config: &NodeConfig, manifest: &Manifest) -> anyhow::Result<RestoreReque
         backup_cluster_id: manifest.cluster_id.clone(),
         index: manifest.index,
         hash,
+        now: livedrop_consensus::clock::now(),
     })
 }
 
@@ -186,8 +187,15 @@ fn print_summary(
         writeln!(to, "  recovered    from one node after entry {index}")?;
     }
     writeln!(to, "  state hash   {}, as in the backup", hex(hash))?;
-    writeln!(to, "  log          continues after entry {} of term {}", begins.index, begins.leader_id.term)?;
-    writeln!(to, "               ({INDEX_JUMP} further, so that no event id is used twice)")?;
+    if config.node.id == plan.first_member() {
+        writeln!(to, "  log          continues after entry {} of term {}", begins.index, begins.leader_id.term)?;
+        writeln!(
+            to,
+            "               (the id of this restore; it follows the clock, so that no event id is used twice)"
+        )?;
+    } else {
+        writeln!(to, "  log          continues where that of node {} does", plan.first_member())?;
+    }
     writeln!(to, "  removed      {members_removed} nodes of the old cluster")?;
     writeln!(to, "  members      {}", ids.join(", "))?;
     writeln!(to, "  drops paused {} live, {} scheduled", paused.live, paused.scheduled)
@@ -231,7 +239,7 @@ fn print_next_steps(
     writeln!(to, "1. Stop what is left of the old cluster, and its backup timers. The two must never run at once.")?;
     if config.cluster.members.len() > 1 {
         writeln!(to, "2. Restore the other members from the same file, with this binary and the same")?;
-        writeln!(to, "   cluster.members. Then start them all.")?;
+        writeln!(to, "   cluster.members. Then start them all. They wait for the one with the lowest id.")?;
     } else {
         writeln!(to, "2. Point DNS to this machine only, and start the node. Invite further machines afterwards.")?;
     }
@@ -246,11 +254,13 @@ fn print_next_steps(
     writeln!(to, "4. Repeat what was done after the backup:")?;
     writeln!(to, "   - payouts that were recorded, or those creators are paid twice")?;
     writeln!(to, "   - takedowns, disabled or closed accounts, and changed roles")?;
-    writeln!(to, "   - revoked API keys and sessions, and changed passwords")?;
+    writeln!(to, "   - revoked API keys and sessions, a revoked key of statements, and changed passwords")?;
     writeln!(to, "   - `livedropctl cert revoke`, if a machine was stolen. In any case the shop makes a new signing")?;
     writeln!(to, "     key, and with automatic HTTPS it serves the backup's certificates only until it has new ones.")?;
     writeln!(to, "5. Ask creators to record their shipments again, or those orders are shipped twice. Then they")?;
-    writeln!(to, "   resume their drops.")
+    writeln!(to, "   resume their drops.")?;
+    writeln!(to, "6. End the reminder:")?;
+    writeln!(to, "     {sudo}livedropctl doctor --dismiss-restore")
 }
 
 #[cfg(test)]

@@ -36,6 +36,13 @@ pub async fn read_page(
     after: Position,
     until: Position,
 ) -> Result<BacklogPage, FatalError> {
+    // A position in the gap of a restore or recovery is that of a lost event. The ring buffer cannot tell, since it spans
+    // the gap on a node that has crossed it with a snapshot.
+    let restored = read_state(&*hub.shared_backend(), restore_marker::get)?.value;
+    if let Some(gap) = restored.filter(|gap| gap.from < after.0 && after.0 < gap.to) {
+        return Ok(BacklogPage::TooOld(gap.to));
+    }
+
     let from_ring = hub.state().ring.entries_from(after, RING_PAGE_ENTRIES);
     if let Some(entries) = from_ring {
         return select(hub, topic, after, until, entries, RING_PAGE_ENTRIES).await;
@@ -47,12 +54,8 @@ pub async fn read_page(
         let _turn = permit;
         // The last entry may have been read only in part.
         let page = read_event_log(&*backend, after.0.saturating_sub(1), LOG_PAGE_ENTRIES)?.value;
-        // After a restore, log indexes between the backup and the restored cluster have no events.
-        let restored = read_state(&*backend, restore_marker::get)?.value;
-        let gap = restored.filter(|gap| gap.from < after.0 && after.0 < gap.to);
-        let floor = gap.map_or(page.floor, |gap| gap.to);
-        if after.0 < floor {
-            return Ok(Err(floor));
+        if after.0 < page.floor {
+            return Ok(Err(page.floor));
         }
         let entry = |(index, record)| {
             Arc::new(Entry::new(Arc::new(committed_events_from(index, record)), Arc::clone(&held_bytes)))

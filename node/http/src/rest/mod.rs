@@ -37,8 +37,8 @@ mod visibility;
 mod web;
 
 use std::ops::Deref;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicUsize, Ordering};
-use std::sync::{Arc, OnceLock};
 
 use livedrop_domain::{
     Feature, MailId, OperatorIdentity, Outcome, Request, Timestamp, TypedCommand, reports, state_version,
@@ -95,7 +95,7 @@ struct Inner {
     /// Sign-ins by pages. Their visitors may wait in line when the page has begun, and no request is in flight.
     page_sign_ins: AtomicUsize,
     /// Available once the cluster has its keys.
-    statement_key: OnceLock<StatementKey>,
+    statement_key: std::sync::Mutex<Option<Arc<StatementKey>>>,
     /// Held while a part of a public file is made. Anybody can ask for these files, so they get one processor at most.
     file_part: Mutex<()>,
     long_reads: long_reads::LongReads,
@@ -174,7 +174,7 @@ impl AppState {
             known_version: AtomicU32::new(0),
             in_flight: AtomicUsize::new(0),
             page_sign_ins: AtomicUsize::new(0),
-            statement_key: OnceLock::new(),
+            statement_key: std::sync::Mutex::default(),
             file_part: Mutex::default(),
             long_reads: long_reads::LongReads::default(),
             buyer_indexes: handlers::sales::BuyerIndexes::default(),

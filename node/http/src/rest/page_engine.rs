@@ -106,7 +106,7 @@ impl PageEngine {
             let lookup = Lookup {
                 drop_id,
                 account_id: account,
-                alias: key.filter(|_| drop.has_entrants()).map(|key| key.alias(drop_id, account)),
+                alias: key.as_ref().filter(|_| drop.has_entrants()).map(|key| key.alias(drop_id, account)),
                 ranks: self.ranks(view, &drop, applied)?,
             };
             Ok(Some((read_participation(view, &drop, &lookup)?, lookup)))

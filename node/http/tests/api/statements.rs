@@ -3,9 +3,10 @@
 use livedrop_proto::proof;
 use livedrop_proto::rest::draws::{LatePurchase, Signed, StatementKind, StockLedger};
 use livedrop_schema::format;
+use livedrop_workers::mail::links::Purpose;
 use serde_json::{Value, json};
 
-use crate::fixture::{NOW, Node, RequestBuilder, caller_limits, with_mail};
+use crate::fixture::{NOW, Node, OPERATOR_TOKEN, RequestBuilder, caller_limits, with_mail};
 
 fn ask<'a>(node: &'a Node, token: &str, body: Value, key: &str) -> RequestBuilder<'a> {
     node.post("/v1/statements", body).token(token).header("idempotency-key", key)
@@ -74,6 +75,33 @@ async fn a_statement_with_another_character_is_none() {
     assert_eq!(published, json!(key.public()));
     let of_sessions = node.get("/.well-known/jwks.json").send().await.expect(200).text;
     assert!(!of_sessions.contains(&key.public().x));
+}
+
+#[tokio::test]
+async fn a_revoked_statement_key_proves_nothing_and_aliases_stay() {
+    let (node, _outbox) = with_mail(caller_limits());
+    let ada = node.account("ada", "creator").await;
+    let bo = node.account("bo", "buyer").await;
+    let drop = node.drop(&ada, json!({"stock": 1})).await;
+    node.buy(&ada, &drop, 1, "first").send().await.expect(201);
+    node.buy(&bo, &drop, 1, "late").send().await.expect_problem(409, "sold_out");
+
+    let purchase = json!({"drop_id": drop, "quantity": 1});
+    let before = ask(&node, &bo, purchase.clone(), "late").send().await.expect(200);
+    let confirmation = node.link(Purpose::VerifyEmail, "bo");
+    let unsubscribe = node.link(Purpose::Unsubscribe, "bo");
+
+    node.call("DELETE", "/v1/admin/keys/statements").token(OPERATOR_TOKEN).send().await.expect(204);
+
+    let with_old_key = format!("/v1/drops/{drop}/line?statement={}", before.text_at("token"));
+    node.get(&with_old_key).send().await.expect_invalid_fields(&["statement"]);
+    let after = ask(&node, &bo, purchase, "late").send().await.expect(200);
+    assert_eq!(after.json()["statement"], before.json()["statement"]);
+    late_purchase(&node, &drop, &after.text_at("token")).await;
+
+    assert_ne!(node.get(&format!("/v1/email_verifications/{confirmation}")).send().await.status, 200);
+    node.get(&format!("/v1/email_verifications/{}", node.link(Purpose::VerifyEmail, "bo"))).send().await.expect(200);
+    assert_eq!(node.link(Purpose::Unsubscribe, "bo"), unsubscribe);
 }
 
 #[tokio::test]

@@ -22,7 +22,7 @@ const TICKS_MAX: usize = 100;
 impl Shop {
     /// A shop whose cluster has fixed secrets, so that the ranks in a waiting room depend only on ids.
     pub fn with_fixed_secrets(options: Options) -> Self {
-        let keys = messaging::Keys { push: [PKCS8_PREFIX, &[1; 32]].concat(), links: [2; 32] };
+        let keys = messaging::Keys { push: [PKCS8_PREFIX, &[1; 32]].concat(), links: [2; 32], replacement: None };
         Shop::with_keys(options, keys)
     }
 

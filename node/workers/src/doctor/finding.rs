@@ -4,6 +4,7 @@ use livedrop_proto::rest::doctor::{Finding, FindingStatus};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Check {
+    Restore,
     LostSales,
     Payments,
     Gateway,
@@ -29,7 +30,8 @@ pub(super) enum Check {
 }
 
 /// Name and title of each check, in the order of the report.
-const NAMES: [(Check, &str, &str); 22] = [
+const NAMES: [(Check, &str, &str); 23] = [
+    (Check::Restore, "restore", "Restore"),
     (Check::LostSales, "lost_sales", "Lost sales"),
     (Check::Payments, "payments", "Payments"),
     (Check::Gateway, "gateway", "Gateway"),

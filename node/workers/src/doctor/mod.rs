@@ -15,6 +15,7 @@ mod note_file;
 mod public_ports;
 mod public_url;
 mod renewal;
+mod restore;
 mod self_test;
 mod sellers;
 mod stripe;

@@ -5,7 +5,7 @@ use livedrop_proto::rest::doctor::Finding;
 
 use super::finding::{Check, duration, problems_or};
 use super::{
-    Doctor, REQUEST_TIMEOUT, capacity, certificates, legal_pages, lost_sales, renewal, sellers, stuck_payments,
+    Doctor, REQUEST_TIMEOUT, capacity, certificates, legal_pages, lost_sales, renewal, restore, sellers, stuck_payments,
 };
 use livedrop_consensus::backend::read_state;
 
@@ -16,6 +16,7 @@ pub(super) async fn check(doctor: &Doctor) -> Vec<Finding> {
     let mut findings = certificates::of_node(doctor);
     findings.extend(renewal::check(doctor));
     findings.extend(disk(doctor));
+    findings.extend(restore::check(doctor));
     findings.push(legal_pages::check(&doctor.parts.legal_pages));
     findings.extend(lost_sales::check(doctor));
     findings.extend(stuck_payments::check(&*doctor.parts.backend));

@@ -94,13 +94,13 @@ pub fn open(view: &dyn View, purpose: Purpose, token: &str, now: Timestamp) -> R
 pub fn invitation_id(keys: &Keys, creator: Option<AccountId>, email: &str) -> InvitationId {
     let creator = creator.map_or([0; 16], |creator| creator.bytes());
     // Accounts ignore the case of addresses, too.
-    let hash = keyed_hash(keys, &[&[INVITATION], &creator, email.to_lowercase().as_bytes()]);
+    let hash = keyed_hash(&keys.links, &[&[INVITATION], &creator, email.to_lowercase().as_bytes()]);
     InvitationId::from_bytes(hash)
 }
 
 /// What an account is called in the public files of a drop. Only the cluster can say who it is.
 pub fn alias(keys: &Keys, drop: DropId, account: AccountId) -> AliasId {
-    AliasId::from_bytes(keyed_hash(keys, &[&[ALIAS], &drop.bytes(), &account.bytes()]))
+    AliasId::from_bytes(keyed_hash(&keys.links, &[&[ALIAS], &drop.bytes(), &account.bytes()]))
 }
 
 /// The random secret of a link that works now.
@@ -127,10 +127,11 @@ fn secret(
 
 /// What only this cluster can write. The address is part of it, so that a link ends with the address.
 fn proof(keys: &Keys, purpose: Purpose, account: &Account, end: u32) -> [u8; PROOF_BYTES] {
-    keyed_hash(keys, &[&[purpose as u8], &account.id.bytes(), &end.to_be_bytes(), account.email.as_bytes()])
+    let secret = if purpose == Purpose::VerifyEmail { keys.signing_secret() } else { &keys.links };
+    keyed_hash(secret, &[&[purpose as u8], &account.id.bytes(), &end.to_be_bytes(), account.email.as_bytes()])
 }
 
-fn keyed_hash(keys: &Keys, parts: &[&[u8]]) -> [u8; PROOF_BYTES] {
-    let hash = blake3::keyed_hash(&keys.links, &parts.concat());
+fn keyed_hash(secret: &[u8; 32], parts: &[&[u8]]) -> [u8; PROOF_BYTES] {
+    let hash = blake3::keyed_hash(secret, &parts.concat());
     *hash.as_bytes().first_chunk().expect("a hash has 32 bytes")
 }

@@ -18,7 +18,7 @@ pub fn generate_keys() -> Keys {
     let pair = EcdsaKeyPair::generate_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, &SystemRandom::new());
     let (push, mut links) = (pair.expect("a key can be generated").as_ref().to_vec(), [0; 32]);
     rand::fill(&mut links).expect("the system has random numbers");
-    Keys { push, links }
+    Keys { push, links, replacement: None }
 }
 
 /// The public half of the key for pushes, as browsers need it.

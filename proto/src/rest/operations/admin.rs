@@ -227,6 +227,9 @@ operations! {
     /// Revoke a signing key.
     ///
     /// All tokens signed with it are rejected on every node from now on. Clients have to refresh them.
+    ///
+    /// The id `statements` replaces the key of `GET /v1/statement_key`. Earlier statements and unused links to confirm an
+    /// email address become invalid.
     RevokeSigningKey(id: "The `kid`.") {
         DELETE "/v1/admin/keys/{id}",
         tag: "operations",
@@ -300,6 +303,16 @@ operations! {
         body: admin::ConfirmTime,
         response: admin::TimeConfirmed,
         200: "The confirmation is recorded.",
+    }
+
+    /// Dismiss the notice of the last restore or recovery.
+    ///
+    /// The check `restore` of `GET /v1/admin/doctor` warns until then.
+    DismissRestoreNotice {
+        DELETE "/v1/admin/restore_notice",
+        tag: "operations",
+        response: (),
+        204: "There is no notice now.",
     }
 
     /// Order a new certificate for the public ports.

@@ -137,6 +137,7 @@ actions! {
     115 MessageSent "message.sent",
     116 MessageStopped "message.stopped",
     120 TimeConfirmed "clock.confirmed",
+    121 RestoreDismissed "restore.notice_dismissed",
     125 RenewalRequested "certificate.renewal_requested",
     126 RevocationRequested "certificate.revocation_requested",
     140 PaymentSettled "order.payment_settled",

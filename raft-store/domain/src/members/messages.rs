@@ -23,6 +23,9 @@ pub enum Command {
     /// Since state version 5.
     #[n(18)]
     ConfirmTime(#[n(0)] ConfirmTime),
+    /// Since state version 7.
+    #[n(19)]
+    DismissRestore(#[n(0)] DismissRestore),
 }
 
 /// Binds a node id to a data directory, permanently.
@@ -108,6 +111,10 @@ pub struct ConfirmTime {
     pub now: Timestamp,
 }
 
+/// An operator's word that what the last restore or recovery has lost is dealt with.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct DismissRestore {}
+
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Reply {
     #[n(0)]
@@ -128,6 +135,8 @@ pub enum Reply {
     /// How far the state's time is ahead of the confirmed one, in milliseconds.
     #[n(18)]
     TimeConfirmed(#[n(0)] u64),
+    #[n(19)]
+    RestoreDismissed,
 }
 
 replies! {
@@ -142,6 +151,7 @@ replies! {
     EvictMembers(EvictMembers) -> u32 { Reply::Evicted(count) => count }
     ActivateVersion(ActivateVersion) -> u32 { Reply::VersionActivated(version) => version }
     ConfirmTime(ConfirmTime) -> u64 { Reply::TimeConfirmed(ahead_ms) => ahead_ms }
+    DismissRestore(DismissRestore) -> () { Reply::RestoreDismissed => () }
 }
 
 /// The reply to [`Remove`]: what was removed.

@@ -12,6 +12,7 @@
 
 mod confirm_time;
 mod invite;
+mod last_restore;
 mod messages;
 mod promote;
 mod register;
@@ -21,8 +22,10 @@ mod types;
 
 pub use confirm_time::confirmed_time;
 pub(crate) use confirm_time::delete_confirmed_time;
+pub use last_restore::{LastRestore, RestoreSource, last_restore};
 pub use messages::{
-    ActivateVersion, Command, ConfirmTime, EvictMembers, Invite, Promote, Register, Rejection, Remove, Removed, Reply,
+    ActivateVersion, Command, ConfirmTime, DismissRestore, EvictMembers, Invite, Promote, Register, Rejection, Remove,
+    Removed, Reply,
 };
 pub use table::{all, get, invitation, invitations};
 pub use types::{EVICTED, INVITATION_TTL_MAX_MS, INVITATIONS_MAX, Invitation, Member, NODE_ID_MAX, SECRET_BYTES};
@@ -38,6 +41,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::Promote(command) => promote::promote(tx, entry, &command),
         Command::Remove(command) => remove::remove(tx, entry, &command),
         Command::ConfirmTime(command) => Ok(confirm_time::confirm(tx, entry, &command)),
+        Command::DismissRestore(_) => Ok(last_restore::dismiss(tx)?),
         Command::ActivateVersion(ActivateVersion { version }) => {
             Ok(Reply::VersionActivated(state_version::activate(tx, version)?))
         }

@@ -48,11 +48,28 @@ pub enum Command {
     ReportBounces(#[n(0)] ReportBounces),
     #[n(52)]
     ResumeInvitations(#[n(0)] ResumeInvitations),
+    /// Since state version 7.
+    #[n(80)]
+    ReplaceSecret(#[n(0)] ReplaceSecret),
     /// Since state version 7, like the next one.
     #[n(53)]
     RecordMessage(#[n(0)] RecordMessage),
     #[n(54)]
     ChangeNews(#[n(0)] ChangeNews),
+}
+
+/// Replaces [`Keys::signing_secret`] after a theft.
+#[derive(Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ReplaceSecret {
+    #[cbor(n(0), with = "minicbor::bytes")]
+    pub secret: [u8; 32],
+}
+
+/// The secret must not be logged.
+impl std::fmt::Debug for ReplaceSecret {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("ReplaceSecret(..)")
+    }
 }
 
 /// [`Command::AddKeys`] as a typed command.
@@ -462,6 +479,7 @@ pub enum Reply {
 replies! {
     Messaging:
     AddKeys(AddKeys) -> Keys { Reply::Keys(keys) => keys }
+    ReplaceSecret(ReplaceSecret) -> () { Reply::Accepted => () }
     RequestMail(RequestMail) -> () { Reply::Accepted => () }
     Enqueue(Enqueue) -> u64 { Reply::Enqueued { cursor } => cursor }
     RecordMail(RecordMail) -> Vec<Mail> { Reply::Recorded(begun) => begun }

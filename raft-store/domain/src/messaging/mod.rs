@@ -46,8 +46,8 @@ pub(crate) use guests::apply_to_account;
 pub use messages::{
     AddDevice, AddKeys, Advance, AnswerInvitation, Bounce, ChangeNews, Command, Enqueue, FinishedRange, GivenBack,
     GoneDevice, Invite, InviteCounts, MailResult, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail,
-    NewsChange, NextRange, RecordMail, RecordMessage, Rejection, RemoveDevices, Reply, ReportBounces, RequestMail,
-    Resend, ResumeInvitations, SetChannels, SetCreatorChannels, SignInByCode,
+    NewsChange, NextRange, RecordMail, RecordMessage, Rejection, RemoveDevices, ReplaceSecret, Reply, ReportBounces,
+    RequestMail, Resend, ResumeInvitations, SetChannels, SetCreatorChannels, SignInByCode,
 };
 pub(crate) use notices::{mail_about_order, mail_about_unmatched_withdrawal, mail_reporter};
 pub use recipients::{mail_recipient, message_recipient, push_recipient};
@@ -68,11 +68,12 @@ pub use types::{
 pub use usage::{Usage, usage};
 
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry};
+use crate::{ApplyError, Entry, Feature};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     match command {
         Command::AddKeys(keys) => add_keys(tx, keys),
+        Command::ReplaceSecret(command) => replace_secret(tx, &command),
         Command::RequestMail(command) => request_mail::request_mail(tx, entry, command),
         Command::Enqueue(command) => send::enqueue(tx, entry, command),
         Command::RecordMail(command) => send::record_mail(tx, entry, command),
@@ -100,6 +101,16 @@ fn add_keys(tx: &mut Tx, new: Keys) -> Result<Reply, ApplyError> {
     }
     table::put_keys(tx, &new);
     Ok(Reply::Keys(new))
+}
+
+/// A cluster without keys has signed nothing, so it has nothing to replace.
+fn replace_secret(tx: &mut Tx, command: &ReplaceSecret) -> Result<Reply, ApplyError> {
+    if tx.has(Feature::ReplacedSecrets)
+        && let Some(keys) = table::keys(tx)?
+    {
+        table::put_keys(tx, &Keys { replacement: Some(command.secret), ..keys });
+    }
+    Ok(Reply::Accepted)
 }
 
 #[cfg(test)]

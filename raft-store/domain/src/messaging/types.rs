@@ -443,6 +443,17 @@ pub struct Keys {
     /// this key.
     #[cbor(n(1), with = "minicbor::bytes")]
     pub links: [u8; 32],
+    /// See [`Keys::signing_secret`]. Since state version 7.
+    #[cbor(n(2), with = "minicbor::bytes")]
+    pub replacement: Option<[u8; 32]>,
+}
+
+impl Keys {
+    /// The secret of statements, and of links that confirm an email address. It can be replaced, unlike `links`, on which
+    /// stored aliases, invitations and the unsubscribe links in old emails depend.
+    pub fn signing_secret(&self) -> &[u8; 32] {
+        self.replacement.as_ref().unwrap_or(&self.links)
+    }
 }
 
 /// The keys must not be logged.
@@ -710,7 +721,7 @@ mod tests {
         let (day, count, last_at, secret, guesses_left) = (1, 2, Timestamp(3), [77; 16], 4);
         let requests =
             Requests { day, count, last_at, secret, guesses_left, session_epoch: None, email: None, sent_to: None };
-        let keys = Keys { push: vec![77; 99], links: [77; 32] };
+        let keys = Keys { push: vec![77; 99], links: [77; 32], replacement: None };
         assert!(!format!("{requests:?} {keys:?}").contains("77"));
         assert_eq!(
             Requests { secret: [0, 0, 0, 0, 0, 0x1e, 0x84, 0x87, 9, 9, 9, 9, 9, 9, 9, 9], ..requests }.code(),

@@ -346,6 +346,7 @@ fn member_event(command: &members::Command, operator: Option<&OperatorIdentity>)
     Some(match command {
         ActivateVersion(_) => return None,
         ConfirmTime(it) => event(operator_actor(operator), Action::TimeConfirmed, "", format!("now_ms={}", it.now.0)),
+        DismissRestore(_) => event(operator_actor(operator), Action::RestoreDismissed, "", ""),
         Register(it) => event(Actor::System, Action::MemberRegistered, it.node_id, ""),
         // The id is unknown until it is allocated; the registration records it.
         Invite(it) => {
@@ -496,6 +497,7 @@ fn messaging_event(
             let count = format!("people={}", it.people.len());
             Some(event(Actor::Account(it.creator_id), Action::FollowersInvited, "", count))
         }
+        ReplaceSecret(_) => Some(event(operator_actor(operator), Action::SigningKeyRevoked, "statements", "")),
         Resend(it) => Some(event(operator_actor(operator), Action::MailResent, it.id, "")),
         ReportBounces(it) => {
             let count = format!("{}={}", if it.are_complaints { "complaints" } else { "bounces" }, it.addresses.len());

@@ -174,7 +174,7 @@ fn messaging_actor(command: &messaging::Command) -> Option<AccountId> {
         RemoveDevices(it) => Some(it.account_id),
         Invite(it) => Some(it.creator_id),
         AddKeys(_) | RequestMail(_) | Enqueue(_) | RecordMail(_) | Resend(_) | Advance(_) => None,
-        ReportBounces(_) | ResumeInvitations(_) | RecordMessage(_) | ChangeNews(_) => None,
+        ReplaceSecret(_) | ReportBounces(_) | ResumeInvitations(_) | RecordMessage(_) | ChangeNews(_) => None,
         MarkUnreachable(_) | SignInByCode(_) | AnswerInvitation(_) => None,
     }
 }

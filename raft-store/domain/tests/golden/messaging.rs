@@ -79,7 +79,7 @@ pub fn invitation_statuses() -> Vec<InvitationStatus> {
 }
 
 pub fn keys() -> Keys {
-    Keys { push: vec![0x66; 138], links: [0x77; 32] }
+    Keys { push: vec![0x66; 138], links: [0x77; 32], replacement: None }
 }
 
 fn request_mail() -> RequestMail {

@@ -18,6 +18,7 @@ mod creator_messages;
 mod draws;
 mod early;
 mod earnings;
+mod emergencies;
 mod file;
 mod follows;
 mod guests;
@@ -80,6 +81,7 @@ fn commands_keep_their_bytes() {
         carts::commands(),
         https::commands(),
         creator_messages::commands(),
+        emergencies::commands(),
     ];
     let all = [values::commands(), modules.concat()].concat();
     check("commands.txt", variants::commands(all));
@@ -111,6 +113,7 @@ fn replies_keep_their_bytes() {
         carts::replies(),
         https::replies(),
         creator_messages::replies(),
+        emergencies::replies(),
     ];
     let all = [values::replies(), modules.concat()].concat();
     check("replies.txt", variants::replies(all));

@@ -178,6 +178,8 @@ variants! { commands of Command:
     Command::CreatorMessages(creator_messages::Command::Stop(_)) => "creator_messages::Stop",
     Command::Messaging(messaging::Command::RecordMessage(_)) => "messaging::RecordMessage",
     Command::Messaging(messaging::Command::ChangeNews(_)) => "messaging::ChangeNews",
+    Command::Members(members::Command::DismissRestore(_)) => "members::DismissRestore",
+    Command::Messaging(messaging::Command::ReplaceSecret(_)) => "messaging::ReplaceSecret",
 }
 
 variants! { replies of Reply:
@@ -269,6 +271,7 @@ variants! { replies of Reply:
     Reply::Orders(orders::Reply::Changed(_)) => "orders::Changed",
     Reply::Https(https::Reply::Recorded) => "https::Recorded",
     Reply::CreatorMessages(creator_messages::Reply::Message(_)) => "creator_messages::Message",
+    Reply::Members(members::Reply::RestoreDismissed) => "members::RestoreDismissed",
 }
 
 variants! { rejections of Rejection:

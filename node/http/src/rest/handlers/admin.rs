@@ -22,6 +22,7 @@ pub mod import;
 pub mod keys;
 pub mod mail;
 pub mod nodes;
+pub mod restore_notice;
 pub mod trace;
 
 /// Read the status of this node.

@@ -3,7 +3,7 @@
 //! A statement is a JSON Web Token without an end. Its key is derived from a secret of the cluster and is not among those
 //! of access tokens, so that no statement is taken for one. The same claims always give the same token.
 
-use std::sync::Arc;
+use std::sync::{Arc, PoisonError};
 
 use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair};
 use axum::extract::{Path, State};
@@ -40,8 +40,8 @@ use livedrop_workers::mail::links;
 
 /// The `typ` of a statement, which tells it from other kinds of tokens.
 const TYPE: &str = "statement+jwt";
-/// There is one key, for good.
-const KEY_ID: &str = "statements";
+/// There is one key at a time.
+pub(super) const KEY_ID: &str = "statements";
 /// Keeps this key apart from anything else that is derived from the same secret.
 const KEY_CONTEXT: &str = "livedrop 2026-12-21 statements";
 
@@ -55,7 +55,7 @@ pub struct StatementKey {
 
 impl StatementKey {
     pub fn derive(keys: &Keys) -> Self {
-        let seed = blake3::derive_key(KEY_CONTEXT, &keys.links);
+        let seed = blake3::derive_key(KEY_CONTEXT, keys.signing_secret());
         let pair = Ed25519KeyPair::from_seed_unchecked(&seed).expect("any 32 bytes are a seed");
         let private = pair.to_pkcs8v1().expect("a valid key can be encoded");
         let public = pair.public_key().as_ref();
@@ -93,12 +93,18 @@ impl StatementKey {
 
 impl AppState {
     /// The key of statements. The first leader creates the secret that it is derived from.
-    pub fn statement_key(&self) -> Result<&StatementKey, Problem> {
-        if let Some(key) = self.0.statement_key.get() {
-            return Ok(key);
-        }
+    ///
+    /// This reads the state, since an operator may have replaced that secret. So it must not be called within another read.
+    pub fn statement_key(&self) -> Result<Arc<StatementKey>, Problem> {
         let keys = read_state(&*self.backend, messaging::keys)?.value.ok_or(Overloaded)?;
-        Ok(self.0.statement_key.get_or_init(|| StatementKey::derive(&keys)))
+
+        let mut derived = self.0.statement_key.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(key) = &*derived
+            && key.keys == keys
+        {
+            return Ok(key.clone());
+        }
+        Ok(derived.insert(Arc::new(StatementKey::derive(&keys))).clone())
     }
 
     /// A file for everybody, in JSON: see [`ApiResponse::file`]. A slow reader takes the place of none, since a part is

@@ -188,6 +188,7 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/admin/doctor", "401 403 403 403 404", ""),
     row("POST /v1/admin/certificate/renew", "401 403 403 403 409", ""),
     row("POST /v1/admin/certificate/revoke", "401 403 403 403 409", ""),
+    row("DELETE /v1/admin/restore_notice", "401 403 403 403 204", ""),
     row("POST /v1/admin/clock", "401 403 403 403 422", ""),
     row("POST /v1/admin/payments/self_test", "401 403 403 403 404", ""),
     row("GET /v1/admin/status", "401 403 403 403 200", ""),

@@ -14,7 +14,7 @@ use super::super::links::{self, Purpose};
 use super::*;
 use crate::draws::testing::{self, GAP_MS, OPEN_MS, ROUND};
 
-const KEYS: Keys = Keys { push: Vec::new(), links: [7; 32] };
+const KEYS: Keys = Keys { push: Vec::new(), links: [7; 32], replacement: None };
 pub(super) const LAMP: DropId = DropId::from_u128(3);
 const DRAW: DropId = DropId::from_u128(4);
 

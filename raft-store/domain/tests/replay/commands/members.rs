@@ -1,6 +1,8 @@
 //! Random commands of members: founding, invited, promoted, removed and evicted ones.
 
-use livedrop_domain::members::{Command, ConfirmTime, EvictMembers, Invite, Promote, Register, Remove, SECRET_BYTES};
+use livedrop_domain::members::{
+    Command, ConfirmTime, DismissRestore, EvictMembers, Invite, Promote, Register, Remove, SECRET_BYTES,
+};
 use livedrop_domain::{Command as AnyCommand, Timestamp};
 use proptest::collection::vec;
 use proptest::option;
@@ -15,6 +17,7 @@ pub fn member_commands() -> BoxedStrategy<AnyCommand> {
         1 => vec(1..8_u64, 0..3)
             .prop_map(|node_ids| Command::EvictMembers(EvictMembers { node_ids, last_kept_index: None })),
         1 => (0..1_000_u64).prop_map(|ms| Command::ConfirmTime(ConfirmTime { now: Timestamp(ms) })),
+        1 => Just(Command::DismissRestore(DismissRestore {})),
     ]
     .prop_map(AnyCommand::from)
     .boxed()

@@ -5,8 +5,8 @@ use livedrop_domain::accounts::SignIn;
 use livedrop_domain::messaging::{
     AddDevice, Advance, AnswerInvitation, Bounce, Channel, Command, Enqueue, FinishedRange, GivenBack, GoneDevice,
     Invite, Keys, Kind, MailResult, MailState, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail,
-    NextRange, RecordMail, RemoveDevices, ReportBounces, RequestMail, Resend, ResumeInvitations, SetChannels,
-    SetCreatorChannels, SignInByCode,
+    NextRange, RecordMail, RemoveDevices, ReplaceSecret, ReportBounces, RequestMail, Resend, ResumeInvitations,
+    SetChannels, SetCreatorChannels, SignInByCode,
 };
 use livedrop_domain::notifications::Reason;
 use livedrop_domain::shipping::SealedAddress;
@@ -37,7 +37,8 @@ fn mail_commands() -> BoxedStrategy<Command> {
         Command::RequestMail(RequestMail { mail_id, account_id, kind, secret: [byte; 16], email })
     });
     prop_oneof![
-        1 => (1..3_u8).prop_map(|byte| Command::AddKeys(Keys { push: vec![byte; 9], links: [byte; 32] })),
+        1 => (1..3_u8).prop_map(|byte| Command::AddKeys(Keys { push: vec![byte; 9], links: [byte; 32], replacement: None })),
+        1 => (1..3_u8).prop_map(|byte| Command::ReplaceSecret(ReplaceSecret { secret: [byte; 32] })),
         6 => request,
         6 => enqueue(),
         10 => (vec(mail_result(), 0..3), vec(mail_id(), 0..4))

@@ -106,7 +106,7 @@ fn with_cart(drop: Schedule) -> Schedule {
 fn shop(version: u32, price: u64) -> Vec<Command> {
     let mut commands: Vec<Command> = vec![
         members::ActivateVersion { version }.into(),
-        messaging::Command::AddKeys(messaging::Keys { push: vec![1; 9], links: [1; 32] }).into(),
+        messaging::Command::AddKeys(messaging::Keys { push: vec![1; 9], links: [1; 32], replacement: None }).into(),
     ];
     for n in 0..CROWD {
         let email = if n < 2 { format!("fan+{n}@example.com") } else { format!("fan-{n}@example.com") };

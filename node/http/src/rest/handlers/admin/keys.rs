@@ -1,13 +1,16 @@
-//! Management of the signing keys of access tokens.
+//! Management of the signing keys of access tokens and statements.
 
 use axum::extract::{Path, State};
 use http::StatusCode;
+use livedrop_domain::Feature;
 use livedrop_domain::accounts::{self, RevokeSigningKey, RotateSigningKey, SigningKey};
+use livedrop_domain::messaging::ReplaceSecret;
 use livedrop_proto::rest::admin as api;
 
 use crate::auth::generate_signing_key;
 use crate::rest::AppState;
 use crate::rest::context::Context;
+use crate::rest::handlers::statements;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::{Operator, load_keys};
 use crate::rest::problem::Problem;
@@ -44,6 +47,14 @@ pub async fn revoke(
     context: Context,
     Path(id): Path<String>,
 ) -> Result<ApiResponse<()>, Problem> {
+    if id == statements::KEY_ID {
+        state.require(Feature::ReplacedSecrets)?;
+        let mut secret = [0; 32];
+        aws_lc_rs::rand::fill(&mut secret).expect("the system has random numbers");
+        let ((), index) = state.propose_as(&context.request_id, Some(by), ReplaceSecret { secret }).await?;
+        return Ok(ApiResponse::no_content().at(index));
+    }
+
     let revoke = RevokeSigningKey { key_id: id, replacement: generate_signing_key() };
     let (_, index) = state.propose_as(&context.request_id, Some(by), revoke).await?;
     reload_keys(&state, index).await?;

@@ -96,7 +96,7 @@ fn read_lines(
     // Later ones are not in the counts.
     for movement in found.iter().filter(|movement| movement.index <= through) {
         let comma = if tree.leaves > 0 { "," } else { "" };
-        let line = line(key, drop, movement);
+        let line = line(&key, drop, movement);
         tree.push(line.as_bytes());
         write!(text, "{comma}\"{line}\"").expect("writing to memory cannot fail");
     }

@@ -56,7 +56,13 @@ pub fn register(routes: &mut Registry) {
     routes.add::<op::EnableAccount, _>(admin::accounts::enable).rejects(&[&NOT_FOUND]);
     routes.add::<op::ListSigningKeys, _>(admin::keys::list);
     routes.add::<op::RotateSigningKey, _>(admin::keys::rotate).rejects(&[&TOO_MANY_KEYS]);
-    routes.add::<op::RevokeSigningKey, _>(admin::keys::revoke).rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::RevokeSigningKey, _>(admin::keys::revoke)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, "the id is `statements`, and not all nodes are upgraded.");
+    routes
+        .add::<op::DismissRestoreNotice, _>(admin::restore_notice::dismiss)
+        .rejects_if(&WRONG_STATUS, "not all nodes are upgraded.");
     routes.add::<op::ConfirmTime, _>(admin::clock::confirm).rejects(&[&INVALID_REQUEST, &TOO_MANY_KEYS]);
     routes
         .add::<op::RenewCertificate, _>(admin::certificate::renew)

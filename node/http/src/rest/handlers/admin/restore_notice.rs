@@ -1,0 +1,22 @@
+//! The end of the notice that follows a restore or recovery.
+
+use axum::extract::State;
+use livedrop_domain::Feature;
+use livedrop_domain::members::DismissRestore;
+
+use crate::rest::AppState;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::Operator;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+
+/// Dismiss the notice of the last restore or recovery.
+pub async fn dismiss(
+    State(state): State<AppState>,
+    Operator(by): Operator,
+    context: Context,
+) -> Result<ApiResponse<()>, Problem> {
+    state.require(Feature::RestoreNotices)?;
+    let ((), index) = state.propose_as(&context.request_id, Some(by), DismissRestore {}).await?;
+    Ok(ApiResponse::no_content().at(index))
+}
