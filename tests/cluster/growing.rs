@@ -1,5 +1,6 @@
 //! `livedropctl member invite` and `livedropd join`. Machine N is a directory and the address 127.0.0.N.
 
+mod emergencies;
 mod second_year;
 
 use std::fs::{self, File};
@@ -69,7 +70,15 @@ fn succeeded(output: Output) -> String {
 impl Machines {
     /// A shop on the machine `m2`, whose node listens on 127.0.0.1.
     async fn with_shop(flags: &str) -> Self {
-        let mut machines =
+        let mut machines = Self::initialized(flags);
+        machines.restart_first();
+        machines.wait_for_members("m2", "1").await;
+        machines
+    }
+
+    /// The same before the node's first start.
+    fn initialized(flags: &str) -> Self {
+        let machines =
             Machines { first: None, folder: tempfile::tempdir().unwrap(), ports: Ports::reserve(5).unwrap() };
         fs::create_dir(machines.path("legal")).unwrap();
         fs::write(machines.path("legal/10-terms.md"), "# Terms\n").unwrap();
@@ -84,8 +93,6 @@ impl Machines {
         let config = machines.read("m2/livedrop.toml") + "\n[storage]\n# Small disks.\nballast_bytes = 0\n";
         fs::write(machines.path("m2/livedrop.toml"), config).unwrap();
         fs::write(machines.path("m2/backup.env"), "RESTIC_PASSWORD=hidden\n").unwrap();
-        machines.restart_first();
-        machines.wait_for_members("m2", "1").await;
         machines
     }
 
@@ -299,7 +306,7 @@ async fn the_first_machine_opens_no_second_shop_and_returns_after_leaving() {
     shop.spawn("livedropd", "leave --yes --dir m2").ends_with(0).await;
     let mut left: Vec<_> = fs::read_dir(shop.path("m2")).unwrap().map(|entry| entry.unwrap().file_name()).collect();
     left.sort();
-    assert_eq!(left, ["data", "notes.txt"]);
+    assert_eq!(left, ["data", "notes.txt", "old"]);
     shop.add(shop.invite("m3", ""), "m2").await;
     shop.wait_for_members("m2", "2 3").await;
 

@@ -77,8 +77,8 @@ enum Command {
     /// Add this machine to a shop with an invitation from `livedropctl member invite`: fetch the configuration and the
     /// secrets, start the node, and wait until it votes
     Join(grow::join::Options),
-    /// Clear this machine after `livedropctl member remove`: disable the service and the backup timer, and delete the
-    /// data, the configuration and the secrets
+    /// Clear this machine after `livedropctl member remove`: disable the service and the backup timer, and move the
+    /// data, the configuration and the secrets aside. Refuses for a running voter or a last copy
     Leave(grow::leave::Options),
     /// The work of `livedropctl member invite`
     #[command(hide = true)]
@@ -92,7 +92,7 @@ enum Command {
     /// Check a configuration: print all errors at once (exit code 2), or the configuration with all defaults
     Check(NodeArguments),
     /// Create a node of a new cluster from a backup. A machine without a configuration gets that of the backup, and is
-    /// asked for the secrets
+    /// asked for the secrets. A former shop on it must be stopped, and is moved aside
     Restore {
         #[command(flatten)]
         restore: offline::RestoreArgs,
@@ -108,7 +108,8 @@ enum Command {
         #[command(flatten)]
         node: NodeArguments,
     },
-    /// Make this node the only member of its cluster after the permanent loss of the majority; the node must be stopped
+    /// Make this node the only member of its cluster after the permanent loss of the majority; the node must be stopped.
+    /// Refuses if a member that runs has more of the log
     Recover {
         /// Do not ask for confirmation
         #[arg(long)]
@@ -383,7 +384,7 @@ fn set_up_and_restore(
     open_site: OpenSite,
 ) -> ExitCode {
     if machine.dir.is_some() || !node.describes_a_node() {
-        match new_machine::set_up(backup, machine, open_site) {
+        match new_machine::set_up(backup, machine, node.describes_a_node(), open_site) {
             // That of the package is found below, with the environment of its unit.
             Ok(config) if config.parent() == Some(Path::new(PACKAGE_CONFIG_DIR)) => {}
             Ok(config) => node.config = Some(config),

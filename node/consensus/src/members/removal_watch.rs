@@ -17,8 +17,8 @@ const NO_LEADER_POLLS: u32 = 4;
 /// This node was removed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "node {node} was removed from its cluster and stops; its id is never used again. `livedropd leave` deletes its data \
-     and secrets. The machine can then join as a new node (`livedropctl member invite` or `add`)"
+    "node {node} was removed from its cluster and stops; its id is never used again. `livedropd leave` moves its data \
+     and secrets aside. The machine can then join as a new node (`livedropctl member invite` or `add`)"
 )]
 pub struct NodeRemoved {
     pub node: u64,

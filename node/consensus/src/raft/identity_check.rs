@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
+use livedrop_domain::members::EVICTED;
 use livedrop_proto::admin as pb;
 use livedrop_store::types::Member;
 use tonic::Code;
@@ -46,9 +47,9 @@ pub enum JoinError {
     )]
     Removed { node: u64, by: u64 },
     #[error(
-        "node {by} reports that the cluster was recovered without node {node} after the loss of its majority: the data \
-        in this directory is outdated. Keep it if you want to inspect it, and start the node with an empty \
-        directory and a new id"
+        "node {by} reports that the cluster was recovered without node {node} after the loss of its majority: this \
+        directory may have changes that the cluster lacks. `livedropd leave` compares them, and moves the data aside. \
+        The machine can then join with a new id"
     )]
     Evicted { node: u64, by: u64 },
     #[error("node {by} rejects this node: {reason}")]
@@ -83,7 +84,7 @@ pub(super) async fn confirm_identity(peers: &Peers, members: &BTreeMap<u64, Memb
     Ok(())
 }
 
-fn hello_request(own: &Identity) -> pb::HelloRequest {
+pub(super) fn hello_request(own: &Identity) -> pb::HelloRequest {
     pb::HelloRequest {
         cluster_id: own.cluster_id.clone(),
         node_id: own.node_id,
@@ -133,6 +134,11 @@ pub(super) async fn removed_by(peers: &Peers, members: &BTreeMap<u64, Member>) -
             let hello = hello.clone();
             async move {
                 let response = tokio::time::timeout(ANSWER_TIMEOUT, link.admin().hello(hello)).await.ok()?.ok()?;
+                // Unlike a removed node, an evicted one may have entries that the cluster lacks.
+                if response.get_ref().registered[..] == EVICTED {
+                    peers.note_eviction(id);
+                    return None;
+                }
                 response.into_inner().removed.then_some(id)
             }
         })

@@ -71,8 +71,12 @@ impl Peers {
     /// Records a rejection by a cluster that was recovered without this node.
     pub(super) fn check_evicted(&self, peer: u64, status: &Status) {
         if identity::is_evicted(status) {
-            self.evicted_by.send_if_modified(|reported_by| reported_by.replace(peer).is_none());
+            self.note_eviction(peer);
         }
+    }
+
+    pub(super) fn note_eviction(&self, peer: u64) {
+        self.evicted_by.send_if_modified(|reported_by| reported_by.replace(peer).is_none());
     }
 
     /// Returns when a peer has reported it.

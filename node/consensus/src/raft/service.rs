@@ -18,7 +18,7 @@ use super::lost_entries::{self, LostEntry};
 use super::network::describe;
 use super::peer_services::PeerServices;
 use super::read_index::ReadError;
-use super::{lone_node, older_release, picture_service, snapshot, status, vote_request};
+use super::{inquiry, lone_node, older_release, picture_service, snapshot, status, vote_request};
 
 /// Upper limit of a read's deadline.
 const READ_WAIT_MAX: Duration = Duration::from_secs(10);
@@ -200,13 +200,17 @@ impl admin_pb::admin_server::Admin for AdminService {
             )));
         }
 
-        Ok(Response::new(admin_pb::HelloResponse {
+        let mut response = Response::new(admin_pb::HelloResponse {
             cluster_id: own.cluster_id.clone(),
             node_id: own.node_id,
             incarnation: own.incarnation.to_vec().into(),
             registered: registered.map(|known| known.incarnation.to_vec().into()).unwrap_or_default(),
             removed: self.services.is_removed(request.get_ref().node_id),
-        }))
+        });
+        if let Ok(handles) = self.services.consensus() {
+            inquiry::write_headers(handles, request.get_ref().node_id, response.metadata_mut());
+        }
+        Ok(response)
     }
 
     async fn state_hash(

@@ -106,7 +106,10 @@ pub(super) fn data_entries(data: &Path) -> anyhow::Result<Vec<PathBuf>> {
         entries => entries.and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()),
     };
     let entries = entries.with_context(|| format!("reading {}", data.display()))?;
-    Ok(entries.into_iter().filter(|path| !path.ends_with("lost+found")).collect())
+    Ok(entries
+        .into_iter()
+        .filter(|path| !path.ends_with("lost+found") && !path.ends_with(livedrop_store::SET_ASIDE))
+        .collect())
 }
 
 struct Received {

@@ -1,35 +1,36 @@
 //! The end of a machine's membership: `livedropd leave`, and what keeps an emptied machine from opening another shop.
 
-use std::collections::BTreeSet;
-use std::fs;
-use std::io::{ErrorKind, Write};
-use std::net::TcpStream;
+use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, bail, ensure};
+use anyhow::{bail, ensure};
 use livedrop_config::{Flags, NodeConfig};
+use livedrop_consensus::raft::Role;
 use livedrop_files::private_file;
 
-use super::service::{self, systemctl};
+use super::set_aside::SetAside;
 use super::shop::MEMBERS_VARIABLE;
-use super::{address, backups, caddy, config_file, join, note, text_file};
+use super::{note, text_file};
 use crate::app::founder;
 use crate::init::UsageError;
 use crate::init::layout::Layout;
-use crate::init::terminal::Terminal;
-use crate::package::{self, PackagedNode};
+use crate::offline::survey::{OtherNode, OwnNode, Survey};
+use crate::package::PackagedNode;
 
 /// The file in the data directory of a node that has learned of its removal.
-const REMOVED_FILE: &str = "removed";
+pub(super) const REMOVED_FILE: &str = "removed";
 
 #[derive(Debug, clap::Args)]
 pub struct Options {
     /// Do not ask for confirmation
     #[arg(long)]
     yes: bool,
-    /// Also if the node has not learned of its removal, such as after `livedropd recover` on another machine
+    /// Also if the node is not known to be removed, provided that another node has all its changes
     #[arg(long)]
     force: bool,
+    /// Also if this may be the last copy of the shop or of some changes. A voter must be stopped first
+    #[arg(long)]
+    abandon: bool,
     /// The directory that `init` or `join` was given [default: the paths of the Debian package]
     #[arg(long, value_name = "DIR")]
     dir: Option<PathBuf>,
@@ -40,7 +41,7 @@ pub(crate) fn record_removal(data: &Path) {
     if has_data(data)
         && let Err(error) = private_file::write(&data.join(REMOVED_FILE), "The cluster has removed this node.\n")
     {
-        tracing::warn!(%error, "the removal could not be noted, so `livedropd leave` needs --force");
+        tracing::warn!(%error, "the removal could not be noted, so `livedropd leave` must reach a member");
     }
 }
 
@@ -70,52 +71,115 @@ fn has_invited(config: &Path) -> bool {
 }
 
 /// A directory that cannot be read may have data.
-fn has_data(data: &Path) -> bool {
+pub(crate) fn has_data(data: &Path) -> bool {
     !matches!(livedrop_store::read_identity(data), Ok(None))
 }
 
 pub fn run(options: &Options) -> anyhow::Result<()> {
     let layout = super::layout(options.dir.as_deref())?;
     let config = load(&layout)?;
-    let data = &config.node.data_dir;
-    let is_removed = data.join(REMOVED_FILE).exists();
-    let has_grown = has_invited(&layout.config()) || founder::find_note(&config).is_some();
-    let is_emptied = !has_data(data) && has_grown;
-    if !is_removed && !is_emptied && !options.force {
-        bail!(
-            "this node is not known to be removed, and the shop may need its data and secrets. Run `livedropctl member \
-             remove` first, while the node runs. If it was removed while it was down, add --force"
-        );
+    require_dispensable(&layout, &config, options)?;
+
+    let set_aside = SetAside { layout: &layout, config: &config, keeps_backups: false };
+    set_aside.confirm(options.yes)?;
+    if !options.yes {
+        // The cluster may have changed while the question waited.
+        require_dispensable(&layout, &config, options)?;
     }
-    let files = Files::find(&layout, &config)?;
-    note(&format!("This deletes:{}", list(&files.deleted)));
-    if !options.yes && !confirm()? {
-        bail!("nothing was deleted; add --yes to confirm");
-    }
-    super::block_on(Box::pin(async {
-        stop(&layout, &config).await?;
-        // Again, since the node may have written more until it stopped.
-        Files::find(&layout, &config)?.deleted.iter().try_for_each(|path| delete(path))?;
-        if layout.is_package() {
-            systemctl("daemon-reload").await?;
-        }
-        anyhow::Ok(())
-    }))?;
-    if !files.kept.is_empty() {
-        note(&format!("These files are elsewhere, so delete them yourself:{}", list(&files.kept)));
-    }
-    if !service::environment(&layout)?.is_empty() {
-        note(&format!("Remove this node's settings from {} yourself.", package::DEFAULTS));
-    }
-    if files.deleted.contains(&layout.caddyfile()) {
-        note("If Caddy runs here, restart it: it still serves the shop's domain.");
-    }
-    let done =
-        "This machine has left the shop. Deleted files can be recovered, so wipe the disk before you give it away.";
+    set_aside.run()?;
+
+    let done = "This machine has left the shop. Deleted files can be recovered, so wipe the whole disk before you give it away.";
     Ok(writeln!(std::io::stdout(), "{done}")?)
 }
 
-fn load(layout: &Layout) -> anyhow::Result<NodeConfig> {
+/// How much the shop needs this machine.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Need {
+    /// The cluster has gone on without the node, and has all its changes.
+    Former,
+    /// The node may still be a member, but it has no changes of its own.
+    Copy,
+    /// The node has entries that a recovery has lost.
+    Ahead,
+    /// No node that answers is known to have all its entries.
+    LastCopy,
+    RunningVoter,
+}
+
+/// Says what the nodes answer, and fails if the shop needs this machine more than the flags allow.
+fn require_dispensable(layout: &Layout, config: &NodeConfig, options: &Options) -> anyhow::Result<()> {
+    let data = &config.node.data_dir;
+    let need = if has_data(data) {
+        let survey = Survey::take(config, &layout.config())?;
+        note(&survey.to_string());
+        need(&survey, data.join(REMOVED_FILE).exists())
+    } else if has_invited(&layout.config()) || founder::find_note(config).is_some() {
+        Need::Former
+    } else {
+        Need::Copy
+    };
+
+    match need {
+        Need::RunningVoter => bail!(
+            "this node still runs, and is not known to be removed. Is this the right machine? If so, run `livedropctl \
+             member remove` first, or stop the node. Nothing was changed"
+        ),
+        Need::LastCopy if !options.abandon => bail!(
+            "this may be the shop's last copy: no node that answers is known to have all its changes. Start the other \
+             members, and try again. To give this copy up, add --abandon. Nothing was changed"
+        ),
+        Need::Ahead if !options.abandon => bail!(
+            "this node has changes that the recovered shop lacks, which may be paid orders. Settle what `livedropctl \
+             payments audit` lists there, and then add --abandon. Nothing was changed"
+        ),
+        Need::Copy if !options.force && !options.abandon => bail!(
+            "this node is not known to be removed. Run `livedropctl member remove` first, or add --force. Nothing was \
+             changed"
+        ),
+        _ => Ok(()),
+    }
+}
+
+fn need(survey: &Survey, has_noted_removal: bool) -> Need {
+    let (own_end, may_be_voting) = match survey.own {
+        OwnNode::Running { role, log_end, .. } => (Some(log_end), role != Role::Learner),
+        OwnNode::Silent => (None, true),
+        OwnNode::Stopped { log_end } => (Some(log_end), false),
+        OwnNode::NoMember | OwnNode::Unreadable { .. } => (None, false),
+    };
+    if survey.others.values().any(|other| *other == OtherNode::SaysRemoved) {
+        return Need::Former;
+    }
+    if may_be_voting {
+        return Need::RunningVoter;
+    }
+
+    // A recovery counts before the note, which release 0.5.0 also wrote on a learner that was left behind. It also counts
+    // before other copies, since those were left behind too.
+    for other in survey.others.values() {
+        if let OtherNode::SaysEvicted { kept } = *other {
+            return match own_end.zip(kept) {
+                Some((own, kept)) if own.is_ahead_of(kept) => Need::Ahead,
+                Some(_) => Need::Former,
+                None => Need::LastCopy,
+            };
+        }
+    }
+    if has_noted_removal {
+        return Need::Former;
+    }
+
+    let has_everything = |other: &OtherNode| match (own_end, *other) {
+        (Some(own), OtherNode::Running { log_end, .. }) => !own.is_ahead_of(log_end),
+        _ => false,
+    };
+    if matches!(survey.own, OwnNode::NoMember) || survey.others.values().any(has_everything) {
+        return Need::Copy;
+    }
+    Need::LastCopy
+}
+
+pub(crate) fn load(layout: &Layout) -> anyhow::Result<NodeConfig> {
     let path = layout.config();
     ensure!(path.exists(), UsageError(format!("{} does not exist, so there is no shop to leave", path.display())));
     let packaged = if layout.is_package() { PackagedNode::find()? } else { None };
@@ -123,87 +187,42 @@ fn load(layout: &Layout) -> anyhow::Result<NodeConfig> {
     Ok(NodeConfig::load(Some(&path), environment.into_iter(), Flags::default())?)
 }
 
-fn confirm() -> anyhow::Result<bool> {
-    let Some(terminal) = Terminal::open() else { return Ok(false) };
-    Ok(terminal.ask("Type \"yes\" to continue")? == "yes")
-}
+#[cfg(test)]
+mod tests {
+    use livedrop_consensus::raft::LogEnd;
 
-async fn stop(layout: &Layout, config: &NodeConfig) -> anyhow::Result<()> {
-    if layout.is_package() {
-        systemctl("disable --now livedrop-backup.timer livedropd").await?;
-        systemctl("stop livedrop-backup").await?;
-        // Otherwise `join` would take the exit after the removal for a failure of its own node.
-        let _ = systemctl("reset-failed livedropd").await;
-    } else if has_data(&config.node.data_dir)
-        && TcpStream::connect_timeout(&config.peer.listen, address::CONNECT_TIMEOUT).is_ok()
-    {
-        bail!("the node still runs at {}; stop it first. Nothing was deleted", config.peer.listen);
+    use super::*;
+
+    fn end(index: u64) -> LogEnd {
+        LogEnd { term: Some(2), index }
     }
-    Ok(())
-}
 
-/// What a machine has of its shop.
-struct Files {
-    /// The configuration is last, so that the command can be repeated after an error.
-    deleted: Vec<PathBuf>,
-    /// Files outside the shop's directory that options name. Other programs may use them.
-    kept: Vec<PathBuf>,
-}
-
-impl Files {
-    fn find(layout: &Layout, config: &NodeConfig) -> anyhow::Result<Self> {
-        let file = layout.config();
-        let data = &config.node.data_dir;
-        let mut deleted = vec![
-            layout.certificates(),
-            layout.pages(),
-            layout.stripe_key(),
-            layout.webhook_secrets(),
-            layout.mail_password(),
-            layout.acme_authority(),
-            layout.caddyfile(),
-            backups::settings_path(layout),
-            file.with_file_name("livedropd.log"),
-            file.with_file_name("livedropd.pid"),
+    #[test]
+    fn a_machine_leaves_only_if_its_changes_are_elsewhere() {
+        let stopped = || OwnNode::Stopped { log_end: end(50) };
+        let running = |role| OwnNode::Running { role, log_end: end(50), newest_order_age_ms: None };
+        let member = |index| OtherNode::Running { role: Role::Follower, log_end: end(index) };
+        let recovered = |index| OtherNode::SaysEvicted { kept: Some(end(index)) };
+        let cases = [
+            (running(Role::Leader), vec![], false, Need::RunningVoter),
+            (running(Role::Follower), vec![member(50)], false, Need::RunningVoter),
+            (OwnNode::Silent, vec![], false, Need::RunningVoter),
+            (running(Role::Learner), vec![member(50)], false, Need::Copy),
+            (running(Role::Learner), vec![OtherNode::Silent], false, Need::LastCopy),
+            (stopped(), vec![], false, Need::LastCopy),
+            (stopped(), vec![member(49), OtherNode::Silent], false, Need::LastCopy),
+            (stopped(), vec![OtherNode::Silent], true, Need::Former),
+            (stopped(), vec![OtherNode::SaysRemoved], false, Need::Former),
+            (stopped(), vec![recovered(50)], false, Need::Former),
+            (stopped(), vec![member(50), recovered(49)], true, Need::Ahead),
+            (stopped(), vec![OtherNode::SaysEvicted { kept: None }], true, Need::LastCopy),
+            (OwnNode::Unreadable { why: String::new() }, vec![member(50)], false, Need::LastCopy),
+            (OwnNode::NoMember, vec![], false, Need::Copy),
         ];
-        if layout.is_package() {
-            deleted.extend(layout.caddy_drop_in());
-            deleted.extend([caddy::authority_path(layout), backups::TIMER_DROP_IN.into()]);
-        }
-        let mut kept = Vec::new();
-        let shared = config_file::shared_files(config)?;
-        let peer = &config.peer.tls;
-        let own = [&peer.authority, &peer.certificate, &peer.key, &config.http.tls.certificate, &config.http.tls.key];
-        let named: BTreeSet<PathBuf> = shared.iter().map(|(_, path)| path).chain(own).map(PathBuf::from).collect();
-        for path in named.into_iter().filter(|path| path.exists() && !path.starts_with(layout.certificates())) {
-            if path.parent() != file.parent() {
-                kept.push(path);
-            } else if !deleted.contains(&path) {
-                deleted.push(path);
-            }
-        }
-        // The directory itself may be a mount point. One without a node's data is emptied only if it is the usual one.
-        if has_data(data) || *data == layout.data() {
-            let mut entries = join::data_entries(data)?;
-            entries.sort_by_key(|path| (path.ends_with("IDENTITY") || path.ends_with(REMOVED_FILE), path.clone()));
-            deleted.extend(entries);
-        }
-        deleted.push(if layout.is_package() { founder::PACKAGE_NOTES.into() } else { founder::notes_beside(data) });
-        deleted.retain(|path| *path != file && path.symlink_metadata().is_ok());
-        deleted.extend([layout.client_settings(), file]);
-        Ok(Files { deleted, kept })
-    }
-}
 
-fn list(paths: &[PathBuf]) -> String {
-    paths.iter().map(|path| format!("\n  {}", path.display())).collect()
-}
-
-fn delete(path: &Path) -> anyhow::Result<()> {
-    let is_directory = path.symlink_metadata().is_ok_and(|about| about.is_dir());
-    let deleted = if is_directory { fs::remove_dir_all(path) } else { fs::remove_file(path) };
-    match deleted {
-        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
-        other => other.with_context(|| format!("deleting {}", path.display())),
+        for (own, others, has_noted_removal, expected) in cases {
+            let survey = Survey { own, others: (2..).zip(others).collect() };
+            assert_eq!(need(&survey, has_noted_removal), expected, "{survey}");
+        }
     }
 }

@@ -31,6 +31,7 @@ pub mod leave;
 mod relocate;
 pub mod replace_ca;
 mod service;
+pub(crate) mod set_aside;
 mod shop;
 pub(crate) mod text_file;
 

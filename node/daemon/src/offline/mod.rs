@@ -7,6 +7,8 @@ mod recover;
 pub(crate) mod rehearse;
 mod restore;
 pub(crate) mod saved_config;
+pub(crate) mod survey;
+mod used_machine;
 
 pub use self::recover::recover;
 pub use self::restore::{RestoreArgs, restore};

@@ -1,4 +1,4 @@
-//! Sets up a machine without a configuration for `livedropd restore`, from the one that was saved with the backup.
+//! Sets up a machine for `livedropd restore`, from the configuration that was saved with the backup.
 
 use std::fs::File;
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
@@ -12,8 +12,8 @@ use livedrop_http::rest::site::OpenSite;
 use livedrop_proto::backup_file;
 use toml_edit::{Array, InlineTable};
 
-use super::RestoreArgs;
 use super::saved_config::{NamedFile, SavedConfig};
+use super::{RestoreArgs, used_machine};
 use crate::app::secrets;
 use crate::grow::config_file::ConfigFile;
 use crate::grow::{self, text_file};
@@ -27,35 +27,66 @@ const BASE_ID_BYTES_MAX: usize = 50;
 
 #[derive(Debug, Clone, clap::Args)]
 pub struct NewMachineArgs {
-    /// On a machine without a configuration: a directory with the files of the secrets, under their former names
-    /// [default: ask for them]
+    /// A directory with the files of the secrets, under their former names
+    /// [default: take those of a former shop on this machine, or ask for them]
     #[arg(long, value_name = "DIR")]
     secrets: Option<PathBuf>,
     /// The directory for all files and the data, as for `init` [default: the paths of the Debian package]
     #[arg(long, value_name = "DIR", conflicts_with_all = ["config", "data_dir"])]
     pub dir: Option<PathBuf>,
+    /// Do not ask before a former shop on this machine is moved aside
+    #[arg(long)]
+    yes: bool,
 }
 
-/// Writes the files of a shop with one node, unless the machine has a configuration. Returns the path of that.
-pub fn set_up(restore: &RestoreArgs, args: &NewMachineArgs, open_site: OpenSite) -> anyhow::Result<PathBuf> {
+/// Writes the files of a shop with one node, unless the machine has a configuration for the new cluster. Returns the path
+/// of that. A former shop is moved aside, unless flags or variables change its configuration (`has_overrides`).
+pub fn set_up(
+    restore: &RestoreArgs,
+    args: &NewMachineArgs,
+    has_overrides: bool,
+    open_site: OpenSite,
+) -> anyhow::Result<PathBuf> {
     let layout = grow::layout(args.dir.as_deref())?;
+    let mut former = None;
     if layout.config().exists() {
-        return Ok(layout.config());
+        match grow::leave::load(&layout) {
+            Ok(config) if !has_overrides => former = Some(config),
+            // The caller loads it with its flags, and reports what is wrong.
+            _ => return Ok(layout.config()),
+        }
+    } else {
+        layout.require_unused().context("restore sets up this machine as init does")?;
     }
-    layout.require_unused().context("restore sets up this machine as init does")?;
+
     // Before the questions, so that nobody answers them for a damaged backup.
     let backup = restore.from.display();
     let file = File::open(&restore.from).with_context(|| format!("opening {backup}"))?;
     let manifest = backup_file::read(file, restore.of.as_deref(), |_| Ok(())).with_context(|| backup.to_string())?;
+    if former.as_ref().is_some_and(|config| !used_machine::has_former_shop(config, &manifest)) {
+        return Ok(layout.config());
+    }
+
     let cluster_id = new_cluster_id(&manifest.cluster_id, clock::since_epoch().as_secs());
     let Some(saved) = SavedConfig::beside(&restore.from)? else {
+        let leave = if former.is_some() { "`livedropd leave --abandon` and " } else { "" };
         bail!(UsageError(format!(
-            "{backup} has no configuration beside it. Write one with `livedropd init DOMAIN --https --cluster-id \
-             {cluster_id}`, do not start the shop, and repeat this command"
+            "{backup} has no configuration beside it. Write one with {leave}`livedropd init DOMAIN --https \
+             --cluster-id {cluster_id}`, do not start the shop, and repeat this command"
         )));
     };
+
+    // All questions come first, since Ctrl-C would leave the files behind.
+    let config_file = layout.config();
+    let former_secrets = if former.is_some() { config_file.parent() } else { None };
+    let contents =
+        contents(&saved.files, args.secrets.as_deref().or(former_secrets)).context("no files were created")?;
+    if let Some(config) = &former {
+        used_machine::clear(&layout, config, &restore.from, &manifest, args.yes)?;
+    }
+
     let mut created = NewFiles::new(layout.service_group);
-    write_all(&mut created, &layout, &saved, &cluster_id, args.secrets.as_deref()).context("no files were created")?;
+    write_all(&mut created, &layout, &saved, &cluster_id, contents).context("no files were created")?;
     let config = init::check(&layout, open_site).context("no files were created")?;
     created.keep();
     eprintln!("livedropd: wrote {} with the settings of the backup, and new certificates", layout.config().display());
@@ -85,11 +116,9 @@ fn write_all(
     layout: &Layout,
     saved: &SavedConfig,
     cluster_id: &str,
-    secrets: Option<&Path>,
+    contents: Vec<Option<Vec<u8>>>,
 ) -> anyhow::Result<()> {
     let mut config = ConfigFile::parse(&saved.config)?;
-    // All questions come first, since Ctrl-C would leave the files behind.
-    let contents = contents(&saved.files, secrets)?;
     for (NamedFile { option, name, .. }, content) in saved.files.iter().zip(contents) {
         let Some(content) = content else {
             config.remove(option);

@@ -42,6 +42,11 @@ impl Owner {
     /// Continues as the user, so that not even an interrupted command leaves a file of root.
     pub fn assume(&self) -> anyhow::Result<()> {
         self.take_files()?;
+        self.assume_in_thread()
+    }
+
+    /// Makes the calling thread the user, and touches no file, since the node may be running.
+    pub fn assume_in_thread(&self) -> anyhow::Result<()> {
         self.user.assume().with_context(|| format!("becoming the owner of {}", self.top.display()))
     }
 }
@@ -52,7 +57,7 @@ fn take(user: &ServiceUser, path: &Path) -> io::Result<()> {
     if about.is_dir() {
         for entry in fs::read_dir(path)? {
             let entry = entry?;
-            if entry.file_name() != "lost+found" {
+            if entry.file_name() != "lost+found" && entry.file_name() != livedrop_store::SET_ASIDE {
                 take(user, &entry.path())?;
             }
         }

@@ -3,14 +3,16 @@
 use std::io::{BufRead, IsTerminal, Write};
 use std::path::Path;
 
-use anyhow::Context;
+use anyhow::{Context, bail};
 use livedrop_config::NodeConfig;
 use livedrop_store::types::LogId;
 use livedrop_store::{RaftStatus, StoreError, SurvivingNode};
 
+use super::survey::{OtherNode, Survey};
 use crate::app;
 use crate::init::layout::PACKAGE_DATA_DIR;
 use livedrop_consensus::clock;
+use livedrop_consensus::raft::LogEnd;
 
 /// Prints what the directory holds and what may be lost, asks for confirmation unless `yes`, then makes the node the
 /// only member of its cluster. Blocks. Returns whether it was done.
@@ -27,11 +29,21 @@ pub fn recover(config: &NodeConfig, yes: bool, to: &mut impl Write) -> anyhow::R
     let config = &super::of_existing_node(config)?;
     let survivor = SurvivingNode::open(&config.node.data_dir, &super::identity(config), &app::settings::store(config))?;
     let status = survivor.status().clone();
+
+    let survey = Survey::of_stopped(config, &status)?;
+    writeln!(to, "{survey}\n")?;
+    require_best_survivor(&status, &survey)?;
+
     print_plan(config, &status, to).context("writing to standard output")?;
     if !yes && !confirm(to)? {
         writeln!(to, "\nNothing was changed. Add --yes when the other members are permanently lost.")?;
         return Ok(false);
     }
+    if !yes {
+        // A member may have returned while the question waited.
+        require_best_survivor(&status, &Survey::of_stopped(config, &status)?)?;
+    }
+
     let last = survivor.recover(clock::now())?;
     let others = other_nodes(config, &status);
     writeln!(to, "\nNode {} is the only member now, as of entry {}. Start it as before.", config.node.id, last.index)?;
@@ -40,6 +52,42 @@ pub fn recover(config: &NodeConfig, yes: bool, to: &mut impl Write) -> anyhow::R
     }
     print_next_steps(config, &status, to).context("writing to standard output")?;
     Ok(true)
+}
+
+/// Fails if the cluster lives on without this node, or if a member that answers has more of the log.
+fn require_best_survivor(status: &RaftStatus, survey: &Survey) -> anyhow::Result<()> {
+    let mut best = None;
+    let mut latest = LogEnd::of(status.last);
+    let mut running_voters = 0;
+    for (id, other) in &survey.others {
+        match *other {
+            OtherNode::Silent => {}
+            OtherNode::SaysRemoved | OtherNode::SaysEvicted { .. } => {
+                bail!("the shop has continued on node {id}, so this would open a second one. Nothing was changed");
+            }
+            OtherNode::Running { log_end, .. } => {
+                if status.voters.contains(id) {
+                    running_voters += 1;
+                }
+                if log_end.is_ahead_of(latest) {
+                    best = Some(id);
+                    latest = log_end;
+                }
+            }
+        }
+    }
+
+    if 2 * running_voters > status.voters.len() {
+        bail!("a majority of the voters runs, so start this node again or replace it. Nothing was changed");
+    }
+    if let Some(id) = best {
+        bail!(
+            "node {id} has changes that this node lacks, up to entry {}. Stop node {id}, and run `livedropd recover` \
+             there instead; a learner can be recovered too. Nothing was changed",
+            latest.index
+        );
+    }
+    Ok(())
 }
 
 /// The steps of "A majority is permanently lost" in `troubleshoot.md`.
@@ -51,7 +99,9 @@ fn print_next_steps(config: &NodeConfig, status: &RaftStatus, to: &mut impl Writ
     writeln!(to, "   have been sold without this node. Before any drop opens or is resumed, settle what this lists:")?;
     writeln!(to, "     {sudo}livedropctl payments audit")?;
     writeln!(to, "2. Repeat the latest payouts that were recorded, takedowns, and changes of accounts and keys.")?;
-    writeln!(to, "3. Ask creators to check their latest shipments. Then they resume their drops.")
+    writeln!(to, "3. Ask creators to check their latest shipments. Then they resume their drops.")?;
+    writeln!(to, "4. End the reminder:")?;
+    writeln!(to, "     {sudo}livedropctl doctor --dismiss-restore")
 }
 
 fn print_plan(config: &NodeConfig, status: &RaftStatus, to: &mut impl Write) -> std::io::Result<()> {
@@ -75,7 +125,10 @@ fn print_plan(config: &NodeConfig, status: &RaftStatus, to: &mut impl Write) -> 
         writeln!(to, "  - Entries after {committed} are kept, although this node does not know whether they were")?;
         writeln!(to, "    acknowledged: buyers may find orders for which they never got a response.")?;
     }
-    writeln!(to, "  - If another member survives, check it first: recover only one, the one with the latest entry.")?;
+    writeln!(
+        to,
+        "  - A member that does not answer may have more, also a learner. If you can, start it and repeat this."
+    )?;
     writeln!(
         to,
         "  - If the latest backup in `livedrop-backup list` has an index above {last}, restore it instead: it has more."

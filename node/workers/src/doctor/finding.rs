@@ -92,6 +92,7 @@ impl Check {
             Check::Payments
             | Check::Sellers
             | Check::Renewal
+            | Check::Restore
             | Check::LegalPages
             | Check::Backup
             | Check::Capacity
