@@ -15,7 +15,7 @@ use livedrop_store::SET_ASIDE;
 
 use super::leave::{REMOVED_FILE, has_data};
 use super::service::{self, systemctl};
-use super::{address, backups, caddy, config_file, join, note};
+use super::{address, autoscaler, backups, caddy, config_file, join, note};
 use crate::app::founder;
 use crate::init::layout::Layout;
 use crate::init::terminal::Terminal;
@@ -184,6 +184,7 @@ impl Files {
             file.with_file_name("livedropd.log"),
             file.with_file_name("livedropd.pid"),
         ];
+        moved.extend(autoscaler::files_beside(&file));
         if layout.is_package() {
             moved.extend(layout.caddy_drop_in());
             moved.extend([caddy::authority_path(layout), backups::TIMER_DROP_IN.into()]);
