@@ -4,14 +4,14 @@ use super::join::{ensure_mailbox_is_free, ensure_room_in_line, is_open_offer, si
 use super::lists::Lists;
 use super::wanted::turns_max;
 use super::{
-    Join, OFFERS_PER_COMMAND, PICKS_MAX, Pick, PickList, Rejection, Reply, Wanted, offer, picks, places, table,
+    Join, OFFERS_PER_COMMAND, PICKS_MAX, Pick, PickList, Rejection, Reply, Wanted, offer, picks, table, version_6,
 };
 use crate::claims::{self, Mailbox, MailboxPlace, Sources};
 use crate::drops::{self, Drop, Phase};
 use crate::error::ensure;
 use crate::orders::{self, Order, Request, RequestKind, Status};
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, Feature};
+use crate::{ApplyError, Entry, FatalError, Feature};
 
 /// A command, and the list that it changes.
 struct ListChange<'a> {
@@ -68,7 +68,7 @@ pub(super) fn replace(tx: &mut Tx, entry: &Entry, drop: &Drop, command: &Join) -
 
     let before = change.before.as_ref();
     if let Some(before) = before {
-        note_changed_entry(tx, &drop, account_id, before, &list);
+        version_6::note_changed_entry(tx, &drop, account_id, before, &list);
     }
     let reply = reply(&list, asked_item);
     picks::save(tx, &mut lists, account_id, before, list)?;
@@ -319,18 +319,6 @@ fn can_order(tx: &mut Tx, drop: &Drop, list: &PickList, pick: &Pick) -> Result<b
         return Ok(false);
     }
     Ok(claims::exceeded_share(tx, drop, list.sources, pick.quantity)?.is_none())
-}
-
-/// An entrant who changes what they have entered for is no longer served as the published entry says.
-fn note_changed_entry(tx: &mut Tx, drop: &Drop, account: AccountId, before: &PickList, list: &PickList) {
-    let is_entered = |pick: &&Pick| pick.sequence.is_some_and(|sequence| places::is_entered(drop, sequence));
-    let Some(first) = before.picks.iter().find(is_entered).and_then(Pick::spot) else { return };
-
-    let entered_before = before.picks.iter().filter(is_entered);
-    let entered_now = list.picks.iter().filter(is_entered);
-    if entered_before.ne(entered_now) || list.turns_left < before.turns_left {
-        picks::note_exception(tx, drop, account, first.sequence);
-    }
 }
 
 /// The reply is about the item that was asked for, or else about the first that waits.

@@ -42,6 +42,7 @@ mod table;
 mod turn;
 mod types;
 mod version_5;
+mod version_6;
 mod wanted;
 
 pub use early::keeps_waiters;

@@ -6,11 +6,11 @@
 use minicbor::{Decode, Encode};
 
 use super::lists::Lists;
-use super::{Sequence, Spot, Waiter, WaitlistEntry, exceptions, places, setbacks, table};
+use super::{Sequence, Spot, Waiter, WaitlistEntry, exceptions, places, setbacks, table, version_6};
 use crate::claims::Sources;
 use crate::drops::{Drop, RANKS};
 use crate::transaction::Tx;
-use crate::{AccountId, DropId, FatalError, Feature, OrderId, Timestamp, View, orders};
+use crate::{AccountId, DropId, FatalError, OrderId, Timestamp, View, orders};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct PickList {
@@ -301,7 +301,7 @@ pub(super) fn end_picks(
         let Some(sequence) = pick.sequence else { continue };
         if ends(pick) {
             pick.sequence = None;
-            note_exception(tx, lists.drop(), account, sequence);
+            version_6::note_exception(tx, lists.drop(), account, sequence);
         }
     }
 
@@ -309,11 +309,4 @@ pub(super) fn end_picks(
         return Ok(());
     }
     save(tx, lists, account, Some(before), list)
-}
-
-/// In state version 6, each rule that changes a list marks the entrant itself. Since then [`save`] derives the mark.
-pub(super) fn note_exception(tx: &mut Tx, drop: &Drop, account: AccountId, sequence: Sequence) {
-    if !tx.has(Feature::DerivedExceptions) {
-        exceptions::mark_held_back(tx, drop, account, sequence);
-    }
 }

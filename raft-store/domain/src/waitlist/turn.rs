@@ -4,7 +4,7 @@ use super::lists::Lists;
 use super::parked::Parked;
 use super::{
     Event, FIRST_BEHIND, OFFER_MIN_MS, Pick, PickList, Rank, Sequence, Spot, Turn, Waiter, exceptions, offer, picks,
-    places, review, setbacks, wanted,
+    places, review, setbacks, version_6, wanted,
 };
 use crate::claims::Sources;
 use crate::drops::{self, Drop};
@@ -85,10 +85,6 @@ impl FirstWaiter<'_> {
         exceptions::mark_held_back(tx, self.drop, self.account_id, self.spot.sequence);
     }
 
-    fn note_exception(&self, tx: &mut Tx) {
-        picks::note_exception(tx, self.drop, self.account_id, self.spot.sequence);
-    }
-
     /// Moves the pick that has brought the turn behind all other waiters.
     fn go_behind_in_version_6(&self, tx: &mut Tx, lists: &mut Lists) -> Result<(), FatalError> {
         let mut list = self.list.clone();
@@ -98,7 +94,7 @@ impl FirstWaiter<'_> {
             }
         }
 
-        self.note_exception(tx);
+        version_6::note_exception(tx, self.drop, self.account_id, self.spot.sequence);
         picks::save(tx, lists, self.account_id, Some(&self.list), list)
     }
 
@@ -310,7 +306,7 @@ impl FirstWaiter<'_> {
         if list.turns_left > 0 && wanted::turns_max(self.drop) == 1 {
             // The seller has switched the cart off, or lowered the limit, since the buyer entered.
             list.turns_left = 0;
-            self.note_exception(tx);
+            version_6::note_exception(tx, self.drop, self.account_id, self.spot.sequence);
         }
 
         if let Some(rank) = &mut list.rank
@@ -336,7 +332,7 @@ impl FirstWaiter<'_> {
                 lists.has_missed_pick = true;
                 // The published entry asks for a further round.
                 if rank.is_some() {
-                    picks::note_exception(tx, self.drop, self.account_id, spot.sequence);
+                    version_6::note_exception(tx, self.drop, self.account_id, spot.sequence);
                 }
             }
         }
