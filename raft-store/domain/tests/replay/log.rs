@@ -2,8 +2,8 @@
 
 use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::{
-    Command, Request, Timestamp, accounts, cdn, codec, draws, drops, https, products, reports, waitlist, webhooks,
-    withdrawals,
+    Command, Request, Timestamp, accounts, cdn, codec, draws, drops, https, members, products, reports, waitlist,
+    webhooks, withdrawals,
 };
 
 use crate::replay::commands::{CURRENT_PICKS, CURRENT_VERSION};
@@ -170,9 +170,6 @@ fn resolve_webhook_placeholders(replica: &Replica, command: &mut webhooks::Comma
 }
 
 /// Splits a log into entries of at most these sizes, cyclically, without mixing requests of different times.
-///
-/// Disabling, enabling and closing an account begin an entry: followers are told what happened in an entry if the creator
-/// is enabled at its end.
 pub fn rebatch(log: &[LogEntry], sizes: &[usize]) -> Vec<LogEntry> {
     let mut sizes = sizes.iter().copied().cycle();
     let mut rebatched: Vec<LogEntry> = Vec::new();
@@ -181,7 +178,7 @@ pub fn rebatch(log: &[LogEntry], sizes: &[usize]) -> Vec<LogEntry> {
         for request in &entry.requests {
             match rebatched.last_mut() {
                 Some(last)
-                    if remaining > 0 && last.proposed_at == entry.proposed_at && !changes_status(&request.command) =>
+                    if remaining > 0 && last.proposed_at == entry.proposed_at && !begins_entry(&request.command) =>
                 {
                     last.requests.push(request.clone())
                 }
@@ -197,7 +194,13 @@ pub fn rebatch(log: &[LogEntry], sizes: &[usize]) -> Vec<LogEntry> {
     rebatched
 }
 
-fn changes_status(command: &Command) -> bool {
+/// Notifications and sales are derived at the end of an entry, so these commands would affect the ones before them.
+/// Followers are told only if the creator is enabled by then. A sale gets the rows of the version that is active by then,
+/// which the backfill would otherwise add later.
+fn begins_entry(command: &Command) -> bool {
     use accounts::Command::{Close, Disable, Enable};
-    matches!(command, Command::Accounts(Close(_) | Disable(_) | Enable(_)))
+    matches!(
+        command,
+        Command::Accounts(Close(_) | Disable(_) | Enable(_)) | Command::Members(members::Command::ActivateVersion(_))
+    )
 }
