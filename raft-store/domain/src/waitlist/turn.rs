@@ -352,11 +352,11 @@ impl FirstWaiter<'_> {
             return Ok(places::added_by_entrant(lists.next_place(tx, spot.item)?));
         }
 
-        let is_entrant = self.list.rank.is_some();
-        let Some(rank) = rank else { return lists.next_place_for(tx, spot.item, is_entrant) };
+        // A turn moves no pick forward, so one from early access does not pass the others who have waited there.
         if !places::is_entered(self.drop, spot.sequence) {
-            return lists.next_place_for(tx, spot.item, is_entrant);
+            return lists.next_place(tx, spot.item);
         }
+        let Some(rank) = rank else { return lists.next_place_for(tx, spot.item, self.list.rank.is_some()) };
 
         // A turn that the buyer has had as a latecomer is none of their rounds as an entrant.
         if !self.is_entrant_turn() || fault_injection::is_active(Bug::SecondHelping) {
