@@ -29,6 +29,8 @@ pub enum Command {
     /// Check that charged = confirmed + refunded, and list the gateway's charges that no order has (operators)
     Audit(audit::AuditArgs),
     /// Try payments, refunds and webhooks in Stripe's test mode, without changing the shop (operators)
+    // The aliases are abbreviations that were unique in the release.
+    #[command(aliases = ["s", "se"])]
     SelfTest(self_test::SelfTestArgs),
 }
 

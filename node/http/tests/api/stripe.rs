@@ -194,7 +194,7 @@ async fn a_refund_in_doubt_is_not_recorded_if_stripe_has_it_after_all() {
 async fn thin_events_have_their_payment_read_and_an_operator_can_end_a_dispute() {
     let backend = Arc::new(FakeBackend::at(NOW));
     let gateway = Arc::new(FakeGateway { answers_refunds: true, ..FakeGateway::default() });
-    let (node, _, order_id) = confirming(&backend, &gateway).await;
+    let (node, creator, order_id) = confirming(&backend, &gateway).await;
     let thin = |kind: &str, id: &str| json!({"id": "evt_1", "type": kind, "related_object": {"id": id}});
 
     backend.execute(Report { order_id, attempt: 2, result: Outcome::ActionRequired { url: String::new() } });
@@ -205,7 +205,7 @@ async fn thin_events_have_their_payment_read_and_an_operator_can_end_a_dispute()
     *gateway.order.lock().unwrap() = Some(order_id);
     *gateway.dispute.lock().unwrap() = Some(Dispute::Open);
     deliver(&node, thin("v1.charge.dispute.created", "du_1")).await;
-    let order = node.get(&format!("/v1/orders/{order_id}")).token(OPERATOR_TOKEN).send().await.expect(200).json();
+    let order = node.get(&format!("/v1/orders/{order_id}")).token(&creator).send().await.expect(200).json();
     assert_eq!(order["payment"]["dispute"], json!("open"));
 
     let settle = node.call("PUT", &format!("/v1/admin/orders/{order_id}/payment_outcome")).token(OPERATOR_TOKEN);

@@ -164,6 +164,7 @@ async fn a_seller_hears_of_a_stalled_refund_and_tries_it_again() {
     let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
     shop.verify_email("mira").await;
+    shop.hold_payments();
     let page = review(&mut mira, "what=all").await;
     submit(&mut mira, &page, ACTION, &[]).await;
     let order_id = shop.with_ids("ord_1").parse().unwrap();

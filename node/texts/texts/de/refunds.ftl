@@ -25,3 +25,4 @@ field-share-needs-units = braucht die Stücke, deren Anteil erstattet wird
 field-no-money-left = lässt sich nicht erstatten: Von dieser Bestellung ist kein Geld mehr übrig
 detail-refund-under-way = Diese Erstattung wurde gezahlt oder läuft noch. Zahle sie nicht zusätzlich auf anderem Weg.
 detail-payment-readable = Stripe gibt zu dieser Zahlung noch Auskunft, also erfährt der Shop das Ergebnis von dort.
+detail-nothing-to-settle = Die Bestellung hat keine aufgegebene Zahlung und keine offene Anfechtung, die auf dieses Ergebnis wartet.

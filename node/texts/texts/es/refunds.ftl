@@ -37,3 +37,4 @@ field-share-needs-units = necesita las unidades cuya parte se reembolsa
 field-no-money-left = no se puede reembolsar: no queda dinero en este pedido
 detail-refund-under-way = Este reembolso ya se ha pagado o sigue en curso. No lo pagues además de otra forma.
 detail-payment-readable = Stripe sigue informando sobre este pago, así que la tienda obtendrá allí su resultado.
+detail-nothing-to-settle = El pedido no tiene ningún pago abandonado ni disputa abierta que espere este resultado.

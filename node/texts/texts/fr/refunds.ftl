@@ -37,3 +37,4 @@ field-share-needs-units = nécessite les articles dont la part est remboursée
 field-no-money-left = ne peut pas être remboursé : il ne reste aucune somme sur cette commande
 detail-refund-under-way = Ce remboursement a été versé ou est encore en cours. Ne le versez pas en plus par un autre moyen.
 detail-payment-readable = Stripe répond encore au sujet de ce paiement, et la boutique y obtiendra son résultat.
+detail-nothing-to-settle = La commande n'a ni paiement abandonné ni litige ouvert qui attende ce résultat.

@@ -100,7 +100,12 @@ pub async fn settle(
     }
 
     let settle = payments::Settle { order_id, verdict };
-    let ((order, payment), index) = state.propose_as(&context.request_id, Some(operator), settle).await?;
+    let ((order, payment), index) = match state.propose_as(&context.request_id, Some(operator), settle).await {
+        Err(problem) if *problem.code() == error_codes::WRONG_STATUS => {
+            return Err(problem.with_detail(text("detail-nothing-to-settle")));
+        }
+        result => result?,
+    };
     Ok(order_response(StatusCode::OK, &order, Some(&payment)).at(index))
 }
 

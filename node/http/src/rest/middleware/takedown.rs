@@ -17,7 +17,7 @@ use crate::auth::Identity;
 use crate::rest::problem::Problem;
 use crate::rest::{AppState, error_codes};
 
-const ALLOWED_WRITES: [&Signature; 10] = [
+const ALLOWED_WRITES: [&Signature; 11] = [
     op::PauseDrop::SIGNATURE,
     op::EndDrop::SIGNATURE,
     op::CancelDrop::SIGNATURE,
@@ -25,6 +25,8 @@ const ALLOWED_WRITES: [&Signature; 10] = [
     op::RefundOrders::SIGNATURE,
     op::RefundSales::SIGNATURE,
     op::CreateRefund::SIGNATURE,
+    // Recording a refund as paid in another way rests on the seller's word, so that is left to operators.
+    op::RetryRefunds::SIGNATURE,
     op::RefreshSellerPayments::SIGNATURE,
     op::SetSellerAlerts::SIGNATURE,
     op::DeleteWebhookEndpoint::SIGNATURE,

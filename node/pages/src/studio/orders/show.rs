@@ -3,6 +3,8 @@
 use askama::Template;
 use axum::extract::{Path, Query};
 use livedrop_proto::input::display_email;
+use livedrop_proto::rest::list::Page as ApiPage;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus};
 use livedrop_proto::rest::sales::SaleEventKind;
 use serde::Deserialize;
@@ -40,6 +42,7 @@ struct OrderPage {
     email: Option<(String, String)>,
     address: Vec<String>,
     phone: Option<String>,
+    can_record_refund: bool,
     can_move_pickup: bool,
     has_pickup_begun: bool,
     shipments: Vec<ShipmentView>,
@@ -78,6 +81,7 @@ pub async fn show(
     let sale = &order.sale;
     let pictures = Pictures::load(&context, [sale.drop_id.as_str()].into()).await;
     let same_parcel = order.same_parcel(&context).await?;
+    let can_record_refund = order.refund_to_pay().is_some() && !is_seller_taken_down(&context).await?;
     let new_shipment = match order.is_unshipped() {
         true => Some(ShipmentFields::new(last_carrier.name(&context).await, &order, &same_parcel)),
         false => None,
@@ -95,6 +99,7 @@ pub async fn show(
         email: sale.buyer_email.as_ref().map(email),
         address: sale.address.as_ref().map(|known| address::lines(&known.postal())).unwrap_or_default(),
         phone: sale.address.as_ref().and_then(|known| known.phone.clone()),
+        can_record_refund,
         can_move_pickup: order.awaits_pickup(),
         has_pickup_begun: sale.pickup.as_ref().is_some_and(|pickup| pickups::has_begun(&pickup.slot, context.now())),
         shipments: sale.shipments.iter().map(|shipment| ShipmentView::new(sale, shipment)).collect(),
@@ -102,6 +107,12 @@ pub async fn show(
         timeline: timeline::entries(sale),
         order,
     })
+}
+
+/// The newest takedowns are enough to choose the buttons, since the API decides.
+async fn is_seller_taken_down(context: &RequestContext) -> Result<bool, PageError> {
+    let takedowns = context.api().get(op::ListOwnTakedowns::new().with_query(ApiPage::first(20))).await?;
+    Ok(takedowns.items.iter().any(|takedown| takedown.subject_id == takedown.creator_id))
 }
 
 /// Checked against the order, because the URL can be old.
