@@ -69,7 +69,7 @@ pub struct Sale {
     pub buyer_id: String,
     /// The name of the buyer's account. Absent if that was closed, or has no name.
     pub buyer_name: Option<String>,
-    /// Absent after a full refund, and if the account was closed. An API key needs the scope `fulfil`.
+    /// Absent if the account was closed, and after a full refund unless that is undeliverable. An API key needs the scope `fulfil`.
     pub buyer_email: Option<String>,
     /// Absent if nothing is shipped, after its retention, and if the account was closed and waits for no shipment. An
     /// API key needs the scope `fulfil`.

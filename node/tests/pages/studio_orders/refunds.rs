@@ -182,7 +182,7 @@ async fn a_seller_hears_of_a_stalled_refund_and_tries_it_again() {
 
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let page = mira.get("/studio/orders/ord_1").await;
-    assert_page(&page, 200, &["whether this refund was paid", "Try the card again"]);
+    assert_page(&page, 200, &["whether this refund was paid", "Try the card again", "ada@demo.example"]);
     let action = "/studio/orders/ord_1/outside-refund";
     assert_eq!(submit(&mut mira, &page, action, &[("retry", "yes")]).await.location(), "/studio/orders/ord_1");
     assert_page(&submit(&mut mira, &page, action, &[]).await, 409, &[]);

@@ -185,7 +185,9 @@ impl Rows {
             Dispatch::Nothing if order.is_shipped() => api::Fulfillment::Shipped,
             _ => api::Fulfillment::NotRequired,
         };
-        let email = buyer.as_ref().map(|buyer| buyer.email.as_str()).filter(|_| order.status == Status::Confirmed);
+        // A seller who has to pay a refund in another way must be able to ask the buyer how.
+        let needs_contact = order.status == Status::Confirmed || payment.undeliverable() > 0;
+        let email = if needs_contact { buyer.as_ref().map(|buyer| buyer.email.as_str()) } else { None };
         let country = order.shipping.as_ref().and_then(|shipping| shipping.country);
         api::Sale::builder()
             .id(order.id.to_string())
