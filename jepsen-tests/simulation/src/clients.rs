@@ -189,7 +189,9 @@ impl Clients {
         }
         let terms = self.draw.as_ref()?;
         if !self.has_beacon && draw::is_beacon_out(terms, now) {
-            return Some(draw::hand_in(terms.round).into());
+            // The number of another round might suit this buyer better.
+            let round = if self.random.chance(300) { terms.round + 1 } else { terms.round };
+            return Some(draw::hand_in(round).into());
         }
         let order_id = draw::offer_to(self.random.choose(nodes), buyer_id)?;
         self.pay_or_cancel(order_id, buyer_id)
@@ -325,7 +327,12 @@ impl Clients {
 fn payment_terms(random: &mut SeededRng) -> PaymentTerms {
     let gateway = *random.choose(&[Gateway::Stripe, Gateway::Stripe, Gateway::Sandbox]);
     let hold_on_decline = random.chance(500).then_some(true);
-    PaymentTerms { gateway, method: "pm_card_ok".into(), hold_ms: 3_000, give_up_ms: 5_000, hold_on_decline }
+
+    // Few outages last eight seconds, so only payments that are given up sooner are charged late.
+    let is_impatient = random.chance(400);
+    let hold_ms = if is_impatient { 0 } else { 3_000 };
+    let give_up_ms = if is_impatient { 20 } else { 5_000 };
+    PaymentTerms { gateway, method: "pm_card_ok".into(), hold_ms, give_up_ms, hold_on_decline }
 }
 
 pub const fn drop_id(number: u64) -> DropId {
