@@ -147,6 +147,18 @@ fn learners_follow_the_gauge_within_the_limits() {
 }
 
 #[test]
+fn former_learners_are_kept_until_the_notice_of_a_recovery_is_dismissed() {
+    if tools_are_missing() {
+        return;
+    }
+    let recovered = "echo 'livedrop_learners_needed 0'; echo 'livedrop_restore_notice 1'";
+    assert_eq!(run(Cluster { learners: 0, curl: recovered, ..IDLE }, &[]), NOTHING);
+
+    let dismissed = "echo 'livedrop_learners_needed 0'; echo 'livedrop_restore_notice 0'";
+    assert_eq!(run(Cluster { learners: 0, curl: dismissed, ..IDLE }, &[]), ["stop 1", "stop 2"]);
+}
+
+#[test]
 fn thresholds_on_a_load_can_ask_for_more_than_the_gauge() {
     if tools_are_missing() {
         return;

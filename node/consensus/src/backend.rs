@@ -273,6 +273,9 @@ impl Backend for NodeBackend {
         if let Ok(index) = read_state(self, backups::last_sale_index) {
             collector::last_sale(index.value, to);
         }
+        if let Ok(last) = read_state(self, livedrop_domain::members::last_restore) {
+            collector::restore_notice(last.value.is_some_and(|restore| !restore.is_dismissed), to);
+        }
     }
 
     fn is_served(&self) -> bool {

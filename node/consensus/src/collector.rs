@@ -50,6 +50,15 @@ pub fn last_sale(index: u64, exposition: &mut Exposition) {
     );
 }
 
+/// Adds the metric from which the autoscaler knows that former learners may have changes which the shop lacks.
+pub fn restore_notice(is_open: bool, exposition: &mut Exposition) {
+    exposition.gauge(
+        "livedrop_restore_notice",
+        "1 from a restore or recovery until an operator dismisses its notice.",
+        f64::from(u8::from(is_open)),
+    );
+}
+
 fn consensus(status: &NodeStatus, exposition: &mut Exposition) {
     let one_if = |is: bool| f64::from(u8::from(is));
     let index = |index: Option<u64>| index.map(|index| index as f64);
