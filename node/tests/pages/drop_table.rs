@@ -176,3 +176,16 @@ async fn a_held_piece_goes_off_sale_or_loses_its_waitlist_and_both_are_undone() 
     assert_eq!(shop.get("mira", "/v1/drops/drp_kiln").await.get("blocked_items"), None);
     shop.call("ada", "PUT /v1/drops/drp_kiln/waitlist", vase).await;
 }
+
+#[tokio::test]
+async fn a_closed_waitlist_is_not_offered() {
+    let shop = sample_shop().await;
+    let mut ben = Browser::signed_in(&shop, "ben").await;
+    for is_open in [false, true] {
+        let change = json!({"changes": [{"sku": "default", "waitlist_open": is_open}]});
+        shop.call("mira", "POST /v1/drops/drp_live/items", change).await;
+
+        let page = ben.get("/drops/drp_live").await;
+        assert_eq!(page.text.contains("Join the waitlist"), is_open, "{}", page.text);
+    }
+}

@@ -52,7 +52,8 @@ impl Buttons {
         let mut aside = Vec::new();
         let has_options = listing.drop.items.len() > 1;
         let is_picked = item.is_some_and(|item| drop.items.len() == 1 && visitor.has_picked(item.index));
-        if visitor.can_wait(&listing.drop) && !is_picked {
+        let has_waitlist = drop.items.iter().any(|item| listing.is_waitlist_open(&item.sku));
+        if has_waitlist && visitor.can_wait(&listing.drop) && !is_picked {
             let mut note = note("drop-wait-order");
             if most_units(drop, view) > PLACE_MAX {
                 note = format!("{note} {}", text("drop-wait-most").with("count", PLACE_MAX));

@@ -72,6 +72,7 @@ struct Pick<'a> {
     /// Only if the others have another.
     price: Option<String>,
     availability: Availability,
+    has_waitlist: bool,
 }
 
 /// The indexes of the items of each tile, in the order of their first items. What is taken down is left out.
@@ -100,6 +101,7 @@ impl<'a> Tile<'a> {
                 variant: (!is_alone).then(|| item.variant.as_deref().unwrap_or(&item.sku)),
                 price: prices_differ.then(|| format::money(&item.price)),
                 availability: listing.availability(*index),
+                has_waitlist: listing.is_waitlist_open(&item.sku),
             }
         };
         Tile {

@@ -54,6 +54,10 @@ pub struct Rerun {
 }
 
 impl Listing {
+    pub fn is_waitlist_open(&self, sku: &str) -> bool {
+        self.drop.blocked_items.iter().all(|blocked| blocked.sku != sku || blocked.waitlist_open)
+    }
+
     pub async fn load(context: &RequestContext, drop: Drop) -> Result<Self, PageError> {
         let (product, creator, early_access, main_with_entrants, rerun, links) = tokio::join!(
             read_product(context, &drop),
