@@ -1,9 +1,11 @@
 //! Random faults, derived from the seed.
 
+use livedrop_domain::Timestamp;
+use livedrop_domain::batch::BatchBuilder;
 use livedrop_store::FailPoint;
 
 use crate::network::{Link, Network};
-use crate::node::{CrashPoint, Node};
+use crate::node::{self, CrashPoint, Node};
 use crate::rng::SeededRng;
 
 const MS: u64 = 1_000_000;
@@ -91,6 +93,10 @@ impl Faults {
                 links(nodes, network, |_, _, link| (link.lost_per_mille, link.delay) = (lost, MS / 5..slowest));
                 self.schedule_heal(now);
                 format!("{lost} of a thousand packets lost, {} ms slow", slowest / MS)
+            }
+            13 if self.random.chance(300) => {
+                execute_refused_proposal(now, &nodes[victim]);
+                format!("{id} executes a proposal that is refused")
             }
             13 => {
                 let other = self.random.choose(nodes).id;
@@ -198,4 +204,13 @@ fn links(nodes: &[Node], network: &Network, change: impl Fn(u64, u64, &mut Link)
             network.set(from.id, to.id, |link| change(from.id, to.id, link));
         }
     }
+}
+
+/// Leaves a node with the result of a proposal that never reaches the log, as when it has just lost its leadership. Other
+/// faults hit that moment in fewer than one run in a hundred.
+fn execute_refused_proposal(now: u64, node: &Node) {
+    let (Some(running), Some(handle)) = (node.services(), node.handle()) else { return };
+    let consensus = running.consensus.clone();
+    let payload = BatchBuilder::new().finish(Timestamp(node::wall_clock_ms(now)));
+    handle.spawn(async move { consensus.execute_ahead(payload.into()) });
 }
