@@ -110,6 +110,15 @@ impl MembershipChange {
             }
             let Some(step) = progress.next_step().await? else { break };
             if let (Some(token), Some(peers)) = (step["start"]["token"].as_str(), step["start"]["peers"].as_array()) {
+                // A leader that takes over before the node has joined replaces its token.
+                let (next_id, ..) = cluster.next_node();
+                if next_id > self.subject {
+                    cluster.kill(self.subject)?;
+                    cluster.keep_token(self.subject, token);
+                    cluster.start(self.subject)?;
+                    continue;
+                }
+
                 let peers: Vec<String> = peers.iter().filter_map(Value::as_str).map(str::to_owned).collect();
                 let id = cluster.join(token, &peers)?;
                 // A supervisor restarts it with the same arguments.

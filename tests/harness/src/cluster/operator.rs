@@ -197,6 +197,9 @@ impl Cluster {
     /// Passes the join token to a node at every start, as its supervisor may do.
     pub fn keep_token(&mut self, id: usize, token: &str) {
         if let Some(own) = self.joined_flags.get_mut(&id) {
+            if let Some(earlier) = own.iter().position(|flag| flag == "--join") {
+                own.drain(earlier..earlier + 2);
+            }
             own.extend(["--join".to_owned(), token.to_owned()]);
         }
     }
