@@ -68,10 +68,18 @@ async fn change_password(node: &str) -> anyhow::Result<()> {
 fn a_new_demo_approves_its_creators_if_the_shop_requires_that() {
     let parent = tempfile::tempdir().expect("a directory");
     let ports = Ports::reserve(Demo::PORTS).expect("there are free ports");
-    let mut command = Demo::command(&parent.path().join("shop"), Some(&ports)).expect("the program is built");
-    command.env("LIVEDROP_SELLERS__APPROVAL", "required");
-    let mut demo = Demo::run(command).expect("the program starts");
-    assert_eq!(drop_lines(&demo.wait_line("ready").unwrap()).len(), 9);
+
+    // The second start repeats each step, as a retry does.
+    for ports in [Some(&ports), None] {
+        let mut command = Demo::command(&parent.path().join("shop"), ports).expect("the program is built");
+        command.env("LIVEDROP_SELLERS__APPROVAL", "required");
+        let mut demo = Demo::run(command).expect("the program starts");
+        let lines_read = demo.wait_line("ready").unwrap();
+        assert_eq!(drop_lines(&lines_read).len(), 9, "{lines_read:#?}");
+
+        demo.signal(Signal::TERM).expect("it runs");
+        demo.process.wait().expect("it ends");
+    }
 }
 
 #[test]

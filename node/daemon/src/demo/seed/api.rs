@@ -118,7 +118,16 @@ impl Api {
             display_name: account.display_name.to_owned(),
             role: if account.role == Role::Creator { PublicRole::Creator } else { PublicRole::Buyer },
         };
-        ignore_taken(self.send("create an account", self.call(op::CreateAccount::new(body))).await)
+        let created = ignore_taken(self.send("create an account", self.call(op::CreateAccount::new(body))).await);
+
+        // A creator whom an earlier attempt has registered is refused for the name, before the address is looked at.
+        if created.as_ref().is_err_and(is_refusal) {
+            let signed_in = self.sign_in(account).await;
+            if !signed_in.as_ref().is_err_and(is_refusal) {
+                return signed_in.map(drop);
+            }
+        }
+        created
     }
 
     /// Creates an account of any role with the node's operator token, unless its e-mail address is taken.
