@@ -12,7 +12,7 @@ use super::entry::{Entry, committed_events_from};
 use super::follower_filter;
 use super::hub::Hub;
 use super::subscriber::Topic;
-use livedrop_consensus::backend::{read_event_log, read_state};
+use livedrop_consensus::backend::{Backend, read_event_log, read_state};
 use livedrop_schema::event_schema::{self, Audience};
 
 /// Entries read from the ring at once.
@@ -36,15 +36,12 @@ pub async fn read_page(
     after: Position,
     until: Position,
 ) -> Result<BacklogPage, FatalError> {
-    // A position in the gap of a restore or recovery is that of a lost event. The ring buffer cannot tell, since it spans
-    // the gap on a node that has crossed it with a snapshot.
-    let restored = read_state(&*hub.shared_backend(), restore_marker::get)?.value;
-    if let Some(gap) = restored.filter(|gap| gap.from < after.0 && after.0 < gap.to) {
-        return Ok(BacklogPage::TooOld(gap.to));
-    }
-
     let from_ring = hub.state().ring.entries_from(after, RING_PAGE_ENTRIES);
     if let Some(entries) = from_ring {
+        // The ring buffer spans the gap on a node that has crossed it with a snapshot.
+        if let Some(floor) = end_of_gap(&*hub.shared_backend(), after)? {
+            return Ok(BacklogPage::TooOld(floor));
+        }
         return select(hub, topic, after, until, entries, RING_PAGE_ENTRIES).await;
     }
     // The permit moves into the blocking task, which continues even if the stream is gone.
@@ -54,8 +51,9 @@ pub async fn read_page(
         let _turn = permit;
         // The last entry may have been read only in part.
         let page = read_event_log(&*backend, after.0.saturating_sub(1), LOG_PAGE_ENTRIES)?.value;
-        if after.0 < page.floor {
-            return Ok(Err(page.floor));
+        let floor = end_of_gap(&*backend, after)?.unwrap_or(page.floor);
+        if after.0 < floor {
+            return Ok(Err(floor));
         }
         let entry = |(index, record)| {
             Arc::new(Entry::new(Arc::new(committed_events_from(index, record)), Arc::clone(&held_bytes)))
@@ -66,6 +64,12 @@ pub async fn read_page(
         Ok(entries) => select(hub.clone(), topic, after, until, entries, LOG_PAGE_ENTRIES).await,
         Err(floor) => Ok(BacklogPage::TooOld(floor)),
     }
+}
+
+/// Where the log continues, if a restore or recovery has lost the event at this position.
+fn end_of_gap(backend: &dyn Backend, position: Position) -> Result<Option<u64>, FatalError> {
+    let restored = read_state(backend, restore_marker::get)?.value;
+    Ok(restored.filter(|gap| gap.from < position.0 && position.0 < gap.to).map(|gap| gap.to))
 }
 
 /// The frames of the events in the range that belong to the topic. `requested` is the number of entries asked for.
