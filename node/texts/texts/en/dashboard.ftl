@@ -313,7 +313,7 @@ alert-offers-unpaid-subject = Offered three times, still unpaid: { $product }
 alert-offers-unpaid-text = At least three offers in a row have ended unpaid for: { $items }. You can let the offers go on, take an item off sale, or close its waitlist.
 alert-reason-selling = You are receiving this email because you sell in this shop.
 blocked-unpaid = At least three offers of <b dir="auto">{ $item }</b> in a row have ended unpaid.
-blocked-choices = If you close the waitlist, everybody on it loses their place for good, and the item goes to whoever orders first. Whichever you choose, open reservations can still be paid.
+blocked-choices = If you close the waitlist, everybody on it permanently loses their place, and the item goes to whoever orders first. Whichever you choose, open reservations can still be paid.
 blocked-off-sale = Open reservations of <b dir="auto">{ $item }</b> can still be paid. Otherwise it stays off sale until you raise its quantity.
 blocked-closed = The waitlist of <b dir="auto">{ $item }</b> is closed.
 blocked-take-off-sale = Take off sale

@@ -34,5 +34,5 @@ field-amount-or-shipping = cannot be combined with shipping
 field-share-needs-units = needs the units whose share is refunded
 field-no-money-left = cannot be refunded: no money is left of this order
 detail-refund-under-way = This refund has been paid, or is still in progress. Do not pay it in another way as well.
-detail-payment-readable = Stripe still answers for this payment, so the shop will get its result from there.
+detail-payment-readable = This payment can still be read at Stripe, so the shop will get its result from there.
 detail-nothing-to-settle = The order has no abandoned payment or open dispute that waits for this outcome.
