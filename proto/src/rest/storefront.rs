@@ -59,6 +59,11 @@ pub struct ListedDrop {
     pub cover_url: Option<String>,
     /// `pic_…`, if `cover_url` is an uploaded picture, for its other sizes.
     pub cover_picture_id: Option<String>,
+    /// Small photos of up to three of its `products`, in the seller's order: paths in the shop, or URLs of pictures from
+    /// elsewhere. Absent for a drop without item details.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub photo_urls: Vec<String>,
     pub status: DropStatus,
     #[schema(format = DateTime)]
     pub starts_at: String,

@@ -25,6 +25,11 @@ pub struct CoverPicture {
 pub fn load(view: &dyn View, drop: &Drop) -> Result<Option<CoverPicture>, FatalError> {
     let Some(sku) = &drop.options.cover_sku else { return Ok(None) };
     let Some(index) = drop.item_terms().iter().position(|terms| terms.sku == *sku) else { return Ok(None) };
+    of_item(view, drop, index, WIDTH)
+}
+
+/// The picture of one of the drop's item terms. `None` if it has none, or is taken down.
+pub fn of_item(view: &dyn View, drop: &Drop, index: usize, width: u32) -> Result<Option<CoverPicture>, FatalError> {
     if drops::is_item_taken_down(view, drop, index)? {
         return Ok(None);
     }
@@ -32,7 +37,7 @@ pub fn load(view: &dyn View, drop: &Drop) -> Result<Option<CoverPicture>, FatalE
     let product = products::get(view, terms.product_id)?;
     let item = item_details::shape(terms, product.as_ref(), false);
     let url = match &item.picture_id {
-        Some(id) => Some(format!("/pictures/{id}/{WIDTH}")),
+        Some(id) => Some(format!("/pictures/{id}/{width}")),
         None => item.image_url.filter(|url| is_displayable(url)),
     };
     Ok(url.map(|url| CoverPicture { url, picture_id: item.picture_id }))

@@ -1,4 +1,4 @@
-//! What a list shows of a drop. It reads only the product that stands for the drop, however many that sells.
+//! What a list shows of a drop. It reads only a few products, however many the drop sells.
 
 use std::collections::BTreeSet;
 
@@ -10,6 +10,12 @@ use livedrop_schema::format;
 use crate::rest::handlers::drops::{cover, item_details, product_shape};
 use crate::rest::handlers::links;
 
+const PHOTOS_MAX: usize = 3;
+/// The most products that are read in search of photos.
+const PHOTO_CANDIDATES_MAX: usize = 6;
+/// The width of the pictures at `photo_urls`, in pixels.
+const PHOTO_WIDTH: u32 = 480;
+
 pub fn load(view: &dyn View, drop: &Drop) -> Result<ListedDrop, FatalError> {
     let product = products::get(view, drop.product_id)?;
     let product = product.ok_or_else(|| FatalError::new("listing a drop", format!("{} has no product", drop.id)))?;
@@ -19,7 +25,7 @@ pub fn load(view: &dyn View, drop: &Drop) -> Result<ListedDrop, FatalError> {
     let stock = drops::expected_stock(view, drop)?;
     let prices = drop.price_range(&stock, None);
     let advertised = drop.advertised_items(&stock, None);
-    let products: BTreeSet<_> = advertised.into_iter().map(|item| drop.product_and_price(item).0).collect();
+    let products: BTreeSet<_> = advertised.iter().map(|item| drop.product_and_price(*item).0).collect();
     let offered = stock.0.iter().enumerate().filter(|(index, _)| !drop.is_item_marked(*index));
     let available: u64 = offered.map(|(_, item)| item.available).sum();
     let listed = ListedDrop::builder()
@@ -31,6 +37,7 @@ pub fn load(view: &dyn View, drop: &Drop) -> Result<ListedDrop, FatalError> {
         .product(product_shape(drop, &shown))
         .maybe_cover_url(cover.as_ref().map(|cover| cover.url.clone()))
         .maybe_cover_picture_id(cover.and_then(|cover| cover.picture_id))
+        .photo_urls(photo_urls(view, drop, &advertised)?)
         .status(format::drop_status_shape(drop.status()))
         .starts_at(format::time(drop.starts_at))
         .maybe_ends_at(Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time))
@@ -43,6 +50,26 @@ pub fn load(view: &dyn View, drop: &Drop) -> Result<ListedDrop, FatalError> {
         .maybe_available(Some(available).filter(|_| !drop.is_timed_edition()))
         .sold(sold_units(view, drop, &stock)?);
     Ok(listed.build())
+}
+
+/// The photos of the first of these items, one for each product.
+fn photo_urls(view: &dyn View, drop: &Drop, items: &[usize]) -> Result<Vec<String>, FatalError> {
+    let mut seen = BTreeSet::new();
+    let mut urls = Vec::new();
+
+    for &index in items {
+        if urls.len() == PHOTOS_MAX || seen.len() == PHOTO_CANDIDATES_MAX {
+            break;
+        }
+        let Some(terms) = drop.item_terms().get(index) else { break };
+        if !seen.insert(terms.product_id) {
+            continue;
+        }
+        if let Some(picture) = cover::of_item(view, drop, index, PHOTO_WIDTH)? {
+            urls.push(picture.url);
+        }
+    }
+    Ok(urls)
 }
 
 /// The units that a drop with this stock has sold, together with those of its early access.
