@@ -12,6 +12,7 @@ pub mod doctor;
 pub mod draws;
 pub mod mail;
 pub mod name_keys;
+pub mod picks;
 pub mod pictures;
 mod publication;
 pub mod push;

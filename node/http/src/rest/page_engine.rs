@@ -1,13 +1,11 @@
 //! The typed calls of pages. They use the code of the handlers, without JSON or the router.
 
 mod caches;
-mod picks;
-mod room_positions;
 
 use bytes::Bytes;
 use http::{Extensions, HeaderMap};
 use livedrop_bridge::engine::{
-    Allowance, Call, Engine, Participation, Pending, Picks, Reply, SignedIn, UnpaidLine, UnpaidOrder,
+    Allowance, Call, Engine, Participation, Pending, PickState, Picks, Reply, SignedIn, UnpaidLine, UnpaidOrder,
 };
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
@@ -16,6 +14,7 @@ use livedrop_domain::{AccountId, DropId, FatalError, View, accounts, follows, me
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
 use livedrop_texts::text;
+use livedrop_workers::picks::{self, Lookup, Ranks, RoomPositions};
 
 use super::context::{Context, RequestId};
 use super::handlers::accounts::{account_shape, load_account};
@@ -28,8 +27,6 @@ use super::web::INTERNAL_CLIENT;
 use super::{AppState, consistency};
 use crate::auth::ApiKeyToken;
 use caches::{LargeDrops, RecentReads};
-use picks::{Lookup, Ranks};
-use room_positions::RoomPositions;
 
 /// Unpaid orders are looked for among this many of the buyer's newest.
 const ORDERS_SEARCHED: usize = 20;
@@ -115,7 +112,7 @@ impl PageEngine {
             return Ok(Versioned { value: Participation::default(), index });
         };
         if let Some(picks) = &mut participation.picks {
-            lookup.add_drawn_places(state, picks).await?;
+            add_drawn_places(state, &lookup, picks).await?;
         }
         let lines: usize = participation.unpaid_orders.iter().map(|order| order.lines.len()).sum();
         if lines + participation.allowance.items_at_limit.len() <= CACHED_LINES_MAX {
@@ -229,6 +226,19 @@ impl Engine for PageEngine {
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {
         Box::pin(async move { self.reply(call, self.order(call, idempotency_key, order).await) })
     }
+}
+
+/// Fills in the places that [`Lookup::read`] has left at 0.
+async fn add_drawn_places(state: &AppState, lookup: &Lookup<'_>, picks: &mut Picks) -> Result<(), Problem> {
+    let (Some(alias), Ranks::Draw { seed }) = (lookup.alias, &lookup.ranks) else { return Ok(()) };
+    for pick in &mut picks.picks {
+        if let PickState::Waiting(waiting) = &mut pick.state
+            && let Some(place) = &mut waiting.drawn_place
+        {
+            *place = state.drop_caches().places.number(state, lookup.drop_id, seed, (alias, pick.item as u16)).await?;
+        }
+    }
+    Ok(())
 }
 
 /// Everything but the entry in a draw or a waiting room.

@@ -1,4 +1,6 @@
-//! What a drop's page shows a buyer of their picks. Every open stream of a waiting room reads this, so it reads little.
+//! What pages and mails tell a buyer of their picks. Every open stream of a waiting room reads this, so it reads little.
+
+mod room_positions;
 
 use livedrop_bridge::engine::{Offer, OfferState, Pick, PickState, Picks, Standing};
 use livedrop_domain::draws::{self, Entrant, EntrantStatus};
@@ -8,9 +10,8 @@ use livedrop_domain::waitlist::{self, PickList, Position};
 use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View};
 use livedrop_schema::format;
 
-use super::room_positions::{RoomPosition, RoomPositions};
-use crate::rest::AppState;
-use crate::rest::problem::Problem;
+use self::room_positions::RoomPosition;
+pub use self::room_positions::RoomPositions;
 
 /// Whose picks are read.
 pub struct Lookup<'a> {
@@ -85,18 +86,6 @@ impl Lookup<'_> {
             is_entrant: list.rank.is_some(),
             offer: offer.as_ref().map(offer_of),
         })
-    }
-
-    /// Fills in the places that `read` has left at 0.
-    pub async fn add_drawn_places(&self, state: &AppState, picks: &mut Picks) -> Result<(), Problem> {
-        let (Some(alias), Ranks::Draw { seed }) = (self.alias, &self.ranks) else { return Ok(()) };
-        for pick in &mut picks.picks {
-            if let PickState::Waiting(Standing { drawn_place: Some(place), .. }) = &mut pick.state {
-                *place =
-                    state.drop_caches().places.number(state, self.drop_id, seed, (alias, pick.item as u16)).await?;
-            }
-        }
-        Ok(())
     }
 }
 
