@@ -20,12 +20,12 @@ mod account;
 mod api;
 mod branding;
 mod drop_page;
+mod former_previews;
 mod forms;
 mod help;
 mod live;
 mod ops;
 mod orders;
-mod placeholder_images;
 mod render;
 mod serving;
 mod shop;
@@ -46,7 +46,6 @@ pub use forms::form::UploadForm;
 pub use livedrop_bridge::{BrandingSources, DemoAccount, ExistingDemoAccounts, engine};
 pub use livedrop_texts::{t, text};
 pub use orders::card_payments::CardPayments;
-pub use placeholder_images::draw_products;
 pub use serving::page_cache::{CacheStats, PageCache};
 pub use serving::request_context::OffersGuests;
 use serving::routing::{Routes, get, post};
@@ -308,8 +307,7 @@ fn routes() -> Router<Pages> {
 fn static_routes() -> Router<Pages> {
     Routes::new()
         .route("/static/{hash}/{*name}", get(serving::assets::serve))
-        .route("/art/{motif}/{id}", get(placeholder_images::serve))
-        .route("/art/preview/{id}", get(placeholder_images::serve_preview))
+        .route("/art/preview/{id}", get(former_previews::serve))
         .route("/logo", get(branding::logo))
         .route("/logo.png", get(branding::logo_png))
         .route("/icon.png", get(branding::icon))

@@ -21,10 +21,7 @@ use livedrop_workers::mail::ShopIdentity;
 
 /// Makes the web site of a shop. Errors: a sentence that says what is wrong with the branding.
 pub fn open_site(settings: SiteSettings) -> Result<Arc<dyn Site>, String> {
-    let SiteSettings { branding, cache_bytes, card_field, demo_accounts, drawn_products } = settings;
-    if !drawn_products.is_empty() {
-        livedrop_pages::draw_products(drawn_products);
-    }
+    let SiteSettings { branding, cache_bytes, card_field, demo_accounts } = settings;
     let card_payments =
         card_field.map(|field| CardPayments::new(&field.publishable_key, &field.stripe_url, amounts::for_card_field));
     Ok(Arc::new(ShopSite {

@@ -282,7 +282,6 @@ pub(crate) fn site(config: &NodeConfig, open_site: OpenSite) -> Result<Arc<dyn S
         cache_bytes: config.http.page_cache_bytes,
         card_field: card_field(config),
         demo_accounts: if is_demo(config) { &demo::SIGN_INS } else { &[] },
-        drawn_products: if is_demo(config) { demo::product_names() } else { Vec::new() },
     };
     open_site(settings).map_err(|sentence| {
         error("shop", sentence.trim_end_matches('.').to_owned(), "Correct the file or the option of [shop].")

@@ -63,8 +63,6 @@ pub struct SiteSettings {
     /// Without it, the pages cannot charge real cards.
     pub card_field: Option<CardFieldSettings>,
     pub demo_accounts: &'static [DemoAccount],
-    /// The names of the products that get a drawing while they have no photo. Only a demo has any.
-    pub drawn_products: Vec<&'static str>,
 }
 
 /// What Stripe's card field needs.

@@ -7,15 +7,12 @@ use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::search::FoundProduct;
 use livedrop_proto::rest::storefront::ListedDrop;
 
-use crate::placeholder_images;
 use crate::serving::assets;
 use crate::views::drop_view::render;
 
 #[derive(Clone, Copy)]
 pub struct ProductImage<'a> {
-    pub id: &'a str,
     pub name: &'a str,
-    pub tags: &'a [String],
     pub image_url: Option<&'a str>,
     pub more_image_urls: &'a [String],
     pub pictures: &'a [String],
@@ -30,20 +27,20 @@ struct LargeImage<'a> {
 
 impl<'a> ProductImage<'a> {
     pub fn of(product: &'a Product) -> Self {
-        let Product { id, name, tags, image_url, more_image_urls, pictures, .. } = product;
-        ProductImage { id, name, tags, image_url: image_url.as_deref(), more_image_urls, pictures }
+        let Product { name, image_url, more_image_urls, pictures, .. } = product;
+        ProductImage { name, image_url: image_url.as_deref(), more_image_urls, pictures }
     }
 
     pub fn found(product: &'a FoundProduct) -> Self {
-        let FoundProduct { id, name, tags, image_url, pictures, .. } = product;
-        ProductImage { id, name, tags, image_url: image_url.as_deref(), more_image_urls: &[], pictures }
+        let FoundProduct { name, image_url, pictures, .. } = product;
+        ProductImage { name, image_url: image_url.as_deref(), more_image_urls: &[], pictures }
     }
 
     /// The cover of a drop, or else the picture of its product.
     pub fn of_drop(drop: &'a Drop) -> Self {
-        let DropProduct { id, name, image_url, pictures, .. } = &drop.product;
+        let DropProduct { name, image_url, pictures, .. } = &drop.product;
         let image_url = image_url.as_deref();
-        let of_product = ProductImage { id, name, tags: &[], image_url, more_image_urls: &[], pictures };
+        let of_product = ProductImage { name, image_url, more_image_urls: &[], pictures };
         ProductImage::cover_of(drop).unwrap_or(of_product)
     }
 
@@ -70,8 +67,8 @@ impl<'a> ProductImage<'a> {
     }
 
     /// For a product of which only the id is known.
-    pub fn unknown(id: &'a str) -> Self {
-        ProductImage { id, name: "", tags: &[], image_url: None, more_image_urls: &[], pictures: &[] }
+    pub fn unknown(_id: &'a str) -> Self {
+        ProductImage { name: "", image_url: None, more_image_urls: &[], pictures: &[] }
     }
 
     /// The URL of a picture from elsewhere. Earlier versions accepted some that browsers would block.
@@ -79,17 +76,12 @@ impl<'a> ProductImage<'a> {
         self.image_url.filter(|url| is_displayable(url))
     }
 
-    /// Only the products of the demo have one.
-    fn drawing(&self) -> Option<String> {
-        placeholder_images::url(self.id, self.name, self.tags)
-    }
-
     /// For `<img>`. `width`: one of [`WIDTHS`](livedrop_proto::rest::pictures::WIDTHS).
     pub fn url(&self, width: u32) -> String {
         match (self.pictures.first(), self.elsewhere()) {
             (Some(own), _) => format!("/pictures/{own}/{width}"),
             (None, Some(url)) => url.to_owned(),
-            (None, None) => self.drawing().unwrap_or_else(|| assets::url("no-photo.svg").to_owned()),
+            (None, None) => assets::url("no-photo.svg").to_owned(),
         }
     }
 
@@ -103,7 +95,7 @@ impl<'a> ProductImage<'a> {
         match (self.pictures.first(), self.elsewhere()) {
             (Some(own), _) => Some(format!("{public_url}/pictures/{own}/preview")),
             (None, Some(url)) => Some(url.to_owned()),
-            (None, None) => self.drawing().map(|_| format!("{public_url}/art/preview/{}", self.id)),
+            (None, None) => None,
         }
     }
 }
@@ -115,12 +107,8 @@ mod tests {
     const SHOP: &str = "https://shop.example";
 
     #[test]
-    fn only_products_of_the_demo_are_drawn() {
-        placeholder_images::draw_products(vec!["Harbor Lantern"]);
-        let sample = ProductImage { name: "Harbor Lantern", ..ProductImage::unknown("prd_1") };
-        assert_eq!(sample.url(160), "/art/lantern/prd_1");
-        assert_eq!(sample.preview_url(SHOP).as_deref(), Some("https://shop.example/art/preview/prd_1"));
-        let other = ProductImage { name: "Moon Lantern", ..sample };
+    fn a_product_without_a_photo_has_the_neutral_tile() {
+        let other = ProductImage { name: "Moon Lantern", ..ProductImage::unknown("prd_1") };
         assert!(other.url(160).ends_with("/no-photo.svg") && other.large().contains("/no-photo.svg"));
         assert_eq!(other.preview_url(SHOP), None);
     }
