@@ -1,5 +1,5 @@
 //! Wire formats: the gRPC protocol between nodes and the JSON types of the REST API. [`input`] parses user input into
-//! these types, and [`proof`] checks what a shop publishes in them.
+//! these types, and [`proof`] checks what a shop publishes in them. [`palette`] derives the colours of a creator's look.
 //!
 //! Nothing here interprets the messages. Domain commands are opaque bytes, the same as in the log; they are not defined
 //! again in protobuf.
@@ -72,5 +72,6 @@ pub mod results {
 pub mod backup_file;
 pub mod beacon;
 pub mod input;
+pub mod palette;
 pub mod proof;
 pub mod rest;

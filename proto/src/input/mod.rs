@@ -15,6 +15,7 @@ macro_rules! invalid {
 }
 
 pub mod address;
+mod colour;
 pub mod country;
 mod email;
 pub mod file;
@@ -29,6 +30,7 @@ mod terms;
 mod time;
 mod variants;
 
+pub use colour::parse_colour;
 pub use email::{display_email, email_variants, normalize_email};
 pub use image_url::{is_displayable, parse_image_url};
 pub use line::{is_control, is_direction_override, single_line};

@@ -37,6 +37,7 @@ pub mod items;
 pub mod lines;
 pub mod links;
 pub mod list;
+pub mod look;
 pub mod messaging;
 pub mod models;
 pub mod money;

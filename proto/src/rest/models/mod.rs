@@ -1,4 +1,4 @@
-//! Drops, products and orders, with the requests that create and edit them.
+//! Creators, drops, products and orders, with the requests that create and edit them.
 //!
 //! These types gain optional fields over time, so they are `#[non_exhaustive]` and are made with a builder:
 //!
@@ -12,6 +12,7 @@
 //! [`orders`](super::orders) and [`delivery`](super::delivery). Old requests convert into the new ones with `From`, and
 //! new responses into the old ones.
 
+mod creator;
 mod drop;
 mod new_order;
 mod order;
@@ -21,6 +22,7 @@ mod receipt;
 mod shipment;
 mod shipping_address;
 
+pub use creator::{Creator, CreatorBuilder};
 #[doc(hidden)]
 pub use drop::DropOptions;
 pub use drop::{ChangeDrop, ChangeDropBuilder, Drop, DropBuilder, NewDrop, NewDropBuilder};

@@ -1,7 +1,7 @@
 //! Creators, with their profiles, sites, followers and invitations.
 
 use crate::rest::list::Page;
-use crate::rest::{List, api_keys, creators, follows, messaging, pictures, seller_details};
+use crate::rest::{List, api_keys, follows, look, messaging, models, pictures, seller_details};
 
 operations! {
     /// List the sites on which the caller sells.
@@ -25,10 +25,11 @@ operations! {
     }
 
     /// Read a creator.
-    ReadCreator(id: "`usr_…`") {
+    ReadCreatorWithLook(id: "`usr_…`") {
         GET "/v1/creators/{id}",
         tag: "creators",
-        response: creators::Creator,
+        released_id: "read_creator",
+        response: models::Creator,
         200: "The creator.",
         304: "Not modified since the ETag in `If-None-Match`.",
     }
@@ -145,13 +146,33 @@ operations! {
 
     /// Replace the caller's public profile.
     ///
-    /// Omitted fields are cleared.
+    /// Omitted fields are cleared. The look is not part of it, and stays.
     SetProfile {
         PUT "/v1/me/profile",
         tag: "creators",
         body: pictures::Profile,
         response: pictures::Profile,
         200: "The new profile.",
+    }
+
+    /// Read the caller's look.
+    ReadLook {
+        GET "/v1/me/look",
+        tag: "creators",
+        response: look::Look,
+        200: "The style, colour and banner.",
+    }
+
+    /// Change the caller's look.
+    ///
+    /// It applies to the creator's pages, checkout and emails, also for drops that are on sale already. Text stays
+    /// readable with any colour.
+    EditLook {
+        PATCH "/v1/me/look",
+        tag: "creators",
+        body: look::ChangeLook,
+        response: look::Look,
+        200: "The new look.",
     }
 
     /// Read the caller's seller details.

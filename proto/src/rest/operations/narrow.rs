@@ -2,9 +2,17 @@
 //! its response.
 
 use crate::rest::list::Page;
-use crate::rest::{List, delivery, draws, drops, entries, models, notifications, orders, search, waitlist};
+use crate::rest::{List, creators, delivery, draws, drops, entries, models, notifications, orders, search, waitlist};
 
 operations! {
+    /// [`ReadCreatorWithLook`](super::ReadCreatorWithLook) without `look`.
+    ReadCreator(id: "`usr_…`") {
+        GET "/v1/creators/{id}",
+        tag: "creators",
+        response: creators::Creator,
+        200: "The creator.",
+    }
+
     /// [`EnterDrop`](super::EnterDrop) without choices.
     EnterDraw(id: "`drp_…`") {
         PUT "/v1/drops/{id}/entry",
