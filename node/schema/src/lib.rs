@@ -3,6 +3,7 @@
 
 pub mod event_schema;
 pub mod format;
+pub mod look;
 pub mod order_json;
 pub mod seller_contact;
 pub mod swaps;

@@ -52,7 +52,8 @@ mod tests {
 
     #[test]
     fn anything_else_is_refused() {
-        for typed in ["", "#", "red", "#ffaa0", "#ffaa0080", "陶", "256,0,0", "1,2", "1,2,3,4", "rgb(1,2,3", "#fff;}a{"] {
+        for typed in ["", "#", "red", "#ffaa0", "#ffaa0080", "陶", "256,0,0", "1,2", "1,2,3,4", "rgb(1,2,3", "#fff;}a{"]
+        {
             assert!(parse_colour(typed).is_err(), "{typed}");
         }
     }

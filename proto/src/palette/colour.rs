@@ -87,6 +87,7 @@ impl Serialize for Colour {
 impl<'de> Deserialize<'de> for Colour {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = String::deserialize(deserializer)?;
-        Colour::from_hex(&text).ok_or_else(|| D::Error::invalid_value(Unexpected::Str(&text), &"a colour such as #1f6f54"))
+        Colour::from_hex(&text)
+            .ok_or_else(|| D::Error::invalid_value(Unexpected::Str(&text), &"a colour such as #1f6f54"))
     }
 }

@@ -335,6 +335,10 @@ features! {
     RestoreNotices = 7,
     /// Operators can replace the secret that signs statements and links to confirm an email address.
     ReplacedSecrets = 7,
+    /// A creator can choose a style, a colour and a banner.
+    Looks = 7,
+    /// Every node serves the links in emails that show a buyer where they stand.
+    StandingLinks = 7,
 }
 
 impl Feature {

@@ -374,6 +374,7 @@ impl From<Rejection> for Problem {
             Rejection::Withdrawals(rejection) => super::handlers::withdrawals::problem(rejection),
             Rejection::Profiles(profiles::Rejection::BadField) => out_of_range(),
             Rejection::Profiles(profiles::Rejection::PictureNotFound) => picture_not_found("/picture"),
+            Rejection::Profiles(profiles::Rejection::BannerNotFound) => picture_not_found("/banner"),
             Rejection::SellerDetails(seller_details::Rejection::BadField) => out_of_range(),
             Rejection::DropDefaults(livedrop_domain::drop_defaults::Rejection::BadField) => out_of_range(),
             Rejection::Notifications(notifications::Rejection::BadField) => {

@@ -4,7 +4,7 @@ use askama::Template;
 use axum::extract::Query;
 use http::StatusCode;
 use livedrop_proto::rest::api_keys::{KeySite, NewApiKey, Right};
-use livedrop_proto::rest::creators::Creator;
+use livedrop_proto::rest::models::Creator;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
@@ -55,7 +55,7 @@ impl ConnectParams {
 
     async fn creator(&self, context: &RequestContext) -> Result<Creator, PageError> {
         let drop = context.api().get(op::ReadDrop::new(&self.drop)).await?;
-        context.api().get(op::ReadCreator::new(&drop.creator_id)).await
+        context.api().get(op::ReadCreatorWithLook::new(&drop.creator_id)).await
     }
 }
 

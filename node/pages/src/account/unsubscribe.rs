@@ -37,7 +37,7 @@ pub async fn show(context: RequestContext, Path(token): Path<String>) -> Result<
 
 /// The link must also work for a creator who is hidden by now.
 async fn creator_title(context: &RequestContext, id: &str) -> String {
-    match context.api().get(op::ReadCreator::new(id)).await {
+    match context.api().get(op::ReadCreatorWithLook::new(id)).await {
         Ok(creator) => text("account-leave-creator").with("creator", &creator.display_name).to_string(),
         Err(_) => t("account-leave").to_owned(),
     }

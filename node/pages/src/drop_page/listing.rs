@@ -1,11 +1,10 @@
 //! What anybody can read about a drop.
 
 use jiff::Timestamp;
-use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::draws::DrawStatus;
 use livedrop_proto::rest::drops::{DropAccess, DropStage, DropStatus, ListDrops, OfProduct};
 use livedrop_proto::rest::items::ItemDetails;
-use livedrop_proto::rest::models::{Drop, Product};
+use livedrop_proto::rest::models::{Creator, Drop, Product};
 use livedrop_proto::rest::operations as op;
 
 use super::items::Availability;
@@ -61,7 +60,7 @@ impl Listing {
     pub async fn load(context: &RequestContext, drop: Drop) -> Result<Self, PageError> {
         let (product, creator, early_access, main_with_entrants, rerun, links) = tokio::join!(
             read_product(context, &drop),
-            context.api().get_optional(op::ReadCreator::new(&drop.creator_id)),
+            context.api().get_optional(op::ReadCreatorWithLook::new(&drop.creator_id)),
             find_early_access(context, &drop),
             find_main_with_entrants(context, &drop),
             find_rerun(context, &drop),

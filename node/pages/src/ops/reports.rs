@@ -175,7 +175,7 @@ async fn subjects(context: &RequestContext, mut id: String) -> Result<Vec<Subjec
         id = product.creator_id;
     }
     if id.starts_with("usr_")
-        && let Some(creator) = api.get_optional(op::ReadCreator::new(&id)).await?
+        && let Some(creator) = api.get_optional(op::ReadCreatorWithLook::new(&id)).await?
     {
         add(&creator.id, "Creator", "creators", creator.display_name);
     }

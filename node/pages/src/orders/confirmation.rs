@@ -1,9 +1,8 @@
 //! What the page of a confirmed order says about its receipt, its shipment and its creator.
 
-use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::delivery::ReadAddress;
 use livedrop_proto::rest::messaging::EmailStatus;
-use livedrop_proto::rest::models::{Drop, Order, Shipment};
+use livedrop_proto::rest::models::{Creator, Drop, Order, Shipment};
 use livedrop_proto::rest::operations as op;
 
 use super::checkout::Input;
@@ -61,7 +60,7 @@ impl Confirmation {
         let creator = async {
             let id = drop.map(|drop| &drop.creator_id).filter(|id| **id != order.buyer_id)?;
             let following = api.request(op::CheckFollowing::new(id)).execute();
-            let (creator, following) = tokio::join!(api.get(op::ReadCreator::new(id)), following);
+            let (creator, following) = tokio::join!(api.get(op::ReadCreatorWithLook::new(id)), following);
             Some((creator.ok()?, following.is_ok()))
         };
         let (address, shipments, creator, email) =

@@ -6,8 +6,7 @@ use http::header::ACCEPT_LANGUAGE;
 use http::{HeaderMap, StatusCode};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::accounts::Role;
-use livedrop_proto::rest::creators::Creator;
-use livedrop_proto::rest::models::{Drop, Order, Shipment};
+use livedrop_proto::rest::models::{Creator, Drop, Order, Shipment};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
@@ -67,7 +66,8 @@ struct LinkedCreator {
 impl LinkedCreator {
     /// Does not fail, because an order must be shown even if its creator cannot be read.
     async fn load(context: &RequestContext, id: &str) -> Option<Self> {
-        let (creator, path) = tokio::join!(context.api().get(op::ReadCreator::new(id)), links::path(context, id));
+        let (creator, path) =
+            tokio::join!(context.api().get(op::ReadCreatorWithLook::new(id)), links::path(context, id));
         Some(LinkedCreator { creator: creator.ok()?, path })
     }
 }

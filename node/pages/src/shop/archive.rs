@@ -4,8 +4,8 @@
 
 use askama::Template;
 use axum::extract::Path;
-use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::list;
+use livedrop_proto::rest::models::Creator;
 use livedrop_proto::rest::operations as op;
 
 use super::card::ProductCard;
@@ -50,7 +50,7 @@ pub async fn show_older(
 }
 
 async fn view(context: &RequestContext, id: &str, cursor: Option<String>) -> Result<Page, PageError> {
-    let creator = context.api().get(op::ReadCreator::new(id)).await?;
+    let creator = context.api().get(op::ReadCreatorWithLook::new(id)).await?;
     let page = list::Page { cursor, ..list::Page::first(PAGE_SIZE) };
     let archive = context.api().get(op::ListArchive::new(id).with_query(page)).await?;
     let creator_url = links::path(context, id).await;

@@ -3,9 +3,8 @@
 use askama::Template;
 use askama::filters::Safe;
 use axum::extract::Path;
-use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::list;
-use livedrop_proto::rest::models::Product;
+use livedrop_proto::rest::models::{Creator, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::products::ListProducts;
 use livedrop_proto::rest::storefront::{ListedDrop, StorefrontQuery};
@@ -60,7 +59,7 @@ impl Cacheable for CreatorShop {
 
 impl CreatorShop {
     async fn load(context: RequestContext, id: &str) -> Result<Self, PageError> {
-        let creator = context.api().get(op::ReadCreator::new(id)).await?;
+        let creator = context.api().get(op::ReadCreatorWithLook::new(id)).await?;
         let path = links::path(&context, id).await;
         let query = StorefrontQuery::builder().creator_id(id).limit(CARDS_MAX).build();
         let (open, past) = tokio::try_join!(

@@ -2,9 +2,8 @@
 
 use askama::Template;
 use axum::extract::Path;
-use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::drops::{DropStage, DropStatus, ListDrops, OfProduct};
-use livedrop_proto::rest::models::Product;
+use livedrop_proto::rest::models::{Creator, Product};
 use livedrop_proto::rest::operations as op;
 
 use super::feedback::Choice;
@@ -86,7 +85,7 @@ async fn render(
     links: &Links,
     last_drop: Option<String>,
 ) -> Result<Page, PageError> {
-    let creator = context.api().get(op::ReadCreator::new(&product.creator_id)).await?;
+    let creator = context.api().get(op::ReadCreatorWithLook::new(&product.creator_id)).await?;
     let preview = LinkPreview::for_product(context.branding(), &product, &creator.display_name);
     let follow = FollowButton::load(context, &creator.id).await;
     Page::render(&ProductPage {

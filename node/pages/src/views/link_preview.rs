@@ -5,9 +5,8 @@ use askama::filters::Safe;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use livedrop_proto::input::find_time_zone;
-use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::drops::DropStatus;
-use livedrop_proto::rest::models::{Drop, Product};
+use livedrop_proto::rest::models::{Creator, Drop, Product};
 use serde_json::{Value, json};
 
 use crate::branding::Branding;

@@ -2,7 +2,7 @@
 
 use askama::Template;
 use askama::filters::HtmlSafe;
-use livedrop_proto::rest::creators::Creator;
+use livedrop_proto::rest::models::Creator;
 
 #[derive(Template)]
 #[template(path = "layout/masthead.html")]

@@ -62,6 +62,7 @@ problem-behind = Der Server ist im Rückstand
 ## Was Leute eingeben, wie es proto/src/input liest. Es folgt auf den Namen eines Feldes oder einen Doppelpunkt.
 
 input-other = { $why }
+input-colour = gib einen Farbcode wie #2c5446 oder rgb(44, 84, 70) ein
 input-twice = „{ $entry }“ kommt zweimal vor
 input-unreadable = „{ $text }“ enthält ein unlesbares Zeichen
 input-no-number = Hier fehlt eine Zahl

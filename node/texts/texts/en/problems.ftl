@@ -62,6 +62,7 @@ problem-behind = The node is behind
 ## What people type, as proto/src/input reads it. These follow the name of a field, or a colon.
 
 input-other = { $why }
+input-colour = use a colour code such as #2c5446 or rgb(44, 84, 70)
 input-twice = `{ $entry }` is there twice
 input-unreadable = `{ $text }` has an unreadable character
 input-no-number = there is no number

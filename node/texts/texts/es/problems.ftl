@@ -62,6 +62,7 @@ problem-behind = El servidor va con retraso
 ## Lo que la gente escribe, tal como lo lee proto/src/input. Estos textos siguen al nombre de un campo o a dos puntos.
 
 input-other = { $why }
+input-colour = usa un código de color como #2c5446 o rgb(44, 84, 70)
 input-twice = «{ $entry }» aparece dos veces
 input-unreadable = «{ $text }» contiene un carácter ilegible
 input-no-number = falta un número

@@ -62,6 +62,7 @@ problem-behind = Le serveur est en retard
 ## Ce que les gens saisissent, tel que le lit proto/src/input. Ces textes suivent le nom d'un champ ou un deux-points.
 
 input-other = { $why }
+input-colour = utilisez un code couleur comme #2c5446 ou rgb(44, 84, 70)
 input-twice = « { $entry } » figure deux fois
 input-unreadable = « { $text } » contient un caractère illisible
 input-no-number = il manque un nombre

@@ -9,7 +9,7 @@ use crate::{AccountId, PictureId, View, pictures, products, profiles};
 pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     let mut uses: BTreeMap<PictureId, u32> = BTreeMap::new();
     let of_products = products::all(view)?.into_iter().flat_map(|product| product.pictures.unwrap_or_default());
-    for picture in of_products.chain(profiles::all(view)?.into_iter().filter_map(|profile| profile.picture)) {
+    for picture in of_products.chain(profiles::all(view)?.into_iter().flat_map(|profile| profile.pictures())) {
         *uses.entry(picture).or_default() += 1;
     }
     let mut due: BTreeSet<_> = pictures::all_due(view)?.into_iter().collect();

@@ -1,13 +1,14 @@
-//! What the page of a creator says: a text, links and a portrait.
+//! How a creator presents themselves: a text, links, a portrait and a look.
 
+mod look;
 mod messages;
 mod table;
 mod types;
 
-pub use messages::{Command, Rejection, Reply, Set};
+pub use messages::{Command, EditLook, Rejection, Reply, Set};
 pub(crate) use table::all;
 pub use table::get;
-pub use types::{LINK_MAX, LINKS_MAX, Profile, TEXT_MAX};
+pub use types::{COLOUR_MAX, LINK_MAX, LINKS_MAX, Look, Profile, Style, TEXT_MAX};
 
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -16,6 +17,7 @@ use crate::{AccountId, ApplyError, Entry, FatalError, length, pictures};
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     match command {
         Command::Set(command) => set(tx, entry, command),
+        Command::EditLook(command) => look::edit(tx, entry, command),
     }
 }
 
@@ -28,20 +30,22 @@ fn set(tx: &mut Tx, entry: &Entry, command: Set) -> Result<Reply, ApplyError> {
     let are_short =
         length::at_most(tx, TEXT_MAX, &text)? && length::each_at_most(tx, LINK_MAX, links.iter().map(String::as_str))?;
     ensure(are_links && are_short, Rejection::BadField)?;
-    let before = table::get(tx, creator_id)?.picture;
-    let is_found = pictures::change_uses(tx, entry, creator_id, before.as_slice(), picture.as_slice())?;
+    let before = table::get(tx, creator_id)?;
+    let is_found = pictures::change_uses(tx, entry, creator_id, before.picture.as_slice(), picture.as_slice())?;
     ensure(is_found, Rejection::PictureNotFound)?;
     // No rejections from here on.
-    let profile = Profile { text, links, picture, version: entry.index };
+    let profile = Profile { text, links, picture, version: entry.index, look: before.look };
     table::put(tx, creator_id, &profile);
     Ok(Reply::Set(profile))
 }
 
-/// Deletes the profile of a closed account, and returns how many rows that were. Its portrait is removed like others that
-/// nothing shows.
+/// Deletes the profile of a closed account, and returns how many rows that were. Its pictures are removed like others
+/// that nothing shows.
 pub(crate) fn forget(tx: &mut Tx, entry: &Entry, account: AccountId, limit: usize) -> Result<usize, FatalError> {
     let Some(profile) = table::stored(tx, account)?.filter(|_| limit > 0) else { return Ok(0) };
-    pictures::change_uses(tx, entry, account, profile.picture.as_slice(), &[])?;
+    for picture in profile.pictures() {
+        pictures::change_uses(tx, entry, account, &[picture], &[])?;
+    }
     table::delete(tx, account);
     tx.flush();
     Ok(1)

@@ -75,7 +75,9 @@ mod tests {
             links: vec![],
             picture: Some(PictureId::from_u128(2)),
         };
+        let look = profiles::EditLook { banner: profile.picture, ..profiles::EditLook::new(profile.creator_id) };
         machine.run(profiles::Command::Set(profile)).expect("the picture is stored");
+        machine.run(look).expect("the picture is stored");
         let details = seller_details::SellerDetails {
             is_trader: false,
             legal_name: "Ada".into(),

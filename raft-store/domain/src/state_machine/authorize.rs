@@ -88,6 +88,7 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Pictures(pictures::Command::Add(it)) => Some(it.creator_id),
         Command::Handles(handles::Command::Set(it)) => Some(it.creator_id),
         Command::Profiles(profiles::Command::Set(it)) => Some(it.creator_id),
+        Command::Profiles(profiles::Command::EditLook(it)) => Some(it.creator_id),
         Command::SellerDetails(seller_details::Command::Set(it)) => Some(it.creator_id),
         Command::DropDefaults(crate::drop_defaults::Command::Set(it)) => Some(it.creator_id),
         Command::Draws(draws::Command::Enter(it)) => Some(it.account_id),

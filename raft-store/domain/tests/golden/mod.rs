@@ -25,6 +25,7 @@ mod guests;
 mod handles;
 mod https;
 mod item_changes;
+mod looks;
 mod members;
 mod messaging;
 mod metadata;
@@ -82,6 +83,7 @@ fn commands_keep_their_bytes() {
         https::commands(),
         creator_messages::commands(),
         emergencies::commands(),
+        looks::commands(),
     ];
     let all = [values::commands(), modules.concat()].concat();
     check("commands.txt", variants::commands(all));
@@ -150,6 +152,7 @@ fn rejections_keep_their_bytes() {
         metadata::rejections(),
         item_changes::rejections(),
         creator_messages::rejections(),
+        looks::rejections(),
     ];
     let all = [values::rejections(), modules.concat()].concat();
     check("rejections.txt", variants::rejections(all));
@@ -380,7 +383,7 @@ fn rows_of_pictures_keep_their_bytes() {
             ("picture that is shown", pictures::shown_picture()),
         ],
     );
-    check("profiles.txt", vec![("profile", pictures::profile())]);
+    check("profiles.txt", vec![("profile", pictures::profile()), ("profile with a look", looks::profile())]);
 }
 
 #[test]

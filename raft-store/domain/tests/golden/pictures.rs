@@ -74,10 +74,10 @@ fn set_profile() -> Set {
     Set { creator_id: CREATOR, text, links, picture }
 }
 
-/// With all optional fields.
+/// Without a look.
 pub fn profile() -> Profile {
     let links = vec!["https://example.com/ada".into()];
-    Profile { text: "I make lamps.".into(), links, picture: Some(PICTURE), version: VERSION }
+    Profile { text: "I make lamps.".into(), links, picture: Some(PICTURE), version: VERSION, look: None }
 }
 
 /// A product and a profile with the same picture, and a picture that a browser is uploading.

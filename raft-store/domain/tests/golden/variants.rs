@@ -180,6 +180,7 @@ variants! { commands of Command:
     Command::Messaging(messaging::Command::ChangeNews(_)) => "messaging::ChangeNews",
     Command::Members(members::Command::DismissRestore(_)) => "members::DismissRestore",
     Command::Messaging(messaging::Command::ReplaceSecret(_)) => "messaging::ReplaceSecret",
+    Command::Profiles(profiles::Command::EditLook(_)) => "profiles::EditLook",
 }
 
 variants! { replies of Reply:
@@ -530,6 +531,7 @@ variants! { rejections of Rejection:
     Rejection::CreatorMessages(creator_messages::Rejection::TooManyToFollowers { .. }) => "creator_messages::TooManyToFollowers",
     Rejection::CreatorMessages(creator_messages::Rejection::TooManyToBuyers { .. }) => "creator_messages::TooManyToBuyers",
     Rejection::CreatorMessages(creator_messages::Rejection::TooMany { .. }) => "creator_messages::TooMany",
+    Rejection::Profiles(profiles::Rejection::BannerNotFound) => "profiles::BannerNotFound",
 }
 
 variants! { events of Event:

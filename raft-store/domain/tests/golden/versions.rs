@@ -76,7 +76,8 @@ fn rows_of_a_newer_version_are_decoded() {
     assert_decodes_with_newer_field(messaging::invitation_counts());
     assert_decodes_with_newer_field(pictures::picture());
     assert_decodes_with_newer_field(pictures::file());
-    assert_decodes_with_newer_field(pictures::profile());
+    assert_decodes_with_newer_field(super::looks::profile());
+    assert_decodes_with_newer_field(super::looks::look());
     assert_decodes_with_newer_field(super::seller_details::details());
     assert_decodes_with_newer_field(draws::draw());
     assert_decodes_with_newer_field(draws::tree());

@@ -25,6 +25,7 @@ pub mod health;
 pub mod inbox;
 pub mod invitations;
 pub mod links;
+pub mod look;
 pub mod messaging;
 pub mod orders;
 pub mod own_account;

@@ -44,7 +44,7 @@ fn untyped<T>(
 }
 
 /// The parts of the document by their names.
-static PARTS: [(&str, Read); 24] = [
+static PARTS: [(&str, Read); 25] = [
     ("account", |call| untyped(accounts::me(call.state(), call.caller(), HeaderMap::new()))),
     ("sessions", |call| untyped(own_account::sessions(call.state(), call.caller(), HeaderMap::new()))),
     ("api_keys", |call| untyped(api_keys::list(call.state(), call.caller(), HeaderMap::new()))),
@@ -64,6 +64,7 @@ static PARTS: [(&str, Read); 24] = [
     ("orders", |call| untyped(own_orders(call))),
     ("sites", |call| untyped(api_keys::sites(call.state(), call.seller(), HeaderMap::new()))),
     ("profile", |call| untyped(profiles::read(call.state(), call.seller(), HeaderMap::new()))),
+    ("look", |call| untyped(super::look::read(call.state(), call.seller(), HeaderMap::new()))),
     ("handle", |call| untyped(super::links::read_handle(call.state(), call.seller(), HeaderMap::new()))),
     ("seller_details", |call| untyped(seller_details::read_or_null(call.state, call.identity.account_id))),
     ("drop_defaults", |call| untyped(drops::defaults::read(call.state(), call.seller(), HeaderMap::new()))),

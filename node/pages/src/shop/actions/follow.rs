@@ -2,7 +2,7 @@
 
 use askama::Template;
 use axum::extract::{Path, Query};
-use livedrop_proto::rest::creators::Creator;
+use livedrop_proto::rest::models::Creator;
 use livedrop_proto::rest::operations as op;
 use serde::{Deserialize, Serialize};
 
@@ -64,7 +64,7 @@ pub async fn show(
 async fn render(context: &RequestContext, follow: &Follow, prompt: Prompt) -> Result<Page, PageError> {
     context.ensure_known()?;
     let (api, id) = (context.api(), &follow.creator_id);
-    let creator = api.get(op::ReadCreator::new(id)).await?;
+    let creator = api.get(op::ReadCreatorWithLook::new(id)).await?;
     if context.account().is_some_and(|account| account.id == creator.id) {
         return Ok(Page::redirect(&follow.next));
     }
@@ -85,7 +85,7 @@ pub async fn follow(context: RequestContext, Path(id): Path<String>, form: Publi
     let follow = Follow { shares_email, ..Follow::new(id, form.fields.parse()?) };
     if context.account().is_none() {
         // No account is created for following nobody.
-        context.api().get(op::ReadCreator::new(&follow.creator_id)).await?;
+        context.api().get(op::ReadCreatorWithLook::new(&follow.creator_id)).await?;
     }
     match identify(&context, form.fields.parse()?, false, &Intent::Follow(follow.clone())).await? {
         Identity::Known(context) => carry_out(&context, &follow).await,

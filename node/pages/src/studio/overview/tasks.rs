@@ -48,7 +48,7 @@ impl Progress {
             api.get(op::ReadSellerPayments::new()),
             api.get(op::ListOwnProducts::new().with_query(ListOwnProducts::builder().limit(1).build())),
             api.get(op::ListOwnDrops::new().with_query(OwnDrops::builder().limit(1).build())),
-            api.get(op::ReadCreator::new(creator_id)),
+            api.get(op::ReadCreatorWithLook::new(creator_id)),
             api.get(op::ReadSignInMethods::new()),
         );
         // What cannot be read is not asked for.

@@ -1,7 +1,7 @@
 //! Random commands of pictures and profiles. Creator 1 has some pictures that can be shown from the beginning.
 
 use livedrop_domain::pictures::{Add, BATCH_MAX, Clean, Command, Confirm, PictureFile};
-use livedrop_domain::profiles::{self, LINKS_MAX, Set};
+use livedrop_domain::profiles::{self, COLOUR_MAX, EditLook, LINKS_MAX, Set, Style};
 use livedrop_domain::{AccountId, Command as AnyCommand, PictureId};
 use proptest::collection::vec;
 use proptest::option;
@@ -23,8 +23,21 @@ pub fn picture_commands() -> BoxedStrategy<AnyCommand> {
             let links = vec!["https://example.com".into(); links];
             profiles::Command::Set(Set { creator_id, text: String::new(), links, picture }).into()
         }),
+        4 => edit_look(),
     ]
     .boxed()
+}
+
+fn edit_look() -> impl Strategy<Value = AnyCommand> {
+    let style = option::of(prop_oneof![20 => 0..3_u8, 1 => Just(3)].prop_map(Style));
+    let colour = option::of(prop_oneof![20 => 0..=COLOUR_MAX, 1 => Just(COLOUR_MAX + 1)]);
+    let banner = option::weighted(0.8, picture_id());
+    let removes = || proptest::bool::weighted(0.2);
+    (creator(), style, colour, banner, removes(), removes()).prop_map(
+        |(creator_id, style, colour, banner, removes_colour, removes_banner)| {
+            EditLook { creator_id, style, colour, banner, removes_colour, removes_banner }.into()
+        },
+    )
 }
 
 /// Three pictures of creator 1 that can be shown: hardly any random one gets as far.

@@ -5,12 +5,12 @@ use livedrop_proto::rest::operations as op;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{
-    audience, connect, creators, follows, inbox, links, own_followers, profiles, search, seller_details,
+    audience, connect, creators, follows, inbox, links, look, own_followers, profiles, search, seller_details,
 };
 use crate::rest::routes::Registry;
 
 pub fn register(routes: &mut Registry) {
-    routes.add::<op::ReadCreator, _>(creators::read).cors_any_origin().rejects(&[&NOT_FOUND]);
+    routes.add::<op::ReadCreatorWithLook, _>(creators::read).cors_any_origin().rejects(&[&NOT_FOUND]);
     routes.add::<op::ListLinks, _>(links::list).cors_any_origin();
     routes.add::<op::FindCreatorLink, _>(links::find_creator).cors_any_origin().rejects(&[&NOT_FOUND]);
     routes.add::<op::FindProductLink, _>(links::find_product).cors_any_origin().rejects(&[&NOT_FOUND]);
@@ -20,6 +20,11 @@ pub fn register(routes: &mut Registry) {
         .rejects_with(422, "`invalid_request`, also if the handle is taken or no changes are left");
     routes.add::<op::ReadProfile, _>(profiles::read);
     routes.add::<op::SetProfile, _>(profiles::set).rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::ReadLook, _>(look::read);
+    routes
+        .add::<op::EditLook, _>(look::edit)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "not all nodes are upgraded.");
     routes.add::<op::ReadSellerPayments, _>(connect::read);
     routes.add::<op::RefreshSellerPayments, _>(connect::refresh).rejects(&[&NO_QUORUM, &GATEWAY_UNAVAILABLE]);
     routes
