@@ -119,7 +119,7 @@ impl UnpaidOrder {
     }
 }
 
-#[derive(Clone, Hash)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct UnpaidLine {
     pub sku: String,
     pub quantity: u32,
@@ -195,7 +195,7 @@ pub struct Offer {
 pub enum OfferState {
     /// It is reserved or being paid.
     Held {
-        skus: Vec<String>,
+        lines: Vec<UnpaidLine>,
         hold_expires_at: String,
     },
     Ordered,

@@ -6,6 +6,7 @@ mod extensions;
 mod request_head;
 pub mod reruns;
 mod settings;
+pub mod statement;
 
 pub use extensions::{ExistingDemoAccounts, ForwardedExtensions, NeedsPlainToken, OffersGuests, UnreadForm};
 pub use request_head::{Shortcut, accepts_gzip};

@@ -5,7 +5,7 @@ mod caches;
 use bytes::Bytes;
 use http::{Extensions, HeaderMap};
 use livedrop_bridge::engine::{
-    Allowance, Call, Engine, Participation, Pending, PickState, Picks, Reply, SignedIn, UnpaidLine, UnpaidOrder,
+    Allowance, Call, Engine, Participation, Pending, PickState, Picks, Reply, SignedIn, UnpaidOrder,
 };
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
@@ -276,10 +276,7 @@ fn unpaid_shape(order: &orders::Order, drop: &Drop) -> UnpaidOrder {
     UnpaidOrder {
         id: order.id.to_string(),
         quantity: order.units(),
-        lines: order
-            .lines()
-            .map(|line| UnpaidLine { sku: line.sku.to_owned(), quantity: line.quantity, amount: line.amount().amount })
-            .collect(),
+        lines: picks::unpaid_lines(order),
         is_paying: order.status == orders::Status::Paying,
         is_early: order.drop_id != drop.id,
         hold_expires_at: format::time(order.held_until()),

@@ -69,17 +69,17 @@ picks-merged = Deine Auswahl hatte sich inzwischen geändert, vielleicht auf ein
 picks-not-in-draw = Du nimmst noch nicht teil. Wähle einen Artikel, dann bist du dabei.
 picks-left-draw = Du hast keinen Artikel mehr gewählt und nimmst deshalb nicht mehr teil.
 picks-withdrawn = Deine { $number }. Wahl wurde aus dem Verkauf genommen. Für den Rest deiner Auswahl ändert sich nichts.
-picks-sold-early = <bdi>{ $item }</bdi> wurde im Vorabzugang ausverkauft.
-picks-price-risen = <bdi>{ $item }</bdi> kostet jetzt { $price } statt { $before }.
-picks-next-for = Für <bdi>{ $item }</bdi> stehst du ganz oben auf der Warteliste.
-picks-place-for = Für <bdi>{ $item }</bdi> wartest du an { $place } Stelle.
-picks-waiting-for = Du stehst auf der Warteliste für <bdi>{ $item }</bdi>.
+picks-sold-early = { $item } wurde im Vorabzugang ausverkauft.
+picks-price-risen = { $item } kostet jetzt { $price } statt { $before }.
+picks-next-for = Für { $item } stehst du ganz oben auf der Warteliste.
+picks-place-for = Für { $item } wartest du an { $place } Stelle.
+picks-waiting-for = Du stehst auf der Warteliste für { $item }.
 picks-others-available =
     { $count ->
         [one] { $count } anderer Artikel ist noch zu haben.
        *[other] { $count } andere Artikel sind noch zu haben.
     }
-picks-in-part = <bdi>{ $item }</bdi>: { $count } von { $wanted } für dich reserviert. Für den Rest behältst du deinen Platz.
+picks-in-part = { $item }: { $count } von { $wanted } für dich reserviert. Für den Rest behältst du deinen Platz.
 picks-others-kept = Für den Rest deiner Auswahl stehst du weiter auf der Warteliste.
 picks-no-pickup-time = Ein Artikel, auf den du wartest, kann nur abgeholt werden, und es gibt keine Abholzeiten mehr. Du behältst deinen Platz, falls eine Zeit hinzukommt.
 picks-at-limit = Andere kommen vor dir dran, solange du dein Limit erreicht hast oder nach unbezahlten Reservierungen warten musst. Du behältst deinen Platz.
@@ -93,3 +93,48 @@ share-page-moved-back = Mehrere Reservierungen aus deinem Netzwerk oder mit dein
 share-page-passed-over = Andere kommen vor dir dran, solange Käufer in deinem Netzwerk oder mit deiner E-Mail-Domain ihren Anteil an diesem Drop nicht bezahlt haben. Du behältst deinen Platz.
 share-page-unpaid = Unbezahlte Bestellungen ansehen
 share-page-unconfirmed = Bestätige jetzt deine E-Mail-Adresse. Sonst hast du womöglich nur { $minutes } Min. zum Bezahlen, wenn du dran bist.
+
+## Where a buyer stands. Emails use these texts too, so they have no markup. Headlines are set in large type.
+
+standing-outside = Du bist noch nicht dabei.
+standing-in = Du bist dabei.
+standing-won =
+    { $count ->
+        [one] Es gehört dir.
+       *[other] Sie gehören dir.
+    }
+standing-lost = Diesmal nicht.
+standing-next = Du stehst ganz vorn.
+standing-in-line = Du stehst auf der Liste.
+standing-moved-back = Andere sind vor dir dran.
+standing-outside-room = Du bist noch nicht im Warteraum.
+standing-outside-draw = Du nimmst noch nicht teil.
+standing-join-room = Ein Artikel genügt, und du bist im Warteraum.
+standing-join-draw = Ein Artikel genügt, und du nimmst teil.
+standing-pay =
+    { $count ->
+        [one] Bestelle rechtzeitig, um den Artikel zu behalten.
+       *[other] Bestelle rechtzeitig, um die Artikel zu behalten.
+    }
+standing-missed =
+    { $count ->
+        [one] { $items } ging an jemand anderen.
+       *[other] { $items } gingen an andere.
+    }
+standing-comma = { $first }, { $next }
+standing-and = { $first } und { $last }
+
+## Around that statement, on the page
+
+standing-opens = Start: { $time }
+standing-tap-heart = Tippe bei deinen Favoriten aufs Herz, beim liebsten zuerst.
+standing-up-to = Wähle bis zu { $count } Artikel.
+standing-random = Die Reihenfolge ist zufällig.
+standing-choose = Favoriten wählen
+standing-your-pick = Deine { $place } Wahl
+standing-leftovers = Wähle aus dem, was noch da ist
+standing-see-left = Weiter stöbern
+standing-all-items = Alle Artikel
+standing-why-email = Wie erreichen wir dich?
+standing-check-email = Sieh in dein Postfach
+standing-dock = Nächster Schritt

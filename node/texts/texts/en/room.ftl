@@ -69,11 +69,11 @@ picks-merged = Your picks had changed since this page was loaded, perhaps on ano
 picks-not-in-draw = You're not in the draw yet. Choose an item to enter.
 picks-left-draw = That was your last pick, so you've left the draw.
 picks-withdrawn = Your pick number { $number } has been withdrawn from sale. Nothing changes for any other pick.
-picks-sold-early = <bdi>{ $item }</bdi> has sold out in early access.
-picks-price-risen = The price of <bdi>{ $item }</bdi> has risen from { $before } to { $price }.
-picks-next-for = You're next for <bdi>{ $item }</bdi>.
-picks-place-for = You're { $place } in line for <bdi>{ $item }</bdi>.
-picks-waiting-for = You're on the waitlist for <bdi>{ $item }</bdi>.
+picks-sold-early = { $item } has sold out in early access.
+picks-price-risen = The price of { $item } has risen from { $before } to { $price }.
+picks-next-for = You're next for { $item }.
+picks-place-for = You're { $place } in line for { $item }.
+picks-waiting-for = You're on the waitlist for { $item }.
 picks-others-available =
     { $count ->
         [one] { $count } other item is available.
@@ -81,8 +81,8 @@ picks-others-available =
     }
 picks-in-part =
     { $count ->
-        [one] <bdi>{ $item }</bdi>: { $count } of { $wanted } is reserved; you keep your place for the rest.
-       *[other] <bdi>{ $item }</bdi>: { $count } of { $wanted } are reserved; you keep your place for the rest.
+        [one] { $item }: { $count } of { $wanted } is reserved; you keep your place for the rest.
+       *[other] { $item }: { $count } of { $wanted } are reserved; you keep your place for the rest.
     }
 picks-others-kept = You're still in line for your other picks.
 picks-no-pickup-time = An item that you're waiting for can only be picked up, and there are no pickup times left. You keep your place in case a time is added.
@@ -97,3 +97,48 @@ share-page-moved-back = Several reservations from your network or email domain w
 share-page-passed-over = Others are served before you while buyers on your network or with your email domain hold their share of this drop unpaid. You keep your place.
 share-page-unpaid = See your unpaid orders
 share-page-unconfirmed = Confirm your email address now. Otherwise you may have only { $minutes } min to pay when it's your turn.
+
+## Where a buyer stands. Emails use these texts too, so they have no markup. Headlines are set in large type.
+
+standing-outside = You're not in yet.
+standing-in = You're in.
+standing-won =
+    { $count ->
+        [one] It's yours.
+       *[other] They're yours.
+    }
+standing-lost = Not this time.
+standing-next = You're next.
+standing-in-line = You're in line.
+standing-moved-back = Others go first.
+standing-outside-room = You're not in the waiting room yet.
+standing-outside-draw = You're not in the draw yet.
+standing-join-room = One pick is enough to join the waiting room.
+standing-join-draw = One pick is enough to enter the draw.
+standing-pay =
+    { $count ->
+        [one] Check out in time to keep it.
+       *[other] Check out in time to keep them.
+    }
+standing-missed =
+    { $count ->
+        [one] { $items } went to someone else.
+       *[other] { $items } went to others.
+    }
+standing-comma = { $first }, { $next }
+standing-and = { $first } and { $last }
+
+## Around that statement, on the page
+
+standing-opens = Opens { $time }
+standing-tap-heart = Tap the heart on your favorites, best first.
+standing-up-to = Pick up to { $count } items.
+standing-random = Who goes first is random.
+standing-choose = Choose favorites
+standing-your-pick = Your { $place } pick
+standing-leftovers = What's left is yours to choose
+standing-see-left = See what's left
+standing-all-items = All items
+standing-why-email = Where can we reach you?
+standing-check-email = Check your email
+standing-dock = What to do next

@@ -73,17 +73,17 @@ picks-merged = Tu selección había cambiado mientras tanto, quizá en otro disp
 picks-not-in-draw = Aún no participas en el sorteo. Elige un artículo para participar.
 picks-left-draw = Era tu última elección, así que has salido del sorteo.
 picks-withdrawn = Tu opción { $number } se ha retirado de la venta. El resto de tu selección no cambia.
-picks-sold-early = <bdi>{ $item }</bdi> se ha agotado en el acceso anticipado.
-picks-price-risen = El precio de <bdi>{ $item }</bdi> ha subido de { $before } a { $price }.
-picks-next-for = Encabezas la lista de espera de <bdi>{ $item }</bdi>.
-picks-place-for = Estás en el { $place } puesto de la lista de espera de <bdi>{ $item }</bdi>.
-picks-waiting-for = Estás en la lista de espera de <bdi>{ $item }</bdi>.
+picks-sold-early = { $item } se ha agotado en el acceso anticipado.
+picks-price-risen = El precio de { $item } ha subido de { $before } a { $price }.
+picks-next-for = Encabezas la lista de espera de { $item }.
+picks-place-for = Estás en el { $place } puesto de la lista de espera de { $item }.
+picks-waiting-for = Estás en la lista de espera de { $item }.
 picks-others-available =
     { $count ->
         [one] Queda { $count } artículo más.
        *[other] Quedan otros { $count } artículos.
     }
-picks-in-part = <bdi>{ $item }</bdi>: te hemos reservado { $count } de { $wanted }. Conservas tu puesto para el resto.
+picks-in-part = { $item }: te hemos reservado { $count } de { $wanted }. Conservas tu puesto para el resto.
 picks-others-kept = Sigues en la lista de espera para el resto de tu selección.
 picks-no-pickup-time = Un artículo que esperas solo se puede recoger, y ya no quedan horas de recogida. Conservas tu puesto por si se añade alguna.
 picks-at-limit = Otros pasan antes que tú mientras estés en tu límite o tengas que esperar por reservas sin pagar. Conservas tu puesto.
@@ -97,3 +97,48 @@ share-page-moved-back = Varias reservas de tu red o tu dominio de correo no se p
 share-page-passed-over = Otros pasan antes que tú mientras los compradores de tu red o de tu dominio de correo no paguen su parte de este drop. Conservas tu puesto.
 share-page-unpaid = Ver tus pedidos sin pagar
 share-page-unconfirmed = Confirma ahora tu dirección de correo. Si no, puede que solo tengas { $minutes } min para pagar cuando llegue tu turno.
+
+## Where a buyer stands. Emails use these texts too, so they have no markup. Headlines are set in large type.
+
+standing-outside = Aún no estás dentro.
+standing-in = Estás dentro.
+standing-won =
+    { $count ->
+        [one] Es para ti.
+       *[other] Son para ti.
+    }
+standing-lost = Esta vez no.
+standing-next = Encabezas la lista.
+standing-in-line = Estás en la lista.
+standing-moved-back = Otros van primero.
+standing-outside-room = Aún no estás en la sala de espera.
+standing-outside-draw = Aún no participas en el sorteo.
+standing-join-room = Basta con elegir uno para entrar en la sala de espera.
+standing-join-draw = Basta con elegir uno para participar en el sorteo.
+standing-pay =
+    { $count ->
+        [one] Completa el pedido a tiempo para conservarlo.
+       *[other] Completa el pedido a tiempo para conservarlos.
+    }
+standing-missed =
+    { $count ->
+        [one] Otra persona se ha llevado { $items }.
+       *[other] Otras personas se han llevado { $items }.
+    }
+standing-comma = { $first }, { $next }
+standing-and = { $first } y { $last }
+
+## Around that statement, on the page
+
+standing-opens = Empieza: { $time }
+standing-tap-heart = Toca el corazón de tus favoritos, por orden de preferencia.
+standing-up-to = Elige hasta { $count } artículos.
+standing-random = El orden es aleatorio.
+standing-choose = Elegir favoritos
+standing-your-pick = Tu favorito en { $place } lugar
+standing-leftovers = Elige entre lo que queda
+standing-see-left = Ver lo que queda
+standing-all-items = Todos los artículos
+standing-why-email = ¿Dónde te escribimos?
+standing-check-email = Revisa tu correo
+standing-dock = Siguiente paso

@@ -73,17 +73,17 @@ picks-merged = Votre sélection avait changé entre-temps, peut-être sur un aut
 picks-not-in-draw = Vous ne participez pas encore au tirage. Choisissez un article pour participer.
 picks-left-draw = C'était votre dernier choix : vous ne participez plus au tirage.
 picks-withdrawn = Votre choix n° { $number } a été retiré de la vente. Rien ne change pour le reste de votre sélection.
-picks-sold-early = <bdi>{ $item }</bdi> : tout a été vendu pendant l’accès anticipé.
-picks-price-risen = <bdi>{ $item }</bdi> : le prix est passé de { $before } à { $price }.
-picks-next-for = Vous êtes en tête de liste pour <bdi>{ $item }</bdi>.
-picks-place-for = Vous êtes { $place } sur la liste d'attente pour <bdi>{ $item }</bdi>.
-picks-waiting-for = Vous êtes sur la liste d'attente pour <bdi>{ $item }</bdi>.
+picks-sold-early = { $item } : tout a été vendu pendant l’accès anticipé.
+picks-price-risen = { $item } : le prix est passé de { $before } à { $price }.
+picks-next-for = Vous êtes en tête de liste pour { $item }.
+picks-place-for = Vous êtes { $place } sur la liste d'attente pour { $item }.
+picks-waiting-for = Vous êtes sur la liste d'attente pour { $item }.
 picks-others-available =
     { $count ->
         [one] { $count } autre article est disponible.
        *[other] { $count } autres articles sont disponibles.
     }
-picks-in-part = <bdi>{ $item }</bdi> : nous vous en avons réservé { $count } sur { $wanted }. Vous gardez votre place pour le reste.
+picks-in-part = { $item } : nous vous en avons réservé { $count } sur { $wanted }. Vous gardez votre place pour le reste.
 picks-others-kept = Vous restez sur la liste d'attente pour le reste de votre sélection.
 picks-no-pickup-time = Un article que vous attendez est uniquement disponible en retrait, et il ne reste aucun créneau. Vous gardez votre place au cas où un créneau serait ajouté.
 picks-at-limit = D'autres passent avant vous tant que votre limite est atteinte ou que vous devez patienter après des réservations impayées. Vous gardez votre place.
@@ -97,3 +97,48 @@ share-page-moved-back = Plusieurs réservations de votre réseau ou domaine de m
 share-page-passed-over = D'autres passent avant vous tant que des acheteurs de votre réseau ou de votre domaine de messagerie n'ont pas payé leur part de ce drop. Vous gardez votre place.
 share-page-unpaid = Voir vos commandes impayées
 share-page-unconfirmed = Confirmez votre adresse e-mail maintenant. Sinon, vous pourriez n'avoir que { $minutes } min pour payer quand votre tour viendra.
+
+## Where a buyer stands. Emails use these texts too, so they have no markup. Headlines are set in large type.
+
+standing-outside = Vous n'y êtes pas encore.
+standing-in = Vous y êtes.
+standing-won =
+    { $count ->
+        [one] C'est à vous.
+       *[other] Ils sont à vous.
+    }
+standing-lost = Pas cette fois.
+standing-next = Vous êtes en tête.
+standing-in-line = Vous êtes sur la liste.
+standing-moved-back = D'autres passent avant.
+standing-outside-room = Vous n'êtes pas encore dans la salle d'attente.
+standing-outside-draw = Vous ne participez pas encore au tirage.
+standing-join-room = Un seul choix suffit pour entrer dans la salle d'attente.
+standing-join-draw = Un seul choix suffit pour participer au tirage.
+standing-pay =
+    { $count ->
+        [one] Commandez à temps pour garder cet article.
+       *[other] Commandez à temps pour garder ces articles.
+    }
+standing-missed =
+    { $count ->
+        [one] Quelqu'un d'autre a obtenu { $items }.
+       *[other] D'autres ont obtenu { $items }.
+    }
+standing-comma = { $first }, { $next }
+standing-and = { $first } et { $last }
+
+## Around that statement, on the page
+
+standing-opens = Ouverture : { $time }
+standing-tap-heart = Touchez le cœur de vos favoris, par ordre de préférence.
+standing-up-to = Choisissez jusqu'à { $count } articles.
+standing-random = L'ordre est tiré au sort.
+standing-choose = Choisir mes favoris
+standing-your-pick = Votre { $place } choix
+standing-leftovers = Choisissez parmi ce qui reste
+standing-see-left = Voir ce qui reste
+standing-all-items = Tous les articles
+standing-why-email = Où pouvons-nous vous écrire ?
+standing-check-email = Consultez vos e-mails
+standing-dock = Étape suivante

@@ -2,7 +2,7 @@
 
 mod room_positions;
 
-use livedrop_bridge::engine::{Offer, OfferState, Pick, PickState, Picks, Standing};
+use livedrop_bridge::engine::{Offer, OfferState, Pick, PickState, Picks, Standing, UnpaidLine};
 use livedrop_domain::draws::{self, Entrant, EntrantStatus};
 use livedrop_domain::drops::{Drop, Phase};
 use livedrop_domain::orders::{self, Order, Status};
@@ -122,10 +122,18 @@ fn standing_shape(pick: &waitlist::Pick, standing: waitlist::PickStanding) -> St
     }
 }
 
+pub fn unpaid_lines(order: &Order) -> Vec<UnpaidLine> {
+    let mut lines = Vec::new();
+    for line in order.lines() {
+        lines.push(UnpaidLine { sku: line.sku.to_owned(), quantity: line.quantity, amount: line.amount().amount });
+    }
+    lines
+}
+
 fn offer_of(order: &Order) -> Offer {
     let state = match order.status {
         Status::Reserved | Status::Paying => OfferState::Held {
-            skus: order.lines().map(|line| line.sku.to_owned()).collect(),
+            lines: unpaid_lines(order),
             hold_expires_at: format::time(order.held_until()),
         },
         Status::Expired | Status::Cancelled | Status::Failed => OfferState::Lapsed,
