@@ -50,6 +50,7 @@ pub use serving::page_cache::{CacheStats, PageCache};
 pub use serving::request_context::OffersGuests;
 use serving::routing::{Routes, get, post};
 pub use serving::session::session_tokens;
+pub use serving::styles::font_url;
 
 /// Settings from the node that serves the pages.
 #[derive(Debug, Clone, Copy)]

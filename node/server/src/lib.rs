@@ -63,7 +63,7 @@ impl Site for ShopSite {
             pages: branding.pages(),
             terms: branding.contract_texts(),
             has_logo: branding.has_logo(),
-            accent: branding.accent().map_or(plain.accent, str::to_owned),
+            accent: branding.accent().to_string(),
             public_url: plain.public_url,
         }
     }

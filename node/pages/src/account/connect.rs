@@ -16,7 +16,6 @@ use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::shop::actions::{Credentials, Identity, Intent, Prompt, identify};
 use crate::views::links;
-use crate::views::masthead::Masthead;
 
 /// How long a page can place orders before it has to ask again.
 const DAYS: u32 = 90;
@@ -68,11 +67,8 @@ impl ConnectPage {
 
         let creator = params.creator(context).await?;
         let creator_url = links::path(context, &creator.id).await;
-        Ok(ConnectPage { frame: context.frame(), params, creator, creator_url, prompt: Prompt::default(), key: None })
-    }
-
-    fn masthead(&self) -> Masthead<'_> {
-        Masthead { creator: &self.creator, url: &self.creator_url }
+        let frame = context.frame().with_creator(&creator, &creator_url);
+        Ok(ConnectPage { frame, params, creator, creator_url, prompt: Prompt::default(), key: None })
     }
 
     /// Whether the creator has named the site as their own.
@@ -125,7 +121,8 @@ pub async fn allow(
     match identify(&context, credentials, true, &intent).await? {
         Identity::Known(context) => {
             let created = context.api().request(page.new_key()).send().await?;
-            ConnectPage { frame: context.frame(), key: created.key, ..page }.respond()
+            let frame = context.frame().with_creator(&page.creator, &page.creator_url);
+            ConnectPage { frame, key: created.key, ..page }.respond()
         }
         Identity::Incomplete(prompt) => ConnectPage { prompt, ..page }.respond(),
         Identity::Elsewhere(url) => Ok(Page::redirect(&url)),

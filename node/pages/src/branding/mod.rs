@@ -1,6 +1,5 @@
 //! How the shop presents itself: its name, logo, colour and contact, and its legal pages.
 
-pub mod accent;
 mod legal_page;
 mod logo;
 mod plain_text;
@@ -10,14 +9,15 @@ use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode};
 use livedrop_bridge::BrandingSources;
+use livedrop_proto::palette::{Colour, DEFAULT_ACCENT};
 use livedrop_texts::Language;
 use serde_json::json;
 
-use self::accent::Accent;
 use crate::render::layout::{Frame, Page};
 use crate::serving::assets;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::serving::styles::{self, Palettes};
 use crate::{Pages, t};
 use legal_page::LegalPage;
 use logo::{Logo, LogoFile};
@@ -37,7 +37,7 @@ pub struct Branding {
     name: String,
     contact: String,
     logo: Option<Logo>,
-    accent: Option<String>,
+    accent: Colour,
     pages: Vec<LegalPage>,
 }
 
@@ -55,12 +55,11 @@ impl Branding {
         if let Some(at) = pages.iter().enumerate().position(is_double) {
             return Err(format!("Two pages have the name `{}`.", pages[at].name));
         }
-        let mut colour = None;
+        let mut colour = DEFAULT_ACCENT;
         if !accent.is_empty() {
             let no_colour = || format!("The accent `{accent}` is not a colour. Write it as #1f6f54.");
-            let accent = Accent::parse(&accent).ok_or_else(no_colour)?;
-            colour = Some(accent.to_css());
-            assets::set_accent(accent);
+            colour = Colour::from_hex(&accent).ok_or_else(no_colour)?;
+            styles::set_shop_accent(colour);
         }
         Ok(Box::leak(Box::new(Branding { public_url, name, contact, logo, accent: colour, pages })))
     }
@@ -72,7 +71,7 @@ impl Branding {
             name: "Live Drops".to_owned(),
             contact: String::new(),
             logo: None,
-            accent: None,
+            accent: DEFAULT_ACCENT,
             pages: Vec::new(),
         }))
     }
@@ -95,9 +94,9 @@ impl Branding {
         self.logo.is_some()
     }
 
-    /// The colour of the shop, dark enough for white letters on it.
-    pub fn accent(&self) -> Option<&str> {
-        self.accent.as_deref()
+    /// The colour of creators who have chosen none.
+    pub fn accent(&self) -> Colour {
+        self.accent
     }
 
     /// Path and title of the legal pages.
@@ -175,13 +174,14 @@ pub async fn manifest(State(pages): State<Pages>) -> Response {
             {"src": assets::url("mark.svg"), "sizes": "any", "type": "image/svg+xml"},
         ]),
     };
+    let paper = Palettes::neutral().light.paper;
     let manifest = json!({
         "name": branding.name,
         "id": "/",
         "start_url": "/",
         "display": "standalone",
-        "background_color": "#f7f5f1",
-        "theme_color": "#f7f5f1",
+        "background_color": paper,
+        "theme_color": paper,
         "icons": icons,
     });
     assets::file_response(manifest.to_string(), "application/manifest+json", assets::NO_CACHE)

@@ -11,12 +11,15 @@ use axum::response::{IntoResponse, Response};
 use http::header::{CONTENT_ENCODING, CONTENT_TYPE, LOCATION};
 use http::{HeaderValue, StatusCode};
 use livedrop_proto::rest::accounts::Role;
+use livedrop_proto::rest::look::Style;
+use livedrop_proto::rest::models::Creator;
 use livedrop_texts::Language;
 
 use super::page_writer::PageWriter;
 use super::stencil::Slot;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::serving::styles::{self, Palettes};
 use crate::text;
 
 /// Most pages fit, so their buffer need not grow.
@@ -30,11 +33,89 @@ pub struct Frame {
     context: RequestContext,
     links_styles: bool,
     has_live_updates: bool,
+    /// Absent on the shop's own pages, which have the neutral style.
+    maker: Option<Maker>,
+    palettes: Palettes,
+    /// The CSS that only this page has.
+    rules: String,
+}
+
+/// The creator to whom a page belongs.
+struct Maker {
+    name: String,
+    path: String,
+    picture: Option<String>,
+    style: Style,
+}
+
+impl Maker {
+    fn stylesheet(&self) -> &'static str {
+        styles::stylesheet(self.style)
+    }
+
+    fn font_url(&self) -> &'static str {
+        styles::font_url(self.style)
+    }
 }
 
 impl Frame {
     pub fn new(context: RequestContext) -> Self {
-        Frame { links_styles: context.has_cached_assets(), has_live_updates: true, context }
+        Frame {
+            links_styles: context.has_cached_assets(),
+            has_live_updates: true,
+            maker: None,
+            palettes: Palettes::neutral(),
+            rules: String::new(),
+            context,
+        }
+    }
+
+    /// Gives the page a creator's style and colour. Their name, which links to `path`, replaces the shop's name and
+    /// search. Without a creator, the page stays neutral.
+    pub fn with_creator<'a>(mut self, creator: impl Into<Option<&'a Creator>>, path: &str) -> Self {
+        let creator: Option<&Creator> = creator.into();
+        let Some(creator) = creator else { return self };
+        let look = &creator.look;
+
+        self.maker = Some(Maker {
+            name: creator.display_name.clone(),
+            path: path.to_owned(),
+            picture: creator.picture.clone(),
+            style: look.style,
+        });
+        self.palettes = Palettes::new(look.style, look.colour);
+
+        // The stylesheet of the style already has the shop's colour.
+        if look.colour.is_none() {
+            return self;
+        }
+        let accent = self.palettes.accent_rule(":root");
+        self.with_rules(&accent)
+    }
+
+    /// Adds CSS with values that the server computes. It is not escaped, so it must contain no text of a user.
+    pub fn with_rules(mut self, css: &str) -> Self {
+        self.rules += css;
+        self
+    }
+
+    /// The tag with those rules, which the page's content security policy then allows by their hash.
+    fn own_style(&self) -> Safe<String> {
+        if self.rules.is_empty() {
+            return Safe(String::new());
+        }
+        self.allow_style(&self.rules);
+        Safe(format!("<style>{}</style>", self.rules))
+    }
+
+    /// The value of `data-style`.
+    pub fn style_name(&self) -> &'static str {
+        self.maker.as_ref().map_or("neutral", |maker| maker.style.as_str())
+    }
+
+    /// Whether the header has the search, which would lead away from a creator's pages.
+    pub fn offers_search(&self) -> bool {
+        self.maker.is_none()
     }
 
     /// Links the stylesheets on a first visit too. For long lists of the studio, which need the room.

@@ -3,6 +3,7 @@
 pub mod components;
 pub mod format;
 pub mod html;
+pub mod icons;
 pub mod layout;
 pub mod page_writer;
 pub mod pagination;

@@ -7,7 +7,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io::Write;
-use std::sync::{LazyLock, OnceLock};
+use std::sync::LazyLock;
 
 use aws_lc_rs::digest::{SHA256, digest};
 use axum::extract::{Path, State};
@@ -18,8 +18,8 @@ use bytes::Bytes;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use http::header::{
-    CACHE_CONTROL, CONTENT_ENCODING, CONTENT_SECURITY_POLICY, CONTENT_TYPE, REFERRER_POLICY, VARY,
-    X_CONTENT_TYPE_OPTIONS,
+    ACCESS_CONTROL_ALLOW_ORIGIN, CACHE_CONTROL, CONTENT_ENCODING, CONTENT_SECURITY_POLICY, CONTENT_TYPE,
+    REFERRER_POLICY, VARY, X_CONTENT_TYPE_OPTIONS,
 };
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
 pub use livedrop_bridge::accepts_gzip;
@@ -27,7 +27,7 @@ use livedrop_texts::{Language, text};
 use rust_embed::RustEmbed;
 
 use crate::Pages;
-use crate::branding::accent::Accent;
+use crate::serving::styles;
 
 /// The content security policy: scripts and stylesheets of this site (inline styles by hash), connections to this node,
 /// and images from any https address.
@@ -52,11 +52,37 @@ fn content_policy(styles: &str) -> HeaderValue {
 
 /// The content security policy of pages that also use other sites: directives, each with the sources to add.
 pub fn wider_policy(more: &[(&str, &str)]) -> HeaderValue {
-    let policy = CONTENT_POLICY.to_str().expect("the policy is ASCII").to_owned();
+    add_sources(&CONTENT_POLICY, more)
+}
+
+fn add_sources(policy: &HeaderValue, more: &[(&str, &str)]) -> HeaderValue {
+    let policy = policy.to_str().expect("the policy is ASCII").to_owned();
     let policy = more.iter().fold(policy, |policy, (directive, sources)| {
         policy.replace(&format!("{directive} 'self'"), &format!("{directive} 'self' {sources}"))
     });
     HeaderValue::try_from(policy).expect("checked addresses are valid in a header")
+}
+
+/// Allows the one `<style>` of a page that is no static file, such as that with a creator's colour.
+pub struct StylePermit {
+    /// The hash of its content, as a source of `style-src`.
+    source: String,
+    /// The usual policy with that source. It is kept, so that a cached page need not build it for each request.
+    pub policy: HeaderValue,
+}
+
+impl StylePermit {
+    pub fn new(css: &str, links_styles: bool) -> Self {
+        let source = format!("'sha256-{}'", STANDARD.encode(digest(&SHA256, css.as_bytes())));
+        let usual: &HeaderValue = if links_styles { &LINKED_STYLES_POLICY } else { &CONTENT_POLICY };
+        let policy = add_sources(usual, &[("style-src", source.as_str())]);
+        StylePermit { source, policy }
+    }
+
+    /// Allows the style in another policy than the usual one.
+    pub fn add_to(&self, policy: &HeaderValue) -> HeaderValue {
+        add_sources(policy, &[("style-src", self.source.as_str())])
+    }
 }
 
 /// Names the rules by which browsers fetch the page of a link before it is clicked.
@@ -64,15 +90,8 @@ pub static PREFETCH_RULES: LazyLock<HeaderValue> = LazyLock::new(|| {
     HeaderValue::try_from(format!("\"{}\"", url("prefetch.json"))).expect("addresses of files are ASCII")
 });
 
-/// The colour of the shop. The policy has the hashes of the stylesheets, so it cannot change later.
-static ACCENT: OnceLock<Accent> = OnceLock::new();
-
-/// Sets the colour of all pages. Must be called before the first page; the first call counts.
-pub fn set_accent(accent: Accent) {
-    let _ = ACCENT.set(accent);
-}
-
 const CSS: &str = "text/css; charset=utf-8";
+const FONT: &str = "font/woff2";
 const IMMUTABLE: HeaderValue = HeaderValue::from_static("public, max-age=31536000, immutable");
 /// Browsers ask again before they use their copy.
 pub const NO_CACHE: HeaderValue = HeaderValue::from_static("no-cache");
@@ -95,20 +114,18 @@ struct Asset {
 
 /// Files that are served as one, so that a page needs fewer requests: the name, and the parts in their order. Their
 /// scripts get no `TEXTS`.
-const BUNDLES: [(&str, &[&str]); 6] = [
+const BUNDLES: [(&str, &[&str]); 4] = [
     // For live updates. The second script extends the first and must be there when that starts.
     ("live.js", &["vendor/htmx-4.0.1.min.js", "vendor/hx-sse-4.0.1.min.js"]),
-    ("shop.css", &["components.css", "layout.css"]),
-    ("drop.css", &["gallery.css", "drop.css", "dock.css"]),
-    ("tables.css", &["tables.css", "facts.css"]),
-    ("admin.css", &["tables.css", "facts.css", "admin.css"]),
+    ("shop.css", &["tokens.css", "layout.css", "components.css"]),
+    ("admin.css", &["tables.css", "admin.css"]),
     ("shop.js", &["components.js", "shop.js"]),
 ];
 
 static ASSETS: LazyLock<BTreeMap<String, Asset>> = LazyLock::new(|| {
     let embedded = |name: &str| Some(Embedded::get(name)?.data);
-    // A drop with items loads facts.css alone.
-    let is_part = |name: &str| name != "facts.css" && BUNDLES.iter().any(|(_, parts)| parts.contains(&name));
+    // Pages of the shop load tables.css alone.
+    let is_part = |name: &str| name != "tables.css" && BUNDLES.iter().any(|(_, parts)| parts.contains(&name));
     let alone = Embedded::iter().filter(|name| !is_part(name));
     let files = alone.filter_map(|name| Some((name.to_string(), embedded(&name)?)));
     let bundles = BUNDLES.into_iter().map(|(name, parts)| {
@@ -125,7 +142,7 @@ fn prepare(name: &str, bytes: Cow<'static, [u8]>) -> Option<Asset> {
     let (media_type, bytes) = match ending {
         "css" => {
             let css = std::str::from_utf8(&bytes).ok()?;
-            let css = ACCENT.get().map_or_else(|| css.to_owned(), |accent| accent.paint(css));
+            let css = with_file_urls(css)? + &styles::colour_rules(name);
             (CSS, Bytes::from(minify_css(&css)))
         }
         "js" | "mjs" => {
@@ -141,6 +158,7 @@ fn prepare(name: &str, bytes: Cow<'static, [u8]>) -> Option<Asset> {
         "svg" => ("image/svg+xml", Bytes::from(bytes.into_owned())),
         "png" => ("image/png", Bytes::from(bytes.into_owned())),
         "webp" => ("image/webp", Bytes::from(bytes.into_owned())),
+        "woff2" => (FONT, Bytes::from(bytes.into_owned())),
         "json" => ("application/speculationrules+json", Bytes::from(bytes.into_owned())),
         _ => ("text/plain; charset=utf-8", Bytes::from(bytes.into_owned())),
     };
@@ -149,6 +167,19 @@ fn prepare(name: &str, bytes: Cow<'static, [u8]>) -> Option<Asset> {
     let hash = short_hash(&sha256);
     let released = RELEASED_NAMES.iter().find(|(file, _)| *file == name).map_or(name, |(_, released)| released);
     Some(Asset { url: format!("/static/{hash}/{released}"), hash, sha256, media_type, bytes, gzipped: packed })
+}
+
+/// Replaces the names of vendored files in a stylesheet with their URLs, which also work when it is inlined.
+fn with_file_urls(css: &str) -> Option<String> {
+    let mut parts = css.split("url(\"vendor/");
+    let mut linked = parts.next()?.to_owned();
+    for part in parts {
+        let (name, _) = part.split_once('"')?;
+        let file = Embedded::get(&format!("vendor/{name}"))?;
+        let hash = short_hash(&file.metadata.sha256_hash());
+        linked += &format!("url(\"/static/{hash}/vendor/{part}");
+    }
+    Some(linked)
 }
 
 /// Gives a script what it says, in all languages: `TEXTS(language)` becomes a function of the ids that stand in the
@@ -255,7 +286,8 @@ pub fn stylesheet_tag(name: &str, inline: bool) -> String {
 
 pub async fn serve(Path((hash, name)): Path<(String, String)>, request_headers: HeaderMap) -> Response {
     let Some(file) = find(&name) else { return StatusCode::NOT_FOUND.into_response() };
-    let gzip = accepts_gzip(&request_headers);
+    let is_font = file.media_type == FONT;
+    let gzip = accepts_gzip(&request_headers) && !is_font;
     let mut response = if gzip { file.gzipped.clone() } else { file.bytes.clone() }.into_response();
     let headers = response.headers_mut();
     headers.insert(VARY, HeaderValue::from_static("Accept-Encoding"));
@@ -263,6 +295,10 @@ pub async fn serve(Path((hash, name)): Path<(String, String)>, request_headers: 
         headers.insert(CONTENT_ENCODING, HeaderValue::from_static("gzip"));
     }
     headers.insert(CONTENT_TYPE, HeaderValue::from_static(file.media_type));
+    // Embeds and emails use the fonts too.
+    if is_font {
+        headers.insert(ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"));
+    }
     // The hash of another version, as during a rolling upgrade.
     let keep = if hash == file.hash { IMMUTABLE } else { NO_CACHE };
     headers.insert(CACHE_CONTROL, keep);
@@ -300,11 +336,6 @@ pub async fn embed(request_headers: HeaderMap) -> Response {
 
 pub async fn robots() -> &'static str {
     "User-agent: *\nDisallow: /orders\nDisallow: /report\nDisallow: /studio\nDisallow: /v1/\n"
-}
-
-/// An image that never changes.
-pub fn svg_response(svg: String) -> Response {
-    file_response(svg, "image/svg+xml", IMMUTABLE)
 }
 
 /// A file that is no part of the program. `keep` says how long it may be cached.
@@ -417,8 +448,8 @@ mod tests {
             let ours: String = file.metadata.sha256_hash().iter().map(|byte| format!("{byte:02x}")).collect();
             assert_eq!(ours, sha256, "{name}");
         }
-        assert!(
-            ["htmx", "drand-client"].iter().all(|name| Embedded::get(&format!("vendor/{name}-LICENSE.txt")).is_some())
-        );
+        for name in ["htmx", "drand-client", "instrument-serif", "young-serif", "archivo-black"] {
+            assert!(Embedded::get(&format!("vendor/{name}-LICENSE.txt")).is_some(), "{name}");
+        }
     }
 }

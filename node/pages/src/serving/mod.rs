@@ -11,3 +11,4 @@ pub mod request_context;
 pub mod routing;
 pub mod sealed;
 pub mod session;
+pub mod styles;

@@ -22,6 +22,7 @@ use crate::api::ApiClient;
 use crate::branding::Branding;
 use crate::render::layout::Frame;
 use crate::render::stencil::{Marks, Slot};
+use crate::serving::assets::StylePermit;
 use crate::serving::cookies::CookieJar;
 use crate::serving::csrf;
 use crate::serving::error_page::PageError;
@@ -61,6 +62,8 @@ struct Inner {
     has_card_field: AtomicBool,
     /// Whether the page uploads files into the bucket, which needs a wider content security policy.
     uploads: AtomicBool,
+    /// Present if the page has a style of its own. It is shared with the context that a sign-in returns.
+    style_permit: Arc<OnceLock<Arc<StylePermit>>>,
     /// Whether only a fragment of the page was requested.
     wants_fragment: bool,
     /// Whether the request comes from another page of this site, so that static files are cached.
@@ -113,6 +116,11 @@ impl RequestContext {
         self.0.settings.bucket
     }
 
+    /// From now on, the page's policy allows a `<style>` with this content. Only the first call counts.
+    pub fn allow_style(&self, css: &str) {
+        self.0.style_permit.get_or_init(|| Arc::new(StylePermit::new(css, self.has_cached_assets())));
+    }
+
     /// How long after the closing of its entries a draw takes place, in seconds.
     pub fn draw_delay_s(&self) -> u64 {
         self.0.settings.draw_delay_s
@@ -144,6 +152,7 @@ impl RequestContext {
             address: self.0.address.clone(),
             csrf_cookie: self.0.csrf_cookie.clone(),
             new_session: self.0.new_session.clone(),
+            style_permit: self.0.style_permit.clone(),
             ..self.without_visitor()
         }))
     }
@@ -162,6 +171,7 @@ impl RequestContext {
             has_form: AtomicBool::new(false),
             has_card_field: AtomicBool::new(false),
             uploads: AtomicBool::new(false),
+            style_permit: Arc::default(),
             has_unread: false,
             new_session: Arc::default(),
             marks: None,

@@ -13,6 +13,12 @@ pub struct Icons<'a> {
 }
 
 #[derive(Template)]
+#[template(path = "layout/look.html")]
+pub struct Look<'a> {
+    frame: &'a Frame,
+}
+
+#[derive(Template)]
 #[template(path = "layout/scripts.html")]
 pub struct Scripts<'a> {
     frame: &'a Frame,
@@ -55,6 +61,10 @@ pub struct StudioSettings<'a> {
 impl Frame {
     pub fn icons(&self) -> Safe<Icons<'_>> {
         Safe(Icons { frame: self })
+    }
+
+    pub fn look(&self) -> Safe<Look<'_>> {
+        Safe(Look { frame: self })
     }
 
     pub fn scripts(&self) -> Safe<Scripts<'_>> {

@@ -75,6 +75,7 @@ fn new_context(pages: &Pages, facts: RequestFacts, visitor: Visitor) -> RequestC
         has_form: AtomicBool::new(false),
         has_card_field: AtomicBool::new(false),
         uploads: AtomicBool::new(false),
+        style_permit: Arc::default(),
         marks: None,
     }))
 }

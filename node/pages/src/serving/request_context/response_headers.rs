@@ -75,17 +75,27 @@ fn set_caching(headers: &mut HeaderMap, context: &RequestContext, status: Status
 
 fn set_security_policy(headers: &mut HeaderMap, context: &RequestContext) {
     assets::set_security_headers(headers);
-    if context.has_cached_assets() {
-        headers.insert(CONTENT_SECURITY_POLICY, assets::LINKED_STYLES_POLICY.clone());
+    let policy = match (wider_policy(context), context.0.style_permit.get()) {
+        (Some(wider), Some(permit)) => permit.add_to(&wider),
+        (Some(wider), None) => wider,
+        (None, Some(permit)) => permit.policy.clone(),
+        (None, None) if context.has_cached_assets() => assets::LINKED_STYLES_POLICY.clone(),
+        (None, None) => return,
+    };
+    headers.insert(CONTENT_SECURITY_POLICY, policy);
+}
+
+/// The policy of a page that uses another site.
+fn wider_policy(context: &RequestContext) -> Option<HeaderValue> {
+    if let Some(bucket) = context.0.settings.bucket
+        && context.0.uploads.load(Ordering::Relaxed)
+    {
+        return Some(assets::wider_policy(&[("connect-src", bucket)]));
     }
     if let Some(cards) = context.0.settings.card_payments
         && context.0.has_card_field.load(Ordering::Relaxed)
     {
-        headers.insert(CONTENT_SECURITY_POLICY, cards.policy());
+        return Some(cards.policy());
     }
-    if let Some(bucket) = context.0.settings.bucket
-        && context.0.uploads.load(Ordering::Relaxed)
-    {
-        headers.insert(CONTENT_SECURITY_POLICY, assets::wider_policy(&[("connect-src", bucket)]));
-    }
+    None
 }

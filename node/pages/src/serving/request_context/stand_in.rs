@@ -35,11 +35,18 @@ impl RequestContext {
         inputs.hash(&mut key);
         let key = (Language::current(), Subject::Stencil(key.0));
         let cache = &self.0.pages.0.cache;
-        cache.get_derived(&key, source).unwrap_or_else(|| {
+        let stencil: Arc<Stencil> = cache.get_derived(&key, source).unwrap_or_else(|| {
             let marks = Marks::random();
-            let stencil = Stencil::cut(&render(&self.stand_in(&marks)), &marks);
+            let stand_in = self.stand_in(&marks);
+            let mut stencil = Stencil::cut(&render(&stand_in), &marks);
+            stencil.style_permit = stand_in.0.style_permit.get().cloned();
             cache.insert_derived(key, source, stencil)
-        })
+        });
+
+        if let Some(permit) = &stencil.style_permit {
+            self.0.style_permit.get_or_init(|| Arc::clone(permit));
+        }
+        stencil
     }
 
     /// A personal value. A stand-in has the mark of its slot instead.

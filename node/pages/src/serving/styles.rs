@@ -1,0 +1,95 @@
+//! The files and colours of each style. The colours come from the palette, which pages share with emails and embeds.
+
+use std::sync::{LazyLock, OnceLock};
+
+use livedrop_proto::palette::{Colour, DEFAULT_ACCENT, Palette, Scheme};
+use livedrop_proto::rest::look::Style;
+
+use crate::serving::assets;
+
+/// The colour of the shop. The content security policy has the hashes of the stylesheets, so it cannot change later.
+static SHOP_ACCENT: OnceLock<Colour> = OnceLock::new();
+
+/// Sets the colour of the shop's own pages, and of creators who have chosen none. It must be called before the first
+/// page, and only the first call counts.
+pub fn set_shop_accent(accent: Colour) {
+    let _ = SHOP_ACCENT.set(accent);
+}
+
+/// The name of the stylesheet with a style's tokens and font.
+pub fn stylesheet(style: Style) -> &'static str {
+    match style {
+        Style::Gallery => "style-gallery.css",
+        Style::Market => "style-market.css",
+        Style::Bold => "style-bold.css",
+    }
+}
+
+/// The path of a style's font for Western European languages. Other sites may load it.
+pub fn font_url(style: Style) -> &'static str {
+    assets::url(match style {
+        Style::Gallery => "vendor/instrument-serif-latin.woff2",
+        Style::Market => "vendor/young-serif-latin.woff2",
+        Style::Bold => "vendor/archivo-black-latin.woff2",
+    })
+}
+
+/// The colours of a page in both modes.
+#[derive(Clone, Copy)]
+pub struct Palettes {
+    pub light: Palette,
+    pub dark: Palette,
+}
+
+impl Palettes {
+    /// Those of the shop's own pages.
+    pub fn neutral() -> Self {
+        static NEUTRAL: LazyLock<Palettes> = LazyLock::new(|| {
+            let accent = SHOP_ACCENT.get().copied();
+            Palettes { light: Palette::neutral(Scheme::Light, accent), dark: Palette::neutral(Scheme::Dark, accent) }
+        });
+        *NEUTRAL
+    }
+
+    /// Those of a creator's pages. Without a colour, they have the shop's.
+    pub fn new(style: Style, colour: Option<Colour>) -> Self {
+        let accent = colour.or(SHOP_ACCENT.get().copied()).unwrap_or(DEFAULT_ACCENT);
+        Palettes { light: Palette::new(style, Scheme::Light, accent), dark: Palette::new(style, Scheme::Dark, accent) }
+    }
+
+    /// A CSS rule with the tokens that depend on the accent.
+    pub fn accent_rule(&self, selector: &str) -> String {
+        rule(selector, &self.light.accent_tokens(), &self.dark.accent_tokens())
+    }
+
+    fn all_rules(&self, style_name: &str) -> String {
+        let selector = format!("[data-style=\"{style_name}\"]");
+        rule(&selector, &self.light.style_tokens(), &self.dark.style_tokens()) + &self.accent_rule(&selector)
+    }
+}
+
+/// The rules that are appended to the stylesheet with this name. They are empty unless it defines a style.
+pub fn colour_rules(name: &str) -> String {
+    if name == "shop.css" {
+        let rules = Palettes::neutral().all_rules("neutral");
+        // The mark beside the shop's name keeps its own colour until the shop has one.
+        let mark = if SHOP_ACCENT.get().is_some() { ".brand{--dot:var(--accent-ink)}" } else { "" };
+        return rules + mark;
+    }
+    match Style::ALL.into_iter().find(|style| stylesheet(*style) == name) {
+        Some(style) => Palettes::new(style, None).all_rules(style.as_str()),
+        None => String::new(),
+    }
+}
+
+fn rule(selector: &str, light_tokens: &[(&str, Colour)], dark_tokens: &[(&str, Colour)]) -> String {
+    let mut declarations = Vec::new();
+    for ((name, light), (_, dark)) in light_tokens.iter().zip(dark_tokens) {
+        if light == dark {
+            declarations.push(format!("--{name}:{light}"));
+        } else {
+            declarations.push(format!("--{name}:light-dark({light},{dark})"));
+        }
+    }
+    format!("{selector}{{{}}}", declarations.join(";"))
+}
