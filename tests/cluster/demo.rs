@@ -75,7 +75,7 @@ fn a_new_demo_approves_its_creators_if_the_shop_requires_that() {
         command.env("LIVEDROP_SELLERS__APPROVAL", "required");
         let mut demo = Demo::run(command).expect("the program starts");
         let lines_read = demo.wait_line("ready").unwrap();
-        assert_eq!(drop_lines(&lines_read).len(), 9, "{lines_read:#?}");
+        assert_eq!(drop_lines(&lines_read).len(), 14, "{lines_read:#?}");
 
         demo.signal(Signal::TERM).expect("it runs");
         demo.process.wait().expect("it ends");
@@ -91,7 +91,7 @@ fn a_demo_restarts_killed_nodes_and_cleans_up() {
     let ports = Ports::reserve(Demo::PORTS).expect("there are free ports");
     let mut demo = Demo::start(&directory, Some(&ports)).expect("the program starts");
     let shop = drop_lines(&demo.wait_line("ready").unwrap());
-    assert_eq!(shop.len(), 9);
+    assert_eq!(shop.len(), 14);
 
     let killed = pid_of_node(&directory, 2);
     kill_process(killed, Signal::KILL).expect("it runs");

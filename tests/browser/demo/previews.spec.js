@@ -3,9 +3,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { expectDropStatus, fromNow, harborLantern, placeOrder } from "../support/api.js";
+import { expectDropStatus, fromNow, placeOrder } from "../support/api.js";
 import { saveChatMockups } from "../support/chats.js";
 import { expect, test } from "../support/fixtures.js";
+import { photograph } from "../support/photos.js";
 import { signInAs } from "../support/steps.js";
 
 const { SCREENSHOTS, PHOTOS = "" } = process.env;
@@ -14,15 +15,12 @@ const DAY_MS = 86_400_000;
 const MAX_IMAGE_BYTES = 300_000;
 
 /** Links of all kinds, each with the start of its title and a part of its description. */
-async function createLinks(seller, buyer, request) {
+async function createLinks(seller, buyer, newVisitor) {
   const photos = [];
   for (const file of PHOTOS.split(" ").filter(Boolean)) {
     photos.push((await seller("POST", "/v1/pictures", readFileSync(file))).id);
   }
-  if (!photos.length) {
-    const drawing = await request.get(`/art/preview/${(await harborLantern(seller)).product.id}`);
-    photos.push((await seller("POST", "/v1/pictures", await drawing.body())).id);
-  }
+  if (!photos.length) photos.push(await photograph(newVisitor, seller, { width: 800, height: 600 }, "cup/0"));
   const create = async (name, fields) => {
     const price = { amount: 4_900, currency: "EUR" };
     const description = "Thrown by hand, glazed twice, and no two are alike.";
@@ -103,7 +101,7 @@ async function saveScreenshots(newVisitor, links, productId) {
 }
 
 test("links have previews in chat apps", async ({ page, request, newVisitor, nora, ben }) => {
-  const links = await createLinks(nora, ben, request);
+  const links = await createLinks(nora, ben, newVisitor);
   const previews = [];
   for (const [kind, { path, title, description }] of Object.entries(links)) {
     await test.step(kind, async () => {

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { buyShipped, fromNow, winterKiln } from "../support/api.js";
+import { buyShipped, demoDrop, fromNow } from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
 import {
   addButton,
@@ -89,14 +89,14 @@ test("a seller's first drop", async ({ newVisitor, nora, ben }) => {
 
 test("a buyer's cart and waiting room", async ({ newVisitor, nora }) => {
   const page = await newVisitor(DEVICE);
-  await signIn(page, "ben@demo.example", "demo-copper-kettle-7", `/drops/${(await winterKiln(nora)).id}`);
-  for (const [index, name] of ["Celadon Teapot", "Milk Jug"].entries()) {
+  await signIn(page, "ben@demo.example", "demo-copper-kettle-7", `/drops/${(await demoDrop(nora, "Winter Kiln")).id}`);
+  for (const [index, name] of ["Tall bottle", "Milk jug"].entries()) {
     await addButton(page, name).click();
     await expectInCart(page, index + 1);
   }
   await capture(page, "cart", page.locator("#items"));
 
-  const { items } = await nora("GET", "/v1/me/products?q=moon");
+  const { items } = await nora("GET", "/v1/me/products?q=tenmoku");
   const terms = { stock: 20, per_customer_limit: 1, waiting_room: true, starts_at: fromNow(12 * 60_000) };
   const drop = await nora("POST", "/v1/drops", { product_id: items[0].id, ...terms });
   await page.goto(`/drops/${drop.id}`);

@@ -2,7 +2,7 @@
 // `scripts/screenshots` runs this.
 import { join } from "node:path";
 
-import { buyShipped, expectDropStatus, fromNow, placeOrder, winterKiln } from "../support/api.js";
+import { buyShipped, demoDrop, expectDropStatus, fromNow, placeOrder } from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
 import { idInUrl, pay, payButton, reserve, reserveButton, signIn, signInAs } from "../support/steps.js";
 
@@ -17,7 +17,7 @@ async function capture(page, path, file) {
 }
 
 test("drop.png", async ({ page, ada }) => {
-  const drop = await winterKiln(ada);
+  const drop = await demoDrop(ada, "Winter Kiln");
   const cart = await placeOrder(ada, drop.id, { sku: "piece-1", payment_method: undefined });
   await ada("PUT", `/v1/orders/${cart.id}/lines/piece-4`, { quantity: 1 });
   await signInAs(page, "buyer");
@@ -26,7 +26,7 @@ test("drop.png", async ({ page, ada }) => {
 
 test("studio.png", async ({ page, ada }) => {
   await signIn(page, "kiln@demo.example", "demo-quiet-workshop-7", "/studio");
-  await capture(page, `/studio/drops/${(await winterKiln(ada)).id}`, "studio.png");
+  await capture(page, `/studio/drops/${(await demoDrop(ada, "Winter Kiln")).id}`, "studio.png");
 });
 
 /** Saves the top of a page. */

@@ -65,19 +65,11 @@ export async function expectDropStatus(client, dropId, status) {
   await expect.poll(() => client("GET", `/v1/drops/${dropId}`)).toMatchObject({ status });
 }
 
-/** The live drop that every demo starts with. */
-export async function harborLantern(client) {
-  const { items } = await client("GET", "/v1/drops?status=live&limit=100&consistency=linearizable");
-  const drop = items.find((item) => item.product.name === "Harbor Lantern");
-  expect(drop, "the demo's live drop of the Harbor Lantern").toBeDefined();
-  return drop;
-}
-
-/** The drop of many items that every demo starts with. */
-export async function winterKiln(client) {
-  const { items } = await client("GET", "/v1/drops?status=live&limit=100&consistency=linearizable");
-  const drop = items.find((item) => item.title === "Winter Kiln");
-  expect(drop, "the demo's live drop Winter Kiln").toBeDefined();
+/** One of the drops that every demo starts with, by its name. */
+export async function demoDrop(client, name) {
+  const { items } = await client("GET", "/v1/drops?limit=100&consistency=linearizable");
+  const drop = items.find((item) => (item.title ?? item.product.name) === name);
+  expect(drop, `the demo's drop ${name}`).toBeDefined();
   return drop;
 }
 

@@ -56,8 +56,10 @@ export const test = base.extend({
     await Promise.all(contexts.map((context) => context.close()));
   },
 
-  // API clients for the accounts of a demo. Nora sells; Ada and Ben buy.
+  // API clients for the accounts of a demo. Nora, the bakery and the label sell; Ada and Ben buy.
   nora: demoAccount("nora@demo.example", "demo-harbor-atelier-7"),
+  bakery: demoAccount("bakery@demo.example", "demo-quiet-workshop-7"),
+  label: demoAccount("depot@demo.example", "demo-quiet-workshop-7"),
   ada: demoAccount("ada@demo.example", "demo-willow-teapot-7"),
   ben: demoAccount("ben@demo.example", "demo-copper-kettle-7"),
 });

@@ -1,24 +1,15 @@
 // The pages that are checked for accessibility and size. Add new pages here.
 import { expect } from "@playwright/test";
 
-import {
-  buyShipped,
-  createDrop,
-  expectDropStatus,
-  fromNow,
-  harborLantern,
-  placeOrder,
-  SHIPS_TO,
-  winterKiln,
-} from "./api.js";
+import { buyShipped, createDrop, demoDrop, expectDropStatus, fromNow, placeOrder, SHIPS_TO } from "./api.js";
 
 const HOUR_MS = 3_600_000;
 
 /** Creates what the pages show, and returns their paths by the role that visits them. */
 export async function pagesByRole({ nora, ada }) {
-  const live = await harborLantern(nora);
+  const live = await demoDrop(nora, "Oatmeal mug");
   const order = await placeOrder(ada, live.id);
-  const kiln = await winterKiln(nora);
+  const kiln = await demoDrop(nora, "Winter Kiln");
   const cart = await placeOrder(ada, kiln.id, { sku: "piece-1", payment_method: undefined });
   await ada("PUT", `/v1/orders/${cart.id}/lines/piece-2`, { quantity: 1 });
   const draw = await createDrop(nora, { stock: 3, mode: "draw", draw_at: fromNow(HOUR_MS) });

@@ -1,7 +1,9 @@
 // Uploading photos, and waiting for a node to convert them.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect } from "@playwright/test";
 
-import { nodes, TIMEOUT_MS } from "./environment.js";
+import { TIMEOUT_MS } from "./environment.js";
 
 /** Nodes convert photos at a low priority, which takes long on a busy machine. */
 export const CONVERSION = { timeout: 5 * TIMEOUT_MS };
@@ -23,14 +25,36 @@ export async function expectPhoto(page) {
   await expect(photos.first()).toBeVisible();
 }
 
-/** Uploads a photo of one of the demo's drawings, and returns its id. */
+/** The file of one of the demo's pictures, such as "jug". */
+export const sampleFile = (name) => readFileSync(join(__dirname, `../../../node/daemon/demo-pictures/${name}.jpg`));
+
+/** Uploads one of the demo's pictures, which a demo stores without converting it. Returns its id. */
+export const uploadSample = async (seller, name) => (await seller("POST", "/v1/pictures", sampleFile(name))).id;
+
+/** The demo's pictures, by what they show. */
+const SUBJECTS = {
+  cup: ["mug-oat", "mug-blue", "cup", "mug-red", "cup-white"],
+  vessel: ["vase-blue", "vase-red", "bottle", "jar", "bottle-dark"],
+  pot: ["jug", "bowl-dark", "jug-white", "bowl-green", "jar-green"],
+  bread: ["loaf", "bun", "focaccia", "rye", "baguette", "cookie"],
+  wear: ["tee-1", "tee-2", "tee-3", "tee-4", "tee-5", "tee-6"],
+};
+
+/** A new JPEG in the size of the page's viewport, which a node has to convert. A motif is like "cup/2". */
+export async function takePhoto(page, motif) {
+  const [subject, number] = motif.split("/");
+  const names = SUBJECTS[subject];
+  const source = `data:image/jpeg;base64,${sampleFile(names[number % names.length]).toString("base64")}`;
+  await page.setContent(
+    `<body style="margin: 0"><img src="${source}" style="display: block; width: 100vw; height: 100vh; object-fit: cover">`,
+  );
+  return page.screenshot({ type: "jpeg" });
+}
+
+/** Uploads a photo in the size of `viewport`, and returns its id. */
 export async function photograph(newVisitor, seller, viewport, motif) {
   const page = await newVisitor({ viewport });
-  await page.goto("/robots.txt");
-  await page.setContent(
-    `<body style="margin: 0"><img src="${nodes[0]}/art/${motif}" style="display: block; width: 100vw; height: 100vh; object-fit: cover">`,
-  );
-  const { id } = await seller("POST", "/v1/pictures", await page.screenshot({ type: "jpeg" }));
+  const { id } = await seller("POST", "/v1/pictures", await takePhoto(page, motif));
   await page.context().close();
   return id;
 }

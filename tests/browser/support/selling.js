@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect } from "@playwright/test";
 
-import { CONVERSION } from "./photos.js";
+import { CONVERSION, takePhoto } from "./photos.js";
 import { idInUrl, mailedCode, pay } from "./steps.js";
 
 export const PHONE = { viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true, locale: "en-GB" };
@@ -18,13 +18,12 @@ export async function capture(page, name, options = {}) {
   await page.screenshot({ path: join(folder, `${name}.png`), ...options });
 }
 
-/** Takes photos of the demo's drawings. */
+/** Takes photos for a file input, of each motif in turn. */
 export async function takePhotos(newVisitor, motifs, count) {
   const page = await newVisitor({ viewport: { width: 400, height: 400 } });
   const photos = [];
   for (let index = 0; index < count; index += 1) {
-    await page.goto(`/art/${motifs[index % motifs.length]}/${index}`);
-    const buffer = await page.screenshot({ type: "jpeg" });
+    const buffer = await takePhoto(page, `${motifs[index % motifs.length]}/${index}`);
     photos.push({ name: `IMG_${1000 + index}.jpg`, mimeType: "image/jpeg", buffer });
   }
   await page.context().close();

@@ -70,7 +70,13 @@ pub(super) fn open_pictures(config: &NodeConfig, consensus: &Consensus) -> anyho
     let files = files.with_context(|| format!("opening {PICTURES_FOLDER} in the data directory"))?;
     files.set_peers(Arc::new(consensus.clone()));
     // The program that runs, even after an upgrade has replaced its file.
-    Pictures::open(&config.pictures, files, Converter::Process("/proc/self/exe".into())).context("preparing pictures")
+    let program = "/proc/self/exe".into();
+    let converter = if settings::is_demo(config) {
+        Converter::Demo { program, prepared: crate::demo::PICTURES }
+    } else {
+        Converter::Process(program)
+    };
+    Pictures::open(&config.pictures, files, converter).context("preparing pictures")
 }
 
 /// The signing keys of access tokens: replicated to all nodes and rotated automatically.

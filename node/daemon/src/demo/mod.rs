@@ -24,7 +24,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::supervise::{Event, supervise};
 use plan::Plan;
-pub use seed::SIGN_INS;
+pub use seed::{PICTURES, SIGN_INS};
 
 /// Timeout for all nodes to become ready; a first start needs about two seconds.
 const READY_TIMEOUT: Duration = Duration::from_secs(60);

@@ -13,7 +13,7 @@ use livedrop_http::rest::OPERATOR_TOKEN_FILE;
 use crate::app::settings;
 use crate::demo::certificates;
 use crate::demo::plan::Plan;
-use crate::demo::seed::{ACCOUNTS, Account, SeededShop};
+use crate::demo::seed::{ACCOUNTS, Account, OTHER_CREATORS, SeededShop};
 use crate::supervise::Event;
 
 /// The default endpoints of `livedropctl`.
@@ -70,7 +70,7 @@ pub(super) fn print_summary(plan: &Plan, pids: &Pids, shop: Option<&SeededShop>)
     }
     if let Some(shop) = shop {
         print_line("\nSign-ins");
-        for Account { role, email, password, .. } in &ACCOUNTS {
+        for Account { role, email, password, .. } in ACCOUNTS.iter().chain(&OTHER_CREATORS) {
             print_line(format_args!("  {:<9} {email:<22} {password}", format!("{role:?}").to_lowercase()));
         }
         if settings::outbox(&plan.nodes[0]).is_some() {

@@ -38,8 +38,32 @@ const HEAD_BYTES: usize = 8;
 pub enum Converter {
     /// `livedropd`, as a process for each picture.
     Process(PathBuf),
+    /// The same, except for the demo's own pictures.
+    Demo { program: PathBuf, prepared: &'static [PreparedPicture] },
     /// This process, for tests.
     Here,
+}
+
+/// A picture that is part of the program, and needs no conversion.
+pub struct PreparedPicture {
+    pub name: &'static str,
+    pub width: u32,
+    pub height: u32,
+    /// One for each width, then the preview. An empty one is the same as the one before.
+    pub jpegs: [&'static [u8]; 5],
+}
+
+impl PreparedPicture {
+    /// The file of its greatest width. An upload of exactly these bytes stands for the picture.
+    pub fn original(&self) -> &'static [u8] {
+        let [widths @ .., _preview] = self.jpegs;
+        widths.into_iter().rfind(|jpeg| !jpeg.is_empty()).unwrap_or_default()
+    }
+
+    fn converted(&self) -> ConvertedPicture {
+        let content = join_sizes(&self.jpegs.map(<[u8]>::to_vec));
+        ConvertedPicture { width: self.width, height: self.height, content: content.into() }
+    }
 }
 
 /// The upright size of a picture, and the content to store.
@@ -63,6 +87,13 @@ impl Converter {
     ) -> Result<ConvertedPicture, PictureError> {
         match self {
             Converter::Process(program) => run_process(program, limit, &upload).await,
+            Converter::Demo { program, prepared } => {
+                let found = prepared.iter().find(|picture| picture.original() == &upload[..]);
+                match found {
+                    Some(picture) => Ok(picture.converted()),
+                    None => run_process(program, limit, &upload).await,
+                }
+            }
             Converter::Here => {
                 let converted = tokio::task::spawn_blocking(move || convert(&upload)).await;
                 let (width, height, content) = converted.unwrap_or(Err(Unusable::Unreadable))?;
@@ -189,6 +220,21 @@ mod tests {
             assert_eq!(refused.as_deref(), Some("This picture cannot be read."), "{program}");
         }
         assert!(matches!(run("/nowhere/livedropd").await, Err(PictureError::Unavailable(_))));
+    }
+
+    #[tokio::test]
+    async fn a_demo_skips_the_conversion_only_for_its_own_pictures() {
+        static PREPARED: &[PreparedPicture] =
+            &[PreparedPicture { name: "jug", width: 4, height: 5, jpegs: [b"small", b"", b"large", b"", b"preview"] }];
+        let converter = Converter::Demo { program: "/bin/false".into(), prepared: PREPARED };
+
+        let own = converter.convert(Bytes::from_static(b"large")).await.unwrap();
+        assert_eq!((own.width, own.height), (4, 5));
+        assert!(own.content.ends_with(b"smalllargepreview"));
+
+        for other in ["", "small", "larger"] {
+            assert!(matches!(converter.convert(Bytes::from(other)).await, Err(PictureError::Refused(_))), "{other}");
+        }
     }
 
     #[test]

@@ -33,7 +33,7 @@ use tokio::sync::{Mutex as AsyncMutex, Semaphore};
 
 use self::bucket::Bucket;
 pub use self::bucket::read_keys;
-pub use self::converter::{Converter, run_converter};
+pub use self::converter::{Converter, PreparedPicture, run_converter};
 pub use self::worker::PictureWorker;
 
 /// Uploads that are converted or wait for it: one, and four.

@@ -2,7 +2,6 @@
 
 use livedrop_bridge::DemoAccount;
 use livedrop_proto::rest::accounts::Role;
-use livedrop_proto::rest::pictures::Profile;
 use livedrop_proto::rest::seller_details::{NewSellerDetails, SellerKind};
 
 /// An account. The passwords are public, and the nodes listen on this machine only.
@@ -14,7 +13,7 @@ pub(in crate::demo) struct Account {
     pub display_name: &'static str,
 }
 
-/// The accounts that are printed to the user.
+/// The accounts that the documentation uses.
 pub(in crate::demo) const ACCOUNTS: [Account; 4] = [
     Account {
         role: Role::Operator,
@@ -22,12 +21,7 @@ pub(in crate::demo) const ACCOUNTS: [Account; 4] = [
         password: "demo-lantern-keeper-7",
         display_name: "Demo operator",
     },
-    Account {
-        role: Role::Creator,
-        email: "nora@demo.example",
-        password: "demo-harbor-atelier-7",
-        display_name: "Atelier Nora",
-    },
+    NORA,
     Account { role: Role::Buyer, email: "ada@demo.example", password: "demo-willow-teapot-7", display_name: "Ada" },
     Account { role: Role::Buyer, email: "ben@demo.example", password: "demo-copper-kettle-7", display_name: "Ben" },
 ];
@@ -43,18 +37,6 @@ const fn button(text: &'static str, account: &Account, leads_to: &'static str) -
     DemoAccount { text, email: account.email, password: account.password, landing_path: leads_to }
 }
 
-/// What the page of Nora says.
-pub(super) fn profile_of_nora() -> Profile {
-    Profile {
-        text:
-            "I grew up beside the harbor, and it is in everything I make: lamps, clocks and maps.\n\nEach edition is \
-               small and is not made again."
-                .to_owned(),
-        links: vec!["https://atelier-nora.example".to_owned()],
-        picture: None,
-    }
-}
-
 /// Invented seller details of a creator.
 pub(super) fn seller_details_of(creator: &Account) -> NewSellerDetails {
     NewSellerDetails::builder()
@@ -66,14 +48,17 @@ pub(super) fn seller_details_of(creator: &Account) -> NewSellerDetails {
         .build()
 }
 
-/// More creators besides Nora, who is in [`ACCOUNTS`].
-pub(super) const CREATORS: [Account; 5] = [
-    creator("press@demo.example", "Night Press"),
-    creator("kiln@demo.example", "Kiln & Salt"),
-    creator("dock@demo.example", "Dockside Works"),
-    creator("signal@demo.example", "Slow Signal"),
-    creator("bluehour@demo.example", "Blue Hour Records"),
-];
+pub(super) const NORA: Account = Account {
+    role: Role::Creator,
+    email: "nora@demo.example",
+    password: "demo-harbor-atelier-7",
+    display_name: "Atelier Nora",
+};
+pub(super) const BAKERY: Account = creator("bakery@demo.example", "Tumbleloaf Bakery");
+pub(super) const LABEL: Account = creator("depot@demo.example", "Depot 0340");
+
+/// The creators besides Nora, who is in [`ACCOUNTS`].
+pub(in crate::demo) const OTHER_CREATORS: [Account; 2] = [BAKERY, LABEL];
 
 const fn creator(email: &'static str, display_name: &'static str) -> Account {
     Account { role: Role::Creator, email, password: "demo-quiet-workshop-7", display_name }
@@ -93,11 +78,6 @@ const fn buyer_account(email: &'static str, display_name: &'static str) -> Accou
     Account { role: Role::Buyer, email, password: "demo-paper-lighthouse-7", display_name }
 }
 
-/// All creators, in the order of [`PRODUCTS`](super::products::PRODUCTS).
-pub(super) fn creators() -> impl Iterator<Item = &'static Account> {
-    std::iter::once(&ACCOUNTS[1]).chain(&CREATORS)
-}
-
 impl Account {
     /// The account for a test purchase.
     pub fn buyer() -> &'static Self {
@@ -113,9 +93,9 @@ mod tests {
 
     #[test]
     fn accounts_are_unique_and_have_the_expected_roles() {
-        let all = || ACCOUNTS.iter().chain(&CREATORS).chain(&BUYERS);
+        let all = || ACCOUNTS.iter().chain(&OTHER_CREATORS).chain(&BUYERS);
         assert_eq!(all().map(|account| account.email).collect::<BTreeSet<_>>().len(), all().count());
-        assert!(creators().all(|account| account.role == Role::Creator));
+        assert!([NORA, BAKERY, LABEL].iter().all(|account| account.role == Role::Creator));
         assert_eq!(Account::buyer().role, Role::Buyer);
     }
 }

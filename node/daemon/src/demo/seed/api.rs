@@ -4,18 +4,21 @@ use std::marker::PhantomData;
 use std::time::Duration;
 
 use anyhow::{Context, ensure};
+use bytes::Bytes;
 use livedrop_domain::state_version;
 use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, Role, SignIn};
 use livedrop_proto::rest::admin::AdminCreateAccount;
 use livedrop_proto::rest::api_keys::Sites;
 use livedrop_proto::rest::connect::{ConnectedStatus, PaymentRoute, SandboxReview, StartOnboarding};
 use livedrop_proto::rest::drops::{DropStage, ListDrops, ReadDrop, Restock};
-use livedrop_proto::rest::entries::NewEntry;
+use livedrop_proto::rest::entries::{NewEntry, NewPick};
 use livedrop_proto::rest::lines::LineQuantity;
 use livedrop_proto::rest::list::LIMIT_MAX;
+use livedrop_proto::rest::look::{ChangeLook, Look};
 use livedrop_proto::rest::models::{Drop, NewDrop, NewProduct, Product, ShippingAddress};
 use livedrop_proto::rest::operations::{self as op, Operation};
 use livedrop_proto::rest::orders::{OrderStatus, PayOrder, PlaceOrder};
+use livedrop_proto::rest::pickup::PickupChoice;
 use livedrop_proto::rest::pictures::Profile;
 use livedrop_proto::rest::problem::{Problem, code};
 use livedrop_proto::rest::products::ListProducts;
@@ -26,11 +29,15 @@ use reqwest::header::CONTENT_TYPE;
 use reqwest::{Client, RequestBuilder, StatusCode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use tokio::sync::Semaphore;
 
 use super::accounts::Account;
-use super::products::DemoProduct;
+use super::catalogue::{DemoCreator, DemoProduct, Line};
+use super::pictures;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
+/// A node refuses more than five uploads at a time.
+const UPLOADS_MAX: usize = 4;
 const CONNECT: &str = "open a sandbox account";
 const APPROVE: &str = "approve a creator";
 
@@ -38,12 +45,14 @@ const APPROVE: &str = "approve a creator";
 pub(super) struct Api {
     client: Client,
     node: String,
+    uploads: Semaphore,
 }
 
 /// A signed-in account.
 pub(super) struct SignedIn {
     token: String,
     id: String,
+    name: &'static str,
 }
 
 /// A request whose response is an `R`.
@@ -100,7 +109,7 @@ pub(super) fn json_string(value: &impl Serialize) -> String {
 impl Api {
     pub fn new(node: &str) -> anyhow::Result<Self> {
         let client = Client::builder().timeout(REQUEST_TIMEOUT).no_proxy().build()?;
-        Ok(Self { client, node: node.to_owned() })
+        Ok(Self { client, node: node.to_owned(), uploads: Semaphore::new(UPLOADS_MAX) })
     }
 
     /// Fails with a transient error until the cluster has the newest state version, which the sample data needs.
@@ -171,7 +180,7 @@ impl Api {
     pub async fn sign_in(&self, account: &Account) -> anyhow::Result<SignedIn> {
         let body = SignIn { email: account.email.to_owned(), password: account.password.to_owned() };
         let session = self.send("sign in", self.call(op::SignIn::new(body))).await?;
-        Ok(SignedIn { token: session.access_token, id: session.account.id })
+        Ok(SignedIn { token: session.access_token, id: session.account.id, name: account.display_name })
     }
 
     /// The creator's products, up to a hundred. Linearizable: an earlier attempt's changes must be visible, or they would
@@ -199,12 +208,27 @@ impl Api {
         Ok(self.send("list drops", call).await?.items)
     }
 
-    pub async fn create_product(&self, creator: &SignedIn, product: &DemoProduct) -> anyhow::Result<Product> {
+    /// Uploads one of the demo's pictures, and returns its id.
+    async fn upload(&self, creator: &SignedIn, name: &str) -> anyhow::Result<String> {
+        let file = pictures::file(name).with_context(|| format!("the demo has no picture {name}"))?;
+        let _turn = self.uploads.acquire().await?;
+        let call = self.call(op::UploadPicture::new(Bytes::from_static(file))).with_token(&creator.token);
+        Ok(self.send("upload a picture", call).await?.id)
+    }
+
+    pub async fn create_product(
+        &self,
+        creator: &SignedIn,
+        product: &DemoProduct,
+        tags: &[&str],
+    ) -> anyhow::Result<Product> {
+        let picture = self.upload(creator, product.picture).await?;
         let body = NewProduct::builder()
             .name(product.name.to_owned())
             .description(product.description.to_owned())
-            .price(Money { amount: product.price_minor_units, currency: "EUR".to_owned() })
-            .tags(product.tags.split(' ').map(str::to_owned).collect())
+            .price(Money { amount: product.euros * 100, currency: "EUR".to_owned() })
+            .tags(tags.iter().copied().map(str::to_owned).collect())
+            .pictures(vec![picture])
             .build();
         self.send("create a product", self.call(op::CreateProduct::new(body)).with_token(&creator.token)).await
     }
@@ -217,53 +241,65 @@ impl Api {
         self.send("end a drop", self.call(op::EndDrop::new(id)).with_token(&creator.token)).await
     }
 
-    /// Enters a drop's draw. Idempotent.
-    pub async fn enter(&self, buyer: &SignedIn, drop_id: &str) -> anyhow::Result<()> {
-        let call = self.call(op::EnterDrop::new(drop_id, NewEntry::default())).with_token(&buyer.token);
-        self.send("enter a draw", call).await.map(drop)
+    /// Enters a drop's draw or waiting room for one item. Idempotent.
+    pub async fn enter(&self, buyer: &SignedIn, drop_id: &str, sku: &str) -> anyhow::Result<()> {
+        let entry = NewEntry::builder().picks(vec![NewPick::builder().sku(sku).build()]).build();
+        let call = self.call(op::EnterDrop::new(drop_id, entry)).with_token(&buyer.token);
+        self.send("enter a drop", call).await.map(drop)
     }
 
-    /// Buys and pays. Idempotent by `key`.
-    pub async fn buy(
-        &self,
-        buyer: &SignedIn,
-        drop_id: &str,
-        sku: Option<&str>,
-        quantity: u32,
-        card: &str,
-        key: String,
-    ) -> anyhow::Result<()> {
-        let (drop_id, sku) = (drop_id.to_owned(), sku.map(str::to_owned));
-        let order = PlaceOrder { drop_id, sku, quantity, payment_method: Some(card.to_owned()) };
+    /// Buys one unit of a drop's only item, and pays. Idempotent by `key`.
+    pub async fn buy(&self, buyer: &SignedIn, drop_id: &str, card: &str, key: String) -> anyhow::Result<()> {
+        let order =
+            PlaceOrder { drop_id: drop_id.to_owned(), sku: None, quantity: 1, payment_method: Some(card.to_owned()) };
         let call = self.call(op::PlaceOrder::new(order)).with_token(&buyer.token).with_key(key);
         self.send("buy", call).await.map(drop)
     }
 
-    /// Buys one unit of each item with one payment, or completes an interrupted attempt.
-    pub async fn buy_cart(
-        &self,
-        buyer: &SignedIn,
-        drop_id: &str,
-        skus: &[String],
-        address: ShippingAddress,
-    ) -> anyhow::Result<()> {
+    /// Places and pays a buyer's one sample order in a drop, or completes an interrupted attempt.
+    pub async fn check_out(&self, buyer: &SignedIn, drop: &Drop, lines: &[Line]) -> anyhow::Result<()> {
         let token = &buyer.token;
-        let first =
-            PlaceOrder { drop_id: drop_id.to_owned(), sku: skus.first().cloned(), quantity: 1, payment_method: None };
-        let place = self.call(op::PlaceOrder::new(first)).with_token(token).with_key(format!("cart-{drop_id}"));
-        let id = self.send("start a cart", place).await?.id;
+        let (&(sku, quantity), further_lines) = lines.split_first().context("a sample order has no lines")?;
+        let first = PlaceOrder { drop_id: drop.id.clone(), sku: Some(sku.to_owned()), quantity, payment_method: None };
+        let place = self.call(op::PlaceOrder::new(first)).with_token(token).with_key(format!("sample-{}", drop.id));
+        let id = self.send("place an order", place).await?.id;
+
         // A repeated request gets the order as it was placed.
         let read = op::ReadOrder::new(&id);
         if self.send("read an order", self.call(read).with_token(token)).await?.status != OrderStatus::Reserved {
             return Ok(());
         }
-        for sku in skus.iter().skip(1) {
-            let add = op::SetOrderLine::new(&id, sku, LineQuantity::new(1));
+
+        for &(sku, quantity) in further_lines {
+            let add = op::SetOrderLine::new(&id, sku, LineQuantity::new(quantity));
             self.send("add to a cart", self.call(add).with_token(token)).await?;
         }
-        self.send("set an address", self.call(op::SetOrderAddress::new(&id, address)).with_token(token)).await?;
+        self.choose_delivery(buyer, drop, &id).await?;
+
         let pay = op::PayOrder::new(&id, PayOrder { payment_method: "pm_card_ok".to_owned() });
-        self.send("pay", self.call(pay).with_token(token).with_key(format!("pay-{id}"))).await.map(drop)
+        self.send("pay", self.call(pay).with_token(token).with_key(format!("pay-{id}"))).await?;
+        Ok(())
+    }
+
+    /// Gives an order the first pickup slot or an address, if its drop needs either.
+    async fn choose_delivery(&self, buyer: &SignedIn, drop: &Drop, order_id: &str) -> anyhow::Result<()> {
+        if let Some(slot) = drop.pickup.as_ref().and_then(|pickup| pickup.slots.first()) {
+            let choice = PickupChoice::builder().name(buyer.name).starts_at(&slot.starts_at).build();
+            let call = self.call(op::SetOrderPickup::new(order_id, choice)).with_token(&buyer.token);
+            self.send("choose a pickup", call).await?;
+        } else if !drop.ships_to.is_empty() {
+            // Each buyer has a street of their own, since the studio points out shared addresses.
+            let address = ShippingAddress::builder()
+                .name(buyer.name)
+                .line1(format!("{}straße 2", buyer.name))
+                .postal_code("01067")
+                .city("Dresden")
+                .country("DE")
+                .build();
+            let call = self.call(op::SetOrderAddress::new(order_id, address)).with_token(&buyer.token);
+            self.send("set an address", call).await?;
+        }
+        Ok(())
     }
 
     /// A linearizable read of a drop.
@@ -289,11 +325,24 @@ impl Api {
     }
 
     /// Sets what the page of a creator says, unless it says something.
-    pub async fn introduce(&self, creator: &SignedIn, profile: &Profile) -> anyhow::Result<()> {
+    pub async fn introduce(&self, creator: &SignedIn, sample: &DemoCreator) -> anyhow::Result<()> {
         let stored = self.send("read a profile", self.call(op::ReadProfile::new()).with_token(&creator.token)).await?;
         if stored == Profile::default() {
-            let call = self.call(op::SetProfile::new(profile.clone())).with_token(&creator.token);
+            let profile =
+                Profile { text: sample.about.to_owned(), links: vec![sample.website.to_owned()], picture: None };
+            let call = self.call(op::SetProfile::new(profile)).with_token(&creator.token);
             self.send("set a profile", call).await?;
+        }
+        Ok(())
+    }
+
+    /// Sets the look of a creator who has chosen none.
+    pub async fn choose_look(&self, creator: &SignedIn, sample: &DemoCreator) -> anyhow::Result<()> {
+        let stored = self.send("read a look", self.call(op::ReadLook::new()).with_token(&creator.token)).await?;
+        if stored == Look::default() {
+            let banner = self.upload(creator, sample.banner).await?;
+            let look = ChangeLook::builder().style(sample.style).colour(sample.colour).banner(banner).build();
+            self.send("choose a look", self.call(op::EditLook::new(look)).with_token(&creator.token)).await?;
         }
         Ok(())
     }

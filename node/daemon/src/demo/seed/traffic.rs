@@ -4,20 +4,18 @@
 use std::time::Duration;
 
 use livedrop_proto::rest::drops::DropStatus;
-use livedrop_proto::rest::models::Drop;
 use tokio::time::{Instant, sleep};
 
-use super::accounts::{BUYERS, creators};
+use super::accounts::BUYERS;
 use super::api::{Api, SignedIn};
+use super::catalogue::{ALWAYS_ON_SALE, CREATORS};
 use crate::demo::plan::Plan;
 
 /// Access tokens are valid for 15 minutes.
 const SESSION_LIFETIME: Duration = Duration::from_secs(600);
-/// Restock threshold of the most popular product.
+/// The documentation buys from the same drop, so it is restocked before it sells out.
 const RESTOCK_BELOW: u64 = 5;
 const RESTOCK_UNITS: u64 = 30;
-/// The products that are bought. The first one is also used in the documentation and must not stay sold out.
-const PRODUCTS_TO_BUY: [&str; 2] = ["Harbor Lantern", "Dock Worker Jacket"];
 
 struct SimulatedBuyers {
     /// All nodes, used in turn.
@@ -59,8 +57,8 @@ impl SimulatedBuyers {
         for account in &BUYERS {
             people.push(node.sign_in(account).await?);
         }
-        for account in creators() {
-            sellers.push(node.sign_in(account).await?);
+        for creator in &CREATORS {
+            sellers.push(node.sign_in(creator.account).await?);
         }
         Ok(SimulatedBuyers { nodes, buyers: people, creators: sellers, turn })
     }
@@ -81,17 +79,15 @@ impl SimulatedBuyers {
         }
         let card = if self.turn % 9 == 5 { "pm_card_declined" } else { "pm_card_ok" };
         let live = node.live_drops().await?;
-        let drops =
-            |name: &&str| live.iter().find(|drop| drop.product.name == **name && drop.status == DropStatus::Live);
-        let drops: Vec<&Drop> = PRODUCTS_TO_BUY.iter().filter_map(drops).collect();
-        let Some(drop) = drops.get(self.random_below(drops.len().max(1) as u64) as usize) else { return Ok(()) };
-        let left = |drop: &Drop| drop.items.iter().map(|item| item.available).sum::<u64>();
-        if drop.product.name == PRODUCTS_TO_BUY[0] && left(drop) <= RESTOCK_BELOW {
+        let on_sale = live.iter().find(|drop| drop.name() == ALWAYS_ON_SALE && drop.status == DropStatus::Live);
+        let Some(drop) = on_sale else { return Ok(()) };
+
+        let left: u64 = drop.items.iter().map(|item| item.available).sum();
+        if left <= RESTOCK_BELOW {
             node.restock(&self.creators[0], &drop.id, RESTOCK_UNITS).await?;
         }
-        let there: Vec<_> = drop.items.iter().filter(|item| item.available > 0).collect();
-        let Some(item) = there.get(self.random_below(there.len().max(1) as u64) as usize) else { return Ok(()) };
+
         let key = format!("crowd-{:016x}", self.random_below(u64::MAX));
-        node.buy(buyer, &drop.id, Some(&item.sku), 1, card, key).await
+        node.buy(buyer, &drop.id, card, key).await
     }
 }
