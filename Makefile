@@ -62,8 +62,8 @@ demo-build: set-up
 demo: demo-build ## runs three nodes with sample data on 8081, 8082, 8083; DEMO="--empty --dir DIR" passes flags
 	@exec $(dev)/livedropd demo $(DEMO)
 
-screenshots: demo-build ## retakes the screenshots in docs/images from a new demo; installs Chromium if it is missing
-	@scripts/set-up browser
+screenshots: demo-build ## retakes the screenshots in docs/images from a new demo; installs Chromium and a font if they are missing
+	@scripts/set-up screenshots
 	@scripts/screenshots $(dev)/livedropd
 
 package: dist ## builds a Debian package; TO=DIR sets the output folder

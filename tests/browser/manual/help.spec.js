@@ -1,9 +1,9 @@
 // Follows the guides at /help on a phone, and saves their pictures in SCREENSHOTS/help. `scripts/screenshots` runs this.
-import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { buyShipped, demoDrop, fromNow } from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
+import { saveScreen } from "../support/screenshots.js";
 import {
   addButton,
   cell,
@@ -22,24 +22,13 @@ import { signIn } from "../support/steps.js";
 const SCREEN = { width: 390, height: 640 };
 const DEVICE = { ...PHONE, viewport: SCREEN, deviceScaleFactor: 1.5, timezoneId: "UTC", colorScheme: "light" };
 
-/** Saves the screen, from the element `top` on. The pictures are part of the program, and WebP keeps them small. */
+/** Saves the screen, from the element `top` on. The pictures are part of the program, so they must be small. */
 async function capture(page, name, top = page.locator("body")) {
   await page.evaluate(() => document.activeElement.blur());
   await top.evaluate((element) =>
     scrollTo({ top: element.getBoundingClientRect().top + scrollY - 16, behavior: "instant" }),
   );
-  const png = await page.screenshot({ animations: "disabled" });
-  const webp = await page.evaluate(async (base64) => {
-    const image = new Image();
-    image.src = `data:image/png;base64,${base64}`;
-    await image.decode();
-    const canvas = Object.assign(document.createElement("canvas"), { width: image.width, height: image.height });
-    canvas.getContext("2d").drawImage(image, 0, 0);
-    return canvas.toDataURL("image/webp", 0.7).split(",")[1];
-  }, png.toString("base64"));
-  const folder = join(process.env.SCREENSHOTS, "help");
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, `${name}.webp`), webp, "base64");
+  await saveScreen(page, join(process.env.SCREENSHOTS, "help", `${name}.webp`), 0.7);
 }
 
 const heading = (page, name) => page.getByRole("heading", { name, exact: true });
@@ -53,7 +42,7 @@ test("a seller's first drop", async ({ newVisitor, nora, ben }) => {
   await startWithPhotos(page, photos);
   const pieces = [
     { name: "Speckled Mug", price: "42", quantity: "6" },
-    { name: "Bud Vase", price: "29", quantity: "2" },
+    { name: "Rust Vase", price: "29", quantity: "2" },
   ];
   for (const [index, piece] of pieces.entries()) {
     await cell(page, "Name", index + 1).fill(piece.name);

@@ -2,52 +2,57 @@
 // `scripts/screenshots` runs this.
 import { join } from "node:path";
 
-import { buyShipped, demoDrop, expectDropStatus, fromNow, placeOrder } from "../support/api.js";
+import { buyShipped, copyDrop, demoDrop, expectDropStatus, fromNow, placeOrder } from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
-import { idInUrl, pay, payButton, reserve, reserveButton, signIn, signInAs } from "../support/steps.js";
+import { sampleFile } from "../support/photos.js";
+import { saveScreen } from "../support/screenshots.js";
+import { PHONE } from "../support/selling.js";
+import { idInUrl, pay, payButton, reserve, reserveButton, signInAs } from "../support/steps.js";
 
 test.use({ viewport: { width: 1120, height: 630 }, locale: "en-GB", timezoneId: "UTC", colorScheme: "light" });
 
-async function capture(page, path, file) {
-  // High enough for the prices above the cart bar.
-  await page.setViewportSize({ width: 1120, height: 780 });
-  await page.goto(path);
-  await expect(page.getByRole("heading", { name: "Winter Kiln" }).first()).toBeVisible();
-  await page.screenshot({ path: join(process.env.SCREENSHOTS, file) });
+const SHARP_PHONE = { ...PHONE, deviceScaleFactor: 1.5, timezoneId: "Europe/Berlin" };
+
+/** Saves the first screen of a drop. */
+async function captureDrop(page, drop, name) {
+  await page.goto(`/drops/${drop.id}`);
+  await saveScreen(page, join(process.env.SCREENSHOTS, `${name}.webp`), 0.85);
 }
 
-test("drop.png", async ({ page, ada }) => {
-  const drop = await demoDrop(ada, "Winter Kiln");
-  const cart = await placeOrder(ada, drop.id, { sku: "piece-1", payment_method: undefined });
-  await ada("PUT", `/v1/orders/${cart.id}/lines/piece-4`, { quantity: 1 });
-  await signInAs(page, "buyer");
-  await capture(page, `/drops/${drop.id}`, "drop.png");
-});
+test("the README", async ({ newVisitor, nora, ada, ben }) => {
+  const page = await newVisitor(SHARP_PHONE);
+  await captureDrop(page, await demoDrop(ada, "Spring Kiln"), "gallery");
+  await captureDrop(page, await demoDrop(ada, "Night Line"), "bold");
 
-test("studio.png", async ({ page, ada }) => {
-  await signIn(page, "kiln@demo.example", "demo-quiet-workshop-7", "/studio");
-  await capture(page, `/studio/drops/${(await demoDrop(ada, "Winter Kiln")).id}`, "studio.png");
+  const menu = await demoDrop(ada, "Porch Bake");
+  const cart = await placeOrder(ada, menu.id, { sku: "piece-2", quantity: 2, payment_method: undefined });
+  await ada("PUT", `/v1/orders/${cart.id}/lines/piece-3`, { quantity: 1 });
+  await signInAs(page, "buyer");
+  await captureDrop(page, menu, "market");
+  await ada("POST", `/v1/orders/${cart.id}/cancel`);
+
+  const terms = { waiting_room: true, starts_at: fromNow(20 * 60_000) };
+  const room = await copyDrop(nora, await demoDrop(nora, "River Firing"), terms);
+  await ada("PUT", `/v1/drops/${room.id}/entry`, { picks: [{ sku: "piece-1" }, { sku: "piece-2" }] });
+  await ben("PUT", `/v1/drops/${room.id}/entry`, { picks: [{ sku: "piece-2" }] });
+  await page.goto(`/drops/${room.id}`);
+  await nora("PATCH", `/v1/drops/${room.id}`, { starts_at: fromNow(1_000) });
+  await expect(page.getByRole("heading", { name: "It's yours." })).toBeVisible();
+  await captureDrop(page, room, "win");
 });
 
 /** Saves the top of a page. */
 async function captureStep(page, name, height) {
-  const path = join(process.env.SCREENSHOTS, `tutorial-${name}.png`);
+  const path = join(process.env.SCREENSHOTS, `tutorial-${name}.webp`);
   await page.evaluate(() => document.activeElement.blur());
   // What stays in view would otherwise cover the middle of the picture.
   await page.evaluate(() => window.scrollTo(0, 0));
-  await page.screenshot({ path, fullPage: true, clip: { x: 0, y: 0, width: 1120, height } });
-}
-
-/** A product photo in flat colours, which keeps the screenshots small. */
-async function drawMoon(page) {
-  await page.setContent(`<svg width="600" height="600" style="background: #232b4d">
-    <circle cx="300" cy="300" r="190" fill="#f6e7c1"/><circle cx="385" cy="245" r="165" fill="#232b4d"/></svg>`);
-  return { name: "moon.png", mimeType: "image/png", buffer: await page.locator("svg").screenshot() };
+  await saveScreen(page, path, 0.85, { fullPage: true, clip: { x: 0, y: 0, width: 1120, height } });
 }
 
 /** Steps 1 and 2 of the tutorial. Returns the id of the drop. */
-async function planPaperMoon(page) {
-  const photo = await drawMoon(page);
+async function planDrop(page) {
+  const photo = { name: "jar.jpg", mimeType: "image/jpeg", buffer: sampleFile("jar") };
   await page.goto("/sign-up");
   await page.getByLabel("Name").fill("Noor");
   await page.getByLabel(/^Email/).fill("noor@example.com");
@@ -56,7 +61,7 @@ async function planPaperMoon(page) {
   await page.getByRole("button", { name: "Create account" }).click();
   await page.getByRole("link", { name: "Add your first product" }).click();
   await page.waitForURL("**/studio/products/new");
-  await page.getByLabel("Name", { exact: true }).fill("Paper Moon");
+  await page.getByLabel("Name", { exact: true }).fill("Moon jar");
   await page.getByLabel("Photos", { exact: true }).setInputFiles(photo);
   await page.getByLabel("Price").fill("35");
   await page.getByRole("button", { name: "Continue to drop" }).click();
@@ -75,12 +80,12 @@ async function planPaperMoon(page) {
 }
 
 test("the tutorial", async ({ page: creator, newVisitor, ben }) => {
-  const dropId = await planPaperMoon(creator);
+  const dropId = await planDrop(creator);
 
   const buyer = await newVisitor();
   await signInAs(buyer, "buyer");
   await buyer.goto(`/drops/${dropId}`);
-  await expect(buyer.getByRole("button", { name: "Tell me when it opens" })).toBeVisible();
+  await expect(buyer.getByRole("button", { name: "Remind me" })).toBeVisible();
   await captureStep(buyer, "countdown", 575);
 
   await expect(reserveButton(buyer)).toBeEnabled({ timeout: 150_000 });

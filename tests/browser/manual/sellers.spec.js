@@ -107,7 +107,7 @@ test("a yarn dyer sells seven skeins of three colours", async ({ page, newVisito
 test("a baker's menu is collected", async ({ page, newVisitor }) => {
   const menu = Object.entries({ "Rye loaf": "7.50", Baguette: "3.80", "Cinnamon bun": "4" });
   const products = menu.map(([Name, Price]) => [{ Name, Price, Quantity: "30" }]);
-  await planItems({ page, newVisitor }, "Bakery", ["vessel"], products);
+  await planItems({ page, newVisitor }, "Bakery", ["bread"], products);
   await page.getByLabel("Title (optional)").fill("Saturday's menu");
   await page.getByRole("radio", { name: /^No, / }).check();
   await month.offerPickup(page, "Market square", [
@@ -133,7 +133,7 @@ test("a baker's menu is collected", async ({ page, newVisitor }) => {
 
 test("a label sells black and coloured vinyl as a pre-order", async ({ page, newVisitor }) => {
   const vinyl = [...sizes("Low Water LP", "25", ["Black"]), { Variant: "Sea green", Price: "32", Quantity: "10" }];
-  await planItems({ page, newVisitor }, "Label", ["record"], [vinyl]);
+  await planItems({ page, newVisitor }, "Label", ["wear"], [vinyl]);
   await page.getByLabel("Yes, ask customers for an address").check();
   await page.getByLabel("Ships by").fill(fromNow(90 * DAY_MS).slice(0, 10));
   await sellAndShip({ page, newVisitor }, "label", ["Black", "Sea green"], "€63");
@@ -144,7 +144,7 @@ test("an artist sells a print in three sizes for 48 hours", async ({ page, newVi
   await planItems(
     { page, newVisitor },
     "Print studio",
-    ["print"],
+    ["pot"],
     [[{ Name: "Dunes", ...prints[0] }, ...prints.slice(1)]],
   );
   await page.locator("summary", { hasText: "Timed edition" }).click();

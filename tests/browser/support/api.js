@@ -65,15 +65,23 @@ export async function expectDropStatus(client, dropId, status) {
   await expect.poll(() => client("GET", `/v1/drops/${dropId}`)).toMatchObject({ status });
 }
 
-/** One of the drops that every demo starts with, by its name. */
+/** One of the drops that every demo starts with, by its name. Newer ones of that name are ignored. */
 export async function demoDrop(client, name) {
   const { items } = await client("GET", "/v1/drops?limit=100&consistency=linearizable");
-  const drop = items.find((item) => (item.title ?? item.product.name) === name);
+  const drop = items.findLast((item) => (item.title ?? item.product.name) === name);
   expect(drop, `the demo's drop ${name}`).toBeDefined();
-  return drop;
+  return client("GET", `/v1/drops/${drop.id}`);
 }
 
 export const SHIPS_TO = [{ country: "DE", postage: { amount: 490, currency: "EUR" } }];
+
+/** Creates a shipped drop with the title and the items of one that has a cart, and one unit of each. */
+export function copyDrop(seller, drop, fields) {
+  const items = drop.item_details.map(({ sku, product_id, variant }) => ({ sku, product_id, variant, stock: 1 }));
+  const { title, description } = drop;
+  const terms = { title, description, cart: true, items, per_customer_limit: 3, ships_to: SHIPS_TO };
+  return seller("POST", "/v1/drops", { product_id: drop.product.id, ...terms, ...fields });
+}
 
 /** Buys from a drop with `SHIPS_TO`, for a recipient of this name. Returns the id of the order. */
 export async function buyShipped(buyer, dropId, name, quantity = 1, sku = undefined) {
