@@ -4,6 +4,7 @@ use askama::filters::Safe;
 
 /// Names, and paths in a square of 24.
 const ICONS: &[(&str, &str)] = &[
+    ("alert", "M3 12a9 9 0 1 0 18 0 9 9 0 1 0-18 0M12 7.5V13M12 16.2v.3"),
     ("back", "M15 5l-7 7 7 7"),
     ("bell", "M6 16V11a6 6 0 0 1 12 0v5l1.5 2h-15zM10 21h4"),
     ("calendar", "M4 6h16v14H4zM4 11h16M8 3v5M16 3v5"),
