@@ -7,6 +7,7 @@ mod module_deps;
 mod old_features;
 mod set_up;
 mod source;
+mod styles;
 mod texts;
 
 use source::{Source, every_file, files_in};
@@ -83,6 +84,17 @@ fn templates_have_no_words_of_their_own() {
     let of_people = templates.iter().flatten().filter(|file| !file.path.contains("/ops/"));
     let words: Vec<String> = of_people.flat_map(texts::own_words).collect();
     assert!(words.is_empty(), "{} words belong into node/texts:\n{}", words.len(), words.join("\n"));
+}
+
+#[test]
+fn stylesheets_have_no_undefined_tokens_or_unused_classes() {
+    let sheets = files_in("node/pages/static", &[".css"]);
+    let code = files_in("node/pages", &[".rs", ".html", ".js"]);
+    let palette: String = files_in("proto/src/palette", &[".rs"]).into_iter().map(|file| file.text).collect();
+
+    let mut findings = styles::undefined_tokens(&sheets, &palette);
+    findings.extend(styles::unused_classes(&sheets, &code));
+    assert!(findings.is_empty(), "{findings:#?}");
 }
 
 #[test]

@@ -45,6 +45,7 @@ mod stencils;
 mod storefront;
 mod studio;
 mod studio_orders;
+mod styles;
 mod takedowns;
 mod variants_and_free_items;
 mod waiting_room;

@@ -1,0 +1,61 @@
+//! Browsers silently ignore a token that nothing defines, and a rule for a class that no page has.
+
+use std::collections::BTreeSet;
+
+use super::source::Source;
+
+fn is_in_name(letter: char) -> bool {
+    letter.is_ascii_alphanumeric() || letter == '-'
+}
+
+/// The name at the start of a text, and what follows it.
+fn split_name(text: &str) -> (&str, &str) {
+    text.split_at(text.find(|letter| !is_in_name(letter)).unwrap_or(text.len()))
+}
+
+fn without_comments(css: &str) -> String {
+    css.split("/*").map(|part| part.split_once("*/").map_or(part, |(_, after)| after)).collect()
+}
+
+/// Tokens that are read without a default, although neither a stylesheet nor the palette sets them.
+pub fn undefined_tokens(sheets: &[Source], palette: &str) -> BTreeSet<String> {
+    let mut findings = BTreeSet::new();
+    for sheet in sheets {
+        for (name, rest) in sheet.text.split("var(--").skip(1).map(split_name) {
+            let declaration = format!("--{name}:");
+            let is_declared = sheets.iter().any(|other| other.text.contains(&declaration));
+            let is_in_palette = palette.contains(&format!("(\"{name}\", "));
+            let has_default = rest.starts_with(',');
+            if !is_declared && !is_in_palette && !has_default {
+                findings.insert(format!("{}: --{name}", sheet.path));
+            }
+        }
+    }
+    findings
+}
+
+/// Classes in selectors whose name occurs nowhere in the code.
+pub fn unused_classes(sheets: &[Source], code: &[Source]) -> BTreeSet<String> {
+    let words: BTreeSet<&str> = code.iter().flat_map(|file| file.text.split(|letter| !is_in_name(letter))).collect();
+
+    let mut findings = BTreeSet::new();
+    for sheet in sheets {
+        let css = without_comments(&sheet.text);
+        for selector in css.split_inclusive(['{', '}', ';']).filter(|part| part.ends_with('{')) {
+            for (name, _) in selector.split('.').skip(1).map(split_name) {
+                if name.starts_with(char::is_alphabetic) && !words.contains(name) {
+                    findings.insert(format!("{}: .{name}", sheet.path));
+                }
+            }
+        }
+    }
+    findings
+}
+
+#[test]
+fn leftovers_are_found() {
+    let file = |text: &str| [Source { path: "a".to_owned(), text: text.to_owned() }];
+    let sheets = file("/* See b.css. */ .used .gone { --own: var(--ink) var(--own) var(--old) var(--free, 0.5em); }");
+    assert_eq!(Vec::from_iter(undefined_tokens(&sheets, "(\"ink\", self.ink)")), ["a: --old"]);
+    assert_eq!(Vec::from_iter(unused_classes(&sheets, &file("<p class=\"used\">"))), ["a: .gone"]);
+}
