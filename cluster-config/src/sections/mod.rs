@@ -434,7 +434,7 @@ section! {
         /// The logo, which is shown instead of the name: an SVG or PNG file of at most 256 KiB. Letters in an SVG must
         /// be outlines.
         logo: String = String::new(), FILE;
-        /// The colour of buttons and links. It is made darker or lighter where text would not be readable.
+        /// The colour of the shop's buttons, and of creators who have chosen none. Text stays readable with any colour.
         accent: String = String::new(), Text {
             allowed: "a colour such as #1f6f54, or nothing",
             rule: |text| text.is_empty() || is_colour(text),
