@@ -68,8 +68,8 @@
   /** Exchanges the payment for the button that reserves again. The other fields stay as they are. @param {Document} page */
   const showExpiry = (page) => {
     const isNews = !isExpired();
-    for (const id of ["heading", "hold", "item", "totals"]) part(id).replaceWith(part(id, page));
-    for (const gone of document.querySelectorAll("#decline, #wallets, #payment, #order > form.more")) gone.remove();
+    for (const id of ["cart-news", "heading", "hold", "item", "totals"]) part(id).replaceWith(part(id, page));
+    for (const gone of document.querySelectorAll("#decline, #wallets, #payment, .cancel-order")) gone.remove();
     if (isNews) part("announcements").textContent = part("heading").textContent;
   };
 
@@ -86,7 +86,7 @@
       return;
     }
     const canPay = part("pay") && !part("pay").hidden;
-    for (const id of ["item", "totals"]) part(id).replaceWith(part(id, page));
+    for (const id of ["heading", "item", "totals"]) part(id).replaceWith(part(id, page));
     if (canPay) part("pay").hidden = false;
     part("cart-news").textContent = part("cart-news", page).textContent;
     if (part("cart-news").textContent) surprisedAt = Date.now();
@@ -216,11 +216,62 @@
     form().requestSubmit(part("pay"));
   };
 
-  /** @param {DOMStringMap} data */
-  const createElements = ({ currency }) => {
-    const theme = matchMedia("(prefers-color-scheme: dark)").matches ? "night" : "stripe";
+  /** The value of a CSS expression on this page. @param {"color" | "borderRadius"} property @param {string} value */
+  const computed = (property, value) => {
+    const probe = form().appendChild(document.createElement("span"));
+    probe.style[property] = value;
+    const result = getComputedStyle(probe)[property];
+    probe.remove();
+    return result;
+  };
+
+  /** Red, green and blue of a design token, from 0 to 255. @param {string} token */
+  const channelsOf = (token) => {
+    // However a colour was written, a mixture reads as "color(srgb 1 0.5 0)".
+    const mixture = computed("color", `color-mix(in srgb, var(${token}), var(${token}))`);
+    const channels = mixture.split(" ").slice(1, 4);
+    return channels.map((channel) => Math.round(255 * Number.parseFloat(channel)));
+  };
+
+  /** Stripe's frames cannot read the page's design tokens, so they get plain values. @param {string} cornerToken */
+  const appearance = (cornerToken) => {
+    // A browser that cannot compute the tokens keeps Stripe's own colours.
+    if (!CSS.supports("color", "light-dark(red, red)")) return { theme: "stripe" };
+
+    /** @param {string} token */
+    const color = (token) => `rgb(${channelsOf(token).join()})`;
+    const isDark = Math.max(...channelsOf("--paper")) < 128;
+    const { fontFamily, fontSize } = getComputedStyle(document.body);
+    return {
+      theme: isDark ? "night" : "stripe",
+      variables: {
+        fontFamily,
+        fontSizeBase: fontSize,
+        borderRadius: computed("borderRadius", `var(${cornerToken})`),
+        colorPrimary: color("--accent-ink"),
+        colorBackground: color("--card"),
+        colorText: color("--ink"),
+        colorTextSecondary: color("--soft"),
+        colorTextPlaceholder: color("--soft"),
+        colorDanger: color("--wrong"),
+      },
+      rules: {
+        ".Label": { fontSize: "0.875rem", fontWeight: "500" },
+        ".Input": { padding: "14px 12px", borderColor: color("--outline"), boxShadow: "none" },
+        ".Input:focus": { borderColor: color("--ink"), boxShadow: `0 0 0 1px ${color("--ink")}` },
+        ".Input--invalid": { borderColor: color("--wrong") },
+      },
+    };
+  };
+
+  /** @param {DOMStringMap} data @param {string} cornerToken */
+  const createElements = ({ currency }, cornerToken) => {
     const options = { mode: "payment", amount: amountOf(), currency, paymentMethodTypes: ["card"] };
-    return stripe.elements({ ...options, appearance: { theme } });
+    const elements = stripe.elements({ ...options, appearance: appearance(cornerToken) });
+    matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => {
+      if (part("card-field")) elements.update({ appearance: appearance(cornerToken) });
+    });
+    return elements;
   };
 
   /** What Radar gets to know about the buyer. @param {DOMStringMap} data */
@@ -242,13 +293,16 @@
 
   /** @param {DOMStringMap} data */
   const mountCard = (data) => {
-    const elements = createElements(data);
+    const elements = createElements(data, "--round-field");
     // Link would need its own hosts in the content security policy, and also takes other methods than cards.
     const wallets = { link: "never", applePay: "never", googlePay: "never" };
     const card = elements.create("payment", { wallets });
     card.on("loaderror", () => {
       part("pay").hidden = true;
       say(part("card-message").dataset.unloaded ?? "");
+    });
+    card.on("change", (/** @type {StripeObject} */ event) => {
+      data.complete = event.complete ? "true" : "";
     });
     card.mount("#card-field");
     part("pay").hidden = false;
@@ -273,7 +327,7 @@
    * @param {DOMStringMap} data
    */
   const mountWallets = (data) => {
-    const elements = createElements(data);
+    const elements = createElements(data, "--round-button");
     const countries = [...(part("field-country")?.querySelectorAll("option") ?? [])].map(({ value }) => value);
     const ships = countries.length > 0;
     /** The total that the wallet shows. */
@@ -404,6 +458,22 @@
     }
   });
 
+  /** Leads to what the buyer has to do next: an empty field, the card, or the summary with the pay button. */
+  const goOnward = () => {
+    /** @type {HTMLElement | null} */
+    const missing = form().querySelector("input:invalid, select:invalid");
+    const card = part("card-field");
+    const next = missing ?? (card && !card.dataset.complete ? card : part("pay"));
+    next.scrollIntoView({ block: "center" });
+    missing?.focus({ preventScroll: true });
+  };
+
+  document.addEventListener("click", (event) => {
+    if (event.target !== part("onward")) return;
+    event.preventDefault();
+    goOnward();
+  });
+
   document.addEventListener("input", ({ target }) => {
     if (cartOf() && target instanceof Element && target.closest("#checkout")) saveDraft();
   });
@@ -458,8 +528,8 @@
 
   // A phone's keyboard moves the visible part of the page away from the edge that the timer sticks to.
   const keepTimerInView = () => {
-    const top = visualViewport?.scale === 1 ? visualViewport.offsetTop : 0;
-    document.documentElement.style.setProperty("--view-top", `${top}px`);
+    const covered = visualViewport?.scale === 1 ? innerHeight - visualViewport.offsetTop - visualViewport.height : 0;
+    document.documentElement.style.setProperty("--keyboard-height", `${Math.max(0, covered)}px`);
   };
   for (const type of ["scroll", "resize"]) visualViewport?.addEventListener(type, keepTimerInView);
 

@@ -49,7 +49,7 @@ async fn an_order_with_a_parcel_is_paid_after_its_address_was_given() {
     shop.reserve("ada", "ord_1", "drp_live", 1).await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
     let page = ada.get("/orders/ord_1").await.text;
-    assert!(page.contains("Shipping address") && page.contains("/orders/ord_1/pay"), "{page}");
+    assert!(page.contains("Where should it go?") && page.contains("/orders/ord_1/pay"), "{page}");
     assert!(page.contains("<option value=\"AT\">Austria<") && !page.contains("France"), "{page}");
     assert!(!page.contains("http-equiv"), "a page that loads itself again would empty the form");
 

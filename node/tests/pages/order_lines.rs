@@ -271,6 +271,24 @@ async fn an_item_without_shipping_is_picked_up_if_the_drop_offers_that() {
 }
 
 #[tokio::test]
+async fn the_page_of_a_pickup_shows_a_delay_and_warns_if_it_reaches_the_pickup() {
+    let shop = shop_with_unshipped_plate(market_hall("2026-11-28T09:00:00Z", "2026-11-28T10:00:00Z")).await;
+    reserve(&shop, "ord_1", "plate", 1).await;
+    shop.call("ada", "PUT /v1/orders/ord_1/pickup", json!({"name": "Kim", "starts_at": "2026-11-28T09:00:00Z"})).await;
+    shop.pay("ada", "ord_1").await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    assert!(!ada.get(PAGE).await.text.contains("a delay"));
+
+    for (day, is_too_early) in [(27, false), (28, true)] {
+        let delay = json!({"ships_by": format!("2026-11-{day}"), "reason": "No <clay>."});
+        shop.call("mira", "POST /v1/drops/drp_kiln/delay", delay).await;
+        let page = ada.get(PAGE).await;
+        assert_page(&page, 200, &[&format!("a delay until {day} November: No &#60;clay&#62;.")]);
+        assert_eq!(page.text.contains("may not be ready at your pickup time"), is_too_early, "{}", page.text);
+    }
+}
+
+#[tokio::test]
 async fn a_pickup_is_checked_before_a_card_is_asked_for() {
     let slot = json!({"starts_at": "2026-11-24T09:00:00Z", "ends_at": "2026-11-24T10:00:00Z"});
     for has_cart in [true, false] {

@@ -66,7 +66,7 @@ async fn the_checkout_shows_item_and_total_first_and_has_one_form_for_address_an
     let page = ada.get(PAGE).await.text;
     let main = page.split_once("<main").expect("a page has one").1;
     let parts =
-        ["left to pay", "<img", "Ceramic Moon Lamp", "€53.90", "name=\"country\"", "name=\"name\"", "Pay €53.90"];
+        ["Reserved for you", "<img", "Ceramic Moon Lamp", "€53.90", "name=\"country\"", "name=\"name\"", "Pay €53.90"];
     let positions = parts.map(|part| main.find(part).unwrap_or_else(|| panic!("{part} in {main}")));
     assert!(positions.is_sorted(), "{positions:?}");
     assert!(!main[positions[4]..positions[6]].contains("</form>") && !page.contains("/search"), "{page}");
@@ -179,6 +179,34 @@ async fn the_creator_stays_in_the_header_and_the_confirmation_leads_back_to_the_
     }
     assert_eq!(checkout.matches("<time role=\"timer\"").count(), 1, "{checkout}");
     assert!(confirmation.contains("href=\"/drops/drp_live\">Back to the drop</a>"), "{confirmation}");
+}
+
+#[tokio::test]
+async fn the_pages_of_an_order_have_its_creators_look_only_for_its_buyer() {
+    let (shop, mut ada) = paid().await;
+    shop.call("mira", "PATCH /v1/me/look", json!({"style": "market"})).await;
+    let style = |page: PageResponse| {
+        let (_, rest) = page.text.split_once(" data-style=\"").expect("a page has a style");
+        rest.split('"').next().unwrap().to_owned()
+    };
+
+    for url in [PAGE, "/orders/ord_1/receipt", "/orders/ord_1/withdrawal", "/withdrawal?order=ord_1"] {
+        assert_eq!(style(ada.get(url).await), "market", "{url}");
+    }
+    assert_eq!(style(ada.get("/orders").await), "neutral");
+
+    let mut ben = Browser::signed_in(&shop, "ben").await;
+    assert_eq!(style(ben.get("/withdrawal?order=ord_1").await), "neutral");
+}
+
+#[tokio::test]
+async fn items_and_shipping_add_up_to_the_total_before_and_after_the_payment() {
+    for (_shop, mut ada) in [reserved().await, paid().await] {
+        let page = ada.get(PAGE).await.text;
+        for (label, amount) in [("1 item", "€49.00"), ("Shipping", "€4.90"), ("Total", "€53.90")] {
+            assert!(page.contains(&format!("<dt>{label}</dt>\n<dd>{amount}</dd>")), "{label} in {page}");
+        }
+    }
 }
 
 #[tokio::test]

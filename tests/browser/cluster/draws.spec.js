@@ -57,5 +57,5 @@ test("a buyer who is too late reads why", async ({ newVisitor }) => {
   await reserveButton(page).click();
   await page.getByRole("button", { name: "Why?" }).click();
   await expect(page.getByRole("heading", { name: "Why it was sold out" })).toBeVisible();
-  await expect(page.locator("main .lead")).toHaveText(/^The last one was reserved .* before your request/);
+  await expect(page.locator("main .notice")).toHaveText(/^The last one was reserved .* before your request/);
 });

@@ -33,6 +33,16 @@ async function enterAddress(page) {
   await page.getByLabel("Postal code").fill("01067");
 }
 
+/** Stripe is asked for the colours of the page's own fields, also after the device has changed its scheme. */
+async function expectFieldsToMatch(page, colorScheme, theme) {
+  await page.emulateMedia({ colorScheme });
+  const variables = await page.getByLabel("Full name").evaluate((field) => {
+    const { color, backgroundColor } = getComputedStyle(field);
+    return { colorText: color.replaceAll(" ", ""), colorBackground: backgroundColor.replaceAll(" ", "") };
+  });
+  await expect.poll(() => page.evaluate(() => window.testAppearance)).toMatchObject({ theme, variables });
+}
+
 async function payByCard(page, number) {
   await page.frameLocator("#card-field iframe").locator("[name=number]").fill(number);
   await payButton(page).click();
@@ -49,6 +59,8 @@ test("a new buyer pays by card and tracks the shipment", async ({ newVisitor }) 
   });
   await checkOut(buyer);
   await expect(buyer.locator("#wallets")).toBeHidden();
+  await expectFieldsToMatch(buyer, "dark", "night");
+  await expectFieldsToMatch(buyer, "light", "stripe");
   await enterAddress(buyer);
   await payByCard(buyer, "4000 0000 0000 0002");
   await expect(buyer.getByRole("heading", { name: "Your card was declined" })).toBeVisible();

@@ -37,13 +37,22 @@ test("a hold expires while the buyer types, and is taken again", async ({ newVis
 
   await nora("PATCH", `/v1/drops/${drop.id}`, { hold_seconds: 600 });
   await again.click();
-  await expect(page.getByRole("heading", { name: "Reserved for you" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Nearly yours" })).toBeVisible();
   await expect.poll(() => idInUrl(page)).toMatch(/^ord_/);
   expect(idInUrl(page)).not.toBe(order.id);
   for (const [name, value] of Object.entries({ ...typed, city: "Dresden" }))
     await expect(field(name)).toHaveValue(value);
 
-  await payButton(page).scrollIntoViewIfNeeded();
+  // The dock leads to what is missing, and then to the summary with the pay button.
+  const onward = page.locator("#hold").getByText("Continue");
+  await field("city").clear();
+  await page.getByRole("heading", { name: "Nearly yours" }).click();
+  await onward.click();
+  await expect(field("city")).toBeFocused();
+  await page.keyboard.type("Dresden");
+  await onward.click();
+  await expect(payButton(page)).toBeInViewport({ ratio: 1 });
+  await expect(page.locator(".summary")).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole("timer")).toBeInViewport({ ratio: 1 });
   await capture(page, "checkout-pay");
   await payTotal(page, "€52.90");

@@ -16,6 +16,7 @@ use super::names::NameLookup;
 use super::payment_method::PaymentMethod;
 use super::pickup::{self, PickupForm};
 use super::postage::{Postage, expected_parcel};
+use super::sums::Sums;
 use crate::forms::address::{self, AddressForm, TypedAddress};
 use crate::forms::note::NoteField;
 use crate::render::format;
@@ -80,10 +81,7 @@ pub struct Checkout {
     pub rows: Vec<(String, String)>,
     /// How the shipping cost comes about.
     pub shipping_note: Option<String>,
-    /// As in `includes 19% tax`, or `plus tax` while the rate is not known.
-    pub tax: Option<String>,
-    /// Whether the total has added tax in it, or may still get some, in words.
-    pub tax_note: Option<&'static str>,
+    pub sums: Sums,
     pub method: PaymentMethod,
     /// The test card that was chosen.
     pub chosen_method: String,
@@ -149,6 +147,12 @@ impl Checkout {
         let ships_by = drop.ships_by.as_ref().filter(|_| pickup.is_none() && (needs_delivery || !ships));
         rows.extend(ships_by.map(|day| (t("checkout-ships-by").to_owned(), format::day(now, day))));
 
+        let postage = shipping.as_ref().map(|shipping| &shipping.amount);
+        let mut sums = Sums::new(order, postage, added_tax.as_ref(), &total);
+        if added_tax.is_none() {
+            sums.tax_note = tax_rates.words();
+        }
+
         let cart = Cart::new(order, drop);
         let method = if order.status == OrderStatus::Expired {
             PaymentMethod::Expired
@@ -161,11 +165,7 @@ impl Checkout {
         let legal_pages = context.branding().contract_pages(Language::current());
         Ok(Checkout {
             known_address: known.map(|known| address::lines(&known.postal())).unwrap_or_default(),
-            tax: tax_rates.words().filter(|_| added_tax.is_none()),
-            tax_note: match added_tax {
-                Some(_) => Some(t("order-with-tax")),
-                None => (drop.adds_tax() && tax_rates.words().is_some()).then(|| t("terms-plus-tax")),
-            },
+            sums,
             note: if address.is_some() || pickup.is_some() { Some(note) } else { None },
             can_switch: !pickup::is_required(order, drop) && (has_slots || pickup.is_some()),
             pickup,

@@ -1,5 +1,7 @@
 //! What the page of a confirmed order says about its receipt, its shipment and its creator.
 
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
 use livedrop_proto::rest::delivery::ReadAddress;
 use livedrop_proto::rest::messaging::EmailStatus;
 use livedrop_proto::rest::models::{Creator, Drop, Order, Shipment};
@@ -21,8 +23,10 @@ pub struct Confirmation {
     /// The creator, unless the drop is hidden or the buyer's own.
     pub creator: Option<Creator>,
     pub is_following: bool,
-    /// By when it ships, until it does.
+    /// By when it ships, until it does. An order that waits for its pickup has one only if its drop is delayed.
     pub promise: Option<String>,
+    /// Whether that delay lasts until the day of the pickup, or longer.
+    pub is_pickup_too_early: bool,
     pub shipments: Vec<Shipment>,
     /// The lines of the address. Empty without shipping, and once the address was deleted.
     pub address: Vec<String>,
@@ -82,12 +86,22 @@ impl Confirmation {
         {
             form.refuse(typed, wrong);
         }
+
+        let awaits_pickup = pickup_change.is_some() && order.lines.iter().any(|line| line.units_to_deliver() > 0);
+        let promise = match drop {
+            Some(drop) if awaits_parcel(order) => shipping_promise(context, drop),
+            Some(drop) if awaits_pickup => pickup_delay(context, drop),
+            _ => None,
+        };
+        let is_pickup_too_early = promise.is_some() && drop.is_some_and(|drop| is_pickup_too_early(order, drop));
+
         let (creator, is_following) = creator.unzip();
         Ok(Confirmation {
             email: email.ok(),
             creator,
             is_following: is_following == Some(true),
-            promise: drop.filter(|_| form.is_some()).and_then(|drop| promise(context, drop)),
+            promise,
+            is_pickup_too_early,
             shipments,
             address: lines,
             pickup: pickup::lines(context, order, drop).await?,
@@ -98,12 +112,30 @@ impl Confirmation {
         })
     }
 
-    pub fn has_shipping(&self) -> bool {
-        self.form.is_some() || !self.shipments.is_empty()
+    pub fn has_shipping_details(&self) -> bool {
+        self.form.is_some() || !self.shipments.is_empty() && !self.address.is_empty()
+    }
+
+    pub fn has_pickup_details(&self) -> bool {
+        self.pickup_change.is_some() || !self.pickup.is_empty() && self.note.is_some()
     }
 }
 
-fn promise(context: &RequestContext, drop: &Drop) -> Option<String> {
+fn pickup_delay(context: &RequestContext, drop: &Drop) -> Option<String> {
+    let reason = drop.delay_reason.as_ref()?;
+    let day = format::day(context.current_time(), drop.ships_by.as_ref()?);
+    Some(text("order-pickup-delayed").with("day", day).with("reason", reason).to_string())
+}
+
+/// Days are those of UTC, as in the email about the delay.
+fn is_pickup_too_early(order: &Order, drop: &Drop) -> bool {
+    let slot = order.pickup.as_ref().and_then(|pickup| pickup.slot.as_ref());
+    let Some(starts_at) = slot.and_then(|slot| format::parse_time(&slot.starts_at)) else { return false };
+    let Some(ships_by) = drop.ships_by.as_ref().and_then(|day| day.parse::<Date>().ok()) else { return false };
+    starts_at.to_zoned(TimeZone::UTC).date() <= ships_by
+}
+
+fn shipping_promise(context: &RequestContext, drop: &Drop) -> Option<String> {
     let day = format::day(context.current_time(), drop.ships_by.as_ref()?);
     let promise = match &drop.delay_reason {
         Some(reason) => text("order-delayed").with("reason", reason),

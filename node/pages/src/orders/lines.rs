@@ -9,18 +9,24 @@ use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::{Consistency, Money};
 
+use crate::drop_page::TileShape;
 use crate::serving::request_context::RequestContext;
 use crate::text;
 use crate::views::product_image::ProductImage;
 
 const PICTURE_WIDTH: u32 = 160;
+/// The tiles of a drop have this width too, so the browser often has the photo already.
+const PHOTO_WIDTH: u32 = 480;
 
 pub struct LineView {
     pub line: OrderLine,
     pub product: String,
     /// Empty if the product's name says all.
     pub variant: String,
+    /// The URL of a thumbnail.
     pub picture: String,
+    /// Absent unless the picture was uploaded.
+    picture_id: Option<String>,
     /// The price of all its units.
     pub amount: Money,
     /// How many of its units are to deliver, delivered and refunded, as far as the status of the order does not say it.
@@ -28,6 +34,14 @@ pub struct LineView {
 }
 
 impl LineView {
+    /// The URL of the picture in a larger size, if there is one.
+    pub fn photo(&self) -> String {
+        match &self.picture_id {
+            Some(id) => format!("/pictures/{id}/{PHOTO_WIDTH}"),
+            None => self.picture.clone(),
+        }
+    }
+
     /// `Heron Tee, L`
     pub fn name(&self) -> String {
         if self.variant.is_empty() { self.product.clone() } else { format!("{}, {}", self.product, self.variant) }
@@ -43,6 +57,11 @@ impl LineView {
         let sku = self.line.sku.as_str();
         (sku != DEFAULT_SKU && sku != self.product && !self.variant.ends_with(sku)).then_some(sku)
     }
+}
+
+/// The proportions that suit most photos of these lines.
+pub fn photo_shape(context: &RequestContext, lines: &[LineView]) -> TileShape {
+    TileShape::of_pictures(context, lines.iter().filter_map(|view| view.picture_id.as_deref()))
 }
 
 /// The product and variant of each line. Lines that would read the same get their sku.
@@ -111,8 +130,20 @@ pub struct Pictures(BTreeMap<String, DropPictures>);
 
 struct DropPictures {
     /// For a drop whose items are variants of one product.
-    cover: String,
-    by_sku: BTreeMap<String, String>,
+    cover: Thumbnail,
+    by_sku: BTreeMap<String, Thumbnail>,
+}
+
+#[derive(Clone)]
+struct Thumbnail {
+    url: String,
+    picture_id: Option<String>,
+}
+
+impl Thumbnail {
+    fn of(image: ProductImage<'_>) -> Self {
+        Thumbnail { url: image.url(PICTURE_WIDTH), picture_id: image.pictures.first().cloned() }
+    }
 }
 
 impl Pictures {
@@ -135,12 +166,12 @@ impl Pictures {
         let has_owed = lines.iter().any(|line| line.owed_units.is_some());
         let is_mixed = has_refunded || has_delivered && has_owed;
         let view = |(line, (product, variant)): (&OrderLine, (String, String))| {
-            let picture = match self.0.get(drop_id) {
+            let Thumbnail { url: picture, picture_id } = match self.0.get(drop_id) {
                 Some(pictures) => pictures.by_sku.get(&line.sku).unwrap_or(&pictures.cover).clone(),
-                None => ProductImage::unknown(&line.product_id).url(PICTURE_WIDTH),
+                None => Thumbnail::of(ProductImage::unknown(&line.product_id)),
             };
             let unit_counts = unit_counts(line, is_mixed);
-            LineView { amount: line.amount(), line: line.clone(), product, variant, picture, unit_counts }
+            LineView { amount: line.amount(), line: line.clone(), product, variant, picture, picture_id, unit_counts }
         };
         lines.iter().zip(distinct_names(lines)).map(view).collect()
     }
@@ -156,9 +187,9 @@ impl DropPictures {
             } else {
                 ProductImage { name: &item.name, image_url, pictures, ..unknown }
             };
-            (item.sku.clone(), image.url(PICTURE_WIDTH))
+            (item.sku.clone(), Thumbnail::of(image))
         });
-        DropPictures { cover: ProductImage::of_drop(drop).url(PICTURE_WIDTH), by_sku: by_sku.collect() }
+        DropPictures { cover: Thumbnail::of(ProductImage::of_drop(drop)), by_sku: by_sku.collect() }
     }
 }
 

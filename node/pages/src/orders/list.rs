@@ -8,9 +8,10 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
 
-use super::lines::{LineView, Pictures};
+use super::lines::{LineView, Pictures, photo_shape};
 use super::names::NameLookup;
 use super::show::{is_partly_sent, was_sent};
+use crate::drop_page::TileShape;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::render::pagination::{ListPage, PageParams};
@@ -29,7 +30,9 @@ struct OrdersPage {
 struct OrderRow {
     id: String,
     reference: String,
+    seller: String,
     lines: Vec<LineView>,
+    photo_shape: TileShape,
     status: &'static str,
     /// The tone of the status badge.
     tone: &'static str,
@@ -48,9 +51,14 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
     let names = NameLookup::load(&context, &ids).await?;
     let row = |order: Order| {
         let (status, tone) = badge(&order);
+        let lines = pictures.views(&order.drop_id, &names.lines(&order));
+        let seller = names.seller(&order.id, "");
         OrderRow {
             reference: order_reference(&order.id),
-            lines: pictures.views(&order.drop_id, &names.lines(&order)),
+            // The seller's address may follow the name.
+            seller: seller.lines().next().unwrap_or_default().to_owned(),
+            photo_shape: photo_shape(&context, &lines),
+            lines,
             status,
             tone,
             amount: format::money(&order.amount),

@@ -6,6 +6,7 @@ pub mod cart;
 pub mod checkout;
 mod confirmation;
 pub mod countries;
+mod frame;
 pub mod lines;
 pub mod list;
 pub mod names;
@@ -16,6 +17,7 @@ pub mod receipt;
 pub mod reserve_again;
 pub mod show;
 mod still_to_pay;
+mod sums;
 #[cfg(test)]
 pub mod testing;
 pub mod timeline;

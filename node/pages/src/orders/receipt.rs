@@ -8,7 +8,8 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
 
-use super::lines::{LineView, Pictures};
+use super::lines::{LineView, Pictures, photo_shape};
+use crate::drop_page::TileShape;
 use crate::forms::address;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
@@ -21,6 +22,7 @@ struct ReceiptPage {
     receipt: Receipt,
     reference: String,
     lines: Vec<LineView>,
+    photo_shape: TileShape,
     /// The lines of the shipping address, as long as it is kept.
     address: Vec<String>,
     /// When, where and by whom it is picked up; empty if it is not.
@@ -53,10 +55,15 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     let order = api.get(op::ReadOrder::new(&id)).await?;
     let drop = api.get_optional(op::ReadDrop::new(&order.drop_id)).await?;
     let pickup = super::pickup::lines(&context, &order, drop.as_ref()).await?;
+    let creator_id = drop.as_ref().map(|drop| drop.creator_id.as_str());
+    let frame = super::frame::of_creator(&context, creator_id).await;
+    let lines = Pictures::of(&drop).views(&order.drop_id, &receipt.lines);
+
     Page::render(&ReceiptPage {
-        frame: context.frame(),
+        frame,
         reference: order_reference(&receipt.order_id),
-        lines: Pictures::of(&drop).views(&order.drop_id, &receipt.lines),
+        photo_shape: photo_shape(&context, &lines),
+        lines,
         address: address?.as_ref().map(|it| address::lines(&it.postal())).unwrap_or_default(),
         pickup,
         receipt,

@@ -6,7 +6,7 @@ use http::header::ACCEPT_LANGUAGE;
 use http::{HeaderMap, StatusCode};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::accounts::Role;
-use livedrop_proto::rest::models::{Creator, Drop, Order, Shipment};
+use livedrop_proto::rest::models::{Drop, Order, Shipment};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
@@ -17,23 +17,27 @@ use serde::Deserialize;
 use super::cart::{self, Cart};
 use super::checkout::{Checkout, Input, Refusal, likely_countries};
 use super::confirmation::Confirmation;
-use super::lines::{LineView, Pictures, is_partly_withdrawn};
+use super::lines::{LineView, Pictures, is_partly_withdrawn, photo_shape};
 use super::names::NameLookup;
 use super::payment_method::PaymentMethod;
 use super::receipt::has_receipt;
 use super::reserve_again;
 use super::still_to_pay::StillToPay;
+use super::sums::Sums;
 use super::timeline::{Step, decline_reason, may_be_charged, steps};
 use crate::account::connect::ConnectParams;
+use crate::drop_page::{OfferNote, TileShape};
 use crate::live::order_version;
 use crate::orders::card_payments::CardPayments;
 use crate::render::format;
+use crate::render::html::{HtmlText, t};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::t;
-use crate::views::masthead::Masthead;
-use crate::views::{links, seller};
+use crate::views::seller;
+
+/// An order with more lines lists them with small photos, so that its total stays near.
+const LARGE_PHOTOS_MAX: usize = 4;
 
 #[derive(Template)]
 #[template(path = "orders/show.html")]
@@ -48,28 +52,6 @@ struct OrderPage {
     may_have_checkout: bool,
     /// The URL of Stripe's script.
     card_script: Option<&'static str>,
-    /// Without one, the header has the shop's name.
-    creator: Option<LinkedCreator>,
-}
-
-impl OrderPage {
-    fn masthead(&self) -> Option<Masthead<'_>> {
-        self.creator.as_ref().map(|linked| Masthead { creator: &linked.creator, url: &linked.path })
-    }
-}
-
-struct LinkedCreator {
-    creator: Creator,
-    path: String,
-}
-
-impl LinkedCreator {
-    /// Does not fail, because an order must be shown even if its creator cannot be read.
-    async fn load(context: &RequestContext, id: &str) -> Option<Self> {
-        let (creator, path) =
-            tokio::join!(context.api().get(op::ReadCreatorWithLook::new(id)), links::path(context, id));
-        Some(LinkedCreator { creator: creator.ok()?, path })
-    }
 }
 
 /// The part of the page that is updated.
@@ -79,10 +61,14 @@ pub struct OrderFragment {
     frame: Frame,
     order: Order,
     reference: String,
-    title: &'static str,
+    title: HtmlText,
+    /// Where the buyer stands, if the order was offered by a waiting room, a draw or a waitlist.
+    offer: Option<OfferNote>,
     /// The name of the product, or of the drop.
     name: String,
     lines: Vec<LineView>,
+    photo_shape: TileShape,
+    sums: Sums,
     /// Why the last form has not done what it asked for.
     refusal: Option<String>,
     /// Whether the lines have changed since the buyer saw them, and no refusal says so.
@@ -139,9 +125,10 @@ impl OrderFragment {
         };
         let still_to_pay = if checkout.is_none() { StillToPay::load(context, &order).await } else { Vec::new() };
         let is_reserved = order.status == OrderStatus::Reserved;
-        let has_won = is_reserved
-            && drop.as_ref().is_some_and(|drop| drop.draw.is_some())
-            && crate::views::draw_result::was_drawn(context, &order.drop_id).await;
+        let offer = match &drop {
+            Some(drop) if is_reserved => OfferNote::load(context, drop, &order.id).await,
+            _ => None,
+        };
         let was_declined = order.payment.as_ref().is_some_and(|payment| payment.declined.is_some());
         let (now, until) = (context.current_time(), &order.hold_expires_at);
         let reference = order_reference(&order.id);
@@ -150,9 +137,12 @@ impl OrderFragment {
         let is_taken_down = |drop: &Drop| drop.taken_down || Cart::new(&order, drop).is_blocked();
         Ok(OrderFragment {
             frame: context.frame(),
-            title: title(&order, has_won),
+            title: title(&order, checkout.as_ref(), offer.as_ref()),
+            offer,
             name: names.product(&order.id, drop.as_ref().map_or("", Drop::name)),
+            photo_shape: photo_shape(context, &lines),
             lines,
+            sums: checkout.as_ref().map_or_else(|| Sums::of(&order), |checkout| checkout.sums.clone()),
             refusal: refusal.as_ref().map(|refusal| refusal.message(&total)),
             has_new_lines: has_new_lines && refusal.is_none(),
             creator_id: drop.as_ref().map(|drop| drop.creator_id.clone()),
@@ -214,29 +204,20 @@ impl OrderFragment {
         self.url(if has_fields { "/address" } else { "/pay" })
     }
 
-    /// Whether the total is one with shipping. The checkout may show another choice than the order has.
-    /// What the total says about tax that is added to the prices.
-    fn tax_note(&self) -> Option<&'static str> {
-        match &self.checkout {
-            Some(checkout) => checkout.tax_note,
-            None => self.order.added_tax.as_ref().map(|_| t("order-with-tax")),
-        }
-    }
-
-    fn is_with_shipping(&self) -> bool {
-        self.checkout.as_ref().map_or(self.order.shipping.is_some(), |checkout| checkout.address.is_some())
+    fn has_few_lines(&self) -> bool {
+        self.lines.len() <= LARGE_PHOTOS_MAX
     }
 }
 
-fn title(order: &Order, has_won: bool) -> &'static str {
+fn title(order: &Order, checkout: Option<&Checkout>, offer: Option<&OfferNote>) -> HtmlText {
     let declined = order.payment.as_ref().and_then(|payment| payment.declined.as_deref());
     match order.status {
         OrderStatus::Reserved | OrderStatus::Failed if super::timeline::is_not_the_cards_fault(order) => {
             t("connect-order-title")
         }
         OrderStatus::Reserved if declined.is_some() => t("order-your-card-declined"),
-        OrderStatus::Reserved if has_won => t("order-won"),
-        OrderStatus::Reserved => t("order-held"),
+        OrderStatus::Reserved if checkout.is_none_or(|checkout| checkout.cart.is_blocked()) => t("order-held"),
+        OrderStatus::Reserved => offer.map_or(t("checkout-title"), |offer| offer.headline.clone()),
         OrderStatus::Paying => t("order-awaits-bank"),
         OrderStatus::Confirmed if is_partly_sent(order) => t("order-has-partly-shipped"),
         OrderStatus::Confirmed if was_sent(order) => t("order-has-shipped"),
@@ -323,17 +304,13 @@ pub(super) async fn render_page(
     }
     let may_be_paid = matches!(order.status, OrderStatus::Reserved | OrderStatus::Paying);
     let fragment = OrderFragment::load(context, order, input).await?;
-    let creator = match &fragment.creator_id {
-        Some(creator_id) => LinkedCreator::load(context, creator_id).await,
-        None => None,
-    };
+    let frame = super::frame::of_creator(context, fragment.creator_id.as_deref()).await;
     let page = OrderPage {
-        frame: context.frame(),
+        frame,
         version: order_version(&fragment.order),
         reloads: matches!(fragment.order.status, OrderStatus::Paying | OrderStatus::Refunding),
         may_have_checkout: may_be_paid || fragment.checkout.is_some(),
         card_script: context.card_payments().filter(|_| may_be_paid).map(CardPayments::script),
-        creator,
         fragment,
     };
     Page::render_with_status(status, &page)

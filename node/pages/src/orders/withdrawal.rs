@@ -12,8 +12,10 @@ use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::withdrawals::{NewWithdrawalNotice, WithdrawalNotice};
 use serde::Deserialize;
 
-use super::lines::{LineView, Pictures};
+use super::frame;
+use super::lines::{LineView, Pictures, photo_shape};
 use super::names::NameLookup;
+use crate::drop_page::TileShape;
 use crate::forms::form::{EmptyForm, Form, UploadForm};
 use crate::forms::form_errors::FormErrors;
 use crate::render::format;
@@ -37,6 +39,10 @@ struct FormPage {
 }
 
 impl FormPage {
+    fn photo_shape(&self) -> TileShape {
+        photo_shape(&self.frame, &self.lines)
+    }
+
     /// Whether the buyer can keep a part of the order.
     fn has_choice(&self) -> bool {
         self.lines.iter().map(|view| view.line.units_left()).sum::<u32>() > 1
@@ -107,12 +113,13 @@ fn order_number(id: &str) -> String {
 pub async fn show_form(context: RequestContext, Query(params): Query<FormParams>) -> Result<Page, PageError> {
     let name = context.account().filter(|account| !account.is_guest()).map(|account| account.display_name.clone());
     let email = context.account().map(|account| account.email.clone());
+    let frame = frame::of_own_order(&context, &params.order).await;
     let lines = own_lines(&context, &params.order).await;
     let (name, email) = (name.unwrap_or_default(), email.unwrap_or_default());
     let typed = WithdrawalForm { name, order_id: params.order, email, units: Vec::new() };
     // The form must work even if the order cannot be read.
     let lines = lines.unwrap_or_default();
-    Page::render(&FormPage { frame: context.frame(), typed, errors: FormErrors::default(), lines })
+    Page::render(&FormPage { frame, typed, errors: FormErrors::default(), lines })
 }
 
 pub async fn submit(context: RequestContext, form: UploadForm) -> Result<Page, PageError> {
@@ -124,10 +131,12 @@ pub async fn submit(context: RequestContext, form: UploadForm) -> Result<Page, P
         context.require_account()?;
         lines = own_lines(&context, &typed.order_id).await?;
     }
+
+    let frame = frame::of_own_order(&context, &typed.order_id).await;
     let Some(part) = chosen_part(&lines, &typed.units) else {
         let mut errors = FormErrors::default();
         errors.summary = Some(t("withdrawal-units-error").to_owned());
-        let page = FormPage { frame: context.frame(), typed, errors, lines };
+        let page = FormPage { frame, typed, errors, lines };
         return Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page);
     };
     let items = part.iter().map(|(view, units)| item(view, *units)).collect();
@@ -137,11 +146,11 @@ pub async fn submit(context: RequestContext, form: UploadForm) -> Result<Page, P
     match context.api().request(op::CreateWithdrawalNotice::new(notice)).send().await {
         Ok(notice) => {
             let is_own_order = own_lines(&context, &typed.order_id).await.is_ok_and(|own| !own.is_empty());
-            Page::render(&ReceivedPage { frame: context.frame(), notice, is_own_order, items })
+            Page::render(&ReceivedPage { frame, notice, is_own_order, items })
         }
         Err(error) => {
             let (status, errors) = FormErrors::of_refusal(error, &ERRORS)?;
-            Page::render_with_status(status, &FormPage { frame: context.frame(), typed, errors, lines })
+            Page::render_with_status(status, &FormPage { frame, typed, errors, lines })
         }
     }
 }
@@ -216,9 +225,10 @@ async fn render_notice(
         return Err(PageError::not_found());
     }
     let notice = context.api().get_optional(op::ReadWithdrawalNotice::new(id)).await?;
+    let frame = frame::of_own_order(context, id).await;
     let can_revoke = matches!(order.status, OrderStatus::Paying | OrderStatus::Confirmed);
     let lines = load_lines(context, &order).await?;
     let items = lines.iter().filter_map(|view| Some(item(view, view.line.withdrawn_units?))).collect();
-    let page = NoticePage { frame: context.frame(), order_id: order.id, notice, items, can_revoke, error };
+    let page = NoticePage { frame, order_id: order.id, notice, items, can_revoke, error };
     Page::render_with_status(status, &page)
 }

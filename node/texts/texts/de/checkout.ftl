@@ -34,9 +34,17 @@ field-trader-address = ist für gewerbliche Verkäufer Pflicht
 
 ## Checkout
 
-order-won = Du hast die Verlosung gewonnen
-order-time-left = Noch { $time } zum Bezahlen
-order-with-shipping = inkl. Versand
+checkout-title = Fast deins
+checkout-address-title = Wohin soll es gehen?
+checkout-pickup-title = Wann holst du es ab?
+checkout-payment-title = Wie möchtest du zahlen?
+checkout-held-for = Für dich reserviert <b>{ $time }</b>
+checkout-onward = Weiter
+order-items =
+    { $count ->
+        [one] { $count } Artikel
+       *[other] { $count } Artikel
+    }
 order-shipping = Versand
 checkout-ships-by = Versand bis
 checkout-or-card = oder mit Karte bezahlen
@@ -62,6 +70,7 @@ order-follow-button = Folgen
 order-following = Du folgst <bdi>{ $creator }</bdi>.
 order-shipment = Verschickt mit <bdi>{ $carrier }</bdi>
 order-shipment-number = Verschickt mit <bdi>{ $carrier }</bdi>: <bdi>{ $number }</bdi>
+order-pickup-delayed = Es wurde eine Verzögerung bis zum { $day } angekündigt: { $reason }
 # As in English
 order-details = Details
 order-id = Bestell-ID: <code data-copy tabindex="0">{ $id }</code>

@@ -21,7 +21,6 @@ terms-postage-from-region = zzgl. { $price } Versand ({ $places }), an manche Zi
 terms-free-postage-from-region = kostenloser Versand ({ $places }), an manche Ziele gegen Aufpreis
 order-tax = Steuer
 order-added-tax = Steuer ({ $rate } %)
-order-with-tax = mit Steuer
 receipt-tax-after-refunds = Steuer nach Erstattungen
 address-update-total = Gesamtbetrag aktualisieren
 address-region-not-served = Diese Bestellung kann nicht nach { $region } versendet werden.

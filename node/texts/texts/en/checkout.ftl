@@ -34,9 +34,17 @@ field-trader-address = is required for traders
 
 ## Checkout
 
-order-won = You won the draw
-order-time-left = { $time } left to pay
-order-with-shipping = with shipping
+checkout-title = Nearly yours
+checkout-address-title = Where should it go?
+checkout-pickup-title = When will you pick it up?
+checkout-payment-title = How will you pay?
+checkout-held-for = Reserved for you <b>{ $time }</b>
+checkout-onward = Continue
+order-items =
+    { $count ->
+        [one] { $count } item
+       *[other] { $count } items
+    }
 order-shipping = Shipping
 checkout-ships-by = Ships by
 checkout-or-card = or pay by card
@@ -62,6 +70,7 @@ order-follow-button = Follow
 order-following = You follow <bdi>{ $creator }</bdi>.
 order-shipment = Shipped with <bdi>{ $carrier }</bdi>
 order-shipment-number = Shipped with <bdi>{ $carrier }</bdi>: <bdi>{ $number }</bdi>
+order-pickup-delayed = The seller has announced a delay until { $day }: { $reason }
 order-details = Details
 order-id = Order ID: <code data-copy tabindex="0">{ $id }</code>
 orders-refunded = { $amount } refunded

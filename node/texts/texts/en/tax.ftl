@@ -21,7 +21,6 @@ terms-postage-from-region = plus { $price } shipping ({ $places }), more for som
 terms-free-postage-from-region = free shipping ({ $places }), more for some places
 order-tax = Tax
 order-added-tax = Tax ({ $rate }%)
-order-with-tax = with tax
 receipt-tax-after-refunds = Tax after refunds
 address-update-total = Update the total
 address-region-not-served = This order cannot be shipped to { $region }.

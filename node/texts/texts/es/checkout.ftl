@@ -34,9 +34,17 @@ field-trader-address = es obligatorio para los profesionales
 
 ## Checkout
 
-order-won = Has ganado el sorteo
-order-time-left = Quedan { $time } para pagar
-order-with-shipping = con envío
+checkout-title = Casi tuyo
+checkout-address-title = ¿Adónde lo enviamos?
+checkout-pickup-title = ¿Cuándo lo recoges?
+checkout-payment-title = ¿Cómo quieres pagar?
+checkout-held-for = Reservado para ti <b>{ $time }</b>
+checkout-onward = Continuar
+order-items =
+    { $count ->
+        [one] { $count } artículo
+       *[other] { $count } artículos
+    }
 order-shipping = Envío
 checkout-ships-by = Se envía antes del
 checkout-or-card = o paga con tarjeta
@@ -62,6 +70,7 @@ order-follow-button = Seguir
 order-following = Sigues a <bdi>{ $creator }</bdi>.
 order-shipment = Enviado con <bdi>{ $carrier }</bdi>
 order-shipment-number = Enviado con <bdi>{ $carrier }</bdi>: <bdi>{ $number }</bdi>
+order-pickup-delayed = El vendedor ha anunciado un retraso hasta el { $day }: { $reason }
 order-details = Detalles
 order-id = ID del pedido: <code data-copy tabindex="0">{ $id }</code>
 orders-refunded = Reembolso: { $amount }

@@ -21,7 +21,6 @@ terms-postage-from-region = más { $price } de gastos de envío ({ $places }), c
 terms-free-postage-from-region = envío gratis ({ $places }), de pago a algunos destinos
 order-tax = Impuestos
 order-added-tax = Impuestos ({ $rate } %)
-order-with-tax = con impuestos
 receipt-tax-after-refunds = Impuestos tras los reembolsos
 address-update-total = Actualizar el total
 address-region-not-served = Este pedido no se puede enviar a { $region }.

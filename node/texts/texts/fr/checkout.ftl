@@ -34,9 +34,17 @@ field-trader-address = est obligatoire pour les professionnels
 
 ## Checkout
 
-order-won = Vous avez gagné le tirage au sort
-order-time-left = Il reste { $time } pour payer
-order-with-shipping = port inclus
+checkout-title = Presque à vous
+checkout-address-title = Où faut-il livrer ?
+checkout-pickup-title = Quand passerez-vous ?
+checkout-payment-title = Comment payez-vous ?
+checkout-held-for = Réservé pour vous <b>{ $time }</b>
+checkout-onward = Continuer
+order-items =
+    { $count ->
+        [one] { $count } article
+       *[other] { $count } articles
+    }
 order-shipping = Livraison
 checkout-ships-by = Expédition d'ici au
 checkout-or-card = ou payez par carte
@@ -62,6 +70,7 @@ order-follow-button = Suivre
 order-following = Vous suivez <bdi>{ $creator }</bdi>.
 order-shipment = Expédié par <bdi>{ $carrier }</bdi>
 order-shipment-number = Expédié par <bdi>{ $carrier }</bdi> : <bdi>{ $number }</bdi>
+order-pickup-delayed = Le vendeur a annoncé un retard jusqu’au { $day } : { $reason }
 order-details = Détails
 order-id = Identifiant : <code data-copy tabindex="0">{ $id }</code>
 orders-refunded = Remboursé : { $amount }

@@ -21,7 +21,6 @@ terms-postage-from-region = plus { $price } de frais de port ({ $places }), tari
 terms-free-postage-from-region = port gratuit ({ $places }), payant pour certaines destinations
 order-tax = Taxe
 order-added-tax = Taxe ({ $rate } %)
-order-with-tax = taxe comprise
 receipt-tax-after-refunds = Taxe après remboursements
 address-update-total = Mettre à jour le total
 address-region-not-served = Cette commande ne peut pas être expédiée à cette destination : { $region }.

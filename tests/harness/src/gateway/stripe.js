@@ -61,9 +61,11 @@
     };
   };
 
-  const elements = ({ mode, amount, currency } = {}) => {
+  const elements = ({ mode, amount, currency, appearance } = {}) => {
     if (mode !== "payment" || !/^[a-z]{3}$/.test(currency)) throw misuse("elements() needs a mode, and a currency in lower case.");
     checkAmount(amount);
+    // Tests read how the page wants the fields to look.
+    window.testAppearance = appearance;
     const state = { amount };
     let field;
     const create = (type, { wallets, ...options } = {}) => {
@@ -93,6 +95,8 @@
     const own = {
       create,
       async update(options) {
+        if ("appearance" in options) window.testAppearance = options.appearance;
+        if (!("amount" in options)) return;
         checkAmount(options.amount);
         state.amount = options.amount;
       },
