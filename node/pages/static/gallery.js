@@ -2,7 +2,7 @@
 (() => {
   const photos = /** @type {HTMLElement} */ (document.getElementById("photos"));
   const slides = /** @type {HTMLElement} */ (photos.querySelector("ul"));
-  const thumbs = document.querySelectorAll(".thumbs a");
+  const thumbs = document.querySelectorAll(".gallery-thumbs a");
   const current = () => Math.round(slides.scrollLeft / slides.clientWidth);
 
   const markCurrent = () => {

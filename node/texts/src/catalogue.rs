@@ -25,6 +25,7 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/shop.ftl")),
             include_str!(concat!("../texts/", $folder, "/help.ftl")),
             include_str!(concat!("../texts/", $folder, "/lists.ftl")),
+            include_str!(concat!("../texts/", $folder, "/grid.ftl")),
             include_str!(concat!("../texts/", $folder, "/drop.ftl")),
             include_str!(concat!("../texts/", $folder, "/cart.ftl")),
             include_str!(concat!("../texts/", $folder, "/room.ftl")),

@@ -1,14 +1,13 @@
 //! The grid of a drop's items. It is rendered once for all visitors, with a gap in each item for their own line.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 
 use askama::Template;
-use livedrop_proto::rest::items::ItemDetails;
 
-use super::Listing;
 use super::cart_bar::CartBar;
-use super::items::{self, Availability};
-use crate::render::format;
+use super::tile::{Pick, Supply, Tile};
+use super::{GridFilter, Listing, items};
+use crate::render::html::{HtmlText, t};
 use crate::render::page_writer::{PageWriter, Piece};
 use crate::shop::feedback::Action;
 use crate::views::drop_view::{awaits_room, render};
@@ -19,6 +18,7 @@ const GAP: &str = "<slot></slot>";
 pub const ITEM_BYTES: usize = 2_048;
 /// Longer blocks compress better, but a block with a line of the visitor is sent uncompressed.
 const ITEMS_PER_BLOCK: usize = 10;
+const PHONE_COLUMNS: usize = 2;
 
 pub struct Grid {
     blocks: Vec<Block>,
@@ -40,7 +40,10 @@ struct Gap {
 #[derive(Template)]
 #[template(path = "drop/grid.html")]
 struct GridTemplate<'a> {
-    tiles: &'a [Tile<'a>],
+    groups: &'a [Group<'a>],
+    /// What the filter's field contains; absent if the grid has none.
+    filter_text: Option<&'a str>,
+    has_matches: bool,
     fingerprint: String,
     page_url: String,
     action_url: String,
@@ -52,76 +55,67 @@ struct GridTemplate<'a> {
     takes_entries: bool,
 }
 
-/// The items that have the same product and picture: the sizes of a shirt share a tile, the colours of a yarn do not.
-struct Tile<'a> {
-    index: usize,
-    name: String,
-    picture: String,
-    query: String,
-    price: String,
-    picks: Vec<Pick<'a>>,
+/// Tiles that are listed together.
+struct Group<'a> {
+    heading: Option<HtmlText>,
+    tiles: Vec<Tile<'a>>,
+    /// Whether its tiles are smaller.
+    is_lesser: bool,
+    /// How many of its photos are on the first screen. The others are loaded when they come near it.
+    urgent_photos: usize,
 }
 
-/// One item on its tile.
-struct Pick<'a> {
-    index: usize,
-    sku: &'a str,
-    label: String,
-    /// Only beside other items.
-    variant: Option<&'a str>,
-    /// Only if the others have another.
-    price: Option<String>,
-    availability: Availability,
-    has_waitlist: bool,
-}
-
-/// The indexes of the items of each tile, in the order of their first items. What is taken down is left out.
-pub fn tiles(items: &[ItemDetails]) -> Vec<Vec<usize>> {
-    let (mut tiles, mut places) = (Vec::<Vec<usize>>::new(), HashMap::new());
-    for (index, item) in items.iter().enumerate().filter(|(_, item)| !item.taken_down) {
-        let place = *places.entry((&item.product_id, &item.picture_id, &item.image_url)).or_insert(tiles.len());
-        match tiles.get_mut(place) {
-            Some(tile) => tile.push(index),
-            None => tiles.push(vec![index]),
+/// Puts what is available first, and what is gone into a group of its own, unless the grid is large.
+fn arrange<'a>(listing: &Listing, mut tiles: Vec<Tile<'a>>) -> Vec<Group<'a>> {
+    let mut gone = Vec::new();
+    if !listing.has_large_grid() {
+        tiles.sort_by_key(Tile::supply);
+        let remaining = tiles.partition_point(|tile| tile.supply() != Supply::Gone);
+        if remaining > 0 {
+            gone = tiles.split_off(remaining);
         }
     }
-    tiles
-}
 
-impl<'a> Tile<'a> {
-    fn new(listing: &'a Listing, indexes: &[usize]) -> Self {
-        let (first, is_alone) = (&listing.items[indexes[0]], indexes.len() == 1);
-        let prices_differ = indexes.iter().any(|index| listing.items[*index].price != first.price);
-        let pick = |index: &usize| {
-            let item = &listing.items[*index];
-            Pick {
-                index: *index,
-                sku: &item.sku,
-                label: items::label(item),
-                variant: (!is_alone).then(|| item.variant.as_deref().unwrap_or(&item.sku)),
-                price: prices_differ.then(|| format::money(&item.price)),
-                availability: listing.availability(*index),
-                has_waitlist: listing.is_waitlist_open(&item.sku),
-            }
-        };
-        Tile {
-            index: indexes[0],
-            name: if is_alone { items::label(first) } else { first.name.clone() },
-            picture: items::picture_url(first, 480),
-            query: items::query(first),
-            price: listing.price_of(indexes),
-            picks: indexes.iter().map(pick).collect(),
-        }
+    let urgent_photos = if listing.has_tall_hero() { 0 } else { PHONE_COLUMNS };
+    let mut groups = vec![Group { heading: None, tiles, is_lesser: false, urgent_photos }];
+    if gone.is_empty() {
+        return groups;
     }
+
+    let is_lesser = gone.iter().all(|tile| tile.is_one_off);
+    // The seller may also have withdrawn an item, or moved it to a later drop.
+    let was_sold = |pick: &Pick| listing.drop.items.get(pick.index).is_some_and(|item| item.sold > 0);
+    let heading = if !gone.iter().all(|tile| tile.picks.iter().any(was_sold)) {
+        "grid-gone"
+    } else if is_lesser {
+        "item-sold"
+    } else {
+        "drop-sold-out"
+    };
+    groups.push(Group { heading: Some(t(heading)), tiles: gone, is_lesser, urgent_photos: 0 });
+    groups
 }
 
 impl Grid {
-    pub fn render(listing: &Listing) -> Self {
+    pub fn render(listing: &Listing, filter: Option<&GridFilter>) -> Self {
         let drop = &listing.drop;
-        let tiles: Vec<Tile> = listing.tiles.iter().map(|indexes| Tile::new(listing, indexes)).collect();
+        let mut tiles: Vec<Tile> = listing.tiles.iter().map(|indexes| Tile::new(listing, indexes)).collect();
+        let mut filter_text = "";
+        if let Some(filter) = filter {
+            filter_text = filter.text.as_str();
+            for tile in &mut tiles {
+                let is_match = filter.matches(&tile.names());
+                tile.is_hidden = !is_match;
+            }
+        }
+        let has_matches = tiles.iter().any(|tile| !tile.is_hidden);
+        let groups = arrange(listing, tiles);
+
         let (action, words) = if drop.has_cart() { (Action::Cart, "item-add") } else { (Action::Buy, "drop-reserve") };
         let html = render(&GridTemplate {
-            tiles: &tiles,
+            groups: &groups,
+            filter_text: listing.has_large_grid().then_some(filter_text),
+            has_matches,
             fingerprint: items::fingerprint(drop),
             page_url: format!("/drops/{}", drop.id),
             action_url: action.url(&drop.id),
@@ -129,8 +123,10 @@ impl Grid {
             pick_url: Action::Cart.url(&drop.id),
             takes_entries: drop.draw.is_some() || awaits_room(drop),
         });
+
         let parts: Vec<&str> = html.split(GAP).collect();
-        let mut items = listing.tiles.iter().flatten().copied();
+        let mut items =
+            groups.iter().flat_map(|group| &group.tiles).flat_map(|tile| &tile.picks).map(|pick| pick.index);
         Grid { blocks: parts.chunks(ITEMS_PER_BLOCK).map(|parts| Block::new(parts, &mut items)).collect() }
     }
 

@@ -128,6 +128,7 @@ impl Availability {
                 return said(ItemState::Held, "item-for-waitlist");
             }
             _ if item.stock > 1 && item.available <= LOW_STOCK_MAX => counted("drop-left"),
+            _ if item.stock == 1 => t("grid-only-one").to_owned(),
             _ => t("item-available").to_owned(),
         };
         Availability { state: ItemState::Free, text }

@@ -9,14 +9,19 @@ use livedrop_proto::rest::operations as op;
 
 use super::items::Availability;
 use super::tile_shape::TileShape;
-use super::{grid, items, load_drop, shown_prices};
+use super::{hero, items, load_drop, shown_prices, tile};
+use crate::render::format;
+use crate::render::layout::Frame;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::t;
+use crate::views::banner::Banner;
 use crate::views::drop_view::{advertised_prices, price_range};
 use crate::views::gallery::Shape;
 use crate::views::links::Links;
-use crate::views::masthead::Masthead;
+
+/// From so many tiles on, buyers look for an item by its name.
+const LARGE_GRID_TILES: usize = 40;
 
 /// A drop with its product and creator. Only insiders can load one that is taken down, so that must not be shared.
 pub struct Listing {
@@ -28,6 +33,7 @@ pub struct Listing {
     /// The indexes of the items on each tile of the grid.
     pub tiles: Vec<Vec<usize>>,
     pub tile_shape: TileShape,
+    pub banner: Banner,
     /// See [`shown_prices`].
     pub prices: String,
     /// Absent once the account is closed; buyers still look at past drops.
@@ -68,10 +74,14 @@ impl Listing {
         );
         let (path, creator_path) = (links.path(&drop.id), links.path(&drop.creator_id));
         let items = items::details(&drop);
-        let tiles = grid::tiles(&items);
+        let tiles = tile::tiles(&items);
         let tile_shape = TileShape::of(context, &items, &tiles);
         let product = product?;
         let shape = Shape::of(context, &product);
+        let creator = creator?;
+        let own_banner = creator.as_ref().and_then(|creator| creator.look.banner.as_ref());
+        let banner = hero::banner(context, &drop, own_banner, &items);
+
         Ok(Listing {
             prices: shown_prices::write(&drop),
             drop,
@@ -79,7 +89,8 @@ impl Listing {
             items,
             tiles,
             tile_shape,
-            creator: creator?,
+            banner,
+            creator,
             early_access,
             main_with_entrants,
             rerun,
@@ -92,6 +103,17 @@ impl Listing {
 
     pub fn has_items(&self) -> bool {
         !self.items.is_empty()
+    }
+
+    /// Whether the grid has a filter, and keeps the seller's order.
+    pub fn has_large_grid(&self) -> bool {
+        self.tiles.len() >= LARGE_GRID_TILES
+    }
+
+    /// The hero fills the first screen until the tiles can be pressed. An open page keeps the one that it was loaded with.
+    pub fn has_tall_hero(&self) -> bool {
+        let room_opens_at = self.drop.waiting_room.as_ref().and_then(|room| format::parse_time(&room.opens_at));
+        self.drop.status == DropStatus::Upcoming && room_opens_at.is_none_or(|at| at > self.loaded_at)
     }
 
     pub fn availability(&self, index: usize) -> Availability {
@@ -114,8 +136,9 @@ impl Listing {
         tile.map(|tile| format!("#item-{}", tile[0])).unwrap_or_default()
     }
 
-    pub fn masthead(&self) -> Option<Masthead<'_>> {
-        Some(Masthead { creator: self.creator.as_ref()?, url: &self.creator_path })
+    /// The frame of a whole page, in the creator's look.
+    pub fn frame(&self, context: &RequestContext) -> Frame {
+        context.frame().with_creator(self.creator.as_ref(), &self.creator_path)
     }
 
     /// Whether some have to enter an access code.
@@ -165,6 +188,6 @@ async fn find_rerun(context: &RequestContext, drop: &Drop) -> Option<Rerun> {
     let next = others
         .filter(|other| matches!(other.status, DropStatus::Upcoming | DropStatus::Live) && other.access.is_none())
         .filter(|other| other.id != drop.id && Some(&other.id) != drop.main_drop_id.as_ref())
-        .min_by_key(|other| crate::render::format::parse_time(&other.starts_at))?;
+        .min_by_key(|other| format::parse_time(&other.starts_at))?;
     Some(Rerun { id: next.id, opens_at: (next.status == DropStatus::Upcoming).then_some(next.starts_at) })
 }

@@ -5,14 +5,17 @@ use askama::filters::Safe;
 use jiff::Timestamp;
 use livedrop_proto::rest::models::Product;
 
-use super::intro::{Intro, Words, is_long_title};
+use super::hero::Hero;
+use super::related::Related;
 use super::tile_shape::TileShape;
+use super::words::Words;
 use super::{ItemView, Listing};
 use crate::branding::Branding;
 use crate::live;
 use crate::render::format;
 use crate::render::html::{HtmlText, t};
 use crate::shop::feedback::Choice;
+use crate::views::banner::text_width;
 use crate::views::drop_view::{DropView, render};
 use crate::views::gallery::Gallery;
 use crate::views::link_preview::LinkPreview;
@@ -24,6 +27,10 @@ use crate::views::{checks, sale_terms};
 /// discards what was typed, so it is rare while there is time.
 pub const RELOAD_MIN_S: i64 = 5;
 const RELOAD_MAX_S: i64 = 600;
+/// A name of more letters gets smaller type.
+const SHORT_NAME_MAX: usize = 36;
+/// How many lines of a description are shown whole, unless they would push tiles off the first screen.
+const DESCRIPTION_LINES: usize = 5;
 
 /// Rendered from a [`Listing`], the current language and a time. It has no access to the request.
 ///
@@ -33,17 +40,65 @@ pub struct PublicPart {
     pub preview: Safe<String>,
     pub gallery: Safe<String>,
     pub tile_shape: TileShape,
-    /// Name, price and stock, above the purchase form. For a grid it is the `Intro`, with the words and the conditions.
+    /// Name, price and stock, above the purchase form. For a grid it is the `Hero`.
     pub summary: Safe<String>,
-    /// The drop's description, on the page of a drop without a grid.
+    /// Present if the page has a tall hero.
+    pub announcement: Option<Announcement>,
+    /// The drop's description. For a grid it is the `Preface`.
     pub words: Safe<String>,
-    /// How the waiting room or the draw goes, below the form.
+    /// How the sale goes, below the form or the grid.
     pub conditions: Safe<String>,
     /// The description and the facts.
     pub details: Safe<String>,
+    /// Where to go from here: to other items, or to the creator.
+    pub onward: Safe<String>,
     /// The URL of the live updates, while the drop can change.
     pub live: Option<String>,
     pub reload_after_s: Option<i64>,
+}
+
+/// What a tall hero says above and below the visitor's reminder.
+pub struct Announcement {
+    pub phase: Safe<String>,
+    pub note: HtmlText,
+}
+
+impl Announcement {
+    fn new(drop: &DropView) -> Self {
+        let note = if drop.has_early_units {
+            t("stock-early-first")
+        } else if let Some(room) = &drop.room {
+            t("grid-note-room").with("time", format::near(&room.opens_at))
+        } else if drop.draw.is_some() {
+            t("grid-note-draw")
+        } else if drop.is_edition {
+            t("edition-how")
+        } else {
+            t("drop-how-first")
+        };
+        Announcement { phase: Safe(drop.phase_html()), note }
+    }
+}
+
+/// Between the hero and the grid: the creator's words, and what the prices include.
+#[derive(Template)]
+#[template(path = "drop/preface.html")]
+struct Preface<'a> {
+    listing: &'a Listing,
+    words: Words<'a>,
+}
+
+#[derive(Template)]
+#[template(path = "drop/steps.html")]
+struct Steps<'a> {
+    listing: &'a Listing,
+    drop: &'a DropView,
+}
+
+#[derive(Template)]
+#[template(path = "drop/invitation.html")]
+struct Invitation<'a> {
+    listing: &'a Listing,
 }
 
 #[derive(Template)]
@@ -51,11 +106,11 @@ pub struct PublicPart {
 struct Summary<'a> {
     drop: &'a DropView,
     name: &'a str,
-    has_long_name: bool,
+    name_class: &'static str,
     /// The view of one of several products, which has its own price and a way back.
     part: Option<&'a ItemView>,
     /// Shipping and tax in one line; empty without them.
-    terms: String,
+    terms: &'a str,
 }
 
 #[derive(Template)]
@@ -72,6 +127,9 @@ struct Details<'a> {
     product: &'a Product,
     /// Whether the product's description is about all that the page shows.
     describes_page: bool,
+    is_grid: bool,
+    /// Shipping and tax in one line; empty without them.
+    terms: &'a str,
     seller: Option<SellerView>,
     quantity: HtmlText,
     /// Units that the creator does not sell.
@@ -95,16 +153,9 @@ impl PublicPart {
         let is_grid = listing.has_items() && item.is_none();
         let is_one_of_several = listing.items.iter().any(|item| item.product_id == product.id)
             && listing.items.iter().any(|item| item.product_id != product.id);
-        let is_only_product = !is_grid && part.is_none();
         let name = shown.name();
         let terms = sale_terms::summary(drop, part.map(|item| item.sku.as_str()), now);
-        let summary = if is_grid {
-            render(&Intro::new(listing, &view, terms))
-        } else {
-            render(&Summary { drop: &view, name, has_long_name: is_long_title(name), part, terms })
-        };
-        let conditions = Conditions { drop: &view };
-        let gallery = Gallery::new(ProductImage::of(product), item.map_or(listing.shape, |item| item.shape));
+
         let quantity = match drop.per_customer_limit {
             0 => t("drop-quantity-no-limit"),
             limit => t("drop-quantity-limit").with("limit", limit.to_string()),
@@ -115,6 +166,8 @@ impl PublicPart {
             drop: &view,
             product,
             describes_page: !(is_grid && is_one_of_several),
+            is_grid,
+            terms: &terms,
             seller: SellerView::of(drop),
             quantity: match view.is_edition {
                 true => quantity.with("count", livedrop_texts::t("edition-name")),
@@ -126,6 +179,7 @@ impl PublicPart {
             slots: open_slots.into_iter().map(|slot| format::slot(sale_terms::zone(drop), slot)).collect(),
             checks: checks::describe(drop),
         };
+
         let title = t("product-title").with("name", name).with("creator", listing.creator_name());
         let path = part.map(|item| Choice { sku: Some(item.sku.clone()), quantity: None }.url(&drop.id));
         let mut preview = LinkPreview::for_drop(branding, shown, product, creator.as_ref(), now);
@@ -135,24 +189,65 @@ impl PublicPart {
         let live = live::stream_url(view.is_open().then_some(drop.id.as_str()));
         let items = if listing.has_items() { "&items=true" } else { "" };
         let room = if view.room.is_some() { "&room=true" } else { "" };
-        PublicPart {
+
+        let mut public = PublicPart {
             title: Safe(title.to_string()),
             preview: preview.at(path.as_deref().unwrap_or(&listing.path)).html(),
-            gallery: Safe(if is_grid { String::new() } else { gallery.to_string() }),
+            gallery: Safe(String::new()),
             tile_shape: listing.tile_shape,
-            summary: Safe(summary),
-            words: Safe(if is_only_product { render(&Words::new(drop)) } else { String::new() }),
-            conditions: Safe(if is_grid { String::new() } else { render(&conditions) }),
+            summary: Safe(String::new()),
+            announcement: None,
+            words: Safe(String::new()),
+            conditions: Safe(String::new()),
             details: Safe(render(&details)),
+            onward: Safe(String::new()),
             live: live.map(|url| [url.as_str(), items, room].concat()),
             reload_after_s: reload_after_s(&view, now),
+        };
+        if is_grid {
+            public.surround_grid(listing, &view);
+            return public;
+        }
+
+        let gallery = Gallery::new(ProductImage::of(product), item.map_or(listing.shape, |item| item.shape));
+        let name_class = if text_width(name) > SHORT_NAME_MAX { "display-5" } else { "display-3" };
+        public.gallery = Safe(gallery.to_string());
+        public.summary = Safe(render(&Summary { drop: &view, name, name_class, part, terms: &terms }));
+        public.conditions = Safe(render(&Conditions { drop: &view }));
+        match part {
+            Some(item) => public.onward = Safe(render(&Related::new(listing, item))),
+            None => public.words = Safe(render(&Words::new(drop.description.as_deref(), DESCRIPTION_LINES))),
+        }
+        public
+    }
+
+    /// Renders what is above and below a grid.
+    fn surround_grid(&mut self, listing: &Listing, drop: &DropView) {
+        let is_tall = listing.has_tall_hero();
+        let words = Words::new(listing.drop.description.as_deref(), if is_tall { DESCRIPTION_LINES } else { 1 });
+        self.summary = Safe(render(&Hero::new(listing, drop)));
+        self.words = Safe(render(&Preface { listing, words }));
+        self.conditions = Safe(render(&Steps { listing, drop }));
+
+        if is_tall {
+            self.announcement = Some(Announcement::new(drop));
+        } else if listing.creator.is_some() {
+            self.onward = Safe(render(&Invitation { listing }));
         }
     }
 
     /// The memory that it holds.
     pub fn bytes(&self) -> usize {
-        let parts =
-            [&self.title, &self.preview, &self.gallery, &self.summary, &self.words, &self.conditions, &self.details];
+        let parts = [
+            &self.title,
+            &self.preview,
+            &self.gallery,
+            &self.summary,
+            &self.words,
+            &self.conditions,
+            &self.details,
+            &self.onward,
+        ];
         parts.iter().map(|html| html.0.capacity()).sum()
     }
 }

@@ -78,7 +78,7 @@ impl SharedDrop {
     }
 
     pub fn grid(&self) -> &Grid {
-        self.grid.get_or_init(|| Grid::render(&self.listing))
+        self.grid.get_or_init(|| Grid::render(&self.listing, None))
     }
 }
 

@@ -10,7 +10,7 @@ const SAMPLED_TILES: usize = 7;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TileShape {
-    /// As `grid.css` calls it.
+    /// The value of the attribute `data-ratio`.
     pub name: &'static str,
     /// The height in percent of the width.
     height: u64,
@@ -32,7 +32,11 @@ impl TileShape {
     /// The size of a photo on another site is unknown, so only uploaded photos count.
     pub fn of(context: &RequestContext, items: &[ItemDetails], tiles: &[Vec<usize>]) -> Self {
         let pictures = tiles.iter().take(SAMPLED_TILES).filter_map(|tile| items[tile[0]].picture_id.as_deref());
-        let sizes = pictures.filter_map(|id| context.api().picture_size(id));
+        TileShape::of_pictures(context, pictures)
+    }
+
+    pub fn of_pictures<'a>(context: &RequestContext, picture_ids: impl Iterator<Item = &'a str>) -> Self {
+        let sizes = picture_ids.take(SAMPLED_TILES).filter_map(|id| context.api().picture_size(id));
         let heights = sizes.map(|(width, height)| u64::from(height) * 100 / u64::from(width.max(1)));
         TileShape::nearest_to_median(heights.collect())
     }

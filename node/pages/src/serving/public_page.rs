@@ -14,6 +14,7 @@ use http::request::Parts;
 use http::{HeaderMap, HeaderValue, Method, StatusCode, Uri};
 
 use crate::Pages;
+use crate::drop_page::GridFilter;
 use crate::serving::assets;
 use crate::serving::cookies::{CookieJar, SESSION_COOKIE};
 use crate::serving::dispatch::Handler;
@@ -46,6 +47,10 @@ impl Pages {
     fn key_of(&self, request: &Parts) -> Option<(Key, Lookup)> {
         let Parts { method, uri, headers, .. } = request;
         if method != Method::GET || !is_shop_page(uri.path()) || headers.contains_key("hx-request") {
+            return None;
+        }
+        // Few visitors type the same filter, so its page would only displace others.
+        if uri.query().and_then(GridFilter::from_query).is_some() {
             return None;
         }
         let jar = CookieJar::for_request(headers);

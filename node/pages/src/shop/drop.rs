@@ -8,13 +8,14 @@ use axum::extract::Path;
 use http::StatusCode;
 
 use super::feedback::{Choice, Feedback};
-use crate::drop_page::{CartBar, ItemView, Listing, Panel, PublicPart, RELOAD_MIN_S, SharedDrop, SharedItem, Visitor};
+use crate::drop_page::{
+    CartBar, Grid, GridFilter, ItemView, Listing, Panel, PublicPart, RELOAD_MIN_S, SharedDrop, SharedItem, Visitor,
+};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::t;
 use crate::views::drop_view::{self, awaits_room};
-use crate::views::masthead::Masthead;
 
 /// A waiter's page may stay open for days, so without JavaScript it reloads rarely.
 const WAITER_RELOAD_MIN_S: i64 = 60;
@@ -23,7 +24,6 @@ const WAITER_RELOAD_MIN_S: i64 = 60;
 #[template(path = "shop/drop.html")]
 struct DropPage<'a> {
     frame: Frame,
-    masthead: Option<Masthead<'a>>,
     public: &'a PublicPart,
     panel: Safe<String>,
     /// Whether the drop has item details or a cart.
@@ -63,6 +63,16 @@ impl<'a> Shown<'a> {
         self.drop.listing.has_items() && self.item.is_none()
     }
 
+    /// The grid for a link with a filter. It is rendered for this request alone, so no filter gets into the cache.
+    fn filtered_grid(self, context: &RequestContext) -> Option<Grid> {
+        if !self.has_grid() || !self.drop.listing.has_large_grid() {
+            return None;
+        }
+        let (_, query) = context.address().split_once('?')?;
+        let filter = GridFilter::from_query(query)?;
+        Some(Grid::render(&self.drop.listing, Some(&filter)))
+    }
+
     /// `None` for a drop without items.
     fn cart_bar<'f>(self, context: &RequestContext, visitor: &Visitor, feedback: &'f Feedback) -> Option<CartBar<'f>> {
         let listing = &self.drop.listing;
@@ -83,8 +93,7 @@ impl<'a> Shown<'a> {
     fn page(self, context: &RequestContext, parts: PersonalParts) -> DropPage<'a> {
         let listing = &self.drop.listing;
         DropPage {
-            frame: context.frame(),
-            masthead: listing.masthead(),
+            frame: listing.frame(context),
             public: self.item.map_or(&self.drop.public, |item| &item.public),
             panel: Safe(parts.panel),
             has_items: listing.has_items(),
@@ -102,7 +111,6 @@ impl<'a> Shown<'a> {
 #[template(path = "shop/express.html")]
 struct ExpressPage<'a> {
     frame: Frame,
-    masthead: Option<Masthead<'a>>,
     public: &'a PublicPart,
     panel: Panel<'a>,
     /// The origins that may do so, separated by spaces.
@@ -145,13 +153,20 @@ pub async fn render(
 ) -> Result<Page, PageError> {
     let item = shared.item(context, feedback.choice.sku.as_deref()).await?;
     let shown = Shown { drop: shared, item: item.as_deref() };
-    if let Some(source) = shared.number.filter(|_| context.uses_stencils()) {
+    let filtered = shown.filtered_grid(context);
+    if let Some(source) = shared.number
+        && context.uses_stencils()
+        && filtered.is_none()
+    {
         return Ok(Page::written(status, from_stencils::write(context, shown, source, visitor, feedback)));
     }
     let cart = shown.cart_bar(context, visitor, feedback);
     let parts = PersonalParts {
         panel: shown.panel_html(context, visitor, feedback, cart.as_ref()),
-        grid: cart.as_ref().filter(|_| shown.has_grid()).map(|cart| shared.grid().html(cart)),
+        grid: cart
+            .as_ref()
+            .filter(|_| shown.has_grid())
+            .map(|cart| filtered.as_ref().unwrap_or_else(|| shared.grid()).html(cart)),
         is_creator: visitor.is_creator,
         refresh: refresh(context, shared, visitor),
     };
@@ -182,8 +197,7 @@ pub async fn express(context: RequestContext, Path(id): Path<String>) -> Result<
     // A visitor who has closed the checkout and presses again gets back to it, and no second order.
     let sites = listing.creator.as_ref().filter(|_| visitor.unpaid_orders.is_empty());
     Page::render(&ExpressPage {
-        frame: context.frame(),
-        masthead: listing.masthead(),
+        frame: listing.frame(&context),
         public,
         panel: Panel::new(&context, listing, None, &visitor, &feedback, None),
         sites: sites.map(|creator| creator.sites.join(" ")).unwrap_or_default(),

@@ -20,6 +20,8 @@ use crate::{t, text};
 
 /// At most this many units count as low stock.
 pub const LOW_STOCK_MAX: u64 = 10;
+/// So many marks of a tally fit beside its count on a phone.
+const TALLY_MARKS_MAX: u64 = 30;
 
 #[derive(Debug, Clone)]
 pub struct DropView {
@@ -71,6 +73,13 @@ pub struct DrawView {
 #[derive(Template)]
 #[template(path = "fragments/state.html")]
 struct StateFragment<'a> {
+    drop: &'a DropView,
+}
+
+/// When the drop opens, or its status in a word, for the head of a grid.
+#[derive(Template)]
+#[template(path = "fragments/phase.html")]
+struct PhaseFragment<'a> {
     drop: &'a DropView,
 }
 
@@ -279,10 +288,14 @@ impl DropView {
         self.stock().saturating_sub(self.sold())
     }
 
-    /// Available units per thousand, rounded up so that it is 0 only when nothing is left.
-    pub fn left_permille(&self) -> u64 {
-        let (left, stock) = (u128::from(self.left()), u128::from(self.stock().max(1)));
-        (left * 1_000).div_ceil(stock) as u64
+    /// A tally has one mark for each unit. That of a larger stock is drawn to scale.
+    pub fn tally_marks(&self) -> u64 {
+        self.stock().clamp(1, TALLY_MARKS_MAX)
+    }
+
+    /// The marks of the available units, rounded up so that there are none only when nothing is left.
+    pub fn lit_tally_marks(&self) -> u64 {
+        self.left().saturating_mul(self.tally_marks()).div_ceil(self.stock().max(1))
     }
 
     pub fn is_low(&self) -> bool {
@@ -337,6 +350,10 @@ impl DropView {
 
     pub fn state_html(&self) -> String {
         render(&StateFragment { drop: self })
+    }
+
+    pub fn phase_html(&self) -> String {
+        render(&PhaseFragment { drop: self })
     }
 
     pub fn price_html(&self) -> String {

@@ -1,5 +1,6 @@
 //! Drops, products, sellers and earnings as several pages show them.
 
+pub mod banner;
 pub mod checks;
 pub mod draw_result;
 pub mod drop_view;
