@@ -101,6 +101,8 @@ impl Workspace {
         let log = self.folder.path().join("nodes.log");
         let mut command =
             self.livedropd(&format!("--config shop/livedrop.toml --set storage.ballast_bytes=0 {arguments}"));
+        // Passwords are hashed at a low priority, so beside other tests the usual cost can outlast a client's timeout.
+        command.env("LIVEDROP_AUTH__PASSWORD_MEMORY_KIB", "64").env("LIVEDROP_AUTH__PASSWORD_PASSES", "1");
         command.stderr(File::options().create(true).append(true).open(&log).unwrap());
         let node = KilledOnDrop(command.spawn().unwrap());
         let ready = wait::until("the node to be ready", STATE_TIMEOUT, async || {
