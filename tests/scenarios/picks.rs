@@ -139,7 +139,12 @@ async fn sell(cluster: &Cluster, shop: &Shop, pieces: &[Piece], entries: Vec<Pic
     let aliases: Vec<String> = joining.buffered(CONCURRENCY).try_collect().await?;
 
     let start = json!({ "starts_at": (now() + COUNTDOWN).to_string() });
-    shop.change_drop(&drop_id, &start).await?.expect_status(200, "moving the start")?;
+    let moved = shop.change_drop(&drop_id, &start).await?;
+    // An attempt with an unknown outcome may have moved it, so that the drop is open when the request is repeated.
+    if moved.code() != "wrong_status" {
+        moved.expect_status(200, "moving the start")?;
+    }
+
     let is_over = Cell::new(false);
     let entrants = async {
         wait_for_rounds(shop, &drop_id, &entries).await?;
