@@ -36,7 +36,7 @@ fn public_part(page: &PageResponse) -> [&str; 4] {
     [
         between(page, "<title", "</title>"),
         between(page, "<meta property=\"og:site_name\"", "</script>"),
-        between(page, "<section class=\"hero\">", "<div class=\"personal\">"),
+        between(page, "<article class=\"piece\">", "<div class=\"personal\">"),
         between(page, "<div class=\"conditions\">", "</main>"),
     ]
 }

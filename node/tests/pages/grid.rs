@@ -103,7 +103,9 @@ async fn the_creators_words_come_before_the_terms_and_the_grid() {
     let shop = kiln(json!({"description": "Fired <twice>.\nOne of each.", "per_customer_limit": 2})).await;
     let page = stranger(&shop).get(PAGE).await.text;
     let mut rest = page.split_once("Winter kiln</h1>").expect("the page has its title").1;
-    for part in ["Fired &#60;twice&#62;.<br>One of each.", "Read more", "<details>", "Limit 2 per", "class=\"tiles\""] {
+    for part in
+        ["Fired &#60;twice&#62;.<br>One of each.", "Read more", "href=\"#about\"", "class=\"tiles\"", "limit 2 per"]
+    {
         rest = rest.split_once(part).unwrap_or_else(|| panic!("no {part} in\n{rest}")).1;
     }
     let bowl = stranger(&shop).get("/@mira/tide-bowl").await.text;
@@ -213,7 +215,7 @@ async fn links_of_a_product_lead_to_its_own_view() {
     assert_eq!(browser.get("/products/prd_tee").await.location(), "/drops/drp_kiln?sku=tee-m");
     let bowl = browser.get("/@mira/tide-bowl").await;
     assert_has(&bowl.text, &["Bowl&#62;</h1>", "Wide and shallow.", "€64", "Add to cart", "drp_kiln#item-1"]);
-    assert!(!bowl.text.contains("Heron Tee"));
+    assert!(!bowl.text.split_once("More from this drop").unwrap().0.contains("Heron Tee"));
     assert_has(&browser.get("/@mira/ash-mug").await.text, &["Winter kiln</h1>"]);
     assert_has(&browser.get("/drops/drp_kiln?sku=vase").await.text, &["available in this drop", "Winter kiln</h1>"]);
 
@@ -248,7 +250,7 @@ async fn a_timed_edition_with_prices_by_size_is_one_press_from_the_checkout() {
 async fn a_draw_takes_picks_from_the_grid_and_from_the_view_of_an_item() {
     let shop = kiln(json!({"mode": "draw", "draw_at": "2026-11-23T13:30:00Z", "per_customer_limit": 1})).await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
-    assert_has(pick(&ada.get(PAGE).await, 2), &["class=\"enter small\"", "3 available"]);
+    assert_has(pick(&ada.get(PAGE).await, 2), &["class=\"enter heart\"", "3 available"]);
     send(&mut ada, "/drops/drp_kiln/enter", &[("sku", "tee-m")], false).await;
     send(&mut ada, CART, &[("choose", "mug")], false).await;
     let page = ada.get(PAGE).await.text;
@@ -261,13 +263,13 @@ async fn an_update_has_only_the_changed_items_and_a_late_page_gets_all() {
     let shop = kiln(json!({})).await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
     let mut early = ada.connect("/live?drops=drp_kiln&items=true").await;
-    early.read_until(r#""Available",[0,1,3]"#).await;
+    early.read_until(r#""Only one",[0,1]"#).await;
     add(&mut ada, "mug").await;
     let update = early.read_until("event: items").await;
     assert_has(&update, &[r#""groups":[["held","In someone's cart",[0]]]"#]);
     assert!(!update.contains("tee-m"), "{update}");
     let all = ada.connect("/live?drops=drp_kiln&items=true").await.read_until("event: items").await;
-    assert_has(&all, &[r#""Available",[1,3]"#, r#""3 left",[2]"#, r#"cart",[0]"#]);
+    assert_has(&all, &[r#""Available",[3]"#, r#""Only one",[1]"#, r#""3 left",[2]"#, r#"cart",[0]"#]);
 }
 
 #[tokio::test]
@@ -287,7 +289,7 @@ async fn the_page_grows_in_step_with_its_items_and_loads_their_pictures_lazily()
         add_drop_of(&shop, &format!("of{count}x"), &format!("prd_p{count}x0x"), terms).await;
         let page = stranger(&shop).get(&format!("/drops/drp_of{count}x")).await;
         assert_eq!(page.text.matches("class=\"pick\"").count(), count);
-        assert_eq!(page.text.matches("loading=\"lazy\"").count(), count / 10 - 4);
+        assert_eq!(page.text.matches("loading=\"lazy\"").count(), count / 10 - 2);
         sizes.push(page.size);
     }
     assert!(sizes[1] - sizes[0] < 450 * 700, "{sizes:?}");

@@ -15,6 +15,7 @@ mod early_access;
 mod earnings;
 mod forms;
 mod grid;
+mod grid_layout;
 mod guests;
 mod help;
 mod languages;

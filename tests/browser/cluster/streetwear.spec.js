@@ -34,6 +34,7 @@ async function checkOut(buyer, items) {
   const email = buyer.locator("#cart").getByLabel("Email");
   if (await email.isVisible()) await email.fill(`${crypto.randomUUID()}@example.com`);
   for (const [index, item] of items.entries()) {
+    await selling.showSizes(buyer, item);
     await addButton(buyer, item).click();
     await expectInCart(buyer, index + 1);
   }

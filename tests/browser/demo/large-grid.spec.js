@@ -69,6 +69,7 @@ test("a grid of 500 items is painted before its end arrives, and then works", as
     proxy.resume();
     await page.waitForLoadState();
     await capture(page, "large-grid");
+    await page.locator(".choices summary").last().click();
     await item(ITEMS - 1)
       .locator(".add")
       .click();

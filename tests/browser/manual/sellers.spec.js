@@ -39,7 +39,7 @@ async function publishAndFillCart({ page, newVisitor }, name, [first, ...items])
   const buyer = await newVisitor(PHONE);
   await buyer.goto(`/drops/${dropId}`);
   await capture(buyer, `${name}-grid`);
-  if (await buyer.locator("ul#items").count()) return fillFromGrid(buyer, name, first, items);
+  if (await buyer.locator("#items .tiles").count()) return fillFromGrid(buyer, name, first, items);
   return fillFromItemView(buyer, name, first, items);
 }
 
@@ -47,6 +47,7 @@ async function fillFromGrid(buyer, name, first, items) {
   await selling.addAsStranger(buyer, first);
   for (const [index, item] of items.entries()) {
     const more = buyer.locator("#items").getByRole("button", { name: `One more: ${item}`, exact: true });
+    await selling.showSizes(buyer, item);
     await more.or(addButton(buyer, item)).filter({ visible: true }).click();
     await expectInCart(buyer, index + 2);
   }

@@ -70,6 +70,13 @@ export async function publish(page) {
 export const addButton = (page, item) =>
   page.locator("#items").getByRole("button", { name: `Add: ${item}`, exact: true });
 
+/** Unfolds the sizes of the tile that has this item, if it has any. */
+export async function showSizes(page, item) {
+  const button = page.getByLabel(`Add: ${item}`, { exact: true });
+  const folded = page.locator(".choices:not([open])", { has: button });
+  if (await folded.count()) await folded.locator("summary").click();
+}
+
 export const expectInCart = (page, units) =>
   expect(page.locator("#cart summary").first()).toContainText(units === 1 ? "1 item ·" : `${units} items ·`);
 
@@ -77,6 +84,7 @@ export const expectInCart = (page, units) =>
 export async function addAsStranger(page, item) {
   const email = `${crypto.randomUUID()}@example.com`;
   await page.locator("#cart").getByLabel("Email").fill(email);
+  await showSizes(page, item);
   await addButton(page, item).click();
   await enterCode(page, email);
 }
