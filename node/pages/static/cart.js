@@ -48,6 +48,7 @@
     if (!items || (wanted && items.dataset.fingerprint !== wanted)) return;
     if (items.tagName !== former?.tagName) return location.assign(pageUrl);
     const selected = /** @type {HTMLInputElement | null} */ (former.querySelector(":checked"))?.value;
+    document.dispatchEvent(new CustomEvent("items-loaded", { detail: items }));
     former.replaceWith(items);
     prices = pricesIn(page);
     notePrices();
@@ -85,6 +86,7 @@
   // The bar
 
   const OWNERS = "[data-item], [data-line], [data-pick]";
+  const OWN_ITEMS = "#cart .held, #pick-count";
   const itemOf = (/** @type {HTMLElement | null | undefined} */ owner) =>
     owner?.dataset.item ?? owner?.dataset.line ?? owner?.dataset.pick;
   const isVisible = (/** @type {Element | null} */ element) =>
@@ -97,11 +99,36 @@
     return current?.value;
   };
 
+  // A result that the waiting room pushes during a request may be newer than the response.
+  let isResultNewer = false;
+  const noteResult = () => {
+    isResultNewer = true;
+  };
+  document.addEventListener("result", noteResult, true);
+
+  /** Takes over the statement from a response. With `keepsGrid`, the page scrolls so that the grid stays in place. */
+  const showStatement = (/** @type {Document} */ response, keepsGrid = false) => {
+    const gridTop = () => find("#items")?.getBoundingClientRect().top ?? 0;
+    const before = gridTop();
+    const scrolled = find("#cart-picks ol")?.scrollLeft ?? 0;
+
+    find("#cart-picks")?.remove();
+    find("#verdict")?.after(...response.querySelectorAll("#cart-picks"));
+    find("#cart-picks ol")?.scrollTo(scrolled, 0);
+    if (!isResultNewer) {
+      find("#statement")?.classList.remove("arriving");
+      for (const part of response.querySelectorAll("#verdict, #room")) find(`#${part.id}`)?.replaceWith(part);
+    }
+
+    if (keepsGrid) scrollBy(0, gridTop() - before);
+    document.dispatchEvent(new Event("htmx:after:swap"));
+  };
+
   /** `pressedItem` gets the focus if that was in a field which is gone, as after a stranger's first press. */
   const showBar = (/** @type {HTMLElement} */ next, pressedItem = "") => {
     const focused = document.activeElement;
     const owner = /** @type {HTMLElement | null} */ (focused?.closest(OWNERS) ?? null);
-    const list = focused?.closest("#cart details")?.id;
+    const list = focused?.closest("#cart details, #cart-picks")?.id;
     for (const { id } of all("#cart details[open]")) next.querySelector(`#${id}`)?.setAttribute("open", "");
     const scrolled = find("#cart [open] ul")?.scrollTop ?? 0;
     bar().replaceChildren(...next.children);
@@ -109,10 +136,14 @@
     notePicks();
     notePrices();
     for (const controls of all("#items .mine")) controls.remove();
-    for (const row of all("#cart :is([data-line], [data-pick])")) {
+    for (const row of [...all("#cart [data-line]"), ...next.ownerDocument.querySelectorAll("li")]) {
       const controls = row.querySelector(".mine")?.cloneNode(true);
       if (controls) find(`.pick[data-item="${itemOf(row)}"]:not(:has(.mine))`)?.append(controls);
     }
+    showStatement(next.ownerDocument, pressedItem !== "" && list !== "cart-picks");
+
+    // A stranger has made a first pick. Their page and its stream are still everybody's, so they get their own.
+    if (find("#pick-count") && !find("#room")) return location.assign(url);
     if (!find("#cart [name=email]")) all("form.buy .field:has([name=email])").at(0)?.remove();
     const asked = find("#cart [autofocus]");
     if (asked) return asked.focus();
@@ -122,13 +153,13 @@
     const rows = list ? `#${list} :is([data-line="${item}"], [data-pick="${item}"])` : `[data-item="${item}"]`;
     const buttons = all(`${rows} button:enabled`).filter(isVisible);
     const successor = buttons.find((button) => button.className === focused?.className) ?? buttons.at(-1);
-    (successor ?? find(`#${list} summary`) ?? find("#cart summary"))?.focus({ preventScroll: true });
+    (successor ?? find(`#${list} :is(summary, .unchoose)`) ?? find("#cart summary"))?.focus({ preventScroll: true });
   };
 
   /** Tells screen readers what the bar has now. A notice announces itself. */
   const announce = () => {
     if (find("#cart .notice")) return;
-    const words = all("#cart summary b").map((part) => part.textContent);
+    const words = all("#cart summary b, #pick-count").map((part) => part.textContent);
     find("#announcements")?.replaceChildren(words.join(". ") || (bar().dataset.empty ?? ""));
   };
 
@@ -140,7 +171,7 @@
   };
 
   const heldNow = () =>
-    all("#cart :is([data-line], [data-pick], .held > a)").reduce((text, one) => text + one.textContent, "");
+    all("#cart [data-line], [data-pick], .held > a").reduce((text, one) => text + one.textContent, "");
 
   const refresh = async () => {
     const query = new URLSearchParams();
@@ -150,7 +181,7 @@
     const response = await fetch(`${url}?${query}`, { headers, cache: "no-store" });
     const next = parse(await response.text()).getElementById("cart");
     // What is being typed or read stays, unless there is a cart to show or it has gone.
-    if (!next || (!find("#cart .held") && !next.querySelector(".held"))) return;
+    if (!next || (!find(OWN_ITEMS) && !next.querySelector(OWN_ITEMS))) return;
     const [before, notice] = [heldNow(), find("#cart .notice")];
     showBar(next);
     if (notice && heldNow() === before) form().prepend(notice);
@@ -162,7 +193,11 @@
   const enqueue = (/** @type {() => Promise<void>} */ task) => {
     waiting += 1;
     bar().ariaBusy = "true";
-    queue = queue.then(task).catch(() => {});
+    const start = () => {
+      isResultNewer = false;
+      return task();
+    };
+    queue = queue.then(start).catch(() => {});
     queue.then(() => {
       waiting -= 1;
       if (!waiting) bar().ariaBusy = null;
@@ -173,11 +208,14 @@
   tabs.onmessage = () => enqueue(refresh);
   document.addEventListener("standing-changed", () => enqueue(refresh));
   const refreshInView = () => !document.hidden && !waiting && enqueue(refresh);
-  document.addEventListener("visibilitychange", () => find("#cart .held") && refreshInView());
+  document.addEventListener("visibilitychange", () => find(OWN_ITEMS) && refreshInView());
   addEventListener("pageshow", ({ persisted }) => persisted && refreshInView());
   const ahead = Number(document.documentElement.dataset.now) - Date.now();
   setInterval(() => {
-    if (Date.parse(find("#cart .held")?.dataset.expires ?? "") < Date.now() + ahead) refreshInView();
+    const hasExpired = Date.parse(find("#cart .held")?.dataset.expires ?? "") < Date.now() + ahead;
+    // The request for a winner's cart has failed, as when the node has stopped.
+    const lacksCart = find("#room .turn") && !find("#cart .held");
+    if (hasExpired || lacksCart) refreshInView();
   }, 3_000);
 
   const send = async (/** @type {Press} */ { item, step, fields }) => {
@@ -212,9 +250,22 @@
   // The item that a stranger has pressed before typing their address.
   /** @type {HTMLElement | null} */
   let pressed = null;
-  document.addEventListener("click", ({ target }) => {
-    const button = target instanceof Element ? target.closest(".pick > button") : null;
-    if (button instanceof HTMLElement) pressed = form().checkValidity() ? null : button;
+  document.addEventListener("click", (event) => {
+    const button = event.target instanceof Element ? event.target.closest(".pick > button") : null;
+    if (!(button instanceof HTMLElement)) return;
+
+    const question = find("#ask-email");
+    const field = question?.querySelector("input");
+    if (question && field && (question.hidden || !field.value)) {
+      event.preventDefault();
+      const src = button.closest(".tile")?.querySelector("img")?.src;
+      question.querySelector("img")?.remove();
+      if (src) question.querySelector("h2")?.prepend(Object.assign(new Image(), { src, alt: "", className: "thumb" }));
+      question.hidden = false;
+      field.required = true;
+      field.focus();
+    }
+    pressed = event.defaultPrevented || !form().checkValidity() ? button : null;
   });
 
   const submit = (/** @type {SubmitEvent} */ event) => {
@@ -224,12 +275,6 @@
       event.preventDefault();
       const chosen = pressed;
       setTimeout(() => chosen.click());
-      return;
-    }
-    // The Enter key presses the first button beside the email address, which may belong to an earlier status.
-    if (button?.matches(".either > .when") && !isVisible(button)) {
-      event.preventDefault();
-      setTimeout(() => all("#cart .either > button").find(isVisible)?.click());
       return;
     }
     const action = button?.hasAttribute("formaction") ? button.formAction : source.action;

@@ -19,18 +19,10 @@
   addEventListener("resize", measure);
 
   // Where the dock is not fixed, as at a high zoom, the page goes to the result.
-  const showResult = () => {
-    if (getComputedStyle(dock).position === "fixed" || location.hash) return;
-    const results = [...dock.querySelectorAll(".notice, :is(#room, #standing) > .standing")];
+  if (getComputedStyle(dock).position !== "fixed" && !location.hash) {
+    const results = [...dock.querySelectorAll(".notice, .hold")];
     results.find((result) => result.clientHeight)?.scrollIntoView({ block: "nearest" });
-  };
-  showResult();
-  // The event of a waiting room comes before its result is shown.
-  document.addEventListener(
-    "result",
-    () => document.addEventListener("htmx:after:swap", showResult, { once: true }),
-    true,
-  );
+  }
 
   // What only applies before the opening leaves its room, so that nothing below it moves under a finger.
   const parts = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".personal, .conditions"));
@@ -83,9 +75,11 @@
     // Reloading would discard what the visitor has typed.
     const page = await load(`/drops/${dropId}`);
     if (!countdown()) return;
-    for (const part of page.querySelectorAll(".state, .price, .stock, #room, #buy [name=prices]")) {
+    for (const part of page.querySelectorAll(".state, .price, .stock, .phase, #room, #verdict, #buy [name=prices]")) {
       document.getElementById(part.id)?.replaceWith(part);
     }
+    document.dispatchEvent(new Event("htmx:after:swap"));
+    if (document.querySelector("#room .turn")) document.dispatchEvent(new Event("standing-changed"));
   };
 
   const watch = async () => {
@@ -102,34 +96,7 @@
   };
   watch();
 
-  // The live updates are everybody's, so the page asks what has become of a reservation or a place on the waitlist.
-  const standing = () => /** @type {HTMLElement} */ (document.getElementById("standing"));
-  const words = (/** @type {Element} */ part) =>
-    [...part.querySelectorAll("b")].map((one) => one.textContent).join(" ");
-  const refreshStanding = async () => {
-    const shown = /** @type {HTMLInputElement | null} */ (document.querySelector("[name=shown]"))?.value;
-    const page = await load(`/drops/${dropId}${shown ? `?${new URLSearchParams({ sku: shown })}` : ""}`);
-    const next = page.getElementById("standing");
-    if (!next) return;
-    standing().dataset.refresh = next.dataset.refresh ?? "";
-    if (words(next) === words(standing())) return;
-    standing().replaceWith(next);
-    document.getElementById("actions")?.replaceChildren(...(page.getElementById("actions")?.children ?? []));
-    document.getElementById("announcements")?.replaceChildren(words(next));
-    document.dispatchEvent(new Event("standing-changed"));
-    showResult();
-  };
-  // Before the opening, the stream of the waiting room reports it.
-  document.addEventListener("picks-edited", () => countdown() || refreshStanding().catch(() => {}));
-  const refreshInView = () =>
-    standing().dataset.refresh && !document.hidden ? refreshStanding().catch(() => {}) : null;
-  document.addEventListener("visibilitychange", refreshInView);
-  const follow = async () => {
-    // A visitor can join the waitlist from the grid at any time.
-    while (standing().dataset.refresh || document.getElementById("cart")) {
-      await sleep(Number(standing().dataset.refresh || 3) * 1_000 + Math.random() * 2_000);
-      await refreshInView();
-    }
-  };
-  follow();
+  // "Remind me" gives way to its field, which takes over the focus.
+  const reminder = document.querySelector(".reminder details");
+  reminder?.addEventListener("toggle", () => document.getElementById("field-reminder-email")?.focus());
 })();

@@ -59,8 +59,8 @@ async fn entrants_read_their_result_on_the_page_and_in_the_inbox() {
         let place = shop.get(entrant, "/v1/drops/drp_live/entry").await["place"].as_u64().expect("there was a draw");
         let (result, kind) = match place {
             1 => ("You won", "waitlist.offered"),
-            2 => ("Not this time, you are 1st in line", "draw.lost"),
-            _ => ("Not this time, you are 2nd in line", "draw.lost"),
+            2 => ("on the waitlist, 1st in line", "draw.lost"),
+            _ => ("on the waitlist, 2nd in line", "draw.lost"),
         };
         let mut browser = Browser::signed_in(&shop, entrant).await;
         let page = browser.get(PAGE).await;

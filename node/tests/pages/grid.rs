@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::browser::{Browser, PageResponse};
 use super::sample_shop::{add_drop_of, add_product, sample_shop};
+use super::waiting_room::heart;
 
 const PAGE: &str = "/drops/drp_kiln";
 const CART: &str = "/drops/drp_kiln/cart";
@@ -91,8 +92,8 @@ async fn the_countdown_shows_every_item_and_caches_can_share_it() {
     let page = stranger(&shop).get(PAGE).await;
     assert!(page.header(header::CACHE_CONTROL).starts_with("public"));
     assert_has(&page.text, &["Winter kiln</h1>", "Winter kiln · from €20", "Tide &#60;Bowl&#62;", "field-cart-email"]);
-    assert_has(&page.text, &["formaction=\"/creators/usr_mira/follow\">Remind me"]);
-    assert!(!page.text.contains("Tell me when it opens"), "the bar has one button");
+    assert_has(&page.text, &["action=\"/creators/usr_mira/follow\"", "field-reminder-email"]);
+    assert!(!page.text.contains("Remind me</a>"), "the dock does not repeat the button");
     assert_eq!((page.text.matches("<li id=\"item-").count(), page.text.matches("class=\"pick\"").count()), (3, 4));
     assert_has(pick(&page, 3), &["€22", "30 available"]);
     assert!(!page.text.contains("Hand-thrown"), "the mug's description is not the drop's");
@@ -132,7 +133,7 @@ async fn a_stranger_fills_one_order_without_javascript() {
 
     let page = kim.get(PAGE).await;
     assert_has(&page.text, &["9 items · €267", "left to pay", "Checkout</a>"]);
-    assert_has(pick(&page, 0), &["In your cart", "/cart#item-0"]);
+    assert_has(pick(&page, 0), &["In cart", "/cart#item-0"]);
     let line = format!("{}:0:bowl: 1/2", order_id(&page));
     assert_has(pick(&page, 1), &[&line]);
     kim.submit_form(PAGE, CART, &[("line", &line)]).await;
@@ -254,7 +255,7 @@ async fn a_draw_takes_picks_from_the_grid_and_from_the_view_of_an_item() {
     send(&mut ada, "/drops/drp_kiln/enter", &[("sku", "tee-m")], false).await;
     send(&mut ada, CART, &[("choose", "mug")], false).await;
     let page = ada.get(PAGE).await.text;
-    assert_has(&page, &["You're in the draw.", "1. <bdi>Heron Tee · M</bdi>", "2. <bdi>Ash Mug</bdi>"]);
+    assert_has(&page, &["You're in the draw.", &heart(1, "Heron Tee · M"), &heart(2, "Ash Mug")]);
     assert!(!page.contains("How many of these"), "the limit is one");
 }
 

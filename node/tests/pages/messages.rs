@@ -291,11 +291,11 @@ async fn a_device_is_added_by_a_script_and_removed_without() {
 async fn people_hear_of_an_opening_where_the_page_says() {
     let shop = sample_shop().await;
     let stranger = Browser::new(&shop).get("/drops/drp_soon").await.text;
-    assert!(stranger.contains("/follow?next=/drops/drp_soon\">Tell me when it opens</a>"), "{stranger}");
+    assert!(stranger.contains("/follow?next=/drops/drp_soon\">") && stranger.contains("Remind me</a>"), "{stranger}");
     for (name, where_to) in [("ada", "by email"), ("nell", "in your inbox")] {
         let mut visitor = Browser::signed_in(&shop, name).await;
         let before = visitor.get("/drops/drp_soon").await.text;
-        assert!(before.contains("/follow\" data-push=\"on\"") && before.contains("Tell me when it opens</button>"));
+        assert!(before.contains("/follow\" data-push=\"on\"") && before.contains("Remind me</button>"));
         let follow = "/creators/usr_mira/follow";
         assert_eq!(visitor.submit_form("/drops/drp_soon", follow, &[]).await.location(), "/drops/drp_soon");
         let after = visitor.get("/drops/drp_soon").await.text;

@@ -65,6 +65,11 @@ async fn place(shop: &Shop, name: &str) -> u64 {
     shop.get(name, ENTRY).await["place"].as_u64().expect("the drop has opened")
 }
 
+/// The heart of a pick.
+pub fn heart(rank: usize, name: &str) -> String {
+    format!("data-rank=\"{rank}\" aria-label=\"Remove: {name}\"")
+}
+
 #[track_caller]
 pub fn assert_has(text: &str, parts: &[&str]) {
     for part in parts {
@@ -156,7 +161,8 @@ async fn open_streams_get_the_result_without_a_request_and_so_do_later_ones() {
         visitors.reverse();
         results.reverse();
     }
-    assert_has(&results[0], &[TO_CHECKOUT, "It's your turn."]);
+    assert_has(&results[0], &[TO_CHECKOUT, "It's your turn.", "It's yours.", "<b>€49</b>", "Go to checkout"]);
+    assert_has(&results[1], &["Not this time.", "<bdi>Heron Tee</bdi> went to someone else."]);
     assert_has(&results[1], &["event: result\ndata:\n", WAITING, "goes to the next in line"]);
 
     let [(_, winner, won), (_, loser, lost)] = &mut visitors[..] else { unreachable!() };
@@ -281,7 +287,7 @@ async fn each_press_on_the_grid_changes_one_pick() {
         press(&mut ada, CART, &[("unchoose", sku)]).await;
     }
     assert_eq!(choices().await, json!(["e", "c"]));
-    assert_has(&ada.get(PAGE).await.text, &["1. <bdi>Piece e</bdi>", "Pick 2", "Make first pick: Piece c"]);
+    assert_has(&ada.get(PAGE).await.text, &[&heart(1, "Piece e"), "Pick 2", "Make first pick: Piece c"]);
     for sku in ["e", "c"] {
         press(&mut ada, CART, &[("unchoose", sku)]).await;
     }
@@ -358,7 +364,7 @@ async fn two_devices_add_to_one_list() {
     shop.call("ada", &format!("PUT {ENTRY}"), json!({"picks": [{"sku": "a"}]})).await;
     shop.inject(Fault::Refuse(409, "picks_changed").on("PUT /v1/drops/drp_room/entry").times(1));
     let merged = go_on(&mut ada, &stale, CART, &[("choose", "b")]).await;
-    assert_has(&merged.text, &["perhaps on another device", "1. <bdi>Piece a</bdi>", "2. <bdi>Piece b</bdi>"]);
+    assert_has(&merged.text, &["perhaps on another device", &heart(1, "Piece a"), &heart(2, "Piece b")]);
     assert_eq!(go_on(&mut ada, &merged, CART, &[("choose", "c")]).await.location(), PAGE);
 }
 
@@ -370,11 +376,11 @@ async fn the_grid_remembers_a_strangers_pick_while_it_asks_for_the_code() {
     shop.send_mails().await;
     assert_eq!(go_on(&mut kim, &asked, CART, &[("email_code", &shop.mailed_code("kim"))]).await.location(), PAGE);
     press(&mut kim, CART, &[("choose", "c")]).await;
-    assert_has(&kim.get(PAGE).await.text, &["1. <bdi>Piece b</bdi>", "2 picks"]);
+    assert_has(&kim.get(PAGE).await.text, &[&heart(1, "Piece b"), "2 picks"]);
 
     shop.advance_to(OPENING);
     let page = kim.get(PAGE).await.text;
-    assert_has(&page, &["It's your turn.", "2 items", "In your cart"]);
+    assert_has(&page, &["It's your turn.", "2 items", "In cart"]);
     assert_eq!(page.matches("href=\"/orders/ord_").count(), 1, "{page}");
 }
 
@@ -386,13 +392,13 @@ async fn a_strangers_pick_survives_the_question_about_a_typo() {
     assert_has(&doubted.text, &["kim@gmail.com"]);
     let asked = go_on(&mut kim, &doubted, CART, &[("email", "kim@demo.example")]).await;
     assert_eq!(go_on(&mut kim, &asked, CART, &[("email_code", &shop.mailed_code("kim"))]).await.location(), PAGE);
-    assert_has(&kim.get(PAGE).await.text, &["1. <bdi>Piece b</bdi>"]);
+    assert_has(&kim.get(PAGE).await.text, &[&heart(1, "Piece b")]);
 }
 
 #[tokio::test]
 async fn a_stranger_goes_back_from_the_code_and_enters_once_with_the_right_address() {
     for (shop, url, field, shown) in [
-        (shop_with_grid().await, CART, ("choose", "b"), "1. <bdi>Piece b</bdi>"),
+        (shop_with_grid().await, CART, ("choose", "b"), heart(1, "Piece b").as_str()),
         (shop_with_room(sizes()).await, ENTER, ("sku", "M"), "Your pick: <bdi>M</bdi>"),
     ] {
         let mut kim = stranger(&shop);
@@ -435,7 +441,7 @@ async fn a_guest_corrects_the_address_beside_the_code_and_keeps_the_pick_and_a_h
     let asked = kim.get(corrected.location()).await;
     assert_has(&asked.text, &["we sent to <bdi>kim@demo.example</bdi>"]);
     assert_eq!(go_on(&mut kim, &asked, CART, &[("email_code", &shop.mailed_code("kim"))]).await.location(), PAGE);
-    assert_has(&kim.get(PAGE).await.text, &["1. <bdi>Piece b</bdi>"]);
+    assert_has(&kim.get(PAGE).await.text, &[&heart(1, "Piece b")]);
     assert_has(&kim.get("/drops/drp_live").await.text, &[&order_url]);
     assert_eq!(shop.get("", "/v1/drops/drp_room").await["waiting_room"]["entrants"], 1);
 }
@@ -465,7 +471,7 @@ async fn a_guest_keeps_a_cart_and_a_place_through_a_correction_and_the_tile_and_
     assert_eq!(corrected.location(), "/", "{}", corrected.text);
 
     let page = kim.get(PAGE).await.text;
-    assert_has(&page, &["You're next for <bdi>Piece a</bdi>.", "1 item ·", "beside-order\">On the waitlist<"]);
+    assert_has(&page, &["You're next for <bdi>Piece a</bdi>.", "1 item ·", &heart(1, "Piece a")]);
     let (_, grid) = page.split_once("id=\"items\"").expect("the page has the grid");
     assert!(grid.contains("<small>On the waitlist</small>") && !grid.contains("Pick 1"), "{grid}");
 }
@@ -515,4 +521,64 @@ async fn an_entrant_who_was_passed_over_is_told_so() {
         let page = Browser::signed_in(&shop, name).await.get(PAGE).await.text;
         assert_eq!(page.contains("Others are served before you"), place(&shop, name).await == 3, "{page}");
     }
+}
+
+#[tokio::test]
+async fn an_open_room_tells_everybody_but_its_creator_that_they_have_yet_to_join() {
+    for (shop, words) in [
+        (shop_with_grid().await, "One pick is enough to join the waiting room."),
+        (shop_with_room(sizes()).await, "You're not in the waiting room yet."),
+    ] {
+        assert_has(&stranger(&shop).get(PAGE).await.text, &[words]);
+        assert_has(&Browser::signed_in(&shop, "ada").await.get(PAGE).await.text, &[words]);
+        assert!(!Browser::signed_in(&shop, "mira").await.get(PAGE).await.text.contains(words));
+    }
+}
+
+#[tokio::test]
+async fn the_first_click_of_a_stranger_asks_for_the_address_without_an_error() {
+    let shop = shop_with_grid().await;
+    let mut kim = stranger(&shop);
+    assert_has(&kim.get(PAGE).await.text, &["id=\"ask-email\" class=\"question\" hidden>"]);
+
+    let asked = press(&mut kim, CART, &[("choose", "b"), ("email", "")]).await;
+    assert_has(&asked.text, &["id=\"ask-email\" class=\"question\">", "required autofocus"]);
+    assert!(!asked.text.contains("class=\"error\""), "{}", asked.text);
+    assert_eq!(asked.hidden(CART, "choose"), "b");
+}
+
+#[tokio::test]
+async fn the_page_and_the_checkout_say_what_a_winner_has_missed() {
+    let shop = shop_with_grid().await;
+    let names = ["ada", "ben", "fan"];
+    for name in names {
+        shop.call(name, &format!("PUT {ENTRY}"), json!({"picks": [{"sku": "a"}, {"sku": "b"}, {"sku": "c"}]})).await;
+    }
+    shop.advance_to(OPENING);
+
+    for name in names {
+        let (won, first, second) = match place(&shop, name).await {
+            1 => ("Your 1st pick", "b", "c"),
+            2 => ("Your 2nd pick", "a", "c"),
+            _ => ("Your 3rd pick", "a", "b"),
+        };
+        let missed = format!("<bdi>Piece {first}</bdi> and <bdi>Piece {second}</bdi> went to others.");
+        let mut browser = Browser::signed_in(&shop, name).await;
+        let page = browser.get(PAGE).await.text;
+        assert_has(&page, &["It's yours.", won, &missed, "You're still in line"]);
+
+        let order_url =
+            page.split('"').find(|part| part.starts_with("/orders/ord_")).expect("it leads to the checkout");
+        assert_has(&browser.get(order_url).await.text, &["It's yours.", &missed]);
+    }
+}
+
+#[tokio::test]
+async fn a_fallback_that_was_not_needed_is_not_missed() {
+    let shop = shop_with_grid().await;
+    shop.call("ada", &format!("PUT {ENTRY}"), json!({"picks": [{"sku": "a"}, {"sku": "b"}], "up_to": 1})).await;
+    shop.call("ben", &format!("PUT {ENTRY}"), json!({"picks": [{"sku": "b"}]})).await;
+    shop.advance_to(OPENING);
+    let page = Browser::signed_in(&shop, "ada").await.get(PAGE).await.text;
+    assert!(page.contains("It's yours.") && !page.contains("went to"), "{page}");
 }

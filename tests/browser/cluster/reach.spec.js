@@ -121,7 +121,7 @@ test("a buyer who has left is notified of the drop", async ({ page, context }) =
   await resetPassword(page);
   await signInWithCode(page);
   await page.goto(`/drops/${DROP}`);
-  await page.getByRole("button", { name: "Tell me when it opens" }).click();
+  await page.getByRole("button", { name: "Remind me" }).click();
   await expect(page.getByText("when it opens.")).toBeVisible();
   const tab = await context.newPage();
   await page.close();

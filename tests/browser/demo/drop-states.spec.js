@@ -50,7 +50,7 @@ test("from the countdown to the limit", async ({ newVisitor, nora, ada, ben }) =
   for (const visitor of [page, own, desktop]) await watchDrop(visitor, drop.id);
   const creator = link(page, "Atelier Nora").first();
   const title = page.getByRole("heading", { level: 1 });
-  await expectFirstScreen(page, "scheduled", creator, title, countdown(page), link(page, "Tell me when it opens"));
+  await expectFirstScreen(page, "scheduled", creator, title, countdown(page), link(page, "Remind me"));
   const photo = await page.locator(".stage").boundingBox();
   expect(photo.height, "a portrait photo fills half of the screen").toBeGreaterThan(page.viewportSize().height / 2);
   await expectFirstScreen(desktop, "scheduled-desktop", countdown(desktop));
@@ -59,7 +59,7 @@ test("from the countdown to the limit", async ({ newVisitor, nora, ada, ben }) =
   await page.emulateMedia({ colorScheme: "light" });
   await ada("DELETE", `/v1/me/following/${drop.creator_id}`);
   await own.reload();
-  await button(own, "Tell me when it opens").click();
+  await button(own, "Remind me").click();
   await expectFirstScreen(own, "scheduled-following", /when it opens\./, countdown(own));
 
   await link(page, "Get ready").click();

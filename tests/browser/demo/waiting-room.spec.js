@@ -16,6 +16,19 @@ const openSoon = (seller, drop) => seller("PATCH", `/v1/drops/${drop.id}`, { sta
 const audit = async (page) =>
   expect([...(await accessibilityViolations(page)), ...(await horizontalScroll(page))]).toEqual([]);
 
+const win = (page) => page.getByRole("heading", { name: /^(It's|They're) yours/ });
+const checkoutLink = (page) => page.getByRole("link", { name: /checkout/i });
+
+/** Waits until one of two pages shows a win, and the other a loss. */
+async function awaitResults(pages) {
+  const loss = (page) => page.getByRole("heading", { name: "Not this time." });
+  for (const page of pages) await expect(win(page).or(loss(page))).toBeInViewport();
+  const [winner, loser] = (await win(pages[0]).isVisible()) ? pages : pages.toReversed();
+  await expect(win(winner)).toBeVisible();
+  await expect(loss(loser)).toBeVisible();
+  return { winner, loser };
+}
+
 /** Enters the mailed code, and waits until the entrant's own page is live. */
 async function confirm(page, email, drop) {
   await page.getByLabel("Code").fill(await mailedCode(nodes[0], email));
@@ -23,7 +36,7 @@ async function confirm(page, email, drop) {
   await expect(page.getByText("You're in the waiting room.").filter({ visible: true }).first()).toBeInViewport();
 }
 
-test("a waiting room takes one stranger to the checkout and shows another their place", async ({
+test("a waiting room shows one stranger the win and another their place", async ({
   newVisitor,
   nora,
   site,
@@ -65,17 +78,18 @@ test("a waiting room takes one stranger to the checkout and shows another their 
   }
 
   await openSoon(nora, drop);
-  const isAtCheckout = (page) => page.url().includes("/orders/");
-  await expect.poll(() => pages.filter(isAtCheckout).length).toBe(1);
-  const winner = pages.find(isAtCheckout);
-  const loser = pages.find((page) => page !== winner);
-  await expect(payButton(winner)).toBeVisible();
+  const { winner, loser } = await awaitResults(pages);
+  await expect(checkoutLink(winner)).toBeInViewport();
   await expect(standing(loser)).toContainText("You're on the waitlist");
   await expect(loser.getByRole("link", { name: "Check the order" })).toBeVisible();
   expect(requests.get(loser)).toEqual([]);
   await capture(winner, "room-won");
   await capture(loser, "room-lost", { fullPage: true });
   await audit(loser);
+
+  await audit(winner);
+  await checkoutLink(winner).click();
+  await expect(payButton(winner)).toBeVisible();
 
   // A winner can look at the drop again without being sent back.
   await Promise.all([winner.waitForResponse(isLiveStreamOf(drop.id)), winner.goBack()]);
@@ -113,18 +127,21 @@ test("a stranger follows a day ahead, joins, gets three pieces and pays once", a
   const page = await newVisitor(PHONE);
   const email = newEmail();
   await page.goto(`/drops/${drop.id}`);
-  await expect(page.locator(".dock :is(button, .button)").filter({ visible: true })).toHaveText(["Remind me"]);
-  await expectBarAtRest(page, "picks-day-ahead");
-  await page.getByLabel("Email").fill(email);
-  await page.getByLabel("Email").press("Enter");
+  await expect(page.locator(".dock")).toBeHidden();
+  await capture(page, "picks-day-ahead");
+  await page.locator(".reminder summary").click();
+  await expect(page.getByLabel("Your email address")).toBeFocused();
+  await page.getByLabel("Your email address").fill(email);
+  await page.getByLabel("Your email address").press("Enter");
   await expect(page.getByRole("heading", { name: "You're following" })).toBeVisible();
 
   await nora("PATCH", `/v1/drops/${drop.id}`, { starts_at: fromNow(20 * MINUTE) });
   await page.getByRole("link", { name: "Continue" }).click();
+  await expect(page.getByRole("heading", { name: "You're not in yet." })).toBeInViewport();
   await button(page, "Choose: Mug").click();
   await page.getByLabel("Code").fill(await mailedCode(nodes[0], email));
   await button(page, "Continue").click();
-  await expect(page.locator("#cart summary")).toContainText("1 pick");
+  await expect(page.locator("#cart-picks bdi")).toHaveText(["Mug"]);
   await button(page, "Choose: Bowl").click();
   await button(page, "Choose: Vase").press("Enter");
   await expect(page.locator("#announcements")).toHaveText("3 picks");
@@ -132,6 +149,10 @@ test("a stranger follows a day ahead, joins, gets three pieces and pays once", a
   await expectBarAtRest(page, "picks-three");
 
   await openSoon(nora, drop);
+  await expect(win(page)).toBeInViewport();
+  await expect(page.locator(".win bdi")).toHaveText(["Mug", "Bowl", "Vase"]);
+  await expectInCart(page, 3);
+  await checkoutLink(page).click();
   await expect(payButton(page)).toContainText("€126");
   await capture(page, "picks-checkout");
   await pay(page);
@@ -147,9 +168,7 @@ test("a loser finds another piece while a latecomer can only queue", async ({ ne
     await join(page, drop, "Mug");
   }
   await openSoon(nora, drop);
-  const isAtCheckout = (page) => page.url().includes("/orders/");
-  await expect.poll(() => pages.filter(isAtCheckout).length).toBe(1);
-  const loser = pages.find((page) => !isAtCheckout(page));
+  const { loser } = await awaitResults(pages);
   await expect(standing(loser)).toContainText("You're next for Mug.");
   await expect(loser.locator("#items .picked small").filter({ visible: true })).toHaveText(["On the waitlist"]);
   await expect(loser.getByText("3 other items are available.")).toBeVisible();
@@ -165,7 +184,7 @@ test("a loser finds another piece while a latecomer can only queue", async ({ ne
 
   await addButton(loser, "Bowl").click();
   await expectInCart(loser, 1);
-  await expect(loser.locator("#cart-picks summary").getByText("On the waitlist")).toBeVisible();
+  await expect(standing(loser).getByText("You're next for Mug.")).toBeVisible();
   await expect(loser.getByRole("timer").filter({ visible: true })).toHaveCount(1);
   await expectBarAtRest(loser, "picks-found");
 });
@@ -181,15 +200,14 @@ test("picks on a grid are made in place, and a phone that was locked still gets 
   await join(page, drop, "Bowl");
 
   await button(page, "Choose: Vase").click();
-  await expect(page.locator("#cart summary")).toContainText("2 picks");
+  await expect(page.locator("#cart-picks bdi")).toHaveText(["Bowl", "Vase"]);
   await button(page, "Choose: Jug").click();
-  await page.locator("#items").getByRole("button", { name: "Make first pick: Jug" }).click();
+  await expect(page.locator("#cart-picks bdi")).toHaveCount(3);
+  await expect(page.locator("#item-3"), "a press keeps the place in the grid").toBeInViewport();
+  await button(page, "Make first pick: Jug").click();
   await page.locator("#items").getByRole("button", { name: "Remove: Bowl" }).click();
   await expect(page.locator("#cart-picks bdi")).toHaveText(["Jug", "Vase"]);
-  await expect(page.locator("#item-3"), "a press keeps the place in the grid").toBeInViewport();
   await capture(page, "room-grid-chosen");
-  await page.locator("#cart summary").click();
-  await capture(page, "room-grid-bar");
   await audit(page);
 
   // A locked phone hides the page, which closes its stream.
@@ -201,8 +219,10 @@ test("picks on a grid are made in place, and a phone that was locked still gets 
   await setHidden(true);
   await openSoon(nora, drop);
   await expect.poll(async () => (await nora("GET", `/v1/drops/${drop.id}`)).items[3].held).toBe(1);
-  await expect(page).toHaveURL(new RegExp(drop.id));
+  await expect(win(page)).toBeHidden();
   await setHidden(false);
+  await expect(win(page)).toBeInViewport();
+  await checkoutLink(page).click();
   await expect(payButton(page)).toBeVisible();
   await expect(page.getByText("Jug").first()).toBeVisible();
 });

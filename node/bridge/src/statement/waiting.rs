@@ -75,13 +75,11 @@ fn obstacles(waiting: &[WaitingPick]) -> Vec<Text> {
 }
 
 fn next_step(picks: &Picks, waiting: &[WaitingPick]) -> Text {
-    if !picks.is_entrant {
-        return text("drop-at-your-turn");
-    }
     match waiting.iter().map(WaitingPick::outlook).max() {
+        Some(Outlook::AllSold) | None => text("room-page-all-sold"),
+        Some(_) if !picks.is_entrant => text("drop-at-your-turn"),
         Some(Outlook::Possible) => text("room-page-some-unpaid"),
         Some(Outlook::Unlikely) => text("room-page-far"),
-        Some(Outlook::AllSold) | None => text("room-page-all-sold"),
     }
 }
 

@@ -1,4 +1,4 @@
-//! The part of the dock for a drop with items: what the visitor holds or has picked, the result of their last press, and the fields by
+//! The part of the dock for a drop with items: what the visitor holds, the result of their last press, and the fields by
 //! which a stranger says who they are. Its form is also that of the grid's buttons.
 
 use std::collections::HashMap;
@@ -18,9 +18,9 @@ use crate::render::html::HtmlText;
 use crate::serving::request_context::RequestContext;
 use crate::shop::actions::needs_confirmed_email;
 use crate::shop::feedback::{Action, CartFeedback, Feedback};
-use crate::views::drop_view::{DropView, render};
+use crate::views::drop_view::render;
 
-/// The pictures that fit into the closed bar of a phone.
+/// The pictures that fit into the closed bar.
 const PICTURES_MAX: usize = 3;
 
 #[derive(Template)]
@@ -35,16 +35,16 @@ pub struct CartBar<'a> {
     /// The indexes of the items outside of the cart whose product's limit is reached, and what the grid shows for them.
     full_items: Vec<usize>,
     full_html: String,
-    pick_list: Option<PickList>,
-    /// The id of the text that says where the picks are until the opening or the draw.
-    entered: &'static str,
+    /// The statement shows it, and the grid its hearts.
+    pub(super) pick_list: Option<PickList>,
+    pub(super) is_on_grid: bool,
     is_entrant: bool,
     /// The fields with which a buyer who has to let others go first joins the waitlist.
     waitlist: Option<Vec<(&'static str, String)>>,
     wait_url: String,
     asks_for_email: bool,
-    /// Where the email address is sent while there is nothing to join or to buy yet, to follow the creator.
-    pub follow_url: Option<String>,
+    /// Whether that field is visible, because the visitor has clicked something.
+    shows_email: bool,
     /// Whether to offer the confirmation of the visitor's address during the countdown.
     offers_confirmation: bool,
     is_signed_in: bool,
@@ -123,12 +123,6 @@ impl<'a> CartBar<'a> {
         let identifies = !has_form && context.offers_guests() && !visitor.is_creator;
         let held = Held::new(context, listing, visitor);
         let asks_for_email = account.is_none() && (identifies || cart.asks_again);
-        let view = DropView::new(drop, context.now());
-        let is_early = view.class() == "upcoming" && !view.is_room_open();
-        let offers_follow = asks_for_email && identifies && is_early && cart.code.is_none();
-        if offers_follow {
-            hidden.push(("next", format!("/drops/{}", drop.id)));
-        }
         let picks = visitor.picks.as_ref();
         if account.is_some() {
             hidden.push((PICKS_SHOWN, list_fingerprint(picks)));
@@ -145,12 +139,12 @@ impl<'a> CartBar<'a> {
             full_items,
             full_html: render(&FullItem),
             pick_list: picks.and_then(|picks| PickList::new(drop, Some(listing), picks)),
-            entered: if drop.draw.is_some() { "drop-entered" } else { "room-page-entered" },
+            is_on_grid: shown.is_none(),
             is_entrant: visitor.is_entrant(),
             waitlist,
             wait_url: Action::Wait.url(&drop.id),
             asks_for_email,
-            follow_url: offers_follow.then(|| format!("/creators/{}/follow", drop.creator_id)),
+            shows_email: cart.asks_again || !cart.email.is_empty(),
             offers_confirmation: identifies && is_unconfirmed && needs_confirmed_email(drop),
             is_signed_in: account.is_some(),
             has_outbox: context.has_outbox(),

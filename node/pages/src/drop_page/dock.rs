@@ -1,16 +1,17 @@
 //! The part of a drop's page that is always in view: the result of the last action, where the visitor stands, and the
-//! countdown, which becomes the button.
+//! timer with the main button.
 
 use askama::Template;
 use askama::filters::{HtmlSafe, Safe};
 use jiff::Timestamp;
+use livedrop_bridge::statement::Statement;
 use livedrop_proto::rest::drops::DropAccess;
 use livedrop_proto::rest::models::Drop;
 use livedrop_texts::Value;
 
 use super::buttons::Button;
 use super::code_form::CodeForm;
-use super::{CartBar, ItemView, Listing, Standing, StandingFragment, Visitor};
+use super::{CartBar, ItemView, Listing, Standing, Visitor, statement_band};
 use crate::engine::UnpaidOrder;
 use crate::render::format;
 use crate::render::html::{HtmlText, t};
@@ -35,7 +36,11 @@ pub struct Dock<'a> {
     code_form: Option<CodeForm<'a>>,
     hold: Option<Hold>,
     /// HTML, for everybody who is signed in: they may join on another device.
-    standing: Option<String>,
+    standing_line: Option<String>,
+    pub standing: Standing,
+    /// For a visitor who has yet to join the waiting room or to enter the draw.
+    pub outside: Option<Statement>,
+    pub is_on_grid: bool,
     /// How long an offer lasts at most while the waiter's address is unconfirmed, if that is less than usual.
     short_offer_minutes: Option<u32>,
     refresh_after_s: Option<String>,
@@ -78,8 +83,8 @@ impl<'a> Dock<'a> {
     ) -> Self {
         let drop = DropView::new(&listing.drop, context.now());
         let is_signed_in = context.account().is_some();
-        let standing = is_signed_in.then(|| visitor.standing(&listing.drop, context.now()));
-        let offer_id = standing.as_ref().and_then(Standing::order_id);
+        let standing = visitor.standing(&listing.drop, context.now());
+        let offer_id = standing.order_id();
         // The cart bar shows the orders of a drop with items.
         let hold = visitor.unpaid_orders.iter().find(|order| cart.is_none() && offer_id != Some(order.id.as_str()));
         let frame = context.frame();
@@ -98,7 +103,10 @@ impl<'a> Dock<'a> {
             cart,
             code_form: CodeForm::new(context, &drop.id, item, feedback),
             hold: hold.map(|order| Hold::new(context, order)),
-            standing: standing.as_ref().map(|standing| render(&StandingFragment::new(context, &drop.id, standing))),
+            standing_line: is_signed_in.then(|| render(&standing.line(context, &drop.id, cart.is_some()))),
+            standing,
+            outside: statement_band::outside(listing, &drop, visitor),
+            is_on_grid: listing.has_items() && item.is_none(),
             refresh_after_s: refresh_after_s
                 .map(|seconds| context.personal(Slot::RefreshAfterS, || seconds.to_string())),
             restriction: access.filter(|_| !is_admitted).map(|access| who_may_buy("drop-only-for", listing, access)),
@@ -116,10 +124,10 @@ impl<'a> Dock<'a> {
         }
     }
 
-    /// The cart bar has the button for a stranger on a grid, beside its field.
+    /// A grid has the button in its head.
     fn has_follow_button(&self) -> bool {
         let is_known = self.visitor.notified_by.is_some() || self.visitor.has_pending_entry();
-        self.offers_notification && !is_known && self.cart.is_none_or(|cart| cart.follow_url.is_none())
+        self.offers_notification && !is_known && !self.is_on_grid
     }
 
     /// The cart bar says it for a drop with items, since a press there can change it.

@@ -4,7 +4,7 @@
 //! ```text
 //!  Listing (public reads) ──language, time──► PublicPart ──► SharedDrop (cached) ──┐
 //!                                                                                  ├──► the page
-//!  Visitor (their own read), Feedback ──────► Panel, Dock, CartBar ────────────────┘
+//!  Visitor (their own read), Feedback ──────► PersonalHtml ────────────────────────┘
 //! ```
 //!
 //! For signed-in visitors, `shop::drop` caches the page and the common panels as stencils.
@@ -21,14 +21,18 @@ mod hero;
 mod item_view;
 mod items;
 mod listing;
+mod offer_note;
 mod panel;
+mod personal;
 mod pick_list;
 mod public_part;
 mod purchase_form;
 mod related;
+mod sale;
 mod shared_drop;
 pub mod shown_prices;
 mod standing;
+mod statement_band;
 mod tile;
 mod tile_shape;
 mod visitor;
@@ -41,11 +45,13 @@ pub use grid_filter::GridFilter;
 pub use item_view::ItemView;
 pub use items::{Availability, ItemState, fingerprint, label as item_label};
 pub use listing::Listing;
+pub use offer_note::OfferNote;
 pub use panel::Panel;
+pub use personal::{PersonalHtml, cart_update};
 pub use pick_list::{PICKS_SHOWN, item_name, list_fingerprint, open_picks, up_to_max};
 pub use public_part::{PublicPart, RELOAD_MIN_S};
 pub use purchase_form::PLACE_MAX;
 pub use shared_drop::{SharedDrop, SharedItem, load_drop};
-pub use standing::{Standing, StandingFragment};
+pub use standing::{Standing, StandingLine, Verdict};
 pub use tile_shape::TileShape;
 pub use visitor::Visitor;

@@ -21,7 +21,7 @@ pub struct Panel<'a> {
     listing: &'a Listing,
     visitor: &'a Visitor,
     form: Option<PurchaseForm<'a>>,
-    dock: Dock<'a>,
+    pub(super) dock: Dock<'a>,
     /// The buttons that are not the next step for most.
     aside: Vec<Button>,
 }
@@ -38,8 +38,7 @@ impl<'a> Panel<'a> {
         cart: Option<&'a CartBar<'a>>,
     ) -> Self {
         let mut dock = Dock::new(context, listing, item, visitor, feedback, cart);
-        let is_grid = listing.has_items() && item.is_none();
-        let can_choose = dock.drop.is_open() && !is_grid && feedback.code.is_none();
+        let can_choose = dock.drop.is_open() && !dock.is_on_grid && feedback.code.is_none();
         let has_form = can_choose || dock.asks_for_access_code;
         let form = has_form.then(|| PurchaseForm::new(context, listing, item, &dock.drop, visitor, feedback));
         let has_fields = form.as_ref().is_some_and(|form| form.has_fields);

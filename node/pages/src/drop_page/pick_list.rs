@@ -6,6 +6,7 @@ use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::models::Drop;
 
 use super::purchase_form::PLACE_MAX;
+use super::sale::full_name;
 use super::{Listing, items};
 use crate::engine::{Pick, PickState, Picks};
 use crate::render::format;
@@ -20,8 +21,6 @@ pub const PICKS_SHOWN: &str = "picks_shown";
 #[template(path = "drop/pick_list.html")]
 pub struct PickList {
     pub rows: Vec<Row>,
-    /// Whether the picks are on the waitlist. Otherwise the opening or the draw is still to come.
-    pub is_waiting: bool,
     /// How many of the picks the buyer wants.
     up_to: u32,
     /// The most that they can ask for.
@@ -36,7 +35,7 @@ pub struct Row {
     sku: String,
     label: String,
     /// Absent for the sizes of one product, and so is the price.
-    pub picture: Option<String>,
+    picture: Option<String>,
     price: Option<String>,
     quantity: u32,
     can_lower: bool,
@@ -76,7 +75,7 @@ impl PickList {
                 index: pick.item,
                 sku: item.sku.clone(),
                 label,
-                picture: details.map(|details| items::picture_url(details, 160)),
+                picture: details.map(|details| items::picture_url(details, 480)),
                 price: details.map(|details| format::money(&details.price)),
                 quantity: pick.quantity,
                 can_lower: pick.quantity > pick.offered + 1,
@@ -86,7 +85,7 @@ impl PickList {
             });
         }
         let up_to_max = up_to_max(drop, rows.len());
-        (!rows.is_empty()).then_some(PickList { rows, is_waiting, up_to: picks.up_to, up_to_max })
+        (!rows.is_empty()).then_some(PickList { rows, up_to: picks.up_to, up_to_max })
     }
 
     fn one_fewer(&self) -> u32 {
@@ -122,12 +121,8 @@ fn customer_limit(drop: &Drop) -> u32 {
 
 /// The label of an item with details, or else its size, or else the product's name.
 pub fn item_name(drop: &Drop, index: usize) -> String {
-    if let Some(details) = drop.item_details.get(index) {
-        return items::label(details);
-    }
-    match drop.items.get(index).filter(|item| item.sku != DEFAULT_SKU) {
-        Some(item) if drop.has_cart() => format!("{} · {}", drop.product.name, item.sku),
-        Some(item) => item.sku.clone(),
-        None => drop.product.name.clone(),
+    match drop.items.get(index) {
+        Some(item) if item.sku != DEFAULT_SKU && drop.item_details.is_empty() && !drop.has_cart() => item.sku.clone(),
+        _ => full_name(drop, index),
     }
 }

@@ -1,9 +1,11 @@
 //! What one account has to do with a drop.
 
 use jiff::Timestamp;
+use livedrop_bridge::statement::Stage;
 use livedrop_proto::rest::messaging::Channels;
 use livedrop_proto::rest::models::Drop;
 
+use super::sale::statement_of;
 use super::{Standing, open_picks};
 use crate::engine::{Allowance, OfferState, Participation, PickState, Picks, UnpaidOrder};
 use crate::render::format;
@@ -136,6 +138,12 @@ impl Visitor {
     /// The units of an item in all unpaid orders.
     pub fn held_units(&self, sku: &str) -> u32 {
         self.unpaid_orders.iter().map(|order| order.units_of(sku)).sum()
+    }
+
+    /// Whether the visitor is in a waiting room whose rounds are not complete.
+    pub fn awaits_result(&self, drop: &Drop, now: Timestamp) -> bool {
+        let statement = self.picks.as_ref().and_then(|picks| statement_of(drop, self.is_room_settled, picks, now));
+        statement.is_some_and(|statement| statement.stage == Stage::InRoom)
     }
 
     pub fn standing(&self, drop: &Drop, now: Timestamp) -> Standing {

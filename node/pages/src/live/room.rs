@@ -25,7 +25,7 @@ use tokio::time::{Instant, sleep};
 
 use super::drops::sse_message;
 use crate::api::{ApiClient, ApiHandle};
-use crate::drop_page::{Standing, StandingFragment};
+use crate::drop_page::{Standing, StandingLine, Verdict};
 use crate::serving::request_context::RequestContext;
 use crate::views::early_access::{with_early_orders, with_early_units};
 
@@ -61,9 +61,10 @@ struct Snapshot {
 }
 
 #[derive(Template)]
-#[template(ext = "html", source = r##"<hx-partial hx-target="#room" hx-swap="outerMorph">{{ room }}</hx-partial>"##)]
+#[template(path = "drop/room_update.html")]
 struct RoomUpdate<'a> {
-    room: StandingFragment<'a>,
+    verdict: Verdict<'a>,
+    line: StandingLine<'a>,
 }
 
 impl RoomFeeds {
@@ -207,8 +208,10 @@ impl Follower {
             if self.shown.as_ref() == Some(&standing) {
                 continue;
             }
-            let update =
-                sse_message(&RoomUpdate { room: StandingFragment::new(&self.context, &self.drop_id, &standing) });
+            let update = sse_message(&RoomUpdate {
+                verdict: standing.verdict(&self.context, &self.drop_id),
+                line: standing.line(&self.context, &self.drop_id, false),
+            });
             let message = [result_event(&standing).as_bytes(), &update].concat();
             self.shown = Some(standing);
             return Some(message.into());
@@ -216,7 +219,7 @@ impl Follower {
     }
 }
 
-/// The event for `room.js`, with the URL of the order if there is one. Empty while there is no result.
+/// The event for `standing.js`, with the URL of the order if there is one. Empty while there is no result.
 fn result_event(standing: &Standing) -> String {
     match standing.order_id() {
         Some(order_id) => format!("event: result\ndata: /orders/{order_id}\n\n"),

@@ -27,6 +27,8 @@ pub enum Slot {
     LogIndex,
     /// The content of the `refresh` for a browser without JavaScript.
     Reload,
+    Statement,
+    Reminder,
     Panel,
     Grid,
     /// The idempotency key of a purchase that came too late.
@@ -50,6 +52,8 @@ impl Slot {
         Slot::Node,
         Slot::LogIndex,
         Slot::Reload,
+        Slot::Statement,
+        Slot::Reminder,
         Slot::Panel,
         Slot::Grid,
         Slot::LateKey,
@@ -57,6 +61,10 @@ impl Slot {
         Slot::HoldDeadline,
         Slot::RefreshAfterS,
     ];
+
+    fn starts_section(self) -> bool {
+        matches!(self, Slot::Statement | Slot::Reminder | Slot::Panel)
+    }
 
     fn letter(self) -> char {
         char::from(b'a' + self as u8)
@@ -107,6 +115,18 @@ impl Stencil {
     pub fn write(&self, writer: &mut PageWriter, fill: &dyn Fn(Slot, &mut PageWriter)) {
         writer.write_shared(&self.start);
         for part in &self.rest {
+            fill(part.slot, writer);
+            writer.write_shared(&part.after);
+        }
+    }
+
+    /// Writes what follows the mark of `section`, up to the next section. So one stencil, which takes one lookup, can fill
+    /// several slots of a page.
+    pub fn write_section(&self, section: Slot, writer: &mut PageWriter, fill: &dyn Fn(Slot, &mut PageWriter)) {
+        let mut parts = self.rest.iter().skip_while(|part| part.slot != section);
+        let Some(first) = parts.next() else { return };
+        writer.write_shared(&first.after);
+        for part in parts.take_while(|part| !part.slot.starts_section()) {
             fill(part.slot, writer);
             writer.write_shared(&part.after);
         }

@@ -210,7 +210,7 @@ pub fn gzip(bytes: &[u8], level: Compression) -> std::io::Result<Bytes> {
 /// The scripts of the checkout, a drop and its verification, which have the most. They must have no `/**` in a string, and
 /// no multi-line strings.
 const COMPACTED_SCRIPTS: [&str; 9] =
-    ["cart.js", "draw.js", "drop.js", "gallery.js", "grid.js", "pay.js", "push.js", "room.js", "shop.js"];
+    ["cart.js", "draw.js", "drop.js", "gallery.js", "grid.js", "pay.js", "push.js", "shop.js", "standing.js"];
 
 /// Removes JSDoc, comments on their own lines and needless spaces. Line breaks stay where they can end a statement.
 fn compact_script(script: &str) -> String {

@@ -3,19 +3,19 @@
 mod from_stencils;
 
 use askama::Template;
-use askama::filters::Safe;
 use axum::extract::Path;
 use http::StatusCode;
 
 use super::feedback::{Choice, Feedback};
 use crate::drop_page::{
-    CartBar, Grid, GridFilter, ItemView, Listing, Panel, PublicPart, RELOAD_MIN_S, SharedDrop, SharedItem, Visitor,
+    CartBar, Grid, GridFilter, ItemView, Listing, Panel, PersonalHtml, PublicPart, RELOAD_MIN_S, SharedDrop,
+    SharedItem, Visitor,
 };
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::t;
-use crate::views::drop_view::{self, awaits_room};
+use crate::views::drop_view::awaits_room;
 
 /// A waiter's page may stay open for days, so without JavaScript it reloads rarely.
 const WAITER_RELOAD_MIN_S: i64 = 60;
@@ -25,7 +25,7 @@ const WAITER_RELOAD_MIN_S: i64 = 60;
 struct DropPage<'a> {
     frame: Frame,
     public: &'a PublicPart,
-    panel: Safe<String>,
+    personal: PersonalHtml,
     /// Whether the drop has item details or a cart.
     has_items: bool,
     /// HTML; absent on the view of one item.
@@ -34,14 +34,15 @@ struct DropPage<'a> {
     back: Option<(&'a str, &'a str)>,
     /// The creator cannot buy, so the styles hide the buttons of the cached items.
     shows_own_items: bool,
-    has_room: bool,
+    /// Whether the drop has a waiting room or a draw.
+    takes_entries: bool,
     /// The content of the `refresh` that a browser without JavaScript gets.
     refresh: Option<String>,
 }
 
 /// What a drop's page has for one visitor.
 struct PersonalParts {
-    panel: String,
+    html: PersonalHtml,
     grid: Option<String>,
     is_creator: bool,
     refresh: Option<String>,
@@ -80,14 +81,14 @@ impl<'a> Shown<'a> {
         listing.has_items().then(|| CartBar::new(context, listing, visitor, feedback, sku))
     }
 
-    fn panel_html(
+    fn personal_html(
         self,
         context: &RequestContext,
         visitor: &Visitor,
         feedback: &Feedback,
         cart: Option<&CartBar>,
-    ) -> String {
-        drop_view::render(&Panel::new(context, &self.drop.listing, self.item_view(), visitor, feedback, cart))
+    ) -> PersonalHtml {
+        PersonalHtml::new(context, &self.drop.listing, self.item_view(), visitor, feedback, cart)
     }
 
     fn page(self, context: &RequestContext, parts: PersonalParts) -> DropPage<'a> {
@@ -95,12 +96,12 @@ impl<'a> Shown<'a> {
         DropPage {
             frame: listing.frame(context),
             public: self.item.map_or(&self.drop.public, |item| &item.public),
-            panel: Safe(parts.panel),
+            personal: parts.html,
             has_items: listing.has_items(),
             grid: parts.grid,
             back: self.item_view().and_then(|item| Some((item.grid_url.as_deref()?, listing.drop.name()))),
             shows_own_items: parts.is_creator && listing.has_items(),
-            has_room: listing.drop.waiting_room.is_some(),
+            takes_entries: listing.drop.waiting_room.is_some() || listing.drop.draw.is_some(),
             refresh: parts.refresh,
         }
     }
@@ -162,7 +163,7 @@ pub async fn render(
     }
     let cart = shown.cart_bar(context, visitor, feedback);
     let parts = PersonalParts {
-        panel: shown.panel_html(context, visitor, feedback, cart.as_ref()),
+        html: shown.personal_html(context, visitor, feedback, cart.as_ref()),
         grid: cart
             .as_ref()
             .filter(|_| shown.has_grid())
@@ -176,7 +177,7 @@ pub async fn render(
 /// The URL of a form is no page to reload, and one with an anchor may only scroll. An entrant gets their result from both.
 fn refresh(context: &RequestContext, shared: &SharedDrop, visitor: &Visitor) -> Option<String> {
     let drop = &shared.listing.drop;
-    let awaits_result = visitor.standing(drop, context.now()).awaits_result();
+    let awaits_result = visitor.awaits_result(drop, context.now());
     let in_line = visitor.refresh_after_s(context.now()).filter(|_| visitor.is_in_line());
     let in_line = in_line.map(|seconds| seconds.max(WAITER_RELOAD_MIN_S));
     let seconds = shared.public.reload_after_s.or(awaits_result.then_some(RELOAD_MIN_S)).or(in_line)?;

@@ -60,8 +60,6 @@ pub struct CartFeedback {
     /// Whether a stranger is to correct the address. The bar then has its field on an item's view too.
     pub asks_again: bool,
     pub pending: Option<PendingField>,
-    /// Whether the list of picks is open, because the notice is about it.
-    pub shows_picks: bool,
 }
 
 /// A hidden field with what to add to the cart or to the picks once the visitor is known.

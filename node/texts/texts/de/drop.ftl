@@ -41,8 +41,6 @@ live-upcoming = Der Drop startet bald.
 ## Ergebnisse einer Verlosung
 
 drop-won = Du hast gewonnen!
-drop-lost = Diesmal leider nicht. Du stehst auf der Warteliste.
-drop-lost-in-line = Diesmal leider nicht, du stehst an { $place } Stelle der Warteliste.
 drop-offers-pending = Die Gewinner werden gerade benachrichtigt. Schau gleich wieder vorbei.
 inbox-draw-won = Du hast bei der Verlosung von <b dir="auto">{ $product }</b> gewonnen
 inbox-draw-lost = Diesmal leider nicht: Du wurdest für <b dir="auto">{ $product }</b> nicht gezogen

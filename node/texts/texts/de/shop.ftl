@@ -164,7 +164,6 @@ drop-draw-failed = Es wurde nichts verlost. <a href="/drops/{ $drop }/draw">Waru
 
 ## Vor dem Start, und wer kaufen kann
 
-drop-tell-me = Sag mir Bescheid
 drop-tells-by-mail = Wir sagen dir zum Start Bescheid: per Mail.
 drop-tells-in-inbox = Wir sagen dir zum Start Bescheid: unter „Neues“.
 drop-tells-by-push = Wir sagen dir zum Start Bescheid: <span data-alerts="on" hidden>auf diesem Gerät und </span>unter „Neues“.

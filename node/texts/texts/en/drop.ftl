@@ -41,8 +41,6 @@ live-upcoming = The drop opens soon.
 ## Results of a draw. { $place } is an ordinal, as "14th".
 
 drop-won = You won!
-drop-lost = Not this time. You are on the waitlist.
-drop-lost-in-line = Not this time, you are { $place } in line.
 drop-offers-pending = The winners are still being notified. Check back shortly.
 inbox-draw-won = You won the draw for <b dir="auto">{ $product }</b>
 inbox-draw-lost = Not this time: you weren't drawn for <b dir="auto">{ $product }</b>

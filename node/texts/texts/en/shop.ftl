@@ -167,7 +167,6 @@ drop-draw-failed = The draw didn't take place. <a href="/drops/{ $drop }/draw">S
 
 ## Before a drop opens, and who may buy
 
-drop-tell-me = Tell me when it opens
 drop-tells-by-mail = We'll email you when it opens.
 drop-tells-in-inbox = We'll notify you in your inbox when it opens.
 drop-tells-by-push = We'll notify you <span data-alerts="on" hidden>on this device and </span>in your inbox when it opens.

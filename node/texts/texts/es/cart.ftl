@@ -32,7 +32,7 @@ cart-count =
 cart-checkout = Pagar
 cart-view-order = Ver pedido
 cart-paying = Pago en curso
-cart-yours = En tu carrito
+cart-yours = Añadido
 cart-reserved =
     { $count ->
         [one] { $count } reservado para ti

@@ -41,8 +41,6 @@ live-upcoming = El drop empieza pronto.
 ## Resultados de un sorteo
 
 drop-won = ¡Has ganado!
-drop-lost = Esta vez no ha habido suerte. Estás en la lista de espera.
-drop-lost-in-line = Esta vez no ha habido suerte. Ocupas el puesto { $place } de la lista de espera.
 drop-offers-pending = Aún estamos avisando a los ganadores. Vuelve en un momento.
 inbox-draw-won = Has ganado el sorteo de <b dir="auto">{ $product }</b>
 inbox-draw-lost = Esta vez no te ha tocado <b dir="auto">{ $product }</b>

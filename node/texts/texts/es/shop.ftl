@@ -193,7 +193,6 @@ drop-draw-failed = El sorteo no se ha celebrado. <a href="/drops/{ $drop }/draw"
 
 ## Antes de que empiece, y quién puede comprar
 
-drop-tell-me = Avísame cuando empiece
 drop-tells-by-mail = Cuando empiece, te avisaremos por correo.
 drop-tells-in-inbox = Cuando empiece, te avisaremos en «Avisos».
 drop-tells-by-push = Cuando empiece, te avisaremos <span data-alerts="on" hidden>en este dispositivo y </span>en «Avisos».

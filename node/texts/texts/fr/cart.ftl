@@ -28,7 +28,7 @@ cart-count =
 cart-checkout = Commander
 cart-view-order = Voir la commande
 cart-paying = Paiement en cours
-cart-yours = Dans votre panier
+cart-yours = Ajouté
 cart-reserved =
     { $count ->
         [one] { $count } réservé pour vous

@@ -42,8 +42,6 @@ live-upcoming = Le drop ouvre bientôt.
 ## Résultats d'un tirage au sort
 
 drop-won = Vous avez gagné !
-drop-lost = Pas cette fois. Vous êtes sur la liste d'attente.
-drop-lost-in-line = Pas cette fois. Votre rang sur la liste d'attente : { $place }.
 drop-offers-pending = Nous sommes en train de prévenir les gagnants. Revenez dans un instant.
 inbox-draw-won = Vous avez gagné le tirage au sort : <b dir="auto">{ $product }</b>
 inbox-draw-lost = Pas cette fois : le sort ne vous a pas désigné pour <b dir="auto">{ $product }</b>

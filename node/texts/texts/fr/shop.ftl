@@ -183,7 +183,6 @@ drop-draw-failed = Le tirage au sort n'a pas eu lieu. <a href="/drops/{ $drop }/
 
 ## Avant l'ouverture, et qui peut acheter
 
-drop-tell-me = Me prévenir à l'ouverture
 drop-tells-by-mail = Nous vous préviendrons par e-mail à l'ouverture.
 drop-tells-in-inbox = Nous vous préviendrons dans vos actualités à l'ouverture.
 drop-tells-by-push = À l'ouverture, nous vous préviendrons <span data-alerts="on" hidden>sur cet appareil et </span>dans vos actualités.

@@ -1,6 +1,6 @@
 //! The cart: the visitor's newest reserved order of a drop that is not being paid. The first press places it, and later ones set its lines.
 //!
-//! `cart.js` gets the cart bar as the response. Without it, a press leads back to the page.
+//! `cart.js` gets the cart bar and the statement as the response. Without it, a press leads back to the page.
 
 use axum::extract::{Path, Query};
 use http::StatusCode;
@@ -16,7 +16,7 @@ use super::intent::Intent;
 use super::picks::{self, Outcome, PickEdit};
 use super::public_form::browser_key;
 use super::refusal::offer_way_out;
-use crate::drop_page::{CartBar, ItemState, Listing, SharedDrop, Visitor, item_label};
+use crate::drop_page::{ItemState, Listing, SharedDrop, Visitor, cart_update, item_label};
 use crate::engine::UnpaidOrder;
 use crate::forms::form::UploadForm;
 use crate::render::format::percent_encode;
@@ -53,8 +53,7 @@ pub async fn carry_out(context: &RequestContext, press: &Press) -> Result<Page, 
     if notice.is_none() && !context.wants_fragment() {
         return Ok(Page::redirect(&press.page_url()));
     }
-    let shows_picks = press.edit.is_some() && notice.is_some();
-    let cart = CartFeedback { notice, is_accepted: true, shows_picks, ..CartFeedback::default() };
+    let cart = CartFeedback { notice, is_accepted: true, ..CartFeedback::default() };
     respond(context, &press.drop_id, StatusCode::OK, feedback(press.shown.clone(), cart)).await
 }
 
@@ -288,6 +287,5 @@ async fn respond(
     if !context.wants_fragment() {
         return render(context, &shared, &visitor, status, &feedback).await;
     }
-    let bar = CartBar::new(context, &shared.listing, &visitor, &feedback, feedback.choice.sku.as_deref());
-    Page::render_with_status(status, &bar)
+    cart_update(context, &shared.listing, &visitor, status, &feedback)
 }

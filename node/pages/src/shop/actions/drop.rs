@@ -8,7 +8,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::{Deserialize, Serialize};
 
-use super::identify::{Credentials, Identity, identify};
+use super::identify::{Credentials, Identity, Prompt, identify};
 use super::intent::Intent;
 use super::picks::{self, Outcome, PickEdit};
 use super::public_form::{PublicForm, browser_key};
@@ -154,6 +154,14 @@ async fn submit(
     {
         return Ok(page);
     }
+
+    // A grid hides its email field until the first click, so an empty one is no mistake.
+    let is_first_click = action == Action::Cart && credentials.email.as_deref() == Some("");
+    if is_first_click && context.account().is_none() && context.offers_guests() {
+        context.ensure_known()?;
+        return Box::pin(cart::ask(context, &press, Prompt::default())).await;
+    }
+
     let needs_proof = match action {
         Action::Verify => true,
         // For those who are signed in, the API decides. That saves the crowd a read.

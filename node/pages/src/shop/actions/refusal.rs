@@ -15,7 +15,7 @@ use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::shop::drop::render;
-use crate::shop::feedback::{Action, CartFeedback, Choice, CodeStep, Feedback, LatePress};
+use crate::shop::feedback::{Action, Choice, CodeStep, Feedback, LatePress};
 use crate::{t, text};
 
 /// The problems that are shown on the drop's page. Others get the error page.
@@ -158,8 +158,7 @@ pub async fn render_notice(
     choice: Choice,
     notice: String,
 ) -> Result<Page, PageError> {
-    let cart = CartFeedback { shows_picks: true, ..CartFeedback::default() };
-    let feedback = Feedback { notice: Some(notice), choice, cart, ..Feedback::default() };
+    let feedback = Feedback { notice: Some(notice), choice, ..Feedback::default() };
     let shared = SharedDrop::latest(context, drop_id).await?;
     render(context, &shared, &Visitor::load(context, &shared.listing.drop).await, status, &feedback).await
 }

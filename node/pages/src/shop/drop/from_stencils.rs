@@ -1,11 +1,11 @@
 //! A drop's page for a signed-in visitor, joined from cached HTML and their own values.
 //!
-//! The page is one stencil, and its panel is another. A panel that few others have is rendered for the request.
+//! The page is one stencil, and its personal parts are another. Those that few others have are rendered for the request.
 
 use std::sync::Arc;
 
 use super::{PersonalParts, Shown, refresh};
-use crate::drop_page::{CartBar, Visitor, deadline};
+use crate::drop_page::{CartBar, PersonalHtml, Visitor, deadline};
 use crate::render::format;
 use crate::render::page_writer::PageWriter;
 use crate::render::stencil::{Slot, Stencil};
@@ -33,6 +33,12 @@ impl<'a> Inputs<'a> {
     }
 }
 
+/// The statement, the reminder and the panel.
+enum Personal {
+    Shared(Arc<Stencil>),
+    Own(PersonalHtml),
+}
+
 /// What the slots are filled from.
 struct Values<'a> {
     context: &'a RequestContext,
@@ -40,9 +46,8 @@ struct Values<'a> {
     visitor: &'a Visitor,
     feedback: &'a Feedback,
     reload: Option<String>,
-    /// Absent if the panel is rendered for this request.
-    panel: Option<Arc<Stencil>>,
-    /// For such a panel, if the drop has items.
+    personal: Personal,
+    /// For parts that are rendered for this request, if the drop has items.
     cart: Option<&'a CartBar<'a>>,
 }
 
@@ -58,7 +63,12 @@ pub(super) fn write(
     let page = page_stencil(context, shown, source, visitor.is_creator, reload.is_some());
     let panel = panel_stencil(context, shown, source, visitor, feedback);
     let cart = if panel.is_none() { shown.cart_bar(context, visitor, feedback) } else { None };
-    let values = Values { context, shown, visitor, feedback, reload, panel, cart: cart.as_ref() };
+    let personal = match panel {
+        Some(stencil) => Personal::Shared(stencil),
+        None => Personal::Own(shown.personal_html(context, visitor, feedback, cart.as_ref())),
+    };
+
+    let values = Values { context, shown, visitor, feedback, reload, personal, cart: cart.as_ref() };
     let mut writer = PageWriter::new(context.accepts_gzip());
     page.write(&mut writer, &|slot, writer| values.write(slot, writer));
     writer
@@ -67,13 +77,21 @@ pub(super) fn write(
 fn page_stencil(context: &RequestContext, shown: Shown, source: u64, is_creator: bool, reloads: bool) -> Arc<Stencil> {
     context.stencil(source, &Inputs::new(shown, Part::Page { is_creator, reloads }), |stand_in| {
         let parts = PersonalParts {
-            panel: stand_in.mark(Slot::Panel),
+            html: marks(stand_in),
             grid: shown.has_grid().then(|| stand_in.mark(Slot::Grid)),
             is_creator,
             refresh: reloads.then(|| stand_in.mark(Slot::Reload)),
         };
         render(&shown.page(stand_in, parts))
     })
+}
+
+fn marks(stand_in: &RequestContext) -> PersonalHtml {
+    PersonalHtml {
+        statement: stand_in.mark(Slot::Statement),
+        reminder: stand_in.mark(Slot::Reminder),
+        panel: stand_in.mark(Slot::Panel),
+    }
 }
 
 fn panel_stencil(
@@ -89,7 +107,9 @@ fn panel_stencil(
     Some(context.stencil(source, &inputs, |stand_in| {
         let feedback = feedback.common(stand_in.mark(Slot::LateKey)).unwrap_or_default();
         let cart = shown.cart_bar(stand_in, &visitor, &feedback);
-        shown.panel_html(stand_in, &visitor, &feedback, cart.as_ref())
+        let html = shown.personal_html(stand_in, &visitor, &feedback, cart.as_ref());
+        let marks = marks(stand_in);
+        [marks.statement, html.statement, marks.reminder, html.reminder, marks.panel, html.panel].concat()
     }))
 }
 
@@ -110,7 +130,7 @@ impl Values<'_> {
             Slot::Node => writer.write_html(&context.api().last_response().unwrap_or_default().0.to_string()),
             Slot::LogIndex => writer.write_html(&context.api().last_response().unwrap_or_default().1.to_string()),
             Slot::Reload => writer.write_text(self.reload.as_deref().unwrap_or_default()),
-            Slot::Panel => self.write_panel(writer),
+            Slot::Statement | Slot::Reminder | Slot::Panel => self.write_section(slot, writer),
             Slot::Grid => self.shown.drop.grid().write(writer, self.cart),
             Slot::LateKey => writer.write_text(self.feedback.sold_out.as_ref().map_or("", |late| &late.key)),
             Slot::HeldOrderId => writer.write_text(hold.map_or("", |order| &order.id)),
@@ -123,10 +143,14 @@ impl Values<'_> {
         }
     }
 
-    fn write_panel(&self, writer: &mut PageWriter) {
-        match &self.panel {
-            Some(stencil) => stencil.write(writer, &|slot, writer| self.write(slot, writer)),
-            None => writer.write_html(&self.shown.panel_html(self.context, self.visitor, self.feedback, self.cart)),
+    fn write_section(&self, section: Slot, writer: &mut PageWriter) {
+        match (&self.personal, section) {
+            (Personal::Shared(stencil), _) => {
+                stencil.write_section(section, writer, &|slot, writer| self.write(slot, writer))
+            }
+            (Personal::Own(html), Slot::Statement) => writer.write_html(&html.statement),
+            (Personal::Own(html), Slot::Reminder) => writer.write_html(&html.reminder),
+            (Personal::Own(html), _) => writer.write_html(&html.panel),
         }
     }
 }
