@@ -44,6 +44,9 @@ pub trait Engine: Send + Sync + 'static {
         has_opened: bool,
     ) -> Pending<'a, Option<Picks>>;
 
+    /// Reads the picks that the token of a link in a mail stands for. Absent if it is wrong or has ended.
+    fn read_mailed_picks<'a>(&'a self, token: &'a str) -> Pending<'a, Option<MailedPicks>>;
+
     /// Places an order, as `POST /v1/orders` does, and returns its id.
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String>;
 }
@@ -86,6 +89,14 @@ pub struct Participation {
     /// Before the opening, and only for a follower of the creator: how the account is notified.
     pub channels: Option<Channels>,
     pub allowance: Allowance,
+}
+
+/// All that the link in a mail reveals of a [`Participation`].
+pub struct MailedPicks {
+    pub account_id: String,
+    pub drop_id: String,
+    pub picks: Option<Picks>,
+    pub is_room_settled: bool,
 }
 
 /// What an account may still order of a drop. The default has no restriction.

@@ -50,7 +50,7 @@ pub use serving::page_cache::{CacheStats, PageCache};
 pub use serving::request_context::OffersGuests;
 use serving::routing::{Routes, get, post};
 pub use serving::session::session_tokens;
-pub use serving::styles::font_url;
+pub use serving::styles::{font_url, shop_accent};
 
 /// Settings from the node that serves the pages.
 #[derive(Debug, Clone, Copy)]
@@ -137,6 +137,8 @@ fn routes() -> Router<Pages> {
         .route("/email/{token}", get(account::links::show_new_email).post(account::links::change_email))
         .route("/email/{token}/undo", get(account::links::show_undo).post(account::links::undo_email_change))
         .route("/lost/{token}", get(account::links::show_lost).post(account::links::reset_second_step))
+        .route("/drops/{id}/standing/{token}", get(account::standing_link::show_for_drop))
+        .route("/orders/{id}/standing/{token}", get(account::standing_link::show_for_order))
         .route("/leave/{token}", get(account::unsubscribe::show).post(account::unsubscribe::leave))
         .route("/invited/{id}", get(account::invitation::show).post(account::invitation::answer))
         .route("/settings", get(account::settings::show).post(account::settings::change))

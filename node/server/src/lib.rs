@@ -63,7 +63,8 @@ impl Site for ShopSite {
             pages: branding.pages(),
             terms: branding.contract_texts(),
             has_logo: branding.has_logo(),
-            accent: branding.accent().to_string(),
+            accent: livedrop_pages::shop_accent(),
+            font_path: Some(livedrop_pages::font_url),
             public_url: plain.public_url,
         }
     }

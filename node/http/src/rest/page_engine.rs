@@ -5,7 +5,7 @@ mod caches;
 use bytes::Bytes;
 use http::{Extensions, HeaderMap};
 use livedrop_bridge::engine::{
-    Allowance, Call, Engine, Participation, Pending, PickState, Picks, Reply, SignedIn, UnpaidOrder,
+    Allowance, Call, Engine, MailedPicks, Participation, Pending, PickState, Picks, Reply, SignedIn, UnpaidOrder,
 };
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
@@ -14,6 +14,7 @@ use livedrop_domain::{AccountId, DropId, FatalError, View, accounts, follows, me
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
 use livedrop_texts::text;
+use livedrop_workers::mail::links;
 use livedrop_workers::picks::{self, Lookup, Ranks, RoomPositions};
 
 use super::context::{Context, RequestId};
@@ -95,6 +96,32 @@ impl PageEngine {
             return Ok(read);
         }
         consistency::wait_for(state, call.min_index).await?;
+        self.load_participation(account, drop_id).await
+    }
+
+    async fn mailed_picks(&self, token: &str) -> Result<Versioned<Option<MailedPicks>>, Problem> {
+        // The mail may have arrived before this node has applied what it tells.
+        self.state.backend.linearizable().await?;
+        let now = self.state.now();
+        let opened = read_state(&*self.state.backend, |view| links::open_standing(view, token, now))?;
+        let Some((account, drop_id)) = opened.value else { return Ok(Versioned { value: None, index: opened.index }) };
+
+        let Versioned { value: participation, index } = self.load_participation(account, drop_id).await?;
+        let mailed = MailedPicks {
+            account_id: account.to_string(),
+            drop_id: drop_id.to_string(),
+            picks: participation.picks,
+            is_room_settled: participation.is_room_settled,
+        };
+        Ok(Versioned { value: Some(mailed), index })
+    }
+
+    async fn load_participation(
+        &self,
+        account: AccountId,
+        drop_id: DropId,
+    ) -> Result<Versioned<Participation>, Problem> {
+        let state = &self.state;
         // Loading the key reads the state, which must not happen within another read.
         let key = state.statement_key().ok();
         let applied = state.backend.applied();
@@ -104,7 +131,7 @@ impl PageEngine {
                 drop_id,
                 account_id: account,
                 alias: key.as_ref().filter(|_| drop.has_entrants()).map(|key| key.alias(drop_id, account)),
-                ranks: self.ranks(view, &drop, applied)?,
+                ranks: Ranks::read(view, &drop, &self.room_positions, applied)?,
             };
             Ok(Some((read_participation(view, &drop, &lookup)?, lookup)))
         })?;
@@ -119,14 +146,6 @@ impl PageEngine {
             self.participations.insert((account, drop_id), &participation, index);
         }
         Ok(Versioned { value: participation, index })
-    }
-
-    fn ranks(&self, view: &dyn View, drop: &Drop, applied: u64) -> Result<Ranks<'_>, FatalError> {
-        if drop.has_room() && !drop.awaits_room() {
-            return Ok(Ranks::Room { positions: &self.room_positions, applied });
-        }
-        let seed = if drop.draw.is_some() { handlers::draws::load_seed(view, drop)? } else { None };
-        Ok(seed.map_or(Ranks::Undecided, |seed| Ranks::Draw { seed }))
     }
 
     fn room_picks(
@@ -220,6 +239,13 @@ impl Engine for PageEngine {
         Box::pin(async move {
             let call = Call { token: "", min_index: None, extensions: &Extensions::new() };
             self.reply(call, self.room_picks(drop_id, account_id, has_opened))
+        })
+    }
+
+    fn read_mailed_picks<'a>(&'a self, token: &'a str) -> Pending<'a, Option<MailedPicks>> {
+        Box::pin(async move {
+            let call = Call { token: "", min_index: None, extensions: &Extensions::new() };
+            self.reply(call, self.mailed_picks(token).await)
         })
     }
 

@@ -21,6 +21,7 @@ pub mod second_step;
 pub mod sell;
 pub mod sessions;
 pub mod settings;
+pub mod standing_link;
 pub mod unsubscribe;
 
 use askama::Template;

@@ -20,7 +20,7 @@ use livedrop_texts::Language;
 use serde::de::DeserializeOwned;
 use tower::ServiceExt;
 
-use crate::engine::{Call, Engine, Participation, Picks, Reply, SignedIn};
+use crate::engine::{Call, Engine, MailedPicks, Participation, Picks, Reply, SignedIn};
 use crate::serving::error_page::PageError;
 
 /// The two ways to the API of this node.
@@ -170,6 +170,11 @@ impl ApiClient {
         has_opened: bool,
     ) -> Result<Option<Picks>, PageError> {
         self.result_of(false, self.api.engine.read_room_picks(drop_id, account_id, has_opened).await)
+    }
+
+    /// See [`Engine::read_mailed_picks`].
+    pub async fn read_mailed_picks(&self, token: &str) -> Result<Option<MailedPicks>, PageError> {
+        self.result_of(false, self.api.engine.read_mailed_picks(token).await)
     }
 
     /// See [`Engine::place_order`].

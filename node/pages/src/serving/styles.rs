@@ -16,6 +16,11 @@ pub fn set_shop_accent(accent: Colour) {
     let _ = SHOP_ACCENT.set(accent);
 }
 
+/// Absent if the operator has configured none.
+pub fn shop_accent() -> Option<Colour> {
+    SHOP_ACCENT.get().copied()
+}
+
 /// The name of the stylesheet with a style's tokens and font.
 pub fn stylesheet(style: Style) -> &'static str {
     match style {

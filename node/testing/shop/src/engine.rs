@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use livedrop_bridge::engine::{Call, Engine, Participation, Pending, Picks, Reply, SignedIn, Timestamp};
+use livedrop_bridge::engine::{Call, Engine, MailedPicks, Participation, Pending, Picks, Reply, SignedIn, Timestamp};
 use livedrop_http::rest::PageEngine;
 use livedrop_proto::rest::orders::PlaceOrder;
 
@@ -79,6 +79,10 @@ impl Engine for FaultyEngine {
         has_opened: bool,
     ) -> Pending<'a, Option<Picks>> {
         self.engine.read_room_picks(drop_id, account_id, has_opened)
+    }
+
+    fn read_mailed_picks<'a>(&'a self, token: &'a str) -> Pending<'a, Option<MailedPicks>> {
+        self.engine.read_mailed_picks(token)
     }
 
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {

@@ -122,6 +122,12 @@ impl Shop {
         (stop.drop_guard(), leadership)
     }
 
+    /// The HTML part of a mail in the outbox, with names in place of ids.
+    pub fn mail_html(&self, id: &str) -> String {
+        let file = self.0.parts.folder.path().join(format!("outbox/{id}.html"));
+        self.with_names(&std::fs::read_to_string(file).expect("the outbox has the mail"))
+    }
+
     /// Waits until the outbox has a mail with all these words.
     pub async fn expect_mail(&self, words: &[&str]) {
         let has_words = |mail: &Value| words.iter().all(|word| mail.to_string().contains(word));

@@ -2,7 +2,9 @@
 //!
 //! Each test causes one group of kinds; those for buyers do so for a guest and for a member.
 
+mod pictures;
 mod reader;
+mod standing;
 
 use std::collections::BTreeSet;
 
@@ -88,6 +90,13 @@ async fn withdraw(shop: &Shop, number: &str) {
     shop.call("", "POST /v1/withdrawal_notices", notice).await;
 }
 
+async fn wait_for_mail(shop: &Shop, subject: &str) -> Value {
+    shop.expect_mail(&[subject, &email("kim")]).await;
+    let outbox = shop.get("", "/v1/outbox").await;
+    let mut mails = outbox["items"].as_array().unwrap().iter();
+    mails.find(|mail| text_at(mail, "subject").contains(subject)).unwrap().clone()
+}
+
 #[track_caller]
 fn assert_has(mail: &str, parts: &[&str]) {
     for part in parts {
@@ -155,7 +164,7 @@ async fn results_of_a_draw_tell_winner_and_loser_of_what_is_left() {
 
     let has_kim_won = shop.get("kim", "/v1/drops/drp_draw/waitlist").await["status"] == "offered";
     let [winner, loser] = if has_kim_won { ["kim", "ann"] } else { ["ann", "kim"] };
-    let leftovers = ["Other items are still available"];
+    let leftovers = ["only for those who entered"];
     assert_has(&reader.expect(WaitlistOffer, winner, "Moon Lamp").await, &leftovers);
     assert_has(&reader.expect(Draw, loser, "Moon Lamp").await, &leftovers);
 }
@@ -204,7 +213,7 @@ async fn mails_about_an_order_lead_to_it() {
         withdraw(&shop, "ord_1").await;
         reader.expect(WithdrawalReceived, "kim", "Take back the withdrawal").await;
         shop.call("mira", "POST /v1/orders/ord_1/refund", json!({})).await;
-        reader.expect(Refunded, "kim", "<h1>Refunded").await;
+        reader.expect(Refunded, "kim", ">Refunded</h1>").await;
         assert_read(&reader, OF_ORDERS);
     }
 }
@@ -249,7 +258,7 @@ async fn offers_lead_to_the_checkout() {
         shop.buy("ben", "ord_ben", "drp_lamp", 1).await;
         shop.call("kim", "PUT /v1/drops/drp_lamp/waitlist", json!({})).await;
         shop.call("mira", "POST /v1/drops/drp_lamp/restock", json!({"quantity": 1})).await;
-        reader.expect(WaitlistOffer, "kim", "Reserved for you").await;
+        reader.expect(WaitlistOffer, "kim", "It's yours.").await;
 
         add_buyer(&shop, buyer, "lou").await;
         shop.sign_in_by_code("lou").await;
@@ -264,7 +273,7 @@ async fn offers_lead_to_the_checkout() {
         reader.expect(Draw, "lou", "Second run").await;
         shop.call("", "POST /v1/drops/drp_draw/beacon", json!({"signature": signature})).await;
         shop.take_draw_steps();
-        reader.expect(WaitlistOffer, "lou", "You won the draw").await;
+        assert_has(&reader.expect(WaitlistOffer, "lou", "It's yours.").await, &["You won: Moon Lamp", "It's yours."]);
         shop.call("mira", "POST /v1/drops/drp_draw/cancel", json!({})).await;
         shop.take_draw_steps();
         assert_has(&reader.expect(Update, "lou", "Moon Lamp").await, &["Reservation cancelled"]);

@@ -184,7 +184,9 @@ impl Visit<'_> {
             } else if path.starts_with("/sign-in?") {
                 assert!(link.starts_with("/studio") || link.starts_with("/ops"), "{link} asks a buyer for a password");
                 href(&page, "/code?")
-            } else if path.starts_with("/code?") {
+            } else if path.starts_with("/code?")
+                || path.contains("/standing/") && page.text.contains("action=\"/code\"")
+            {
                 self.enter_code(&page).await
             } else {
                 assert_eq!(page.status, StatusCode::OK, "{link}: {}", page.text);

@@ -46,12 +46,8 @@ inbox-draw-won = Du hast bei der Verlosung von <b dir="auto">{ $product }</b> ge
 inbox-draw-lost = Diesmal leider nicht: Du wurdest für <b dir="auto">{ $product }</b> nicht gezogen
 inbox-draw-in-line = Diesmal leider nicht, du stehst an { $place } Stelle der Warteliste für <b dir="auto">{ $product }</b>
 mail-won-subject = Du hast gewonnen: { $product }
-mail-won-text = Du hast bei der Verlosung von { $product } gewonnen.
 mail-lost-draw-subject = Diesmal leider nicht: { $product }
 mail-lost-draw-text = Du wurdest für { $product } von { $creator } nicht gezogen. Dir wurde nichts berechnet.
-mail-leftovers = Auf der Seite des Drops gibt es noch andere Artikel. Bis { $time } kann sie nur kaufen, wer teilgenommen hat.
-mail-lost-draw-place = Du stehst an { $place } Stelle der Warteliste.
-mail-lost-draw-next = Wer gewonnen hat und nicht rechtzeitig bezahlt, macht Platz für die nächste Person, solange der Drop läuft. Wir schreiben dir, wenn du dran bist.
 
 ## Details einer Verlosung und eines zu späten Kaufs
 

@@ -65,11 +65,8 @@ mail-offer-minutes =
         [one] Ab dem Versand dieser E-Mail bleibt dir etwa { $count } Minute.
        *[other] Ab dem Versand dieser E-Mail bleiben dir { $count } Minuten.
     } Danach ist die nächste Person auf der Warteliste dran.
-mail-offer-part = { $product }: bisher { $offered } von { $wanted }. Für den Rest behältst du deinen Platz.
 mail-offer-button = Zur Kasse
 mail-offer-reason = Du erhältst diese E-Mail, weil du auf der Warteliste stehst.
-mail-room-turn = Du bist dem Warteraum beigetreten und jetzt dran.
-mail-room-other-choice = Deine erste Wahl war nicht verfügbar, deshalb bekommst du eine deiner weiteren.
 mail-room-price = Seit deinem Beitritt ist ein Preis gestiegen. Prüfe ihn, bevor du bezahlst.
 mail-room-reason = Du erhältst diese E-Mail, weil du dem Warteraum beigetreten bist.
 mail-order-button = Bestellung ansehen
@@ -77,6 +74,9 @@ mail-order-reason = Du erhältst diese E-Mail, weil du in diesem Shop bestellt h
 mail-receipt-subject = Dein Beleg: { $product } (Bestellung { $reference })
 mail-receipt-text = Danke für deine Bestellung vom { $date }.
 mail-receipt-parcel = Wir schreiben dir, sobald sie verschickt ist.
+mail-thanks = Danke.
+mail-thanks-name = Danke, { $name }.
+mail-receipt-subtotal = Artikel
 mail-receipt-postage = Versand
 mail-receipt-joins = Versand zusammen mit Bestellung
 mail-receipt-ships-by = Versand bis
@@ -121,8 +121,8 @@ mail-invitation-reason = Du erhältst diese E-Mail nur einmal, weil { $creator }
 
 news-soon = { $product } startet bald
 news-room = Der Warteraum für { $product } ist offen
-mail-room-open = Tritt vorher dem Warteraum bei. Alle darin kommen zuerst dran, in zufälliger Reihenfolge. Früh beizutreten bringt also keinen Vorteil.
-mail-room-later = Der Warteraum öffnet am { $time }. Alle darin kommen zuerst dran, in zufälliger Reihenfolge.
+mail-room-open = Du musst nicht schnell sein. Tritt dem Warteraum irgendwann vor dem Start bei. Wer darin ist, kommt zuerst dran, in zufälliger Reihenfolge.
+mail-room-later = Du musst nicht schnell sein. Der Warteraum öffnet am { $time }. Wer darin ist, kommt zuerst dran, in zufälliger Reihenfolge.
 news-live = { $product } ist im Verkauf
 news-with-more = { $news } – und mehr von { $creator }
 news-early = Der Vorabzugang zu { $product } läuft
@@ -142,6 +142,11 @@ mail-early-who = Auf der Seite des Drops siehst du, ob du Zugang hast.
 mail-enter-subject = Die Verlosung von { $product } läuft
 mail-enter-text = { $creator } verlost { $product }. Du kannst bis { $time } teilnehmen.
 mail-enter-price = Wenn du gewinnst, kannst du für { $price } kaufen.
+mail-head-live = Jetzt erhältlich
+mail-head-early = Der Vorabzugang läuft
+mail-head-room = Der Warteraum ist offen
+mail-head-draw = Die Verlosung läuft
+mail-head-join = Mach mit bis { $time }
 mail-news-button = Drop ansehen
 mail-news-button-all = Alle Drops ansehen
 mail-news-reason = Du erhältst diese E-Mail, weil du { $creator } folgst.
@@ -227,3 +232,9 @@ inbox-place-lost = Worauf du bei <b dir="auto">{ $product }</b> gewartet hast, i
 inbox-pickup-removed = Deine Abholzeit für <b dir="auto">{ $product }</b> wird nicht mehr angeboten
 inbox-pickup-moved = Deine Abholzeit für <b dir="auto">{ $product }</b> hat sich geändert
 inbox-pickup-soon = Deine Abholung von <b dir="auto">{ $product }</b> steht bevor
+
+## The page behind the link in a mail about a place or an offer
+
+mail-link-checkout = Um in diesem Browser zur Kasse zu gehen, gib die Adresse ein, an die unsere E-Mail ging. Wir schicken dir einen Code.
+mail-link-continue = Um in diesem Browser weiterzumachen, gib die Adresse ein, an die unsere E-Mail ging. Wir schicken dir einen Code.
+mail-link-drop = { $drop } ansehen

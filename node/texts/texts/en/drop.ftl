@@ -46,12 +46,8 @@ inbox-draw-won = You won the draw for <b dir="auto">{ $product }</b>
 inbox-draw-lost = Not this time: you weren't drawn for <b dir="auto">{ $product }</b>
 inbox-draw-in-line = Not this time, you are { $place } in line for <b dir="auto">{ $product }</b>
 mail-won-subject = You won: { $product }
-mail-won-text = You won the draw for { $product }.
 mail-lost-draw-subject = Not this time: { $product }
 mail-lost-draw-text = You weren't drawn for { $product } by { $creator }, and you haven't been charged.
-mail-leftovers = Other items are still available on the drop's page. Until { $time }, only those who entered can buy them.
-mail-lost-draw-place = You are { $place } in line.
-mail-lost-draw-next = If a winner doesn't pay in time, the next in line gets the offer, unless the drop has ended. We'll email you if it's your turn.
 
 ## Details of a draw and of a late purchase
 

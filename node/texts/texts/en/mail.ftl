@@ -64,11 +64,8 @@ mail-offer-minutes =
         [one] You have about { $count } minute from when this email was sent.
        *[other] You have { $count } minutes from when this email was sent.
     } After that, the offer goes to the next person in line.
-mail-offer-part = { $product }: { $offered } of { $wanted } so far. You keep your place for the rest.
 mail-offer-button = Go to checkout
 mail-offer-reason = You are receiving this email because you joined the waitlist.
-mail-room-turn = You joined the waiting room, and it's your turn.
-mail-room-other-choice = Your first choice wasn't available, so this is another of your choices.
 mail-room-price = A price has risen since you joined. Check it before you pay.
 mail-room-reason = You are receiving this email because you joined the waiting room.
 mail-order-button = View your order
@@ -76,6 +73,9 @@ mail-order-reason = You are receiving this email because you ordered from this s
 mail-receipt-subject = Your receipt: { $product } (order { $reference })
 mail-receipt-text = Thank you for your order of { $date }.
 mail-receipt-parcel = We'll email you when it ships.
+mail-thanks = Thank you.
+mail-thanks-name = Thank you, { $name }.
+mail-receipt-subtotal = Items
 mail-receipt-postage = Shipping
 mail-receipt-joins = Ships together with order
 mail-receipt-ships-by = Ships by
@@ -120,8 +120,8 @@ mail-invitation-reason = You are receiving this one-time email because { $creato
 
 news-soon = { $product } opens soon
 news-room = The waiting room for { $product } is open
-mail-room-open = Join the waiting room before then. Those in it get their turn first, in random order, so joining early gives no advantage.
-mail-room-later = Its waiting room opens on { $time }. Those in it get their turn first, in random order.
+mail-room-open = No need to be fast. Join the waiting room any time before the drop opens. Those in it get their turn first, in random order.
+mail-room-later = No need to be fast. The waiting room opens on { $time }. Those in it get their turn first, in random order.
 news-live = { $product } is live
 news-with-more = { $news }, with more from { $creator }
 news-early = Early access to { $product } is open
@@ -141,6 +141,11 @@ mail-early-who = See the drop's page to find out if you have access.
 mail-enter-subject = The draw for { $product } is open
 mail-enter-text = You can enter the draw for { $product } by { $creator } until { $time }.
 mail-enter-price = If you win, you can buy it for { $price }.
+mail-head-live = On sale now
+mail-head-early = Early access is open
+mail-head-room = The waiting room is open
+mail-head-draw = The draw is open
+mail-head-join = Join before { $time }
 mail-news-button = View the drop
 mail-news-button-all = View all drops
 mail-news-reason = You are receiving this email because you follow { $creator }.
@@ -226,3 +231,9 @@ inbox-place-lost = What you were waiting for in <b dir="auto">{ $product }</b> i
 inbox-pickup-removed = Your pickup time for <b dir="auto">{ $product }</b> is no longer offered
 inbox-pickup-moved = Your pickup time for <b dir="auto">{ $product }</b> has changed
 inbox-pickup-soon = Your pickup of <b dir="auto">{ $product }</b> is coming up
+
+## The page behind the link in a mail about a place or an offer
+
+mail-link-checkout = To check out in this browser, enter the address that got our email. We'll send you a code.
+mail-link-continue = To continue in this browser, enter the address that got our email. We'll send you a code.
+mail-link-drop = View { $drop }

@@ -46,12 +46,8 @@ inbox-draw-won = Has ganado el sorteo de <b dir="auto">{ $product }</b>
 inbox-draw-lost = Esta vez no te ha tocado <b dir="auto">{ $product }</b>
 inbox-draw-in-line = Esta vez no, tienes el puesto { $place } en la lista de espera de <b dir="auto">{ $product }</b>
 mail-won-subject = Has ganado: { $product }
-mail-won-text = Has ganado el sorteo de { $product }.
 mail-lost-draw-subject = Esta vez no: { $product }
 mail-lost-draw-text = No te ha tocado { $product }, de { $creator }. No te hemos cobrado nada.
-mail-leftovers = Aún quedan otros artículos en la página del drop. Por ahora solo pueden comprarlos quienes han participado (fin: { $time }).
-mail-lost-draw-place = Tienes el puesto { $place } en la lista de espera.
-mail-lost-draw-next = Si un ganador no paga a tiempo, la oferta pasa a la siguiente persona, salvo que el drop haya terminado. Te escribiremos si llega tu turno.
 
 ## Detalles de un sorteo y de una compra tardía
 

@@ -65,11 +65,8 @@ mail-offer-minutes =
         [one] Te queda alrededor de { $count } minuto desde el envío de este correo.
        *[other] Te quedan { $count } minutos desde el envío de este correo.
     } Después le toca a la siguiente persona de la lista.
-mail-offer-part = { $product }: { $offered } de { $wanted } por ahora. Conservas tu puesto para el resto.
 mail-offer-button = Ir al pago
 mail-offer-reason = Recibes este correo porque estás en la lista de espera.
-mail-room-turn = Entraste en la sala de espera y es tu turno.
-mail-room-other-choice = Tu primera opción no estaba disponible, así que esta es otra de las que elegiste.
 mail-room-price = Un precio ha subido desde que entraste. Revísalo antes de pagar.
 mail-room-reason = Recibes este correo porque entraste en la sala de espera.
 mail-order-button = Ver tu pedido
@@ -77,6 +74,9 @@ mail-order-reason = Recibes este correo porque has hecho un pedido en esta tiend
 mail-receipt-subject = Tu recibo: { $product } (pedido { $reference })
 mail-receipt-text = Gracias por tu pedido del { $date }.
 mail-receipt-parcel = Te avisaremos por correo cuando se envíe.
+mail-thanks = Gracias.
+mail-thanks-name = Gracias, { $name }.
+mail-receipt-subtotal = Artículos
 mail-receipt-postage = Envío
 mail-receipt-joins = Se envía junto con el pedido
 mail-receipt-ships-by = Envío como muy tarde el
@@ -122,8 +122,8 @@ mail-invitation-reason = Recibes este correo una sola vez, porque { $creator } t
 
 news-soon = Pronto empieza el drop de { $product }
 news-room = La sala de espera de { $product } está abierta
-mail-room-open = Entra antes en la sala de espera. Se atiende primero a quienes estén en ella, en orden aleatorio, así que entrar pronto no da ventaja.
-mail-room-later = La sala de espera abre el { $time }. Se atiende primero a quienes estén en ella, en orden aleatorio.
+mail-room-open = No hace falta correr. Entra en la sala de espera en cualquier momento antes de que empiece el drop. Quienes estén en ella van primero, en orden aleatorio.
+mail-room-later = No hace falta correr. La sala de espera abre el { $time }. Quienes estén en ella van primero, en orden aleatorio.
 news-live = { $product } ya está a la venta
 news-with-more = { $news }, y hay más de { $creator }
 news-early = Ya hay acceso anticipado a { $product }
@@ -143,6 +143,11 @@ mail-early-who = Consulta en la página del drop si tienes acceso.
 mail-enter-subject = Ya puedes participar en el sorteo de { $product }
 mail-enter-text = Puedes participar en el sorteo de { $product } de { $creator } hasta el { $time }.
 mail-enter-price = Si te toca, podrás comprar por { $price }.
+mail-head-live = Ya a la venta
+mail-head-early = Ya hay acceso anticipado
+mail-head-room = La sala de espera está abierta
+mail-head-draw = El sorteo está abierto
+mail-head-join = Participa antes del { $time }
 mail-news-button = Ver el drop
 mail-news-button-all = Ver todos los drops
 mail-news-reason = Recibes este correo porque sigues a { $creator }.
@@ -235,3 +240,9 @@ inbox-place-lost = Lo que esperabas de <b dir="auto">{ $product }</b> ya no est�
 inbox-pickup-removed = Tu hora de recogida de <b dir="auto">{ $product }</b> ya no se ofrece
 inbox-pickup-moved = Tu hora de recogida de <b dir="auto">{ $product }</b> ha cambiado
 inbox-pickup-soon = Se acerca tu recogida de <b dir="auto">{ $product }</b>
+
+## The page behind the link in a mail about a place or an offer
+
+mail-link-checkout = Para completar el pedido en este navegador, escribe la dirección que recibió nuestro correo. Te enviaremos un código.
+mail-link-continue = Para continuar en este navegador, escribe la dirección que recibió nuestro correo. Te enviaremos un código.
+mail-link-drop = Ver { $drop }

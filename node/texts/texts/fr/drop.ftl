@@ -47,12 +47,8 @@ inbox-draw-won = Vous avez gagné le tirage au sort : <b dir="auto">{ $product 
 inbox-draw-lost = Pas cette fois : le sort ne vous a pas désigné pour <b dir="auto">{ $product }</b>
 inbox-draw-in-line = Pas cette fois. Votre rang sur la liste d'attente pour <b dir="auto">{ $product }</b> : { $place }
 mail-won-subject = Vous avez gagné : { $product }
-mail-won-text = Vous avez gagné le tirage au sort pour { $product }.
 mail-lost-draw-subject = Pas cette fois : { $product }
 mail-lost-draw-text = Le sort ne vous a pas désigné pour { $product } de { $creator }. Rien ne vous a été débité.
-mail-leftovers = D'autres articles sont encore disponibles sur la page du drop. Seuls les participants peuvent les acheter pour l'instant (fin : { $time }).
-mail-lost-draw-place = Votre rang sur la liste d'attente : { $place }.
-mail-lost-draw-next = Si un gagnant ne paie pas à temps, l'offre passe à la personne suivante, sauf si le drop est terminé. Nous vous écrirons si c'est votre tour.
 
 ## Détails d'un tirage au sort et d'un achat tardif
 

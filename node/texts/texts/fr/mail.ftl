@@ -64,11 +64,8 @@ mail-offer-minutes =
         [one] Il vous reste environ { $count } minute à compter de l'envoi de cet e-mail.
        *[other] Il vous reste { $count } minutes à compter de l'envoi de cet e-mail.
     } Ensuite, ce sera le tour de la personne suivante.
-mail-offer-part = { $product } : { $offered } sur { $wanted } pour l'instant. Vous gardez votre place pour le reste.
 mail-offer-button = Passer au paiement
 mail-offer-reason = Vous recevez cet e-mail parce que vous êtes sur la liste d'attente.
-mail-room-turn = Vous avez rejoint la salle d’attente, et c’est votre tour.
-mail-room-other-choice = Votre premier choix n’était pas disponible : voici un autre de vos choix.
 mail-room-price = Un prix a augmenté depuis votre arrivée. Vérifiez-le avant de payer.
 mail-room-reason = Vous recevez cet e-mail parce que vous avez rejoint la salle d’attente.
 mail-order-button = Voir votre commande
@@ -76,6 +73,9 @@ mail-order-reason = Vous recevez cet e-mail parce que vous avez commandé dans c
 mail-receipt-subject = Votre reçu : { $product } (commande { $reference })
 mail-receipt-text = Merci pour votre commande du { $date }.
 mail-receipt-parcel = Nous vous préviendrons par e-mail dès son expédition.
+mail-thanks = Merci.
+mail-thanks-name = Merci, { $name }.
+mail-receipt-subtotal = Articles
 mail-receipt-postage = Livraison
 mail-receipt-joins = Expédiée avec la commande
 mail-receipt-ships-by = Expédition d'ici au
@@ -121,8 +121,8 @@ mail-invitation-reason = Vous recevez cet e-mail une seule fois : { $creator } 
 
 news-soon = Le drop { $product } ouvre bientôt
 news-room = La salle d’attente pour { $product } est ouverte
-mail-room-open = Rejoignez la salle d’attente d’ici là. Les personnes présentes passent d’abord, dans un ordre aléatoire : arriver tôt ne donne aucun avantage.
-mail-room-later = La salle d’attente ouvre le { $time }. Les personnes présentes passent d’abord, dans un ordre aléatoire.
+mail-room-open = Inutile de vous presser. Rejoignez la salle d'attente à tout moment avant l'ouverture. Les personnes présentes passent en premier, dans un ordre aléatoire.
+mail-room-later = Inutile de vous presser. La salle d'attente ouvre le { $time }. Les personnes présentes passent en premier, dans un ordre aléatoire.
 news-live = { $product } est en vente
 news-with-more = { $news }, avec d’autres nouveautés de { $creator }
 news-early = L'accès anticipé à { $product } est ouvert
@@ -142,6 +142,11 @@ mail-early-who = Consultez la page du drop pour savoir si vous y avez accès.
 mail-enter-subject = Le tirage au sort pour { $product } est ouvert
 mail-enter-text = Vous pouvez participer au tirage au sort pour { $product } par { $creator } jusqu'au { $time }.
 mail-enter-price = Si le sort vous désigne, vous pourrez acheter à { $price }.
+mail-head-live = En vente maintenant
+mail-head-early = L'accès anticipé est ouvert
+mail-head-room = La salle d'attente est ouverte
+mail-head-draw = Le tirage au sort est ouvert
+mail-head-join = Participez avant le { $time }
 mail-news-button = Voir le drop
 mail-news-button-all = Voir tous les drops
 mail-news-reason = Vous recevez cet e-mail parce que vous suivez { $creator }.
@@ -230,3 +235,9 @@ inbox-place-lost = Ce que vous attendiez dans le drop <b dir="auto">{ $product }
 inbox-pickup-removed = Votre créneau de retrait pour <b dir="auto">{ $product }</b> n'est plus proposé
 inbox-pickup-moved = Votre créneau de retrait pour <b dir="auto">{ $product }</b> a changé
 inbox-pickup-soon = Votre retrait de <b dir="auto">{ $product }</b> approche
+
+## The page behind the link in a mail about a place or an offer
+
+mail-link-checkout = Pour finaliser la commande dans ce navigateur, saisissez l'adresse qui a reçu notre e-mail. Nous vous enverrons un code.
+mail-link-continue = Pour continuer dans ce navigateur, saisissez l'adresse qui a reçu notre e-mail. Nous vous enverrons un code.
+mail-link-drop = Voir { $drop }

@@ -25,6 +25,7 @@ use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
 use super::connections::Connections;
+use super::content::NewsWriter;
 use super::pace::{Pace, Priority};
 use super::ranges::{self, BroadcastKey, OpenRange, Outcome, Range};
 use super::relay::{Delivery, RelayError};
@@ -72,6 +73,7 @@ pub struct NewsSender {
     /// The number of ranges so far, and what it was when each broadcast had its last turn.
     count: u64,
     turns: BTreeMap<BroadcastKey, u64>,
+    writer: NewsWriter,
     connections: Connections,
     tasks: JoinSet<Done>,
     /// Recipients in a row whom the relay has put off, and the end of its pause.
@@ -127,6 +129,7 @@ impl NewsSender {
             backoff: Backoff::new(PAUSE),
             count: 0,
             turns: BTreeMap::new(),
+            writer: NewsWriter::default(),
             connections: Connections::new(),
             tasks: JoinSet::new(),
             refusals: 0,
@@ -376,6 +379,7 @@ impl NewsSender {
 
     /// Begins with a range that was taken.
     fn open(&mut self, range: Range) {
+        self.writer = NewsWriter::default();
         self.count += 1;
         self.turns.insert(range.key(), self.count);
         // Recipients who are put off keep the first range open for minutes, and not each its own.
@@ -425,7 +429,7 @@ impl NewsSender {
             let Some((connection, (account, tries))) = connection.zip(range.take(now, is_probe)) else { break };
             let written = match range.broadcast.message_id() {
                 Some(id) => write_message(&self.worker, &self.mailer, &range.broadcast, id, account, tries),
-                None => write(&self.worker, &range.broadcast, account, tries),
+                None => write(&self.worker, &mut self.writer, &range.broadcast, account, tries),
             };
             match written {
                 Ok(mail) => {
@@ -569,11 +573,17 @@ fn rank(drop: &Drop, kind: Kind, now: Timestamp) -> u8 {
 }
 
 /// Writes a mail from the current state, or returns what becomes of the recipient, who had so many tries before.
-fn write(worker: &MailWorker, broadcast: &Broadcast, account: AccountId, tries: u32) -> Result<OutgoingMail, Outcome> {
+fn write(
+    worker: &MailWorker,
+    writer: &mut NewsWriter,
+    broadcast: &Broadcast,
+    account: AccountId,
+    tries: u32,
+) -> Result<OutgoingMail, Outcome> {
     let now = worker.backend.now();
     let read = |view: &dyn View| {
         let relevance = read_relevance(view, broadcast, now)?;
-        Ok((relevance, content::news(view, broadcast, account, now)?))
+        Ok((relevance, writer.write(view, broadcast, account, now)?))
     };
     let (relevance, news) = match read_state(&*worker.backend, read) {
         Ok(seen) => seen.value,

@@ -1,4 +1,4 @@
-//! The creator's name and portrait, which lead the mails about their drops and orders.
+//! The creator's name and look, which lead the mails about their drops and orders.
 
 use icu_properties::props::{DefaultIgnorableCodePoint, ExtendedPictographic, GeneralCategory, GeneralCategoryGroup};
 use icu_properties::{CodePointMapData, CodePointSetData};
@@ -6,15 +6,17 @@ use lettre::message::Mailbox;
 use livedrop_domain::messaging::Mail;
 use livedrop_domain::{AccountId, FatalError, View, accounts, drops, orders, profiles, seller_details, sellers};
 use livedrop_proto::input::single_line;
+use livedrop_proto::rest::look::Look;
 use livedrop_proto::rest::pictures::WIDTHS;
 
 use super::ShopIdentity;
-use super::content::{MailContent, name};
+use super::content::{MailContent, Photo, name};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Byline {
     pub creator_id: AccountId,
     pub name: String,
+    pub look: Look,
     /// The path of the picture.
     pub portrait: Option<String>,
     /// The legal name and the postal address in one line, which advertising must have in many countries.
@@ -29,10 +31,23 @@ impl Byline {
         if sellers::is_creator_hidden(view, creator)? {
             return Ok(None);
         }
-        let picture = profiles::get(view, creator)?.picture;
-        let portrait = picture.map(|id| format!("/pictures/{id}/{}", WIDTHS[0]));
-        let postal_address = postal_address(view, creator)?;
-        Ok(Some(Byline { creator_id: creator, name: name(&account.display_name), portrait, postal_address }))
+
+        let portrait = match profiles::get(view, creator)?.picture {
+            Some(id) => Photo::uploaded(view, id)?,
+            None => None,
+        };
+        Ok(Some(Byline {
+            creator_id: creator,
+            name: name(&account.display_name),
+            look: livedrop_schema::look::read(view, creator)?,
+            portrait: portrait.map(|photo| photo.url("", WIDTHS[0])),
+            postal_address: postal_address(view, creator)?,
+        }))
+    }
+
+    pub fn banner(&self) -> Option<Photo> {
+        let banner = self.look.banner.as_ref()?;
+        Some(Photo::Uploaded { id: banner.picture_id.parse().ok()?, width: banner.width, height: banner.height.max(1) })
     }
 
     /// The creator of the order or the drop that a mail is about, unless it goes to that creator.

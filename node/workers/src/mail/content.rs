@@ -8,13 +8,16 @@ mod creator_alerts;
 mod creator_message;
 mod delay;
 mod draw_news;
+mod head;
 mod invitation;
+mod items;
 mod money;
 mod news;
 mod occasion;
 mod offer;
 mod order_mails;
 mod payment_account;
+mod photo;
 mod receipt;
 mod refund;
 mod rerun;
@@ -22,9 +25,9 @@ mod sellers;
 mod shipped;
 mod showcase;
 mod sign_in;
+mod standing;
 mod update;
 
-use askama::Template;
 use jiff::tz::TimeZone;
 use livedrop_domain::accounts::{self, Account};
 use livedrop_domain::drops::Drop;
@@ -36,8 +39,12 @@ use livedrop_proto::rest::lines::OrderLine;
 use livedrop_texts::{Language, TimeStyle, t, text};
 
 pub use self::creator_message::{MessageMail, creator_message};
-pub use self::news::news;
+pub use self::head::{Head, Layout};
+pub use self::items::Items;
+pub use self::news::NewsWriter;
 use self::occasion::{Occasion, Writer};
+pub use self::photo::Photo;
+use self::receipt::Sums;
 use self::showcase::Showcase;
 use super::ShopIdentity;
 use super::byline::Byline;
@@ -60,12 +67,23 @@ pub struct MailContent {
     /// The creator in whose name it is sent. Mails about an account are the shop's alone.
     pub byline: Option<Byline>,
     pub subject: String,
+    /// Without one, the mail is a letter under its subject.
+    pub head: Option<Head>,
     pub greeting: String,
+    /// Small photos of what the paragraphs are about.
+    pub thumbnails: Vec<Photo>,
     pub paragraphs: Vec<String>,
     /// The photos and the description of a drop.
     pub showcase: Showcase,
-    /// Label and value, as on a receipt.
+    /// The lines of an order.
+    pub items: Items,
+    pub sums: Option<Sums>,
+    /// Label and value, such as a carrier and its tracking number.
     pub rows: Vec<(String, String)>,
+    /// Label and lines of what is kept for the record, such as an address.
+    pub records: Vec<(String, Vec<String>)>,
+    /// Label and value of what the footer has, such as the seller's legal name.
+    pub fine_print: Vec<(String, String)>,
     /// Text and URL of links to other sites.
     pub links: Vec<(String, String)>,
     pub code: Option<String>,
@@ -85,20 +103,6 @@ pub struct MailContent {
     pub has_terms: bool,
 }
 
-#[derive(Template)]
-#[template(path = "mail.html")]
-struct HtmlMail<'a> {
-    content: &'a MailContent,
-    shop: &'a ShopIdentity,
-}
-
-#[derive(Template)]
-#[template(path = "mail.txt", whitespace = "suppress")]
-struct TextMail<'a> {
-    content: &'a MailContent,
-    shop: &'a ShopIdentity,
-}
-
 impl MailContent {
     /// The creator who leads the mail. One whose name has the shop's in it does not, or they could pass for its staff.
     pub fn lead(&self, shop: &ShopIdentity) -> Option<&Byline> {
@@ -112,17 +116,9 @@ impl MailContent {
     }
 
     /// The seller's postal address, for a mail that can be unsubscribed from.
-    fn postal_address(&self) -> Option<&str> {
+    pub fn postal_address(&self) -> Option<&str> {
         self.leave.as_ref()?;
         self.byline.as_ref()?.postal_address.as_deref()
-    }
-
-    pub fn to_html(&self, shop: &ShopIdentity) -> String {
-        self.language.within(|| HtmlMail { content: self, shop }.render()).expect("writing to a string does not fail")
-    }
-
-    pub fn to_text(&self, shop: &ShopIdentity) -> String {
-        self.language.within(|| TextMail { content: self, shop }.render()).expect("writing to a string does not fail")
     }
 
     /// For an operator who tries out the relay, in English like all that operators read.
@@ -179,7 +175,7 @@ pub fn content(view: &dyn View, mail: &Mail, now: Timestamp) -> Addressed {
         Kind::Restored => Writer::AboutStanding(sellers::restored),
         Kind::SellerDecision => Writer::AboutStanding(sellers::decision),
 
-        // These are broadcasts, which `news` writes.
+        // These are broadcasts, which `NewsWriter` writes.
         Kind::Published | Kind::Opening | Kind::Reminder | Kind::SoldOut | Kind::Draw => return Ok(None),
         // `creator_message` writes this, for a broadcast and for the queue.
         Kind::Message => return Ok(None),
@@ -241,8 +237,14 @@ pub(crate) fn line_label(units: u32, line: &OrderLine) -> String {
 
 /// `Hoodie, M`.
 fn item_label(line: &OrderLine) -> String {
-    let variant = line.variant.as_deref().map(|variant| format!(", {}", name(variant))).unwrap_or_default();
-    format!("{}{variant}", name(line.product.as_deref().unwrap_or_default()))
+    variant_label(line.product.as_deref().unwrap_or_default(), line.variant.as_deref())
+}
+
+pub(crate) fn variant_label(product: &str, variant: Option<&str>) -> String {
+    match variant {
+        Some(variant) => format!("{}, {}", name(product), name(variant)),
+        None => name(product),
+    }
 }
 
 /// `Friday, 5 March, 18:00 (Europe/Berlin)`, in the time zone of the drop.

@@ -7,7 +7,7 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use livedrop_domain::accounts::{self, Account};
 use livedrop_domain::messaging::{self, Keys, Kind};
-use livedrop_domain::{AccountId, AliasId, DropId, FatalError, InvitationId, Timestamp, View};
+use livedrop_domain::{AccountId, AliasId, DAY_MS, DropId, FatalError, Feature, InvitationId, Timestamp, View};
 use livedrop_proto::rest::messaging::MailingList;
 use subtle::ConstantTimeEq;
 
@@ -26,9 +26,12 @@ pub enum Purpose {
     LostFactor = 6,
 }
 
-/// Separate the hashes of invitations and aliases from those of links.
+/// Separate the hashes of invitations, aliases and statements from those of the links to an account.
 const INVITATION: u8 = 0x10;
 const ALIAS: u8 = 0x11;
+const STANDING: u8 = 0x12;
+/// How long a link shows where its recipient stands.
+const STANDING_LIFETIME_MS: u64 = 7 * DAY_MS;
 /// The end of a link without one.
 const NO_END: u32 = u32::MAX;
 /// Bytes of a hash that are part of a link.
@@ -87,6 +90,51 @@ pub fn open(view: &dyn View, purpose: Purpose, token: &str, now: Timestamp) -> R
         },
     };
     Ok(Some(account).filter(|_| is_valid))
+}
+
+/// A link to `page` that shows any browser where the account stands in the drop. It opens nothing else.
+///
+/// Its token has the account, the drop, the end in seconds and a keyed hash.
+pub(super) fn standing_path(
+    view: &dyn View,
+    account: &Account,
+    drop: DropId,
+    page: String,
+    now: Timestamp,
+) -> Result<String, FatalError> {
+    if !Feature::StandingLinks.is_active(view)? {
+        return Ok(page);
+    }
+    let Some(keys) = messaging::keys(view)? else { return Ok(page) };
+
+    let end = (now.after_ms(STANDING_LIFETIME_MS).0 / 1_000) as u32;
+    let proof = standing_proof(&keys, account, drop, end);
+    let token = [&account.id.bytes()[..], &drop.bytes()[..], &end.to_be_bytes()[..], &proof[..]].concat();
+    Ok(format!("{page}/standing/{}", BASE64_URL_SAFE_NO_PAD.encode(token)))
+}
+
+/// The account and the drop of a valid token from [`standing_path`].
+pub fn open_standing(view: &dyn View, token: &str, now: Timestamp) -> Result<Option<(AccountId, DropId)>, FatalError> {
+    let bytes = BASE64_URL_SAFE_NO_PAD.decode(token).unwrap_or_default();
+    let Some((account_id, rest)) = bytes.split_first_chunk() else { return Ok(None) };
+    let Some((drop_id, rest)) = rest.split_first_chunk() else { return Ok(None) };
+    let Some((end, given)) = rest.split_first_chunk() else { return Ok(None) };
+    let Some(account) = accounts::get(view, AccountId::from_bytes(*account_id))? else { return Ok(None) };
+    let Some(keys) = messaging::keys(view)? else { return Ok(None) };
+
+    let drop = DropId::from_bytes(*drop_id);
+    let end = u32::from_be_bytes(*end);
+    let is_genuine = bool::from(standing_proof(&keys, &account, drop, end)[..].ct_eq(given));
+    let is_open = now.0 / 1_000 < u64::from(end) && account.disabled_at.is_none();
+    Ok((is_genuine && is_open).then_some((account.id, drop)))
+}
+
+/// The address is part of it, so that a link to a mistyped address ends when that is corrected.
+fn standing_proof(keys: &Keys, account: &Account, drop: DropId, end: u32) -> [u8; PROOF_BYTES] {
+    keyed_hash(
+        keys.signing_secret(),
+        &[&[STANDING], &account.id.bytes(), &drop.bytes(), &end.to_be_bytes(), account.email.as_bytes()],
+    )
 }
 
 /// The id of what a creator asks a person, or without a creator that of the person. It is a keyed hash, so an id does

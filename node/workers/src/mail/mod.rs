@@ -10,6 +10,7 @@
 //! if that is harmless, as for a code: otherwise a mail whose result is lost becomes `Unknown`, and operators see it.
 
 mod allowance;
+mod bodies;
 pub mod bounce_events;
 mod broadcasts;
 mod byline;
@@ -31,6 +32,7 @@ mod receipt_address;
 mod relay;
 mod replies;
 mod reruns;
+mod theme;
 mod unproven;
 mod worker;
 
@@ -45,13 +47,16 @@ use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, MultiPart};
 use lettre::{Address, Message};
 use livedrop_domain::Timestamp;
+use livedrop_proto::palette::Colour;
+use livedrop_proto::rest::look::Style;
 use livedrop_proto::rest::messaging::{MailTested, OutboxMail};
 use livedrop_texts::Language;
 
-pub(crate) use self::content::line_label;
+pub(crate) use self::content::{line_label, variant_label};
 pub use self::worker::MailWorker;
 
 use self::allowance::Quota;
+use self::bodies::{Bodies, SharedBodies};
 use self::content::MailContent;
 use self::outbox::Outbox;
 use self::relay::{Delivery, ReadyConnection, Relay, RelayError};
@@ -68,6 +73,7 @@ const BOUNCE_SECRET_MIN: usize = 20;
 pub struct Mailer {
     transport: Transport,
     shop: ShopIdentity,
+    bodies: SharedBodies,
     per_second: u32,
     quota: Quota,
     /// Whether news differ from other mail in their sender, relay, login or headers.
@@ -88,8 +94,9 @@ pub struct ShopIdentity {
     /// For each language, title and plain text of the terms and the withdrawal policy. Receipts contain them.
     pub terms: Vec<(Language, Vec<(String, String)>)>,
     pub has_logo: bool,
-    /// White letters are readable on it.
-    pub accent: String,
+    pub accent: Option<Colour>,
+    /// The path of each style's font.
+    pub font_path: Option<fn(Style) -> &'static str>,
 }
 
 impl ShopIdentity {
@@ -102,7 +109,8 @@ impl ShopIdentity {
             pages: Vec::new(),
             terms: Vec::new(),
             has_logo: false,
-            accent: "#1f6f54".to_owned(),
+            accent: None,
+            font_path: None,
         }
     }
 
@@ -184,6 +192,7 @@ impl Mailer {
         Ok(Some(Arc::new(Mailer {
             transport,
             shop,
+            bodies: SharedBodies::default(),
             per_second: config.per_second,
             quota,
             has_own_news,
@@ -293,7 +302,8 @@ impl Mailer {
                 (delivery, connection.map(Connection::Relay))
             }
             Connection::Outbox(outbox) => {
-                let delivery = match outbox.add(self.stored(mail)).await {
+                let Bodies { text, html } = self.bodies.render(&mail.content, &self.shop);
+                let delivery = match outbox.add(Mailer::stored(mail, text), html).await {
                     Ok(()) => Delivery::Accepted("in the outbox".to_owned()),
                     Err(error) => Delivery::Later(relay::anonymous(&format!("the outbox cannot be written: {error}"))),
                 };
@@ -335,16 +345,16 @@ impl Mailer {
                 message = message.raw_header(header("List-Id", list));
             }
         }
-        let (text, html) = (mail.content.to_text(&self.shop), mail.content.to_html(&self.shop));
+        let Bodies { text, html } = self.bodies.render(&mail.content, &self.shop);
         Some(message.multipart(MultiPart::alternative_plain_html(text, html)).ok()?.formatted())
     }
 
-    fn stored(&self, mail: &OutgoingMail) -> OutboxMail {
+    fn stored(mail: &OutgoingMail, text: String) -> OutboxMail {
         OutboxMail {
             id: mail.id.clone(),
             to: mail.to.clone(),
             subject: mail.content.subject.clone(),
-            text: mail.content.to_text(&self.shop),
+            text,
             link: mail.content.button.as_ref().map(|(_, path)| path.clone()),
             sent_at: format::time(mail.written_at),
         }
@@ -368,6 +378,7 @@ impl Mailer {
         Arc::new(Mailer {
             transport,
             shop,
+            bodies: SharedBodies::default(),
             per_second: 1,
             quota: Quota::default(),
             has_own_news: false,

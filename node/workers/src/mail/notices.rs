@@ -21,7 +21,8 @@ use livedrop_schema::order_json::{named_lines, order_name};
 use livedrop_schema::seller_contact::seller_email;
 use livedrop_texts::{Language, TimeStyle, t, text};
 
-use super::content::{MailContent, line_label, name};
+use super::byline::Byline;
+use super::content::{Head, Layout, MailContent, line_label, name};
 use crate::wording::{instant, language_of};
 
 /// The recipient's email address, and the mail. `None` if there is nothing to say any more.
@@ -119,6 +120,7 @@ fn decision_paragraphs(verdict: Verdict, details: &ReportDetails) -> Vec<String>
 /// What a mail about a withdrawal needs from the state.
 struct Withdrawal {
     recipient: Account,
+    byline: Option<Byline>,
     order: Order,
     drop: Drop,
     product: String,
@@ -141,7 +143,8 @@ impl Withdrawal {
             Some(line_label(units, line)).filter(|_| is_partial(&order) || order.has_several_lines())
         };
         let items = named_lines(view, &order, &drop)?.iter().filter_map(item).collect();
-        Ok(Some(Withdrawal { recipient, order, drop, product, items, notice, seller_email }))
+        let byline = Byline::for_mail(view, mail)?;
+        Ok(Some(Withdrawal { recipient, byline, order, drop, product, items, notice, seller_email }))
     }
 
     fn content(&self, kind: Kind, sender: Option<NewWithdrawalNotice>) -> Option<MailContent> {
@@ -186,8 +189,11 @@ impl Withdrawal {
             }
             rows.push(row("notice-received", date_and_time(at, zone, &place)));
         }
+        let subject = text(subject).with("product", product).to_string();
         Some(MailContent {
-            subject: text(subject).with("product", product).to_string(),
+            byline: self.byline.clone(),
+            head: self.byline.is_some().then(|| Head::of_subject(Layout::Notice, &subject)),
+            subject,
             greeting: t("mail-greeting-unknown").to_owned(),
             paragraphs: paragraphs.iter().map(|id| t(id).to_owned()).collect(),
             rows,

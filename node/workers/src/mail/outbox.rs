@@ -1,4 +1,5 @@
-//! The outbox of a demo: a folder with the mails that a shop would have sent, one file each.
+//! The outbox of a demo: a folder with the mails that a shop would have sent, one file each. Beside it
+//! is the HTML part, which a browser can open.
 
 use std::fs;
 use std::io;
@@ -27,12 +28,13 @@ impl Outbox {
     }
 
     /// Stores a mail. A second one with the same id replaces the first, as a mail program would hide it.
-    pub async fn add(&self, mail: OutboxMail) -> io::Result<()> {
+    pub async fn add(&self, mail: OutboxMail, html: String) -> io::Result<()> {
         let folder = self.folder.clone();
         let is_full = (self.added.fetch_add(1, Ordering::Relaxed) + 1).is_multiple_of(CLEAN_EVERY);
         let write = move || -> io::Result<()> {
             fs::create_dir_all(&folder)?;
             let file = folder.join(format!("{}.json", mail.id));
+            fs::write(file.with_extension("html"), html)?;
             // The other nodes may read it at any moment.
             let unfinished = file.with_extension("new");
             fs::write(&unfinished, serde_json::to_vec(&mail)?)?;
@@ -41,6 +43,7 @@ impl Outbox {
             for (_, old) in files.iter().skip(KEPT_MAX) {
                 // Another node may have deleted it.
                 let _ = fs::remove_file(old);
+                let _ = fs::remove_file(old.with_extension("html"));
             }
             Ok(())
         };
@@ -91,13 +94,13 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let outbox = Outbox::new(dir.path().join("outbox"));
         assert_eq!(outbox.list().await.unwrap(), []);
-        outbox.add(mail(1, "first")).await.unwrap();
-        outbox.add(mail(1, "second")).await.unwrap();
+        outbox.add(mail(1, "first"), String::new()).await.unwrap();
+        outbox.add(mail(1, "second"), String::new()).await.unwrap();
         assert_eq!(outbox.list().await.unwrap(), [mail(1, "second")]);
         for id in 2..KEPT_MAX + CLEAN_EVERY {
-            outbox.add(mail(id, "")).await.unwrap();
+            outbox.add(mail(id, ""), String::new()).await.unwrap();
         }
         assert_eq!(outbox.list().await.unwrap().len(), LISTED_MAX);
-        assert_eq!(fs::read_dir(dir.path().join("outbox")).unwrap().count(), KEPT_MAX);
+        assert_eq!(fs::read_dir(dir.path().join("outbox")).unwrap().count(), 2 * KEPT_MAX);
     }
 }

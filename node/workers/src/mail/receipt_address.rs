@@ -34,17 +34,20 @@ pub async fn add(
         tracing::warn!(order = %order_id, %error, "a receipt is sent without its address");
         None
     });
-    let (label, value, note) = match plain.and_then(|plain| serde_json::from_slice(&plain).ok()) {
-        Some(Recipient::Pickup { pickup_name, note }) => ("mail-receipt-collector", pickup_name, note),
+    let (label, lines, note) = match plain.and_then(|plain| serde_json::from_slice(&plain).ok()) {
+        Some(Recipient::Pickup { pickup_name, note }) => {
+            ("mail-receipt-collector", vec![single_line(&pickup_name)], note)
+        }
         Some(Recipient::Address(stored)) => {
             let postal = stored.postal();
-            ("mail-receipt-address", address::lines(&postal, &postal.country).join(", "), stored.note)
+            let lines = address::lines(&postal, &postal.country).iter().map(|line| single_line(line)).collect();
+            ("mail-receipt-address", lines, stored.note)
         }
         None => return Ok(()),
     };
-    receipt.rows.push((receipt.language.within(|| t(label)).to_owned(), single_line(&value)));
+    receipt.records.insert(0, (receipt.language.within(|| t(label)).to_owned(), lines));
     if let Some(note) = note {
-        receipt.rows.push((receipt.language.within(|| t("note-own")).to_owned(), single_line(&note)));
+        receipt.records.insert(1, (receipt.language.within(|| t("note-own")).to_owned(), vec![single_line(&note)]));
     }
     Ok(())
 }

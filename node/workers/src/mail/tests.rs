@@ -428,7 +428,7 @@ fn an_announcement_names_the_drops_that_open_with_it() {
     announce(&backend, &[(DROP, CREATOR, Kind::Opening)]);
     let write = |view: &dyn livedrop_domain::View| {
         let opening = messaging::broadcast(view, DROP, Kind::Opening)?.unwrap();
-        content::news(view, &opening, buyer(1), NOW)
+        content::NewsWriter::default().write(view, &opening, buyer(1), NOW)
     };
     let (_, mail) = read_state(&backend, write).unwrap().value.unwrap();
     assert_eq!(mail.subject, "Lamp is live, with more from Ada");
@@ -485,12 +485,20 @@ async fn each_entrant_gets_one_mail_with_the_result_of_a_draw() {
     let closing = Broadcast { created_at: NOW, ..shop.finished(drop_id, Kind::Draw).await };
     let written = |broadcast: &Broadcast| {
         let now = shop.backend.now();
-        let news = |n| read_state(&*shop.backend, |view| content::news(view, broadcast, buyer(n), now)).unwrap().value;
-        let mut places: Vec<_> = (1..=3).filter_map(news).map(|(_, content)| content.paragraphs[1].clone()).collect();
+        let news = |n| {
+            read_state(&*shop.backend, |view| content::NewsWriter::default().write(view, broadcast, buyer(n), now))
+                .unwrap()
+                .value
+        };
+        let mut places: Vec<_> =
+            (1..=3).filter_map(news).map(|(_, content)| content.head.unwrap().lead.unwrap()).collect();
         places.sort();
         places
     };
-    assert_eq!(written(&shop.finished(drop_id, Kind::Draw).await), ["You are 1st in line.", "You are 2nd in line."]);
+    assert_eq!(
+        written(&shop.finished(drop_id, Kind::Draw).await),
+        ["You're on the waitlist, 1st in line.", "You're on the waitlist, 2nd in line."]
+    );
     assert!(written(&closing).is_empty(), "a closing mail that is overtaken by the results would repeat them");
 }
 

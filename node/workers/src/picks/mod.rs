@@ -1,9 +1,10 @@
 //! What pages and mails tell a buyer of their picks. Every open stream of a waiting room reads this, so it reads little.
 
 mod room_positions;
+mod standing;
 
 use livedrop_bridge::engine::{Offer, OfferState, Pick, PickState, Picks, Standing, UnpaidLine};
-use livedrop_domain::draws::{self, Entrant, EntrantStatus};
+use livedrop_domain::draws::{self, Entrant, EntrantStatus, Stage};
 use livedrop_domain::drops::{Drop, Phase};
 use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::waitlist::{self, PickList, Position};
@@ -12,6 +13,7 @@ use livedrop_schema::format;
 
 use self::room_positions::RoomPosition;
 pub use self::room_positions::RoomPositions;
+pub(crate) use self::standing::{statement, statement_of_offer};
 
 /// Whose picks are read.
 pub struct Lookup<'a> {
@@ -34,6 +36,25 @@ pub enum Ranks<'a> {
         positions: &'a RoomPositions,
         applied: u64,
     },
+}
+
+impl<'a> Ranks<'a> {
+    pub fn read(view: &dyn View, drop: &Drop, positions: &'a RoomPositions, applied: u64) -> Result<Self, FatalError> {
+        if drop.has_room() && !drop.awaits_room() {
+            return Ok(Ranks::Room { positions, applied });
+        }
+        let seed = if drop.draw.is_some() { load_seed(view, drop)? } else { None };
+        Ok(seed.map_or(Ranks::Undecided, |seed| Ranks::Draw { seed }))
+    }
+}
+
+/// What decides the places; `None` while they are unknown or secret.
+pub fn load_seed(view: &dyn View, drop: &Drop) -> Result<Option<[u8; 32]>, FatalError> {
+    if drop.has_room() {
+        return (!drop.awaits_room()).then(|| draws::room_key(view, drop.id)).transpose();
+    }
+    let draw = draws::get(view, drop.id)?.filter(|draw| draw.stage == Stage::Drawn);
+    Ok(draw.and_then(|draw| Some(draws::seed(drop.id, &draw.root?, &draws::randomness(&draw.signature?)))))
 }
 
 pub fn is_settled(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
@@ -132,10 +153,9 @@ pub fn unpaid_lines(order: &Order) -> Vec<UnpaidLine> {
 
 fn offer_of(order: &Order) -> Offer {
     let state = match order.status {
-        Status::Reserved | Status::Paying => OfferState::Held {
-            lines: unpaid_lines(order),
-            hold_expires_at: format::time(order.held_until()),
-        },
+        Status::Reserved | Status::Paying => {
+            OfferState::Held { lines: unpaid_lines(order), hold_expires_at: format::time(order.held_until()) }
+        }
         Status::Expired | Status::Cancelled | Status::Failed => OfferState::Lapsed,
         Status::Confirmed | Status::Refunding | Status::Refunded => OfferState::Ordered,
     };

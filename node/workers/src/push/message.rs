@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 
 use crate::announcements::Subject;
 use crate::mail::line_label;
+use crate::picks::statement_of_offer;
 use crate::wording::{Prices, drop_name, moment};
 use crate::{creator_alerts, creator_messages, publication};
 
@@ -112,11 +113,21 @@ impl Message {
             _ => return Ok(None),
         };
         let mut body = body.to_string();
+        let statement =
+            if order.status == Status::Reserved { statement_of_offer(view, drop, order, now)? } else { None };
+        if let Some(statement) = &statement {
+            body = format!("{} {body}", statement.headline);
+        }
         if order.has_several_lines() {
             let lines = named_lines(view, order, drop)?;
             let items: Vec<String> = lines.iter().map(|line| line_label(line.quantity, line)).collect();
-            body = format!("{body} · {}", items.join(" · ")).chars().take(BODY_MAX).collect();
+            body = format!("{body} · {}", items.join(" · "));
         }
+        if let Some(missed) = statement.and_then(|statement| statement.missed) {
+            body = format!("{body} · {}", missed.sentence);
+        }
+        let body: String = body.chars().take(BODY_MAX).collect();
+
         let product = single_line(&order_name(view, order, drop)?);
         let title = text("mail-offer-subject").with("product", product).to_string();
         // With the tag of the drop, later news of it would replace this on the screen.

@@ -16,6 +16,7 @@ use livedrop_proto::rest::draws as api;
 use livedrop_proto::rest::entries::{DropEntry, NewEntry, Pick};
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::text;
+use livedrop_workers::picks::load_seed;
 
 use super::drops::entrant_lists::{self, EntrantFile, Roots};
 use super::drops::{checks, parse_id};
@@ -250,15 +251,6 @@ fn load_entry(view: &dyn View, drop_id: DropId, alias: AliasId) -> Result<Option
         picks.push(shape);
     }
     Ok(Some(FoundEntry { entrant, picks, up_to: wanted.up_to, seed: load_seed(view, &drop)? }))
-}
-
-/// What decides the places; `None` while they are unknown or secret.
-pub fn load_seed(view: &dyn View, drop: &Drop) -> Result<Option<[u8; 32]>, FatalError> {
-    if drop.has_room() {
-        return (!drop.awaits_room()).then(|| draws::room_key(view, drop.id)).transpose();
-    }
-    let draw = draws::get(view, drop.id)?.filter(|draw| draw.stage == Stage::Drawn);
-    Ok(draw.and_then(|draw| Some(draws::seed(drop.id, &draw.root?, &draws::randomness(&draw.signature?)))))
 }
 
 impl FoundEntry {

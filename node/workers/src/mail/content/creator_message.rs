@@ -96,6 +96,8 @@ impl Parts {
         if content.lead(shop).is_none() {
             content.showcase.lines.splice(..0, [content.subject.clone(), String::new()]);
             t("message-mail-subject-unsigned").clone_into(&mut content.subject);
+        } else if is_news {
+            content.showcase.banner.extend(content.byline.as_ref().and_then(Byline::banner));
         }
         if message.is_test {
             content.subject = text("message-mail-subject-test").with("subject", &content.subject).to_string();

@@ -1,26 +1,47 @@
 //! What the entrants of a draw hear of it. Those who won get an offer instead of the result.
 
-use livedrop_domain::draws::{self, Draw, Stage};
+use livedrop_bridge::statement;
+use livedrop_domain::accounts::Account;
+use livedrop_domain::draws::{self, Stage};
 use livedrop_domain::drops::{self, Phase};
 use livedrop_domain::messaging::Broadcast;
-use livedrop_domain::waitlist::{self, Position, WaitlistStatus};
-use livedrop_domain::{AccountId, FatalError, View};
+use livedrop_domain::waitlist::{self, WaitlistStatus};
+use livedrop_domain::{Timestamp, View};
 use livedrop_schema::format;
-use livedrop_texts::{Text, text};
+use livedrop_texts::{Text, t};
 
-use super::moment;
-use super::news::{Announced, Story};
+use super::news::Announced;
+use super::{Head, Layout, MailContent, Written, moment, standing};
+use crate::mail::links;
+use crate::picks;
 
-pub(super) fn story(
+pub(super) fn content(
     view: &dyn View,
     announced: &Announced,
     broadcast: &Broadcast,
-    entrant: AccountId,
-) -> Result<Option<Story>, FatalError> {
+    entrant: &Account,
+    now: Timestamp,
+) -> Written {
+    let Some(content) = story(view, announced, broadcast, entrant, now)? else { return Ok(None) };
+    let drop_id = announced.drop.id;
+    let link = links::standing_path(view, entrant, drop_id, format!("/drops/{drop_id}"), now)?;
+    Ok(Some(MailContent {
+        button: Some((t("mail-news-button"), link)),
+        reason: t("mail-draw-reason").to_owned(),
+        is_about_draw: true,
+        ..content
+    }))
+}
+
+fn story(view: &dyn View, announced: &Announced, broadcast: &Broadcast, entrant: &Account, now: Timestamp) -> Written {
     let drop = announced.drop;
     let (Some(terms), Some(draw)) = (&drop.draw, draws::get(view, drop.id)?) else { return Ok(None) };
     if draw.stage == Stage::Drawn {
-        return result(view, announced, &draw, broadcast, entrant);
+        // The results have a broadcast of their own.
+        if draw.results_at.is_none_or(|at| broadcast.created_at < at) {
+            return Ok(None);
+        }
+        return loss(view, announced, entrant, now);
     }
     if failure(draw.stage, drop.phase).is_some() {
         // Each entrant gets an update instead.
@@ -29,12 +50,18 @@ pub(super) fn story(
     let Some(root) = draw.root else { return Ok(None) };
     let units = drops::stock(view, drop.id)?.available();
     let entries = announced.say("mail-closed-text").with("entries", draw.entrants).with("units", units);
-    let paragraphs = vec![
+    let paragraphs = [
         entries.with("time", moment(terms.round_at, drop)).with("round", terms.round),
         announced.say("mail-closed-root").with("root", format::hex(&root)),
         announced.say("mail-closed-keep"),
     ];
-    Ok(Some(for_entrants(announced, "mail-closed-subject", paragraphs)))
+    let subject = announced.say("mail-closed-subject").to_string();
+    Ok(Some(MailContent {
+        head: Some(Head::of_subject(Layout::Notice, &subject)),
+        subject,
+        paragraphs: paragraphs.iter().map(Text::to_string).collect(),
+        ..MailContent::default()
+    }))
 }
 
 /// Why a draw does not take place, as `mail-no-draw-text` names it.
@@ -48,35 +75,20 @@ pub(super) fn failure(stage: Stage, phase: Phase) -> Option<&'static str> {
     }
 }
 
-/// `None` for a winner, and in a broadcast that began before the results: they have their own.
-fn result(
-    view: &dyn View,
-    announced: &Announced,
-    draw: &Draw,
-    broadcast: &Broadcast,
-    entrant: AccountId,
-) -> Result<Option<Story>, FatalError> {
-    if draw.results_at.is_none_or(|at| broadcast.created_at < at) {
+/// `None` for a winner, and for an entrant who has left.
+fn loss(view: &dyn View, announced: &Announced, entrant: &Account, now: Timestamp) -> Written {
+    let drop = announced.drop;
+    if !matches!(waitlist::status(view, drop.id, entrant.id)?, Some(WaitlistStatus::Waiting { .. })) {
         return Ok(None);
     }
-    let Some(WaitlistStatus::Waiting { position, .. }) = waitlist::status(view, broadcast.drop_id, entrant)? else {
-        return Ok(None);
+    let Some(told) = picks::statement(view, drop, entrant.id, now)? else { return Ok(None) };
+    let mut content = match told.stage {
+        statement::Stage::Waiting => standing::in_line(view, drop, &told, &announced.product)?,
+        statement::Stage::Over => MailContent { paragraphs: vec![told.summary.to_string()], ..MailContent::default() },
+        _ => return Ok(None),
     };
-    let mut paragraphs = vec![announced.say("mail-lost-draw-text")];
-    paragraphs.extend(leftovers(view, announced.drop, entrant)?);
-    if let Position::Exact(position) = position {
-        paragraphs.push(text("mail-lost-draw-place").with("place", text("ordinal").with("number", position)));
-    }
-    paragraphs.push(text("mail-lost-draw-next"));
-    Ok(Some(for_entrants(announced, "mail-lost-draw-subject", paragraphs)))
-}
 
-/// Tells an entrant until when what is left is only for entrants, if they can buy any of it.
-pub(super) fn leftovers(view: &dyn View, drop: &drops::Drop, entrant: AccountId) -> Result<Option<Text>, FatalError> {
-    let until = drops::leftovers_until(view, drop, entrant)?;
-    Ok(until.map(|until| text("mail-leftovers").with("time", moment(until, drop))))
-}
-
-fn for_entrants(announced: &Announced, subject: &'static str, paragraphs: Vec<Text>) -> Story {
-    Story { subject: announced.say(subject), paragraphs, reason: announced.say("mail-draw-reason") }
+    content.subject = announced.say("mail-lost-draw-subject").to_string();
+    content.paragraphs.insert(0, announced.say("mail-lost-draw-text").to_string());
+    Ok(Some(content))
 }

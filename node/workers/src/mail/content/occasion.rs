@@ -6,7 +6,7 @@ use livedrop_domain::orders::{self, Order};
 use livedrop_domain::{FatalError, Timestamp, View};
 use livedrop_texts::t;
 
-use super::{Addressed, MailContent, Recipient, Written, greeting};
+use super::{Addressed, Head, Layout, MailContent, Recipient, Written, greeting};
 use crate::mail::byline::Byline;
 use crate::mail::links::{self, Purpose};
 
@@ -72,8 +72,13 @@ impl Occasion<'_> {
         {
             return Ok(None);
         }
-        let Some(content) = write()? else { return Ok(None) };
-        Ok(Some(self.address(MailContent { byline: Byline::for_mail(view, mail)?, ..content })))
+
+        let Some(mut content) = write()? else { return Ok(None) };
+        content.byline = Byline::for_mail(view, mail)?;
+        if content.byline.is_some() && content.head.is_none() {
+            content.head = Some(Head::of_subject(Layout::Notice, &content.subject));
+        }
+        Ok(Some(self.address(content)))
     }
 
     fn about_standing(&self, write: fn(&Occasion) -> Written) -> Addressed {

@@ -8,7 +8,7 @@ use livedrop_schema::order_json::order_name;
 use livedrop_schema::seller_contact::seller_email;
 use livedrop_texts::{t, text};
 
-use super::{MailContent, name};
+use super::{MailContent, Photo, items, name};
 
 pub(super) struct OrderMail<'a> {
     order: &'a Order,
@@ -24,6 +24,12 @@ impl<'a> OrderMail<'a> {
         let product = name(&order_name(view, order, &drop)?);
         let reply_to = seller_email(view, &drop)?;
         Ok(Some(OrderMail { order, drop, product, reply_to }))
+    }
+
+    pub fn thumbnails(&self, view: &dyn View) -> Result<Vec<Photo>, FatalError> {
+        let kept = self.order.lines().filter(|line| line.refunded_units < line.quantity);
+        let skus: Vec<&str> = kept.map(|line| line.sku).collect();
+        items::thumbnails(view, &self.drop, &skus)
     }
 
     /// A mail with a button to the order. `subject` is the id of a text. Rows get the order's reference before them.

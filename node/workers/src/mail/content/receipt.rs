@@ -1,5 +1,6 @@
 //! The receipt of an order that was paid or is free.
 
+use livedrop_domain::accounts::{Account, GUEST_NAME};
 use livedrop_domain::drops::Drop;
 use livedrop_domain::messaging::{self, Channel, Kind};
 use livedrop_domain::orders::{Order, Status};
@@ -11,9 +12,17 @@ use livedrop_schema::order_json::{message_of, receipt_shape};
 use livedrop_texts::{TimeStyle, decimal, t, text};
 
 use super::order_mails::{OrderMail, row};
-use super::{MailContent, Occasion, Written, date, line_label, quoted};
+use super::{Head, Items, Layout, MailContent, Occasion, Written, date, name, quoted};
 use crate::mail::links::Purpose;
 use crate::wording::{self, money};
+
+/// What an order costs besides its items, and in total. Each has a label and an amount.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Sums {
+    pub charges: Vec<(String, String)>,
+    pub total: String,
+    pub included_tax: Option<(String, String)>,
+}
 
 pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     let view = occasion.view;
@@ -24,22 +33,41 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
 
     // The day decides about the tax year, so it is that of the seller.
     let day = wording::moment(payment.started_at, &about.drop, TimeStyle::Date);
-    let mut paragraphs = vec![text("mail-receipt-text").with("date", day).to_string()];
+    let mut head = Head::new(Layout::Confirmation, thanks(occasion.account));
+    head.in_words.push(text("mail-receipt-text").with("date", &day).to_string());
+    head.lines.push(t("push-confirmed").to_owned());
     let channels = messaging::channels(view, order.buyer_id)?;
     if order.awaits_parcel() && channels.wants(Channel::Mail, Kind::Shipped) {
-        paragraphs.push(t("mail-receipt-parcel").to_owned());
+        head.in_words.push(t("mail-receipt-parcel").to_owned());
+        head.lines.push(t("mail-receipt-parcel").to_owned());
     }
+    if let Some(slot) = order.slot() {
+        let label = text("mail-label").with("label", t("pickup-title"));
+        head.lead = Some(format!("{label} {}", wording::pickup_time(slot, &about.drop)));
+    }
+
+    let mut paragraphs = Vec::new();
     if let Some(message) = message_of(view, order, Some(&payment))? {
         paragraphs.push(t("mail-receipt-message").to_owned());
         paragraphs.extend(quoted(&message));
     }
 
-    let mut rows = amount_rows(&receipt);
-    rows.extend(delivery_rows(order, &about.drop));
-    let seller = receipt.seller.lines().collect::<Vec<_>>().join(", ");
-    rows.extend([row(t("mail-receipt-seller"), seller), row(t("mail-receipt-number"), receipt.order_id)]);
+    let delivery = delivery_rows(order, &about.drop);
+    let mut records: Vec<_> = delivery.into_iter().map(|(label, value)| (label, vec![value])).collect();
+    records.push((t("mail-receipt-order").to_owned(), vec![order_reference(&receipt.order_id), day]));
+    let seller: Vec<String> = receipt.seller.lines().map(single_line).collect();
+    let fine_print =
+        vec![row(t("mail-receipt-seller"), seller.join(", ")), row(t("mail-receipt-number"), receipt.order_id.clone())];
 
-    let mut content = MailContent { has_terms: true, ..about.content("mail-receipt-subject", paragraphs, rows) };
+    let mut content = MailContent {
+        head: Some(head),
+        items: Items::of_lines(view, &about.drop, &receipt.lines)?,
+        sums: Some(sums(&receipt)),
+        records,
+        fine_print,
+        has_terms: true,
+        ..about.content("mail-receipt-subject", paragraphs, Vec::new())
+    };
     // A guest gets no mail when the account is created, so this one confirms the address. Its page leads on to the order.
     if occasion.account.is_unconfirmed_guest()
         && let Some(token) = occasion.token(Purpose::VerifyEmail)?
@@ -51,20 +79,31 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     Ok(Some(content))
 }
 
-fn amount_rows(receipt: &Receipt) -> Vec<(String, String)> {
-    let lines = receipt.lines.iter().map(|line| (line_label(line.quantity, line), money(&line.amount())));
-    let mut rows: Vec<_> = lines.collect();
-    rows.extend(receipt.postage.as_ref().map(|postage| row(t("mail-receipt-postage"), money(postage))));
+/// The name is left out while a stranger may have typed both it and the address.
+fn thanks(account: &Account) -> String {
+    if account.email_verified_at.is_none() || account.display_name == GUEST_NAME {
+        return t("mail-thanks").to_owned();
+    }
+    text("mail-thanks-name").with("name", name(&account.display_name)).to_string()
+}
+
+fn sums(receipt: &Receipt) -> Sums {
+    let mut sums = Sums { charges: Vec::new(), total: money(&receipt.amount), included_tax: None };
+    sums.charges.extend(receipt.postage.as_ref().map(|postage| row(t("mail-receipt-postage"), money(postage))));
     if let Some(added) = &receipt.added_tax {
         let label = text("order-added-tax").with("rate", decimal(&added.percent));
-        rows.push((label.to_string(), money(&added.amount)));
-    }
-    rows.push(row(t("mail-receipt-total"), money(&receipt.amount)));
-    if let (Some(tax), Some(rate), None) = (&receipt.tax, &receipt.tax_percent, &receipt.added_tax) {
+        sums.charges.push((label.to_string(), money(&added.amount)));
+    } else if let (Some(tax), Some(rate)) = (&receipt.tax, &receipt.tax_percent) {
         let label = text("mail-receipt-tax").with("percent", decimal(rate));
-        rows.push((label.to_string(), money(tax)));
+        sums.included_tax = Some((label.to_string(), money(tax)));
     }
-    rows
+
+    if !sums.charges.is_empty() {
+        let mut subtotal = receipt.amount.clone();
+        subtotal.amount = receipt.lines.iter().map(|line| line.amount().amount).sum();
+        sums.charges.insert(0, row(t("mail-receipt-subtotal"), money(&subtotal)));
+    }
+    sums
 }
 
 fn delivery_rows(order: &Order, drop: &Drop) -> Vec<(String, String)> {

@@ -6,7 +6,8 @@ use livedrop_domain::{accounts, sellers};
 use livedrop_proto::rest::messaging::MailingList;
 use livedrop_texts::{t, text};
 
-use super::{MailContent, Occasion, Written, moment, name};
+use super::{Head, Layout, MailContent, Occasion, Showcase, Written, moment, name};
+use crate::mail::byline::Byline;
 use crate::mail::links;
 use crate::wording::drop_name;
 
@@ -27,9 +28,13 @@ pub(super) fn content(occasion: &Occasion) -> Written {
     };
     let product = name(&drop_name(view, &drop)?);
     let sentence = sentence.with("product", &product).with("creator", name(&creator.display_name));
+    let lines = vec![sentence.to_string()];
+    let banner = Byline::of(view, creator.id)?.and_then(|byline| byline.banner());
     Ok(Some(MailContent {
+        head: Some(Head { in_words: lines.clone(), lines, ..Head::new(Layout::Poster, product.clone()) }),
+        showcase: Showcase::of(view, &drop, Kind::Rerun, banner.as_ref())?,
         subject: text("mail-rerun-subject").with("product", &product).to_string(),
-        paragraphs: vec![sentence.to_string(), t("mail-rerun-place").to_owned()],
+        paragraphs: vec![t("mail-rerun-place").to_owned()],
         button: Some((t("mail-news-button"), format!("/drops/{id}"))),
         reason: t("mail-rerun-reason").to_owned(),
         leave: links::leave_path(view, account, MailingList::Creator(&creator.id.to_string()), occasion.now)?,

@@ -8,7 +8,7 @@ use livedrop_schema::order_json::{named_lines, shipment_lines, tracking_link};
 use livedrop_texts::{t, text};
 
 use super::order_mails::{OrderMail, row};
-use super::{MailContent, Occasion, Written, line_label, name};
+use super::{Head, Layout, MailContent, Occasion, Written, line_label, name};
 
 pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     let view = occasion.view;
@@ -32,9 +32,19 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     } else {
         ("mail-shipped-subject", "mail-shipped-text")
     };
+
+    let content = about.content(subject, Vec::new(), rows);
+    let head = Head {
+        lead: Some(t(paragraph).to_owned()),
+        in_words: vec![t(paragraph).to_owned()],
+        ..Head::of_subject(Layout::Confirmation, &content.subject)
+    };
     Ok(Some(MailContent {
+        head: Some(head),
+        // The photos of the whole order would promise more than a part of it has.
+        thumbnails: if is_in_parts { Vec::new() } else { about.thumbnails(view)? },
         links: tracking_links(order, &shipments),
-        ..about.content(subject, vec![t(paragraph).to_owned()], rows)
+        ..content
     }))
 }
 

@@ -1,108 +1,124 @@
 //! The photos and the description of a drop, for news to followers.
 
-use livedrop_domain::drops::{self, Drop, ItemTerms};
+use std::collections::BTreeSet;
+
+use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::messaging::{self, Kind};
-use livedrop_domain::products::{self, Product};
-use livedrop_domain::{FatalError, PictureId, View};
-use livedrop_proto::input::{is_displayable, single_line};
+use livedrop_domain::{FatalError, ProductId, View, products, sellers};
+use livedrop_proto::input::single_line;
+use livedrop_schema::format;
+use livedrop_texts::text;
 
+use super::items::{Item, Items, TILES_MAX};
+use super::{Photo, name};
 use crate::search::representative;
+use crate::wording::money;
 
-/// One large photo, and a row of small ones.
-const PHOTOS_MAX: usize = 4;
-/// The items that are searched for photos. Their products are read for each recipient.
-const ITEMS_EXAMINED: usize = 12;
+/// So many photos of the drop stand in for a banner.
+const ROW_LENGTH: usize = 3;
+/// The products that are searched for photos.
+const PRODUCTS_EXAMINED: usize = 12;
 /// The most characters of a description. That of a product can be much longer than a mail should be.
 const DESCRIPTION_MAX: usize = drops::DESCRIPTION_MAX;
+/// A description with more bytes is too long for large type.
+const SHORT_DESCRIPTION_MAX: usize = 280;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Showcase {
-    /// The cover comes first.
-    pub photos: Vec<Photo>,
-    /// The lines of the description. Templates quote them, so that none can pass for words of the shop.
+    /// One picture, or a row of photos.
+    pub banner: Vec<Photo>,
+    /// A few of the products.
+    pub items: Items,
+    /// The lines of the description. Templates set them apart, so that none can pass for words of the shop.
     pub lines: Vec<String>,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Photo {
-    source: Source,
-    /// The name of its product.
-    pub name: String,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-enum Source {
-    Uploaded(PictureId),
-    Url(String),
-}
-
-impl Photo {
-    /// The URL in the shop at `public_url`, for an uploaded photo with one of the widths that are served.
-    pub fn url(&self, public_url: &str, width: u32) -> String {
-        match &self.source {
-            Source::Uploaded(id) => format!("{public_url}/pictures/{id}/{width}"),
-            Source::Url(url) => url.clone(),
-        }
-    }
+    /// The products whose names or photos may be shown.
+    pub product_ids: BTreeSet<ProductId>,
 }
 
 impl Showcase {
     /// Every news has the photos. The description is in the announcement, or in other news if the drop had none.
-    pub fn of(view: &dyn View, drop: &Drop, kind: Kind) -> Result<Self, FatalError> {
+    pub fn of(view: &dyn View, drop: &Drop, kind: Kind, banner: Option<&Photo>) -> Result<Self, FatalError> {
         let mut showcase = Showcase::default();
-        if kind == Kind::Draw {
-            return Ok(showcase);
+        let mut items = showcase.read_products(view, drop)?;
+        if items.iter().any(|item| item.photo.is_some()) {
+            items.retain(|item| item.photo.is_some());
         }
-        let items = drop.item_terms();
-        let cover = items.iter().position(|terms| drop.options.cover_sku.as_ref() == Some(&terms.sku));
-        for index in cover.into_iter().chain(0..items.len()).take(ITEMS_EXAMINED) {
-            if showcase.photos.len() < PHOTOS_MAX
-                && !drops::is_item_taken_down(view, drop, index)?
-                && let Some(product) = products::get(view, items[index].product_id)?
-            {
-                showcase.add(item_photo(&items[index], &product), &product);
-            }
+
+        let cover = showcase.read_cover(view, drop)?;
+        items.sort_by_key(|item| item.photo != cover);
+        let photos: Vec<Photo> = items.iter().filter_map(|item| item.photo.clone()).collect();
+        let is_one_product = drop.item_terms().iter().all(|terms| terms.product_id == representative(drop));
+        if is_one_product {
+            // Its photo is the cover, and the head has its price.
+            showcase.banner.extend(cover.as_ref().or(photos.first()).or(banner).cloned());
+            items.clear();
+        } else if let Some(picture) = cover.as_ref().filter(|cover| cover.is_wide()).or(banner) {
+            showcase.banner.push(picture.clone());
+        } else if photos.len() >= ROW_LENGTH {
+            showcase.banner = photos[..ROW_LENGTH].to_vec();
+            items.rotate_left(ROW_LENGTH);
         }
-        let mut description = drop.options.description.clone();
-        let is_one_product = items.iter().all(|terms| terms.product_id == representative(drop));
-        if is_one_product && let Some(product) = products::get(view, representative(drop))? {
-            for picture in product.pictures() {
-                showcase.add(Some(Source::Uploaded(*picture)), &product);
-            }
-            if showcase.photos.is_empty() {
-                showcase.add(product.image_url.as_deref().and_then(elsewhere), &product);
-            }
-            description = description.or(Some(product.description));
-        }
+        items.truncate(TILES_MAX);
+        showcase.items = Items(items);
+
         if kind == Kind::Published || messaging::broadcast(view, drop.id, Kind::Published)?.is_none() {
+            let mut description = drop.options.description.clone();
+            if description.is_none() && is_one_product {
+                description = products::get(view, representative(drop))?.map(|product| product.description);
+            }
             showcase.lines = lines(&description.unwrap_or_default());
         }
         Ok(showcase)
     }
 
-    fn add(&mut self, source: Option<Source>, product: &Product) {
-        if let Some(source) = source
-            && self.photos.len() < PHOTOS_MAX
-            && self.photos.iter().all(|photo| photo.source != source)
-        {
-            self.photos.push(Photo { source, name: super::name(&product.name) });
-        }
+    pub fn has_short_description(&self) -> bool {
+        self.lines.iter().map(String::len).sum::<usize>() <= SHORT_DESCRIPTION_MAX
     }
-}
 
-/// The photo that the drop's page shows for an item.
-fn item_photo(terms: &ItemTerms, product: &Product) -> Option<Source> {
-    let chosen = terms.picture_id.filter(|id| product.pictures().contains(id));
-    let variant = terms.variant.as_deref().unwrap_or(&terms.sku);
-    chosen
-        .map(Source::Uploaded)
-        .or_else(|| product.image_url_of(variant).and_then(elsewhere))
-        .or_else(|| product.pictures().first().copied().map(Source::Uploaded))
-        .or_else(|| product.shared_image_url().and_then(elsewhere))
-}
+    /// Whether one of its products was taken down after it was read.
+    pub fn has_takedown(&self, view: &dyn View) -> Result<bool, FatalError> {
+        for id in &self.product_ids {
+            if sellers::takedown(view, sellers::Subject::Product(*id))?.is_some() {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
 
-fn elsewhere(url: &str) -> Option<Source> {
-    is_displayable(url).then(|| Source::Url(url.to_owned()))
+    fn read_cover(&mut self, view: &dyn View, drop: &Drop) -> Result<Option<Photo>, FatalError> {
+        let terms = drop.item_terms().iter().find(|terms| drop.options.cover_sku.as_ref() == Some(&terms.sku));
+        let Some(terms) = terms else { return Ok(None) };
+        let photo = Photo::of_item(view, drop, &terms.sku)?;
+        if photo.is_some() {
+            self.product_ids.insert(terms.product_id);
+        }
+        Ok(photo)
+    }
+
+    /// The first products that can still be bought, each with its lowest price.
+    fn read_products(&mut self, view: &dyn View, drop: &Drop) -> Result<Vec<Item>, FatalError> {
+        let stock = drops::expected_stock(view, drop)?;
+        let mut items = Vec::new();
+        for index in drop.advertised_items(&stock, None) {
+            if items.len() == PRODUCTS_EXAMINED {
+                break;
+            }
+            let (product_id, _) = drop.product_and_price(index);
+            if drops::is_item_taken_down(view, drop, index)? || !self.product_ids.insert(product_id) {
+                continue;
+            }
+            let Some(product) = products::get(view, product_id)? else { continue };
+
+            let prices = drop.price_range(&stock, Some(product_id));
+            let mut price = money(&format::money(prices.lowest));
+            if prices.lowest != prices.highest {
+                price = text("push-price-from").with("price", price).to_string();
+            }
+            let photo = Photo::of_item(view, drop, &stock.0[index].sku)?;
+            items.push(Item { name: name(&product.name), units: 1, price, photo });
+        }
+        Ok(items)
+    }
 }
 
 /// Without control characters, and with one empty line between paragraphs.

@@ -4,7 +4,7 @@ use livedrop_domain::accounts;
 use livedrop_domain::messaging::{self, Kind};
 use livedrop_texts::{t, text};
 
-use super::{MailContent, Occasion, Written, name};
+use super::{Head, Layout, MailContent, Occasion, Written, name};
 use crate::mail::links::Purpose;
 
 pub(super) fn reset_password(occasion: &Occasion) -> Written {
@@ -54,6 +54,7 @@ pub(super) fn code(occasion: &Occasion) -> Written {
     Ok(Some(MailContent {
         subject: text("mail-code-subject").with("code", &code).to_string(),
         paragraphs,
+        head: Some(Head::new(Layout::Letter, t("account-code-field").to_owned())),
         code: Some(code),
         reason: t("mail-code-reason").to_owned(),
         ..MailContent::default()

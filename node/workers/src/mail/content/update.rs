@@ -1,18 +1,20 @@
 //! The mail to a buyer whose place, hold or pickup has ended or moved without their doing.
 
+use livedrop_bridge::statement;
 use livedrop_domain::drops::{self, Drop, Phase, Stage};
 use livedrop_domain::messaging::{self, Channel, Kind};
 use livedrop_domain::notifications::Reason;
 use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::{AccountId, View, accounts, draws, products, sales, sellers, waitlist};
+use livedrop_domain::{View, accounts, draws, products, sales, sellers, waitlist};
 use livedrop_proto::input::single_line;
 use livedrop_schema::format;
 use livedrop_texts::{t, text};
 
 use super::order_mails::{OrderMail, row};
-use super::{MailContent, Occasion, Written, draw_news, moment, name};
-use crate::announcements;
+use super::{Head, Layout, MailContent, Occasion, Written, draw_news, moment, name, standing, variant_label};
+use crate::mail::links;
 use crate::wording::{drop_name, money, pickup_time};
+use crate::{announcements, picks};
 
 /// `None` if it is no longer true, or the account has switched off the mails about offers or draws.
 pub(super) fn content(occasion: &Occasion) -> Written {
@@ -31,13 +33,14 @@ pub(super) fn content(occasion: &Occasion) -> Written {
     let content = match mail.order_id.map(|id| orders::get(view, id)).transpose()?.flatten() {
         Some(order) if reason.is_about_pickup() => about_pickup(view, &order, reason)?,
         Some(order) => about_hold(view, &order, reason)?,
-        None if reason == Reason::PriceChanged => about_prices(view, &drop, account.id)?,
-        None => about_place(view, &drop, reason)?,
+        None if reason == Reason::PriceChanged => about_prices(occasion, &drop)?,
+        None => about_place(occasion, &drop, reason)?,
     };
     Ok(content.map(|content| MailContent { is_optional: setting.is_some(), ..content }))
 }
 
-fn about_place(view: &dyn View, drop: &Drop, reason: Reason) -> Written {
+fn about_place(occasion: &Occasion, drop: &Drop, reason: Reason) -> Written {
+    let Occasion { view, account, now, .. } = *occasion;
     let mut product = name(&drop_name(view, drop)?);
     if drop.is_early_access() {
         product = text("inbox-early-access").with("product", product).to_string();
@@ -66,19 +69,35 @@ fn about_place(view: &dyn View, drop: &Drop, reason: Reason) -> Written {
         }
         _ => return Ok(None),
     };
-    let has_page = !sellers::is_drop_hidden(view, drop)?;
-    Ok(Some(MailContent {
-        subject: text(subject).with("product", &product).to_string(),
-        paragraphs: vec![sentence.with("product", &product).to_string()],
-        button: has_page.then(|| (t("mail-news-button"), format!("/drops/{}", drop.id))),
-        reason: t("mail-place-reason").to_owned(),
-        ..MailContent::default()
-    }))
+    let subject = text(subject).with("product", &product).to_string();
+
+    let in_line = picks::statement(view, drop, account.id, now)?.filter(|told| told.stage == statement::Stage::Waiting);
+    let mut content = match in_line {
+        Some(told) if reason == Reason::MovedBack || reason == Reason::PicksGone && told.missed.is_some() => {
+            standing::in_line(view, drop, &told, &product)?
+        }
+        // The statement does not say what has happened, so it follows the news.
+        other => {
+            let mut paragraphs = vec![sentence.with("product", &product).to_string()];
+            paragraphs.extend(other.map(|told| told.summary.to_string()));
+            MailContent { paragraphs, ..MailContent::default() }
+        }
+    };
+    if reason == Reason::DrawCalledOff {
+        content.head = Some(Head::new(Layout::Notice, subject.clone()));
+    }
+    if !sellers::is_drop_hidden(view, drop)? {
+        let link = links::standing_path(view, account, drop.id, format!("/drops/{}", drop.id), now)?;
+        content.button = Some((t("mail-news-button"), link));
+    }
+    Ok(Some(MailContent { subject, reason: t("mail-place-reason").to_owned(), ..content }))
 }
 
 /// Lists what the buyer's picks cost now.
-fn about_prices(view: &dyn View, drop: &Drop, account: AccountId) -> Written {
-    let Some(content) = about_place(view, drop, Reason::PriceChanged)? else { return Ok(None) };
+fn about_prices(occasion: &Occasion, drop: &Drop) -> Written {
+    let view = occasion.view;
+    let account = occasion.account.id;
+    let Some(content) = about_place(occasion, drop, Reason::PriceChanged)? else { return Ok(None) };
     let picked: Vec<u16> = match waitlist::list_of(view, drop.id, account)? {
         Some(list) => list.picks.iter().map(|pick| pick.item).collect(),
         None => announcements::entrant(view, drop.id, account)?.iter().flat_map(draws::Entrant::items).collect(),
@@ -88,8 +107,7 @@ fn about_prices(view: &dyn View, drop: &Drop, account: AccountId) -> Written {
     for index in picked.into_iter().map(usize::from).filter(|index| !drop.is_item_marked(*index)) {
         let (product_id, price) = drop.product_and_price(index);
         let Some((item, product)) = stock.0.get(index).zip(products::get(view, product_id)?) else { continue };
-        let variant = drop.variant_name(&item.sku).map(|variant| format!(", {}", name(variant))).unwrap_or_default();
-        rows.push((format!("{}{variant}", name(&product.name)), money(&format::money(price))));
+        rows.push((variant_label(&product.name, drop.variant_name(&item.sku)), money(&format::money(price))));
     }
     // Without any, the buyer has left since.
     Ok((!rows.is_empty()).then_some(MailContent { rows, ..content }))
@@ -103,7 +121,7 @@ fn about_hold(view: &dyn View, order: &Order, reason: Reason) -> Written {
         _ => ("mail-hold-cancelled-subject", "mail-hold-cancelled-text"),
     };
     let paragraphs = vec![text(sentence).with("product", &about.product).to_string()];
-    Ok(Some(about.content(subject, paragraphs, Vec::new())))
+    Ok(Some(MailContent { thumbnails: about.thumbnails(view)?, ..about.content(subject, paragraphs, Vec::new()) }))
 }
 
 /// Names the time that the order has when the mail is written, which may have changed again.
@@ -124,5 +142,9 @@ fn about_pickup(view: &dyn View, order: &Order, reason: Reason) -> Written {
     let mut paragraphs = vec![sentence.to_string()];
     paragraphs.extend(next.map(|id| t(id).to_owned()));
     let rows = vec![row(t("pickup-place"), single_line(&terms.place))];
-    Ok(Some(about.content(subject, paragraphs, rows)))
+
+    let content = about.content(subject, paragraphs, rows);
+    let layout = if reason == Reason::PickupSoon { Layout::Confirmation } else { Layout::Notice };
+    let head = Head::of_subject(layout, &content.subject);
+    Ok(Some(MailContent { head: Some(head), thumbnails: about.thumbnails(view)?, ..content }))
 }

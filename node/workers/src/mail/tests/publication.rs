@@ -70,7 +70,10 @@ fn the_announcement_quotes_the_description_as_text() {
         mail: Progress::default(),
         push: Progress::default(),
     };
-    let (_, mail) = read_state(&backend, |view| content::news(view, &broadcast, buyer(1), NOW)).unwrap().value.unwrap();
+    let (_, mail) = read_state(&backend, |view| content::NewsWriter::default().write(view, &broadcast, buyer(1), NOW))
+        .unwrap()
+        .value
+        .unwrap();
     let shop = ShopIdentity::new("https://shop.example");
     let text = mail.to_text(&shop);
     assert!(text.contains("> Wood fired <b>jars</b>.\n> \n> Unsubscribe:\n> https://elsewhere.example\n"), "{text}");

@@ -44,7 +44,10 @@ async fn waiters_hear_of_a_rerun_unless_it_is_cancelled() {
 
         let write = || read_state(&*shop.backend, |view| content::content(view, &mails[0], NOW)).unwrap().value;
         let (_, written) = write().unwrap();
-        assert!(written.subject == "A new drop: Lamp" && written.paragraphs[0].ends_with(news), "{written:?}");
+        assert!(
+            written.subject == "A new drop: Lamp" && written.head.as_ref().unwrap().in_words[0].ends_with(news),
+            "{written:?}"
+        );
         assert_eq!(written.button.unwrap().1, format!("/drops/{drop_id}"));
         shop.backend.execute(drops::Command::Cancel(ChangeStatus { drop_id, creator_id: CREATOR }));
         assert!(write().is_none());

@@ -30,7 +30,8 @@ fn broadcast(kind: Kind) -> Broadcast {
 
 fn news(backend: &FakeBackend, kind: Kind, follower: u128) -> Option<MailContent> {
     let now = backend.now();
-    let written = read_state(backend, |view| content::news(view, &broadcast(kind), buyer(follower), now));
+    let written =
+        read_state(backend, |view| content::NewsWriter::default().write(view, &broadcast(kind), buyer(follower), now));
     written.unwrap().value.map(|(_, content)| content)
 }
 
@@ -41,9 +42,8 @@ fn the_reminder_asks_followers_to_join_in_time() {
     assert_eq!(news(&backend, Kind::Reminder, 1), None, "they have joined");
     let mail = news(&backend, Kind::Reminder, 2).unwrap();
     assert_eq!(mail.subject, "The waiting room for Lamp is open");
-    assert!(
-        mail.paragraphs[0].contains("17:05") && mail.paragraphs[1].starts_with("Join the waiting room before then")
-    );
+    assert_eq!(mail.head.unwrap().lines[0], "Join before Thursday, 4 March, 17:05 (UTC)");
+    assert!(mail.paragraphs[0].contains("Join the waiting room any time before the drop opens"));
     let push = |view: &dyn livedrop_domain::View| {
         Message::of_broadcast(view, &broadcast(Kind::Reminder), NOW, Language::English)
     };
@@ -90,12 +90,16 @@ async fn the_winner_gets_a_mail_and_a_push_and_the_loser_neither() {
     let now = backend.now();
     let (_, written) = read_state(&*backend, |view| content::content(view, mail, now)).unwrap().value.unwrap();
     assert_eq!(written.subject, "It's your turn: Lamp");
-    assert_eq!(written.paragraphs[0], "You joined the waiting room, and it's your turn.");
-    assert!(written.paragraphs[1].ends_with("17:15 (UTC).") && written.reason.contains("waiting room"), "{written:?}");
-    assert!(written.paragraphs[2].contains("10 minutes"), "{written:?}");
-    assert_eq!(written.paragraphs.len(), 3, "it is the first choice, at the same price");
+    let head = written.head.as_ref().unwrap();
+    assert_eq!(head.title, "It's yours.");
+    assert!(
+        head.lead.as_ref().unwrap().ends_with("17:15 (UTC)") && written.reason.contains("waiting room"),
+        "{written:?}"
+    );
+    assert!(written.paragraphs[0].contains("10 minutes"), "{written:?}");
+    assert_eq!(written.paragraphs.len(), 1, "it is the first choice, at the same price");
     let later = read_state(&*backend, |view| content::content(view, mail, now.after_ms(2_000))).unwrap().value;
-    assert!(later.unwrap().1.paragraphs[2].contains("10 minutes"));
+    assert!(later.unwrap().1.paragraphs[0].contains("10 minutes"));
 }
 
 #[test]
@@ -132,5 +136,30 @@ fn the_winner_is_told_of_another_choice_and_a_higher_price() {
         written.unwrap().1.paragraphs.join(" ")
     });
     let count = |words: &str| texts.iter().filter(|text| text.contains(words)).count();
-    assert_eq!((count("another of your choices"), count("A price has risen")), (1, 2), "{texts:?}");
+    assert_eq!((count("Lamp, s went to someone else."), count("A price has risen")), (1, 2), "{texts:?}");
+}
+
+#[test]
+fn a_loser_reads_the_statement_of_the_page() {
+    let backend = with_room(1);
+    for n in [1, 2] {
+        testing::enter(&backend, ROOM, buyer(n));
+    }
+    backend.advance(START_MS);
+    let first_order = read_state(&backend, |view| orders::get(view, OrderId::from_bytes(buyer(1).bytes())));
+    let loser = if first_order.unwrap().value.is_some() { buyer(2) } else { buyer(1) };
+
+    let mail = Mail {
+        subject: Some(livedrop_domain::sellers::Subject::Drop(ROOM)),
+        reason: Some(livedrop_domain::notifications::Reason::PicksGone),
+        ..texts::mail(Kind::Update, loser, None)
+    };
+    let now = backend.now();
+    let (_, written) = read_state(&backend, |view| content::content(view, &mail, now)).unwrap().value.unwrap();
+    let shop = ShopIdentity::new("https://shop.example");
+    for body in [written.to_text(&shop), written.to_html(&shop)] {
+        for words in ["Not this time.", "1st in line", "Lamp went to someone else.", "/standing/"] {
+            assert!(body.contains(words), "{words} is not in {body}");
+        }
+    }
 }

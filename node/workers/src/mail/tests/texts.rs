@@ -103,7 +103,7 @@ fn whole_text(content: &MailContent) -> String {
     assert!(signature.ends_with("Live Drops"), "{signature}");
     let mut words: Vec<String> = text.split('/').map(str::to_owned).collect();
     for at in 1..words.len() {
-        if ["confirm", "reset", "leave", "email", "lost"].contains(&words[at - 1].as_str()) {
+        if ["confirm", "reset", "leave", "email", "lost", "standing"].contains(&words[at - 1].as_str()) {
             let end = words[at].find(char::is_whitespace).unwrap_or(words[at].len());
             words[at].replace_range(..end, "TOKEN");
         }
@@ -121,12 +121,14 @@ fn a_mail_about_an_order_says_what_is_true_now() {
 
         Hi Ben,
 
-        We've reserved 2 × Lamp for you until Friday, 5 March, 18:00 (Europe/Berlin).
+        They're yours. We've reserved 2 × Lamp for you until Friday, 5 March, 18:00 (Europe/Berlin).
+
+        2 × Lamp: €99.98
 
         After that, the offer goes to the next person in line.
 
         Go to checkout:
-        https://shop.example/orders/ord_00000000000000000000000001
+        https://shop.example/orders/ord_00000000000000000000000001/standing/TOKEN
 
         You are receiving this email because you joined the waitlist.
         Email settings: https://shop.example/settings
@@ -145,11 +147,13 @@ fn a_mail_about_an_order_says_what_is_true_now() {
 
         We'll email you when it ships.
 
-        Order: 0000-0001
         2 × Lamp: €99.98
+        Items: €99.98
         Shipping: €4.90
         Total: €104.88
         Included tax (19%): €16.75
+
+        Order: 0000-0001, 4 March 2027 (Europe/Berlin)
         Sold by: Ada's Lamps, Hauptstraße 5
         Receipt number: ord_00000000000000000000000001
 
@@ -357,11 +361,13 @@ fn mails_are_in_the_language_of_their_reader() {
 
         Wir schreiben dir, sobald sie verschickt ist.
 
-        Bestellung: 0000-0001
         2 × Lamp: 99,98 €
+        Artikel: 99,98 €
         Versand: 4,90 €
         Gesamt: 104,88 €
         Enthaltene Steuer (19 %): 16,75 €
+
+        Bestellung: 0000-0001, 4. März 2027 (Europe/Berlin)
         Verkauft von: Ada's Lamps, Hauptstraße 5
         Belegnummer: ord_00000000000000000000000001
 
@@ -655,7 +661,7 @@ fn news_for(
     let (mail, push) = (Progress::default(), Progress::default());
     let broadcast = Broadcast { drop_id, kind, creator_id: CREATOR, created_at, mail, push };
     let now = backend.now();
-    let written = read_state(backend, |view| content::news(view, &broadcast, reader, now));
+    let written = read_state(backend, |view| content::NewsWriter::default().write(view, &broadcast, reader, now));
     written.unwrap().value.map(|(address, content)| (address, whole_text(&content)))
 }
 
@@ -688,6 +694,42 @@ fn a_drop_of_many_items_is_announced_by_its_title_and_lowest_price() {
     let (_, text) = news(&backend, add_collection(&backend), Kind::Opening, NOW).unwrap();
     assert!(text.starts_with("Winter lights is live\n"), "{text}");
     assert!(text.contains("Winter lights by Ada is on sale now.\n\nPrices start at €12.50.\n"), "{text}");
+}
+
+#[test]
+fn followers_share_a_draft_but_not_their_language_or_their_link() {
+    let backend = shop();
+    choose_language(&backend, buyer(2), "de");
+    let broadcast = Broadcast {
+        drop_id: add_collection(&backend),
+        kind: Kind::Opening,
+        creator_id: CREATOR,
+        created_at: NOW,
+        mail: Progress::default(),
+        push: Progress::default(),
+    };
+    let write = |writer: &mut content::NewsWriter, n| {
+        read_state(&backend, |view| writer.write(view, &broadcast, buyer(n), NOW)).unwrap().value.unwrap()
+    };
+
+    let mut shared = content::NewsWriter::default();
+    for n in 1..=3 {
+        assert_eq!(write(&mut shared, n), write(&mut content::NewsWriter::default(), n));
+    }
+}
+
+#[test]
+fn the_largest_order_is_well_below_the_size_at_which_gmail_cuts_a_mail() {
+    let backend = shop();
+    let receipt = mail(Kind::Receipt, buyer(1), Some(reserve(&backend, 1)));
+    pay(&backend, 1);
+    let (_, mut receipt) = read_state(&backend, |view| content::content(view, &receipt, NOW)).unwrap().value.unwrap();
+    let mut item = receipt.items.0[0].clone();
+    item.name = "陶".repeat(122);
+    receipt.items.0 = vec![item; livedrop_proto::rest::lines::LINES_MAX];
+
+    let bytes = receipt.to_html(&ShopIdentity::new("https://shop.example")).len();
+    assert!(bytes < 80_000, "{bytes} bytes");
 }
 
 #[test]
@@ -876,7 +918,7 @@ fn followers_are_asked_to_enter_a_draw_and_entrants_hear_how_it_goes() {
         Keep this email to verify later that the list wasn't changed.
 
         View the drop:
-        https://shop.example/drops/drp_00000000000000000000000004
+        https://shop.example/drops/drp_00000000000000000000000004/standing/TOKEN
 
         You are receiving this email because you entered the draw.
         Unsubscribe: https://shop.example/leave/TOKEN
@@ -917,7 +959,7 @@ fn entrants_hear_why_there_is_no_draw() {
         The draw for Lamp by Ada won't take place: the drop was cancelled. You won't be charged.
 
         View the drop:
-        https://shop.example/drops/drp_00000000000000000000000004
+        https://shop.example/drops/drp_00000000000000000000000004/standing/TOKEN
 
         You are receiving this email because you were waiting for this drop.
         Email settings: https://shop.example/settings
@@ -982,6 +1024,7 @@ fn the_creator_leads_the_mails_about_orders_but_not_in_the_name_of_the_shop() {
     let mut html_by = |name: &str| {
         receipt.byline = Some(byline::Byline {
             postal_address: None,
+            look: Default::default(),
             creator_id: livedrop_domain::AccountId::from_u128(1),
             name: name.into(),
             portrait: Some("/pictures/pic_1/160".into()),
@@ -1008,7 +1051,7 @@ fn a_shop_with_its_own_look_has_it_in_mails() {
         contact: "help@harbor.example".into(),
         pages: vec![("/pages/terms".into(), "Terms".into()), ("/pages/imprint".into(), "Legal notice".into())],
         has_logo: true,
-        accent: "#123456".into(),
+        accent: Some(Colour::new(0x12_3456)),
         ..ShopIdentity::new("https://harbor.example")
     };
     let content = MailContent { button: Some(("Look", "/".into())), ..MailContent::test() };

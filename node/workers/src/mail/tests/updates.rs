@@ -44,5 +44,5 @@ fn an_offer_of_a_part_says_that_the_place_is_kept() {
     backend.execute(drops::Restock { drop_id: DROP, creator_id: CREATOR, sku: "default".into(), quantity: 1 });
     let mail = texts::mail(Kind::WaitlistOffer, buyer(2), Some(OrderId::from_u128(2)));
     let (_, written) = read_state(&backend, |view| content::content(view, &mail, NOW)).unwrap().value.unwrap();
-    assert_eq!(written.paragraphs[2], "Lamp: 1 of 5 so far. You keep your place for the rest.");
+    assert_eq!(written.paragraphs[0], "Lamp: 1 of 5 is reserved; you keep your place for the rest.");
 }
