@@ -38,6 +38,7 @@ mod key;
 mod list_file;
 mod local_node;
 mod login;
+mod look;
 mod mail;
 mod member;
 mod message;
@@ -143,6 +144,7 @@ async fn run(mut cli: Cli, has_endpoints: bool) -> Result<Exit, CommandError> {
         Command::ApiKey(command) => api_key::run(&context, command).await,
         Command::Product(command) => product::run(&context, command).await,
         Command::Handle(command) => handle::run(&context, command).await,
+        Command::Look(command) => look::run(&context, command).await,
         Command::Defaults(command) => defaults::run(&context, command).await,
         Command::SellerDetails(command) => seller_details::run(&context, command).await,
         Command::Search(args) => search::run(&context, *args).await,

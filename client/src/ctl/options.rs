@@ -7,8 +7,8 @@ use clap::{Args, Parser, Subcommand, ValueEnum};
 
 use super::{
     account, api_key, audit, backup, bench, buy, cert, clock, connect, drain, draw, drop, earnings, events, follow,
-    handle, hash, inbox, key, login, mail, member, message, order, payments, product, push, report, search, seller,
-    seller_details, snapshot, takedown, trace, waitlist,
+    handle, hash, inbox, key, login, look, mail, member, message, order, payments, product, push, report, search,
+    seller, seller_details, snapshot, takedown, trace, waitlist,
 };
 use crate::Endpoints;
 
@@ -143,6 +143,9 @@ pub enum Command {
     /// Show or change the handle in your links, as in /@nora (creators)
     #[command(subcommand)]
     Handle(handle::Command),
+    /// Show or change the style, colour and banner of your pages and emails (creators)
+    #[command(subcommand)]
+    Look(look::Command),
     /// Show or set the shipping rates, tax and seller text that your new drops start from (creators)
     #[command(subcommand)]
     Defaults(super::defaults::Command),

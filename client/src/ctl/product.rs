@@ -252,7 +252,7 @@ pub fn print_next_cursor(next_cursor: Option<&str>) {
 }
 
 /// Uploads pictures in this order, after all were read. Returns their ids.
-async fn upload(context: &Context, files: &[PathBuf]) -> Result<Vec<String>, CommandError> {
+pub(super) async fn upload(context: &Context, files: &[PathBuf]) -> Result<Vec<String>, CommandError> {
     if files.len() > PICTURES_MAX {
         let (what, why) = ("the pictures cannot be uploaded", format!("these are {}", files.len()));
         return Err(CommandError::new(Exit::Usage, what, why, format!("choose at most {PICTURES_MAX}")));

@@ -12,6 +12,7 @@ mod draws;
 mod earnings;
 mod handle;
 mod help;
+mod look;
 mod messaging;
 mod newer_server;
 mod own_account;
