@@ -32,6 +32,7 @@ mod item_changes;
 mod keys;
 mod late_backend;
 mod lines;
+mod look;
 mod messaging;
 mod offers;
 mod openapi;

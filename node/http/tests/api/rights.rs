@@ -44,6 +44,8 @@ const CLOSED: &[&str] = &[
     "PUT /v1/me/sites",
     "GET /v1/me/profile",
     "PUT /v1/me/profile",
+    "GET /v1/me/look",
+    "PATCH /v1/me/look",
     "GET /v1/me/seller/payments",
     "POST /v1/me/seller/payments/refresh",
     "POST /v1/me/seller/onboarding",

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use livedrop_proto::rest::look::Style;
 use livedrop_proto::rest::orders::OrderStatus;
 
 use crate::changes::Changes;
@@ -20,6 +21,8 @@ pub struct Memory {
     pub wishes: Wishes,
     /// The followers of each seller, and whether they share their email address.
     pub followers: BTreeMap<Person, BTreeMap<Person, bool>>,
+    /// The style of each seller who has chosen one.
+    pub styles: BTreeMap<Person, Style>,
     pub taken_down: Vec<Subject>,
     pub disabled: BTreeSet<Person>,
     /// They also count as disabled, for good.

@@ -136,7 +136,8 @@ pub enum Manage {
         units: i32,
     },
     Postpone,
-    Retitle,
+    /// Gives the drop a new title, and its seller another look.
+    Rebrand,
     EndIn {
         seconds: i64,
     },

@@ -5,7 +5,7 @@
 //! | `drop-…` | the drop |
 //! | `product-…` | the product, and the drops of it |
 //! | `creator-…` | the creator, their products, their drops and their pictures |
-//! | `pictures-…` | the pictures of a creator |
+//! | `pictures-…` | the pictures of a creator, and the creator while they have a banner |
 //! | `drops`, `products` | lists of them; `drops` also a drop whose items have their own products |
 //!
 //! A tag is *purged* when the cached response must not be served again, because it is wrong about whether something can

@@ -56,7 +56,12 @@ pub async fn read(
     let mut unversioned = follower_count.to_be_bytes().to_vec();
     unversioned.push(u8::from(look.banner.is_some()));
     let etag = weak_etag(account.version.max(profile.version), &unversioned);
-    let response = cacheable(&headers, etag.clone(), CACHE_MINUTE, &Tags::new(&[format!("creator-{id}")]), || {
+    let mut tags = vec![format!("creator-{id}")];
+    if look.banner.is_some() {
+        tags.push(format!("pictures-{id}"));
+    }
+
+    let response = cacheable(&headers, etag.clone(), CACHE_MINUTE, &Tags::new(&tags), || {
         ApiResponse::rendered(
             StatusCode::OK,
             state.body_cache.get_or_render(u128::from_be_bytes(id.bytes()), &etag, shape),

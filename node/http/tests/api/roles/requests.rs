@@ -175,6 +175,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "PUT /v1/me/seller_application" => json!({"message": "Lamps from bottles."}),
         "PUT /v1/admin/seller_applications/{id}/decision" => json!({"approved": true}),
         "PUT /v1/admin/takedowns/{id}" => json!({"ground": "terms", "reason": "A copy."}),
+        "PATCH /v1/me/look" => json!({"style": "market"}),
         "PUT /v1/me/profile" => json!({"text": "Lamps from bottles."}),
         "PUT /v1/me/seller_details" => json!({"kind": "private", "legal_name": "Ada", "email": "ada@example.com"}),
         "PUT /v1/me/drop_defaults" | "POST /v1/drops/{id}/duplicate" => json!({}),

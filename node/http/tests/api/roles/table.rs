@@ -85,6 +85,8 @@ pub const TABLE: &[Row] = &[
     row("GET /pictures/{id}/{size}", "200 200 200 200 200", "404 404 404 404 404"),
     row("GET /v1/me/profile", "401 403 200 200 403", ""),
     row("PUT /v1/me/profile", "401 403 200 200 403", ""),
+    row("GET /v1/me/look", "401 403 200 200 403", ""),
+    row("PATCH /v1/me/look", "401 403 200 200 403", ""),
     row("GET /v1/me/seller_application", "401 200 200 200 200", ""),
     row("PUT /v1/me/seller_application", "401 200 200 200 403", ""),
     row("GET /v1/me/takedowns", "401 200 200 200 200", ""),

@@ -1,6 +1,7 @@
 //! Sellers change their drops.
 
 use livedrop_proto::rest::drops::DropStatus;
+use livedrop_proto::rest::look::Style;
 use livedrop_test_shop::{euros, text_at};
 use serde_json::{Value, json};
 
@@ -40,7 +41,7 @@ impl Actor<'_> {
                 let later = time_text(seconds_of(&drop.starts_at) + LEAD_SECONDS);
                 self.edit(drop, json!({"starts_at": later}), "postpones")
             }
-            Manage::Retitle => self.edit(drop, json!({"title": format!("Firing {}", self.view.now)}), "retitles"),
+            Manage::Rebrand => self.rebrand(drop),
             Manage::EndIn { seconds } => {
                 let end = time_text(self.view.now + seconds);
                 self.edit(drop, json!({"ends_at": end}), &format!("sets an end in {seconds} seconds for"))
@@ -78,6 +79,23 @@ impl Actor<'_> {
             Manage::End => self.post(drop, "end", Value::Null, "ends"),
             Manage::Cancel => self.post(drop, "cancel", Value::Null, "cancels"),
         })
+    }
+
+    fn rebrand(&mut self, drop: &DropView) -> Act {
+        let act = self.edit(drop, json!({"title": format!("Firing {}", self.view.now)}), "retitles and restyles");
+        if !act.is_accepted() {
+            return act;
+        }
+
+        let style = self.memory.styles.entry(drop.seller).or_default();
+        *style = match *style {
+            Style::Gallery => Style::Market,
+            Style::Market => Style::Bold,
+            Style::Bold => Style::Gallery,
+        };
+        let look = json!({"style": style.as_str(), "colour": format!("{:06x}", self.view.now & 0xff_ff_ff)});
+        self.site.call(drop.seller, "PATCH /v1/me/look", look).expect_success();
+        act
     }
 
     fn add_item(&mut self, drop: &DropView, sku: Sku) -> Option<Act> {

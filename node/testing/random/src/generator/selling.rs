@@ -128,7 +128,7 @@ fn edit(scene: &mut Scene) -> Option<Step> {
         Manage::EndIn { seconds: scene.rng().one_of(&[20, 3_600]) },
         Manage::SetHold { seconds: scene.rng().one_of(&[60, 300, 900]) },
         Manage::RaiseLimit,
-        Manage::Retitle,
+        Manage::Rebrand,
     ];
     actions.extend((drop.status == DropStatus::Upcoming).then_some(Manage::Postpone));
     if drop.pickup.is_some() {

@@ -15,6 +15,7 @@ use crate::view::DropView;
 pub const PAGE_OPENS: Expectation = Expectation("A page opens for those whom it is for");
 pub const TAKEN_DOWN_IS_HIDDEN: Expectation = Expectation("What is taken down is on no page and in no search");
 pub const PAGE_SHOWS_STOCK: Expectation = Expectation("A drop's page shows what can be bought");
+pub const PAGE_HAS_STYLE: Expectation = Expectation("A drop's page has the style that its seller chose last");
 pub const OWN_ITEM_LOOKS_OWN: Expectation = Expectation("A buyer can tell their own items from those of others");
 pub const ORDER_SHOWS_TOTAL: Expectation = Expectation("An order's page shows its total");
 pub const WAITERS_ARE_COUNTED: Expectation = Expectation("The studio counts each person who waits once");
@@ -75,6 +76,12 @@ impl Visitor<'_> {
             return;
         }
         let page = self.open(&path);
+        if let Some(style) = self.moment.memory.styles.get(&drop.seller).map(|style| style.as_str())
+            && !page.contains(&format!(" data-style=\"{style}\""))
+        {
+            self.report(PAGE_HAS_STYLE, format!("it is not {style}"));
+        }
+
         if !drop.is_selling() || drop.is_timed_edition() || self.may_withhold_units() {
             return;
         }
