@@ -227,6 +227,8 @@ fn routes() -> Router<Pages> {
         .route("/studio/tables/{list}", post(studio::table_file::encodings))
         .route("/studio/profile", get(studio::profile::show).post(studio::profile::save))
         .route("/studio/profile/handle", post(studio::profile::save_handle))
+        .route("/studio/look", get(studio::look::show).post(studio::look::save))
+        .route("/studio/look/preview", get(studio::look::update_preview))
         .route("/studio/seller-details", get(studio::seller_details::show).post(studio::seller_details::save))
         .route("/studio/payments", get(studio::payments::show).post(studio::payments::onboard))
         .route("/studio/payments/return", get(studio::payments::returned).post(studio::payments::check))

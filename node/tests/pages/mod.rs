@@ -21,6 +21,7 @@ mod help;
 mod languages;
 mod links;
 mod live;
+mod look;
 mod mail_links;
 mod messages;
 mod on_a_node;

@@ -60,7 +60,7 @@ const BUYER_PAGES: [&str; 13] = [
     "/drops/drp_gone",
     "/connect?drop=drp_live&origin=https://mira.example",
 ];
-const CREATOR_PAGES: [&str; 48] = [
+const CREATOR_PAGES: [&str; 49] = [
     "/studio",
     "/studio/products/new",
     "/studio/products/prd_live",
@@ -94,6 +94,7 @@ const CREATOR_PAGES: [&str; 48] = [
     "/studio/customers",
     "/studio/followers",
     "/studio/profile",
+    "/studio/look",
     "/studio/payments",
     "/studio/seller-details",
     "/studio/site",

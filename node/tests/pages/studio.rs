@@ -36,7 +36,12 @@ async fn post_parts(browser: &mut Browser, action: &str, fields: &[(&str, &str)]
 }
 
 /// Loads the page of a form, fills it in, and submits it.
-async fn submit(browser: &mut Browser, address: &str, fields: &[(&str, &str)], files: &[&[u8]]) -> PageResponse {
+pub(super) async fn submit(
+    browser: &mut Browser,
+    address: &str,
+    fields: &[(&str, &str)],
+    files: &[&[u8]],
+) -> PageResponse {
     let hidden = browser.get(address).await.form(address);
     let hidden = hidden.iter().map(|(name, value)| (name.as_str(), value.as_str()));
     let all: Vec<(&str, &str)> = hidden.chain(fields.iter().copied()).collect();

@@ -124,6 +124,7 @@ export async function pagesByRole({ nora, ada }) {
       "/studio/followers",
       "/studio/messages",
       "/studio/profile",
+      "/studio/look",
       "/studio/earnings",
       "/studio/payments",
       "/studio/seller-details",

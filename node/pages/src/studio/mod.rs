@@ -13,6 +13,7 @@ pub mod followers;
 mod home_country;
 pub mod invite;
 mod list_preview;
+pub mod look;
 pub mod messages;
 pub mod navigation;
 pub mod notifications;

@@ -16,8 +16,9 @@ const SECTIONS: [(&str, &str); 9] = [
     (FIRST_SETTING, "studio-nav-settings"),
 ];
 
-const SETTINGS: [(&str, &str); 7] = [
+const SETTINGS: [(&str, &str); 8] = [
     (FIRST_SETTING, "studio-nav-profile"),
+    ("/studio/look", "studio-nav-look"),
     ("/studio/seller-details", "studio-nav-seller-details"),
     ("/studio/payments", "studio-nav-payouts"),
     ("/studio/defaults", "studio-nav-defaults"),
@@ -27,7 +28,7 @@ const SETTINGS: [(&str, &str); 7] = [
 ];
 
 /// Parts of the studio, each with the guide that explains it. The first that a page belongs to applies.
-const GUIDES: [(&str, &str); 13] = [
+const GUIDES: [(&str, &str); 14] = [
     (OVERVIEW, "/help/first-drop"),
     ("/studio/products", "/help/drops#prepare-products"),
     ("/studio/drops", "/help/drops"),
@@ -40,6 +41,7 @@ const GUIDES: [(&str, &str); 13] = [
     ("/studio/messages", "/help/followers#write-a-message"),
     ("/studio/earnings", "/help/money#read-your-earnings"),
     ("/studio/payments", "/help/money#get-paid"),
+    ("/studio/look", "/help/look"),
     ("/studio/seller-details", "/help/money#enter-your-seller-details"),
 ];
 

@@ -8,6 +8,7 @@ use crate::rest::routes::{BodyLimit, Registry};
 pub fn register(routes: &mut Registry) {
     routes.page(Method::POST, "/studio/pictures").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/profile").body_limit(BodyLimit::Pictures);
+    routes.page(Method::POST, "/studio/look").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/products/new").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/products/{id}").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/products/{id}/retire").body_limit(BodyLimit::Pictures);

@@ -1,0 +1,31 @@
+## The studio's page for a creator's style, colour and banner.
+
+studio-nav-look = Look
+look-title = Your look
+look-where = Used on your pages, checkout and emails.
+look-see-page = See your page
+look-preview = Preview
+look-update-preview = Update the preview
+look-not-saved = This is a preview. Save it to show it to buyers.
+look-sample-title = New drop
+look-sample-time = Opens on Saturday
+look-sample-button = Remind me
+look-style = Style
+look-style-gallery = Gallery
+look-style-market = Market
+look-style-bold = Bold
+look-colour = Colour
+look-colour-shop = The shop’s colour
+look-colour-pine = Pine green
+look-colour-cobalt = Cobalt blue
+look-colour-marigold = Golden yellow
+look-colour-rose = Pink
+look-colour-lime = Lime green
+look-colour-other = Another colour
+look-colour-code = Colour code
+look-colour-picker = Pick a colour
+look-banner = Banner
+look-banner-hint = Wide photos work best
+look-banner-choose = Choose
+look-banner-sending = Uploading…
+look-banner-remove = Remove the banner
