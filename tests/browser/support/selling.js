@@ -83,9 +83,10 @@ export const expectInCart = (page, units) =>
 /** Holds a first item for a stranger, who confirms their email address as a protected drop asks. */
 export async function addAsStranger(page, item) {
   const email = `${crypto.randomUUID()}@example.com`;
-  await page.locator("#cart").getByLabel("Email").fill(email);
   await showSizes(page, item);
   await addButton(page, item).click();
+  await page.locator("#cart").getByLabel("Email").fill(email);
+  await page.locator("#cart").getByRole("button", { name: "Continue" }).click();
   await enterCode(page, email);
 }
 
