@@ -32,7 +32,7 @@ async fn a_creator_chooses_a_look_and_undoes_it_without_a_script() {
     assert_eq!(submit(&mut mira, LOOK, &typed, &[]).await.location(), SAVED);
     let look = shop.get("mira", "/v1/me/look").await;
     assert_eq!(look["colour"], "#d6fa3c");
-    assert_eq!(look["banner"]["picture_id"], "pic_1");
+    assert_eq!(look["banner"]["width"], 4);
 
     let typed = [("style", "gallery"), ("swatch", "shop"), ("remove_banner", "on")];
     assert_eq!(submit(&mut mira, LOOK, &typed, &[]).await.location(), SAVED);
