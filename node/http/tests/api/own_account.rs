@@ -3,7 +3,9 @@
 use livedrop_workers::mail::links::Purpose;
 use serde_json::{Value, json};
 
-use crate::fixture::{Node, OPERATOR_TOKEN, PASSWORD, TestResponse, caller_limits, items, lanterns, with_mail};
+use crate::fixture::{
+    Node, OPERATOR_TOKEN, PASSWORD, Shop, TestResponse, caller_limits, euros, items, lanterns, with_mail,
+};
 use crate::messaging::subscription;
 
 const NEW_PASSWORD: &str = "marble-heron-4-compass";
@@ -332,4 +334,24 @@ async fn the_data_of_an_account_is_one_document_without_that_of_others() {
     assert_eq!(["orders", "products", "drops"].map(|list| data[list].as_array().map(Vec::len)), [0, 3, 2].map(Some));
     let is_retired = |product: &&Value| product["id"] == json!(retired) && product["retired"] == json!(true);
     assert_eq!(data["products"].as_array().map(|all| all.iter().filter(is_retired).count()), Some(1));
+}
+
+#[tokio::test]
+async fn a_creator_stays_until_the_last_pickup() {
+    let slot = json!({"starts_at": "2040-01-07T08:00:00Z", "ends_at": "2040-01-07T11:00:00Z"});
+    let terms = json!({"stock": 5, "price": euros(0), "pickup": {"place": "Market", "slots": [slot]}});
+    let shop = Shop::new().await.with_drop(terms).await;
+    let order = shop.buy("bread", None).await.expect(201).text_at("id");
+    let choice = json!({"name": "Eve Adams", "starts_at": slot["starts_at"]});
+    let pickup = format!("/v1/orders/{order}/pickup");
+    shop.node.call("PUT", &pickup).json(choice).token(&shop.buyer).send().await.expect(200);
+    let pay = format!("/v1/orders/{order}/pay");
+    shop.post_with_key(&pay, &shop.buyer, "pay", json!({"payment_method": "free"})).await.expect(202);
+    shop.node.call("POST", &format!("/v1/drops/{}/end", shop.drop)).token(&shop.creator).send().await.expect(200);
+
+    let refusal = shop.node.call("DELETE", "/v1/me").token(&shop.creator).send().await.expect(409);
+    assert!(refusal.text.contains("still to be picked up"), "{}", refusal.text);
+
+    shop.node.call("PUT", &format!("/v1/me/sales/{order}/collected")).token(&shop.creator).send().await.expect(200);
+    shop.node.call("DELETE", "/v1/me").token(&shop.creator).send().await.expect(204);
 }

@@ -199,6 +199,7 @@ detail-rate-limited =
 detail-link-ended = Dieser Link gilt nicht mehr. Lass dir einen neuen schicken.
 detail-invitation-ended = Diese Einladung wurde schon beantwortet oder gilt nicht mehr.
 detail-end-drops-first = Beende zuerst deine Drops, oder sag sie ab.
+detail-finish-pickups-first = Es stehen noch Abholungen aus. Übergib oder erstatte diese Bestellungen zuerst.
 detail-send-parcels-first = Verschick zuerst die Pakete von { $name }.
 detail-no-https = Dieser Knoten hat kein automatisches HTTPS: https.listen ist nicht gesetzt.
 detail-no-mail = Dieser Shop verschickt keine Mails. Frag den Betreiber.

@@ -184,6 +184,7 @@ detail-rate-limited =
 detail-link-ended = This link has expired. Request a new one.
 detail-invitation-ended = This invitation was already accepted or declined, or has expired.
 detail-end-drops-first = End or cancel your drops first.
+detail-finish-pickups-first = Some orders are still to be picked up. Hand them over or refund them first.
 detail-send-parcels-first = Ship the orders of { $name } first.
 detail-no-https = This node has no automatic HTTPS: https.listen is not set.
 detail-no-mail = This shop sends no email. Contact its operators.

@@ -199,6 +199,7 @@ detail-rate-limited =
 detail-link-ended = Este enlace ha caducado. Pide uno nuevo.
 detail-invitation-ended = Esta invitación ya se ha respondido o ha caducado.
 detail-end-drops-first = Termina o cancela primero tus drops.
+detail-finish-pickups-first = Aún hay pedidos por recoger. Entrégalos o reembólsalos primero.
 detail-send-parcels-first = Envía primero los paquetes de { $name }.
 detail-no-https = Este nodo no tiene HTTPS automático: https.listen no está configurado.
 detail-no-mail = Esta tienda no envía correos. Pregunta a sus operadores.

@@ -200,6 +200,7 @@ detail-rate-limited =
 detail-link-ended = Ce lien n'est plus valable. Demandez-en un nouveau.
 detail-invitation-ended = Cette invitation a déjà reçu une réponse, ou n'est plus valable.
 detail-end-drops-first = Terminez ou annulez d'abord vos drops.
+detail-finish-pickups-first = Des commandes restent à retirer. Remettez-les ou remboursez-les d'abord.
 detail-send-parcels-first = Expédiez d'abord ces colis : { $name }.
 detail-no-https = Ce nœud n'a pas de HTTPS automatique : https.listen n'est pas défini.
 detail-no-mail = Cette boutique n'envoie pas d'e-mails. Adressez-vous à ses opérateurs.

@@ -16,6 +16,7 @@ use livedrop_texts::{Language, text};
 use super::accounts::{account_shape, find_account, may_have_legacy_spelling, validate_display_name, validate_email};
 use super::drops::parcels::has_parcels_to_send;
 use super::messaging::{link_ended, open_link, propose_mail};
+use super::sales::pickups::has_pickups_to_come;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Caller;
@@ -177,7 +178,7 @@ pub async fn close(
 
 /// Closes an account; `by` is the operator who does it, if any.
 ///
-/// Rejects with `wrong_status` while buyers wait for its drops or parcels and, unless an operator closes it, while its
+/// Rejects with `wrong_status` while buyers wait for its drops or orders and, unless an operator closes it, while its
 /// balance is not settled.
 pub async fn close_account(
     state: &AppState,
@@ -210,6 +211,9 @@ async fn ensure_no_open_business(state: &AppState, creator: AccountId, by_operat
                 return Err(Problem::new(&error_codes::WRONG_STATUS, detail));
             }
         }
+    }
+    if has_pickups_to_come(state, creator).await? {
+        return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-finish-pickups-first")));
     }
     if !by_operator {
         super::earnings::ensure_settled(state, creator).await?;

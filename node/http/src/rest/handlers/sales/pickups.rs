@@ -4,13 +4,14 @@ use std::collections::BTreeMap;
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
+use livedrop_consensus::backend::read_state;
 use livedrop_domain::drops::Slot;
 use livedrop_domain::orders::{self, LineUnits, Order};
 use livedrop_domain::payments::{self, Rehearsals};
 use livedrop_domain::sales::{self, Position, Scope};
 use livedrop_domain::shipping::{SetCollected, SetNoShow};
 use livedrop_domain::view::ScanOrder;
-use livedrop_domain::{DAY_MS, FatalError, Timestamp, View};
+use livedrop_domain::{AccountId, DAY_MS, FatalError, Timestamp, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::pickup::{ItemTotals, Pickups, PickupsQuery, SlotTotals};
@@ -52,15 +53,7 @@ pub async fn list(
     let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
     let scope = own_scope(&state, creator_id, query.drop_id.as_deref()).await?;
     let reading = state.begin_long_read().await?;
-    let mut tally = Tally {
-        before,
-        ends_after,
-        slots: Vec::new(),
-        starts: 0,
-        orders_read: 0,
-        next: Some((from, NO_ORDER)),
-        next_from: None,
-    };
+    let mut tally = Tally { next: Some((from, NO_ORDER)), ..Tally::new(before, ends_after) };
     while let Some(next) = tally.next.take() {
         tally = reading.step(move |view| tally.read_on(view, scope, next)).await?;
     }
@@ -68,6 +61,24 @@ pub async fn list(
     let slots = tally.slots.into_iter().map(SlotTally::into_shape).collect();
     let pickups = Pickups::builder().slots(slots).maybe_next_from(tally.next_from.map(format::time)).build();
     Ok(ApiResponse::ok(&pickups).at(index))
+}
+
+/// Whether a buyer may still come to collect an order. Past slots do not count, since many sellers mark no hand-over.
+pub async fn has_pickups_to_come(state: &AppState, creator_id: AccountId) -> Result<bool, Problem> {
+    let now = state.now();
+    let mut from = (Timestamp(0), NO_ORDER);
+    loop {
+        let read = |view: &dyn View| Tally::new(Timestamp::NEVER, now).read_on(view, Scope::Creator(creator_id), from);
+        let tally = read_state(&*state.backend, read)?.value;
+        if tally.slots.iter().any(|slot| slot.orders > slot.collected) {
+            return Ok(true);
+        }
+
+        let next_slot = tally.next_from.map(|starts_at| (starts_at, NO_ORDER));
+        let Some(next) = tally.next.or(next_slot) else { return Ok(false) };
+        from = next;
+        tokio::task::yield_now().await;
+    }
 }
 
 struct Tally {
@@ -84,6 +95,10 @@ struct Tally {
 }
 
 impl Tally {
+    fn new(before: Timestamp, ends_after: Timestamp) -> Self {
+        Tally { before, ends_after, slots: Vec::new(), starts: 0, orders_read: 0, next: None, next_from: None }
+    }
+
     fn read_on(mut self, view: &dyn View, scope: Scope, from: Position) -> Result<Self, FatalError> {
         let end = (self.before, NO_ORDER);
         if let Some(next) = self.after_long_past_slot(view, scope, from)? {
