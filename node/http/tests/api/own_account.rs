@@ -315,6 +315,7 @@ async fn the_data_of_an_account_is_one_document_without_that_of_others() {
         &[
             "sites",
             "profile",
+            "look",
             "handle",
             "seller_details",
             "drop_defaults",
