@@ -222,8 +222,26 @@ fn resize(picture: &DynamicImage, (width, height): (u32, u32), filter: FilterTyp
     resized.into()
 }
 
+/// A picture of nearly the preview's shape, as a banner often is, loses its edges, since thin bars look like a mistake.
+fn trim_to_preview(picture: &DynamicImage) -> Option<DynamicImage> {
+    let width = picture.width().min(picture.height() * PREVIEW.0 / PREVIEW.1);
+    let height = picture.height().min(picture.width() * PREVIEW.1 / PREVIEW.0);
+    let keeps_nine_tenths = width * 10 >= picture.width() * 9 && height * 10 >= picture.height() * 9;
+    if !keeps_nine_tenths || width < PREVIEW.0 / 2 {
+        return None;
+    }
+
+    let left = (picture.width() - width) / 2;
+    let top = (picture.height() - height) / 2;
+    Some(imageops::crop_imm(picture.as_rgb8()?, left, top, width, height).to_image().into())
+}
+
 /// Chats cut squares out of the middle, so the whole picture is there, in front of its own colours.
 fn draw_preview(picture: &DynamicImage) -> DynamicImage {
+    if let Some(trimmed) = trim_to_preview(picture) {
+        return resize(&trimmed, PREVIEW, FilterType::Lanczos3);
+    }
+
     let colours = resize(picture, (8, 4), FilterType::Bilinear);
     let mut preview = resize(&colours, PREVIEW, FilterType::CatmullRom).into_rgb8();
     let (width, height) = fit((picture.width(), picture.height()), PREVIEW);

@@ -66,6 +66,17 @@ fn the_preview_of_a_portrait_shows_all_of_it() {
 }
 
 #[test]
+fn only_a_picture_of_nearly_its_shape_fills_the_preview() {
+    let trimmed = |width, height| {
+        let picture = trim_to_preview(&RgbImage::new(width, height).into())?;
+        Some((picture.width(), picture.height()))
+    };
+    assert_eq!(trimmed(800, 400), Some((761, 400)));
+    assert_eq!(trimmed(800, 450), Some((800, 420)));
+    assert_eq!([trimmed(900, 600), trimmed(1_600, 400), trimmed(200, 100)], [None; 3]);
+}
+
+#[test]
 fn small_pictures_are_not_enlarged_and_stored_once() {
     let Converted { width, height, jpegs } = convert(&photos::photo(7, 120, 90)).unwrap();
     assert_eq!((width, height), (120, 90));

@@ -166,3 +166,31 @@ async fn a_product_without_a_photo_has_no_preview_image_but_former_ones_still_lo
     }
     assert_eq!(browser.get("/art/preview/prd_none").await.status, StatusCode::NOT_FOUND);
 }
+
+#[tokio::test]
+async fn a_banner_stands_for_its_creator_and_for_drops_without_a_picture_of_their_own() {
+    let shop = sample_shop().await;
+    for picture in ["pic_1", "pic_banner"] {
+        shop.add_picture("mira", picture).await;
+    }
+    shop.call("mira", "PATCH /v1/products/prd_live", json!({"pictures": ["pic_1"]})).await;
+    shop.call("mira", "PATCH /v1/me/look", json!({"banner": "pic_banner"})).await;
+    let items = json!([
+        {"sku": "lamp", "stock": 1, "product_id": "prd_live"},
+        {"sku": "map", "stock": 1, "product_id": "prd_over"},
+    ]);
+    shop.add_drop("mira", "drp_kiln", json!({"product_id": "prd_live", "items": items})).await;
+    shop.add_drop("mira", "drp_covered", json!({"product_id": "prd_live", "items": items, "cover_sku": "lamp"})).await;
+
+    let mut browser = Browser::new(&shop);
+    for (address, picture) in [
+        ("/@mira", "pic_banner"),
+        ("/drops/drp_kiln", "pic_banner"),
+        ("/drops/drp_soon", "pic_banner"),
+        ("/drops/drp_covered", "pic_1"),
+        ("/drops/drp_live", "pic_1"),
+    ] {
+        let (tags, _) = read(&mut browser, address).await;
+        assert_eq!(tags["og:image"], format!("https://shop.example/pictures/{picture}/preview"), "{address}");
+    }
+}

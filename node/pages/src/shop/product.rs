@@ -16,7 +16,6 @@ use crate::serving::request_context::RequestContext;
 use crate::views::gallery::{Gallery, Shape};
 use crate::views::link_preview::LinkPreview;
 use crate::views::links::Links;
-use crate::views::masthead::Masthead;
 use crate::views::product_image::ProductImage;
 
 #[derive(Template)]
@@ -27,7 +26,6 @@ struct ProductPage {
     product: Product,
     price: String,
     creator: Creator,
-    creator_url: String,
     /// The id of the latest drop that has ended.
     last_drop: Option<String>,
     follow: FollowButton,
@@ -35,10 +33,6 @@ struct ProductPage {
 }
 
 impl ProductPage {
-    fn masthead(&self) -> Masthead<'_> {
-        Masthead { creator: &self.creator, url: &self.creator_url }
-    }
-
     fn gallery(&self) -> Gallery<'_> {
         Gallery::new(ProductImage::of(&self.product), self.shape)
     }
@@ -86,13 +80,12 @@ async fn render(
     last_drop: Option<String>,
 ) -> Result<Page, PageError> {
     let creator = context.api().get(op::ReadCreatorWithLook::new(&product.creator_id)).await?;
-    let preview = LinkPreview::for_product(context.branding(), &product, &creator.display_name);
+    let preview = LinkPreview::for_product(context.branding(), &product, &creator);
     let follow = FollowButton::load(context, &creator.id).await;
     Page::render(&ProductPage {
-        frame: context.frame(),
+        frame: context.frame().with_creator(&creator, &links.path(&creator.id)),
         preview: preview.at(&links.path(&product.id)),
         price: format::money(&product.price),
-        creator_url: links.path(&creator.id),
         shape: Shape::of(context, &product),
         product,
         creator,

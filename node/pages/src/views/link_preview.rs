@@ -59,11 +59,37 @@ impl LinkPreview {
         LinkPreview { path: links::encode(path), ..self }
     }
 
-    /// Shows the first of these products that has a photo.
-    fn with_photo<'a>(self, products: impl IntoIterator<Item = ProductImage<'a>>) -> Self {
+    /// Shows the first of these products that has a photo, unless the preview has an image already.
+    fn or_photo<'a>(self, products: impl IntoIterator<Item = ProductImage<'a>>) -> Self {
+        if self.image.is_some() {
+            return self;
+        }
         match products.into_iter().find_map(|image| Some((image.preview_url(&self.origin)?, image.name))) {
             Some((url, name)) => LinkPreview { image: Some(url), alt: name.to_owned(), ..self },
             None => self,
+        }
+    }
+
+    /// Shows the creator's banner, unless the preview has an image already.
+    fn or_banner(self, creator: Option<&Creator>) -> Self {
+        let Some(creator) = creator else { return self };
+        match &creator.look.banner {
+            Some(banner) if self.image.is_none() => {
+                let image = format!("{}/pictures/{}/preview", self.origin, banner.picture_id);
+                LinkPreview { image: Some(image), alt: creator.display_name.clone(), ..self }
+            }
+            _ => self,
+        }
+    }
+
+    /// The image with which a drop's page begins. A drop of one product is known by that product's photo.
+    fn with_image_of_drop(self, drop: &Drop, product: &Product, creator: Option<&Creator>) -> Self {
+        let preview = self.or_photo(ProductImage::cover_of(drop));
+        let photo = [ProductImage::of(product)];
+        if drop.item_summary.as_ref().is_some_and(|summary| summary.products > 1) {
+            preview.or_banner(creator).or_photo(photo)
+        } else {
+            preview.or_photo(photo).or_banner(creator)
         }
     }
 
@@ -100,12 +126,12 @@ impl LinkPreview {
         branding: &Branding,
         drop: &Drop,
         product: &Product,
-        creator: Option<&Creator>,
+        seller: Option<&Creator>,
         now: Timestamp,
     ) -> Self {
         let view = DropView::new(drop, now);
         let (name, stock) = (drop.name(), view.stock());
-        let creator = creator.map_or(t("creator-former"), |creator| creator.display_name.as_str());
+        let creator = seller.map_or(t("creator-former"), |creator| creator.display_name.as_str());
         let pieces = match drop.ends_at.as_ref().filter(|_| view.is_edition) {
             Some(end) => text("edition-preview").with("time", moment(drop, end, now)),
             None => text("preview-pieces").with("count", stock),
@@ -142,7 +168,7 @@ impl LinkPreview {
             DropStatus::Cancelled => (named("preview-cancelled"), t("preview-called-off").to_owned(), "Discontinued"),
         };
         let preview = LinkPreview::new(branding, &format!("/drops/{}", drop.id), "product", title, description);
-        let preview = preview.with_photo(ProductImage::cover_of(drop).into_iter().chain([ProductImage::of(product)]));
+        let preview = preview.with_image_of_drop(drop, product, seller);
         let mut offer = json!({
             "@type": "Offer",
             "price": format::plain_amount(&view.price),
@@ -175,15 +201,16 @@ impl LinkPreview {
     }
 
     /// Without data for search engines: they reject a product that has no offer.
-    pub fn for_product(branding: &Branding, product: &Product, creator: &str) -> Self {
+    pub fn for_product(branding: &Branding, product: &Product, creator: &Creator) -> Self {
+        let seller = creator.display_name.as_str();
         let title = format!("{} · {}", product.name, format::money(&product.price));
         let description = Some(beginning(&product.description)).filter(|text| !text.is_empty());
-        let description = description.unwrap_or_else(|| text("preview-by").with("creator", creator).to_string());
+        let description = description.unwrap_or_else(|| text("preview-by").with("creator", seller).to_string());
         let preview = LinkPreview::new(branding, &format!("/products/{}", product.id), "product", title, description);
-        preview.with_photo([ProductImage::of(product)])
+        preview.or_photo([ProductImage::of(product)]).or_banner(Some(creator))
     }
 
-    /// A photo of one of the `products` stands for a creator without a portrait.
+    /// Shows the creator's banner, or else their portrait, or else one of the `products`.
     pub fn for_creator<'a>(
         branding: &Branding,
         creator: &Creator,
@@ -194,21 +221,22 @@ impl LinkPreview {
         let followers = || text("creator-followers").with("count", creator.follower_count).to_string();
         let name = &creator.display_name;
         let mut preview =
-            LinkPreview::new(branding, path, "profile", name.clone(), own_words.unwrap_or_else(followers));
+            LinkPreview::new(branding, path, "profile", name.clone(), own_words.unwrap_or_else(followers))
+                .or_banner(Some(creator));
+
         let mut person = json!({"@type": "Person", "name": name, "sameAs": creator.links});
-        match &creator.picture {
-            Some(id) => {
-                preview.image = Some(format!("{}/pictures/{id}/preview", preview.origin));
-                person["image"] = json!(preview.image);
-            }
-            None => preview = preview.with_photo(products),
+        if let Some(id) = &creator.picture {
+            let portrait = format!("{}/pictures/{id}/preview", preview.origin);
+            person["image"] = json!(portrait);
+            preview.image.get_or_insert(portrait);
         }
+        let preview = preview.or_photo(products);
         LinkPreview { data: Some(json!({"@type": "ProfilePage", "mainEntity": person})), ..preview }
     }
 
     pub fn for_home<'a>(branding: &Branding, products: impl IntoIterator<Item = ProductImage<'a>>) -> Self {
         let (name, description) = (branding.name().to_owned(), t("shop-claim").to_owned());
-        LinkPreview::new(branding, "/", "website", name, description).with_photo(products)
+        LinkPreview::new(branding, "/", "website", name, description).or_photo(products)
     }
 }
 
