@@ -318,6 +318,7 @@ fn static_routes() -> Router<Pages> {
         .route("/icon.png", get(branding::icon))
         .route("/favicon.ico", get(serving::assets::favicon))
         .route("/embed.js", get(serving::assets::embed))
+        .route("/embed/looks/{id}", get(shop::embed::serve_look))
         // At the top, so that they are for the whole shop.
         .route("/sw.js", get(serving::assets::service_worker))
         .route("/app.webmanifest", get(branding::manifest))

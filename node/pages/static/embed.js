@@ -22,7 +22,9 @@
    * @property {Money} [postage]
    * @property {boolean} [no_shipping]
    * @typedef {object} Drop
+   * @property {string} creator_id
    * @property {string} [title]
+   * @property {string} [cover_url]
    * @property {boolean} [cart]
    * @property {Details[]} [item_details]
    * @property {{ place: string, slots: { ends_at: string }[] }} [pickup]
@@ -62,25 +64,60 @@
   const TILES_MAX = 12;
   // How often a drop in view is read while another embed has the page's stream, in milliseconds.
   const POLL_INTERVAL = 5_000;
+  // How long the drop waits for its creator's look, in milliseconds.
+  const LOOK_WAIT = 2_000;
+  // The look replaces the tokens of the host. Sizes are in pixels, because sites differ in what a rem is.
   const STYLES = `
-    :host { display: block; max-width: 22rem; min-height: 1px; }
-    img { display: block; width: 100%; margin-bottom: .75rem; border-radius: .75rem; }
-    b, small { display: block; }
-    span { margin-inline-end: .75em; }
-    label { display: block; margin-top: .75rem; }
-    select, input, button {
-      box-sizing: border-box; display: block; width: 100%; min-height: 2.75rem; padding: .3rem .9rem;
-      border: 1px solid; border-radius: .6rem; background: none; color: inherit; font: inherit;
+    :host {
+      --paper: Canvas; --card: Canvas; --ink: CanvasText; --soft: CanvasText; --line: #8886; --dot: CanvasText;
+      --accent: CanvasText; --on-accent: Canvas; --accent-ink: CanvasText; --tint: #8882;
+      --face: system-ui; --weight: 600; --scale: .7; --track: 0em; --case: none;
+      --round: 0px; --round-photo: 0px; --round-button: 0px;
+      display: block; max-width: 352px; min-height: 1px;
     }
-    .waitlist { display: block; margin-top: .5rem; color: inherit; font-size: smaller; }
-    option { background: Canvas; color: CanvasText; }
-    button { margin-top: .75rem; border-width: 2px; border-radius: 1.5rem; font-weight: 600; cursor: pointer; }
+    :host(.wide) { max-width: 768px; }
+    * { box-sizing: border-box; }
+    form {
+      margin: 0; padding: 16px; overflow: hidden; border: 1px solid var(--line); border-radius: var(--round);
+      background: var(--paper); color: var(--ink); font: 16px / 1.45 system-ui, sans-serif;
+      letter-spacing: normal; text-align: start; text-transform: none; overflow-wrap: anywhere;
+    }
+    :focus-visible { outline: 2px solid var(--ink); outline-offset: 2px; }
+    img, b, small, label { display: block; }
+    form > img { width: calc(100% + 32px); max-height: 440px; margin: -16px -16px 16px; object-fit: contain; }
+    .banner { aspect-ratio: 5 / 2; object-fit: cover; object-position: 50% 68%; }
+    b {
+      font: var(--weight) calc(var(--size) * var(--scale)) / 1.1 var(--face);
+      letter-spacing: var(--track); text-transform: var(--case);
+    }
+    form > b { --size: 36px; }
+    small { color: var(--soft); font-size: 14px; }
+    p { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 12px; margin: 6px 0 2px; }
+    p > :last-child { color: var(--accent-ink); font-weight: 600; font-variant-numeric: tabular-nums; }
+    label { margin-top: 12px; font-size: 14px; font-weight: 500; }
+    select, input, button {
+      display: block; width: 100%; min-height: 48px; margin-top: 4px; padding: 4px 12px;
+      border: 1px solid var(--soft); border-radius: min(var(--round), 10px);
+      background: var(--card); color: var(--ink); font: 16px system-ui, sans-serif;
+    }
     option:disabled { color: GrayText; }
-    button:disabled { opacity: .6; cursor: default; }
-    :host(.wide) { max-width: 48rem; }
-    .items { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(45%, 10rem), 1fr)); gap: 1rem; margin-top: .75rem; }
-    .item { min-width: 0; color: inherit; text-decoration: none; overflow-wrap: anywhere; }
-    .item img { aspect-ratio: 1; margin-bottom: .4rem; object-fit: cover; }
+    button {
+      min-height: 52px; margin-top: 16px; border-color: var(--accent-ink); border-radius: var(--round-button);
+      background: var(--accent); color: var(--on-accent); font-weight: 600; font-variant-numeric: tabular-nums;
+      text-transform: var(--case); cursor: pointer;
+    }
+    button:disabled { border-color: var(--line); background: var(--tint); color: var(--soft); cursor: default; }
+    .waitlist { display: block; margin-bottom: -12px; padding: 12px; color: inherit; font-size: 14px; text-align: center; }
+    .items {
+      display: grid; grid-template-columns: repeat(auto-fill, minmax(min(45%, 160px), 1fr)); gap: 20px 12px;
+      margin-top: 16px;
+    }
+    .item { --size: 21px; min-width: 0; color: inherit; font-size: 15px; text-decoration: none; }
+    .item img {
+      width: 100%; aspect-ratio: var(--photo-ratio, 1); margin-bottom: 8px; border-radius: var(--round-photo);
+      background: var(--tint); object-fit: contain;
+    }
+    .item small:not(:empty)::before { content: "● " / ""; color: var(--dot); }
     [hidden] { display: none; }`;
 
   const script = /** @type {HTMLScriptElement} */ (document.currentScript);
@@ -130,7 +167,7 @@
   const shipsBy = create("small");
   const room = create("small");
   const grid = create("div", { className: "items" });
-  const terms = [name, price, stock, shipping, shipsBy, pickup, room];
+  const terms = [name, create("p", {}, price, stock), shipping, shipsBy, pickup, room];
   const form = create("form", {}, picture, ...terms, grid, sizeField, quantityField, emailField, button, waitlist);
 
   const root = create("div").attachShadow({ mode: "open" });
@@ -148,6 +185,34 @@
   let nextRead = 0;
   let readAt = -Infinity;
   const now = () => performance.now() + ahead;
+
+  /** @type {{ style: string, rules: string, font: string, banner: string | null } | undefined} */
+  let look;
+  /** @type {Promise<unknown> | undefined} */
+  let lookLoaded;
+
+  const loadLook = async (/** @type {Drop} */ { creator_id }) => {
+    const response = await fetch(`${shop}/embed/looks/${creator_id}`);
+    look = response.ok ? await response.json() : undefined;
+    if (!look) return;
+
+    // A shadow tree cannot declare fonts. The document gets this one under a name that the site does not use.
+    const family = `livedrop-${look.style}`;
+    if (![...document.fonts].some((font) => font.family === family)) {
+      document.fonts.add(new FontFace(family, `url(${shop}${look.font})`, { weight: "100 900", display: "swap" }));
+    }
+    style.replaceSync(`${STYLES} ${look.rules} b { font-family: ${family}, var(--face); }`);
+    form.dataset.style = look.style;
+  };
+
+  // A look that fails or is late must not keep anybody from buying.
+  const waitForLook = (/** @type {Drop} */ drop) => {
+    lookLoaded ??= Promise.race([
+      loadLook(drop).catch(() => {}),
+      new Promise((resolve) => setTimeout(resolve, LOOK_WAIT)),
+    ]);
+    return lookLoaded;
+  };
 
   const money = (/** @type {Money} */ { amount, currency }) => {
     const digits = Number(DIGITS.find(([, currencies]) => currencies.includes(currency))?.[0] ?? 2);
@@ -298,12 +363,21 @@
     room.textContent = describeTime(entrants_first_until, "embed-entrants-first", "embed-entrants-first");
   };
 
+  const showPicture = (/** @type {Drop} */ { product, cover_url }) => {
+    const photo = product.pictures ? `/pictures/${product.pictures[0]}/960` : product.image_url;
+    const isBanner = hasItems() || !photo;
+    const path = isBanner ? (cover_url ?? look?.banner) : photo;
+    const source = path?.startsWith("/") ? shop + path : path;
+
+    picture.hidden = !source;
+    picture.classList.toggle("banner", isBanner);
+    if (source && picture.getAttribute("src") !== source) picture.src = source;
+  };
+
   const show = (/** @type {Drop} */ drop) => {
     const { product, items, status } = drop;
-    const source = product.pictures ? `${shop}/pictures/${product.pictures[0]}/960` : product.image_url;
     const listed = listItems(drop);
-    picture.hidden = !source || listed.length > 0;
-    if (source && !picture.hidden && picture.getAttribute("src") !== source) picture.src = source;
+    showPicture(drop);
     name.textContent = drop.title ?? product.name;
     price.textContent = listed.length ? describePrices(listed) : money(product.price);
     const left = (listed.length ? listed : items).reduce((sum, { available }) => sum + available, 0);
@@ -356,9 +430,10 @@
       nextRead = performance.now() + 10_000;
       return;
     }
-    nextRead = 0;
     readAt = performance.now();
     ahead = Math.max(ahead, Date.parse(drop.server_time) - performance.now());
+    await waitForLook(drop);
+    nextRead = 0;
     show(drop);
   };
 
@@ -404,6 +479,14 @@
       show(drop);
   }, 1_000);
   read();
+
+  // All tiles take the shape of the first photo that arrives, so that photos of one series fill them.
+  const adoptShape = (/** @type {Event} */ { target }) => {
+    const { naturalWidth, naturalHeight } = /** @type {HTMLImageElement} */ (target);
+    const ratio = Math.min(Math.max(naturalWidth / naturalHeight || 1, 2 / 3), 3 / 2);
+    grid.style.setProperty("--photo-ratio", String(ratio));
+  };
+  grid.addEventListener("load", adoptShape, { capture: true, once: true });
 
   sizes.addEventListener("change", () => drop && show(drop));
 

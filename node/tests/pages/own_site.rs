@@ -119,3 +119,17 @@ async fn a_creator_names_a_site_and_copies_a_drop_into_it() {
     assert_eq!(script.header(header::CONTENT_TYPE), "text/javascript; charset=utf-8");
     assert_eq!(script.header(header::CACHE_CONTROL), "public, max-age=3600");
 }
+
+#[tokio::test]
+async fn any_site_can_read_the_look_for_an_embed() {
+    let shop = sample_shop().await;
+    shop.call("mira", "PATCH /v1/me/look", json!({"style": "market", "colour": "#f6b93b"})).await;
+    let mut site = Browser::new(&shop);
+
+    let look = site.get("/embed/looks/usr_mira").await;
+    assert_eq!(look.header(header::ACCESS_CONTROL_ALLOW_ORIGIN), "*");
+    for part in ["--accent:#f6b93b", "--paper:", "--round-button:28px", "young-serif-latin.woff2"] {
+        assert!(look.text.contains(part), "{part} in {}", look.text);
+    }
+    assert_eq!(site.get("/embed/looks/usr_ada").await.status, StatusCode::NOT_FOUND);
+}

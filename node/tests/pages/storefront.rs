@@ -181,3 +181,66 @@ async fn long_names_are_shown_in_full_and_shorten_no_list() {
     let page = ada.get("/@mira").await.text;
     assert_eq!(cards(&page).iter().filter(|drop| drop.starts_with("long")).count(), 20);
 }
+
+#[tokio::test]
+async fn a_creators_pages_have_their_look_and_the_shops_own_stay_neutral() {
+    let shop = sample_shop().await;
+    shop.call("mira", "PATCH /v1/me/look", json!({"style": "bold", "colour": "#d6fa3c"})).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+
+    for url in [
+        "/@mira",
+        "/creators/usr_mira/archive",
+        "/creators/usr_mira/follow",
+        "/products/prd_off",
+        "/drops/drp_gone/draw",
+        "/drops/drp_over/ledger",
+    ] {
+        let page = ada.get(url).await.text;
+        assert!(page.contains(" data-style=\"bold\"") && page.contains("--accent:#d6fa3c"), "{url}: {page}");
+    }
+    for url in ["/", "/search", "/following", "/inbox", "/report"] {
+        assert!(ada.get(url).await.text.contains(" data-style=\"neutral\""), "{url}");
+    }
+}
+
+#[tokio::test]
+async fn a_card_shows_the_first_three_products_that_can_be_bought_or_the_cover() {
+    let shop = sample_shop().await;
+    let mut items = Vec::new();
+    for name in ["jug", "mug", "cup", "jar", "pot"] {
+        add_product(&shop, name, name).await;
+        let picture = format!("pic_{name}");
+        shop.add_picture("mira", &picture).await;
+        shop.call("mira", &format!("PATCH /v1/products/prd_{name}"), json!({"pictures": [picture]})).await;
+        items.push(json!({"sku": name, "stock": 1, "product_id": format!("prd_{name}")}));
+    }
+    add_drop_of(&shop, "kiln", "prd_jug", json!({"stock": null, "low_stock_threshold": 0, "items": items})).await;
+    shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_kiln", "sku": "jug", "quantity": 1})).await;
+
+    let photos = ["mug", "cup", "jar"].map(|name| format!("/pictures/pic_{name}/480"));
+    assert_eq!(shop.get("", "/v1/storefront").await["on_sale"][0]["photo_urls"], json!(photos));
+    let mut visitor = Browser::new(&shop);
+    let page = visitor.get("/").await.text;
+    assert!(photos.iter().all(|photo| page.contains(photo)), "{page}");
+
+    shop.call("mira", "PATCH /v1/drops/drp_kiln", json!({"cover_sku": "pot"})).await;
+    let page = visitor.get("/").await.text;
+    assert!(page.contains("pic_pot/480") && !page.contains("pic_mug"), "{page}");
+}
+
+#[tokio::test]
+async fn the_next_drop_offers_a_reminder_unless_it_is_about_to_open() {
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    assert!(!ada.get("/@mira").await.text.contains("Remind me"));
+
+    change_status(&shop, "drp_soon", "cancel").await;
+    add_drop(&shop, "later", "Fog Bell", json!({"starts_at": "2026-11-25T13:00:00Z", "ends_at": null})).await;
+    let public = Browser::new(&shop).get("/@mira").await;
+    assert!(public.text.contains("Remind me") && public.header(http::header::CACHE_CONTROL).starts_with("public"));
+
+    let followed = ada.submit_form("/@mira", "/creators/usr_mira/follow", &[]).await;
+    assert_eq!(followed.location(), "/drops/drp_later");
+    assert!(!ada.get("/@mira").await.text.contains("Remind me"));
+}

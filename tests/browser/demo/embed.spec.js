@@ -132,3 +132,15 @@ test("an embed says when what is left is only for entrants", async ({ page, nora
   await expect(notice).toBeVisible();
   await expect(notice).toHaveCount(0, { timeout: 15_000 });
 });
+
+test("an embed has its creator's look, and sells without it", async ({ page, nora, site }) => {
+  await embed(nora, site);
+  const button = page.getByRole("button", { name: "Reserve" });
+  await page.goto(site.origin);
+  await expect(button).toHaveCSS("background-color", "rgb(44, 84, 70)");
+  await page.waitForFunction(() => [...document.fonts].some((font) => font.status === "loaded"));
+
+  await page.route("**/embed/looks/*", (route) => route.abort());
+  await page.reload();
+  await expect(button).toHaveCSS("background-color", "rgb(0, 0, 0)");
+});

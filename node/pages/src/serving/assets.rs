@@ -270,6 +270,11 @@ pub fn url(name: &str) -> &'static str {
     ASSETS.get(name).map_or("/static/unknown/file", |file| &file.url)
 }
 
+/// The content of a stylesheet or a script, as it is served.
+pub fn text_of(name: &str) -> &'static str {
+    ASSETS.get(name).and_then(|file| std::str::from_utf8(&file.bytes).ok()).unwrap_or_default()
+}
+
 /// The file with this name in its URL.
 fn find(name: &str) -> Option<&'static Asset> {
     ASSETS.get(RELEASED_NAMES.iter().find(|(_, released)| *released == name).map_or(name, |(file, _)| file))

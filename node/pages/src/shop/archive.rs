@@ -13,7 +13,6 @@ use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::views::links;
-use crate::views::masthead::Masthead;
 
 const PAGE_SIZE: u32 = 24;
 
@@ -26,12 +25,6 @@ struct ArchivePage {
     cards: Vec<ProductCard>,
     /// The URL of the next page.
     more: Option<String>,
-}
-
-impl ArchivePage {
-    fn masthead(&self) -> Masthead<'_> {
-        Masthead { creator: &self.creator, url: &self.creator_url }
-    }
 }
 
 pub fn url(creator_id: &str) -> String {
@@ -55,7 +48,7 @@ async fn view(context: &RequestContext, id: &str, cursor: Option<String>) -> Res
     let archive = context.api().get(op::ListArchive::new(id).with_query(page)).await?;
     let creator_url = links::path(context, id).await;
     Page::render(&ArchivePage {
-        frame: context.frame(),
+        frame: context.frame().with_creator(&creator, &creator_url),
         creator,
         creator_url,
         cards: archive.items.iter().map(|drop| ProductCard::of_archived(drop, context.now())).collect(),

@@ -1,5 +1,7 @@
 //! The card of a drop in a list, or of a product in search results. It is the same for all visitors.
 
+use askama::Template;
+use askama::filters::HtmlSafe;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use livedrop_proto::input::find_time_zone;
@@ -17,6 +19,8 @@ use crate::{live, text};
 
 /// An estimate of the memory of a card without its texts, in bytes.
 const CARD_BYTES: usize = 580;
+/// In pixels.
+pub const PHOTO_WIDTH: u32 = 480;
 
 #[derive(Clone)]
 pub struct ProductCard {
@@ -31,11 +35,31 @@ pub struct ProductCard {
     /// How many products a drop has, or when it took place.
     pub details: Option<String>,
     pub price: String,
-    pub picture: String,
+    /// Up to three URLs of small photos. Empty if there is no photo.
+    pub photos: Vec<String>,
     pub url: String,
     pub drop: Option<DropView>,
     /// Whether its drop is only for people with a code, or for earlier followers.
     pub is_restricted: bool,
+}
+
+/// The items of a `<ul class="cards">`.
+#[derive(Template)]
+#[template(path = "fragments/cards.html")]
+pub struct Cards<'a> {
+    cards: &'a [ProductCard],
+    /// Whether the cards are wide, as those of drops are. Products have small, square ones.
+    are_wide: bool,
+}
+
+impl HtmlSafe for Cards<'_> {}
+
+pub fn of_drops(cards: &[ProductCard]) -> Cards<'_> {
+    Cards { cards, are_wide: true }
+}
+
+pub fn of_products(cards: &[ProductCard]) -> Cards<'_> {
+    Cards { cards, are_wide: false }
 }
 
 impl ProductCard {
@@ -67,7 +91,7 @@ impl ProductCard {
             more: None,
             details: None,
             price: drop.as_ref().map_or_else(|| format::money(&found.price), DropView::price_text),
-            picture: ProductImage::found(found).url(480),
+            photos: ProductImage::found(found).photo_url(PHOTO_WIDTH).into_iter().collect(),
             url: url + &Choice { sku, quantity: None }.query(),
             drop,
             is_restricted: link.is_some_and(|link| link.restricted),
@@ -86,7 +110,7 @@ impl ProductCard {
             details: (drop.products > 1)
                 .then(|| text("card-products").with("count", u64::from(drop.products)).to_string()),
             price: view.price_text(),
-            picture: ProductImage::listed(drop).url(480),
+            photos: photos_of(drop),
             url: drop.path.clone(),
             drop: Some(view),
             is_restricted: drop.restricted,
@@ -106,15 +130,30 @@ impl ProductCard {
         self.drop.as_ref().filter(|drop| !drop.is_part).map(|drop| drop.id.as_str())
     }
 
+    /// The URL of the first photo at twice the width, if it is an uploaded one.
+    pub fn sharp_photo(&self) -> Option<String> {
+        let (id, _) = self.photos.first()?.strip_prefix("/pictures/")?.split_once('/')?;
+        Some(format!("/pictures/{id}/{}", 2 * PHOTO_WIDTH))
+    }
+
     pub fn drop_id(&self) -> Option<&str> {
         self.drop.as_ref().map(|drop| drop.id.as_str())
     }
 }
 
+/// The cover that the seller has chosen, or else the first few products.
+fn photos_of(drop: &ListedDrop) -> Vec<String> {
+    if drop.cover_url.is_none() && !drop.photo_urls.is_empty() {
+        return drop.photo_urls.clone();
+    }
+    ProductImage::listed(drop).photo_url(PHOTO_WIDTH).into_iter().collect()
+}
+
 /// An estimate of the memory that cards hold.
 pub fn memory(cards: &[ProductCard]) -> usize {
     let variants = |card: &ProductCard| card.drop.as_ref().map_or(0, |drop| estimate_bytes(&drop.items));
-    let texts = |card: &ProductCard| card.name.len() + card.creator.len() + card.picture.len() + card.url.len();
+    let texts =
+        |card: &ProductCard| card.name.len() + card.creator.len() + estimate_bytes(&card.photos) + card.url.len();
     cards.iter().map(|card| CARD_BYTES + texts(card) + variants(card)).sum()
 }
 

@@ -12,19 +12,25 @@ use livedrop_proto::rest::storefront::{ListedDrop, StorefrontQuery};
 use super::archive;
 use super::card::{self, ProductCard};
 use super::follow_button::FollowButton;
+use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::page_cache::{Cacheable, Subject, estimate_bytes};
 use crate::serving::request_context::RequestContext;
+use crate::views::banner::{Banner, ROW_PHOTOS_MAX, text_width};
 use crate::views::link_preview::LinkPreview;
 use crate::views::links;
 use crate::views::product_image::ProductImage;
 
 /// Of drops on sale, and of upcoming ones. Search has the products of further ones.
 const CARDS_MAX: u32 = 48;
-const ARCHIVED_CARDS: u32 = 4;
+const ARCHIVED_CARDS: u32 = 6;
 /// How many products are looked at for a photo of a creator who has no drop to show.
 const PRODUCTS_FOR_PREVIEW: u32 = 8;
+/// A wider profile text has a section of its own, so that the first drop stays on the first screen.
+const SHORT_TEXT_WIDTH_MAX: usize = 160;
+/// This close to an opening, the drop's page with its countdown and waiting room helps more than a reminder.
+const REMINDER_SECONDS_MIN: i64 = 3_600;
 
 #[derive(Template)]
 #[template(path = "shop/creator.html")]
@@ -34,10 +40,22 @@ struct CreatorPage<'a> {
     follow: FollowButton,
 }
 
+impl CreatorPage<'_> {
+    fn offers_reminder(&self, starts_at: &str) -> bool {
+        if self.follow.is_own || self.follow.follows {
+            return false;
+        }
+        let now = self.frame.now().as_second();
+        format::parse_time(starts_at).is_some_and(|start| start.as_second() - now > REMINDER_SECONDS_MIN)
+    }
+}
+
 /// The part of the page that is the same for everybody who may see it.
 struct CreatorShop {
     preview: Safe<String>,
     creator: Creator,
+    path: String,
+    banner: Banner,
     /// With its `@`.
     handle: Option<String>,
     on_sale: Vec<ProductCard>,
@@ -58,6 +76,18 @@ impl Cacheable for CreatorShop {
 }
 
 impl CreatorShop {
+    fn short_text(&self) -> Option<&str> {
+        self.creator.text.as_deref().filter(|text| is_short(text))
+    }
+
+    fn long_text(&self) -> Option<&str> {
+        self.creator.text.as_deref().filter(|text| !is_short(text))
+    }
+
+    fn has_open_drops(&self) -> bool {
+        !self.on_sale.is_empty() || !self.upcoming.is_empty()
+    }
+
     async fn load(context: RequestContext, id: &str) -> Result<Self, PageError> {
         let creator = context.api().get(op::ReadCreatorWithLook::new(id)).await?;
         let path = links::path(&context, id).await;
@@ -66,26 +96,58 @@ impl CreatorShop {
             context.api().get(op::ReadStorefront::new().with_query(query)),
             context.api().get(op::ListArchive::new(id).with_query(list::Page::first(ARCHIVED_CARDS))),
         )?;
+
         let drops: Vec<&ListedDrop> = open.on_sale.iter().chain(&open.upcoming).chain(&past.items).collect();
         let products = if drops.is_empty() { newest_products(&context, id).await? } else { Vec::new() };
         let has_products = !drops.is_empty() || !products.is_empty();
         let images = drops.into_iter().map(ProductImage::listed).chain(products.iter().map(ProductImage::of));
+
         let now = context.now();
         let own_card = |drop: &ListedDrop| ProductCard { creator: String::new(), ..ProductCard::of_listed(drop, now) };
         let on_sale: Vec<ProductCard> = open.on_sale.iter().map(own_card).collect();
         let upcoming: Vec<ProductCard> = open.upcoming.iter().map(own_card).collect();
+        let archived: Vec<ProductCard> = past.items.iter().map(|drop| ProductCard::of_archived(drop, now)).collect();
+        let banner = match &creator.look.banner {
+            Some(chosen) => Banner::of(chosen),
+            None => Banner::row(banner_photos(on_sale.iter().chain(&upcoming).chain(&archived), &products)),
+        };
+
         Ok(CreatorShop {
             preview: LinkPreview::for_creator(context.branding(), &creator, &path, images).html(),
             handle: path.starts_with("/@").then(|| path[1..].to_owned()),
-            archived: past.items.iter().map(|drop| ProductCard::of_archived(drop, now)).collect(),
             archive_url: past.has_more.then(|| archive::url(&creator.id)),
             products_url: has_products.then(|| format!("/search?creator_id={}", creator.id)),
             live: card::stream_url(on_sale.iter().chain(&upcoming)),
             creator,
+            path,
+            banner,
             on_sale,
             upcoming,
+            archived,
         })
     }
+}
+
+fn is_short(text: &str) -> bool {
+    text_width(text) <= SHORT_TEXT_WIDTH_MAX && text.lines().count() <= 3
+}
+
+/// The photos that stand in for a banner. Those of the first card are left out, since it comes right below.
+fn banner_photos<'a>(mut cards: impl Iterator<Item = &'a ProductCard>, products: &[Product]) -> Vec<String> {
+    let below = cards.next().map(|card| card.photos.as_slice()).unwrap_or_default();
+    let of_drops = cards.flat_map(|card| card.photos.iter().cloned());
+    let of_products = products.iter().filter_map(|product| ProductImage::of(product).photo_url(card::PHOTO_WIDTH));
+
+    let mut photos = Vec::new();
+    for photo in of_drops.chain(of_products) {
+        if !below.contains(&photo) && !photos.contains(&photo) {
+            photos.push(photo);
+        }
+        if photos.len() == ROW_PHOTOS_MAX {
+            break;
+        }
+    }
+    photos
 }
 
 async fn newest_products(context: &RequestContext, creator_id: &str) -> Result<Vec<Product>, PageError> {
@@ -101,7 +163,8 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
 pub async fn view(context: &RequestContext, id: &str) -> Result<Page, PageError> {
     let load = |context| CreatorShop::load(context, id);
     let shop = context.shared(Subject::Creator(id.to_owned()), context.min_index_before(), load).await?;
-    Page::render(&CreatorPage { frame: context.frame(), shop: &shop, follow: FollowButton::load(context, id).await })
+    let follow = FollowButton::load(context, id).await;
+    Page::render(&CreatorPage { frame: context.frame().with_creator(&shop.creator, &shop.path), shop: &shop, follow })
 }
 
 /// A link as people read it: without its `https://`.

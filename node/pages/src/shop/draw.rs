@@ -9,6 +9,7 @@ use askama::Template;
 use axum::extract::Path;
 use livedrop_proto::rest::draws::{BeaconName, DrawEntry, DrawStatus, DropDraw};
 
+use super::record::{self, BackToDrop};
 use crate::drop_page::load_drop;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
@@ -53,6 +54,7 @@ const FINDINGS: [&str; 24] = [
 #[template(path = "shop/draw.html")]
 struct DrawPage {
     frame: Frame,
+    back: BackToDrop,
     name: String,
     drop: DropView,
     draw: DropDraw,
@@ -82,12 +84,22 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
         None => None,
     };
     if let Some(waiting_room) = &drop.waiting_room {
-        return room::show(&context, &drop, waiting_room, entry);
+        return room::show(&context, &drop, waiting_room, entry).await;
     }
+
     let draw = drop.draw.clone().ok_or_else(PageError::not_found)?;
     let view = DropView::new(&drop, context.now());
     let checks = crate::views::checks::describe_for_draw(&drop);
-    Page::render(&DrawPage { frame: context.frame(), name: drop.name().to_owned(), drop: view, draw, checks, entry })
+    let frame = record::frame(&context, &drop).await?;
+    Page::render(&DrawPage {
+        frame,
+        back: BackToDrop::new(&drop),
+        name: drop.name().to_owned(),
+        drop: view,
+        draw,
+        checks,
+        entry,
+    })
 }
 
 pub fn findings() -> String {

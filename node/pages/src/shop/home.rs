@@ -9,6 +9,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::storefront::{ListedDrop, Storefront, StorefrontQuery};
 
 use super::card::{self, ProductCard};
+use super::posters::{Poster, Posters};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::page_cache::{Cacheable, Subject};
@@ -27,6 +28,7 @@ const PER_CREATOR_MAX: usize = 4;
 struct HomePage<'a> {
     frame: Frame,
     preview: &'a Safe<String>,
+    posters: &'a [Poster],
     on_sale: Vec<ProductCard>,
     upcoming: Vec<ProductCard>,
     live: Option<String>,
@@ -57,12 +59,14 @@ impl Shelves {
 /// The part of the page that is the same for everybody.
 struct PublicHome {
     preview: Safe<String>,
+    posters: Posters,
     shelves: Shelves,
 }
 
 impl Cacheable for PublicHome {
     fn bytes(&self) -> usize {
-        self.preview.0.capacity() + card::memory(&self.shelves.on_sale) + card::memory(&self.shelves.upcoming)
+        let cards = card::memory(&self.shelves.on_sale) + card::memory(&self.shelves.upcoming);
+        self.preview.0.capacity() + self.posters.memory() + cards
     }
 }
 
@@ -70,9 +74,11 @@ impl PublicHome {
     async fn load(context: RequestContext) -> Result<Self, PageError> {
         let query = StorefrontQuery::builder().limit(CARDS_MAX as u32).build();
         let storefront = context.api().get(op::ReadStorefront::new().with_query(query)).await?;
+        let posters = Posters::load(&context, &storefront).await;
         let images = storefront.on_sale.iter().chain(&storefront.upcoming).map(ProductImage::listed);
         Ok(PublicHome {
             preview: LinkPreview::for_home(context.branding(), images).html(),
+            posters,
             shelves: Shelves::new(&storefront, context.now()),
         })
     }
@@ -107,5 +113,7 @@ pub async fn show(context: RequestContext) -> Result<Page, PageError> {
     on_sale.truncate(CARDS_MAX - upcoming.len().min(UPCOMING_MIN));
     upcoming.truncate(CARDS_MAX - on_sale.len());
     let live = card::stream_url(on_sale.iter().chain(&upcoming));
-    Page::render(&HomePage { frame: context.frame(), preview: &public.preview, on_sale, upcoming, live })
+
+    let frame = context.frame().with_rules(&public.posters.rules);
+    Page::render(&HomePage { frame, preview: &public.preview, posters: &public.posters.items, on_sale, upcoming, live })
 }

@@ -9,6 +9,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::PlaceOrder;
 use serde::Deserialize;
 
+use super::record::{self, BackToDrop};
 use crate::drop_page::{item_label, load_drop};
 use crate::forms::form::Form;
 use crate::render::format;
@@ -22,6 +23,7 @@ use crate::{t, text};
 #[template(path = "shop/ledger.html")]
 struct LedgerPage {
     frame: Frame,
+    back: BackToDrop,
     name: String,
     drop: DropView,
     /// The names of the items; empty if their skus say enough.
@@ -52,7 +54,8 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     let has_file = !matches!(file.stream().await, Err(PageError::Refused(problem)) if problem.status == 404);
     let (view, set_aside) = (DropView::new(&drop, context.now()), drop.set_aside.unwrap_or_default());
     Page::render(&LedgerPage {
-        frame: context.frame(),
+        frame: record::frame(&context, &drop).await?,
+        back: BackToDrop::new(&drop),
         checks: crate::views::checks::describe_for_ledger(&drop),
         name: drop.name().to_owned(),
         labels: drop.item_details.iter().map(item_label).collect(),
@@ -116,7 +119,7 @@ pub async fn show_late_purchase(
     // A drop from before the shop kept a ledger.
     let text = late.as_ref().map_or_else(|| t("ledger-none").to_owned(), describe);
     Page::render(&LatePurchasePage {
-        frame: context.frame(),
+        frame: record::frame(&context, &drop).await?,
         is_over: !DropView::new(&drop, context.now()).is_open(),
         name: drop.name().to_owned(),
         drop_id: drop.id,

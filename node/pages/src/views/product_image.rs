@@ -78,10 +78,14 @@ impl<'a> ProductImage<'a> {
 
     /// For `<img>`. `width`: one of [`WIDTHS`](livedrop_proto::rest::pictures::WIDTHS).
     pub fn url(&self, width: u32) -> String {
-        match (self.pictures.first(), self.elsewhere()) {
-            (Some(own), _) => format!("/pictures/{own}/{width}"),
-            (None, Some(url)) => url.to_owned(),
-            (None, None) => assets::url("no-photo.svg").to_owned(),
+        self.photo_url(width).unwrap_or_else(|| assets::url("no-photo.svg").to_owned())
+    }
+
+    /// As [`url`](ProductImage::url), without the neutral tile.
+    pub fn photo_url(&self, width: u32) -> Option<String> {
+        match self.pictures.first() {
+            Some(own) => Some(format!("/pictures/{own}/{width}")),
+            None => self.elsewhere().map(str::to_owned),
         }
     }
 

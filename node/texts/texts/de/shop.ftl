@@ -419,6 +419,17 @@ demo-operator = Shop betreiben
 ## Cards, search filters and readable links
 
 handle-label = Nutzername
+home-heading = Kleine Auflagen. Faire Chancen.
+home-lead = Folge den Creators, die du magst, und erfahre, wann ihr nächster Drop startet.
+home-creators = Creators mit Drops
+home-more = Suchst du etwas anderes?
+creator-about = Profil
+creator-next-drop = Nächster Drop
+creator-current-drop = Aktueller Drop
+creator-view-drop = Zum Drop
+creator-remind = Erinnere mich
+creator-earlier = Frühere Drops
+creator-follow-heading = Sei beim nächsten Drop dabei
 home-on-sale = Jetzt im Verkauf
 home-upcoming = Demnächst
 home-view-all = Alle ansehen

@@ -425,6 +425,17 @@ demo-operator = Run it
 ## Cards, search filters and readable links
 
 handle-label = Handle
+home-heading = Small batches. Fair chances.
+home-lead = Follow the creators you love, and hear when their next drop opens.
+home-creators = Creators with drops
+home-more = Looking for something else?
+creator-about = About
+creator-next-drop = Next drop
+creator-current-drop = Current drop
+creator-view-drop = View drop
+creator-remind = Remind me
+creator-earlier = Earlier drops
+creator-follow-heading = Be there for the next drop
 home-on-sale = On sale now
 home-upcoming = Coming soon
 home-view-all = View all

@@ -470,6 +470,17 @@ demo-operator = Gestionar la tienda
 ## Cards, search filters and readable links
 
 handle-label = Nombre de usuario
+home-heading = Series cortas. Juego limpio.
+home-lead = Sigue a tus creadores favoritos y entérate de cuándo empieza su próximo drop.
+home-creators = Creadores con drops
+home-more = ¿Buscas otra cosa?
+creator-about = Perfil
+creator-next-drop = Próximo drop
+creator-current-drop = Drop actual
+creator-view-drop = Ver el drop
+creator-remind = Avísame
+creator-earlier = Drops anteriores
+creator-follow-heading = No te pierdas el próximo drop
 home-on-sale = A la venta ahora
 home-upcoming = Próximamente
 home-view-all = Ver todo

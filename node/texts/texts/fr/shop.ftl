@@ -453,6 +453,17 @@ demo-operator = Gérer la boutique
 ## Cards, search filters and readable links
 
 handle-label = Nom d'utilisateur
+home-heading = Petites séries. À chacun sa chance.
+home-lead = Suivez les créateurs que vous aimez, et sachez quand ouvre leur prochain drop.
+home-creators = Créateurs avec des drops
+home-more = Vous cherchez autre chose ?
+creator-about = À propos
+creator-next-drop = Prochain drop
+creator-current-drop = Drop en cours
+creator-view-drop = Voir le drop
+creator-remind = Me prévenir
+creator-earlier = Drops précédents
+creator-follow-heading = Ne manquez pas le prochain drop
 home-on-sale = En vente maintenant
 home-upcoming = Bientôt disponible
 home-view-all = Tout voir

@@ -15,6 +15,7 @@ use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::{RequestContext, local_redirect};
 use crate::shop::sign_in::NextParams;
+use crate::views::links;
 
 /// Whom to follow, and the page to return to.
 #[derive(Clone, Serialize, Deserialize)]
@@ -73,10 +74,13 @@ async fn render(context: &RequestContext, follow: &Follow, prompt: Prompt) -> Re
     let has_left = email.as_ref().is_some_and(|email| email.unsubscribed_from.contains(&creator.id));
     let is_news_suppressed = email.is_some_and(|email| email.news_suppressed);
 
-    let (status, resume) = (prompt.status(), percent_encode(&Intent::Follow(follow.clone()).url(context)));
+    let path = links::path(context, id).await;
+    let frame = context.frame().with_creator(&creator, &path);
+    let status = prompt.status();
+    let resume = percent_encode(&Intent::Follow(follow.clone()).url(context));
     Page::render_with_status(
         status,
-        &FollowPage { frame: context.frame(), creator, follow, follows, has_left, is_news_suppressed, prompt, resume },
+        &FollowPage { frame, creator, follow, follows, has_left, is_news_suppressed, prompt, resume },
     )
 }
 

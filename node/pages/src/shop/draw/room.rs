@@ -9,6 +9,7 @@ use super::{PROGRAM, script_texts};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::shop::record::{self, BackToDrop};
 use crate::views::drop_view::DropView;
 
 /// What the script that checks a waiting room says.
@@ -38,6 +39,7 @@ const FINDINGS: [&str; 19] = [
 #[template(path = "shop/room_order.html")]
 struct RoomPage {
     frame: Frame,
+    back: BackToDrop,
     name: String,
     drop: DropView,
     room: WaitingRoom,
@@ -46,14 +48,15 @@ struct RoomPage {
     entry: Option<DrawEntry>,
 }
 
-pub fn show(
+pub async fn show(
     context: &RequestContext,
     drop: &Drop,
     room: &WaitingRoom,
     entry: Option<DrawEntry>,
 ) -> Result<Page, PageError> {
     Page::render(&RoomPage {
-        frame: context.frame(),
+        frame: record::frame(context, drop).await?,
+        back: BackToDrop::new(drop),
         name: drop.name().to_owned(),
         drop: DropView::new(drop, context.now()),
         room: room.clone(),

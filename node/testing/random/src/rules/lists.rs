@@ -22,7 +22,7 @@ pub const RULES: &[Rule] = &[read_lists, summaries_have_prices_on_sale];
 /// The cards of one seller on a shelf of the home page that has others too.
 const HOME_SHARE: usize = 4;
 /// The cards of the archive on a seller's page.
-const ARCHIVE_PREVIEW: usize = 4;
+const ARCHIVE_PREVIEW: usize = 6;
 
 /// Where a drop is on its seller's page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
