@@ -9,7 +9,6 @@ pub mod earnings;
 pub mod gallery;
 pub mod link_preview;
 pub mod links;
-pub mod masthead;
 pub mod product_image;
 pub mod product_lookup;
 pub mod sale_terms;
