@@ -59,14 +59,18 @@ async fn entrants_read_their_result_on_the_page_and_in_the_inbox() {
         let place = shop.get(entrant, "/v1/drops/drp_live/entry").await["place"].as_u64().expect("there was a draw");
         let (result, kind) = match place {
             1 => ("You won", "waitlist.offered"),
-            2 => ("on the waitlist, 1st in line", "draw.lost"),
-            _ => ("on the waitlist, 2nd in line", "draw.lost"),
+            2 => ("1st in line", "draw.lost"),
+            _ => ("2nd in line", "draw.lost"),
         };
         let mut browser = Browser::signed_in(&shop, entrant).await;
         let page = browser.get(PAGE).await;
         assert_contains(&page, &[result, "Drawn <time", "Verify the draw"]);
         assert_eq!(page.text.contains("Go to checkout"), place == 1, "{}", page.text);
-        assert_contains(&browser.get("/inbox").await, &[result]);
+        let inbox = browser.get("/inbox").await;
+        assert_contains(&inbox, &[result]);
+        for shown in [&page, &inbox] {
+            assert_eq!(shown.text.contains("Not this time"), place > 1, "{}", shown.text);
+        }
         let notifications = shop.get(entrant, "/v1/me/notifications").await["items"].take();
         assert_eq!(notifications[0]["type"], kind);
         assert_eq!(notifications.to_string().matches("draw.lost").count(), usize::from(place > 1));

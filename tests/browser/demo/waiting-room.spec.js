@@ -226,3 +226,23 @@ test("picks on a grid are made in place, and a phone that was locked still gets 
   await expect(payButton(page)).toBeVisible();
   await expect(page.getByText("Jug").first()).toBeVisible();
 });
+
+test("a winner whose node stops answering has the way to the checkout, and gets the cart later", async ({
+  newVisitor,
+  nora,
+}) => {
+  const drop = await createKiln(nora);
+  const page = await newVisitor(PHONE);
+  await page.goto(`/drops/${drop.id}`);
+  await join(page, drop, "Bowl");
+
+  await page.route(/\/cart\?/, (route) => route.abort());
+  await openSoon(nora, drop);
+  await expect(win(page)).toBeInViewport();
+  await expect(page.getByRole("link", { name: "Go to checkout" })).toBeInViewport();
+
+  await page.unrouteAll();
+  await expectInCart(page, 1);
+  await expect(checkoutLink(page)).toHaveCount(1);
+  await expect(page.getByRole("timer")).toHaveCount(1);
+});

@@ -144,7 +144,7 @@ impl Prize {
         let index = drop.items.iter().position(|item| item.sku == won.line.sku)?;
         Some(Prize {
             name: full_name(drop, index),
-            // The grid has loaded this size, so an opening causes no requests for photos.
+            // A grid has loaded this size already.
             picture: picture_url(drop, index, 480),
             quantity: won.line.quantity,
             price: format::money(&Money { amount: won.line.amount, currency: drop.product.price.currency.clone() }),
