@@ -6,7 +6,7 @@ import { expect, test } from "../support/fixtures.js";
 import { pagesByRole } from "../support/pages.js";
 import { signInAs, waitForHtmx } from "../support/steps.js";
 
-/** The dark styles differ only by `light-dark()`, which sets colors, so two audits cover both layouts and palettes. */
+/** The dark styles differ only in their colors, so two audits cover both layouts and palettes. */
 const SCREENS = [
   { colorScheme: "dark", width: 360 },
   { colorScheme: "light", width: 1280 },

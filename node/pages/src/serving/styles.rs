@@ -62,14 +62,14 @@ impl Palettes {
         Palettes { light: Palette::new(style, Scheme::Light, accent), dark: Palette::new(style, Scheme::Dark, accent) }
     }
 
-    /// A CSS rule with the tokens that depend on the accent.
+    /// The CSS with the tokens that depend on the accent.
     pub fn accent_rule(&self, selector: &str) -> String {
-        rule(selector, &self.light.accent_tokens(), &self.dark.accent_tokens())
+        rules_by_mode(selector, &self.light.accent_tokens(), &self.dark.accent_tokens())
     }
 
     fn all_rules(&self, style_name: &str) -> String {
         let selector = format!("[data-style=\"{style_name}\"]");
-        rule(&selector, &self.light.style_tokens(), &self.dark.style_tokens()) + &self.accent_rule(&selector)
+        rules_by_mode(&selector, &self.light.style_tokens(), &self.dark.style_tokens()) + &self.accent_rule(&selector)
     }
 }
 
@@ -87,14 +87,19 @@ pub fn colour_rules(name: &str) -> String {
     }
 }
 
-fn rule(selector: &str, light_tokens: &[(&str, Colour)], dark_tokens: &[(&str, Colour)]) -> String {
-    let mut declarations = Vec::new();
-    for ((name, light), (_, dark)) in light_tokens.iter().zip(dark_tokens) {
-        if light == dark {
-            declarations.push(format!("--{name}:{light}"));
-        } else {
-            declarations.push(format!("--{name}:light-dark({light},{dark})"));
-        }
+/// The rule for light mode, and one with what differs in dark mode. With `light-dark()`, Safari before 17.5 would have
+/// no colours at all. Printing ignores dark mode.
+fn rules_by_mode(selector: &str, light_tokens: &[(&str, Colour)], dark_tokens: &[(&str, Colour)]) -> String {
+    let light = rule(selector, light_tokens);
+    let changed: Vec<(&str, Colour)> =
+        dark_tokens.iter().copied().filter(|token| !light_tokens.contains(token)).collect();
+    if changed.is_empty() {
+        return light;
     }
+    format!("{light}@media screen and (prefers-color-scheme:dark){{{}}}", rule(selector, &changed))
+}
+
+fn rule(selector: &str, tokens: &[(&str, Colour)]) -> String {
+    let declarations: Vec<String> = tokens.iter().map(|(name, colour)| format!("--{name}:{colour}")).collect();
     format!("{selector}{{{}}}", declarations.join(";"))
 }
