@@ -187,6 +187,7 @@ async fn a_banner_stands_for_its_creator_and_for_drops_without_a_picture_of_thei
         ("/@mira", "pic_banner"),
         ("/drops/drp_kiln", "pic_banner"),
         ("/drops/drp_soon", "pic_banner"),
+        ("/drops/drp_kiln?sku=lamp", "pic_1"),
         ("/drops/drp_covered", "pic_1"),
         ("/drops/drp_live", "pic_1"),
     ] {

@@ -86,7 +86,7 @@ impl LinkPreview {
     fn with_image_of_drop(self, drop: &Drop, product: &Product, creator: Option<&Creator>) -> Self {
         let preview = self.or_photo(ProductImage::cover_of(drop));
         let photo = [ProductImage::of(product)];
-        if drop.item_summary.as_ref().is_some_and(|summary| summary.products > 1) {
+        if drop.item_details.iter().any(|item| item.product_id != product.id) {
             preview.or_banner(creator).or_photo(photo)
         } else {
             preview.or_photo(photo).or_banner(creator)
