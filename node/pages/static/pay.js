@@ -65,6 +65,18 @@
   /** The lists of the address have what the server has selected. @returns {NodeListOf<HTMLInputElement>} */
   const textFields = () => part("address").querySelectorAll("input:not([type=hidden])");
 
+  // The pay button slides into the place of the dock's button. A tap that is meant for the one must never hit the other.
+  const payWatcher = new IntersectionObserver(
+    (entries) => {
+      for (const { isIntersecting } of entries) part("onward")?.toggleAttribute("hidden", isIntersecting);
+    },
+    { rootMargin: "24px" },
+  );
+  const watchPayButton = () => {
+    payWatcher.disconnect();
+    if (part("pay")) payWatcher.observe(part("pay"));
+  };
+
   /** Exchanges the payment for the button that reserves again. The other fields stay as they are. @param {Document} page */
   const showExpiry = (page) => {
     const isNews = !isExpired();
@@ -88,6 +100,7 @@
     const canPay = part("pay") && !part("pay").hidden;
     for (const id of ["heading", "item", "totals"]) part(id).replaceWith(part(id, page));
     if (canPay) part("pay").hidden = false;
+    watchPayButton();
     part("cart-news").textContent = part("cart-news", page).textContent;
     if (part("cart-news").textContent) surprisedAt = Date.now();
     onNewTotal();
@@ -235,8 +248,8 @@
 
   /** Stripe's frames cannot read the page's design tokens, so they get plain values. @param {string} cornerToken */
   const appearance = (cornerToken) => {
-    // A browser that cannot compute the tokens keeps Stripe's own colours.
-    if (!CSS.supports("color", "light-dark(red, red)")) return { theme: "stripe" };
+    // A browser that cannot mix colours keeps Stripe's own colours.
+    if (!CSS.supports("color", "color-mix(in srgb, red, red)")) return { theme: "stripe" };
 
     /** @param {string} token */
     const color = (token) => `rgb(${channelsOf(token).join()})`;
@@ -422,6 +435,7 @@
   };
 
   const start = () => {
+    watchPayButton();
     const place = /** @type {HTMLElement | null} */ (document.querySelector("#card-field, [data-client-secret]"));
     if (!place) return;
     const { key, account, clientSecret, mounted } = place.dataset;
@@ -468,10 +482,8 @@
     missing?.focus({ preventScroll: true });
   };
 
-  document.addEventListener("click", (event) => {
-    if (event.target !== part("onward")) return;
-    event.preventDefault();
-    goOnward();
+  document.addEventListener("click", ({ target }) => {
+    if (target === part("onward")) goOnward();
   });
 
   document.addEventListener("input", ({ target }) => {

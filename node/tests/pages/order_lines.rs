@@ -205,9 +205,9 @@ async fn the_price_of_an_item_without_shipping_names_no_postage() {
     for (pickup, words) in [(market, "pickup only: Market hall"), (Value::Null, "needs no shipping")] {
         let shop = shop_with_unshipped_plate(pickup).await;
         let mut visitor = Browser::new(&shop);
-        assert_page(&visitor.get("/drops/drp_kiln?sku=mug").await, 200, &["<small>plus €5 shipping"]);
+        assert_page(&visitor.get("/drops/drp_kiln?sku=mug").await, 200, &["price-terms quiet\">plus €5 shipping"]);
         let plate = visitor.get("/drops/drp_kiln?sku=plate").await;
-        assert_page(&plate, 200, &[&format!("<small>{words}")]);
+        assert_page(&plate, 200, &[&format!("price-terms quiet\">{words}")]);
         assert!(!plate.text.contains("plus €5 shipping"), "{}", plate.text);
     }
 }
@@ -309,9 +309,7 @@ async fn a_withdrawn_line_is_suggested_for_its_refund_and_restocked() {
     let (shop, mut ada) = cart().await;
     pay_to_leipzig(&shop, "ord_1").await;
     let (form, address) = (ada.get("/withdrawal?order=ord_1").await, email("ada"));
-    let typed = |mugs, bowls| {
-        [("name", "Kim"), ("order_id", "ord_1"), ("email", address.as_str()), ("units", mugs), ("units", bowls)]
-    };
+    let typed = |mugs, bowls| [("name", "Kim"), ("email", address.as_str()), ("units", mugs), ("units", bowls)];
     for (mugs, bowls) in [("0", "0"), ("3", "0")] {
         let refused = press(&mut ada, &form, "/withdrawal", "/withdrawal", &typed(mugs, bowls)).await;
         assert_page(&refused, 422, &["Choose at least one item", "value=\"Kim\""]);

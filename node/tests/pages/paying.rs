@@ -203,7 +203,7 @@ async fn the_pages_of_an_order_have_its_creators_look_only_for_its_buyer() {
 async fn items_and_shipping_add_up_to_the_total_before_and_after_the_payment() {
     for (_shop, mut ada) in [reserved().await, paid().await] {
         let page = ada.get(PAGE).await.text;
-        for (label, amount) in [("1 item", "€49.00"), ("Shipping", "€4.90"), ("Total", "€53.90")] {
+        for (label, amount) in [("1 item", "€49.00"), ("Shipping (Germany)", "€4.90"), ("Total", "€53.90")] {
             assert!(page.contains(&format!("<dt>{label}</dt>\n<dd>{amount}</dd>")), "{label} in {page}");
         }
     }

@@ -4,7 +4,7 @@ import { accessibilityViolations, horizontalScroll } from "../support/audits.js"
 import { expect, test } from "../support/fixtures.js";
 import * as month from "../support/month.js";
 import * as selling from "../support/selling.js";
-import { signIn } from "../support/steps.js";
+import { signIn, signInLink } from "../support/steps.js";
 
 const { PASSWORD } = process.env;
 const { addButton, capture, expectInCart, PHONE } = selling;
@@ -31,11 +31,14 @@ async function kimsOrder(newVisitor) {
 /** Takes one unit of each item to the checkout. A guest leaves an email address. */
 async function checkOut(buyer, items) {
   await buyer.goto(`/drops/${await month.findDrop(buyer, "Spring capsule")}`);
-  const email = buyer.locator("#cart").getByLabel("Email");
-  if (await email.isVisible()) await email.fill(`${crypto.randomUUID()}@example.com`);
+  const isGuest = await signInLink(buyer).isVisible();
   for (const [index, item] of items.entries()) {
     await selling.showSizes(buyer, item);
     await addButton(buyer, item).click();
+    if (isGuest && index === 0) {
+      await buyer.locator("#cart").getByLabel("Email").fill(`${crypto.randomUUID()}@example.com`);
+      await buyer.locator("#cart").getByRole("button", { name: "Continue" }).click();
+    }
     await expectInCart(buyer, index + 1);
   }
   await selling.goToCheckout(buyer);

@@ -52,6 +52,7 @@ test("a hold expires while the buyer types, and is taken again", async ({ newVis
   await page.keyboard.type("Dresden");
   await onward.click();
   await expect(payButton(page)).toBeInViewport({ ratio: 1 });
+  await expect(onward, "a tap that is meant for it must not pay").toBeHidden();
   await expect(page.locator(".summary")).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole("timer")).toBeInViewport({ ratio: 1 });
   await capture(page, "checkout-pay");

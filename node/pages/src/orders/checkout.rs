@@ -148,7 +148,7 @@ impl Checkout {
         rows.extend(ships_by.map(|day| (t("checkout-ships-by").to_owned(), format::day(now, day))));
 
         let postage = shipping.as_ref().map(|shipping| &shipping.amount);
-        let mut sums = Sums::new(order, postage, added_tax.as_ref(), &total);
+        let mut sums = Sums::new(order, postage.zip(country), added_tax.as_ref(), &total);
         if added_tax.is_none() {
             sums.tax_note = tax_rates.words();
         }

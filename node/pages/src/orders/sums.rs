@@ -25,19 +25,21 @@ impl Sums {
     /// The amounts that are stored with the order.
     pub fn of(order: &Order) -> Self {
         // Shipping has no price until the order has an address.
-        let shipping = order.shipping.as_ref().filter(|shipping| shipping.country.is_some());
-        Sums::new(order, shipping.map(|shipping| &shipping.postage), order.added_tax.as_ref(), &order.amount)
+        let shipping = order.shipping.as_ref().and_then(|to| Some((&to.postage, to.country.as_deref()?)));
+        Sums::new(order, shipping, order.added_tax.as_ref(), &order.amount)
     }
 
-    /// A checkout has its own amounts, since it may show another address than the order has.
-    pub fn new(order: &Order, postage: Option<&Money>, added_tax: Option<&AddedTax>, total: &Money) -> Self {
+    /// A checkout has its own amounts, since it may show another address than the order has. `shipping` is the
+    /// postage and the code of its country.
+    pub fn new(order: &Order, shipping: Option<(&Money, &str)>, added_tax: Option<&AddedTax>, total: &Money) -> Self {
         let mut parts = Vec::new();
-        if postage.is_some() || added_tax.is_some() {
+        if shipping.is_some() || added_tax.is_some() {
             let items = text("order-items").with("count", super::units(&order.lines));
             parts.push((items.to_string(), exact(&super::subtotal(order))));
         }
-        if let Some(postage) = postage {
-            parts.push((t("order-shipping").to_owned(), exact(postage)));
+        if let Some((postage, code)) = shipping {
+            let country = super::countries::name(code).unwrap_or(code);
+            parts.push((format!("{} ({country})", t("order-shipping")), exact(postage)));
         }
         if let Some(added) = added_tax {
             parts.push((tax::label(added), exact(&added.amount)));
