@@ -60,12 +60,12 @@ async function resetPassword(page) {
   await expect(page.getByText("Sign in with your new password")).toBeVisible();
 }
 
-async function signInWithCode(page) {
-  await page.getByRole("link", { name: "Sign in with a code" }).click();
-  await page.getByLabel("Email").fill(FIRST);
+/** Begins with the form that asks for the email address. */
+async function signInWithCode(page, email) {
+  await page.getByLabel("Email").fill(email);
   await page.getByRole("button", { name: "Send code" }).click();
   await expect(page.getByLabel("Verification code")).toBeVisible();
-  const code = await mailedCode(new URL(page.url()).origin, FIRST);
+  const code = await mailedCode(new URL(page.url()).origin, email);
   await page.getByLabel("Verification code").fill(code);
   await signInButton(page).click();
   await expectSignedIn(page);
@@ -119,7 +119,8 @@ test("a buyer who has left is notified of the drop", async ({ page, context }) =
   await signUpAndConfirm(page);
   await signOut(page);
   await resetPassword(page);
-  await signInWithCode(page);
+  await page.getByRole("link", { name: "Sign in with a code" }).click();
+  await signInWithCode(page, FIRST);
   await page.goto(`/drops/${DROP}`);
   await page.getByRole("button", { name: "Remind me" }).click();
   await expect(page.getByText("when it opens.")).toBeVisible();
@@ -158,8 +159,8 @@ test("another buyer joins the waitlist and the first one cancels", async ({ page
 
 test("an offer made at night is bought the next day", async ({ page }) => {
   await followEmailLink(page, SECOND, "/orders/");
-  await choosePassword(page);
-  await submitSignIn(page, SECOND, PASSWORD);
+  await expect(page.getByRole("heading", { name: "It's yours." })).toBeVisible();
+  await signInWithCode(page, SECOND);
   await page.waitForURL((url) => url.pathname.startsWith("/orders/"));
   await pay(page);
 });
