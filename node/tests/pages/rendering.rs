@@ -228,7 +228,7 @@ async fn styles_are_inlined_in_the_first_page_and_linked_afterwards() {
         .skip(1)
         .filter_map(|after| Some(after.split_once('>')?.1.split_once("</style>")?.0))
         .collect();
-    assert_eq!(styles.len(), 2);
+    assert_eq!(styles.len(), 3);
     for style in &styles {
         let sha256 = STANDARD.encode(digest(&SHA256, style.as_bytes()));
         assert!(policy.contains(&format!("'sha256-{sha256}'")), "the page's own policy forbids its styles: {policy}");
