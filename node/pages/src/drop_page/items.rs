@@ -44,7 +44,7 @@ pub fn label(item: &ItemDetails) -> String {
 
 pub fn picture_url(item: &ItemDetails, width: u32) -> String {
     let (pictures, image_url) = (item.picture_id.as_slice(), item.image_url.as_deref());
-    ProductImage { name: &item.name, pictures, image_url, ..ProductImage::unknown(&item.product_id) }.url(width)
+    ProductImage { name: &item.name, pictures, image_url, ..ProductImage::default() }.url(width)
 }
 
 /// The query of the item's own view, with its `?`.

@@ -168,7 +168,7 @@ impl Pictures {
         let view = |(line, (product, variant)): (&OrderLine, (String, String))| {
             let Thumbnail { url: picture, picture_id } = match self.0.get(drop_id) {
                 Some(pictures) => pictures.by_sku.get(&line.sku).unwrap_or(&pictures.cover).clone(),
-                None => Thumbnail::of(ProductImage::unknown(&line.product_id)),
+                None => Thumbnail::of(ProductImage::default()),
             };
             let unit_counts = unit_counts(line, is_mixed);
             LineView { amount: line.amount(), line: line.clone(), product, variant, picture, picture_id, unit_counts }
@@ -180,7 +180,7 @@ impl Pictures {
 impl DropPictures {
     fn of(drop: &Drop) -> Self {
         let by_sku = drop.item_details.iter().map(|item| {
-            let unknown = ProductImage::unknown(&item.product_id);
+            let unknown = ProductImage::default();
             let (image_url, pictures) = (item.image_url.as_deref(), item.picture_id.as_slice());
             let image = if item.taken_down {
                 unknown

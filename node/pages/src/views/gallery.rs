@@ -66,11 +66,8 @@ mod tests {
     use super::*;
 
     fn lamp<'a>(pictures: &'a [String], image_url: Option<&'a str>) -> String {
-        Gallery::new(
-            ProductImage { name: "Lamp", pictures, image_url, ..ProductImage::unknown("prd_1") },
-            Shape::Square,
-        )
-        .to_string()
+        Gallery::new(ProductImage { name: "Lamp", pictures, image_url, ..ProductImage::default() }, Shape::Square)
+            .to_string()
     }
 
     #[test]
@@ -90,7 +87,7 @@ mod tests {
     #[test]
     fn photos_on_other_sites_are_slides_too() {
         let (image_url, more) = (Some("https://images.example/1"), ["https://images.example/2".to_owned()]);
-        let image = ProductImage { image_url, more_image_urls: &more, ..ProductImage::unknown("prd_1") };
+        let image = ProductImage { image_url, more_image_urls: &more, ..ProductImage::default() };
         let html = Gallery::new(image, Shape::Square).to_string();
         assert_eq!((html.matches("<li id=\"photo-").count(), html.matches("href=\"#photo-").count()), (2, 2), "{html}");
     }

@@ -10,7 +10,8 @@ use livedrop_proto::rest::storefront::ListedDrop;
 use crate::serving::assets;
 use crate::views::drop_view::render;
 
-#[derive(Clone, Copy)]
+/// By default it is the neutral tile.
+#[derive(Clone, Copy, Default)]
 pub struct ProductImage<'a> {
     pub name: &'a str,
     pub image_url: Option<&'a str>,
@@ -46,8 +47,8 @@ impl<'a> ProductImage<'a> {
 
     /// As [`of_drop`](ProductImage::of_drop), in a list.
     pub fn listed(drop: &'a ListedDrop) -> Self {
-        let DropProduct { id, name, image_url, pictures, .. } = &drop.product;
-        let of_product = ProductImage { name, image_url: image_url.as_deref(), pictures, ..ProductImage::unknown(id) };
+        let DropProduct { name, image_url, pictures, .. } = &drop.product;
+        let of_product = ProductImage { name, image_url: image_url.as_deref(), pictures, ..ProductImage::default() };
         drop.cover_url.as_deref().map_or(of_product, |url| ProductImage {
             name: &drop.name,
             image_url: Some(url),
@@ -62,13 +63,8 @@ impl<'a> ProductImage<'a> {
             name: drop.name(),
             image_url: Some(drop.cover_url.as_deref()?),
             pictures: drop.cover_picture_id.as_slice(),
-            ..ProductImage::unknown(&drop.product.id)
+            ..ProductImage::default()
         })
-    }
-
-    /// For a product of which only the id is known.
-    pub fn unknown(_id: &'a str) -> Self {
-        ProductImage { name: "", image_url: None, more_image_urls: &[], pictures: &[] }
     }
 
     /// The URL of a picture from elsewhere. Earlier versions accepted some that browsers would block.
@@ -112,7 +108,7 @@ mod tests {
 
     #[test]
     fn a_product_without_a_photo_has_the_neutral_tile() {
-        let other = ProductImage { name: "Moon Lantern", ..ProductImage::unknown("prd_1") };
+        let other = ProductImage { name: "Moon Lantern", ..ProductImage::default() };
         assert!(other.url(160).ends_with("/no-photo.svg") && other.large().contains("/no-photo.svg"));
         assert_eq!(other.preview_url(SHOP), None);
     }
@@ -120,7 +116,7 @@ mod tests {
     #[test]
     fn a_picture_from_elsewhere_is_linked_if_browsers_show_it() {
         let url = "https://images.example/lamp?a=1&b=\"2\"";
-        let lamp = ProductImage { name: "Lamp", image_url: Some(url), ..ProductImage::unknown("prd_1") };
+        let lamp = ProductImage { name: "Lamp", image_url: Some(url), ..ProductImage::default() };
         assert_eq!((lamp.url(480).as_str(), lamp.preview_url(SHOP).as_deref()), (url, Some(url)));
         let large = lamp.large();
         let escaped = "<img src=\"https://images.example/lamp?a=1&#38;b=&#34;2&#34;\" alt=\"Lamp\"";
@@ -133,7 +129,7 @@ mod tests {
     fn the_first_own_picture_stands_for_the_product() {
         let pictures = ["pic_1", "pic_2"].map(str::to_owned);
         let image_url = Some("https://images.example/lamp");
-        let lamp = ProductImage { name: "Lamp", image_url, pictures: &pictures, ..ProductImage::unknown("prd_1") };
+        let lamp = ProductImage { name: "Lamp", image_url, pictures: &pictures, ..ProductImage::default() };
         assert_eq!(lamp.url(480), "/pictures/pic_1/480");
         assert_eq!(lamp.preview_url(SHOP).as_deref(), Some("https://shop.example/pictures/pic_1/preview"));
         let large = lamp.large();

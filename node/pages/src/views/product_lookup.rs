@@ -43,7 +43,7 @@ impl ProductLookup {
     pub fn get(&self, id: &str) -> ProductSummary {
         let unknown = || ProductSummary {
             name: t("product-unknown").to_owned(),
-            picture: ProductImage::unknown(id).url(160),
+            picture: ProductImage::default().url(160),
             is_early_access: false,
             has_room: false,
         };

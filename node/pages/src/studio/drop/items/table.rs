@@ -230,7 +230,7 @@ impl ItemTable {
                 name: &details.name,
                 image_url: details.image_url.as_deref(),
                 pictures: details.picture_id.as_slice(),
-                ..ProductImage::unknown(&details.product_id)
+                ..ProductImage::default()
             };
             let cells = cells(item);
             Row {
