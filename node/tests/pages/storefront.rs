@@ -219,7 +219,8 @@ async fn a_card_shows_the_first_three_products_that_can_be_bought_or_the_cover()
     shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_kiln", "sku": "jug", "quantity": 1})).await;
 
     let photos = ["mug", "cup", "jar"].map(|name| format!("/pictures/pic_{name}/480"));
-    assert_eq!(shop.get("", "/v1/storefront").await["on_sale"][0]["photo_urls"], json!(photos));
+    let listed = shop.get("", "/v1/storefront").await["on_sale"][0]["photo_urls"].to_string();
+    assert_eq!(shop.with_names(&listed), json!(photos).to_string());
     let mut visitor = Browser::new(&shop);
     let page = visitor.get("/").await.text;
     assert!(photos.iter().all(|photo| page.contains(photo)), "{page}");

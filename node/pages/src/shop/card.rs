@@ -48,7 +48,7 @@ pub struct ProductCard {
 #[template(path = "fragments/cards.html")]
 pub struct Cards<'a> {
     cards: &'a [ProductCard],
-    /// Whether the cards are wide, as those of drops are. Products have small, square ones.
+    /// Whether the cards are wide, as those of drops are. Products have small, upright ones.
     are_wide: bool,
 }
 
