@@ -101,16 +101,18 @@ async fn the_countdown_shows_every_item_and_caches_can_share_it() {
 
 #[tokio::test]
 async fn the_creators_words_come_before_the_terms_and_the_grid() {
-    let shop = kiln(json!({"description": "Fired <twice>.\nOne of each.", "per_customer_limit": 2})).await;
+    let shop =
+        kiln(json!({"description": "Fired <twice>.\nOne of each.", "per_customer_limit": 2, "tax_percent": "19"}))
+            .await;
     let page = stranger(&shop).get(PAGE).await.text;
     let mut rest = page.split_once("Winter kiln</h1>").expect("the page has its title").1;
     for part in
-        ["Fired &#60;twice&#62;.<br>One of each.", "Read more", "href=\"#about\"", "class=\"tiles\"", "limit 2 per"]
+        ["Fired &#60;twice&#62;.<br>One of each.", "Read more", "includes 19% tax", "class=\"tiles\"", "limit 2 per"]
     {
         rest = rest.split_once(part).unwrap_or_else(|| panic!("no {part} in\n{rest}")).1;
     }
     let bowl = stranger(&shop).get("/@mira/tide-bowl").await.text;
-    assert!(!bowl.contains("class=\"words\""), "an item's view has the description of its product");
+    assert!(!bowl.contains("One of each.</p>"), "an item's view has the description of its product");
 
     let shop = kiln(json!({"description": "One of each."})).await;
     let page = stranger(&shop).get(PAGE).await.text;

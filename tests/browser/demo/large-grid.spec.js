@@ -1,13 +1,14 @@
-// The largest grid on a connection that stalls after the first bytes of the page.
+// Grids: the largest on a connection that stalls, the filter, and the places of tiles on an open page.
 import { once } from "node:events";
 import { createServer, request } from "node:http";
 import { buffer } from "node:stream/consumers";
 
 import { placeOrder } from "../support/api.js";
 import { nodes } from "../support/environment.js";
+import { expectNothingMoves } from "../support/first-screen.js";
 import { expect, test } from "../support/fixtures.js";
 import { capture, expectInCart, PHONE } from "../support/selling.js";
-import { signInAs } from "../support/steps.js";
+import { signInAs, watchDrop } from "../support/steps.js";
 
 const PRODUCTS = 25;
 const ITEMS = 500;
@@ -79,4 +80,50 @@ test("a grid of 500 items is painted before its end arrives, and then works", as
   } finally {
     proxy.close();
   }
+});
+
+async function createShelf(seller, pieces) {
+  const items = [];
+  for (let number = 0; number < pieces; number += 1) {
+    const name = `${number % 2 ? "Bowl" : "Mug"} ${number}`;
+    const product = await seller("POST", "/v1/products", { name, price: { amount: 4_200, currency: "EUR" } });
+    items.push({ sku: `p${number}`, stock: 1, product_id: product.id });
+  }
+  return seller("POST", "/v1/drops", { title: "Shelf", cart: true, product_id: items[0].product_id, items });
+}
+
+const shownNames = (page) => page.locator(".tile:visible h2");
+
+test("a grid of 40 pieces is filtered by name, also without JavaScript", async ({ newVisitor, nora }) => {
+  const drop = await createShelf(nora, 40);
+  for (const javaScriptEnabled of [true, false]) {
+    const page = await newVisitor({ ...PHONE, javaScriptEnabled });
+    await page.goto(`/drops/${drop.id}`);
+    const filterBy = async (text) => {
+      await page.getByLabel("Filter by name").fill(text);
+      if (!javaScriptEnabled) await page.getByLabel("Filter by name").press("Enter");
+    };
+
+    await filterBy("7 bowl");
+    await expect(shownNames(page)).toHaveText(["Bowl 7", "Bowl 17", "Bowl 27", "Bowl 37"]);
+    await filterBy("teapot");
+    await expect(page.getByText("No item has that name.")).toBeVisible();
+    await filterBy("");
+    await expect(shownNames(page)).toHaveCount(40);
+  }
+});
+
+test("tiles keep their places while others buy and the seller edits", async ({ newVisitor, nora, ben }) => {
+  const drop = await createShelf(nora, 3);
+  const page = await newVisitor(PHONE);
+  await watchDrop(page, drop.id);
+  await expectNothingMoves(page, async () => {
+    await placeOrder(ben, drop.id, { sku: "p0" });
+    await expect(page.locator("#item-0")).toContainText("Sold");
+    await nora("PATCH", `/v1/drops/${drop.id}/items/p1`, { price: { amount: 3_900, currency: "EUR" } });
+    await expect(page.locator("#item-1")).toContainText("€39");
+  });
+
+  await page.reload();
+  await expect(shownNames(page)).toHaveText(["Bowl 1", "Mug 2", "Mug 0"]);
 });

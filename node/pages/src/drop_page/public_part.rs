@@ -44,7 +44,7 @@ pub struct PublicPart {
     pub summary: Safe<String>,
     /// Present if the page has a tall hero.
     pub announcement: Option<Announcement>,
-    /// The drop's description. For a grid it is the `Preface`.
+    /// The description of the drop, or of the item that is shown. For a grid it is the `Preface`.
     pub words: Safe<String>,
     /// How the sale goes, below the form or the grid.
     pub conditions: Safe<String>,
@@ -128,6 +128,8 @@ struct Details<'a> {
     /// Whether the product's description is about all that the page shows.
     describes_page: bool,
     is_grid: bool,
+    /// The view of one of several products has its description above the form.
+    is_part: bool,
     /// Shipping and tax in one line; empty without them.
     terms: &'a str,
     seller: Option<SellerView>,
@@ -167,6 +169,7 @@ impl PublicPart {
             product,
             describes_page: !(is_grid && is_one_of_several),
             is_grid,
+            is_part: part.is_some(),
             terms: &terms,
             seller: SellerView::of(drop),
             quantity: match view.is_edition {
@@ -214,10 +217,13 @@ impl PublicPart {
         public.gallery = Safe(gallery.to_string());
         public.summary = Safe(render(&Summary { drop: &view, name, name_class, part, terms: &terms }));
         public.conditions = Safe(render(&Conditions { drop: &view }));
-        match part {
-            Some(item) => public.onward = Safe(render(&Related::new(listing, item))),
-            None => public.words = Safe(render(&Words::new(drop.description.as_deref(), DESCRIPTION_LINES))),
+
+        let mut description = drop.description.as_deref();
+        if let Some(item) = part {
+            description = Some(product.description.as_str()).filter(|text| !text.is_empty());
+            public.onward = Safe(render(&Related::new(listing, item)));
         }
+        public.words = Safe(render(&Words::new(description, DESCRIPTION_LINES)));
         public
     }
 

@@ -7,7 +7,7 @@ grid-count =
     }
 grid-one-of-each = { $count } pieces, one of each
 grid-open-now = Open now
-grid-note-room = No need to be fast: pick favorites from { $time }.
+grid-note-room = No rush: pick favorites from { $time }.
 grid-note-draw = No need to be fast: a draw decides.
 grid-heading = In this drop
 grid-filter = Filter by name
