@@ -106,9 +106,13 @@ async fn the_creators_words_come_before_the_terms_and_the_grid() {
             .await;
     let page = stranger(&shop).get(PAGE).await.text;
     let mut rest = page.split_once("Winter kiln</h1>").expect("the page has its title").1;
-    for part in
-        ["Fired &#60;twice&#62;.<br>One of each.", "Read more", "includes 19% tax", "class=\"tiles\"", "limit 2 per"]
-    {
+    for part in [
+        "Fired &#60;twice&#62;.<br>One of each.",
+        "About this drop",
+        "includes 19% tax",
+        "class=\"tiles\"",
+        "limit 2 per",
+    ] {
         rest = rest.split_once(part).unwrap_or_else(|| panic!("no {part} in\n{rest}")).1;
     }
     let bowl = stranger(&shop).get("/@mira/tide-bowl").await.text;
@@ -116,7 +120,7 @@ async fn the_creators_words_come_before_the_terms_and_the_grid() {
 
     let shop = kiln(json!({"description": "One of each."})).await;
     let page = stranger(&shop).get(PAGE).await.text;
-    assert!(page.contains("One of each.</p>") && !page.contains(">Read more<"), "{page}");
+    assert!(page.contains("One of each.</p>") && !page.contains(">About this drop<"), "{page}");
 }
 
 #[tokio::test]

@@ -103,7 +103,7 @@ async fn a_cover_replaces_the_creators_banner_which_replaces_the_row_of_photos()
 async fn the_hero_is_tall_until_the_tiles_can_be_pressed() {
     for (terms, class) in [
         (json!({"starts_at": "2026-11-23T13:30:00Z"}), "hero tall"),
-        (json!({"starts_at": "2026-11-25T13:30:00Z", "waiting_room": true}), "hero tall"),
+        (json!({"starts_at": "2026-11-23T13:55:00Z", "waiting_room": true}), "hero tall"),
         (json!({"starts_at": "2026-11-23T13:30:00Z", "waiting_room": true}), "hero short"),
         (json!({}), "hero short"),
     ] {

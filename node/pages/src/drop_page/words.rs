@@ -15,6 +15,8 @@ const LINE_WIDTH: usize = 44;
 pub struct Words<'a> {
     description: Option<UserText<'a>>,
     is_shortened: bool,
+    /// The id of the text that unfolds it.
+    more: &'static str,
 }
 
 impl HtmlSafe for Words<'_> {}
@@ -24,6 +26,8 @@ impl<'a> Words<'a> {
     pub fn new(description: Option<&'a str>, lines: usize) -> Self {
         let written = description.unwrap_or_default().lines();
         let needed: usize = written.map(|line| text_width(line).div_ceil(LINE_WIDTH)).sum();
-        Words { description: description.map(UserText), is_shortened: needed > lines }
+        // A phone shows nothing of a text that has only one line to spare, so the label must stand alone.
+        let more = if lines == 1 { "grid-about" } else { "drop-read-more" };
+        Words { more, description: description.map(UserText), is_shortened: needed > lines }
     }
 }

@@ -9,6 +9,7 @@ grid-one-of-each = { $count } Einzelstücke
 grid-open-now = Läuft jetzt
 grid-note-room = Keine Eile: Wähle deine Favoriten ab { $time }.
 grid-note-draw = Keine Eile: Das Los entscheidet.
+grid-about = Über den Drop
 grid-heading = In diesem Drop
 grid-filter = Nach Namen filtern
 grid-no-match = Kein Artikel heißt so. Versuch es mit weniger Buchstaben.

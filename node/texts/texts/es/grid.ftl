@@ -9,6 +9,7 @@ grid-one-of-each = { $count } piezas, una de cada
 grid-open-now = Ya abierto
 grid-note-room = Sin prisas: elige tus favoritos desde { $time }.
 grid-note-draw = Sin prisas: se decide por sorteo.
+grid-about = Sobre el drop
 grid-heading = En este drop
 grid-filter = Filtrar por nombre
 grid-no-match = Ningún artículo se llama así. Prueba con menos letras.

@@ -9,6 +9,7 @@ grid-one-of-each = { $count } pièces, une de chaque
 grid-open-now = Ouvert
 grid-note-room = Rien ne presse : choisissez vos favoris dès { $time }.
 grid-note-draw = Rien ne presse : un tirage au sort décide.
+grid-about = À propos
 grid-heading = Dans ce drop
 grid-filter = Filtrer par nom
 grid-no-match = Aucun article ne porte ce nom. Essayez avec moins de lettres.
