@@ -92,7 +92,7 @@ fn stylesheets_have_no_undefined_tokens_or_unused_classes() {
     let code = files_in("node/pages", &[".rs", ".html", ".js"]);
     let palette: String = files_in("proto/src/palette", &[".rs"]).into_iter().map(|file| file.text).collect();
 
-    let mut findings = styles::undefined_tokens(&sheets, &palette);
+    let mut findings = styles::undefined_tokens(&sheets, &code, &palette);
     findings.extend(styles::unused_classes(&sheets, &code));
     assert!(findings.is_empty(), "{findings:#?}");
 }

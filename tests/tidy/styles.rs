@@ -17,16 +17,19 @@ fn without_comments(css: &str) -> String {
     css.split("/*").map(|part| part.split_once("*/").map_or(part, |(_, after)| after)).collect()
 }
 
-/// Tokens that are read without a default, although neither a stylesheet nor the palette sets them.
-pub fn undefined_tokens(sheets: &[Source], palette: &str) -> BTreeSet<String> {
+/// Tokens that are read without a default, although no stylesheet, code or palette sets them.
+pub fn undefined_tokens(sheets: &[Source], code: &[Source], palette: &str) -> BTreeSet<String> {
     let mut findings = BTreeSet::new();
     for sheet in sheets {
         for (name, rest) in sheet.text.split("var(--").skip(1).map(split_name) {
-            let declaration = format!("--{name}:");
-            let is_declared = sheets.iter().any(|other| other.text.contains(&declaration));
             let is_in_palette = palette.contains(&format!("(\"{name}\", "));
             let has_default = rest.starts_with(',');
-            if !is_declared && !is_in_palette && !has_default {
+            if is_in_palette || has_default {
+                continue;
+            }
+
+            let declaration = format!("--{name}:");
+            if !sheets.iter().chain(code).any(|file| file.text.contains(&declaration)) {
                 findings.insert(format!("{}: --{name}", sheet.path));
             }
         }
@@ -56,6 +59,6 @@ pub fn unused_classes(sheets: &[Source], code: &[Source]) -> BTreeSet<String> {
 fn leftovers_are_found() {
     let file = |text: &str| [Source { path: "a".to_owned(), text: text.to_owned() }];
     let sheets = file("/* See b.css. */ .used .gone { --own: var(--ink) var(--own) var(--old) var(--free, 0.5em); }");
-    assert_eq!(Vec::from_iter(undefined_tokens(&sheets, "(\"ink\", self.ink)")), ["a: --old"]);
+    assert_eq!(Vec::from_iter(undefined_tokens(&sheets, &[], "(\"ink\", self.ink)")), ["a: --old"]);
     assert_eq!(Vec::from_iter(unused_classes(&sheets, &file("<p class=\"used\">"))), ["a: .gone"]);
 }

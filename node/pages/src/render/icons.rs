@@ -20,7 +20,6 @@ const ICONS: &[(&str, &str)] = &[
     ("pin", "M12 21c4-4.5 6.5-7.5 6.5-11a6.5 6.5 0 0 0-13 0c0 3.5 2.5 6.5 6.5 11zM10 10a2 2 0 1 0 4 0 2 2 0 1 0-4 0"),
     ("plus", "M12 5v14M5 12h14"),
     ("search", "M4 11a7 7 0 1 0 14 0 7 7 0 1 0-14 0M16 16l4 4"),
-    ("share", "M12 15V3M8 7l4-4 4 4M5 12v8h14v-8"),
 ];
 
 /// The icon as an `<svg>`. An unknown name fails the tests, and is blank in a release.
