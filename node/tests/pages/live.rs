@@ -77,7 +77,7 @@ async fn a_page_shows_what_became_of_its_order_before_it_connected() {
 
     let reference = livedrop_proto::rest::order_reference::order_reference(&shop.with_ids("ord_1"));
     let page = ada.get("/orders/ord_1").await.text;
-    assert!(page.contains(&format!("<small>Order <b>{reference}</b>")), "{page}");
+    assert!(page.contains(&format!(">Order <b>{reference}</b>")), "{page}");
 }
 
 #[tokio::test]

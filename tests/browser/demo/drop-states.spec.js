@@ -22,7 +22,8 @@ const newEmail = () => `${crypto.randomUUID()}@example.com`;
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const link = (page, name) => page.getByRole("link", { name, exact: true });
 const size = (page, sku) => page.locator(`[name=sku][value=${sku}]`);
-const countdown = (page) => page.locator(".state [role=timer]");
+const countdown = (page) => page.locator(":is(.state, .phase) [role=timer]:visible");
+const statement = (page, text) => page.locator("#statement").getByText(text);
 const sizes = (stock) => ["S", "M", "L"].map((sku) => ({ sku, stock }));
 const open = (seller, drop) => seller("PATCH", `/v1/drops/${drop.id}`, { starts_at: fromNow(1_500) });
 const hold = (buyer, drop, fields) => placeOrder(buyer, drop.id, { payment_method: undefined, ...fields });
@@ -171,7 +172,13 @@ test("a waiting room, before and after joining", async ({ newVisitor, nora }) =>
   await expectFirstScreen(guest, "room-code", guest.getByLabel("Confirmation code"), button(guest, "Continue"));
   await guest.getByLabel("Confirmation code").fill(await mailedCode(nodes[0], email));
   await button(guest, "Continue").click();
-  await expectFirstScreen(guest, "room-joined", "You're in the waiting room.", "Your pick: M", countdown(guest));
+  await expectFirstScreen(
+    guest,
+    "room-joined",
+    "You're in the waiting room.",
+    statement(guest, "Your pick: M"),
+    countdown(guest),
+  );
   await member.goto(`/drops/${drop.id}?sku=M`);
   await join(member).click();
   await expectInView(member.getByText("You're in the waiting room."), "the member has joined");
@@ -182,9 +189,9 @@ test("a waiting room, before and after joining", async ({ newVisitor, nora }) =>
     await expect(reserveButton(onlooker)).toBeVisible();
     await expect(onlooker.getByRole("radio", { name: "M sold out" })).toBeVisible();
   });
-  const isAtCheckout = (page) => page.url().includes("/orders/");
-  await expect.poll(() => [guest, member].filter(isAtCheckout).length).toBe(1);
-  const [winner, loser] = isAtCheckout(guest) ? [guest, member] : [member, guest];
+  const hasWon = (page) => link(page, "Go to checkout").isVisible();
+  await expect.poll(async () => (await hasWon(guest)) !== (await hasWon(member))).toBe(true);
+  const [winner, loser] = (await hasWon(guest)) ? [guest, member] : [member, guest];
   await expectFirstScreen(loser, "room-lost", "You're on the waitlist", button(loser, "Leave waitlist"));
   await winner.goto(`/drops/${drop.id}`);
   await expectFirstScreen(winner, "room-won", "It's your turn.", link(winner, "Go to checkout"));
@@ -212,7 +219,7 @@ test("the stages of a draw", async ({ newVisitor, nora, ben }) => {
   const [winner, loser] = (await hasWon(page)) ? [page, rival] : [rival, page];
   await expectFirstScreen(winner, "draw-won", "You won!", link(winner, "Go to checkout"));
   await loser.reload();
-  await expectFirstScreen(loser, "draw-lost", "Not this time", button(loser, "Leave waitlist"));
+  await expectFirstScreen(loser, "draw-lost", statement(loser, "Not this time"), button(loser, "Leave waitlist"));
 });
 
 test("early access with a code", async ({ newVisitor, nora }) => {
@@ -251,8 +258,8 @@ test("a grid whose units are in early access", async ({ newVisitor, nora }) => {
   const page = await newVisitor(PHONE);
   await page.goto(`/drops/${main.id}`);
   await expectFirstScreen(page, "early-grid", link(page, "Early access"));
-  const overflow = await page.locator(".stock").evaluate((line) => line.scrollHeight - line.clientHeight);
-  expect(overflow, "pixels of the stock line that are behind the tiles").toBe(0);
+  await page.locator(".hero-action").evaluate((part) => part.scrollIntoView());
+  await expectInView(page.getByText("Early access comes first."), "why there may be fewer units");
 });
 
 test("a grid with a cart", async ({ newVisitor, nora, ben }) => {
@@ -268,16 +275,19 @@ test("a grid with a cart", async ({ newVisitor, nora, ben }) => {
   const [page, desktop] = [await newVisitor(PHONE), await newVisitor()];
   const add = (name) => button(page, `Add: ${name}`);
   for (const visitor of [page, desktop]) await watchDrop(visitor, drop.id);
-  await expectFirstScreen(page, "grid-scheduled", countdown(page), page.getByLabel("Email"));
+  await expectFirstScreen(page, "grid-scheduled", countdown(page), page.locator(".reminder summary"));
   const opening = async () => {
     await open(nora, drop);
     for (const visitor of [page, desktop]) await expect(button(visitor, "Add: Mug")).toBeVisible();
   };
   await expectNothingMoves(page, () => expectNothingMoves(desktop, opening));
-  await expectFirstScreen(page, "grid-live", "Live now", add("Mug"));
-  await expectFirstScreen(desktop, "grid-desktop", "Live now");
-  await page.getByLabel("Email").fill(newEmail());
+  await expectFirstScreen(page, "grid-opened", page.getByText("Open now"), page.locator(".hero [href='#items']"));
+  await expectFirstScreen(desktop, "grid-desktop", desktop.getByText("Open now"));
+  await watchDrop(page, drop.id);
+  await expectFirstScreen(page, "grid-live", page.getByText("Open now"), add("Mug"));
   await add("Mug").click();
+  await page.locator("#cart").getByLabel("Email").fill(newEmail());
+  await button(page, "Continue").click();
   await expectFirstScreen(page, "grid-cart", "1 item", link(page, "Checkout"));
   await hold(ben, drop, { sku: "piece-3" });
   await add("Vase").click();

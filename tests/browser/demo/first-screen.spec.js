@@ -1,5 +1,5 @@
 // What a stranger sees first when a creator posts the link of a drop with many items.
-import { fromNow, SHIPS_TO } from "../support/api.js";
+import { expectDropStatus, fromNow, SHIPS_TO } from "../support/api.js";
 import { expectFirstScreen, expectInView } from "../support/first-screen.js";
 import { expect, test } from "../support/fixtures.js";
 import { photograph } from "../support/photos.js";
@@ -44,10 +44,9 @@ test("the first screen of a grid has a whole photo with its price in every langu
     await expect(page.locator("html")).toHaveAttribute("lang", locale);
     const tile = page.locator(".tile").first();
     const photo = tile.locator("img");
-    const heading = page.getByRole("heading", { level: 1 });
+    const heading = page.locator("#statement").getByText(TITLE);
     await expect.poll(() => photo.evaluate((image) => image.naturalWidth)).toBeGreaterThan(0);
     await expectFirstScreen(page, `first-screen-${locale}`, page.locator(".maker"), heading, tile.getByText("42"));
-    await expect(page.getByText("Three days of stoking")).toBeInViewport();
 
     const bar = await page.locator(".dock").boundingBox();
     const frame = await photo.boundingBox();
@@ -59,12 +58,20 @@ test("the first screen of a grid has a whole photo with its price in every langu
     await expect(mainButtons.filter({ visible: true })).toHaveCount(1);
   }
 
+  await nora("PATCH", `/v1/drops/${drop.id}`, { starts_at: fromNow(1_500) });
+  await expectDropStatus(nora, drop.id, "live");
   const page = await newVisitor({ ...PHONE, javaScriptEnabled: false });
-  await page.goto(`/drops/${drop.id}`);
+  await expect(async () => {
+    await page.goto(`/drops/${drop.id}`);
+    expect(await page.getByText("Open now").isVisible()).toBe(true);
+  }).toPass();
+  await expectInView(page.getByRole("heading", { level: 1 }), "the title");
+  await expectInView(page.locator(".tile").first().getByText("42"), "the first price");
+  await expect(page.locator(".preface").getByText("includes 19% tax")).toBeInViewport();
   await expect(page.getByText(LAST_WORDS)).not.toBeInViewport();
-  await page.getByText("Read more").tap();
+  await page.getByText("About this drop").tap();
   await expectInView(page.getByText(LAST_WORDS), "the end of the description");
   await page.getByText("Show less").tap();
   await page.getByText("Shipping and terms").tap();
-  await expectInView(page.getByText("includes 19% tax"), "shipping and tax");
+  await expectInView(page.locator("#about").getByText("includes 19% tax"), "shipping and tax");
 });

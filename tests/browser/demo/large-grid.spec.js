@@ -120,7 +120,9 @@ test("tiles keep their places while others buy and the seller edits", async ({ n
   await expectNothingMoves(page, async () => {
     await placeOrder(ben, drop.id, { sku: "p0" });
     await expect(page.locator("#item-0")).toContainText("Sold");
-    await nora("PATCH", `/v1/drops/${drop.id}/items/p1`, { price: { amount: 3_900, currency: "EUR" } });
+    await nora("POST", `/v1/drops/${drop.id}/items`, {
+      changes: [{ sku: "p1", price: { amount: 3_900, currency: "EUR" } }],
+    });
     await expect(page.locator("#item-1")).toContainText("€39");
   });
 
