@@ -25,7 +25,9 @@ export async function horizontalScroll(page) {
 export async function overflow(page) {
   const elements = await page.evaluate(() => {
     const pageWidth = document.documentElement.clientWidth;
-    const isHidden = (element) => element.closest(".unseen, .skip, .wide, svg, [hidden]") || !element.checkVisibility();
+    // A backdrop and the pictures of a banner are clipped on purpose. The elements that clip them are still checked.
+    const exempt = ".unseen, .skip, .wide, svg, [hidden], .backdrop, .banner img";
+    const isHidden = (element) => element.closest(exempt) || !element.checkVisibility();
     const sticksOut = ({ left, right, width }) => width > 0 && (left < -1 || right > pageWidth + 1);
     return [...document.body.querySelectorAll("*")]
       .filter((element) => sticksOut(element.getBoundingClientRect()) && !isHidden(element))
