@@ -2,7 +2,7 @@
 
 use livedrop_domain::drops::DropOptions;
 use livedrop_domain::messaging::Progress;
-use livedrop_domain::{DAY_MS, HOUR_MS, MINUTE_MS};
+use livedrop_domain::{DAY_MS, HOUR_MS, MINUTE_MS, sellers};
 
 use super::super::content;
 use super::*;
@@ -83,4 +83,47 @@ fn the_announcement_quotes_the_description_as_text() {
         "{html}"
     );
     assert!(mail.leave.is_some());
+}
+
+#[test]
+fn a_takedown_reaches_the_very_next_follower() {
+    let backend = backend(2);
+    backend.execute(Command::AddKeys(generate_keys()));
+    let schedule = livedrop_testing::drop(9);
+    let copy_id = ProductId::from_u128(2);
+    let image_url = Some("https://photos.example/copy.jpg".to_owned());
+    backend.execute(products::Create { product_id: copy_id, image_url, ..livedrop_testing::product(2, 1) });
+    let terms = [("lamp", schedule.product_id), ("copy", copy_id)].map(|(sku, product_id)| drops::ItemTerms {
+        sku: sku.into(),
+        product_id,
+        price: livedrop_domain::Money { amount: 4_999, currency: livedrop_domain::Currency::EUR },
+        variant: None,
+        picture_id: None,
+        product_limit: None,
+        taken_down: None,
+        postage: None,
+        no_shipping: None,
+    });
+    let items = terms.iter().map(|terms| drops::NewItem { sku: terms.sku.clone(), stock: 5 }).collect();
+    let options = DropOptions { item_terms: Some(terms.into()), ..DropOptions::default() };
+    backend.execute(Schedule { items, options, ..schedule });
+
+    let broadcast = Broadcast {
+        drop_id: NEW,
+        kind: Kind::Opening,
+        creator_id: CREATOR,
+        created_at: NOW,
+        mail: Progress::default(),
+        push: Progress::default(),
+    };
+    let mut writer = content::NewsWriter::default();
+    let mut shows_copy = |n| {
+        let written = read_state(&backend, |view| writer.write(view, &broadcast, buyer(n), NOW));
+        written.unwrap().value.unwrap().1.to_html(&ShopIdentity::new("https://shop.example")).contains("copy.jpg")
+    };
+    assert!(shows_copy(1));
+
+    let subject = sellers::Subject::Product(copy_id);
+    backend.execute(sellers::TakeDown { subject, ground: sellers::Ground::Terms, reason: "A copy.".to_owned() });
+    assert!(!shows_copy(2));
 }
