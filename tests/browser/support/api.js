@@ -65,12 +65,14 @@ export async function expectDropStatus(client, dropId, status) {
   await expect.poll(() => client("GET", `/v1/drops/${dropId}`)).toMatchObject({ status });
 }
 
-/** One of the drops that every demo starts with, by its name. Newer ones of that name are ignored. */
+/** One of the drops that every demo starts with, by its name. */
 export async function demoDrop(client, name) {
-  const { items } = await client("GET", "/v1/drops?limit=100&consistency=linearizable");
-  const drop = items.findLast((item) => (item.title ?? item.product.name) === name);
-  expect(drop, `the demo's drop ${name}`).toBeDefined();
-  return client("GET", `/v1/drops/${drop.id}`);
+  for (const status of ["live", "upcoming"]) {
+    const { items } = await client("GET", `/v1/drops?status=${status}&limit=100&consistency=linearizable`);
+    const drop = items.find((item) => (item.title ?? item.product.name) === name);
+    if (drop) return client("GET", `/v1/drops/${drop.id}`);
+  }
+  throw new Error(`the demo has no live or upcoming drop named ${name}`);
 }
 
 export const SHIPS_TO = [{ country: "DE", postage: { amount: 490, currency: "EUR" } }];
