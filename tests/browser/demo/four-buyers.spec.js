@@ -2,7 +2,8 @@
 // where they stand and what to do next, without scrolling. SCREENSHOTS=DIR saves each step.
 import { copyDrop, demoDrop, fromNow } from "../support/api.js";
 import { healthyCluster, killNode } from "../support/cluster.js";
-import { expectInView } from "../support/first-screen.js";
+import { scaled } from "../support/environment.js";
+import { isInView } from "../support/first-screen.js";
 import { expect, test } from "../support/fixtures.js";
 import { addButton, capture, expectInCart, fillAddress, goToCheckout, PHONE, payTotal } from "../support/selling.js";
 import { mailedCode } from "../support/steps.js";
@@ -29,10 +30,17 @@ class Stranger {
 
   /** Checks that these texts and locators are on the screen. */
   async sees(step, ...expected) {
+    const why = `${this.name}, ${step}`;
     for (const one of expected) {
       const isText = typeof one === "string" || one instanceof RegExp;
-      await expectInView(isText ? this.text(one) : one, `${this.name}, ${step}`);
+      const locator = isText ? this.text(one) : one;
+      await expect(locator, why).toBeVisible();
+
+      // Without JavaScript, a page can reload itself during the check, which is then repeated.
+      const check = async () => expect(await isInView(locator), `${why}: ${locator} is in view`).toBe(true);
+      await expect.soft(check).toPass({ timeout: scaled(10_000) });
     }
+
     this.steps += 1;
     await capture(this.page, `${this.name}-${String(this.steps).padStart(2, "0")}-${step}`);
   }
@@ -53,11 +61,10 @@ class Stranger {
   /** With JavaScript the result comes by itself. Without it, she loads the drop again. */
   async waitForResult(drop) {
     const result = this.heading(/^(It's yours|Not this time)/);
-    const hasResult = async () => {
+    await expect(async () => {
       if (!this.hasJavaScript) await this.page.goto(`/drops/${drop.id}`);
-      return result.isVisible();
-    };
-    await expect.poll(hasResult, `the result of ${this.name}`).toBe(true);
+      expect(await result.isVisible(), `the result of ${this.name}`).toBe(true);
+    }).toPass();
   }
 
   /** Waits for an email whose plain text has all of these parts. */
@@ -124,7 +131,7 @@ async function takeLeftoverAndPay(buyer) {
   await fillAddress(buyer.page);
   // 96 + 44, and shipping of 4.90.
   await payTotal(buyer.page, "€144.90");
-  await buyer.sees("paid", buyer.page.locator("h1"));
+  await buyer.sees("paid", buyer.heading("Order confirmed"));
   await buyer.receives("Thank you", "Celadon jug", "Rust mug", "€144.90");
 }
 
@@ -146,13 +153,14 @@ async function openKiln({ arrive, killLeader }, { nora, ben }) {
   killLeader();
   for (const buyer of [mara, ...rivals]) await buyer.waitForResult(drop);
 
-  const loser = (await rivals[0].heading("Not this time.").isVisible()) ? rivals[0] : rivals[1];
+  const loser = (await rivals[0].heading("It's yours.").isVisible()) ? rivals[1] : rivals[0];
   await loser.sees(
     "lost",
     loser.heading("Not this time."),
     "You're next for Cobalt vase.",
     loser.link("See what's left"),
   );
+  for (const rival of rivals) await rival.page.close();
   await takeLeftoverAndPay(mara);
 
   const { items } = await nora("GET", `/v1/drops/${drop.id}?consistency=linearizable`);
@@ -184,7 +192,7 @@ async function orderBread({ arrive, killLeader }, bakery) {
 async function enterDraw({ arrive, killLeader }, label) {
   const drop = await demoDrop(label, "No Service");
   const buyer = await arrive("draw", drop);
-  await buyer.sees("open", buyer.heading("No Service"), buyer.button("Enter the draw"));
+  await buyer.sees("open", buyer.heading("No Service"), "You're not in the draw yet.", buyer.button("Enter the draw"));
   await buyer.page.locator("[name=sku][value=M]").check();
   await buyer.field("Email").fill(buyer.email);
   await buyer.button("Enter the draw").click();
@@ -192,8 +200,7 @@ async function enterDraw({ arrive, killLeader }, label) {
 
   killLeader();
   await buyer.enterCode();
-  await buyer.sees("in", buyer.heading("You're in."), "If you win, we'll reserve your items and notify you.");
-  await expect(buyer.page.locator("#cart-picks bdi")).toHaveText([/\bM$/]);
+  await buyer.sees("in", buyer.heading("You're in."), "If you win", "Your pick: M");
 
   const { draw } = await label("GET", `/v1/drops/${drop.id}?consistency=linearizable`);
   expect(draw.entrants).toBe(drop.draw.entrants + 1);

@@ -5,7 +5,7 @@ import { accessibilityViolations, horizontalScroll } from "./audits.js";
 import { capture } from "./selling.js";
 
 /** Whether all of an element is on the screen, and nothing covers its upper or lower edge. */
-const isInView = (locator) =>
+export const isInView = (locator) =>
   locator.evaluate((element) =>
     [...element.getClientRects()].every(({ left, width, top, bottom }) =>
       [top + 2, bottom - 2].every((y) => {
