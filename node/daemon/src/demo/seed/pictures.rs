@@ -11,14 +11,19 @@ macro_rules! jpeg {
     };
 }
 
-/// A picture whose one file serves for every width and for link previews.
+/// A picture with one file for every width, and one for link previews.
 macro_rules! photo {
     ($name:literal, $width:literal, $height:literal) => {
-        PreparedPicture { name: $name, width: $width, height: $height, jpegs: [jpeg!($name), &[], &[], &[], &[]] }
+        PreparedPicture {
+            name: $name,
+            width: $width,
+            height: $height,
+            jpegs: [jpeg!($name), &[], &[], &[], jpeg!($name, "-preview")],
+        }
     };
 }
 
-/// A picture with a smaller file for phones, and one for link previews.
+/// A picture that also has a smaller file for phones.
 macro_rules! banner {
     ($name:literal, $width:literal, $height:literal) => {
         PreparedPicture {
