@@ -18,7 +18,6 @@
     // The page of one item has no statement.
     if (!find("#statement")) return hasWon && location.assign(dropUrl);
     find("#statement")?.classList.add("arriving");
-    find(".personal")?.style.removeProperty("min-height");
     scrollTo(0, 0);
   };
   document.addEventListener("htmx:after:swap", showResult);

@@ -34,8 +34,8 @@ pub struct Standing {
     prizes: Vec<Prize>,
     /// For a winner. Others see the list of their picks.
     missed_pictures: Vec<String>,
-    /// The size and the quantity of the only pick in a drop of one product.
-    only_pick: Vec<HtmlText>,
+    /// The size and the quantity of the only pick in a drop of one product, and the time of the draw.
+    facts: Vec<HtmlText>,
     /// Several sizes of one product. The list of a drop with items is not pushed, since it is large.
     sizes: Option<PickList>,
     list_fingerprint: String,
@@ -88,6 +88,12 @@ impl Standing {
             Stage::InRoom | Stage::InDraw | Stage::Waiting if !has_items(drop) => standing.add_sizes(drop, picks),
             _ => {}
         }
+        if let Some(draw) = &drop.draw
+            && statement.stage == Stage::InDraw
+        {
+            standing.facts.push(t("drop-draw-at").with("time", format::near(&draw.round_at)));
+        }
+
         standing.statement = Some(statement);
         standing
     }
@@ -131,10 +137,10 @@ impl Standing {
         };
 
         if drop.items.get(only.item).is_some_and(|item| item.sku != DEFAULT_SKU) {
-            self.only_pick.push(t("picks-only").with("item", item_name(drop, only.item)));
+            self.facts.push(t("picks-only").with("item", item_name(drop, only.item)));
         }
         if only.quantity > 1 {
-            self.only_pick.push(t("picks-quantity").with("count", only.quantity.saturating_sub(only.offered)));
+            self.facts.push(t("picks-quantity").with("count", only.quantity.saturating_sub(only.offered)));
         }
     }
 }

@@ -3,6 +3,7 @@
 use askama::Template;
 use askama::filters::HtmlSafe;
 use livedrop_bridge::statement::Statement;
+use livedrop_proto::rest::entries::PICKS_MAX;
 
 use super::pick_list::PickList;
 use super::sale::sale_kind;
@@ -43,6 +44,10 @@ impl<'a> StatementBand<'a> {
             verdict: standing.verdict(context, &listing.drop.id),
             picks: cart.and_then(|cart| cart.pick_list.as_ref()),
         }
+    }
+
+    fn most_picks(&self) -> usize {
+        self.listing.items.len().min(PICKS_MAX)
     }
 }
 

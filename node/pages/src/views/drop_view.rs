@@ -327,6 +327,11 @@ impl DropView {
         (near || self.is_edition).then(|| (end.clone(), format::countdown(self.now, end)))
     }
 
+    pub fn is_in_last_hour(&self) -> bool {
+        let end = self.ends_at.as_deref().and_then(format::parse_time);
+        end.is_some_and(|end| end.as_second() - self.now.as_second() < 3_600)
+    }
+
     /// The status for screen readers, which `shop.js` announces when it changes. It is part of every update, because a
     /// page may miss any but the latest.
     pub fn announcement(&self) -> String {
