@@ -478,7 +478,8 @@
     const missing = form().querySelector("input:invalid, select:invalid");
     const card = part("card-field");
     const next = missing ?? (card && !card.dataset.complete ? card : part("pay"));
-    next.scrollIntoView({ block: "center" });
+    // The page's scroll padding keeps the pay button above the place of this tap.
+    next.scrollIntoView({ block: next === part("pay") ? "end" : "center" });
     missing?.focus({ preventScroll: true });
   };
 
