@@ -170,6 +170,6 @@ pub fn deadline(context: &RequestContext, order: &UnpaidOrder) -> HtmlText {
 pub fn deadline_at(now: Timestamp, until: &str) -> HtmlText {
     match format::deadline(now, until) {
         Some(date) => t("drop-held-until").with("time", format::near_as(until, &date)),
-        None => t("drop-held-for").with("time", format::timer(until, format::countdown(now, until))),
+        None => t("drop-held-for").with("time", format::time_left(now, until)),
     }
 }

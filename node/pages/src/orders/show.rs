@@ -148,7 +148,7 @@ impl OrderFragment {
             creator_id: drop.as_ref().map(|drop| drop.creator_id.clone()),
             total,
             refund: format::money(&refund_amount(&order)),
-            timer: time_left(now, until),
+            timer: format::time_left(now, until),
             decline: (is_reserved && was_declined && refusal.is_none()).then(|| decline_reason(&order)),
             card_key: context.card_payments().map(CardPayments::key),
             is_taken_down: drop.as_ref().is_none_or(is_taken_down),
@@ -229,13 +229,6 @@ fn title(order: &Order, checkout: Option<&Checkout>, offer: Option<&OfferNote>) 
         OrderStatus::Refunding => t("order-refunding"),
         OrderStatus::Refunded => t("order-refunded"),
     }
-}
-
-/// A countdown without a leading zero: `9:57`.
-fn time_left(now: jiff::Timestamp, until: &str) -> Value {
-    let left = format::countdown(now, until);
-    let left = left.strip_prefix('0').filter(|rest| !rest.starts_with(':')).unwrap_or(&left);
-    Value::Html(format!("<time role=\"timer\" data-until=\"{until}\" data-short datetime=\"{until}\">{left}</time>"))
 }
 
 /// The refunds in progress, or else the whole amount. Parts may have been refunded before.

@@ -90,6 +90,13 @@ pub fn timer(until: &str, left: impl Display) -> Value {
     Value::Html(format!("<time role=\"timer\" data-until=\"{until}\" datetime=\"{until}\">{left}</time>"))
 }
 
+/// A countdown without a leading zero: `9:57`.
+pub fn time_left(now: Timestamp, until: &str) -> Value {
+    let left = countdown(now, until);
+    let left = left.strip_prefix('0').filter(|rest| !rest.starts_with(':')).unwrap_or(&left);
+    Value::Html(format!("<time role=\"timer\" data-until=\"{until}\" data-short datetime=\"{until}\">{left}</time>"))
+}
+
 /// As [`timer`], until a drop opens: screen readers say when there are ten minutes left.
 pub fn opening(at: &str, left: impl Display) -> Value {
     Value::Html(format!("<time role=\"timer\" data-until=\"{at}\" data-opens datetime=\"{at}\">{left}</time>"))
