@@ -39,6 +39,9 @@
       const tile = fresh.get(linkOf(former));
       fresh.delete(linkOf(former));
       if (former.querySelector("[open]")) tile?.querySelector("details")?.setAttribute("open", "");
+      // A distant tile of a large grid is not laid out, so it would forget its height.
+      const height = document.getElementById(former.id)?.getBoundingClientRect().height;
+      if (tile && height) tile.style.containIntrinsicHeight = `auto ${height}px`;
       if (tile) former.replaceWith(tile);
       else former.remove();
     }
@@ -47,6 +50,11 @@
     loaded.replaceChildren(...arranged.children);
     filter(loaded);
   });
+
+  // The styles hold back the other photos until those on the first screen have arrived.
+  const firstPhotos = [...document.images].filter((image) => image.fetchPriority === "high");
+  const arrivals = firstPhotos.map((image) => image.decode());
+  Promise.allSettled(arrivals).then(() => document.querySelector(".lot")?.classList.add("has-first-photos"));
 
   // A status of fewer lines must not pull the tiles up.
   const hero = /** @type {HTMLElement} */ (document.querySelector(".hero"));

@@ -40,8 +40,9 @@ test("a price, a quantity and a new item are saved in one table", async ({ page,
   const saved = await nora("GET", `/v1/drops/${drop.id}`);
   expect(saved.items.map(({ stock }) => stock)).toEqual([8, 1, 1]);
 
-  await buyer.locator("#cart").getByLabel("Email").fill(`${crypto.randomUUID()}@example.com`);
   await addButton(buyer, "Vase").click();
+  await buyer.locator("#cart").getByLabel("Email").fill(`${crypto.randomUUID()}@example.com`);
+  await buyer.getByRole("button", { name: "Continue" }).click();
   await expect(buyer.locator("#cart .notice")).toContainText("Vase now costs €340");
   await expect(buyer.locator("#items")).toContainText("€340");
   await capture(buyer, "table-new-price");

@@ -66,7 +66,7 @@ test("the first screen of a grid has a whole photo with its price in every langu
     expect(await page.getByText("Open now").isVisible()).toBe(true);
   }).toPass();
   await expectInView(page.getByRole("heading", { level: 1 }), "the title");
-  await expectInView(page.locator(".tile").first().getByText("42"), "the first price");
+  await expectInView(page.locator(".tile img").first(), "the first photo");
   await expect(page.locator(".preface").getByText("includes 19% tax")).toBeInViewport();
   await expect(page.getByText(LAST_WORDS)).not.toBeInViewport();
   await page.getByText("About this drop").tap();

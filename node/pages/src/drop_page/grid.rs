@@ -74,6 +74,14 @@ fn arrange<'a>(listing: &Listing, mut tiles: Vec<Tile<'a>>) -> Vec<Group<'a>> {
         if remaining > 0 {
             gone = tiles.split_off(remaining);
         }
+
+        // A piece in a cart moves behind the available ones, and the next tile takes its place.
+        let successors: Vec<usize> = tiles.iter().skip(1).map(|tile| tile.index).collect();
+        for (tile, successor) in tiles.iter_mut().zip(successors) {
+            if tile.is_one_off {
+                tile.anchor_after_adding = successor;
+            }
+        }
     }
 
     let urgent_photos = if listing.has_tall_hero() { 0 } else { PHONE_COLUMNS };

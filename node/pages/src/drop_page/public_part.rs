@@ -86,6 +86,19 @@ impl Announcement {
 struct Preface<'a> {
     listing: &'a Listing,
     words: Words<'a>,
+    pickup_hours: Option<String>,
+}
+
+/// The remaining pickup times as one period, if they follow each other without a gap.
+fn pickup_hours(listing: &Listing, now: Timestamp) -> Option<String> {
+    let slots = sale_terms::open_slots(&listing.drop, now);
+    if slots.windows(2).any(|pair| pair[0].ends_at != pair[1].starts_at) {
+        return None;
+    }
+
+    let mut period = slots.first().copied()?.clone();
+    period.ends_at.clone_from(&slots.last()?.ends_at);
+    Some(format::slot(sale_terms::zone(&listing.drop), &period))
 }
 
 #[derive(Template)]
@@ -208,7 +221,7 @@ impl PublicPart {
             reload_after_s: reload_after_s(&view, now),
         };
         if is_grid {
-            public.surround_grid(listing, &view);
+            public.surround_grid(listing, &view, now);
             return public;
         }
 
@@ -228,11 +241,11 @@ impl PublicPart {
     }
 
     /// Renders what is above and below a grid.
-    fn surround_grid(&mut self, listing: &Listing, drop: &DropView) {
+    fn surround_grid(&mut self, listing: &Listing, drop: &DropView, now: Timestamp) {
         let is_tall = listing.has_tall_hero();
         let words = Words::new(listing.drop.description.as_deref(), if is_tall { DESCRIPTION_LINES } else { 1 });
         self.summary = Safe(render(&Hero::new(listing, drop)));
-        self.words = Safe(render(&Preface { listing, words }));
+        self.words = Safe(render(&Preface { listing, words, pickup_hours: pickup_hours(listing, now) }));
         self.conditions = Safe(render(&Steps { listing, drop }));
 
         if is_tall {

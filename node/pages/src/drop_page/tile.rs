@@ -11,6 +11,8 @@ use crate::render::format;
 /// The items that have the same product and picture: the sizes of a shirt share a tile, the colours of a yarn do not.
 pub struct Tile<'a> {
     pub index: usize,
+    /// The index of the tile at which a page without JavaScript opens after this one was added to the cart.
+    pub anchor_after_adding: usize,
     pub name: String,
     pub picture: String,
     pub query: String,
@@ -92,6 +94,7 @@ impl<'a> Tile<'a> {
 
         Tile {
             index: indexes[0],
+            anchor_after_adding: indexes[0],
             name: if is_alone { items::label(first) } else { first.name.clone() },
             picture: items::picture_url(first, 480),
             query: items::query(first),
