@@ -66,7 +66,6 @@
   // The script for live updates and the stylesheets of other pages are loaded after the first paint.
   new PerformanceObserver((_, paint) => {
     paint.disconnect();
-    page.classList.add("seen");
     if (then) document.head.append(Object.assign(document.createElement("script"), { src: then }));
     for (const { dataset } of all("style[data-file]")) {
       const link = { rel: "prefetch", as: "style", href: dataset.file };
@@ -112,7 +111,7 @@
     // The clicked picture morphs into the main image of the next page.
     const picture = closest(event, ".card a")?.querySelector("img");
     if (picture) {
-      for (const other of all(".stage, .art > *, .card img")) other.style.viewTransitionName = "none";
+      for (const other of all(".stage, .card img")) other.style.viewTransitionName = "none";
       picture.style.viewTransitionName = "art";
     }
     const source = closest(event, "[data-copy]");
