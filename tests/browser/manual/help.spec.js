@@ -1,7 +1,7 @@
 // Follows the guides at /help on a phone, and saves their pictures in SCREENSHOTS/help. `scripts/screenshots` runs this.
 import { join } from "node:path";
 
-import { buyShipped, demoDrop, fromNow } from "../support/api.js";
+import { buyShipped, demoDrop } from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
 import { saveScreen } from "../support/screenshots.js";
 import {
@@ -76,20 +76,19 @@ test("a seller's first drop", async ({ newVisitor, nora, ben }) => {
   await capture(page, "refund", page.locator("h1"));
 });
 
-test("a buyer's cart and waiting room", async ({ newVisitor, nora }) => {
+test("a buyer's cart and waiting room", async ({ newVisitor, nora, ben }) => {
   const page = await newVisitor(DEVICE);
   await signIn(page, "ben@demo.example", "demo-copper-kettle-7", `/drops/${(await demoDrop(nora, "Winter Kiln")).id}`);
-  for (const [index, name] of ["Tall bottle", "Milk jug"].entries()) {
+  for (const [index, name] of ["Tall bottle", "Tenmoku bowl"].entries()) {
     await addButton(page, name).click();
     await expectInCart(page, index + 1);
   }
-  await capture(page, "cart", page.locator("#items"));
+  await capture(page, "cart");
 
-  const { items } = await nora("GET", "/v1/me/products?q=tenmoku");
-  const terms = { stock: 20, per_customer_limit: 1, waiting_room: true, starts_at: fromNow(12 * 60_000) };
-  const drop = await nora("POST", "/v1/drops", { product_id: items[0].id, ...terms });
-  await page.goto(`/drops/${drop.id}`);
-  await page.getByRole("button", { name: "Join the waiting room" }).click();
+  const room = await demoDrop(nora, "River Firing");
+  const picks = ["piece-2", "piece-1", "piece-3"].map((sku) => ({ sku }));
+  await ben("PUT", `/v1/drops/${room.id}/entry`, { picks });
+  await page.goto(`/drops/${room.id}`);
   await expect(page.getByText("You're in the waiting room.").filter({ visible: true }).first()).toBeVisible();
   await capture(page, "room");
 });

@@ -2,7 +2,7 @@
 // `scripts/screenshots` runs this.
 import { join } from "node:path";
 
-import { buyShipped, copyDrop, demoDrop, expectDropStatus, fromNow, placeOrder } from "../support/api.js";
+import { apiClient, buyShipped, copyDrop, demoDrop, expectDropStatus, fromNow, placeOrder } from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
 import { sampleFile } from "../support/photos.js";
 import { saveScreen } from "../support/screenshots.js";
@@ -11,7 +11,12 @@ import { idInUrl, pay, payButton, reserve, reserveButton, signInAs } from "../su
 
 test.use({ viewport: { width: 1120, height: 630 }, locale: "en-GB", timezoneId: "UTC", colorScheme: "light" });
 
-const SHARP_PHONE = { ...PHONE, deviceScaleFactor: 1.5, timezoneId: "Europe/Berlin" };
+const SHARP_PHONE = {
+  ...PHONE,
+  viewport: { width: 390, height: 690 },
+  deviceScaleFactor: 1.5,
+  timezoneId: "Europe/Berlin",
+};
 
 /** Saves the first screen of a drop. */
 async function captureDrop(page, drop, name) {
@@ -19,7 +24,7 @@ async function captureDrop(page, drop, name) {
   await saveScreen(page, join(process.env.SCREENSHOTS, `${name}.webp`), 0.85);
 }
 
-test("the README", async ({ newVisitor, nora, ada, ben }) => {
+test("the README", async ({ newVisitor, nora, ada }) => {
   const page = await newVisitor(SHARP_PHONE);
   await captureDrop(page, await demoDrop(ada, "Spring Kiln"), "gallery");
   await captureDrop(page, await demoDrop(ada, "Night Line"), "bold");
@@ -33,8 +38,7 @@ test("the README", async ({ newVisitor, nora, ada, ben }) => {
 
   const terms = { waiting_room: true, starts_at: fromNow(20 * 60_000) };
   const room = await copyDrop(nora, await demoDrop(nora, "River Firing"), terms);
-  await ada("PUT", `/v1/drops/${room.id}/entry`, { picks: [{ sku: "piece-1" }, { sku: "piece-2" }] });
-  await ben("PUT", `/v1/drops/${room.id}/entry`, { picks: [{ sku: "piece-2" }] });
+  await ada("PUT", `/v1/drops/${room.id}/entry`, { picks: [{ sku: "piece-1" }, { sku: "piece-2" }], up_to: 1 });
   await page.goto(`/drops/${room.id}`);
   await nora("PATCH", `/v1/drops/${room.id}`, { starts_at: fromNow(1_000) });
   await expect(page.getByRole("heading", { name: "It's yours." })).toBeVisible();
@@ -45,9 +49,10 @@ test("the README", async ({ newVisitor, nora, ada, ben }) => {
 async function captureStep(page, name, height) {
   const path = join(process.env.SCREENSHOTS, `tutorial-${name}.webp`);
   await page.evaluate(() => document.activeElement.blur());
-  // What stays in view would otherwise cover the middle of the picture.
+  // A bar at the bottom of a lower window would cover the middle of the picture.
+  await page.setViewportSize({ width: 1120, height: Math.ceil(height) });
   await page.evaluate(() => window.scrollTo(0, 0));
-  await saveScreen(page, path, 0.85, { fullPage: true, clip: { x: 0, y: 0, width: 1120, height } });
+  await saveScreen(page, path, 0.85);
 }
 
 /** Steps 1 and 2 of the tutorial. Returns the id of the drop. */
@@ -70,7 +75,7 @@ async function planDrop(page) {
   await page.getByLabel("Yes, ask customers for an address").check();
   await page.getByLabel("Country or state 1", { exact: true }).fill("Germany");
   await page.getByLabel("Rate 1", { exact: true }).fill("4.90");
-  await page.getByLabel("Opens", { exact: true }).fill(fromNow(120_000).slice(0, 16));
+  await page.getByLabel("Opens", { exact: true }).fill(fromNow(180_000).slice(0, 16));
   await expect(page.locator("#summary")).toContainText("Ships to 1 country");
   await expect(page.locator("#summary")).not.toContainText("confirm their email address");
   await captureStep(page, "planner", 900);
@@ -86,9 +91,11 @@ test("the tutorial", async ({ page: creator, newVisitor, ben }) => {
   await signInAs(buyer, "buyer");
   await buyer.goto(`/drops/${dropId}`);
   await expect(buyer.getByRole("button", { name: "Remind me" })).toBeVisible();
-  await captureStep(buyer, "countdown", 575);
+  await captureStep(buyer, "countdown", 720);
 
-  await expect(reserveButton(buyer)).toBeEnabled({ timeout: 150_000 });
+  const noor = await apiClient("noor@example.com", "marble-heron-4-compass");
+  await noor("PATCH", `/v1/drops/${dropId}`, { starts_at: fromNow(1_000) });
+  await expect(reserveButton(buyer)).toBeEnabled();
   await reserve(buyer);
   await buyer.getByLabel("Full name").fill("Ada Lovelace");
   await buyer.getByLabel("Street address").fill("Hauptstr. 5");

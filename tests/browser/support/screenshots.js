@@ -21,10 +21,10 @@ async function pngToWebp({ png, quality }) {
   return canvas.toDataURL("image/webp", quality).split(",")[1];
 }
 
-/** Saves a WebP file with a quality from 0 to 1. `options` are those of `page.screenshot`. */
-export async function saveScreen(page, path, quality, options = {}) {
+/** Saves a WebP file with a quality from 0 to 1. */
+export async function saveScreen(page, path, quality) {
   await waitForScreen(page);
-  const png = await page.screenshot({ animations: "disabled", ...options });
+  const png = await page.screenshot({ animations: "disabled" });
   const webp = await page.evaluate(pngToWebp, { png: png.toString("base64"), quality });
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, webp, "base64");
