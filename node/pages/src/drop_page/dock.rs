@@ -94,8 +94,11 @@ impl<'a> Dock<'a> {
         let needed = access.filter(|_| !is_admitted && !visitor.is_creator);
         let early_access = listing.early_access.as_ref();
         let refresh_after_s = visitor.refresh_after_s(context.now());
+
+        // A winner has to pay first, and is not distracted by advice about a later turn.
+        let advises_confirmation = frame.has_unconfirmed_address() && offer_id.is_none();
         Dock {
-            short_offer_minutes: short_offer_minutes(&listing.drop).filter(|_| frame.has_unconfirmed_address()),
+            short_offer_minutes: if advises_confirmation { short_offer_minutes(&listing.drop) } else { None },
             frame,
             listing,
             visitor,
