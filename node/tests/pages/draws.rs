@@ -103,7 +103,7 @@ async fn the_page_of_a_draw_says_how_to_check_it() {
     assert_contains(&page, &[&text_at(&draw, "root"), &round, "confirmed email address: 2.", download, &own]);
     assert_contains(&page, &["Verify the draw", &text_at(&entry, "statement"), "import hashlib"]);
     let (plain, _) =
-        page.text.split_once("<h1>").and_then(|(_, main)| main.split_once("<details")).expect("it has details");
+        page.text.split_once("<h1 ").and_then(|(_, main)| main.split_once("<details")).expect("it has details");
     assert!(!plain.contains(&text_at(&draw, "root")) && !plain.contains(&round), "{plain}");
     assert_eq!(page.header(header::CONTENT_SECURITY_POLICY), usual);
     let verifier = page.text.split_once("data-verifier=\"").and_then(|(_, after)| after.split_once('"'));
