@@ -164,7 +164,7 @@ async fn results_of_a_draw_tell_winner_and_loser_of_what_is_left() {
 
     let has_kim_won = shop.get("kim", "/v1/drops/drp_draw/waitlist").await["status"] == "offered";
     let [winner, loser] = if has_kim_won { ["kim", "ann"] } else { ["ann", "kim"] };
-    let leftovers = ["only for those who entered"];
+    let leftovers = ["kept for you and the other entrants"];
     assert_has(&reader.expect(WaitlistOffer, winner, "Moon Lamp").await, &leftovers);
     assert_has(&reader.expect(Draw, loser, "Moon Lamp").await, &leftovers);
 }

@@ -83,7 +83,7 @@ picks-in-part = { $item }: { $count } von { $wanted } für dich reserviert. Für
 picks-others-kept = Für den Rest deiner Auswahl stehst du weiter auf der Warteliste.
 picks-no-pickup-time = Ein Artikel, auf den du wartest, kann nur abgeholt werden, und es gibt keine Abholzeiten mehr. Du behältst deinen Platz, falls eine Zeit hinzukommt.
 picks-at-limit = Andere kommen vor dir dran, solange du dein Limit erreicht hast oder nach unbezahlten Reservierungen warten musst. Du behältst deinen Platz.
-picks-leftovers = Was übrig ist, kann nur kaufen, wer teilgenommen hat (bis { $time }).
+picks-leftovers = Bis { $time } bleibt der Rest dir und den anderen vorbehalten, die teilgenommen haben.
 picks-entrants-first = Wer vorab dabei war, wählt zuerst (bis { $time }). Du kannst dich auf die Warteliste setzen.
 
 ## Anteile und unbezahlte Bestellungen

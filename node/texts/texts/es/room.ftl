@@ -87,7 +87,7 @@ picks-in-part = { $item }: te hemos reservado { $count } de { $wanted }. Conserv
 picks-others-kept = Sigues en la lista de espera para el resto de tu selección.
 picks-no-pickup-time = Un artículo que esperas solo se puede recoger, y ya no quedan horas de recogida. Conservas tu puesto por si se añade alguna.
 picks-at-limit = Otros pasan antes que tú mientras estés en tu límite o tengas que esperar por reservas sin pagar. Conservas tu puesto.
-picks-leftovers = Lo que queda es solo para quienes han participado (hasta { $time }).
+picks-leftovers = El resto se guarda para ti y los demás participantes (hasta { $time }).
 picks-entrants-first = Quienes se apuntaron antes eligen primero (hasta { $time }). Puedes unirte a la lista de espera.
 
 ## Cuotas y pedidos sin pagar

@@ -87,7 +87,7 @@ picks-in-part = { $item } : nous vous en avons réservé { $count } sur { $want
 picks-others-kept = Vous restez sur la liste d'attente pour le reste de votre sélection.
 picks-no-pickup-time = Un article que vous attendez est uniquement disponible en retrait, et il ne reste aucun créneau. Vous gardez votre place au cas où un créneau serait ajouté.
 picks-at-limit = D'autres passent avant vous tant que votre limite est atteinte ou que vous devez patienter après des réservations impayées. Vous gardez votre place.
-picks-leftovers = Ce qui reste est réservé aux participants (fin : { $time }).
+picks-leftovers = Le reste vous est réservé, ainsi qu'aux autres participants (fin : { $time }).
 picks-entrants-first = Les inscrits choisissent en premier (fin : { $time }). La liste d'attente vous est ouverte.
 
 ## Parts et commandes impayées
