@@ -67,7 +67,7 @@ test("thirty pieces go from photos to a parcel", async ({ page: potter, newVisit
   await selling.goToCheckout(buyer);
   await selling.fillAddress(buyer);
   await buyer.getByRole("group", { name: "Piece 17" }).getByRole("button", { name: "Remove" }).click();
-  await expect(availability(17)).toHaveText("Available");
+  await expect(availability(17)).toHaveText("Only one");
   await expect(buyer.getByRole("group", { name: "Piece 17" })).toHaveCount(0);
   await expect(buyer.locator("#checkout [name=city]")).toHaveValue("Dresden");
   await capture(buyer, "potter-checkout", { fullPage: true });

@@ -87,7 +87,7 @@ picks-in-part =
 picks-others-kept = You're still in line for your other picks.
 picks-no-pickup-time = An item that you're waiting for can only be picked up, and there are no pickup times left. You keep your place in case a time is added.
 picks-at-limit = Others are served before you while you're at your limit or have to wait after unpaid reservations. You keep your place.
-picks-leftovers = Anything left is kept for you and the other entrants until { $time }.
+picks-leftovers = Until { $time }, what is left is kept for you and the other entrants.
 picks-entrants-first = Those who entered in advance choose first (until { $time }). You can join a waitlist.
 
 ## Shares and unpaid orders
