@@ -1,7 +1,7 @@
 // The checkout on a phone, while its order grows, expires and is reserved again.
 import { createDrop, placeOrder, SHIPS_TO } from "../support/api.js";
 import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
-import { scaled } from "../support/environment.js";
+import { scaled, TIMEOUT_MS } from "../support/environment.js";
 import { expect, test } from "../support/fixtures.js";
 import { capture, PHONE, payTotal } from "../support/selling.js";
 import { idInUrl, payButton, signInAs } from "../support/steps.js";
@@ -28,7 +28,7 @@ test("a hold expires while the buyer types, and is taken again", async ({ newVis
   await capture(page, "checkout-grown");
 
   const again = page.getByRole("button", { name: "Reserve again" });
-  await expect(again).toBeInViewport({ ratio: 1 });
+  await expect(again).toBeInViewport({ ratio: 1, timeout: HOLD_SECONDS * 1_000 + TIMEOUT_MS });
   await expect(field("city"), "the buyer can go on typing").toBeFocused();
   await page.keyboard.type("den");
   await expect(payButton(page)).toHaveCount(0);
