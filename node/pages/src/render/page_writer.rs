@@ -41,14 +41,18 @@ impl Piece {
         if self.html.len() < COMPRESSED_MIN_BYTES {
             return None;
         }
-        self.deflated.get_or_init(|| deflate(self.html.as_bytes())).as_deref()
+        self.deflated.get_or_init(|| deflate(&self.html)).as_deref()
     }
 }
 
 /// Blocks that refer to nothing before them. `None` if the input does not shrink.
-fn deflate(input: &[u8]) -> Option<Box<[u8]>> {
+fn deflate(html: &str) -> Option<Box<[u8]>> {
+    // Nothing is painted before the inlined stylesheets have arrived, so they are worth the slower level.
+    let level = if html.contains("<style data-file") { Compression::default() } else { Compression::fast() };
+
+    let input = html.as_bytes();
     let mut blocks = Vec::with_capacity(input.len());
-    let mut compressor = Compress::new(Compression::fast(), false);
+    let mut compressor = Compress::new(level, false);
     compressor.compress_vec(input, &mut blocks, FlushCompress::Sync).ok()?;
     let is_read = compressor.total_in() == input.len() as u64;
     let is_flushed = blocks.len() < input.len() && blocks.ends_with(&SYNC_MARKER);
