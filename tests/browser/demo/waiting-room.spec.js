@@ -36,11 +36,7 @@ async function confirm(page, email, drop) {
   await expect(page.getByText("You're in the waiting room.").filter({ visible: true }).first()).toBeInViewport();
 }
 
-test("a waiting room shows one stranger the win and another their place", async ({
-  newVisitor,
-  nora,
-  site,
-}) => {
+test("a waiting room shows one stranger the win and another their place", async ({ newVisitor, nora, site }) => {
   const items = ["S", "M"].map((sku) => ({ sku, stock: 1 }));
   const terms = { items, per_customer_limit: 1, waiting_room: true, starts_at: fromNow(90 * MINUTE) };
   const drop = await createDrop(nora, terms);
