@@ -94,6 +94,14 @@ async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Res
     payments::check(cluster, gateway, &shop, &[&drop_id], &seen, &mut report).await?;
     let drop = shop.api.get(&format!("{}/v1/drops/{drop_id}", shop.urls[0]), None).await?.body;
     ensure!(drop["items"][0]["sold"] == 2 && drop["items"][0]["available"] == 1, "{drop}");
+
+    // Each of these buyers leaves a unit held.
+    let restock = format!("{}/v1/drops/{drop_id}/restock", shop.urls[0]);
+    let restocked = shop.api.post_keyed(&restock, &shop.creator, "restock", json!({ "quantity": 1 })).await?;
+    restocked.expect_status(200, "adding a unit")?;
+    run_in_browser("a wallet's card that Stripe refuses is explained", "refused").await?;
+    run_in_browser("a card field that cannot load says so", "blocked").await?;
+
     // Last, since their payments are of other drops.
     run_in_browser("a wallet's state decides shipping and tax", "taxed").await?;
     run_in_browser("a pickup is paid by card or wallet, within the limit per card", "pickup").await
