@@ -253,6 +253,18 @@ async fn description_and_cover_are_changed_before_and_after_the_opening() {
 }
 
 #[tokio::test]
+async fn a_cover_is_removed_before_the_opening() {
+    let shop = sample_shop().await;
+    add_kiln(&shop, Some(LATER)).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+
+    for (row, expected) in [("1", json!("bowl")), ("none", json!(null))] {
+        submit(&mut mira, EDITOR, &[("cover_row", row)]).await;
+        assert_eq!(shop.get("", "/v1/drops/drp_kiln").await["cover_sku"], expected);
+    }
+}
+
+#[tokio::test]
 async fn items_and_countries_are_added_while_it_sells() {
     let shop = sample_shop().await;
     add_kiln(&shop, None).await;

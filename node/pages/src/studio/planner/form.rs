@@ -98,6 +98,9 @@ impl PlanForm {
                 self.set(field, value.replace("\r\n", "\n"));
             }
         }
+        if items::has_automatic_cover(fields) {
+            self.set(Field::Cover, "");
+        }
     }
 
     /// Carries out the button that adds rows, columns or a section, and returns whether one was pressed.

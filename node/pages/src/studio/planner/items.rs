@@ -21,7 +21,7 @@ use crate::views::product_image::ProductImage;
 
 /// The field that a form with the table has, and the key of errors of the table as a whole.
 pub const TABLE: &str = "items";
-/// The radio buttons that choose the cover. Their values are the indices of the rows.
+/// The radio buttons that choose the cover. Their values are the indices of the rows, or `none`.
 const COVER: &str = "cover_row";
 /// Longer image URLs are not shown, since the form carries them.
 const IMAGE_URL_MAX: usize = 250;
@@ -226,6 +226,11 @@ pub fn shipping_of(item: &ItemDetails) -> String {
     item.postage.as_ref().map(plain_amount).unwrap_or_default()
 }
 
+/// Whether the seller has chosen that no row is the cover.
+pub fn has_automatic_cover(fields: &[(String, String)]) -> bool {
+    super::form::submitted(fields, COVER) == Some("none")
+}
+
 /// The rows of a submitted table.
 pub fn receive(fields: &[(String, String)]) -> Vec<ItemRow> {
     let mut rows = BTreeMap::<usize, ItemRow>::new();
@@ -381,10 +386,14 @@ impl ItemsView {
         }
     }
 
+    fn has_cover(&self) -> bool {
+        self.rows.iter().any(|row| row.is_cover)
+    }
+
     /// Lets the seller choose the cover among the rows. Until they do, it is the item with `sku`, if there is one.
     pub fn with_cover(mut self, sku: &str) -> Self {
         self.offers_cover = true;
-        if !sku.is_empty() && self.rows.iter().all(|row| !row.is_cover) {
+        if !sku.is_empty() && !self.has_cover() {
             for row in &mut self.rows {
                 row.is_cover = row.sku == sku;
             }
