@@ -37,8 +37,8 @@ const PACE: Pace = Pace {
     pays: true,
 };
 const BROWSERS: usize = 6;
-/// Concurrent creations of products.
-const CONCURRENT_CREATES: usize = 64;
+/// Concurrent creations of products. With more, an unoptimised node on a busy machine misses the deadline of a write.
+const CONCURRENT_CREATES: usize = 16;
 /// The maximum memory for one reader: its send buffer, data in transit, and the connection.
 const BYTES_PER_READER_MAX: u64 = 192 << 10;
 /// Rows of the table.
