@@ -268,6 +268,23 @@
     pressed = event.defaultPrevented || !form().checkValidity() ? button : null;
   });
 
+  const dismissQuestion = (/** @type {Event} */ event) => {
+    const question = event.target instanceof Element ? event.target.closest("#ask-email") : null;
+    if (!(question instanceof HTMLElement)) return;
+
+    event.preventDefault();
+    question.hidden = true;
+    question.querySelector("input")?.removeAttribute("required");
+    pressed?.focus({ preventScroll: true });
+    pressed = null;
+  };
+  document.addEventListener("keydown", (event) => {
+    if (event.key === "Escape") dismissQuestion(event);
+  });
+  document.addEventListener("click", (event) => {
+    if (event.target instanceof Element && event.target.closest(".dismiss")) dismissQuestion(event);
+  });
+
   const submit = (/** @type {SubmitEvent} */ event) => {
     const source = /** @type {HTMLFormElement} */ (event.target);
     const button = /** @type {HTMLButtonElement | null} */ (event.submitter);

@@ -75,3 +75,23 @@ test("the first screen of a grid has a whole photo with its price in every langu
   await page.getByText("Shipping and terms").tap();
   await expectInView(page.locator("#about").getByText("includes 19% tax"), "shipping and tax");
 });
+
+test("a stranger can put off the email question, and sees the terms at the opening", async ({ newVisitor, nora }) => {
+  const drop = await createKiln(newVisitor, nora);
+  const page = await newVisitor(PHONE);
+  await page.goto(`/drops/${drop.id}`);
+  const heart = page.locator(".pick > button").filter({ visible: true }).first();
+  const question = page.getByText("Where can we reach you?");
+
+  for (const dismiss of [() => page.getByRole("link", { name: "Close" }).tap(), () => page.keyboard.press("Escape")]) {
+    await heart.tap();
+    await expectInView(question, "the question");
+    await expectInView(page.locator(".dock").getByRole("timer"), "the countdown");
+    await dismiss();
+    await expect(question).toBeHidden();
+    await expect(heart).toBeFocused();
+  }
+
+  await nora("PATCH", `/v1/drops/${drop.id}`, { starts_at: fromNow(1_500) });
+  await expect(page.locator("#statement").getByText("includes 19% tax")).toBeVisible();
+});

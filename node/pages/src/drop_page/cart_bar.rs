@@ -27,6 +27,7 @@ const PICTURES_MAX: usize = 3;
 #[template(path = "drop/cart_bar.html")]
 pub struct CartBar<'a> {
     url: String,
+    page_url: String,
     feedback: &'a CartFeedback,
     links_unpaid: bool,
     held: Option<Held>,
@@ -132,6 +133,7 @@ impl<'a> CartBar<'a> {
         let is_unconfirmed = account.is_some_and(|account| account.email_verified_at.is_none());
         CartBar {
             url: Action::Cart.url(&drop.id),
+            page_url: format!("/drops/{}", drop.id),
             feedback: cart,
             links_unpaid: feedback.links_unpaid,
             held,

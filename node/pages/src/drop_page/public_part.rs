@@ -90,7 +90,7 @@ struct Preface<'a> {
 }
 
 /// The remaining pickup times as one period, if they follow each other without a gap.
-fn pickup_hours(listing: &Listing, now: Timestamp) -> Option<String> {
+pub(super) fn pickup_hours(listing: &Listing, now: Timestamp) -> Option<String> {
     let slots = sale_terms::open_slots(&listing.drop, now);
     if slots.windows(2).any(|pair| pair[0].ends_at != pair[1].starts_at) {
         return None;

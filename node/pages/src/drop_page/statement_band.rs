@@ -6,6 +6,7 @@ use livedrop_bridge::statement::Statement;
 use livedrop_proto::rest::entries::PICKS_MAX;
 
 use super::pick_list::PickList;
+use super::public_part::pickup_hours;
 use super::sale::sale_kind;
 use super::standing::Verdict;
 use super::{CartBar, Listing, Standing, Visitor};
@@ -20,6 +21,7 @@ pub struct StatementBand<'a> {
     /// How to join from the grid. It is also there for an entrant, who may leave on another device.
     outside: Option<Statement>,
     is_room_open: bool,
+    pickup_hours: Option<String>,
     verdict: Verdict<'a>,
     picks: Option<&'a PickList>,
 }
@@ -41,6 +43,7 @@ impl<'a> StatementBand<'a> {
             is_grid,
             outside: if is_grid { outside(listing, view, visitor) } else { None },
             is_room_open: view.is_room_open(),
+            pickup_hours: if view.is_room_open() { pickup_hours(listing, context.now()) } else { None },
             verdict: standing.verdict(context, &listing.drop.id),
             picks: cart.and_then(|cart| cart.pick_list.as_ref()),
         }
