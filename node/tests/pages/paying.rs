@@ -178,6 +178,7 @@ async fn the_creator_stays_in_the_header_and_the_confirmation_leads_back_to_the_
         assert!(header.contains("<a class=\"maker\"") && header.contains("<bdi>Mira"), "{page}");
     }
     assert_eq!(checkout.matches("<time role=\"timer\"").count(), 1, "{checkout}");
+    assert!(checkout.contains("data-unit=\"min\""), "{checkout}");
     assert!(confirmation.contains("href=\"/drops/drp_live\">Back to the drop</a>"), "{confirmation}");
 }
 

@@ -87,19 +87,29 @@ pub fn near_as(at: &str, words: &str) -> Value {
 
 /// [`countdown`] as an element that counts, for texts with markup.
 pub fn timer(until: &str, left: impl Display) -> Value {
-    Value::Html(format!("<time role=\"timer\" data-until=\"{until}\" datetime=\"{until}\">{left}</time>"))
+    counting(until, &left.to_string(), "")
+}
+
+/// Without JavaScript a countdown stands still, and `19:50` reads as a time of day. The stylesheet then adds its unit.
+fn counting(until: &str, left: &str, flag: &str) -> Value {
+    let unit = match left.matches(':').count() {
+        0 => "",
+        1 => " data-unit=\"min\"",
+        _ => " data-unit=\"h\"",
+    };
+    Value::Html(format!("<time role=\"timer\"{unit} data-until=\"{until}\"{flag} datetime=\"{until}\">{left}</time>"))
 }
 
 /// A countdown without a leading zero: `9:57`.
 pub fn time_left(now: Timestamp, until: &str) -> Value {
     let left = countdown(now, until);
     let left = left.strip_prefix('0').filter(|rest| !rest.starts_with(':')).unwrap_or(&left);
-    Value::Html(format!("<time role=\"timer\" data-until=\"{until}\" data-short datetime=\"{until}\">{left}</time>"))
+    counting(until, left, " data-short")
 }
 
 /// As [`timer`], until a drop opens: screen readers say when there are ten minutes left.
 pub fn opening(at: &str, left: impl Display) -> Value {
-    Value::Html(format!("<time role=\"timer\" data-until=\"{at}\" data-opens datetime=\"{at}\">{left}</time>"))
+    counting(at, &left.to_string(), " data-opens")
 }
 
 /// The end of a wait that is longer than an hour, when a countdown says less than a time: `tomorrow, 18:00 UTC`. A script
