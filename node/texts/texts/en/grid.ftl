@@ -7,7 +7,7 @@ grid-count =
     }
 grid-one-of-each = { $count } pieces, one of each
 grid-open-now = Open now
-grid-note-room = No rush: pick favorites from { $time }.
+grid-note-room = No rush: pick favourites from { $time }.
 grid-note-draw = No need to be fast: a draw decides.
 grid-about = About this drop
 grid-heading = In this drop
@@ -19,7 +19,7 @@ grid-gone = No longer available
 grid-only-one = Only one
 grid-more = More from this drop
 grid-see-all = See all { $count }
-grid-step-favorites = Choose your favorites
+grid-step-favourites = Choose your favourites
 grid-step-free = Taking part is free, and you don't have to buy.
 grid-step-order = We draw the order
 grid-step-choose = Choose what you like

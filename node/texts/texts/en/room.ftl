@@ -6,7 +6,7 @@ room-page-opens = The waiting room opens { $time }.
 room-page-open = The waiting room is open.
 room-page-count = { $count } waiting.
 room-page-fair = Join any time before the drop opens. The order is random, so joining early gives no advantage.
-room-page-pick = Pick up to { $count } items, your favorite first.
+room-page-pick = Pick up to { $count } items, your favourite first.
 room-page-how = Those in the waiting room at the opening take turns in a random order, one pick in each turn. Everyone else comes after them.
 room-page-join = Join the waiting room
 room-page-join-note = Free to join. You pay only if it's your turn and you check out.
@@ -131,10 +131,10 @@ standing-and = { $first } and { $last }
 ## Around that statement, on the page
 
 standing-opens = Opens { $time }
-standing-tap-heart = Tap the heart on your favorites, best first.
+standing-tap-heart = Tap the heart on your favourites, best first.
 standing-up-to = Pick up to { $count } items.
 standing-random = Who goes first is random.
-standing-choose = Choose favorites
+standing-choose = Choose favourites
 standing-your-pick = Your { $place } pick
 standing-leftovers = What's left is yours to choose
 standing-see-left = See what's left
