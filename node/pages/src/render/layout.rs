@@ -159,6 +159,10 @@ impl Frame {
         self.account().is_some_and(|account| account.role == Role::Creator)
     }
 
+    fn is_in_studio(&self) -> bool {
+        self.is_creator() && self.address().starts_with("/studio")
+    }
+
     pub fn is_operator(&self) -> bool {
         self.account().is_some_and(|account| account.role == Role::Operator)
     }

@@ -1,5 +1,6 @@
 //! What any template is built from: the layout, components, and values as text or HTML.
 
+pub mod clock;
 pub mod components;
 pub mod format;
 pub mod html;

@@ -16,6 +16,8 @@ pub const LANGUAGE_TTL_S: u64 = 365 * 86_400;
 /// The carrier that a creator has last shipped with on this browser, and how long it is kept, in seconds.
 pub const CARRIER_COOKIE: &str = "livedrop_carrier";
 pub const CARRIER_TTL_S: u64 = 180 * 86_400;
+/// The browser's time zone, which the studio's script sets.
+pub const ZONE_COOKIE: &str = "livedrop_zone";
 /// The log index of the browser's last write, so that the next page includes it even when another node serves it.
 pub const MIN_INDEX_COOKIE: &str = "livedrop_made";
 /// How long that index is requested from nodes, in seconds: many times the usual replication delay.

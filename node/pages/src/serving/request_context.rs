@@ -13,6 +13,7 @@ use axum::extract::FromRequestParts;
 use http::request::Parts;
 use http::{HeaderValue, Uri};
 use jiff::Timestamp;
+use jiff::tz::TimeZone;
 pub use livedrop_bridge::OffersGuests;
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::accounts::{Account, Role, Session};
@@ -20,6 +21,7 @@ use livedrop_texts::Language;
 
 use crate::api::ApiClient;
 use crate::branding::Branding;
+use crate::render::clock::Clock;
 use crate::render::layout::Frame;
 use crate::render::stencil::{Marks, Slot};
 use crate::serving::assets::StylePermit;
@@ -46,6 +48,8 @@ struct Inner {
     obstacle: Option<PageError>,
     settings: Settings,
     now: Timestamp,
+    /// The time zone of a browser that is in the studio.
+    reader_zone: Option<TimeZone>,
     /// Path and query of the requested page.
     address: String,
     /// Whether the request sends a form.
@@ -93,6 +97,11 @@ impl RequestContext {
     /// The node's current time, for live updates.
     pub fn current_time(&self) -> Timestamp {
         self.0.pages.now()
+    }
+
+    /// Writes times for this reader.
+    pub fn clock(&self) -> Clock {
+        Clock::new(self.current_time(), self.0.reader_zone.clone())
     }
 
     pub fn uses_test_gateway(&self) -> bool {
@@ -164,6 +173,7 @@ impl RequestContext {
             api: self.0.api.for_everybody(),
             account: None,
             obstacle: None,
+            reader_zone: None,
             address: String::new(),
             csrf_cookie: None,
             new_csrf_secret: OnceLock::new(),

@@ -3,33 +3,18 @@
 use livedrop_texts::t;
 use serde::Deserialize;
 
-/// The path of each section, and the id of its label.
-const SECTIONS: [(&str, &str); 9] = [
-    (OVERVIEW, "studio-nav-overview"),
-    ("/studio/drops", "studio-nav-drops"),
-    ("/studio/products", "studio-nav-products"),
-    ("/studio/orders", "studio-nav-orders"),
-    ("/studio/shipping", "studio-nav-shipping"),
-    ("/studio/customers", "studio-nav-customers"),
-    ("/studio/followers", "studio-nav-followers"),
-    ("/studio/earnings", "studio-nav-earnings"),
-    (FIRST_SETTING, "studio-nav-settings"),
-];
-
-const SETTINGS: [(&str, &str); 8] = [
-    (FIRST_SETTING, "studio-nav-profile"),
-    ("/studio/look", "studio-nav-look"),
-    ("/studio/seller-details", "studio-nav-seller-details"),
-    ("/studio/payments", "studio-nav-payouts"),
-    ("/studio/defaults", "studio-nav-defaults"),
-    ("/studio/notifications", "alerts-title"),
-    ("/studio/site", "studio-nav-site"),
-    ("/studio/webhooks", "studio-nav-webhooks"),
+/// The path of each place, the id of its label, and its icon.
+const PLACES: [(&str, &str, &str); 5] = [
+    (TODAY, "studio-nav-overview", "home"),
+    ("/studio/drops", "studio-nav-drops", "drop"),
+    ("/studio/products", "studio-nav-products", "shelf"),
+    (ORDERS, "studio-nav-orders", "parcel"),
+    (SHOP, "studio-nav-shop", "shop"),
 ];
 
 /// Parts of the studio, each with the guide that explains it. The first that a page belongs to applies.
 const GUIDES: [(&str, &str); 14] = [
-    (OVERVIEW, "/help/first-drop"),
+    (TODAY, "/help/first-drop"),
     ("/studio/products", "/help/drops#prepare-products"),
     ("/studio/drops", "/help/drops"),
     ("/studio/defaults", "/help/drops#set-shipping-and-tax"),
@@ -45,12 +30,14 @@ const GUIDES: [(&str, &str); 14] = [
     ("/studio/seller-details", "/help/money#enter-your-seller-details"),
 ];
 
-const OVERVIEW: &str = "/studio";
-const FIRST_SETTING: &str = "/studio/profile";
+const TODAY: &str = "/studio";
+const ORDERS: &str = "/studio/orders";
+const SHOP: &str = "/studio/shop";
 
 pub struct Link {
     pub path: &'static str,
     pub label: &'static str,
+    pub icon: &'static str,
     pub is_current: bool,
 }
 
@@ -73,15 +60,10 @@ pub struct SavedParams {
     pub saved: Option<String>,
 }
 
-/// The sections, as the page at `url` shows them.
-pub fn sections(url: &str) -> [Link; SECTIONS.len()] {
-    let current = if is_setting(url) { FIRST_SETTING } else { url };
-    SECTIONS.map(|entry| link(entry, current))
-}
-
-/// The tabs of the settings, if the page at `url` is one of them.
-pub fn settings(url: &str) -> Option<[Link; SETTINGS.len()]> {
-    is_setting(url).then(|| SETTINGS.map(|entry| link(entry, url)))
+/// The places, as the page at `url` shows them.
+pub fn places(url: &str) -> [Link; PLACES.len()] {
+    let current = place_of(url);
+    PLACES.map(|(path, label, icon)| Link { path, label: t(label), icon, is_current: path == current })
 }
 
 /// The guide for the page at `url`, or else the list of all guides.
@@ -89,17 +71,20 @@ pub fn guide(url: &str) -> &'static str {
     GUIDES.iter().find(|(path, _)| belongs_to(url, path)).map_or("/help", |(_, guide)| guide)
 }
 
-fn is_setting(url: &str) -> bool {
-    SETTINGS.iter().any(|(path, _)| belongs_to(url, path))
-}
-
-fn link((path, label): (&'static str, &'static str), url: &str) -> Link {
-    Link { path, label: t(label), is_current: belongs_to(url, path) }
+/// The shop has every page that belongs to no other place.
+fn place_of(url: &str) -> &'static str {
+    if belongs_to(url, "/studio/shipping") {
+        return ORDERS;
+    }
+    if belongs_to(url, "/studio/takedowns") {
+        return TODAY;
+    }
+    PLACES.into_iter().map(|(path, ..)| path).find(|path| belongs_to(url, path)).unwrap_or(SHOP)
 }
 
 fn belongs_to(url: &str, path: &str) -> bool {
     let Some(rest) = url.strip_prefix(path) else { return false };
-    rest.is_empty() || rest.starts_with('?') || (rest.starts_with('/') && path != OVERVIEW)
+    rest.is_empty() || rest.starts_with('?') || (rest.starts_with('/') && path != TODAY)
 }
 
 #[cfg(test)]
@@ -111,21 +96,17 @@ mod tests {
     }
 
     #[test]
-    fn a_page_is_in_one_section() {
-        for (url, section) in [
+    fn a_page_is_in_one_place() {
+        for (url, place) in [
             ("/studio", "/studio"),
             ("/studio?period=7", "/studio"),
             ("/studio/drops/drp_1/edit", "/studio/drops"),
             ("/studio/orders?q=kim", "/studio/orders"),
-            ("/studio/payments/return", "/studio/profile"),
+            ("/studio/payments/return", "/studio/shop"),
+            ("/studio/webhooks", "/studio/shop"),
+            ("/studio/shipping/pickups", "/studio/orders"),
         ] {
-            assert_eq!(current(sections(url)), [section], "{url}");
+            assert_eq!(current(places(url)), [place], "{url}");
         }
-    }
-
-    #[test]
-    fn only_settings_have_tabs() {
-        assert_eq!(settings("/studio/webhooks").map(current), Some(vec!["/studio/webhooks"]));
-        assert!(settings("/studio/products").is_none());
     }
 }

@@ -424,7 +424,7 @@ async fn mails_about_what_operators_decide_lead_to_the_decision() {
     reader.expect_alert("ops", "/ops/").await;
     shop.call("nell", "PUT /v1/me/seller_application", json!({"message": "Lamps from bottles."})).await;
     shop.call("ops", "PUT /v1/admin/seller_applications/usr_nell/decision", json!({"approved": true})).await;
-    reader.expect(SellerDecision, "nell", "Overview").await;
+    reader.expect(SellerDecision, "nell", "Today").await;
 
     let report = json!({
         "url": "https://shop.example/products/prd_lamp", "category": "fraud", "explanation": "A scam.", "name": "Rita",
@@ -439,7 +439,7 @@ async fn mails_about_what_operators_decide_lead_to_the_decision() {
     shop.call("ops", "PUT /v1/admin/takedowns/prd_lamp", json!({"ground": "terms", "reason": "A copy."})).await;
     reader.expect(Takedown, "mira", "/studio/takedowns").await;
     shop.call("ops", "DELETE /v1/admin/takedowns/prd_lamp", Value::Null).await;
-    reader.expect(Restored, "mira", "Overview").await;
+    reader.expect(Restored, "mira", "Today").await;
     assert_read(&reader, OF_OPERATORS);
 }
 

@@ -106,12 +106,12 @@ list-next-page = Nächste Seite
 # As in English
 layout-details = Details
 
-studio-nav-overview = Übersicht
+studio-nav-overview = Heute
 # As in English
 studio-nav-drops = Drops
-studio-nav-products = Produkte
+studio-nav-products = Regal
 studio-nav-orders = Bestellungen
-studio-nav-shipping = Versand
+studio-nav-shop = Laden
 studio-nav-followers = Follower
 studio-nav-earnings = Einnahmen
 studio-nav-settings = Einstellungen

@@ -12,6 +12,8 @@ studio-refused = { $field }: { $why }.
 
 studio-time = { $weekday }, { $day } { $year }, { $time }
 studio-time-in = { $time } ({ $place }, UTC{ $offset })
+clock-today = heute
+clock-date = { $weekday }, { $date }
 
 ## Die Seite eines Drops
 

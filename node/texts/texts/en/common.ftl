@@ -97,11 +97,11 @@ month-short-12 = Dec
 list-next-page = Next page
 layout-details = Details
 
-studio-nav-overview = Overview
+studio-nav-overview = Today
 studio-nav-drops = Drops
-studio-nav-products = Products
+studio-nav-products = Shelf
 studio-nav-orders = Orders
-studio-nav-shipping = Shipping
+studio-nav-shop = Shop
 studio-nav-followers = Followers
 studio-nav-earnings = Earnings
 studio-nav-settings = Settings

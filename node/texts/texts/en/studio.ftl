@@ -11,6 +11,8 @@ studio-refused = { $field }: { $why }.
 
 studio-time = { $weekday } { $day } { $year }, { $time }
 studio-time-in = { $time } in { $place } (UTC{ $offset })
+clock-today = today
+clock-date = { $weekday } { $date }
 
 ## The page of a drop
 

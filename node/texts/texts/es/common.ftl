@@ -100,12 +100,12 @@ month-short-12 = dic
 list-next-page = Página siguiente
 layout-details = Detalles
 
-studio-nav-overview = Resumen
+studio-nav-overview = Hoy
 # As in English
 studio-nav-drops = Drops
-studio-nav-products = Productos
+studio-nav-products = Estante
 studio-nav-orders = Pedidos
-studio-nav-shipping = Envíos
+studio-nav-shop = Tienda
 studio-nav-followers = Seguidores
 studio-nav-earnings = Ingresos
 studio-nav-settings = Ajustes

@@ -11,6 +11,8 @@ studio-refused = { $field }: { $why }.
 
 studio-time = { $weekday }, { $day } { $year }, { $time }
 studio-time-in = { $time } ({ $place }, UTC{ $offset })
+clock-today = hoy
+clock-date = { $weekday }, { $date }
 
 ## La página de un drop
 

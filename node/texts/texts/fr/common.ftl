@@ -132,12 +132,12 @@ month-short-12 = déc.
 list-next-page = Page suivante
 layout-details = Détails
 
-studio-nav-overview = Aperçu
+studio-nav-overview = Aujourd'hui
 # As in English
 studio-nav-drops = Drops
-studio-nav-products = Produits
+studio-nav-products = Étagère
 studio-nav-orders = Commandes
-studio-nav-shipping = Expéditions
+studio-nav-shop = Boutique
 studio-nav-followers = Abonnés
 studio-nav-earnings = Revenus
 studio-nav-settings = Paramètres

@@ -12,6 +12,8 @@ studio-refused = { $field } : { $why }.
 
 studio-time = { $weekday } { $day } { $year }, { $time }
 studio-time-in = { $time } ({ $place }, UTC{ $offset })
+clock-today = aujourd'hui
+clock-date = { $weekday } { $date }
 
 ## La page d'un drop
 

@@ -47,14 +47,8 @@ pub struct Footer<'a> {
 }
 
 #[derive(Template)]
-#[template(path = "layout/studio_sections.html")]
-pub struct StudioSections<'a> {
-    frame: &'a Frame,
-}
-
-#[derive(Template)]
-#[template(path = "layout/studio_settings.html")]
-pub struct StudioSettings<'a> {
+#[template(path = "layout/studio_places.html")]
+pub struct StudioPlaces<'a> {
     frame: &'a Frame,
 }
 
@@ -87,11 +81,7 @@ impl Frame {
         Safe(Footer { frame: self })
     }
 
-    pub fn studio_sections(&self) -> Safe<StudioSections<'_>> {
-        Safe(StudioSections { frame: self })
-    }
-
-    pub fn studio_settings(&self) -> Safe<StudioSettings<'_>> {
-        Safe(StudioSettings { frame: self })
+    pub fn studio_places(&self) -> Safe<StudioPlaces<'_>> {
+        Safe(StudioPlaces { frame: self })
     }
 }

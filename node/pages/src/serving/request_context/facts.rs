@@ -4,16 +4,19 @@ use axum::extract::Request;
 use http::header::ACCEPT_LANGUAGE;
 use http::{HeaderMap, Method};
 use jiff::Timestamp;
+use jiff::tz::TimeZone;
 use livedrop_bridge::NeedsPlainToken;
+use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::accounts::Account;
 use livedrop_texts::Language;
 
 use super::OffersGuests;
-use crate::serving::cookies::{CSRF_COOKIE, CookieJar, LANGUAGE_COOKIE};
+use crate::serving::cookies::{CSRF_COOKIE, CookieJar, LANGUAGE_COOKIE, ZONE_COOKIE};
 
 /// The fields that the context takes over are described there.
 pub(super) struct RequestFacts {
     pub now: Timestamp,
+    pub reader_zone: Option<TimeZone>,
     pub jar: CookieJar,
     pub min_index: Option<u64>,
     pub csrf_cookie: Option<String>,
@@ -36,6 +39,7 @@ impl RequestFacts {
         let wants_fragment = headers.contains_key("hx-request") && !headers.contains_key("hx-history-restore-request");
         RequestFacts {
             now,
+            reader_zone: reader_zone(jar, request),
             jar,
             min_index: jar.min_index(headers),
             csrf_cookie: jar.read(headers, CSRF_COOKIE).map(str::to_owned),
@@ -59,6 +63,15 @@ impl RequestFacts {
         let chosen = account.and_then(|account| Language::from_code(account.language.as_deref()?));
         chosen.unwrap_or(self.requested_language)
     }
+}
+
+/// Only the studio and its live updates use it, so the pages of a crowd do not look for it.
+fn reader_zone(jar: CookieJar, request: &Request) -> Option<TimeZone> {
+    let path = request.uri().path();
+    if !path.starts_with("/studio") && path != "/live" {
+        return None;
+    }
+    jar.read(request.headers(), ZONE_COOKIE).and_then(find_time_zone)
 }
 
 /// Whether the request comes from another page of this site.

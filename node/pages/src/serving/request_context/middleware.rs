@@ -59,6 +59,7 @@ fn new_context(pages: &Pages, facts: RequestFacts, visitor: Visitor) -> RequestC
         obstacle: visitor.obstacle,
         has_unread: visitor.has_unread,
         now: facts.now,
+        reader_zone: facts.reader_zone,
         jar: facts.jar,
         min_index_before: facts.min_index,
         csrf_cookie: facts.csrf_cookie,

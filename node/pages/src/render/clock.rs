@@ -1,0 +1,210 @@
+//! The short times of the studio, such as `Thu 8 pm`. A time zone is named only where it differs from the reader's.
+
+use jiff::tz::TimeZone;
+use jiff::{Timestamp, Zoned};
+use livedrop_proto::input::find_time_zone;
+use livedrop_texts::{Language, TimeStyle, t, text, weekday};
+
+use super::format::parse_time;
+
+/// A day that is further away than this has its year.
+const DAYS_WITHOUT_YEAR: i32 = 180;
+
+/// Writes timestamps of the API for one reader. What is no timestamp is written as nothing.
+#[derive(Clone)]
+pub struct Clock {
+    now: Timestamp,
+    /// Absent until the browser has named it, which takes JavaScript.
+    reader_zone: Option<TimeZone>,
+    always_has_date: bool,
+}
+
+impl Clock {
+    pub fn new(now: Timestamp, reader_zone: Option<TimeZone>) -> Self {
+        Clock { now, reader_zone, always_has_date: false }
+    }
+
+    /// A clock that writes the date of near days too: for paper, and where a date is being confirmed.
+    pub fn with_dates(&self) -> Self {
+        Clock { always_has_date: true, ..self.clone() }
+    }
+
+    /// By the reader's clocks: `today 3:50 pm`, `Thu 8 pm`, `Sat 16 Jan, 8 pm`.
+    pub fn time(&self, at: impl AsRef<str>) -> String {
+        self.time_in(at, "")
+    }
+
+    /// By the clocks of `zone`, or the reader's if it is empty: `Thu 8 pm (Chicago)`.
+    pub fn time_in(&self, at: impl AsRef<str>, zone: impl AsRef<str>) -> String {
+        let Some(at) = self.locate(at.as_ref(), zone.as_ref()) else { return String::new() };
+        self.day_and_hour(&at) + &self.zone_suffix(&at)
+    }
+
+    /// As [`time`](Clock::time), without the word for today.
+    pub fn hour(&self, at: impl AsRef<str>) -> String {
+        match self.locate(at.as_ref(), "") {
+            Some(today) if self.days_until(&today) == 0 => hour_of(&today) + &self.zone_suffix(&today),
+            _ => self.time(at),
+        }
+    }
+
+    /// `today`, `Thu`, `16 Jan`
+    pub fn day(&self, at: impl AsRef<str>) -> String {
+        self.day_in(at, "")
+    }
+
+    pub fn day_in(&self, at: impl AsRef<str>, zone: impl AsRef<str>) -> String {
+        let Some(at) = self.locate(at.as_ref(), zone.as_ref()) else { return String::new() };
+        match self.near_day(&at) {
+            Some(day) => day.to_owned(),
+            None => self.date(&at),
+        }
+    }
+
+    /// `Sat 9 am–12 pm`
+    pub fn period_in(&self, from: impl AsRef<str>, until: impl AsRef<str>, zone: impl AsRef<str>) -> String {
+        let Some(from) = self.locate(from.as_ref(), zone.as_ref()) else { return String::new() };
+        let Some(until) = self.locate(until.as_ref(), zone.as_ref()) else { return String::new() };
+        let start = self.day_and_hour(&from);
+        let suffix = self.zone_suffix(&from);
+
+        if from.date() == until.date() {
+            return format!("{start}–{}{suffix}", hour_of(&until));
+        }
+        format!("{start} – {}{suffix}", self.day_and_hour(&until))
+    }
+
+    /// `Monday 4 January`, if the reader's time zone is known.
+    pub fn today(&self) -> Option<String> {
+        let now = self.now.to_zoned(self.reader_zone.clone()?);
+        let date = livedrop_texts::time(&now, TimeStyle::Day);
+        Some(with_weekday(weekday(now.weekday(), false), date))
+    }
+
+    fn locate(&self, at: &str, zone: &str) -> Option<Zoned> {
+        let zone = if zone.is_empty() { self.reader_zone.clone() } else { find_time_zone(zone) };
+        Some(parse_time(at)?.to_zoned(zone.unwrap_or(TimeZone::UTC)))
+    }
+
+    fn days_until(&self, at: &Zoned) -> i32 {
+        let today = self.now.to_zoned(at.time_zone().clone()).date();
+        (at.date() - today).get_days()
+    }
+
+    /// A weekday alone always means the next one, so that last Saturday cannot be taken for this Saturday.
+    fn near_day(&self, at: &Zoned) -> Option<&'static str> {
+        if self.always_has_date {
+            return None;
+        }
+        match self.days_until(at) {
+            -1 => Some(t("ago-yesterday")),
+            0 => Some(t("clock-today")),
+            1..=6 => Some(weekday(at.weekday(), true)),
+            _ => None,
+        }
+    }
+
+    fn date(&self, at: &Zoned) -> String {
+        let is_far = self.days_until(at).abs() > DAYS_WITHOUT_YEAR;
+        livedrop_texts::time(at, if is_far { TimeStyle::Date } else { TimeStyle::ShortDay })
+    }
+
+    fn day_and_hour(&self, at: &Zoned) -> String {
+        match self.near_day(at) {
+            Some(day) => format!("{day} {}", hour_of(at)),
+            None => format!("{}, {}", with_weekday(weekday(at.weekday(), true), self.date(at)), hour_of(at)),
+        }
+    }
+
+    fn zone_suffix(&self, at: &Zoned) -> String {
+        let name = at.time_zone().iana_name().unwrap_or("UTC");
+        let is_readers = match &self.reader_zone {
+            Some(zone) => zone.to_offset(at.timestamp()) == at.offset(),
+            // The seller has chosen the zone of a drop, whereas UTC is what remains without a choice.
+            None => name != "UTC",
+        };
+        if is_readers {
+            return String::new();
+        }
+
+        // A name such as Etc/GMT+5 has no city, and its sign is the reverse of its offset's.
+        if name.starts_with("Etc/") {
+            return format!(" (UTC{})", at.strftime("%:z"));
+        }
+        let city = name.rsplit('/').next().unwrap_or(name);
+        format!(" ({})", city.replace('_', " "))
+    }
+}
+
+fn with_weekday(name: &'static str, date: String) -> String {
+    text("clock-date").with("weekday", name).with("date", date).to_string()
+}
+
+/// `8 pm` or `8:30 pm` in English, and `20:00` in the other languages.
+fn hour_of(at: &Zoned) -> String {
+    let pattern = match Language::current() {
+        Language::English if at.minute() == 0 => "%-I %P",
+        Language::English => "%-I:%M %P",
+        _ => "%H:%M",
+    };
+    at.strftime(pattern).to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const CHICAGO: &str = "America/Chicago";
+    const THURSDAY_EVENING: &str = "2027-01-08T02:00:00Z";
+
+    /// It is Monday evening in Chicago, and already Tuesday in UTC.
+    fn reader_in(zone: &str) -> Clock {
+        Clock::new("2027-01-05T01:00:00Z".parse().expect("a time"), find_time_zone(zone))
+    }
+
+    #[test]
+    fn a_time_is_as_short_as_it_can_be_without_doubt() {
+        for (at, written) in [
+            ("2027-01-02T18:00:00Z", "Sat 2 Jan, 12 pm"),
+            ("2027-01-03T06:00:00Z", "yesterday 12 am"),
+            ("2027-01-04T21:05:00Z", "today 3:05 pm"),
+            (THURSDAY_EVENING, "Thu 8 pm"),
+            ("2027-01-11T15:00:00Z", "Mon 11 Jan, 9 am"),
+            ("2028-01-07T02:00:00Z", "Thu 6 January 2028, 8 pm"),
+            ("soon", ""),
+        ] {
+            assert_eq!(reader_in(CHICAGO).time(at), written);
+        }
+        assert_eq!(reader_in(CHICAGO).hour("2027-01-04T21:05:00Z"), "3:05 pm");
+        assert_eq!(reader_in(CHICAGO).today().as_deref(), Some("Monday 4 January"));
+    }
+
+    #[test]
+    fn a_zone_is_named_where_the_readers_clocks_differ() {
+        for (reader, zone, written) in [
+            ("America/Winnipeg", CHICAGO, "Thu 8 pm"),
+            (CHICAGO, "America/New_York", "Thu 9 pm (New York)"),
+            (CHICAGO, "Etc/GMT+5", "Thu 9 pm (UTC-05:00)"),
+            ("Mars/Olympus", CHICAGO, "Thu 8 pm"),
+            ("Mars/Olympus", "", "Fri 2 am (UTC)"),
+        ] {
+            assert_eq!(reader_in(reader).time_in(THURSDAY_EVENING, zone), written);
+        }
+    }
+
+    #[test]
+    fn a_period_names_a_second_day_only_if_it_has_one() {
+        let until = |end: &str| reader_in(CHICAGO).period_in(THURSDAY_EVENING, end, CHICAGO);
+        assert_eq!(until("2027-01-08T03:30:00Z"), "Thu 8 pm–9:30 pm");
+        assert_eq!(until("2027-01-08T07:00:00Z"), "Thu 8 pm – Fri 1 am");
+    }
+
+    #[test]
+    fn each_language_has_its_own_way() {
+        let clock = reader_in(CHICAGO).with_dates();
+        assert_eq!(
+            Language::ALL.map(|language| language.within(|| clock.time(THURSDAY_EVENING))),
+            ["Thu 7 Jan, 8 pm", "Do., 7. Jan., 20:00", "jeu. 7 janv., 20:00", "jue, 7 ene, 20:00"]
+        );
+    }
+}
