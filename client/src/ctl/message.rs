@@ -28,14 +28,20 @@ pub enum Command {
 }
 
 #[derive(Debug, Args)]
-#[command(group(ArgGroup::new("audience").required(true).multiple(true).args(["followers", "drop", "pickup_at"])))]
+#[command(group(ArgGroup::new("audience").required(true).multiple(true).args(["followers", "drop", "pickup_at", "product"])))]
 pub struct AudienceFlags {
     /// Your followers
-    #[arg(long, conflicts_with_all = ["drop", "pickup_at"])]
+    #[arg(long, conflicts_with_all = ["drop", "pickup_at", "sku", "product"])]
     followers: bool,
     /// The buyers of this drop, with its early access
     #[arg(long, value_name = "ID")]
     drop: Option<String>,
+    /// Only the buyers of this item, also those who were refunded
+    #[arg(long)]
+    sku: Option<String>,
+    /// The buyers of this product, also those who were refunded
+    #[arg(long, value_name = "ID")]
+    product: Option<String>,
     /// The buyers whose pickup slot starts at this time, as `sales pickups` prints it
     #[arg(long, value_name = "TIME")]
     pickup_at: Option<String>,
@@ -51,6 +57,8 @@ impl AudienceFlags {
         }
         MessageAudience::builder()
             .maybe_drop_id(self.drop)
+            .maybe_sku(self.sku)
+            .maybe_product_id(self.product)
             .maybe_pickup_at(self.pickup_at)
             .maybe_place(self.place)
             .build()
@@ -175,6 +183,10 @@ fn show(context: &Context, message: &CreatorMessage) -> Result<(), CommandError>
 }
 
 fn describe_audience(to: &MessageAudience) -> String {
-    let parts: Vec<&str> = [&to.drop_id, &to.pickup_at, &to.place].into_iter().flatten().map(String::as_str).collect();
+    let parts: Vec<&str> = [&to.drop_id, &to.product_id, &to.sku, &to.pickup_at, &to.place]
+        .into_iter()
+        .flatten()
+        .map(String::as_str)
+        .collect();
     if parts.is_empty() { "followers".to_owned() } else { parts.join(" ") }
 }

@@ -1,5 +1,6 @@
 //! `sales`
 
+pub(super) mod bulk_refund;
 mod print;
 mod swap;
 
@@ -99,8 +100,8 @@ pub enum Command {
     Refund(RefundArgs),
     /// List unshipped orders of all your drops that go to the same address, largest group first
     SharedAddresses(PageFlags),
-    /// Refund orders in full and restock their units, after showing the amount; exit code 1 if one is skipped
-    RefundOrders(shared_addresses::Selection),
+    /// Refund orders in full, or an item for all its buyers, after showing the amount; exit code 1 if one is skipped
+    RefundOrders(bulk_refund::BulkRefundArgs),
 }
 
 #[derive(Debug, Args)]
@@ -124,9 +125,15 @@ pub struct PeriodArgs {
 
 #[derive(Debug, Args)]
 pub struct FilterArgs {
-    /// A name, an email address or a reference
+    /// A name, an email address, a reference or an item
     #[arg(long, value_name = "TEXT")]
     search: Option<String>,
+    /// Only orders with this item
+    #[arg(long)]
+    sku: Option<String>,
+    /// Only orders with this product
+    #[arg(long, value_name = "ID")]
+    product: Option<String>,
     /// Only orders with this status; refunded includes partial refunds
     #[arg(long, value_parser = status_parser())]
     status: Option<SaleFilter>,
@@ -217,6 +224,7 @@ impl FilterArgs {
     fn into_query(self) -> SalesQuery {
         let PeriodArgs { drop, from, to } = self.period;
         let query = SalesQuery::builder().maybe_q(self.search).maybe_status(self.status);
+        let query = query.maybe_sku(self.sku).maybe_product_id(self.product);
         query.maybe_drop_id(drop).maybe_from(from).maybe_to(to).maybe_pickup_at(self.pickup_at).build()
     }
 }
@@ -308,7 +316,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
         Command::Refund(args) => refund(context, args).await?,
         Command::SharedAddresses(page) => return shared_addresses::list_of(context, None, page).await,
-        Command::RefundOrders(orders) => return shared_addresses::refund_of(context, None, orders).await,
+        Command::RefundOrders(args) => return bulk_refund::run(context, args).await,
     }
     Ok(Exit::Ok)
 }

@@ -1,14 +1,13 @@
-//! `drop shared-addresses` and `drop refund`, and the same for all drops: `sales shared-addresses` and `sales refund-orders`.
+//! `drop shared-addresses` and `drop refund`, and for all drops `sales shared-addresses`.
 
 use clap::Args;
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::shared_addresses::{BulkRefund, BulkRefundRequest};
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
-use super::{money, prompt};
+use super::sales::bulk_refund::{self, BulkRefundArgs};
 
 #[derive(Debug, Args)]
 pub struct SharedAddressesArgs {
@@ -22,12 +21,6 @@ pub struct SharedAddressesArgs {
 pub struct RefundOrdersArgs {
     /// The drop
     id: String,
-    #[command(flatten)]
-    selection: Selection,
-}
-
-#[derive(Debug, Args)]
-pub struct Selection {
     /// The ids of at most 200 orders
     #[arg(required = true, value_name = "ORDER")]
     orders: Vec<String>,
@@ -82,37 +75,6 @@ pub async fn list_of(context: &Context, drop: Option<&str>, page: PageFlags) -> 
 }
 
 pub async fn refund(context: &Context, args: RefundOrdersArgs) -> Result<Exit, CommandError> {
-    refund_of(context, Some(&args.id), args.selection).await
-}
-
-/// Without a drop, the orders may be of any.
-pub async fn refund_of(context: &Context, drop: Option<&str>, args: Selection) -> Result<Exit, CommandError> {
-    let what = format!("the orders of {} cannot be refunded", drop.unwrap_or("your drops"));
-    let send = async |request: BulkRefundRequest| {
-        let refund = context
-            .signed_in(&what, async |client| match drop {
-                Some(id) => client.refund_orders(id, &request).await,
-                None => client.refund_sales(&request).await,
-            })
-            .await?;
-        for order in &refund.skipped {
-            print_note(&format!("{} is skipped: {}", order.order_id, order.detail));
-        }
-        Ok::<BulkRefund, CommandError>(refund)
-    };
-    let mut refund = send(BulkRefundRequest::dry_run(args.orders.clone())).await?;
-    let mut is_complete = refund.skipped.is_empty();
-    if !args.dry_run && !refund.order_ids.is_empty() {
-        let (amount, orders, units) = (money::show(&refund.amount), refund.order_ids.len(), refund.units);
-        prompt::confirm(context, &format!("Refund {amount} and restock (orders: {orders}, units: {units})?"))?;
-        refund = send(BulkRefundRequest::new(refund.order_ids, refund.amount)).await?;
-        is_complete &= refund.skipped.is_empty();
-    }
-    let fields = vec![
-        ("orders", refund.order_ids.len().to_string()),
-        ("units", refund.units.to_string()),
-        (if args.dry_run { "would refund" } else { "refunding" }, money::show(&refund.amount)),
-    ];
-    context.output.record(&refund, fields)?;
-    Ok(if is_complete { Exit::Ok } else { Exit::Failed })
+    let RefundOrdersArgs { id, orders, dry_run } = args;
+    bulk_refund::run(context, BulkRefundArgs { orders, drop: Some(id), dry_run, ..BulkRefundArgs::default() }).await
 }

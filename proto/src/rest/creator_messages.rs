@@ -6,7 +6,7 @@ use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 /// Whom a message is for: the buyers whose paid orders match all fields, or without any field the creator's followers.
-/// An order that was refunded in full counts only if its drop was cancelled.
+/// An order that was refunded in full counts only if its drop was cancelled, or with `sku` or `product_id`.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, IntoParams, Builder)]
 #[builder(on(String, into))]
@@ -23,11 +23,16 @@ pub struct MessageAudience {
     /// The place of that pickup, if slots in several places start then.
     #[schema(min_length = 1, max_length = 100)]
     pub place: Option<String>,
+    /// An item that the order has. Without `drop_id`, the items with this sku in all drops.
+    #[schema(min_length = 1, max_length = 64)]
+    pub sku: Option<String>,
+    /// `prd_…`: a product that the order has, in any variant.
+    pub product_id: Option<String>,
 }
 
 impl MessageAudience {
     pub fn is_followers(&self) -> bool {
-        self.drop_id.is_none() && self.pickup_at.is_none()
+        self.drop_id.is_none() && self.pickup_at.is_none() && self.sku.is_none() && self.product_id.is_none()
     }
 }
 

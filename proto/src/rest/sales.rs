@@ -286,12 +286,18 @@ impl SaleFilter {
 #[non_exhaustive]
 pub struct SalesQuery {
     /// A text with a reference, an order id, an email address or a tracking number, or words of the buyer's name, shipping
-    /// name or email address before the `@`. Words also match by their first three or more letters, and names by their
-    /// initials. Case and accents are ignored. An API key needs the scope `fulfil` to find anything but references and ids.
+    /// name or email address before the `@`, or of the product, variant and sku of one line. Words also match by their
+    /// first three or more letters, and names by their initials. Case and accents are ignored. An API key
+    /// needs the scope `fulfil` to find anything but references and ids.
     #[param(max_length = 320)]
     pub q: Option<String>,
     /// A drop, with its early access.
     pub drop_id: Option<String>,
+    /// An item that the order has, also if it was refunded. After a swap, that is the new item.
+    #[param(max_length = 64)]
+    pub sku: Option<String>,
+    /// `prd_…`: a product that the order has, in any variant.
+    pub product_id: Option<String>,
     #[param(inline)]
     pub status: Option<SaleFilter>,
     /// The first day of `paid_at`, in UTC.
@@ -306,9 +312,17 @@ pub struct SalesQuery {
     /// The last `receipt_date`.
     #[param(example = "2026-12-31")]
     pub receipt_to: Option<String>,
-    /// The start of a pickup slot: its confirmed orders, by descending id. Only `drop_id` can be given with it.
+    /// The start of a pickup slot: its confirmed orders, by descending id. Not with `q`, `status` or days.
     #[param(example = "2026-11-28T08:00:00Z")]
     pub pickup_at: Option<String>,
+}
+
+impl SalesQuery {
+    /// Whether a line of a listed order is one that `sku` and `product_id` ask for.
+    pub fn asks_for(&self, line: &OrderLine) -> bool {
+        self.sku.as_ref().is_none_or(|sku| *sku == line.sku)
+            && self.product_id.as_ref().is_none_or(|id| *id == line.product_id)
+    }
 }
 
 /// Orders that have changed since a cursor.

@@ -51,7 +51,7 @@ pub struct SharedAddressOrder {
     pub product_name: Option<String>,
 }
 
-/// Orders that are to be refunded in full, with their units going back into stock.
+/// Orders that are to be refunded in full, or in which one item is.
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -64,17 +64,34 @@ pub struct BulkRefundRequest {
     pub dry_run: bool,
     /// The `amount` of the dry run. Nothing is refunded if the sum would be more. Required unless `dry_run` is true.
     pub max_amount: Option<Money>,
+    /// Refunds only the units of this item, also those that were shipped or collected.
+    #[schema(min_length = 1, max_length = 64)]
+    pub sku: Option<String>,
+    /// `prd_…`: as `sku`, for all variants of a product.
+    pub product_id: Option<String>,
+    /// Whether the units can be sold again, unless their buyer has got some of them. When absent, `true` for whole orders,
+    /// and `false` with `sku` or `product_id`.
+    pub restock: Option<bool>,
 }
 
 impl BulkRefundRequest {
     /// Asks what refunding these orders would cost.
     pub fn dry_run(order_ids: Vec<String>) -> Self {
-        BulkRefundRequest { order_ids, dry_run: true, max_amount: None }
+        BulkRefundRequest { order_ids, dry_run: true, max_amount: None, sku: None, product_id: None, restock: None }
     }
 
     /// Refunds these orders, for at most this sum.
     pub fn new(order_ids: Vec<String>, max_amount: Money) -> Self {
-        BulkRefundRequest { order_ids, dry_run: false, max_amount: Some(max_amount) }
+        BulkRefundRequest { dry_run: false, max_amount: Some(max_amount), ..BulkRefundRequest::dry_run(order_ids) }
+    }
+
+    /// Refunds only the lines with this sku and product, as far as these are given.
+    pub fn of_item(self, sku: Option<String>, product_id: Option<String>) -> Self {
+        BulkRefundRequest { sku, product_id, ..self }
+    }
+
+    pub fn with_restock(self, restock: bool) -> Self {
+        BulkRefundRequest { restock: Some(restock), ..self }
     }
 }
 
@@ -85,7 +102,7 @@ pub struct BulkRefund {
     pub order_ids: Vec<String>,
     /// Their sum, including shipping.
     pub amount: Money,
-    /// The units that go back into stock, each when its refund is completed.
+    /// The units that are refunded. Those of a whole order are restocked when its refund is completed.
     pub units: u64,
     pub skipped: Vec<SkippedOrder>,
 }

@@ -327,6 +327,8 @@ features! {
     MessageMails = 7,
     /// A buyer gets a limited number of messages from one creator, however they are addressed.
     RecipientLimits = 7,
+    /// A creator can write to the buyers of one item or product.
+    ItemAudiences = 7,
     /// An account can unsubscribe from one creator, and following subscribes.
     Subscriptions = 7,
     /// A refund without progress is given up and can be retried, and an operator can settle a payment.

@@ -26,6 +26,19 @@ pub fn name_terms(name: &str) -> Vec<String> {
     terms
 }
 
+/// As [`name_terms`] without the initials, so that the size `M` does not find every mug.
+pub fn item_terms(name: &str) -> Vec<String> {
+    let mut terms = name_terms(name);
+    terms.retain(|term| term.chars().count() > 1);
+    terms.extend(plain_words(name));
+    terms
+}
+
+/// The words of a text, without case and accents.
+pub fn plain_words(text: &str) -> Vec<String> {
+    words(text).map(|word| plain(&fold(word))).filter(|word| !word.is_empty()).collect()
+}
+
 /// The whole address, and the words before its `@` with their beginnings, also without digits at their end.
 pub fn email_terms(email: &str) -> Vec<String> {
     let Some((mailbox, _)) = email.rsplit_once('@') else { return Vec::new() };
@@ -60,7 +73,7 @@ pub fn readings(query: &str) -> Vec<Vec<String>> {
 
     let rest = others.join(" ");
     let before = rest.rsplit_once('@').map_or(rest.as_str(), |(before, _)| before);
-    let all: Vec<String> = words(before).map(|word| plain(&fold(word))).filter(|word| !word.is_empty()).collect();
+    let all = plain_words(before);
     let spelled_out: Vec<String> = all.iter().filter(|word| word.len() > 1).cloned().collect();
     readings.push(all);
 

@@ -29,7 +29,7 @@ operations! {
         200: "A page.",
     }
 
-    /// Refund and restock several orders of any of the caller's drops.
+    /// Refund several orders of any of the caller's drops, or one item in them.
     ///
     /// As `POST /v1/drops/{id}/refunds`. The orders must have one currency.
     RefundSales {
@@ -41,11 +41,14 @@ operations! {
         202: "The refunds that were requested.",
     }
 
-    /// Refund and restock several orders of a drop.
+    /// Refund several orders of a drop, or one item in them.
     ///
     /// Each order is refunded in full, and its units go back into stock when the refund is completed. Send it with `dry_run`
     /// first to learn the amount, then with that amount as `max_amount`. Orders that are shipped, disputed, unpaid or already
     /// refunded are skipped, so the request can be repeated. The drop must be the caller's own.
+    ///
+    /// With `sku` or `product_id`, all that is left of that item is refunded in each order, whether it was shipped or not. The
+    /// shipping cost goes back with the last units of an unshipped order. `GET /v1/me/sales` lists the orders of an item.
     RefundOrders(id: "`drp_…`") {
         POST "/v1/drops/{id}/refunds",
         tag: "drops",

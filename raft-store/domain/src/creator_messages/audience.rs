@@ -40,19 +40,24 @@ pub fn buyers(
         }
     };
     let rehearsals = Rehearsals::read(view)?;
+    let item = audience.item();
     let mut buyers = Vec::new();
     // Most orders are of the same drop as the one before them, and a drop can be large.
     let mut drop: Option<Drop> = None;
     let mut is_drop_included = false;
     for (_, id) in &positions {
         let Some(order) = orders::get(view, *id)? else { continue };
+        if !item.is_in(&order) {
+            continue;
+        }
+
         if drop.as_ref().is_none_or(|drop| drop.id != order.drop_id) {
             drop = drops::get(view, order.drop_id)?;
             is_drop_included = drop.as_ref().map_or(Ok(false), |drop| includes(view, audience, drop))?;
         }
-        // A cancellation refunds all orders, and their buyers may be owed an explanation.
+        // Buyers who were refunded because a drop was cancelled, or an item was lost, may be owed an explanation.
         let is_cancelled = drop.as_ref().is_some_and(|drop| drop.phase == Phase::Cancelled);
-        let is_buyer = order.status == Status::Confirmed || is_cancelled;
+        let is_buyer = order.status == Status::Confirmed || is_cancelled || item.is_set();
         if is_drop_included && is_buyer && !rehearsals.has_order(view, order.id)? {
             buyers.extend(as_recipient(view, &order)?.map(|recipient| (order.buyer_id, recipient)));
         }

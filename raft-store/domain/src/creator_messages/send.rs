@@ -17,6 +17,8 @@ const PLACE_MAX: usize = 100;
 ///
 /// Rejects, in this order: `BadField`, `DropNotFound`, `NotVerified`, `Reported`, and what the limits reject.
 pub(super) fn send(tx: &mut Tx, entry: &Entry, command: SendMessage) -> Result<Reply, ApplyError> {
+    ensure(!command.audience.item().is_set() || tx.has(Feature::ItemAudiences), Rejection::BadField)?;
+
     let is_new = table::get(tx, command.message_id)?.is_none();
     ensure(Feature::CreatorMessages.is_active(tx)? && is_valid(&command) && is_new, Rejection::BadField)?;
     if let Some(id) = command.audience.drop_id {
@@ -64,6 +66,7 @@ fn is_valid(command: &SendMessage) -> bool {
     fits(&content.subject, SUBJECT_MAX)
         && fits(&content.text, TEXT_MAX)
         && audience.place.as_deref().is_none_or(is_place_valid)
+        && audience.sku.as_deref().is_none_or(|sku| fits(sku, drops::SKU_MAX))
         && command.delay_ms <= DELAY_MAX_MS
 }
 

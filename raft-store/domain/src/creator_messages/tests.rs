@@ -165,3 +165,24 @@ fn complaints_of_three_readers_stop_messages_to_followers_until_an_operator_resu
     machine.run(ResumeInvitations { creator_id: CREATOR }).expect("the messages are stopped");
     machine.run(to_followers(3)).expect("the second has reached nobody");
 }
+
+#[test]
+fn a_message_about_an_item_reaches_only_its_buyers() {
+    let mut machine = Machine::with_followers(1);
+    machine.run(account(1_007, accounts::Role::Buyer)).expect("the address is free");
+    let (order, _) = machine.paid(1, 7, 1);
+    let of_sku = |sku: &str| Audience { sku: Some(sku.to_owned()), ..to_buyers(0).audience };
+    let of_product = |id| Audience { product_id: Some(id), ..Audience::default() };
+
+    for (n, audience, recipients) in [
+        (1, of_sku(&order.sku), 1),
+        (2, of_sku("another"), 0),
+        (3, of_product(order.product_id), 1),
+        (4, of_product(crate::ProductId::from_u128(999)), 0),
+    ] {
+        machine.run(SendMessage { audience, ..to_followers(n) }).expect("it is the first to them");
+        wait(&mut machine, DELAY_MS);
+        assert_eq!(stored(&machine, n).map(|message| message.recipients), Some(recipients), "message {n}");
+    }
+    assert_eq!([order.buyer_id, FOLLOWER].map(|account| received(&machine, account)), [2, 0]);
+}

@@ -2,7 +2,8 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::{AccountId, DAY_MS, DropId, HOUR_MS, MessageId, OrderId, Timestamp, sales};
+use crate::orders::ItemFilter;
+use crate::{AccountId, DAY_MS, DropId, HOUR_MS, MessageId, OrderId, ProductId, Timestamp, sales};
 
 /// The longest subject, in characters.
 pub const SUBJECT_MAX: usize = 100;
@@ -27,11 +28,20 @@ pub struct Audience {
     /// The place of that pickup.
     #[n(2)]
     pub place: Option<String>,
+    /// An item of the drop. Since state version 7, like the next one.
+    #[n(3)]
+    pub sku: Option<String>,
+    #[n(4)]
+    pub product_id: Option<ProductId>,
 }
 
 impl Audience {
     pub fn is_followers(&self) -> bool {
-        self.drop_id.is_none() && self.pickup_at.is_none()
+        self.drop_id.is_none() && self.pickup_at.is_none() && self.sku.is_none() && self.product_id.is_none()
+    }
+
+    pub fn item(&self) -> ItemFilter {
+        ItemFilter { sku: self.sku.clone(), product_id: self.product_id }
     }
 }
 

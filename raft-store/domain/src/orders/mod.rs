@@ -25,6 +25,7 @@ mod admission;
 mod bookings;
 mod conduct;
 mod id_filter;
+mod item_filter;
 mod limits;
 mod lines;
 mod messages;
@@ -53,6 +54,7 @@ pub(crate) use bookings::{expected_booking, first_due_reminder, reminder_key, up
 pub use conduct::{DECLINES_PER_HOUR, had_recent_decline, wait_after_declines};
 pub(crate) use conduct::{excuse, forget, may_be_of_stranger, record_decline, record_hand_over, rewind_conduct};
 pub(crate) use id_filter::{NewestOrderIds, is_taken};
+pub use item_filter::ItemFilter;
 pub(crate) use limits::{claim_card, forget_claims};
 pub use lines::{LINES_MAX, Line, LineUnits, StoredLine};
 pub use messages::{

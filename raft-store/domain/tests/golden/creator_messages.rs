@@ -76,7 +76,7 @@ pub fn shop() -> Machine {
 }
 
 fn audience() -> Audience {
-    Audience { drop_id: Some(DROP), pickup_at: Some(NOW), place: Some("Market".into()) }
+    Audience { drop_id: Some(DROP), pickup_at: Some(NOW), place: Some("Market".into()), sku: None, product_id: None }
 }
 
 fn content() -> Content {
@@ -112,6 +112,8 @@ fn messages_of_creators_keep_their_bytes() {
     let queued = Some(QueuedMails { pending: 1, sent: 2, failed: 3, unknown: 4 });
     let counted = Message { left_out: Some(5), queued, ..message() };
     check("creator-messages.txt", vec![("message", message()), ("with queued mails", counted)]);
+    let of_item = Audience { sku: Some("M".into()), product_id: Some(domain::ProductId::from_u128(3)), ..audience() };
+    check("creator-message-audiences.txt", vec![("of an item", of_item)]);
     check("creator-message-contents.txt", vec![("content", content())]);
     let buyer = Recipient { order_id: Some(ORDER), awaits_goods: true, is_left_out: None };
     let left_out = Recipient { is_left_out: Some(true), ..buyer };

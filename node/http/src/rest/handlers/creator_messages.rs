@@ -11,7 +11,7 @@ use livedrop_domain::creator_messages::{
 use livedrop_domain::messaging::{self, Kind, Progress};
 use livedrop_domain::notifications::Position;
 use livedrop_domain::orders::{self, Order};
-use livedrop_domain::{AccountId, DropId, FatalError, MessageId, Timestamp, View, accounts, drops, follows};
+use livedrop_domain::{AccountId, DropId, FatalError, Feature, MessageId, Timestamp, View, accounts, drops, follows};
 use livedrop_proto::input;
 use livedrop_proto::rest::creator_messages as api;
 use livedrop_proto::rest::notifications::{InboxEntry, Notification};
@@ -19,6 +19,7 @@ use livedrop_proto::rest::pickup::Pickup;
 use livedrop_proto::rest::{Consistency, List};
 use livedrop_texts::text;
 
+use super::sales::item_filter;
 use crate::rest::body::{Json, Params};
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
@@ -51,6 +52,10 @@ pub async fn send(
     let delay_ms = u64::from(body.delay_seconds.unwrap_or(api::NewMessage::DELAY_SECONDS)) * 1_000;
     validator.ensure(delay_ms <= DELAY_MAX_MS, "/delay_seconds", from_to(0, DELAY_MAX_MS / 1_000));
     validator.finish()?;
+    if audience.item().is_set() {
+        state.require(Feature::ItemAudiences)?;
+    }
+
     let is_test = body.test == Some(true);
     if is_test {
         state.ensure_mail()?;
@@ -204,7 +209,8 @@ fn parse_audience(validator: &mut Validator, to: &api::MessageAudience, prefix: 
         validator.length(place, 1..=Pickup::PLACE_MAX, &pointer("place"));
         validator.ensure(to.pickup_at.is_some(), &pointer("place"), text("message-field-place"));
     }
-    Audience { drop_id, pickup_at, place: to.place.clone() }
+    let item = item_filter::parse(validator, prefix, to.sku.as_deref(), to.product_id.as_deref());
+    Audience { drop_id, pickup_at, place: to.place.clone(), sku: item.sku, product_id: item.product_id }
 }
 
 fn parse_content(validator: &mut Validator, body: &api::NewMessage) -> Content {
@@ -266,6 +272,8 @@ fn shape(view: &dyn View, message: &Message, now: Timestamp) -> Result<api::Crea
     let to = api::MessageAudience::builder()
         .maybe_drop_id(message.audience.drop_id.map(|id| id.to_string()))
         .maybe_pickup_at(message.audience.pickup_at.map(format::time))
+        .maybe_sku(message.audience.sku.clone())
+        .maybe_product_id(message.audience.product_id.map(|id| id.to_string()))
         .maybe_place(message.audience.place.clone());
     Ok(api::CreatorMessage::builder()
         .id(message.id.to_string())

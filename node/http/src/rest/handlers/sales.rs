@@ -3,6 +3,7 @@
 pub mod corrections;
 pub mod csv;
 pub mod drop_cache;
+pub mod item_filter;
 pub mod pickups;
 mod search;
 mod selection;

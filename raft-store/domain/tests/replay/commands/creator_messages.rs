@@ -9,15 +9,15 @@ use proptest::prelude::*;
 use proptest::sample::select;
 
 use super::messaging::account;
-use super::{creator, drop_id};
+use super::{creator, drop_id, sku};
 
 pub fn creator_message_commands() -> BoxedStrategy<Command> {
     let pickup_at = option::weighted(0.1, Just(Timestamp(1)));
-    let audience = (option::of(drop_id()), pickup_at);
+    let audience = (option::of(drop_id()), pickup_at, option::weighted(0.2, sku()));
     let subject = select(vec!["Firing", "Glazing", "Opening", "Packing", ""]);
     let send = (message_id(), creator(), audience, subject, prop::bool::weighted(0.1), select(vec![0, 0, 5_000_u64]));
-    let send = send.prop_map(|(message_id, creator_id, (drop_id, pickup_at), subject, is_test, delay_ms)| {
-        let audience = Audience { drop_id, pickup_at, place: None };
+    let send = send.prop_map(|(message_id, creator_id, (drop_id, pickup_at, sku), subject, is_test, delay_ms)| {
+        let audience = Audience { drop_id, pickup_at, place: None, sku, product_id: None };
         let content = Content { subject: subject.to_owned(), text: "Soon.".to_owned() };
         Command::from(SendMessage { message_id, creator_id, audience, content, is_test, delay_ms })
     });

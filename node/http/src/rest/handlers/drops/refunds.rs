@@ -1,11 +1,14 @@
-//! Refunds and restocks several orders at once.
+//! Refunds several orders at once, in full or one item in each.
+//!
+//! Each refund is for all that is left of its order or item. So a request that is repeated, or that was interrupted, refunds
+//! only what is missing.
 
 use std::collections::HashSet;
 
 use axum::extract::{Path, State};
 use futures_util::future::join_all;
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::orders::{self, Order, Status};
+use livedrop_domain::orders::{self, ItemFilter, Order, Status};
 use livedrop_domain::payments::{self, ItemizedRefund, RefundItems, RefundQuote, Refundable};
 use livedrop_domain::{AccountId, DropId, FatalError, Money, OrderId, Rejection, View, drops};
 use livedrop_proto::rest::Consistency;
@@ -18,6 +21,7 @@ use super::status::ensure_owner;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::handlers::sales::drop_cache::DropCache;
+use crate::rest::handlers::sales::item_filter;
 use crate::rest::middleware::identity::Seller;
 use crate::rest::problem::{Problem, list_of, requested_language};
 use crate::rest::response::ApiResponse;
@@ -27,7 +31,30 @@ use crate::rest::{AppState, consistency, error_codes};
 /// An order with its refund, or with the reason why it is skipped.
 type Planned = (Order, Result<RefundQuote, Text>);
 
-/// Refund and restock several orders of a drop.
+/// What the refunds of one request have in common.
+struct Terms {
+    creator_id: AccountId,
+    item: ItemFilter,
+    restock: bool,
+}
+
+impl Terms {
+    /// The state machine rejects this command if the amount has changed since the quote, or if units that it would
+    /// restock were shipped.
+    fn command(&self, order: &Order, quote: &RefundQuote) -> ItemizedRefund {
+        ItemizedRefund {
+            order_id: order.id,
+            creator_id: Some(self.creator_id),
+            items: RefundItems { amount: quote.ends_order.then_some(quote.amount), ..RefundItems::default() },
+            restock: self.restock && quote.can_restock,
+            expected_refundable: Some(quote.refundable),
+            lines: self.item.is_set().then(|| self.item.units_left(order)),
+            expected_amount: Some(quote.amount),
+        }
+    }
+}
+
+/// Refund several orders of a drop, or one item in them.
 pub async fn refund(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
@@ -39,7 +66,7 @@ pub async fn refund(
     refund_orders(state, creator_id, Some(parse_id(&id)?), headers, context, body).await
 }
 
-/// Refund and restock several orders of any of the caller's drops.
+/// Refund several orders of any of the caller's drops, or one item in them.
 pub async fn refund_own(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
@@ -63,7 +90,9 @@ async fn refund_orders(
     validator.ensure(!body.order_ids.is_empty(), "/order_ids", text("field-no-orders"));
     validator.ensure(body.order_ids.len() <= ORDERS_MAX, "/order_ids", list_of(ORDERS_MAX));
     validator.ensure(body.dry_run || body.max_amount.is_some(), "/max_amount", text("field-max-amount"));
+    let item = item_filter::parse(&mut validator, "/", body.sku.as_deref(), body.product_id.as_deref());
     validator.finish()?;
+
     let get = |view: &dyn View| {
         let mut cache = DropCache::default();
         let found = body.order_ids.iter().map(|order_id| read_order(view, &mut cache, order_id, creator_id));
@@ -78,12 +107,14 @@ async fn refund_orders(
     let foreign = || text(if drop.is_some() { "field-order-of-drop" } else { "field-own-order" });
 
     let (mut validator, mut seen, mut plan) = (Validator::default(), HashSet::new(), Vec::<Planned>::new());
-    let named: HashSet<OrderId> = found.iter().flatten().map(|(order, _)| order.id).collect();
+    let emptied = found.iter().flatten().filter(|(order, _)| item.is_all_of(order));
+    let emptied: HashSet<OrderId> = emptied.map(|(order, _)| order.id).collect();
     for (index, found) in found.into_iter().enumerate() {
         let own = found.filter(|(order, _)| is_of_drop(order));
         let own = validator.require(own, &format!("/order_ids/{index}"), foreign());
         if let Some((order, refundable)) = own.filter(|(order, _)| seen.insert(order.id)) {
-            let quote = full_refund(&order, refundable.map(|one| one.together_with(|id| named.contains(&id))));
+            let refundable = refundable.map(|one| one.together_with(|id| emptied.contains(&id)));
+            let quote = plan_refund(&order, refundable, &item);
             plan.push((order, quote));
         }
     }
@@ -106,7 +137,10 @@ async fn refund_orders(
         let amount = format!("{} {}", planned.amount.decimal(), price.currency);
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-refunds-more").with("amount", amount)));
     }
-    let index = request_refunds(&state, &context, creator_id, &mut plan).await?;
+
+    let restock = body.restock.unwrap_or(!item.is_set());
+    let terms = Terms { creator_id, item, restock };
+    let index = request_refunds(&state, &context, &terms, &mut plan).await?;
     Ok(ApiResponse::json(StatusCode::ACCEPTED, &shape(&plan)).at(index.max(read.index)))
 }
 
@@ -126,16 +160,29 @@ fn read_order(
     Ok(Some((order, refundable.transpose()?)))
 }
 
-/// The refund of all that is left, or why the order cannot be refunded and restocked.
-fn full_refund(order: &Order, refundable: Option<Refundable>) -> Result<RefundQuote, Text> {
+/// The refund of all that is left of the item, or else of the order. The error says why the order is skipped.
+fn plan_refund(order: &Order, refundable: Option<Refundable>, item: &ItemFilter) -> Result<RefundQuote, Text> {
     let explain = |rejection| Problem::from(Rejection::Payments(rejection)).detail().clone();
-    match refundable.filter(|_| order.status == Status::Confirmed) {
-        None => Err(explain(payments::Rejection::WrongStatus { status: order.status })),
-        Some(refundable) if refundable.payment.is_disputed() => Err(explain(payments::Rejection::Disputed)),
-        Some(_) if order.is_shipped() => Err(text("detail-refunds-shipped")),
-        Some(_) if order.collected_at().is_some() => Err(text("pickup-no-restock")),
-        Some(refundable) => refundable.quote(RefundItems::default(), &[]).map_err(explain),
+    let (Some(refundable), Status::Confirmed) = (refundable, order.status) else {
+        return Err(explain(payments::Rejection::WrongStatus { status: order.status }));
+    };
+    if refundable.payment.is_disputed() {
+        return Err(explain(payments::Rejection::Disputed));
     }
+
+    let mut lines = Vec::new();
+    if item.is_set() {
+        lines = item.units_left(order);
+        // A refund without lines would be one of the whole order.
+        if lines.is_empty() {
+            return Err(text("refund-item-not-left"));
+        }
+    } else if order.is_shipped() {
+        return Err(text("detail-refunds-shipped"));
+    } else if order.collected_at().is_some() {
+        return Err(text("pickup-no-restock"));
+    }
+    refundable.quote(RefundItems::default(), &lines).map_err(explain)
 }
 
 /// Proposes all refunds together, so that they share log entries, and marks those that are rejected. Returns the last log
@@ -143,46 +190,25 @@ fn full_refund(order: &Order, refundable: Option<Refundable>) -> Result<RefundQu
 async fn request_refunds(
     state: &AppState,
     context: &Context,
-    requested_by: AccountId,
+    terms: &Terms,
     plan: &mut [Planned],
 ) -> Result<u64, Problem> {
     let mut proposals = Vec::new();
     for (order, planned) in plan.iter_mut() {
         let Ok(quote) = planned.clone() else { continue };
-        let proposal = request_refund(state, context, requested_by, order.id, quote);
+        let proposal = state.propose(&context.request_id, terms.command(order, &quote));
         proposals.push(async move { (planned, proposal.await) });
     }
     let mut last_index = 0;
     for (planned, result) in join_all(proposals).await {
         match result {
-            Ok(index) => last_index = last_index.max(index),
+            Ok((_, index)) => last_index = last_index.max(index),
             Err(problem) if problem.code().status >= 500 => return Err(problem.after_change()),
             Err(problem) if problem.code().status == 422 => *planned = Err(text("detail-refunds-changed")),
             Err(problem) => *planned = Err(problem.detail().clone()),
         }
     }
     Ok(last_index)
-}
-
-/// The state machine rejects the refund if its amount has changed since the quote, or if the order was shipped.
-async fn request_refund(
-    state: &AppState,
-    context: &Context,
-    requested_by: AccountId,
-    order_id: OrderId,
-    quote: RefundQuote,
-) -> Result<u64, Problem> {
-    let amount = Some(quote.amount);
-    let refund = ItemizedRefund {
-        order_id,
-        creator_id: Some(requested_by),
-        items: RefundItems { amount: amount.filter(|_| quote.ends_order), ..RefundItems::default() },
-        restock: quote.can_restock,
-        expected_refundable: Some(quote.refundable),
-        lines: None,
-        expected_amount: amount,
-    };
-    Ok(state.propose(&context.request_id, refund).await?.1)
 }
 
 /// Reasons are in the language of this task.
@@ -193,7 +219,7 @@ fn bulk_refund_shape(plan: &[Planned], price: Money) -> api::BulkRefund {
             Ok(quote) => {
                 order_ids.push(order.id.to_string());
                 sum += quote.amount;
-                units += u64::from(order.units_left());
+                units += u64::from(quote.units);
             }
             Err(reason) => {
                 skipped.push(

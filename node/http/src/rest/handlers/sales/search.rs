@@ -1,4 +1,4 @@
-//! Finds a creator's orders by the name or email address of their buyers, or by a tracking number.
+//! Finds a creator's orders by the name or email address of their buyers, by a tracking number, or by an item.
 //!
 //! Shipping names are encrypted, and nothing about a person may outlast its retention. So nothing is stored for this:
 //! a node builds an [`Index`] of hashes in memory, from the creator's list of changed orders, and brings it up to date
@@ -21,9 +21,12 @@ use livedrop_domain::accounts::{self, Account};
 use livedrop_domain::sales::{self, Filter, Position, Sale, Scope};
 use livedrop_domain::shipping::{self, Shipment, StoredAddress};
 use livedrop_domain::{AccountId, FatalError, OrderId, View, orders};
-use livedrop_workers::search::people::{email_terms, name_terms, tracking_term};
+use livedrop_proto::rest::drops::DEFAULT_SKU;
+use livedrop_proto::rest::lines::OrderLine;
+use livedrop_workers::search::people::{email_terms, item_terms, name_terms, plain_words, tracking_term};
 use tokio::time::Instant;
 
+use super::drop_cache::DropCache;
 use super::selection::Selection;
 use super::shape::chosen_name;
 use crate::rest::handlers::delivery::recipient::Recipient;
@@ -34,7 +37,7 @@ use index::Index;
 
 /// A creator with at most this many orders needs no index.
 const UNINDEXED_MAX: u64 = 100;
-/// The most orders in the index of one creator, and of all together. Each takes about half a kilobyte.
+/// The most orders in the index of one creator, and of all together. One with a few lines takes under a kilobyte.
 const INDEX_ORDERS_MAX: usize = 250_000;
 const TOTAL_ORDERS_MAX: usize = 400_000;
 /// The most creators with an index.
@@ -132,7 +135,8 @@ async fn refresh(state: &AppState, shared: &SharedIndex, creator: AccountId) -> 
         let buyers = read.step(step).await?;
         let is_last = buyers.len() < STEP_ORDERS;
         for mut buyer in buyers {
-            let terms = buyer.terms(state).await?;
+            let mut terms = buyer.terms(state).await?;
+            terms.extend(buyer.lines.iter().flat_map(line_terms));
             index.update(buyer.order_id, &buyer.sale, &terms);
         }
         shared.orders.store(index.len(), Ordering::Relaxed);
@@ -144,8 +148,9 @@ async fn refresh(state: &AppState, shared: &SharedIndex, creator: AccountId) -> 
     }
 }
 
-/// At most `limit` orders within `range` whose buyers have all `terms`, newest first. If too many had to be checked to
-/// find them, or the index is still being built, also the position of the last one that was checked.
+/// At most `limit` orders within `range` whose buyers have all `terms`, or that have the item of the query, newest first.
+/// If too many had to be checked to find them, or the index is still being built, also the position of the last one that
+/// was checked.
 pub async fn find(
     state: &AppState,
     selection: &Selection,
@@ -154,6 +159,7 @@ pub async fn find(
     limit: usize,
 ) -> Result<(Vec<Position>, Option<Position>), Problem> {
     let &Selection { reader, scope, filter, .. } = selection;
+    let item_words = plain_words(selection.query.as_deref().unwrap_or_default());
     let (mut pending, mut current) = (index_of(state, reader.creator_id)?, None);
     let (mut found, mut checked) = (Vec::new(), 0);
     while found.len() < limit && !range.is_empty() {
@@ -191,7 +197,7 @@ pub async fn find(
         let buyers = read_state(&*state.backend, read)?.value;
         for mut buyer in buyers {
             let own = buyer.terms(state).await?;
-            if terms.iter().all(|term| own.contains(term)) {
+            if terms.iter().all(|term| own.contains(term)) || buyer.has_item(&item_words) {
                 found.push((buyer.sale.paid_at, buyer.order_id));
                 if found.len() == limit {
                     break;
@@ -227,10 +233,12 @@ struct Buyer {
     account: Option<Account>,
     address: Option<StoredAddress>,
     shipments: Vec<Shipment>,
+    lines: Vec<OrderLine>,
 }
 
 impl Buyer {
     fn read_all(view: &dyn View, ids: impl Iterator<Item = OrderId>) -> Result<Vec<Buyer>, FatalError> {
+        let mut drops = DropCache::default();
         let read = |order_id| {
             let found = sales::get(view, order_id)?.zip(orders::get(view, order_id)?);
             let (sale, order) =
@@ -239,9 +247,16 @@ impl Buyer {
             let has_address = account.is_some() && (order.shipping.is_some() || order.pickup.is_some());
             let address = if has_address { shipping::address(view, &order)? } else { None };
             let shipments = if order.is_shipped() { shipping::shipments(view, order_id)? } else { Vec::new() };
-            Ok(Buyer { order_id, sale, account, address, shipments })
+            let lines = drops.named_lines(view, &order)?;
+            Ok(Buyer { order_id, sale, account, address, shipments, lines })
         };
         ids.map(read).collect()
+    }
+
+    /// All words must be of one line: a blue bowl and a red mug are no blue mug.
+    fn has_item(&self, words: &[String]) -> bool {
+        let has_all = |terms: Vec<String>| words.iter().all(|word| terms.contains(word));
+        !words.is_empty() && self.lines.iter().map(line_terms).any(has_all)
     }
 
     async fn terms(&mut self, state: &AppState) -> Result<Vec<String>, Problem> {
@@ -257,4 +272,12 @@ impl Buyer {
         }
         Ok(terms)
     }
+}
+
+fn line_terms(line: &OrderLine) -> Vec<String> {
+    let mut terms: Vec<String> = line.product.iter().chain(&line.variant).flat_map(|name| item_terms(name)).collect();
+    if line.sku != DEFAULT_SKU {
+        terms.extend(item_terms(&line.sku));
+    }
+    terms
 }

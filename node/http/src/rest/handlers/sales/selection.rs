@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use livedrop_consensus::backend::read_state;
+use livedrop_domain::orders::ItemFilter;
 use livedrop_domain::payments::{self, Rehearsals};
 use livedrop_domain::sales::{self, Dispatch, Filter, Position, Sale, Scope};
 use livedrop_domain::view::ScanOrder;
@@ -15,7 +16,7 @@ use livedrop_texts::text;
 use livedrop_workers::search::people::readings;
 
 use super::drop_cache::DropCache;
-use super::{NO_ORDER, Reader, search, shape};
+use super::{NO_ORDER, Reader, item_filter, search, shape};
 use crate::rest::handlers::drops::status::ensure_owner;
 use crate::rest::long_reads::STEP_ORDERS;
 use crate::rest::problem::Problem;
@@ -42,7 +43,8 @@ pub struct Selection {
     status: Option<api::SaleFilter>,
     range: Range<Position>,
     receipt_days: Option<Range<u32>>,
-    query: Option<String>,
+    item: ItemFilter,
+    pub query: Option<String>,
     /// Whether positions have the start of a pickup slot instead of the time of payment.
     is_by_slot: bool,
 }
@@ -57,7 +59,9 @@ impl Selection {
         let has_days = query.from.is_some() || query.to.is_some() || is_by_receipt;
         let has_others = typed.is_some() || query.status.is_some() || has_days;
         validator.ensure(slot.is_none() || !has_others, "pickup_at", text("field-pickup-at-alone"));
+        let item = item_filter::parse(&mut validator, "", query.sku.as_deref(), query.product_id.as_deref());
         validator.finish()?;
+
         let paid = parse_days(query.from.as_deref(), query.to.as_deref())?;
         let dated = parse_named_days(
             ("receipt_from", query.receipt_from.as_deref()),
@@ -77,6 +81,7 @@ impl Selection {
             status: query.status,
             receipt_days: is_by_receipt.then_some(dated),
             is_by_slot: slot.is_some(),
+            item,
             query: typed.map(str::to_owned),
         })
     }
@@ -104,7 +109,7 @@ impl Selection {
         mut range: Range<Position>,
         limit: usize,
     ) -> Result<(Vec<Position>, Option<Position>), Problem> {
-        if self.filter != Filter::ToShip && self.receipt_days.is_none() {
+        if self.filter != Filter::ToShip && self.receipt_days.is_none() && !self.item.is_set() {
             return self.find(state, range, limit).await;
         }
         let (mut wanted, mut skipped, mut step) = (Vec::new(), 0, limit);
@@ -141,7 +146,7 @@ impl Selection {
                 }
                 None => true,
             };
-            if has_status && is_dated {
+            if has_status && is_dated && self.item.is_in(&order) {
                 kept.push((at, id));
             }
         }

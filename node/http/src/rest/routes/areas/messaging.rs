@@ -68,7 +68,7 @@ pub fn register(routes: &mut Registry) {
         .scope(Right::Sell)
         .rejects(&[&INVALID_REQUEST, &SELLER_NOT_APPROVED, &TAKEN_DOWN, &TOO_MANY_MESSAGES])
         .rejects_if(&EMAIL_NOT_VERIFIED, "a test needs a confirmed address.")
-        .rejects_if(&WRONG_STATUS, "a test needs a shop that sends email.");
+        .rejects_if(&WRONG_STATUS, "a test needs a shop that sends email, and an item needs a finished upgrade.");
     routes.add::<op::ListMessages, _>(creator_messages::list).scope(Right::Read);
     routes.add::<op::ReadMessage, _>(creator_messages::read).scope(Right::Read).rejects(&[&NOT_FOUND]);
     routes.add::<op::StopMessage, _>(creator_messages::stop).scope(Right::Sell).rejects(&[&NOT_FOUND]);
