@@ -25,7 +25,7 @@ pub struct ImportProductsArgs {
     file: PathBuf,
     #[command(flatten)]
     reading: ListArgs,
-    /// The ISO 4217 currency of prices without one
+    /// The ISO 4217 currency of prices without one [default: that of your newest product]
     #[arg(long, value_name = "CODE")]
     currency: Option<String>,
     /// Also update existing products; without this they are left unchanged
@@ -58,6 +58,13 @@ pub async fn import(
     ImportProductsArgs { file, reading, currency, update, draft }: ImportProductsArgs,
 ) -> Result<Exit, CommandError> {
     let list = list_file::open(&file, &reading, ListKind::Products)?;
+    let currency = match currency {
+        // A dry run also works without a shop.
+        None if !list.names_currencies() && reading.dry_run => usual_currency(context).await.unwrap_or_default(),
+        None if !reading.dry_run => usual_currency(context).await?,
+        given => given,
+    };
+
     if reading.dry_run {
         return list_file::dry_run(context, &list, ListKind::Products, Defaults::currency(currency.as_deref()));
     }
@@ -101,6 +108,14 @@ pub async fn import(
     ];
     context.output.record(&sum, fields)?;
     Ok(exit)
+}
+
+/// The currency of the account's newest product.
+async fn usual_currency(context: &Context) -> Result<Option<String>, CommandError> {
+    let query = ListOwnProducts::builder().limit(1).consistency(Consistency::Linearizable).build();
+    let what = "your products cannot be listed";
+    let mut page = context.signed_in(what, async |client| client.sales().own_products(&query).await).await?;
+    Ok(page.items.pop().map(|product| product.price.currency))
 }
 
 /// The account's products and drafts, newest first.

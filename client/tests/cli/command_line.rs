@@ -515,8 +515,9 @@ async fn product_imports_are_idempotent() {
     let ended = shell.run(&line).await;
     assert!(ended.code == 2 && ended.stderr.contains("--currency"), "{ended:?}");
     assert!(cluster.list("/v1/products").await.is_empty());
-    for (added, already) in [(2, 0), (0, 2)] {
-        let ended = shell.run(&format!("{line} --currency EUR")).await;
+    // The second time, the seller has a currency.
+    for (flag, added, already) in [(" --currency EUR", 2, 0), ("", 0, 2)] {
+        let ended = shell.run(&format!("{line}{flag}")).await;
         assert!(ended.code == 2 && ended.stderr.contains("line 4: `1,234` may be 1234 or 1.234"), "{ended:?}");
         let sum: Value = serde_json::from_str(&ended.stdout).unwrap();
         assert_eq!((&sum["added"], &sum["already"]), (&added.into(), &already.into()));

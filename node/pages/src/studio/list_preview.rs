@@ -154,6 +154,8 @@ fn field_label(field: &str) -> &'static str {
         "price" => "import-field-price",
         "sale_price" => "import-field-sale-price",
         "currency" => "import-field-currency",
+        "quantity" => "import-field-quantity",
+        "sold" => "import-field-sold",
         "tags" => "import-field-tags",
         "image_url" => "import-field-image-url",
         "handle" => "import-field-handle",

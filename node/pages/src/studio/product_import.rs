@@ -9,6 +9,7 @@ use livedrop_proto::rest::product_batches::ProductBatch;
 use livedrop_proto::rest::{Consistency, operations as op};
 
 use super::list_preview::{ListForm, ListPreview, Remarks};
+use super::product::usual_currency;
 use super::wording::translated;
 use crate::forms::form::UploadForm;
 use crate::render::layout::{Frame, Page};
@@ -54,7 +55,8 @@ impl ImportPage {
 
 pub async fn show(context: RequestContext) -> Result<Page, PageError> {
     context.require_creator()?;
-    Page::render(&ImportPage::new(&context))
+    let currency = usual_currency(&context).await?;
+    Page::render(&ImportPage { currency, ..ImportPage::new(&context) })
 }
 
 /// Importing a list again adds nothing twice.
@@ -68,6 +70,10 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
         table: fields.table,
         ..ImportPage::new(&context)
     };
+    if page.currency.is_empty() {
+        page.currency = usual_currency(&context).await?;
+    }
+
     let file = match form.read(&page.table, ListKind::Products) {
         Ok(file) => file,
         Err(why) => {

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use super::{
-    EncodingHint, ImportFile, InputError, Layout, Record, accounts, cell, items, normalize_column, parcels, people,
-    products, shortened,
+    EncodingHint, ImportFile, InputError, Layout, Record, accounts, cell, is_known, items, normalize_column, parcels,
+    people, products, shortened,
 };
 
 /// Marks the name of a column that was assigned by hand. No normalized name contains it.
@@ -57,7 +57,7 @@ impl ListKind {
 
     pub(super) fn field_of(self, name: &str) -> Option<&'static str> {
         let name = name.trim_start_matches(ASSIGNED);
-        let known = self.fields().iter().find(|(_, names)| names.contains(&name)).map(|(field, _)| *field);
+        let known = self.fields().iter().find(|(_, names)| is_known(name, &[*names])).map(|(field, _)| *field);
         let has_consent = matches!(self, ListKind::Followers | ListKind::People);
         known.or_else(|| people::field_by_part(name).filter(|_| has_consent))
     }

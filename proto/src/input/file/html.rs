@@ -65,6 +65,28 @@ pub fn to_text(html: &str, keeps_lines: bool) -> String {
     writer.text
 }
 
+/// Decodes entities such as `&quot;` in plain text. Unlike a browser it needs their semicolon, so `cut&copy` stays.
+pub fn decode_entities(text: &str) -> String {
+    let mut parts = text.split('&');
+    let mut decoded = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let is_name = |name: &str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'#');
+        let Some((name, rest)) = part.split_once(';').filter(|(name, _)| is_name(name)) else {
+            decoded.extend(["&", part]);
+            continue;
+        };
+
+        let entity = format!("&{name};");
+        for token in tokens(&entity) {
+            if let Token::String(letters) = token {
+                decoded.push_str(&String::from_utf8_lossy(&letters));
+            }
+        }
+        decoded.push_str(rest);
+    }
+    decoded
+}
+
 fn tokens(html: &str) -> impl Iterator<Item = Token> + '_ {
     let mut emitter = DefaultEmitter::default();
     // So that `<` in a script begins no tag.

@@ -254,12 +254,18 @@ pub struct Record {
 impl Record {
     /// The value of the first of these columns that is not empty. Those that were assigned by hand go first.
     fn get(&self, names: &[&str]) -> Option<&str> {
+        self.find(names).map(|(_, value)| value)
+    }
+
+    /// As [`get`](Record::get), with the name of the column.
+    fn find(&self, names: &[&str]) -> Option<(&str, &str)> {
         let value = |alias: &&str| {
-            let mut named = self.names.iter().zip(&self.values).filter(|(name, _)| name == alias);
-            named.find_map(|(_, value)| cell(value))
+            let columns = self.names.iter().zip(&self.values);
+            let mut named = columns.filter(|(name, _)| fits(name.as_bytes(), alias.as_bytes()));
+            named.find_map(|(name, value)| Some((name.as_str(), cell(value)?)))
         };
         let is_assigned = |(name, _): &(&str, &str)| name.starts_with(ASSIGNED) && is_known(name, &[names]);
-        self.cells().find(is_assigned).map(|(_, value)| value).or_else(|| names.iter().find_map(value))
+        self.cells().find(is_assigned).or_else(|| names.iter().find_map(value))
     }
 
     /// The values of all of these columns.
@@ -291,7 +297,19 @@ impl Record {
 
 /// Whether a normalized name of a column is one of those that a caller looks for.
 fn is_known(name: &str, known: &[&[&str]]) -> bool {
-    known.iter().any(|names| names.contains(&name.trim_start_matches(ASSIGNED)))
+    let name = name.trim_start_matches(ASSIGNED).as_bytes();
+    known.iter().any(|names| names.iter().any(|alias| fits(name, alias.as_bytes())))
+}
+
+/// In an alias, `#` stands for a number, a last `$` for the code of a currency, and a last `*` for anything.
+fn fits(name: &[u8], alias: &[u8]) -> bool {
+    match (name, alias) {
+        ([], []) | (_, [b'*']) => true,
+        (_, [b'$']) => words::currency_codes().any(|code| code.as_bytes().eq_ignore_ascii_case(name)),
+        ([b'0'..=b'9', rest @ ..], [b'#', after @ ..]) => fits(rest, after) || fits(rest, alias),
+        ([letter, rest @ ..], [expected, after @ ..]) => *letter == *expected && fits(rest, after),
+        _ => false,
+    }
 }
 
 /// The text of a cell, if it has one. Databases export an empty cell as `NULL` or `\N`, and label programs write

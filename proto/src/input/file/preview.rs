@@ -44,7 +44,9 @@ impl ImportFile {
                     let price = &listed.product.price;
                     let price = format!("{} {}", price.decimal(), price.currency);
                     let (tags, variants) = (listed.product.tags.join(", "), first_variants(&listed.product.variants));
-                    Ok([listed.product.name, price, tags].into_iter().chain(variants).collect())
+                    let units: u64 = listed.quantities.iter().sum();
+                    let units = (units > 0).then(|| format!("× {units}"));
+                    Ok([listed.product.name, price, tags].into_iter().chain(variants).chain(units).collect())
                 });
                 PreviewRow { notes, ..row(values) }
             })),

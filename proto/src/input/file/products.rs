@@ -5,8 +5,10 @@
 mod by_name;
 mod columns;
 mod images;
+mod options;
 mod own_export;
 mod prices;
+mod quantities;
 mod rows;
 mod texts;
 mod unknown;
@@ -16,14 +18,14 @@ use std::collections::HashMap;
 pub(super) use columns::FIELDS;
 pub use columns::PRODUCT_COLUMNS;
 
-use super::words::{is_no, is_one_of, is_yes};
-use super::{Entry, ImportFile, InputError, Record};
+use super::words::{currency_codes, is_no, is_one_of, is_yes};
+use super::{Entry, ImportFile, InputError, ListKind, Record, normalize_column};
 use crate::rest::models::NewProduct;
 use crate::rest::products::CreateProduct;
 use by_name::ProductsByName;
 use columns::{
-    ARCHIVED, CURRENCY, DRAFT, HANDLE, ID, NAME, PARENT, PUBLISHED, SAFETY_INFORMATION, SKU, SQUARESPACE, STATUS,
-    VISIBILITY,
+    ARCHIVED, CURRENCY, DRAFT, HANDLE, ID, NAME, PARENT, PUBLISHED, SAFETY_INFORMATION, SKU, SQUARE, SQUARESPACE,
+    STATUS, VISIBILITY,
 };
 use prices::Prices;
 use rows::ProductRows;
@@ -45,9 +47,12 @@ const PUBLIC: &[&str] = &[
     "publié",
     "activo",
     "publicado",
+    "available",
+    "instock",
+    "forsale",
+    "verfügbar",
+    "disponible",
 ];
-/// Currencies whose codes are no common words, sizes or initials.
-const CURRENCY_CODES: &str = "AUD BRL CAD CHF CNY CZK DKK EUR GBP HKD HUF INR JPY KRW MXN NOK NZD PLN SEK SGD USD ZAR";
 
 /// The variants of a file that is sent to a node. A short row can list choices that make hundreds.
 const UPLOAD_VARIANTS_MAX: usize = 100_000;
@@ -71,6 +76,8 @@ pub struct CatalogProduct {
     pub has_status: bool,
     /// Whether a price is zero or unclear. Then it is a draft, and changes no price of a product that exists.
     pub is_price_in_doubt: bool,
+    /// The units of each of its variants, or else of the product. Only a new product gets them.
+    pub quantities: Vec<u64>,
     /// What is imported differently than the list has it.
     pub notes: Vec<InputError>,
 }
@@ -98,7 +105,9 @@ impl ImportFile {
 
     /// The products of a list, each with its variants. `currency` applies to prices without one.
     pub fn catalog(&self, currency: Option<&str>) -> Vec<Entry<CatalogProduct>> {
-        let mut grouped = self.grouped_rows();
+        let currency = self.currency_of_prices(currency);
+        let mut by_name = ProductsByName::default();
+        let mut grouped = self.grouped_rows(&mut by_name);
         let unknown = unknown::Columns::of(self);
         grouped.sort_by_key(|entry| entry.position);
         let mut records = self.records();
@@ -115,7 +124,8 @@ impl ImportFile {
                 }
                 let own = own.result?;
                 unknown.check(&own)?;
-                product(&own, &rows, currency).inspect(|listed| variants += listed.product.variants.len())
+                product(&own, rows, by_name.is_split(&own), currency.clone()?)
+                    .inspect(|listed| variants += listed.product.variants.len())
             })
         };
         grouped.into_iter().map(with_own_row).collect()
@@ -123,18 +133,41 @@ impl ImportFile {
 
     /// Whether prices may have a currency of their own.
     pub fn names_currencies(&self) -> bool {
-        self.has_column(CURRENCY)
+        self.has_column(CURRENCY) || self.currency_of_prices(None) != Ok(None)
+    }
+
+    /// The currency that a heading such as `Price (CAD)` names, or else `default`.
+    fn currency_of_prices<'a>(&self, default: Option<&'a str>) -> Result<Option<&'a str>, InputError> {
+        let mut currencies: Vec<Option<&'a str>> = Vec::new();
+        for column in self.columns(ListKind::Products).into_iter().filter(|column| column.field == Some("price")) {
+            let heading = normalize_column(&column.heading.replace('€', "EUR").replace('£', "GBP")).to_uppercase();
+            // French words such as `valeur` end like a code.
+            let is_word = column.heading.ends_with("eur") && !column.heading.contains([' ', '_']);
+            let named: Option<&'a str> = currency_codes().find(|code| heading.ends_with(*code) && !is_word);
+            currencies.push(named.or(default));
+        }
+
+        currencies.dedup_by_key(|currency| currency.map(str::to_uppercase));
+        match currencies[..] {
+            [] => Ok(default),
+            [currency] => Ok(currency),
+            _ => Err(invalid!(
+                "input-product-currencies",
+                "it has prices in several currencies; ignore all of those columns but one"
+            )),
+        }
     }
 
     /// Merges variants into their products, wherever they are in the list: it may have been sorted.
-    fn grouped_rows(&self) -> Vec<Entry<ProductRows>> {
+    fn grouped_rows(&self, by_name: &mut ProductsByName) -> Vec<Entry<ProductRows>> {
         let (mut all, mut variants) = (Vec::<Entry<ProductRows>>::new(), Vec::new());
         let mut indexes: HashMap<String, usize> = HashMap::new();
-        let mut by_name = ProductsByName::default();
+        let mut above: Option<usize> = None;
         for entry in self.records() {
             if let Ok(record) = &entry.result
                 && let Some(found) = by_name.add(record, all.len())
             {
+                above = Some(found.index);
                 if found.is_own_row {
                     all[found.index].position = entry.position;
                 }
@@ -143,13 +176,26 @@ impl ImportFile {
                 }
                 continue;
             }
-            let parent = entry.result.as_ref().ok().and_then(|record| parent_key(record, &indexes));
-            let follows = |record: &Record| record.has(SQUARESPACE) && record.get(NAME).is_none();
-            let previous = all.len().checked_sub(1).filter(|_| entry.result.as_ref().is_ok_and(follows));
-            if let Some(parent) = parent.map(Parent::Key).or(previous.map(Parent::Index)) {
+
+            if let (Ok(record), Some(index)) = (&entry.result, above)
+                && continues_above(record)
+            {
+                if let Ok(rows) = &mut all[index].result {
+                    rows.add(ProductRows::of_variant(record));
+                } else {
+                    let why =
+                        invalid!("input-product-unread-parent", "it is a variant, and a row above it cannot be read");
+                    all.push(entry.and_then(|_| Err(why)));
+                }
+                continue;
+            }
+
+            if let Some(parent) = entry.result.as_ref().ok().and_then(|record| parent_key(record, &indexes)) {
                 variants.push((parent, entry.and_then(|record| Ok(ProductRows::of_variant(&record)))));
                 continue;
             }
+
+            above = Some(all.len());
             all.push(entry.and_then(|record| {
                 record.get(NAME).ok_or_else(no_name)?;
                 for (prefix, names) in [("handle:", HANDLE), ("id:", ID), ("sku:", SKU)] {
@@ -161,18 +207,10 @@ impl ImportFile {
             }));
         }
         for (parent, Entry { location, position, result }) in variants {
-            let index = match &parent {
-                Parent::Key(key) => indexes.get(key).or_else(|| indexes.get(&key.replacen("sku:", "id:", 1))).copied(),
-                Parent::Index(index) => Some(*index),
-            };
-            match (index.map(|index| &mut all[index].result), result, parent) {
-                (Some(Ok(rows)), Ok(variant), _) => rows.add(variant),
-                (_, _, Parent::Index(_)) => {
-                    let why =
-                        invalid!("input-product-unread-parent", "it is a variant, and a row above it cannot be read");
-                    all.push(Entry { location, position, result: Err(why) });
-                }
-                (_, _, Parent::Key(parent)) => {
+            let index = indexes.get(&parent).or_else(|| indexes.get(&parent.replacen("sku:", "id:", 1))).copied();
+            match (index.map(|index| &mut all[index].result), result) {
+                (Some(Ok(rows)), Ok(variant)) => rows.add(variant),
+                _ => {
                     let parent = parent.split_once(':').map_or("", |(_, name)| name);
                     let orphan = invalid!(
                         "input-product-orphan",
@@ -187,10 +225,12 @@ impl ImportFile {
     }
 }
 
-/// How the product of a variant is found.
-enum Parent {
-    Key(String),
-    Index(usize),
+/// Whether a row is a variant of the product above it, as in Squarespace and in spreadsheets with merged cells.
+fn continues_above(record: &Record) -> bool {
+    if record.get(NAME).is_some() || record.get(HANDLE).is_some() || !record.has(NAME) {
+        return false;
+    }
+    record.has(SQUARESPACE) || rows::is_grouped_by_name(record) && !rows::variant_name(record).is_empty()
 }
 
 /// The key in `indexes` of the product that a row is a variant of.
@@ -207,14 +247,33 @@ fn no_name() -> InputError {
     invalid!("input-product-name", "there is no name")
 }
 
-fn product(record: &Record, rows: &ProductRows, currency: Option<&str>) -> Result<CatalogProduct, InputError> {
+/// `is_split` says that other variants with its name have become another product.
+fn product(
+    record: &Record,
+    mut rows: ProductRows,
+    is_split: bool,
+    currency: Option<&str>,
+) -> Result<CatalogProduct, InputError> {
     if let Some(own) = record.json.as_ref().filter(|json| json["price"].is_object()) {
         return own_export::product(own.clone());
     }
     let mut notes = Vec::new();
     let name = texts::name(record)?;
-    let Prices { price, variants, doubt } =
-        prices::read(record, rows, &name, &currency_of(record, currency)?, &mut notes)?;
+
+    if is_split && !record.has(SQUARE) {
+        notes.push(invalid!(
+            "input-note-split",
+            "the rows with its name make several products, because they repeat a variant or differ in status"
+        ));
+    } else if let [only] = &mut rows.variants[..]
+        && options::only_describe(record)
+    {
+        only.choices.clear();
+    }
+    options::name_variants(record, &mut rows.variants, &mut notes);
+    let Prices { price, variants, quantities, doubt } =
+        prices::read(record, &rows, &name, &currency_of(record, currency)?, &mut notes)?;
+
     // This shop's own export says what is public, also if it is free.
     let doubt = doubt.filter(|_| !record.get(DRAFT).is_some_and(is_no));
     let is_price_in_doubt = doubt.is_some();
@@ -230,8 +289,13 @@ fn product(record: &Record, rows: &ProductRows, currency: Option<&str>) -> Resul
     if is_archived && hidden.is_none() {
         notes.push(invalid!("input-note-archived", "it is imported as a draft, because it is archived or hidden"));
     }
+    let is_gone = rows.is_gone(record) && !record.get(DRAFT).is_some_and(is_no);
+    if is_gone && hidden.is_none() {
+        notes.push(invalid!("input-note-sold", "it is imported as a draft, because it is sold or unavailable"));
+    }
+
     let safety_information = record.get(SAFETY_INFORMATION).map(texts::without_formula_guard).transpose()?;
-    let mut urls = images::usable(record, rows, &mut notes).into_iter();
+    let mut urls = images::usable(record, &rows, &mut notes).into_iter();
     let product = NewProduct {
         name,
         description: texts::description(record, &mut notes)?,
@@ -246,10 +310,11 @@ fn product(record: &Record, rows: &ProductRows, currency: Option<&str>) -> Resul
         draft: is_price_in_doubt
             || hidden.is_some()
             || is_archived
+            || is_gone
             || record.get(DRAFT).is_some_and(|value| !is_no(value)),
     };
     let id = record.get(ID).filter(|id| id.starts_with("prd_")).map(str::to_owned);
-    Ok(CatalogProduct { id, has_status: record.get(DRAFT).is_some(), is_price_in_doubt, product, notes })
+    Ok(CatalogProduct { id, has_status: record.get(DRAFT).is_some(), is_price_in_doubt, product, quantities, notes })
 }
 
 fn currency_of(record: &Record, default: Option<&str>) -> Result<String, InputError> {
@@ -257,7 +322,7 @@ fn currency_of(record: &Record, default: Option<&str>) -> Result<String, InputEr
         return Ok(own.to_uppercase());
     }
     let currency = default.ok_or_else(|| invalid!("input-product-currency", "there is no currency"))?.to_uppercase();
-    let is_other = |value: &&str| *value != currency && CURRENCY_CODES.split(' ').any(|code| code == *value);
+    let is_other = |value: &&str| *value != currency && currency_codes().any(|code| code == *value);
     match record.unknown_cells(PRODUCT_COLUMNS).map(|(_, value)| value).find(is_other) {
         Some(text) => Err(invalid!(
             "input-product-other-currency",

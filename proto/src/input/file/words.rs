@@ -49,3 +49,8 @@ pub(super) fn is_no(value: &str) -> bool {
 pub(super) fn is_total(value: &str) -> bool {
     is_one_of(value, TOTAL)
 }
+
+/// Currencies whose codes are no common words, sizes or initials.
+pub(super) fn currency_codes() -> impl Iterator<Item = &'static str> {
+    "AUD BRL CAD CHF CNY CZK DKK EUR GBP HKD HUF INR JPY KRW MXN NOK NZD PLN SEK SGD USD ZAR".split(' ')
+}

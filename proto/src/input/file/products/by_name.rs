@@ -28,6 +28,13 @@ pub(super) struct Found {
 }
 
 impl ProductsByName {
+    /// Whether the rows with the name of this one have different options, and yet make several products.
+    pub fn is_split(&self, record: &Record) -> bool {
+        let groups = record.get(NAME).and_then(|name| self.0.get(&key(name)));
+        let Some([first, second, ..]) = groups.map(Vec::as_slice) else { return false };
+        first.variants.len() > 1 || first.variants != second.variants
+    }
+
     /// Finds the product of a row. Without one, the row is remembered as the first of the product at `next_index`.
     pub fn add(&mut self, record: &Record, next_index: usize) -> Option<Found> {
         let name = record.get(NAME).filter(|_| is_grouped_by_name(record))?;
@@ -40,7 +47,7 @@ impl ProductsByName {
             let is_other_item = record.has(SQUARE) && description.zip(group.description).is_some_and(|(a, b)| a != b);
             !group.variants.contains(&variant) && (status.is_empty() || status == group.status) && !is_other_item
         };
-        let groups = self.0.entry(name.to_owned()).or_default();
+        let groups = self.0.entry(key(name)).or_default();
         let Some(group) = groups.iter_mut().rev().take(TRIED_MAX).find(fits) else {
             groups.push(Group { index: next_index, variants: HashSet::from([variant]), status, description });
             return None;
@@ -50,4 +57,9 @@ impl ProductsByName {
         group.description = group.description.or(description);
         Some(Found { index: group.index, is_own_row })
     }
+}
+
+/// A name that is typed again in each row often differs in case or spaces.
+fn key(name: &str) -> String {
+    name.chars().filter(|letter| !letter.is_whitespace()).flat_map(char::to_lowercase).collect()
 }

@@ -1,24 +1,22 @@
-//! The price and the variants of a listed product.
+//! The price and the variants of a listed product, with their quantities.
 
 use std::collections::HashMap;
 
 use super::super::words::{is_yes, number};
 use super::super::{InputError, Record, whole};
-use super::columns::{DISCOUNT, ETSY, OPTION, PARENT, ROW_TYPE, SQUARE, VARIANT_IMAGE, VARIANTS};
-use super::images;
-use super::rows::{OPTIONS_MAX, ProductRows, REGULAR, VariantRow, choice, is_grouped_by_name, price};
-use super::texts::without_formula_guard;
-use crate::input::{parse_amount, parse_variants, trim_invisible};
+use super::columns::{DISCOUNT, ETSY, PARENT, ROW_TYPE, SQUARE, VARIANT_IMAGE};
+use super::options::{self, NAME_MAX, REGULAR, VARIANTS_MAX, shortened};
+use super::rows::{ProductRows, VariantRow, is_grouped_by_name, price};
+use super::{images, quantities};
+use crate::input::parse_amount;
 use crate::rest::Money;
 use crate::rest::models::NewVariant;
-
-/// The limits of the API.
-const VARIANTS_MAX: usize = 250;
-const NAME_MAX: usize = 64;
 
 pub(super) struct Prices {
     pub price: Money,
     pub variants: Vec<NewVariant>,
+    /// The units of each variant, or else of the product.
+    pub quantities: Vec<u64>,
     /// Why the product must not be published before somebody has checked its prices.
     pub doubt: Option<InputError>,
 }
@@ -32,10 +30,24 @@ pub(super) fn read(
     notes: &mut Vec<InputError>,
 ) -> Result<Prices, InputError> {
     let mut prices = of_rows(record, &rows.variants, name, currency, notes)?;
-    if prices.variants.is_empty() && rows.variants.iter().all(|row| row.name.is_empty()) {
-        prices.variants = listed(record, currency, notes)?;
+    if prices.variants.is_empty() && !rows.variants.iter().any(VariantRow::is_named) {
+        prices.variants = options::listed(record, currency)?;
+        if !prices.variants.is_empty() && record.has(ETSY) {
+            notes.push(invalid!(
+                "input-note-variant-prices",
+                "the file has no prices for its variants; check whether they all cost the same"
+            ));
+        }
     }
+
+    let are_variants_counted = !prices.quantities.is_empty() && rows.variants.iter().any(|row| row.quantity.is_some());
     fit(&mut prices, notes)?;
+    if !are_variants_counted && !rows.is_gone(record) {
+        let cell = quantities::of_row(record).or_else(|| rows.variants.first()?.quantity.as_deref());
+        let count = prices.variants.len().max(1);
+        prices.quantities = vec![quantities::units(cell, count, notes); count];
+    }
+
     let own_prices = prices.variants.iter().filter_map(|variant| variant.price.as_ref());
     if own_prices.chain([&prices.price]).any(|price| price.amount == 0) {
         prices.doubt = Some(zero_price());
@@ -74,7 +86,9 @@ fn of_rows(
     notes: &mut Vec<InputError>,
 ) -> Result<Prices, InputError> {
     let base = price(record).map(|text| minor_units(text, currency)).transpose()?;
-    let shown: Vec<&VariantRow> = rows.iter().filter(|row| !row.is_hidden).collect();
+    // Other shops keep showing a size that has run out. In a spreadsheet, such a row is a piece that is gone.
+    let hides_gone = rows.len() > 1 && is_grouped_by_name(record) && !rows.iter().all(|row| row.is_gone);
+    let shown: Vec<&VariantRow> = rows.iter().filter(|row| !(row.is_hidden || row.is_gone && hides_gone)).collect();
     let are_all_hidden = shown.is_empty() && !rows.is_empty();
     let shown = if are_all_hidden { rows.iter().collect() } else { shown };
     if let count @ 1.. = rows.len() - shown.len() {
@@ -95,29 +109,36 @@ fn of_rows(
         || record.has(VARIANT_IMAGE)
         || shown.iter().any(|row| row.image.is_some() && row.image.as_ref() != first_image);
     let mut variants = Vec::new();
+    let mut counts = Vec::new();
     let mut doubt = are_all_hidden.then(unclear_price);
     for (row, amount) in shown.iter().zip(&amounts) {
         // WooCommerce calls a variant `Shirt - M`.
         let label = row.label.as_deref().filter(|_| rows.len() > 1).unwrap_or_default();
         let label = label.strip_prefix(product_name).and_then(|rest| rest.strip_prefix(" - ")).unwrap_or(label);
-        let name = if row.name.is_empty() { label } else { row.name.as_str() };
+        let Some((first, others)) = row.names.split_first() else { continue };
+        let name = if first.is_empty() { label } else { first.as_str() };
         if name.is_empty() && differ {
             doubt.get_or_insert_with(unclear_price);
         } else if amount.is_none() && known().next().is_some() {
             doubt.get_or_insert_with(|| no_price(name));
         }
         // Big Cartel and Square give a product without options one variant.
-        let is_placeholder = rows.len() == 1 && (name == product_name || name == REGULAR && record.has(SQUARE));
+        let is_placeholder =
+            rows.len() == 1 && others.is_empty() && (name == product_name || name == REGULAR && record.has(SQUARE));
         if !name.is_empty() && !is_placeholder {
             let image = row.image.as_deref().filter(|_| has_own_images);
-            variants.push(NewVariant {
-                name: name.to_owned(),
-                price: amount.filter(|_| differ).map(money),
-                image_url: image.and_then(|cell| images::of_variant(record, cell)),
-            });
+            let image_url = image.and_then(|cell| images::of_variant(record, cell));
+            let price = if differ { amount.map(money) } else { None };
+            let units =
+                if row.is_gone { 0 } else { quantities::units(row.quantity.as_deref(), row.names.len(), notes) };
+            for name in std::iter::once(name).chain(others.iter().map(String::as_str)) {
+                let variant = NewVariant::builder().name(name.to_owned()).build();
+                variants.push(NewVariant { price: price.clone(), image_url: image_url.clone(), ..variant });
+                counts.push(units);
+            }
         }
     }
-    Ok(Prices { price: money(lowest), variants, doubt })
+    Ok(Prices { price: money(lowest), variants, quantities: counts, doubt })
 }
 
 fn no_price(variant: &str) -> InputError {
@@ -144,61 +165,14 @@ fn minor_units(text: &str, currency: &str) -> Result<u64, InputError> {
     parse_amount(whole.unwrap_or(text), currency).map(|price| price.amount)
 }
 
-/// The variants that the product's own row lists.
-fn listed(record: &Record, currency: &str, notes: &mut Vec<InputError>) -> Result<Vec<NewVariant>, InputError> {
-    if record.has(ROW_TYPE) {
-        return Ok(combinations(record, OPTION, ';'));
-    }
-    if record.has(ETSY) {
-        let variants = combinations(record, VARIANTS, ',');
-        if !variants.is_empty() {
-            notes.push(invalid!(
-                "input-note-variant-prices",
-                "the file has no prices for its variants; check whether they all cost the same"
-            ));
-        }
-        return Ok(variants);
-    }
-    parse_variants(without_formula_guard(record.get(VARIANTS).unwrap_or_default())?, currency)
-}
-
-/// A variant for each combination of the choices in these columns. It stops at one more than fits.
-fn combinations(record: &Record, columns: &[&str], separator: char) -> Vec<NewVariant> {
-    let mut names = vec![String::new()];
-    for cell in record.all(columns).take(OPTIONS_MAX) {
-        let choices = cell.split(separator).map(trim_invisible).filter(|text| !text.is_empty());
-        // Longer ones are shortened anyway, and would be copied into every combination.
-        let choices: Vec<String> =
-            choices.take(VARIANTS_MAX + 1).map(|text| shortened(&choice(record, text))).collect();
-        let join = |name: &str, last: &str| if name.is_empty() { last.to_owned() } else { format!("{name} / {last}") };
-        let longer = names.iter().flat_map(|name| choices.iter().map(move |last| shortened(&join(name, last))));
-        names = longer.take(VARIANTS_MAX + 1).collect();
-    }
-    names
-        .into_iter()
-        .filter(|name| !name.is_empty())
-        .map(|name| NewVariant { name, price: None, image_url: None })
-        .collect()
-}
-
-/// Leaves out the middle of a long name: variants differ at its beginning or its end.
-fn shortened(name: &str) -> String {
-    match name.chars().count() {
-        ..=NAME_MAX => name.to_owned(),
-        length => {
-            let end = name.chars().skip(length - (NAME_MAX / 2 - 1));
-            name.chars().take(NAME_MAX / 2).chain(['…']).chain(end).collect()
-        }
-    }
-}
-
 /// Makes the variants what the API accepts: short names, each once, and not too many.
 fn fit(prices: &mut Prices, notes: &mut Vec<InputError>) -> Result<(), InputError> {
     let mut known: HashMap<String, Option<Money>> = HashMap::new();
-    for NewVariant { name, price, image_url } in std::mem::take(&mut prices.variants) {
-        let name = shortened(whole(&name)?);
+    let counts = std::mem::take(&mut prices.quantities).into_iter().chain(std::iter::repeat(0));
+    for (variant, units) in std::mem::take(&mut prices.variants).into_iter().zip(counts) {
+        let name = shortened(whole(&variant.name)?);
         match known.get(&name) {
-            Some(first) if *first == price => {}
+            Some(first) if *first == variant.price => {}
             Some(_) => prices.doubt = Some(unclear_price()),
             None if known.len() == VARIANTS_MAX => {
                 let most = VARIANTS_MAX;
@@ -206,8 +180,9 @@ fn fit(prices: &mut Prices, notes: &mut Vec<InputError>) -> Result<(), InputErro
                 break;
             }
             None => {
-                known.insert(name.clone(), price.clone());
-                prices.variants.push(NewVariant { name, price, image_url });
+                known.insert(name.clone(), variant.price.clone());
+                prices.variants.push(NewVariant { name, ..variant });
+                prices.quantities.push(units);
             }
         }
     }

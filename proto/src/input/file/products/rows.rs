@@ -11,16 +11,11 @@ use super::columns::{
     VARIANT_IMAGE, VARIATION, VISIBILITY,
 };
 use super::images::IMAGES_MAX;
-use super::texts;
+use super::options::{self, Choice};
+use super::{quantities, texts};
 
-/// What Shopify calls the only variant of a product.
-const NO_VARIANT: &str = "Default Title";
-/// What Square calls it.
-pub(super) const REGULAR: &str = "Regular";
 /// What Square has in place of a price that is typed at each sale.
 const VARIABLE_PRICE: &[&str] = &["variable", "variabel"];
-/// The most options of a variant. No shop has more.
-pub(super) const OPTIONS_MAX: usize = 6;
 
 #[derive(Default)]
 pub(super) struct ProductRows {
@@ -34,15 +29,27 @@ pub(super) struct ProductRows {
 
 #[derive(Default)]
 pub(super) struct VariantRow {
-    /// Its options, as in `Black / M`. Empty without any.
-    pub name: String,
+    pub choices: Vec<Choice>,
+    /// Whether it leaves out the name of its product.
+    pub continues: bool,
+    /// The variants that it stands for, as in `Black / M`, once all rows are known. Without options the name is empty.
+    pub names: Vec<String>,
     /// The name or the SKU of its row.
     pub label: Option<String>,
     pub price: Option<String>,
     pub surcharge: Option<String>,
     /// The cell with its own image.
     pub image: Option<String>,
+    pub quantity: Option<String>,
     pub is_hidden: bool,
+    /// Whether it is marked as sold or unavailable.
+    pub is_gone: bool,
+}
+
+impl VariantRow {
+    pub fn is_named(&self) -> bool {
+        self.names.iter().any(|name| !name.is_empty())
+    }
 }
 
 impl ProductRows {
@@ -51,13 +58,15 @@ impl ProductRows {
         if let Some(json) = &record.json {
             // Shopify has `variants`, and `options` without prices. Big Cartel has `options`.
             let listed = json["variants"].as_array().or(json["options"].as_array());
-            rows.variants.extend(listed.into_iter().flatten().filter_map(|variant| json_variant(variant, json)));
+            rows.variants
+                .extend(listed.into_iter().flatten().filter_map(|variant| json_variant(record, variant, json)));
             rows.images.extend(json["images"].as_array().into_iter().flatten().filter_map(json_image));
         }
-        // In Shopify and Squarespace, the row of a product is also that of its first variant.
-        let lists_choices = record.has(ROW_TYPE) || texts::is_woocommerce(record) || record.has(PARENT);
-        if rows.variants.is_empty() && !lists_choices {
-            rows.variants.extend(variant(record).map(|row| VariantRow { label: owned(record, SKU), ..row }));
+        if rows.variants.is_empty()
+            && !options::lists_choices(record)
+            && let Some(row) = variant(record)
+        {
+            rows.variants = vec![VariantRow { label: owned(record, SKU), ..row }];
         }
         rows
     }
@@ -89,6 +98,14 @@ impl ProductRows {
         }
     }
 
+    /// Whether the whole product is marked as sold or unavailable. `record` is its own row.
+    pub fn is_gone(&self, record: &Record) -> bool {
+        if self.variants.is_empty() || record.json.is_some() && !is_grouped_by_name(record) {
+            return quantities::is_gone(record);
+        }
+        self.variants.iter().all(|row| row.is_gone)
+    }
+
     pub fn add(&mut self, other: ProductRows) {
         self.variants.extend(other.variants);
         self.sale_price = self.sale_price.take().or(other.sale_price);
@@ -111,55 +128,38 @@ fn variant(record: &Record) -> Option<VariantRow> {
     // Shopify lists the images of the product down the rows, whichever variants those have.
     let is_image_own = record.has(ROW_TYPE) || record.has(PARENT) || is_grouped_by_name(record);
     let row = VariantRow {
-        name: variant_name(record),
+        choices: options::of_row(record),
+        continues: record.get(NAME).is_none(),
+        names: Vec::new(),
         label: record.get(NAME).filter(|_| record.has(PARENT)).or(record.get(SKU)).map(|it| texts::line(record, it)),
         price: price(record).map(str::to_owned),
         surcharge: owned(record, SURCHARGE),
         image: owned(record, VARIANT_IMAGE).or_else(|| owned(record, IMAGE).filter(|_| is_image_own)),
+        quantity: quantities::of_row(record).map(str::to_owned),
         is_hidden: false,
+        is_gone: quantities::is_gone(record),
     };
-    (!row.name.is_empty() || row.price.is_some() || row.surcharge.is_some()).then_some(row)
+    (!row.choices.is_empty() || row.price.is_some() || row.surcharge.is_some()).then_some(row)
 }
 
 /// Whether the rows of a product have nothing in common but its name, as in Square.
 pub(super) fn is_grouped_by_name(record: &Record) -> bool {
-    record.has(VARIATION) && !record.has(HANDLE) && !record.has(PARENT)
+    (record.has(VARIATION) || record.has(OPTION) && !options::lists_choices(record))
+        && !record.has(HANDLE)
+        && !record.has(PARENT)
 }
 
 /// Empty if the row has no options.
 pub(super) fn variant_name(record: &Record) -> String {
-    let options = record.all(OPTION).filter(|option| *option != NO_VARIANT).take(OPTIONS_MAX);
-    let options: Vec<String> = options.map(|option| choice(record, option)).collect();
-    // Square names a variant after its options, unless the seller has named it.
-    let own = record.get(VARIATION).filter(|name| *name != NO_VARIANT && *name != options.join(", "));
-    match own {
-        Some(name) if options.is_empty() || name != REGULAR => texts::line(record, name),
-        _ => options.join(" / "),
-    }
-}
-
-/// The value of an option. Wix writes a colour before its name, and WooCommerce a comma as `\,`.
-pub(super) fn choice(record: &Record, text: &str) -> String {
-    let colour = text.split_once(':').filter(|(code, name)| record.has(ROW_TYPE) && is_colour(code, name));
-    texts::line(record, &colour.map_or(text, |(_, name)| name).replace(r"\,", ","))
-}
-
-/// Whether the parts around a colon are a colour of CSS and its name, as in `#000000:Black` and `black:Black`. Those of
-/// `16:9` and `Gold: 14k` are not.
-fn is_colour(code: &str, name: &str) -> bool {
-    let is_keyword = !code.is_empty() && code.bytes().all(|byte| byte.is_ascii_lowercase()) && !name.starts_with(' ');
-    let is_code = ["#", "rgb", "hsl"].iter().any(|begin| code.starts_with(begin));
-    !name.is_empty()
-        && (is_code || is_keyword || code.starts_with(char::is_alphabetic) && code.eq_ignore_ascii_case(name))
+    options::joined(&options::of_row(record))
 }
 
 fn json_image(image: &Value) -> Option<String> {
     ["secure_url", "url", "src"].iter().find_map(|name| scalar(&image[*name]))
 }
 
-fn json_variant(json: &Value, product: &Value) -> Option<VariantRow> {
+fn json_variant(record: &Record, json: &Value, product: &Value) -> Option<VariantRow> {
     let name = json.as_str().or(json["name"].as_str()).or(json["title"].as_str())?;
-    let name = if name == NO_VARIANT { String::new() } else { crate::input::single_line(name) };
     let price = json.get("price").filter(|price| !price.is_null());
     // A price in an unknown form is reported when it is parsed.
     let price = price.map(|price| scalar(price).unwrap_or_else(|| price.to_string()));
@@ -168,5 +168,6 @@ fn json_variant(json: &Value, product: &Value) -> Option<VariantRow> {
         let id = json.get("image_id").filter(|id| !id.is_null())?;
         json_image(product["images"].as_array()?.iter().find(|image| image["id"] == *id)?)
     });
-    Some(VariantRow { name, price, image, ..VariantRow::default() })
+    let quantity = scalar(&json["inventory_quantity"]).or_else(|| scalar(&json["quantity"]));
+    Some(VariantRow { choices: options::of_name(record, name), quantity, price, image, ..VariantRow::default() })
 }

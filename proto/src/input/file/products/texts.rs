@@ -2,7 +2,7 @@
 //! product is still worth importing.
 
 use super::super::{InputError, Record, html, whole};
-use super::columns::{DESCRIPTION, NAME, TAGS, WOOCOMMERCE};
+use super::columns::{DESCRIPTION, DRAFT, ID, NAME, TAGS, WOOCOMMERCE};
 use crate::input::{single_line, trim_invisible};
 
 /// The limits of the API.
@@ -23,13 +23,16 @@ pub(super) fn is_woocommerce(record: &Record) -> bool {
     record.has(WOOCOMMERCE) || has_id && matches!(kind, Some("simple" | "variable" | "grouped" | "external"))
 }
 
-/// WooCommerce has entities such as `&amp;` also in names and tags.
+/// Other shops have entities such as `&amp;` also in plain text. This shop exports what the seller has typed.
+pub(super) fn decoded(record: &Record, text: &str) -> String {
+    if !text.contains('&') || record.has(DRAFT) && record.has(ID) {
+        return text.to_owned();
+    }
+    html::decode_entities(text)
+}
+
 pub(super) fn line(record: &Record, text: &str) -> String {
-    single_line(&if is_woocommerce(record) {
-        html::to_text(&text.replace('<', "&lt;"), false)
-    } else {
-        text.to_owned()
-    })
+    single_line(&decoded(record, text))
 }
 
 pub(super) fn name(record: &Record) -> Result<String, InputError> {
@@ -54,7 +57,7 @@ pub(super) fn description(record: &Record, notes: &mut Vec<InputError>) -> Resul
     } else if record.has(&["bodyhtml"]) {
         html::to_text(&typed.replace('<', "&lt;"), true)
     } else {
-        typed.to_owned()
+        decoded(record, typed)
     };
     if let Some((end, _)) = text.char_indices().nth(DESCRIPTION_MAX) {
         text.truncate(end);

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use super::super::words::{is_no, is_one_of, is_total, is_yes};
 use super::super::{ImportFile, InputError, Layout, Record};
 use super::columns::{DESCRIPTION, DRAFT, ETSY, HANDLE, IMAGE, NAME, PARENT, PRODUCT_COLUMNS, SQUARE, WOOCOMMERCE};
-use super::rows::is_grouped_by_name;
+use super::rows::variant_name;
 
 /// Values that take a product off sale, in whichever column.
 const HIDDEN: &[&str] = &[
@@ -50,17 +50,18 @@ impl Columns {
             [HANDLE, PARENT, WOOCOMMERCE, ETSY, SQUARE, DRAFT].into_iter().any(|names| file.has_column(names));
         let Layout::Table(table) = &file.layout else { return Columns::default() };
         let mut columns = Columns { is_checked: !is_known_export, ..Columns::default() };
-        if is_known_export || !table.header.iter().any(|heading| has_part(heading, OPTIONS)) {
+        if is_known_export || !table.header.iter().any(|heading| may_be_option(heading)) {
             return columns;
         }
-        let mut first_options: HashMap<String, String> = HashMap::new();
+        let mut first_options: HashMap<(String, String), String> = HashMap::new();
         for record in file.records().filter_map(|entry| entry.result.ok()) {
-            let Some(name) = record.get(NAME).filter(|_| !is_grouped_by_name(&record)) else { continue };
-            let options = record.unknown_cells(PRODUCT_COLUMNS).filter(|(heading, _)| has_part(heading, OPTIONS));
+            let Some(name) = record.get(NAME) else { continue };
+            let options = record.unknown_cells(PRODUCT_COLUMNS).filter(|(heading, _)| may_be_option(heading));
             let options: Vec<&str> = options.map(|(_, value)| value).collect();
             let options: String = options.join(" / ").chars().take(60).collect();
             if !options.is_empty()
-                && *first_options.entry(name.to_owned()).or_insert_with(|| options.clone()) != options
+                && *first_options.entry((name.to_owned(), variant_name(&record))).or_insert_with(|| options.clone())
+                    != options
             {
                 columns.unread_options.insert(name.to_owned(), options);
             }
@@ -98,6 +99,10 @@ impl Columns {
             None => Ok(()),
         }
     }
+}
+
+pub(super) fn may_be_option(heading: &str) -> bool {
+    has_part(heading, OPTIONS)
 }
 
 fn has_part(heading: &str, parts: &[&str]) -> bool {

@@ -101,7 +101,7 @@ fn a_row_that_would_be_half_understood_is_refused() {
     for (text, why) in [
         ("Name,Price,Web state\nMug,5,Hidden\n", "`webstate` may say that it is not for sale"),
         ("Name,Price,Sell online\nMug,5,N\n", "`sellonline` may say"),
-        ("Name,Price,Size\nTee,5,S\nTee,6,M\n", "`M` may be one of its variants"),
+        ("Name,Price,Cup size\nTee,5,S\nTee,6,M\n", "`M` may be one of its variants"),
         ("Name,Price\nTotal,5\n", "the sum of other rows"),
     ] {
         let read = entries(text);
@@ -225,4 +225,98 @@ fn combinations_of_choices_cannot_fill_the_memory_of_a_node() {
     let file = ImportFile::read_upload(text.into(), Default::default(), PRODUCT_COLUMNS).expect("it is small");
     let read = file.catalog(Some("EUR"));
     assert!(read[399].result.is_ok() && read[400].result.is_err());
+}
+
+#[test]
+fn any_size_in_woocommerce_becomes_each_size() {
+    let text = "ID,Type,Name,Regular price,Parent,Attribute 1 name,Attribute 1 value(s),Attribute 2 name,\
+                Attribute 2 value(s),Attribute 12 name,Attribute 12 value(s)\n\
+                1,variable,Tee,,,Material,Cotton,Colour,\"Red, Blue, Green\",Size,\"S, L\"\n\
+                2,variation,Tee,20,id:1,Colour,Red,Size,,,\n\
+                3,variation,Tee,22,id:1,Colour,Blue,Size,,,\n\
+                4,variation,Tee,25,id:1,Colour,Blue,Size,L,,\n";
+    assert_eq!(prices(text), ["20.00: Red / S = 20.00|Red / L = 20.00|Blue / S = 22.00|Blue / L = 25.00"]);
+    assert_eq!(notes(text), ["these choices are in none of its variants: Green"]);
+}
+
+#[test]
+fn the_option_columns_of_a_spreadsheet_are_joined() {
+    for header in
+        ["Item,Colour,Size,Price", "Nombre del producto,Variante,Variante,Precio", "Nom,Option 7,Variant,Prix"]
+    {
+        for rows in ["Tee,Red,S,5\ntee,Red,L,5\nTee,Blue,S,5\nTee,Blue,L,5", "Tee,Red,S,5\n,,L,5\n,Blue,S,5\n,,L,5"] {
+            let text = format!("{header}\n{rows}\n");
+            assert_eq!(prices(&text), ["5.00: Red / S|Red / L|Blue / S|Blue / L"], "{text}");
+            assert_eq!(notes(&text), [""; 0], "{text}");
+        }
+    }
+}
+
+#[test]
+fn choices_that_make_no_variant_get_a_note() {
+    for (text, note) in [
+        ("Name,Price,Size\nTee,5,\"S, M\"\n", "`S, M` may be several variants"),
+        ("Name,Price,Valori variante 1\nTee,5,\"S,M\"\n", "`S,M` may be several variants"),
+        ("Name,Price,Variant,Variants\nTee,5,Red,\"S, M\"\n", "none of its variants: S, M"),
+        ("Name,Price,Size,Cut\nTee,5,S,Slim\nTee,5,M,Slim\nTee,5,S,Wide\n", "make several products"),
+    ] {
+        assert!(notes(text).concat().contains(note), "{text}: {:?}", notes(text));
+    }
+}
+
+#[test]
+fn etsy_is_read_in_four_languages_without_its_entities() {
+    for header in [
+        "TITLE,PRICE,CURRENCY_CODE,QUANTITY,IMAGE1,VARIATION 1 VALUES",
+        "TITEL,PREIS,WÄHRUNGSCODE,STÜCKZAHL,BILD1,VARIATIONSWERT 1",
+        "TITRE,PRIX,CODE_DEVISE,QUANTITÉ,IMAGE 1,VALEURS VARIATION 1",
+        "TÍTULO,PRECIO,CÓDIGO DE DIVISA,CANTIDAD,IMAGEN1,VALORES DE LA VARIACIÓN 1",
+    ] {
+        let text = format!("{header}\nAda&#39;s cut&copy,20,CAD,9,https://a.b/1.jpg,\"8&quot;,11&quot;\"\n");
+        let CatalogProduct { product, quantities, .. } = read(&text).remove(0);
+        assert_eq!((product.name.as_str(), product.price.currency.as_str()), ("Ada's cut&copy", "CAD"), "{header}");
+        assert_eq!(prices(&text), ["20.00: 8\"|11\""], "{header}");
+        assert_eq!(images(&text).len(), 1, "{header}");
+        assert_eq!(quantities, [0, 0], "nine prints must not become eighteen");
+        assert!(notes(&text)[1].contains("quantity of 9 is left out"), "{header}");
+    }
+}
+
+#[test]
+fn a_heading_names_the_currency() {
+    for (heading, currency) in [("Price (CAD)", "CAD"), ("Preis in CHF", "CHF"), ("Price £", "GBP"), ("Price", "EUR")]
+    {
+        assert_eq!(read(&format!("Item,{heading}\nMug,5\n"))[0].product.price.currency, currency);
+    }
+    assert!(entries("Item,Price (CAD),Price (USD)\nMug,,5\n")[0].is_err());
+}
+
+#[test]
+fn only_clear_quantities_are_counted() {
+    for (text, expected) in [
+        ("Name;Price;Qty\nA;5;12\nB;5;\nC;5;-2\nD;5;3.0\nE;5;1,200\nF;5;lots\n", vec![12, 0, 0, 3, 0, 0]),
+        (
+            "Handle,Title,Option1 Value,Price,Variant Inventory Qty\na,A,S,5,2\na,,M,5,\nb,B,Default Title,5,4\n",
+            vec![2, 0, 4],
+        ),
+        ("ID,Type,Name,Regular price,In stock?,Stock\n1,simple,A,5,1,\n2,simple,B,5,1,7\n", vec![0, 7]),
+        ("Item Name,Variation Name,Price,Current Quantity Farm\nA,Regular,5,6\n", vec![6]),
+        ("Name,Price,Stock,Sold\nA,5,8,1\nB,5,1,yes\n", vec![8]),
+        (r#"[{"title":"A","variants":[{"title":"Default Title","price":"5","inventory_quantity":3}]}]"#, vec![3]),
+    ] {
+        let counted: Vec<u64> = read(text).into_iter().flat_map(|listed| listed.quantities).collect();
+        assert_eq!(counted, expected, "{text}");
+    }
+}
+
+#[test]
+fn what_is_sold_or_unavailable_is_not_published() {
+    for (heading, gone, left) in
+        [("Sold?", "4 Jan", "no"), ("Available", "no", "yes"), ("Status", "Sold", "Available"), ("Notes", "vendu", "")]
+    {
+        let text = format!("Name,Price,{heading}\nVase,5,{gone}\nBowl,6,{left}\n");
+        assert_eq!(prices(&text), ["draft 5.00: ", "6.00: "], "{heading}");
+        assert_eq!(notes(&text).len(), 1, "{heading}");
+    }
+    assert_eq!(prices("Name,Colour,Price,Sold\nVase,Red,5,x\nVase,Blue,6,\n"), ["6.00: Blue"]);
 }

@@ -1,0 +1,88 @@
+//! How many units a row says there are. What is unclear counts as none, since too many would be sold without existing.
+
+use super::super::words::{is_no, is_one_of, is_yes, number};
+use super::super::{InputError, Record, is_known};
+use super::columns::{AVAILABLE, NAME, PRODUCT_COLUMNS, QUANTITY, SOLD, STATUS};
+use super::options::shortened;
+use super::texts;
+use crate::input::parse_count;
+
+/// The limit of the API.
+const QUANTITY_MAX: u64 = 1_000_000_000;
+
+/// What says that nothing is left of a row.
+const GONE: &[&str] = &[
+    "sold",
+    "soldout",
+    "outofstock",
+    "unavailable",
+    "notavailable",
+    "notforsale",
+    "reserved",
+    "verkauft",
+    "ausverkauft",
+    "nichtverfügbar",
+    "reserviert",
+    "vendu",
+    "vendue",
+    "épuisé",
+    "indisponible",
+    "réservé",
+    "vendido",
+    "vendida",
+    "agotado",
+    "nodisponible",
+    "reservado",
+];
+/// What shops write in place of a quantity that they do not count, or count for the whole product.
+const NOT_COUNTED: &[&str] = &["", "instock", "unlimited", "parent", "available", "verfügbar", "disponible"];
+
+/// The cell with the quantity of a row.
+pub(super) fn of_row(record: &Record) -> Option<&str> {
+    let (heading, cell) = record.find(QUANTITY)?;
+    // Below `In stock?`, WooCommerce writes 1 for yes.
+    let is_flag = AVAILABLE.contains(&heading) && texts::is_woocommerce(record);
+    let is_word = number(cell).is_none() && (is_yes(cell) || is_no(cell) || is_one_of(cell, NOT_COUNTED));
+    (!is_flag && !is_word).then_some(cell)
+}
+
+/// Whether a row is marked as sold or unavailable.
+pub(super) fn is_gone(record: &Record) -> bool {
+    // Any remark below `Sold` marks the row, such as a date. A number beside a larger stock counts past sales.
+    let is_sold = record.all(SOLD).any(|cell| match number(cell) {
+        Some(_) => is_yes(cell) && of_row(record).is_none_or(|quantity| is_yes(quantity) || is_no(quantity)),
+        None => !is_no(cell) && cell.contains(char::is_alphanumeric) || cell.starts_with(['✓', '✔', '✅']),
+    });
+    if is_sold || record.all(AVAILABLE).any(is_no) {
+        return true;
+    }
+
+    let mut words = record.get(NAME).unwrap_or_default().split(|letter: char| !letter.is_alphabetic());
+    if words.any(|word| word.chars().all(char::is_uppercase) && is_one_of(word, GONE)) {
+        return true;
+    }
+    let mut marks = record.cells().filter(|(heading, cell)| !heading.is_empty() && is_one_of(cell, GONE));
+    marks.any(|(heading, _)| is_known(heading, &[STATUS, QUANTITY]) || !is_known(heading, PRODUCT_COLUMNS))
+}
+
+/// The units for the shelf, from a cell that counts this many variants.
+pub(super) fn units(cell: Option<&str>, variants: usize, notes: &mut Vec<InputError>) -> u64 {
+    // A shop that has sold too much exports a negative number.
+    let Some(cell) = cell.filter(|cell| !is_no(cell)) else { return 0 };
+    let whole = [".0", ".00", ",0", ",00"].into_iter().find_map(|zeros| cell.strip_suffix(zeros)).unwrap_or(cell);
+
+    let text = shortened(cell);
+    let note = match parse_count(whole) {
+        Ok(units @ ..=QUANTITY_MAX) if variants <= 1 => return units,
+        Ok(..=QUANTITY_MAX) => invalid!(
+            "input-note-shared-quantity",
+            "its quantity of {text} is left out, because the file does not say how many there are of each variant",
+            text
+        ),
+        _ => invalid!("input-note-quantity", "its quantity is left out, because `{text}` is not a clear count", text),
+    };
+    if notes.iter().all(|other| other.id != note.id) {
+        notes.push(note);
+    }
+    0
+}
