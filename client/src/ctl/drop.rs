@@ -21,7 +21,7 @@ use super::drop_items::{self, AddItemsArgs, ItemFlags};
 use super::error::{CommandError, ErrorContext, Exit};
 use super::item_changes;
 use super::output::{print_deprecation, print_note};
-use super::pickup::{PickupFlags, show_slot};
+use super::pickup::{PickupFlags, show_slot_with_id};
 use super::product::{PageFlags, print_next_cursor};
 use super::{checks, delivery, draw, drop_stats, money, prompt, shared_addresses, shipping_rates};
 
@@ -193,6 +193,9 @@ pub struct EditDropArgs {
     /// The end time, in the same format
     #[arg(long, value_name = "TIME")]
     ends_at: Option<String>,
+    /// Move the closing of a draw, to at least an hour from now; entries are kept, and the entrants are told
+    #[arg(long, value_name = "TIME")]
+    draw_at: Option<String>,
     /// The maximum number of units per customer; it can only be raised while the drop is live
     #[arg(long, value_name = "UNITS")]
     per_customer_limit: Option<u32>,
@@ -508,6 +511,7 @@ async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandErro
         options.ships_to = Some([known, added].concat());
     }
     let change = ChangeDrop::builder()
+        .maybe_draw_at(sent(args.draw_at, "--draw-at")?)
         .maybe_starts_at(starts_at)
         .maybe_ends_at(ends_at)
         .maybe_per_customer_limit(args.per_customer_limit)
@@ -634,7 +638,7 @@ pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     fields.extend(shipping_rates::fields(&drop.shipping_rates()));
     if let Some(pickup) = &drop.pickup {
         fields.push(("pickup", pickup.place.clone()));
-        fields.extend(pickup.slots.iter().map(|slot| ("pickup slot", show_slot(slot))));
+        fields.extend(pickup.slots.iter().map(|slot| ("pickup slot", show_slot_with_id(slot))));
     }
     fields.extend(drop.ships_by.iter().map(|day| ("ships by", day.clone())));
     fields.extend(drop.delay_reason.iter().map(|reason| ("delayed", reason.clone())));

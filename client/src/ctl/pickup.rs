@@ -19,7 +19,7 @@ pub struct PickupFlags {
     /// The public name of the place where orders can be picked up; "" is no pickup
     #[arg(long, value_name = "PLACE")]
     pickup: Option<String>,
-    /// A pickup slot, such as "2027-06-19T09:00[Europe/Berlin]..12:00", or with ",20" at the end for at most 20 orders; repeat it for all slots
+    /// A pickup slot, such as "2027-06-19T09:00[Europe/Berlin]..12:00", or with ",20" at the end for at most 20 orders; repeat it for all slots. To move a slot with its orders, begin with its id and "=", as `drop show` does
     #[arg(long, value_name = "START..END", requires = "pickup")]
     pickup_slot: Vec<String>,
 }
@@ -35,6 +35,10 @@ impl PickupFlags {
 }
 
 fn parse_slot(typed: &str, zone: Option<&str>) -> Result<PickupSlot, String> {
+    let (id, typed) = match typed.split_once('=') {
+        Some((id, times)) if id.starts_with("slt_") => (Some(id), times),
+        _ => (None, typed),
+    };
     let (start, rest) = typed.split_once("..").ok_or_else(|| format!("`{typed}` has no end"))?;
     let (end, capacity) = rest.rsplit_once(',').map_or((rest, None), |(end, capacity)| (end, Some(capacity)));
     let parse_capacity =
@@ -58,7 +62,12 @@ fn parse_slot(typed: &str, zone: Option<&str>) -> Result<PickupSlot, String> {
         None => return Err(format!("`{end}` needs a day, or a start that names its time zone")),
     };
     let start = zone.map_or_else(|| starts_at.to_string(), |zone| moment_with_zone(starts_at, zone));
-    Ok(PickupSlot::builder().starts_at(start).ends_at(ends_at.to_string()).maybe_capacity(capacity).build())
+    Ok(PickupSlot::builder()
+        .maybe_id(id)
+        .starts_at(start)
+        .ends_at(ends_at.to_string())
+        .maybe_capacity(capacity)
+        .build())
 }
 
 /// A word for a list of sales.
@@ -74,6 +83,14 @@ pub fn state(pickup: &SalePickup) -> &'static str {
 pub fn show_slot(slot: &PickupSlot) -> String {
     let capacity = slot.capacity.map(|capacity| format!(",{capacity}")).unwrap_or_default();
     format!("{}..{}{capacity}", slot.starts_at, slot.ends_at)
+}
+
+/// The same after its id, with which `drop edit` can move it.
+pub fn show_slot_with_id(slot: &PickupSlot) -> String {
+    match &slot.id {
+        Some(id) => format!("{id}={}", show_slot(slot)),
+        None => show_slot(slot),
+    }
 }
 
 #[derive(Debug, Args)]
@@ -121,10 +138,17 @@ pub struct SlotsArgs {
     /// Only slots that start at this time or later, such as 2027-06-19T00:00Z
     #[arg(long, value_name = "TIME")]
     from: Option<String>,
+    /// Only orders that are neither collected nor closed
+    #[arg(long)]
+    uncollected: bool,
 }
 
-pub async fn list(context: &Context, SlotsArgs { drop, from }: SlotsArgs) -> Result<Exit, CommandError> {
-    let query = PickupsQuery::builder().maybe_drop_id(drop).maybe_from(from).build();
+pub async fn list(context: &Context, SlotsArgs { drop, from, uncollected }: SlotsArgs) -> Result<Exit, CommandError> {
+    let query = PickupsQuery::builder()
+        .maybe_drop_id(drop)
+        .maybe_from(from)
+        .maybe_uncollected(uncollected.then_some(true))
+        .build();
     let found = context.signed_in("the pickups cannot be listed", async |client| client.pickups(&query).await).await?;
     let mut rows = Vec::new();
     for totals in &found.slots {
@@ -153,12 +177,14 @@ mod tests {
 
     #[test]
     fn a_slot_is_read_in_its_time_zone() {
-        let read = |typed, zone| parse_slot(typed, zone).map(|slot| show_slot(&slot));
+        let read = |typed, zone| parse_slot(typed, zone).map(|slot| show_slot_with_id(&slot));
         let berlin = Ok("2027-06-19T07:00:00Z[Europe/Berlin]..2027-06-19T10:00:00Z".to_owned());
         assert_eq!(read("2027-06-19T09:00[Europe/Berlin]..12:00", None), berlin);
         assert_eq!(read("2027-06-19T09:00..2027-06-19T12:00", Some("Europe/Berlin")), berlin);
         let evening = Ok("2027-06-19T18:00:00Z[Europe/Berlin]..2027-06-19T22:00:00Z,20".to_owned());
         assert_eq!(read("2027-06-19T20:00[Europe/Berlin]..00:00,20", None), evening);
+        let moved = "slt_1a=2027-06-19T18:00:00Z[Europe/Berlin]..2027-06-19T22:00:00Z";
+        assert_eq!(read(moved, None), Ok(moved.to_owned()));
         for wrong in ["2027-06-19T09:00Z", "2027-06-19T09:00+02:00..12:00", "2027-06-19T09:00..12:00"] {
             assert!(read(wrong, None).is_err(), "{wrong}");
         }

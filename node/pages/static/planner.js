@@ -5,6 +5,7 @@
   const t = TEXTS(document.documentElement.lang);
   const SUMMARY_DELAY_MS = 500;
   const LIMIT_MAX = 10;
+  const STEADY_LIMIT_MIN = 2;
   const form = /** @type {HTMLFormElement} */ (document.querySelector("form.planner"));
   /** @param {string} name */
   const field = (name) => /** @type {HTMLInputElement | null} */ (form.elements.namedItem(name));
@@ -84,7 +85,8 @@
     if (!limit || !demand) return;
     const quantities = /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll("[name^=item_units]"));
     const units = [...quantities].reduce((sum, { value }) => sum + Number(value.replace(/\D/g, "")), 0);
-    const share = /^(steady|first)/.test(demand) ? units / 4 : Math.min(units / 10, LIMIT_MAX);
+    const isSteady = /^(steady|first)/.test(demand);
+    const share = isSteady ? Math.max(units / 4, STEADY_LIMIT_MIN) : Math.min(units / 10, LIMIT_MAX);
     const isEdition = form.querySelector("[name=edition]:checked");
     limit.placeholder = String(isEdition ? LIMIT_MAX : Math.max(1, Math.floor(share)));
   };

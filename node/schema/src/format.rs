@@ -48,8 +48,14 @@ pub fn receipt_date(drop: &drops::Drop, payment: &livedrop_domain::payments::Pay
     at.unwrap_or(jiff::Timestamp::MAX).to_zoned(time_zone(drop).0).date()
 }
 
+/// Reads the id that [`slot`] writes.
+pub fn parse_slot_id(id: &str) -> Option<u64> {
+    u64::from_str_radix(id.strip_prefix("slt_")?, 16).ok()
+}
+
 pub fn slot(slot: drops::Slot) -> livedrop_proto::rest::pickup::PickupSlot {
     livedrop_proto::rest::pickup::PickupSlot::builder()
+        .id(format!("slt_{:x}", slot.id()))
         .starts_at(time(slot.starts_at))
         .ends_at(time(slot.ends_at))
         .build()

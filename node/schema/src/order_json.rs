@@ -484,7 +484,7 @@ mod tests {
             let sent = shipping("AT", Some(placed.created_at));
             let sent = Order { shipping: sent, refunded_units: Some(2), restocked_units: Some(1), ..placed.clone() };
             let waiting = Order { shipping: Some(Box::default()), ..placed.clone() };
-            let slot = Some(drops::Slot { starts_at: placed.created_at, ends_at: placed.hold_expires_at });
+            let slot = Some(drops::Slot { starts_at: placed.created_at, ends_at: placed.hold_expires_at, id: None });
             let pickup = Some(Box::new(Pickup { slot, collected_at: Some(placed.created_at), no_show_at: None }));
             let collected = Order { pickup, ..placed.clone() };
             let second = StoredLine {

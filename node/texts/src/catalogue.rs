@@ -38,6 +38,7 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/address.ftl")),
             include_str!(concat!("../texts/", $folder, "/tax.ftl")),
             include_str!(concat!("../texts/", $folder, "/pickup.ftl")),
+            include_str!(concat!("../texts/", $folder, "/corrections.ftl")),
             include_str!(concat!("../texts/", $folder, "/account.ftl")),
             include_str!(concat!("../texts/", $folder, "/studio.ftl")),
             include_str!(concat!("../texts/", $folder, "/studio_orders.ftl")),

@@ -202,7 +202,7 @@ mod tests {
             (Refunded, None, 191, None),
             (Expired, None, 191, None),
         ] {
-            let slot = Some(drops::Slot { starts_at: at(199), ends_at: at(200) });
+            let slot = Some(drops::Slot { starts_at: at(199), ends_at: at(200), id: None });
             let pickup = Some(Box::new(orders::Pickup { slot, collected_at: collected.map(at), no_show_at: None }));
             let order = Order { shipping: None, pickup, ..order(status, None) };
             assert_eq!(

@@ -78,10 +78,16 @@ pub(crate) fn entrant(view: &dyn View, drop: DropId, account: AccountId) -> Resu
     draws::entrant(view, drop, links::alias(&keys, drop, account))
 }
 
-/// Whether a follower needs no news of this kind, because they have joined the drop's waiting room. They hear of their turn
-/// instead.
-pub(crate) fn is_in_room(view: &dyn View, drop: &Drop, kind: Kind, follower: AccountId) -> Result<bool, FatalError> {
-    if !drop.has_room() || !matches!(kind, Kind::Reminder | Kind::Opening | Kind::SoldOut) {
+/// Whether a follower needs no news of this kind, because they have joined the drop's waiting room or draw. They hear of
+/// their place instead.
+pub(crate) fn is_told_as_entrant(
+    view: &dyn View,
+    drop: &Drop,
+    kind: Kind,
+    follower: AccountId,
+) -> Result<bool, FatalError> {
+    let is_about_room = drop.has_room() && matches!(kind, Kind::Reminder | Kind::Opening | Kind::SoldOut);
+    if !is_about_room && kind != Kind::Correction {
         return Ok(false);
     }
     Ok(entrant(view, drop.id, follower)?.is_some_and(|entrant| entrant.status == EntrantStatus::In))
@@ -181,6 +187,11 @@ impl Leads {
             }
             let is_needless = match (new.kind, drop) {
                 (Kind::Published, Some(drop)) if !publication::is_announced(view, &drop)? => true,
+                (Kind::Correction, Some(drop)) => {
+                    let is_told_anyway =
+                        [Kind::Published, Kind::Correction].iter().any(|kind| planned.contains(&(drop.id, *kind)));
+                    is_told_anyway || !publication::needs_correction(view, &drop, now)?
+                }
                 (Kind::SoldOut, Some(drop)) => has_stand_in(view, &drop, now)?,
                 (Kind::Published | Kind::Opening | Kind::Reminder, Some(drop))
                     if own_broadcast(view, &drop, new.kind, now)?.is_none() =>

@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{self, Kind, NewBroadcast};
 use livedrop_domain::sales::{self, Scope};
-use livedrop_domain::{DAY_MS, DropId, FatalError, MINUTE_MS, OrderId, Timestamp, View, accounts, orders, products};
+use livedrop_domain::{
+    DAY_MS, DropId, FatalError, Feature, MINUTE_MS, OrderId, Timestamp, View, accounts, orders, products,
+};
 use livedrop_texts::{t, text};
 
 use crate::wording::drop_name;
@@ -36,12 +38,16 @@ pub fn after_sales(
         if units_if_all_sold(view, &drop)?.is_some() && may_alert(view, &drop, Kind::AllSold, now)? {
             alerts.push(alert(&drop, Kind::AllSold));
         }
+        // The sale may have taken the last place, unless it is shipped.
+        if is_booked_alert_due(view, &drop, drop.is_pickup_only(), now)? {
+            alerts.push(alert(&drop, Kind::FullyBooked));
+        }
     }
     Ok(alerts)
 }
 
-/// Searches the next drops, older than `before`, for due shipments. Also returns where to continue; `None` begins again
-/// with the newest drop.
+/// Searches the next drops, older than `before`, for due shipments and full pickup times. Also returns where to continue;
+/// `None` begins again with the newest drop.
 pub fn due_shipments(
     view: &dyn View,
     before: Option<DropId>,
@@ -55,9 +61,27 @@ pub fn due_shipments(
     for drop in page.iter().filter(|drop| drop.main_drop_id.is_none()) {
         if is_shipping_due(view, drop, now)? && may_alert(view, drop, Kind::ShipmentsDue, now)? {
             alerts.push(alert(drop, Kind::ShipmentsDue));
+        } else if is_booked_alert_due(view, drop, false, now)? {
+            // The last time with room can also pass, or be removed.
+            alerts.push(alert(drop, Kind::FullyBooked));
         }
     }
     Ok((alerts, page.last().filter(|_| page.len() == DROPS_PER_SEARCH).map(|drop| drop.id)))
+}
+
+/// Whether the drop has units left, but no pickup time with room.
+fn lacks_pickup_room(view: &dyn View, drop: &Drop, now: Timestamp) -> Result<bool, FatalError> {
+    Ok(drop.phase != Phase::Ended && !drop.sold_out && drops::is_fully_booked(view, drop, now)?)
+}
+
+fn is_booked_alert_due(view: &dyn View, drop: &Drop, may_repeat: bool, now: Timestamp) -> Result<bool, FatalError> {
+    if drop.pickup().is_none() || !Feature::FullyBookedAlerts.is_active(view)? {
+        return Ok(false);
+    }
+    if !may_repeat && messaging::broadcast(view, drop.id, Kind::FullyBooked)?.is_some() {
+        return Ok(false);
+    }
+    Ok(lacks_pickup_room(view, drop, now)? && may_alert(view, drop, Kind::FullyBooked, now)?)
 }
 
 fn alert(drop: &Drop, kind: Kind) -> NewBroadcast {
@@ -160,6 +184,7 @@ pub fn write(
     view: &dyn View,
     drop: &Drop,
     kind: Kind,
+    now: Timestamp,
     shorten: impl Fn(&str) -> String,
 ) -> Result<Option<AlertText>, FatalError> {
     if drop.phase == Phase::Cancelled {
@@ -171,6 +196,8 @@ pub fn write(
         Kind::AllSold => {
             ("alert-all-sold-subject", units_if_all_sold(view, drop)?.map(|sold| counted("alert-all-sold-text", sold)))
         }
+        Kind::FullyBooked if !lacks_pickup_room(view, drop, now)? => return Ok(None),
+        Kind::FullyBooked => ("alert-fully-booked-subject", Some(t("alert-fully-booked-text").to_owned())),
         Kind::OffersUnpaid => ("alert-offers-unpaid-subject", about_unpaid_offers(view, drop, &shorten)?),
         _ => {
             let waiting = Some(orders_to_ship(view, drop)?).filter(|waiting| *waiting > 0);
@@ -179,6 +206,7 @@ pub fn write(
     };
     let link = match kind {
         Kind::ShipmentsDue => (t("watch-ship"), format!("/studio/shipping?drop={}", drop.id)),
+        Kind::FullyBooked => (t("pickups-add-time"), format!("/studio/drops/{}/edit", drop.id)),
         _ => (t("alert-view-drop"), format!("/studio/drops/{}", drop.id)),
     };
     let title = text(title).with("product", shorten(&drop_name(view, drop)?)).to_string();

@@ -5,10 +5,12 @@
 //! | within 15 minutes | nothing: the news of that opening is the announcement | |
 //! | within 36 hours | the announcement | nothing: it would repeat the announcement |
 //! | later | the announcement | the reminder |
+//!
+//! If a time that they were told of moves, they get a correction, which counts as a new announcement.
 
-use livedrop_domain::drops::{self, Drop};
-use livedrop_domain::messaging::Kind;
-use livedrop_domain::{DAY_MS, FatalError, HOUR_MS, MINUTE_MS, Timestamp, View, sellers};
+use livedrop_domain::drops::{self, Drop, Phase};
+use livedrop_domain::messaging::{self, Kind, Progress};
+use livedrop_domain::{DAY_MS, FatalError, Feature, HOUR_MS, MINUTE_MS, Timestamp, View, sellers};
 
 /// News that comes so soon after the publication takes the place of the announcement.
 const SOON_MS: u64 = 15 * MINUTE_MS;
@@ -45,15 +47,48 @@ pub fn is_reminder_due(view: &dyn View, drop: &Drop, now: Timestamp) -> Result<b
     if drop.has_room() && drop.room_opens_at() <= now {
         return Ok(true);
     }
+    if let Some(correction) = messaging::broadcast(view, drop.id, Kind::Correction)? {
+        return Ok(drop.starts_at.since_ms(correction.created_at) > DAY_MS + REMINDER_GAP_MS);
+    }
     let is_planned_ahead = drop.starts_at.since_ms(drop.created_at) > DAY_MS;
     Ok(leaves_time_for_both(drop) || is_planned_ahead && !is_announced(view, drop)?)
+}
+
+/// The time that followers must not miss: the opening, and then the closing of a draw.
+pub fn awaited_time(drop: &Drop) -> Option<Timestamp> {
+    match drop.phase {
+        Phase::Scheduled => Some(drop.starts_at),
+        Phase::Live | Phase::Paused => drop.draw.as_ref().map(|draw| draw.closes_at),
+        Phase::Ended | Phase::Cancelled => None,
+    }
+}
+
+/// Whether followers may have heard of a time that has just moved, and no other news is about to set it right.
+pub fn needs_correction(view: &dyn View, drop: &Drop, now: Timestamp) -> Result<bool, FatalError> {
+    let is_ahead = awaited_time(drop).is_some_and(|at| at.since_ms(now) > SOON_MS);
+    if !is_ahead || !Feature::TimeCorrections.is_active(view)? {
+        return Ok(false);
+    }
+
+    let has_begun = |progress: &Progress| !progress.ranges.is_empty() || progress.sent + progress.unknown > 0;
+    let mut has_own_news = false;
+    for kind in [Kind::Published, Kind::Reminder, Kind::Opening] {
+        let Some(news) = messaging::broadcast(view, drop.id, kind)? else { continue };
+        if has_begun(&news.mail) || has_begun(&news.push) {
+            return Ok(true);
+        }
+        has_own_news = true;
+    }
+
+    // A drop that was published together with another was named in the news of that one.
+    Ok(!has_own_news && is_announced(view, drop)?)
 }
 
 /// Whether this news would be the email about the publication that the creator does not want.
 pub fn is_unwanted_email(view: &dyn View, drop: &Drop, kind: Kind) -> Result<bool, FatalError> {
     let due_at = match kind {
         Kind::Opening => drop.starts_at,
-        Kind::Reminder => first_opening(drop),
+        Kind::Reminder | Kind::Correction => first_opening(drop),
         _ => return Ok(false),
     };
     if due_at.since_ms(drop.created_at) > SOON_MS {

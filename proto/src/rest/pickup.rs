@@ -6,6 +6,7 @@ use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::lines::LineUnits;
+use crate::input::find_time_zone;
 
 /// Where and when the orders of a drop can be picked up. All of it is public.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
@@ -34,7 +35,10 @@ impl Pickup {
 #[builder(on(String, into))]
 #[non_exhaustive]
 pub struct PickupSlot {
-    /// Identifies the slot within its drop.
+    /// `slt_…`, which stays the same when the slot moves. Send it back when you edit the drop, and its paid orders follow
+    /// it. A slot without an id of this drop continues the one with its start, or else is new.
+    pub id: Option<String>,
+    /// Unique within its drop.
     #[schema(format = DateTime)]
     pub starts_at: String,
     #[schema(format = DateTime)]
@@ -44,9 +48,21 @@ pub struct PickupSlot {
     /// buyers, and a waitlist's offer that finds all slots full.
     #[schema(minimum = 1, maximum = 1000)]
     pub capacity: Option<u32>,
-    /// Whether it has no room for the order. Only `GET /v1/orders/{id}/pickup/slots` has it.
+    /// In a drop that has not ended, `true` if it has all the orders that it takes, and absent otherwise. In
+    /// `GET /v1/orders/{id}/pickup/slots`, whether it has no room for that order.
     #[schema(read_only)]
     pub full: Option<bool>,
+}
+
+impl PickupSlot {
+    /// Whether goods that are delayed until the day `ships_by` may not be ready for it. Days are those of the drop's time
+    /// zone.
+    pub fn is_too_early_for(&self, ships_by: &str, time_zone: &str) -> bool {
+        let Ok(starts_at) = self.starts_at.parse::<jiff::Timestamp>() else { return false };
+        let Ok(ships_by) = ships_by.parse::<jiff::civil::Date>() else { return false };
+        let zone = find_time_zone(time_zone).unwrap_or(jiff::tz::TimeZone::UTC);
+        starts_at.to_zoned(zone).date() <= ships_by
+    }
 }
 
 /// Who picks up an order, and when.
@@ -125,6 +141,8 @@ pub struct PickupsQuery {
     /// Slots that end after this time, which also finds those of several days that have begun.
     #[param(example = "2026-11-28T00:00:00Z")]
     pub ends_after: Option<String>,
+    /// `true` counts only orders that are neither collected nor closed, and leaves out slots without any.
+    pub uncollected: Option<bool>,
 }
 
 /// Slots that have orders, earliest first.
@@ -178,4 +196,17 @@ pub struct ItemTotals {
     /// Including the collected ones.
     pub units: u64,
     pub collected_units: u64,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn delay_is_compared_with_the_local_day_of_a_pickup() {
+        let slot = PickupSlot::builder().starts_at("2027-03-15T01:00:00Z").ends_at("2027-03-15T02:00:00Z").build();
+        assert!(slot.is_too_early_for("2027-03-14", "America/Chicago"));
+        assert!(!slot.is_too_early_for("2027-03-14", "Europe/Berlin"));
+        assert!(slot.is_too_early_for("2027-03-15", "Europe/Berlin"));
+    }
 }

@@ -316,6 +316,15 @@ features! {
     /// A seller is told of repeated unpaid offers, and can take a held item off sale or close its waitlist.
     BlockedItems = 7,
 
+    /// The closing of a draw can move while its entries are open.
+    MovedDraws = 7,
+    /// Followers get a correction when an opening or a closing moves that they were told of.
+    TimeCorrections = 7,
+    /// A pickup time keeps its id when it moves, and its orders follow it.
+    PickupIds = 7,
+    /// A seller is told when all pickup times are full.
+    FullyBookedAlerts = 7,
+
     /// Whom verifiers let others pass is derived from each change of a list, and draws publish it too.
     DerivedExceptions = 7,
     /// The log index of the last sale is stored, so that a backup can follow it.

@@ -48,7 +48,7 @@ pub enum Reason {
     #[n(11)]
     PickupSoon,
     /// The buyer's picks have gone behind all others, because of the unpaid holds of their source. Since state version 7,
-    /// like the next two.
+    /// like the next ones.
     #[n(12)]
     MovedBack,
     /// Held units have gone back unpaid, which has ended the buyer's wait for more of that item.
@@ -57,11 +57,14 @@ pub enum Reason {
     /// The seller has closed the waitlist of an item that the buyer has picked.
     #[n(14)]
     WaitlistClosed,
+    /// The entries of a draw close earlier or later. Entries are kept.
+    #[n(15)]
+    DrawMoved,
 }
 
 impl Reason {
     /// By number.
-    pub const ALL: [Reason; 15] = [
+    pub const ALL: [Reason; 16] = [
         Reason::DropCancelled,
         Reason::DropEnded,
         Reason::DrawCalledOff,
@@ -77,6 +80,7 @@ impl Reason {
         Reason::MovedBack,
         Reason::UnitsGivenBack,
         Reason::WaitlistClosed,
+        Reason::DrawMoved,
     ];
 
     /// Whether it is about the pickup of a paid order.

@@ -520,6 +520,8 @@ fn drop(rejection: drops::Rejection) -> Problem {
             Problem::field(format!("/items/{item}/product_limit"), text("field-early-item-limit"))
         }
         BadDraw => Problem::field("/draw_at", text("field-draw-at")),
+        DrawFixed => Problem::field("/draw_at", text("field-draw-fixed")),
+        DrawTooSoon => Problem::field("/draw_at", text("field-draw-too-soon")),
         TakenDown => Problem::new(&error_codes::TAKEN_DOWN, text("detail-taken-down")),
     }
 }

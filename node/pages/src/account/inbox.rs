@@ -152,6 +152,8 @@ fn describe(kind: &str) -> &'static str {
         "place.released" => "inbox-place-released",
         "place.closed" => "inbox-place-closed",
         "seller.offers_unpaid" => "inbox-seller-offers-unpaid",
+        "place.draw_moved" => "inbox-place-draw-moved",
+        "seller.fully_booked" => "inbox-seller-fully-booked",
         "pickup.removed" => "inbox-pickup-removed",
         "pickup.moved" => "inbox-pickup-moved",
         "pickup.soon" => "inbox-pickup-soon",

@@ -1,7 +1,5 @@
 //! What the page of a confirmed order says about its receipt, its shipment and its creator.
 
-use jiff::civil::Date;
-use jiff::tz::TimeZone;
 use livedrop_proto::rest::delivery::ReadAddress;
 use livedrop_proto::rest::messaging::EmailStatus;
 use livedrop_proto::rest::models::{Creator, Drop, Order, Shipment};
@@ -16,6 +14,7 @@ use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::text;
+use crate::views::sale_terms;
 
 pub struct Confirmation {
     /// Absent if it could not be read. The page then says nothing about email.
@@ -127,12 +126,9 @@ fn pickup_delay(context: &RequestContext, drop: &Drop) -> Option<String> {
     Some(text("order-pickup-delayed").with("day", day).with("reason", reason).to_string())
 }
 
-/// Days are those of UTC, as in the email about the delay.
 fn is_pickup_too_early(order: &Order, drop: &Drop) -> bool {
-    let slot = order.pickup.as_ref().and_then(|pickup| pickup.slot.as_ref());
-    let Some(starts_at) = slot.and_then(|slot| format::parse_time(&slot.starts_at)) else { return false };
-    let Some(ships_by) = drop.ships_by.as_ref().and_then(|day| day.parse::<Date>().ok()) else { return false };
-    starts_at.to_zoned(TimeZone::UTC).date() <= ships_by
+    let Some(slot) = order.pickup.as_ref().and_then(|pickup| pickup.slot.as_ref()) else { return false };
+    drop.ships_by.as_ref().is_some_and(|day| slot.is_too_early_for(day, sale_terms::zone(drop)))
 }
 
 fn shipping_promise(context: &RequestContext, drop: &Drop) -> Option<String> {

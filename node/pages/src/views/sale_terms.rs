@@ -60,6 +60,12 @@ pub fn open_slots(drop: &Drop, now: Timestamp) -> Vec<&PickupSlot> {
     slots.filter(|slot| format::parse_time(&slot.ends_at).is_some_and(|end| end > now)).collect()
 }
 
+/// Whether the drop has pickup times that are not over, and all of them are full.
+pub fn is_fully_booked(drop: &Drop, now: Timestamp) -> bool {
+    let slots = open_slots(drop, now);
+    !slots.is_empty() && slots.iter().all(|slot| slot.full == Some(true))
+}
+
 /// Whether the item at this index can only be picked up, and all slots are over.
 pub fn lacks_pickup_time(drop: &Drop, item: usize, now: Timestamp) -> bool {
     let is_never_shipped = drop.item_details.get(item).is_some_and(|details| details.no_shipping);

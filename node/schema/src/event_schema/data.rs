@@ -83,7 +83,7 @@ fn drop_fields(event: &drops::Event, items_max: usize) -> Value {
         Scheduled { drop_id, starts_at, .. } => {
             json!({ "drop_id": drop_id.to_string(), "starts_at": rfc3339(*starts_at) })
         }
-        Edited { drop_id, starts_at, ends_at, per_customer_limit, hold_ms, items, .. } => {
+        Edited { drop_id, starts_at, ends_at, per_customer_limit, hold_ms, items, draw_at, .. } => {
             // The event only has what was changed.
             let mut fields = Map::new();
             fields.insert("drop_id".into(), drop_id.to_string().into());
@@ -92,6 +92,9 @@ fn drop_fields(event: &drops::Event, items_max: usize) -> Value {
             }
             if let Some(at) = *ends_at {
                 fields.insert("ends_at".into(), rfc3339(at).into());
+            }
+            if let Some(at) = *draw_at {
+                fields.insert("draw_at".into(), rfc3339(at).into());
             }
             if let Some(limit) = *per_customer_limit {
                 fields.insert("per_customer_limit".into(), limit.into());
@@ -171,6 +174,7 @@ mod tests {
             ends_at: Some(AT),
             per_customer_limit: None,
             hold_ms: Some(900_000),
+            draw_at: None,
             items: Some(vec![item]),
         };
         let expected = json!({

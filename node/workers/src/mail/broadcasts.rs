@@ -546,7 +546,7 @@ fn read_open(view: &dyn View, now: Timestamp) -> Result<Vec<Seen>, FatalError> {
             None => (Relevance::Over, 0),
         };
         // An announcement has time, and must not use up the quota that today's openings need.
-        let quota_share = (broadcast.kind == Kind::Published).then_some(75);
+        let quota_share = matches!(broadcast.kind, Kind::Published | Kind::Correction).then_some(75);
         open.push(Seen { broadcast, relevance, rank, quota_share });
     }
     Ok(open)
@@ -567,7 +567,7 @@ fn see_message(view: &dyn View, broadcast: Broadcast, id: MessageId, now: Timest
 fn rank(drop: &Drop, kind: Kind, now: Timestamp) -> u8 {
     match (kind, &drop.draw) {
         (Kind::Draw, Some(draw)) if now < draw.round_at => 0,
-        (Kind::Reminder | Kind::Published, _) => 2,
+        (Kind::Reminder | Kind::Published | Kind::Correction, _) => 2,
         _ => 1,
     }
 }

@@ -165,7 +165,7 @@ pub fn content(view: &dyn View, mail: &Mail, now: Timestamp) -> Addressed {
         Kind::Swapped => Writer::AboutOrder(corrections::swap),
         Kind::AddressCorrected => Writer::AboutOrder(corrections::address),
 
-        Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue | Kind::OffersUnpaid => {
+        Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue | Kind::OffersUnpaid | Kind::FullyBooked => {
             Writer::ToAccount(creator_alerts::content)
         }
         Kind::PaymentAccount => Writer::ToAccount(payment_account::content),
@@ -176,7 +176,9 @@ pub fn content(view: &dyn View, mail: &Mail, now: Timestamp) -> Addressed {
         Kind::SellerDecision => Writer::AboutStanding(sellers::decision),
 
         // These are broadcasts, which `NewsWriter` writes.
-        Kind::Published | Kind::Opening | Kind::Reminder | Kind::SoldOut | Kind::Draw => return Ok(None),
+        Kind::Published | Kind::Correction | Kind::Opening | Kind::Reminder | Kind::SoldOut | Kind::Draw => {
+            return Ok(None);
+        }
         // `creator_message` writes this, for a broadcast and for the queue.
         Kind::Message => return Ok(None),
         // These have encrypted parts, so `notices` writes them.

@@ -375,6 +375,11 @@ fn broadcast_of(event: &Event) -> Option<(DropId, AccountId, Kind)> {
     let (drop_id, creator_id, kind) = match event {
         Event::Drops(Drop::Live { drop_id, creator_id }) => (drop_id, creator_id, Kind::Opening),
         Event::Drops(Drop::Scheduled { drop_id, creator_id, .. }) => (drop_id, creator_id, Kind::Published),
+        Event::Drops(Drop::Edited { drop_id, creator_id, starts_at, draw_at, .. })
+            if starts_at.or(*draw_at).is_some() =>
+        {
+            (drop_id, creator_id, Kind::Correction)
+        }
         Event::Drops(Drop::SoldOut { drop_id, creator_id }) => (drop_id, creator_id, Kind::SoldOut),
         Event::Notifications(notifications::Event::MessageStarted { message_id, creator_id }) => {
             return Some((message_id.broadcast(), *creator_id, Kind::Message));
@@ -591,6 +596,7 @@ mod tests {
             options: Default::default(),
             seller_terms: None,
             changes: None,
+            draw: None,
         }));
         assert_eq!(reminded(9 * DAY_MS - 1), []);
         assert_eq!(reminded(9 * DAY_MS), [DropId::from_u128(2)], "on the day before the new start");

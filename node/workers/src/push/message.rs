@@ -51,8 +51,10 @@ impl Message {
         let has_others = !subject.others(view, broadcast, now, 1)?.is_empty();
         let shared_page = subject.shared_page().filter(|_| has_others);
         let drop = subject.drop;
-        if Kind::FOR_CREATORS.contains(&broadcast.kind) {
-            let Some(alert) = creator_alerts::write(view, &drop, broadcast.kind, single_line)? else { return Ok(None) };
+        if broadcast.kind.is_creator_alert() {
+            let Some(alert) = creator_alerts::write(view, &drop, broadcast.kind, now, single_line)? else {
+                return Ok(None);
+            };
             let tag = format!("studio-{}", drop.id);
             let content =
                 json!({ "title": alert.title, "body": alert.body, "url": alert.link.1, "tag": tag, "silent": false });
@@ -70,6 +72,12 @@ impl Message {
             Kind::Reminder => (say("news-soon"), format!("{} · {price}", moment(drop.starts_at)).into(), "normal"),
             Kind::Published => {
                 (say("push-published"), format!("{} · {price}", moment(drop.starts_at)).into(), "normal")
+            }
+            Kind::Correction if drop.phase == Phase::Scheduled => {
+                (say("news-correction"), say("news-now-opens").with("time", moment(drop.starts_at)), "normal")
+            }
+            Kind::Correction => {
+                (say("news-correction"), say("news-now-closes").with("time", moment(end_of_sale(&drop))), "normal")
             }
             Kind::SoldOut => (say("push-sold-out"), t("push-sold-out-text").into(), "low"),
             _ if drop.awaits_draw() => {
@@ -191,14 +199,16 @@ pub fn relevance(drop: &Drop, broadcast: &Broadcast, now: Timestamp) -> Relevanc
         Kind::Published if drop.phase == Phase::Scheduled && drop.options.unannounced.is_none() => {
             (true, publication::announcement_ends_at(drop).min(begun_at.after_ms(ANNOUNCED_MS)))
         }
+        Kind::Correction => {
+            let Some(corrected) = publication::awaited_time(drop) else { return Relevance::Over };
+            (begun_at <= now, corrected.min(begun_at.after_ms(ANNOUNCED_MS)))
+        }
         Kind::Draw => {
             let Some(draw) = &drop.draw else { return Relevance::Over };
             // It may fail long after its round.
             (true, draw.round_at.max(begun_at).after_ms(24 * HOUR_MS))
         }
-        Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue if drop.takedown.is_none() => {
-            (true, begun_at.after_ms(12 * HOUR_MS))
-        }
+        kind if kind.is_creator_alert() && drop.takedown.is_none() => (true, begun_at.after_ms(12 * HOUR_MS)),
         _ => return Relevance::Over,
     };
     match is_true {

@@ -31,7 +31,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::message::{Message, Relevance, read_relevance};
 use super::sender::{PushSender, Report, Sending};
-use crate::announcements::{Subject, is_in_room};
+use crate::announcements::{Subject, is_told_as_entrant};
 use crate::creator_messages;
 use crate::wording::language_of;
 
@@ -316,7 +316,7 @@ impl PushWorker {
         last: Option<AccountId>,
     ) -> Result<(Devices, Option<AccountId>), FatalError> {
         let read = |view: &dyn View| {
-            let mut followers = if Kind::FOR_CREATORS.contains(&broadcast.kind) {
+            let mut followers = if broadcast.kind.is_creator_alert() {
                 // The only recipient.
                 vec![broadcast.creator_id]
             } else if let Some(id) = broadcast.message_id() {
@@ -330,7 +330,7 @@ impl PushWorker {
             let mut devices = Vec::new();
             for follower in &followers {
                 if let Some((account, of_account)) = messaging::push_recipient(view, *follower, broadcast)?
-                    && !drop.map_or(Ok(false), |drop| is_in_room(view, drop, broadcast.kind, *follower))?
+                    && !drop.map_or(Ok(false), |drop| is_told_as_entrant(view, drop, broadcast.kind, *follower))?
                 {
                     let language = language_of(&account);
                     devices.extend(of_account.into_iter().map(|device| (account.id, device, language)));

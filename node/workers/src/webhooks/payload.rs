@@ -212,8 +212,16 @@ mod tests {
         assert_eq!(message(drops::Event::Paused { drop_id, creator_id }.into()), None);
         let edited = |starts_at| {
             let (ends_at, per_customer_limit, hold_ms, items) = (None, Some(2), None, None);
-            let edited =
-                drops::Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items };
+            let edited = drops::Event::Edited {
+                drop_id,
+                creator_id,
+                starts_at,
+                ends_at,
+                per_customer_limit,
+                hold_ms,
+                items,
+                draw_at: None,
+            };
             message(edited.into()).map(|message| message["content"].clone())
         };
         let moved = format!("**Lamp** now opens <t:1800000000:F>: {link}");

@@ -169,6 +169,10 @@ pub struct ChangeDrop {
     pub starts_at: Option<String>,
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
+    /// Moves the closing of a draw whose entries have not closed, to at least an hour from now. The beacon round follows.
+    /// Entries are kept, and the entrants are told.
+    #[schema(format = DateTime)]
+    pub draw_at: Option<String>,
     /// An empty text removes it.
     #[schema(max_length = 200)]
     pub title: Option<String>,
@@ -218,7 +222,7 @@ pub struct ChangeDrop {
     #[schema(max_items = 120)]
     pub shipping_rates: Option<Vec<ShippingRate>>,
     /// Replaces place and slots; without slots it removes pickup. While the drop sells, only the slots can differ. Paid
-    /// orders keep theirs.
+    /// orders follow the `id` of their slot, or get the nearest slot if theirs is left out. Their buyers are told.
     pub pickup: Option<Pickup>,
     /// An empty text removes it.
     #[schema(example = "2027-03-14")]
@@ -521,7 +525,7 @@ drop_options! {
         product_id, starts_at, ends_at, items, stock, per_customer_limit, low_stock_threshold, mode, draw_at,
         main_drop_id, units_from, use_defaults, skus, drop_items,
     }
-    ChangeDrop also has { starts_at, ends_at, items, drop_items, skus, per_customer_limit, low_stock_threshold }
+    ChangeDrop also has { starts_at, ends_at, draw_at, items, drop_items, skus, per_customer_limit, low_stock_threshold }
 }
 
 // `#[schema]` takes only literals, and the domain does not depend on this crate. A test of the server compares the

@@ -192,7 +192,7 @@ operations! {
 
     /// Edit a drop.
     ///
-    /// While it sells, `ends_at`, `hold_seconds`, `offer_seconds` and `low_stock_threshold` can change, and
+    /// While it sells, `ends_at`, `draw_at`, `hold_seconds`, `offer_seconds` and `low_stock_threshold` can change, and
     /// `per_customer_limit` can be raised. Units that are held already stay held as long as before.
     EditDrop(id: "`drp_…`") {
         PATCH "/v1/drops/{id}",

@@ -3,8 +3,8 @@ use super::*;
 use crate::accounts::{self, Role};
 use crate::drops::{self, ChangeStatus, DrawTerms, NewItem, NewTerms, Schedule, Status};
 use crate::scheduler::is_due;
-use crate::state_machine::testing::{Machine, account, change_status, draw_terms, drop};
-use crate::{OrderId, Rejection as AnyRejection, codec, keys, orders, waitlist};
+use crate::state_machine::testing::{Machine, account, change_status, draw_terms, drop, empty_edit};
+use crate::{HOUR_MS, OrderId, Rejection as AnyRejection, Timestamp, codec, keys, orders, waitlist};
 
 fn status(machine: &Machine) -> Status {
     drops::get(&machine.view, drop(1).drop_id).expect("in-memory reads do not fail").expect("it exists").status()
@@ -382,4 +382,49 @@ fn paused_drop_is_drawn_and_makes_offers_when_it_is_resumed() {
     assert_eq!((machine.draw().stage, offered(&machine).len()), (Stage::Drawn, 0));
     run(&mut machine, drops::Command::Resume);
     assert_eq!(offered(&machine).len(), 1);
+}
+
+/// Moves the closing of drop 1, with round 8.
+fn move_closing(machine: &mut Machine, closes_at: Timestamp) -> Result<(), AnyRejection> {
+    let round_at = closes_at.after_ms(600_000);
+    let terms = DrawTerms { closes_at, round: 8, round_at, ..machine.announced_draw() };
+    let edit = drops::Edit { draw: Some(Box::new(terms)), ..empty_edit() };
+    machine.run(edit).map(|_| ())
+}
+
+#[test]
+fn moved_draw_keeps_its_entrants_and_takes_only_its_new_round() {
+    let mut machine = Machine::with_draw(1);
+    machine.enter(1, 1).expect("it is open");
+    let former = machine.announced_draw();
+    let closes_at = machine.now.after_ms(HOUR_MS);
+    for _ in 0..2 {
+        move_closing(&mut machine, closes_at).expect("entries are open");
+        machine.settle(2);
+    }
+    assert_eq!(machine.told(1), [crate::notifications::Reason::DrawMoved]);
+
+    machine.now = former.round_at;
+    machine.settle(2);
+    assert_eq!(machine.hand_in(former.round), Err(Rejection::WrongRound.into()));
+    machine.enter(2, 1).expect("it is still open");
+
+    machine.close_draw();
+    machine.finish_draw();
+    assert_eq!(machine.draw().entrants, 2);
+}
+
+#[test]
+fn closing_moves_only_with_an_hour_of_notice_and_before_it_has_come() {
+    let mut machine = Machine::with_draw(1);
+    let announced = machine.announced_draw();
+    for closes_at in [Timestamp(0), machine.now.after_ms(HOUR_MS - 1)] {
+        assert_eq!(move_closing(&mut machine, closes_at), Err(drops::Rejection::DrawTooSoon.into()));
+    }
+
+    // No tick has closed it yet.
+    machine.now = announced.closes_at;
+    let later = machine.now.after_ms(HOUR_MS);
+    assert_eq!(move_closing(&mut machine, later), Err(drops::Rejection::DrawFixed.into()));
+    assert_eq!(machine.announced_draw(), announced);
 }

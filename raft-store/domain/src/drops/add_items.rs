@@ -50,9 +50,7 @@ pub(super) fn add_items(tx: &mut Tx, entry: &Entry, command: AddItems) -> Result
     for (index, item) in stock.0.iter().enumerate().skip(first) {
         ledger::record(tx, entry, &drop, ChangeKind::Stocked, index as u16, item.stock, None);
     }
-    let (starts_at, ends_at, per_customer_limit, hold_ms) = (None, None, None, None);
-    let items = Some(stock.0[first..].to_vec());
-    tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });
+    early::emit_edited(tx, &drop, Some(stock.0[first..].to_vec()));
     let has_new_units = stock.0[first..].iter().any(|item| item.available > 0);
     // `reset_stock_alerts` emits this event for a drop that was sold out.
     let is_selling = drop.phase == Phase::Live && !drop.sold_out && !drop.awaits_draw();

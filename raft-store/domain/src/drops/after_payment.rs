@@ -1,6 +1,6 @@
 //! The message that only those read who have paid. Since state version 5.
 
-use super::{Drop, DropOptions, Edit, Event, Phase, Reply, early, is_taken_down, table};
+use super::{Drop, DropOptions, Edit, Phase, Reply, early, is_taken_down, table};
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Feature, View};
 
@@ -27,6 +27,7 @@ pub(super) fn is_only_change(tx: &Tx, entry: &Entry, drop: &Drop, command: &Edit
         && command.hold_ms.or(command.low_stock_threshold).is_none()
         && command.per_customer_limit.is_none()
         && command.items.is_none()
+        && command.draw.is_none()
         && command.terms.is_none()
 }
 
@@ -35,12 +36,11 @@ pub(super) fn is_only_change(tx: &Tx, entry: &Entry, drop: &Drop, command: &Edit
 /// Rejects: `PickupFixed`, `NoSlotLeft`. Emits `Edited`.
 pub(super) fn change(tx: &mut Tx, entry: &Entry, before: &Drop, options: DropOptions) -> Result<Reply, ApplyError> {
     let stock = table::stock(tx, before.id)?;
-    let drop = Drop { options: before.options.clone().changed_by(options), version: entry.index, ..before.clone() };
-    super::slot_changes::after_end(tx, entry, before, &drop)?;
+    let mut drop =
+        Drop { options: before.options.clone().changed_by(options.clone()), version: entry.index, ..before.clone() };
+    super::slot_changes::after_end(tx, entry, before, &mut drop, &options)?;
     table::put(tx, &drop, Some(before));
-    let (drop_id, creator_id) = (drop.id, drop.creator_id);
-    let (starts_at, ends_at, per_customer_limit, hold_ms, items) = (None, None, None, None, None);
-    tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });
+    early::emit_edited(tx, &drop, None);
     Ok(Reply::Changed(drop, stock))
 }
 

@@ -4,11 +4,11 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Drop, Item, Slot, SlotChange, cache, slot_changes};
+use super::{Drop, Item, Slot, SlotChange, cache};
 use crate::transaction::{self, Tx};
 use crate::updates::Reason;
 use crate::view::ScanOrder;
-use crate::{AccountId, AliasId, DropId, Entry, FatalError, Feature, View, codec, keys};
+use crate::{AccountId, AliasId, DropId, FatalError, Feature, View, codec, keys};
 
 /// An announcement that has not begun collects the slots of further edits, up to this many.
 const SLOTS_MAX: usize = 1_000;
@@ -163,8 +163,8 @@ pub(super) fn after_units_left(tx: &mut Tx, id: DropId, item: u16) -> Result<(),
     Ok(())
 }
 
-/// Announces new prices in a waiting room, a new start, and pickup times whose orders have to move.
-pub(super) fn after_edit(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &Drop) -> Result<(), FatalError> {
+/// Announces new prices in a waiting room, a new start or closing, and pickup times whose orders have to move.
+pub(super) fn after_edit(tx: &mut Tx, before: &Drop, drop: &Drop, changes: &[SlotChange]) -> Result<(), FatalError> {
     if !tx.has(Feature::ChangeAnnouncements) {
         return Ok(());
     }
@@ -179,8 +179,10 @@ pub(super) fn after_edit(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &Drop)
     if drop.starts_at != before.starts_at {
         to_waiters(tx, drop, Reason::StartMoved)?;
     }
+    if drop.draw != before.draw {
+        to_waiters(tx, drop, Reason::DrawMoved)?;
+    }
 
-    let changes = slot_changes::between(before, drop, entry.now);
     // Going through the orders also books those from before state version 6, which a first capacity has to count.
     let has_capacities = |drop: &Drop| drop.pickup().is_some_and(|pickup| pickup.capacities.is_some());
     let gets_capacities = has_capacities(drop) && !has_capacities(before);
@@ -190,7 +192,7 @@ pub(super) fn after_edit(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &Drop)
 
     // Early access has the pickup times of its main drop.
     for id in [Some(drop.id), drop.early_drop_id].into_iter().flatten() {
-        add(tx, id, Reason::PickupMoved, &changes)?;
+        add(tx, id, Reason::PickupMoved, changes)?;
     }
     Ok(())
 }

@@ -324,6 +324,7 @@ impl CheckedChanges {
             ends_at: None,
             per_customer_limit: None,
             hold_ms: None,
+            draw_at: None,
             items: Some(targets.iter().map(|target| stock.0[target.item].clone()).collect()),
         });
         announcements::after_new_prices(tx, &drop, &repriced)?;

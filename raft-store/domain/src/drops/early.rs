@@ -64,7 +64,8 @@ pub(super) fn link(tx: &mut Tx, entry: &Entry, early: &mut Drop, stock: &Stock) 
     let is_free = before.linked_drop_id().is_none() && before.stage() != Stage::Ended;
     ensure(is_free && fits(early, &before), Rejection::BadEarlyAccess)?;
     ensure(!super::is_stopped(tx, &before)?, Rejection::TakenDown)?;
-    ensure(early.pickup().is_none() || early.pickup() == before.pickup(), Rejection::PickupFixed)?;
+    let main_pickup = before.options.clone().without_slot_ids().pickup;
+    ensure(early.pickup().is_none() || early.options.pickup == main_pickup, Rejection::PickupFixed)?;
 
     early.options.pickup.clone_from(&before.options.pickup);
     early.options.limit_per_card = before.options.limit_per_card;
@@ -210,6 +211,7 @@ fn store_followed(
         ends_at: if_changed(before.ends_at, early.ends_at),
         per_customer_limit: if_changed(before.per_customer_limit, early.per_customer_limit),
         hold_ms: if_changed(before.hold_ms, early.hold_ms),
+        draw_at: None,
         items: None,
     });
     Ok(())
@@ -441,6 +443,7 @@ pub(super) fn emit_edited(tx: &mut Tx, drop: &Drop, items: Option<Vec<Item>>) {
         ends_at: None,
         per_customer_limit: None,
         hold_ms: None,
+        draw_at: None,
         items,
     });
 }

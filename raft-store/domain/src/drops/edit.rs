@@ -13,17 +13,21 @@ use crate::{ApplyError, Entry, FatalError, Feature, View, seller_details, state_
 /// some of its options can be changed, and its limit per customer be raised: orders and their terms stay as they are. So
 /// does its time zone, in which receipts are dated. A drop that has not started copies the seller details again.
 /// Since state version 5 countries can be added while it sells, and the message after payment be changed after the end.
-/// Since state version 6 so can the pickup times.
+/// Since state version 6 so can the pickup times, and since state version 7 the closing of a draw whose entries are open.
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `WrongCurrency`, those of
-/// [`item_terms::check`], `BadTerms`, `PickupFixed`, `BadPickup`, `NoSlotLeft`, `LimitNotRaised`, `EndsTooEarly`,
-/// `BadDraw`, `BadEdition`, `BadEarlyAccess`, `SkuTaken`, `EarlyItemLimit`, `HasEntrants`, `ItemChange`.
+/// [`item_terms::check`], `BadTerms`, `PickupFixed`, `BadPickup`, `NoSlotLeft`, `DrawFixed`, `DrawTooSoon`,
+/// `LimitNotRaised`, `EndsTooEarly`, `BadDraw`, `BadEdition`, `BadEarlyAccess`, `SkuTaken`, `EarlyItemLimit`,
+/// `HasEntrants`, `ItemChange`.
 ///
 /// Emits `Edited`. A drop whose new start is not in the future opens with the next tick.
 pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Reply, ApplyError> {
     let before = of_creator(tx, command.drop_id, command.creator_id)?;
     let state_version = state_version::current(tx)?;
     let options = command.options.clone().known_in(state_version);
+    if !Feature::MovedDraws.is_in(state_version) {
+        command.draw = None;
+    }
     let concerns_only_buyers =
         has_started(&before) && after_payment::is_only_change(tx, entry, &before, &command, &options);
     let is_allowed = !has_started(&before)
@@ -40,6 +44,10 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
     let mut drop = with_new_fields(tx, entry, &before, &command, &options)?;
     let drafts = edit_item_terms(tx, &before, &mut drop, &command, &options)?;
     edit_sale_terms(tx, entry, &before, &mut drop, &command)?;
+    let slot_changes = super::slot_changes::decide(tx, entry, &before, &mut drop, &options)?;
+    if let Some(terms) = &command.draw {
+        super::draw_link::move_closing(entry, &mut drop, terms)?;
+    }
     edit_seller(tx, &before, &mut drop, &command, &options)?;
     ensure_rules_fit(entry, &before, &drop)?;
     let has_new_stock = command.items.is_some() || drop.is_timed_edition() != before.is_timed_edition();
@@ -61,7 +69,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
         ledger::record_stock(tx, entry, &drop, &stock);
     }
     super::waitlist_link::reconsider_after_edit(tx, entry, &before, &drop)?;
-    super::announcements::after_edit(tx, entry, &before, &drop)?;
+    super::announcements::after_edit(tx, &before, &drop, &slot_changes)?;
     tx.emit(edited_event(&before, &drop, state_version));
     Ok(Reply::Changed(drop, stock))
 }
@@ -158,13 +166,11 @@ fn edit_item_terms(
     item_terms::check(tx, drop, drop.item_terms(), before.product_ids())
 }
 
-/// Merges the sale terms, and fits the end to the pickup. Rejects, in this order: `BadTerms`, `PickupFixed`, `BadPickup`,
-/// `NoSlotLeft`.
+/// Merges the sale terms, and fits the end to the pickup. Rejects, in this order: `BadTerms`, `PickupFixed`, `BadPickup`.
 fn edit_sale_terms(tx: &Tx, entry: &Entry, before: &Drop, drop: &mut Drop, command: &Edit) -> Result<(), ApplyError> {
     drop.terms = storable_terms(tx, entry, before.terms.as_deref(), command.terms.clone())?;
     super::pickup::ensure_same_place(drop, before)?;
-    super::pickup::fit_end(drop, command.ends_at.is_none().then_some(before))?;
-    super::slot_changes::ensure_slot_left(tx, entry, before, drop)
+    super::pickup::fit_end(drop, command.ends_at.is_none().then_some(before))
 }
 
 /// Sets the account that buyers pay if the drop begins or ceases to cost money, and copies the seller details.
@@ -226,6 +232,7 @@ fn edited_event(before: &Drop, drop: &Drop, state_version: u32) -> Event {
         ends_at: (has_drop_changes && drop.ends_at != before.ends_at).then_some(drop.ends_at),
         per_customer_limit: (has_drop_changes && has_new_limit).then_some(drop.per_customer_limit),
         hold_ms: (has_drop_changes && drop.hold_ms != before.hold_ms).then_some(drop.hold_ms),
+        draw_at: if drop.draw == before.draw { None } else { drop.draw.as_ref().map(|draw| draw.closes_at) },
         items: None,
     }
 }

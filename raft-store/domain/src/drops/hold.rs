@@ -416,6 +416,7 @@ fn emit_edited_item(tx: &mut Tx, drop: &Drop, item: &Item) {
         ends_at: None,
         per_customer_limit: None,
         hold_ms: None,
+        draw_at: None,
         items: Some(vec![item.clone()]),
     });
 }

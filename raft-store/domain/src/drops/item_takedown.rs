@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use super::takedown::{self, Fence};
-use super::{Drop, Event, ItemTerms, table, waitlist_link};
+use super::{Drop, ItemTerms, table, waitlist_link};
 use crate::transaction::Tx;
 use crate::updates::Reason;
 use crate::{Entry, FatalError, ProductId, View};
@@ -79,8 +79,6 @@ pub(crate) fn set_items_taken_down(
     if frees_units {
         waitlist_link::notify_units_freed(tx, &drop);
     }
-    let (drop_id, creator_id) = (drop.id, drop.creator_id);
-    let (starts_at, ends_at, per_customer_limit, hold_ms, items) = (None, None, None, None, None);
-    tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });
+    super::early::emit_edited(tx, &drop, None);
     Ok(Some(drop))
 }

@@ -148,6 +148,9 @@ pub struct Edit {
     /// Only once the drop has opened. Since state version 6.
     #[n(13)]
     pub changes: Option<Vec<super::ItemChange>>,
+    /// A new closing of its draw, with the beacon round that follows from it. Since state version 7.
+    #[n(14)]
+    pub draw: Option<Box<DrawTerms>>,
 }
 
 /// Adds items to a drop that has not ended, and changes those that it has.
@@ -360,6 +363,12 @@ pub enum Rejection {
     /// The edit removes a pickup time that has orders, and leaves none that is not over. Since state version 6.
     #[n(45)]
     NoSlotLeft,
+    /// The drop has no draw, or its entries have closed. Since state version 7, like the next one.
+    #[n(46)]
+    DrawFixed,
+    /// The new closing of a draw is less than an hour away.
+    #[n(47)]
+    DrawTooSoon,
     /// The product of the item at this index in the command does not exist, is retired, or belongs to another creator.
     /// Since state version 5, like the next ones.
     #[n(25)]
@@ -522,6 +531,9 @@ pub enum Event {
         /// The variants whose units were withdrawn, added before a draw or moved from early access, as they are now.
         #[n(6)]
         items: Option<Vec<Item>>,
+        /// When the entries of its draw now close. Since state version 7.
+        #[n(7)]
+        draw_at: Option<Timestamp>,
     },
     /// The ship-by date was postponed. One event for all buyers of unshipped orders.
     #[n(9)]

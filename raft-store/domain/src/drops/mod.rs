@@ -104,7 +104,7 @@ pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restor
 pub use room::{ROOM_MS, ShareRule, Shares};
 pub(crate) use schedule::{storable_destinations, terms_are_well_formed};
 pub(crate) use slot_changes::SlotChange;
-pub use slot_changes::{booked_orders, is_slot_full};
+pub use slot_changes::{booked_orders, is_fully_booked, is_slot_full};
 pub(crate) use swap::{ItemSwap, swap_items, units_for_swap};
 pub use table::{
     Filter, get, ids_of_product, list, next_to_open, of_product, starting, stock, units_of, visit_encoded,

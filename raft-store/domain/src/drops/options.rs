@@ -109,7 +109,7 @@ macro_rules! drop_options {
 
             /// Without the options that this state version ignores.
             pub(super) fn known_in(self, version: u32) -> Self {
-                DropOptions { $($name: self.$name.filter(|_| $feature.is_in(version)),)+ }.with_capacities_of(version)
+                DropOptions { $($name: self.$name.filter(|_| $feature.is_in(version)),)+ }.with_pickup_of(version)
             }
 
             pub(super) fn are_valid(&self) -> bool {

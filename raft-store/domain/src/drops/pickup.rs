@@ -19,7 +19,7 @@ pub struct PickupTerms {
     /// Public.
     #[n(0)]
     pub place: String,
-    /// Earliest first. No two have the same start, which identifies them.
+    /// Earliest first. No two have the same start.
     #[n(1)]
     pub slots: Vec<Slot>,
     /// How many orders each slot takes, in the order of the slots. Absent if all take any number. Since state version 6.
@@ -33,6 +33,22 @@ pub struct Slot {
     pub starts_at: Timestamp,
     #[n(1)]
     pub ends_at: Timestamp,
+    /// A stored slot has it only if it differs from the start: see [`Slot::id()`]. In an edit it names the slot that gets
+    /// these times. Since state version 7.
+    #[n(2)]
+    pub id: Option<u64>,
+}
+
+impl Slot {
+    /// Identifies the slot within its drop. It begins as the start, so slots and orders from before state version 7 have
+    /// one too.
+    pub fn id(self) -> u64 {
+        self.id.unwrap_or(self.starts_at.0)
+    }
+
+    pub(super) fn set_id(&mut self, id: u64) {
+        self.id = if id == self.starts_at.0 { None } else { Some(id) };
+    }
 }
 
 impl PickupTerms {
@@ -59,16 +75,29 @@ impl PickupTerms {
         self.slots.iter().copied().filter(move |slot| slot.ends_at > now)
     }
 
+    /// The slot with this id, unless it is over.
+    pub(crate) fn open_slot(&self, id: u64, now: Timestamp) -> Option<Slot> {
+        self.open_slots(now).find(|slot| slot.id() == id)
+    }
+
     fn last_end(&self) -> Option<Timestamp> {
         self.slots.iter().map(|slot| slot.ends_at).max()
     }
 }
 
 impl DropOptions {
-    /// Without capacities, if programs of this state version would not read them.
-    pub(super) fn with_capacities_of(mut self, version: u32) -> Self {
+    /// Without the capacities and ids that programs of this state version would not read.
+    pub(super) fn with_pickup_of(mut self, version: u32) -> Self {
         if let Some(pickup) = self.pickup.as_mut().filter(|_| !Feature::PickupChanges.is_in(version)) {
             pickup.capacities = None;
+        }
+        if Feature::PickupIds.is_in(version) { self } else { self.without_slot_ids() }
+    }
+
+    /// Ids that were copied from one drop mean nothing in another.
+    pub(super) fn without_slot_ids(mut self) -> Self {
+        for slot in self.pickup.iter_mut().flat_map(|pickup| &mut pickup.slots) {
+            slot.id = None;
         }
         self
     }

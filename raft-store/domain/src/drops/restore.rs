@@ -91,8 +91,7 @@ pub(crate) fn finish_restore(tx: &mut Tx, entry: &Entry, limit: usize) -> Result
                 let awaits_early_check = has_paused_early_access(tx, entry, &before)?.then_some(true);
                 let drop = Drop { phase: Phase::Scheduled, version: entry.index, awaits_early_check, ..before.clone() };
                 table::put(tx, &drop, Some(&before));
-                let (starts_at, ends_at, per_customer_limit, hold_ms, items) = (None, None, None, None, None);
-                tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });
+                super::early::emit_edited(tx, &drop, None);
             } else {
                 tx.emit(Event::Paused { drop_id, creator_id });
             }

@@ -30,7 +30,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     ensure(items_fit && HOLD_MS_RANGE.contains(&command.hold_ms), Rejection::BadField)?;
     let time_zone = storable_time_zone(tx, command.time_zone)?;
     let state_version = state_version::current(tx)?;
-    let options = command.options.known_in(state_version);
+    let options = command.options.known_in(state_version).without_slot_ids();
     let skus = command.items.iter().map(|item| item.sku.as_str());
     let new_terms = options.item_terms.as_deref().unwrap_or_default();
     ensure(options.are_valid() && (new_terms.is_empty() || item_terms::are_for(new_terms, skus)), Rejection::BadField)?;

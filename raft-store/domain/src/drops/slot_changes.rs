@@ -1,11 +1,15 @@
 //! Where the orders of a pickup time go when an edit changes or removes it. Since state version 6.
 //!
-//! An order whose time is still offered never moves. The edit only decides, and ticks move the orders: see
+//! Orders follow the id of their time. The edit only decides, and ticks move the orders: see
 //! `notifications::continue_announcement`.
+
+mod version_6;
+
+use std::collections::BTreeSet;
 
 use minicbor::{Decode, Encode};
 
-use super::{Drop, Event, Rejection, Slot, early, pickup, table};
+use super::{Drop, DropOptions, PickupTerms, Rejection, Slot, early, pickup, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
@@ -25,27 +29,89 @@ pub(crate) struct SlotChange {
     pub to: Option<Slot>,
 }
 
-/// The times of `before` whose orders have to move. A time is replaced by a new one with the same start. If as many
-/// others were added as removed, they replace them in their order.
-pub(super) fn between(before: &Drop, drop: &Drop, now: Timestamp) -> Vec<SlotChange> {
-    let Some((old, new)) = before.pickup().zip(drop.pickup()) else { return Vec::new() };
-    let mut added: Vec<Slot> = new.open_slots(now).filter(|slot| !before.offers_slot(*slot)).collect();
-    let is_recent = |slot: &Slot| slot.ends_at.after_ms(LATE_MS) > now;
-    let mut changes = Vec::new();
-    let mut removed = Vec::new();
-    for from in old.slots.iter().copied().filter(|slot| is_recent(slot) && !drop.offers_slot(*slot)) {
-        match added.iter().position(|slot| slot.starts_at == from.starts_at) {
-            Some(index) => changes.push(SlotChange { from, to: Some(added.remove(index)) }),
-            None => removed.push(from),
+/// Gives the times of an edited drop their ids, and returns the former times whose orders have to move. `given` has the
+/// options of the command.
+///
+/// Rejects: `NoSlotLeft`, if a time with orders is removed and none is left that they could move to.
+pub(super) fn decide(
+    tx: &Tx,
+    entry: &Entry,
+    before: &Drop,
+    drop: &mut Drop,
+    given: &DropOptions,
+) -> Result<Vec<SlotChange>, ApplyError> {
+    let Some(given) = &given.pickup else { return Ok(Vec::new()) };
+    let known = before.pickup().map(|terms| terms.slots.as_slice()).unwrap_or_default();
+    if tx.has(Feature::PickupIds)
+        && let Some(terms) = &mut drop.options.pickup
+    {
+        assign_ids(known, &mut terms.slots);
+    }
+
+    let Some(terms) = drop.pickup() else { return Ok(Vec::new()) };
+    let changes = if given.slots.iter().any(|slot| slot.id.is_some()) {
+        changes_by_id(known, terms, entry.now)
+    } else {
+        version_6::between(before, drop, entry.now)
+    };
+
+    if tx.has(Feature::PickupChanges) && terms.open_slots(entry.now).next().is_none() {
+        for change in &changes {
+            ensure(booked_orders(tx, drop, change.from.starts_at, 1)? == 0, Rejection::NoSlotLeft)?;
         }
     }
-    // A time that is over was only tidied away, unless the edit adds one for it.
-    if added.len() <= removed.iter().filter(|slot| slot.ends_at > now).count() {
-        removed.retain(|slot| slot.ends_at > now);
+    Ok(changes)
+}
+
+/// A slot continues the known one that it names, or else the one with its start. Any other is new.
+///
+/// Clients from before ids add a time by copying one from a response. So an id may come twice, and then belongs to the
+/// slot that has kept its start.
+fn assign_ids(known: &[Slot], slots: &mut [Slot]) {
+    let rules: [fn(Slot, Slot) -> bool; 3] = [
+        |slot, old| slot.id == Some(old.id()) && slot.starts_at == old.starts_at,
+        |slot, old| slot.id == Some(old.id()),
+        |slot, old| slot.starts_at == old.starts_at,
+    ];
+    let mut unclaimed = known.to_vec();
+    let mut ids = vec![None; slots.len()];
+    for continues in rules {
+        for (slot, id) in slots.iter().zip(&mut ids) {
+            if id.is_none()
+                && let Some(index) = unclaimed.iter().position(|old| continues(*slot, *old))
+            {
+                *id = Some(unclaimed.remove(index).id());
+            }
+        }
     }
-    let has_pairs = added.len() == removed.len();
-    for (index, from) in removed.into_iter().enumerate() {
-        changes.push(SlotChange { from, to: added.get(index).copied().filter(|_| has_pairs) });
+
+    let mut used: BTreeSet<u64> = known.iter().map(|slot| slot.id()).collect();
+    for (slot, id) in slots.iter_mut().zip(ids) {
+        let id = id.unwrap_or_else(|| take_unused_id(&mut used, slot.starts_at));
+        slot.set_id(id);
+    }
+}
+
+fn take_unused_id(used: &mut BTreeSet<u64>, starts_at: Timestamp) -> u64 {
+    let mut id = starts_at.0;
+    while !used.insert(id) {
+        id = id.wrapping_add(1);
+    }
+    id
+}
+
+fn changes_by_id(known: &[Slot], terms: &PickupTerms, now: Timestamp) -> Vec<SlotChange> {
+    let mut changes = Vec::new();
+    for &from in known {
+        if terms.slots.contains(&from) || from.ends_at.after_ms(LATE_MS) <= now {
+            continue;
+        }
+
+        // Removing a time that is over only tidies the list.
+        let to = terms.open_slot(from.id(), now);
+        if to.is_some() || from.ends_at > now {
+            changes.push(SlotChange { from, to });
+        }
     }
     changes
 }
@@ -73,42 +139,42 @@ pub fn is_slot_full(view: &dyn View, drop: &Drop, starts_at: Timestamp) -> Resul
     Ok(booked_orders(view, drop, starts_at, capacity)? >= capacity)
 }
 
-/// Rejects with `NoSlotLeft` if the edit removes a time that has orders, and leaves none that they could move to.
-pub(super) fn ensure_slot_left(tx: &Tx, entry: &Entry, before: &Drop, drop: &Drop) -> Result<(), ApplyError> {
-    let Some(terms) = drop.pickup().filter(|_| tx.has(Feature::PickupChanges)) else { return Ok(()) };
-    if terms.open_slots(entry.now).next().is_none() {
-        for change in between(before, drop, entry.now) {
-            ensure(booked_orders(tx, drop, change.from.starts_at, 1)? == 0, Rejection::NoSlotLeft)?;
+/// Whether the drop has pickup times that are not over, and all of them are full.
+pub fn is_fully_booked(view: &dyn View, drop: &Drop, now: Timestamp) -> Result<bool, FatalError> {
+    let Some(terms) = drop.pickup() else { return Ok(false) };
+    for slot in terms.open_slots(now) {
+        if !is_slot_full(view, drop, slot.starts_at)? {
+            return Ok(false);
         }
     }
-    Ok(())
+    Ok(terms.open_slots(now).next().is_some())
 }
 
 /// Checks the new times of a drop that has ended, and passes them on to its early access.
 ///
 /// Rejects, in this order: `PickupFixed`, `NoSlotLeft`. Emits `Edited` for the early access.
-pub(super) fn after_end(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &Drop) -> Result<(), ApplyError> {
+pub(super) fn after_end(
+    tx: &mut Tx,
+    entry: &Entry,
+    before: &Drop,
+    drop: &mut Drop,
+    given: &DropOptions,
+) -> Result<(), ApplyError> {
+    let changes = decide(tx, entry, before, drop, given);
     if drop.pickup() == before.pickup() {
         return Ok(());
     }
     ensure(drop.main_drop_id.is_none(), Rejection::PickupFixed)?;
     pickup::ensure_same_place(drop, before)?;
-    ensure_slot_left(tx, entry, before, drop)?;
+    let changes = changes?;
+
     // No rejections from here on.
     if let Some(early_id) = drop.early_drop_id {
         let stored = early::get_linked(tx, early_id)?;
         let mut early = Drop { version: entry.index, ..stored.clone() };
         early.options.pickup.clone_from(&drop.options.pickup);
         table::put(tx, &early, Some(&stored));
-        tx.emit(Event::Edited {
-            drop_id: early.id,
-            creator_id: early.creator_id,
-            starts_at: None,
-            ends_at: None,
-            per_customer_limit: None,
-            hold_ms: None,
-            items: None,
-        });
+        early::emit_edited(tx, &early, None);
     }
-    Ok(super::announcements::after_edit(tx, entry, before, drop)?)
+    Ok(super::announcements::after_edit(tx, before, drop, &changes)?)
 }

@@ -138,6 +138,7 @@ fn announce(tx: &mut Tx, entry: &Entry, id: DropId, items: Vec<Item>, taken: u16
         ends_at: None,
         per_customer_limit: None,
         hold_ms: None,
+        draw_at: None,
         items: Some(items),
     });
     if drop.stage() == Stage::Live {

@@ -7,11 +7,16 @@
 
 use super::{Broadcast, Channel, Kind, Progress, table};
 use crate::transaction::Tx;
-use crate::{DAY_MS, DropId, Entry, FatalError, Feature, Timestamp, View, accounts, drops, notifications};
+use crate::{DAY_MS, DropId, Entry, FatalError, Feature, HOUR_MS, Timestamp, View, accounts, drops, notifications};
 
 impl Kind {
-    /// What creators are told about their own drops.
+    /// The alerts about their own drops for which creators have a setting.
     pub const FOR_CREATORS: [Kind; 3] = [Kind::FirstSale, Kind::AllSold, Kind::ShipmentsDue];
+
+    /// Whether it is a broadcast whose only recipient is the creator.
+    pub fn is_creator_alert(self) -> bool {
+        Kind::FOR_CREATORS.contains(&self) || self == Kind::FullyBooked
+    }
 
     /// The kind in the inbox, if this tells a creator about one of their drops.
     pub const fn creator_notification(self) -> Option<notifications::Kind> {
@@ -20,17 +25,19 @@ impl Kind {
             Kind::AllSold => Some(notifications::Kind::AllSold),
             Kind::ShipmentsDue => Some(notifications::Kind::ShipmentsDue),
             Kind::OffersUnpaid => Some(notifications::Kind::OffersUnpaid),
+            Kind::FullyBooked => Some(notifications::Kind::FullyBooked),
             _ => None,
         }
     }
 }
 
-/// Whether an alert about a drop would be raised now: the first sale once, the sell-out at most once a day, and due
-/// shipments once a week.
+/// Whether an alert about a drop would be raised now: the first sale once, the sell-out at most once a day, full
+/// pickup times once an hour, and due shipments once a week.
 pub fn may_alert_creator(view: &dyn View, drop: DropId, kind: Kind, now: Timestamp) -> Result<bool, FatalError> {
     let Some(last) = table::broadcast(view, drop, kind)? else { return Ok(true) };
     Ok(match kind {
         Kind::AllSold => now.since_ms(last.created_at) >= DAY_MS,
+        Kind::FullyBooked => now.since_ms(last.created_at) >= HOUR_MS,
         Kind::ShipmentsDue => now.since_ms(last.created_at) >= 7 * DAY_MS,
         _ => false,
     })

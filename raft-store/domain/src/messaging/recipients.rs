@@ -75,7 +75,7 @@ fn wants_news(view: &dyn View, account: AccountId, broadcast: &Broadcast) -> Res
     let kind = match broadcast.kind {
         // No news of a creator: the account has entered.
         Kind::Draw => return Ok(true),
-        Kind::Reminder | Kind::Published => notifications::Kind::DropScheduled,
+        Kind::Reminder | Kind::Published | Kind::Correction => notifications::Kind::DropScheduled,
         Kind::SoldOut => notifications::Kind::DropSoldOut,
         Kind::Message => notifications::Kind::Message,
         _ => notifications::Kind::DropLive,

@@ -7,12 +7,14 @@ use super::{
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, Feature, accounts, draws, drops};
+use crate::{ApplyError, Entry, FatalError, Feature, HOUR_MS, accounts, draws, drops};
 
 /// Like [`SENDING_MS`], for mails that may come twice.
 const URGENT_SENDING_MS: u64 = 15_000;
 /// The number of tries of such a mail while the relay does not say what became of them.
 const URGENT_TRIES: u32 = 3;
+/// The least time between two corrections of one drop. Further moves within it share the second one.
+const CORRECTION_GAP_MS: u64 = HOUR_MS;
 
 /// Creates the mails and broadcasts that follow from events, and advances the cursor. Skips what exists, so that two
 /// leaders create each once; news of disabled creators; and the end of a sale without a word about its opening. Entrants
@@ -24,7 +26,7 @@ pub(super) fn enqueue(tx: &mut Tx, entry: &Entry, command: Enqueue) -> Result<Re
     let Enqueue { from, through, mails, broadcasts } = command;
     let is_mail = |new: &NewMail| !new.kind.is_broadcast() && new.kind != Kind::Invitation;
     let mails_fit = mails.len() <= BATCH_MAX && mails.iter().all(is_mail);
-    let is_broadcast = |new: &NewBroadcast| new.kind.is_broadcast() || Kind::FOR_CREATORS.contains(&new.kind);
+    let is_broadcast = |new: &NewBroadcast| new.kind.is_broadcast() || new.kind.is_creator_alert();
     let broadcasts_fit = broadcasts.len() <= BATCH_MAX && broadcasts.iter().all(is_broadcast);
     ensure(from.is_none_or(|from| through >= from) && mails_fit && broadcasts_fit, Rejection::BadField)?;
     ensure(from == table::cursor(tx)?, Rejection::Stale)?;
@@ -49,7 +51,7 @@ pub(super) fn enqueue(tx: &mut Tx, entry: &Entry, command: Enqueue) -> Result<Re
 
 fn add_broadcast(tx: &mut Tx, entry: &Entry, new: NewBroadcast) -> Result<(), FatalError> {
     let NewBroadcast { drop_id, creator_id, kind, by_mail } = new;
-    if Kind::FOR_CREATORS.contains(&kind) {
+    if kind.is_creator_alert() {
         return creator_alerts::raise(tx, entry, drop_id, kind);
     }
     let before = table::broadcast(tx, drop_id, kind)?;
@@ -61,6 +63,7 @@ fn add_broadcast(tx: &mut Tx, entry: &Entry, new: NewBroadcast) -> Result<(), Fa
     let is_known = |before: &Broadcast| match kind {
         // Each entrant who did not win causes a command, but they share one broadcast.
         Kind::Draw => results_at.map_or(before.mail == Progress::default(), |at| before.created_at >= at),
+        Kind::Correction => before.is_open() && before.created_at > entry.now,
         _ => !is_outdated,
     };
     let is_needless = before.as_ref().is_some_and(is_known)
@@ -69,7 +72,13 @@ fn add_broadcast(tx: &mut Tx, entry: &Entry, new: NewBroadcast) -> Result<(), Fa
     if !is_needless {
         let mail = Progress { is_complete: !by_mail || kind == Kind::SoldOut, ..Progress::default() };
         let push = Progress { is_complete: kind == Kind::Draw, ..Progress::default() };
-        let broadcast = Broadcast { drop_id, kind, creator_id, created_at: entry.now, mail, push };
+        let created_at = match &before {
+            Some(before) if kind == Kind::Correction => {
+                before.created_at.min(entry.now).after_ms(CORRECTION_GAP_MS).max(entry.now)
+            }
+            _ => entry.now,
+        };
+        let broadcast = Broadcast { drop_id, kind, creator_id, created_at, mail, push };
         table::put_broadcast(tx, &broadcast, before.is_some_and(|before| before.is_open()));
     }
     Ok(())
@@ -239,6 +248,17 @@ mod tests {
             machine.messaging(Command::Advance(advance)).expect("it exists");
             machine.announce(Kind::Draw);
             assert_eq!(machine.broadcast(Kind::Draw), Broadcast { created_at: machine.now, ..first });
+        }
+    }
+
+    #[test]
+    fn further_corrections_within_an_hour_wait_and_are_one() {
+        let mut machine = Machine::with_followers(0);
+        let first_at = machine.now;
+        for due_at in [first_at, first_at.after_ms(HOUR_MS), first_at.after_ms(HOUR_MS)] {
+            machine.announce(Kind::Correction);
+            assert_eq!(machine.broadcast(Kind::Correction).created_at, due_at);
+            machine.now.0 += 5;
         }
     }
 

@@ -143,9 +143,15 @@ pub enum Kind {
     /// A drop was published, and opens later. Since state version 6.
     #[n(40)]
     Published = 40,
+    /// A drop opens, or its draw closes, at another time than followers were told. Since state version 7.
+    #[n(41)]
+    Correction = 41,
     /// To the creator: the offers of an item keep ending unpaid. Since state version 7.
     #[n(45)]
     OffersUnpaid = 45,
+    /// To the creator: all pickup times of a drop are full. Since state version 7.
+    #[n(46)]
+    FullyBooked = 46,
     /// What a creator has written to followers or buyers. Since state version 6.
     #[n(50)]
     Message = 50,
@@ -153,7 +159,7 @@ pub enum Kind {
 
 impl Kind {
     /// By number.
-    pub const ALL: [Kind; 39] = [
+    pub const ALL: [Kind; 41] = [
         Kind::VerifyEmail,
         Kind::ResetPassword,
         Kind::SignInCode,
@@ -191,7 +197,9 @@ impl Kind {
         Kind::Update,
         Kind::Swapped,
         Kind::Published,
+        Kind::Correction,
         Kind::OffersUnpaid,
+        Kind::FullyBooked,
         Kind::Message,
     ];
 
@@ -239,6 +247,8 @@ impl Kind {
             Kind::AllSold => "all_sold",
             Kind::ShipmentsDue => "shipments_due",
             Kind::OffersUnpaid => "offers_unpaid",
+            Kind::FullyBooked => "fully_booked",
+            Kind::Correction => "correction",
         }
     }
 
@@ -256,8 +266,8 @@ impl Kind {
             Kind::EmailChanged | Kind::SignInChanged => 0,
             Kind::PaymentAccount | Kind::Dispute | Kind::Payout => 1,
             Kind::Delayed | Kind::Update => 4,
-            Kind::Rerun | Kind::Published => 3,
-            Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue | Kind::OffersUnpaid => 1,
+            Kind::Rerun | Kind::Published | Kind::Correction => 3,
+            Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue | Kind::OffersUnpaid | Kind::FullyBooked => 1,
             Kind::VerifyEmail | Kind::WaitlistOffer => 1,
             Kind::Takedown | Kind::Restored | Kind::SellerDecision => 1,
             Kind::Receipt | Kind::Shipped | Kind::Refunded => 2,
@@ -301,7 +311,8 @@ impl Kind {
 
     /// Whether it is one broadcast, and not a mail to each.
     pub(super) fn is_broadcast(self) -> bool {
-        (Kind::Opening..=Kind::SoldOut).contains(&self) || matches!(self, Kind::Draw | Kind::Published | Kind::Message)
+        (Kind::Opening..=Kind::SoldOut).contains(&self)
+            || matches!(self, Kind::Draw | Kind::Published | Kind::Correction | Kind::Message)
     }
 
     /// Kinds from 32 on have none, so they cannot be switched off.
@@ -531,8 +542,12 @@ impl Channels {
             Channel::Mail => self.mail_off,
             Channel::Push => self.push_off,
         };
-        // One setting covers all news of drops that are still to open, so those who have unsubscribed stay so.
-        let kind = if kind == Kind::Published { Kind::Reminder } else { kind };
+        let kind = match kind {
+            // One setting covers all news of drops that are still to open, so those who have unsubscribed stay so.
+            Kind::Published | Kind::Correction => Kind::Reminder,
+            Kind::FullyBooked => Kind::AllSold,
+            other => other,
+        };
         off & kind.bit() == 0
     }
 }
@@ -558,7 +573,7 @@ impl Device {
 }
 
 /// One message for all followers of a creator, or for all entrants of a draw. One for each drop and kind, ever; only that
-/// of a draw begins anew when there is more to say, and a reminder once it is outdated.
+/// of a draw begins anew when there is more to say, a reminder once it is outdated, and a correction with each move.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Broadcast {
     /// For [`Kind::Message`], what [`MessageId::broadcast`] returns.
@@ -568,6 +583,7 @@ pub struct Broadcast {
     pub kind: Kind,
     #[n(2)]
     pub creator_id: AccountId,
+    /// A correction that closely follows another has a time in the future, and waits for it.
     #[n(3)]
     pub created_at: Timestamp,
     #[n(4)]

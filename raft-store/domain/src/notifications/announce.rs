@@ -39,7 +39,7 @@ pub(crate) fn continue_announcement(tx: &mut Tx, entry: &Entry, limit: usize) ->
 /// Those who have not heard of a change yet hear only of the later one that has made it pointless.
 fn is_still_true(tx: &Tx, drop: &Drop, reason: Reason) -> Result<bool, FatalError> {
     Ok(match reason {
-        Reason::StartMoved | Reason::PriceChanged => drop.stage() != Stage::Ended,
+        Reason::StartMoved | Reason::DrawMoved | Reason::PriceChanged => drop.stage() != Stage::Ended,
         Reason::DropTakenDown => {
             drop.takedown.is_some() && (drop.stage() != Stage::Ended || waitlist::keeps_waiters(tx, drop)?)
         }

@@ -104,6 +104,7 @@ impl InboxQuery {
                         id == drop_id && matches!(reason, Reason::DropCancelled | Reason::DrawCalledOff)
                     }
                     Edited { drop_id: id, starts_at: Some(_), .. } => id == drop_id && *reason == Reason::StartMoved,
+                    Edited { drop_id: id, draw_at: Some(_), .. } => id == drop_id && *reason == Reason::DrawMoved,
                     _ => false,
                 }
             }

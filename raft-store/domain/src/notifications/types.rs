@@ -95,7 +95,7 @@ pub enum Kind {
     /// What a creator has written to followers or buyers.
     #[n(50)]
     Message,
-    /// See [`Reason`](super::Reason). Since state version 7, like the next three.
+    /// See [`Reason`](super::Reason). Since state version 7, like the next ones.
     #[n(51)]
     PlaceMovedBack,
     #[n(52)]
@@ -105,10 +105,15 @@ pub enum Kind {
     /// For the creator of a drop.
     #[n(54)]
     OffersUnpaid,
+    #[n(55)]
+    PlaceDrawMoved,
+    /// For the creator of a drop.
+    #[n(56)]
+    FullyBooked,
 }
 
 /// Every kind, by number.
-pub const KINDS: [Kind; 39] = [
+pub const KINDS: [Kind; 41] = [
     Kind::DropScheduled,
     Kind::DropLive,
     Kind::DropLowStock,
@@ -148,6 +153,8 @@ pub const KINDS: [Kind; 39] = [
     Kind::PlaceReleased,
     Kind::PlaceClosed,
     Kind::OffersUnpaid,
+    Kind::PlaceDrawMoved,
+    Kind::FullyBooked,
 ];
 
 /// Who may read a notification.
@@ -189,6 +196,8 @@ impl Kind {
             PlaceMovedBack => Some(Feature::SourceLapses),
             PlaceReleased => Some(Feature::FurtherUnits),
             PlaceClosed | OffersUnpaid => Some(Feature::BlockedItems),
+            PlaceDrawMoved => Some(Feature::MovedDraws),
+            FullyBooked => Some(Feature::FullyBookedAlerts),
         }
     }
 }
@@ -234,7 +243,7 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
         Event::Drops(Restocked { creator_id, .. }) => Some((Kind::DropRestocked, Recipient::Followers(*creator_id))),
         Event::Drops(Cancelled { creator_id, .. }) => Some((Kind::DropCancelled, Recipient::Followers(*creator_id))),
         Event::Drops(Delayed { drop_id, .. }) => Some((Kind::DropDelayed, Recipient::Buyers(*drop_id))),
-        Event::Drops(Edited { starts_at: None, ends_at: None, per_customer_limit: None, .. }) => None,
+        Event::Drops(Edited { starts_at: None, ends_at: None, per_customer_limit: None, draw_at: None, .. }) => None,
         Event::Drops(Edited { creator_id, .. }) => Some((Kind::DropRescheduled, Recipient::Followers(*creator_id))),
         Event::Drops(Paused { .. } | Ended { .. }) => None,
         Event::Notifications(super::Event::ForCreator { kind, creator_id, .. }) => {
@@ -313,6 +322,7 @@ impl super::Reason {
             Self::MovedBack => Some(Kind::PlaceMovedBack),
             Self::UnitsGivenBack => Some(Kind::PlaceReleased),
             Self::WaitlistClosed => Some(Kind::PlaceClosed),
+            Self::DrawMoved => Some(Kind::PlaceDrawMoved),
         }
     }
 }

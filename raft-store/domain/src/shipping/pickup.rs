@@ -112,7 +112,11 @@ pub(crate) fn follow_slot_changes(
         return Ok(());
     };
     let (buyer_id, order_id) = (order.buyer_id, order.id);
-    let replacement = change.to.filter(|slot| slot.ends_at > entry.now && drop.offers_slot(*slot));
+    let mut replacement = change.to.filter(|slot| slot.ends_at > entry.now && drop.offers_slot(*slot));
+    if replacement.is_none() && tx.has(Feature::PickupIds) {
+        // Its time may have moved again, or while the order was marked as collected.
+        replacement = drop.pickup().and_then(|terms| terms.open_slot(change.from.id(), entry.now));
+    }
     let slot = match replacement {
         Some(slot) => Some(slot),
         None => nearest_slot(tx, entry, drop, &order, change.from)?,

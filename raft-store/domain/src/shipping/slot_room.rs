@@ -12,15 +12,17 @@ const ORDERS_SEARCHED: usize = 50;
 
 /// The starts of the times in which the order or another one of its buyer has a place. Without capacities no place matters.
 pub(super) fn own_starts(view: &dyn View, drop: &Drop, order: &Order) -> Result<Vec<Timestamp>, FatalError> {
-    if drop.pickup().is_none_or(|terms| terms.capacities.is_none()) {
-        return Ok(Vec::new());
-    }
+    let Some(terms) = drop.pickup().filter(|terms| terms.capacities.is_some()) else { return Ok(Vec::new()) };
     let newest = orders::of_buyer(view, order.buyer_id, None, ORDERS_SEARCHED)?;
     let has_place = |own: &&Order| {
         (own.drop_id == drop.id || Some(own.drop_id) == drop.linked_drop_id())
             && orders::expected_booking(own).is_some()
     };
-    Ok(newest.iter().chain([order]).filter(has_place).filter_map(Order::slot).map(|slot| slot.starts_at).collect())
+    let places = newest.iter().chain([order]).filter(has_place).filter_map(Order::slot);
+
+    // An unpaid order keeps its place in a time that has moved, until its buyer agrees to the new hours.
+    let offered = places.filter_map(|own| terms.slots.iter().find(|slot| slot.id() == own.id()));
+    Ok(offered.map(|slot| slot.starts_at).collect())
 }
 
 /// The starts of the times that are not over, and have no room for the order.

@@ -116,6 +116,7 @@ pub fn empty_edit() -> drops::Edit {
         options: Default::default(),
         seller_terms: None,
         changes: None,
+        draw: None,
     }
 }
 

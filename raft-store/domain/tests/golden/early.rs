@@ -17,6 +17,8 @@ pub fn rejections() -> Vec<Rejection> {
         BadPickup.into(),
         PickupFixed.into(),
         NoSlotLeft.into(),
+        DrawFixed.into(),
+        DrawTooSoon.into(),
         BadSource.into(),
         UnitsGone { sku: "mug".into(), left: 1, moved_to: Some(DropId::from_u128(9)) }.into(),
         EarlyItemLimit { item: 2 }.into(),
@@ -60,7 +62,8 @@ fn options_of_drops_keep_their_bytes() {
 
 #[test]
 fn pickups_keep_their_bytes() {
-    let slot = drops::Slot { starts_at: values::NOW, ends_at: values::NOW.after_ms(3_600_000) };
+    let slot = drops::Slot { starts_at: values::NOW, ends_at: values::NOW.after_ms(3_600_000), id: None };
+    check("pickup-slots.txt", vec![("moved", drops::Slot { id: Some(7), ..slot })]);
     let terms = drops::PickupTerms { place: "Market".into(), slots: vec![slot], capacities: None };
     let options = drops::DropOptions::default().pickup(Some(Box::new(terms.clone())));
     check("drops-with-pickup.txt", vec![("pickup", Drop { options, ..values::drop() })]);

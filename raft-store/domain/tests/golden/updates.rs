@@ -67,7 +67,7 @@ const PICKUP_STARTS: Timestamp = Timestamp(2 * DAY_MS);
 pub fn shop_with_pickup() -> Machine {
     let mut machine = Machine::with_product();
     machine.activate_latest_version();
-    let slots = vec![drops::Slot { starts_at: PICKUP_STARTS, ends_at: PICKUP_STARTS.after_ms(1) }];
+    let slots = vec![drops::Slot { starts_at: PICKUP_STARTS, ends_at: PICKUP_STARTS.after_ms(1), id: None }];
     let pickup = Box::new(drops::PickupTerms { place: "Market".into(), slots, capacities: None });
     let options = drops::DropOptions::default().pickup(Some(pickup));
     machine.run(drops::Schedule { ends_at: None, options, ..drop(1) }).expect("the creator may sell");

@@ -218,6 +218,7 @@ pub fn requests() -> Vec<(&'static str, Request)> {
         options: Default::default(),
         seller_terms: None,
         changes: None,
+        draw: None,
     };
     let (place, edit) = (orders::Command::Place(place()).into(), drops::Command::Edit(edit).into());
     vec![
@@ -425,6 +426,7 @@ fn edit_drop() -> drops::Edit {
         options: Default::default(),
         seller_terms: None,
         changes: None,
+        draw: None,
     }
 }
 
@@ -757,6 +759,7 @@ pub fn edited_drop(starts_at: Option<Timestamp>) -> Event {
         ends_at: None,
         per_customer_limit: None,
         hold_ms: None,
+        draw_at: None,
         items: None,
     }
     .into()
@@ -771,6 +774,7 @@ pub fn drop_with_other_rules() -> Event {
         ends_at: Some(NOW.after_ms(3_600_000)),
         per_customer_limit: Some(4),
         hold_ms: Some(900_000),
+        draw_at: None,
         items: Some(stock().0),
     }
     .into()

@@ -463,6 +463,8 @@ variants! { rejections of Rejection:
     Rejection::Drops(drops::Rejection::BadPickup) => "drops::BadPickup",
     Rejection::Drops(drops::Rejection::PickupFixed) => "drops::PickupFixed",
     Rejection::Drops(drops::Rejection::NoSlotLeft) => "drops::NoSlotLeft",
+    Rejection::Drops(drops::Rejection::DrawFixed) => "drops::DrawFixed",
+    Rejection::Drops(drops::Rejection::DrawTooSoon) => "drops::DrawTooSoon",
     Rejection::Drops(drops::Rejection::BadSource) => "drops::BadSource",
     Rejection::Drops(drops::Rejection::UnitsGone { .. }) => "drops::UnitsGone",
     Rejection::Drops(drops::Rejection::EarlyItemLimit { .. }) => "drops::EarlyItemLimit",
@@ -810,4 +812,6 @@ variants! { notice_kinds of notifications::Kind:
     notifications::Kind::PlaceReleased => "place released",
     notifications::Kind::PlaceClosed => "place closed",
     notifications::Kind::OffersUnpaid => "offers unpaid",
+    notifications::Kind::PlaceDrawMoved => "place draw moved",
+    notifications::Kind::FullyBooked => "fully booked",
 }

@@ -251,6 +251,7 @@ fn edit_of(drop: drops::Schedule, given: u8, expected_version: Option<u64>) -> d
         options: if is_given(7) { drop.options } else { drops::DropOptions::default() },
         seller_terms: None,
         changes: None,
+        draw: drop.draw,
     }
 }
 

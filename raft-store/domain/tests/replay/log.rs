@@ -96,6 +96,10 @@ fn resolve_placeholders(replica: &Replica, now: Timestamp, command: &mut Command
         Command::Drops(drops::Command::Edit(edit)) => {
             edit.starts_at = edit.starts_at.map(|at| now.after_ms(at.0));
             edit.ends_at = edit.ends_at.map(|at| now.after_ms(at.0));
+            if let Some(draw) = &mut edit.draw {
+                draw.closes_at = now.after_ms(draw.closes_at.0);
+                draw.round_at = now.after_ms(draw.round_at.0);
+            }
             if edit.expected_version == Some(CURRENT_VERSION) {
                 let drop = drops::get(&replica.view, edit.drop_id).expect("in-memory reads do not fail");
                 edit.expected_version = drop.map(|drop| drop.version);

@@ -82,6 +82,7 @@ struct DropDetails {
     /// Present exactly if the drop has a waiting room.
     room_key_hash: Option<[u8; 32]>,
     checks: Option<DropChecks>,
+    full_slots: pickup::FullSlots,
     /// This follows from the drop's version, so any command that changes the drop resets it.
     paused_by_restore: bool,
 }
@@ -252,6 +253,7 @@ fn load_details(state: &AppState, view: &dyn View, drop: Drop) -> Result<DropDet
         || state.doctor.as_ref().is_some_and(|doctor| doctor.has_paused(&drop));
     let stock = drops::stock(view, drop.id)?;
     let checks = checks::load(view, &drop)?;
+    let full_slots = pickup::FullSlots::load(view, &drop)?;
     let stand_in = item_details::stand_in(view, &drop, &product)?;
     let cover = cover::load(view, &drop)?;
     let early_units = moves::load_early_units(view, &drop, &stock)?;
@@ -267,6 +269,7 @@ fn load_details(state: &AppState, view: &dyn View, drop: Drop) -> Result<DropDet
         draw,
         room_key_hash,
         checks,
+        full_slots,
         paused_by_restore,
     })
 }
@@ -289,6 +292,7 @@ fn details_after_change(
             items: state.drop_caches().items.get(view, &drop)?,
             stand_in: item_details::stand_in(view, &drop, &product)?,
             checks: checks::load(view, &drop)?,
+            full_slots: pickup::FullSlots::load(view, &drop)?,
             paused_by_restore: livedrop_domain::restore_marker::has_paused(view, &drop)?,
             cover: None,
             early_units: Vec::new(),
@@ -331,6 +335,7 @@ impl DropDetails {
         }
         parts.extend(self.room_key_hash.iter().flatten());
         parts.extend(self.checks.map(|checks| u8::from(checks.partial)));
+        self.full_slots.add_to_etag(&mut parts);
         parts.extend_from_slice(&self.product.version.to_be_bytes());
         parts.extend(self.stand_in.iter().flat_map(|product| product.id.bytes()));
         parts.extend(self.cover.iter().flat_map(|cover| cover.url.bytes()));
@@ -365,6 +370,7 @@ impl DropDetails {
             draw,
             room_key_hash,
             checks,
+            full_slots,
             paused_by_restore,
         } = self;
 
@@ -410,7 +416,12 @@ impl DropDetails {
             .taken_down(drop.takedown.is_some())
             .server_time(server_time)
             .build();
-        options::add_to_response(drop, response)
+
+        let mut response = options::add_to_response(drop, response);
+        if let Some(pickup) = &mut response.pickup {
+            full_slots.mark(pickup);
+        }
+        response
     }
 }
 

@@ -172,6 +172,8 @@ pub fn kind_name(kind: Kind) -> &'static str {
         Kind::PlaceReleased => "place.released",
         Kind::PlaceClosed => "place.closed",
         Kind::OffersUnpaid => "seller.offers_unpaid",
+        Kind::PlaceDrawMoved => "place.draw_moved",
+        Kind::FullyBooked => "seller.fully_booked",
         Kind::PickupRemoved => "pickup.removed",
         Kind::PickupMoved => "pickup.moved",
         Kind::PickupSoon => "pickup.soon",

@@ -16,6 +16,8 @@ use super::items::Cell;
 pub const DEMAND: &str = "demand";
 /// The highest limit that a drop in great demand gets by itself, and that of a timed edition.
 const LIMIT_MAX: u64 = 10;
+/// Without a rush, anybody may buy a pair.
+const STEADY_LIMIT_MIN: u64 = 2;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Demand {
@@ -136,7 +138,7 @@ impl PlanForm {
         let limit = if self.has(Field::Edition) {
             LIMIT_MAX
         } else if self.is_first_come() {
-            units / 4
+            (units / 4).max(STEADY_LIMIT_MIN)
         } else {
             (units / 10).min(LIMIT_MAX)
         };
@@ -164,8 +166,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn limit_is_a_share_of_the_units_and_at_least_one() {
-        for (answer, expected) in [("steady", [1, 1, 7, 250]), ("rush", [1, 1, 3, 10]), ("draw", [1, 1, 3, 10])] {
+    fn limit_is_a_share_of_the_units_and_allows_a_pair_unless_there_is_a_rush() {
+        for (answer, expected) in [("steady", [2, 2, 7, 250]), ("rush", [1, 1, 3, 10]), ("draw", [1, 1, 3, 10])] {
             let limit = |units: u64| {
                 let mut form = PlanForm::empty();
                 form.answer(answer);

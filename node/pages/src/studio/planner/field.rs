@@ -160,7 +160,10 @@ fields! {
     /// `on` if one source may hold any number of units.
     Venue = "venue" { stored: |drop| (drop.share_per_source == Some(false)).then(|| "on".to_owned()) }
     /// When the entries of a draw close.
-    Draws = "draws" { api_name: Some("draw_at") }
+    Draws = "draws" {
+        api_name: Some("draw_at"),
+        stored: |drop| local_time(drop, &drop.draw.as_ref()?.draw_at),
+    }
     /// `all`, `early`, or `only` for a drop that needs the code or a follow date.
     Access = "access" {
         initial: "all",

@@ -21,7 +21,7 @@ pub struct PlanForm {
     /// Whether the seller has asked for the table's optional columns.
     pub wants_all_columns: bool,
     pub rates: Rows<4>,
-    pub slots: Rows<4>,
+    pub slots: Rows<5>,
 }
 
 impl PlanForm {

@@ -18,19 +18,21 @@ const DAY: usize = 0;
 const FROM: usize = 1;
 const UNTIL: usize = 2;
 const CAPACITY: usize = 3;
+const ID: usize = 4;
 
 /// An end before the start is on the next day if the slot is no longer than this. Otherwise it is likely a mistake.
 const OVERNIGHT_MAX: SignedDuration = SignedDuration::from_hours(12);
 
-pub static SLOTS: Layout<4> = Layout {
+pub static SLOTS: Layout<5> = Layout {
     id: "slots",
     columns: [
         Column { name: "slot_day", label: "planner-slot-day", attribute: ("type", "date") },
         Column { name: "slot_from", label: "planner-slot-from", attribute: ("type", "time") },
         Column { name: "slot_until", label: "planner-slot-until", attribute: ("type", "time") },
         Column { name: "slot_capacity", label: "planner-slot-capacity", attribute: ("inputmode", "numeric") },
+        Column { name: "slot_id", label: "pickup-slot", attribute: ("type", "hidden") },
     ],
-    order: [DAY, FROM, UNTIL, CAPACITY],
+    order: [DAY, FROM, UNTIL, CAPACITY, ID],
     add_label: "planner-add-slot",
     rows_max: Pickup::SLOTS_MAX,
 };
@@ -42,7 +44,7 @@ fn implied_days(from: Time, until: Time) -> i32 {
 }
 
 /// The end of a slot of several days is written like `18:00 +2`, so that it moves with the day of its row.
-pub fn rows_of(drop: &Drop) -> Vec<Row<4>> {
+pub fn rows_of(drop: &Drop) -> Vec<Row<5>> {
     let typed = |at: &str| Some(moment_to_type(format::parse_time(at)?, sale_terms::zone(drop)));
     let row = |slot: &PickupSlot| {
         let (start, end) = typed(&slot.starts_at).zip(typed(&slot.ends_at))?;
@@ -53,12 +55,13 @@ pub fn rows_of(drop: &Drop) -> Vec<Row<4>> {
         if days != implied_days(start.time(), end.time()) {
             until += &format!(" +{days}");
         }
-        Some([day.to_owned(), from.to_owned(), until, slot.capacity.map(|most| most.to_string()).unwrap_or_default()])
+        let capacity = slot.capacity.map(|most| most.to_string()).unwrap_or_default();
+        Some([day.to_owned(), from.to_owned(), until, capacity, slot.id.clone().unwrap_or_default()])
     };
     drop.pickup.iter().flat_map(|pickup| &pickup.slots).filter_map(row).collect()
 }
 
-pub fn lasts_for_days(rows: &[Row<4>]) -> bool {
+pub fn lasts_for_days(rows: &[Row<5>]) -> bool {
     rows.iter().any(|row| row[UNTIL].contains('+'))
 }
 
@@ -74,7 +77,7 @@ fn end_of(day: &str, from: &str, until: &str) -> Option<String> {
 
 impl Checker<'_> {
     /// The pickup of a drop, if it has one. Only the times in `known` may be over.
-    pub fn pickup(&mut self, known: &[Row<4>]) -> Option<Pickup> {
+    pub fn pickup(&mut self, known: &[Row<5>]) -> Option<Pickup> {
         let form = self.form;
         if !form.has(Field::Pickup) {
             return None;
@@ -90,7 +93,8 @@ impl Checker<'_> {
             let capacity = self.capacity(row, cells[CAPACITY]);
             let Some((starts, ends)) = self.slot_times(row, cells) else { continue };
             let slot = PickupSlot::builder().starts_at(starts.to_string()).ends_at(ends.to_string());
-            let slot = slot.maybe_capacity(capacity).build();
+            let id = Some(cells[ID]).filter(|id| !id.is_empty());
+            let slot = slot.maybe_capacity(capacity).maybe_id(id).build();
             let is_over = drop_warnings::is_slot_over(ends.as_millisecond(), self.now.as_millisecond());
             if ends <= starts {
                 self.errors.add(&form.slots.field(row, UNTIL), t("planner-error-slot-end"));
@@ -104,14 +108,28 @@ impl Checker<'_> {
         Some(Pickup::builder().place(form.get(Field::Place)).slots(slots).build())
     }
 
+    /// The row that ends last and its end, if orders can only be picked up. Nobody can pay after that.
+    pub fn last_pickup(&self) -> Option<(String, Timestamp)> {
+        let form = self.form;
+        if !form.has(Field::Pickup) || form.is(Field::Ships, "yes") {
+            return None;
+        }
+
+        let ends = form.slots.filled().filter_map(|(row, [day, from, until, ..])| {
+            let ends = parse_timestamp(&end_of(day, from, until)?, Some(form.zone())).ok()?;
+            Some((form.slots.field(row, DAY), ends))
+        });
+        ends.max_by_key(|(_, ends)| *ends)
+    }
+
     /// The start and the end of a row.
-    fn slot_times(&mut self, row: usize, cells: [&str; 4]) -> Option<(Timestamp, Timestamp)> {
+    fn slot_times(&mut self, row: usize, cells: [&str; 5]) -> Option<(Timestamp, Timestamp)> {
         let form = self.form;
         if let Some(column) = cells[..CAPACITY].iter().position(|cell| cell.is_empty()) {
             self.errors.add(&form.slots.field(row, column), t("planner-error-slot"));
             return None;
         }
-        let [day, from, until, _] = cells;
+        let [day, from, until, ..] = cells;
         let start = format!("{day}T{from}");
         let end = end_of(day, from, until).unwrap_or_else(|| format!("{day}T{until}"));
         let starts = self.errors.parsed(&form.slots.field(row, FROM), parse_timestamp(&start, Some(form.zone())));

@@ -22,6 +22,12 @@ pub struct Column {
     pub attribute: (&'static str, &'static str),
 }
 
+impl Column {
+    fn is_shown(&self) -> bool {
+        self.attribute != ("type", "hidden")
+    }
+}
+
 pub struct Layout<const N: usize = 3> {
     pub id: &'static str,
     /// A new column comes last, because open forms carry the cells in this order.
@@ -54,7 +60,10 @@ impl<const N: usize> Rows<N> {
     /// The rows that are not blank, with their indices and trimmed cells.
     pub fn filled(&self) -> impl Iterator<Item = (usize, [&str; N])> {
         let trimmed = self.rows.iter().map(|row| row.each_ref().map(|cell| cell.trim())).enumerate();
-        trimmed.filter(|(_, cells)| cells.iter().any(|cell| !cell.is_empty()))
+        let columns = &self.layout.columns;
+        trimmed.filter(move |(_, cells)| {
+            cells.iter().zip(columns).any(|(cell, column)| column.is_shown() && !cell.is_empty())
+        })
     }
 
     /// Replaces the rows with the submitted ones, and returns whether the form had this list or any cell of it.
@@ -106,9 +115,10 @@ impl<const N: usize> Rows<N> {
             let reasons: Vec<&str> = (0..N).filter_map(|column| error_of(row, column)).collect();
             RowView { index: row, cells: layout.order.map(cell).into(), error: reasons.join(" ") }
         };
+        let columns = layout.order.map(|column| &layout.columns[column]);
         RowsView {
             id: layout.id,
-            labels: layout.order.map(|column| layout.columns[column].label).into(),
+            labels: columns.iter().filter(|column| column.is_shown()).map(|column| column.label).collect(),
             add_label: layout.add_label,
             rows_max: layout.rows_max,
             rows: (0..rows.len()).map(row_view).collect(),

@@ -56,16 +56,25 @@ impl Checker<'_> {
     }
 
     /// Refuses an end that comes before the winners' time to pay is over, since no runner-up could then get a turn.
+    /// A drop that ships nothing ends with its last pickup time.
     pub fn check_time_for_runners_up(
         &mut self,
         round_at: Option<Timestamp>,
         ends: Option<Timestamp>,
         offer_seconds: u32,
     ) {
-        let Some((round_at, ends)) = round_at.zip(ends) else { return };
-        if drop_warnings::lacks_time_for_runners_up(round_at.as_millisecond(), ends.as_millisecond(), offer_seconds) {
-            let error = text("planner-error-before-runners-up").with("time", duration(offer_seconds.into()));
-            self.errors.add(Field::Ends.name(), error);
+        let Some(round_at) = round_at else { return };
+        let is_too_early = |ends: Timestamp| {
+            drop_warnings::lacks_time_for_runners_up(round_at.as_millisecond(), ends.as_millisecond(), offer_seconds)
+        };
+        let time_to_pay = duration(offer_seconds.into());
+
+        if let Some((field, last_pickup)) = self.last_pickup()
+            && is_too_early(last_pickup)
+        {
+            self.errors.add(&field, text("planner-error-pickup-before-winners").with("time", time_to_pay));
+        } else if ends.is_some_and(is_too_early) {
+            self.errors.add(Field::Ends.name(), text("planner-error-before-runners-up").with("time", time_to_pay));
         }
     }
 

@@ -1,6 +1,5 @@
 //! Emails to creators about the sales and shipments of their drops.
 
-use livedrop_domain::messaging::Kind;
 use livedrop_domain::sellers::Subject;
 use livedrop_domain::{drops, notifications};
 use livedrop_texts::t;
@@ -19,13 +18,15 @@ pub(super) fn content(occasion: &Occasion) -> Written {
         return Ok(None);
     }
 
-    let has_setting = Kind::FOR_CREATORS.contains(&mail.kind);
+    let has_setting = mail.kind.is_creator_alert();
     let reason = if has_setting { t("alert-reason") } else { t("alert-reason-selling") };
-    Ok(creator_alerts::write(view, &drop, mail.kind, name)?.map(|AlertText { title, body, link }| MailContent {
-        subject: title,
-        paragraphs: vec![body],
-        button: Some(link),
-        reason: reason.to_owned(),
-        ..MailContent::default()
+    Ok(creator_alerts::write(view, &drop, mail.kind, occasion.now, name)?.map(|AlertText { title, body, link }| {
+        MailContent {
+            subject: title,
+            paragraphs: vec![body],
+            button: Some(link),
+            reason: reason.to_owned(),
+            ..MailContent::default()
+        }
     }))
 }

@@ -2,7 +2,9 @@
 
 use livedrop_domain::drops;
 use livedrop_domain::orders::Order;
+use livedrop_proto::input::format_day;
 use livedrop_proto::rest::order_reference::order_reference;
+use livedrop_schema::format;
 use livedrop_schema::order_json::order_name;
 use livedrop_schema::seller_contact::seller_email;
 use livedrop_texts::{t, text};
@@ -32,7 +34,8 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     if !drops::is_taken_down(view, &drop)? {
         paragraphs.extend(quoted(reason));
     }
-    if order.slot().is_some_and(|slot| slot.starts_at.day() <= ships_by) {
+    let (_, zone) = format::time_zone(&drop);
+    if order.slot().is_some_and(|slot| format::slot(slot).is_too_early_for(&format_day(ships_by), &zone)) {
         paragraphs.push(t("mail-delay-pickup-early").to_owned());
     }
 

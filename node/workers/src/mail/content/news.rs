@@ -1,7 +1,7 @@
 //! Broadcasts by mail: a drop was published, opens soon, is live, or has news of its draw.
 
 use livedrop_domain::accounts::{self, Account};
-use livedrop_domain::drops::Drop;
+use livedrop_domain::drops::{Drop, Phase};
 use livedrop_domain::messaging::{self, Broadcast, Kind};
 use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 use livedrop_proto::rest::messaging::MailingList;
@@ -9,7 +9,7 @@ use livedrop_texts::{Language, Text, t, text};
 
 use super::showcase::Showcase;
 use super::{Head, Layout, MailContent, Written, draw_news, greeting, moment, name};
-use crate::announcements::{Subject, is_in_room};
+use crate::announcements::{Subject, is_told_as_entrant};
 use crate::mail::byline::Byline;
 use crate::mail::links;
 use crate::push::Relevance;
@@ -102,6 +102,20 @@ impl<'a> Announced<'a> {
         Story { subject, timing: vec![moment(drop.starts_at, drop).into()], introduction, notes }
     }
 
+    fn correction(&self, now: Timestamp) -> Story {
+        let drop = self.drop;
+        let closing =
+            drop.draw.as_ref().map(|draw| self.say("news-now-closes").with("time", moment(draw.closes_at, drop)));
+        let mut story = self.opening();
+        if drop.phase == Phase::Scheduled {
+            story = self.upcoming("news-correction", now);
+            story.notes.extend(closing);
+        }
+
+        story.notes.insert(0, self.say("mail-time-corrected"));
+        Story { subject: "news-correction", ..story }
+    }
+
     fn opening(&self) -> Story {
         let drop = self.drop;
         if let Some(draw) = &drop.draw
@@ -163,7 +177,7 @@ impl NewsWriter {
     fn write_to(&mut self, view: &dyn View, broadcast: &Broadcast, account: &Account, now: Timestamp) -> Written {
         let is_true = |about: &Subject| matches!(about.relevance, Relevance::Until(_));
         let Some(about) = Subject::read(view, broadcast, now)?.filter(is_true) else { return Ok(None) };
-        if is_in_room(view, &about.drop, broadcast.kind, account.id)? {
+        if is_told_as_entrant(view, &about.drop, broadcast.kind, account.id)? {
             return Ok(None);
         }
 
@@ -226,6 +240,7 @@ fn for_followers(
     let mut story = match broadcast.kind {
         Kind::Published => announced.upcoming("news-published", now),
         Kind::Reminder => announced.upcoming("news-soon", now),
+        Kind::Correction => announced.correction(now),
         _ => announced.opening(),
     };
     if drop.is_timed_edition() {

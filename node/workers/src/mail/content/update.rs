@@ -23,7 +23,7 @@ pub(super) fn content(occasion: &Occasion) -> Written {
     let Some(drop) = drops::get(view, id)? else { return Ok(None) };
     let setting = match reason {
         _ if reason.is_about_pickup() => None,
-        Reason::DrawCalledOff => Some(Kind::Draw),
+        Reason::DrawCalledOff | Reason::DrawMoved => Some(Kind::Draw),
         _ => Some(Kind::WaitlistOffer),
     };
     let channels = messaging::channels(view, account.id)?;
@@ -56,6 +56,11 @@ fn about_place(occasion: &Occasion, drop: &Drop, reason: Reason) -> Written {
         Reason::PriceChanged if !is_over => ("mail-place-price-subject", text("mail-place-price-text")),
         Reason::StartMoved if !is_over => {
             ("mail-place-moved-subject", text("mail-place-moved-text").with("time", moment(drop.starts_at, drop)))
+        }
+        Reason::DrawMoved if !is_over => {
+            let Some(draw) = drop.draw.as_ref().filter(|draw| draw.closed_at.is_none()) else { return Ok(None) };
+            let sentence = text("mail-draw-moved-text").with("time", moment(draw.closes_at, drop));
+            ("mail-draw-moved-subject", sentence.with("round", draw.round.to_string()))
         }
         Reason::DropTakenDown if drop.takedown.is_some() && (!is_over || waitlist::keeps_waiters(view, drop)?) => {
             ("mail-place-suspended-subject", text("mail-place-suspended-text"))

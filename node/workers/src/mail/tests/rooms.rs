@@ -128,6 +128,7 @@ fn the_winner_is_told_of_another_choice_and_a_higher_price() {
         options: drops::DropOptions { price, ..Default::default() },
         seller_terms: None,
         changes: None,
+        draw: None,
     });
     backend.advance(START_MS);
     let texts = [1, 2].map(|n| {

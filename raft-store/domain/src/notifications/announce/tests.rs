@@ -147,7 +147,7 @@ fn only_buyers_of_a_removed_pickup_time_are_moved_and_told() {
     machine.activate_latest_version();
     let slots = [1, 2, 3].map(|hour| {
         let starts_at = machine.now.after_ms(hour * HOUR_MS);
-        Slot { starts_at, ends_at: starts_at.after_ms(HOUR_MS / 2) }
+        Slot { starts_at, ends_at: starts_at.after_ms(HOUR_MS / 2), id: None }
     });
     let offering = |slots: &[Slot]| {
         DropOptions::default().pickup(Some(Box::new(PickupTerms {

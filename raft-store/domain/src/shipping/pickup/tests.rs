@@ -12,7 +12,7 @@ mod withdrawals;
 mod without_shipping;
 
 const fn slot(starts_at: u64, ends_at: u64) -> Slot {
-    Slot { starts_at: Timestamp(starts_at), ends_at: Timestamp(ends_at) }
+    Slot { starts_at: Timestamp(starts_at), ends_at: Timestamp(ends_at), id: None }
 }
 
 /// The machine starts at 1,000,000.

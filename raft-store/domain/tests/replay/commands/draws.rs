@@ -52,6 +52,10 @@ pub fn draw_commands() -> BoxedStrategy<AnyCommand> {
             let change = ChangeStatus { drop_id: DropId::from_u128(DRAWN), creator_id: AccountId::from_u128(1) };
             AnyCommand::from(if pause { drops::Command::Pause(change) } else { drops::Command::Resume(change) })
         }),
+        1 => (drop_with_draw(), prop_oneof![3 => Just(9_000_u64), 1 => Just(3_600_000)]).prop_map(|(drop, closes_ms)| {
+            let moved = Schedule { draw: Some(Box::new(terms(closes_ms, 60_000))), ..drop };
+            AnyCommand::from(drops::Command::Edit(super::edit_of(moved, 0, None)))
+        }),
         2 => (drop_id(), buyer(), code()).prop_map(|(drop_id, account_id, code)| {
             AnyCommand::from(orders::Command::Unlock(Unlock { drop_id, account_id, code }))
         }),

@@ -14,8 +14,8 @@ use super::{buyer, creator, sku};
 
 /// One slot that ends during a run, and one that does not.
 const SLOTS: [Slot; 2] = [
-    Slot { starts_at: Timestamp(1), ends_at: Timestamp(10_000) },
-    Slot { starts_at: Timestamp(2), ends_at: Timestamp(1 << 42) },
+    Slot { starts_at: Timestamp(1), ends_at: Timestamp(10_000), id: None },
+    Slot { starts_at: Timestamp(2), ends_at: Timestamp(1 << 42), id: None },
 ];
 
 /// Pickup in the first `slots` slots, each for two orders.

@@ -1,6 +1,7 @@
 //! The place and the slots of a drop's pickup, in requests and responses.
 
-use livedrop_domain::drops::{CAPACITY_MAX, PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
+use livedrop_domain::drops::{self, CAPACITY_MAX, Drop, PLACE_MAX, PickupTerms, SLOTS_MAX, Slot, Stage};
+use livedrop_domain::{FatalError, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::pickup::Pickup;
 use livedrop_schema::format;
@@ -30,7 +31,9 @@ pub fn checked(validator: &mut Validator, given: Pickup) -> PickupTerms {
         validator.ensure(slots.iter().all(|(other, _)| other.starts_at != starts_at), &start, text("field-unique"));
         let fits = slot.capacity.is_none_or(|capacity| (1..=CAPACITY_MAX).contains(&capacity));
         validator.ensure(fits, &format!("/pickup/slots/{at}/capacity"), from_to(1, CAPACITY_MAX));
-        slots.push((Slot { starts_at, ends_at }, slot.capacity));
+        let id = slot.id.as_deref().and_then(format::parse_slot_id);
+        validator.ensure(id.is_some() || slot.id.is_none(), &format!("/pickup/slots/{at}/id"), text("field-slot-id"));
+        slots.push((Slot { starts_at, ends_at, id }, slot.capacity));
     }
     slots.sort_by_key(|(slot, _)| slot.starts_at);
     let (slots, capacities): (Vec<_>, Vec<_>) = slots.into_iter().unzip();
@@ -44,4 +47,31 @@ pub fn shape(terms: &PickupTerms) -> Pickup {
         shape
     };
     Pickup::builder().place(terms.place.as_str()).slots(terms.slots.iter().map(with_capacity).collect()).build()
+}
+
+/// Which slots of a drop are full, in their order. Empty once it has ended, so that a list of past drops counts no orders.
+pub struct FullSlots(Vec<bool>);
+
+impl FullSlots {
+    pub fn load(view: &dyn View, drop: &Drop) -> Result<Self, FatalError> {
+        let mut are_full = Vec::new();
+        if let Some(terms) = drop.pickup()
+            && drop.stage() != Stage::Ended
+        {
+            for slot in &terms.slots {
+                are_full.push(drops::is_slot_full(view, drop, slot.starts_at)?);
+            }
+        }
+        Ok(FullSlots(are_full))
+    }
+
+    pub fn add_to_etag(&self, parts: &mut Vec<u8>) {
+        parts.extend(self.0.iter().copied().map(u8::from));
+    }
+
+    pub fn mark(&self, pickup: &mut Pickup) {
+        for (slot, is_full) in pickup.slots.iter_mut().zip(&self.0) {
+            slot.full = is_full.then_some(true);
+        }
+    }
 }

@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::drops::{self, DrawTerms, Edit, ItemTerms, NewItem, NewTerms, STOCK_MAX, Schedule};
-use livedrop_domain::{AccountId, DropId, Timestamp};
+use livedrop_domain::{AccountId, DropId, Feature, Timestamp};
 use livedrop_proto::input::zone;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops as api;
@@ -175,6 +175,10 @@ pub async fn edit(
     let mut validator = Validator::default();
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
+    let draw = validator.time(body.draw_at.as_deref(), "/draw_at").map(|closes_at| draw_terms(&state, closes_at));
+    if draw.is_some() {
+        state.require(Feature::MovedDraws)?;
+    }
     let time_zone = zone_of(&[&body.starts_at, &body.ends_at]);
     let mut given = body.take_items();
     let changes =
@@ -256,6 +260,7 @@ pub async fn edit(
         options,
         seller_terms,
         changes,
+        draw,
     };
     let changed = super::status::propose_change(&state, &context.request_id, command).await;
     changed.map_err(|problem| match problem.code().name {
@@ -271,6 +276,12 @@ fn zone_of(times: &[&Option<String>]) -> Option<String> {
 }
 
 /// The terms of a draw. The beacon that decides is named now, when its number cannot be known.
+fn draw_terms(state: &AppState, closes_at: Timestamp) -> Box<DrawTerms> {
+    let (round, round_at) = state.beacon.round_after(closes_at);
+    let public_key = state.beacon.public_key();
+    Box::new(DrawTerms { closes_at, round, round_at, public_key, closed_at: None, drawn_at: None })
+}
+
 fn checked_draw(
     state: &AppState,
     validator: &mut Validator,
@@ -284,11 +295,10 @@ fn checked_draw(
     if closes_at <= state.now() {
         return validator.require(None, "/draw_at", text("field-future"));
     }
-    let (round, round_at) = state.beacon.round_after(closes_at);
-    let detail = text("field-after-draw").with("at", format::time(round_at));
-    validator.ensure(ends_at.is_none_or(|ends_at| round_at < ends_at), "/ends_at", detail);
-    let public_key = state.beacon.public_key();
-    Some(Box::new(DrawTerms { closes_at, round, round_at, public_key, closed_at: None, drawn_at: None }))
+    let terms = draw_terms(state, closes_at);
+    let detail = text("field-after-draw").with("at", format::time(terms.round_at));
+    validator.ensure(ends_at.is_none_or(|ends_at| terms.round_at < ends_at), "/ends_at", detail);
+    Some(terms)
 }
 
 async fn current_version(state: &AppState, id: DropId) -> Result<u64, Problem> {

@@ -31,13 +31,16 @@ impl NewDates {
             let before = read_state(&*state.backend, |view| drops::get(view, edit.drop_id))?.value;
             let known = before.as_ref().and_then(Drop::pickup);
             added_slots.clone_from(&pickup.slots);
-            added_slots.retain(|slot| known.is_none_or(|known| !known.slots.contains(slot)));
+            for old in known.iter().flat_map(|known| &known.slots) {
+                added_slots.retain(|slot| slot.starts_at != old.starts_at || slot.ends_at != old.ends_at);
+            }
         }
 
         // A drop that ships nothing ends with its last slot.
         let has_rates = edit.terms.as_ref().is_some_and(|terms| terms.ships_to.is_some());
         let moves_end = edit.ends_at.is_some() || edit.options.pickup.is_some() || has_rates;
-        let affects_draw = moves_end || edit.hold_ms.is_some() || edit.options.offer_ms.is_some();
+        let affects_draw =
+            moves_end || edit.draw.is_some() || edit.hold_ms.is_some() || edit.options.offer_ms.is_some();
         let has_ships_by = edit.terms.as_ref().is_some_and(|terms| terms.ships_by.is_some());
         Ok(NewDates { affects_draw, has_ships_by, added_slots })
     }

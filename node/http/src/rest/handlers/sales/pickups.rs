@@ -53,7 +53,8 @@ pub async fn list(
     let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
     let scope = own_scope(&state, creator_id, query.drop_id.as_deref()).await?;
     let reading = state.begin_long_read().await?;
-    let mut tally = Tally { next: Some((from, NO_ORDER)), ..Tally::new(before, ends_after) };
+    let is_for_uncollected = query.uncollected == Some(true);
+    let mut tally = Tally { next: Some((from, NO_ORDER)), is_for_uncollected, ..Tally::new(before, ends_after) };
     while let Some(next) = tally.next.take() {
         tally = reading.step(move |view| tally.read_on(view, scope, next)).await?;
     }
@@ -84,6 +85,7 @@ pub async fn has_pickups_to_come(state: &AppState, creator_id: AccountId) -> Res
 struct Tally {
     before: Timestamp,
     ends_after: Timestamp,
+    is_for_uncollected: bool,
     slots: Vec<SlotTally>,
     /// The number of different starts among the slots.
     starts: usize,
@@ -96,7 +98,16 @@ struct Tally {
 
 impl Tally {
     fn new(before: Timestamp, ends_after: Timestamp) -> Self {
-        Tally { before, ends_after, slots: Vec::new(), starts: 0, orders_read: 0, next: None, next_from: None }
+        Tally {
+            before,
+            ends_after,
+            is_for_uncollected: false,
+            slots: Vec::new(),
+            starts: 0,
+            orders_read: 0,
+            next: None,
+            next_from: None,
+        }
     }
 
     fn read_on(mut self, view: &dyn View, scope: Scope, from: Position) -> Result<Self, FatalError> {
@@ -117,6 +128,9 @@ impl Tally {
             self.orders_read += 1;
             let Some(order) = orders::get(view, id)?.filter(|order| order.units_left() > 0) else { continue };
             let Some(slot) = order.slot().filter(|slot| slot.ends_at > self.ends_after) else { continue };
+            if self.is_for_uncollected && order.collected_at().or(order.no_show_at()).is_some() {
+                continue;
+            }
             let payment = if order.withdrawn_at.is_some() { payments::get(view, id)? } else { None };
             let units = sales::pickup_units(&order, payment.as_ref());
             if units.is_empty() && order.no_show_at().is_none() || rehearsals.has_order(view, id)? {
@@ -193,8 +207,12 @@ impl SlotTally {
     fn into_shape(self) -> SlotTotals {
         let mut items: Vec<ItemTotals> = self.items.into_values().collect();
         items.sort_by(|one, other| one.product.cmp(&other.product));
+
+        // The totals may cover the slots of several drops.
+        let mut slot = format::slot(self.slot);
+        slot.id = None;
         SlotTotals::builder()
-            .slot(format::slot(self.slot))
+            .slot(slot)
             .place(self.place)
             .time_zone(self.time_zone)
             .orders(self.orders)

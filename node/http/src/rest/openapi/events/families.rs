@@ -66,6 +66,7 @@ fn of_drops() -> Vec<Family> {
             vec![
                 time("starts_at", "Present if it has changed, like the next fields.").optional(),
                 time("ends_at", "The new end.").optional(),
+                time("draw_at", "When the entries of its draw now close.").optional(),
                 number("per_customer_limit", "The new limit.").optional(),
                 number("hold_seconds", "How long new orders are held.").optional(),
                 items().optional(),

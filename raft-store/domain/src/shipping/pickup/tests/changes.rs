@@ -192,6 +192,64 @@ fn orders_follow_their_slot_or_get_the_nearest_with_room() {
     }
 }
 
+/// The hours of `to` for the slot `from`.
+fn moved(from: Slot, to: Slot) -> Slot {
+    Slot { id: Some(from.id()), ..to }
+}
+
+#[test]
+fn orders_follow_the_id_of_their_slot_also_when_another_gets_its_hours() {
+    let mut machine = shop(Schedule { options: at("Market", &[SECOND, THIRD]), ..menu() });
+    sell(&mut machine, 1, SECOND);
+    sell(&mut machine, 2, THIRD);
+
+    // The new slot has the start that the id of another stems from.
+    let later = [SECOND, moved(SECOND, THIRD), moved(THIRD, NEXT_WEEK)];
+    machine.run(change("Market", &later)).expect("it sells");
+    machine.settle(2);
+    assert_eq!([1, 2].map(|order| machine.order(order).slot()), [Some(later[1]), Some(later[2])]);
+
+    machine.run(change("Market", &[SECOND, THIRD, NEXT_WEEK])).expect("a client may know no ids");
+    machine.settle(2);
+    assert_eq!([1, 2].map(|order| told(&machine, order)), [[Reason::PickupMoved]; 2]);
+
+    machine.run(change("Market", &[moved(SECOND, SECOND), moved(THIRD, THIRD)])).expect("it can be undone");
+    machine.settle(2);
+    assert_eq!([1, 2].map(|order| machine.order(order).slot()), [Some(SECOND), Some(THIRD)]);
+}
+
+#[test]
+fn orders_follow_a_slot_that_moves_again_before_all_have_moved() {
+    let mut machine = shop(Schedule { options: at("Market", &[SECOND]), ..menu() });
+    for order in 1..=4 {
+        sell(&mut machine, order, SECOND);
+    }
+
+    machine.run(change("Market", &[moved(SECOND, THIRD)])).expect("it sells");
+    machine.tick_with(1);
+    machine.run(change("Market", &[THIRD, moved(SECOND, NEXT_WEEK)])).expect("it sells");
+    machine.settle(2);
+    assert_eq!([1, 2, 3, 4].map(|order| machine.order(order).slot()), [Some(moved(SECOND, NEXT_WEEK)); 4]);
+}
+
+#[test]
+fn copy_of_a_slot_takes_none_of_its_orders() {
+    let mut machine = shop(Schedule { options: at("Market", &[THIRD]), ..menu() });
+    sell(&mut machine, 1, THIRD);
+    machine.run(change("Market", &[moved(THIRD, SECOND), moved(THIRD, THIRD)])).expect("it sells");
+    machine.settle(2);
+    assert_eq!(stored(&machine, 1).options, at("Market", &[SECOND, THIRD]));
+    assert_eq!(told(&machine, 1), []);
+}
+
+#[test]
+fn drop_is_fully_booked_while_it_has_slots_and_none_has_room() {
+    let mut machine = shop(Schedule { options: limited(&[(SECOND, Some(1)), (THIRD, Some(1))]), ..menu() });
+    sell(&mut machine, 1, THIRD);
+    let is_booked = |now| drops::is_fully_booked(&machine.view, &stored(&machine, 1), now).expect("reads succeed");
+    assert_eq!([machine.now, SECOND.ends_at, THIRD.ends_at].map(is_booked), [false, true, false]);
+}
+
 #[test]
 fn late_seller_replaces_a_time_after_the_drop_has_ended() {
     let mut machine = shop(menu());

@@ -1,0 +1,18 @@
+### Correcting a published drop.
+
+field-draw-fixed = solo se puede cambiar en un sorteo cuyas inscripciones no han cerrado
+field-draw-too-soon = debe ser dentro de una hora como mínimo, para que aún se pueda participar
+field-slot-id = debe ser el id de un horario de recogida del drop, u omitirse si es nuevo
+news-correction = Corrección: nueva hora para { $product }
+news-now-opens = Empieza el { $time }.
+news-now-closes = Las inscripciones cierran el { $time }.
+mail-time-corrected = { $creator } ha cambiado la hora. El enlace sigue siendo el mismo.
+mail-draw-moved-subject = Nueva hora de cierre: { $product }
+mail-draw-moved-text = Las inscripciones de { $product } cierran ahora el { $time }. Tu participación no cambia. La ronda { $round } del número aleatorio público decide el sorteo.
+inbox-place-draw-moved = El sorteo de <b dir="auto">{ $product }</b> tiene nueva hora de cierre; sigues participando
+inbox-seller-fully-booked = Todos los horarios de recogida de <b dir="auto">{ $product }</b> están completos
+alert-fully-booked-subject = Horarios completos: { $product }
+alert-fully-booked-text = Todos los horarios de recogida están completos, así que los clientes nuevos no pueden pedir para recoger. Añade un horario o admite más pedidos.
+pickups-add-time = Añadir un horario de recogida
+pickup-fully-booked = Horarios completos
+planner-error-pickup-before-winners = Quienes ganen tienen { $time } tras el sorteo para pagar. Ofrece un horario de recogida que termine más tarde.
