@@ -22,6 +22,7 @@ macro_rules! files {
     ($folder:literal) => {
         [
             include_str!(concat!("../texts/", $folder, "/common.ftl")),
+            include_str!(concat!("../texts/", $folder, "/shelf.ftl")),
             include_str!(concat!("../texts/", $folder, "/shop.ftl")),
             include_str!(concat!("../texts/", $folder, "/help.ftl")),
             include_str!(concat!("../texts/", $folder, "/lists.ftl")),

@@ -25,7 +25,7 @@ pub fn parse_variants(text: &str, currency: &str) -> Result<Vec<NewVariant>, Inp
             if !known.insert(name.clone()) {
                 return Err(twice(&name));
             }
-            variants.push(NewVariant { name, price: price.clone(), image_url: image_url.clone() });
+            variants.push(NewVariant { name, price: price.clone(), image_url: image_url.clone(), on_shelf: None });
         }
     }
     Ok(variants)
@@ -93,7 +93,7 @@ fn is_list_with_prices(name: &str, currency: &str) -> bool {
 
 /// Formats variants as [`parse_variants`] reads them.
 pub fn format_variants(variants: &[NewVariant]) -> String {
-    let line = |NewVariant { name, price, image_url }: &NewVariant| {
+    let line = |NewVariant { name, price, image_url, .. }: &NewVariant| {
         let is_plain =
             !name.contains('=') && url_at_end(name).is_none() && split_list(name).is_some_and(|names| names.len() == 1);
         let line = match price {

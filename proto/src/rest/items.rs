@@ -28,10 +28,18 @@ pub struct NewDropItem {
     /// quantities.
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
+    /// How many units of `stock` come from the shelf; in an edit, of those that it adds. The others are new. If the shelf has
+    /// fewer, the response is `sold_out`. When absent, a one-off piece that is on the shelf is taken; 0 makes another one.
+    #[schema(minimum = 0, maximum = 1_000_000_000)]
+    pub from_shelf: Option<u64>,
     /// `prd_…`, one of the creator's own; the drop's product when absent. A draft is published by the drop.
     pub product_id: Option<String>,
     /// In the drop's currency. When absent, the price of its product; for the drop's product, that of the drop.
     pub price: Option<Money>,
+    /// `true`: `price` also becomes that of its product, or of its variant. In an edit, use `this_drop_only` instead.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub corrects_price: bool,
     /// The size or other variant, shown after the product's name. When absent, the `sku` if another item has the same
     /// product.
     #[schema(min_length = 1, max_length = 64, example = "Black / M")]
@@ -53,13 +61,15 @@ pub struct NewDropItem {
 }
 
 impl NewDropItem {
-    /// Whether it names more than a sku and a stock.
+    /// Whether it names more than a sku and its units.
     pub fn has_terms(&self) -> bool {
         let NewDropItem {
             sku: _,
             stock: _,
+            from_shelf: _,
             product_id,
             price,
+            corrects_price: _,
             variant,
             picture_id,
             product_limit,
@@ -95,11 +105,15 @@ pub struct NewDropItems {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 500)]
     pub changes: Vec<ItemChange>,
+    /// `true`: the units that `changes` remove can be sold again, and go on the shelf. Otherwise they count as `gone` once
+    /// the drop has opened.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub to_shelf: bool,
 }
 
 impl NewDropItems {
     pub fn new(items: Vec<NewDropItem>) -> Self {
-        NewDropItems { items, changes: Vec::new() }
+        NewDropItems { items, changes: Vec::new(), to_shelf: false }
     }
 
     pub fn with_changes(self, changes: Vec<ItemChange>) -> Self {
@@ -119,12 +133,19 @@ pub struct ItemChange {
     /// Only while none of its units is held. It becomes the item's own price, in `item_details`, and those who wait for
     /// the item are told. Orders keep their price. Early access and its main drop both get it, if they had the same.
     pub price: Option<Money>,
+    /// `true`: the product keeps its price. Otherwise `price` also corrects that of the product, or of its variant.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub this_drop_only: bool,
     /// The price that the seller saw. If the item has neither this nor `price`, the response is `item_changed`.
     pub expected_price: Option<Money>,
     /// All its units, including those that are held or sold, so that purchases in between do not matter. Not in a timed
     /// edition.
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
+    /// How many of the units that `stock` adds come from the shelf. If the shelf has fewer, the response is `sold_out`.
+    #[schema(minimum = 0, maximum = 1_000_000_000)]
+    pub from_shelf: Option<u64>,
     /// The stock that the seller saw. If the item has neither this nor `stock`, the response is `item_changed`.
     pub expected_stock: Option<u64>,
     /// An item that is off sale has no `available` units; those that are held can still be paid. In a drop with quantities

@@ -61,6 +61,7 @@ pub mod search;
 pub mod seller_details;
 pub mod sellers;
 pub mod shared_addresses;
+pub mod shelf;
 pub mod storefront;
 pub mod studio;
 pub mod swaps;

@@ -10,6 +10,7 @@ use super::delivery::Destination;
 use super::destinations::{self, DestinationRate};
 use super::drops::NewItem;
 use super::items::{AdditionalPostage, NewDropItem, ShippingRate};
+use super::shelf::ShelfPlace;
 use super::widened::{one_json_field, split, take_either};
 
 /// Whether a product is public.
@@ -35,8 +36,11 @@ pub struct ListOwnProducts {
     /// Only drafts, or only published products.
     #[param(inline)]
     pub status: Option<ProductStatus>,
-    /// `true`: each product has `units`, which says how many are sold and which drops have the rest.
+    /// `true`: each product has `shelf` and `units`, which say where its units are.
     pub units: Option<bool>,
+    /// Only products that have units there.
+    #[param(inline)]
+    pub place: Option<ShelfPlace>,
     /// The page size, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
     pub limit: Option<u32>,
@@ -156,7 +160,7 @@ pub struct DuplicateDrop {
     pub items: Option<Vec<NewItem>>,
     /// Other items or quantities. If all have only a `sku` and a `stock`, the original's items keep their product and
     /// price. Absent: the quantities that the original and its early access had, sold or not. A one-off piece is left
-    /// out if it has moved to another drop, or was delivered from an original that is cancelled.
+    /// out unless it is on the shelf.
     #[serde(rename = "items")]
     #[schema(min_items = 1, max_items = 500)]
     pub drop_items: Option<Vec<NewDropItem>>,

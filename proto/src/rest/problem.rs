@@ -101,6 +101,10 @@ pub mod code {
     pub const PICKS_CHANGED: &str = "picks_changed";
     /// 409: an item does not have the `expected_price` or the `expected_stock`.
     pub const ITEM_CHANGED: &str = "item_changed";
+    /// 409: no unit is free, but a buyer holds one. `cancel_hold` takes it.
+    pub const UNIT_HELD: &str = "unit_held";
+    /// 409: no unit is free, and a buyer is paying for one.
+    pub const UNIT_BEING_PAID: &str = "unit_being_paid";
     /// 409: there is nothing to wait for, as units are for sale.
     pub const UNITS_AVAILABLE: &str = "units_available";
     /// 409: the account is already on the waiting list, for another variant or for fewer units.

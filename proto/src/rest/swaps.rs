@@ -13,13 +13,14 @@ pub struct NewSwap {
     /// The line that gives up units.
     #[schema(min_length = 1, max_length = 64, example = "M")]
     pub sku: String,
-    /// The item that the buyer gets instead.
+    /// The item that the buyer gets instead. Its units come from this drop, else from the shelf, else from another drop.
+    /// The same as `sku` makes a replacement.
     #[schema(min_length = 1, max_length = 64, example = "L")]
     pub new_sku: String,
     /// Units that are still to deliver are swapped first. Further ones count as having come back from the buyer.
     #[schema(minimum = 1, maximum = 1_000)]
     pub units: u32,
-    /// Whether the old units go on sale again. Otherwise they are set aside.
+    /// Whether the old units can be sold again. Otherwise they are set aside.
     #[serde(default)]
     #[builder(default)]
     pub restock: bool,

@@ -19,8 +19,10 @@ impl Widened for NewDropItem {
     type Plain = NewItem;
 
     fn to_plain(&self) -> Option<NewItem> {
-        let stock = self.stock.filter(|_| !self.has_terms())?;
-        Some(NewItem { sku: self.sku.clone(), stock })
+        if self.has_terms() || self.from_shelf.is_some() || self.corrects_price {
+            return None;
+        }
+        Some(NewItem { sku: self.sku.clone(), stock: self.stock? })
     }
 }
 

@@ -110,10 +110,6 @@ input-consent-unclear = eine unbekannte Spalte mit Ja und Nein könnte angeben, 
 form-too-large = das Formular hat zu viele Felder oder zu viel Text
 detail-many-values = Der Body hat mehr als { $most } JSON-Werte.
 
-catalog-variants = Größen oder Varianten
-catalog-variants-hint = Optional. Eine pro Zeile, etwa „Schwarz / M“. Für einen eigenen Preis schreibst du „A1 = 145“. Für ein eigenes Foto setzt du dessen Link ans Ende der Zeile.
-catalog-more-images = Weitere Bild-URLs
-catalog-more-images-hint = Eine pro Zeile. Sie sind zu sehen, solange die andere Website sie bereitstellt.
 input-variant-name = `{ $line }` hat keinen Namen vor dem =
 input-variant-several = `{ $line }` sind vielleicht mehrere Varianten; schreib jede in eine eigene Zeile
 field-variant-twice = muss sich von den Namen der anderen Varianten unterscheiden

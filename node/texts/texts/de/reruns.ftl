@@ -13,17 +13,6 @@ detail-duplicate-moved = Was von diesem Drop übrig war, ist jetzt in { $drop }.
 stock-early-first = Zuerst kommt der Vorabzugang. Was dort übrig bleibt, wird hier verkauft.
 ledger-run-again = An einen späteren Drop übertragene Stücke: { $count }. In der Datei stehen sie als zurückgelegt.
 
-## Produkte
-
-catalog-sold = Verkauft
-catalog-sold-units = { $count } verkauft
-catalog-sold-at-least = mindestens { $count } verkauft
-catalog-on-sale = { $count } im Verkauf in „<bdi>{ $drop }</bdi>“
-catalog-planned = { $count } geplant für „<bdi>{ $drop }</bdi>“
-catalog-paused = { $count } pausiert in „<bdi>{ $drop }</bdi>“
-catalog-left = { $count } übrig aus „<bdi>{ $drop }</bdi>“
-catalog-in-edition = in der zeitlich limitierten Edition „<bdi>{ $drop }</bdi>“
-
 ## Der Planer
 
 rerun-action = Wiederholen

@@ -108,10 +108,6 @@ input-consent-unclear = an unknown column of yes and no may say who wants email:
 form-too-large = the form has too many fields, or too much text
 detail-many-values = The body has more than { $most } JSON values.
 
-catalog-variants = Sizes or variants
-catalog-variants-hint = Optional. One per line, such as “Black / M”. For a price of its own, write “A1 = 145”. For a photo of its own, add its link at the end of the line.
-catalog-more-images = More image URLs
-catalog-more-images-hint = One per line. They are shown as long as the other site keeps them.
 input-variant-name = `{ $line }` has no name before the =
 input-variant-several = `{ $line }` may be several variants; write each on its own line
 field-variant-twice = must differ from the names of the other variants

@@ -145,60 +145,6 @@ defaults-sold-by = New drops are sold by <bdi>{ $name }</bdi>.
 defaults-no-seller = You haven't added seller details yet.
 defaults-edit-seller = Edit seller details
 
-## Products
-
-catalog-add = Add product
-catalog-pick = Choose a product
-catalog-pick-another = That product was deleted. Choose another one.
-catalog-empty = Add your first product
-catalog-empty-hint = Keep it as a draft until you're ready to announce its drop.
-catalog-status = Status
-catalog-all = All
-catalog-tab-published = Published
-catalog-tab-drafts = Drafts
-catalog-draft = Draft
-catalog-draft-hint = Hidden until you publish it or its first drop.
-catalog-published = Published
-catalog-published-hint = Shown in search, and in the list of all your products.
-catalog-was-announced = A drop has announced this product, so it can't become a draft again.
-catalog-search = Name or tag
-catalog-search-button = Search
-catalog-search-continues = No matches so far. The search continues on the next page.
-catalog-no-results = No products found
-catalog-no-results-hint = Try another search or filter.
-catalog-view = View
-catalog-saved = Product saved.
-catalog-name = Name
-catalog-description = Description (optional)
-catalog-photos = Photos
-catalog-photos-hint = Up to 8. The first one is the cover.
-catalog-portrait = Profile photo
-catalog-photo = Photo { $number }
-catalog-photo-keep = Keep
-catalog-price = Price
-catalog-currency = Currency
-catalog-price-hint = A new price applies to new drops. Edit a drop to correct its price before it opens. These keep theirs:
-catalog-more-drops = View all drops
-catalog-details = Tags, safety information and more
-catalog-tags = Tags
-catalog-tags-hint = Separate them with commas.
-catalog-safety = Manufacturer and safety information
-catalog-safety-hint = The manufacturer's name, postal and email address, and any warnings.
-catalog-image-url = Image URL
-catalog-image-url-hint = An image on another site, used if there are no photos.
-catalog-save-and-plan = Continue to drop
-catalog-save-only = Save for later
-catalog-delete = Delete product
-catalog-delete-title = Delete this product?
-catalog-delete-hint = It disappears from your page and from search, and can't be sold in new drops. Existing orders keep its name and cover photo. This can't be undone.
-catalog-delete-drops = These drops keep selling unless you cancel them:
-catalog-deleted = Product deleted.
-catalog-is-deleted = This product was deleted. Its drops and orders are unchanged.
-catalog-error-name = Enter a name.
-catalog-error-currency = Choose the currency of the price.
-catalog-error-changed = This product changed while you were editing. Save again to replace its values with these.
-catalog-error-sent-before = This form was submitted before. Check your products, then save again if you want another one.
-
 ## Errors of the API
 
 field-draft-in-drop = cannot be set, because the product has had a drop

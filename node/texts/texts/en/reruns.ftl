@@ -13,17 +13,6 @@ detail-duplicate-moved = What was left of this drop has moved to { $drop }.
 stock-early-first = Early access comes first. What is left of it goes on sale here.
 ledger-run-again = Units moved to a later drop: { $count }. The file lists them as set aside.
 
-## Products
-
-catalog-sold = Sold
-catalog-sold-units = { $count } sold
-catalog-sold-at-least = at least { $count } sold
-catalog-on-sale = { $count } on sale in “<bdi>{ $drop }</bdi>”
-catalog-planned = { $count } planned for “<bdi>{ $drop }</bdi>”
-catalog-paused = { $count } paused in “<bdi>{ $drop }</bdi>”
-catalog-left = { $count } left from “<bdi>{ $drop }</bdi>”
-catalog-in-edition = in the timed edition “<bdi>{ $drop }</bdi>”
-
 ## The planner
 
 rerun-action = Run again

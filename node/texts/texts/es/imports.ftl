@@ -108,10 +108,6 @@ input-consent-unclear = una columna desconocida de sí y no podría indicar qui�
 form-too-large = el formulario tiene demasiados campos o demasiado texto
 detail-many-values = El cuerpo tiene más de { $most } valores JSON.
 
-catalog-variants = Tallas o variantes
-catalog-variants-hint = Opcional. Una por línea, como «Negro / M». Para darle su propio precio, escribe «A1 = 145». Para darle su propia foto, añade el enlace al final de la línea.
-catalog-more-images = Más URL de imágenes
-catalog-more-images-hint = Una por línea. Se muestran mientras el otro sitio las conserve.
 input-variant-name = `{ $line }` no tiene nombre antes del =
 input-variant-several = `{ $line }` pueden ser varias variantes; escribe cada una en su propia línea
 field-variant-twice = debe ser distinto de los nombres de las demás variantes

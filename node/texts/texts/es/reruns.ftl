@@ -13,25 +13,6 @@ detail-duplicate-moved = Lo que quedaba de este drop ha pasado a { $drop }.
 stock-early-first = Primero va el acceso anticipado. Lo que quede se venderá aquí.
 ledger-run-again = Unidades que han pasado a un drop posterior: { $count }. En el archivo figuran como apartadas.
 
-## Productos
-
-catalog-sold = Vendido
-catalog-sold-units =
-    { $count ->
-        [one] { $count } vendida
-       *[other] { $count } vendidas
-    }
-catalog-sold-at-least =
-    { $count ->
-        [one] al menos { $count } vendida
-       *[other] al menos { $count } vendidas
-    }
-catalog-on-sale = { $count } a la venta en «<bdi>{ $drop }</bdi>»
-catalog-planned = { $count } próximamente en «<bdi>{ $drop }</bdi>»
-catalog-paused = { $count } en pausa en «<bdi>{ $drop }</bdi>»
-catalog-left = { $count } sin vender de «<bdi>{ $drop }</bdi>»
-catalog-in-edition = en la edición por tiempo limitado «<bdi>{ $drop }</bdi>»
-
 ## El formulario del drop
 
 rerun-action = Repetir

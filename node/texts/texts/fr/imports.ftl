@@ -109,10 +109,6 @@ input-consent-unclear = une colonne inconnue de oui et de non indique peut-être
 form-too-large = le formulaire a trop de champs ou trop de texte
 detail-many-values = Le corps contient plus de { $most } valeurs JSON.
 
-catalog-variants = Tailles ou variantes
-catalog-variants-hint = Facultatif. Une par ligne, par exemple « Noir / M ». Pour un prix propre, écrivez « A1 = 145 ». Pour une photo propre à la variante, ajoutez son lien en fin de ligne.
-catalog-more-images = Autres URL d’images
-catalog-more-images-hint = Une par ligne. Elles s’affichent tant que l’autre site les conserve.
 input-variant-name = `{ $line }` n’a pas de nom avant le =
 input-variant-several = `{ $line }` désigne peut-être plusieurs variantes ; écrivez-en une par ligne
 field-variant-twice = doit différer des noms des autres variantes

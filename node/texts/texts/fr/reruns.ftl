@@ -13,25 +13,6 @@ detail-duplicate-moved = Ce qui restait de ce drop est passé dans { $drop }.
 stock-early-first = L'accès anticipé passe en premier. Ce qu'il en restera sera vendu ici.
 ledger-run-again = Exemplaires transférés à un drop ultérieur : { $count }. Le fichier les indique comme mis de côté.
 
-## Produits
-
-catalog-sold = Vendu
-catalog-sold-units =
-    { $count ->
-        [one] { $count } vendu
-       *[other] { $count } vendus
-    }
-catalog-sold-at-least =
-    { $count ->
-        [one] au moins { $count } vendu
-       *[other] au moins { $count } vendus
-    }
-catalog-on-sale = { $count } en vente dans « <bdi>{ $drop }</bdi> »
-catalog-planned = { $count } à venir dans « <bdi>{ $drop }</bdi> »
-catalog-paused = { $count } en pause dans « <bdi>{ $drop }</bdi> »
-catalog-left = il en reste { $count } de « <bdi>{ $drop }</bdi> »
-catalog-in-edition = dans l'édition limitée dans le temps « <bdi>{ $drop }</bdi> »
-
 ## Le formulaire du drop
 
 rerun-action = Relancer

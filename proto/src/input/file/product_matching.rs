@@ -326,7 +326,12 @@ impl Update<'_> {
         let variant = |new: &NewVariant| {
             let name = trim_invisible(&new.name);
             let image_url = new.image_url.as_deref().map(trim_invisible).or_else(|| old_images.get(name).copied());
-            NewVariant { name: name.to_owned(), price: new.price.clone(), image_url: image_url.map(str::to_owned) }
+            NewVariant {
+                name: name.to_owned(),
+                price: new.price.clone(),
+                image_url: image_url.map(str::to_owned),
+                on_shelf: None,
+            }
         };
         let variants: Vec<NewVariant> = self.listed.product.variants.iter().map(variant).collect();
         (variants != self.before.new_variants()).then_some(variants)

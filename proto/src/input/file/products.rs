@@ -297,6 +297,7 @@ fn product(
     let safety_information = record.get(SAFETY_INFORMATION).map(texts::without_formula_guard).transpose()?;
     let mut urls = images::usable(record, &rows, &mut notes).into_iter();
     let product = NewProduct {
+        on_shelf: None,
         name,
         description: texts::description(record, &mut notes)?,
         image_url: urls.next(),

@@ -61,6 +61,9 @@ pub struct NewDrop {
     /// Units of a single variant, whose sku is `default`; 1 to 1,000,000,000. Either this or `items`.
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
+    /// With `stock`: how many of its units come from the shelf, as in `items`.
+    #[schema(minimum = 0, maximum = 1_000_000_000)]
+    pub from_shelf: Option<u64>,
     /// `true`: it sells any number of units until `ends_at`, which it needs. Leave out `stock`, also in
     /// `items`, as well as `low_stock_threshold` and `draw_at`.
     pub timed_edition: Option<bool>,
@@ -206,6 +209,9 @@ pub struct ChangeDrop {
     /// items of the drop's product that had the former price. Once the drop has opened, it becomes the own price of these
     /// items, if none of their units is held.
     pub price: Option<Money>,
+    /// `true`: products keep their prices. `false`: a changed price also corrects that of its product or variant. When
+    /// absent, it does so once the drop has opened.
+    pub this_drop_only: Option<bool>,
     /// An empty text removes it. Buyers see the new text with their orders, and are not notified.
     #[schema(max_length = 2000)]
     pub message_after_payment: Option<String>,
@@ -522,10 +528,12 @@ drop_options! {
         limit_per_card: bool,
     }
     NewDrop also has {
-        product_id, starts_at, ends_at, items, stock, per_customer_limit, low_stock_threshold, mode, draw_at,
+        product_id, starts_at, ends_at, items, stock, from_shelf, per_customer_limit, low_stock_threshold, mode, draw_at,
         main_drop_id, units_from, use_defaults, skus, drop_items,
     }
-    ChangeDrop also has { starts_at, ends_at, draw_at, items, drop_items, skus, per_customer_limit, low_stock_threshold }
+    ChangeDrop also has {
+        starts_at, ends_at, draw_at, items, drop_items, skus, per_customer_limit, low_stock_threshold, this_drop_only,
+    }
 }
 
 // `#[schema]` takes only literals, and the domain does not depend on this crate. A test of the server compares the

@@ -55,6 +55,10 @@ pub struct NewProduct {
     #[builder(default)]
     #[schema(max_items = 24)]
     pub more_image_urls: Vec<String>,
+    /// The units that are on the shelf to begin with. With `variants`, give each its own.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 1_000_000_000)]
+    pub on_shelf: Option<u64>,
 }
 
 /// A variant in a request.
@@ -73,6 +77,10 @@ pub struct NewVariant {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500, format = "uri")]
     pub image_url: Option<String>,
+    /// The units that are on the shelf to begin with. It is ignored in an edit, so that a second import changes no count.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 1_000_000_000)]
+    pub on_shelf: Option<u64>,
 }
 
 /// A size, a colour or a combination of a product. The studio's planner starts from them; in `POST /v1/drops`, give
@@ -92,7 +100,7 @@ pub struct Variant {
 
 impl From<Variant> for NewVariant {
     fn from(Variant { name, price, image_url }: Variant) -> Self {
-        NewVariant { name, price, image_url }
+        NewVariant { name, price, image_url, on_shelf: None }
     }
 }
 
@@ -177,6 +185,9 @@ pub struct Product {
     /// Only in `GET /v1/me/products` with `units=true`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub units: Option<crate::rest::moves::ProductUnits>,
+    /// Only in `GET /v1/me/products` with `units=true`, and not until a shop that was upgraded has counted its units.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shelf: Option<crate::rest::shelf::Shelf>,
 }
 
 impl Product {

@@ -227,6 +227,8 @@ operations! {
     }
 
     /// Take available units of a variant off sale.
+    ///
+    /// They count as `gone`, and do not reach the shelf. This also works for what is left of a drop that is over.
     WithdrawUnits(id: "`drp_…`") {
         POST "/v1/drops/{id}/withdraw",
         tag: "drops",

@@ -1,18 +1,40 @@
 //! Preparing drops.
 
-use crate::rest::{List, items, models, planning};
+use crate::rest::{List, items, models, planning, shelf};
 
 operations! {
     /// List or search the caller's products, drafts included.
     ///
-    /// Newest first; with `q`, by the matching word and then newest first. A page of a search can be short or empty although
-    /// `has_more` is true.
+    /// Newest first; with `q`, by the matching word and then newest first. With `q` or `place`, a page can be short or
+    /// empty although `has_more` is true.
     ListOwnProducts {
         GET "/v1/me/products",
         tag: "products",
         query: planning::ListOwnProducts,
         response: List<models::Product>,
         200: "A page.",
+    }
+
+    /// Read where the units of some of the caller's products are.
+    ///
+    /// The read is linearizable. To page through all of them, use `GET /v1/me/products` with `units=true`.
+    ListShelves {
+        GET "/v1/me/shelves",
+        tag: "products",
+        query: shelf::ShelfQuery,
+        response: shelf::Shelves,
+        200: "Their counts.",
+    }
+
+    /// Record that units were sold elsewhere, came back, were made or were counted.
+    ///
+    /// It changes no sales and no earnings.
+    ChangeShelf(id: "`prd_…`") {
+        POST "/v1/products/{id}/shelf",
+        tag: "products",
+        body: shelf::ShelfChange,
+        response: shelf::Shelf,
+        200: "The product's counts.",
     }
 
     /// Read the terms that the caller's new drops start from.
@@ -40,7 +62,8 @@ operations! {
     /// Limits, shipping, tax, protection and who may buy are copied; dates only with `shift_dates`. Early
     /// access is not copied: its units go into the new drop, to which `main_drop_id` can link a new one.
     ///
-    /// What is left of an original that is over moves to the new drop, as part of its stock.
+    /// What is left of an original that is over moves to the new drop, as part of its stock. A one-off piece is left out
+    /// unless it is on the shelf.
     DuplicateDrop(id: "`drp_…`, in any status.") {
         POST "/v1/drops/{id}/duplicate",
         tag: "drops",

@@ -57,7 +57,12 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
     } = own;
     let variants: Vec<NewVariant> = variants
         .into_iter()
-        .map(|it| NewVariant { name: it.name, price: it.price.map(|price| price.0), image_url: it.image_url })
+        .map(|it| NewVariant {
+            name: it.name,
+            price: it.price.map(|price| price.0),
+            image_url: it.image_url,
+            on_shelf: None,
+        })
         .collect();
     for text in [&name, &description]
         .into_iter()
@@ -71,6 +76,7 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
     let name = if name.contains(is_control) { single_line(&name) } else { name };
     let (has_status, draft, pictures) = (draft.is_some(), draft.unwrap_or_default(), Vec::new());
     let product = NewProduct {
+        on_shelf: None,
         name,
         description,
         image_url,

@@ -1,0 +1,68 @@
+### Das Regal und die Produkte im Studio.
+
+catalog-add = Produkt hinzufügen
+catalog-pick = Produkt auswählen
+catalog-pick-another = Das Produkt wurde gelöscht. Wähle ein anderes.
+catalog-empty = Füge dein erstes Produkt hinzu
+catalog-empty-hint = Lass es als Entwurf, bis du den Drop ankündigen willst.
+# As in English
+catalog-status = Status
+catalog-all = Alle
+catalog-tab-published = Öffentlich
+catalog-tab-drafts = Entwürfe
+catalog-draft = Entwurf
+catalog-draft-hint = Verborgen, bis du es oder seinen ersten Drop veröffentlichst.
+catalog-published = Öffentlich
+catalog-published-hint = In der Suche und in der Liste all deiner Produkte zu sehen.
+catalog-was-announced = Ein Drop hat dieses Produkt angekündigt, daher kann es kein Entwurf mehr werden.
+catalog-search = Name oder Tag
+catalog-search-button = Suchen
+catalog-search-continues = Bisher keine Treffer. Die Suche geht auf der nächsten Seite weiter.
+catalog-no-results = Keine Produkte gefunden
+catalog-no-results-hint = Versuche eine andere Suche oder einen anderen Filter.
+catalog-view = Ansehen
+catalog-saved = Produkt gespeichert.
+# As in English
+catalog-name = Name
+catalog-description = Beschreibung (optional)
+catalog-photos = Fotos
+catalog-photos-hint = Bis zu 8. Das erste ist das Titelbild.
+catalog-portrait = Profilfoto
+catalog-photo = Foto { $number }
+catalog-photo-keep = Behalten
+catalog-price = Preis
+catalog-currency = Währung
+catalog-price-hint = Ein neuer Preis gilt für neue Drops. Den Preis eines Drops kannst du bis zum Start dort korrigieren. Diese behalten ihren:
+catalog-more-drops = Alle Drops ansehen
+catalog-details = Tags, Sicherheitshinweise und mehr
+# As in English
+catalog-tags = Tags
+catalog-tags-hint = Trenne sie mit Kommas.
+catalog-safety = Hersteller und Sicherheitshinweise
+catalog-safety-hint = Name, Anschrift und E-Mail-Adresse des Herstellers sowie Warnhinweise.
+catalog-image-url = Bild-URL
+catalog-image-url-hint = Ein Bild auf einer anderen Website, falls es keine Fotos gibt.
+catalog-save-and-plan = Weiter zum Drop
+catalog-save-only = Für später speichern
+catalog-delete = Produkt löschen
+catalog-delete-title = Dieses Produkt löschen?
+catalog-delete-hint = Es verschwindet von deiner Seite und aus der Suche und lässt sich in neuen Drops nicht verkaufen. Bestellungen behalten Name und Titelbild. Das lässt sich nicht rückgängig machen.
+catalog-delete-drops = Diese Drops verkaufen weiter, wenn du sie nicht absagst:
+catalog-deleted = Produkt gelöscht.
+catalog-is-deleted = Dieses Produkt wurde gelöscht. Seine Drops und Bestellungen bleiben unverändert.
+catalog-error-name = Gib einen Namen ein.
+catalog-error-currency = Wähle die Währung des Preises.
+catalog-error-changed = Dieses Produkt wurde inzwischen geändert. Speichere erneut, um seine Angaben durch diese zu ersetzen.
+catalog-error-sent-before = Dieses Formular wurde schon gesendet. Prüfe deine Produkte und speichere erneut, wenn du ein weiteres willst.
+catalog-variants = Größen oder Varianten
+catalog-variants-hint = Optional. Eine pro Zeile, etwa „Schwarz / M“. Für einen eigenen Preis schreibst du „A1 = 145“. Für ein eigenes Foto setzt du dessen Link ans Ende der Zeile.
+catalog-more-images = Weitere Bild-URLs
+catalog-more-images-hint = Eine pro Zeile. Sie sind zu sehen, solange die andere Website sie bereitstellt.
+catalog-sold = Verkauft
+catalog-sold-units = { $count } verkauft
+catalog-sold-at-least = mindestens { $count } verkauft
+catalog-on-sale = { $count } im Verkauf in „<bdi>{ $drop }</bdi>“
+catalog-planned = { $count } geplant für „<bdi>{ $drop }</bdi>“
+catalog-paused = { $count } pausiert in „<bdi>{ $drop }</bdi>“
+catalog-left = { $count } übrig aus „<bdi>{ $drop }</bdi>“
+catalog-in-edition = in der zeitlich limitierten Edition „<bdi>{ $drop }</bdi>“

@@ -1,0 +1,188 @@
+//! The count of each product: where its units are, and what happens to them outside the shop.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::{IntoParams, ToSchema};
+
+use super::moves::UnitsInDrop;
+
+/// The most products that one request for shelves can name.
+pub const PRODUCTS_MAX: usize = 100;
+
+/// Where the units of a product are.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct Shelf {
+    /// `prd_…`
+    pub product_id: String,
+    /// Whether it is a one-off piece: one unit was ever made of it, or at most one of each variant.
+    pub one_off: bool,
+    /// One for each of its variants, and then for each other variant that has had units. Never empty.
+    pub counts: Vec<ShelfCount>,
+}
+
+impl Shelf {
+    pub fn count(&self, variant: Option<&str>) -> Option<&ShelfCount> {
+        self.counts.iter().find(|count| count.variant.as_deref() == variant)
+    }
+
+    /// The sum of one number over all variants.
+    pub fn total(&self, units: impl Fn(&ShelfCount) -> u64) -> u64 {
+        self.counts.iter().map(units).sum()
+    }
+}
+
+/// The count of a product, or of one of its variants.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct ShelfCount {
+    /// Absent for units without a variant.
+    pub variant: Option<String>,
+    /// Always `on_shelf + available + held + sold + gone`.
+    pub made: u64,
+    /// Free for a new drop. This includes what drops that are over have not sold.
+    pub on_shelf: u64,
+    /// In drops that are not over, and not held.
+    pub available: u64,
+    /// In carts and offers, or being paid for.
+    pub held: u64,
+    /// Sold in this shop, and not restocked.
+    pub sold: u64,
+    /// Sold elsewhere, set aside, or left over from fresh goods.
+    pub gone: u64,
+    /// Whether more units than `on_shelf` may be there. A change of the kind `counted` settles it.
+    pub needs_check: bool,
+    /// When a one-off piece was sold. Only in `GET /v1/me/shelves` with `product_ids`.
+    #[schema(format = DateTime)]
+    pub last_sold_at: Option<String>,
+    /// Up to three drops that are not over, and have available or held units.
+    pub drops: Vec<UnitsInDrop>,
+}
+
+impl ShelfCount {
+    pub fn in_drops(&self) -> u64 {
+        self.available + self.held
+    }
+}
+
+/// Where a product has at least one unit.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ShelfPlace {
+    OnShelf,
+    InDrop,
+    /// `sold` or `gone`.
+    Sold,
+    /// One of its counts has `needs_check`.
+    ToCheck,
+}
+
+/// Which shelves are read. Exactly one of the two is required.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ShelfQuery {
+    /// Up to 100 `prd_…`, separated by commas. Those that are not the caller's are left out.
+    pub product_ids: Option<String>,
+    /// `drp_…`: all products of this drop.
+    pub drop_id: Option<String>,
+}
+
+impl ShelfQuery {
+    pub fn of_products(ids: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        let ids: Vec<String> = ids.into_iter().map(|id| id.as_ref().to_owned()).collect();
+        ShelfQuery { product_ids: Some(ids.join(",")), drop_id: None }
+    }
+
+    pub fn of_drop(id: impl AsRef<str>) -> Self {
+        ShelfQuery { product_ids: None, drop_id: Some(id.as_ref().to_owned()) }
+    }
+}
+
+/// The shelves of several products.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct Shelves {
+    /// `false` until a shop that was upgraded has counted the units of its drops. `items` is empty until then.
+    pub counted: bool,
+    pub items: Vec<Shelf>,
+    /// With `drop_id`: one for each of the drop's items, in their order.
+    pub drop_items: Vec<ItemOnShelf>,
+}
+
+impl Shelves {
+    pub fn of_product(&self, product_id: &str) -> Option<&Shelf> {
+        self.items.iter().find(|shelf| shelf.product_id == product_id)
+    }
+
+    /// The count that an item of the drop belongs to.
+    pub fn of_item(&self, sku: &str) -> Option<&ShelfCount> {
+        let item = self.drop_items.iter().find(|item| item.sku == sku)?;
+        self.of_product(&item.product_id)?.count(item.variant.as_deref())
+    }
+}
+
+/// The count that an item of a drop belongs to, and what a duplicate or a swap can have of it.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct ItemOnShelf {
+    pub sku: String,
+    /// `prd_…`
+    pub product_id: String,
+    pub variant: Option<String>,
+    pub one_off: bool,
+    /// What a duplicate has: all units that the drop and its early access had. For a one-off piece it is 1 if the piece is
+    /// on the shelf, and otherwise 0.
+    pub quantity: u64,
+    /// What the drop has not sold and is still on the shelf. It is 0 until the drop is over.
+    pub left: u64,
+    pub on_shelf: u64,
+    /// What a swap can take from the shelf and from other drops, besides the drop's own units.
+    pub free_elsewhere: u64,
+}
+
+/// What has happened to units outside the shop.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ShelfChangeKind {
+    /// Takes free units from the shelf, or else from drops.
+    SoldElsewhere,
+    /// Puts units on the shelf that were gone, or else sold.
+    CameBack,
+    /// Puts new units on the shelf.
+    MadeMore,
+    /// Sets the number on the shelf.
+    Counted,
+}
+
+/// `POST /v1/products/{id}/shelf`.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ShelfChange {
+    pub kind: ShelfChangeKind,
+    /// As in the product's `counts`.
+    #[schema(max_length = 64, example = "Black / M")]
+    pub variant: Option<String>,
+    /// At least 1, which is the default. For `counted` it is required, and can be 0.
+    #[schema(minimum = 0, maximum = 1_000_000_000)]
+    pub units: Option<u64>,
+    /// For `sold_elsewhere`: if no unit is free, take one that a buyer holds and has not begun to pay for.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub cancel_hold: bool,
+    /// For `counted`: the `on_shelf` that the seller saw. If it has changed since, the response is `item_changed`.
+    pub expected: Option<u64>,
+}
