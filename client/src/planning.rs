@@ -5,6 +5,7 @@ use livedrop_proto::rest::items::{ItemChange, NewDropItem, NewDropItems};
 use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::{DropDefaults, DuplicateDrop, ListOwnProducts, NewDropDefaults};
+use livedrop_proto::rest::series::{Series, SeriesChange};
 
 use crate::request::Call;
 use crate::{Error, IdempotencyKey, Sales};
@@ -37,6 +38,16 @@ impl Sales<'_> {
         let key = IdempotencyKey::random();
         let body = NewDropItems::new(Vec::new()).with_changes(changes);
         Ok(self.client.execute(Call::new(op::AddDropItems::new(id, body)).with_new_key(&key)).await?.body)
+    }
+
+    /// The series of the drop `id`, and where its items are on sale now.
+    pub async fn series(self, id: &str) -> Result<Series, Error> {
+        Ok(self.client.execute(Call::new(op::ReadSeries::new(id))).await?.body)
+    }
+
+    /// Says whether everything in the series of the drop `id` is made fresh.
+    pub async fn change_series(self, id: &str, change: &SeriesChange) -> Result<Series, Error> {
+        Ok(self.client.execute(Call::new(op::ChangeSeries::new(id, change.clone()))).await?.body)
     }
 
     /// Schedules a new drop like the drop `id`, exactly once even if the request is retried.

@@ -36,6 +36,8 @@ pub enum Command {
     /// Run a drop again, with its product, stock and terms; what is left of it moves (its creator)
     #[command(visible_alias = "run-again")]
     Duplicate(Box<super::duplicate::DuplicateDropArgs>),
+    /// Show the address and the current run of a drop's series, or say whether it is made fresh
+    Series(super::series::SeriesArgs),
     /// Show a drop and its stock
     #[command(aliases = ["s", "sh"])]
     Show {
@@ -407,6 +409,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 .await?
                 .body
         }
+        Command::Series(args) => return super::series::run(context, args).await,
         Command::Stats { id } => return drop_stats::show(context, &id).await,
         Command::List(args) => return list(context, args).await,
         Command::Edit(args) => edit(context, *args).await?,

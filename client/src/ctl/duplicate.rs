@@ -40,6 +40,12 @@ pub struct DuplicateDropArgs {
     /// Move the original's other dates as far as the pickup or the start, or else by whole weeks
     #[arg(long)]
     shift_dates: bool,
+    /// Create nothing if the series has this run already
+    #[arg(long)]
+    once: bool,
+    /// Whether everything in the series is made fresh [default: as before]
+    #[arg(long, value_name = "BOOL")]
+    fresh: Option<bool>,
     #[command(flatten)]
     pickup: super::pickup::PickupFlags,
 }
@@ -55,6 +61,8 @@ pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, Com
         mut items,
         unsold_only,
         shift_dates,
+        once,
+        fresh,
         pickup,
     } = args;
     let what = format!("the drop {id} cannot be duplicated");
@@ -70,6 +78,8 @@ pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, Com
         .maybe_pickup(pickup.into_pickup(zone)?)
         .maybe_items(Some(items).filter(|items| !items.is_empty()))
         .maybe_unsold_only(unsold_only.then_some(true))
+        .maybe_once(once.then_some(true))
+        .maybe_fresh(fresh)
         .maybe_shift_dates(shift_dates.then_some(true))
         .build();
     if let Some(starts_at) = &request.starts_at {

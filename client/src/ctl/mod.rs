@@ -59,6 +59,7 @@ mod sales;
 mod search;
 mod seller;
 mod seller_details;
+mod series;
 mod session;
 mod shared_addresses;
 mod shell;

@@ -459,6 +459,7 @@ pub fn sale(number: u64, random: &mut SeededRng) -> Schedule {
         options: Default::default(),
         draw: None,
         seller_terms: None,
+        repeats: None,
         main_drop_id: None,
         units_from: None,
     }

@@ -52,6 +52,7 @@ pub fn schedule(now: u64, creator_id: AccountId, product_id: ProductId, random: 
         options: Default::default(),
         draw: Some(Box::new(draw)),
         seller_terms: None,
+        repeats: None,
         main_drop_id: None,
         units_from: None,
     })

@@ -60,6 +60,7 @@ pub mod sales;
 pub mod search;
 pub mod seller_details;
 pub mod sellers;
+pub mod series;
 pub mod shared_addresses;
 pub mod shelf;
 pub mod storefront;

@@ -168,9 +168,13 @@ pub struct DuplicateDrop {
     /// a timed edition.
     pub unsold_only: Option<bool>,
     /// `true`: absent dates are those of the original, moved as far as the first pickup slot or else `starts_at` is,
-    /// by the clock of the drop's time zone. Without both they move by whole weeks into the future. An original that
-    /// opened at once and has no pickup just keeps its duration.
+    /// by the clock of the drop's time zone. Without both they move by whole weeks, to the next dates that can be
+    /// reached; a run that is late opens at once. An original that opened at once and has no pickup keeps its duration.
     pub shift_dates: Option<bool>,
+    /// `true`: if the series has this run already, nothing is created, and the code is `run_exists`.
+    pub once: Option<bool>,
+    /// Whether everything in the series is made fresh. When absent, the series keeps its answer.
+    pub fresh: Option<bool>,
 }
 
 impl DuplicateDrop {

@@ -93,6 +93,8 @@ pub mod code {
     pub const SHARE_REACHED: &str = "share_reached";
     /// 409: the buyer has unpaid orders in as many of this creator's drops as allowed.
     pub const TOO_MANY_UNPAID: &str = "too_many_unpaid";
+    /// 409: the series has this run already.
+    pub const RUN_EXISTS: &str = "run_exists";
     /// 409: people have entered the waiting room, and the change would invalidate their entries.
     pub const HAS_ENTRANTS: &str = "has_entrants";
     /// 409: for some minutes after an opening or a draw, what is left is only for its entrants. Join the waitlist.

@@ -77,6 +77,8 @@ pub const DROP_MINUTE: u8 = 0x37;
 pub const DROP_BY_PRODUCT: u8 = 0x38;
 /// `drop, index` → what changed the units for sale in that entry, besides purchases, concatenated.
 pub const STOCK_CHANGE: u8 = 0x3d;
+/// `first drop` → the series that continues it.
+pub const SERIES: u8 = 0x3f;
 
 /// `order`.
 pub const ORDER: u8 = 0x40;

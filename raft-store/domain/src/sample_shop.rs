@@ -53,6 +53,7 @@ pub fn drop(n: u128) -> Schedule {
         options: Default::default(),
         draw: None,
         seller_terms: None,
+        repeats: None,
         main_drop_id: None,
         units_from: None,
     }

@@ -315,6 +315,8 @@ features! {
     FurtherUnits = 7,
     /// A seller is told of repeated unpaid offers, and can take a held item off sale or close its waitlist.
     BlockedItems = 7,
+    /// A drop that is run again continues a series.
+    Series = 7,
 
     /// The closing of a draw can move while its entries are open.
     MovedDraws = 7,

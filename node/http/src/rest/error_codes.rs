@@ -176,6 +176,13 @@ pub static TOO_MANY_UNPAID: ErrorCode = code(
     "The buyer has unpaid orders in five other drops of this creator that have a limit. Pay or cancel one, and order \
      again with a new idempotency key.",
 );
+pub static RUN_EXISTS: ErrorCode = code(
+    409,
+    named::RUN_EXISTS,
+    "problem-run_exists",
+    "The series has a run with the same pickup time, or without pickup a later run that sells at the same time. \
+     `GET /v1/drops/{id}/series` lists the later runs. Edit that run, or repeat it to plan the one after it.",
+);
 pub static HAS_ENTRANTS: ErrorCode = code(
     409,
     named::HAS_ENTRANTS,
@@ -480,6 +487,7 @@ pub static ALL: [&ErrorCode; 77] = [
     &ITEM_CHANGED,
     &TOO_MANY_UNPAID,
     &HAS_ENTRANTS,
+    &RUN_EXISTS,
     &UNITS_AVAILABLE,
     &ALREADY_WAITING,
     &LINE_FULL,

@@ -507,6 +507,10 @@ fn drop(rejection: drops::Rejection) -> Problem {
         ItemLimit { item } => Problem::field(format!("/items/{item}/product_limit"), text("field-item-limit")),
         ItemChange { sku, refusal } => item_change(&sku, refusal),
         TooManyItems => Problem::field("/items", text("field-items-full").with("most", drops::ITEMS_MAX)),
+        RunExists { drop_id } => {
+            Problem::new(&error_codes::RUN_EXISTS, text("detail-run-exists").with("drop", drop_id.to_string()))
+        }
+        BadRepeat => Problem::field("/repeats", text("field-repeats")),
         HasEntrants => Problem::new(&error_codes::HAS_ENTRANTS, text("detail-has-entrants")),
         BadSource => Problem::field("/units_from", text("field-units-from")),
         UnitsGone { sku, left, moved_to } => {

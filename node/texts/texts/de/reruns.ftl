@@ -2,6 +2,9 @@
 
 ## Die API
 
+problem-run_exists = Diese Runde gibt es schon
+detail-run-exists = Die Serie hat für diese Termine schon einen Drop: { $drop }. Es wurde nichts angelegt.
+field-repeats = muss einen deiner Drops nennen; keiner der beiden darf ein Vorabzugang sein
 field-units-from = muss einen deiner Drops nennen und Artikel, die beide Drops haben, höchstens mit ihrem Bestand; beim Vorabzugang dessen Haupt-Drop
 field-early-item-limit = lässt sich nur erhöhen, weil es im Vorabzugang schon Bestellungen dieses Produkts gibt
 detail-units-gone = Der andere Drop hat nicht so viele Stücke von „{ $sku }“. Übrig: { $left }.

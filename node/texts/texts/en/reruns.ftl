@@ -2,6 +2,9 @@
 
 ## The API
 
+problem-run_exists = This run exists already
+detail-run-exists = The series already has a drop for these dates: { $drop }. Nothing was created.
+field-repeats = must name one of your drops; neither drop can be early access
 field-units-from = must name one of your drops and items that both drops have, with at most their stock; for early access, its main drop
 field-early-item-limit = can only be raised, because early access already has orders of this product
 detail-units-gone = The other drop does not have that many units of “{ $sku }”. Left: { $left }.

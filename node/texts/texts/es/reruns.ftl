@@ -2,6 +2,9 @@
 
 ## La API
 
+problem-run_exists = Esta edición ya existe
+detail-run-exists = La serie ya tiene un drop en estas fechas: { $drop }. No se ha creado nada.
+field-repeats = debe indicar uno de tus drops; ninguno de los dos puede ser un acceso anticipado
 field-units-from = debe indicar uno de tus drops y artículos que tengan ambos drops, sin superar sus existencias; en un acceso anticipado, su drop principal
 field-early-item-limit = solo se puede aumentar, porque el acceso anticipado ya tiene pedidos de este producto
 detail-units-gone = El otro drop no tiene tantas unidades de «{ $sku }». Quedan: { $left }.

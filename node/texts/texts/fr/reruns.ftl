@@ -2,6 +2,9 @@
 
 ## L'API
 
+problem-run_exists = Cette édition existe déjà
+detail-run-exists = La série a déjà un drop à ces dates : { $drop }. Rien n'a été créé.
+field-repeats = doit désigner un de vos drops ; aucun des deux ne peut être un accès anticipé
 field-units-from = doit désigner un de vos drops et des articles communs aux deux drops, sans dépasser leur stock ; pour un accès anticipé, son drop principal
 field-early-item-limit = ne peut qu'augmenter, car l'accès anticipé a déjà des commandes de ce produit
 detail-units-gone = L'autre drop n'a pas autant d'exemplaires de « { $sku } ». Il en reste : { $left }.

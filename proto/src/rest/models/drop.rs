@@ -153,6 +153,11 @@ pub struct NewDrop {
     /// `true`: the creator's defaults (`/v1/me/drop_defaults`) apply where `ships_to`, the tax or `seller` is
     /// absent. Send an empty `ships_to` for a drop that is not shipped.
     pub use_defaults: Option<bool>,
+    /// `drp_…`: the drop that this one runs again, whose series it continues. If the series has this run already, nothing
+    /// is created, and the code is `run_exists`.
+    pub repeats: Option<String>,
+    /// With `repeats`: whether everything in the series is made fresh. When absent, the series keeps its answer.
+    pub fresh: Option<bool>,
 }
 
 /// `PATCH /v1/drops/{id}`: what is given changes, the rest stays. Bounds as in [`NewDrop`].
@@ -386,6 +391,8 @@ pub struct Drop {
     pub main_drop_id: Option<String>,
     /// `drp_…`: the early access of this drop. The lists of orders and shipments of this drop include its orders.
     pub early_drop_id: Option<String>,
+    /// `drp_…`: the first run of the series that this drop continues; absent in that run itself.
+    pub series_id: Option<String>,
     /// Units that have moved from this early access to the main drop; absent if there are none.
     pub moved_units: Option<u64>,
     /// The available units of its early access. Those that are not bought there will be for sale here, so an item with
@@ -529,7 +536,7 @@ drop_options! {
     }
     NewDrop also has {
         product_id, starts_at, ends_at, items, stock, from_shelf, per_customer_limit, low_stock_threshold, mode, draw_at,
-        main_drop_id, units_from, use_defaults, skus, drop_items,
+        main_drop_id, units_from, use_defaults, repeats, fresh, skus, drop_items,
     }
     ChangeDrop also has {
         starts_at, ends_at, draw_at, items, drop_items, skus, per_customer_limit, low_stock_threshold, this_drop_only,

@@ -1,6 +1,6 @@
 //! Preparing drops.
 
-use crate::rest::{List, items, models, planning, shelf};
+use crate::rest::{List, drops, items, models, planning, series, shelf};
 
 operations! {
     /// List or search the caller's products, drafts included.
@@ -70,6 +70,28 @@ operations! {
         body: planning::DuplicateDrop,
         response: models::Drop,
         201: "The new drop. `Location` has its URL.",
+    }
+
+    /// Read the series of a drop, and where its items are on sale now.
+    ///
+    /// Drops that are taken down are left out. Early access has the series of its main drop.
+    ReadSeries(id: "`drp_…`, any of its runs.") {
+        GET "/v1/drops/{id}/series",
+        tag: "drops",
+        query: drops::ReadDrop,
+        response: series::Series,
+        200: "The series.",
+    }
+
+    /// Say whether everything in a series is made fresh.
+    ///
+    /// It applies to this run, even if it is over, to the runs that are not over, and to new ones.
+    ChangeSeries(id: "`drp_…`, any of its runs.") {
+        PATCH "/v1/drops/{id}/series",
+        tag: "drops",
+        body: series::SeriesChange,
+        response: series::Series,
+        200: "The series.",
     }
 
     /// Add items to a drop, and change the prices and quantities of those that it has, until it ends.

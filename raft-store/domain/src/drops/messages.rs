@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Destination, DrawTerms, Drop, DropId, DropOptions, Item, ItemTerms, Stock};
+use super::{Destination, DrawTerms, Drop, DropId, DropOptions, Item, ItemTerms, SetFresh, Stock};
 use crate::typed::replies;
 use crate::{AccountId, ProductId, Timestamp};
 
@@ -31,6 +31,9 @@ pub enum Command {
     /// Since state version 5.
     #[n(9)]
     AddItems(#[n(0)] AddItems),
+    /// Since state version 7.
+    #[n(14)]
+    SetFresh(#[n(0)] SetFresh),
 }
 
 /// Schedules a drop. It goes live at `starts_at`, or with this entry if that is not in the future.
@@ -77,6 +80,9 @@ pub struct Schedule {
     /// Since state version 6.
     #[n(15)]
     pub units_from: Option<Box<super::UnitsFrom>>,
+    /// Since state version 7.
+    #[n(18)]
+    pub repeats: Option<Box<super::Repeat>>,
 }
 
 /// Sale terms to set. Absent fields do not change. An empty `ships_to` or `seller`, a `ships_by`, `tax_rate` or
@@ -279,6 +285,7 @@ replies! {
     Resume(Resume) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
     End(End) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
     Cancel(Cancel) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
+    SetFresh(SetFresh) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
     Delay(Delay) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
     Withdraw(Withdraw) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
     AddItems(AddItems) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
@@ -434,6 +441,15 @@ pub enum Rejection {
         #[n(1)]
         refusal: super::ChangeRefusal,
     },
+    /// The series has this run already. Since state version 7, like the next one.
+    #[n(60)]
+    RunExists {
+        #[n(0)]
+        drop_id: DropId,
+    },
+    /// The repeated drop is not one of the creator's, or one of the two drops is early access.
+    #[n(61)]
+    BadRepeat,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -48,6 +48,7 @@ mod ledger;
 mod messages;
 mod moves;
 mod on_sale;
+mod onward;
 mod options;
 mod pickup;
 mod pieces;
@@ -56,6 +57,7 @@ mod product_limit;
 mod restore;
 mod room;
 mod schedule;
+mod series;
 mod slot_changes;
 mod swap;
 mod table;
@@ -95,6 +97,7 @@ pub use messages::{
 };
 pub use moves::{MovedItem, UnitsFrom, early_units, expected_stock};
 pub use on_sale::PriceRange;
+pub use onward::{ItemElsewhere, Onward, current_run};
 pub use options::{DESCRIPTION_MAX, DropOptions, MESSAGE_MAX, OFFER_MS_RANGE, OptionRule};
 pub use pickup::{CAPACITY_MAX, PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
 pub use pieces::pieces_elsewhere;
@@ -103,6 +106,7 @@ pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
 pub use room::{ROOM_MS, ShareRule, Shares};
 pub(crate) use schedule::{storable_destinations, terms_are_well_formed};
+pub use series::{Repeat, Run, Series, SetFresh, main_drop};
 pub(crate) use slot_changes::SlotChange;
 pub use slot_changes::{booked_orders, is_fully_booked, is_slot_full};
 pub(crate) use swap::{ItemSwap, swap_items, units_for_swap};
@@ -150,6 +154,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Resume(command) => change_status::resume(tx, entry, command),
         Command::End(command) => change_status::end(tx, entry, command),
         Command::Cancel(command) => change_status::cancel(tx, entry, command),
+        Command::SetFresh(command) => series::set_fresh(tx, command),
         Command::Delay(command) => change_status::delay(tx, entry, command),
         Command::Withdraw(command) => hold::withdraw(tx, entry, command),
         Command::AddItems(command) => change_items::with_new_items(tx, entry, command),

@@ -21,7 +21,7 @@ use crate::{
 /// Rejects, in this order: `products::NotFound`, `products::Retired`, `BadField`, `BadTerms`, `EndsTooEarly`,
 /// `BadDraw`, `IdTaken`, `WrongCurrency`, those of [`item_terms::check`], `connect::Inactive`, `BadPickup`,
 /// `BadEdition`, `BadEarlyAccess`, `TakenDown`, `PickupFixed`, `SkuTaken`. Those of [`moves::check`] come before
-/// `BadEarlyAccess`. Emits `Scheduled` or `Live`.
+/// `BadEarlyAccess`, and before them `BadRepeat` and `RunExists`. Emits `Scheduled` or `Live`.
 pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<Reply, ApplyError> {
     let product = products::for_sale_by(tx, command.product_id, command.creator_id)?;
     let starts_at = command.starts_at.unwrap_or(entry.now).max(entry.now);
@@ -80,6 +80,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         moved_items: None,
         awaits_early_check: None,
         has_main_units: None,
+        run: None,
         settlement: None,
         draw,
     };
@@ -91,6 +92,10 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     ensure(drop.draw.as_ref().is_none_or(|draw| draw.fits(starts_at, drop.ends_at)), Rejection::BadDraw)?;
     super::edition::ensure_well_formed(&drop)?;
     super::room::ensure_well_formed(&drop)?;
+    let repeats = if tx.has(Feature::Series) { command.repeats } else { None };
+    if let Some(repeat) = &repeats {
+        super::series::check(tx, entry, repeat, &mut drop)?;
+    }
     let stock = drop.new_stock(command.items.into_iter().map(|item| (item.sku, item.stock)));
     let units_from = command.units_from.filter(|_| Feature::MovedUnits.is_in(state_version));
     if let Some(from) = &units_from {
@@ -112,6 +117,9 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     table::put(tx, &drop, None);
     table::put_stock(tx, drop.id, &stock);
     ledger::record_stock(tx, entry, &drop, &stock);
+    if let Some(repeat) = &repeats {
+        super::series::join(tx, entry, repeat, &drop)?;
+    }
     Ok(Reply::Scheduled(drop, stock))
 }
 

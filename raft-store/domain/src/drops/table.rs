@@ -149,6 +149,11 @@ pub fn get(view: &dyn View, id: DropId) -> Result<Option<Drop>, FatalError> {
     transaction::read_row(view, &drop_key(id), "a drop")
 }
 
+/// Whether a drop is in this stage, without decoding it.
+pub(super) fn is_in_stage(view: &dyn View, id: DropId, stage: Stage) -> Result<bool, FatalError> {
+    Ok(view.get(&stage_key(stage, id))?.is_some())
+}
+
 /// The stock of an existing drop.
 pub fn stock(view: &dyn View, id: DropId) -> Result<Stock, FatalError> {
     transaction::read_row(view, &stock_key(id), "the stock of a drop")?
@@ -204,7 +209,7 @@ pub fn next_to_open(view: &dyn View, limit: usize) -> Result<Vec<Drop>, FatalErr
     let first_due = view.scan(&[keys::DROP_DUE], &[keys::DROP_DUE + 1], ScanOrder::Forward, 4 * limit)?;
     for (row, _) in first_due {
         let id = due_drop(&row)?;
-        let is_upcoming = view.get(&stage_key(Stage::Upcoming, id))?.is_some();
+        let is_upcoming = is_in_stage(view, id, Stage::Upcoming)?;
         if is_upcoming
             && drops.iter().all(|known| known.id != id)
             && let Some(drop) = get(view, id)?

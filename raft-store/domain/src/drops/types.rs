@@ -182,6 +182,9 @@ pub struct Drop {
     /// Since state version 7.
     #[n(35)]
     pub blocked_items: Option<Box<super::BlockedItems>>,
+    /// Read it through [`Drop::as_run`]. Since state version 7.
+    #[n(38)]
+    pub run: Option<Box<super::Run>>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]

@@ -264,6 +264,7 @@ fn drop_event(view: &dyn View, command: &drops::Command) -> Result<AuditEvent, F
             let units = format!("{}+{}", it.sku, it.quantity);
             event(Actor::Account(it.creator_id), Action::DropRestocked, it.drop_id, units)
         }
+        SetFresh(it) => event(Actor::Account(it.creator_id), Action::DropEdited, it.drop_id, "fresh"),
         Pause(it) => status_event(it, Action::DropPaused),
         Resume(it) => status_event(it, Action::DropResumed),
         End(it) => status_event(it, Action::DropEnded),

@@ -151,6 +151,7 @@ fn drop_actor(command: &drops::Command) -> AccountId {
         Delay(it) => it.creator_id,
         Withdraw(it) => it.creator_id,
         AddItems(it) => it.creator_id,
+        SetFresh(it) => it.creator_id,
     }
 }
 

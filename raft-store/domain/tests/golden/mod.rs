@@ -39,6 +39,7 @@ mod sales;
 mod sandbox;
 mod seller_details;
 mod sellers;
+mod series;
 mod shipping;
 mod state;
 mod studio;
@@ -80,6 +81,7 @@ fn commands_keep_their_bytes() {
         backups::commands(),
         clock::commands(),
         carts::commands(),
+        series::commands(),
         https::commands(),
         creator_messages::commands(),
         emergencies::commands(),
@@ -146,6 +148,7 @@ fn rejections_keep_their_bytes() {
         sales::rejections(),
         backups::rejections(),
         carts::rejections(),
+        series::rejections(),
         rooms::rejections(),
         https::rejections(),
         picks::rejections(),

@@ -345,6 +345,7 @@ pub fn schedule() -> Schedule {
         options: Default::default(),
         draw: None,
         seller_terms: None,
+        repeats: None,
         main_drop_id: None,
         units_from: None,
     }
@@ -627,6 +628,7 @@ pub fn drop() -> Drop {
         moved_items: None,
         awaits_early_check: None,
         has_main_units: None,
+        run: None,
     }
 }
 

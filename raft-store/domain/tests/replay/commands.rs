@@ -70,6 +70,7 @@ fn modules() -> Vec<(u32, BoxedStrategy<Command>)> {
         (100, sale_commands()),
         (30, tick_command()),
         (20, drop_commands()),
+        (6, series_commands()),
         (10, product_commands()),
         (24, accounts::account_commands()),
         (10, guests::guest_commands()),
@@ -227,10 +228,22 @@ pub fn schedule(n: u128) -> BoxedStrategy<drops::Schedule> {
             options: drops::DropOptions::default().offer_ms((numbers.2 == 2).then_some(86_400_000)),
             draw: None,
             seller_terms: None,
+            repeats: None,
             main_drop_id: None,
             units_from: None,
         })
         .boxed()
+}
+
+fn series_commands() -> BoxedStrategy<Command> {
+    let repeat = (drop_id(), option::of(any::<bool>()), any::<bool>())
+        .prop_map(|(drop_id, is_fresh, is_only_once)| drops::Repeat { drop_id, is_fresh, is_only_once });
+    let runs = (2..6_u128, repeat).prop_map(|(n, repeat)| {
+        Command::from(drops::Schedule { repeats: Some(Box::new(repeat)), ..livedrop_domain::sample_shop::drop(n) })
+    });
+    let answers = (drop_id(), creator(), any::<bool>())
+        .prop_map(|(drop_id, creator_id, is_fresh)| Command::from(drops::SetFresh { drop_id, creator_id, is_fresh }));
+    prop_oneof![3 => runs, 1 => answers].boxed()
 }
 
 /// An edit with the fields of `drop` whose bit is set in `given`.

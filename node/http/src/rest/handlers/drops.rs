@@ -24,6 +24,7 @@ mod price;
 pub mod refunds;
 pub mod room_file;
 pub mod schedule;
+pub mod series;
 pub mod shared_addresses;
 mod shifted_dates;
 pub mod stats;
@@ -407,6 +408,7 @@ impl DropDetails {
             .maybe_set_aside(set_aside)
             .maybe_main_drop_id(drop.main_drop_id.map(|id| id.to_string()))
             .maybe_early_drop_id(drop.early_drop_id.map(|id| id.to_string()))
+            .maybe_series_id(series::continued_by(drop))
             .maybe_moved_units(moved_units)
             .early_units(early_units.clone())
             .moved_items(moves::moved_items(drop, stock))

@@ -192,7 +192,7 @@ fn of_drop(view: &dyn View, id: DropId) -> Result<Option<Found>, FatalError> {
 }
 
 /// The link that is made from a drop's title. A drop whose title was removed has the link of its product again.
-fn own_link(view: &dyn View, drop: &drops::Drop) -> Result<Option<Link>, FatalError> {
+pub fn own_link(view: &dyn View, drop: &drops::Drop) -> Result<Option<Link>, FatalError> {
     if drop.options.title.is_none() {
         return Ok(None);
     }

@@ -181,6 +181,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "PUT /v1/me/drop_defaults" | "POST /v1/drops/{id}/duplicate" => json!({}),
         "POST /v1/drops" => json!({"product_id": world.product, "stock": 5}),
         "PATCH /v1/drops/{id}" => json!({"hold_seconds": 60}),
+        "PATCH /v1/drops/{id}/series" => json!({"fresh": false}),
         "POST /v1/drops/{id}/withdraw" => json!({"sku": "default", "quantity": 1}),
         "POST /v1/drops/{id}/delay" => json!({"ships_by": "2027-03-14", "reason": "The glass arrived broken."}),
         "POST /v1/drops/{id}/shipments" | "POST /v1/me/shipments" => json!({"parcels": []}),

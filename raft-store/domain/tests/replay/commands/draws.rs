@@ -117,6 +117,7 @@ pub fn drop_with_draw() -> impl Strategy<Value = Schedule> {
             options: Default::default(),
             draw: Some(Box::new(draw)),
             seller_terms: None,
+            repeats: None,
             main_drop_id: None,
             units_from: None,
         }

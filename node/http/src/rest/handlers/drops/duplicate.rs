@@ -76,7 +76,7 @@ pub async fn create(
         return Err(Problem::field("/pickup", text("field-pickup-duplicate")));
     }
     let code = original.terms.as_ref().and_then(|terms| terms.code);
-    let copied = Copied { code, item_terms: original.item_terms().to_vec() };
+    let copied = Copied { code, item_terms: original.item_terms().to_vec(), may_exist: body.once != Some(true) };
     let mut request = copy(&original, cover, (totals, given), body);
     if original.stage() == Stage::Ended {
         request.units_from = Some(leftovers(&original, &items, &request));
@@ -211,6 +211,8 @@ fn copy(
     models::NewDrop::builder()
         .product_id(cover.to_string())
         .maybe_starts_at(request.starts_at.or(at_once))
+        .repeats(original.id.to_string())
+        .maybe_fresh(request.fresh)
         .maybe_ends_at(request.ends_at)
         .maybe_mode(original.draw.is_some().then_some(DropMode::Draw))
         .maybe_draw_at(request.draw_at)

@@ -48,6 +48,8 @@ pub(super) struct Copied {
     /// The digest of the access code.
     pub code: Option<[u8; 16]>,
     pub item_terms: Vec<ItemTerms>,
+    /// Whether the series may have this run already.
+    pub may_exist: bool,
 }
 
 /// Validates and schedules a drop.
@@ -57,7 +59,7 @@ pub(super) async fn schedule(
     idempotency: OptionalIdempotencyKey,
     context: &Context,
     mut body: models::NewDrop,
-    Copied { code, item_terms: copied_terms }: Copied,
+    Copied { code, item_terms: copied_terms, may_exist }: Copied,
 ) -> Result<ApiResponse<models::Drop>, Problem> {
     let product_id = body.product_id.parse().map_err(|_| Problem::not_found("product"))?;
     let mut validator = Validator::default();
@@ -96,6 +98,7 @@ pub(super) async fn schedule(
         .take()
         .and_then(|id| validator.require(id.parse().ok(), "/main_drop_id", text("field-main-drop")));
     validator.finish()?;
+    let repeats = super::series::checked(state, body.repeats.as_deref(), body.fresh, !may_exist)?;
     super::cover::ensure_among(&options, &items)?;
     checks::ensure_limit(terms.protected, body.per_customer_limit)?;
     // Loaded first, because the response contains it and a missing product is rejected early.
@@ -145,6 +148,7 @@ pub(super) async fn schedule(
         terms,
         options,
         draw,
+        repeats,
         seller_terms,
         main_drop_id,
         units_from,

@@ -13,7 +13,7 @@ pub fn register(routes: &mut Registry) {
         .add::<op::CreateDrop, _>(drops::schedule::create)
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
-        .rejects(&[&INVALID_REQUEST])
+        .rejects(&[&INVALID_REQUEST, &RUN_EXISTS])
         .rejects_if(&SOLD_OUT, "the drop of `units_from` has fewer units left.")
         .rejects_if(&WRONG_STATUS, "the drop of `units_from` still sells.")
         .rejects_if(&NOT_FOUND, "no such product.");
@@ -38,7 +38,7 @@ pub fn register(routes: &mut Registry) {
         .add::<op::DuplicateDrop, _>(drops::duplicate::create)
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
-        .rejects(&[&INVALID_REQUEST])
+        .rejects(&[&INVALID_REQUEST, &RUN_EXISTS])
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_if(&WRONG_STATUS, "it is early access, the currency has changed, or no units are known to be left.")
         .rejects_if(&SOLD_OUT, "another request has just taken what was left.")
@@ -51,6 +51,8 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_if(&SOLD_OUT, "a new `stock` is less than the units that are held or sold.")
         .rejects_if(&WRONG_STATUS, "the drop is over, or units of an item with a new price are held.");
+    routes.add::<op::ReadSeries, _>(drops::series::read).cors_any_origin().rejects(&[&NOT_FOUND]);
+    routes.add::<op::ChangeSeries, _>(drops::series::change).scope(Right::Sell).rejects(&[&NOT_FOUND]);
     routes.add::<op::ReadDropDefaults, _>(drops::defaults::read).scope(Right::Read);
     routes
         .add::<op::SetDropDefaults, _>(drops::defaults::set)

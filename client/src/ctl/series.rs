@@ -1,0 +1,39 @@
+//! `drop series`
+
+use clap::Args;
+use livedrop_proto::rest::series::SeriesChange;
+
+use super::context::Context;
+use super::error::{CommandError, Exit};
+
+#[derive(Debug, Args)]
+pub struct SeriesArgs {
+    /// Any of its runs
+    id: String,
+    /// Say whether everything is made fresh, so that leftovers never reach the shelf (its creator)
+    #[arg(long, value_name = "BOOL")]
+    fresh: Option<bool>,
+}
+
+pub async fn run(context: &Context, args: SeriesArgs) -> Result<Exit, CommandError> {
+    let SeriesArgs { id, fresh } = args;
+    let series = if let Some(fresh) = fresh {
+        let change = SeriesChange::builder().fresh(fresh).build();
+        let what = format!("the series of {id} cannot be changed");
+        context.signed_in(&what, async |client| client.sales().change_series(&id, &change).await).await?
+    } else {
+        let what = format!("the series of {id} cannot be shown");
+        context.public(&what, async |client| client.sales().series(&id).await).await?
+    };
+
+    let leftovers = if series.fresh == Some(true) { "none: everything is made fresh" } else { "go on the shelf" };
+    let fields = vec![
+        ("address", series.path.clone()),
+        ("first run", series.id.clone()),
+        ("current run", series.current_drop_id.clone()),
+        ("latest run", series.latest_drop_id.clone()),
+        ("leftovers", leftovers.to_owned()),
+    ];
+    context.output.record(&series, fields)?;
+    Ok(Exit::Ok)
+}
