@@ -129,7 +129,10 @@ async fn each_buyer_gets_it_once_and_unsubscribing_spares_only_those_who_wait_fo
     write(&mut mira, of_drop, "send", "Rye").await;
     assert_eq!(delivered(&shop, "Rye").await, [email("gus"), email("kim")]);
 
-    assert_has(&mira.get("/studio/shipping/pickups").await, &["href=\"/studio/messages?at=2026-11-21T09"]);
+    assert_has(
+        &mira.get(&format!("/studio/shipping/pickups?at={}", SLOTS[0])).await,
+        &["href=\"/studio/messages?at=2026-11-21T09"],
+    );
     let of_slot = format!("{URL}?at={}&place=Market", SLOTS[0]);
     write(&mut mira, &of_slot, "send", "Back door").await;
     assert_eq!(delivered(&shop, "Back door").await, [email("gus"), email("kim")]);

@@ -58,7 +58,7 @@ async function runAgain(page, { before, title, pickupDay }) {
 
 async function openTodaysList(page) {
   await page.goto("/studio");
-  await page.getByRole("link", { name: "Today's pickup list" }).click();
+  await page.getByRole("link", { name: /^Hand over / }).click();
 }
 
 const entry = (page, name) => page.locator(".pickups li", { hasText: name });
@@ -96,7 +96,7 @@ test("the first menu fills a pickup time", async ({ newVisitor }) => {
 
 test("on the first pickup day the baker is late and a buyer stays away", async ({ newVisitor }) => {
   const baker = await phoneOf(newVisitor, "baker", "/studio");
-  await expect(baker.getByRole("link", { name: /^Leipzig West, / })).toHaveCount(2);
+  await expect(baker.getByRole("listitem").filter({ hasText: "Hand over 2 orders" })).toContainText("Leipzig West");
   await audit(baker, "to-do");
   await act(baker, "First menu", "Pickup times and message");
   await cell(baker, "From", 2).fill("11:00");
@@ -144,11 +144,11 @@ test("the second menu is collected and the third opens", async ({ newVisitor }) 
   await chooseTime(baker, "09:00");
   await audit(baker, "moved-by-seller");
   await baker.getByRole("button", { name: "Save pickup" }).click();
-  await expect(baker.locator("main")).toContainText("09:00–10:00");
+  await expect(baker.locator("main")).toContainText("9 am–10 am");
   await baker.getByRole("button", { name: "Mark collected" }).click();
   await expect(baker.getByRole("button", { name: "Undo" })).toBeVisible();
   await baker.goto("/studio");
-  await expect(baker.getByRole("link", { name: "Today's pickup list" })).toHaveCount(0);
+  await expect(baker.getByRole("link", { name: /^Hand over / })).toHaveCount(0);
 
   const dropId = await runAgain(baker, { before: "Second menu", title: "Third menu", pickupDay: 17 });
   const lea = await checkOut(newVisitor, "lea", dropId, "Rye loaf");

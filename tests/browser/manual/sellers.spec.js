@@ -124,11 +124,11 @@ test("a baker's menu is collected", async ({ page, newVisitor }) => {
   await expect(buyer.locator("main")).toContainText("Ring at the blue door.");
   await capture(buyer, "baker-paid", { fullPage: true });
 
-  const showOrders = page.getByRole("link", { name: "Show orders" });
+  const showOrders = page.getByRole("link", { name: "9 am–11 am" });
   await expect.poll(() => page.goto("/studio/shipping/pickups").then(() => showOrders.count())).toBe(1);
   await showOrders.click();
   await page.getByRole("button", { name: "Mark collected" }).click();
-  await expect(page.locator("main")).toContainText("Orders collected: 1 of 1");
+  await expect(page.locator("main")).toContainText("1 of 1 collected");
   await capture(page, "baker-collected", { fullPage: true });
 });
 

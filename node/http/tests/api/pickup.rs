@@ -11,6 +11,14 @@ fn slot(start: &str) -> Value {
     json!({"starts_at": start, "ends_at": start.replace("T08", "T11")})
 }
 
+/// A slot as responses have it, until it is moved.
+fn stored(start: &str) -> Value {
+    let mut stored = slot(start);
+    let starts_at = livedrop_proto::input::parse_timestamp(start, None).expect("it is a time");
+    stored["id"] = format!("slt_{:x}", starts_at.as_millisecond()).into();
+    stored
+}
+
 fn market() -> Value {
     json!({"place": " Market ", "slots": [slot(SUNDAY), slot(SATURDAY)]})
 }
@@ -57,12 +65,13 @@ async fn slots_are_checked_sorted_and_not_duplicated() {
     let shop = Shop::new().await;
     let drop = shop.free_drop().await;
     let read = shop.ask("GET", &format!("/v1/drops/{drop}")).await.expect(200).json();
-    assert_eq!(read["pickup"], json!({"place": "Market", "slots": [slot(SATURDAY), slot(SUNDAY)]}));
+    assert_eq!(read["pickup"], json!({"place": "Market", "slots": [stored(SATURDAY), stored(SUNDAY)]}));
     for (place, slots, pointer) in [
         ("", json!([slot(SUNDAY)]), "/pickup/place"),
         ("Market", json!([]), "/pickup/slots"),
         ("Market", json!([slot(SUNDAY), slot(SUNDAY)]), "/pickup/slots/1/starts_at"),
         ("Market", json!([{"starts_at": SUNDAY, "ends_at": SATURDAY}]), "/pickup/slots/0/ends_at"),
+        ("Market", json!([{"id": "first", "starts_at": SATURDAY, "ends_at": SUNDAY}]), "/pickup/slots/0/id"),
         ("Harbour", json!([slot(SUNDAY)]), "/pickup"),
     ] {
         shop.set_pickup(&drop, json!({"place": place, "slots": slots})).await.expect_invalid_fields(&[pointer]);
@@ -82,7 +91,7 @@ async fn even_a_free_order_needs_a_name_which_is_no_address() {
     shop.choose(&order, "", SATURDAY).await.expect_invalid_fields(&["/name"]);
     shop.choose(&order, "Kim Vogel", "2040-01-09T08:00:00Z").await.expect_invalid_fields(&["/starts_at"]);
     let chosen = shop.choose(&order, "Kim Vogel", SATURDAY).await.expect(200).json();
-    assert_eq!((&chosen["pickup"], chosen.get("shipping")), (&json!({"slot": slot(SATURDAY)}), None));
+    assert_eq!((&chosen["pickup"], chosen.get("shipping")), (&json!({"slot": stored(SATURDAY)}), None));
     shop.ask("GET", &path).await.expect_problem(409, "wrong_status");
     shop.pay_nothing(&order, "pay").await.expect(202);
     assert_eq!(shop.ask("GET", &path).await.expect(200).text_at("name"), "Kim Vogel");
@@ -109,6 +118,8 @@ async fn a_slot_has_the_orders_and_totals_of_all_drops() {
     let all = shop.ask("GET", "/v1/me/pickups").await.expect(200).json();
     assert_eq!((&all["slots"][0]["orders"], &all["slots"][0]["collected_orders"]), (&json!(3), &json!(1)));
     assert_eq!(all["slots"][1]["slot"], slot(SUNDAY));
+    let awaited = shop.ask("GET", "/v1/me/pickups?uncollected=true").await.expect(200).json();
+    assert_eq!(awaited["slots"][0]["orders"], 2);
     let of_rye = shop.ask("GET", &format!("/v1/me/pickups?drop_id={rye}")).await.expect(200).json();
     let item = &of_rye["slots"][0]["items"][0];
     assert_eq!((&item["units"], &item["collected_units"]), (&json!(3), &json!(2)));

@@ -89,9 +89,10 @@ struct Preface<'a> {
     pickup_hours: Option<String>,
 }
 
-/// The remaining pickup times as one period, if they follow each other without a gap.
+/// The pickup times that have room as one period, if they follow each other without a gap.
 pub(super) fn pickup_hours(listing: &Listing, now: Timestamp) -> Option<String> {
-    let slots = sale_terms::open_slots(&listing.drop, now);
+    let mut slots = sale_terms::open_slots(&listing.drop, now);
+    slots.retain(|slot| slot.full != Some(true));
     if slots.windows(2).any(|pair| pair[0].ends_at != pair[1].starts_at) {
         return None;
     }
@@ -192,7 +193,7 @@ impl PublicPart {
             set_aside: shown.set_aside.unwrap_or_default(),
             shipping: sale_terms::shipping_rates(drop),
             ships_by: drop.ships_by.as_ref().map(|day| format::day(now, day)),
-            slots: open_slots.into_iter().map(|slot| format::slot(sale_terms::zone(drop), slot)).collect(),
+            slots: open_slots.into_iter().map(|slot| sale_terms::slot_label(sale_terms::zone(drop), slot)).collect(),
             checks: checks::describe(drop),
         };
 

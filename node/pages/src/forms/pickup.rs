@@ -8,10 +8,10 @@ use livedrop_proto::rest::problem::code;
 
 use super::address::TypedAddress;
 use super::note;
-use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::{t, text};
+use crate::t;
+use crate::views::sale_terms;
 
 const NAME: &str = "pickup_name";
 const SLOT: &str = "slot";
@@ -78,12 +78,11 @@ impl PickupFields {
 
     fn options(&self) -> Vec<SlotOption> {
         let option = |slot: &PickupSlot| {
-            let time = format::slot(&self.zone, slot);
             // A slot that is gone or full is never replaced without the buyer.
             let is_chosen = self.chosen.as_ref().map_or(self.slots.len() == 1, |chosen| *chosen == slot.starts_at);
             SlotOption {
                 value: slot.starts_at.clone(),
-                label: if is_full(slot) { text("pickup-slot-full").with("time", time).to_string() } else { time },
+                label: sale_terms::slot_label(&self.zone, slot),
                 is_selected: is_chosen && !is_full(slot),
                 is_full: is_full(slot),
             }

@@ -54,6 +54,8 @@ pub struct DropView {
     pub free_items: usize,
     /// Whether units can be bought in its early access, and so may be gone by its start.
     pub has_early_units: bool,
+    /// Whether it ships nothing, and all its pickup times are full.
+    pub is_fully_booked: bool,
     now: Timestamp,
     /// Only its creator and operators see such a drop.
     pub is_taken_down: bool,
@@ -157,6 +159,7 @@ impl DropView {
             entrants_first_until: drop.entrants_first_until.clone(),
             free_items: free.count(),
             has_early_units: !drop.early_units.is_empty(),
+            is_fully_booked: drop.ships_to.is_empty() && super::sale_terms::is_fully_booked(drop, now),
             now,
         }
     }
@@ -192,6 +195,7 @@ impl DropView {
             entrants_first_until: None,
             free_items: 0,
             has_early_units: false,
+            is_fully_booked: false,
             now,
         })
     }
@@ -220,6 +224,7 @@ impl DropView {
             entrants_first_until: None,
             free_items: 0,
             has_early_units: false,
+            is_fully_booked: false,
             now,
         }
     }
@@ -340,6 +345,7 @@ impl DropView {
             "upcoming" => "live-upcoming",
             "entering" => "live-enter",
             "drawing" => "live-entries-closed",
+            "live" if self.is_fully_booked => "pickup-fully-booked",
             "live" => "live-open",
             "sold-out" => "live-sold-out",
             "paused" => "live-paused",

@@ -33,6 +33,9 @@ pub fn summary(drop: &Drop, sku: Option<&str>, now: Timestamp) -> String {
     let is_never_shipped = drop.item_details.iter().any(|item| item.no_shipping && Some(item.sku.as_str()) == sku);
     if is_never_shipped {
         let delivery = match &drop.pickup {
+            Some(pickup) if is_fully_booked(drop, now) => {
+                text("terms-pickup-full").with("place", &pickup.place).to_string()
+            }
             Some(pickup) => text("terms-pickup-only").with("place", &pickup.place).to_string(),
             None => t("item-needs-no-shipping").to_owned(),
         };
@@ -41,7 +44,13 @@ pub fn summary(drop: &Drop, sku: Option<&str>, now: Timestamp) -> String {
     let ships_by = drop.ships_by.as_ref();
     let ships_by = ships_by.map(|day| text("terms-ships-by").with("day", format::day(now, day)).to_string());
     let pickup = drop.pickup.as_ref().filter(|_| !open_slots(drop, now).is_empty());
-    let words = if drop.ships_to.is_empty() { "terms-pickup-only" } else { "terms-pickup-too" };
+    let words = if drop.ships_to.is_empty() {
+        "terms-pickup-only"
+    } else if is_fully_booked(drop, now) {
+        "terms-pickup-full"
+    } else {
+        "terms-pickup-too"
+    };
     let pickup = pickup.map(|pickup| text(words).with("place", &pickup.place).to_string());
     let further = has_further_rates(drop).then(|| t("cart-shipping-grows").to_owned());
     let rates = drop.shipping_rates();
@@ -58,6 +67,12 @@ pub fn summary(drop: &Drop, sku: Option<&str>, now: Timestamp) -> String {
 pub fn open_slots(drop: &Drop, now: Timestamp) -> Vec<&PickupSlot> {
     let slots = drop.pickup.iter().flat_map(|pickup| &pickup.slots);
     slots.filter(|slot| format::parse_time(&slot.ends_at).is_some_and(|end| end > now)).collect()
+}
+
+/// The hours of a slot, and whether it is full.
+pub fn slot_label(zone: &str, slot: &PickupSlot) -> String {
+    let time = format::slot(zone, slot);
+    if slot.full == Some(true) { text("pickup-slot-full").with("time", time).to_string() } else { time }
 }
 
 /// Whether the drop has pickup times that are not over, and all of them are full.

@@ -24,6 +24,8 @@ const OF_ORDERS: &[Kind] =
 const OF_SWAPS: &[Kind] = &[Receipt, Swapped];
 const OF_TURNS: &[Kind] = &[WaitlistOffer, Rerun, Draw, Update];
 const OF_UNPAID_OFFERS: &[Kind] = &[OffersUnpaid];
+const OF_CORRECTIONS: &[Kind] = &[Published, Correction, Update];
+const OF_FULL_PICKUPS: &[Kind] = &[FullyBooked];
 const OF_MESSAGES: &[Kind] = &[Message];
 const OF_FOLLOWERS: &[Kind] = &[VerifyEmail, Invitation, Published, Opening, Reminder, WaitlistOffer];
 const OF_ACCOUNTS: &[Kind] = &[SignInCode, SignInChanged, NewEmail, EmailChanged, ResetPassword, LostFactor];
@@ -119,6 +121,8 @@ fn every_kind_of_mail_is_in_a_test() {
         OF_TURNS,
         OF_FOLLOWERS,
         OF_ACCOUNTS,
+        OF_CORRECTIONS,
+        OF_FULL_PICKUPS,
         OF_SALES,
         OF_OPERATORS,
         ONLY_PUSHED,
@@ -126,6 +130,44 @@ fn every_kind_of_mail_is_in_a_test() {
     .concat();
     let untested: Vec<_> = Kind::ALL.iter().filter(|kind| !tested.contains(kind)).collect();
     assert!(untested.is_empty(), "no test opens the links of {untested:?}");
+}
+
+#[tokio::test]
+async fn followers_get_a_correction_and_entrants_the_new_closing() {
+    let (shop, mut reader) = start_with(Buyer::Member).await;
+    shop.call("kim", "PUT /v1/me/following/usr_mira", Value::Null).await;
+    let draw = json!({"starts_at": "2026-11-27T13:00:00Z", "mode": "draw", "draw_at": "2026-12-25T13:00:00Z"});
+    add_drop(&shop, "drp_lamp", draw).await;
+    reader.expect(Published, "kim", "Moon Lamp").await;
+
+    shop.call("mira", "PATCH /v1/drops/drp_lamp", json!({"starts_at": "2026-11-17T15:00:00Z"})).await;
+    assert_has(
+        &reader.expect(Correction, "kim", "Moon Lamp").await,
+        &["Correction: a new time for Moon Lamp", "15:00"],
+    );
+
+    shop.advance_to("2026-11-17T15:00:00Z");
+    add_buyer(&shop, Buyer::Member, "ann").await;
+    shop.call("ann", "PUT /v1/drops/drp_lamp/entry", json!({"quantity": 1})).await;
+    shop.call("mira", "PATCH /v1/drops/drp_lamp", json!({"draw_at": "2026-12-15T13:00:00Z"})).await;
+    shop.do_due_work();
+    assert_has(&reader.expect(Update, "ann", "Moon Lamp").await, &["New closing time: Moon Lamp", "15 Dec"]);
+    assert_has(&reader.expect(Correction, "kim", "Moon Lamp").await, &["15 Dec"]);
+    assert_read(&reader, OF_CORRECTIONS);
+}
+
+#[tokio::test]
+async fn mail_about_full_pickup_times_leads_to_the_times() {
+    let (shop, mut reader) = start_with(Buyer::Member).await;
+    let slot = json!({"starts_at": "2026-11-21T09:00:00Z", "ends_at": "2026-11-21T10:00:00Z", "capacity": 1});
+    add_drop(&shop, "drp_lamp", json!({"stock": 5, "pickup": {"place": "Market", "slots": [slot]}})).await;
+    shop.reserve("kim", "ord_1", "drp_lamp", 1).await;
+    shop.call("kim", "PUT /v1/orders/ord_1/pickup", json!({"name": "Kim", "starts_at": slot["starts_at"]})).await;
+    shop.pay("kim", "ord_1").await;
+    shop.finish_payments().await;
+
+    assert_has(&reader.expect(FullyBooked, "mira", "Add a time").await, &["Fully booked: Moon Lamp"]);
+    assert_read(&reader, OF_FULL_PICKUPS);
 }
 
 #[tokio::test]

@@ -39,7 +39,7 @@ fn promise(label: &str, path: &str) -> Promise {
         "Review sign-in methods" => Promise::Page("/settings/sign-in"),
         "Open the studio" => Promise::Page("/studio"),
         "Open the order" => Promise::Page("/studio/orders/ord_"),
-        "View drop" => Promise::Page("/studio/drops/drp_"),
+        "View drop" | "Add a pickup time" => Promise::Page("/studio/drops/drp_"),
         "Ship orders" => Promise::Page("/studio/shipping"),
         "Open Payouts" => Promise::Page("/studio/payments"),
         "View earnings" => Promise::Page("/studio/earnings"),

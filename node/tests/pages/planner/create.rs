@@ -60,7 +60,7 @@ async fn a_refused_form_keeps_its_input_and_has_the_error_at_its_field() {
         (&[("ships", "yes"), ("country0", "DE"), ("postage0", "5"), ("ships_by", "2026-11-20")], "ships_by", "past"),
         // Only the API knows this limit.
         (&[("ships", "yes"), ("country0", "DE"), ("postage0", "5"), ("ships_by", "2072-01-01")], "ships_by", "too far"),
-        (&[("starts", "2026-01-10T18:00")], "starts", "Sat 10 Jan 2026, 18:00 UTC is in the past"),
+        (&[("starts", "2026-01-10T18:00")], "starts", "2026, 6 pm (UTC) is in the past"),
         (&[("starts", "06/07/2027 18:00")], "starts", "is not a day and a time"),
         (&[("starts", "2027-06-15T18:00"), ("ends", "2027-06-14T18:00")], "ends", "after the start"),
         (&[("zone", "Mars/Olympus")], "zone", "Enter a time zone"),

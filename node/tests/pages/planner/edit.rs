@@ -147,7 +147,7 @@ fn draw_terms() -> Value {
 async fn the_studio_explains_the_times_of_a_draw() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    assert!(mira.get(super::NEW_DROP).await.text.contains("You cannot change this time after publishing."));
+    assert!(mira.get(super::NEW_DROP).await.text.contains("The draw takes place "));
     add_drop(&shop, "knife", "Knife", draw_terms()).await;
     let page = mira.get("/studio/drops/drp_knife").await.text;
     assert!(page.contains("Time for winners to pay") && page.contains("24 hours"), "{page}");
@@ -168,4 +168,32 @@ async fn an_edit_leaves_the_runners_up_of_a_draw_their_turn() {
     submit(&mut mira, EDITOR, &[too_soon[0], ("offer", "2")]).await;
     assert_eq!(shop.get("", "/v1/drops/drp_knife").await["offer_seconds"], 7_200);
     assert_error(&submit(&mut mira, EDITOR, &[("offer", "20")]).await, "ends", "Winners have 20 hours to pay");
+}
+
+#[tokio::test]
+async fn the_closing_of_a_draw_moves_with_its_round_and_keeps_the_entrants() {
+    let shop = sample_shop().await;
+    let draw = json!({"product_id": "prd_live", "stock": 1, "mode": "draw", "draw_at": "2026-12-05T08:00:00Z"});
+    shop.add_drop("mira", "drp_knife", draw).await;
+    shop.call("ada", "PUT /v1/drops/drp_knife/entry", json!({"quantity": 1})).await;
+    let stored = async || shop.get("", "/v1/drops/drp_knife").await["draw"].clone();
+    let announced = stored().await;
+    shop.advance_to("2026-11-24T08:00:00Z");
+
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let url = "/studio/drops/drp_knife/edit";
+    assert!(mira.get(url).await.text.contains("The 1 person who has entered stays in and is told."));
+    for (typed, reason) in [("2026-11-15T08:00", "is in the past"), ("2026-11-24T08:59", "at least an hour from now")] {
+        assert_error(&submit(&mut mira, url, &[("draws", typed)]).await, "draws", reason);
+    }
+    assert_eq!(stored().await, announced);
+
+    let saved = submit(&mut mira, url, &[("draws", "2026-11-25T08:00")]).await;
+    assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
+    assert_eq!(stored().await["draw_at"], "2026-11-25T08:00:00.000Z");
+    assert!(stored().await["round"].as_u64() < announced["round"].as_u64());
+
+    shop.draw("drp_knife").await;
+    assert_eq!(stored().await["status"], "drawn");
+    assert_eq!(stored().await["entrants"], 1);
 }

@@ -16,3 +16,22 @@ alert-fully-booked-text = Alle Abholzeiten sind voll, deshalb kann niemand Neues
 pickups-add-time = Abholzeit hinzufügen
 pickup-fully-booked = Ausgebucht
 planner-error-pickup-before-winners = Wer gewinnt, hat nach der Verlosung { $time } Zeit zum Bezahlen. Biete eine Abholzeit an, die später endet.
+pickup-fully-booked-note = Nachbestellen kann nur, wer schon eine Abholzeit hat.
+terms-pickup-full = Abholung ausgebucht: { $place }
+effect-opening = Verschiebst du den Start, bekommen benachrichtigte Follower eine Korrektur.
+effect-closing = Du kannst ihn verschieben, auf frühestens in einer Stunde.
+effect-entrants =
+    { $count ->
+        [one] { $count } Person bleibt dabei und wird benachrichtigt.
+       *[other] { $count } Personen bleiben dabei und werden benachrichtigt.
+    }
+effect-slot-full = Voll
+effect-slot-orders =
+    { $count ->
+        [one] { $count } Bestellung folgt dieser Zeit
+       *[other] { $count } Bestellungen folgen dieser Zeit
+    }
+edit-presentation = Titel und Beschreibung
+edit-items = Preise und Mengen
+planner-error-draw-order = Der Drop muss vor dem Teilnahmeschluss starten und nach der Verlosung enden.
+delay-move-pickup = Abholzeiten verschieben

@@ -40,9 +40,9 @@ planner-slot-from = Von
 planner-slot-until = Bis
 planner-slot-capacity = Max. Bestellungen
 planner-add-slot = Zeit hinzufügen
-planner-slots-hint = In der Zeitzone des Drops. Ohne Versand und früheres Ende läuft der Verkauf bis zum Ende der letzten Abholzeit.
+planner-slots-hint = Ohne Versand endet der Verkauf mit der letzten Zeit.
 planner-slots-days = Ein Ende wie „18:00 +2“ liegt zwei Tage nach dem Beginn.
-planner-slots-change = Zeitzone: { $zone }. Änderst du eine Zeit, ziehen ihre bezahlten Bestellungen mit. Entfernst du sie, bekommen sie die nächstgelegene andere. Die Kunden erfahren davon.
+planner-slots-change = Wir teilen Kunden die neue Zeit mit. Entfernst du ihre, bekommen sie die nächste.
 planner-summary-slots = Abholzeiten: { $count }
 planner-error-place = Gib an, wo die Bestellungen abgeholt werden.
 planner-error-slot = Gib Tag, Beginn und Ende ein.
@@ -56,21 +56,18 @@ planner-error-slot-twice = Eine andere Zeile hat denselben Beginn.
 pickups-title = Abholungen
 pickups-edit-after-end = Abholzeiten und Nachricht
 pickups-list = Abholliste
-pickups-today = Abholliste für heute
-pickups-earlier = Frühere zeigen
-pickups-progress = Abgeholte Bestellungen: { $collected } von { $count }
+pickups-today = Heute
+pickups-earlier = Frühere
+pickups-progress = { $collected } von { $count } abgeholt
 pickups-no-shows = Nicht erschienen: { $count }
-pickups-to-collect = Abzuholende Bestellungen: { $count }
-pickups-units = Bestellt
-pickups-show-orders = Bestellungen zeigen
+pickups-to-collect = noch { $count }
 pickups-none = Keine Abholungen
-pickups-none-note = Bezahlte Bestellungen erscheinen hier unter ihrer Abholzeit.
 pickup-to-collect = Abzuholen
 pickup-mark = Ist abgeholt
 pickup-undo = Rückgängig
 pickup-no-show = Nicht erschienen
 pickup-no-show-note = Der Kunde ist nicht gekommen. Die Artikel bleiben verkauft und du behältst das Geld, solange du die Bestellung nicht erstattest.
-pickup-change-note = Wählst du eine andere Zeit, erfährt der Kunde davon. Um eine neue Zeit anzubieten oder alle zu verschieben, bearbeite den Drop.
+pickup-change-note = Wählst du eine andere Zeit, wird die Person benachrichtigt.
 pickup-done = Die Abholung ist gespeichert.
 pickup-no-restock = Diese Bestellung ist abgeholt, deshalb kommen ihre Stücke nicht zurück in den Bestand.
 
@@ -94,3 +91,20 @@ field-pickup-no-slot-left = eine entfernte Abholzeit hat Bestellungen; behalte o
 field-pickup-fixed = nach dem Start eines Drops oder seines Vorabzugangs lassen sich nur die Zeiten ändern, und nur im Haupt-Drop
 field-pickup-duplicate = ist nötig, weil die Abholzeiten des Originals nicht kopiert werden
 field-pickup-at-alone = lässt sich nur mit drop_id kombinieren
+
+## What is left to do
+
+pickups-upcoming = Anstehend
+pickups-overdue = Nicht abgeholt
+pickups-collect-all = Alle wurden abgeholt
+pickups-hand-over =
+    { $count ->
+        [one] { $count } Bestellung übergeben
+       *[other] { $count } Bestellungen übergeben
+    }
+pickups-left =
+    { $count ->
+        [one] { $count } Bestellung nicht abgeholt
+       *[other] { $count } Bestellungen nicht abgeholt
+    }
+pickups-left-at-least = { $count } oder mehr Bestellungen nicht abgeholt

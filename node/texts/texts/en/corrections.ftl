@@ -16,3 +16,22 @@ alert-fully-booked-text = All pickup times are full, so new customers can't orde
 pickups-add-time = Add a pickup time
 pickup-fully-booked = Fully booked
 planner-error-pickup-before-winners = Winners have { $time } after the draw to pay. Offer a pickup time that ends later than that.
+pickup-fully-booked-note = You can only order more if you already have a pickup time.
+terms-pickup-full = pickup fully booked: { $place }
+effect-opening = If you move it, followers who were told get a correction.
+effect-closing = You can move it to an hour from now, or later.
+effect-entrants =
+    { $count ->
+        [one] The { $count } person who has entered stays in and is told.
+       *[other] The { $count } people who have entered stay in and are told.
+    }
+effect-slot-full = Full
+effect-slot-orders =
+    { $count ->
+        [one] { $count } order moves with this time
+       *[other] { $count } orders move with this time
+    }
+edit-presentation = Title and description
+edit-items = Prices and quantities
+planner-error-draw-order = The drop must open before entries close, and end after the draw.
+delay-move-pickup = Move the pickup times

@@ -40,9 +40,9 @@ planner-slot-from = From
 planner-slot-until = Until
 planner-slot-capacity = Max. orders
 planner-add-slot = Add a time
-planner-slots-hint = In the drop's time zone. Without shipping or an earlier end, it sells until the last time is over.
+planner-slots-hint = Without shipping, orders close with the last time.
 planner-slots-days = An end such as "18:00 +2" is two days after the start.
-planner-slots-change = Time zone: { $zone }. If you change a time, its paid orders move with it. If you remove it, they get the nearest other one. The customers are told.
+planner-slots-change = We tell customers of a new time. If you remove theirs, they get the nearest one.
 planner-summary-slots = Pickup times: { $count }
 planner-error-place = Enter where orders are picked up.
 planner-error-slot = Enter a day, a start and an end.
@@ -56,21 +56,18 @@ planner-error-slot-twice = Another row has the same start.
 pickups-title = Pickups
 pickups-edit-after-end = Pickup times and message
 pickups-list = Pickup list
-pickups-today = Today's pickup list
-pickups-earlier = Show earlier
-pickups-progress = Orders collected: { $collected } of { $count }
+pickups-today = Today
+pickups-earlier = Earlier
+pickups-progress = { $collected } of { $count } collected
 pickups-no-shows = No-shows: { $count }
-pickups-to-collect = Orders to collect: { $count }
-pickups-units = Ordered
-pickups-show-orders = Show orders
+pickups-to-collect = { $count } to go
 pickups-none = No pickups
-pickups-none-note = Paid orders appear here under their pickup time.
 pickup-to-collect = To collect
 pickup-mark = Mark collected
 pickup-undo = Undo
 pickup-no-show = No-show
 pickup-no-show-note = The customer didn't come. The items stay sold and you keep the money, unless you refund the order.
-pickup-change-note = If you choose another time, the customer is told. To offer a new time, or to move everybody, edit the drop.
+pickup-change-note = If you choose another time, the customer is told.
 pickup-done = The pickup was saved.
 pickup-no-restock = This order was collected, so its items are not restocked.
 
@@ -94,3 +91,20 @@ field-pickup-no-slot-left = a removed pickup time has orders, so keep or add a t
 field-pickup-fixed = only the slots can change once a drop or its early access has opened, and only in the main drop
 field-pickup-duplicate = is required, because the slots of the original are not copied
 field-pickup-at-alone = can only be combined with drop_id
+
+## What is left to do
+
+pickups-upcoming = Upcoming
+pickups-overdue = Not collected
+pickups-collect-all = All were collected
+pickups-hand-over =
+    { $count ->
+        [one] Hand over { $count } order
+       *[other] Hand over { $count } orders
+    }
+pickups-left =
+    { $count ->
+        [one] { $count } order not collected
+       *[other] { $count } orders not collected
+    }
+pickups-left-at-least = { $count } or more orders not collected

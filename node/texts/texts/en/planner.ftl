@@ -63,7 +63,7 @@ planner-about = A few words about the drop
 planner-room = Waiting room
 planner-first = First come, first served
 planner-draws = Entries close
-planner-draws-hint = The draw takes place { $time } later. You cannot change this time after publishing.
+planner-draws-hint = The draw takes place { $time } later.
 planner-access = Early access for subscribers
 planner-access-add = Add early access for subscribers
 planner-who = Who can buy?
@@ -81,8 +81,6 @@ planner-hold = Time to pay (minutes)
 planner-offer = Waitlist offer expires after (hours)
 planner-receipt-note = Public note on the drop page and receipts (optional)
 planner-receipt-note-hint = Follows your seller details, or replaces your name if you have none. Anyone can read it: put a pickup address in the message after payment.
-planner-rules = Sale rules
-planner-rules-hint = This drop has opened, so its shipping rates and tax are fixed. Prices and quantities are under “Items and prices” on its page.
 
 planner-summary-units = { $count ->
     [one] { $count } unit
@@ -122,7 +120,6 @@ planner-error-no-time = Enter a date and time.
 planner-error-now-and-time = This drop was set to open now. Clear this time, or publish again to keep it.
 planner-error-time-without-draw = Only a draw has this time. Clear it, or choose “Far more people than units”.
 planner-error-before-start = Choose a time after the start.
-planner-error-draw-stays = The drop must open before entries close, and end after the draw. The time of the draw cannot be changed.
 planner-error-before-draw = Choose a time after the draw.
 planner-error-before-runners-up = Winners have { $time } to pay, and what they leave is passed on only until the end. Choose a later time, or none.
 planner-error-early-needs-later = Subscribers buy first, so enter when it opens for everyone.

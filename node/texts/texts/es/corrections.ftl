@@ -16,3 +16,22 @@ alert-fully-booked-text = Todos los horarios de recogida están completos, así 
 pickups-add-time = Añadir un horario de recogida
 pickup-fully-booked = Horarios completos
 planner-error-pickup-before-winners = Quienes ganen tienen { $time } tras el sorteo para pagar. Ofrece un horario de recogida que termine más tarde.
+pickup-fully-booked-note = Solo puedes pedir más si ya tienes un horario de recogida.
+terms-pickup-full = recogida completa: { $place }
+effect-opening = Si lo cambias, los seguidores ya avisados reciben una corrección.
+effect-closing = Puedes cambiarlo a dentro de una hora o más tarde.
+effect-entrants =
+    { $count ->
+        [one] { $count } persona sigue participando y recibe un aviso.
+       *[other] { $count } personas siguen participando y reciben un aviso.
+    }
+effect-slot-full = Completo
+effect-slot-orders =
+    { $count ->
+        [one] { $count } pedido sigue a este horario
+       *[other] { $count } pedidos siguen a este horario
+    }
+edit-presentation = Título y descripción
+edit-items = Precios y cantidades
+planner-error-draw-order = El drop debe empezar antes del cierre de inscripciones y terminar después del sorteo.
+delay-move-pickup = Cambiar los horarios de recogida

@@ -40,9 +40,9 @@ planner-slot-from = Desde
 planner-slot-until = Hasta
 planner-slot-capacity = Máx. pedidos
 planner-add-slot = Añadir una hora
-planner-slots-hint = En la zona horaria del drop. Sin envío ni un fin anterior, se vende hasta que termina la última hora de recogida.
+planner-slots-hint = Sin envío, la venta termina con el último horario.
 planner-slots-days = Un fin como «18:00 +2» es dos días después del inicio.
-planner-slots-change = Zona horaria: { $zone }. Si cambias una hora, sus pedidos pagados cambian con ella. Si la quitas, pasan a la más cercana. Se avisa a los clientes.
+planner-slots-change = Avisamos a los clientes del nuevo horario. Si quitas el suyo, reciben el más cercano.
 planner-summary-slots = Horas de recogida: { $count }
 planner-error-place = Indica dónde se recogen los pedidos.
 planner-error-slot = Escribe un día, un inicio y un fin.
@@ -56,21 +56,18 @@ planner-error-slot-twice = Otra fila tiene el mismo inicio.
 pickups-title = Recogidas
 pickups-edit-after-end = Horas de recogida y mensaje
 pickups-list = Lista de recogidas
-pickups-today = Lista de recogidas de hoy
-pickups-earlier = Ver anteriores
-pickups-progress = Pedidos recogidos: { $collected } de { $count }
+pickups-today = Hoy
+pickups-earlier = Anteriores
+pickups-progress = recogidos: { $collected } de { $count }
 pickups-no-shows = No presentados: { $count }
-pickups-to-collect = Pedidos por recoger: { $count }
-pickups-units = Pedidas
-pickups-show-orders = Ver pedidos
+pickups-to-collect = por recoger: { $count }
 pickups-none = No hay recogidas
-pickups-none-note = Los pedidos pagados aparecen aquí bajo su hora de recogida.
 pickup-to-collect = Por recoger
 pickup-mark = Marcar recogido
 pickup-undo = Deshacer
 pickup-no-show = No se presentó
 pickup-no-show-note = El cliente no vino. Los artículos siguen vendidos y conservas el dinero, salvo que reembolses el pedido.
-pickup-change-note = Si eliges otra hora, se avisa al cliente. Para ofrecer una hora nueva o cambiársela a todos, edita el drop.
+pickup-change-note = Si eliges otro horario, avisamos al cliente.
 pickup-done = La recogida se ha guardado.
 pickup-no-restock = Este pedido ya se recogió, así que sus unidades no vuelven a las existencias.
 
@@ -94,3 +91,20 @@ field-pickup-no-slot-left = una hora eliminada tiene pedidos; conserva o añade 
 field-pickup-fixed = tras el inicio de un drop o de su acceso anticipado solo pueden cambiar las horas, y solo en el drop principal
 field-pickup-duplicate = es obligatorio, porque las horas de recogida del original no se copian
 field-pickup-at-alone = solo se puede combinar con drop_id
+
+## What is left to do
+
+pickups-upcoming = Próximas
+pickups-overdue = Sin recoger
+pickups-collect-all = Se recogieron todos
+pickups-hand-over =
+    { $count ->
+        [one] Entrega { $count } pedido
+       *[other] Entrega { $count } pedidos
+    }
+pickups-left =
+    { $count ->
+        [one] { $count } pedido sin recoger
+       *[other] { $count } pedidos sin recoger
+    }
+pickups-left-at-least = { $count } o más pedidos sin recoger

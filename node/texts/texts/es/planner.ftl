@@ -63,7 +63,7 @@ planner-about = Unas palabras sobre el drop
 planner-room = Sala de espera
 planner-first = Por orden de llegada
 planner-draws = Cierre de inscripciones
-planner-draws-hint = El sorteo es { $time } después. Después de publicar no podrás cambiar esta hora.
+planner-draws-hint = El sorteo es { $time } después.
 planner-access = Acceso anticipado para suscriptores
 planner-access-add = Añadir acceso anticipado para suscriptores
 planner-who = ¿Quién puede comprar?
@@ -81,8 +81,6 @@ planner-hold = Tiempo para pagar (minutos)
 planner-offer = La oferta de la lista de espera dura (horas)
 planner-receipt-note = Nota pública en la página del drop y los recibos (opcional)
 planner-receipt-note-hint = Va tras tus datos de vendedor o, si no tienes, en lugar de tu nombre. Cualquiera puede leerla: pon la dirección de recogida en el mensaje tras el pago.
-planner-rules = Reglas de venta
-planner-rules-hint = Este drop ya empezó, así que las tarifas de envío y los impuestos son fijos. Los precios y las cantidades están en su página, en «Artículos y precios».
 
 planner-summary-units = { $count ->
     [one] { $count } unidad
@@ -122,7 +120,6 @@ planner-error-no-time = Escribe una fecha y una hora.
 planner-error-now-and-time = Este drop iba a empezar ahora. Borra esta hora o vuelve a publicar para mantenerla.
 planner-error-time-without-draw = Esta hora solo vale para un sorteo. Bórrala o elige «Mucha más gente que unidades».
 planner-error-before-start = Elige una hora posterior al inicio.
-planner-error-draw-stays = El drop debe empezar antes del cierre de inscripciones y terminar después del sorteo. La hora del sorteo no se puede cambiar.
 planner-error-before-draw = Elige una hora posterior al sorteo.
 planner-error-before-runners-up = Los ganadores tienen { $time } para pagar, y lo que no paguen solo pasa a otros hasta el final. Elige una hora posterior, o ninguna.
 planner-error-early-needs-later = Los suscriptores compran primero, así que indica cuándo empieza para todo el mundo.

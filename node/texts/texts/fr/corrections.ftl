@@ -16,3 +16,22 @@ alert-fully-booked-text = Tous les créneaux de retrait sont complets : les nou
 pickups-add-time = Ajouter un créneau de retrait
 pickup-fully-booked = Complet
 planner-error-pickup-before-winners = Les gagnants ont { $time } après le tirage pour payer. Proposez un créneau de retrait qui se termine plus tard.
+pickup-fully-booked-note = Vous ne pouvez commander que si vous avez déjà un créneau.
+terms-pickup-full = retrait complet : { $place }
+effect-opening = Si vous la déplacez, les abonnés déjà prévenus reçoivent une correction.
+effect-closing = Vous pouvez la déplacer à dans une heure, ou plus tard.
+effect-entrants =
+    { $count ->
+        [one] { $count } personne reste inscrite et sera prévenue.
+       *[other] { $count } personnes restent inscrites et seront prévenues.
+    }
+effect-slot-full = Complet
+effect-slot-orders =
+    { $count ->
+        [one] { $count } commande suit ce créneau
+       *[other] { $count } commandes suivent ce créneau
+    }
+edit-presentation = Titre et description
+edit-items = Prix et quantités
+planner-error-draw-order = Le drop doit ouvrir avant la clôture des inscriptions et se terminer après le tirage.
+delay-move-pickup = Déplacer les créneaux de retrait

@@ -40,9 +40,9 @@ planner-slot-from = De
 planner-slot-until = À
 planner-slot-capacity = Commandes max.
 planner-add-slot = Ajouter un créneau
-planner-slots-hint = Dans le fuseau horaire du drop. Sans livraison ni fin antérieure, la vente dure jusqu'à la fin du dernier créneau.
+planner-slots-hint = Sans expédition, la vente se termine avec le dernier créneau.
 planner-slots-days = Une fin comme « 18:00 +2 » tombe deux jours après le début.
-planner-slots-change = Fuseau horaire : { $zone }. Si vous modifiez un créneau, ses commandes payées le suivent. Si vous le supprimez, elles passent au plus proche. Les clients en sont informés.
+planner-slots-change = Nous prévenons les clients du nouvel horaire. Si vous supprimez le leur, ils reçoivent le plus proche.
 planner-summary-slots = Créneaux de retrait : { $count }
 planner-error-place = Indiquez où les commandes sont retirées.
 planner-error-slot = Saisissez un jour, un début et une fin.
@@ -56,21 +56,18 @@ planner-error-slot-twice = Une autre ligne a le même début.
 pickups-title = Retraits
 pickups-edit-after-end = Créneaux et message
 pickups-list = Liste des retraits
-pickups-today = Liste des retraits du jour
-pickups-earlier = Voir les précédents
-pickups-progress = Commandes retirées : { $collected } sur { $count }
+pickups-today = Aujourd'hui
+pickups-earlier = Précédents
+pickups-progress = retraits : { $collected } sur { $count }
 pickups-no-shows = Absents : { $count }
-pickups-to-collect = Commandes à retirer : { $count }
-pickups-units = Commandés
-pickups-show-orders = Voir les commandes
+pickups-to-collect = encore { $count }
 pickups-none = Aucun retrait
-pickups-none-note = Les commandes payées apparaissent ici sous leur créneau de retrait.
 pickup-to-collect = À retirer
 pickup-mark = Marquer retirée
 pickup-undo = Annuler
 pickup-no-show = Absent
 pickup-no-show-note = Le client n'est pas venu. Les articles restent vendus et vous gardez l'argent, sauf si vous remboursez la commande.
-pickup-change-note = Si vous choisissez un autre créneau, le client en est informé. Pour proposer un nouveau créneau ou déplacer tout le monde, modifiez le drop.
+pickup-change-note = Si vous choisissez un autre créneau, le client est prévenu.
 pickup-done = Le retrait a été enregistré.
 pickup-no-restock = Cette commande a été retirée : ses articles ne sont pas remis en stock.
 
@@ -94,3 +91,20 @@ field-pickup-no-slot-left = un créneau supprimé a des commandes ; gardez ou a
 field-pickup-fixed = après l'ouverture d'un drop ou de son accès anticipé, seuls les créneaux peuvent changer, et seulement dans le drop principal
 field-pickup-duplicate = est obligatoire, car les créneaux de l'original ne sont pas copiés
 field-pickup-at-alone = ne peut être combiné qu'avec drop_id
+
+## What is left to do
+
+pickups-upcoming = À venir
+pickups-overdue = Non retirées
+pickups-collect-all = Tout a été retiré
+pickups-hand-over =
+    { $count ->
+        [one] Remettre { $count } commande
+       *[other] Remettre { $count } commandes
+    }
+pickups-left =
+    { $count ->
+        [one] { $count } commande non retirée
+       *[other] { $count } commandes non retirées
+    }
+pickups-left-at-least = { $count } commandes non retirées, ou plus

@@ -63,7 +63,7 @@ planner-about = Quelques mots sur le drop
 planner-room = Salle d’attente
 planner-first = Premier arrivé, premier servi
 planner-draws = Clôture des inscriptions
-planner-draws-hint = Le tirage a lieu { $time } plus tard. Cette heure ne peut plus être modifiée après la publication.
+planner-draws-hint = Le tirage a lieu { $time } plus tard.
 planner-access = Accès anticipé pour votre newsletter
 planner-access-add = Ajouter un accès anticipé pour votre newsletter
 planner-who = Qui peut acheter ?
@@ -81,8 +81,6 @@ planner-hold = Délai de paiement (minutes)
 planner-offer = Durée d'une offre de liste d'attente (heures)
 planner-receipt-note = Mention publique sur la page du drop et les reçus (facultatif)
 planner-receipt-note-hint = Suit vos informations de vendeur ou, à défaut, remplace votre nom. Tout le monde peut la lire : mettez l’adresse de retrait dans le message après le paiement.
-planner-rules = Règles de vente
-planner-rules-hint = Ce drop est ouvert : ses frais de port et ses taxes sont fixés. Les prix et les quantités sont sur sa page, sous « Articles et prix ».
 
 planner-summary-units = { $count ->
     [one] { $count } unité
@@ -119,7 +117,6 @@ planner-error-no-time = Saisissez une date et une heure.
 planner-error-now-and-time = Ce drop devait ouvrir maintenant. Effacez cette heure, ou publiez à nouveau pour la garder.
 planner-error-time-without-draw = Cette heure ne vaut que pour un tirage. Effacez-la ou choisissez « Bien plus de monde que d’unités ».
 planner-error-before-start = Choisissez une heure après le début.
-planner-error-draw-stays = Le drop doit ouvrir avant la clôture des inscriptions et finir après le tirage. L'heure du tirage ne peut pas être modifiée.
 planner-error-before-draw = Choisissez une heure après le tirage.
 planner-error-before-runners-up = Les gagnants ont { $time } pour payer, et ce qu’ils laissent ne passe aux suivants que jusqu’à la fin. Choisissez une heure plus tardive, ou aucune.
 planner-error-early-needs-later = Vos lecteurs achètent en premier : indiquez quand il ouvre pour tout le monde.

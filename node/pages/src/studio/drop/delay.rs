@@ -32,6 +32,7 @@ struct DelayPage {
     back: BackLink,
     /// The date that is promised now.
     promised: Option<String>,
+    has_pickup: bool,
     typed: DelayForm,
     errors: FieldErrors,
 }
@@ -66,6 +67,13 @@ pub async fn submit(
 async fn render(context: &RequestContext, id: &str, typed: DelayForm, errors: FieldErrors) -> Result<Page, PageError> {
     let drop = load_own(context, id).await?;
     let promised = drop.ships_by.as_ref().map(|day| format::day(context.now(), day));
-    let page = DelayPage { frame: context.frame(), back: BackLink::to(&drop), promised, typed, errors };
+    let page = DelayPage {
+        frame: context.frame(),
+        back: BackLink::to(&drop),
+        promised,
+        has_pickup: drop.pickup.is_some(),
+        typed,
+        errors,
+    };
     Page::render_with_status(page.errors.status(), &page)
 }

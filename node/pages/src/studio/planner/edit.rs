@@ -3,6 +3,8 @@
 //! Only what was changed is sent, because the fields cannot express every value that a drop may have. A form that is
 //! submitted twice therefore changes nothing the second time.
 
+use std::time::Duration;
+
 use axum::extract::Path;
 use jiff::Timestamp;
 use livedrop_proto::rest::drop_warnings;
@@ -19,7 +21,7 @@ use super::items::{Cell, ItemRow, TABLE};
 use super::rates::Rates;
 use super::sources;
 use super::stock::{Stock, units};
-use super::{drafts, page, turns, variants};
+use super::{drafts, opened, page, turns, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -66,7 +68,10 @@ pub async fn save(
     // Another time zone must not move an end that the form did not show.
     let ends = submitted(&fields, Field::Ends.name()).and_then(|_| new_end(&mut checker, &current));
     change.ends_at = checker.with_zone(ends);
-    check_runners_up(&mut checker, &drop, &change, ends);
+    let closes = submitted(&fields, Field::Draws.name()).and_then(|_| new_closing(&mut checker, &current));
+    change.draw_at = checker.with_zone(closes);
+    let round_at = closes.and_then(|closes| closes.checked_add(Duration::from_secs(context.draw_delay_s())).ok());
+    check_runners_up(&mut checker, &current, &drop, &change, round_at, ends);
     // Setting units aside changes the ETag, but not the part of it that the API compares.
     let is_stale = form.get(Field::Version) != current.get(Field::Version);
     if checker.errors.is_empty() && is_upcoming && (!is_stale || change == ChangeDrop::default()) {
@@ -113,9 +118,11 @@ pub async fn save(
     match result {
         Some(Ok(())) => return Ok(saved),
         Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS) => errors.add_general(t("planner-error-entrants")),
-        // The editor has no field for the time of a draw.
-        Some(Err(PageError::Refused(problem))) if problem.errors.iter().any(|error| error.pointer == "/draw_at") => {
-            errors.add_general(t("planner-error-draw-stays"));
+        // The API blames the closing, although it is the start or the end that has moved.
+        Some(Err(PageError::Refused(problem)))
+            if closes.is_none() && problem.errors.iter().any(|error| error.pointer == "/draw_at") =>
+        {
+            errors.add_general(t("planner-error-draw-order"));
         }
         Some(Err(error)) if error.code() != Some(code::CHANGED_SINCE) => {
             errors.add_refusal(error, |pointer| field_of(&form, &stock, &rates, pointer))?;
@@ -175,6 +182,9 @@ async fn render(
     form: &PlanForm,
     errors: &FieldErrors,
 ) -> Result<Page, PageError> {
+    if drop.status != DropStatus::Upcoming {
+        return opened::render(context, drop, form, errors).await;
+    }
     page::render(context, Some(drop), form, errors, None).await
 }
 
@@ -254,17 +264,42 @@ fn new_end(checker: &mut Checker, current: &PlanForm) -> Option<Timestamp> {
     checker.future_time(Field::Ends)
 }
 
+fn new_closing(checker: &mut Checker, current: &PlanForm) -> Option<Timestamp> {
+    let form = checker.form;
+    let is_unchanged = form.is(Field::Draws, current.get(Field::Draws)) && form.zone() == current.zone();
+    if is_unchanged || !current.has(Field::Draws) {
+        return None;
+    }
+    if !form.has(Field::Draws) {
+        checker.errors.add(Field::Draws.name(), t("planner-error-no-time"));
+    }
+    checker.future_time(Field::Draws)
+}
+
 /// A drop that is too short already can still be changed in other ways.
-fn check_runners_up(checker: &mut Checker, drop: &Drop, change: &ChangeDrop, new_end: Option<Timestamp>) {
+fn check_runners_up(
+    checker: &mut Checker,
+    current: &PlanForm,
+    drop: &Drop,
+    change: &ChangeDrop,
+    new_round_at: Option<Timestamp>,
+    new_end: Option<Timestamp>,
+) {
+    let Some(draw) = &drop.draw else { return };
     let hold_seconds = change.hold_seconds.unwrap_or(drop.hold_seconds);
     let seconds_to_pay = drop_warnings::seconds_to_pay(change.offer_seconds.or(drop.offer_seconds), hold_seconds);
-    if new_end.is_none() && seconds_to_pay == drop_warnings::seconds_to_pay(drop.offer_seconds, drop.hold_seconds) {
+    let has_same_time_to_pay = seconds_to_pay == drop_warnings::seconds_to_pay(drop.offer_seconds, drop.hold_seconds);
+    let last_pickup = current.last_pickup().map(|(_, ends)| ends);
+    let has_same_last_pickup = checker.form.last_pickup().map(|(_, ends)| ends) == last_pickup;
+    if new_end.is_none() && new_round_at.is_none() && has_same_time_to_pay && has_same_last_pickup {
         return;
     }
 
-    let round_at = drop.draw.as_ref().and_then(|draw| draw.round_at.parse().ok());
-    let ends = new_end.or_else(|| drop.ends_at.as_deref()?.parse().ok());
-    checker.check_time_for_runners_up(round_at, ends, seconds_to_pay);
+    // An end that came from the last pickup time moves with it.
+    let stored_end = drop.ends_at.as_deref().and_then(|end| end.parse::<Timestamp>().ok());
+    let own_end = stored_end.filter(|end| Some(*end) != last_pickup);
+    let round_at = new_round_at.or_else(|| draw.round_at.parse().ok());
+    checker.check_time_for_runners_up(round_at, new_end.or(own_end), seconds_to_pay);
 }
 
 /// Puts new items or quantities into `change`, and returns them.

@@ -10,6 +10,7 @@ use livedrop_texts::{t, text};
 
 use super::check::Checker;
 use super::field::Field;
+use super::form::PlanForm;
 use super::rows::{Column, Layout, Row};
 use crate::render::format;
 use crate::views::sale_terms;
@@ -75,6 +76,21 @@ fn end_of(day: &str, from: &str, until: &str) -> Option<String> {
     Some(format!("{day}T{time}"))
 }
 
+impl PlanForm {
+    /// The field and the end of the last time, if orders can only be picked up. Nobody can pay after that.
+    pub fn last_pickup(&self) -> Option<(String, Timestamp)> {
+        if !self.has(Field::Pickup) || self.is(Field::Ships, "yes") {
+            return None;
+        }
+
+        let ends = self.slots.filled().filter_map(|(row, [day, from, until, ..])| {
+            let ends = parse_timestamp(&end_of(day, from, until)?, Some(self.zone())).ok()?;
+            Some((self.slots.field(row, DAY), ends))
+        });
+        ends.max_by_key(|(_, ends)| *ends)
+    }
+}
+
 impl Checker<'_> {
     /// The pickup of a drop, if it has one. Only the times in `known` may be over.
     pub fn pickup(&mut self, known: &[Row<5>]) -> Option<Pickup> {
@@ -106,20 +122,6 @@ impl Checker<'_> {
             slots.push(slot);
         }
         Some(Pickup::builder().place(form.get(Field::Place)).slots(slots).build())
-    }
-
-    /// The row that ends last and its end, if orders can only be picked up. Nobody can pay after that.
-    pub fn last_pickup(&self) -> Option<(String, Timestamp)> {
-        let form = self.form;
-        if !form.has(Field::Pickup) || form.is(Field::Ships, "yes") {
-            return None;
-        }
-
-        let ends = form.slots.filled().filter_map(|(row, [day, from, until, ..])| {
-            let ends = parse_timestamp(&end_of(day, from, until)?, Some(form.zone())).ok()?;
-            Some((form.slots.field(row, DAY), ends))
-        });
-        ends.max_by_key(|(_, ends)| *ends)
     }
 
     /// The start and the end of a row.

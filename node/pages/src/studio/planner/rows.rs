@@ -113,7 +113,7 @@ impl<const N: usize> Rows<N> {
                 has_focus: self.focus == Some(row) && column == 0,
             };
             let reasons: Vec<&str> = (0..N).filter_map(|column| error_of(row, column)).collect();
-            RowView { index: row, cells: layout.order.map(cell).into(), error: reasons.join(" ") }
+            RowView { index: row, cells: layout.order.map(cell).into(), error: reasons.join(" "), note: String::new() }
         };
         let columns = layout.order.map(|column| &layout.columns[column]);
         RowsView {
@@ -141,10 +141,21 @@ pub struct RowsView {
 
 impl HtmlSafe for RowsView {}
 
+impl RowsView {
+    /// Adds a line of text below each row.
+    pub fn with_notes(mut self, notes: Vec<String>) -> Self {
+        for (row, note) in self.rows.iter_mut().zip(notes) {
+            row.note = note;
+        }
+        self
+    }
+}
+
 struct RowView {
     index: usize,
     cells: Vec<CellView>,
     error: String,
+    note: String,
 }
 
 struct CellView {

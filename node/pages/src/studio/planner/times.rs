@@ -8,7 +8,8 @@ use livedrop_texts::{t, text};
 
 use super::check::Checker;
 use super::field::Field;
-use crate::studio::wording::{duration, local_time};
+use crate::render::clock::Clock;
+use crate::studio::wording::duration;
 
 /// What starts without a time starts at once.
 pub struct Times {
@@ -69,7 +70,7 @@ impl Checker<'_> {
         };
         let time_to_pay = duration(offer_seconds.into());
 
-        if let Some((field, last_pickup)) = self.last_pickup()
+        if let Some((field, last_pickup)) = self.form.last_pickup()
             && is_too_early(last_pickup)
         {
             self.errors.add(&field, text("planner-error-pickup-before-winners").with("time", time_to_pay));
@@ -93,7 +94,8 @@ impl Checker<'_> {
         let (typed, zone) = (self.given(field)?, self.check_zone()?);
         let at = self.errors.parsed(field.name(), input::parse_timestamp(typed, Some(&zone)))?;
         if at <= self.now {
-            self.errors.add(field.name(), text("planner-error-past").with("time", local_time(at, &zone)));
+            let time = Clock::new(self.now, None).with_dates().time_in(at.to_string(), &zone);
+            self.errors.add(field.name(), text("planner-error-past").with("time", time));
         }
         Some(at).filter(|at| *at > self.now)
     }

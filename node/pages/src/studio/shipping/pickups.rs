@@ -1,11 +1,13 @@
 //! Orders that are picked up: the slots with their totals per item, and the orders of one slot or of today.
 
+mod due;
+
+use std::collections::{BTreeMap, BTreeSet};
+
 use askama::Template;
 use axum::extract::Query;
 use http::StatusCode;
-use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
-use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::pickup::{PickupSlot, PickupsQuery, SalePickup, SlotTotals};
 use livedrop_proto::rest::sales::{Sale, SalesQuery};
@@ -19,22 +21,17 @@ use crate::render::pagination::PageParams;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::messages;
-use crate::studio::orders::query::unless_upgrading;
 use crate::studio::orders::row::{OrderRow, items, product_with_variant};
+use crate::views::product_image::ProductImage;
+pub use due::{PickupTask, fully_booked, read_all, to_do};
 
 const URL: &str = "/studio/shipping/pickups";
 /// A printed list has to be whole, so the orders of a start time are not split into pages up to this many.
 const ORDERS_MAX: usize = 2_000;
-/// Slots stay in the list for this long after their end, for those who come late.
-const RECENT: SignedDuration = SignedDuration::from_hours(48);
 /// How far "Earlier" goes back.
 const EARLIER: SignedDuration = SignedDuration::from_hours(14 * 24);
-/// How long ago a slot that still lasts is looked for.
-const LONGEST_SLOT: SignedDuration = SignedDuration::from_hours(92 * 24);
-/// Today ends within this time, even on the day on which the clocks go back.
-const DAY_MAX: SignedDuration = SignedDuration::from_hours(25);
-/// The most responses of the API that are read to find today's slots.
-const READS_MAX: usize = 10;
+/// The most products whose photos a page reads.
+const PHOTOS_MAX: usize = 100;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -45,6 +42,8 @@ pub struct Params {
     place: String,
     /// Not empty if the orders of today's slots are shown.
     today: String,
+    /// Not empty if the list has the slots of earlier days that still wait for buyers.
+    overdue: String,
     /// Where the list of slots begins.
     from: String,
     cursor: String,
@@ -53,6 +52,10 @@ pub struct Params {
 impl Params {
     fn shows_orders(&self) -> bool {
         !self.at.is_empty() || !self.today.is_empty()
+    }
+
+    fn is_overdue(&self) -> bool {
+        !self.overdue.is_empty()
     }
 
     fn url(&self) -> String {
@@ -75,14 +78,13 @@ struct PickupsPage {
     more: Option<String>,
 }
 
-pub struct SlotView {
-    pub place: String,
+struct SlotView {
+    place: String,
     /// By the clocks of the place.
-    pub time: String,
-    pub url: String,
+    time: String,
+    url: String,
     /// The page on which the seller writes to its buyers.
     message_url: String,
-    zone: String,
     orders: u64,
     collected: u64,
     no_shows: u64,
@@ -90,43 +92,53 @@ pub struct SlotView {
     rows: Vec<Row>,
     /// Whether its orders can be closed as no-shows.
     can_close: bool,
+    /// Whether it is over, and has several orders that are not marked.
+    can_collect_all: bool,
     /// The orders that did not fit on this page.
     more: Option<String>,
 }
 
 struct ItemView {
     name: String,
+    photo: Option<String>,
     units: u64,
     uncollected: u64,
 }
 
 impl SlotView {
-    fn new(context: &RequestContext, totals: &SlotTotals) -> Self {
+    fn new(context: &RequestContext, totals: &SlotTotals, photos: &BTreeMap<String, String>) -> Self {
         let names =
             totals.items.iter().map(|item| (&*item.product, item.variant.as_deref().unwrap_or_default(), &*item.sku));
         let items = totals.items.iter().zip(distinct(names)).map(|(item, (product, variant))| ItemView {
             name: product_with_variant(&product, &variant),
+            photo: photos.get(&item.product_id).cloned(),
             units: item.units,
             uncollected: item.units - item.collected_units,
         });
+        let is_over = format::parse_time(&totals.slot.ends_at).is_some_and(|end| end <= context.now());
+
         SlotView {
             place: totals.place.clone(),
-            time: format::slot(&totals.time_zone, &totals.slot),
+            time: context.clock().with_dates().period_in(
+                &totals.slot.starts_at,
+                &totals.slot.ends_at,
+                &totals.time_zone,
+            ),
             url: slot_url(&totals.slot, &totals.place),
             message_url: messages::url_for_pickup(&totals.slot.starts_at, &totals.place),
-            zone: totals.time_zone.clone(),
             orders: totals.orders,
             collected: totals.collected_orders,
             no_shows: totals.no_show_orders,
             items: items.collect(),
             rows: Vec::new(),
             can_close: has_begun(&totals.slot, context.now()),
+            can_collect_all: is_over && totals.orders > totals.collected_orders + 1,
             more: None,
         }
     }
 
-    pub fn uncollected(&self) -> u64 {
-        self.orders - self.collected
+    fn photo(&self) -> Option<&str> {
+        self.items.iter().find_map(|item| item.photo.as_deref())
     }
 
     /// Reads the slot's orders, and sorts them by name.
@@ -178,51 +190,28 @@ pub fn has_begun(slot: &PickupSlot, now: Timestamp) -> bool {
     format::parse_time(&slot.starts_at).is_some_and(|start| start <= now)
 }
 
-/// The slots that a query finds, and where the next ones begin. There are none during an upgrade.
-async fn read(context: &RequestContext, query: PickupsQuery) -> Result<(Vec<SlotTotals>, Option<String>), PageError> {
-    let found = unless_upgrading(context.api().get(op::ListPickups::new().with_query(query)).await)?;
-    Ok(found.map(|found| (found.slots, found.next_from)).unwrap_or_default())
-}
-
-/// Asks for the slots that are not over, or only just.
-fn current(now: Timestamp) -> PickupsQuery {
-    PickupsQuery::builder().from((now - LONGEST_SLOT).to_string()).ends_after((now - RECENT).to_string()).build()
-}
-
-/// The slots that take place today by the clocks of their place, and recent ones that still wait for buyers. They are
-/// sorted by place, and then by time.
-async fn of_today(context: &RequestContext) -> Result<Vec<SlotTotals>, PageError> {
-    let now = context.now();
-    let mut query = current(now);
-    query.before = Some((now + DAY_MAX).to_string());
-    let mut slots = Vec::new();
-    for _ in 0..READS_MAX {
-        let (found, next_from) = read(context, query.clone()).await?;
-        slots.extend(found.into_iter().filter(|totals| is_due_today(totals, now)));
-        if next_from.is_none() {
-            break;
+/// The photo of each product, by its id. A product that cannot be read has none.
+async fn photos(context: &RequestContext, slots: &[SlotTotals]) -> BTreeMap<String, String> {
+    let ids: BTreeSet<String> =
+        slots.iter().flat_map(|totals| &totals.items).map(|item| item.product_id.clone()).collect();
+    let mut photos = BTreeMap::new();
+    for id in ids.into_iter().take(PHOTOS_MAX) {
+        if let Ok(product) = context.api().get(op::ReadProduct::new(&id)).await {
+            photos.insert(id, ProductImage::of(&product).url(160));
         }
-        query.from = next_from;
     }
-    slots.sort_by(|one, other| one.place.cmp(&other.place));
+    photos
+}
+
+/// The slots that start at a time, in one place or in all.
+async fn starting_at(context: &RequestContext, at: Timestamp, place: &str) -> Result<Vec<SlotTotals>, PageError> {
+    let at = at.max(Timestamp::UNIX_EPOCH);
+    let before = at.checked_add(SignedDuration::from_millis(1)).ok().map(|end| end.to_string());
+    let query = PickupsQuery::builder().from(at.to_string()).maybe_before(before).build();
+
+    let mut slots = due::read(context, query).await?.slots;
+    slots.retain(|totals| place.is_empty() || totals.place == place);
     Ok(slots)
-}
-
-fn is_due_today(totals: &SlotTotals, now: Timestamp) -> bool {
-    let zone = find_time_zone(&totals.time_zone).unwrap_or(TimeZone::UTC);
-    let day = |at: Timestamp| at.to_zoned(zone.clone()).date();
-    let times = format::parse_time(&totals.slot.starts_at).zip(format::parse_time(&totals.slot.ends_at));
-    times.is_some_and(|(start, end)| {
-        // A slot that ends at midnight belongs to the day before.
-        let last_day = day(end - SignedDuration::from_millis(1));
-        day(start) <= day(now) && (last_day >= day(now) || totals.collected_orders < totals.orders)
-    })
-}
-
-/// Today's slots that still wait for buyers, for the overview.
-pub async fn to_do(context: &RequestContext) -> Result<Vec<SlotView>, PageError> {
-    let slots = of_today(context).await?;
-    Ok(slots.iter().map(|totals| SlotView::new(context, totals)).filter(|slot| slot.uncollected() > 0).collect())
 }
 
 pub async fn show(context: RequestContext, Query(params): Query<Params>) -> Result<Page, PageError> {
@@ -233,22 +222,32 @@ async fn render(context: &RequestContext, params: Params, refusal: Option<String
     context.require_creator()?;
     let now = context.now();
     let from = format::parse_time(&params.from).map(|from| from.max(Timestamp::UNIX_EPOCH));
-    let starting = |at: Timestamp| PickupsQuery::builder().from(at.to_string()).build();
-    let (found, next_from) = if let Some(at) = format::parse_time(&params.at) {
-        let mut query = starting(at.max(Timestamp::UNIX_EPOCH));
-        query.before =
-            at.max(Timestamp::UNIX_EPOCH).checked_add(SignedDuration::from_millis(1)).ok().map(|end| end.to_string());
-        let (mut found, _) = read(context, query).await?;
-        found.retain(|totals| params.place.is_empty() || totals.place == params.place);
-        (found, None)
+
+    let mut more = None;
+    let found = if let Some(at) = format::parse_time(&params.at) {
+        starting_at(context, at, &params.place).await?
     } else if params.shows_orders() {
-        (of_today(context).await?, None)
+        let mut today = due::of_today(context).await?;
+        today.sort_by(|one, other| one.place.cmp(&other.place));
+        today
+    } else if params.is_overdue() {
+        let found = due::overdue(context, from).await?;
+        more = found.next_from.map(|from| format!("{URL}?overdue=1&from={from}"));
+        found.slots
     } else {
-        read(context, from.map_or_else(|| current(now), starting)).await?
+        let query = match from {
+            Some(from) => PickupsQuery::builder().from(from.to_string()).build(),
+            None => due::current(now),
+        };
+        let found = due::read(context, query).await?;
+        more = found.next_from.map(|from| format!("{URL}?from={from}"));
+        found.slots
     };
+
+    let photos = photos(context, &found).await;
     let mut slots = Vec::new();
     for totals in &found {
-        let mut slot = SlotView::new(context, totals);
+        let mut slot = SlotView::new(context, totals, &photos);
         if params.shows_orders() {
             slot.load_rows(context, &totals.slot, &params.cursor).await?;
         }
@@ -260,14 +259,14 @@ async fn render(context: &RequestContext, params: Params, refusal: Option<String
         params,
         slots,
         refusal,
-        earlier_url: format!("{URL}?from={}", from.unwrap_or(now - RECENT) - EARLIER),
-        more: next_from.map(|from| format!("{URL}?from={from}")),
+        earlier_url: format!("{URL}?from={}", from.unwrap_or(now - due::RECENT) - EARLIER),
+        more,
     };
     Page::render_with_status(status, &page)
 }
 
-/// The pressed button names the order in one of the first four fields. The others say which list to return to, and are
-/// empty on the page of an order.
+/// The pressed button names the order in one of the first four fields, or a place in the fifth. The others say which list
+/// to return to, and are empty on the page of an order.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct MarkForm {
@@ -275,6 +274,7 @@ pub struct MarkForm {
     undo: String,
     no_show: String,
     reopen: String,
+    collect_all: String,
     at: String,
     place: String,
     today: String,
@@ -283,8 +283,15 @@ pub struct MarkForm {
 
 pub async fn mark(context: RequestContext, Form(typed): Form<MarkForm>) -> Result<Page, PageError> {
     context.require_creator()?;
-    let MarkForm { collect, undo, no_show, reopen, at, place, today, cursor } = typed;
+    let MarkForm { collect, undo, no_show, reopen, collect_all, at, place, today, cursor } = typed;
     let params = Params { at, place, today, cursor, ..Params::default() };
+    if !collect_all.is_empty() {
+        return match mark_all_collected(&context, &params, &collect_all).await {
+            Ok(()) => Ok(Page::redirect(&params.url())),
+            Err(error) => render(&context, params, Some(form::refusal(error, &[])?)).await,
+        };
+    }
+
     let api = context.api();
     let (id, result) = if !collect.is_empty() {
         (&collect, api.request(op::MarkCollected::new(&collect)).execute().await)
@@ -303,4 +310,20 @@ pub async fn mark(context: RequestContext, Form(typed): Form<MarkForm>) -> Resul
     let id = format::percent_encode(id);
     let url = if params.shows_orders() { format!("{}#{id}", params.url()) } else { format!("/studio/orders/{id}") };
     Ok(Page::redirect(&url))
+}
+
+/// For a seller who has handed everything over without marking it. No-shows stay closed, and orders with a warning,
+/// such as a dispute, need a mark of their own.
+async fn mark_all_collected(context: &RequestContext, params: &Params, place: &str) -> Result<(), PageError> {
+    let at = format::parse_time(&params.at).ok_or_else(|| PageError::InvalidForm("`at` is no time".to_owned()))?;
+    for totals in starting_at(context, at, place).await? {
+        let mut slot = SlotView::new(context, &totals, &BTreeMap::new());
+        slot.load_rows(context, &totals.slot, &params.cursor).await?;
+        for row in &slot.rows {
+            if !row.is_collected && !row.is_no_show && row.order.badges.is_empty() {
+                context.api().request(op::MarkCollected::new(&row.order.id)).execute().await?;
+            }
+        }
+    }
+    Ok(())
 }
