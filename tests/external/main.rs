@@ -26,6 +26,7 @@ mod reach;
 mod room_verifiers;
 mod sale;
 mod sellers;
+mod shelves;
 mod shipping_shops;
 mod stripe_shapes;
 mod voters;
@@ -58,6 +59,7 @@ fn main() -> ExitCode {
         room_verifiers::tests(),
         sale::tests(),
         sellers::tests(),
+        shelves::tests(),
         shipping_shops::tests(),
         stripe_shapes::tests(),
         voters::tests(),
