@@ -30,6 +30,7 @@ pub mod products;
 pub mod profile;
 mod revenue;
 pub mod seller_details;
+pub mod shelf;
 pub mod shipping;
 pub mod site;
 pub mod spreadsheet;

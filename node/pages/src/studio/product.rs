@@ -16,6 +16,7 @@ use serde::Deserialize;
 use super::field_errors::FieldErrors;
 use super::open_drops::OpenDrop;
 use super::pictures::{self, PictureField};
+use super::shelf::{self, ProductRow};
 use crate::forms::form::{EmptyForm, Form, UploadForm};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
@@ -42,8 +43,10 @@ struct ProductPage<'a> {
     has_more_drops: bool,
     /// Whether it has ever had a drop, and so cannot be a draft.
     was_announced: bool,
+    /// Its counts. Absent for a new product, and until a shop that was upgraded has counted its units.
+    shelf_row: Option<ProductRow>,
     is_deleted: bool,
-    is_saved: bool,
+    outcome: Option<&'static str>,
 }
 
 impl ProductPage<'_> {
@@ -58,6 +61,8 @@ impl ProductPage<'_> {
 #[derive(Deserialize)]
 pub struct SavedParams {
     saved: Option<String>,
+    /// Present after its count was changed.
+    changed: Option<String>,
 }
 
 /// The currencies to choose from, which include `selected`, and which one that is.
@@ -81,7 +86,7 @@ pub async fn show_new(context: RequestContext) -> Result<Page, PageError> {
     context.require_creator()?;
     let currency = usual_currency(&context).await?;
     let form = ProductForm { currency, status: "draft".to_owned(), ..ProductForm::default() };
-    render(&context, None, &form, &FieldErrors::default(), false).await
+    render(&context, None, &form, &FieldErrors::default(), None).await
 }
 
 pub async fn create(context: RequestContext, upload: UploadForm) -> Result<Page, PageError> {
@@ -94,7 +99,7 @@ pub async fn create(context: RequestContext, upload: UploadForm) -> Result<Page,
             Err(error) => add_refusal(&mut errors, error)?,
         }
     }
-    render(&context, None, &form, &errors, false).await
+    render(&context, None, &form, &errors, None).await
 }
 
 pub async fn show(
@@ -103,7 +108,12 @@ pub async fn show(
     Query(params): Query<SavedParams>,
 ) -> Result<Page, PageError> {
     let (product, form) = load(&context, &id).await?;
-    render(&context, Some(&product), &form, &FieldErrors::default(), params.saved.is_some()).await
+    let outcome = match params {
+        SavedParams { saved: Some(_), .. } => Some(t("catalog-saved")),
+        SavedParams { changed: Some(_), .. } => Some(t("shelf-saved")),
+        _ => None,
+    };
+    render(&context, Some(&product), &form, &FieldErrors::default(), outcome).await
 }
 
 pub async fn change(context: RequestContext, Path(id): Path<String>, upload: UploadForm) -> Result<Page, PageError> {
@@ -126,7 +136,7 @@ pub async fn change(context: RequestContext, Path(id): Path<String>, upload: Upl
             Err(error) => add_refusal(&mut errors, error)?,
         }
     }
-    render(&context, Some(&product), &form, &errors, false).await
+    render(&context, Some(&product), &form, &errors, None).await
 }
 
 pub async fn retire(
@@ -178,7 +188,7 @@ async fn render(
     stored: Option<&Product>,
     form: &ProductForm,
     errors: &FieldErrors,
-    is_saved: bool,
+    outcome: Option<&'static str>,
 ) -> Result<Page, PageError> {
     let (mut open_drops, mut was_announced) = (Vec::new(), false);
     if let Some(product) = stored.filter(|product| !product.draft) {
@@ -188,6 +198,13 @@ async fn render(
     }
     let has_more_drops = open_drops.len() > DROPS_SHOWN;
     open_drops.truncate(DROPS_SHOWN);
+
+    let mut shelf_row = None;
+    if let Some(product) = stored {
+        let shelves = shelf::load(context, std::slice::from_ref(&product.id)).await?;
+        shelf_row = shelves.get(&product.id).map(|shelf| ProductRow::new(product, Some(shelf)));
+    }
+
     let page = ProductPage {
         // A description can fill most of the page.
         frame: context.frame().with_linked_styles(),
@@ -200,8 +217,9 @@ async fn render(
         open_drops,
         has_more_drops,
         was_announced,
+        shelf_row,
         is_deleted: stored.is_some_and(|product| product.retired),
-        is_saved,
+        outcome,
     };
     Page::render_with_status(errors.status(), &page)
 }

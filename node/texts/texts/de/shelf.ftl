@@ -4,11 +4,9 @@ catalog-add = Produkt hinzufügen
 catalog-pick = Produkt auswählen
 catalog-pick-another = Das Produkt wurde gelöscht. Wähle ein anderes.
 catalog-empty = Füge dein erstes Produkt hinzu
-catalog-empty-hint = Lass es als Entwurf, bis du den Drop ankündigen willst.
 # As in English
 catalog-status = Status
 catalog-all = Alle
-catalog-tab-published = Öffentlich
 catalog-tab-drafts = Entwürfe
 catalog-draft = Entwurf
 catalog-draft-hint = Verborgen, bis du es oder seinen ersten Drop veröffentlichst.
@@ -19,7 +17,6 @@ catalog-search = Name oder Tag
 catalog-search-button = Suchen
 catalog-search-continues = Bisher keine Treffer. Die Suche geht auf der nächsten Seite weiter.
 catalog-no-results = Keine Produkte gefunden
-catalog-no-results-hint = Versuche eine andere Suche oder einen anderen Filter.
 catalog-view = Ansehen
 catalog-saved = Produkt gespeichert.
 # As in English
@@ -32,7 +29,7 @@ catalog-photo = Foto { $number }
 catalog-photo-keep = Behalten
 catalog-price = Preis
 catalog-currency = Währung
-catalog-price-hint = Ein neuer Preis gilt für neue Drops. Den Preis eines Drops kannst du bis zum Start dort korrigieren. Diese behalten ihren:
+catalog-price-hint = Ein neuer Preis gilt für neue Drops. Diese behalten ihren:
 catalog-more-drops = Alle Drops ansehen
 catalog-details = Tags, Sicherheitshinweise und mehr
 # As in English
@@ -60,9 +57,55 @@ catalog-more-images = Weitere Bild-URLs
 catalog-more-images-hint = Eine pro Zeile. Sie sind zu sehen, solange die andere Website sie bereitstellt.
 catalog-sold = Verkauft
 catalog-sold-units = { $count } verkauft
-catalog-sold-at-least = mindestens { $count } verkauft
 catalog-on-sale = { $count } im Verkauf in „<bdi>{ $drop }</bdi>“
 catalog-planned = { $count } geplant für „<bdi>{ $drop }</bdi>“
 catalog-paused = { $count } pausiert in „<bdi>{ $drop }</bdi>“
-catalog-left = { $count } übrig aus „<bdi>{ $drop }</bdi>“
 catalog-in-edition = in der zeitlich limitierten Edition „<bdi>{ $drop }</bdi>“
+
+shelf-products = Produkte
+shelf-product-count = { $count ->
+    [one] { $count } Produkt
+   *[other] { $count } Produkte
+}
+shelf-more = Mehr
+shelf-tab-shelf = Im Regal
+shelf-tab-drop = Im Drop
+shelf-column-shelf = Regal
+shelf-column-drop = Drop
+shelf-units-on-shelf = { $count } im Regal
+shelf-units-in-drop = { $count } im Drop
+shelf-units-gone = { $count } weg
+shelf-sold-pieces = Verkaufte Einzelstücke
+shelf-variant = Variante
+shelf-no-variant = Ohne Variante
+shelf-sold-elsewhere = Anderswo verkauft
+shelf-came-back = Kam zurück
+shelf-made-more = Eins mehr
+shelf-edit = Bearbeiten
+shelf-saved = Gespeichert.
+shelf-check = Bitte nachzählen
+shelf-check-counts = Zähl in deinem Regal nach
+shelf-how-many = Wie viele sind im Regal?
+shelf-set-count = Übernehmen
+shelf-not-counted = Die Bestände erscheinen, sobald das Update des Shops fertig ist.
+shelf-cancel-hold = Reservierung aufheben
+shelf-cancel-hold-effect = Es ist noch nicht bezahlt. Hebst du die Reservierung auf, gilt es als anderswo verkauft.
+shelf-keep-hold = Reserviert lassen
+shelf-go-back = Zurück
+shelf-error-number = Gib eine ganze Zahl ein, etwa 0 oder 12.
+shelf-error-sent-before = Die Seite war veraltet. Nichts wurde geändert.
+
+detail-shelf-none-free = Weder im Regal noch in einem Drop ist eins übrig. Nichts wurde geändert.
+detail-shelf-few-free = Du hast nur noch { $count }. Nichts wurde geändert.
+detail-shelf-held = Jemand hat es im Warenkorb.
+detail-shelf-being-paid = Jemand bezahlt es gerade, deshalb wurde nichts geändert. Ist es schon weg, erstatte die Bestellung, sobald sie bezahlt ist.
+detail-shelf-none-away = Es können nicht mehr zurückkommen, als verkauft oder weg sind: { $count }. Nichts wurde geändert.
+detail-shelf-changed = Der Bestand hat sich inzwischen auf { $count } geändert. Prüf ihn und gib ihn neu ein.
+detail-not-on-shelf = Von „{ $sku }“ hast du jetzt { $left } im Regal, und das reicht nicht. Nichts wurde geändert.
+field-from-shelf = braucht eine mindestens so große Menge
+field-shelf-variant = muss eine Variante des Produkts sein
+field-shelf-per-variant = muss stattdessen je Variante angegeben werden
+field-shelf-kind = passt nicht zu dieser Art von Änderung
+field-shelf-query = oder drop_id ist nötig, aber nicht beide
+problem-unit_held = Das Stück ist reserviert
+problem-unit_being_paid = Das Stück wird gerade bezahlt

@@ -1,13 +1,11 @@
-### La estantería y los productos en el estudio.
+### El estante y los productos en el estudio.
 
 catalog-add = Añadir producto
 catalog-pick = Elige un producto
 catalog-pick-another = Ese producto se eliminó. Elige otro.
 catalog-empty = Añade tu primer producto
-catalog-empty-hint = Déjalo como borrador hasta que quieras anunciar su drop.
 catalog-status = Estado
 catalog-all = Todos
-catalog-tab-published = Publicados
 catalog-tab-drafts = Borradores
 catalog-draft = Borrador
 catalog-draft-hint = Oculto hasta que lo publiques o publiques su primer drop.
@@ -18,7 +16,6 @@ catalog-search = Nombre o etiqueta
 catalog-search-button = Buscar
 catalog-search-continues = Sin resultados por ahora. La búsqueda sigue en la página siguiente.
 catalog-no-results = No se encontraron productos
-catalog-no-results-hint = Prueba con otra búsqueda u otro filtro.
 catalog-view = Ver
 catalog-saved = Producto guardado.
 catalog-name = Nombre
@@ -30,7 +27,7 @@ catalog-photo = Foto { $number }
 catalog-photo-keep = Conservar
 catalog-price = Precio
 catalog-currency = Moneda
-catalog-price-hint = Un precio nuevo se aplica a los drops nuevos. Edita un drop para corregir su precio antes de que empiece. Estos conservan el suyo:
+catalog-price-hint = Un precio nuevo vale para los drops nuevos. Estos conservan el suyo:
 catalog-more-drops = Ver todos los drops
 catalog-details = Etiquetas, seguridad y más
 catalog-tags = Etiquetas
@@ -61,13 +58,55 @@ catalog-sold-units =
         [one] { $count } vendida
        *[other] { $count } vendidas
     }
-catalog-sold-at-least =
-    { $count ->
-        [one] al menos { $count } vendida
-       *[other] al menos { $count } vendidas
-    }
 catalog-on-sale = { $count } a la venta en «<bdi>{ $drop }</bdi>»
 catalog-planned = { $count } próximamente en «<bdi>{ $drop }</bdi>»
 catalog-paused = { $count } en pausa en «<bdi>{ $drop }</bdi>»
-catalog-left = { $count } sin vender de «<bdi>{ $drop }</bdi>»
 catalog-in-edition = en la edición por tiempo limitado «<bdi>{ $drop }</bdi>»
+
+shelf-products = Productos
+shelf-product-count = { $count ->
+    [one] { $count } producto
+   *[other] { $count } productos
+}
+shelf-more = Más
+shelf-tab-shelf = En el estante
+shelf-tab-drop = En un drop
+shelf-column-shelf = Estante
+shelf-column-drop = En drop
+shelf-units-on-shelf = { $count } en el estante
+shelf-units-in-drop = { $count } en un drop
+shelf-units-gone = { $count } de baja
+shelf-sold-pieces = Piezas vendidas
+shelf-variant = Variante
+shelf-no-variant = Sin variante
+shelf-sold-elsewhere = Vendido fuera
+shelf-came-back = Ha vuelto
+shelf-made-more = Uno más
+shelf-edit = Editar
+shelf-saved = Guardado.
+shelf-check = Revisa la cantidad
+shelf-check-counts = Revisa las cantidades de tu estante
+shelf-how-many = ¿Cuántos hay en tu estante?
+shelf-set-count = Confirmar
+shelf-not-counted = Las cantidades aparecerán cuando termine la actualización de la tienda.
+shelf-cancel-hold = Cancelar la reserva
+shelf-cancel-hold-effect = Aún no está pagado. Si cancelas la reserva, cuenta como vendido fuera.
+shelf-keep-hold = Mantenerla
+shelf-go-back = Volver
+shelf-error-number = Escribe un número entero, como 0 o 12.
+shelf-error-sent-before = Esa página estaba desactualizada. No se ha cambiado nada.
+
+detail-shelf-none-free = No queda ninguno, ni en el estante ni en un drop. No se ha cambiado nada.
+detail-shelf-few-free = Solo tienes { $count }. No se ha cambiado nada.
+detail-shelf-held = Alguien lo tiene en su carrito.
+detail-shelf-being-paid = Alguien lo está pagando ahora, así que no se ha cambiado nada. Si ya no lo tienes, reembolsa el pedido cuando esté pagado.
+detail-shelf-none-away = No pueden volver más de los que han salido: { $count }. No se ha cambiado nada.
+detail-shelf-changed = La cantidad ha cambiado a { $count } mientras tanto. Revísala y vuelve a indicarla.
+detail-not-on-shelf = Ahora hay { $left } de «{ $sku }» en tu estante, y no basta. No se ha cambiado nada.
+field-from-shelf = necesita una cantidad al menos igual
+field-shelf-variant = debe ser una de las variantes del producto
+field-shelf-per-variant = debe indicarse para cada variante
+field-shelf-kind = no sirve para este tipo de cambio
+field-shelf-query = o drop_id es necesario, pero no ambos
+problem-unit_held = La unidad está reservada
+problem-unit_being_paid = La unidad se está pagando

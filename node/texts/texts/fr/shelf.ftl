@@ -4,10 +4,8 @@ catalog-add = Ajouter un produit
 catalog-pick = Choisir un produit
 catalog-pick-another = Ce produit a été supprimé. Choisissez-en un autre.
 catalog-empty = Ajoutez votre premier produit
-catalog-empty-hint = Gardez-le en brouillon jusqu'à l'annonce de son drop.
 catalog-status = Statut
 catalog-all = Tous
-catalog-tab-published = Publiés
 catalog-tab-drafts = Brouillons
 catalog-draft = Brouillon
 catalog-draft-hint = Masqué jusqu'à sa publication ou celle de son premier drop.
@@ -18,7 +16,6 @@ catalog-search = Nom ou tag
 catalog-search-button = Rechercher
 catalog-search-continues = Aucun résultat pour l'instant. La recherche continue à la page suivante.
 catalog-no-results = Aucun produit trouvé
-catalog-no-results-hint = Essayez une autre recherche ou un autre filtre.
 catalog-view = Voir
 catalog-saved = Produit enregistré.
 catalog-name = Nom
@@ -32,7 +29,7 @@ catalog-photo = Photo { $number }
 catalog-photo-keep = Garder
 catalog-price = Prix
 catalog-currency = Devise
-catalog-price-hint = Un nouveau prix vaut pour les nouveaux drops. Modifiez un drop pour corriger son prix avant l’ouverture. Ceux-ci gardent le leur :
+catalog-price-hint = Un nouveau prix vaut pour les nouveaux drops. Ceux-ci gardent le leur :
 catalog-more-drops = Voir tous les drops
 catalog-details = Tags, sécurité et plus
 # As in English
@@ -64,13 +61,55 @@ catalog-sold-units =
         [one] { $count } vendu
        *[other] { $count } vendus
     }
-catalog-sold-at-least =
-    { $count ->
-        [one] au moins { $count } vendu
-       *[other] au moins { $count } vendus
-    }
 catalog-on-sale = { $count } en vente dans « <bdi>{ $drop }</bdi> »
 catalog-planned = { $count } à venir dans « <bdi>{ $drop }</bdi> »
 catalog-paused = { $count } en pause dans « <bdi>{ $drop }</bdi> »
-catalog-left = il en reste { $count } de « <bdi>{ $drop }</bdi> »
 catalog-in-edition = dans l'édition limitée dans le temps « <bdi>{ $drop }</bdi> »
+
+shelf-products = Produits
+shelf-product-count = { $count ->
+    [one] { $count } produit
+   *[other] { $count } produits
+}
+shelf-more = Plus
+shelf-tab-shelf = Sur l'étagère
+shelf-tab-drop = En drop
+shelf-column-shelf = Étagère
+shelf-column-drop = En drop
+shelf-units-on-shelf = { $count } sur l'étagère
+shelf-units-in-drop = { $count } dans un drop
+shelf-units-gone = { $count } hors stock
+shelf-sold-pieces = Pièces vendues
+shelf-variant = Variante
+shelf-no-variant = Sans variante
+shelf-sold-elsewhere = Vendu ailleurs
+shelf-came-back = De retour
+shelf-made-more = Un de plus
+shelf-edit = Modifier
+shelf-saved = Enregistré.
+shelf-check = À recompter
+shelf-check-counts = Recomptez votre étagère
+shelf-how-many = Combien sur votre étagère ?
+shelf-set-count = Valider
+shelf-not-counted = Les quantités apparaîtront à la fin de la mise à jour de la boutique.
+shelf-cancel-hold = Annuler la réservation
+shelf-cancel-hold-effect = Il n'est pas payé. Si vous annulez la réservation, il compte comme vendu ailleurs.
+shelf-keep-hold = La maintenir
+shelf-go-back = Retour
+shelf-error-number = Saisissez un nombre entier, comme 0 ou 12.
+shelf-error-sent-before = Cette page n'était plus à jour. Rien n'a été modifié.
+
+detail-shelf-none-free = Il n'en reste ni sur l'étagère ni dans un drop. Rien n'a été modifié.
+detail-shelf-few-free = Il ne vous en reste que { $count }. Rien n'a été modifié.
+detail-shelf-held = Il est dans le panier de quelqu'un.
+detail-shelf-being-paid = Quelqu'un est en train de le payer, donc rien n'a été modifié. S'il est déjà parti, remboursez la commande une fois payée.
+detail-shelf-none-away = Il ne peut pas en revenir plus qu'il n'en est parti : { $count }. Rien n'a été modifié.
+detail-shelf-changed = La quantité est passée à { $count } entre-temps. Vérifiez-la et saisissez-la de nouveau.
+detail-not-on-shelf = Il en reste { $left } de « { $sku } » sur votre étagère, ce qui ne suffit pas. Rien n'a été modifié.
+field-from-shelf = demande une quantité au moins aussi grande
+field-shelf-variant = doit être une variante du produit
+field-shelf-per-variant = doit plutôt être indiqué pour chaque variante
+field-shelf-kind = ne convient pas à ce type de modification
+field-shelf-query = ou drop_id est nécessaire, mais pas les deux
+problem-unit_held = L'exemplaire est réservé
+problem-unit_being_paid = L'exemplaire est en cours de paiement
