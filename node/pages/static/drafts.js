@@ -61,7 +61,7 @@
       button.addEventListener("click", act);
       line.append(button);
     };
-    addButton(t("script-draft-continue"), "small", () => resume(key, draft));
+    addButton(t("script-draft-continue"), "secondary", () => resume(key, draft));
     addButton(t("script-draft-discard"), "plain", () => {
       if (!confirm(t("script-draft-confirm"))) return;
       const products = new Set(rows.filter(([product, origin]) => product && origin === "photo").map(([id]) => id));

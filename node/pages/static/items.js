@@ -6,7 +6,17 @@
   const uploads = /** @type {Uploads} */ (Reflect.get(window, "uploads"));
   const DRAFTS = "/studio/drops/drafts";
   // The parts of a row's hidden field, as in `items.rs`.
-  const PARTS = /** @type {const} */ (["product", "origin", "picture", "pictures", "image", "sku", "described"]);
+  const PARTS = /** @type {const} */ ([
+    "product",
+    "origin",
+    "picture",
+    "pictures",
+    "image",
+    "sku",
+    "described",
+    "onShelf",
+    "firstPrice",
+  ]);
   // The columns that belong to a product, and not to each of its variants.
   const SHARED = ["name", "description", "limit"];
   // What cameras and apps call their files says nothing about a piece.
@@ -24,7 +34,6 @@
   const form = /** @type {HTMLFormElement} */ (table.closest("form"));
   const [list, tools, undo, status] = [".pieces", ".tools", "[data-undo]", "[role=status]"].map((it) => one(table, it));
   const chooser = /** @type {HTMLInputElement} */ (one(table, "[type=file]"));
-  const hint = status.textContent;
   /** @type {Set<Promise<unknown>>} */
   const pending = new Set();
 
@@ -76,7 +85,7 @@
       const count = picturesOf(row).length;
       if (count > 1) one(row, "a").dataset.count = String(count);
     });
-    tools.hidden = rows().length < 2 && pending.size === 0;
+    tools.hidden = rows().length < 2;
     changed();
   };
 
@@ -101,7 +110,7 @@
    */
   const run = (row, work, label) => {
     const showProgress = () => {
-      status.textContent = pending.size > 0 ? t("script-items-sending", pending.size) : hint;
+      status.textContent = pending.size > 0 ? t("script-items-sending", pending.size) : "";
     };
     report(row);
     row.classList.add("busy");
@@ -190,12 +199,19 @@
         input.click();
       },
     },
+    describe: {
+      fits: (row) => !cell(row, "description").disabled && !cell(row, "description").offsetParent,
+      act: (row) => {
+        row.classList.add("described");
+        cell(row, "description").focus();
+      },
+    },
     variant: {
       fits: (row) => carried(row).product !== "",
       act: (row) => {
         const added = newRow();
         if (!added) return;
-        carry(added, { ...carried(row), sku: "" });
+        carry(added, { ...carried(row), sku: "", onShelf: "" });
         one(added, "a").replaceWith(one(row, "a").cloneNode(true));
         // Some columns exist only on request.
         const columns = [...SHARED, "price", "units", "shipping"].filter((column) => cell(row, column));
@@ -256,7 +272,7 @@
   list.addEventListener("click", ({ target }) => {
     const menu = target instanceof Element ? target.closest("details") : null;
     const row = /** @type {HTMLElement | null | undefined} */ (menu?.closest(".piece"));
-    if (!menu || !row || !(target instanceof HTMLElement)) return;
+    if (!menu || !row || !(target instanceof HTMLElement || target instanceof SVGElement)) return;
     for (const button of all(menu, "button")) button.hidden = !actions[button.dataset.action ?? ""].fits(row);
     if (!target.dataset.action) return;
     menu.open = false;
@@ -290,6 +306,12 @@
    */
   const set = (input, value) => {
     const { row, column } = placeOf(input);
+    // The count that the row has shown is that of its former variant.
+    if (column === "variant") {
+      carry(row, { onShelf: "" });
+      one(row, ".split").dataset.onShelf = "0";
+      changed();
+    }
     const isShared = row.classList.contains("varied") && SHARED.includes(column);
     for (const each of isShared ? family(row) : [row]) {
       if (cell(each, column).value !== value) cell(each, column).value = value;

@@ -357,8 +357,12 @@ async fn a_withdrawn_line_that_was_paid_back_as_an_amount_is_removed_once_and_wi
     assert_page(&press(&mut mira, &second, refund, refund, &[]).await, 409, &["has had a refund since"]);
     assert_eq!(order(&shop, "ord_1").await["payment"]["refunded"]["amount"], 2_000);
     assert_page(&ada.get(PAGE).await, 200, &["1 still to deliver", "Items removed"]);
-    assert_page(&mira.get("/studio/drops/drp_kiln").await, 200, &[" · €30</dd>", " · 1 refunded · €20</dd>"]);
-    assert_page(&mira.get("/studio/drops/drp_kiln/items").await, 200, &["1 sold, €20 revenue · 1 refunded"]);
+    assert_page(&mira.get("/studio/drops/drp_kiln").await, 200, &["1 sold · 1 refunded</span>"]);
+    assert_page(
+        &mira.get("/studio/drops/drp_kiln/items").await,
+        200,
+        &["€30 revenue", "1 sold, €20 revenue · 1 refunded"],
+    );
 }
 
 /// Ada has paid `ord_1`, and `ord_2` with a plate for the same parcel.

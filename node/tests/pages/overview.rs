@@ -219,7 +219,7 @@ async fn the_studio_works_while_older_orders_are_indexed() {
         ("/studio", "97 of 100 sold"),
         ("/studio/drops?q=ferry", "97 of 100 sold"),
         ("/studio/drops?status=ended", "100 of 100 sold"),
-        ("/studio/drops/drp_low", "€4,753<small>incl. shipping and tax"),
+        ("/studio/drops/drp_low", "incl. shipping and tax</dt>\n<dd>€4,753"),
         ("/studio/drops/drp_low/cancel", "refund €4,753.00"),
         ("/studio/drops/drp_low/share", "https://shop.example/drops/drp_low"),
         ("/studio/followers", ">Ada</bdi>"),

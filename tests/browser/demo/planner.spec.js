@@ -124,13 +124,16 @@ test("the planner adds and removes rows in place and uses the local time zone", 
   await expect(field("Limit per customer")).toHaveAttribute("placeholder", "27");
   await page.locator(".piece summary").first().click();
   await page.getByRole("button", { name: "Remove", exact: true }).click();
+  await page.locator(".piece summary").first().click();
+  await page.getByRole("button", { name: "Description", exact: true }).click();
   await field("Description 1").fill("Waxed cotton");
   await month.expectDemand(page, "rush");
   await expect(field("Limit per customer")).toHaveAttribute("placeholder", "6");
   await month.shipNothing(page);
   const year = new Date().getFullYear() + 1;
   await month.setDates(page, { opens: `${year}-06-15T18:00` });
-  await expect(page.locator("#summary")).toContainText("18:00 in Asia/Tokyo");
+  await expect(page.locator("#summary")).toContainText("6 pm");
+  await expect(page.locator("[data-zone]")).toHaveText("Asia/Tokyo");
   expect(page.url(), "neither Enter nor the row buttons submit the form").toContain("product=");
 
   await page.getByRole("button", { name: "Publish drop" }).click();
@@ -148,6 +151,28 @@ test("the planner adds and removes rows in place and uses the local time zone", 
     ],
   });
   expect(await nora("GET", `/v1/products/${product.id}`)).toMatchObject({ description: "Waxed cotton" });
+});
+
+test("the planner says which units come from the shelf while they are typed", async ({ newVisitor, nora }) => {
+  const variants = [{ name: "M", on_shelf: 6 }];
+  const product = await nora("POST", "/v1/products", {
+    name: "Tee",
+    price: { amount: 900, currency: "EUR" },
+    variants,
+  });
+  const page = await newVisitor(PHONE);
+  await signInAs(page, "seller");
+  await month.openPlanner(page, [product]);
+  const thisDropOnly = page.getByLabel("New prices are for this drop only");
+  await expect(thisDropOnly).toBeHidden();
+
+  await month.fillRow(page, 1, { quantity: 10, price: 8 });
+  await expect(page.locator(".split")).toHaveText("6 from your shelf, 4 new");
+  await thisDropOnly.check();
+  await month.shipNothing(page);
+  await publish(page);
+  const { items } = await nora("GET", `/v1/me/shelves?product_ids=${product.id}`);
+  expect(items[0].counts).toMatchObject([{ made: 10, on_shelf: 0 }]);
 });
 
 test("the empty planner shows at most 12 controls and has at most 25 settings", async ({ newVisitor }) => {

@@ -17,7 +17,7 @@ test("a seller creates a drop and watches it sell", { tag: "@first-tier" }, asyn
   await placeOrder(ben, dropId);
   await expect(sold).toHaveText("1");
   await expect(page.getByRole("img", { name: /^Chart of sales: 1 / })).toBeVisible();
-  await page.getByText("More actions").click();
+  await page.locator("summary", { hasText: "More actions" }).click();
 
   const orders = page.locator("#orders li");
   await expect(orders).toHaveCount(1);
@@ -34,8 +34,8 @@ test("a seller creates a drop and watches it sell", { tag: "@first-tier" }, asyn
   expect(download.suggestedFilename()).toBe("qr.png");
 
   await page.goto(`/studio/drops/${dropId}`);
-  await page.getByText("More actions").click();
+  await page.locator("summary", { hasText: "More actions" }).click();
   await page.getByRole("link", { name: "Cancel drop" }).click();
   await page.getByRole("button", { name: "Cancel drop and refund €269.50" }).click();
-  await expect(page.locator("#heading .badge")).toHaveText("Cancelled");
+  await expect(page.locator("#heading .status-line b")).toHaveText("Cancelled");
 });

@@ -48,6 +48,9 @@ pub struct LiveParams {
     /// A drop of the visitor, whose sales figures only its creator sees.
     #[serde(default)]
     numbers: String,
+    /// Which items of that drop the page shows.
+    #[serde(default)]
+    show: String,
     /// The cluster dashboard; for operators.
     #[serde(default)]
     cluster: bool,
@@ -71,7 +74,7 @@ pub async fn follow(
     let order = is_id(&params.order).then(|| order::follow(context.clone(), &params.order, shown.clone()));
     let numbers = is_id(&params.numbers).then(|| {
         let changes = pages.0.drop_feeds.subscribe(&params.numbers);
-        studio::drop::live::follow(context.clone(), params.numbers.clone(), shown, changes)
+        studio::drop::live::follow(context.clone(), params.numbers.clone(), &params.show, shown, changes)
     });
     let cluster = params.cluster.then(|| ops::dashboard::follow(context.clone(), pages.0.monitor.clone()));
     let mut sources = Vec::new();

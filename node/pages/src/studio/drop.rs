@@ -1,8 +1,8 @@
 //! The page on which a creator watches a drop. Its forms are pages of their own, which keeps it small.
 
 pub mod blocked;
+mod board;
 pub mod delay;
-mod demand;
 mod heading;
 pub mod items;
 pub mod live;
@@ -23,26 +23,29 @@ use serde::Deserialize;
 
 use super::open_drops::OpenDrop;
 use super::orders::recent::{OldOrderParams, RecentOrders};
-use super::wording::{drop_name, drop_price, duration, local_time};
+use super::wording::{drop_name, drop_price, duration};
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::views::drop_view::DropView;
 use crate::views::links;
+use board::{Board, Filter};
 use heading::Heading;
-use numbers::Numbers;
+use numbers::{Numbers, Sales, SalesChart};
 
 /// How many unlinked early access drops are named.
 const EARLY_DROPS_MAX: usize = 2;
 
-/// What has just happened.
+/// What has just happened, and which items are shown.
 #[derive(Deserialize)]
 pub struct DropParams {
     created: Option<String>,
     saved: Option<String>,
     /// A form was submitted whose items are in this drop already.
     published: Option<String>,
+    #[serde(default)]
+    show: String,
 }
 
 #[derive(Template)]
@@ -57,6 +60,9 @@ struct DropPage {
     heading: Heading,
     blocked: Vec<blocked::Row>,
     numbers: Numbers,
+    board: Board,
+    board_filter: &'static str,
+    chart: SalesChart,
     orders: RecentOrders,
     /// Absent if there is nothing to share.
     link: Option<String>,
@@ -85,15 +91,16 @@ pub async fn show(
     }
     let drop = load_own(&context, &id).await?;
     let view = DropView::new(&drop, context.now());
-    let (numbers, alerts, orders, unlinked, link, unchecked_cards) = tokio::join!(
-        Numbers::load(&context, &drop),
+    let filter = Filter::named(&params.show);
+    let (sales, alerts, orders, unlinked, link, unchecked_cards) = tokio::join!(
+        Sales::load(&context, &drop, filter),
         context.api().get(op::ReadDropAlerts::new(&id)),
         RecentOrders::load(&context, &drop),
         find_early_access(&context, &drop, &view),
         links::url(&context, &id),
         unchecked::count_newest(&context, &drop),
     );
-    let numbers = numbers?;
+    let Sales { numbers, board, chart } = sales?;
     let feedback = params.created.map(|_| t("watch-created")).or(params.saved.map(|_| t("form-saved")));
     let feedback = feedback.or(params.published.map(|_| t("items-published-before")));
     Page::render(&DropPage {
@@ -104,6 +111,9 @@ pub async fn show(
         heading: Heading::new(&context, &drop, numbers.to_ship),
         blocked: if view.is_open() { blocked::rows(&drop) } else { Vec::new() },
         numbers,
+        board,
+        board_filter: filter.name(),
+        chart,
         orders: orders?,
         link: Some(link).filter(|_| view.is_open() && !drop.taken_down),
         facts: facts(&context, &drop, &alerts.map(|alerts| alerts.items).unwrap_or_default()),
@@ -156,8 +166,8 @@ async fn find_early_access(context: &RequestContext, drop: &Drop, view: &DropVie
 
 /// The drop's settings, with times in the time zone that it was scheduled in.
 fn facts(context: &RequestContext, drop: &Drop, alerts: &[AlertCounts]) -> Vec<(&'static str, String)> {
-    let zone = drop.time_zone.as_deref().unwrap_or("UTC");
-    let time = |at: &str| format::parse_time(at).map(|at| local_time(at, zone));
+    let zone = drop.time_zone.as_deref().unwrap_or_default();
+    let time = |at: &str| context.clock().time_in(at, zone);
     let limit = match drop.per_customer_limit {
         0 => t("watch-no-limit").to_owned(),
         limit => format::number(u64::from(limit)),
@@ -167,10 +177,10 @@ fn facts(context: &RequestContext, drop: &Drop, alerts: &[AlertCounts]) -> Vec<(
     let offer_seconds = drop_warnings::seconds_to_pay(drop.offer_seconds, drop.hold_seconds);
     let facts = [
         ("watch-price", Some(drop_price(drop))),
-        ("watch-room-opens", awaited_room.and_then(|room| time(&room.opens_at))),
-        (if drop.status == DropStatus::Upcoming { "watch-opens" } else { "watch-opened" }, time(&drop.starts_at)),
-        ("watch-entries-close", drop.draw.as_ref().and_then(|draw| time(&draw.draw_at))),
-        ("watch-ends", drop.ends_at.as_deref().and_then(time)),
+        ("watch-room-opens", awaited_room.map(|room| time(&room.opens_at))),
+        (if drop.status == DropStatus::Upcoming { "watch-opens" } else { "watch-opened" }, Some(time(&drop.starts_at))),
+        ("watch-entries-close", drop.draw.as_ref().map(|draw| time(&draw.draw_at))),
+        ("watch-ends", drop.ends_at.as_deref().map(time)),
         ("watch-limit", Some(limit)),
         ("watch-winners-hold", drop.draw.as_ref().map(|_| duration(offer_seconds.into()))),
         ("watch-hold", Some(duration(drop.hold_seconds.into()))),

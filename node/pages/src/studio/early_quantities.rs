@@ -27,6 +27,7 @@ pub async fn lower(
     main: &Drop,
     quantities: &[EarlyQuantity],
     removed: &[String],
+    to_shelf: bool,
     errors: &mut FieldErrors,
 ) -> Result<(), PageError> {
     let has_changes = !quantities.is_empty() || !removed.is_empty();
@@ -49,7 +50,8 @@ pub async fn lower(
         return Ok(());
     }
     // A change names the new stock, so repeating it does no harm.
-    let body = NewDropItems::new(Vec::new()).with_changes(changes);
+    let mut body = NewDropItems::new(Vec::new()).with_changes(changes);
+    body.to_shelf = to_shelf;
     match context.api().request(op::AddDropItems::new(id, body)).execute().await {
         Ok(()) => Ok(()),
         Err(error) => errors.add_refusal(error, |_| None),

@@ -1,6 +1,7 @@
 //! The pages for creators: products, drops, sales, parcels, followers, webhooks, what their own page says, and their own
 //! site.
 
+mod added_units;
 mod chart;
 pub mod customers;
 pub mod drop;

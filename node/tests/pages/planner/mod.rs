@@ -11,6 +11,7 @@ mod pickup;
 mod products;
 mod reruns;
 mod rooms;
+mod shelf;
 mod tax;
 
 use http::StatusCode;

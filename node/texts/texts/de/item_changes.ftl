@@ -22,8 +22,6 @@ table-on-sale = Im Verkauf
 table-unsold = { $count } nicht verkauft
 table-own-shipping = { $amount } Versand pro Stück
 table-no-shipping = braucht keinen Versand
-table-quantity-note = Die Menge schließt Verkauftes ein. Erhöhe sie, um mehr zu verkaufen, zuerst an die Warteliste. Senke sie, um etwas zurückzulegen; Kunden sehen, wie viel.
-table-price-note = Ein neuer Preis gilt für neue Bestellungen, und wer auf den Artikel wartet, erfährt davon.
 table-early-note = Die Zahlen schließen den <a href="/studio/drops/{ $drop }/items">Vorabzugang</a> ein. Pausieren kannst du ihn auf <a href="/studio/drops/{ $drop }">seiner eigenen Seite</a>.
 table-closed = Dieser Drop ist nicht mehr im Verkauf, daher wurde nichts gespeichert.
 table-item-removed = Ein Artikel, den du geändert hast, ist nicht mehr im Drop. Es wurde nichts gespeichert. Prüfe die anderen und speichere noch einmal.

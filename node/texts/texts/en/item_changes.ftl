@@ -22,8 +22,6 @@ table-on-sale = On sale
 table-unsold = { $count } unsold
 table-own-shipping = { $amount } shipping each
 table-no-shipping = needs no shipping
-table-quantity-note = A quantity includes what is sold. Raise it to sell more, to the waitlist first. Lower it to set some aside; customers see how many.
-table-price-note = A new price is for new orders, and people who wait for the item are told.
 table-early-note = The figures include <a href="/studio/drops/{ $drop }/items">early access</a>. You can pause it on <a href="/studio/drops/{ $drop }">its own page</a>.
 table-closed = This drop is no longer on sale, so nothing was saved.
 table-item-removed = An item that you changed is no longer in the drop. Nothing was saved. Check the others and save again.

@@ -22,8 +22,6 @@ table-on-sale = A la venta
 table-unsold = { $count } sin vender
 table-own-shipping = { $amount } de envío por unidad
 table-no-shipping = no necesita envío
-table-quantity-note = La cantidad incluye lo vendido. Súbela para vender más, primero a la lista de espera. Bájala para apartar unidades; los clientes ven cuántas.
-table-price-note = Un precio nuevo vale para los pedidos nuevos, y se avisa a quienes esperan el artículo.
 table-early-note = Las cifras incluyen el <a href="/studio/drops/{ $drop }/items">acceso anticipado</a>. Puedes pausarlo en <a href="/studio/drops/{ $drop }">su propia página</a>.
 table-closed = Este drop ya no está a la venta, así que no se ha guardado nada.
 table-item-removed = Un artículo que has cambiado ya no está en el drop. No se ha guardado nada. Revisa los demás y vuelve a guardar.

@@ -22,8 +22,6 @@ table-on-sale = En vente
 table-unsold = invendus : { $count }
 table-own-shipping = { $amount } de frais de port par exemplaire
 table-no-shipping = sans expédition
-table-quantity-note = La quantité comprend ce qui est vendu. Augmentez-la pour vendre davantage, d’abord à la liste d’attente. Baissez-la pour mettre des exemplaires de côté ; les clients voient combien.
-table-price-note = Un nouveau prix vaut pour les nouvelles commandes, et les personnes qui attendent l’article sont prévenues.
 table-early-note = Les chiffres comprennent <a href="/studio/drops/{ $drop }/items">l’accès anticipé</a>. Vous pouvez le mettre en pause sur <a href="/studio/drops/{ $drop }">sa propre page</a>.
 table-closed = Ce drop n’est plus en vente : rien n’a été enregistré.
 table-item-removed = Un article que vous avez modifié n’est plus dans le drop. Rien n’a été enregistré. Vérifiez les autres et enregistrez de nouveau.

@@ -10,9 +10,9 @@ use crate::render::layout::Frame;
 use crate::serving::request_context::RequestContext;
 use crate::studio::drop_row::DropState;
 use crate::studio::messages;
-use crate::studio::planner::rerun;
 use crate::studio::wording::drop_name;
 use crate::views::drop_view::DropView;
+use crate::views::sale_terms::is_fully_booked;
 
 #[derive(Template)]
 #[template(path = "studio/drop/heading.html")]
@@ -21,10 +21,14 @@ pub struct Heading {
     name: String,
     drop: DropView,
     state: DropState,
+    /// The time zone that it was planned in. Empty if it has none.
+    zone: String,
     /// Whether the creator's Stripe account may be why it is paused.
     may_be_suspended: bool,
     is_paused_by_restore: bool,
     primary: Link,
+    /// Stands beside that, where there is room.
+    edit: Option<Link>,
     others: Vec<Link>,
     /// Changes when state or actions do.
     pub version: String,
@@ -63,16 +67,24 @@ impl Heading {
     pub fn new(context: &RequestContext, drop: &Drop, to_ship: u64) -> Self {
         let view = DropView::new(drop, context.now());
         let primary = primary_action(drop, to_ship);
-        let others = possible_actions(drop).filter(|action| *action != primary);
+        let edit = (primary == Action::Share).then_some(Action::Edit);
+        let others = possible_actions(drop).filter(|action| *action != primary && Some(*action) != edit);
+        let mut state = DropState::of(&view);
+        let is_full = drop.status == DropStatus::Live && !drop.taken_down && is_fully_booked(drop, context.now());
+        if is_full {
+            state = DropState { label: t("pickup-fully-booked"), tone: "warning" };
+        }
         Heading {
             frame: context.frame(),
             name: drop_name(drop),
-            state: DropState::of(&view),
+            state,
+            zone: drop.time_zone.clone().unwrap_or_default(),
             may_be_suspended: drop.stripe_account.is_some() && drop.status == DropStatus::Paused && !drop.taken_down,
             is_paused_by_restore: drop.paused_by_restore,
             primary: primary.link(drop),
+            edit: edit.map(|action| action.link(drop)),
             others: others.map(|action| action.link(drop)).collect(),
-            version: format!("{}-{}", view.class(), primary as u8),
+            version: format!("{}-{}-{is_full}", view.class(), primary as u8),
             drop: view,
         }
     }
@@ -87,16 +99,6 @@ fn primary_action(drop: &Drop, to_ship: u64) -> Action {
         DropStatus::SoldOut => Action::Items,
         DropStatus::Ended | DropStatus::Cancelled => Action::RunAgain,
     }
-}
-
-/// Whether running it again begins with what is left. A menu for pickup is made anew each time.
-fn sells_leftovers(drop: &Drop) -> bool {
-    let is_over = matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled);
-    let moved = drop.moved_items.iter().map(|moved| moved.units);
-    let is_menu = drop.pickup.is_some() && drop.items.iter().map(|item| item.stock).chain(moved).any(|units| units > 1);
-    // A second press finds out where the units are now.
-    let has_leftovers = drop.items.iter().any(|item| item.available > 0) || !drop.moved_items.is_empty();
-    is_over && has_leftovers && !is_menu && !drop.is_timed_edition()
 }
 
 fn possible_actions(drop: &Drop) -> impl Iterator<Item = Action> {
@@ -139,7 +141,7 @@ impl Action {
             Action::Edit => ("watch-edit", below("edit")),
             Action::EditMessage if drop.pickup.is_some() => ("pickups-edit-after-end", below("edit")),
             Action::EditMessage => ("planner-message", below("edit")),
-            Action::RunAgain => ("rerun-action", rerun::url(drop_id, sells_leftovers(drop))),
+            Action::RunAgain => ("rerun-action", format!("/studio/drops/new?from={drop_id}")),
             Action::Items => (items::title(drop), items::url(drop_id)),
             Action::Delay => ("delay-title", below("delay")),
             Action::Export => ("watch-export", below("buyers.csv")),

@@ -4,6 +4,7 @@
 //! typed over that is saved.
 
 mod edits;
+mod single;
 pub mod table;
 
 use askama::Template;
@@ -17,6 +18,7 @@ use livedrop_texts::t;
 
 use super::{BackLink, load_own, page_url, redirect_after_saving};
 use crate::forms::form::UploadForm;
+use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::assets;
 use crate::serving::error_page::PageError;
@@ -38,12 +40,16 @@ struct ItemsPage<'a> {
     table: ItemTable,
     /// Absent once nothing can change.
     new_rows: Option<NewRowsView>,
-    notes: Vec<&'static str>,
     early_id: Option<&'a str>,
 }
 
 pub fn url(drop_id: &str) -> String {
     format!("{}/items", page_url(drop_id))
+}
+
+/// The page of one item.
+pub fn item_url(drop_id: &str, sku: &str) -> String {
+    format!("{}?sku={}", url(drop_id), format::percent_encode(sku))
 }
 
 /// Whether its items can change.
@@ -67,7 +73,7 @@ pub async fn show(
     Query(params): Query<ItemParams>,
 ) -> Result<Page, PageError> {
     let drop = load_own(&context, &id).await?;
-    let listed = Listed::with_revenue(&context, &drop).await?;
+    let listed = Listed::for_creator(&context, &drop).await?;
     render(&context, &listed, &params, &Edits::default(), &NewRows::receive(&drop, &[]), &FieldErrors::default()).await
 }
 
@@ -78,8 +84,8 @@ pub async fn save(
     UploadForm { fields, files, .. }: UploadForm,
 ) -> Result<Page, PageError> {
     let drop = load_own(&context, &id).await?;
-    let listed = Listed::with_revenue(&context, &drop).await?;
-    let edits = Edits::receive(&fields, &drop);
+    let listed = Listed::for_creator(&context, &drop).await?;
+    let mut edits = Edits::receive(&fields, &drop);
     let mut new_rows = NewRows::receive(&drop, &fields);
     let mut errors = FieldErrors::default();
     if !is_open(&drop) {
@@ -93,10 +99,10 @@ pub async fn save(
     }
     let items = new_rows.check(&context, &mut errors).await?;
     if errors.is_empty() {
-        early_quantities::lower(&context, &drop, &early, &[], &mut errors).await?;
+        early_quantities::lower(&context, &drop, &early, &[], edits.to_shelf, &mut errors).await?;
     }
     if errors.is_empty()
-        && let Err(error) = send(&context, &drop, items, &changes).await
+        && let Err(error) = send(&context, &drop, items, &changes, edits.to_shelf).await
     {
         errors.add_refusal(error, |pointer| match pointer {
             ["changes", rest @ ..] => edits::field_of(&drop, &changes, rest),
@@ -115,12 +121,14 @@ async fn send(
     drop: &Drop,
     items: Vec<NewDropItem>,
     changes: &[ItemChange],
+    to_shelf: bool,
 ) -> Result<(), PageError> {
     if items.is_empty() && changes.is_empty() {
         return Ok(());
     }
 
-    let body = NewDropItems::new(items).with_changes(changes.to_vec());
+    let mut body = NewDropItems::new(items).with_changes(changes.to_vec());
+    body.to_shelf = to_shelf;
     // The back button leads to a form whose key is used, and other input there is another request.
     let part = digest(&format!("{body:?}"));
     context.api().request(op::AddDropItems::new(&drop.id, body)).idempotent_part(&part).execute().await
@@ -139,21 +147,20 @@ async fn render(
     errors: &FieldErrors,
 ) -> Result<Page, PageError> {
     let drop = listed.drop;
-    let new_rows = if is_open(drop) { Some(new_rows.view(context, errors).await?) } else { None };
-    let mut notes = Vec::new();
-    if !drop.is_timed_edition() {
-        notes.push(t("table-quantity-note"));
+    let table = ItemTable::for_creator(listed, params, edits, errors);
+    if let Some(item) = params.chosen_item(listed) {
+        return single::render(context, drop, item, table, errors);
     }
-    notes.push(t("table-price-note"));
+
+    let new_rows = if is_open(drop) { Some(new_rows.view(context, errors).await?) } else { None };
     let page = ItemsPage {
         frame: context.frame().with_linked_styles().without_live_updates(),
         title: t(title(drop)),
         back: BackLink::to(drop),
         action: params.url(&url(&drop.id)),
         errors,
-        table: ItemTable::for_creator(listed, params, edits, errors),
+        table,
         new_rows,
-        notes,
         early_id: drop.early_drop_id.as_deref().filter(|_| drop.status == DropStatus::Upcoming),
     };
     Page::render_with_status(errors.status(), &page)

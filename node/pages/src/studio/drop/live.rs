@@ -11,8 +11,9 @@ use livedrop_proto::rest::operations as op;
 use tokio::sync::watch;
 use tokio::time::Instant;
 
+use super::board::{Board, Filter};
 use super::heading::Heading;
-use super::numbers::Numbers;
+use super::numbers::{Numbers, Sales, SalesChart};
 use crate::live::sse_message;
 use crate::serving::request_context::RequestContext;
 use crate::studio::orders::recent::RecentOrders;
@@ -28,6 +29,8 @@ const ROOM_INTERVAL: Duration = Duration::from_secs(5);
 #[template(path = "studio/drop/update.html")]
 struct Update {
     numbers: Numbers,
+    chart: SalesChart,
+    board: Option<Board>,
     heading: Option<Heading>,
     orders: Option<RecentOrders>,
 }
@@ -35,6 +38,7 @@ struct Update {
 struct OpenPage {
     context: RequestContext,
     drop_id: String,
+    filter: Filter,
     changes: watch::Receiver<Bytes>,
     /// The version of the heading that the page shows. Replacing a heading closes its menu.
     heading: String,
@@ -51,6 +55,7 @@ struct OpenPage {
 pub fn follow(
     context: RequestContext,
     drop_id: String,
+    filter: &str,
     heading: String,
     mut changes: watch::Receiver<Bytes>,
 ) -> BoxStream<'static, Option<Bytes>> {
@@ -58,7 +63,16 @@ pub fn follow(
     if !changes.borrow().is_empty() {
         changes.mark_changed();
     }
-    let page = OpenPage { context, drop_id, changes, heading, last_read: None, next_read: None, awaits_room: false };
+    let page = OpenPage {
+        context,
+        drop_id,
+        filter: Filter::named(filter),
+        changes,
+        heading,
+        last_read: None,
+        next_read: None,
+        awaits_room: false,
+    };
     stream::unfold(Some(page), |page| async move {
         let mut page = page?;
         match page.next().await {
@@ -80,9 +94,9 @@ impl OpenPage {
         let read = op::ReadDrop::new(&self.drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
         let drop = self.context.api().get(read).await.ok()?;
         self.awaits_room = crate::views::drop_view::awaits_room(&drop);
-        let numbers = Numbers::load(&self.context, &drop).await.ok()?;
+        let Sales { numbers, board, chart } = Sales::load(&self.context, &drop, self.filter).await.ok()?;
         // Read before the orders, so one that changes in between is noticed next time.
-        let figures = DropStats { waiting: 0, per_minute: Vec::new(), ..numbers.stats.clone() };
+        let figures = DropStats { per_minute: Vec::new(), ..numbers.stats.clone() };
         let now = Instant::now();
         self.next_read = match &self.last_read {
             Some((_, shown)) if *shown == figures => None,
@@ -99,7 +113,9 @@ impl OpenPage {
         if let Some(new) = &heading {
             self.heading.clone_from(&new.version);
         }
-        let message = sse_message(&Update { numbers, heading, orders });
+        // The board is large, so it waits for the next read of the orders if one is due.
+        let board = self.next_read.is_none().then_some(board);
+        let message = sse_message(&Update { numbers, chart, board, heading, orders });
         Some([format!("id: {}\n", self.heading).as_bytes(), &message].concat().into())
     }
 }

@@ -3,90 +3,105 @@
 use askama::Template;
 use jiff::Timestamp;
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStats, Item, SalesMinute};
-use livedrop_proto::rest::entries::DetailedStats;
+use livedrop_proto::rest::drops::{DropStats, SalesMinute};
 use livedrop_proto::rest::models::Drop;
-use livedrop_proto::rest::sales::{ItemSales, SalesSummary};
+use livedrop_proto::rest::sales::SalesSummary;
 use livedrop_texts::{t, text};
 
-use super::demand::Demand;
+use super::board::{Board, Filter};
+use super::items::table::Listed;
 use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::chart::{Chart, Series};
 use crate::studio::period::Period;
 use crate::studio::revenue;
-use crate::studio::wording::item_name;
 use crate::views::drop_view::DropView;
 use crate::views::early_access;
 
 /// The last hour and the current minute.
 const MINUTES: usize = 61;
-/// More variants than these would push the orders out of sight. Another page has all.
-pub(super) const VARIANTS_MAX: usize = 20;
+/// The bar has a cell for each unit, or this many for a larger drop.
+const CELLS_MAX: u64 = 40;
+
+/// The parts of a drop's page that are made from its statistics.
+pub struct Sales {
+    pub numbers: Numbers,
+    pub board: Board,
+    pub chart: SalesChart,
+}
 
 #[derive(Template)]
 #[template(path = "studio/drop/numbers.html")]
 pub struct Numbers {
     drop: DropView,
-    /// The names of the first items. Empty if it sells one product without variants.
-    names: Vec<String>,
-    /// What refunds have left of the sales of these items.
-    amounts: Vec<Option<String>>,
-    table_title: &'static str,
-    /// Takes the place of sales until a drop with a waiting room opens.
-    demand: Option<Demand>,
     pub stats: DropStats,
     pub to_ship: u64,
-    /// Its label, amount and note.
-    revenue: (&'static str, String, &'static str),
-    /// The share of reservations that were paid, in percent.
-    conversion: Option<u32>,
-    /// With its title. Absent without sales.
-    chart: Option<(&'static str, Chart)>,
+    /// Its label and amount.
+    revenue: (&'static str, String),
 }
 
 impl askama::filters::HtmlSafe for Numbers {}
 
-impl Numbers {
-    pub async fn load(context: &RequestContext, drop: &Drop) -> Result<Self, PageError> {
-        let (DetailedStats { stats, waiting_per_item, .. }, summary) = tokio::try_join!(
+#[derive(Template)]
+#[template(path = "studio/drop/chart.html")]
+pub struct SalesChart {
+    /// With its title. Absent without sales.
+    chart: Option<(&'static str, Chart)>,
+    /// The share of reservations that were paid, in percent.
+    conversion: Option<u32>,
+}
+
+impl askama::filters::HtmlSafe for SalesChart {}
+
+impl Sales {
+    pub async fn load(context: &RequestContext, drop: &Drop, filter: Filter) -> Result<Self, PageError> {
+        let (detailed, summary) = tokio::try_join!(
             early_access::load_detailed_stats(context, drop, None),
             revenue::of_drop(context, &drop.id)
         )?;
-        let (now, currency) = (context.current_time(), &drop.product.price.currency);
-        let revenue = match &summary {
-            Some(summary) => (t("figure-revenue"), revenue::total_of_drop(summary, currency), t("watch-revenue-note")),
-            None => (t("watch-charged"), format::money(&charged(&stats, currency)), t("watch-charged-note")),
+        let board = Board::new(&Listed::new(drop, &detailed).with_sales(summary.as_ref()), filter);
+
+        let stats = detailed.stats;
+        let now = context.current_time();
+        let chart = SalesChart {
+            chart: chart_by_minute(&stats.per_minute, now).or_else(|| summary.as_ref().and_then(chart_by_day)),
+            conversion: stats.hold_conversion.map(|share| (share * 100.0).round() as u32),
         };
-        let is_plain = drop.item_details.is_empty() && matches!(&drop.items[..], [only] if only.sku == DEFAULT_SKU);
-        let demand = Demand::of(drop, &waiting_per_item, is_plain);
-        let named = if is_plain || demand.is_some() { 0 } else { drop.items.len().min(VARIANTS_MAX) };
-        let sales = summary.as_ref().and_then(|summary| summary.items.as_deref());
-        Ok(Numbers {
-            amounts: stats.items.iter().take(named).map(|item| after_refunds(item, sales?)).collect(),
-            names: (0..named).map(|index| item_name(drop, index)).collect(),
-            table_title: t(super::items::title(drop)),
+
+        let currency = &drop.product.price.currency;
+        let revenue = match &summary {
+            Some(summary) => (t("figure-revenue"), revenue::total_of_drop(summary, currency)),
+            None => (t("watch-charged"), format::money(&charged(&stats, currency))),
+        };
+        let numbers = Numbers {
             drop: early_access::view(drop, Some(&stats), now),
             to_ship: summary.as_ref().map_or(0, |summary| summary.counts.to_ship),
-            demand,
             revenue,
-            conversion: stats.hold_conversion.map(|share| (share * 100.0).round() as u32),
-            chart: chart_by_minute(&stats.per_minute, now).or_else(|| summary.as_ref().and_then(chart_by_day)),
             stats,
-        })
+        };
+        Ok(Sales { numbers, board, chart })
     }
+}
 
-    fn variants(&self) -> Vec<(&String, &Item)> {
-        self.names.iter().zip(&self.drop.items).collect()
-    }
-
-    fn amount(&self, row: impl std::borrow::Borrow<usize>) -> Option<&str> {
-        self.amounts.get(*row.borrow())?.as_deref()
-    }
-
-    fn hidden_variants(&self) -> usize {
-        self.drop.items.len().saturating_sub(VARIANTS_MAX)
+impl Numbers {
+    /// The class of each cell of the bar. The first sale fills a cell, and only the last unit fills the last one.
+    fn cells(&self) -> Vec<&'static str> {
+        let stock = self.drop.stock();
+        let sold = self.drop.sold();
+        let taken = sold + self.drop.held();
+        let cells = stock.min(CELLS_MAX);
+        let class = |cell: u64| {
+            let unit = cell * (stock - 1) / (cells - 1).max(1);
+            if unit < sold {
+                "is-sold"
+            } else if unit < taken {
+                "is-held"
+            } else {
+                ""
+            }
+        };
+        (0..cells).map(class).collect()
     }
 }
 
@@ -94,16 +109,6 @@ impl Numbers {
 pub fn charged(stats: &DropStats, currency: &str) -> Money {
     let sum = |amounts: &[Money]| amounts.iter().map(|money| money.amount).sum::<u64>();
     Money { amount: sum(&stats.revenue).saturating_sub(sum(&stats.refunded)), currency: currency.to_owned() }
-}
-
-/// `1 refunded · €40`. Refunded units count as sold in the stock unless they were restocked.
-fn after_refunds(item: &Item, sales: &[ItemSales]) -> Option<String> {
-    let sales = sales.iter().find(|sales| sales.sku == item.sku);
-    let refunded = item.sold.saturating_sub(sales.map_or(0, |sales| sales.units));
-    let refunded = (refunded > 0).then(|| text("sales-units-refunded").with("count", refunded).to_string());
-    let amount = sales.filter(|sales| sales.amount.amount > 0).map(|sales| format::money(&sales.amount));
-    let parts: Vec<String> = refunded.into_iter().chain(amount).collect();
-    (!parts.is_empty()).then(|| parts.join(" · "))
 }
 
 /// The units sold in each minute, the current one last.

@@ -14,7 +14,7 @@ use super::form::{PlanForm, submitted};
 use super::items::{Cell, ItemsView, Origin, TABLE};
 use super::rates::Rates;
 use super::stock::Stock;
-use super::{drafts, sources};
+use super::{drafts, shelf, sources};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
@@ -105,6 +105,7 @@ impl<'a> NewRows<'a> {
         if drop.items.len() + stock.main.len() > ITEMS_MAX {
             checker.errors.add(TABLE, text("items-error-many").with("count", ITEMS_MAX));
         }
+        shelf::check(context, &mut checker, &stock).await?;
         if checker.errors.is_empty() {
             drafts::complete(context, &mut checker, &stock).await?;
         }
@@ -120,8 +121,12 @@ impl<'a> NewRows<'a> {
 
     pub async fn view(&self, context: &RequestContext, errors: &FieldErrors) -> Result<NewRowsView, PageError> {
         let drop = self.drop;
+        let form = shelf::refreshed(context, &self.form).await?;
+        let mut items = ItemsView::new(&form, errors, &drop.product.price.currency, context.bucket().is_some());
+        // The table above has one box for all prices of the page.
+        items.this_drop_only = None;
         Ok(NewRowsView {
-            items: ItemsView::new(&self.form, errors, &drop.product.price.currency, context.bucket().is_some()),
+            items,
             finder: Finder::load(context, &self.form).await?,
             draft: self.form.get(Field::Draft).to_owned(),
             known: drop.items.len(),

@@ -20,10 +20,10 @@ use super::items::{ItemRow, Origin, TABLE};
 use super::preview::Preview;
 use super::rates::{self, Rates};
 use super::rerun::{self, Original};
-use super::sources::{self, PICK};
+use super::sources::{self, PICK, WHOLE_SHELF};
 use super::stock::{Stock, units};
 use super::summary::Summary;
-use super::{drafts, page, rerun_dates, variants};
+use super::{drafts, page, rerun_dates, shelf, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -35,7 +35,8 @@ use crate::studio::products::{self, ProductParams};
 
 type Fields = Vec<(String, String)>;
 
-/// The form with the products `?product=` or `?pick=`, an empty one for `?items=on`, or a rerun of `?from=`, with
+/// The form with the products `?product=` or `?pick=`, with everything on the shelf for `?shelf=all`,
+/// an empty one for `?items=on`, or a rerun of `?from=`, with
 /// `&unsold=1` of what is left of it; without any of them, the picker. Other parameters fill in the fields of their name.
 pub async fn show(
     context: RequestContext,
@@ -65,7 +66,7 @@ pub async fn show(
             return products::pick(&context, params, true).await;
         }
         products.insert(0, product);
-    } else if original.is_none() && given(TABLE).is_none() && given(PICK).is_none() {
+    } else if original.is_none() && given(TABLE).is_none() && given(PICK).is_none() && given(WHOLE_SHELF).is_none() {
         return products::pick(&context, params, false).await;
     }
     // A drop of one product that had no price of its own runs again at that of the product.
@@ -106,6 +107,7 @@ pub async fn show(
         variants::reprice(&mut form.items, &product);
     }
     let mut errors = FieldErrors::default();
+    sources::add_shelves(&context, &mut products).await?;
     sources::add_products(&mut form, &products, &currency, &mut errors);
     // A link has no rows that could replace these.
     let filled_in: Fields = fields.iter().filter(|(name, _)| name != TABLE).cloned().collect();
@@ -244,6 +246,13 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
         early.starts_at = checker.with_zone(times.early_starts.or(at_once));
         // The id follows once the main drop exists.
         early.units_from = has_first_pick.then(UnitsFrom::default);
+        for item in early.drop_items.iter_mut().flatten() {
+            // The main drop has corrected the prices, and taken the units that it hands on.
+            item.corrects_price = false;
+            if has_first_pick {
+                item.from_shelf = None;
+            }
+        }
         // Without its own, it follows the main drop's when they are corrected.
         (early.price, early.message_after_payment) = (None, None);
     }
@@ -266,6 +275,7 @@ async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<
             None => None,
         };
     let mut plan = plan(context, checker, product.as_ref());
+    shelf::check(context, checker, &plan.stock).await?;
     if checker.errors.is_empty() {
         plan.main.units_from = rerun::units_for(context, &plan.main, checker.form).await?;
         drafts::complete(context, checker, &plan.stock).await?;
@@ -282,10 +292,6 @@ async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<
         }
         Err(error) if error.code() == Some(code::IDEMPOTENCY_KEY_REUSED) => {
             checker.errors.add_general(t("planner-error-sent-before"));
-        }
-        Err(PageError::Refused(problem)) if problem.code == code::SOLD_OUT => {
-            // The detail names the item, so that the seller can remove its row.
-            checker.errors.add_general(format!("{} {}", t("rerun-error-moved"), problem.detail));
         }
         Err(error) => {
             let form = checker.form;

@@ -19,6 +19,7 @@ use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::items::{Cell, ItemRow, TABLE};
 use super::rates::Rates;
+use super::shelf;
 use super::sources;
 use super::stock::{Stock, units};
 use super::{drafts, opened, page, turns, variants};
@@ -59,6 +60,7 @@ pub async fn save(
     let is_upcoming = drop.status == DropStatus::Upcoming;
     let has_new_rows =
         is_upcoming && sources::update(&context, &mut form, (&fields, files), currency, &mut errors).await?;
+    shelf::note_units_in_drop(&mut form.items, &current.items);
     if form.press(&fields) || has_new_rows {
         return render(&context, &drop, &form, &errors).await;
     }
@@ -72,6 +74,7 @@ pub async fn save(
     change.draw_at = checker.with_zone(closes);
     let round_at = closes.and_then(|closes| closes.checked_add(Duration::from_secs(context.draw_delay_s())).ok());
     check_runners_up(&mut checker, &current, &drop, &change, round_at, ends);
+    shelf::check(&context, &mut checker, &stock).await?;
     // Setting units aside changes the ETag, but not the part of it that the API compares.
     let is_stale = form.get(Field::Version) != current.get(Field::Version);
     if checker.errors.is_empty() && is_upcoming && (!is_stale || change == ChangeDrop::default()) {
@@ -96,7 +99,7 @@ pub async fn save(
     if errors.is_empty() && !has_stale_stock {
         let has_table = submitted(&fields, TABLE).is_some();
         let removed = if has_table { removed_early_skus(&drop, &change) } else { Vec::new() };
-        early_quantities::lower(&context, &drop, &stock.lowered, &removed, &mut errors).await?;
+        early_quantities::lower(&context, &drop, &stock.lowered, &removed, false, &mut errors).await?;
     }
     if !errors.is_empty() {
         return render(&context, &drop, &form, &errors).await;
@@ -151,6 +154,8 @@ async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), Pa
     } else {
         form.items = sources::rows_of(context, &drop).await?.into_iter().map(|found| found.row).collect();
         add_early_units(context, &drop, &mut form.items).await?;
+        let stored = form.items.clone();
+        shelf::note_units_in_drop(&mut form.items, &stored);
     }
     Ok((drop, form))
 }
@@ -333,5 +338,8 @@ fn change_items(checker: &mut Checker, change: &mut ChangeDrop, current: &PlanFo
         }
         _ => Some(stock.main.clone()),
     };
+    if change.price.is_some() || change.drop_items.is_some() {
+        change.this_drop_only = Some(form.has(Field::ThisDropOnly));
+    }
     stock
 }

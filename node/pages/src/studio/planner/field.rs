@@ -100,6 +100,8 @@ fields! {
     }
     /// `on` or `off` where that differs from the rule that a drop with several items has a cart.
     Cart = "cart" { stored: unusual_cart }
+    /// `on` if the products keep their prices, whatever is typed in the table.
+    ThisDropOnly = "this_drop_only" {}
     /// `on` for a timed edition.
     Edition = "edition" { stored: |drop| drop.is_timed_edition().then(|| "on".to_owned()) }
     /// Empty while it follows the stock.

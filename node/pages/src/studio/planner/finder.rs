@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 
 use askama::Template;
 use askama::filters::HtmlSafe;
+use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
+use livedrop_texts::{t, text};
 
 use super::field::Field;
 use super::form::PlanForm;
@@ -22,6 +24,9 @@ const QUERY_MAX: usize = 200;
 pub struct Finder {
     query: String,
     products: Vec<Found>,
+    /// The one-off pieces that are sold or gone.
+    sold: Vec<Found>,
+    has_shelf: bool,
     /// The cursor of the next page.
     next: Option<String>,
 }
@@ -32,8 +37,34 @@ struct Found {
     id: String,
     name: String,
     thumbnail: String,
-    price: String,
-    is_listed: bool,
+    /// `€24 · 6 on your shelf`
+    caption: String,
+}
+
+impl Found {
+    fn new(product: &Product, is_listed: bool) -> Self {
+        let mut parts = vec![format::money(&product.price)];
+        if is_listed {
+            parts.push(t("items-listed").to_owned());
+        } else if on_shelf(product) > 0 {
+            parts.push(text("script-units-on-shelf").with("count", on_shelf(product)).to_string());
+        }
+        Found {
+            id: product.id.clone(),
+            name: product.name.clone(),
+            thumbnail: ItemRow::of(product).image_url(160),
+            caption: parts.join(" · "),
+        }
+    }
+}
+
+fn on_shelf(product: &Product) -> u64 {
+    product.shelf.as_ref().map_or(0, |shelf| shelf.total(|count| count.on_shelf))
+}
+
+fn is_sold_piece(product: &Product) -> bool {
+    let Some(shelf) = &product.shelf else { return false };
+    shelf.one_off && shelf.total(|count| count.on_shelf + count.in_drops()) == 0
 }
 
 impl Finder {
@@ -44,17 +75,18 @@ impl Finder {
         let wanted = ListOwnProducts::builder()
             .maybe_q(Some(query.as_str()).filter(|query| !query.is_empty()))
             .maybe_cursor(Some(cursor).filter(|cursor| !cursor.is_empty()))
+            .units(true)
             .limit(PAGE_SIZE)
             .build();
         let page = context.api().get(op::ListOwnProducts::new().with_query(wanted)).await?;
         let listed: BTreeSet<&str> = form.items.iter().map(|row| row.product.as_str()).collect();
-        let products = page.items.into_iter().map(|product| Found {
-            thumbnail: ItemRow::of(&product).image_url(160),
-            price: format::money(&product.price),
-            is_listed: listed.contains(product.id.as_str()),
-            id: product.id,
-            name: product.name,
-        });
-        Ok(Some(Finder { query, products: products.collect(), next: page.next_cursor }))
+        let found = |product: &Product| Found::new(product, listed.contains(product.id.as_str()));
+        Ok(Some(Finder {
+            query,
+            products: page.items.iter().filter(|product| !is_sold_piece(product)).map(found).collect(),
+            sold: page.items.iter().filter(|product| is_sold_piece(product)).map(found).collect(),
+            has_shelf: page.items.iter().any(|product| on_shelf(product) > 0),
+            next: page.next_cursor,
+        }))
     }
 }

@@ -18,6 +18,8 @@ pub struct PlanForm {
     /// Without email, nobody can confirm an address. An answer then sets the rest of what it stands for.
     pub lacks_mail: bool,
     pub items: Vec<ItemRow>,
+    /// Whether everything is made fresh, so that no units come from the shelf.
+    pub ignores_shelf: bool,
     /// Whether the seller has asked for the table's optional columns.
     pub wants_all_columns: bool,
     pub rates: Rows<4>,
@@ -30,6 +32,7 @@ impl PlanForm {
             values: std::array::from_fn(|_| String::new()),
             lacks_mail: false,
             items: Vec::new(),
+            ignores_shelf: false,
             wants_all_columns: false,
             rates: Rows::new(&rates::RATES, Vec::new()),
             slots: Rows::new(&pickup::SLOTS, Vec::new()),

@@ -14,6 +14,7 @@ use livedrop_texts::t;
 use super::descriptions;
 use super::field::Field;
 use super::form::PlanForm;
+use super::shelf::RowShelf;
 use crate::render::format::plain_amount;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::products;
@@ -57,7 +58,7 @@ pub enum Cell {
 }
 
 impl Cell {
-    const ALL: [Cell; 8] = [
+    pub const ALL: [Cell; 8] = [
         Cell::Name,
         Cell::Variant,
         Cell::Description,
@@ -109,6 +110,9 @@ pub struct ItemRow {
     /// Whether the description is in its cell. An earlier form has none, and a long one leaves some out.
     pub has_description: bool,
     pub is_cover: bool,
+    pub shelf: RowShelf,
+    /// The price that was filled in. Another one corrects that of its product.
+    pub first_price: String,
     cells: [String; Cell::ALL.len()],
 }
 
@@ -133,9 +137,6 @@ impl ItemRow {
     /// A row for each variant of the product, or else one for itself.
     pub fn all_of(product: &Product) -> Vec<Self> {
         let row = ItemRow::of(product);
-        if product.variants.is_empty() {
-            return vec![row];
-        }
         let variants = product.variants.iter().map(|variant| {
             let price = plain_amount(variant.price.as_ref().unwrap_or(&product.price));
             let mut own = row.clone().with(Cell::Variant, &variant.name).with(Cell::Price, price);
@@ -145,7 +146,22 @@ impl ItemRow {
             }
             own
         });
-        variants.collect()
+        let mut rows: Vec<ItemRow> = variants.collect();
+
+        // The shelf also has the sizes that were only typed into a drop.
+        if let Some(shelf) = &product.shelf {
+            for count in &shelf.counts {
+                let name = count.variant.as_deref().unwrap_or_default();
+                let is_worth_showing = count.on_shelf > 0 || shelf.one_off && count.made > 0;
+                if is_worth_showing && product.variants.iter().all(|variant| variant.name != name) {
+                    rows.push(row.clone().with(Cell::Variant, name));
+                }
+            }
+        }
+        if rows.is_empty() {
+            rows.push(row);
+        }
+        rows
     }
 
     /// Shows the image of its variant, or none, in place of that of its product.
@@ -178,7 +194,8 @@ impl ItemRow {
 
     /// A row for another variant of its product, which has yet to be named.
     pub fn sibling(&self) -> Self {
-        ItemRow { sku: String::new(), is_cover: false, ..self.clone() }.with(Cell::Variant, "").with(Cell::Early, "")
+        let row = ItemRow { sku: String::new(), is_cover: false, shelf: RowShelf::default(), ..self.clone() };
+        row.with(Cell::Variant, "").with(Cell::Early, "")
     }
 
     /// Whether both give the drop the same item. The description and the cover are no part of that.
@@ -197,15 +214,27 @@ impl ItemRow {
     }
 
     /// What is not typed, for one hidden field. `items.js` reads and writes it too.
-    fn carried(&self) -> String {
+    pub fn carried(&self) -> String {
         let origin = Origin::NAMES.into_iter().find(|(origin, _)| *origin == self.origin).map_or("", |(_, name)| name);
         let pictures = self.pictures.join(",");
-        [self.product.as_str(), origin, &self.picture, &pictures, &self.image, &self.sku, &self.described].join("\t")
+        let on_shelf = self.shelf.on_shelf.map(|count| count.to_string()).unwrap_or_default();
+        [
+            self.product.as_str(),
+            origin,
+            &self.picture,
+            &pictures,
+            &self.image,
+            &self.sku,
+            &self.described,
+            &on_shelf,
+            &self.first_price,
+        ]
+        .join("\t")
     }
 
     fn take_over(&mut self, carried: &str) {
-        let mut parts = carried.splitn(7, '\t').map(str::to_owned);
-        let [product, origin, picture, pictures, image, sku, described] =
+        let mut parts = carried.splitn(9, '\t').map(str::to_owned);
+        let [product, origin, picture, pictures, image, sku, described, on_shelf, first_price] =
             std::array::from_fn(|_| parts.next().unwrap_or_default());
         let origin = Origin::NAMES.into_iter().find(|(_, name)| *name == origin).map(|(origin, _)| origin);
         self.pictures = pictures.split(',').filter(|id| !id.is_empty()).map(str::to_owned).collect();
@@ -215,6 +244,8 @@ impl ItemRow {
         self.image = image;
         self.sku = sku;
         self.described = described;
+        self.shelf.on_shelf = on_shelf.parse().ok();
+        self.first_price = first_price;
     }
 }
 
@@ -240,6 +271,8 @@ pub fn receive(fields: &[(String, String)]) -> Vec<ItemRow> {
         let Ok(index) = rest[column.len()..].parse() else { continue };
         if column.is_empty() {
             rows.entry(index).or_default().take_over(value);
+        } else if column == "_another" {
+            rows.entry(index).or_default().shelf.is_another = !value.is_empty();
         } else if let Some(cell) = Cell::ALL.into_iter().find(|cell| column.strip_prefix('_') == Some(cell.spec().0)) {
             let row = rows.entry(index).or_default();
             if cell == Cell::Description {
@@ -282,6 +315,8 @@ pub struct ItemsView {
     has_bucket: bool,
     offers_cover: bool,
     has_all_columns: bool,
+    /// Whether the box is ticked that keeps prices from the products. Absent if no price can reach one.
+    pub this_drop_only: Option<bool>,
     error: Option<String>,
 }
 
@@ -305,6 +340,10 @@ struct RowView {
     has_variant: bool,
     is_cover: bool,
     cells: Vec<CellView>,
+    shelf: RowShelf,
+    first_price: String,
+    split: String,
+    question: Option<String>,
     error: String,
 }
 
@@ -338,7 +377,11 @@ impl ItemsView {
         let mut seen = BTreeSet::new();
         let indexed = rows.iter().enumerate().map(|(index, row)| (Some(index), row)).chain([(None, &model)]);
         let views = indexed.map(|(index, row)| {
-            let error_of = |cell: Cell| index.and_then(|index| errors.of(&cell.field(index)));
+            let error_of = |cell: Cell| match &row.shelf.change {
+                Some(change) if cell == Cell::Units => Some(change.as_str()),
+                _ => index.and_then(|index| errors.of(&cell.field(index))),
+            };
+            let is_skipped = row.get(Cell::Units) == "0";
             let has_siblings = counts.get(row.product.as_str()).is_some_and(|count| *count > 1);
             let is_further = has_siblings && !seen.insert(row.product.clone());
             let cell = |cell: Cell| {
@@ -367,6 +410,10 @@ impl ItemsView {
                 has_variant: has_siblings || !row.get(Cell::Variant).is_empty() || error_of(Cell::Variant).is_some(),
                 is_cover: row.is_cover,
                 cells: cells.iter().copied().map(cell).collect(),
+                shelf: row.shelf.clone(),
+                first_price: row.first_price.clone(),
+                split: row.split(),
+                question: if is_skipped { None } else { row.shelf.question.clone() },
                 error: Cell::ALL.into_iter().filter_map(error_of).collect::<Vec<_>>().join(" "),
             }
         });
@@ -374,6 +421,7 @@ impl ItemsView {
             let (name, label, _) = cell.spec();
             ColumnView { name, label: t(label) }
         };
+        let has_priced_products = rows.iter().any(|row| !row.first_price.is_empty());
         ItemsView {
             rows: views.collect(),
             columns: cells.iter().map(column).collect(),
@@ -382,6 +430,7 @@ impl ItemsView {
             has_bucket,
             offers_cover: false,
             has_all_columns,
+            this_drop_only: has_priced_products.then(|| form.has(Field::ThisDropOnly)),
             error: errors.of(TABLE).map(str::to_owned),
         }
     }

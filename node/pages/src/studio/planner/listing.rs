@@ -58,6 +58,7 @@ impl Checker<'_> {
                 .maybe_picture_id(Some(row.picture.as_str()).filter(|id| !id.is_empty()))
                 .maybe_product_limit(limit.and_then(|limit| u32::try_from(limit).ok()))
                 .build();
+            item.corrects_price = self.corrects_price(row, &item);
             self.set_shipping(&mut item, index);
             stock.rows.insert(item.sku.clone(), index);
             if row.is_cover {
@@ -80,6 +81,16 @@ impl Checker<'_> {
             stock.main = std::mem::take(&mut stock.early);
         }
         stock
+    }
+
+    /// Whether the price that was typed for a new item becomes that of its product.
+    fn corrects_price(&self, row: &ItemRow, item: &NewDropItem) -> bool {
+        // An edit says that once, for all of its items.
+        let is_edit = self.form.has(Field::Version);
+        if is_edit || row.origin != Origin::Catalog || self.form.has(Field::ThisDropOnly) {
+            return false;
+        }
+        parse_amount(&row.first_price, self.currency).is_ok_and(|first| item.price != Some(first))
     }
 
     fn set_shipping(&mut self, item: &mut NewDropItem, index: usize) {

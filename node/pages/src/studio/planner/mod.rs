@@ -33,6 +33,7 @@ mod rates;
 pub mod rerun;
 mod rerun_dates;
 mod rows;
+mod shelf;
 mod sources;
 mod stock;
 mod summary;

@@ -1,13 +1,12 @@
 //! The page with the planner's form.
 
 use askama::Template;
-use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::OwnDrops;
 
-use super::cover::{self, CoverChoice};
 use super::demand::{Answer, DEMAND};
+use super::effects::Effects;
 use super::field::Field;
 use super::finder::Finder;
 use super::form::PlanForm;
@@ -15,16 +14,16 @@ use super::items::{ItemsView, Origin};
 use super::kept::{self, KeptOption};
 use super::places::place_names;
 use super::preview::Preview;
-use super::rates::fixed_places;
 use super::rerun::RerunNotice;
 use super::rows::RowsView;
+use super::shelf;
 use super::summary::Summary;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::product::currencies;
-use crate::studio::wording::{drop_price, duration};
+use crate::studio::wording::duration;
 
 #[derive(Template)]
 #[template(path = "studio/planner/page.html")]
@@ -36,20 +35,15 @@ struct PlannerPage<'a> {
     errors: &'a FieldErrors,
     /// Of the drop that is edited.
     name: &'a str,
-    /// Of a drop that has opened.
-    price: String,
     currency: &'a str,
     /// What the drop can be priced in, with whether each is selected. Empty once a product has decided that.
     currencies: Vec<(&'a str, bool)>,
-    /// Absent once the drop has opened.
-    table: Option<ItemsView>,
+    items: ItemsView,
     finder: Option<Finder>,
     preview: Option<Preview>,
     rerun: Option<RerunNotice>,
     /// Whether programs of the creator may meet their first order with several lines.
     warns_of_lines: bool,
-    /// The countries that a drop which has opened ships to. Empty if none can be added.
-    fixed_countries: String,
     rates: RowsView,
     slots: RowsView,
     places: Vec<String>,
@@ -57,15 +51,11 @@ struct PlannerPage<'a> {
     draw_delay: String,
     /// Only a new drop has one.
     summary: Option<Summary>,
-    covers: Vec<CoverChoice<'a>>,
+    effects: Effects,
     /// To the question about demand.
     answers: Vec<Answer>,
     kept: Vec<KeptOption<'a>>,
     is_new: bool,
-    /// It has opened, so only its rules can change.
-    is_selling: bool,
-    /// Only its message can change.
-    has_ended: bool,
     /// It is the early access of another drop, which decides its limit, protection and end.
     is_early: bool,
     /// The drop that is linked to the edited one: its main drop or its early access.
@@ -89,15 +79,12 @@ pub async fn render(
     errors: &FieldErrors,
     preview: Option<Preview>,
 ) -> Result<Page, PageError> {
+    let form = &shelf::refreshed(context, form).await?;
     let currency = drop.map_or(form.get(Field::Currency), |drop| drop.product.price.currency.as_str());
-    let is_selling = drop.is_some_and(|drop| drop.status != DropStatus::Upcoming);
-    let finder = if is_selling { None } else { Finder::load(context, form).await? };
-    let gains_cart = !is_selling && !form.is(Field::Cart, "off") && !drop.is_some_and(Drop::has_cart);
+    let finder = Finder::load(context, form).await?;
+    let gains_cart = !form.is(Field::Cart, "off") && !drop.is_some_and(Drop::has_cart);
     let warns_of_lines = gains_cart && is_first_cart_of_integrator(context).await;
-    let table = || {
-        let view = ItemsView::new(form, errors, currency, context.bucket().is_some());
-        view.with_cover(form.get(Field::Cover))
-    };
+    let items = ItemsView::new(form, errors, currency, context.bucket().is_some());
     let has_currency = drop.is_some() || form.items.iter().any(|row| row.origin == Origin::Catalog);
     let back_url = drop.map_or_else(|| "/studio/drops".to_owned(), |drop| format!("/studio/drops/{}", drop.id));
     let page = PlannerPage {
@@ -107,26 +94,22 @@ pub async fn render(
         form,
         errors,
         name: drop.map(Drop::name).unwrap_or_default(),
-        price: drop.map(drop_price).unwrap_or_default(),
         currency,
         currencies: if has_currency { Vec::new() } else { currencies(currency) },
-        table: (!is_selling).then(table),
+        items: items.with_cover(form.get(Field::Cover)),
         finder,
         preview,
         rerun: RerunNotice::load(context, form).await?,
         warns_of_lines,
-        fixed_countries: drop.filter(|_| is_selling).map(fixed_places).unwrap_or_default(),
         rates: form.rates.view(errors),
         slots: form.slots.view(errors),
         places: place_names(),
         draw_delay: duration(context.draw_delay_s()),
         summary: drop.is_none().then(|| Summary::of(form, currency, context.now())),
-        covers: drop.filter(|_| is_selling).map(|drop| cover::choices(form, drop)).unwrap_or_default(),
+        effects: Effects::of(drop),
         answers: form.answers(drop),
         kept: kept::options(form, drop),
         is_new: drop.is_none(),
-        is_selling,
-        has_ended: drop.is_some_and(|drop| drop.status == DropStatus::Ended),
         is_early: drop.is_some_and(|drop| drop.main_drop_id.is_some()),
         linked_id: drop.and_then(|drop| drop.main_drop_id.as_deref().or(drop.early_drop_id.as_deref())),
     };

@@ -7,6 +7,8 @@ use futures_util::future::try_join_all;
 use livedrop_proto::rest::items::ITEMS_MAX;
 use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::planning::ListOwnProducts;
+use livedrop_proto::rest::shelf::ShelfPlace;
 use livedrop_texts::text;
 
 use super::drafts;
@@ -20,6 +22,10 @@ use crate::studio::wording::item_details;
 
 /// The name of the checkboxes of products.
 pub const PICK: &str = "pick";
+/// The parameter of a link, and the intent of a button, that picks everything on the shelf.
+pub const WHOLE_SHELF: &str = "shelf";
+/// How many pages of products are searched for those on the shelf.
+const SHELF_PAGES_MAX: usize = 200;
 
 /// The visitor's products that are ticked in a form or a link.
 pub async fn picked(context: &RequestContext, fields: &[(String, String)]) -> Result<Vec<Product>, PageError> {
@@ -29,8 +35,38 @@ pub async fn picked(context: &RequestContext, fields: &[(String, String)]) -> Re
         .map(|(_, id)| id.as_str())
         .take(ITEMS_MAX)
         .collect();
-    let products = load_all(context, ids).await?;
+    let mut products = load_all(context, ids).await?;
+    if submitted(fields, WHOLE_SHELF).is_some() || submitted(fields, "intent") == Some(WHOLE_SHELF) {
+        products.extend(all_on_shelf(context).await?);
+    }
     Ok(products.into_iter().filter(|product| !product.retired).collect())
+}
+
+/// Oldest first, as an imported file had them. It stops once there are more than a drop can have.
+async fn all_on_shelf(context: &RequestContext) -> Result<Vec<Product>, PageError> {
+    let mut products = Vec::new();
+    let mut cursor: Option<String> = None;
+    for _ in 0..SHELF_PAGES_MAX {
+        let query = ListOwnProducts::builder().place(ShelfPlace::OnShelf).maybe_cursor(cursor).limit(100).build();
+        let page = context.api().get(op::ListOwnProducts::new().with_query(query)).await?;
+        products.extend(page.items);
+        cursor = page.next_cursor;
+        if cursor.is_none() || products.len() > ITEMS_MAX {
+            break;
+        }
+    }
+    products.reverse();
+    Ok(products)
+}
+
+/// Gives products their shelves, which know variants that they do not list.
+pub async fn add_shelves(context: &RequestContext, products: &mut [Product]) -> Result<(), PageError> {
+    let ids: Vec<String> = products.iter().map(|product| product.id.clone()).collect();
+    let shelves = crate::studio::shelf::load(context, &ids).await?;
+    for product in products {
+        product.shelf = shelves.get(&product.id).cloned();
+    }
+    Ok(())
 }
 
 async fn load_all(context: &RequestContext, ids: Vec<&str>) -> Result<Vec<Product>, PageError> {
@@ -81,7 +117,8 @@ pub async fn update(
     {
         drafts::discard(context, &row.product).await?;
     }
-    let products = picked(context, fields).await?;
+    let mut products = picked(context, fields).await?;
+    add_shelves(context, &mut products).await?;
     add_products(form, &products, currency, errors);
     let has_new_rows = !products.is_empty() || !files.is_empty();
     let photos: Vec<Option<Bytes>> = files.into_iter().map(Some).chain((intent == "piece").then_some(None)).collect();

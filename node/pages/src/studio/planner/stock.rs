@@ -67,18 +67,23 @@ impl Checker<'_> {
             stock.lowered.push(EarlyQuantity { sku: item.sku.clone(), field, shown: early, wanted: total });
         }
         let rest = total.saturating_sub(early);
-        let with_units = |units: u64| {
+        let from_shelf = if form.ignores_shelf { 0 } else { row.units_from_shelf() };
+        let with_units = |units: u64, from_shelf: u64| {
             let mut part = item.clone();
             part.stock = Some(units);
+            // An explicit 0 says that this is not the one-off piece that was made before.
+            if from_shelf > 0 || row.shelf.is_another {
+                part.from_shelf = Some(from_shelf);
+            }
             part
         };
         // The main drop of an edit keeps the items whose units are all in early access.
         // An item that is skipped stays too.
         if rest > 0 || is_edited || total == 0 {
-            stock.main.push(with_units(rest));
+            stock.main.push(with_units(rest, from_shelf.min(rest)));
         }
         if early > 0 && !is_edited {
-            stock.early.push(with_units(early));
+            stock.early.push(with_units(early, from_shelf.saturating_sub(rest)));
         }
     }
 }

@@ -10,7 +10,8 @@ use super::check::Checker;
 use super::field::Field;
 use super::form::PlanForm;
 use super::stock::units;
-use crate::studio::wording::{duration, local_time, price_range};
+use crate::render::clock::Clock;
+use crate::studio::wording::{duration, price_range};
 
 #[derive(Template)]
 #[template(path = "studio/planner/summary.html")]
@@ -35,7 +36,11 @@ impl Summary {
         let slots = checker.pickup(&[]).map_or(0, |pickup| pickup.slots.len());
         let counted = |id, count: u64| (count > 0).then(|| text(id).with("count", count).to_string());
         let when = |is_so: bool, id| is_so.then(|| t(id).to_owned());
-        let at = |id, at: Option<Timestamp>| Some(text(id).with("time", local_time(at?, form.zone())).to_string());
+        // These dates are being confirmed. The time zone is named beside their fields.
+        let clock = Clock::new(now, None).with_dates();
+        let at = |id, at: Option<Timestamp>| {
+            Some(text(id).with("time", clock.time_in(at?.to_string(), form.zone())).to_string())
+        };
         let served = rates.ships_to.iter().filter(|to| !to.not_shipped);
         let countries: std::collections::BTreeSet<&str> = served.map(|to| to.country.as_str()).collect();
         let is_worldwide = countries.contains(livedrop_proto::input::country::OTHER);

@@ -11,6 +11,7 @@ use livedrop_texts::{t, text};
 
 use super::table::{Listed, ListedItem};
 use crate::render::format;
+use crate::studio::added_units;
 use crate::studio::early_quantities::EarlyQuantity;
 use crate::studio::field_errors::FieldErrors;
 
@@ -27,9 +28,14 @@ pub fn shown(item: &ListedItem) -> String {
     format!("{} {} {}", item.details.price.amount, item.quantity, item.details.sku)
 }
 
-/// By sku.
 #[derive(Default)]
-pub struct Edits(BTreeMap<String, Edit>);
+pub struct Edits {
+    by_sku: BTreeMap<String, Edit>,
+    /// Whether the products keep their prices.
+    pub this_drop_only: bool,
+    /// Whether the units that a lower quantity removes can be sold again.
+    pub to_shelf: bool,
+}
 
 /// What the drop and its early access do not have yet.
 pub struct Changes {
@@ -41,6 +47,9 @@ pub struct Changes {
 pub struct Edit {
     shown_price: u64,
     shown_quantity: u64,
+    shown_on_shelf: u64,
+    /// Whether the seller has confirmed that an added unit is not the one-off piece that is away.
+    pub is_another: bool,
     pub price: Option<String>,
     pub quantity: Option<String>,
 }
@@ -59,31 +68,39 @@ impl Edits {
             let price = price.filter(|typed| !parse_amount(typed, currency).is_ok_and(|it| it.amount == shown_price));
             let quantity = values.get(units_field(index).as_str()).map(|typed| typed.trim());
             let quantity = quantity.filter(|typed| !parse_count(typed).is_ok_and(|units| units == shown_quantity));
+            let on_shelf = values.get(format!("row_shelf{index}").as_str());
             let edit = Edit {
                 shown_price,
                 shown_quantity,
+                shown_on_shelf: on_shelf.and_then(|count| count.parse().ok()).unwrap_or_default(),
+                is_another: values.contains_key(format!("row_another{index}").as_str()),
                 price: price.map(str::to_owned),
                 quantity: quantity.map(str::to_owned),
             };
             (price.is_some() || quantity.is_some()).then_some((sku, edit))
         };
-        Edits(fields.iter().filter_map(|(name, shown)| read(name, shown)).collect())
+        Edits {
+            by_sku: fields.iter().filter_map(|(name, shown)| read(name, shown)).collect(),
+            this_drop_only: values.contains_key("this_drop_only"),
+            to_shelf: values.contains_key("to_shelf"),
+        }
     }
 
     pub fn of(&self, sku: &str) -> Option<&Edit> {
-        self.0.get(sku)
+        self.by_sku.get(sku)
     }
 
     /// Records why a row cannot be saved; the API checks the same again.
-    pub fn check(&self, listed: &Listed, errors: &mut FieldErrors) -> Changes {
+    pub fn check(&mut self, listed: &Listed, errors: &mut FieldErrors) -> Changes {
         let mut changes = Changes { own: Vec::new(), early: Vec::new() };
         let mut found = 0;
         for item in &listed.items {
-            let Some(edit) = self.of(&item.details.sku) else { continue };
+            let Some(edit) = self.by_sku.get_mut(&item.details.sku) else { continue };
             found += 1;
             let mut change = ItemChange::builder().sku(item.details.sku.as_str()).build();
             if let Some(price) = edit.new_price(item, errors) {
                 change.price = Some(price);
+                change.this_drop_only = self.this_drop_only;
                 change.expected_price = Some(item.details.price.clone());
             }
             match edit.new_quantity(item, errors) {
@@ -92,13 +109,14 @@ impl Edits {
                 Some(quantity) => {
                     change.stock = own_stock(item, quantity, &mut changes.early, errors);
                     change.expected_stock = Some(item.own.stock);
+                    change.from_shelf = edit.units_from_shelf(item, quantity, errors);
                 }
             }
             if change.price.is_some() || change.stock.is_some() || change.on_sale.is_some() {
                 changes.own.push(change);
             }
         }
-        if found < self.0.len() {
+        if found < self.by_sku.len() {
             errors.add_general(t("table-item-removed"));
         }
         changes
@@ -119,6 +137,28 @@ impl Edit {
             errors.add(&field, text("table-price-held").with("price", format::money(present)));
         }
         Some(price)
+    }
+
+    /// The part of the added units that comes from the shelf. Records if the seller has seen another part, or may not know
+    /// that the piece is away.
+    fn units_from_shelf(&mut self, item: &ListedItem, quantity: u64, errors: &mut FieldErrors) -> Option<u64> {
+        let supply = item.supply.as_ref()?;
+        let field = units_field(item.index);
+        let added = quantity.saturating_sub(item.quantity);
+        let expected = added.min(self.shown_on_shelf);
+        let present = added.min(supply.on_shelf);
+
+        if present < expected {
+            // Saving again must not turn the missing units into new ones.
+            let lowered = quantity - (expected - present);
+            self.quantity = Some(lowered.to_string());
+            errors.add(&field, added_units::lowered(supply.on_shelf, lowered));
+        } else if present > expected {
+            errors.add(&field, text("items-shelf-grown").with("count", supply.on_shelf));
+        } else if added > 0 && supply.question.is_some() && !self.is_another {
+            errors.add(&field, t("items-error-another"));
+        }
+        (added > 0).then_some(present)
     }
 
     fn new_quantity(&self, item: &ListedItem, errors: &mut FieldErrors) -> Option<u64> {

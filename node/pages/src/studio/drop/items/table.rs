@@ -4,11 +4,15 @@ use std::collections::HashMap;
 
 use askama::Template;
 use askama::filters::HtmlSafe;
+use livedrop_proto::input::parse_count;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::drops::Item;
 use livedrop_proto::rest::entries::DetailedStats;
 use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::sales::SalesSummary;
+use livedrop_proto::rest::shelf::{ShelfCount, ShelfQuery};
 use livedrop_texts::{t, text};
 use serde::Deserialize;
 
@@ -17,6 +21,7 @@ use super::is_open;
 use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::studio::added_units::{self, Supply};
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::revenue;
 use crate::studio::wording::item_details;
@@ -30,9 +35,15 @@ const UNSEARCHED_MAX: usize = 30;
 #[serde(default)]
 pub struct ItemParams {
     q: String,
+    /// Shows only this item.
+    sku: String,
 }
 
 impl ItemParams {
+    pub fn chosen_item<'a>(&self, listed: &'a Listed<'_>) -> Option<&'a ListedItem> {
+        listed.items.iter().find(|item| item.details.sku == self.sku)
+    }
+
     pub fn url(&self, path: &str) -> String {
         if self.q.is_empty() { path.to_owned() } else { format!("{path}?q={}", format::percent_encode(&self.q)) }
     }
@@ -54,17 +65,23 @@ pub struct ListedItem {
     /// The stock in `counts`. In a timed edition it is 1 while the item is on sale, and else 0.
     pub quantity: u64,
     /// The people who wait for it.
-    waiting: u64,
+    pub waiting: u64,
     /// What it has sold for, after refunds. Only for the creator.
     revenue: Option<Money>,
     /// The sold units that were refunded and not restocked. Only for the creator.
-    refunded: u64,
+    pub refunded: u64,
+    /// The count of its product or variant, and what the shelf can add to it. Only for the creator.
+    pub shelf_count: Option<ShelfCount>,
+    pub supply: Option<Supply>,
 }
 
 impl<'a> Listed<'a> {
     pub async fn load(context: &RequestContext, drop: &'a Drop) -> Result<Self, PageError> {
-        let DetailedStats { stats, waiting_per_item, .. } =
-            early_access::load_detailed_stats(context, drop, None).await?;
+        Ok(Listed::new(drop, &early_access::load_detailed_stats(context, drop, None).await?))
+    }
+
+    pub fn new(drop: &'a Drop, detailed: &DetailedStats) -> Self {
+        let DetailedStats { stats, waiting_per_item, .. } = detailed;
         let mut items = Vec::with_capacity(drop.items.len());
         for (index, (own, details)) in drop.items.iter().zip(item_details(drop).into_owned()).enumerate() {
             let with_early = stats.items.get(index).filter(|it| it.sku == own.sku && drop.early_drop_id.is_some());
@@ -78,27 +95,59 @@ impl<'a> Listed<'a> {
                 waiting: waiting_per_item.get(index).copied().filter(|_| is_open(drop)).unwrap_or_default(),
                 revenue: None,
                 refunded: 0,
+                shelf_count: None,
+                supply: None,
             });
         }
-        Ok(Listed { drop, items })
+        Listed { drop, items }
     }
 
     /// As [`load`](Self::load), for the drop's creator.
-    pub async fn with_revenue(context: &RequestContext, drop: &'a Drop) -> Result<Self, PageError> {
-        let (mut listed, summary) = tokio::try_join!(Listed::load(context, drop), revenue::of_drop(context, &drop.id))?;
-        let Some(sales) = summary.and_then(|summary| summary.items) else { return Ok(listed) };
-        let by_sku: HashMap<&str, _> = sales.iter().map(|sales| (sales.sku.as_str(), sales)).collect();
+    pub async fn for_creator(context: &RequestContext, drop: &'a Drop) -> Result<Self, PageError> {
+        let (listed, summary) = tokio::try_join!(Listed::load(context, drop), revenue::of_drop(context, &drop.id))?;
+        let mut listed = listed.with_sales(summary.as_ref());
+        if drop.is_timed_edition() {
+            return Ok(listed);
+        }
+
+        let shelves = context.api().get(op::ListShelves::new().with_query(ShelfQuery::of_drop(&drop.id))).await?;
         for item in &mut listed.items {
+            let Some(shelf) = shelves.of_product(&item.details.product_id) else { continue };
+            let Some(count) = shelves.of_item(&item.details.sku) else { continue };
+            let mut supply = Supply::of(context, &item.name(), shelf, count.variant.as_deref());
+            // A piece that is for sale in this row cannot be mistaken for the units that are added to it.
+            if item.counts.available > 0 {
+                supply.question = None;
+            }
+            item.supply = Some(supply);
+            item.shelf_count = Some(count.clone());
+        }
+        Ok(listed)
+    }
+
+    pub fn with_sales(mut self, summary: Option<&SalesSummary>) -> Self {
+        let Some(sales) = summary.and_then(|summary| summary.items.as_ref()) else { return self };
+        let by_sku: HashMap<&str, _> = sales.iter().map(|sales| (sales.sku.as_str(), sales)).collect();
+        for item in &mut self.items {
             let sales = by_sku.get(item.details.sku.as_str());
             item.revenue = sales.map(|sales| sales.amount.clone()).filter(|money| money.amount > 0);
             item.refunded = item.counts.sold.saturating_sub(sales.map_or(0, |sales| sales.units));
         }
-        Ok(listed)
+        self
     }
 }
 
 impl ListedItem {
-    fn name(&self) -> String {
+    pub fn image_url(&self, width: u32) -> String {
+        let image = ProductImage {
+            image_url: self.details.image_url.as_deref(),
+            pictures: self.details.picture_id.as_slice(),
+            ..ProductImage::default()
+        };
+        image.url(width)
+    }
+
+    pub fn name(&self) -> String {
         match &self.details.variant {
             _ if self.details.name.is_empty() => self.details.sku.clone(),
             Some(variant) => format!("{} · {variant}", self.details.name),
@@ -118,12 +167,13 @@ impl ListedItem {
             parts.push(format::money(&self.details.price));
         }
         let sold = self.counts.sold - self.refunded;
-        parts.push(match &self.revenue {
-            Some(sum) => text("table-sold-for").with("count", sold).with("amount", format::money(sum)).to_string(),
-            None => counted("edition-sold", sold),
-        });
+        if let Some(sum) = &self.revenue {
+            parts.push(text("table-sold-for").with("count", sold).with("amount", format::money(sum)).to_string());
+        } else if sold > 0 {
+            parts.push(counted("edition-sold", sold));
+        }
         parts.extend((self.refunded > 0).then(|| counted("sales-units-refunded", self.refunded)));
-        if !drop.is_timed_edition() {
+        if !drop.is_timed_edition() && self.counts.available > 0 {
             parts.push(counted(if is_open(drop) { "stock-available" } else { "table-unsold" }, self.counts.available));
         }
         parts.extend((self.counts.held > 0).then(|| counted("items-reserved", self.counts.held)));
@@ -143,6 +193,13 @@ pub struct ItemTable {
     /// The search has a form of its own, which the page puts outside of the table's.
     pub search: Option<Search>,
     is_edition: bool,
+    is_for_operator: bool,
+    /// Whether it is on the page of its only row's item, which has the photo and the name.
+    is_single: bool,
+    /// Whether the box is ticked that keeps prices from the products. Absent if nothing can change.
+    pub this_drop_only: Option<bool>,
+    /// The same for the box that puts removed units on the shelf.
+    pub to_shelf: Option<bool>,
     currency: String,
     rows: Vec<Row>,
 }
@@ -161,7 +218,6 @@ impl HtmlSafe for Search {}
 struct Row {
     index: usize,
     name: String,
-    /// Of its product.
     url: String,
     thumbnail: String,
     figures: String,
@@ -173,7 +229,13 @@ struct Row {
 struct Cells {
     shown: String,
     price: Input,
+    present_price: String,
     quantity: Input,
+    in_drop: u64,
+    on_shelf: u64,
+    split: String,
+    question: Option<String>,
+    is_another: bool,
     error: String,
 }
 
@@ -186,7 +248,8 @@ struct Input {
 impl ItemTable {
     pub fn for_operator(listed: &Listed, params: &ItemParams) -> Self {
         let path = format!("/ops/drops/{}/items", listed.drop.id);
-        ItemTable::new(listed, params, path, "/ops/takedowns", |_| None)
+        let url_of = |item: &ItemDetails| format!("/ops/takedowns/{}", item.product_id);
+        ItemTable { is_for_operator: true, is_single: false, ..ItemTable::new(listed, params, path, url_of, |_| None) }
     }
 
     pub(super) fn for_creator(listed: &Listed, params: &ItemParams, edits: &Edits, errors: &FieldErrors) -> Self {
@@ -204,40 +267,55 @@ impl ItemTable {
                 value: typed.cloned().unwrap_or(present),
             };
             let present_price = format::plain_amount(&item.details.price);
+            let quantity = input(units_name, edit.and_then(|edit| edit.quantity.as_ref()), item.quantity.to_string());
+            let added = parse_count(&quantity.value).unwrap_or_default().saturating_sub(item.quantity);
+            let supply = item.supply.as_ref();
+            let on_shelf = supply.map_or(0, |supply| supply.on_shelf);
             (is_editable && !item.details.taken_down).then(|| Cells {
                 shown: edits::shown(item),
-                price: input(price_name, edit.and_then(|edit| edit.price.as_ref()), present_price),
-                quantity: input(units_name, edit.and_then(|edit| edit.quantity.as_ref()), item.quantity.to_string()),
+                price: input(price_name, edit.and_then(|edit| edit.price.as_ref()), present_price.clone()),
+                present_price,
+                quantity,
+                in_drop: item.quantity,
+                on_shelf,
+                split: added_units::split(added, on_shelf),
+                question: if added > 0 { supply.and_then(|supply| supply.question.clone()) } else { None },
+                is_another: edit.is_some_and(|edit| edit.is_another),
                 error,
             })
         };
-        ItemTable::new(listed, params, super::url(&drop.id), "/studio/products", cells)
+        let url_of = |item: &ItemDetails| super::item_url(&drop.id, &item.sku);
+        let table = ItemTable::new(listed, params, super::url(&drop.id), url_of, cells);
+        let has_shelf = is_editable && listed.items.iter().any(|item| item.supply.is_some());
+        ItemTable {
+            this_drop_only: is_editable.then_some(edits.this_drop_only),
+            to_shelf: has_shelf.then_some(edits.to_shelf),
+            ..table
+        }
     }
 
-    /// `products` is the path of the reader's pages about products.
     fn new(
         listed: &Listed,
         params: &ItemParams,
         path: String,
-        products: &str,
+        url_of: impl Fn(&ItemDetails) -> String,
         cells: impl Fn(&ListedItem) -> Option<Cells>,
     ) -> Self {
         let drop = listed.drop;
         let wanted = params.q.trim().to_lowercase();
-        let rows = listed.items.iter().filter(|item| item.matches(&wanted)).map(|item| {
+        let chosen = params.chosen_item(listed);
+        let is_shown = |item: &&ListedItem| match chosen {
+            Some(chosen) => item.index == chosen.index,
+            None => item.matches(&wanted),
+        };
+        let rows = listed.items.iter().filter(is_shown).map(|item| {
             let details = &item.details;
-            let image = ProductImage {
-                name: &details.name,
-                image_url: details.image_url.as_deref(),
-                pictures: details.picture_id.as_slice(),
-                ..ProductImage::default()
-            };
             let cells = cells(item);
             Row {
                 index: item.index,
                 name: item.name(),
-                url: format!("{products}/{}", details.product_id),
-                thumbnail: image.url(160),
+                url: url_of(details),
+                thumbnail: item.image_url(160),
                 figures: item.figures(drop, cells.is_some()),
                 is_taken_down: details.taken_down,
                 cells,
@@ -247,6 +325,10 @@ impl ItemTable {
         ItemTable {
             search: has_search.then(|| Search { path, query: params.q.clone() }),
             is_edition: drop.is_timed_edition(),
+            is_for_operator: false,
+            is_single: chosen.is_some(),
+            this_drop_only: None,
+            to_shelf: None,
             currency: drop.product.price.currency.clone(),
             rows: rows.collect(),
         }

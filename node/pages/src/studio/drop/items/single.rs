@@ -1,0 +1,64 @@
+//! The page of one item of a drop: its row of the table, and what else can be done with it.
+
+use askama::Template;
+use livedrop_proto::rest::models::Drop;
+
+use super::table::{ItemTable, ListedItem};
+use super::{BackLink, is_open, item_url};
+use crate::render::layout::{Frame, Page};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::studio::field_errors::FieldErrors;
+use crate::studio::orders::query::url;
+
+#[derive(Template)]
+#[template(path = "studio/drop/item.html")]
+struct ItemPage<'a> {
+    frame: Frame,
+    back: BackLink,
+    name: String,
+    image: String,
+    product_url: String,
+    shelf_variant: &'a str,
+    can_be_sold_elsewhere: bool,
+    can_come_back: bool,
+    /// Where its row is sent. Absent once that cannot change.
+    action: Option<String>,
+    errors: &'a FieldErrors,
+    table: ItemTable,
+    has_sales: bool,
+    orders_url: String,
+    message_url: String,
+    refund_url: String,
+}
+
+pub fn render(
+    context: &RequestContext,
+    drop: &Drop,
+    item: &ListedItem,
+    table: ItemTable,
+    errors: &FieldErrors,
+) -> Result<Page, PageError> {
+    let sku = item.details.sku.as_str();
+    let about_item = |path: &str| url(path, &[("drop", drop.id.as_str()), ("sku", sku)]);
+    let count = item.shelf_count.as_ref();
+    let is_editable = is_open(drop) && !item.details.taken_down;
+    let page = ItemPage {
+        frame: context.frame().with_linked_styles().without_live_updates(),
+        back: BackLink::to(drop),
+        name: item.name(),
+        image: item.image_url(480),
+        product_url: format!("/studio/products/{}", item.details.product_id),
+        shelf_variant: count.and_then(|count| count.variant.as_deref()).unwrap_or_default(),
+        can_be_sold_elsewhere: count.is_some_and(|count| count.on_shelf + count.in_drops() > 0),
+        can_come_back: count.is_some_and(|count| count.gone > 0 || count.sold > 0 && item.refunded > 0),
+        action: is_editable.then(|| item_url(&drop.id, sku)),
+        errors,
+        table,
+        has_sales: item.counts.sold > 0,
+        orders_url: about_item("/studio/orders"),
+        message_url: about_item("/studio/messages"),
+        refund_url: about_item("/studio/orders/refund"),
+    };
+    Page::render_with_status(errors.status(), &page)
+}

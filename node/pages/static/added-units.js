@@ -1,0 +1,41 @@
+// Says which units of a row come from the shelf while its quantity is typed, as `added_units.rs` does. The boxes about
+// new prices and removed units appear once they apply.
+(() => {
+  // @ts-expect-error `assets.rs` puts the texts here.
+  const t = TEXTS(document.documentElement.lang);
+
+  /** @param {string} selector */
+  const all = (selector) => /** @type {HTMLInputElement[]} */ ([...document.querySelectorAll(selector)]);
+
+  /** @type {(added: number, onShelf: number) => string} */
+  const split = (added, onShelf) => {
+    if (onShelf === 0) return "";
+    if (added <= 0) return t("script-units-on-shelf", onShelf);
+    if (added <= onShelf) return t("script-units-from-shelf", added);
+    return `${t("script-units-from-shelf", onShelf)}, ${t("script-units-new", added - onShelf)}`;
+  };
+
+  /** @type {(selector: string, applies: boolean) => void} */
+  const showBox = (selector, applies) => {
+    for (const box of all(selector)) box.hidden = !applies && !box.querySelector(":checked");
+  };
+
+  const update = () => {
+    let hasFewerUnits = false;
+    for (const note of all(".split")) {
+      const quantity = /** @type {HTMLInputElement} */ (note.parentElement?.querySelector("[name*=_units]"));
+      const added = Number(quantity.value.replace(/\D/g, "")) - Number(note.dataset.inDrop);
+      const words = split(added, Number(note.dataset.onShelf));
+      if (note.textContent !== words) note.textContent = words;
+      hasFewerUnits ||= added < 0 && quantity.value !== "";
+    }
+    showBox("[data-with-fewer-units]", hasFewerUnits);
+
+    const hasNewPrice = all("[data-first-price]").some((price) => price.value !== price.dataset.firstPrice);
+    showBox("[data-with-new-price]", hasNewPrice);
+  };
+
+  // The events that `items.js` makes do not bubble.
+  document.addEventListener("input", update, true);
+  update();
+})();

@@ -1,0 +1,195 @@
+//! Units from the shelf and new ones, in the planner and in the table of a published drop.
+
+use http::StatusCode;
+use livedrop_test_shop::{Shop, euros};
+use serde_json::{Value, json};
+
+use super::super::browser::Browser;
+use super::super::overview::assert_has;
+use super::super::sample_shop::{add_drop_of, sample_shop};
+use super::{PLANNER, assert_error, created_drop, fill, submit, value_of};
+
+const PLAN: &str = "/studio/drops/new?product=prd_vase&ships=no";
+const TABLE: &str = "/studio/drops/drp_kiln/items";
+const ITEM: &str = "/studio/drops/drp_kiln/items?sku=default";
+const EDITOR: &str = "/studio/drops/drp_kiln/edit";
+const SAVED: &str = "/studio/drops/drp_kiln?saved=1";
+const LATER: &str = "2026-11-23T13:30:00Z";
+
+async fn shop_with_vases(on_shelf: u64) -> (Shop, Browser) {
+    let shop = sample_shop().await;
+    shop.add_product("mira", "prd_vase", json!({"name": "Vase", "price": euros(3_400), "on_shelf": on_shelf})).await;
+    let mira = Browser::signed_in(&shop, "mira").await;
+    (shop, mira)
+}
+
+async fn add_kiln(shop: &Shop, stock: u64, starts_at: Option<&str>) {
+    add_drop_of(shop, "kiln", "prd_vase", json!({"title": "Kiln", "stock": stock, "starts_at": starts_at})).await;
+}
+
+async fn made_and_on_shelf(shop: &Shop) -> Value {
+    let shelves = shop.get("mira", "/v1/me/shelves?product_ids=prd_vase").await;
+    let count = &shelves["items"][0]["counts"][0];
+    json!([count["made"], count["on_shelf"]])
+}
+
+async fn change_shelf(shop: &Shop, kind: &str) {
+    shop.call("mira", "POST /v1/products/prd_vase/shelf", json!({"kind": kind})).await;
+}
+
+#[tokio::test]
+async fn the_shelf_is_filled_in_and_taken_once_however_often_the_form_is_sent() {
+    let (shop, mut mira) = shop_with_vases(6).await;
+    assert_eq!(value_of(&mira.get(PLAN).await, PLANNER, "item_units0"), "6");
+    let page = submit(&mut mira, PLAN, &[("item_units0", "10"), ("intent", "resume")]).await;
+    assert_has(&page.text, &["6 from your shelf, 4 new"]);
+
+    for _ in 0..2 {
+        created_drop(&shop, &fill(&mut mira, &page, PLANNER, &[]).await).await;
+        assert_eq!(made_and_on_shelf(&shop).await, json!([10, 0]));
+    }
+}
+
+#[tokio::test]
+async fn units_that_left_the_shelf_under_an_open_form_or_a_draft_never_become_new_ones() {
+    for pressed in [&[][..], &[("intent", "resume")]] {
+        let (shop, mut mira) = shop_with_vases(6).await;
+        let stale = mira.get(PLAN).await;
+        change_shelf(&shop, "sold_elsewhere").await;
+
+        let page = fill(&mut mira, &stale, PLANNER, pressed).await;
+        assert_has(&page.text, &["the quantity was lowered to 5"]);
+        created_drop(&shop, &fill(&mut mira, &page, PLANNER, &[]).await).await;
+        assert_eq!(made_and_on_shelf(&shop).await, json!([6, 0]));
+    }
+}
+
+#[tokio::test]
+async fn units_that_reached_the_shelf_meanwhile_are_used_after_saying_so() {
+    let (shop, mut mira) = shop_with_vases(2).await;
+    let stale = mira.get(PLAN).await;
+    change_shelf(&shop, "made_more").await;
+
+    let page = fill(&mut mira, &stale, PLANNER, &[("item_units0", "3")]).await;
+    assert_error(&page, "item_units0", "Your shelf has 3");
+    created_drop(&shop, &fill(&mut mira, &page, PLANNER, &[]).await).await;
+    assert_eq!(made_and_on_shelf(&shop).await, json!([3, 0]));
+}
+
+#[tokio::test]
+async fn a_piece_that_is_away_is_only_offered_as_another_one() {
+    let (shop, mut mira) = shop_with_vases(0).await;
+    add_kiln(&shop, 1, None).await;
+    assert_has(&mira.get(PLAN).await.text, &["Vase is already in “Kiln”. Is this another one?"]);
+    shop.buy("ada", "ord_1", "drp_kiln", 1).await;
+
+    let finder = submit(&mut mira, "/studio/drops/new?items=on", &[("intent", "find-")]).await.text;
+    let (unsold, sold) = finder.split_once("<summary>Sold</summary>").expect("sold pieces are apart");
+    assert!(sold.contains("prd_vase") && !unsold.contains("prd_vase"), "{finder}");
+    assert_error(&submit(&mut mira, TABLE, &[("row_units0", "2")]).await, "row_units0", "Is this another one?");
+    let page = submit(&mut mira, PLAN, &[]).await;
+    assert_error(&page, "item_units0", "Vase was sold on 23 Nov");
+    assert_eq!(made_and_on_shelf(&shop).await, json!([1, 0]));
+
+    created_drop(&shop, &fill(&mut mira, &page, PLANNER, &[("item_another0", "on")]).await).await;
+    assert_eq!(made_and_on_shelf(&shop).await, json!([2, 0]));
+}
+
+#[tokio::test]
+async fn early_access_takes_no_second_share_of_the_shelf() {
+    let (shop, mut mira) = shop_with_vases(6).await;
+    let typed = [("item_units0", "2"), ("access", "early"), ("code", "LANTERN"), ("starts", "2026-11-24T18:00")];
+    let main = created_drop(&shop, &submit(&mut mira, PLAN, &typed).await).await;
+    assert_eq!(made_and_on_shelf(&shop).await, json!([6, 4]));
+
+    shop.name("drp_kiln", main["id"].as_str().unwrap());
+    assert_eq!(submit(&mut mira, EDITOR, &[("item_units0", "1")]).await.location(), SAVED);
+    assert_eq!(made_and_on_shelf(&shop).await, json!([6, 5]));
+}
+
+#[tokio::test]
+async fn a_published_drop_is_restocked_from_the_shelf() {
+    for (starts_at, url, field) in [(None, TABLE, "row_units0"), (Some(LATER), EDITOR, "item_units0")] {
+        let (shop, mut mira) = shop_with_vases(3).await;
+        add_kiln(&shop, 2, starts_at).await;
+        let stale = mira.get(url).await;
+        change_shelf(&shop, "sold_elsewhere").await;
+
+        let page = fill(&mut mira, &stale, url, &[(field, "6")]).await;
+        assert_error(&page, field, "the quantity was lowered to 5");
+        assert_has(&page.text, &["2 from your shelf, 1 new"]);
+        for _ in 0..2 {
+            assert_eq!(fill(&mut mira, &page, url, &[]).await.location(), SAVED);
+            assert_eq!(made_and_on_shelf(&shop).await, json!([6, 0]), "{url}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn units_that_are_taken_off_a_drop_reach_the_shelf_only_on_request() {
+    let (shop, mut mira) = shop_with_vases(0).await;
+    add_kiln(&shop, 5, None).await;
+    submit(&mut mira, TABLE, &[("row_units0", "4")]).await;
+    submit(&mut mira, TABLE, &[("row_units0", "2"), ("to_shelf", "on")]).await;
+    assert_eq!(made_and_on_shelf(&shop).await, json!([5, 2]));
+}
+
+#[tokio::test]
+async fn sizes_that_were_typed_into_a_drop_come_back_from_the_shelf() {
+    let (shop, mut mira) = shop_with_vases(0).await;
+    let items = json!([{"sku": "Short", "stock": 2}, {"sku": "Tall", "stock": 3}]);
+    add_drop_of(&shop, "kiln", "prd_vase", json!({"stock": null, "items": items})).await;
+    shop.call("mira", "POST /v1/drops/drp_kiln/end", Value::Null).await;
+
+    let table = "/studio/drops/drp_live/items";
+    let page = submit(&mut mira, table, &[("pick", "prd_vase")]).await;
+    assert_eq!(["item_variant1", "item_units1"].map(|name| value_of(&page, table, name)), ["Tall", "3"]);
+    assert_eq!(fill(&mut mira, &page, table, &[]).await.status, StatusCode::SEE_OTHER);
+    assert!(!mira.get(PLAN).await.text.contains("from your shelf"));
+}
+
+#[tokio::test]
+async fn a_whole_shelf_is_published_without_typing_a_quantity() {
+    let shop = sample_shop().await;
+    shop.add_account("noor", "creator").await;
+    for number in 1..=150_u64 {
+        let product = json!({"name": format!("Dahlia {number}"), "price": euros(900), "on_shelf": number});
+        shop.call("noor", "POST /v1/products", product).await;
+    }
+
+    let mut noor = Browser::signed_in(&shop, "noor").await;
+    let drop = created_drop(&shop, &submit(&mut noor, "/studio/drops/new?shelf=all", &[("ships", "no")]).await).await;
+    let items = drop["items"].as_array().unwrap();
+    assert_eq!(items.len(), 150);
+    assert!(items.iter().all(|item| item["sku"] == format!("Dahlia {}", item["stock"])), "{drop}");
+    assert_eq!(shop.get("noor", "/v1/me/products?place=on_shelf").await["items"], json!([]));
+}
+
+#[tokio::test]
+async fn a_typed_price_reaches_the_product_unless_it_is_for_this_drop_only() {
+    for (url, field) in [(PLAN, "item_price0"), (EDITOR, "item_price0"), (TABLE, "row_price0")] {
+        let (shop, mut mira) = shop_with_vases(0).await;
+        add_kiln(&shop, 2, Some(LATER)).await;
+        let units = if url == PLAN { &[("item_units0", "2")][..] } else { &[] };
+
+        for (typed, price) in [(&[(field, "30"), ("this_drop_only", "on")][..], "34"), (&[(field, "340")], "340")] {
+            let saved = submit(&mut mira, url, &[typed, units].concat()).await;
+            assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
+            assert_eq!(value_of(&mira.get(PLAN).await, PLANNER, "item_price0"), price, "{url}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_item_on_the_board_is_sold_elsewhere_and_leads_to_its_orders() {
+    let (shop, mut mira) = shop_with_vases(0).await;
+    add_kiln(&shop, 2, None).await;
+    shop.buy("ada", "ord_1", "drp_kiln", 1).await;
+    assert_has(&mira.get("/studio/drops/drp_kiln?show=available").await.text, &[ITEM, "1 left"]);
+    assert_has(&mira.get(ITEM).await.text, &["/studio/orders?drop=drp_kiln&#38;sku=default", "Refund for all"]);
+
+    let sold = mira.submit_form(ITEM, "/studio/products/prd_vase/shelf", &[("kind", "sold_elsewhere")]).await;
+    assert_eq!(sold.location(), SAVED, "{}", sold.text);
+    assert!(!mira.get("/studio/drops/drp_kiln?show=available").await.text.contains(ITEM));
+    assert_has(&mira.get(ITEM).await.text, &["Came back"]);
+}
