@@ -35,6 +35,26 @@ async fn products_are_previewed_assigned_and_imported_once() {
 }
 
 #[tokio::test]
+async fn quantities_fill_only_the_shelf_of_new_products() {
+    let shop = sample_shop().await;
+    shop.add_account("otto", "creator").await;
+    let mut otto = Browser::signed_in(&shop, "otto").await;
+
+    for rows in ["Tee,S,20,4\nTee,M,20,6\nMug,,9,3", "Tee,S,22,40\nTee,M,22,60\nMug,,9,30"] {
+        let table = format!("Item,Size,Price,Qty\n{rows}\n");
+        let fields = [("table", table.as_str()), ("update", "on"), ("step", "import")];
+        assert_page(&otto.submit_form(PRODUCTS, PRODUCTS, &fields).await, 200, &["Added: "]);
+
+        let products = shop.get("otto", "/v1/me/products?units=true").await;
+        let counts =
+            products["items"].as_array().unwrap().iter().flat_map(|it| it["shelf"]["counts"].as_array().unwrap());
+        let mut on_shelf: Vec<u64> = counts.map(|count| count["on_shelf"].as_u64().unwrap()).collect();
+        on_shelf.sort_unstable();
+        assert_eq!(on_shelf, [3, 4, 6], "{rows}");
+    }
+}
+
+#[tokio::test]
 async fn importing_products_again_changes_nothing() {
     let shop = sample_shop().await;
     shop.add_account("otto", "creator").await;

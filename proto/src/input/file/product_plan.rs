@@ -38,7 +38,7 @@ impl ProductPlan {
                 }
             };
             let Some(before) = matches.next().flatten() else {
-                let product = NewProduct { draft: listed.product.draft || as_drafts, ..listed.product.clone() };
+                let product = NewProduct { draft: listed.product.draft || as_drafts, ..with_quantities(listed) };
                 plan.items.push((*location, BatchItem { id: listed.id.clone(), create: Some(product), change: None }));
                 continue;
             };
@@ -75,6 +75,19 @@ impl ProductPlan {
             Some(batch).filter(|batch| !batch.is_empty())
         })
     }
+}
+
+/// A count of zero is left out, so that a list without quantities also suits a shop of an earlier release.
+fn with_quantities(listed: &CatalogProduct) -> NewProduct {
+    let mut product = listed.product.clone();
+    let mut counts = listed.quantities.iter().map(|units| (*units > 0).then_some(*units));
+    if product.variants.is_empty() {
+        product.on_shelf = counts.next().flatten();
+    }
+    for (variant, units) in product.variants.iter_mut().zip(counts) {
+        variant.on_shelf = units;
+    }
+    product
 }
 
 #[cfg(test)]
