@@ -171,6 +171,7 @@ fn routes() -> Router<Pages> {
         .route("/@{handle}", get(shop::readable::show_creator))
         .route("/@{handle}/", get(shop::readable::show_creator))
         .route("/@{handle}/{slug}", get(shop::readable::show_product))
+        .route("/@{handle}/{slug}/current", get(shop::series::open_readable))
         .route("/@{handle}/{slug}/", get(shop::readable::show_product))
         // Some apps escape the `@` of a link.
         .route("/%40{handle}", get(shop::readable::show_creator))
@@ -193,6 +194,7 @@ fn routes() -> Router<Pages> {
         .route("/drops/{id}/unlock", get(shop::drop::back).post(shop::actions::unlock))
         .route("/drops/{id}/verify", get(shop::drop::back).post(shop::actions::verify))
         .route("/drops/{id}/why", get(shop::drop::back).post(shop::ledger::explain))
+        .route("/drops/{id}/current", get(shop::series::open))
         .route("/drops/{id}/express", get(shop::drop::express))
         .route("/drops/{id}/draw", get(shop::draw::show))
         .route("/drops/{id}/ledger", get(shop::ledger::show))

@@ -23,13 +23,19 @@
   const update = () => {
     let hasFewerUnits = false;
     for (const note of all(".split")) {
-      const quantity = /** @type {HTMLInputElement} */ (note.parentElement?.querySelector("[name*=_units]"));
+      const row = note.closest(".list-row") ?? note.parentElement;
+      const quantity = /** @type {HTMLInputElement} */ (row?.querySelector("[name*=_units]"));
       const added = Number(quantity.value.replace(/\D/g, "")) - Number(note.dataset.inDrop);
       const words = split(added, Number(note.dataset.onShelf));
       if (note.textContent !== words) note.textContent = words;
       hasFewerUnits ||= added < 0 && quantity.value !== "";
     }
     showBox("[data-with-fewer-units]", hasFewerUnits);
+
+    for (const total of all("#total-units bdi")) {
+      const quantities = all("[name^=item_units]").map((quantity) => Number(quantity.value.replace(/\D/g, "")));
+      total.textContent = String(quantities.reduce((sum, units) => sum + units, 0));
+    }
 
     const hasNewPrice = all("[data-first-price]").some((price) => price.value !== price.dataset.firstPrice);
     showBox("[data-with-new-price]", hasNewPrice);

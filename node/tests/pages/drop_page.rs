@@ -199,9 +199,10 @@ async fn a_rerun_is_shown_and_gets_the_link_once_no_unit_can_come_back() {
     shop.pay("ada", "ord_1").await;
     assert!(stranger(&shop).get(LINK).await.text.contains("id=\"state-drp_rerun\""));
     change_status(&shop, "drp_live", "end").await;
-    assert!(stranger(&shop).get(PAGE).await.text.contains(rerun));
+    let ended = stranger(&shop).get(PAGE).await.text;
+    assert!(ended.contains("The next drop opens") && ended.contains("href=\"/drops/drp_rerun\""), "{ended}");
     change_status(&shop, "drp_rerun", "cancel").await;
-    assert!(!stranger(&shop).get(PAGE).await.text.contains(rerun));
+    assert!(!stranger(&shop).get(PAGE).await.text.contains("drp_rerun"));
 }
 
 #[tokio::test]

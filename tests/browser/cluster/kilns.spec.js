@@ -6,7 +6,6 @@ import { addItem, openPlanner, setDates, setTitle } from "../support/month.js";
 import {
   addButton,
   capture,
-  cell,
   expectInCart,
   fillAddress,
   goToCheckout,
@@ -44,8 +43,7 @@ async function runAgain(page, title) {
 }
 
 async function expectPieces(page, names) {
-  await expect(page.locator("#items .piece")).toHaveCount(names.length);
-  for (const [index, name] of names.entries()) await expect(cell(page, "Name", index + 1)).toHaveValue(name);
+  await expect(page.locator(".repeat .row-text bdi")).toHaveText(names);
 }
 
 test("the first kiln sells one of three pieces", async ({ page, newVisitor }) => {
@@ -63,20 +61,27 @@ test("the first kiln sells one of three pieces", async ({ page, newVisitor }) =>
 test("the second kiln takes what is left of the first", async ({ page, newVisitor }) => {
   await openStudio(page);
   await runAgain(page, "January kiln");
-  await expect(page.locator("#rerun")).toContainText("Its 2 unsold units move to the new drop.");
+  const firstId = new URL(page.url()).searchParams.get("from");
+  await expect(page.getByText("1 from your shelf")).toHaveCount(2);
   await expectPieces(page, ["Salt bowl", "Tall vase"]);
   await capture(page, "kilns-what-is-left", { fullPage: true });
   const secondTab = await page.context().newPage();
   await secondTab.goto(page.url());
 
+  await page.getByRole("button", { name: "Change more" }).click();
+  await page.waitForURL(/drops\/new$/);
   await addItem(page, { name: "Milk jug", price: 56 });
   await setTitle(page, "February kiln");
   await buy(await newVisitor(), await publish(page), "Tall vase");
 
-  await secondTab.getByRole("button", { name: "Publish drop" }).first().click();
+  await secondTab.getByRole("button", { name: "Publish" }).click();
   await expect(secondTab.getByRole("alert")).toContainText("Nothing was published");
-  await expect(secondTab.locator("#rerun").getByRole("link", { name: "February kiln" })).toBeVisible();
+  await expect(secondTab.locator("#run-exists").getByRole("link", { name: "February kiln" })).toBeVisible();
   await capture(secondTab, "kilns-second-tab");
+
+  await secondTab.goto(`/drops/${firstId}`);
+  await expect(secondTab.locator("#next-run")).toContainText("February kiln");
+  await expect(secondTab.getByRole("link", { name: "Salt bowl Now in another drop" })).toBeVisible();
 });
 
 test("the third kiln offers no piece that was sold", async ({ newVisitor }) => {
@@ -84,20 +89,22 @@ test("the third kiln offers no piece that was sold", async ({ newVisitor }) => {
   await openStudio(page);
   await expect(async () => {
     await runAgain(page, "January kiln");
-    await expect(page.locator("#rerun")).toContainText("You are running February kiln again.", { timeout: 500 });
+    await page.getByRole("link", { name: "Start from the latest drop" }).click({ timeout: 2_000 });
+    await expect(page.getByRole("heading", { level: 1 })).toHaveText("February kiln");
   }).toPass();
-  await page.getByRole("link", { name: "The same quantities" }).click();
-  await expect(page.locator("#rerun")).toContainText("were sold, and are left out: Tall vase.");
+  await expect(page.locator(".repeat")).toContainText("Not on your shelf, so left out: Tall vase.");
   await expectPieces(page, ["Salt bowl", "Milk jug"]);
   await capture(page, "kilns-same-quantities");
   expect([...(await accessibilityViolations(page)), ...(await horizontalScroll(page))]).toEqual([]);
+  await page.getByRole("button", { name: "Change more" }).click();
+  await page.waitForURL(/drops\/new$/);
   await setTitle(page, "March kiln");
   await publish(page);
 
   await page.goto("/studio/products");
   const row = (name) => page.locator(".products li", { hasText: name });
   for (const name of ["Ash mug", "Tall vase"]) await expect(row(name)).toContainText("1 sold");
-  for (const name of ["Salt bowl", "Milk jug"]) await expect(row(name)).toContainText("1 on sale in “March kiln”");
+  for (const name of ["Salt bowl", "Milk jug"]) await expect(row(name)).toContainText("March kiln");
   await capture(page, "kilns-products", { fullPage: true });
   expect([...(await accessibilityViolations(page)), ...(await horizontalScroll(page))]).toEqual([]);
 });

@@ -49,6 +49,9 @@ async function act(page, title, action) {
 /** Runs a menu again. Cutoff, pickup times and capacity follow by themselves. */
 async function runAgain(page, { before, title, pickupDay }) {
   await act(page, before, "Run again");
+  if (before === "First menu") await page.getByRole("radio", { name: "Made fresh" }).check();
+  await page.getByRole("button", { name: "Change more" }).click();
+  await page.waitForURL(/drops\/new$/);
   await expect(cell(page, "Day", 1)).toHaveValue(day(pickupDay));
   await expect(cell(page, "Max. orders", 1)).toHaveValue("1");
   await expect(page.getByLabel("Ends", { exact: true })).toHaveValue(`${day(pickupDay - 1)}T18:00`);

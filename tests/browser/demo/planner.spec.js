@@ -83,7 +83,7 @@ async function sellAndRerun(newVisitor, device) {
   await press(page.locator("#heading .menu summary"));
   await press(page.getByRole("link", { name: "Run again" }));
   await page.waitForURL(/drops\/new\?from=/);
-  await press(button("Publish drop"));
+  await press(button("Publish"));
   await page.waitForURL(CREATED);
   expect({ presses: counts.presses, fields: counts.fields }).toEqual({ presses: 3, fields: 14 });
   expect(idInUrl(page)).not.toBe(firstId);

@@ -8,6 +8,7 @@ use livedrop_proto::rest::models::{Creator, Drop, Product};
 use livedrop_proto::rest::operations as op;
 
 use super::items::Availability;
+use super::next_run::NextRun;
 use super::tile_shape::TileShape;
 use super::{hero, items, load_drop, shown_prices, tile};
 use crate::render::format;
@@ -42,8 +43,7 @@ pub struct Listing {
     pub early_access: Option<(String, DropAccess)>,
     /// For early access: the id of its main drop, if that serves the entrants of a waiting room or a draw first.
     pub main_with_entrants: Option<String>,
-    /// For a drop that is sold out or over: another one of its product, which is on sale or still to open.
-    pub rerun: Option<Rerun>,
+    pub next_run: Option<NextRun>,
     /// Of the product's first photo.
     pub shape: Shape,
     /// The readable links of the drop and its creator.
@@ -52,24 +52,18 @@ pub struct Listing {
     loaded_at: Timestamp,
 }
 
-pub struct Rerun {
-    pub id: String,
-    /// Absent once it has opened.
-    pub opens_at: Option<String>,
-}
-
 impl Listing {
     pub fn is_waitlist_open(&self, sku: &str) -> bool {
         self.drop.blocked_items.iter().all(|blocked| blocked.sku != sku || blocked.waitlist_open)
     }
 
     pub async fn load(context: &RequestContext, drop: Drop) -> Result<Self, PageError> {
-        let (product, creator, early_access, main_with_entrants, rerun, links) = tokio::join!(
+        let (product, creator, early_access, main_with_entrants, next_run, links) = tokio::join!(
             read_product(context, &drop),
             context.api().get_optional(op::ReadCreatorWithLook::new(&drop.creator_id)),
             find_early_access(context, &drop),
             find_main_with_entrants(context, &drop),
-            find_rerun(context, &drop),
+            NextRun::find(context, &drop),
             Links::load(context, [drop.id.as_str(), drop.creator_id.as_str()]),
         );
         let (path, creator_path) = (links.path(&drop.id), links.path(&drop.creator_id));
@@ -93,7 +87,7 @@ impl Listing {
             creator,
             early_access,
             main_with_entrants,
-            rerun,
+            next_run,
             shape,
             path,
             creator_path,
@@ -176,18 +170,4 @@ async fn find_early_access(context: &RequestContext, drop: &Drop) -> Option<(Str
 async fn find_main_with_entrants(context: &RequestContext, drop: &Drop) -> Option<String> {
     let main = load_drop(context, drop.main_drop_id.as_deref()?).await.ok()?;
     (main.waiting_room.is_some() || main.draw.is_some()).then_some(main.id)
-}
-
-/// The main sale after an early access has a link of its own.
-async fn find_rerun(context: &RequestContext, drop: &Drop) -> Option<Rerun> {
-    if !matches!(drop.status, DropStatus::SoldOut | DropStatus::Ended | DropStatus::Cancelled) {
-        return None;
-    }
-    let list = op::ListDrops::new().with_query(ListDrops::default()).with_extra_query(OfProduct::new(&drop.product.id));
-    let others = context.api().get(list).await.ok()?.items.into_iter();
-    let next = others
-        .filter(|other| matches!(other.status, DropStatus::Upcoming | DropStatus::Live) && other.access.is_none())
-        .filter(|other| other.id != drop.id && Some(&other.id) != drop.main_drop_id.as_ref())
-        .min_by_key(|other| format::parse_time(&other.starts_at))?;
-    Some(Rerun { id: next.id, opens_at: (next.status == DropStatus::Upcoming).then_some(next.starts_at) })
 }

@@ -21,6 +21,7 @@ mod hero;
 mod item_view;
 mod items;
 mod listing;
+mod next_run;
 mod offer_note;
 mod panel;
 mod personal;

@@ -6,6 +6,7 @@ use jiff::Timestamp;
 use livedrop_proto::rest::models::Product;
 
 use super::hero::Hero;
+use super::next_run::NextRunBand;
 use super::related::Related;
 use super::tile_shape::TileShape;
 use super::words::Words;
@@ -38,6 +39,8 @@ const DESCRIPTION_LINES: usize = 5;
 pub struct PublicPart {
     pub title: Safe<String>,
     pub preview: Safe<String>,
+    /// What the page of a drop that is over begins with.
+    pub next_run: Option<String>,
     pub gallery: Safe<String>,
     pub tile_shape: TileShape,
     /// Name, price and stock, above the purchase form. For a grid it is the `Hero`.
@@ -210,6 +213,7 @@ impl PublicPart {
         let mut public = PublicPart {
             title: Safe(title.to_string()),
             preview: preview.at(path.as_deref().unwrap_or(&listing.path)).html(),
+            next_run: NextRunBand::of(listing, part).map(|band| render(&band)),
             gallery: Safe(String::new()),
             tile_shape: listing.tile_shape,
             summary: Safe(String::new()),

@@ -18,6 +18,8 @@ pub struct Tile<'a> {
     pub query: String,
     pub price: String,
     pub picks: Vec<Pick<'a>>,
+    /// Where it is on sale, if this drop is over. It then has no picks.
+    pub url_elsewhere: Option<&'a str>,
     /// Whether it stands for a single piece, which needs no count.
     pub is_one_off: bool,
     /// Whether the filter leaves it out. It is still sent, so that `grid.js` can bring it back.
@@ -40,6 +42,8 @@ pub struct Pick<'a> {
 /// What is left of a tile's items, in the order in which a grid shows its tiles.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Supply {
+    /// Another drop sells it.
+    Elsewhere,
     Available,
     /// Nothing can be bought at the moment, but not all is sold.
     Withheld,
@@ -92,6 +96,9 @@ impl<'a> Tile<'a> {
             }
         };
 
+        let next_run = listing.next_run.as_ref();
+        let url_elsewhere = indexes.iter().find_map(|index| next_run?.item_url(&listing.items[*index].sku));
+
         Tile {
             index: indexes[0],
             anchor_after_adding: indexes[0],
@@ -99,13 +106,17 @@ impl<'a> Tile<'a> {
             picture: items::picture_url(first, 480),
             query: items::query(first),
             price: listing.price_of(indexes),
-            picks: indexes.iter().map(pick).collect(),
+            picks: if url_elsewhere.is_some() { Vec::new() } else { indexes.iter().map(pick).collect() },
+            url_elsewhere,
             is_one_off: is_alone && listing.drop.items.get(indexes[0]).is_some_and(|item| item.stock <= 1),
             is_hidden: false,
         }
     }
 
     pub fn supply(&self) -> Supply {
+        if self.url_elsewhere.is_some() {
+            return Supply::Elsewhere;
+        }
         Supply::best_of(self.picks.iter().map(|pick| pick.availability.state))
     }
 

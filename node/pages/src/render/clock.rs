@@ -61,6 +61,12 @@ impl Clock {
         }
     }
 
+    /// `Sat 16 Jan`
+    pub fn date_in(&self, at: impl AsRef<str>, zone: impl AsRef<str>) -> String {
+        let Some(at) = self.locate(at.as_ref(), zone.as_ref()) else { return String::new() };
+        with_weekday(weekday(at.weekday(), true), self.date(&at))
+    }
+
     /// `Sat 9 am–12 pm`
     pub fn period_in(&self, from: impl AsRef<str>, until: impl AsRef<str>, zone: impl AsRef<str>) -> String {
         let Some(from) = self.locate(from.as_ref(), zone.as_ref()) else { return String::new() };

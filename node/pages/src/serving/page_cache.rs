@@ -41,6 +41,8 @@ pub enum Subject {
     Creator(String),
     /// What a readable link leads to, by its path.
     Link(String),
+    /// The current run of the series of the drop with this id.
+    Series(String),
     /// The view of one item of a drop.
     Item {
         drop_id: String,
@@ -245,9 +247,11 @@ impl Weighter<Key, Arc<Entry>> for ByteWeighter {
             Subject::Home => 0,
             Subject::Item { drop_id, .. } => drop_id.len(),
             Subject::Stencil(key) => key.capacity(),
-            Subject::Page { url: text, .. } | Subject::Drop(text) | Subject::Creator(text) | Subject::Link(text) => {
-                text.len()
-            }
+            Subject::Page { url: text, .. }
+            | Subject::Drop(text)
+            | Subject::Creator(text)
+            | Subject::Link(text)
+            | Subject::Series(text) => text.len(),
         };
         (ENTRY_BYTES + key_bytes + entry.bytes) as u64
     }

@@ -200,8 +200,9 @@ impl RequestContext {
         load: impl Fn(RequestContext) -> F,
     ) -> Result<Arc<T>, PageError> {
         let lookup = self.0.pages.lookup(min_index);
-        // A stranger's page is cached as a whole.
-        if (self.account().is_some() || self.is_form()) && !lookup.is_ahead() {
+        // A stranger's page is cached as a whole, but the redirect of a series is not.
+        let is_wanted = self.account().is_some() || self.is_form() || matches!(subject, Subject::Series(_));
+        if is_wanted && !lookup.is_ahead() {
             let for_everybody = async { Box::pin(load(RequestContext(Arc::new(self.without_visitor())))).await };
             match self.0.pages.0.cache.get_or_render((Language::current(), subject), lookup, for_everybody).await {
                 Err(PageError::Refused(problem)) if problem.status == 404 => {}

@@ -20,7 +20,11 @@ impl Cacheable for Link {
 }
 
 /// A handle has no slash, so the paths of creators and products differ.
-async fn find<O>(context: &RequestContext, path: String, operation: impl Fn() -> O) -> Result<Arc<Link>, PageError>
+pub(super) async fn find<O>(
+    context: &RequestContext,
+    path: String,
+    operation: impl Fn() -> O,
+) -> Result<Arc<Link>, PageError>
 where
     O: Operation<Response = Link>,
 {

@@ -78,6 +78,11 @@ impl FieldErrors {
         self.by_field.get(field).map(String::as_str)
     }
 
+    /// The names of the fields that have an error.
+    pub fn fields(&self) -> impl Iterator<Item = &str> {
+        self.by_field.keys().map(String::as_str)
+    }
+
     pub fn is_empty(&self) -> bool {
         self.by_field.is_empty() && self.general.is_none()
     }

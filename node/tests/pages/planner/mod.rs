@@ -11,6 +11,7 @@ mod pickup;
 mod products;
 mod reruns;
 mod rooms;
+mod series;
 mod shelf;
 mod tax;
 

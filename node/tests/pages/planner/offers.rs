@@ -25,9 +25,12 @@ async fn a_corrected_price_reaches_those_who_watch_the_countdown_and_a_duplicate
     updates.read_until("€490").await;
     assert!(mira.get("/drops/drp_soon").await.text.contains("€490"));
 
-    for (drop, product, price) in [("drp_soon", "prd_soon", "490"), ("drp_live", "prd_live", "55")] {
+    for (drop, product, note) in [("drp_soon", "prd_soon", "Last time €490"), ("drp_live", "prd_live", "Last time €")]
+    {
         shop.call("mira", &format!("PATCH /v1/products/{product}"), json!({"price": euros(5_500)})).await;
-        assert_eq!(value_of(&mira.get(&format!("{PLANNER}?from={drop}")).await, PLANNER, "item_price0"), price);
+        let repeat = mira.get(&format!("{PLANNER}?from={drop}")).await;
+        assert_eq!(value_of(&repeat, PLANNER, "item_price0"), "55");
+        assert!(repeat.text.contains(note), "{}", repeat.text);
     }
 }
 
@@ -47,7 +50,7 @@ async fn a_timed_edition_shows_what_is_sold_and_never_a_quantity() {
         (format!("/drops/{id}/ledger"), "<strong>3</strong> sold"),
         (format!("/studio/drops/{id}"), "Timed edition"),
         (format!("/studio/drops/{id}/end"), "End"),
-        (format!("{PLANNER}?from={id}"), "name=\"edition\" value=\"on\" checked"),
+        (format!("{PLANNER}?from={id}&intent=more"), "name=\"edition\" value=\"on\" checked"),
         ("/studio/drops".to_owned(), "3 sold"),
         ("/search?q=moon".to_owned(), "Moon"),
     ] {

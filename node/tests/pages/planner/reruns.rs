@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::super::browser::Browser;
 use super::super::sample_shop::{add_drop, change_status, sample_shop};
-use super::{PLANNER, created_drop, fill, stock_of, submit, value_of};
+use super::{PLANNER, assert_error, created_drop, fill, stock_of, submit, value_of};
 
 const LEFT: &str = "/studio/drops/new?from=drp_kiln&unsold=1";
 const SAME: &str = "/studio/drops/new?from=drp_kiln";
@@ -33,8 +33,7 @@ async fn a_second_tab_and_a_second_press_link_to_where_the_pieces_are() {
     let shop = ended_kiln().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let stale = mira.get(SAME).await;
-    assert!(stale.text.contains("were sold, and are left out: <bdi>Ash</bdi>."), "{}", stale.text);
-    assert!(stale.text.contains("If you have more of it, add the product again."), "{}", stale.text);
+    assert!(stale.text.contains("so left out: <bdi>Ash</bdi>."), "{}", stale.text);
     let second = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
     assert_eq!(stock_of(&second), json!([["Birch", 1], ["Cedar", 1]]));
 
@@ -62,9 +61,10 @@ async fn a_piece_that_was_put_into_a_new_drop_by_hand_is_no_longer_left() {
     let stale = mira.get(LEFT).await;
     shop.add_drop("mira", "drp_by_hand", by_hand).await;
     let refused = fill(&mut mira, &stale, PLANNER, &[]).await;
-    assert!(refused.text.contains("Nothing was published"), "{}", refused.text);
+    assert_error(&refused, "item_units0", "shelf");
+    assert_eq!(value_of(&refused, PLANNER, "item_units0"), "0");
     let page = mira.get(LEFT).await.text;
-    assert!(page.contains("href=\"/studio/drops/drp_by_hand\""), "{page}");
+    assert!(page.contains("so left out: <bdi>Ash, Birch</bdi>."), "{page}");
     let rerun = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
     assert_eq!(stock_of(&rerun), json!([["Cedar", 1]]));
 }
@@ -77,8 +77,7 @@ async fn pieces_of_a_rerun_that_was_cancelled_are_found_again() {
     let while_selling = mira.get(&format!("{PLANNER}?from={}&unsold=1", id_of(&second))).await.text;
     assert!(while_selling.contains("End it first") && !while_selling.contains("value=\"Birch\""), "{while_selling}");
     change_status(&shop, id_of(&second), "cancel").await;
-    let url = mira.get(LEFT).await.location().to_owned();
-    let third = created_drop(&shop, &submit(&mut mira, &url, &[]).await).await;
+    let third = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
     assert_eq!(stock_of(&third), stock_of(&second));
 }
 
@@ -133,13 +132,13 @@ async fn a_returned_piece_whose_quantity_was_raised_is_still_one_piece() {
     let url = "/studio/drops/new?from=drp_coat";
     let rerun = created_drop(&shop, &submit(&mut mira, url, &[]).await).await;
     assert_eq!(stock_of(&rerun), json!([["default", 1]]));
-    assert!(mira.get(url).await.text.contains("are left out: <bdi>Coat</bdi>."));
+    assert!(mira.get(url).await.text.contains("so left out: <bdi>Coat</bdi>."));
     let (status, _) = shop.try_call("mira", "POST /v1/drops/drp_coat/duplicate", json!({})).await;
     assert_eq!(status, 409, "it has moved");
 }
 
 #[tokio::test]
-async fn a_piece_that_was_added_to_an_older_drop_is_neither_swapped_nor_run_again() {
+async fn a_piece_that_was_added_to_an_older_drop_leaves_it_for_a_swap_and_is_not_run_again() {
     let shop = sample_shop().await;
     add_drop(&shop, "shelf", "Vase", json!({"ends_at": null})).await;
     shop.advance(1_000);
@@ -152,9 +151,9 @@ async fn a_piece_that_was_added_to_an_older_drop_is_neither_swapped_nor_run_agai
     let added = json!([{"sku": "mug", "stock": 1, "product_id": "prd_kiln", "variant": "Birch"}]);
     shop.call("mira", "POST /v1/drops/drp_shelf/items", json!({"items": added})).await;
 
-    let swap = json!({"sku": "Ash", "new_sku": "Birch", "units": 1});
-    let (_, refused) = shop.try_call("mira", "POST /v1/me/sales/ord_ash/swaps", swap).await;
-    assert_eq!(refused["code"], "sold_out");
+    let swap = json!({"sku": "Ash", "new_sku": "Birch", "units": 1, "restock": false});
+    shop.call("mira", "POST /v1/me/sales/ord_ash/swaps", swap).await;
+    assert_eq!(shop.get("mira", "/v1/drops/drp_shelf").await["items"][1]["available"], 0);
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let rerun = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
     assert_eq!(stock_of(&rerun), json!([["Cedar", 1], ["Elm", 1]]));
@@ -223,16 +222,15 @@ async fn the_same_quantities_say_how_many_units_are_not_left_over() {
     change_status(&shop, "drp_roast", "end").await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let same = mira.get(ROAST).await.text;
-    assert!(same.contains("Its 7 unsold units move") && same.contains("need 3 more units"), "{same}");
-    assert!(!mira.get(&format!("{ROAST}&unsold=1")).await.text.contains("more units"));
+    assert!(same.contains("7 from your shelf, 3 new") && same.contains("Only what is left"), "{same}");
+    assert_eq!(value_of(&mira.get(&format!("{ROAST}&unsold=1")).await, PLANNER, "item_units0"), "7");
 }
 
 #[tokio::test]
-async fn a_swap_links_to_the_drop_that_has_taken_the_units() {
+async fn a_swap_offers_units_of_a_later_drop() {
     let shop = ended_kiln().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let second = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
-    shop.name("drp_second", id_of(&second));
+    created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
     let page = mira.get("/studio/orders/ord_ash/swap?sku=Ash").await.text;
-    assert!(page.contains("(moved to a later drop)") && page.contains("href=\"/studio/drops/drp_second\""), "{page}");
+    assert!(page.contains("Birch") && page.contains("1 left"), "{page}");
 }

@@ -35,7 +35,7 @@ drop-at-limit = Du hast die Höchstmenge pro Person erreicht.
 item-at-limit = Höchstmenge erreicht
 drop-has-access = Du hast Zugang zu diesem Drop.
 drop-rerun-soon = <a href="/drops/{ $drop }">Der nächste Drop</a> startet: { $time }.
-drop-rerun-open = Jetzt in <a href="/drops/{ $drop }">einem anderen Drop</a> erhältlich.
+drop-rerun-open = <a href="/drops/{ $drop }">Ein anderer Drop</a> läuft gerade.
 live-upcoming = Der Drop startet bald.
 
 ## Ergebnisse einer Verlosung

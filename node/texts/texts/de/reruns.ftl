@@ -13,6 +13,11 @@ detail-duplicate-moved = Was von diesem Drop übrig war, ist jetzt in { $drop }.
 
 ## Öffentliche Seiten
 
+series-open = Jetzt geöffnet
+series-opens = Der nächste Drop startet: { $time }
+series-current = Der aktuelle Drop
+series-elsewhere = Jetzt in einem anderen Drop
+series-go = Zum Drop
 stock-early-first = Zuerst kommt der Vorabzugang. Was dort übrig bleibt, wird hier verkauft.
 ledger-run-again = An einen späteren Drop übertragene Stücke: { $count }. In der Datei stehen sie als zurückgelegt.
 
@@ -20,32 +25,47 @@ ledger-run-again = An einen späteren Drop übertragene Stücke: { $count }. In 
 
 rerun-action = Wiederholen
 rerun-went-on = Unverkaufte Stücke sind an <a href="/studio/drops/{ $drop }">einen späteren Drop</a> gegangen.
-rerun-choice = Was verkauft wird
-rerun-left = Was übrig ist
 rerun-same = Dieselben Mengen
 rerun-of = Du wiederholst <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
 rerun-still-sells = Der Drop ist noch nicht vorbei, also bleiben seine Stücke dort. Beende ihn zuerst, um den Rest zu verkaufen.
 rerun-nothing-left = Davon ist nichts übrig.
-rerun-moves =
-    { $count ->
-        [one] Das unverkaufte Stück geht an den neuen Drop.
-       *[other] Die { $count } unverkauften Stücke gehen an den neuen Drop.
-    }
-rerun-missing =
-    { $count ->
-        [one] Für dieselben Mengen brauchst du ein weiteres Stück. Prüfe, ob du es hast.
-       *[other] Für dieselben Mengen brauchst du { $count } weitere Stücke. Prüfe, ob du sie hast.
-    }
-rerun-held =
-    { $count ->
-        [one] Ein Stück ist noch reserviert und bleibt dort.
-       *[other] { $count } Stücke sind noch reserviert und bleiben dort.
-    }
-rerun-moved = Stücke sind schon an <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a> gegangen.
-rerun-sold-pieces = Diese Einzelstücke sind verkauft und fehlen deshalb: <bdi>{ $names }</bdi>.
-rerun-sold-pieces-hint = Was es nur einmal gab, gilt als Einzelstück. Wenn du mehr davon hast, füge das Produkt wieder hinzu.
-rerun-pieces-on-sale = Diese Einzelstücke sind noch in jenem Drop und fehlen deshalb: <bdi>{ $names }</bdi>.
 rerun-more-pieces = { $names } und { $count } weitere
 rerun-delayed = Der Versand wurde verschoben, deshalb wird das Versanddatum nicht übernommen.
-rerun-dates = Die Termine für das nächste Mal sind eingetragen. Wenn du den Start oder den ersten Abholtag änderst, wandern die Termine mit, die du nicht änderst.
-rerun-error-moved = Nichts wurde veröffentlicht: Seit du diese Seite geöffnet hast, sind einige dieser Stücke an einen anderen Drop gegangen.
+rerun-left = Nur was übrig ist
+rerun-dates = Termine, die du nicht änderst, folgen dem Start oder der ersten Abholung.
+rerun-missing-pieces = Nicht im Regal und daher ausgelassen: <bdi>{ $names }</bdi>.
+rerun-exists = Du hast diesen Drop schon wiederholt:
+rerun-latest = Stattdessen vom letzten Drop dieser Serie ausgehen
+rerun-after = Den Drop danach planen
+rerun-question = Machst du jedes Mal alles frisch?
+rerun-fresh = Alles frisch
+rerun-leftovers = Reste verkaufen
+rerun-single-items = Wovon es nur ein Stück gab, steht wieder auf der Liste. Prüfe sie und veröffentliche dann.
+rerun-error-exists = Es wurde nichts veröffentlicht: Für diese Termine hast du schon einen Drop.
+repeat-opens-closes = Bestellbar von <b>{ $opens }</b> bis <b>{ $closes }</b>.
+repeat-opens = Bestellbar ab <b>{ $opens }</b>.
+repeat-now-closes = Bestellbar ab <b>sofort</b> bis <b>{ $closes }</b>.
+repeat-now = Bestellbar ab <b>sofort</b>.
+repeat-early = Vorabzugang ab <b>{ $opens }</b>.
+repeat-early-now = Vorabzugang ab <b>sofort</b>.
+repeat-draw = Teilnahme bis <b>{ $closes }</b>.
+repeat-pickup = Abholung: <b>{ $days }</b>
+repeat-ships-by = Versand bis <b>{ $day }</b>
+repeat-more = Mehr ändern
+repeat-price = Preis { $currency }
+repeat-units = Menge
+repeat-price-of = { $name }: Preis
+repeat-units-of = { $name }: Menge
+repeat-former-price = Zuletzt { $price }
+repeat-add = Etwas hinzufügen
+repeat-to-leftovers = Reste künftig verkaufen
+repeat-to-fresh = Keine Reste mehr verkaufen
+repeat-followers =
+    { $count ->
+        [one] Geht an einen Follower
+       *[other] Geht an { $count } Follower
+    }
+repeat-total = <bdi>{ $units }</bdi> Stück
+repeat-publish = Veröffentlichen
+series-link = Ein Link für diesen Drop und alle Wiederholungen
+repeat-all-new = Neu, nichts im Regal

@@ -35,7 +35,7 @@ drop-at-limit = You've reached the limit per customer.
 item-at-limit = Limit reached
 drop-has-access = You have access to this drop.
 drop-rerun-soon = <a href="/drops/{ $drop }">The next drop</a> opens { $time }.
-drop-rerun-open = It's on sale in <a href="/drops/{ $drop }">another drop</a>.
+drop-rerun-open = <a href="/drops/{ $drop }">Another drop</a> is open now.
 live-upcoming = The drop opens soon.
 
 ## Results of a draw. { $place } is an ordinal, as "14th".

@@ -13,6 +13,11 @@ detail-duplicate-moved = What was left of this drop has moved to { $drop }.
 
 ## Public pages
 
+series-open = Open now
+series-opens = The next drop opens { $time }
+series-current = The current drop
+series-elsewhere = Now in another drop
+series-go = Go to drop
 stock-early-first = Early access comes first. What is left of it goes on sale here.
 ledger-run-again = Units moved to a later drop: { $count }. The file lists them as set aside.
 
@@ -20,32 +25,47 @@ ledger-run-again = Units moved to a later drop: { $count }. The file lists them 
 
 rerun-action = Run again
 rerun-went-on = Unsold units have moved to <a href="/studio/drops/{ $drop }">a later drop</a>.
-rerun-choice = What to sell
-rerun-left = What is left
 rerun-same = The same quantities
 rerun-of = You are running <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a> again.
 rerun-still-sells = It isn't over, so its units stay there. End it first to sell what is left.
 rerun-nothing-left = Nothing is left of it.
-rerun-moves =
-    { $count ->
-        [one] Its unsold unit moves to the new drop.
-       *[other] Its { $count } unsold units move to the new drop.
-    }
-rerun-missing =
-    { $count ->
-        [one] The same quantities need one more unit, so check that you have it.
-       *[other] The same quantities need { $count } more units, so check that you have them.
-    }
-rerun-held =
-    { $count ->
-        [one] One unit is still reserved, and stays there.
-       *[other] { $count } units are still reserved, and stay there.
-    }
-rerun-moved = Units have already moved to <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
-rerun-sold-pieces = These one-off pieces were sold, and are left out: <bdi>{ $names }</bdi>.
-rerun-sold-pieces-hint = Whatever had only one unit counts as one-off. If you have more of it, add the product again.
-rerun-pieces-on-sale = These one-off pieces are still in that drop, and are left out: <bdi>{ $names }</bdi>.
 rerun-more-pieces = { $names } and { $count } more
 rerun-delayed = Its shipping was delayed, so its ship-by date is not copied.
-rerun-dates = The dates are filled in for the next run. If you change the opening or the first pickup day, the dates that you leave alone move with it.
-rerun-error-moved = Nothing was published: some of these units have moved to another drop since you opened this page.
+rerun-left = Only what is left
+rerun-dates = Dates that you leave alone follow the opening or the first pickup.
+rerun-missing-pieces = Not on your shelf, so left out: <bdi>{ $names }</bdi>.
+rerun-exists = You have already run this drop again:
+rerun-latest = Start from the latest drop of this series instead
+rerun-after = Plan the one after it
+rerun-question = Is everything made fresh each time?
+rerun-fresh = Made fresh
+rerun-leftovers = Sell leftovers
+rerun-single-items = What you made only one of is back on the list. Check it, then publish.
+rerun-error-exists = Nothing was published: you already have a drop for these dates.
+repeat-opens-closes = Orders open <b>{ $opens }</b> and close <b>{ $closes }</b>.
+repeat-opens = Orders open <b>{ $opens }</b>.
+repeat-now-closes = Orders open <b>now</b> and close <b>{ $closes }</b>.
+repeat-now = Orders open <b>now</b>.
+repeat-early = Early access opens <b>{ $opens }</b>.
+repeat-early-now = Early access opens <b>now</b>.
+repeat-draw = Entries close <b>{ $closes }</b>.
+repeat-pickup = Pickup is <b>{ $days }</b>.
+repeat-ships-by = Ships by <b>{ $day }</b>.
+repeat-more = Change more
+repeat-price = Price { $currency }
+repeat-units = How many
+repeat-price-of = { $name }: price
+repeat-units-of = { $name }: how many
+repeat-former-price = Last time { $price }
+repeat-add = Add something else
+repeat-to-leftovers = Start selling leftovers
+repeat-to-fresh = Stop selling leftovers
+repeat-followers =
+    { $count ->
+        [one] We'll tell your follower
+       *[other] We'll tell { $count } followers
+    }
+repeat-total = <bdi>{ $units }</bdi> in all
+repeat-publish = Publish
+series-link = One link for this drop and all its repeats
+repeat-all-new = New, none on the shelf

@@ -35,7 +35,7 @@ drop-at-limit = Has alcanzado el límite por persona.
 item-at-limit = Límite alcanzado
 drop-has-access = Tienes acceso a este drop.
 drop-rerun-soon = <a href="/drops/{ $drop }">El próximo drop</a> empieza: { $time }.
-drop-rerun-open = Está a la venta en <a href="/drops/{ $drop }">otro drop</a>.
+drop-rerun-open = <a href="/drops/{ $drop }">Otro drop</a> está abierto.
 live-upcoming = El drop empieza pronto.
 
 ## Resultados de un sorteo

@@ -13,6 +13,11 @@ detail-duplicate-moved = Lo que quedaba de este drop ha pasado a { $drop }.
 
 ## Páginas públicas
 
+series-open = Abierto ahora
+series-opens = El próximo drop empieza: { $time }
+series-current = El drop actual
+series-elsewhere = Ahora en otro drop
+series-go = Ir al drop
 stock-early-first = Primero va el acceso anticipado. Lo que quede se venderá aquí.
 ledger-run-again = Unidades que han pasado a un drop posterior: { $count }. En el archivo figuran como apartadas.
 
@@ -20,32 +25,47 @@ ledger-run-again = Unidades que han pasado a un drop posterior: { $count }. En e
 
 rerun-action = Repetir
 rerun-went-on = Las unidades sin vender han pasado a <a href="/studio/drops/{ $drop }">un drop posterior</a>.
-rerun-choice = Qué vender
-rerun-left = Lo que queda
 rerun-same = Las mismas cantidades
 rerun-of = Vas a repetir <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
 rerun-still-sells = Aún no ha terminado, así que sus unidades se quedan allí. Termínalo primero para vender lo que quede.
 rerun-nothing-left = No queda nada de ese drop.
-rerun-moves =
-    { $count ->
-        [one] Su unidad sin vender pasa al drop nuevo.
-       *[other] Sus { $count } unidades sin vender pasan al drop nuevo.
-    }
-rerun-missing =
-    { $count ->
-        [one] Para las mismas cantidades hace falta una unidad más. Comprueba que la tienes.
-       *[other] Para las mismas cantidades hacen falta { $count } unidades más. Comprueba que las tienes.
-    }
-rerun-held =
-    { $count ->
-        [one] Una unidad sigue reservada y se queda allí.
-       *[other] { $count } unidades siguen reservadas y se quedan allí.
-    }
-rerun-moved = Ya han pasado unidades a <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
-rerun-sold-pieces = Estas piezas únicas se vendieron y no se incluyen: <bdi>{ $names }</bdi>.
-rerun-sold-pieces-hint = Lo que solo tenía una unidad cuenta como pieza única. Si tienes más, vuelve a añadir el producto.
-rerun-pieces-on-sale = Estas piezas únicas siguen en ese drop y no se incluyen: <bdi>{ $names }</bdi>.
 rerun-more-pieces = { $names } y { $count } más
 rerun-delayed = Su envío se retrasó, así que la fecha de envío no se copia.
-rerun-dates = Las próximas fechas ya están puestas. Si cambias el inicio o el primer día de recogida, las fechas que no toques se mueven también.
-rerun-error-moved = No se ha publicado nada: desde que abriste esta página, algunas de estas unidades han pasado a otro drop.
+rerun-left = Solo lo que queda
+rerun-dates = Las fechas que no cambies siguen al inicio o a la primera recogida.
+rerun-missing-pieces = Se omite lo que no está en tu estante: <bdi>{ $names }</bdi>.
+rerun-exists = Ya has repetido este drop:
+rerun-latest = Partir del último drop de esta serie
+rerun-after = Planificar el siguiente
+rerun-question = ¿Lo haces todo de nuevo cada vez?
+rerun-fresh = Recién hecho
+rerun-leftovers = Vender el resto
+rerun-single-items = Los artículos de una sola unidad vuelven a estar en la lista. Revísala y publica.
+rerun-error-exists = No se ha publicado nada: ya tienes un drop en estas fechas.
+repeat-opens-closes = Abre <b>{ $opens }</b> y cierra <b>{ $closes }</b>.
+repeat-opens = Abre <b>{ $opens }</b>.
+repeat-now-closes = Abre <b>ahora</b> y cierra <b>{ $closes }</b>.
+repeat-now = Abre <b>ahora</b>.
+repeat-early = El acceso anticipado abre <b>{ $opens }</b>.
+repeat-early-now = El acceso anticipado abre <b>ahora</b>.
+repeat-draw = La inscripción cierra <b>{ $closes }</b>.
+repeat-pickup = Recogida: <b>{ $days }</b>.
+repeat-ships-by = Envío hasta el <b>{ $day }</b>.
+repeat-more = Cambiar más
+repeat-price = Precio { $currency }
+repeat-units = Cantidad
+repeat-price-of = { $name }: precio
+repeat-units-of = { $name }: cantidad
+repeat-former-price = La última vez: { $price }
+repeat-add = Añadir algo más
+repeat-to-leftovers = Vender lo que sobre
+repeat-to-fresh = No vender lo que sobre
+repeat-followers =
+    { $count ->
+        [one] Avisaremos a un seguidor
+       *[other] Avisaremos a { $count } seguidores
+    }
+repeat-total = <bdi>{ $units }</bdi> en total
+repeat-publish = Publicar
+series-link = Un solo enlace para este drop y sus repeticiones
+repeat-all-new = Nuevo, estante vacío

@@ -36,7 +36,7 @@ drop-at-limit = Vous avez atteint la limite par personne.
 item-at-limit = Limite atteinte
 drop-has-access = Vous avez accès à ce drop.
 drop-rerun-soon = Ouverture du <a href="/drops/{ $drop }">prochain drop</a> : { $time }.
-drop-rerun-open = La vente continue dans <a href="/drops/{ $drop }">un autre drop</a>.
+drop-rerun-open = <a href="/drops/{ $drop }">Un autre drop</a> est ouvert.
 live-upcoming = Le drop ouvre bientôt.
 
 ## Résultats d'un tirage au sort

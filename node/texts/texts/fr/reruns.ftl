@@ -13,6 +13,11 @@ detail-duplicate-moved = Ce qui restait de ce drop est passé dans { $drop }.
 
 ## Pages publiques
 
+series-open = Ouvert en ce moment
+series-opens = Ouverture du prochain drop : { $time }
+series-current = Le drop en cours
+series-elsewhere = Désormais dans un autre drop
+series-go = Voir le drop
 stock-early-first = L'accès anticipé passe en premier. Ce qu'il en restera sera vendu ici.
 ledger-run-again = Exemplaires transférés à un drop ultérieur : { $count }. Le fichier les indique comme mis de côté.
 
@@ -20,32 +25,47 @@ ledger-run-again = Exemplaires transférés à un drop ultérieur : { $count }.
 
 rerun-action = Relancer
 rerun-went-on = Les invendus sont passés dans <a href="/studio/drops/{ $drop }">un drop ultérieur</a>.
-rerun-choice = Que vendre
-rerun-left = Ce qui reste
 rerun-same = Les mêmes quantités
 rerun-of = Vous relancez <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
 rerun-still-sells = Ce drop n'est pas terminé, ses exemplaires y restent donc. Terminez-le d'abord pour vendre ce qui reste.
 rerun-nothing-left = Il n'en reste rien.
-rerun-moves =
-    { $count ->
-        [one] Son exemplaire invendu passe dans le nouveau drop.
-       *[other] Ses { $count } exemplaires invendus passent dans le nouveau drop.
-    }
-rerun-missing =
-    { $count ->
-        [one] Pour les mêmes quantités, il faut un exemplaire de plus. Vérifiez que vous l'avez.
-       *[other] Pour les mêmes quantités, il faut { $count } exemplaires de plus. Vérifiez que vous les avez.
-    }
-rerun-held =
-    { $count ->
-        [one] Un exemplaire est encore réservé et y reste.
-       *[other] { $count } exemplaires sont encore réservés et y restent.
-    }
-rerun-moved = Des exemplaires sont déjà passés dans <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
-rerun-sold-pieces = Ces pièces uniques ont été vendues et ne sont pas reprises : <bdi>{ $names }</bdi>.
-rerun-sold-pieces-hint = Ce qui n'avait qu'un exemplaire compte comme pièce unique. Si vous en avez d'autres, ajoutez à nouveau le produit.
-rerun-pieces-on-sale = Ces pièces uniques sont encore dans ce drop et ne sont pas reprises : <bdi>{ $names }</bdi>.
 rerun-more-pieces = { $names } et { $count } de plus
 rerun-delayed = Son expédition a été retardée. La date d'expédition n'est donc pas reprise.
-rerun-dates = Les prochaines dates sont déjà remplies. Si vous changez l'ouverture ou le premier jour de retrait, les dates auxquelles vous ne touchez pas suivent.
-rerun-error-moved = Rien n'a été publié : certains de ces exemplaires sont passés dans un autre drop depuis l'ouverture de cette page.
+rerun-left = Seulement ce qui reste
+rerun-dates = Les dates que vous ne modifiez pas suivent l'ouverture ou le premier retrait.
+rerun-missing-pieces = Pièces omises, car absentes de votre étagère : <bdi>{ $names }</bdi>.
+rerun-exists = Vous avez déjà relancé ce drop :
+rerun-latest = Repartir plutôt du dernier drop de cette série
+rerun-after = Planifier le suivant
+rerun-question = Tout est-il refait à chaque fois ?
+rerun-fresh = Tout est frais
+rerun-leftovers = Vendre le reste
+rerun-single-items = Les articles faits en un seul exemplaire sont de retour dans la liste. Vérifiez-la, puis publiez.
+rerun-error-exists = Rien n'a été publié : vous avez déjà un drop à ces dates.
+repeat-opens-closes = Ouverture <b>{ $opens }</b>, clôture <b>{ $closes }</b>.
+repeat-opens = Ouverture <b>{ $opens }</b>.
+repeat-now-closes = Ouverture <b>immédiate</b>, clôture <b>{ $closes }</b>.
+repeat-now = Ouverture <b>immédiate</b>.
+repeat-early = Accès anticipé dès <b>{ $opens }</b>.
+repeat-early-now = Accès anticipé dès <b>maintenant</b>.
+repeat-draw = Fin des inscriptions <b>{ $closes }</b>.
+repeat-pickup = Retrait : <b>{ $days }</b>
+repeat-ships-by = Expédition d'ici le <b>{ $day }</b>
+repeat-more = Tout modifier
+repeat-price = Prix { $currency }
+repeat-units = Quantité
+repeat-price-of = { $name } : prix
+repeat-units-of = { $name } : quantité
+repeat-former-price = La dernière fois : { $price }
+repeat-add = Ajouter autre chose
+repeat-to-leftovers = Vendre les invendus
+repeat-to-fresh = Ne plus vendre les invendus
+repeat-followers =
+    { $count ->
+        [one] Annoncé à { $count } abonné
+       *[other] Annoncé à { $count } abonnés
+    }
+repeat-total = <bdi>{ $units }</bdi> en tout
+repeat-publish = Publier
+series-link = Un seul lien pour ce drop et toutes ses reprises
+repeat-all-new = À faire, étagère vide

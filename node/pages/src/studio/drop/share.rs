@@ -4,6 +4,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
 use http::header::CONTENT_TYPE;
+use livedrop_proto::rest::operations as op;
 
 use super::{BackLink, load_own};
 use crate::render::layout::{Frame, Page};
@@ -21,6 +22,8 @@ struct SharePage {
     link: String,
     /// The link of its early access, if it has one.
     early_link: Option<String>,
+    /// The link that always opens the current run of its series.
+    series_link: String,
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
@@ -29,8 +32,10 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
         Some(early_id) => Some(links::url(&context, early_id).await),
         None => None,
     };
+    let series = context.api().get(op::ReadSeries::new(&id)).await?;
+    let series_link = format!("{}{}", context.branding().public_url(), links::encode(&series.path));
     let (back, link) = (BackLink::to(&drop), links::url(&context, &id).await);
-    Page::render(&SharePage { frame: context.frame(), back, drop_id: drop.id, link, early_link })
+    Page::render(&SharePage { frame: context.frame(), back, drop_id: drop.id, link, early_link, series_link })
 }
 
 pub async fn qr_svg(context: RequestContext, Path(id): Path<String>) -> Result<Response, PageError> {

@@ -23,7 +23,7 @@ use super::rerun::{self, Original};
 use super::sources::{self, PICK, WHOLE_SHELF};
 use super::stock::{Stock, units};
 use super::summary::Summary;
-use super::{drafts, page, rerun_dates, shelf, variants};
+use super::{drafts, page, repeat, rerun_dates, shelf, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -38,6 +38,7 @@ type Fields = Vec<(String, String)>;
 /// The form with the products `?product=` or `?pick=`, with everything on the shelf for `?shelf=all`,
 /// an empty one for `?items=on`, or a rerun of `?from=`, with
 /// `&unsold=1` of what is left of it; without any of them, the picker. Other parameters fill in the fields of their name.
+/// A rerun without any begins on a screen of its own.
 pub async fn show(
     context: RequestContext,
     Query(fields): Query<Fields>,
@@ -48,11 +49,6 @@ pub async fn show(
     let original = match given(Field::From.name()) {
         Some(id) => {
             let mut original = Original::load(&context, id).await?;
-            if given(Field::Unsold.name()).is_some()
-                && let Some(holder_id) = original.last_holder(&context).await?
-            {
-                return Ok(Page::redirect(&rerun::url(&holder_id, true)));
-            }
             super::message::load(&context, &mut original.drop).await?;
             Some(original)
         }
@@ -69,7 +65,7 @@ pub async fn show(
     } else if original.is_none() && given(TABLE).is_none() && given(PICK).is_none() && given(WHOLE_SHELF).is_none() {
         return products::pick(&context, params, false).await;
     }
-    // A drop of one product that had no price of its own runs again at that of the product.
+    // A drop of one product that had no price of its own runs again in the currency of the product.
     let priced_product = match &original {
         Some(Original { drop, .. }) if drop.item_details.is_empty() && drop.own_price.is_none() => {
             Some(load_product(&context, &drop.product.id).await?)
@@ -88,7 +84,7 @@ pub async fn show(
         None => usual_currency(&context).await?,
     };
     let mut form = match &original {
-        Some(Original { drop, early, .. }) => PlanForm::copy_of(drop, early.as_ref(), &currency, context.now()),
+        Some(original) => PlanForm::copy_of(original, &currency, context.now()),
         None => PlanForm::new(&defaults, &currency),
     };
     form.lacks_mail = !context.sends_mail();
@@ -100,11 +96,8 @@ pub async fn show(
     }
     if let Some(original) = original.as_ref().filter(|_| product_id.is_none()) {
         form.set(Field::Unsold, given(Field::Unsold.name()).unwrap_or_default());
+        form.set(Field::Currency, &currency);
         form.items = original.rows(&context, &form).await?;
-        original.note_leftovers(&mut form);
-    }
-    if let Some(product) = priced_product.filter(|_| product_id.is_none()) {
-        variants::reprice(&mut form.items, &product);
     }
     let mut errors = FieldErrors::default();
     sources::add_shelves(&context, &mut products).await?;
@@ -113,6 +106,11 @@ pub async fn show(
     let filled_in: Fields = fields.iter().filter(|(name, _)| name != TABLE).cloned().collect();
     form.receive(&filled_in, &currency, &[]);
     form.set(Field::Currency, &currency);
+
+    let is_plain_repeat = fields.iter().all(|(name, _)| name == Field::From.name() || name == Field::Unsold.name());
+    if is_plain_repeat && let Some(original) = &original {
+        return repeat::render(&context, original, &form, &errors).await;
+    }
     page::render(&context, None, &form, &errors, None).await
 }
 
@@ -135,6 +133,10 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
     if form.is(Field::Intent, "summary") {
         return Page::render(&Summary::of(&form, currency, context.now()));
     }
+    if form.has(Field::From) && matches!(form.get(Field::Intent), "fresh" | "leftovers") {
+        rerun::set_fresh(&context, form.get(Field::From), form.is(Field::Intent, "fresh")).await?;
+        return Ok(Page::redirect(&rerun::url(form.get(Field::From), false)));
+    }
     if let Some(id) = published_before(&context, &form).await? {
         return Ok(Page::redirect(&format!("/studio/drops/{id}?published=1")));
     }
@@ -142,6 +144,9 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
     let has_new_rows = sources::update(&context, &mut form, (&fields, files), currency, &mut errors).await?;
     // `step` is the "Back" button of the released form.
     let is_unfinished = form.press(&fields) || has_new_rows || submitted(&fields, "step").is_some();
+    if !is_unfinished && rerun::restore_single_items(&context, &mut form).await? {
+        errors.add_general(t("rerun-single-items"));
+    }
     let mut checker = Checker { errors, ..Checker::new(&form, currency, context.now()) };
     let mut preview = None;
     if form.is(Field::Intent, "preview") && !has_new_rows {
@@ -149,6 +154,11 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
         preview = checker.errors.is_empty().then(|| Preview::of(&form, &stock));
     } else if !is_unfinished && let Some(drop) = publish(&context, &mut checker).await? {
         return Ok(Page::redirect(&format!("/studio/drops/{}?created=1", drop.id)));
+    }
+
+    let stays_on_screen = !is_unfinished && submitted(&fields, repeat::SCREEN).is_some();
+    if stays_on_screen && let Some(original) = Original::of_form(&context, &form).await? {
+        return repeat::render(&context, &original, &form, &checker.errors).await;
     }
     page::render(&context, None, &form, &checker.errors, preview).await
 }
@@ -277,7 +287,9 @@ async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<
     let mut plan = plan(context, checker, product.as_ref());
     shelf::check(context, checker, &plan.stock).await?;
     if checker.errors.is_empty() {
-        plan.main.units_from = rerun::units_for(context, &plan.main, checker.form).await?;
+        if let Some(original) = Original::of_form(context, checker.form).await? {
+            original.link(&mut plan.main, checker.form);
+        }
         drafts::complete(context, checker, &plan.stock).await?;
     }
     if !checker.errors.is_empty() {
@@ -290,6 +302,7 @@ async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<
             }
             return Ok(Some(drop));
         }
+        Err(error) if error.code() == Some(code::RUN_EXISTS) => checker.errors.add_general(t("rerun-error-exists")),
         Err(error) if error.code() == Some(code::IDEMPOTENCY_KEY_REUSED) => {
             checker.errors.add_general(t("planner-error-sent-before"));
         }

@@ -62,8 +62,8 @@ fields! {
     From = "from" {}
     /// Present if only what is left of that is sold.
     Unsold = "unsold" {}
-    /// How many units of each of its items were left when the form was opened.
-    Left = "left" {}
+    /// `yes` or `no` to the question whether everything is made fresh, or `remembered` if the series knows that it is.
+    Fresh = "fresh" {}
     /// The dates that the form has shown for it: see `rerun_dates.rs`.
     ShownDates = "shown_dates" {}
     /// The key under which the browser keeps the unfinished form.

@@ -9,6 +9,7 @@ use livedrop_proto::rest::planning::DropDefaults;
 use super::demand::DEMAND;
 use super::field::Field;
 use super::items::{self, ItemRow, TABLE};
+use super::rerun::Original;
 use super::rows::Rows;
 use super::{pickup, rates};
 
@@ -64,12 +65,18 @@ impl PlanForm {
     }
 
     /// A rerun of a drop and its early access: everything but the items and the code, which cannot be read back.
-    pub fn copy_of(drop: &Drop, early: Option<&Drop>, currency: &str, now: jiff::Timestamp) -> Self {
+    pub fn copy_of(original: &Original, currency: &str, now: jiff::Timestamp) -> Self {
+        let drop = &original.drop;
+        let early = original.early.as_ref();
         let mut form = PlanForm::of(drop, currency);
         form.set(Field::From, &drop.id);
         form.set(Field::Zone, drop.time_zone.as_deref().unwrap_or_default());
         form.set(Field::Start, "");
-        super::rerun_dates::suggest(&mut form, drop, early, now);
+        super::rerun_dates::suggest(&mut form, original, now);
+        if original.series.fresh == Some(true) {
+            form.set(Field::Fresh, "remembered");
+        }
+
         // It keeps its cart, however few items are left.
         if drop.has_cart() {
             form.set(Field::Cart, "on");
@@ -101,6 +108,7 @@ impl PlanForm {
                 self.set(field, value.replace("\r\n", "\n"));
             }
         }
+        self.ignores_shelf = matches!(self.get(Field::Fresh), "yes" | "remembered");
         if items::has_automatic_cover(fields) {
             self.set(Field::Cover, "");
         }

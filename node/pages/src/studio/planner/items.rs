@@ -23,7 +23,7 @@ use crate::views::product_image::ProductImage;
 /// The field that a form with the table has, and the key of errors of the table as a whole.
 pub const TABLE: &str = "items";
 /// The radio buttons that choose the cover. Their values are the indices of the rows, or `none`.
-const COVER: &str = "cover_row";
+pub const COVER: &str = "cover_row";
 /// Longer image URLs are not shown, since the form carries them.
 const IMAGE_URL_MAX: usize = 250;
 

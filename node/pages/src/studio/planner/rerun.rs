@@ -1,328 +1,239 @@
-//! Running a drop again, with what is left of it or with the same quantities.
-//!
-//! Either way its unsold units move to the new drop. The form remembers how many were left when it was opened, and asks
-//! for exactly those. So a second tab is refused, instead of offering a piece that has moved meanwhile.
+//! The drop that is run again: the rows that it gives the form, and how the new drop continues its series.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use livedrop_proto::rest::drops::{DropStatus, Item, ListDrops, NewItem};
+use livedrop_proto::rest::drops::{DropStatus, NewItem};
 use livedrop_proto::rest::models::{Drop, NewDrop};
-use livedrop_proto::rest::moves::{UnitsFrom, is_single_unit};
+use livedrop_proto::rest::moves::UnitsFrom;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::sales::ItemSales;
+use livedrop_proto::rest::series::{RelatedDrop, Series, SeriesChange};
+use livedrop_proto::rest::shelf::{ItemOnShelf, ShelfQuery, Shelves};
 use livedrop_texts::text;
 
 use super::field::Field;
 use super::form::PlanForm;
 use super::items::{Cell, ItemRow};
 use super::sources;
+use crate::render::format::plain_amount;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::studio::revenue;
-use crate::studio::wording::{item_details, item_name};
+use crate::studio::wording::item_name;
 
-/// How many later drops are followed in search of what is left.
-const STEPS_MAX: usize = 10;
-/// How many of the seller's newest drops are searched for pieces that were put into them by hand.
-const OTHER_DROPS_MAX: u32 = 20;
-/// How many later drops a notice links to.
-const LINKS_MAX: usize = 3;
 /// How many pieces a notice names.
-const NAMES_MAX: usize = 30;
+const NAMES_MAX: usize = 5;
 
-/// The drop that is run again.
 pub struct Original {
     pub drop: Drop,
     pub early: Option<Drop>,
-    /// Of each of the drop's items.
-    units: Vec<Units>,
-    /// Other drops that have some of its leftover pieces without having taken them from here.
-    other_holders: BTreeSet<String>,
-}
-
-/// The units of an item in a drop and its early access.
-struct Units {
-    /// All that it had, also those that have moved to a later drop.
-    quantity: u64,
-    available: u64,
-    held: u64,
-    sold: u64,
-    /// Whether it is a single piece, and its product has no variant with more units.
-    is_one_off: bool,
+    pub series: Series,
+    shelves: Shelves,
 }
 
 impl Original {
     /// Takes the id of a main drop or of its early access.
     pub async fn load(context: &RequestContext, id: &str) -> Result<Self, PageError> {
-        let read = async |id: &str| context.api().get(op::ReadDrop::new(id)).await;
-        let mut drop = read(id).await?;
+        let api = context.api();
+        let mut drop = api.get(op::ReadDrop::new(id)).await?;
         context.require_owner(&drop.creator_id)?;
         if let Some(main_id) = drop.main_drop_id.clone() {
-            drop = read(&main_id).await?;
+            drop = api.get(op::ReadDrop::new(&main_id)).await?;
         }
+
         let early = match &drop.early_drop_id {
-            Some(early_id) => Some(read(early_id).await?),
+            Some(early_id) => Some(api.get(op::ReadDrop::new(early_id)).await?),
             None => None,
         };
-        let sales = revenue::of_drop(context, &drop.id).await?.and_then(|summary| summary.items);
-        let units = count(&drop, early.as_ref(), sales.as_deref());
-        let mut original = Original { drop, early, units, other_holders: BTreeSet::new() };
-        original.leave_out_pieces_in_other_drops(context).await?;
-        Ok(original)
+        let series = api.get(op::ReadSeries::new(&drop.id)).await?;
+        let shelves = api.get(op::ListShelves::new().with_query(ShelfQuery::of_drop(&drop.id))).await?;
+        Ok(Original { drop, early, series, shelves })
     }
 
-    /// A seller can also put a leftover piece into another drop by choosing its product. The API would refuse to take it
-    /// from here, so the form does not offer it.
-    async fn leave_out_pieces_in_other_drops(&mut self, context: &RequestContext) -> Result<(), PageError> {
-        let mut leftovers = BTreeMap::new();
-        for (index, (details, units)) in item_details(&self.drop).iter().zip(&self.units).enumerate() {
-            if units.is_one_off && units.available > 0 {
-                leftovers
-                    .entry((details.product_id.clone(), details.variant.clone()))
-                    .or_insert_with(Vec::new)
-                    .push(index);
-            }
+    /// `None` unless the form runs a drop again.
+    pub async fn of_form(context: &RequestContext, form: &PlanForm) -> Result<Option<Self>, PageError> {
+        if !form.has(Field::From) {
+            return Ok(None);
         }
-        // Pieces with the same product and variant cannot be told apart in another drop.
-        leftovers.retain(|_, indices| indices.len() == 1);
-        if leftovers.is_empty() || !self.is_over() {
-            return Ok(());
-        }
-        let creator_id = Some(self.drop.creator_id.clone());
-        let query = ListDrops { creator_id, limit: Some(OTHER_DROPS_MAX), ..ListDrops::default() };
-        for listed in context.api().get(op::ListDrops::new().with_query(query)).await?.items {
-            let has_ended = matches!(listed.status, DropStatus::Ended | DropStatus::Cancelled);
-            if has_ended && listed.id <= self.drop.id || listed.main_drop_id.as_ref() == Some(&self.drop.id) {
-                continue;
-            }
-            let other = context.api().get(op::ReadDrop::new(&listed.id)).await?;
-            for (details, item) in item_details(&other).iter().zip(&other.items) {
-                let piece = (details.product_id.clone(), details.variant.clone());
-                if let Some(indices) = leftovers.get(&piece).filter(|_| item.stock == 1) {
-                    self.units[indices[0]].available = 0;
-                    self.other_holders.insert(other.id.clone());
-                }
-            }
-        }
-        Ok(())
+        Ok(Some(Original::load(context, form.get(Field::From)).await?))
     }
 
-    /// The later drop that has what was left of this one, if this has nothing and that is over as well.
-    pub async fn last_holder(&self, context: &RequestContext) -> Result<Option<String>, PageError> {
-        let mut next = self.later_ids().first().map(|id| (*id).to_owned()).filter(|_| self.left() == 0);
-        for _ in 0..STEPS_MAX {
-            let Some(id) = next else { break };
-            let later = Original::load(context, &id).await?;
-            if later.left() > 0 {
-                return Ok(Some(id));
-            }
-            next = later.later_ids().first().map(|id| (*id).to_owned());
-        }
-        Ok(None)
-    }
-
-    /// The drops that have taken its units, newest first.
-    fn later_ids(&self) -> Vec<&str> {
-        let reruns = self.drop.moved_items.iter().map(|moved| moved.drop_id.as_str());
-        let ids: BTreeSet<&str> = reruns.chain(self.other_holders.iter().map(String::as_str)).collect();
-        ids.into_iter().rev().collect()
-    }
-
-    fn is_over(&self) -> bool {
-        matches!(self.drop.status, DropStatus::Ended | DropStatus::Cancelled)
-    }
-
-    fn can_give_units(&self) -> bool {
-        self.is_over() && !self.drop.is_timed_edition()
-    }
-
-    /// The units that can move.
-    fn left(&self) -> u64 {
-        if self.can_give_units() { self.units.iter().map(|units| units.available).sum() } else { 0 }
-    }
-
-    /// The units that the rows of the new drop have beyond those that are left.
-    fn missing(&self, is_unsold_only: bool) -> u64 {
-        let missing = |units: &Units| Some(self.quantity(units, is_unsold_only)?.saturating_sub(units.available));
-        self.units.iter().filter_map(missing).sum()
-    }
-
-    /// The quantity of an item in the new drop; `None` if it gets no row.
-    fn quantity(&self, units: &Units, is_unsold_only: bool) -> Option<u64> {
-        if is_unsold_only && !self.drop.is_timed_edition() || units.is_one_off {
-            return (self.is_over() && units.available > 0).then_some(units.available);
-        }
-        Some(units.quantity)
+    fn is_unsold_only(&self, form: &PlanForm) -> bool {
+        form.has(Field::Unsold) && !self.drop.is_timed_edition()
     }
 
     /// The rows of the new drop. Items that had no units have one too, so that a menu keeps what it has skipped.
     pub async fn rows(&self, context: &RequestContext, form: &PlanForm) -> Result<Vec<ItemRow>, PageError> {
+        let is_unsold_only = self.is_unsold_only(form);
         let mut rows = Vec::new();
-        for (found, units) in sources::rows_of(context, &self.drop).await?.into_iter().zip(&self.units) {
-            let Some(quantity) = self.quantity(units, form.has(Field::Unsold)).filter(|_| found.can_be_sold) else {
+        for (found, item) in sources::rows_of(context, &self.drop).await?.into_iter().zip(&self.shelves.drop_items) {
+            let quantity = if is_unsold_only && !item.one_off { item.left } else { item.quantity };
+            if !found.can_be_sold || quantity == 0 && (is_unsold_only || item.one_off) {
                 continue;
-            };
+            }
+
             let mut row = found.row;
             if !self.drop.is_timed_edition() {
-                row.set(Cell::Units, quantity.to_string());
+                row.set(Cell::Units, quantity);
+            }
+            if let Some(price) = found.product_price.filter(|price| form.is(Field::Currency, &price.currency)) {
+                row.set(Cell::Price, plain_amount(&price));
+            }
+            if !self.shelves.counted {
+                row.shelf.on_shelf = Some(item.left);
             }
             rows.push(row);
         }
         Ok(rows)
     }
 
-    /// Lets the form remember what is left now.
-    pub fn note_leftovers(&self, form: &mut PlanForm) {
-        if self.can_give_units() {
-            let counts: Vec<String> = self.units.iter().map(|units| units.available.to_string()).collect();
-            form.set(Field::Left, counts.join(","));
+    /// Makes a new drop the next run.
+    pub fn link(&self, new: &mut NewDrop, form: &PlanForm) {
+        if self.series.can_continue {
+            new.repeats = Some(self.drop.id.clone());
+            new.fresh = match form.get(Field::Fresh) {
+                "yes" => Some(true),
+                "no" => Some(false),
+                _ => None,
+            };
+        }
+        if !self.shelves.counted {
+            self.take_leftovers(new);
         }
     }
 
-    /// The units that a new drop takes. A form that was opened before the end takes what is left now.
-    fn units_for(&self, new: &NewDrop, form: &PlanForm) -> Option<UnitsFrom> {
-        let shown: Vec<u64> = form.get(Field::Left).split(',').filter_map(|count| count.parse().ok()).collect();
-        let details = item_details(&self.drop);
-        let mut left = BTreeMap::new();
-        for (index, (details, units)) in details.iter().zip(&self.units).enumerate() {
-            let count = shown.get(index).copied().unwrap_or(units.available);
-            left.insert((details.sku.as_str(), details.product_id.as_str()), count);
+    /// Until an upgraded shop has counted its shelves, leftovers come out of the drop itself.
+    fn take_leftovers(&self, new: &mut NewDrop) {
+        let known: BTreeMap<&str, &ItemOnShelf> =
+            self.shelves.drop_items.iter().map(|item| (item.sku.as_str(), item)).collect();
+        let mut taken = Vec::new();
+        for item in new.drop_items.iter_mut().flatten() {
+            let shown = item.from_shelf.take().unwrap_or_default();
+            let product_id = item.product_id.as_ref().unwrap_or(&new.product_id);
+            let Some(old) = known.get(item.sku.as_str()).filter(|old| old.product_id == *product_id) else { continue };
+
+            // Asking for what the form has shown gets a second tab refused.
+            let stock = item.stock.unwrap_or_default().min(old.left.max(shown));
+            if stock > 0 {
+                taken.push(NewItem { sku: item.sku.clone(), stock });
+            }
         }
-        let taken = new.drop_items.iter().flatten().filter_map(|item| {
-            let product_id = item.product_id.as_deref().unwrap_or(&new.product_id);
-            let stock = item.stock?.min(*left.get(&(item.sku.as_str(), product_id))?);
-            (stock > 0).then(|| NewItem { sku: item.sku.clone(), stock })
-        });
-        let items: Vec<NewItem> = taken.collect();
-        let moves = self.can_give_units() && !items.is_empty();
-        moves.then(|| UnitsFrom::builder().drop_id(self.drop.id.as_str()).items(items).build())
+
+        if !taken.is_empty() {
+            new.units_from = Some(UnitsFrom::builder().drop_id(self.drop.id.as_str()).items(taken).build());
+        }
     }
 
-    /// The names of the one-off pieces of a kind, as one text.
-    fn pieces(&self, is_named: impl Fn(&Units) -> bool) -> Option<String> {
-        let found = self.units.iter().enumerate().filter(|(_, units)| units.is_one_off && is_named(units));
-        let name = |index| {
-            if self.drop.items.len() == 1 { self.drop.product.name.clone() } else { item_name(&self.drop, index) }
-        };
-        let names: Vec<String> = found.map(|(index, _)| name(index)).collect();
-        let listed = names[..names.len().min(NAMES_MAX)].join(", ");
-        match names.len() {
-            0 => None,
-            1..=NAMES_MAX => Some(listed),
-            all => Some(text("rerun-more-pieces").with("names", listed).with("count", all - NAMES_MAX).to_string()),
-        }
+    /// The indices of the one-off pieces that are not on the shelf, and have no row.
+    fn missing_pieces(&self, form: &PlanForm) -> Vec<usize> {
+        let listed: BTreeSet<&str> = form.items.iter().map(|row| row.sku.as_str()).collect();
+        let is_missing = |item: &ItemOnShelf| item.one_off && item.quantity == 0 && !listed.contains(item.sku.as_str());
+        let items = self.shelves.drop_items.iter().take(self.drop.items.len()).enumerate();
+        items.filter(|(_, item)| is_missing(item)).map(|(index, _)| index).collect()
     }
 }
 
-/// `sales` are absent during an upgrade.
-fn count(drop: &Drop, early: Option<&Drop>, sales: Option<&[ItemSales]>) -> Vec<Units> {
-    let early: BTreeMap<&str, &Item> =
-        early.iter().flat_map(|early| &early.items).map(|item| (item.sku.as_str(), item)).collect();
-    let moved: BTreeMap<&str, u64> = drop.moved_items.iter().map(|moved| (moved.sku.as_str(), moved.units)).collect();
-    let mut all = Vec::new();
-    for item in &drop.items {
-        let other = early.get(item.sku.as_str()).copied();
-        let sum = |count: fn(&Item) -> u64| count(item) + other.map_or(0, count);
-        all.push(Units {
-            quantity: sum(|item| item.stock) + moved.get(item.sku.as_str()).copied().unwrap_or_default(),
-            available: sum(|item| item.available),
-            held: sum(|item| item.held),
-            sold: sum(|item| item.sold),
-            is_one_off: false,
-        });
-    }
-    let details = item_details(drop);
-    let kept: Option<BTreeMap<&str, u64>> =
-        sales.map(|sales| sales.iter().map(|item| (item.sku.as_str(), item.units)).collect());
-    let in_series = details.iter().zip(&all).filter(|(details, units)| {
-        let kept = kept.as_ref().map_or(units.sold, |kept| kept.get(details.sku.as_str()).copied().unwrap_or_default());
-        !is_single_unit(units.quantity, units.sold.saturating_sub(kept))
-    });
-    let in_series: BTreeSet<&str> = in_series.map(|(details, _)| details.product_id.as_str()).collect();
-    for (details, units) in details.iter().zip(&mut all) {
-        units.is_one_off =
-            !drop.is_timed_edition() && units.quantity > 0 && !in_series.contains(details.product_id.as_str());
-    }
-    all
-}
-
-/// The planner for running a drop again.
+/// The screen for running a drop again.
 pub fn url(drop_id: &str, is_unsold_only: bool) -> String {
     format!("/studio/drops/new?from={drop_id}{}", if is_unsold_only { "&unsold=1" } else { "" })
 }
 
-/// The units that the drop of a form takes from the one that it runs again, if any.
-pub async fn units_for(
-    context: &RequestContext,
-    new: &NewDrop,
-    form: &PlanForm,
-) -> Result<Option<UnitsFrom>, PageError> {
-    if !form.has(Field::From) {
-        return Ok(None);
-    }
-    Ok(Original::load(context, form.get(Field::From)).await?.units_for(new, form))
+pub async fn set_fresh(context: &RequestContext, drop_id: &str, is_fresh: bool) -> Result<(), PageError> {
+    let change = SeriesChange::builder().fresh(is_fresh).build();
+    context.api().request(op::ChangeSeries::new(drop_id, change)).send().await?;
+    Ok(())
 }
 
-/// What the planner says about the drop that is run again.
+/// The only cake of a menu looks like a one-off piece until the seller says that everything is made fresh. This then gives
+/// such items their rows back, and returns whether there were any.
+pub async fn restore_single_items(context: &RequestContext, form: &mut PlanForm) -> Result<bool, PageError> {
+    if !form.is(Field::Fresh, "yes") {
+        return Ok(false);
+    }
+    let Some(before) = Original::of_form(context, form).await? else { return Ok(false) };
+    let missing = before.missing_pieces(form);
+    if before.series.fresh.is_some() || missing.is_empty() {
+        return Ok(false);
+    }
+
+    set_fresh(context, &before.drop.id, true).await?;
+    let after = Original::load(context, &before.drop.id).await?;
+    let mut rows = after.rows(context, form).await?;
+    rows.retain(|row| missing.iter().any(|index| before.drop.items[*index].sku == row.sku));
+
+    let has_rows = !rows.is_empty();
+    form.items.extend(rows);
+    Ok(has_rows)
+}
+
+/// What a form says about the drop that it runs again.
 pub struct RerunNotice {
     pub id: String,
     pub name: String,
-    /// Whether there is a choice between what is left and the same quantities.
-    pub has_choice: bool,
-    pub is_unsold_only: bool,
-    pub is_over: bool,
-    /// The units that can move.
-    pub left: u64,
-    /// The units that the seller must have besides those.
-    pub missing: u64,
+    /// The runs that follow it already.
+    pub later_runs: Vec<RelatedDrop>,
+    /// The last run of its series, if that is another.
+    pub latest_id: Option<String>,
+    pub asks_about_leftovers: bool,
+    /// The id of the text that says why nothing is left, if only that was asked for.
+    pub nothing_left: Option<&'static str>,
+    /// The other quantities, as a URL and the id of its text.
+    pub other_choice: Option<(String, &'static str)>,
+    /// The names of the one-off pieces that are left out.
+    pub missing_pieces: Option<String>,
     /// Whether its ship-by date was postponed.
     pub was_delayed: bool,
-    /// The units in carts of a drop that is over.
-    pub held: u64,
-    pub sold_pieces: Option<String>,
-    /// The one-off pieces that it still sells.
-    pub pieces_on_sale: Option<String>,
-    pub later_drops: Vec<LaterDrop>,
-}
-
-pub struct LaterDrop {
-    pub id: String,
-    pub name: String,
 }
 
 impl RerunNotice {
-    /// The link to either choice.
-    pub fn url(&self, is_unsold_only: bool) -> String {
-        url(&self.id, is_unsold_only)
-    }
-
     /// `None` unless the form runs a drop again.
     pub async fn load(context: &RequestContext, form: &PlanForm) -> Result<Option<Self>, PageError> {
-        if !form.has(Field::From) {
-            return Ok(None);
+        Ok(Original::of_form(context, form).await?.map(|original| RerunNotice::of(&original, form)))
+    }
+
+    pub fn of(original: &Original, form: &PlanForm) -> Self {
+        let Original { drop, series, shelves, .. } = original;
+        let is_unsold_only = original.is_unsold_only(form);
+        let batches: Vec<&ItemOnShelf> = shelves.drop_items.iter().filter(|item| !item.one_off).collect();
+
+        // A seller who ships is asked once there is something left to ask about.
+        let may_have_leftovers = batches.iter().any(|item| item.on_shelf > 0 || drop.pickup.is_some());
+        let is_unanswered = series.can_continue && shelves.counted && series.fresh.is_none();
+
+        let mut nothing_left = None;
+        if is_unsold_only && form.items.is_empty() {
+            let is_over = matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled);
+            nothing_left = Some(if is_over { "rerun-nothing-left" } else { "rerun-still-sells" });
         }
-        let original = Original::load(context, form.get(Field::From)).await?;
-        let mut later_drops = Vec::new();
-        for id in original.later_ids().into_iter().take(LINKS_MAX) {
-            let later = context.api().get(op::ReadDrop::new(id)).await?;
-            later_drops.push(LaterDrop { name: later.name().to_owned(), id: later.id });
+
+        let mut other_choice = None;
+        if is_unsold_only && !batches.is_empty() {
+            other_choice = Some((url(&drop.id, false), "rerun-same"));
+        } else if shelves.drop_items.iter().any(|item| item.left > 0)
+            && batches.iter().any(|item| item.left < item.quantity)
+        {
+            other_choice = Some((url(&drop.id, true), "rerun-left"));
         }
-        let is_over = original.is_over();
-        let is_unsold_only = form.has(Field::Unsold) && !original.drop.is_timed_edition();
-        Ok(Some(RerunNotice {
-            id: original.drop.id.clone(),
-            name: original.drop.name().to_owned(),
-            has_choice: is_unsold_only || original.left() > 0,
-            is_unsold_only,
-            is_over,
-            left: original.left(),
-            missing: original.missing(is_unsold_only),
-            was_delayed: original.drop.delay_reason.is_some(),
-            held: if original.can_give_units() { original.units.iter().map(|units| units.held).sum() } else { 0 },
-            sold_pieces: original
-                .pieces(|units| !is_unsold_only && units.sold > 0 && units.available + units.held == 0),
-            pieces_on_sale: original.pieces(|units| !is_unsold_only && !is_over && units.available + units.held > 0),
-            later_drops,
-        }))
+
+        RerunNotice {
+            id: drop.id.clone(),
+            name: drop.name().to_owned(),
+            later_runs: series.later_runs.clone(),
+            latest_id: Some(series.latest_drop_id.clone()).filter(|id| *id != drop.id),
+            asks_about_leftovers: is_unanswered && may_have_leftovers && !is_unsold_only && !drop.is_timed_edition(),
+            nothing_left,
+            other_choice,
+            missing_pieces: names(drop, &original.missing_pieces(form)),
+            was_delayed: drop.delay_reason.is_some(),
+        }
+    }
+}
+
+/// The names of a drop's items, as one text.
+fn names(drop: &Drop, indices: &[usize]) -> Option<String> {
+    let name = |index: &usize| if drop.items.len() == 1 { drop.product.name.clone() } else { item_name(drop, *index) };
+    let listed = indices.iter().take(NAMES_MAX).map(name).collect::<Vec<_>>().join(", ");
+    match indices.len() {
+        0 => None,
+        1..=NAMES_MAX => Some(listed),
+        all => Some(text("rerun-more-pieces").with("names", listed).with("count", all - NAMES_MAX).to_string()),
     }
 }

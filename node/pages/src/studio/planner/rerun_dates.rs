@@ -6,13 +6,14 @@
 use jiff::Timestamp;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
-use livedrop_bridge::reruns::Shift;
+use livedrop_bridge::reruns::{RunDates, Shift};
 use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
 
 use super::field::Field;
 use super::form::PlanForm;
+use super::rerun::Original;
 use crate::render::format::parse_time;
 use crate::views::sale_terms;
 
@@ -22,8 +23,10 @@ const SEPARATOR: &str = ",";
 /// Precedes a remembered date that the seller has typed, so that it no longer equals the value of its field.
 const CHOSEN: char = '!';
 
-/// Fills in the dates of a form that has the pickup rows of `drop`. One that was cancelled in time keeps its dates.
-pub fn suggest(form: &mut PlanForm, drop: &Drop, early: Option<&Drop>, now: Timestamp) {
+/// Fills in the dates of a form that has the pickup rows of `original`. One that was cancelled in time keeps its dates.
+pub fn suggest(form: &mut PlanForm, original: &Original, now: Timestamp) {
+    let drop = &original.drop;
+    let early = original.early.as_ref();
     let zone = find_time_zone(sale_terms::zone(drop)).unwrap_or(TimeZone::UTC);
     let local = |at: &str| parse_time(at).map(|at| zone.to_datetime(at));
     let now = zone.to_datetime(now);
@@ -35,15 +38,28 @@ pub fn suggest(form: &mut PlanForm, drop: &Drop, early: Option<&Drop>, now: Time
         drop.ends_at.as_deref().and_then(local).filter(|end| !drop.ships_to.is_empty() || Some(*end) != last_slot_end);
     let draw = drop.draw.as_ref().and_then(|draw| local(&draw.draw_at));
     let early_start = early.filter(|early| was_planned(early)).and_then(|early| local(&early.starts_at));
-    let planned_start = was_planned(drop).then_some(start);
     let first_pickup = slots().next().and_then(|slot| local(&slot.starts_at));
-    let first = [early_start, planned_start, draw, end, first_pickup].into_iter().flatten().min();
-    let shift = match first.filter(|_| planned_start.is_some() || first_pickup.is_some()) {
-        Some(first) if drop.status == DropStatus::Cancelled && first > now => Shift::default(),
-        Some(first) => Shift::weeks_ahead(first, now),
-        None => Shift::between_starts(start, now),
+
+    let run = RunDates {
+        start,
+        was_planned: was_planned(drop),
+        usual_start: original.series.usual_starts_at.as_deref().and_then(local),
+        cutoff: [draw, end, first_pickup].into_iter().flatten().min(),
+        has_pickup: first_pickup.is_some(),
+        needs_lead: early.is_some() || drop.waiting_room.is_some() && first_pickup.is_none(),
     };
-    let with_start = |at: Option<DateTime>| at.map(|at| typed(shift.with_start(at))).unwrap_or_default();
+    let planned_start = run.opening();
+    let deadline = if run.has_pickup && !run.needs_lead { run.cutoff } else { planned_start };
+    let was_cancelled_in_time = drop.status == DropStatus::Cancelled && deadline.is_some_and(|at| at > now);
+    let mut shift = if was_cancelled_in_time { Shift::default() } else { run.next(now) };
+    // A sale of several days closes at its usual hour, whenever the seller opens it.
+    if run.cutoff.is_some_and(|cutoff| cutoff.duration_since(start).as_hours() >= 48) {
+        shift = Shift::of_days(shift.days());
+    }
+
+    // An opening that has passed is left empty, so that the run opens at once.
+    let with_start =
+        |at: Option<DateTime>| at.map(|at| shift.with_start(at)).filter(|at| *at > now).map(typed).unwrap_or_default();
     form.set(Field::Starts, with_start(planned_start));
     form.set(Field::EarlyStarts, with_start(early_start));
     form.set(Field::Draws, with_start(draw));
@@ -59,7 +75,7 @@ pub fn suggest(form: &mut PlanForm, drop: &Drop, early: Option<&Drop>, now: Time
         let dates = DATES.iter().map(|field| form.get(field));
         let days = form.slots.rows.iter().map(|[day, ..]| day.trim());
         let shown: Vec<String> = dates.chain(days).map(str::to_owned).collect();
-        remember(form, shift.with_start(start), &shown);
+        remember(form, shift.with_start(planned_start.unwrap_or(start)), &shown);
     }
 }
 
@@ -71,7 +87,7 @@ pub fn follow(form: &mut PlanForm, now: Timestamp) {
     let shown: Vec<&str> = parts.collect();
     let Some((shown_dates, shown_days)) = shown.split_at_checked(DATES.len()) else { return };
     let has_pickup = form.has(Field::Pickup);
-    let [shown_start, _, shown_draw, ..] = *shown_dates else { return };
+    let [shown_start, _, shown_draw, shown_end, ..] = *shown_dates else { return };
     let was_planned = !shown_start.is_empty();
     // A time that the seller has not typed must not contradict what they have chosen.
     if form.is(Field::Start, "now") && form.is(Field::Starts, shown_start) {
@@ -87,8 +103,13 @@ pub fn follow(form: &mut PlanForm, now: Timestamp) {
         // Opening now is no reason to move a pickup.
         local_now.filter(|_| was_planned && !has_pickup)
     };
-    let by_start = new_start.filter(|new| *new != old_start).map(|new| Shift::between_starts(old_start, new));
     let old_day = shown_days.first().and_then(|day| day.trim_start_matches(CHOSEN).parse::<Date>().ok());
+    let mut by_start = new_start.filter(|new| *new != old_start).map(|new| Shift::between_starts(old_start, new));
+    // A menu that was going to open at once keeps its pickup, if it still opens in time for that.
+    let cutoff = shown_end.parse::<DateTime>().ok().or(old_day.map(DateTime::from));
+    if !was_planned && has_pickup && new_start < cutoff {
+        by_start = None;
+    }
     let new_day = form.slots.rows.first().filter(|_| has_pickup).and_then(|[day, ..]| day.trim().parse::<Date>().ok());
     // Emptying or overwriting the first of several rows with the day of the next one removes a slot.
     let is_new = |day: &Date| shown_days.iter().all(|shown| shown.trim_start_matches(CHOSEN) != day.to_string());

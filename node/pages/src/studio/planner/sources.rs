@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
-use livedrop_proto::rest::items::ITEMS_MAX;
+use livedrop_proto::rest::Money;
+use livedrop_proto::rest::items::{ITEMS_MAX, ItemDetails};
 use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
@@ -155,17 +156,19 @@ pub struct DropRow {
     pub row: ItemRow,
     /// Whether another drop can have it: its product is neither deleted nor taken down.
     pub can_be_sold: bool,
+    /// What its product costs now. Absent for a variant whose price only the drop knows.
+    pub product_price: Option<Money>,
 }
 
 /// A row for each item of a drop, with its stock.
 pub async fn rows_of(context: &RequestContext, drop: &Drop) -> Result<Vec<DropRow>, PageError> {
-    let details = item_details(drop);
-    let ids: BTreeSet<&str> = details.iter().map(|item| item.product_id.as_str()).collect();
+    let all_details = item_details(drop);
+    let ids: BTreeSet<&str> = all_details.iter().map(|item| item.product_id.as_str()).collect();
     let products = load_all(context, ids.into_iter().collect()).await?;
     let products: BTreeMap<&str, &Product> = products.iter().map(|product| (product.id.as_str(), product)).collect();
     let typed = |count: u64| if drop.is_timed_edition() { String::new() } else { count.to_string() };
     let mut rows = Vec::new();
-    for (item, details) in drop.items.iter().zip(details.iter()) {
+    for (item, details) in drop.items.iter().zip(all_details.iter()) {
         let product = products.get(details.product_id.as_str()).copied();
         let can_be_sold = !details.taken_down && product.is_some_and(|product| !product.retired);
         let mut row = product.map(ItemRow::of).unwrap_or_default();
@@ -181,7 +184,18 @@ pub async fn rows_of(context: &RequestContext, drop: &Drop) -> Result<Vec<DropRo
             .with(Cell::Units, typed(item.stock))
             .with(Cell::Shipping, super::items::shipping_of(details))
             .with(Cell::Limit, details.product_limit.map(|limit| limit.to_string()).unwrap_or_default());
-        rows.push(DropRow { row, can_be_sold });
+        let product_price = product.and_then(|product| present_price(product, details, &all_details));
+        rows.push(DropRow { row, can_be_sold, product_price });
     }
     Ok(rows)
+}
+
+fn present_price(product: &Product, item: &ItemDetails, all: &[ItemDetails]) -> Option<Money> {
+    if let Some(variant) = product.variants.iter().find(|variant| item.variant.as_ref() == Some(&variant.name)) {
+        return Some(variant.price.as_ref().unwrap_or(&product.price).clone());
+    }
+
+    let has_one_price = all.iter().all(|other| other.product_id != item.product_id || other.price == item.price);
+    let is_known = item.variant.is_none() || product.variants.is_empty();
+    if has_one_price && is_known { Some(product.price.clone()) } else { None }
 }

@@ -2,10 +2,6 @@
 
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::NewDropItem;
-use livedrop_proto::rest::models::Product;
-
-use super::items::{Cell, ItemRow};
-use crate::render::format::plain_amount;
 
 /// The items with nothing but their skus and units, if the drop's product and price say the rest.
 pub fn plain(items: &[NewDropItem]) -> Option<Vec<NewDropItem>> {
@@ -18,13 +14,4 @@ pub fn plain(items: &[NewDropItem]) -> Option<Vec<NewDropItem>> {
         (has_same_product && has_same_price && is_named_by_sku && !rest.has_terms()).then_some(rest)
     };
     items.iter().map(stripped).collect()
-}
-
-/// Gives the rows of a product the prices that it has now.
-pub fn reprice(rows: &mut [ItemRow], product: &Product) {
-    for row in rows {
-        let variant = product.variants.iter().find(|variant| variant.name == row.get(Cell::Variant));
-        let price = variant.and_then(|variant| variant.price.as_ref()).unwrap_or(&product.price);
-        row.set(Cell::Price, plain_amount(price));
-    }
 }

@@ -2,7 +2,7 @@
 
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
-use livedrop_bridge::reruns::Shift;
+use livedrop_bridge::reruns::{RunDates, Shift};
 use livedrop_domain::Timestamp;
 use livedrop_domain::drops::Drop;
 use livedrop_proto::input::{format_day, moment_with_zone, parse_timestamp};
@@ -36,8 +36,9 @@ pub fn fill_in(request: &mut DuplicateDrop, original: &Drop, now: Timestamp) {
     let (zone, name) = format::time_zone(original);
     let clock = Clock { zone, name };
     let shift = shift_of(request, original, &clock, now);
-    if request.starts_at.is_none() && was_planned(original) {
-        request.starts_at = Some(clock.write(shift.with_start(clock.local(original.starts_at))));
+    if request.starts_at.is_none() {
+        let start = run_dates(original, &clock).opening().map(|at| shift.with_start(at));
+        request.starts_at = start.filter(|at| *at > clock.local(now)).map(|at| clock.write(at));
     }
     if request.ends_at.is_none() {
         request.ends_at =
@@ -63,7 +64,8 @@ pub fn fill_in(request: &mut DuplicateDrop, original: &Drop, now: Timestamp) {
 }
 
 fn shift_of(request: &DuplicateDrop, original: &Drop, clock: &Clock, now: Timestamp) -> Shift {
-    let old_start = clock.local(original.starts_at);
+    let dates = run_dates(original, clock);
+    let old_start = dates.opening().unwrap_or(dates.start);
     let old_pickup = original.pickup().and_then(|pickup| pickup.slots.first()).map(|slot| slot.starts_at);
     let new_slots = request.pickup.iter().flat_map(|pickup| &pickup.slots);
     let new_pickup = new_slots.filter_map(|slot| clock.read(&slot.starts_at)).min();
@@ -75,17 +77,20 @@ fn shift_of(request: &DuplicateDrop, original: &Drop, clock: &Clock, now: Timest
     if let Some(new_start) = request.starts_at.as_deref().and_then(|text| clock.read(text)) {
         return Shift::between_starts(old_start, new_start.max(now));
     }
-    if was_planned(original) {
-        return Shift::weeks_ahead(old_start, now);
-    }
-    let Some(pickup) = old_pickup else { return Shift::between_starts(old_start, now) };
-    let draw = original.draw.as_ref().map_or(Timestamp::NEVER, |draw| draw.closes_at);
-    Shift::weeks_ahead(clock.local(pickup.min(original.ends_at).min(draw)), now)
+    dates.next(now)
 }
 
-/// Whether it was scheduled for later, instead of opening at once.
-fn was_planned(drop: &Drop) -> bool {
-    drop.starts_at > drop.created_at
+fn run_dates(drop: &Drop, clock: &Clock) -> RunDates {
+    let pickup = drop.pickup().and_then(|pickup| pickup.slots.first()).map(|slot| slot.starts_at);
+    let draw = drop.draw.as_ref().map(|draw| draw.closes_at);
+    RunDates {
+        start: clock.local(drop.starts_at),
+        was_planned: drop.starts_at > drop.created_at,
+        usual_start: drop.as_run().usual_start.map(|at| clock.local(at)),
+        cutoff: [own_end(drop), draw, pickup].into_iter().flatten().min().map(|at| clock.local(at)),
+        has_pickup: pickup.is_some(),
+        needs_lead: drop.options.waiting_room.is_some() && pickup.is_none(),
+    }
 }
 
 /// Its end, unless it has none or ends with its last pickup.

@@ -1,0 +1,149 @@
+//! A series: its repeat on one screen, its one address, and the links of its ended drops.
+
+use http::StatusCode;
+use livedrop_test_shop::Shop;
+use serde_json::{Value, json};
+
+use super::super::browser::Browser;
+use super::super::sample_shop::{add_drop, change_status, sample_shop};
+use super::{PLANNER, assert_error, created_drop, fill, stock_of, submit, value_of};
+
+const REPEAT: &str = "/studio/drops/new?from=drp_menu";
+const REPEAT_SECOND: &str = "/studio/drops/new?from=drp_second";
+const QUESTION: &str = "Is everything made fresh";
+const DAY_MS: u64 = 86_400_000;
+
+/// A menu that opens on Tuesday, 24 November, closes on Thursday, and is picked up on Saturday.
+async fn bakery() -> Shop {
+    let shop = sample_shop().await;
+    let slots = json!([{"starts_at": "2026-11-28T09:00:00Z", "ends_at": "2026-11-28T11:00:00Z"}]);
+    let menu = json!({
+        "title": "Saturday bake", "stock": null, "items": [{"sku": "Rye", "stock": 20}, {"sku": "Loaf", "stock": 30}],
+        "starts_at": "2026-11-24T08:00:00Z", "ends_at": "2026-11-26T20:00:00Z",
+        "pickup": {"place": "Market", "slots": slots},
+    });
+    add_drop(&shop, "menu", "Bread", menu).await;
+    shop
+}
+
+async fn publish_second(shop: &Shop, mira: &mut Browser, typed: &[(&str, &str)]) -> Value {
+    let second = created_drop(shop, &submit(mira, REPEAT, typed).await).await;
+    shop.name("drp_second", second["id"].as_str().unwrap());
+    second
+}
+
+#[tokio::test]
+async fn a_menu_that_is_a_day_late_keeps_its_saturday_and_the_next_one_its_opening() {
+    let shop = bakery().await;
+    shop.advance(9 * DAY_MS);
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let page = mira.get(REPEAT).await.text;
+    assert!(page.contains("Orders open <b>now</b>"), "{page}");
+    let tonight = submit(&mut mira, REPEAT, &[("starts", "2026-12-02T20:00"), ("intent", "more")]).await;
+    assert_eq!(value_of(&tonight, PLANNER, "slot_day0"), "2026-12-05");
+
+    let second = publish_second(&shop, &mut mira, &[("fresh", "yes")]).await;
+    assert_eq!(second["status"], "live");
+    assert_eq!(second["pickup"]["slots"][0]["starts_at"], "2026-12-05T09:00:00.000Z");
+    assert_eq!(value_of(&mira.get(REPEAT_SECOND).await, PLANNER, "starts"), "2026-12-08T08:00");
+}
+
+#[tokio::test]
+async fn a_repeat_that_is_published_twice_makes_one_drop() {
+    let shop = bakery().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let phone = mira.get(REPEAT).await;
+    let laptop = mira.get(REPEAT).await;
+    let first = fill(&mut mira, &phone, PLANNER, &[("fresh", "yes")]).await;
+    let again = fill(&mut mira, &phone, PLANNER, &[("fresh", "yes")]).await;
+    assert_eq!(first.location(), again.location());
+
+    let refused = fill(&mut mira, &laptop, PLANNER, &[("fresh", "no"), ("starts", "")]).await;
+    assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
+    assert!(refused.text.contains("already have a drop") && refused.text.contains("run-exists"), "{}", refused.text);
+    let copy = json!({"shift_dates": true, "once": true});
+    assert_eq!(shop.try_call("mira", "POST /v1/drops/drp_menu/duplicate", copy).await.1["code"], "run_exists");
+
+    let series = shop.get("", "/v1/drops/drp_menu/series").await;
+    assert_eq!(series["later_runs"].as_array().unwrap().len(), 1);
+    assert_eq!(series["fresh"], true);
+}
+
+#[tokio::test]
+async fn the_question_about_leftovers_is_asked_once_and_its_answer_can_be_changed() {
+    let shop = bakery().await;
+    change_status(&shop, "drp_menu", "cancel").await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert!(mira.get(REPEAT).await.text.contains(QUESTION));
+    publish_second(&shop, &mut mira, &[("fresh", "yes"), ("starts", ""), ("item_units0", "12")]).await;
+    change_status(&shop, "drp_second", "end").await;
+
+    let fresh = mira.get(REPEAT_SECOND).await;
+    assert!(!fresh.text.contains(QUESTION) && !fresh.text.contains("from your shelf"), "{}", fresh.text);
+    assert_eq!(shop.get("mira", "/v1/me/shelves?drop_id=drp_second").await["drop_items"][0]["on_shelf"], 0);
+
+    fill(&mut mira, &fresh, PLANNER, &[("intent", "leftovers")]).await;
+    let page = mira.get(REPEAT_SECOND).await.text;
+    assert!(!page.contains(QUESTION) && page.contains("12 from your shelf"), "{page}");
+}
+
+#[tokio::test]
+async fn the_only_cake_stays_on_a_menu_that_is_made_fresh() {
+    let shop = bakery().await;
+    shop.add_product("mira", "prd_cake", json!({"name": "Cake", "price": livedrop_test_shop::euros(3_000)})).await;
+    let items = json!({"items": [{"sku": "Cake", "stock": 1, "product_id": "prd_cake"}]});
+    shop.call("mira", "POST /v1/drops/drp_menu/items", items).await;
+
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let restored = submit(&mut mira, REPEAT, &[("fresh", "yes")]).await;
+    let second = created_drop(&shop, &fill(&mut mira, &restored, PLANNER, &[]).await).await;
+    assert_eq!(stock_of(&second), json!([["Rye", 20], ["Loaf", 30], ["Cake", 1]]));
+}
+
+#[tokio::test]
+async fn a_typo_stays_on_the_screen_and_what_was_typed_reaches_the_planner() {
+    let shop = bakery().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let refused = submit(&mut mira, REPEAT, &[("item_units0", "many"), ("item_price1", "9"), ("fresh", "yes")]).await;
+    assert_error(&refused, "item_units0", "whole number");
+    assert!(refused.text.contains("Change more"), "{}", refused.text);
+
+    let planner = fill(&mut mira, &refused, PLANNER, &[("intent", "more")]).await;
+    assert!(!planner.text.contains("Change more"), "{}", planner.text);
+    assert_eq!(["item_price1", "place", "fresh"].map(|name| value_of(&planner, PLANNER, name)), ["9", "Market", "yes"]);
+}
+
+#[tokio::test]
+async fn the_posted_link_leads_to_the_current_run_unless_that_is_taken_down() {
+    let shop = sample_shop().await;
+    let items = json!([{"sku": "Mug", "stock": 1}, {"sku": "Vase", "stock": 1, "product_id": "prd_vase"}]);
+    shop.add_product("mira", "prd_vase", json!({"name": "Vase", "price": livedrop_test_shop::euros(3_000)})).await;
+    add_drop(&shop, "menu", "Mug", json!({"title": "Kiln", "stock": null, "items": items, "ends_at": null})).await;
+    change_status(&shop, "drp_menu", "end").await;
+    let mut visitor = Browser::new(&shop);
+    assert!(!visitor.get("/@mira/kiln").await.text.contains("id=\"next-run\""));
+
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    publish_second(&shop, &mut mira, &[("title", "Spring kiln"), ("item_units0", "0")]).await;
+    assert!(mira.get("/studio/drops/drp_second/share").await.text.contains("/@mira/kiln/current"));
+    for address in ["/@mira/kiln/current", "/drops/drp_menu/current"] {
+        assert_eq!(visitor.get(address).await.location(), "/@mira/spring-kiln");
+    }
+    let page = visitor.get("/@mira/kiln").await.text;
+    assert!(page.split("<h1").next().unwrap().contains("href=\"/drops/drp_second\""), "{page}");
+    assert!(page.contains("/drops/drp_second?sku=Vase") && !page.contains("/drops/drp_second?sku=Mug"), "{page}");
+
+    shop.call("ops", "PUT /v1/admin/takedowns/drp_second", json!({"ground": "terms", "reason": "A copy."})).await;
+    assert!(!visitor.get("/@mira/kiln").await.text.contains("drp_second"));
+    assert_eq!(visitor.get("/@mira/kiln/current").await.location(), "/@mira/kiln");
+    assert_eq!(visitor.get("/drops/drp_second/current").await.status, StatusCode::NOT_FOUND);
+}
+
+#[tokio::test]
+async fn a_sale_of_several_days_keeps_its_closing_hour() {
+    let shop = sample_shop().await;
+    add_drop(&shop, "menu", "Mug", json!({"ends_at": "2026-11-26T20:00:00Z"})).await;
+    shop.advance_to("2026-11-30T09:17:00Z");
+    let page = Browser::signed_in(&shop, "mira").await.get(REPEAT).await;
+    assert_eq!(value_of(&page, PLANNER, "ends"), "2026-12-03T20:00");
+}
