@@ -2,6 +2,8 @@
 //!
 //! `tests/releases/add` adds one for each release.
 
+mod shelves;
+
 use std::path::{Path, PathBuf};
 use std::process::Command;
 

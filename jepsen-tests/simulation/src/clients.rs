@@ -439,6 +439,7 @@ pub fn product(product_id: ProductId, creator_id: AccountId) -> Command {
         draft: None,
         variants: None,
         more_image_urls: None,
+        counts: None,
     };
     products::Command::Create(lamp).into()
 }
@@ -462,5 +463,6 @@ pub fn sale(number: u64, random: &mut SeededRng) -> Schedule {
         repeats: None,
         main_drop_id: None,
         units_from: None,
+        shelf: None,
     }
 }

@@ -55,6 +55,7 @@ pub fn schedule(now: u64, creator_id: AccountId, product_id: ProductId, random: 
         repeats: None,
         main_drop_id: None,
         units_from: None,
+        shelf: None,
     })
 }
 

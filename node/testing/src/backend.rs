@@ -160,6 +160,14 @@ impl FakeBackend {
                 rows.insert(vec![key], vec![0x82, 0xf6, 0xf5]);
             }
         }
+
+        // Likewise, a shop without drops has no shelves to count.
+        let has_drops = rows.range(vec![keys::DROP]..vec![keys::DROP + 1]).next().is_some();
+        if !Feature::Shelf.is_in(rules.into()) {
+            rows.retain(|key, _| key[0] != keys::SHELF_BACKFILL[0]);
+        } else if !has_drops {
+            rows.insert(keys::SHELF_BACKFILL.to_vec(), vec![0x82, 0xf6, 0xf5]);
+        }
     }
 
     /// Another backend with the same state.

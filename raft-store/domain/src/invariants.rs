@@ -122,6 +122,8 @@ pub enum Violation {
     CreatorIndex { key: Vec<u8>, what: &'static str },
     #[error("the row {key:02x?} of paid orders is missing or wrong")]
     Sales { key: Vec<u8> },
+    #[error("the shelf is wrong: {what}")]
+    Shelf { what: String },
     #[error(transparent)]
     Fatal(#[from] FatalError),
 }
@@ -153,6 +155,9 @@ pub fn check(view: &dyn View) -> Result<(), Violation> {
     sellers::check(view)?;
     if let Some((account, what)) = crate::handles::check(view)? {
         return Err(Violation::Account { account, what });
+    }
+    if let Some(what) = crate::shelf::check(view)? {
+        return Err(Violation::Shelf { what });
     }
     creator_indexes::check(view)?;
     waitlist::check(view)?;

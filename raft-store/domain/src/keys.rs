@@ -57,6 +57,21 @@ pub const PICTURE_BYTES: u8 = 0x2a;
 /// `creator` → what its page says.
 pub const PROFILE: u8 = 0x2b;
 
+/// `product, variant` → where its units are.
+pub const SHELF_TALLY: [u8; 2] = [0x2c, 0];
+/// `main drop` → the units of its items as they were last counted.
+pub const SHELF_RECORD: [u8; 2] = [0x2c, 1];
+/// `product, variant, 0xff, list, main drop`: the drops that offer it or have leftovers.
+pub const SHELF_DROP: [u8; 2] = [0x2c, 2];
+/// `creator, product, variant`: the counts to check.
+pub const SHELF_CHECK: [u8; 2] = [0x2c, 3];
+/// `creator, main drop`: the drops that were last counted with holds after their end.
+pub const SHELF_UNSETTLED: [u8; 2] = [0x2c, 4];
+/// How far the drops from before state version 7 are counted.
+pub const SHELF_BACKFILL: [u8; 2] = [0x2c, 5];
+/// `main drop` → the skus and goods of the items in its record.
+pub const SHELF_RECORD_NAMES: [u8; 2] = [0x2c, 6];
+
 /// `drop`.
 pub const DROP: u8 = 0x30;
 /// `drop` → the stock of each variant.

@@ -60,6 +60,7 @@ pub mod sandbox;
 pub mod scheduler;
 pub mod seller_details;
 pub mod sellers;
+pub mod shelf;
 pub mod shipping;
 pub mod state_machine;
 pub mod state_version;

@@ -6,7 +6,7 @@ use minicbor::{Decode, Encode};
 use crate::{
     AccountId, accounts, backups, cdn, connect, creator_messages, draws, drop_defaults, drops, earnings, follows,
     handles, https, members, messaging, notifications, orders, payments, pictures, products, profiles, reports,
-    sandbox, scheduler, seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
+    sandbox, scheduler, seller_details, sellers, shelf, shipping, waitlist, webhooks, withdrawals,
 };
 
 /// A request: a command with its context. Encoded once, by the node that took it.
@@ -162,6 +162,9 @@ pub enum Command {
     /// Since state version 4.
     #[n(48)]
     DropDefaults(#[n(0)] drop_defaults::Command),
+    /// Since state version 7.
+    #[n(70)]
+    Shelf(#[n(0)] shelf::Command),
     /// Since state version 4.
     #[n(51)]
     Backups(#[n(0)] backups::Command),
@@ -235,6 +238,9 @@ pub enum Reply {
     /// Since state version 4.
     #[n(48)]
     DropDefaults(#[n(0)] drop_defaults::Reply),
+    /// Since state version 7.
+    #[n(70)]
+    Shelf(#[n(0)] shelf::Reply),
     /// Since state version 4.
     #[n(51)]
     Backups(#[n(0)] backups::Reply),
@@ -309,6 +315,9 @@ pub enum Rejection {
     /// Since state version 4.
     #[n(48)]
     DropDefaults(#[n(0)] drop_defaults::Rejection),
+    /// Since state version 7.
+    #[n(70)]
+    Shelf(#[n(0)] shelf::Rejection),
     /// Since state version 4.
     #[n(51)]
     Backups(#[n(0)] backups::Rejection),
@@ -329,6 +338,7 @@ impl Rejection {
             Rejection::Orders(orders::Rejection::NotOpen { .. } | orders::Rejection::EntrantsFirst { .. })
                 | Rejection::Waitlist(waitlist::Rejection::NotOpen { .. })
                 | Rejection::Draws(draws::Rejection::NotOpen { .. })
+                | Rejection::Shelf(shelf::Rejection::NotReady)
                 | Rejection::Payments(payments::Rejection::WrongGateway)
         )
     }
@@ -409,6 +419,7 @@ impl_from!(
     reports => Reports: Command Reply Rejection,
     withdrawals => Withdrawals: Command Reply Rejection,
     drop_defaults => DropDefaults: Command Reply Rejection,
+    shelf => Shelf: Command Reply Rejection,
     backups => Backups: Command Reply Rejection,
     https => Https: Command Reply Rejection,
     creator_messages => CreatorMessages: Command Reply Rejection,

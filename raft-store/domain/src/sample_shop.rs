@@ -33,6 +33,7 @@ pub fn product(n: u128, creator: u128) -> Create {
         draft: None,
         variants: None,
         more_image_urls: None,
+        counts: None,
     }
 }
 
@@ -56,5 +57,6 @@ pub fn drop(n: u128) -> Schedule {
         repeats: None,
         main_drop_id: None,
         units_from: None,
+        shelf: None,
     }
 }

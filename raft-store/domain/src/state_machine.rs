@@ -16,7 +16,7 @@ use crate::write_buffer::WriteBuffer;
 use crate::{
     Timestamp, accounts, audit, backups, batch, cdn, codec, connect, creator_messages, draws, drop_defaults, drops,
     earnings, handles, https, members, messaging, names, notifications, orders, payments, pictures, products, profiles,
-    reports, restore_marker, sales, sandbox, scheduler, seller_details, sellers, shipping, waitlist, webhooks,
+    reports, restore_marker, sales, sandbox, scheduler, seller_details, sellers, shelf, shipping, waitlist, webhooks,
     withdrawals,
 };
 
@@ -165,6 +165,10 @@ fn execute(
         audit::record(tx, entry, request_id, event)?;
     }
 
+    // The shelf comes first, since it removes a restocked piece that had come back already.
+    if !tx.drops_to_count.is_empty() {
+        shelf::update(tx, entry)?;
+    }
     let offers = waitlist::offer_freed_units(tx, entry, waitlist::OFFERS_PER_COMMAND)?;
     if offers == 0 {
         return Ok(Ok(reply));
@@ -199,7 +203,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Products(command) => {
             sellers::count_product(tx, entry, &command)?;
             names::keep_product_name(tx, entry, &command)?;
-            let reply = products::apply(tx, entry, command, drops::was_in_drop)?;
+            let reply = shelf::apply_to_product(tx, entry, command)?;
             if let products::Reply::Created(product) | products::Reply::Edited(product) = &reply {
                 handles::follow_product(tx, product)?;
             }
@@ -207,7 +211,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         }
         Command::Drops(command) => {
             let may_set_title = matches!(command, drops::Command::Schedule(_) | drops::Command::Edit(_));
-            let reply = drops::apply(tx, entry, command)?;
+            let reply = shelf::apply_to_drop(tx, entry, command)?;
             if may_set_title {
                 let (drops::Reply::Scheduled(drop, _) | drops::Reply::Changed(drop, _)) = &reply;
                 handles::follow_drop(tx, drop)?;
@@ -234,6 +238,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Profiles(command) => profiles::apply(tx, entry, command)?.into(),
         Command::SellerDetails(command) => seller_details::apply(tx, command)?.into(),
         Command::DropDefaults(command) => drop_defaults::apply(tx, command)?.into(),
+        Command::Shelf(command) => shelf::apply(tx, entry, command)?.into(),
         Command::Backups(command) => backups::apply(tx, entry, command)?.into(),
         Command::Https(command) => https::apply(tx, entry, command)?.into(),
         Command::Handles(command) => handles::apply(tx, command)?.into(),

@@ -350,6 +350,8 @@ features! {
     ReplacedSecrets = 7,
     /// A creator can choose a style, a colour and a banner.
     Looks = 7,
+    /// Each product or variant has one count and one price, and drops and swaps take units from its shelf.
+    Shelf = 7,
     /// Every node serves the links in emails that show a buyer where they stand.
     StandingLinks = 7,
 }
@@ -417,6 +419,7 @@ pub(crate) fn activate(tx: &mut Tx, version: u32) -> Result<u32, FatalError> {
         tx.state_version = version;
     }
     crate::sales::skip_backfill_if_empty(tx, before, version)?;
+    crate::shelf::skip_backfill_if_empty(tx)?;
     Ok(version.max(before))
 }
 

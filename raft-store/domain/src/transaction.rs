@@ -39,6 +39,10 @@ pub struct Tx<'a> {
     pub(crate) freed_sources: Vec<(DropId, [u8; 16])>,
     /// The buyers whose picks are looked at again before those waitlists are served.
     pub(crate) reviews: Vec<drops::Review>,
+    /// The main drops that the shelf counts again after the operation.
+    pub(crate) drops_to_count: Vec<DropId>,
+    /// The sold units that these drops have got back. Their counts do not show that, since purchases may have evened it out.
+    pub(crate) undone_sales: Vec<(DropId, drops::NewItem)>,
     /// The greatest order ids, to avoid lookups of new ones.
     pub(crate) newest_order_ids: orders::NewestOrderIds,
     /// The accounts that were disabled lately, once they were read.
@@ -98,6 +102,8 @@ impl<'a> Tx<'a> {
             waitlists_to_serve: Vec::new(),
             freed_sources: Vec::new(),
             reviews: Vec::new(),
+            drops_to_count: Vec::new(),
+            undone_sales: Vec::new(),
             newest_order_ids,
             recently_disabled: None,
             savepoint: (start, 0),
@@ -248,6 +254,21 @@ impl<'a> Tx<'a> {
         self.sale_changes.push(Changed::Drop(drop));
     }
 
+    /// Notes that the units of a main drop or its early access have changed, other than by a purchase.
+    pub(crate) fn count_again(&mut self, main_id: DropId) {
+        if self.has(Feature::Shelf) && !self.drops_to_count.contains(&main_id) {
+            self.drops_to_count.push(main_id);
+        }
+    }
+
+    /// Notes that a refund or a swap has undone the sale of these units.
+    pub(crate) fn sale_undone(&mut self, main_id: DropId, sku: &str, units: u64) {
+        if self.has(Feature::Shelf) {
+            self.undone_sales.push((main_id, drops::NewItem { sku: sku.to_owned(), stock: units }));
+            self.count_again(main_id);
+        }
+    }
+
     pub(crate) fn take_sale_changes(&mut self) -> Vec<Changed> {
         self.committed_sale_changes = 0;
         std::mem::take(&mut self.sale_changes)
@@ -256,6 +277,14 @@ impl<'a> Tx<'a> {
     /// Emits an event.
     pub(crate) fn emit(&mut self, event: impl Into<Event>) {
         self.events.push(event.into());
+    }
+
+    /// Removes events of the current command that its later steps have made untrue. Returns whether there were any.
+    pub(crate) fn retract_events(&mut self, is_untrue: impl Fn(&Event) -> bool) -> bool {
+        let count = self.events.len();
+        let own = self.events.split_off(self.savepoint.1);
+        self.events.extend(own.into_iter().filter(|event| !is_untrue(event)));
+        self.events.len() < count
     }
 
     /// Rolls back the writes and events of the command.
@@ -274,6 +303,8 @@ impl<'a> Tx<'a> {
         self.waitlists_to_serve.clear();
         self.freed_sources.clear();
         self.reviews.clear();
+        self.drops_to_count.clear();
+        self.undone_sales.clear();
         self.writes.arena_mut().truncate(self.savepoint.0);
         self.events.truncate(self.savepoint.1);
         self.sale_changes.truncate(self.committed_sale_changes);

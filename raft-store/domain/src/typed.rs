@@ -124,6 +124,7 @@ impl Command {
             Command::Reports(command) => command.check_reply(reply),
             Command::Withdrawals(command) => command.check_reply(reply),
             Command::SellerDetails(command) => command.check_reply(reply),
+            Command::Shelf(command) => command.check_reply(reply),
             Command::DropDefaults(command) => command.check_reply(reply),
             Command::Backups(command) => command.check_reply(reply),
             Command::Https(command) => command.check_reply(reply),

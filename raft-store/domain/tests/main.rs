@@ -8,6 +8,7 @@ mod golden;
 mod large_carts;
 mod purchase;
 mod replay;
+mod shelf_at_scale;
 
 use proptest::test_runner::{Config, FileFailurePersistence};
 

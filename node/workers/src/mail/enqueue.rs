@@ -597,6 +597,7 @@ mod tests {
             seller_terms: None,
             changes: None,
             draw: None,
+            shelf: None,
         }));
         assert_eq!(reminded(9 * DAY_MS - 1), []);
         assert_eq!(reminded(9 * DAY_MS), [DropId::from_u128(2)], "on the day before the new start");

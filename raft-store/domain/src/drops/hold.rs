@@ -254,7 +254,13 @@ pub(crate) fn return_units(
 
         if let ReturnFrom::Held { by } = from {
             released_items.push(waitlist_link::GivenBack { item, order_id: by });
+        } else {
+            tx.sale_undone(drop.limit_drop_id(), sku, quantity.into());
         }
+    }
+
+    if drop.stage() == super::Stage::Ended {
+        tx.count_again(drop.limit_drop_id());
     }
 
     let drop = edition::keep_off_sale(tx, entry, drop)?;

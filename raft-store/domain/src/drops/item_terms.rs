@@ -161,12 +161,10 @@ pub(super) fn check(
     Ok(drafts)
 }
 
-/// Publishes the drafts that [`check`] found. Earlier writes are flushed: the command cannot be rejected any more.
+/// Publishes the drafts that [`check`] found. It must not flush, since the shelf can still reject the command.
 pub(super) fn publish(tx: &mut Tx, entry: &Entry, drafts: &[Product]) -> Result<(), FatalError> {
     for draft in drafts {
         products::publish(tx, entry, draft)?;
-        // Reads search all pending writes.
-        tx.flush();
     }
     Ok(())
 }

@@ -83,6 +83,9 @@ pub struct Schedule {
     /// Since state version 7.
     #[n(18)]
     pub repeats: Option<Box<super::Repeat>>,
+    /// Since state version 7.
+    #[n(16)]
+    pub shelf: Option<Box<super::ShelfUse>>,
 }
 
 /// Sale terms to set. Absent fields do not change. An empty `ships_to` or `seller`, a `ships_by`, `tax_rate` or
@@ -157,6 +160,9 @@ pub struct Edit {
     /// A new closing of its draw, with the beacon round that follows from it. Since state version 7.
     #[n(14)]
     pub draw: Option<Box<DrawTerms>>,
+    /// Since state version 7.
+    #[n(16)]
+    pub shelf: Option<Box<super::ShelfUse>>,
 }
 
 /// Adds items to a drop that has not ended, and changes those that it has.
@@ -177,6 +183,9 @@ pub struct AddItems {
     /// Of the items that the drop has. With them, `items` may be empty. Since state version 6.
     #[n(5)]
     pub changes: Option<Vec<super::ItemChange>>,
+    /// Since state version 7.
+    #[n(6)]
+    pub shelf: Option<Box<super::ShelfUse>>,
 }
 
 /// Adds units of one variant.

@@ -51,19 +51,20 @@ mod on_sale;
 mod onward;
 mod options;
 mod pickup;
-mod pieces;
 mod price;
 mod product_limit;
 mod restore;
 mod room;
 mod schedule;
 mod series;
+mod shelf_link;
 mod slot_changes;
 mod swap;
 mod table;
 mod takedown;
 mod transitions;
 mod types;
+mod version_6;
 mod waitlist_link;
 
 pub use after_payment::message_for;
@@ -95,18 +96,20 @@ pub use messages::{
     AddItems, Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, Pause, Rejection, Reply,
     Restock, Resume, Schedule, Withdraw,
 };
+pub(crate) use moves::take as move_units;
 pub use moves::{MovedItem, UnitsFrom, early_units, expected_stock};
 pub use on_sale::PriceRange;
 pub use onward::{ItemElsewhere, Onward, current_run};
 pub use options::{DESCRIPTION_MAX, DropOptions, MESSAGE_MAX, OFFER_MS_RANGE, OptionRule};
 pub use pickup::{CAPACITY_MAX, PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
-pub use pieces::pieces_elsewhere;
 pub use product_limit::{items_at_limit, product_units_of};
 pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
 pub use room::{ROOM_MS, ShareRule, Shares};
 pub(crate) use schedule::{storable_destinations, terms_are_well_formed};
 pub use series::{Repeat, Run, Series, SetFresh, main_drop};
+pub use shelf_link::ShelfUse;
+pub(crate) use shelf_link::{add_for_swap, set_aside, stock_with_early_access};
 pub(crate) use slot_changes::SlotChange;
 pub use slot_changes::{booked_orders, is_fully_booked, is_slot_full};
 pub(crate) use swap::{ItemSwap, swap_items, units_for_swap};
@@ -124,6 +127,7 @@ pub use types::{
     HOLD_MS_RANGE, ITEMS_MAX, ITEMS_MAX_WITHOUT_CARTS, Item, KeptUnits, Phase, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX,
     SaleTerms, Stage, Status, Stock, TAX_RATE_MAX, TERMS_TEXT_MAX, TakedownMark,
 };
+pub use version_6::pieces_elsewhere;
 pub(crate) use waitlist_link::{
     Review, awaits_early_waiters, early_access_to_take_over, free_units, free_waitlisted_units, hold_for_waitlist,
     is_awaited, queue_review, queue_waitlists, reconsider_shares, refresh_reply, review_all_places, review_key,

@@ -6,7 +6,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{ChangeKind, Drop, NewItem, Rejection, Stage, Stock, early, ledger, pieces, table};
+use super::{ChangeKind, Drop, NewItem, Rejection, Stage, Stock, early, ledger, table, version_6};
 use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::{ApplyError, DropId, Entry, FatalError, View};
@@ -95,7 +95,7 @@ pub(super) fn check(view: &dyn View, from: &UnitsFrom, drop: &Drop, stock: &Stoc
     let source_stock = table::stock(view, source.id)?;
     let source_indices = early::indices(&source_stock);
     let early_units = early_units(view, &source, &source_stock)?;
-    let elsewhere = pieces::pieces_elsewhere(view, &source)?;
+    let elsewhere = version_6::pieces_elsewhere(view, &source)?;
     let mut unnamed = early::indices(stock);
     for wanted in &from.items {
         let index = unnamed.remove(&wanted.sku).ok_or(Rejection::BadSource)?;
@@ -113,7 +113,7 @@ pub(super) fn check(view: &dyn View, from: &UnitsFrom, drop: &Drop, stock: &Stoc
 }
 
 /// Takes the units that [`check`] has found out of their drop. Emits `Edited` for the drops that lose units.
-pub(super) fn take(tx: &mut Tx, entry: &Entry, from: &UnitsFrom, drop: &Drop) -> Result<(), FatalError> {
+pub(crate) fn take(tx: &mut Tx, entry: &Entry, from: &UnitsFrom, drop: &Drop) -> Result<(), FatalError> {
     if from.items.is_empty() {
         return Ok(());
     }
@@ -129,14 +129,20 @@ pub(super) fn take(tx: &mut Tx, entry: &Entry, from: &UnitsFrom, drop: &Drop) ->
     for NewItem { sku, stock: units } in &from.items {
         let index = indices[sku];
         let item = &mut stock.0[index];
+        // Units from early access were set aside on their way here if the item is off sale.
+        let units = item.available.min(*units);
+        if units == 0 {
+            continue;
+        }
+
         item.stock -= units;
-        item.available = item.available.checked_sub(*units).expect("no count is ever negative");
+        item.available -= units;
         emptied.push(item.clone());
         *source.moved_units.get_or_insert_default() += units;
         if is_rerun {
-            source.record_move(MovedItem { item: index as u16, units: *units, drop_id: drop.id });
+            source.record_move(MovedItem { item: index as u16, units, drop_id: drop.id });
         }
-        ledger::record(tx, entry, &source, ChangeKind::SetAside, index as u16, *units, None);
+        ledger::record(tx, entry, &source, ChangeKind::SetAside, index as u16, units, None);
     }
     table::put(tx, &source, Some(&before));
     table::put_stock(tx, source.id, &stock);

@@ -2,11 +2,11 @@
 
 use super::hold::{raise_alerts_after_offers, reset_stock_alerts};
 use super::{
-    ChangeKind, Drop, Event, Item, Phase, Stage, cache, early, ledger, pieces, product_limit, units_for_sale,
+    ChangeKind, Drop, Event, Item, Phase, Stage, cache, early, ledger, product_limit, units_for_sale, version_6,
     waitlist_link,
 };
 use crate::transaction::Tx;
-use crate::{AccountId, DropId, Entry, FatalError};
+use crate::{AccountId, DropId, Entry, FatalError, Feature};
 
 /// Items are given by their indices in the stock.
 pub(crate) struct ItemSwap {
@@ -28,7 +28,7 @@ struct MainItem {
 pub(crate) fn units_for_swap(tx: &mut Tx, drop: &Drop, item: u16) -> Result<u64, FatalError> {
     let sku = cache::stock(tx, drop.id)?.0[usize::from(item)].sku.clone();
     let main = early::get_linked(tx, drop.limit_drop_id())?;
-    if pieces::pieces_elsewhere(tx, &main)?.contains_key(&sku) {
+    if version_6::pieces_elsewhere(tx, &main)?.contains_key(&sku) {
         return Ok(0);
     }
     let own = units_for_sale(tx, drop, item)?;
@@ -59,6 +59,7 @@ pub(crate) fn swap_items(tx: &mut Tx, entry: &Entry, id: DropId, swap: &ItemSwap
     let mut returned = change_item(tx, id, old_item, |item| item.shift(moved, 0, -moved))?;
     ledger::record(tx, entry, &before, ChangeKind::GivenBack, old_item, units, Some(buyer_id));
     product_limit::count(tx, &before, old_item.into(), buyer_id, -moved)?;
+    tx.sale_undone(before.limit_drop_id(), &returned.sku, units);
     if !swap.restock && !before.is_timed_edition() {
         returned = remove_units(tx, entry, &before, old_item, units)?;
         let set_aside = Some(before.set_aside.unwrap_or_default() + units);
@@ -93,7 +94,12 @@ fn main_item(tx: &mut Tx, early: &Drop, item: u16) -> Result<Option<MainItem>, F
 /// Moves the units that early access lacks back from its main drop. The ledgers show that like any other move.
 fn take_missing_units(tx: &mut Tx, entry: &Entry, id: DropId, item: u16, units: u64) -> Result<(), FatalError> {
     let early = waitlist_link::get_existing(tx, id)?;
-    let missing = units.saturating_sub(units_for_sale(tx, &early, item)?);
+    let mut own = units_for_sale(tx, &early, item)?;
+    if tx.has(Feature::Shelf) {
+        // Units from the shelf are here already, even if a waitlist that is being closed seems to claim them.
+        own = cache::stock(tx, id)?.0[usize::from(item)].available;
+    }
+    let missing = units.saturating_sub(own);
     let Some(main) = main_item(tx, &early, item)?.filter(|_| missing > 0) else { return Ok(()) };
     let emptied = remove_units(tx, entry, &main.drop, main.item, missing)?;
     announce(tx, entry, main.drop.id, vec![emptied], main.item)?;
@@ -147,5 +153,9 @@ fn announce(tx: &mut Tx, entry: &Entry, id: DropId, items: Vec<Item>, taken: u16
     }
     let drop = waitlist_link::get_existing(tx, id)?;
     let left = drop.for_sale(cache::stock(tx, id)?);
+    if left == 0 && !drop.sold_out && drop.stage() == Stage::Ended && tx.has(Feature::Shelf) {
+        super::table::put(tx, &Drop { sold_out: true, ..Drop::clone(&drop) }, Some(&drop));
+        return Ok(());
+    }
     reset_stock_alerts(tx, entry, &drop, left)
 }

@@ -82,6 +82,9 @@ pub(super) fn put(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
     if before.is_some_and(|before| is_renamed(before, drop)) {
         tx.drop_renamed(drop.id);
     }
+    if before.is_some_and(|before| super::shelf_link::concerns_shelf(before, drop)) {
+        tx.count_again(drop.limit_drop_id());
+    }
 
     tx.put(drop_key(drop.id), drop);
 

@@ -4,7 +4,7 @@ use super::{
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, pictures};
+use crate::{ApplyError, Entry, FatalError, pictures};
 
 /// Edits a product, if its version is the expected one.
 ///
@@ -47,6 +47,15 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit, was_in_drop: WasIn
     table::put(tx, &product, Some(&before))?;
     tx.emit(Event::Edited { product_id: product.id });
     Ok(Reply::Edited(product))
+}
+
+/// Stores a product whose prices were corrected in a drop. Emits `Edited` if they differ.
+pub(crate) fn store_prices(tx: &mut Tx, entry: &Entry, before: &Product, corrected: Product) -> Result<(), FatalError> {
+    if corrected != *before {
+        table::put(tx, &Product { version: entry.index, ..corrected }, Some(before))?;
+        tx.emit(Event::Edited { product_id: before.id });
+    }
+    Ok(())
 }
 
 #[cfg(test)]

@@ -48,6 +48,18 @@ pub struct Create {
     /// Since state version 5.
     #[n(11)]
     pub more_image_urls: Option<Vec<String>>,
+    /// The units that are on its shelf. Since state version 7.
+    #[n(12)]
+    pub counts: Option<Vec<StartingCount>>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct StartingCount {
+    /// Empty for a product without variants.
+    #[n(0)]
+    pub variant: String,
+    #[n(1)]
+    pub units: u64,
 }
 
 /// Edits a product. Absent fields do not change. Drops keep the price from when they were scheduled.

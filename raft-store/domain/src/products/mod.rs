@@ -21,7 +21,8 @@ mod words;
 
 pub use catalog::{CatalogPosition, CatalogQuery, catalog};
 pub(crate) use draft::publish;
-pub use messages::{Command, Create, Edit, Event, Rejection, Reply, Retire};
+pub(crate) use edit::store_prices;
+pub use messages::{Command, Create, Edit, Event, Rejection, Reply, Retire, StartingCount};
 pub(crate) use retire::forget;
 pub(crate) use table::all;
 pub use table::{Filter, created_by, get, list};

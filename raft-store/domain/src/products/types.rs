@@ -103,6 +103,12 @@ impl Product {
         self.more_image_urls.as_deref().unwrap_or_default()
     }
 
+    /// The price of the variant with this name, or else the product's.
+    pub fn price_of(&self, variant: &str) -> Money {
+        let variant = self.variants().iter().find(|known| known.name == variant);
+        variant.and_then(|variant| variant.price).unwrap_or(self.price)
+    }
+
     /// The image of the variant with this name, if it has its own.
     pub fn image_url_of(&self, variant: &str) -> Option<&str> {
         self.variants().iter().find(|known| known.name == variant)?.image_url.as_deref()

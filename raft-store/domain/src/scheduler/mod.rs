@@ -190,6 +190,7 @@ pub fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
         || sales::needs_backfill(view)?
         || crate::handles::needs_backfill(view)?
         || crate::products::needs_backfill(view)?
+        || crate::shelf::needs_backfill(view)?
         || creator_indexes::needs_backfill(view)?)
 }
 

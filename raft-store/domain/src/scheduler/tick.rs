@@ -8,7 +8,8 @@ use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
 use crate::{
     Entry, FatalError, Feature, MailId, OrderId, SessionId, Timestamp, accounts, audit, creator_messages, draws, drops,
-    idempotency, messaging, notifications, orders, payments, reports, sales, sellers, waitlist, webhooks, withdrawals,
+    idempotency, messaging, notifications, orders, payments, reports, sales, sellers, shelf, waitlist, webhooks,
+    withdrawals,
 };
 
 /// Each task first gets this fraction of the remaining budget.
@@ -112,7 +113,8 @@ impl Sweep<'_, '_> {
             drops::apply_schedule(self.tx, self.entry, id)?;
             draws::close(self.tx, self.entry, id)?;
             waitlist::expire_head_start(self.tx, self.entry, id)?;
-            self.spend(1);
+            let tallies = shelf::update(self.tx, self.entry)?;
+            self.spend(tallies.max(1));
         }
         self.offer_freed_units()
     }
@@ -481,6 +483,10 @@ impl Sweep<'_, '_> {
         }
         while self.budget > 0 && creator_indexes::needs_backfill(self.tx)? {
             let done = creator_indexes::backfill(self.tx, self.budget)?;
+            self.spend(done);
+        }
+        while self.budget > 0 && shelf::needs_backfill(self.tx)? {
+            let done = shelf::backfill(self.tx, self.entry)?;
             self.spend(done);
         }
         Ok(())

@@ -1,5 +1,5 @@
 //! A seller swaps units of a paid order for another item of the same price, such as another size. No money moves. Since
-//! state version 6.
+//! state version 6. Since state version 7 the new item can be the old one, which replaces a damaged unit.
 
 use minicbor::{Decode, Encode};
 
@@ -9,7 +9,7 @@ use crate::drops::{self, Drop, ItemSwap, Phase};
 use crate::error::ensure;
 use crate::orders::{self, Event, LINES_MAX, Line, LineSwap, LineUnits, Order, Status};
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, Feature, OrderId, payments};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, OrderId, payments, shelf};
 
 /// Swaps units of a line. Those that are still to deliver go first, and further ones have come back from the buyer.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -46,7 +46,7 @@ pub enum SwapRefusal {
     /// The buyer wants money back for these units, not another item.
     #[n(3)]
     Withdrawn,
-    /// The drop has no such item, or it is that of the line.
+    /// The drop has no such item. Before state version 7 also for the item of the line.
     #[n(4)]
     UnknownItem,
     #[n(5)]
@@ -88,7 +88,8 @@ pub(super) fn swap(tx: &mut Tx, entry: &Entry, command: Swap) -> Result<Reply, A
     let old_item = drops::item_index(tx, drop.id, Some(&sku))?;
     let old_item =
         old_item.ok_or_else(|| FatalError::new("swapping units", format!("{order_id} has no item {sku}")))?;
-    let new_item = drops::item_index(tx, drop.id, Some(&new_sku))?.filter(|item| *item != old_item);
+    let may_replace = shelf::is_ready(tx)?;
+    let new_item = drops::item_index(tx, drop.id, Some(&new_sku))?.filter(|item| may_replace || *item != old_item);
     let new_item = new_item.ok_or(Rejection::Swap(SwapRefusal::UnknownItem))?;
     let item_swap = ItemSwap { buyer_id: order.buyer_id, old_item, new_item, units, restock };
     require(!drops::is_item_stopped_at(tx, &drop, new_item.into())?, SwapRefusal::ItemUnavailable)?;
@@ -112,7 +113,7 @@ pub(super) fn swap(tx: &mut Tx, entry: &Entry, command: Swap) -> Result<Reply, A
         let bought = drops::product_units_of(tx, &drop, order.buyer_id, new_product_id)?;
         require(bought + units <= limit, SwapRefusal::ProductLimit { limit })?;
     }
-    let available = drops::units_for_swap(tx, &drop, new_item)?;
+    let available = shelf::provide_for_swap(tx, entry, &drop, new_item, units.into())?;
     require(available >= units.into(), SwapRefusal::SoldOut { available })?;
     let is_sent_again = returned_units > 0 && order.shipping.is_some();
     require(!is_sent_again || table::address(tx, &order)?.is_some(), SwapRefusal::AddressDeleted)?;
@@ -167,10 +168,11 @@ fn take_back(tx: &mut Tx, order: &Order, mut returned: [LineUnits; 2]) -> Result
     }
     for lines in shipments.iter_mut().rev().filter_map(|shipment| shipment.lines.as_mut()) {
         for line in lines.iter_mut() {
-            let Some(left) = returned.iter_mut().find(|left| left.sku == line.sku) else { continue };
-            let taken = left.units.min(line.units);
-            line.units -= taken;
-            left.units -= taken;
+            for left in returned.iter_mut().filter(|left| left.sku == line.sku) {
+                let taken = left.units.min(line.units);
+                line.units -= taken;
+                left.units -= taken;
+            }
         }
         lines.retain(|line| line.units > 0);
     }

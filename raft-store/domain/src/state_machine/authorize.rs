@@ -49,6 +49,7 @@ fn writes_rows_of_account(command: &Command) -> bool {
             | Command::Profiles(_)
             | Command::SellerDetails(_)
             | Command::DropDefaults(_)
+            | Command::Shelf(_)
     )
 }
 
@@ -90,6 +91,7 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Profiles(profiles::Command::Set(it)) => Some(it.creator_id),
         Command::Profiles(profiles::Command::EditLook(it)) => Some(it.creator_id),
         Command::SellerDetails(seller_details::Command::Set(it)) => Some(it.creator_id),
+        Command::Shelf(crate::shelf::Command::Adjust(it)) => Some(it.creator_id),
         Command::DropDefaults(crate::drop_defaults::Command::Set(it)) => Some(it.creator_id),
         Command::Draws(draws::Command::Enter(it)) => Some(it.account_id),
         Command::Draws(draws::Command::Leave(it)) => Some(it.account_id),

@@ -117,6 +117,7 @@ pub fn empty_edit() -> drops::Edit {
         seller_terms: None,
         changes: None,
         draw: None,
+        shelf: None,
     }
 }
 

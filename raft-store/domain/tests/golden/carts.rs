@@ -20,7 +20,8 @@ pub fn commands() -> Vec<Command> {
     let seller_terms = Some(Box::new(livedrop_domain::connect::SellerTerms::default()));
     let purchase = payments::PlaceAndPay { place: values::place(), terms: money::payment_terms() };
     vec![
-        drops::AddItems { drop_id: DROP, creator_id: CREATOR, items, terms, seller_terms, changes: None }.into(),
+        drops::AddItems { drop_id: DROP, creator_id: CREATOR, items, terms, seller_terms, changes: None, shelf: None }
+            .into(),
         orders::SetLine { order_id: ORDER, buyer_id: BUYER, sku: "mug".into(), quantity: 2 }.into(),
         orders::LeaveParcel { order_id: ORDER, buyer_id: BUYER }.into(),
         orders::SetMetadata { order_id: ORDER, account_id: CREATOR, changes: super::metadata::metadata() }.into(),

@@ -29,6 +29,7 @@ fn changes_of_items_keep_their_bytes() {
         terms: Vec::new(),
         seller_terms: None,
         changes: changes.clone(),
+        shelf: None,
     };
     let edit = drops::Edit { changes, ..values::edit_in_a_time_zone() };
     let commands: Vec<(&str, Command)> = vec![("without new items", alone.into()), ("in an edit", edit.into())];

@@ -40,6 +40,7 @@ mod sandbox;
 mod seller_details;
 mod sellers;
 mod series;
+mod shelf;
 mod shipping;
 mod state;
 mod studio;
@@ -86,6 +87,7 @@ fn commands_keep_their_bytes() {
         creator_messages::commands(),
         emergencies::commands(),
         looks::commands(),
+        shelf::commands(),
     ];
     let all = [values::commands(), modules.concat()].concat();
     check("commands.txt", variants::commands(all));
@@ -111,6 +113,7 @@ fn replies_keep_their_bytes() {
         sellers::replies(),
         notices::replies(),
         planning::replies(),
+        shelf::replies(),
         sales::replies(),
         backups::replies(),
         clock::replies(),
@@ -156,6 +159,7 @@ fn rejections_keep_their_bytes() {
         item_changes::rejections(),
         creator_messages::rejections(),
         looks::rejections(),
+        shelf::rejections(),
     ];
     let all = [values::rejections(), modules.concat()].concat();
     check("rejections.txt", variants::rejections(all));

@@ -219,6 +219,7 @@ pub fn requests() -> Vec<(&'static str, Request)> {
         seller_terms: None,
         changes: None,
         draw: None,
+        shelf: None,
     };
     let (place, edit) = (orders::Command::Place(place()).into(), drops::Command::Edit(edit).into());
     vec![
@@ -298,6 +299,7 @@ pub fn create() -> Create {
         draft: None,
         variants: None,
         more_image_urls: None,
+        counts: None,
     }
 }
 
@@ -348,6 +350,7 @@ pub fn schedule() -> Schedule {
         repeats: None,
         main_drop_id: None,
         units_from: None,
+        shelf: None,
     }
 }
 
@@ -428,6 +431,7 @@ fn edit_drop() -> drops::Edit {
         seller_terms: None,
         changes: None,
         draw: None,
+        shelf: None,
     }
 }
 

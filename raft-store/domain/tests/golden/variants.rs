@@ -4,7 +4,7 @@ use livedrop_domain::accounts::Role;
 use livedrop_domain::{
     Command, Event, Rejection, Reply, accounts, cdn, connect, creator_messages, draws, drops, earnings, follows,
     handles, https, members, messaging, notifications, orders, payments, pictures, products, profiles, reports,
-    sandbox, seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
+    sandbox, seller_details, sellers, shelf, shipping, waitlist, webhooks, withdrawals,
 };
 
 macro_rules! variants {
@@ -166,12 +166,12 @@ variants! { commands of Command:
     Command::Payments(payments::Command::Settle(_)) => "payments::Settle",
     Command::Backups(livedrop_domain::backups::Command::Record(_)) => "backups::Record",
     Command::Members(members::Command::ConfirmTime(_)) => "members::ConfirmTime",
-    Command::Drops(drops::Command::SetFresh(_)) => "drops::SetFresh",
     Command::Drops(drops::Command::AddItems(_)) => "drops::AddItems",
     Command::Orders(orders::Command::SetLine(_)) => "orders::SetLine",
     Command::Orders(orders::Command::LeaveParcel(_)) => "orders::LeaveParcel",
     Command::Orders(orders::Command::SetMetadata(_)) => "orders::SetMetadata",
     Command::Payments(payments::Command::PlaceAndPayAmount(_)) => "payments::PlaceAndPayAmount",
+    Command::Drops(drops::Command::SetFresh(_)) => "drops::SetFresh",
     Command::Https(https::Command::Record(_)) => "https::Record",
     Command::Https(https::Command::Renew(_)) => "https::Renew",
     Command::Https(https::Command::Revoke(_)) => "https::Revoke",
@@ -182,6 +182,7 @@ variants! { commands of Command:
     Command::Members(members::Command::DismissRestore(_)) => "members::DismissRestore",
     Command::Messaging(messaging::Command::ReplaceSecret(_)) => "messaging::ReplaceSecret",
     Command::Profiles(profiles::Command::EditLook(_)) => "profiles::EditLook",
+    Command::Shelf(shelf::Command::Adjust(_)) => "shelf::Adjust",
 }
 
 variants! { replies of Reply:
@@ -267,6 +268,7 @@ variants! { replies of Reply:
     Reply::Withdrawals(withdrawals::Reply::Received { .. }) => "withdrawals::Received",
     Reply::Withdrawals(withdrawals::Reply::Revoked) => "withdrawals::Revoked",
     Reply::DropDefaults(livedrop_domain::drop_defaults::Reply::Set(_)) => "drop_defaults::Set",
+    Reply::Shelf(shelf::Reply::Adjusted(_)) => "shelf::Adjusted",
     Reply::Shipping(shipping::Reply::Corrected) => "shipping::Corrected",
     Reply::Backups(livedrop_domain::backups::Reply::Recorded) => "backups::Recorded",
     Reply::Members(members::Reply::TimeConfirmed(_)) => "members::TimeConfirmed",
@@ -468,8 +470,6 @@ variants! { rejections of Rejection:
     Rejection::Drops(drops::Rejection::DrawTooSoon) => "drops::DrawTooSoon",
     Rejection::Drops(drops::Rejection::BadSource) => "drops::BadSource",
     Rejection::Drops(drops::Rejection::UnitsGone { .. }) => "drops::UnitsGone",
-    Rejection::Drops(drops::Rejection::RunExists { .. }) => "drops::RunExists",
-    Rejection::Drops(drops::Rejection::BadRepeat) => "drops::BadRepeat",
     Rejection::Drops(drops::Rejection::EarlyItemLimit { .. }) => "drops::EarlyItemLimit",
     Rejection::Messaging(messaging::Rejection::InvitationsStopped) => "messaging::InvitationsStopped",
     Rejection::DropDefaults(livedrop_domain::drop_defaults::Rejection::BadField) => "drop_defaults::BadField",
@@ -512,6 +512,8 @@ variants! { rejections of Rejection:
     Rejection::Payments(payments::Rejection::BadLine(_)) => "payments::BadLine",
     Rejection::Payments(payments::Rejection::FreeUnits) => "payments::FreeUnits",
     Rejection::Withdrawals(withdrawals::Rejection::BadLine(_)) => "withdrawals::BadLine",
+    Rejection::Drops(drops::Rejection::RunExists { .. }) => "drops::RunExists",
+    Rejection::Drops(drops::Rejection::BadRepeat) => "drops::BadRepeat",
     Rejection::Drops(drops::Rejection::HasEntrants) => "drops::HasEntrants",
     Rejection::Draws(draws::Rejection::BadChoices) => "draws::BadChoices",
     Rejection::Orders(orders::Rejection::ShareReached) => "orders::ShareReached",
@@ -537,6 +539,15 @@ variants! { rejections of Rejection:
     Rejection::CreatorMessages(creator_messages::Rejection::TooManyToBuyers { .. }) => "creator_messages::TooManyToBuyers",
     Rejection::CreatorMessages(creator_messages::Rejection::TooMany { .. }) => "creator_messages::TooMany",
     Rejection::Profiles(profiles::Rejection::BannerNotFound) => "profiles::BannerNotFound",
+    Rejection::Shelf(shelf::Rejection::NotReady) => "shelf::NotReady",
+    Rejection::Shelf(shelf::Rejection::NotFound) => "shelf::NotFound",
+    Rejection::Shelf(shelf::Rejection::BadUnits) => "shelf::BadUnits",
+    Rejection::Shelf(shelf::Rejection::NoneFree { .. }) => "shelf::NoneFree",
+    Rejection::Shelf(shelf::Rejection::InCart { .. }) => "shelf::InCart",
+    Rejection::Shelf(shelf::Rejection::BeingPaid { .. }) => "shelf::BeingPaid",
+    Rejection::Shelf(shelf::Rejection::NoneAway { .. }) => "shelf::NoneAway",
+    Rejection::Shelf(shelf::Rejection::Changed { .. }) => "shelf::Changed",
+    Rejection::Shelf(shelf::Rejection::NotOnShelf { .. }) => "shelf::NotOnShelf",
 }
 
 variants! { events of Event:

@@ -25,6 +25,7 @@ mod sales;
 mod sandbox;
 mod seller_details;
 mod sellers;
+mod shelf;
 mod shipping;
 mod waitlist;
 mod webhooks;
@@ -71,6 +72,7 @@ fn modules() -> Vec<(u32, BoxedStrategy<Command>)> {
         (30, tick_command()),
         (20, drop_commands()),
         (6, series_commands()),
+        (30, shelf::shelf_commands()),
         (10, product_commands()),
         (24, accounts::account_commands()),
         (10, guests::guest_commands()),
@@ -231,6 +233,7 @@ pub fn schedule(n: u128) -> BoxedStrategy<drops::Schedule> {
             repeats: None,
             main_drop_id: None,
             units_from: None,
+            shelf: None,
         })
         .boxed()
 }
@@ -265,6 +268,7 @@ fn edit_of(drop: drops::Schedule, given: u8, expected_version: Option<u64>) -> d
         seller_terms: None,
         changes: None,
         draw: drop.draw,
+        shelf: None,
     }
 }
 
@@ -313,6 +317,7 @@ pub fn create(n: u128, creator: u128, price: u64, tags: Vec<String>) -> Command 
         draft: (price % 4 == 1).then_some(true),
         variants: (price % 5 == 1).then(|| vec![products::Variant { name: "M".into(), price: None, image_url: None }]),
         more_image_urls: (price % 5 == 2).then(|| vec!["https://example.com/a".to_owned()]),
+        counts: (price % 7 == 3).then(|| vec![products::StartingCount { variant: String::new(), units: price % 4 }]),
     };
     products::Command::Create(create).into()
 }

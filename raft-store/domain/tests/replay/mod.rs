@@ -11,6 +11,7 @@ mod log;
 mod normalize;
 mod payment_commands;
 mod replica;
+mod shelves;
 mod targets;
 mod waitlist_order;
 
@@ -142,6 +143,16 @@ proptest! {
             replica.apply(std::slice::from_ref(&entry));
             let applied = replica.applied.last().expect("an entry was applied");
             waitlists = waitlists.follow(&replica.view, &entry.requests[0].command, applied)?;
+        }
+    }
+
+    #[test]
+    fn units_are_made_only_when_a_seller_says_so(history in history()) {
+        let mut replica = Replica::default();
+        for entry in rebatch(&log_of(history), &[1]) {
+            let before = shelves::Made::read(&replica.view);
+            replica.apply(std::slice::from_ref(&entry));
+            before.check(&replica.view, &entry.requests[0].command)?;
         }
     }
 

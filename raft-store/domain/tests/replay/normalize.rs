@@ -276,6 +276,6 @@ fn reply(reply: Reply) -> Reply {
         }
         Reply::Sellers(_) | Reply::Handles(_) => reply,
         Reply::Connect(_) | Reply::CreatorMessages(_) => reply,
-        Reply::DropDefaults(_) | Reply::Backups(_) | Reply::Https(_) => reply,
+        Reply::DropDefaults(_) | Reply::Shelf(_) | Reply::Backups(_) | Reply::Https(_) => reply,
     }
 }

@@ -194,6 +194,7 @@ pub(super) fn checked_create(
         draft: body.draft.then_some(true),
         variants: Some(variants).filter(|variants| !variants.is_empty()),
         more_image_urls: Some(more_image_urls).filter(|urls| !urls.is_empty()),
+        counts: None,
     })
 }
 

@@ -129,6 +129,7 @@ fn the_winner_is_told_of_another_choice_and_a_higher_price() {
         seller_terms: None,
         changes: None,
         draw: None,
+        shelf: None,
     });
     backend.advance(START_MS);
     let texts = [1, 2].map(|n| {

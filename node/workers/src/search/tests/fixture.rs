@@ -110,6 +110,7 @@ impl TestShop {
             draft: None,
             variants: None,
             more_image_urls: None,
+            counts: None,
         }))
         .await
     }

@@ -25,7 +25,15 @@ fn on_sale(is_on_sale: bool) -> ItemChange {
 fn command(changes: Vec<ItemChange>) -> AddItems {
     let Schedule { drop_id, creator_id, .. } = drop(1);
     let seller_terms = Some(Box::new(SellerTerms { fee_basis_points: 500, ..SellerTerms::default() }));
-    AddItems { drop_id, creator_id, items: Vec::new(), terms: Vec::new(), seller_terms, changes: Some(changes) }
+    AddItems {
+        drop_id,
+        creator_id,
+        items: Vec::new(),
+        terms: Vec::new(),
+        seller_terms,
+        changes: Some(changes),
+        shelf: None,
+    }
 }
 
 fn refusal(sku: &str, refusal: ChangeRefusal) -> Result<crate::Reply, crate::Rejection> {

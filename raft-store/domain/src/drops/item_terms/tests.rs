@@ -76,6 +76,7 @@ fn add(machine: &mut Machine, n: u128, terms: &[ItemTerms]) -> Outcome {
         terms: terms.to_vec(),
         seller_terms,
         changes: None,
+        shelf: None,
     })
 }
 

@@ -72,7 +72,7 @@ fn refusals_name_their_cause() {
     let mut machine = with_order(sizes(2), 2);
     assert_eq!(swap(&mut machine, "b", "a", 1, true), refused(SwapRefusal::UnknownLine));
     assert_eq!(swap(&mut machine, "a", "b", 3, true), refused(SwapRefusal::BadUnits { left: 2 }));
-    assert_eq!(swap(&mut machine, "a", "a", 1, true), refused(SwapRefusal::UnknownItem));
+    assert_eq!(swap(&mut machine, "a", "z", 1, true), refused(SwapRefusal::UnknownItem));
     assert_eq!(swap(&mut machine, "a", "c", 1, true), refused(SwapRefusal::OtherPrice));
     machine.place_sku(2, 2, Some("b"), 1).expect("it is available");
     assert_eq!(swap(&mut machine, "a", "b", 2, true), refused(SwapRefusal::SoldOut { available: 1 }));
@@ -118,6 +118,23 @@ fn shipped_unit_is_swapped_after_the_end_and_shipped_again() {
     let to_deliver: Vec<u32> = order.lines().map(|line| line.units_to_deliver()).collect();
     assert_eq!(to_deliver, [0, 1]);
     assert!(order.awaits_parcel());
+}
+
+#[test]
+fn broken_unit_is_replaced_from_the_shelf_and_shipped_again() {
+    let mut machine = with_order(Schedule { terms: Some(terms()), ..sizes(1) }, 1);
+    machine.run(Ship { creator_id: CREATOR, parcels: vec![NewParcel::new(ORDER, "DHL", None)] }).expect("it is paid");
+    machine.join_sku(102, 2, Some("a"), 1).expect("it is sold out");
+    assert_eq!(swap(&mut machine, "a", "a", 1, false), refused(SwapRefusal::SoldOut { available: 0 }));
+
+    let good = shelf::Good { product_id: drop(1).product_id, variant: String::new() };
+    let change = shelf::Change::MadeMore { units: 1 };
+    machine.run(shelf::Adjust { creator_id: CREATOR, good: good.clone(), change }).expect("it is her product");
+    swap(&mut machine, "a", "a", 1, false).expect("one is on the shelf");
+
+    assert_eq!(machine.order(1).units_to_deliver(), 1);
+    let counts = shelf::Reader::new(&machine.view).counts(&good).expect("reads succeed");
+    assert_eq!(counts, shelf::Counts { made: 2, sold: 1, gone: 1, ..shelf::Counts::default() });
 }
 
 #[test]

@@ -186,6 +186,7 @@ fn change(machine: &mut Machine, change: ItemChange) {
         terms: Vec::new(),
         seller_terms: None,
         changes: Some(vec![ItemChange { sku: "default".into(), ..change }]),
+        shelf: None,
     };
     machine.run(command).expect("it is live");
 }

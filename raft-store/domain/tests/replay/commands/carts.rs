@@ -141,7 +141,16 @@ fn lines() -> impl Strategy<Value = Vec<LineUnits>> {
 fn too_many_items(drop_id: DropId) -> Command {
     let items: Vec<NewItem> = (0..drops::ITEMS_MAX).map(|n| NewItem { sku: n.to_string(), stock: 1 }).collect();
     let terms = items.iter().map(|item| terms(&item.sku, 1, euro_cents(700), None)).collect();
-    AddItems { drop_id, creator_id: AccountId::from_u128(1), items, terms, seller_terms: None, changes: None }.into()
+    AddItems {
+        drop_id,
+        creator_id: AccountId::from_u128(1),
+        items,
+        terms,
+        seller_terms: None,
+        changes: None,
+        shelf: None,
+    }
+    .into()
 }
 
 /// New prices and quantities, alone or in an edit.
@@ -164,7 +173,8 @@ fn change_items() -> impl Strategy<Value = Command> {
         if is_edit {
             return drops::Edit { drop_id, creator_id, changes, ..empty_edit() }.into();
         }
-        AddItems { drop_id, creator_id, items: Vec::new(), terms: Vec::new(), seller_terms: None, changes }.into()
+        AddItems { drop_id, creator_id, items: Vec::new(), terms: Vec::new(), seller_terms: None, changes, shelf: None }
+            .into()
     })
 }
 
@@ -176,6 +186,6 @@ fn add_items() -> impl Strategy<Value = Command> {
     let item = (select(vec!["m", "xl", "xl"]), 1..4_u64, product, price, option::weighted(0.2, 1..4_u32));
     (drop_id(), creator(), item).prop_map(|(drop_id, creator_id, (sku, stock, product, price, limit))| {
         let (items, terms) = (vec![NewItem { sku: sku.into(), stock }], vec![terms(sku, product, price, limit)]);
-        AddItems { drop_id, creator_id, items, terms, seller_terms: None, changes: None }.into()
+        AddItems { drop_id, creator_id, items, terms, seller_terms: None, changes: None, shelf: None }.into()
     })
 }

@@ -120,6 +120,7 @@ pub fn drop_with_draw() -> impl Strategy<Value = Schedule> {
             repeats: None,
             main_drop_id: None,
             units_from: None,
+            shelf: None,
         }
     })
 }

@@ -67,7 +67,7 @@ pub async fn add(
     price::ensure_items_fit(&state, &terms, price::rates_of(&drop))?;
     let seller_terms = connect::seller_terms(&state, creator_id).await?;
     // Skus and their number are left to the domain: a repetition must get its first response.
-    let command = AddItems { drop_id, creator_id, items, terms, seller_terms, changes };
+    let command = AddItems { drop_id, creator_id, items, terms, seller_terms, changes, shelf: None };
     drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
 }
 

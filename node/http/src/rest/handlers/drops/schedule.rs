@@ -152,6 +152,7 @@ pub(super) async fn schedule(
         seller_terms,
         main_drop_id,
         units_from,
+        shelf: None,
     };
     let (scheduled, index) = idempotency.propose(state, context, creator_id, command).await?;
     let details = details_after_change(state, scheduled, product)?;
@@ -265,6 +266,7 @@ pub async fn edit(
         seller_terms,
         changes,
         draw,
+        shelf: None,
     };
     let changed = super::status::propose_change(&state, &context.request_id, command).await;
     changed.map_err(|problem| match problem.code().name {

@@ -1,4 +1,6 @@
-//! Which drop has a one-off piece. Since state version 6.
+//! Which drop has a one-off piece, in state version 6 and until the shelves are counted.
+//!
+//! Released logs replay through this file, so its behaviour never changes.
 //!
 //! A seller can put a piece into another drop by choosing its product, before or after it comes back from a buyer. The
 //! first drop still counts it as available then. So a piece leaves a drop that is over, for a rerun or in a swap, only
@@ -6,8 +8,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Drop, Item, Stage, Stock, early, table};
-use crate::{DropId, FatalError, ProductId, View};
+use super::{Drop, Item, Stage, stock_with_early_access, table};
+use crate::{DropId, FatalError, ProductId, View, index_progress};
 
 /// How many of the newest drops with the same products are searched. It bounds the work of a log entry.
 const DROPS_MAX: usize = 100;
@@ -29,10 +31,10 @@ impl Piece {
 }
 
 /// The skus of the one-off pieces that seem to be left of a main drop and its early access, each with the other drop
-/// that has it. Empty unless the drop is over.
+/// that has it. Empty unless the drop is over, and once the shelves are counted.
 pub fn pieces_elsewhere(view: &dyn View, drop: &Drop) -> Result<BTreeMap<String, DropId>, FatalError> {
     let mut found = BTreeMap::new();
-    if drop.stage() != Stage::Ended {
+    if drop.stage() != Stage::Ended || index_progress::has_shelves(view)? {
         return Ok(found);
     }
     let leftovers = leftover_pieces(view, drop)?;
@@ -66,7 +68,7 @@ fn has_priority(other: &Drop, index: usize, item: &Item, ended: &Drop) -> bool {
 /// The skus of the available pieces: single units of products that have no variant with more. Several skus of one
 /// product and variant cannot be told apart in another drop.
 fn leftover_pieces(view: &dyn View, drop: &Drop) -> Result<BTreeMap<Piece, Vec<String>>, FatalError> {
-    let stock = with_early_access(view, drop)?;
+    let stock = stock_with_early_access(view, drop)?;
     let quantity = |index: usize| stock.0[index].stock + drop.moved_item(index).map_or(0, |moved| moved.units);
     let in_series: BTreeSet<ProductId> =
         (0..stock.0.len()).filter(|index| quantity(*index) > 1).map(|index| drop.product_and_price(index).0).collect();
@@ -78,21 +80,4 @@ fn leftover_pieces(view: &dyn View, drop: &Drop) -> Result<BTreeMap<Piece, Vec<S
         }
     }
     Ok(leftovers)
-}
-
-/// The stock of a main drop, with that of its early access added.
-fn with_early_access(view: &dyn View, drop: &Drop) -> Result<Stock, FatalError> {
-    let mut stock = table::stock(view, drop.id)?;
-    let Some(early_id) = drop.early_drop_id else { return Ok(stock) };
-    let indices = early::indices(&stock);
-    for part in &table::stock(view, early_id)?.0 {
-        if let Some(index) = indices.get(&part.sku) {
-            let item = &mut stock.0[*index];
-            item.stock += part.stock;
-            item.available += part.available;
-            item.held += part.held;
-            item.sold += part.sold;
-        }
-    }
-    Ok(stock)
 }

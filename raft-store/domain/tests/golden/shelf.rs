@@ -1,0 +1,77 @@
+//! One value of each type of the `shelf` module, and its rows.
+
+use livedrop_domain::drops::{self, NewItem, Schedule, ShelfUse};
+use livedrop_domain::products::{Create, StartingCount};
+use livedrop_domain::shelf::{self, Adjust, Change, Counts, Good};
+use livedrop_domain::state_machine::testing::{Machine, change_status};
+use livedrop_domain::{Command, Rejection, Reply, keys};
+
+use super::file::{check, check_bytes, hex};
+use super::values::{self, CREATOR, DROP, ORDER, PRODUCT};
+
+pub fn commands() -> Vec<Command> {
+    let good = Good { product_id: PRODUCT, variant: "M".into() };
+    vec![Adjust { creator_id: CREATOR, good, change: Change::MadeMore { units: 2 } }.into()]
+}
+
+pub fn replies() -> Vec<Reply> {
+    let counts = Counts {
+        variant: "M".into(),
+        made: 15,
+        on_shelf: 1,
+        available: 2,
+        held: 3,
+        sold: 4,
+        gone: 5,
+        needs_check: true,
+        drop_ids: vec![DROP],
+    };
+    vec![shelf::Reply::Adjusted(counts).into()]
+}
+
+pub fn rejections() -> Vec<Rejection> {
+    let rejections = [
+        shelf::Rejection::NotReady,
+        shelf::Rejection::NotFound,
+        shelf::Rejection::BadUnits,
+        shelf::Rejection::NoneFree { free: 1 },
+        shelf::Rejection::InCart { order_id: ORDER },
+        shelf::Rejection::BeingPaid { order_id: ORDER },
+        shelf::Rejection::NoneAway { away: 2 },
+        shelf::Rejection::Changed { on_shelf: 3 },
+        shelf::Rejection::NotOnShelf { sku: "M".into(), left: 4 },
+    ];
+    rejections.map(Rejection::from).into()
+}
+
+#[test]
+fn uses_of_the_shelf_keep_their_bytes() {
+    let changes = vec![
+        ("sold elsewhere", Change::SoldElsewhere { units: 1, cancels_holds: true }),
+        ("came back", Change::CameBack { units: 2 }),
+        ("counted", Change::Counted { units: 3, expected: Some(4) }),
+    ];
+    check("shelf-changes.txt", changes);
+
+    let shelf = Some(Box::new(ShelfUse {
+        from_shelf: vec![NewItem { sku: "S".into(), stock: 6 }],
+        shelves_removed_units: true,
+        own_price_skus: vec!["M".into()],
+        corrected_skus: vec!["L".into()],
+    }));
+    check("schedules-from-the-shelf.txt", vec![("schedule", Schedule { shelf, ..values::schedule() })]);
+
+    let counts = Some(vec![StartingCount { variant: "M".into(), units: 6 }]);
+    check("new-products-with-counts.txt", vec![("new product", Create { counts, ..values::create() })]);
+}
+
+#[test]
+fn rows_of_the_shelf_keep_their_bytes() {
+    let mut machine = Machine::with_parcels(9);
+    machine.paid_parcel(1, 1, 2);
+    machine.place(2, 2, 3).unwrap();
+    machine.run(drops::End(change_status())).unwrap();
+
+    let rows = machine.view.0.into_iter().filter(|(key, _)| key[0] == keys::SHELF_TALLY[0]);
+    check_bytes("rows-of-the-shelf.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
+}

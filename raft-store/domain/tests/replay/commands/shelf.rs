@@ -1,0 +1,66 @@
+//! Adjustments of the shelf, and short drops that take units from it and leave some.
+
+use livedrop_domain::drops::{self, ItemChange, NewItem, ShelfUse, UnitsFrom};
+use livedrop_domain::shelf::{Adjust, Change, Good};
+use livedrop_domain::state_machine::testing::{self, empty_edit};
+use livedrop_domain::{Command, DropId, ProductId, Timestamp};
+use proptest::option;
+use proptest::prelude::*;
+use proptest::sample::select;
+
+use super::creator;
+
+pub fn shelf_commands() -> BoxedStrategy<Command> {
+    let end = (drop_id(), creator())
+        .prop_map(|(drop_id, creator_id)| Command::from(drops::End(drops::ChangeStatus { drop_id, creator_id })));
+    prop_oneof![4 => adjustment(), 2 => schedule(), 2 => edit(), 1 => end].boxed()
+}
+
+fn drop_id() -> impl Strategy<Value = DropId> {
+    (1..9_u128).prop_map(DropId::from_u128)
+}
+
+fn adjustment() -> impl Strategy<Value = Command> {
+    let change = prop_oneof![
+        3 => (0..5_u64, any::<bool>()).prop_map(|(units, cancels_holds)| Change::SoldElsewhere { units, cancels_holds }),
+        2 => (0..4_u64).prop_map(|units| Change::CameBack { units }),
+        1 => (0..3_u64).prop_map(|units| Change::MadeMore { units }),
+        1 => (0..3_u64, option::of(0..3_u64)).prop_map(|(units, expected)| Change::Counted { units, expected }),
+    ];
+    (creator(), select(vec!["s", "s", "m", ""]), change).prop_map(|(creator_id, variant, change)| {
+        let good = Good { product_id: ProductId::from_u128(1), variant: variant.into() };
+        Command::from(Adjust { creator_id, good, change })
+    })
+}
+
+fn units(stock: u64) -> Vec<NewItem> {
+    vec![NewItem { sku: "s".into(), stock }]
+}
+
+fn shelf_use() -> impl Strategy<Value = Option<Box<ShelfUse>>> {
+    let shelf_use = (0..4_u64, any::<bool>()).prop_map(|(stock, shelves_removed_units)| {
+        Box::new(ShelfUse { from_shelf: units(stock), shelves_removed_units, ..ShelfUse::default() })
+    });
+    option::weighted(0.7, shelf_use)
+}
+
+fn schedule() -> impl Strategy<Value = Command> {
+    let parts = (3..9_u128, 1..4_u64, option::of(0..20_000_u64), option::weighted(0.3, drop_id()), shelf_use());
+    parts.prop_map(|(n, stock, starts_ms, source, shelf)| {
+        let units_from = source.map(|drop_id| Box::new(UnitsFrom { drop_id, items: units(1) }));
+        let starts_at = starts_ms.map(Timestamp);
+        Command::from(drops::Schedule { items: units(stock), starts_at, units_from, shelf, ..testing::drop(n) })
+    })
+}
+
+fn edit() -> impl Strategy<Value = Command> {
+    (drop_id(), 0..8_u64, any::<bool>(), shelf_use()).prop_map(|(drop_id, stock, replaces_items, shelf)| {
+        let mut edit = drops::Edit { drop_id, shelf, ..empty_edit() };
+        if replaces_items {
+            edit.items = Some(units(stock));
+        } else {
+            edit.changes = Some(vec![ItemChange { sku: "s".into(), stock: Some(stock), ..ItemChange::default() }]);
+        }
+        Command::from(edit)
+    })
+}
