@@ -58,6 +58,7 @@ mod seller_details;
 mod seller_orders;
 mod sellers;
 mod shared_addresses;
+mod shelf;
 mod storefront;
 mod studio;
 mod tls_failure;

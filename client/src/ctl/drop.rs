@@ -115,6 +115,9 @@ pub struct CreateDropArgs {
         required_unless_present_any = ["items", "items_file", "timed_edition"]
     )]
     stock: Option<u64>,
+    /// How many units of --stock come from your shelf; the others are new
+    #[arg(long, value_name = "UNITS", requires = "stock")]
+    from_shelf: Option<u64>,
     #[command(flatten)]
     item_flags: ItemFlags,
     /// Sell any number of units until --ends-at
@@ -513,7 +516,9 @@ async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandErro
         }
         options.ships_to = Some([known, added].concat());
     }
+    let is_own_price = args.item_changes.this_drop_only && options.price.is_some();
     let change = ChangeDrop::builder()
+        .maybe_this_drop_only(is_own_price.then_some(true))
         .maybe_draw_at(sent(args.draw_at, "--draw-at")?)
         .maybe_starts_at(starts_at)
         .maybe_ends_at(ends_at)
@@ -725,6 +730,7 @@ impl CreateDropArgs {
             .maybe_ends_at(self.ends_at)
             .maybe_drop_items(self.item_flags.into_items(self.skus, &currency)?)
             .maybe_stock(self.stock)
+            .maybe_from_shelf(self.from_shelf)
             .maybe_timed_edition(self.timed_edition.then_some(true))
             .per_customer_limit(self.per_customer_limit)
             .low_stock_threshold(self.low_stock_threshold)

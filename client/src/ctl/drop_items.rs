@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use livedrop_proto::input::file::{Defaults, ListKind};
+use livedrop_proto::input::parse_count;
 use livedrop_proto::rest::drops::NewItem;
 use livedrop_proto::rest::items::{ItemDetails, NewDropItem};
 
@@ -24,6 +25,9 @@ pub struct ItemFlags {
     /// product_limit and postage
     #[arg(long, value_name = "FILE", conflicts_with = "items")]
     items_file: Option<PathBuf>,
+    /// How many units of one item come from your shelf, such as L=6; the others are new; can be repeated
+    #[arg(long, value_name = "SKU=UNITS")]
+    item_from_shelf: Vec<String>,
     /// The product of one item; can be repeated [default: the drop's]
     #[arg(long, value_name = "SKU=ID")]
     item_product: Vec<String>,
@@ -68,6 +72,11 @@ impl ItemFlags {
         for typed in &self.item_product {
             let (item, id) = named(&mut items, typed).map_err(|why| invalid("--item-product", "mug=prd_…", why))?;
             item.product_id = Some(id.to_owned());
+        }
+        for typed in &self.item_from_shelf {
+            let invalid = |why: String| invalid("--item-from-shelf", "L=6", why);
+            let (item, units) = named(&mut items, typed).map_err(invalid)?;
+            item.from_shelf = Some(parse_count(units).map_err(|why| invalid(why.to_string()))?);
         }
         for typed in &self.item_price {
             let invalid = |why: String| invalid("--item-price", "XL=54.99", why);

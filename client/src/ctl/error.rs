@@ -175,6 +175,7 @@ fn advice_on(code: &str, status: u16) -> &'static str {
         (code::PICKS_CHANGED, _) => {
             "read the list with `livedropctl draw show` or `livedropctl waitlist show`, then repeat with its --picks-version"
         }
+        (code::UNIT_HELD, _) => "repeat it with --cancel-hold to take the unit anyway",
         (code::TOO_MANY_UNPAID, _) => "find them with `livedropctl order list`",
         (code::ACCESS_NEEDED, _) => "if you have its code, open it with `livedropctl drop unlock`",
         (code::EMAIL_TAKEN, _) => "sign in to that account, or use another email address",

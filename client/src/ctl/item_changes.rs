@@ -19,6 +19,12 @@ pub struct ChangeFlags {
     /// All units of one item, including those that are held or sold, such as L=120; can be repeated
     #[arg(long, value_name = "SKU=UNITS", value_parser = parse_item)]
     item_stock: Vec<NewItem>,
+    /// How many of the units that --item-stock adds come from your shelf, such as L=6; can be repeated
+    #[arg(long, value_name = "SKU=UNITS", value_parser = parse_item, requires = "item_stock")]
+    item_from_shelf: Vec<NewItem>,
+    /// Do not correct the prices of the products
+    #[arg(long)]
+    pub this_drop_only: bool,
     /// Take an item off sale, and its held units unless they are paid; can be repeated
     #[arg(long, value_name = "SKU")]
     off_sale: Vec<String>,
@@ -36,6 +42,13 @@ pub struct ChangeFlags {
 impl ChangeFlags {
     pub fn into_changes(self, currency: &str) -> Result<Vec<ItemChange>, CommandError> {
         let mut changes = prices(&self.item_price, currency)?;
+        for change in &mut changes {
+            change.this_drop_only = self.this_drop_only;
+        }
+
+        for NewItem { sku, stock } in self.item_from_shelf {
+            change_of(&mut changes, sku).from_shelf = Some(stock);
+        }
         for NewItem { sku, stock } in self.item_stock {
             change_of(&mut changes, sku).stock = Some(stock);
         }
@@ -102,6 +115,9 @@ pub async fn edit(
         if drop.status == DropStatus::Upcoming {
             let why = "before the start, --item-price cannot be combined with other flags";
             return Err(CommandError::new(Exit::Usage, what, why, "run the command once for each"));
+        }
+        if items.iter().any(|item| item.this_drop_only) {
+            change.this_drop_only = Some(true);
         }
         let item = |change: ItemChange| NewDropItem::builder().sku(change.sku).maybe_price(change.price).build();
         change.drop_items = Some(items.into_iter().map(item).collect());

@@ -62,6 +62,7 @@ mod seller_details;
 mod series;
 mod session;
 mod shared_addresses;
+mod shelf;
 mod shell;
 mod shipping_rates;
 mod snapshot;
@@ -144,6 +145,7 @@ async fn run(mut cli: Cli, has_endpoints: bool) -> Result<Exit, CommandError> {
         Command::Account(command) => account::run(&context, command).await,
         Command::ApiKey(command) => api_key::run(&context, command).await,
         Command::Product(command) => product::run(&context, command).await,
+        Command::Shelf(command) => shelf::run(&context, command).await,
         Command::Handle(command) => handle::run(&context, command).await,
         Command::Look(command) => look::run(&context, command).await,
         Command::Defaults(command) => defaults::run(&context, command).await,

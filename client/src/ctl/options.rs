@@ -137,6 +137,9 @@ pub enum Command {
     /// Manage products
     #[command(subcommand)]
     Product(product::Command),
+    /// Show and change the counts of your products (creators)
+    #[command(subcommand)]
+    Shelf(super::shelf::Command),
     /// Show or set the legal name, address and contact that your buyers see (creators)
     #[command(subcommand)]
     SellerDetails(seller_details::Command),

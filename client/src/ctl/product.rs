@@ -100,6 +100,9 @@ pub struct CreateProductArgs {
     /// Keep it hidden until you publish it or schedule a drop
     #[arg(long)]
     draft: bool,
+    /// The units that you have; for variants, use `shelf count` afterwards
+    #[arg(long, value_name = "UNITS", conflicts_with = "variants")]
+    on_shelf: Option<u64>,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -290,6 +293,7 @@ fn parse_product(args: CreateProductArgs) -> Result<NewProduct, CommandError> {
         tags,
         safety_information,
         draft,
+        on_shelf,
         ..
     } = args;
     let mut image_urls = image_urls.into_iter();
@@ -306,6 +310,7 @@ fn parse_product(args: CreateProductArgs) -> Result<NewProduct, CommandError> {
         .tags(tags)
         .maybe_safety_information(safety_information)
         .draft(draft)
+        .maybe_on_shelf(on_shelf)
         .build())
 }
 

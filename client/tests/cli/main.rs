@@ -25,5 +25,6 @@ mod room_file;
 mod sales;
 mod seller_details;
 mod sellers;
+mod shelf;
 mod support;
 mod waiting_room;

@@ -43,6 +43,7 @@ mod sample_shop;
 mod second_device;
 mod shared_addresses;
 mod shares;
+mod shelf;
 mod stencils;
 mod storefront;
 mod studio;

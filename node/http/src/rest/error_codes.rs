@@ -167,7 +167,20 @@ pub static ITEM_CHANGED: ErrorCode = code(
     409,
     named::ITEM_CHANGED,
     "problem-item_changed",
-    "An item does not have the `expected_price` or the `expected_stock`. Nothing was changed. Read the drop and try again.",
+    "An item does not have the `expected_price` or the `expected_stock`, or a shelf the `expected` count. Nothing was \
+     changed. Read it and try again.",
+);
+pub static UNIT_HELD: ErrorCode = code(
+    409,
+    named::UNIT_HELD,
+    "problem-unit_held",
+    "No unit is free, but a buyer holds one. To take it, send `cancel_hold` with a new idempotency key.",
+);
+pub static UNIT_BEING_PAID: ErrorCode = code(
+    409,
+    named::UNIT_BEING_PAID,
+    "problem-unit_being_paid",
+    "No unit is free, and a buyer is paying for one. Try again if the payment fails, or else refund the order.",
 );
 pub static TOO_MANY_UNPAID: ErrorCode = code(
     409,
@@ -458,7 +471,7 @@ pub static BEHIND: ErrorCode = code(
 );
 
 /// All codes.
-pub static ALL: [&ErrorCode; 77] = [
+pub static ALL: [&ErrorCode; 80] = [
     &BAD_REQUEST,
     &IDEMPOTENCY_KEY_REQUIRED,
     &BAD_SIGNATURE,
@@ -485,6 +498,8 @@ pub static ALL: [&ErrorCode; 77] = [
     &ENTRANTS_FIRST,
     &PICKS_CHANGED,
     &ITEM_CHANGED,
+    &UNIT_HELD,
+    &UNIT_BEING_PAID,
     &TOO_MANY_UNPAID,
     &HAS_ENTRANTS,
     &RUN_EXISTS,

@@ -360,6 +360,7 @@ impl From<Rejection> for Problem {
             Rejection::Earnings(rejection) => super::handlers::earnings::payouts::problem(rejection),
             Rejection::Sellers(rejection) => super::handlers::sellers::problem(&rejection),
             Rejection::Connect(rejection) => super::handlers::connect::problem(&rejection),
+            Rejection::Shelf(rejection) => super::handlers::shelf::problem(rejection),
             Rejection::Orders(rejection) => order(rejection),
             Rejection::Payments(rejection) => payment(rejection),
             Rejection::Webhooks(rejection) => webhook(rejection),

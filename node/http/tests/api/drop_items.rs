@@ -268,7 +268,7 @@ async fn only_what_stayed_unsold_is_run_again() {
     assert_eq!((details(&rest, "sku"), &rest["items"][0]["stock"]), (json!(["bowl"]), &json!(2)));
     assert_eq!((&rest["product"]["name"], &rest["product"]["price"]), (&json!("Bowl"), &euros(4_800)));
     let all = shop.post(&path, json!({})).await.expect(201).json();
-    assert_eq!((details(&all, "sku"), &all["title"]), (json!(["mug", "bowl"]), &json!("Kiln")));
+    assert_eq!((details(&all, "sku"), &all["title"]), (json!(["bowl"]), &json!("Kiln")), "the only mug is sold");
 }
 
 #[tokio::test]
@@ -334,7 +334,7 @@ async fn description_and_cover_change_while_it_sells_and_are_duplicated() {
     const PHOTO: &str = "https://images.example/jug.jpg";
     let shop = Pottery::new().await;
     let jug = product(&shop.node, &shop.creator, json!({"name": "Jug", "price": euros(900), "image_url": PHOTO})).await;
-    let listed = json!([{"sku": "mug", "stock": 1}, {"sku": "jug", "stock": 1, "product_id": jug}]);
+    let listed = json!([{"sku": "mug", "stock": 1}, {"sku": "jug", "stock": 2, "product_id": jug}]);
     shop.create(json!({"items": listed, "cover_sku": "vase"})).await.expect_invalid_fields(&["/cover_sku"]);
     let created = shop.create(json!({"items": listed, "description": " Wood fired.\r\nOne of each. "})).await;
     let id = created.expect(201).text_at("id");

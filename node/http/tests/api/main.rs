@@ -63,6 +63,7 @@ mod seller_details;
 mod sellers;
 mod session_revocation;
 mod shared_addresses;
+mod shelf;
 mod sign_in_queue;
 mod single_lines;
 mod sources;

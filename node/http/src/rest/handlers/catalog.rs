@@ -2,13 +2,15 @@
 
 use axum::extract::{OriginalUri, State};
 use http::HeaderMap;
-use livedrop_domain::products::{self, CatalogPosition, CatalogQuery, NAME_MAX};
-use livedrop_domain::{ProductId, View};
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::products::{self, CatalogPosition, CatalogQuery, NAME_MAX, Product};
+use livedrop_domain::{FatalError, ProductId, View, shelf};
 use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
 use livedrop_proto::rest::{self, Consistency, models};
 
-use super::product_units::UnitCounter;
 use super::products::product_shape;
+use super::shelf::counts::ShelfReader;
+use super::shelf::places;
 use crate::rest::body::Params;
 use crate::rest::middleware::identity::Seller;
 use crate::rest::pagination::{Cursor, PageRequest};
@@ -32,22 +34,43 @@ pub async fn list(
     validator.length(text, 0..=NAME_MAX, "q");
     validator.finish()?;
     let wanted = CatalogQuery { creator, is_draft: query.status.map(|status| status == ProductStatus::Draft), text };
-    let find = |view: &dyn View| {
-        let (found, next) = products::catalog(view, wanted, page.after.as_ref(), page.limit)?;
-        let mut counter = UnitCounter::default();
-        let mut shapes = Vec::with_capacity(found.len());
-        for product in &found {
-            let mut shape = product_shape(product);
-            if query.units == Some(true) {
-                shape.units = Some(counter.count(view, product.id)?);
-            }
-            shapes.push(shape);
-        }
-        Ok((shapes, next))
+
+    consistency::wait_until_fresh(&state, &headers, query.consistency, Consistency::Local).await?;
+    let in_place = match query.place {
+        Some(place) => Some(places::find(&state, wanted, place, &page).await?),
+        None => None,
     };
-    let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, find).await?;
+    let read = read_state(&*state.backend, |view| {
+        let (found, next) = match in_place {
+            Some(in_place) => in_place,
+            None => products::catalog(view, wanted, page.after.as_ref(), page.limit)?,
+        };
+        let shapes = if query.units == Some(true) {
+            with_units(view, &found)?
+        } else {
+            found.iter().map(product_shape).collect()
+        };
+        Ok((shapes, next))
+    })?;
+
     let (found, next) = read.value;
     Ok(private(page.respond_until(&uri, found, next)).at(read.index))
+}
+
+fn with_units(view: &dyn View, found: &[Product]) -> Result<Vec<models::Product>, FatalError> {
+    let mut shapes: Vec<models::Product> = found.iter().map(product_shape).collect();
+    let mut reader = ShelfReader::new(view);
+
+    // A page reads a limited number of drops, so the open ones of all shelves come first.
+    if shelf::is_ready(view)? {
+        for (shape, product) in shapes.iter_mut().zip(found) {
+            shape.shelf = Some(reader.shelf(product)?);
+        }
+    }
+    for (shape, product) in shapes.iter_mut().zip(found) {
+        shape.units = Some(reader.units_in_drops(product.id)?);
+    }
+    Ok(shapes)
 }
 
 impl Cursor for CatalogPosition {

@@ -26,6 +26,7 @@ pub mod room_file;
 pub mod schedule;
 pub mod series;
 pub mod shared_addresses;
+mod shelf_use;
 mod shifted_dates;
 pub mod stats;
 pub mod status;

@@ -46,6 +46,7 @@ pub mod seller_alerts;
 pub mod seller_details;
 pub mod sellers;
 pub mod sessions;
+pub mod shelf;
 pub mod statements;
 pub mod stripe;
 pub mod stuck_payments;

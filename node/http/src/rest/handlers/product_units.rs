@@ -1,8 +1,9 @@
 //! How many units of a creator's products are sold, and which drops have the rest.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_domain::drops::{self, Drop, Phase, Stage, Stock};
+use livedrop_domain::shelf::{self, Good};
 use livedrop_domain::{DropId, FatalError, ProductId, View, products};
 use livedrop_proto::rest::moves::{ProductUnits, UnitsInDrop};
 use livedrop_schema::format;
@@ -18,11 +19,14 @@ const LISTED_MAX: usize = 3;
 struct DropUnits {
     /// The drop, or the main drop of early access.
     main_id: DropId,
+    early_id: Option<DropId>,
     name: String,
     phase: Phase,
     status: drops::Status,
     is_timed_edition: bool,
     counts: BTreeMap<ProductId, Counts>,
+    /// The available and held units of each variant.
+    unsold: BTreeMap<Good, u64>,
 }
 
 #[derive(Clone, Copy, Default)]
@@ -60,6 +64,27 @@ impl UnitCounter {
         Ok(units)
     }
 
+    /// Those of `ids` that are not over, with their unsold units of a variant.
+    pub fn open_drops(&mut self, view: &dyn View, good: &Good, ids: &[DropId]) -> Result<Vec<UnitsInDrop>, FatalError> {
+        let mut parts = BTreeSet::new();
+        for id in ids.iter().take(LISTED_MAX) {
+            if let Some(drop) = self.load(view, *id)? {
+                parts.insert(*id);
+                parts.extend(drop.early_id);
+            }
+        }
+
+        let mut listed = Vec::new();
+        for id in parts.into_iter().rev() {
+            let Some(drop) = self.load(view, id)? else { continue };
+            let units = drop.unsold.get(good).copied().unwrap_or_default();
+            if units > 0 && !matches!(drop.phase, Phase::Ended | Phase::Cancelled) {
+                drop.add_to(&mut listed, units);
+            }
+        }
+        Ok(listed)
+    }
+
     /// `None` once enough drops were read.
     fn load(&mut self, view: &dyn View, id: DropId) -> Result<Option<&DropUnits>, FatalError> {
         if !self.known.contains_key(&id)
@@ -75,10 +100,12 @@ impl UnitCounter {
 impl DropUnits {
     fn of(view: &dyn View, drop: &Drop, stock: &Stock) -> Result<Self, FatalError> {
         let mut counts: BTreeMap<ProductId, Counts> = BTreeMap::new();
-        for (index, item) in stock.0.iter().enumerate() {
-            let of_product = counts.entry(drop.product_and_price(index).0).or_default();
+        let mut unsold: BTreeMap<Good, u64> = BTreeMap::new();
+        for (item, good) in stock.0.iter().zip(shelf::goods(view, drop)?) {
+            let of_product = counts.entry(good.product_id).or_default();
             of_product.sold += item.sold;
             of_product.unsold += item.available + item.held;
+            *unsold.entry(good).or_default() += item.available + item.held;
         }
         // Units of early access that is over wait for the main drop.
         let main = match drop.main_drop_id.filter(|_| drop.stage() == Stage::Ended) {
@@ -92,11 +119,13 @@ impl DropUnits {
         };
         Ok(DropUnits {
             main_id: drop.limit_drop_id(),
+            early_id: drop.early_drop_id,
             name,
             phase: shown.phase,
             status: shown.status(),
             is_timed_edition: drop.is_timed_edition(),
             counts,
+            unsold,
         })
     }
 

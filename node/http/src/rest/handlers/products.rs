@@ -2,12 +2,14 @@
 
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, header};
+use livedrop_domain::drops::STOCK_MAX;
 use livedrop_domain::products::{
     self, Create, DESCRIPTION_MAX, Edit, Filter, IMAGE_URL_MAX, MORE_IMAGES_MAX, NAME_MAX, PICTURES_MAX, Product,
-    Retire, SAFETY_INFORMATION_MAX, TAGS_MAX, VARIANT_IMAGE_URL_MAX, VARIANT_NAME_MAX, VARIANTS_MAX, Variant, is_tag,
+    Retire, SAFETY_INFORMATION_MAX, StartingCount, TAGS_MAX, VARIANT_IMAGE_URL_MAX, VARIANT_NAME_MAX, VARIANTS_MAX,
+    Variant, is_tag,
 };
 use livedrop_domain::sellers::is_product_hidden;
-use livedrop_domain::{AccountId, Currency, PictureId, ProductId, View};
+use livedrop_domain::{AccountId, Currency, Feature, PictureId, ProductId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::products as api;
@@ -24,7 +26,7 @@ use crate::rest::ids;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::Seller;
 use crate::rest::pagination::{PageRequest, Paged};
-use crate::rest::problem::{Problem, input_detail, list_of};
+use crate::rest::problem::{Problem, from_to, input_detail, list_of};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::{Validator, is_blank};
 use crate::rest::visibility::{Listing, Viewer, VisiblePage, ensure_insider, private, visible_page};
@@ -40,6 +42,10 @@ pub async fn create(
     Json(body): Json<models::NewProduct>,
 ) -> Result<ApiResponse<models::Product>, Problem> {
     let command = checked_create(&state, creator_id, ids::product(state.now()), body)?;
+    if command.counts.is_some() {
+        state.require(Feature::Shelf)?;
+    }
+
     let (product, index) = idempotency.propose(&state, &context, creator_id, command).await?;
     let response = ApiResponse::json(StatusCode::CREATED, &product_shape(&product)).at(index);
     let response = response.with(header::ETAG, etag(product.version));
@@ -171,6 +177,7 @@ pub(super) fn checked_create(
     body: models::NewProduct,
 ) -> Result<Create, Problem> {
     let mut validator = Validator::default();
+    let counts = checked_counts(&mut validator, &body);
     validator.line(&body.name, 1..=NAME_MAX, "/name");
     validator.length(&body.description, 0..=DESCRIPTION_MAX, "/description");
     let image_url = body.image_url.map(|url| validate_image_url(&mut validator, &url));
@@ -194,8 +201,27 @@ pub(super) fn checked_create(
         draft: body.draft.then_some(true),
         variants: Some(variants).filter(|variants| !variants.is_empty()),
         more_image_urls: Some(more_image_urls).filter(|urls| !urls.is_empty()),
-        counts: None,
+        counts: Some(counts).filter(|counts| !counts.is_empty()),
     })
+}
+
+/// The units that a new product has on the shelf.
+fn checked_counts(validator: &mut Validator, body: &models::NewProduct) -> Vec<StartingCount> {
+    let mut counts = Vec::new();
+    if let Some(units) = body.on_shelf {
+        validator.ensure(body.variants.is_empty(), "/on_shelf", text("field-shelf-per-variant"));
+        validator.ensure(units <= STOCK_MAX, "/on_shelf", from_to(0, STOCK_MAX));
+        counts.push(StartingCount { variant: String::new(), units });
+    }
+
+    for (index, variant) in body.variants.iter().enumerate().take(VARIANTS_MAX) {
+        let Some(units) = variant.on_shelf else { continue };
+        validator.ensure(units <= STOCK_MAX, &format!("/variants/{index}/on_shelf"), from_to(0, STOCK_MAX));
+        counts.push(StartingCount { variant: input::trim_invisible(&variant.name).to_owned(), units });
+    }
+
+    counts.retain(|count| count.units > 0);
+    counts
 }
 
 pub(super) fn checked_edit(

@@ -113,6 +113,7 @@ fn request(route: &str, thing: &str, world: &Fixture) -> Request {
     let path = match route {
         "GET /v1/orders" => format!("{path}?idempotency_key=first-order"),
         "GET /v1/order_names" => format!("{path}?ids={}", world.order),
+        "GET /v1/me/shelves" => format!("{path}?product_ids={}", world.product),
         "GET /v1/links" => format!("{path}?ids={}", world.product),
         "GET /v1/links/{handle}" | "GET /v1/links/{handle}/{slug}" => {
             path.replace("{handle}", if thing == world.creator { "cora" } else { "nobody" }).replace("{slug}", "poster")
@@ -170,6 +171,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "PUT /v1/admin/accounts/{id}/unconfirmed_email" => json!({"email": "new@example.com"}),
         "PUT /v1/admin/accounts/{id}/password" => json!({"password": "marble-heron-4-compass"}),
         "POST /v1/products" => json!({"name": "Poster", "price": {"amount": 4_999, "currency": "EUR"}}),
+        "POST /v1/products/{id}/shelf" => json!({"kind": "made_more"}),
         "PATCH /v1/products/{id}" => json!({"name": "Print"}),
         "POST /v1/picture_uploads" => json!({"bytes": 5_000}),
         "PUT /v1/me/seller_application" => json!({"message": "Lamps from bottles."}),

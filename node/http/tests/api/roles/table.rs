@@ -101,6 +101,8 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/admin/accounts/{id}/orders", "401 403 403 403 200", "401 403 403 403 404"),
     row("GET /v1/admin/payments/rehearsed", "401 403 403 403 200", ""),
     row("GET /v1/admin/payments/open", "401 403 403 403 200", ""),
+    row("GET /v1/me/shelves", "401 403 200 200 403", ""),
+    row("POST /v1/products/{id}/shelf", "401 403 200 404 403", "401 403 404 404 403"),
     row("GET /v1/me/products", "401 403 200 200 403", ""),
     row("GET /v1/me/drop_defaults", "401 403 200 200 403", ""),
     row("PUT /v1/me/drop_defaults", "401 403 200 200 403", ""),

@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::{Path, State};
-use livedrop_domain::drops::{self, Drop, Item, Phase, Stage};
-use livedrop_domain::{FatalError, ProductId, View, sales, sellers};
+use livedrop_domain::drops::{self, Drop, Stage};
+use livedrop_domain::{FatalError, ProductId, View, sellers};
 use livedrop_proto::input::moment_with_zone;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::NewItem;
 use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models;
-use livedrop_proto::rest::moves::{UnitsFrom, is_single_unit};
+use livedrop_proto::rest::moves::UnitsFrom;
 use livedrop_proto::rest::planning::DuplicateDrop;
 use livedrop_texts::text;
 
@@ -19,6 +19,7 @@ use super::schedule::{self, Copied};
 use super::{load_product, options, parse_id, shifted_dates};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
+use crate::rest::handlers::shelf::items::ItemUnits;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::Seller;
 use crate::rest::problem::Problem;
@@ -40,7 +41,7 @@ pub async fn create(
     state.backend.linearizable().await?;
     let load = |view: &dyn View| {
         let Some(drop) = drops::get(view, id)? else { return Ok(None) };
-        Ok(Some((withdrawn_products(view, &drop)?, load_units(view, &drop)?, drop)))
+        Ok(Some((withdrawn_products(view, &drop)?, ItemUnits::of_drop(view, &drop)?, drop)))
     };
     let found = consistency::read_existing(&state, load).await?.filter(|(_, _, drop)| drop.creator_id == creator_id);
     let (withdrawn, mut items, original) = found.ok_or_else(|| Problem::not_found("drop"))?;
@@ -51,16 +52,17 @@ pub async fn create(
     if idempotency.was_used(&state, creator_id)? {
         // The first request has taken the units, and its repetition must get as far as the first response.
         for item in &mut items {
-            item.available += std::mem::take(&mut item.moved);
+            item.left = item.offered.max(1);
+            item.on_shelf = item.left;
         }
     }
     let given = body.take_items();
     if is_unsold_only {
         ensure_final(&original, &items, given.is_some())?;
     }
-    items.retain(|item| !withdrawn.contains(&item.product_id));
-    let totals = totals(&original, &items, is_unsold_only);
-    if given.is_none() && totals.iter().all(|total| total.stock == 0) {
+    items.retain(|item| !withdrawn.contains(&item.good.product_id));
+    let totals = totals(&items, is_unsold_only);
+    if given.is_none() && totals.iter().all(|total| total.stock == Some(0)) {
         return Err(nothing_left(&original));
     }
     let cover = if given.is_none() { cover_of(&original, &totals, &withdrawn) } else { original.product_id };
@@ -78,51 +80,11 @@ pub async fn create(
     let code = original.terms.as_ref().and_then(|terms| terms.code);
     let copied = Copied { code, item_terms: original.item_terms().to_vec(), may_exist: body.once != Some(true) };
     let mut request = copy(&original, cover, (totals, given), body);
-    if original.stage() == Stage::Ended {
+    let is_made_fresh = request.fresh == Some(true) && !is_unsold_only;
+    if original.stage() == Stage::Ended && !is_made_fresh {
         request.units_from = Some(leftovers(&original, &items, &request));
     }
     schedule::schedule(&state, creator_id, idempotency, &context, request, copied).await
-}
-
-/// The units of an item in a drop and its early access.
-struct ItemUnits {
-    sku: String,
-    product_id: ProductId,
-    stock: u64,
-    /// Without a one-off piece that another drop has.
-    available: u64,
-    is_in_other_drop: bool,
-    held: u64,
-    /// Units that were refunded and not restocked.
-    refunded: u64,
-    /// What reruns have taken. It is not part of `stock`.
-    moved: u64,
-}
-
-fn load_units(view: &dyn View, drop: &Drop) -> Result<Vec<ItemUnits>, FatalError> {
-    let early = drop.early_drop_id.map(|id| drops::stock(view, id)).transpose()?;
-    let early: BTreeMap<&str, &Item> = early.iter().flat_map(|stock| &stock.0).map(|it| (&*it.sku, it)).collect();
-    let elsewhere = drops::pieces_elsewhere(view, drop)?;
-    let kept: Option<BTreeMap<String, u64>> =
-        sales::by_item(view, drop.id)?.map(|items| items.into_iter().map(|item| (item.sku, item.units)).collect());
-    let mut all = Vec::new();
-    for (index, item) in drops::stock(view, drop.id)?.0.iter().enumerate() {
-        let parts = || std::iter::once(item).chain(early.get(item.sku.as_str()).copied());
-        let sold: u64 = parts().map(|part| part.sold).sum();
-        let kept_units = kept.as_ref().map_or(sold, |kept| kept.get(&item.sku).copied().unwrap_or_default());
-        let is_in_other_drop = elsewhere.contains_key(&item.sku);
-        all.push(ItemUnits {
-            sku: item.sku.clone(),
-            product_id: drop.product_and_price(index).0,
-            stock: parts().map(|part| part.stock).sum(),
-            available: if is_in_other_drop { 0 } else { parts().map(|part| part.available).sum() },
-            is_in_other_drop,
-            held: parts().map(|part| part.held).sum(),
-            refunded: sold.saturating_sub(kept_units),
-            moved: drop.moved_item(index).map_or(0, |moved| moved.units),
-        });
-    }
-    Ok(all)
 }
 
 fn nothing_left(original: &Drop) -> Problem {
@@ -139,11 +101,11 @@ fn leftovers(original: &Drop, items: &[ItemUnits], request: &models::NewDrop) ->
     let wanted = request.drop_items.as_deref().unwrap_or_default();
     // A list of only skus and units keeps the products of the original.
     let keeps_products = !wanted.iter().any(NewDropItem::has_terms);
-    let taken = wanted.iter().filter_map(|item| {
-        let left = left.get(item.sku.as_str())?;
+    let taken = wanted.iter().filter(|item| item.from_shelf.is_none()).filter_map(|item| {
+        let units = left.get(item.sku.as_str())?;
         let product_id = item.product_id.as_ref().unwrap_or(&request.product_id);
-        let is_same = keeps_products || *product_id == left.product_id.to_string();
-        is_same.then_some(NewItem { sku: item.sku.clone(), stock: item.stock?.min(left.available) })
+        let is_same = keeps_products || *product_id == units.good.product_id.to_string();
+        is_same.then_some(NewItem { sku: item.sku.clone(), stock: item.stock?.min(units.left) })
     });
     UnitsFrom::builder().drop_id(original.id.to_string()).items(taken.collect()).build()
 }
@@ -173,7 +135,7 @@ fn ensure_final(original: &Drop, items: &[ItemUnits], has_other_items: bool) -> 
 }
 
 /// The original's product, unless it is no longer sold: then that of the first item that is.
-fn cover_of(original: &Drop, items: &[NewItem], withdrawn: &BTreeSet<ProductId>) -> ProductId {
+fn cover_of(original: &Drop, items: &[NewDropItem], withdrawn: &BTreeSet<ProductId>) -> ProductId {
     let skus: BTreeSet<&str> = items.iter().map(|item| item.sku.as_str()).collect();
     let (cover, all) = (original.product_id, original.item_terms());
     let copied = || all.iter().filter(|terms| skus.contains(terms.sku.as_str())).map(|terms| terms.product_id);
@@ -184,7 +146,7 @@ fn cover_of(original: &Drop, items: &[NewItem], withdrawn: &BTreeSet<ProductId>)
 fn copy(
     original: &Drop,
     cover: ProductId,
-    (totals, given): (Vec<NewItem>, Option<Vec<NewDropItem>>),
+    (totals, given): (Vec<NewDropItem>, Option<Vec<NewDropItem>>),
     request: DuplicateDrop,
 ) -> models::NewDrop {
     // A start in the past opens the drop at once. It carries the time zone, in which receipts are dated.
@@ -206,7 +168,7 @@ fn copy(
     let (items, skus) = match given {
         Some(given) => (Some(given), None),
         None if original.is_timed_edition() => (None, Some(totals.into_iter().map(|item| item.sku).collect())),
-        None => (Some(totals.into_iter().map(NewDropItem::from).collect()), None),
+        None => (Some(totals), None),
     };
     models::NewDrop::builder()
         .product_id(cover.to_string())
@@ -225,29 +187,21 @@ fn copy(
         .with_options(options)
 }
 
-/// The units of each item in the new drop. With `moves_units` it has a piece that came back only once, and lists an item
-/// that had no units in the original either.
-fn totals(original: &Drop, items: &[ItemUnits], is_unsold_only: bool) -> Vec<NewItem> {
-    let is_series =
-        |item: &&ItemUnits| original.is_timed_edition() || !is_single_unit(item.stock + item.moved, item.refunded);
-    let in_series: BTreeSet<ProductId> = items.iter().filter(is_series).map(|item| item.product_id).collect();
+/// The items of the new drop. One that had no units in the original is listed too, so that a menu keeps what it has skipped.
+fn totals(items: &[ItemUnits], is_unsold_only: bool) -> Vec<NewDropItem> {
     let mut totals = Vec::new();
     for item in items {
-        let quantity = item.stock + item.moved;
-        // A cancelled drop keeps a piece sold if it was delivered.
-        let is_elsewhere =
-            item.available == 0 && (item.moved > 0 || item.is_in_other_drop || original.phase == Phase::Cancelled);
-        let is_one_off = !in_series.contains(&item.product_id);
-        let stock = if is_unsold_only || is_one_off && is_elsewhere {
-            item.available
-        } else if is_one_off {
-            quantity.min(1)
-        } else {
-            quantity
-        };
-        if stock > 0 || quantity == 0 && !is_unsold_only {
-            totals.push(NewItem { sku: item.sku.clone(), stock });
+        let stock = if is_unsold_only { item.left } else { item.quantity() };
+        if stock == 0 && (is_unsold_only || item.is_one_off) {
+            continue;
         }
+
+        let mut total = NewDropItem::builder().sku(item.sku.as_str()).stock(stock).build();
+        // This piece has reached the shelf by another way. If it leaves meanwhile, the copy must not make a second one.
+        if item.is_one_off && item.left == 0 {
+            total.from_shelf = Some(stock);
+        }
+        totals.push(total);
     }
     totals
 }

@@ -13,7 +13,7 @@ use livedrop_proto::rest::models;
 use livedrop_texts::text;
 
 use super::status::{drop_response, ensure_owner};
-use super::{parse_id, price};
+use super::{parse_id, price, shelf_use};
 use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
@@ -57,7 +57,10 @@ pub async fn add(
     let items = if has_only_changes { Vec::new() } else { checked(&mut validator, &body.items) };
     check_quantities(&mut validator, &body.items, drop.is_timed_edition());
     check_some_units(&mut validator, &body.items);
+    let shelf = shelf_use::of_additions(&mut validator, &body);
     validator.finish()?;
+
+    let shelf = shelf_use::for_command(&state, shelf)?;
     let has_terms = !drop.item_terms().is_empty();
     let sold: Vec<ProductId> = match has_terms {
         true => drop.item_terms().iter().map(|terms| terms.product_id).collect(),
@@ -67,7 +70,7 @@ pub async fn add(
     price::ensure_items_fit(&state, &terms, price::rates_of(&drop))?;
     let seller_terms = connect::seller_terms(&state, creator_id).await?;
     // Skus and their number are left to the domain: a repetition must get its first response.
-    let command = AddItems { drop_id, creator_id, items, terms, seller_terms, changes, shelf: None };
+    let command = AddItems { drop_id, creator_id, items, terms, seller_terms, changes, shelf };
     drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
 }
 

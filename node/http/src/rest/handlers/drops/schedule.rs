@@ -15,7 +15,7 @@ use super::items::{self, Cover};
 use super::options::{self, Requested, milliseconds};
 use super::status::ensure_owner;
 use super::warnings::NewDates;
-use super::{checks, details_after_change, edition, load_product, parse_id, price, waiting_room};
+use super::{checks, details_after_change, edition, load_product, parse_id, price, shelf_use, waiting_room};
 use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::caching::{Precondition, if_match};
@@ -73,6 +73,7 @@ pub(super) async fn schedule(
     let is_edition = body.timed_edition == Some(true);
     validator.ensure(is_edition || body.skus.is_none(), "/skus", text("field-only-in-edition"));
     let given = body.take_items();
+    let shelf = shelf_use::of_new_drop(&mut validator, &body, given.as_deref().unwrap_or_default());
     let items = match (given.as_deref(), body.stock) {
         (given, _) if is_edition => edition::checked_new(&mut validator, &body, given),
         (Some(given), None) => {
@@ -152,7 +153,7 @@ pub(super) async fn schedule(
         seller_terms,
         main_drop_id,
         units_from,
-        shelf: None,
+        shelf: shelf_use::for_command(state, shelf)?,
     };
     let (scheduled, index) = idempotency.propose(state, context, creator_id, command).await?;
     let details = details_after_change(state, scheduled, product)?;
@@ -188,6 +189,7 @@ pub async fn edit(
     let mut given = body.take_items();
     let changes =
         super::item_changes::take_corrections(&state, drop_id, creator_id, &mut body.price, &mut given).await?;
+    let shelf = shelf_use::of_items(&mut validator, given.as_deref().unwrap_or_default());
     let skus = body.skus.take();
     validator.ensure(given.is_none() || skus.is_none(), "/skus", text("field-skus-and-items"));
     let has_skus = skus.is_some();
@@ -250,7 +252,7 @@ pub async fn edit(
     } else {
         None
     };
-    let command = Edit {
+    let mut command = Edit {
         drop_id,
         creator_id,
         starts_at,
@@ -268,6 +270,7 @@ pub async fn edit(
         draw,
         shelf: None,
     };
+    command.shelf = shelf_use::for_edit(&state, &command, shelf, body.this_drop_only)?;
     let changed = super::status::propose_change(&state, &context.request_id, command).await;
     changed.map_err(|problem| match problem.code().name {
         // An upcoming drop gets this code for units that are held in its early access.

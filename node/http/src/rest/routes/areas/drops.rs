@@ -14,7 +14,7 @@ pub fn register(routes: &mut Registry) {
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
         .rejects(&[&INVALID_REQUEST, &RUN_EXISTS])
-        .rejects_if(&SOLD_OUT, "the drop of `units_from` has fewer units left.")
+        .rejects_if(&SOLD_OUT, "the shelf, or the drop of `units_from`, has fewer units left.")
         .rejects_if(&WRONG_STATUS, "the drop of `units_from` still sells.")
         .rejects_if(&NOT_FOUND, "no such product.");
     routes.add::<op::ListOwnDrops, _>(drops::own::list).scope(Right::Read);
@@ -30,6 +30,7 @@ pub fn register(routes: &mut Registry) {
         .body_limit(BodyLimit::Table)
         .header(Header::new("If-Match").optional().about("The `ETag` of the version that was read."))
         .rejects(&[&CHANGED_SINCE, &HAS_ENTRANTS, &INVALID_REQUEST])
+        .rejects_if(&SOLD_OUT, "the shelf has fewer units than `from_shelf`.")
         .rejects_if(
             &WRONG_STATUS,
             "the drop is over, this can only change before it starts, or units of an item with a new price are held.",
@@ -49,7 +50,7 @@ pub fn register(routes: &mut Registry) {
         .body_limit(BodyLimit::Table)
         .rejects(&[&INVALID_REQUEST, &ITEM_CHANGED, &TAKEN_DOWN])
         .rejects_if(&NOT_FOUND, "no such drop.")
-        .rejects_if(&SOLD_OUT, "a new `stock` is less than the units that are held or sold.")
+        .rejects_if(&SOLD_OUT, "a new `stock` is less than the units that are held or sold, or the shelf has too few.")
         .rejects_if(&WRONG_STATUS, "the drop is over, or units of an item with a new price are held.");
     routes.add::<op::ReadSeries, _>(drops::series::read).cors_any_origin().rejects(&[&NOT_FOUND]);
     routes.add::<op::ChangeSeries, _>(drops::series::change).scope(Right::Sell).rejects(&[&NOT_FOUND]);

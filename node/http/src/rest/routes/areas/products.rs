@@ -4,7 +4,7 @@ use livedrop_domain::accounts::Right;
 use livedrop_proto::rest::operations as op;
 
 use crate::rest::error_codes::*;
-use crate::rest::handlers::{catalog, pictures, product_batches, products, search};
+use crate::rest::handlers::{catalog, pictures, product_batches, products, search, shelf};
 use crate::rest::openapi::Header;
 use crate::rest::routes::{BodyLimit, Registry};
 
@@ -25,6 +25,13 @@ pub fn register(routes: &mut Registry) {
         .rejects(&[&CHANGED_SINCE, &IF_MATCH_REQUIRED]);
     routes.add::<op::RetireProduct, _>(products::retire).scope(Right::Sell);
     routes.add::<op::ListOwnProducts, _>(catalog::list).scope(Right::Read);
+    routes.add::<op::ListShelves, _>(shelf::list).scope(Right::Read).rejects_if(&NOT_FOUND, "no such drop.");
+    routes
+        .add::<op::ChangeShelf, _>(shelf::change)
+        .scope(Right::Sell)
+        .rejects(&[&INVALID_REQUEST, &NOT_FOUND, &UNIT_HELD, &UNIT_BEING_PAID, &ITEM_CHANGED])
+        .rejects_if(&SOLD_OUT, "fewer units are free.")
+        .rejects_if(&WRONG_STATUS, "fewer units are away than came back, or an upgrade is not finished.");
     routes
         .add::<op::UploadPicture, _>(pictures::upload)
         .scope(Right::Sell)
