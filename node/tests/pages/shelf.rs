@@ -83,7 +83,7 @@ async fn a_buyer_who_has_begun_to_pay_meanwhile_keeps_the_piece() {
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let asked = mira.submit_form(SHELF, CHANGE, &SOLD_ELSEWHERE).await;
     shop.hold_payments();
-    shop.pay("ada", "ord_jug").await;
+    shop.call("ada", "POST /v1/orders/ord_jug/pay", json!({"payment_method": "pm_card_ok"})).await;
 
     let refused = press(&mut mira, &asked, &[]).await.text;
     assert!(refused.contains("is paying for it right now") && !refused.contains("Cancel the hold"), "{refused}");

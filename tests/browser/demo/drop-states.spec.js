@@ -122,7 +122,8 @@ test("from sold out to an offer, and to the end, with long names", async ({ newV
   await expectFirstScreen(page, "sold-out", "Sold out", button(page, "Join the waitlist"));
   await button(page, "Join the waitlist").click();
   await expectFirstScreen(page, "waitlist", "1st in line", button(page, "Leave waitlist"));
-  const rerun = await seller("POST", `/v1/drops/${drop.id}/duplicate`, { starts_at: fromNow(26 * 60 * MINUTE) });
+  const anotherOne = { starts_at: fromNow(26 * 60 * MINUTE), items: [{ sku: "default", stock: 1, from_shelf: 0 }] };
+  const rerun = await seller("POST", `/v1/drops/${drop.id}/duplicate`, anotherOne);
   const stranger = await newVisitor(PHONE);
   const reloadUntilShown = (locator) =>
     expect(async () => {

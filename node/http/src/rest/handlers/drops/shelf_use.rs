@@ -20,7 +20,9 @@ pub fn of_items(validator: &mut Validator, items: &[NewDropItem]) -> ShelfUse {
             check_units(validator, units, item.stock, &format!("/items/{index}/from_shelf"));
             shelf_use.from_shelf.push(NewItem { sku: item.sku.clone(), stock: units });
         }
-        //CORRECTS
+        if item.corrects_price {
+            shelf_use.corrected_skus.push(item.sku.clone());
+        }
     }
     shelf_use
 }
