@@ -8,16 +8,16 @@ use livedrop_proto::rest::orders::OrderStatus;
 use crate::changes::Changes;
 use crate::people::Person;
 use crate::site::seconds_of;
-use crate::steps::{Checkout, Label, Sku, Step, Subject};
+use crate::steps::{Checkout, Label, Step, Subject};
 use crate::view::{OrderView, View};
 use crate::wishes::Wishes;
+use crate::workshop::Workshop;
 
 /// Orders are named by their ids.
 #[derive(Default)]
 pub struct Memory {
     pub drops: BTreeMap<Label, Published>,
-    /// The units that exist in a seller's workshop, by shelf.
-    pub made: BTreeMap<Label, BTreeMap<Sku, u64>>,
+    pub workshop: Workshop,
     pub wishes: Wishes,
     /// The followers of each seller, and whether they share their email address.
     pub followers: BTreeMap<Person, BTreeMap<Person, bool>>,
@@ -79,27 +79,12 @@ pub struct Published {
     pub seller: Person,
     /// The main drop if this is its early access, and otherwise this drop.
     pub family: Label,
-    /// The drop for which its units were made. An early access and a rerun sell from the shelf of another drop.
-    pub shelf: Label,
-}
-
-impl Published {
-    /// A drop with units of its own, which has yet to get its id.
-    pub fn new(seller: Person, label: Label) -> Self {
-        Published { id: String::new(), seller, family: label, shelf: label }
-    }
 }
 
 impl Memory {
     pub fn number_of(&mut self, order_id: &str) -> usize {
         let next = self.order_numbers.len() + 1;
         *self.order_numbers.entry(order_id.to_owned()).or_insert(next)
-    }
-
-    /// Notes that the seller has made further units for a drop.
-    pub fn make(&mut self, drop: Label, sku: Sku, units: u64) {
-        let shelf = self.drops[&drop].shelf;
-        *self.made.entry(shelf).or_default().entry(sku).or_default() += units;
     }
 
     /// Notes what a step has led to.

@@ -118,6 +118,7 @@ impl Player {
         let mails = site.receive_mails();
         let after = View::read(site, memory, before, step);
         let changes = Changes::between(before, &after, step, &act);
+        memory.workshop.follow(before, &after, step, &act);
         memory.learn(before, &after, step, &changes);
 
         let moment = Moment { site, memory, step, act: &act, before, after: &after, changes: &changes, mails: &mails };

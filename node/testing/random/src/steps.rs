@@ -107,14 +107,38 @@ pub enum Manage {
     RunAgainInStudio {
         copy: Label,
     },
-    /// Makes what is missing of the same quantities, and sells them in a new drop.
+    /// Makes what is missing of the same quantities, except for one-off pieces, and sells them in a new drop.
     Duplicate {
         copy: Label,
     },
-    /// The same in the studio, where the seller types only a new pickup day, and makes no one-off piece again.
+    /// The same in the studio, where the seller types only a new pickup day.
     DuplicateInStudio {
         copy: Label,
     },
+    /// Repeats a drop for the first time, and says that everything in its series is made fresh.
+    DuplicateFresh {
+        copy: Label,
+    },
+    /// Does something with the goods that an item sells.
+    Shelf {
+        sku: Sku,
+        action: ShelfAction,
+    },
+    /// Refunds an item for all its buyers.
+    RefundItem {
+        sku: Sku,
+        restock: bool,
+    },
+    /// Raises the price of an item, and leaves that of its product.
+    RepriceHereOnly {
+        sku: Sku,
+    },
+    /// Lets the entries of a draw close so many seconds from now.
+    MoveDraw {
+        seconds: i64,
+    },
+    /// Puts each pickup time off by half an hour, so that the first may begin when the second did.
+    ShiftPickup,
     Restock {
         sku: Sku,
         units: u32,
@@ -164,6 +188,38 @@ pub enum Manage {
     Cancel,
 }
 
+/// Each is about one unit, unless it says otherwise.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum ShelfAction {
+    SellElsewhere {
+        cancels_hold: bool,
+        in_studio: bool,
+    },
+    TakeBack {
+        in_studio: bool,
+    },
+    MakeMore {
+        in_studio: bool,
+    },
+    Count {
+        units: u32,
+    },
+    /// Adds a unit from the shelf to the drop.
+    TopUp,
+    /// Moves a unit from the drop to the shelf.
+    PutBack,
+    /// Publishes a new drop of this item alone.
+    Offer {
+        next: Label,
+        from_shelf: u32,
+        new_units: u32,
+    },
+    /// The same in the planner, with the quantity that it fills in.
+    OfferInStudio {
+        next: Label,
+    },
+}
+
 /// Whom a seller writes to.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Readers {
@@ -181,6 +237,7 @@ impl Manage {
             Manage::RunAgain { copy }
             | Manage::RunAgainInStudio { copy }
             | Manage::Duplicate { copy }
+            | Manage::DuplicateFresh { copy }
             | Manage::DuplicateInStudio { copy } => Some(*copy),
             _ => None,
         }
@@ -295,7 +352,7 @@ pub enum AfterSale {
         restock: bool,
     },
     CorrectAddress,
-    /// The seller swaps one unit for another item.
+    /// The seller swaps one unit for another item, or replaces it by the same.
     Swap {
         sku: Sku,
         new_sku: Sku,

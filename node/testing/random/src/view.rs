@@ -11,6 +11,7 @@ use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::sales::{Sale, SaleChanges};
+use livedrop_proto::rest::shelf::{Shelf, ShelfCount, Shelves};
 
 use crate::memory::{Memory, Published};
 use crate::people::{Person, SELLERS};
@@ -29,6 +30,15 @@ pub struct View {
     pub feeds: BTreeMap<Person, FeedView>,
     /// The buyers who can see nothing.
     pub disabled: BTreeSet<Person>,
+    /// Those of all products in drops.
+    pub shelves: Vec<Shelf>,
+}
+
+/// A product, or one of its variants.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Good {
+    pub product_id: String,
+    pub variant: Option<String>,
 }
 
 #[derive(Debug, PartialEq)]
@@ -38,6 +48,8 @@ pub struct DropView {
     /// The main drop if this is its early access, and otherwise this drop.
     pub family: Label,
     drop: Drop,
+    /// The variant of each sku that has one. The seller still knows it when a takedown hides it.
+    variants: BTreeMap<String, String>,
     /// Oldest first.
     pub orders: Vec<OrderView>,
     /// Who is in its waiting room, in its draw or on its waitlist. They may also have an offer.
@@ -76,10 +88,12 @@ impl View {
             View { now: site.now(), log_index: site.log_index(), disabled: memory.disabled.clone(), ..View::default() };
         for (label, published) in memory.drops.clone() {
             let mut drop = DropView::read(site, memory, label, &published);
+            drop.note_variants(before.drops.get(&label));
             drop.read_queue(site, memory, before.drops.get(&label), step);
             view.drops.insert(label, drop);
         }
         for seller in SELLERS {
+            view.read_shelves(site, seller);
             let mut own = view.drops.values().filter(|drop| drop.seller == seller);
             if own.any(|drop| drop.orders.iter().any(OrderView::was_paid)) {
                 view.sales.insert(seller, site.list(seller, "/v1/me/sales"));
@@ -87,6 +101,40 @@ impl View {
             }
         }
         view
+    }
+
+    /// A story has fewer products than a request can name.
+    fn read_shelves(&mut self, site: &Site, seller: Person) {
+        let mut ids = BTreeSet::new();
+        for drop in self.drops.values().filter(|drop| drop.seller == seller) {
+            ids.extend(drop.items.iter().map(|item| drop.product_of(&item.sku)));
+        }
+        if !ids.is_empty() {
+            let path = format!("/v1/me/shelves?product_ids={}", Vec::from_iter(ids).join(","));
+            self.shelves.extend(site.get::<Shelves>(seller, &path).items);
+        }
+    }
+
+    pub fn shelf_count(&self, good: &Good) -> Option<&ShelfCount> {
+        self.shelves.iter().find(|shelf| shelf.product_id == good.product_id)?.count(good.variant.as_deref())
+    }
+
+    /// What an item sells. Early access sells the goods of its main drop.
+    pub fn good(&self, drop: Label, sku: &str) -> Good {
+        let main = &self.drops[&self.drops[&drop].family];
+        Good { product_id: main.product_of(sku).to_owned(), variant: main.variants.get(sku).cloned() }
+    }
+
+    /// The goods of all drops but timed editions.
+    pub fn goods(&self) -> BTreeSet<Good> {
+        let counted = self.drops.values().filter(|drop| !drop.is_timed_edition());
+        counted.flat_map(|drop| drop.items.iter().map(move |item| self.good(drop.label, &item.sku))).collect()
+    }
+
+    /// The items that sell a good, each with its drop.
+    pub fn items_of(&self, good: &Good) -> Vec<(&DropView, &Item)> {
+        let all = self.drops.values().flat_map(|drop| drop.items.iter().map(move |item| (drop, item)));
+        all.filter(|(drop, item)| self.good(drop.label, &item.sku) == *good).collect()
     }
 
     pub fn orders(&self) -> impl Iterator<Item = &OrderView> {
@@ -159,9 +207,21 @@ impl DropView {
             seller: published.seller,
             family: published.family,
             drop,
+            variants: BTreeMap::new(),
             orders,
             queue: BTreeSet::new(),
             lists: BTreeMap::new(),
+        }
+    }
+
+    fn note_variants(&mut self, before: Option<&DropView>) {
+        for item in &self.drop.items {
+            let variant = match self.details(&item.sku) {
+                Some(details) if details.taken_down => before.and_then(|drop| drop.variants.get(&item.sku).cloned()),
+                Some(details) => details.variant.clone(),
+                None => Some(item.sku.clone()),
+            };
+            self.variants.extend(variant.map(|variant| (item.sku.clone(), variant)));
         }
     }
 

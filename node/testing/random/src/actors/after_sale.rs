@@ -51,6 +51,10 @@ impl Actor<'_> {
                 }
                 Some(act)
             }
+            // Its buyer has nothing left to give in exchange.
+            AfterSale::Swap { .. } if self.memory.workshop.counts.values().any(|it| it.returns.contains(&order.id)) => {
+                None
+            }
             AfterSale::Swap { sku, new_sku, restock } => {
                 let swap = json!({"sku": sku, "new_sku": new_sku, "units": 1, "restock": restock});
                 let response = self.site.call(seller, &format!("POST /v1/me/sales/{}/swaps", order.id), swap);
@@ -141,6 +145,26 @@ impl Actor<'_> {
             self.memory.refunded_since_withdrawal.insert(order.id.clone());
         }
         Some(act)
+    }
+
+    /// The seller lists the orders of an item, reads the preview, and refunds what it has named.
+    pub(super) fn refund_item(&mut self, drop: &DropView, sku: &str, restock: bool) -> Option<Act> {
+        drop.item(sku)?;
+        let sales: Vec<Sale> = self.site.list(drop.seller, &format!("/v1/me/sales?drop_id={}&sku={sku}", drop.id));
+        let order_ids: Vec<String> = sales.into_iter().map(|sale| sale.id).collect();
+
+        let mut body = json!({"order_ids": order_ids, "sku": sku, "restock": restock, "dry_run": true});
+        let mut response = self.site.call(drop.seller, "POST /v1/me/refunds", body.clone());
+        if response.refusal().is_none() {
+            body["dry_run"] = json!(false);
+            body["max_amount"] = response.json::<Value>()["amount"].clone();
+            response = self.site.call(drop.seller, "POST /v1/me/refunds", body);
+        }
+
+        // An amount that was paid back earlier may have counted towards this item.
+        self.memory.paid_back.retain(|id| !order_ids.contains(id));
+        let restocks = if restock { ", and restocks" } else { "" };
+        Some(Act::answered(format!("{} refunds every {sku} of {}{restocks}", drop.seller, drop.label), &response))
     }
 
     /// The seller packs what the slip lists.

@@ -19,16 +19,39 @@ impl Actor<'_> {
             Manage::GiveFirstPick { early, opens_now } => self.give_first_pick(drop, *early, *opens_now),
             Manage::RunAgain { copy } => self.run_again(drop, *copy),
             Manage::RunAgainInStudio { copy } => self.copy_in_studio(drop, *copy, Quantities::Left)?,
-            Manage::Duplicate { copy } => self.duplicate(drop, *copy),
-            Manage::DuplicateInStudio { copy } => self.copy_in_studio(drop, *copy, Quantities::SameButOneOffs)?,
+            Manage::Duplicate { copy } => self.duplicate(drop, *copy, false),
+            Manage::DuplicateFresh { .. } if self.memory.workshop.runs.contains(&drop.label) => return None,
+            Manage::DuplicateFresh { copy } => self.duplicate(drop, *copy, true),
+            Manage::DuplicateInStudio { copy } => self.copy_in_studio(drop, *copy, Quantities::Same)?,
+            Manage::Shelf { sku, action } => self.use_shelf(drop, sku, *action)?,
+            Manage::RefundItem { sku, restock } => self.refund_item(drop, sku, *restock)?,
+            Manage::RepriceHereOnly { sku } => {
+                drop.item(sku)?;
+                let change = json!({"sku": sku, "price": euros(drop.price_of(sku) + 500), "this_drop_only": true});
+                self.post(
+                    drop,
+                    "items",
+                    json!({"changes": [change]}),
+                    &format!("raises the price of the {sku} only in"),
+                )
+            }
+            Manage::MoveDraw { seconds } => {
+                drop.draw.as_ref()?;
+                let closing = time_text(self.view.now + seconds);
+                self.edit(drop, json!({"draw_at": closing}), &format!("lets entries close in {seconds} seconds in"))
+            }
+            Manage::ShiftPickup => {
+                let mut terms = drop.pickup.clone()?;
+                for slot in &mut terms.slots {
+                    slot.starts_at = time_text(seconds_of(&slot.starts_at) + 1_800);
+                    slot.ends_at = time_text(seconds_of(&slot.ends_at) + 1_800);
+                }
+                self.edit(drop, json!({"pickup": terms}), "puts each pickup time off by half an hour in")
+            }
             Manage::Restock { sku, units } => {
                 drop.item(sku)?;
                 let body = json!({"sku": sku, "quantity": units});
-                let act = self.post(drop, "restock", body, &format!("adds {units} {sku} to"));
-                if act.is_accepted() {
-                    self.memory.make(drop.label, sku, u64::from(*units));
-                }
-                act
+                self.post(drop, "restock", body, &format!("adds {units} {sku} to"))
             }
             Manage::SetAside { sku } => {
                 drop.item(sku)?;
@@ -61,6 +84,7 @@ impl Actor<'_> {
             Manage::LimitPickup => {
                 let mut terms = drop.pickup.clone()?;
                 let mut earlier = terms.slots.last()?.clone();
+                earlier.id = None;
                 earlier.starts_at = time_text(seconds_of(&earlier.starts_at) - 1_800);
                 terms.slots.drain(..terms.slots.len() - 1);
                 terms.slots.push(earlier);
@@ -107,11 +131,7 @@ impl Actor<'_> {
             return None;
         }
         let items = json!([{"sku": sku, "stock": 1, "product_id": text_at(&product.json(), "id")}]);
-        let act = self.post(drop, "items", json!({"items": items}), &format!("adds the new item {sku} to"));
-        if act.is_accepted() {
-            self.memory.make(drop.label, sku, 1);
-        }
-        Some(act)
+        Some(self.post(drop, "items", json!({"items": items}), &format!("adds the new item {sku} to")))
     }
 
     /// Sends all items again, one of them with another price.
@@ -129,6 +149,7 @@ impl Actor<'_> {
                 "sku": item.sku,
                 "stock": (!drop.is_timed_edition()).then_some(item.stock),
                 "product_id": drop.product_of(&item.sku),
+                "variant": self.view.good(drop.label, &item.sku).variant,
                 "price": euros(price),
                 "product_limit": drop.details(&item.sku).and_then(|details| details.product_limit),
             }));
@@ -153,11 +174,7 @@ impl Actor<'_> {
             last["stock"] = json!(stock);
         }
         let does = format!("saves {cents} for the {repriced} and {units:+} {counted} in");
-        let act = self.post(drop, "items", json!({"changes": changes}), &does);
-        if act.is_accepted() {
-            self.memory.make(drop.label, counted, u64::try_from(units).unwrap_or_default());
-        }
-        Some(act)
+        Some(self.post(drop, "items", json!({"changes": changes}), &does))
     }
 
     fn post(&self, drop: &DropView, route: &str, body: Value, does: &str) -> Act {

@@ -6,6 +6,7 @@ mod follow;
 mod manage;
 mod operate;
 mod publish;
+mod shelf;
 mod visit;
 mod write;
 

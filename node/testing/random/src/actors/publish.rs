@@ -1,6 +1,5 @@
 //! Sellers create drops: new ones, early access, and copies.
 
-use livedrop_proto::rest::models::Drop;
 use livedrop_test_shop::{euros, text_at};
 use serde_json::{Value, json};
 
@@ -14,6 +13,7 @@ use crate::steps::{Label, SKUS, Sku};
 use crate::view::DropView;
 
 pub const ACCESS_CODE: &str = "LANTERN";
+pub(super) const NEW_DROP_PATH: &str = "/studio/drops/new";
 const DAY_SECONDS: i64 = 86_400;
 /// How long a timed edition sells.
 const EDITION_SECONDS: i64 = 7_200;
@@ -23,7 +23,6 @@ const EDITION_SECONDS: i64 = 7_200;
 pub(super) enum Quantities {
     Left,
     Same,
-    SameButOneOffs,
 }
 
 impl Actor<'_> {
@@ -59,7 +58,7 @@ impl Actor<'_> {
         body["product_id"] = items[0]["product_id"].clone();
         body["items"] = json!(items);
         let response = self.site.call(plan.seller, "POST /v1/drops", body);
-        self.adopt(label, Published::new(plan.seller, label), &response);
+        self.remember(label, plan.seller, label, &response);
         Act::answered(sentence, &response)
     }
 
@@ -117,7 +116,7 @@ impl Actor<'_> {
         let item = |sku| if main.is_timed_edition() { json!({"sku": sku}) } else { json!({"sku": sku, "stock": 1}) };
         let body = early_access(main, skus.iter().map(item).collect());
         let response = self.site.call(main.seller, "POST /v1/drops", body);
-        self.adopt(early, self.memory.drops[&main.label].clone(), &response);
+        self.remember(early, main.seller, main.family, &response);
         let units = skus.join(" and 1 ");
         let sentence = format!("{} opens {early} as early access to {}, with 1 {units}", main.seller, main.label);
         Some(Act::answered(sentence, &response))
@@ -132,7 +131,7 @@ impl Actor<'_> {
             body["starts_at"] = json!(time_text(self.view.now + LEAD_SECONDS / 2));
         }
         let response = self.site.call(main.seller, "POST /v1/drops", body);
-        self.remember(early, self.memory.drops[&main.label].clone(), &response);
+        self.remember(early, main.seller, main.family, &response);
         let when = if opens_now { "now" } else { "later" };
         Act::answered(
             format!("{} offers all of {} in the early access {early}, {when}", main.seller, main.label),
@@ -144,16 +143,21 @@ impl Actor<'_> {
         let mut body = self.dates_of_copy(original);
         body["unsold_only"] = json!(true);
         let response = self.site.call(original.seller, &format!("POST /v1/drops/{}/duplicate", original.id), body);
-        self.adopt_copy(copy, original, Quantities::Left, &response);
+        self.remember(copy, original.seller, copy, &response);
         Act::answered(format!("{} sells what is left of {} as {copy}", original.seller, original.label), &response)
     }
 
-    pub(super) fn duplicate(&mut self, original: &DropView, copy: Label) -> Act {
+    pub(super) fn duplicate(&mut self, original: &DropView, copy: Label, is_fresh: bool) -> Act {
         let seller = original.seller;
-        let body = self.dates_of_copy(original);
+        let mut body = self.dates_of_copy(original);
+        if is_fresh {
+            body["fresh"] = json!(true);
+        }
+
         let response = self.site.call(seller, &format!("POST /v1/drops/{}/duplicate", original.id), body);
-        self.adopt_copy(copy, original, Quantities::Same, &response);
-        Act::answered(format!("{seller} makes everything of {} again, for {copy}", original.label), &response)
+        self.remember(copy, seller, copy, &response);
+        let how = if is_fresh { "fresh" } else { "again" };
+        Act::answered(format!("{seller} makes everything of {} {how}, for {copy}", original.label), &response)
     }
 
     pub(super) fn copy_in_studio(&mut self, original: &DropView, copy: Label, quantities: Quantities) -> Option<Act> {
@@ -164,26 +168,38 @@ impl Actor<'_> {
             return None;
         }
         let choice = if quantities == Quantities::Left { "&unsold=1" } else { "" };
-        let planner = self.site.open_page(seller, &format!("/studio/drops/new?from={}{choice}", original.id));
+        let planner = self.site.open_page(seller, &format!("{NEW_DROP_PATH}?from={}{choice}", original.id));
         // With nothing left, the studio leads on to the drop that has got the units.
         if !planner.text.contains(&format!("name=\"from\" value=\"{}\"", original.id)) {
             return None;
         }
-        let mut form = Form::find(&planner.text, "class", "planner columns")?;
-        form.set("zone", "UTC");
-        form.set("start", "now");
+        let mut form = Form::with_action(&planner.text, NEW_DROP_PATH)?;
+        let is_answered = form.fields.iter().any(|(name, _)| name == "fresh");
+        if !is_answered && planner.text.contains("name=\"fresh\"") {
+            form.set("fresh", "no");
+        }
         if original.pickup.is_some() {
             form.set("slot_day0", &time_text(self.view.now + 2 * DAY_SECONDS)[.."2026-11-17".len()]);
         }
-        let page = self.site.submit(seller, &form);
+        let page = self.publish_form(seller, form, copy)?;
         let what = if quantities == Quantities::Left { "what is left" } else { "the same quantities" };
         let sentence = format!("{seller} runs {} again in the studio, with {what}, as {copy}", original.label);
-        let Some(id) = page.path.split(['/', '?']).find(|part| part.starts_with("drp_") && *part != original.id) else {
-            return Some(Act::answered(sentence, &page));
-        };
-        let response = self.site.call(seller, &format!("GET /v1/drops/{id}"), Value::Null);
-        self.adopt_copy(copy, original, quantities, &response);
-        Some(Act::done(sentence))
+        Some(Act::answered(sentence, &page))
+    }
+
+    /// Publishes the drop of a form at once. Returns `None` if the studio neither does that nor refuses it.
+    pub(super) fn publish_form(&mut self, seller: Person, mut form: Form, label: Label) -> Option<Response> {
+        form.set("zone", "UTC");
+        form.set("start", "now");
+        let page = self.site.submit(seller, &form);
+        if page.refusal().is_some() {
+            return Some(page);
+        }
+
+        let is_new = |id: &str| self.memory.drops.values().all(|known| known.id != id);
+        let id = page.path.split(['/', '?']).find(|part| part.starts_with("drp_") && is_new(part))?.to_owned();
+        self.memory.drops.insert(label, Published { id, seller, family: label });
+        Some(page)
     }
 
     fn dates_of_copy(&self, original: &DropView) -> Value {
@@ -205,39 +221,11 @@ impl Actor<'_> {
     }
 
     /// Remembers the drop in a response, with the id that it got.
-    fn remember(&mut self, label: Label, origin: Published, response: &Response) -> Option<Drop> {
-        let drop: Drop = response.refusal().is_none().then(|| response.json())?;
-        self.memory.drops.insert(label, Published { id: drop.id.clone(), ..origin });
-        Some(drop)
-    }
-
-    /// Remembers a drop whose units are newly made.
-    fn adopt(&mut self, label: Label, origin: Published, response: &Response) {
-        let Some(drop) = self.remember(label, origin, response) else { return };
-        for sku in SKUS {
-            self.memory.make(label, sku, stock_of(&drop, sku));
+    pub(super) fn remember(&mut self, label: Label, seller: Person, family: Label, response: &Response) {
+        if response.refusal().is_none() {
+            self.memory.drops.insert(label, Published { id: text_at(&response.json(), "id"), seller, family });
         }
     }
-
-    /// Remembers a copy, which sells from the shelf of its original.
-    fn adopt_copy(&mut self, copy: Label, original: &DropView, quantities: Quantities, response: &Response) {
-        let origin = Published { family: copy, ..self.memory.drops[&original.label].clone() };
-        let Some(drop) = self.remember(copy, origin, response) else { return };
-        for sku in SKUS {
-            let stock = stock_of(&drop, sku);
-            let is_sibling =
-                |other| original.item(other).is_some() && original.product_of(other) == original.product_of(sku);
-            let is_series = stock > 0 && SKUS.into_iter().any(|other| stock_of(&drop, other) > 1 && is_sibling(other));
-            let is_made = quantities == Quantities::Same || quantities == Quantities::SameButOneOffs && is_series;
-            if is_made {
-                self.memory.make(copy, sku, stock.saturating_sub(self.view.leftovers(original, sku)));
-            }
-        }
-    }
-}
-
-fn stock_of(drop: &Drop, sku: Sku) -> u64 {
-    drop.items.iter().filter(|item| item.sku == sku).map(|item| item.stock).sum()
 }
 
 fn early_access(main: &DropView, items: Vec<Value>) -> Value {

@@ -5,7 +5,7 @@ use livedrop_proto::rest::drops::DropStatus;
 use super::{Move, Scene};
 use crate::people::Person;
 use crate::plan::{Plan, PlannedItem, Turn};
-use crate::steps::{Manage, Readers, SKUS, Sight, Step};
+use crate::steps::{Manage, Readers, SKUS, ShelfAction, Sight, Step};
 use crate::view::DropView;
 
 /// Few drops are open at a time, so that buyers meet in them.
@@ -18,6 +18,10 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 2, make: copy_in_studio },
     Move { weight: 2, make: cancel_unopened },
     Move { weight: 4, make: change_stock },
+    Move { weight: 6, make: use_shelf },
+    Move { weight: 3, make: offer_from_shelf },
+    Move { weight: 1, make: refund_item },
+    Move { weight: 2, make: move_draw },
     Move { weight: 4, make: edit },
     Move { weight: 3, make: watch_queue },
     Move { weight: 2, make: write },
@@ -89,9 +93,60 @@ fn add_early_access(scene: &mut Scene) -> Option<Step> {
 }
 
 fn copy(scene: &mut Scene) -> Option<Step> {
-    let original = scene.drop(DropView::is_over).filter(|_| open_drops(scene) < OPEN_DROPS_MAX)?;
+    let takes_any = scene.rng().chance(20);
+    let original = scene.drop(|drop| takes_any || drop.is_over()).filter(|_| open_drops(scene) < OPEN_DROPS_MAX)?;
     let copy = scene.new_label();
-    manage(original, if scene.rng().chance(75) { Manage::RunAgain { copy } } else { Manage::Duplicate { copy } })
+    if !takes_any && scene.rng().chance(60) {
+        return manage(original, Manage::RunAgain { copy });
+    }
+    manage(original, if scene.rng().chance(25) { Manage::DuplicateFresh { copy } } else { Manage::Duplicate { copy } })
+}
+
+fn use_shelf(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(|drop| !drop.is_timed_edition())?;
+    let rng = scene.rng();
+    let sku = rng.any(drop.skus())?;
+    let in_studio = rng.chance(40);
+    let actions = [
+        ShelfAction::SellElsewhere { cancels_hold: false, in_studio },
+        ShelfAction::SellElsewhere { cancels_hold: true, in_studio },
+        ShelfAction::TakeBack { in_studio },
+        ShelfAction::TakeBack { in_studio },
+        ShelfAction::MakeMore { in_studio },
+        ShelfAction::Count { units: rng.one_of(&[0, 1, 3]) },
+        ShelfAction::TopUp,
+        ShelfAction::PutBack,
+    ];
+    manage(drop, Manage::Shelf { sku, action: rng.one_of(&actions) })
+}
+
+fn offer_from_shelf(scene: &mut Scene) -> Option<Step> {
+    if open_drops(scene) >= OPEN_DROPS_MAX {
+        return None;
+    }
+    let drop = scene.drop(|drop| !drop.is_timed_edition())?;
+    let sku = scene.rng().any(drop.skus())?;
+    let on_shelf = scene.memory.workshop.on_shelf(scene.view, &scene.view.good(drop.label, sku));
+    if on_shelf == 0 && scene.rng().chance(75) {
+        return None;
+    }
+
+    let next = scene.new_label();
+    let (from_shelf, new_units) = scene.rng().one_of(&[(1, 0), (1, 0), (2, 0), (1, 2), (0, 1)]);
+    let actions = [ShelfAction::Offer { next, from_shelf, new_units }, ShelfAction::OfferInStudio { next }];
+    manage(drop, Manage::Shelf { sku, action: scene.rng().one_of(&actions) })
+}
+
+fn refund_item(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(|drop| drop.orders.iter().any(|order| order.was_paid()))?;
+    let sold = drop.skus().into_iter().filter(|sku| drop.item(sku).is_some_and(|item| item.sold > 0));
+    let sku = scene.rng().any(sold)?;
+    manage(drop, Manage::RefundItem { sku, restock: scene.rng().chance(40) })
+}
+
+fn move_draw(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(|drop| drop.draw.is_some() && drop.is_undecided() && !drop.is_over())?;
+    manage(drop, Manage::MoveDraw { seconds: scene.rng().one_of(&[-60, 600, 3_700, 3_700]) })
 }
 
 fn copy_in_studio(scene: &mut Scene) -> Option<Step> {
@@ -125,6 +180,7 @@ fn edit(scene: &mut Scene) -> Option<Step> {
     let drop = scene.drop(|drop| !drop.is_over())?;
     let mut actions = vec![
         Manage::Reprice { sku: scene.rng().any(drop.skus())? },
+        Manage::RepriceHereOnly { sku: scene.rng().any(drop.skus())? },
         Manage::EndIn { seconds: scene.rng().one_of(&[20, 3_600]) },
         Manage::SetHold { seconds: scene.rng().one_of(&[60, 300, 900]) },
         Manage::RaiseLimit,
@@ -132,7 +188,13 @@ fn edit(scene: &mut Scene) -> Option<Step> {
     ];
     actions.extend((drop.status == DropStatus::Upcoming).then_some(Manage::Postpone));
     if drop.pickup.is_some() {
-        actions.extend([Manage::MovePickup, Manage::LimitPickup, Manage::LimitPickup, Manage::RemovePickupTime]);
+        actions.extend([
+            Manage::MovePickup,
+            Manage::ShiftPickup,
+            Manage::LimitPickup,
+            Manage::LimitPickup,
+            Manage::RemovePickupTime,
+        ]);
     }
     manage(drop, scene.rng().one_of(&actions))
 }

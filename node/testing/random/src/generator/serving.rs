@@ -75,7 +75,7 @@ fn correct_address(scene: &mut Scene) -> Option<Step> {
 fn swap(scene: &mut Scene) -> Option<Step> {
     let order = paid(scene, |_| true)?;
     let sku = line(scene, order)?;
-    let new_sku = scene.rng().any(SKUS.into_iter().take(3).filter(|other| *other != sku))?;
+    let new_sku = scene.rng().one_of(&SKUS[..3]);
     Some(Step::AfterSale { order, action: AfterSale::Swap { sku, new_sku, restock: scene.rng().chance(50) } })
 }
 

@@ -7,8 +7,8 @@ use super::stories::{
 use crate::people::Person::{self, *};
 use crate::plan::{Plan, PlannedItem, Turn};
 use crate::steps::{
-    AfterSale, AskedPick, Card, Checkout, Destination, Label, Manage, Operate, Refund, Sight, Sku, Step, Subject,
-    Version, Visit, Which,
+    AfterSale, AskedPick, Card, Checkout, Destination, Label, Manage, Operate, Refund, ShelfAction, Sight, Sku, Step,
+    Subject, Version, Visit, Which,
 };
 
 pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
@@ -54,7 +54,59 @@ pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     two_devices_edit_one_list,
     account_is_closed_in_the_room,
     awaited_item_is_swapped_for_after_the_end,
+    held_piece_is_copied,
+    sold_piece_is_planned_again,
+    returned_piece_is_sold_before_its_refund,
+    piece_in_a_cart_is_sold_at_a_market,
+    swap_takes_its_unit_from_a_later_drop,
 ];
+
+fn shelve_mug(action: ShelfAction) -> Step {
+    manage(Manage::Shelf { sku: "mug", action })
+}
+
+fn held_piece_is_copied() -> Vec<Step> {
+    vec![publish(pieces()), order(Ann, "mug"), manage(Manage::End), manage(Manage::Duplicate { copy: B }), ann_pays(A)]
+}
+
+fn sold_piece_is_planned_again() -> Vec<Step> {
+    vec![publish(pieces()), order(Ann, "mug"), ann_pays(A), shelve_mug(ShelfAction::OfferInStudio { next: B })]
+}
+
+fn returned_piece_is_sold_before_its_refund() -> Vec<Step> {
+    vec![
+        publish(pieces()),
+        order(Ann, "mug"),
+        ann_pays(A),
+        shelve_mug(ShelfAction::TakeBack { in_studio: true }),
+        shelve_mug(ShelfAction::OfferInStudio { next: B }),
+        ann_orders_in(B),
+        ann_pays(B),
+        Step::AfterSale { order: ann_in(A), action: AfterSale::Refund { what: Refund::Everything, restock: true } },
+    ]
+}
+
+fn piece_in_a_cart_is_sold_at_a_market() -> Vec<Step> {
+    vec![
+        publish(pieces()),
+        order(Ann, "mug"),
+        wait_for(Dee, "mug"),
+        shelve_mug(ShelfAction::SellElsewhere { cancels_hold: true, in_studio: true }),
+        manage(Manage::End),
+        manage(Manage::RunAgainInStudio { copy: B }),
+    ]
+}
+
+fn swap_takes_its_unit_from_a_later_drop() -> Vec<Step> {
+    vec![
+        publish(pieces()),
+        order(Ann, "mug"),
+        ann_pays(A),
+        manage(Manage::End),
+        manage(Manage::RunAgain { copy: B }),
+        Step::AfterSale { order: ann_in(A), action: AfterSale::Swap { sku: "mug", new_sku: "bowl", restock: false } },
+    ]
+}
 
 fn refund(what: Refund) -> Step {
     Step::AfterSale { order: ann_in(A), action: AfterSale::Refund { what, restock: false } }

@@ -28,6 +28,10 @@ fn copy_keeps_terms(moment: &Moment, findings: &mut Vec<Finding>) {
     }
     for sku in copy.skus().into_iter().filter(|sku| original.item(sku).is_some()) {
         if copy.product_of(sku) == original.product_of(sku) && copy.price_of(sku) != original.price_of(sku) {
+            // The product's price may have been corrected since, or the original's was for that drop only.
+            if super::prices::of_product(moment, copy, sku) == Some(copy.price_of(sku)) {
+                continue;
+            }
             let text = format!("the {sku} costs {}, not {}", copy.price_of(sku), original.price_of(sku));
             findings.push(COPY_KEEPS_TERMS.broken_in(copy, text));
         }
@@ -56,7 +60,7 @@ fn limit_by_stock(original: &DropView, copy: &DropView) -> Option<u64> {
         original.waiting_room.is_some() || original.protected == Some(true) && has_opened_at_once(original);
     let share = |drop: &DropView| {
         let units: u64 = drop.items.iter().map(|item| item.stock).sum();
-        if expects_rush { (units / 10).clamp(1, 10) } else { (units / 4).max(1) }
+        if expects_rush { (units / 10).clamp(1, 10) } else { (units / 4).max(2) }
     };
     let limit = u64::from(original.per_customer_limit);
     (limit > 1 && limit == share(original)).then(|| share(copy))

@@ -20,6 +20,7 @@ mod prices;
 mod proofs;
 pub mod refunds;
 pub mod refusals;
+mod shelf;
 pub mod stock;
 pub mod waiting;
 
@@ -37,8 +38,9 @@ use crate::view::{DropView, OrderView, View};
 
 type Rule = fn(&Moment, &mut Vec<Finding>);
 
-const SUBJECTS: [&[Rule]; 19] = [
+const SUBJECTS: [&[Rule]; 20] = [
     stock::RULES,
+    shelf::RULES,
     copies::RULES,
     fairness::RULES,
     refusals::RULES,

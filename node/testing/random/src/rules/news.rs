@@ -133,6 +133,8 @@ fn told_of_delays(moment: &Moment, findings: &mut Vec<Finding>) {
             ("place.suspended", "Taken off sale:")
         } else if after.starts_at != before.starts_at {
             ("place.moved", "New start time:")
+        } else if after.draw.as_ref().zip(before.draw.as_ref()).is_some_and(|(new, old)| new.draw_at != old.draw_at) {
+            ("place.draw_moved", "New closing time:")
         } else {
             continue;
         };

@@ -134,6 +134,8 @@ impl Visitor<'_> {
         }
         for path in [
             "/studio",
+            "/studio/drops",
+            "/studio/products",
             "/studio/orders",
             "/studio/customers",
             "/studio/shipping",

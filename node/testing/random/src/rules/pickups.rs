@@ -7,14 +7,15 @@ use livedrop_proto::rest::pickup::PickupSlot;
 use super::{Expectation, Finding, Moment, Rule};
 use crate::people::Person;
 use crate::site::seconds_of;
-use crate::steps::Step;
+use crate::steps::{Manage, Step};
 use crate::view::{DropView, OrderView, View};
 
 pub const TIME_IS_OFFERED: Expectation = Expectation("Nobody is left with a pickup time that is gone");
 pub const CAPACITY_HOLDS: Expectation = Expectation("Nobody gets a place in a pickup time that is full");
 pub const TIME_IS_LEFT: Expectation = Expectation("Nobody gets units that can no longer be picked up");
+pub const ORDER_FOLLOWS_TIME: Expectation = Expectation("An order follows its pickup time when that moves");
 
-pub const RULES: &[Rule] = &[time_is_offered, capacity_holds, time_is_left];
+pub const RULES: &[Rule] = &[order_follows_time, time_is_offered, capacity_holds, time_is_left];
 
 pub fn slot_of(order: &OrderView) -> Option<&PickupSlot> {
     order.pickup.as_ref()?.slot.as_ref()
@@ -95,6 +96,20 @@ fn time_is_left(moment: &Moment, findings: &mut Vec<Finding>) {
         if drop.lacks_pickup_time(gain.sku, moment.before.now) {
             let text = format!("{} gets {} after the last pickup time", gain.buyer, gain.sku);
             findings.push(TIME_IS_LEFT.broken_in(drop, text).for_buyer(gain.buyer));
+        }
+    }
+}
+
+fn order_follows_time(moment: &Moment, findings: &mut Vec<Finding>) {
+    let Step::Manage { drop: label, action: Manage::ShiftPickup } = moment.step else { return };
+    let drop = &moment.before.drops[label];
+    let expected = if moment.act.refusal.is_none() { 1_800 } else { 0 };
+
+    for order in drop.orders.iter().filter(|order| is_awaited(order)) {
+        let Some((old, new)) = slot_of(order).zip(moment.after.order(&order.id).and_then(slot_of)) else { continue };
+        let moved = seconds_of(&new.starts_at) - seconds_of(&old.starts_at);
+        if offers(drop, old) && seconds_of(&old.ends_at) > moment.after.now && moved != expected {
+            findings.push(ORDER_FOLLOWS_TIME.broken_in(drop, format!("{order} moves by {moved} seconds")));
         }
     }
 }

@@ -1,7 +1,10 @@
 //! Corrections of prices and quantities.
 
+use livedrop_proto::rest::models::Product;
+
 use super::{Expectation, Finding, Moment, Rule};
 use crate::steps::{Manage, Step};
+use crate::view::DropView;
 
 pub const PRICE_CAN_BE_CORRECTED: Expectation =
     Expectation("A seller can correct the price of an item that nobody holds");
@@ -9,12 +12,37 @@ pub const ALL_OR_NOTHING: Expectation = Expectation("A new price is saved exactl
 pub const EARLY_PRICE_FOLLOWS: Expectation = Expectation("A corrected price reaches early access that had the same");
 pub const ORDER_KEEPS_PRICE: Expectation = Expectation("A paid order keeps its prices");
 pub const STAYS_OFF_SALE: Expectation = Expectation("Only the seller puts an item of a timed edition back on sale");
+pub const PRODUCT_FOLLOWS: Expectation = Expectation("A corrected price is also that of the product");
 
-pub const RULES: &[Rule] = &[price_is_corrected, early_price_follows, paid_orders_keep_prices, edition_stays_off_sale];
+pub const RULES: &[Rule] =
+    &[product_follows, price_is_corrected, early_price_follows, paid_orders_keep_prices, edition_stays_off_sale];
+
+/// The price of an item's product or variant, unless that cannot be read.
+pub fn of_product(moment: &Moment, drop: &DropView, sku: &str) -> Option<u64> {
+    let product: Product = moment.site.find(drop.seller, &format!("/v1/products/{}", drop.product_of(sku)))?;
+    let name = moment.after.good(drop.label, sku).variant;
+    let variant = product.variants.iter().find(|variant| Some(&variant.name) == name.as_ref());
+    Some(variant.and_then(|variant| variant.price.as_ref()).unwrap_or(&product.price).amount)
+}
+
+fn product_follows(moment: &Moment, findings: &mut Vec<Finding>) {
+    let Step::Manage { drop: label, action: Manage::SaveTable { repriced: sku, .. } } = moment.step else { return };
+    let drop = &moment.after.drops[label];
+    if moment.act.refusal.is_some() || drop.family != drop.label {
+        return;
+    }
+
+    if let Some(cents) = of_product(moment, drop, sku).filter(|cents| *cents != drop.price_of(sku)) {
+        findings.push(PRODUCT_FOLLOWS.broken_in(drop, format!("the product of the {sku} still costs {cents}")));
+    }
+}
 
 fn price_is_corrected(moment: &Moment, findings: &mut Vec<Finding>) {
     let Step::Manage { drop: label, action } = moment.step else { return };
-    let (Manage::Reprice { sku } | Manage::SaveTable { repriced: sku, .. }) = action else { return };
+    let (Manage::Reprice { sku } | Manage::RepriceHereOnly { sku } | Manage::SaveTable { repriced: sku, .. }) = action
+    else {
+        return;
+    };
     let drop = &moment.before.drops[label];
     let has_changed = moment.after.drops[label].price_of(sku) != drop.price_of(sku);
     if has_changed != moment.act.refusal.is_none() {
@@ -35,7 +63,10 @@ fn price_is_corrected(moment: &Moment, findings: &mut Vec<Finding>) {
 
 fn early_price_follows(moment: &Moment, findings: &mut Vec<Finding>) {
     let Step::Manage { drop: label, action } = moment.step else { return };
-    let (Manage::Reprice { sku } | Manage::SaveTable { repriced: sku, .. }) = action else { return };
+    let (Manage::Reprice { sku } | Manage::RepriceHereOnly { sku } | Manage::SaveTable { repriced: sku, .. }) = action
+    else {
+        return;
+    };
     let main = &moment.before.drops[label];
     for early in moment.before.family(main).filter(|drop| main.early_drop_id.as_ref() == Some(&drop.id)) {
         let after = &moment.after.drops[&early.label];

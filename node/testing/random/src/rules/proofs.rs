@@ -5,12 +5,27 @@ use livedrop_proto::rest::draws::StockLedger;
 
 use super::{Expectation, Finding, Moment, Rule};
 use crate::people::Person::Stranger;
-use crate::site::Site;
+use crate::site::{Site, seconds_of};
 use crate::view::DropView;
 
 pub const FILES_VERIFY: Expectation = Expectation("The ledger of a drop adds up, and follows its waiting room or draw");
+pub const MOVED_DRAW_IS_FAIR: Expectation =
+    Expectation("A moved draw leaves an hour to enter, and closes before its number exists");
 
-pub const RULES: &[Rule] = &[files_verify];
+pub const RULES: &[Rule] = &[files_verify, moved_draw_is_fair];
+
+fn moved_draw_is_fair(moment: &Moment, findings: &mut Vec<Finding>) {
+    for before in moment.before.drops.values() {
+        let after = &moment.after.drops[&before.label];
+        let (Some(old), Some(new)) = (&before.draw, &after.draw) else { continue };
+        let closing = seconds_of(&new.draw_at);
+        let was_open = seconds_of(&old.draw_at) > moment.before.now;
+        let is_fair = was_open && closing >= moment.before.now + 3_600 && seconds_of(&new.round_at) > closing;
+        if new.draw_at != old.draw_at && !is_fair {
+            findings.push(MOVED_DRAW_IS_FAIR.broken_in(after, format!("{old:?} becomes {new:?}")));
+        }
+    }
+}
 
 /// The ledger is published at the end, and grows with later returns and swaps.
 fn files_verify(moment: &Moment, findings: &mut Vec<Finding>) {

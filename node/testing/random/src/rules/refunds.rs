@@ -8,7 +8,7 @@ use livedrop_proto::rest::sales::{Fulfillment, Sale, SalesSummary};
 
 use super::{Expectation, Finding, Moment, Rule};
 use crate::actors::GOODWILL_CENTS;
-use crate::steps::{AfterSale, Refund, Step};
+use crate::steps::{AfterSale, Manage, Refund, Step};
 use crate::view::OrderView;
 
 pub const AMOUNT_IS_AS_MEANT: Expectation = Expectation("A refund has the price of what it is for");
@@ -19,9 +19,10 @@ pub const RESTOCK_IS_A_CHOICE: Expectation =
 
 pub const UNITS_ADD_UP: Expectation = Expectation("Each ordered unit is to deliver, delivered or given up");
 pub const ITEM_SALES_AGREE: Expectation = Expectation("The sales by item are the sums of the lines of the orders");
+pub const ITEM_IS_REFUNDED: Expectation = Expectation("Refunding an item takes it from all orders, and nothing else");
 
 pub const RULES: &[Rule] =
-    &[amount_is_as_meant, rest_is_still_owed, restock_is_a_choice, units_add_up, item_sales_agree];
+    &[amount_is_as_meant, rest_is_still_owed, restock_is_a_choice, units_add_up, item_sales_agree, item_is_refunded];
 
 /// A refund that the shop has accepted.
 struct Accepted<'a> {
@@ -192,5 +193,27 @@ fn restock_is_a_choice(moment: &Moment, findings: &mut Vec<Finding>) {
         let text =
             format!("The refund of {} restocks {} units, not {meant}", refund.order, before as i64 - after as i64);
         findings.push(RESTOCK_IS_A_CHOICE.broken(text).for_order(&refund.order.id));
+    }
+}
+
+fn item_is_refunded(moment: &Moment, findings: &mut Vec<Finding>) {
+    let Step::Manage { drop: label, action: Manage::RefundItem { sku, .. } } = moment.step else { return };
+    // An order whose last refund is still open cannot have another.
+    if moment.memory.is_gateway_stalled || moment.act.refusal.is_some() {
+        return;
+    }
+
+    let drop = &moment.before.drops[label];
+    for order in drop.orders.iter().filter(|order| order.status == OrderStatus::Confirmed) {
+        let Some(after) = moment.after.order(&order.id) else { continue };
+        let rest = order.units_left() - order.units_left_of(sku);
+        let is_right = if after.status == OrderStatus::Confirmed {
+            after.units_left_of(sku) == 0 && after.units_left() == rest
+        } else {
+            rest == 0
+        };
+        if !is_right {
+            findings.push(ITEM_IS_REFUNDED.broken_in(drop, format!("{order} has {:?}", after.lines)));
+        }
     }
 }

@@ -5,17 +5,15 @@ use livedrop_proto::rest::orders::OrderStatus;
 
 use super::{Expectation, Finding, Moment, Rule};
 use crate::site::seconds_of;
-use crate::steps::{AfterSale, Manage, Sku, Step};
+use crate::steps::{AfterSale, Manage, ShelfAction, Step};
 use crate::view::{DropView, View};
 
 pub const COUNTS_MATCH_ORDERS: Expectation = Expectation("The counts of an item agree with its orders");
 pub const STATUS_FITS_STOCK: Expectation = Expectation("A drop is sold out exactly if nothing can be bought");
 pub const STOCK_IS_AS_GIVEN: Expectation = Expectation("Only the seller changes the number of units");
-pub const UNIT_IN_ONE_PLACE: Expectation = Expectation("A unit is in one place, and is not sold again once delivered");
 pub const THINGS_END_IN_TIME: Expectation = Expectation("Drops open and end, and holds expire, when they say");
 
-pub const RULES: &[Rule] =
-    &[counts_match_orders, status_fits_stock, stock_is_as_given, unit_is_in_one_place, things_end_in_time];
+pub const RULES: &[Rule] = &[counts_match_orders, status_fits_stock, stock_is_as_given, things_end_in_time];
 
 fn counts_match_orders(moment: &Moment, findings: &mut Vec<Finding>) {
     for drop in moment.after.drops.values() {
@@ -61,10 +59,9 @@ fn stock_is_as_given(moment: &Moment, findings: &mut Vec<Finding>) {
                 Manage::AddItem { .. } => 1,
                 Manage::SaveTable { units, .. } => i64::from(*units),
                 Manage::AddEarlyAccess { skus, .. } => skus.iter().filter_map(|sku| main.item(sku)).count() as i64,
-                _ => action.copy().and_then(|copy| moment.after.drops.get(&copy)).map_or(0, |copy| {
-                    let taken = copy.items.iter().map(|item| item.stock.min(moment.before.leftovers(main, &item.sku)));
-                    -(taken.sum::<u64>() as i64)
-                }),
+                Manage::Shelf { action: ShelfAction::TopUp, .. } => 1,
+                Manage::Shelf { action: ShelfAction::PutBack, .. } => -1,
+                _ => 0,
             },
             // Without a restock, a swap sets the old unit aside.
             Step::AfterSale { order, action: AfterSale::Swap { restock: false, .. } } => {
@@ -74,38 +71,38 @@ fn stock_is_as_given(moment: &Moment, findings: &mut Vec<Finding>) {
             _ => 0,
         };
         let added = stock_in(moment.after) - stock_in(moment.before);
-        if added != expected {
+        // A swap may bring its new unit from elsewhere.
+        let is_swap = matches!(moment.step, Step::AfterSale { action: AfterSale::Swap { .. }, .. });
+        let most = expected + i64::from(is_swap && moment.act.refusal.is_none());
+        if added > most || added < expected && !may_give_units(moment, main) {
             findings
                 .push(STOCK_IS_AS_GIVEN.broken_in(main, format!("the stock changes by {added}, not by {expected}")));
         }
     }
 }
 
-fn unit_is_in_one_place(moment: &Moment, findings: &mut Vec<Finding>) {
-    for (shelf, made) in &moment.memory.made {
-        let first = &moment.after.drops[shelf];
-        if first.is_timed_edition() {
-            continue;
-        }
-        for (sku, made) in made {
-            let drops = moment.after.drops.values().filter(|drop| moment.memory.drops[&drop.label].shelf == *shelf);
-            let promised: u64 = drops.map(|drop| promised_units(drop, sku)).sum();
-            if promised > *made {
-                let text = format!("the seller has made {made} {sku}, and {promised} are delivered, owed or for sale");
-                findings.push(UNIT_IN_ONE_PLACE.broken_in(first, text));
-            }
-        }
+/// Whether the step may have taken units out of this drop. The rules of the shelf check how many.
+fn may_give_units(moment: &Moment, main: &DropView) -> bool {
+    let view = moment.before;
+    let goods: Vec<_> = main.items.iter().map(|item| view.good(main.label, &item.sku)).collect();
+    // A refund takes a piece out of its drop if that has come back before.
+    if goods.iter().filter_map(|good| moment.memory.workshop.counts.get(good)).any(|count| count.times_returned > 0) {
+        return true;
     }
-}
 
-/// The units of an item that buyers of a drop have, are owed, hold or can buy.
-fn promised_units(drop: &DropView, sku: Sku) -> u64 {
-    let for_sale = drop.item(sku).filter(|_| !drop.is_over()).map_or(0, |item| item.available);
-    let in_orders = drop.orders.iter().map(|order| {
-        let is_open = order.is_held() || order.status == OrderStatus::Confirmed;
-        order.delivered_units_of(sku).max(if is_open { order.units_left_of(sku) } else { 0 })
-    });
-    for_sale + u64::from(in_orders.sum::<u32>())
+    match moment.step {
+        _ if moment.act.refusal.is_some() => false,
+        Step::Manage { drop, action: Manage::Shelf { sku, action: ShelfAction::SellElsewhere { .. } } } => {
+            goods.contains(&view.good(*drop, sku))
+        }
+        Step::AfterSale { order, action: AfterSale::Swap { new_sku, .. } } => {
+            goods.contains(&view.good(order.drop, new_sku))
+        }
+        Step::Manage { drop, .. } => {
+            main.is_over() && view.drops[drop].items.iter().any(|item| goods.contains(&view.good(*drop, &item.sku)))
+        }
+        _ => false,
+    }
 }
 
 fn things_end_in_time(moment: &Moment, findings: &mut Vec<Finding>) {
