@@ -94,6 +94,8 @@ pub const DROP_BY_PRODUCT: u8 = 0x38;
 pub const STOCK_CHANGE: u8 = 0x3d;
 /// `first drop` → the series that continues it.
 pub const SERIES: u8 = 0x3f;
+/// When the first drop of state version 7 was scheduled.
+pub const ONE_PRICE_SINCE: [u8; 2] = [SERIES, 0];
 
 /// `order`.
 pub const ORDER: u8 = 0x40;

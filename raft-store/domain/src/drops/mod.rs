@@ -107,7 +107,7 @@ pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
 pub use room::{ROOM_MS, ShareRule, Shares};
 pub(crate) use schedule::{storable_destinations, terms_are_well_formed};
-pub use series::{Repeat, Run, Series, SetFresh, main_drop};
+pub use series::{Repeat, Run, Series, SetFresh, has_own_prices, main_drop};
 pub use shelf_link::ShelfUse;
 pub(crate) use shelf_link::{add_for_swap, set_aside, stock_with_early_access};
 pub(crate) use slot_changes::SlotChange;

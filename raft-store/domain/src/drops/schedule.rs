@@ -120,6 +120,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     if let Some(repeat) = &repeats {
         super::series::join(tx, entry, repeat, &drop)?;
     }
+    super::series::note_new_drop(tx, &drop)?;
     Ok(Reply::Scheduled(drop, stock))
 }
 

@@ -121,6 +121,20 @@ fn series_key(drop: &Drop) -> [u8; 17] {
     keys::of_id(keys::SERIES, drop.as_run().series_id.bytes())
 }
 
+/// Whether a drop was scheduled before state version 7, when a price that was typed into it never reached its product.
+pub fn has_own_prices(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
+    let since: Option<Timestamp> = transaction::read_row(view, &keys::ONE_PRICE_SINCE, "the time of a drop")?;
+    Ok(since.is_none_or(|since| drop.created_at < since))
+}
+
+/// Records the first drop for which [`has_own_prices`] does not hold.
+pub(super) fn note_new_drop(tx: &mut Tx, drop: &Drop) -> Result<(), FatalError> {
+    if tx.has(Feature::Series) && has_own_prices(tx, drop)? {
+        tx.put(keys::ONE_PRICE_SINCE, &drop.created_at);
+    }
+    Ok(())
+}
+
 /// The drop itself, or the main drop of early access.
 pub fn main_drop(view: &dyn View, drop: Drop) -> Result<Drop, FatalError> {
     match drop.main_drop_id {

@@ -63,6 +63,9 @@ impl Original {
     /// The rows of the new drop. Items that had no units have one too, so that a menu keeps what it has skipped.
     pub async fn rows(&self, context: &RequestContext, form: &PlanForm) -> Result<Vec<ItemRow>, PageError> {
         let is_unsold_only = self.is_unsold_only(form);
+        let was_priced_in_drop = !self.drop.item_details.is_empty() || self.drop.own_price.is_some();
+        let keeps_prices = self.series.own_prices && was_priced_in_drop;
+
         let mut rows = Vec::new();
         for (found, item) in sources::rows_of(context, &self.drop).await?.into_iter().zip(&self.shelves.drop_items) {
             let quantity = if is_unsold_only && !item.one_off { item.left } else { item.quantity };
@@ -75,7 +78,11 @@ impl Original {
                 row.set(Cell::Units, quantity);
             }
             if let Some(price) = found.product_price.filter(|price| form.is(Field::Currency, &price.currency)) {
-                row.set(Cell::Price, plain_amount(&price));
+                // A price that an older drop keeps differs from this one, and so becomes the product's.
+                row.first_price = plain_amount(&price);
+                if !keeps_prices {
+                    row.set(Cell::Price, plain_amount(&price));
+                }
             }
             if !self.shelves.counted {
                 row.shelf.on_shelf = Some(item.left);

@@ -94,3 +94,14 @@ fn series_lists_a_bounded_number_of_runs() {
     }
     assert_eq!(runs(&machine).len(), LISTED_RUNS_MAX);
 }
+
+#[test]
+fn only_drops_from_before_state_version_7_have_their_own_prices() {
+    let mut machine = Machine::with_product();
+    machine.run(drop(1)).expect("the creator may sell");
+    machine.activate_latest_version();
+    machine.now.0 += 1;
+    machine.run(repeat(2, 1)).expect("it is the first repeat");
+    let has_own_prices = |n| drops::has_own_prices(&machine.view, &stored(&machine, n)).expect("reads succeed");
+    assert_eq!([1, 2].map(has_own_prices), [true, false]);
+}

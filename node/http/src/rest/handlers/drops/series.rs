@@ -124,6 +124,7 @@ fn find(view: &dyn View, id: DropId, now: Timestamp) -> Result<Option<Found>, Fa
         .id(drop.as_run().series_id.to_string())
         .path(path(view, &drop)?)
         .maybe_fresh(stored.is_fresh)
+        .own_prices(drops::has_own_prices(view, &drop)?)
         .can_continue(Feature::Series.is_active(view)?)
         .current_drop_id(current.id.to_string())
         .latest_drop_id(runs.last().unwrap_or(&drop).id.to_string())
