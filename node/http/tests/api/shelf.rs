@@ -194,6 +194,20 @@ async fn a_corrected_price_is_the_products_unless_it_is_for_one_drop() {
 }
 
 #[tokio::test]
+async fn a_copy_of_an_older_drop_has_the_price_that_was_corrected_in_a_later_one() {
+    let mut potter = Potter::with_vases(1).await;
+    let first = json!({"product_id": potter.vase, "items": [{"sku": "vase", "stock": 1, "product_id": potter.vase}]});
+    let first = potter.post("/v1/drops", first).await.expect(201).text_at("id");
+    potter.post(&format!("/v1/drops/{first}/end"), json!({})).await.expect(200);
+
+    potter.open_drop(1, 1).await;
+    potter.post_to_drop("items", json!({"changes": [{"sku": "default", "price": euros(34_000)}]})).await.expect(200);
+    potter.post_to_drop("end", json!({})).await.expect(200);
+    let copy = potter.post(&format!("/v1/drops/{first}/duplicate"), json!({})).await.expect(201).json();
+    assert_eq!(copy["item_details"][0]["price"], euros(34_000));
+}
+
+#[tokio::test]
 async fn pages_of_one_place_have_each_of_its_products_once() {
     let mut potter = Potter::with_vases(1).await;
     potter.open_drop(1, 1).await;

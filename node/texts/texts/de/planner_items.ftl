@@ -4,7 +4,6 @@ items-title = Artikel
 items-count = { $count } Artikel
 items-start = Mit Fotos beginnen
 items-continue = Mit Auswahl fortfahren
-items-continue-hint = Weitere Produkte und Fotos kannst du im nächsten Schritt hinzufügen.
 items-add-photos = Fotos hinzufügen
 items-upload = Hochladen, jeweils bis zu 15 MB
 items-add-existing = Aus dem Regal

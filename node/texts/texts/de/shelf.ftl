@@ -14,7 +14,6 @@ catalog-published = Öffentlich
 catalog-published-hint = In der Suche und in der Liste all deiner Produkte zu sehen.
 catalog-was-announced = Ein Drop hat dieses Produkt angekündigt, daher kann es kein Entwurf mehr werden.
 catalog-search = Name oder Tag
-catalog-search-button = Suchen
 catalog-search-continues = Bisher keine Treffer. Die Suche geht auf der nächsten Seite weiter.
 catalog-no-results = Keine Produkte gefunden
 catalog-view = Ansehen

@@ -7,7 +7,6 @@ items-count = { $count ->
 }
 items-start = Start with photos
 items-continue = Continue with selected
-items-continue-hint = You can add more products and photos in the next step.
 items-add-photos = Add photos
 items-upload = Upload, up to 15 MB at a time
 items-add-existing = Add from shelf

@@ -13,7 +13,6 @@ catalog-published = Published
 catalog-published-hint = Shown in search, and in the list of all your products.
 catalog-was-announced = A drop has announced this product, so it can't become a draft again.
 catalog-search = Name or tag
-catalog-search-button = Search
 catalog-search-continues = No matches so far. The search continues on the next page.
 catalog-no-results = No products found
 catalog-view = View

@@ -7,7 +7,6 @@ items-count = { $count ->
 }
 items-start = Empezar con fotos
 items-continue = Continuar con la selección
-items-continue-hint = En el siguiente paso puedes añadir más productos y fotos.
 items-add-photos = Añadir fotos
 items-upload = Subir, hasta 15 MB cada vez
 items-add-existing = Añadir del estante

@@ -13,7 +13,6 @@ catalog-published = Publicado
 catalog-published-hint = Visible en la búsqueda y en la lista de todos tus productos.
 catalog-was-announced = Un drop ya anunció este producto, así que no puede volver a ser un borrador.
 catalog-search = Nombre o etiqueta
-catalog-search-button = Buscar
 catalog-search-continues = Sin resultados por ahora. La búsqueda sigue en la página siguiente.
 catalog-no-results = No se encontraron productos
 catalog-view = Ver

@@ -7,7 +7,6 @@ items-count = { $count ->
 }
 items-start = Commencer par des photos
 items-continue = Continuer avec la sélection
-items-continue-hint = Vous pourrez ajouter des produits et des photos à l’étape suivante.
 items-add-photos = Ajouter des photos
 items-upload = Envoyer, 15 Mo à la fois au plus
 items-add-existing = Depuis l’étagère

@@ -13,7 +13,6 @@ catalog-published = Publié
 catalog-published-hint = Visible dans la recherche et dans la liste de tous vos produits.
 catalog-was-announced = Un drop a annoncé ce produit : il ne peut plus redevenir un brouillon.
 catalog-search = Nom ou tag
-catalog-search-button = Rechercher
 catalog-search-continues = Aucun résultat pour l'instant. La recherche continue à la page suivante.
 catalog-no-results = Aucun produit trouvé
 catalog-view = Voir

@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::{Path, State};
-use livedrop_domain::drops::{self, Drop, Stage};
-use livedrop_domain::{FatalError, ProductId, View, sellers};
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::drops::{self, Drop, ItemTerms, Stage};
+use livedrop_domain::{FatalError, ProductId, View, products, sellers};
 use livedrop_proto::input::moment_with_zone;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::NewItem;
@@ -78,13 +79,29 @@ pub async fn create(
         return Err(Problem::field("/pickup", text("field-pickup-duplicate")));
     }
     let code = original.terms.as_ref().and_then(|terms| terms.code);
-    let copied = Copied { code, item_terms: original.item_terms().to_vec(), may_exist: body.once != Some(true) };
+    let item_terms = read_state(&*state.backend, |view| copied_terms(view, &original, &items))?.value;
+    let copied = Copied { code, item_terms, may_exist: body.once != Some(true) };
     let mut request = copy(&original, cover, (totals, given), body);
     let is_made_fresh = request.fresh == Some(true) && !is_unsold_only;
     if original.stage() == Stage::Ended && !is_made_fresh {
         request.units_from = Some(leftovers(&original, &items, &request));
     }
     schedule::schedule(&state, creator_id, idempotency, &context, request, copied).await
+}
+
+/// Items keep their terms. But a piece that has been elsewhere since has its product's price, which may have been
+/// corrected there.
+fn copied_terms(view: &dyn View, original: &Drop, items: &[ItemUnits]) -> Result<Vec<ItemTerms>, FatalError> {
+    let mut all = original.item_terms().to_vec();
+    for item in items.iter().filter(|item| item.is_returned_piece()) {
+        if let Some(terms) = all.iter_mut().find(|terms| terms.sku == item.sku)
+            && let Some(product) = products::get(view, terms.product_id)?
+            && product.price.currency == terms.price.currency
+        {
+            terms.price = product.price_of(&item.good.variant);
+        }
+    }
+    Ok(all)
 }
 
 fn nothing_left(original: &Drop) -> Problem {
@@ -197,8 +214,8 @@ fn totals(items: &[ItemUnits], is_unsold_only: bool) -> Vec<NewDropItem> {
         }
 
         let mut total = NewDropItem::builder().sku(item.sku.as_str()).stock(stock).build();
-        // This piece has reached the shelf by another way. If it leaves meanwhile, the copy must not make a second one.
-        if item.is_one_off && item.left == 0 {
+        // If the piece leaves the shelf meanwhile, the copy must not make a second one.
+        if item.is_returned_piece() {
             total.from_shelf = Some(stock);
         }
         totals.push(total);

@@ -78,6 +78,11 @@ impl ItemUnits {
         if self.is_one_off { self.on_shelf.min(1) } else { self.offered }
     }
 
+    /// Whether it is a one-off piece that has left this drop, and has reached the shelf by another way.
+    pub fn is_returned_piece(&self) -> bool {
+        self.is_one_off && self.left == 0 && self.on_shelf > 0
+    }
+
     pub(super) fn shape(&self, free_elsewhere: u64) -> ItemOnShelf {
         ItemOnShelf::builder()
             .sku(self.sku.as_str())
