@@ -39,6 +39,11 @@ struct Imported {
 }
 
 impl ImportPage {
+    /// Whether the options are unfolded. Skipped rows may need another currency.
+    fn has_options(&self) -> bool {
+        self.update || self.as_drafts || self.preview.as_ref().is_some_and(|preview| preview.ready == 0)
+    }
+
     fn new(context: &RequestContext) -> Self {
         ImportPage {
             frame: context.frame(),
