@@ -20,10 +20,6 @@
       if (target === all) for (const box of boxes) box.checked = all.checked;
       showState();
     });
-    all.form.addEventListener("click", ({ target }) => {
-      if (!(target instanceof Element) || target.closest("a, input")) return;
-      target.closest("tbody tr")?.querySelector("input")?.click();
-    });
     window.addEventListener("pageshow", showState);
   }
 

@@ -159,6 +159,18 @@ impl Pictures {
         Pictures::of(&drops)
     }
 
+    /// The URL of an item's thumbnail.
+    pub fn thumbnail(&self, drop_id: &str, sku: &str) -> String {
+        self.find(drop_id, sku).url
+    }
+
+    fn find(&self, drop_id: &str, sku: &str) -> Thumbnail {
+        match self.0.get(drop_id) {
+            Some(pictures) => pictures.by_sku.get(sku).unwrap_or(&pictures.cover).clone(),
+            None => Thumbnail::of(ProductImage::default()),
+        }
+    }
+
     /// `lines` have their names.
     pub fn views(&self, drop_id: &str, lines: &[OrderLine]) -> Vec<LineView> {
         let has_refunded = lines.iter().any(|line| line.refunded_units.is_some());
@@ -166,10 +178,7 @@ impl Pictures {
         let has_owed = lines.iter().any(|line| line.owed_units.is_some());
         let is_mixed = has_refunded || has_delivered && has_owed;
         let view = |(line, (product, variant)): (&OrderLine, (String, String))| {
-            let Thumbnail { url: picture, picture_id } = match self.0.get(drop_id) {
-                Some(pictures) => pictures.by_sku.get(&line.sku).unwrap_or(&pictures.cover).clone(),
-                None => Thumbnail::of(ProductImage::default()),
-            };
+            let Thumbnail { url: picture, picture_id } = self.find(drop_id, &line.sku);
             let unit_counts = unit_counts(line, is_mixed);
             LineView { amount: line.amount(), line: line.clone(), product, variant, picture, picture_id, unit_counts }
         };

@@ -1,4 +1,4 @@
-//! A creator writes to followers, or to the buyers of a drop or a pickup time, and sees what became of earlier messages.
+//! A creator writes to followers, or to the buyers of a drop, an item or a pickup time, and sees earlier messages.
 
 mod history;
 
@@ -10,7 +10,7 @@ use livedrop_proto::rest::problem::code;
 use livedrop_texts::{Text, t, text};
 use serde::Deserialize;
 
-use self::history::{MessageView, describe_audience};
+use self::history::{AudienceView, MessageView, describe_audience, item_scope};
 use super::field_errors::FieldErrors;
 use crate::forms::form::Form;
 use crate::render::format;
@@ -23,11 +23,13 @@ use crate::views::product_lookup::ProductLookup;
 const URL: &str = "/studio/messages";
 const MESSAGES_PER_PAGE: usize = 10;
 
-/// The query of the page, and the fields of its forms. Without `drop` and `at`, the message is for the followers.
+/// The query of the page, and the fields of its forms. Without a drop, an item and a pickup, the message is for the followers.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct Params {
     drop: String,
+    sku: String,
+    product: String,
     /// The start of a pickup slot.
     at: String,
     place: String,
@@ -46,6 +48,7 @@ impl Params {
     fn audience(&self) -> MessageAudience {
         let given = |value: &str| Some(value.to_owned()).filter(|value| !value.is_empty());
         let audience = MessageAudience::builder().maybe_drop_id(given(&self.drop)).maybe_pickup_at(given(&self.at));
+        let audience = audience.maybe_sku(given(&self.sku)).maybe_product_id(given(&self.product));
         audience.maybe_place(given(&self.place)).build()
     }
 }
@@ -60,7 +63,13 @@ pub fn url_for_pickup(starts_at: &str, place: &str) -> String {
 
 /// The page for an audience, optionally with a parameter that names a message.
 fn url(to: &MessageAudience, message: Option<(&str, &str)>) -> String {
-    let fields = [("drop", &to.drop_id), ("at", &to.pickup_at), ("place", &to.place)];
+    let fields = [
+        ("drop", &to.drop_id),
+        ("sku", &to.sku),
+        ("product", &to.product_id),
+        ("at", &to.pickup_at),
+        ("place", &to.place),
+    ];
     let given = fields.into_iter().filter_map(|(name, value)| Some((name, value.as_deref()?))).chain(message);
     let query: Vec<String> = given.map(|(name, value)| format!("{name}={}", format::percent_encode(value))).collect();
     if query.is_empty() { URL.to_owned() } else { format!("{URL}?{}", query.join("&")) }
@@ -72,8 +81,7 @@ struct MessagesPage {
     frame: Frame,
     form: Params,
     is_for_followers: bool,
-    /// Whom the message is for, with markup.
-    audience: String,
+    audience: AudienceView,
     parent_url: String,
     parent_label: String,
     reach: MessageReach,
@@ -118,11 +126,11 @@ impl MessagesPage {
 
     /// What was typed is kept even if the last recipient has left meanwhile.
     fn shows_form(&self) -> bool {
-        self.reach.recipients > 0 || !self.form.text.is_empty()
+        self.reach.recipients > 0 || self.reach.has_more || !self.form.text.is_empty()
     }
 
     fn can_send(&self) -> bool {
-        self.reachable() > 0 && self.reach.messages_left > 0
+        (self.reachable() > 0 || self.reach.has_more) && self.reach.messages_left > 0
     }
 }
 
@@ -181,10 +189,18 @@ async fn render(
     let drop_ids = items.iter().map(|message| &message.to).chain([&to]).filter_map(|to| to.drop_id.as_deref());
     let drop_ids: Vec<&str> = drop_ids.collect();
     let drops = ProductLookup::for_drops(context, drop_ids.into_iter()).await;
-    let mut views: Vec<MessageView> =
-        items.into_iter().map(|message| MessageView::new(context, message, &drops)).collect();
+    let audience = describe_audience(context, &to, &drops).await;
+
+    let mut views = Vec::new();
+    for message in items {
+        let addressed = describe_audience(context, &message.to, &drops).await;
+        views.push(MessageView::new(context, message, addressed));
+    }
     let changed = views.iter().position(|view| view.message.id == form.changed).map(|at| views.remove(at));
+
+    let scope = item_scope(&to);
     let (parent_url, parent_label) = match &to.drop_id {
+        _ if scope.has_item() => (scope.url("/studio/orders", &[]), t("studio-nav-orders").to_owned()),
         _ if to.pickup_at.is_some() => ("/studio/shipping/pickups".to_owned(), t("pickups-title").to_owned()),
         Some(id) => (format!("/studio/drops/{id}"), drops.get(id).name),
         None => ("/studio/followers".to_owned(), t("studio-nav-followers").to_owned()),
@@ -194,7 +210,7 @@ async fn render(
         frame: context.frame(),
         form,
         is_for_followers: to.is_followers(),
-        audience: describe_audience(&to, &drops),
+        audience,
         parent_url,
         parent_label,
         reach,

@@ -10,7 +10,6 @@ sales-status-partly-shipped = Teilweise verschickt
 sales-done-partly-shipped = Sendung gespeichert. Der Rest der Bestellung ist noch zu versenden.
 shipping-some-items = Nur einen Teil der Artikel verschicken
 shipping-units = In diesem Paket
-shipping-units-hint = Der Rest bleibt auf deiner Versandliste.
 shipping-units-open = { $count } zu versenden
 shipping-wrong-units = Gib an, wie viele Stück jedes Artikels in diesem Paket sind: insgesamt mindestens eines, und nicht mehr, als noch zu versenden sind.
 shipping-number-used = Ein früheres Paket dieser Bestellung hat diese Sendungsnummer.

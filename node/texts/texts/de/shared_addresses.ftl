@@ -1,7 +1,7 @@
 ## Orders to the same address
 
 shared-title = Bestellungen an dieselbe Adresse
-shared-note = Diese bezahlten Bestellungen haben dieselbe Postleitzahl, Straße und Hausnummer. Das kann eine Person mit mehreren Konten sein, aber auch eine Familie, Nachbarn oder eine Abholstation. Prüfe das, bevor du erstattest.
+shared-note = Eine Person mit mehreren Konten, oder Familie oder Nachbarn? Prüfe das, bevor du erstattest.
 shared-group =
     { $accounts ->
         [one] { $orders } Bestellungen von einem Konto
@@ -14,14 +14,8 @@ shared-review = Ausgewählte erstatten …
 shared-ship = Alle als verschickt markieren …
 shared-the-selection = Die Auswahl
 shared-none = Keine gemeinsamen Adressen gefunden
-shared-none-note = Keine Bestellung, die noch zu verschicken ist, passt zur Adresse einer anderen.
-shared-confirm-title = Erstatten und wieder anbieten
-shared-confirm-units = Stück zurück im Bestand
-shared-confirm-amount = Erstattung mit Versand
-shared-confirm-note = Diese Bestellungen werden vollständig erstattet. Das lässt sich nicht rückgängig machen.
-shared-confirm = { $amount } erstatten
-shared-back = Zurück
-shared-refunding = Erstattungen über { $amount } wurden veranlasst. Die Stücke gehen zurück in den Bestand, sobald die jeweilige Erstattung abgeschlossen ist.
+shared-confirm-title = Vollständig erstatten
+shared-refunding = Erstattungen über { $amount } wurden veranlasst.
 shared-skipped = Übersprungene Bestellungen
 
 ## Errors of the API

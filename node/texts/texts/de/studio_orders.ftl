@@ -5,8 +5,8 @@
 sales-export = Exportieren
 sales-search = Suchen
 sales-search-label = Bestellungen durchsuchen
-sales-search-hint = Name, E-Mail, Bestell- oder Sendungsnummer
-sales-filters = Nach Drop oder Datum filtern
+sales-search-hint = Name, Artikel, Nummer
+sales-filters = Filtern
 # As in English
 sales-drop = Drop
 sales-all-drops = Alle Drops
@@ -23,25 +23,22 @@ sales-tab-refunded = Erstattet
 sales-tab-disputed = Angefochten
 sales-tab-withdrawn = Widerrufen
 sales-tab-unpaid = Unbezahlt
-sales-column-order = Bestellung
-sales-column-date = Datum
 # As in English
 sales-column-status = Status
 sales-buyer = Kunde
 sales-items = Artikel
 sales-none = Noch keine Bestellungen
-sales-none-note = Bestellungen erscheinen hier, sobald sie bezahlt sind.
 sales-none-found = Keine Bestellungen gefunden
-sales-none-found-note = Versuche es nur mit Vorname, Nachname, E-Mail-Adresse oder Bestellnummer.
 sales-none-so-far = Keine unter diesen Bestellungen. Ältere stehen auf der nächsten Seite.
 sales-no-unpaid = Keine unbezahlten Bestellungen
-sales-no-unpaid-note = Bestellungen stehen hier, solange ihre Artikel zum Bezahlen reserviert sind.
 sales-more-unpaid = Es kann weitere geben. Wähle einen Drop, um alle seine unbezahlten Bestellungen zu sehen.
 sales-upgrading = Der Shop wird gerade aktualisiert. Bis dahin werden Bestellungen nur pro Drop und ohne Suche angezeigt.
 sales-recent = Neueste Bestellungen
 sales-view-all = Alle Bestellungen ansehen
 sales-view-unpaid = Unbezahlte ansehen
 sales-view-drops = Drops ansehen
+sales-still-on-sale = Noch im Verkauf
+sales-sell-again = Kann wieder verkauft werden
 
 ## The status of an order
 
@@ -83,7 +80,6 @@ sales-mail-subject = Deine Bestellung { $reference }
 sales-buyer-no-email = Die E-Mail-Adresse des Kunden ist nicht verfügbar.
 sales-email-after-refund = Eine vollständige Erstattung blendet die E-Mail-Adresse des Kunden aus.
 sales-buyer-unpaid = Kontaktdaten werden nur bei bezahlten Bestellungen angezeigt.
-sales-address = Lieferadresse
 sales-address-deleted = Die Adresse ist nicht mehr gespeichert.
 sales-address-edit = Adresse bearbeiten
 sales-address-note = Der Kunde wird über die Änderung benachrichtigt. Das Land lässt sich nicht ändern, der Bundesstaat nur bei gleichen Versandkosten und gleicher Steuer.
@@ -134,7 +130,6 @@ sales-refund-mail-subject = Eine Erstattung ist fehlgeschlagen (Bestellung { $re
 sales-refund-mail-open = Bestellung öffnen
 sales-timeline = Verlauf
 # As in English
-sales-details = Details
 sales-id = Bestell-ID:
 sales-event-placed = Bestellung aufgegeben
 sales-event-confirmed = Bestellung bestätigt
@@ -159,7 +154,7 @@ refund-all-up-to = Alles (bis zu { $amount })
 refund-units-hint = Je { $amount }, höchstens { $count }
 refund-shipping = Versand erstatten ({ $amount })
 refund-amount = Betrag in { $currency }
-refund-amount-hint = Höchstens { $amount }. Lass das Feld leer, um den Preis der Artikel zu erstatten, oder gib 0 ein, um sie ohne Geld zu entfernen.
+refund-amount-hint = Statt des Artikelpreises: 0 bis { $amount }
 refund-review = Erstattung prüfen
 refund-no-choice = Wähle aus, was erstattet wird.
 refund-no-items = Wähle mindestens einen Artikel oder den Versand, oder gib einen Betrag ein.
@@ -181,30 +176,31 @@ refund-confirm-title = { $amount } erstatten?
 refund-of-which-shipping = Enthaltener Versand
 refund-total = Erstattung gesamt
 refund-remaining = Danach noch bezahlt
-refund-restock = { $count } Stück zurück in den Bestand
-refund-restock-hint = Sie können wieder gekauft werden, solange der Drop im Verkauf ist. Wer auf ihrer Warteliste steht, bekommt sie zuerst angeboten.
-refund-no-restock = Diese Erstattung enthält versendete Artikel, daher geht nichts zurück in den Bestand. Kommen sie zurück, füge sie einem noch nicht beendeten oder einem neuen Drop hinzu.
-refund-confirm-note = Das Geld geht an das ursprüngliche Zahlungsmittel des Kunden zurück.
-refund-not-shipped = Die Bestellung ist dann nicht mehr zu versenden.
+refund-no-restock = Was schon unterwegs ist, geht nicht in den Bestand. Kommt es zurück, trage es im Regal ein.
 refund-final = Das lässt sich nicht rückgängig machen.
 refund-confirm = { $amount } erstatten
 refund-change = Ändern
+refund-item = Allen erstatten
+refund-item-shipping = Nicht verschickte Bestellungen ohne weitere Artikel bekommen auch den Versand zurück.
+refund-item-restock-hint = Außer wenn verschickt oder abgeholt
+refund-item-waiting = Warten noch darauf
+refund-item-older = Ältere Bestellungen erstattest du auf der nächsten Seite
+refund-item-rest = Diese Bestellungen sind neu oder geändert und noch nicht erstattet.
+refund-item-none = Es ist nichts mehr zu erstatten.
+refund-item-done = Erstattungen veranlasst.
 
 ## The list of orders to ship
 
 shipping-more = Weitere Aktionen
-shipping-back = Zurück zum Versand
-shipping-select = Auswählen
 shipping-select-all =
     { $count ->
         [one] { $count } Bestellung auswählen
        *[other] Alle { $count } auswählen
     }
 shipping-ship-selected = Versenden
-shipping-country = Land
-shipping-tracking = Sendung
+shipping-selected-elsewhere = { $count } weitere auf anderen Seiten
+shipping-first-page = Erste Seite
 shipping-none = Nichts zu versenden
-shipping-none-note = Bezahlte Bestellungen, die zu versenden sind, erscheinen hier.
 shipping-none-selected = Wähle mindestens eine Bestellung aus.
 shipping-too-many = wähle höchstens { $count } Bestellungen auf einmal aus
 shipping-done =
@@ -221,8 +217,7 @@ shipping-bulk-title =
        *[other] { $count } Bestellungen versenden
     }
 shipping-numbers = Sendungsnummern (optional)
-shipping-numbers-hint = Scanne sie nacheinander oder füge eine Spalte mit Nummern in dieser Reihenfolge ein.
-shipping-bulk-note = Jeder Kunde wird benachrichtigt.
+shipping-bulk-note = Käufer erfahren es.
 shipping-bulk-submit = { $count } als versendet markieren
 shipping-left-out = Ausgelassen, weil zurückgestellt oder nicht mehr zu versenden: { $orders }
 shipping-none-left = Keine dieser Bestellungen ist zu versenden
@@ -241,7 +236,6 @@ shipping-wrong-carrier = Gib einen Versanddienst ein, in einer Zeile mit höchst
 shipping-wrong-number = Gib eine Sendungsnummer mit höchstens 200 Zeichen ein.
 shipping-wrong-link = Gib einen Link ein, der mit https:// beginnt und höchstens 200 Zeichen hat.
 shipping-mark = Als versendet markieren
-shipping-shipped-on = Versendet am { $date }
 shipping-add = Weitere Sendung hinzufügen
 shipping-add-title = Sendung hinzufügen
 shipping-edit = Bearbeiten
@@ -259,12 +253,8 @@ shipping-no-corrections = Diese Bestellung lässt sich nicht noch öfter korrigi
 shipping-slip = Packzettel
 shipping-slips = Packzettel
 shipping-all-slips = Alle Packzettel drucken
-shipping-slips-note =
-    { $count ->
-        [one] { $count } Packzettel, bereit zum Drucken.
-       *[other] { $count } Packzettel, bereit zum Drucken. Jeder bekommt eine eigene Seite.
-    }
 shipping-print = Drucken
+shipping-ship-printed = Diese Bestellungen verschicken
 shipping-slips-next = Nächste Packzettel
 shipping-slips-run = Bis zu 500 anzeigen
 

@@ -3,14 +3,11 @@
 swap-start = Umtauschen
 swap-title = Artikel umtauschen
 swap-for = Stattdessen gibt es
-swap-choose = Artikel wählen
-swap-sold-out = { $item } (ausverkauft)
-swap-moved = { $item } (in einem späteren Drop)
-swap-moved-note = Unverkaufte Stücke sind an <a href="/studio/drops/{ $drop }">einen späteren Drop</a> gegangen und stehen für einen Umtausch nicht zur Verfügung. Soll der Käufer eines davon bekommen, erstatte diesen Artikel, und lass ihn dort bestellen.
+swap-sold-out = Ausverkauft
+swap-free = Noch { $count }
 swap-units = Wie viele
 swap-units-needed = Gib an, wie viele du umtauschst.
-swap-restock = <bdi>{ $item }</bdi> wieder verkaufen
-swap-note = Der Betrag bleibt gleich, und der Käufer wird benachrichtigt.
+swap-note = Gleicher Betrag. Der Käufer erfährt es.
 swap-note-shipped = Tauschst du etwas um, das schon verschickt ist, kommt der neue Artikel auf deine Versandliste.
 swap-nothing = Kein anderer Artikel dieses Drops kostet dasselbe. Erstatte diesen, und lass den Käufer neu bestellen.
 swap-done = Der Artikel wurde umgetauscht.

@@ -10,7 +10,6 @@ sales-status-partly-shipped = Partly shipped
 sales-done-partly-shipped = Shipment saved. The rest of the order is still to ship.
 shipping-some-items = Ship only some of the items
 shipping-units = In this parcel
-shipping-units-hint = The rest stays on your list to ship.
 shipping-units-open = { $count } to ship
 shipping-wrong-units = Enter how many of each item are in this parcel: at least one in all, and no more than are still to ship.
 shipping-number-used = An earlier parcel of this order has this tracking number.

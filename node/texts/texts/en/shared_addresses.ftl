@@ -1,7 +1,7 @@
 ## Orders to the same address
 
 shared-title = Orders to the same address
-shared-note = These paid orders have the same postal code, street and house number. That can be one person with several accounts, but also a family, neighbors or a pickup point. Check before you refund.
+shared-note = One person with several accounts, or a family or neighbors? Check before you refund.
 shared-group =
     { $accounts ->
         [one] { $orders } orders from one account
@@ -14,14 +14,8 @@ shared-review = Refund selected orders…
 shared-ship = Mark all as shipped…
 shared-the-selection = The selection
 shared-none = No shared addresses found
-shared-none-note = No order that is waiting to be shipped matches the address of another one.
-shared-confirm-title = Refund and restock
-shared-confirm-units = Items restocked
-shared-confirm-amount = Refund, including shipping
-shared-confirm-note = These orders are refunded in full. This can’t be undone.
-shared-confirm = Refund { $amount }
-shared-back = Back
-shared-refunding = Refunds of { $amount } have been started. Items are restocked as each refund is completed.
+shared-confirm-title = Refund in full
+shared-refunding = Refunds of { $amount } have been started.
 shared-skipped = Skipped orders
 
 ## Errors of the API

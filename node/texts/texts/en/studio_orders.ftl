@@ -5,8 +5,8 @@
 sales-export = Export
 sales-search = Search
 sales-search-label = Search orders
-sales-search-hint = Name, email, order or tracking number
-sales-filters = Filter by drop or date
+sales-search-hint = Name, item or number
+sales-filters = Filter
 sales-drop = Drop
 sales-all-drops = All drops
 sales-from = From (receipt date)
@@ -22,24 +22,21 @@ sales-tab-refunded = Refunded
 sales-tab-disputed = Disputed
 sales-tab-withdrawn = Withdrawn
 sales-tab-unpaid = Unpaid
-sales-column-order = Order
-sales-column-date = Date
 sales-column-status = Status
 sales-buyer = Customer
 sales-items = Items
 sales-none = No orders yet
-sales-none-note = Orders appear here as soon as they are paid.
 sales-none-found = No orders found
-sales-none-found-note = Try only the first name, the last name, the email address or the order number.
 sales-none-so-far = None among these orders. Older ones are on the next page.
 sales-no-unpaid = No unpaid orders
-sales-no-unpaid-note = Orders are listed here while their items are reserved for checkout.
 sales-more-unpaid = There may be more. Choose a drop to see all of its unpaid orders.
 sales-upgrading = The shop is being upgraded. Until then, orders are listed by drop and can’t be searched.
 sales-recent = Recent orders
 sales-view-all = View all orders
 sales-view-unpaid = View unpaid orders
 sales-view-drops = View drops
+sales-still-on-sale = Still on sale
+sales-sell-again = Can be sold again
 
 ## The status of an order
 
@@ -85,7 +82,6 @@ sales-mail-subject = Your order { $reference }
 sales-buyer-no-email = The customer’s email address is not available.
 sales-email-after-refund = A full refund hides the customer’s email address.
 sales-buyer-unpaid = Contact details are shown for paid orders only.
-sales-address = Shipping address
 sales-address-deleted = The address is no longer stored.
 sales-address-edit = Edit address
 sales-address-note = The customer is notified of the change. The country can’t be changed, and the state only to one with the same shipping cost and tax.
@@ -135,7 +131,6 @@ sales-refund-record = Record as paid another way
 sales-refund-mail-subject = A refund failed (order { $reference })
 sales-refund-mail-open = Open the order
 sales-timeline = Timeline
-sales-details = Details
 sales-id = Order ID:
 sales-event-placed = Order placed
 sales-event-confirmed = Order confirmed
@@ -160,7 +155,7 @@ refund-all-up-to = Everything (up to { $amount })
 refund-units-hint = { $amount } each, up to { $count }
 refund-shipping = Refund shipping ({ $amount })
 refund-amount = Amount in { $currency }
-refund-amount-hint = Up to { $amount }. Leave it empty to refund the price of the items, or enter 0 to remove them without money.
+refund-amount-hint = Instead of the items’ price: 0 to { $amount }
 refund-review = Review refund
 refund-no-choice = Choose what to refund.
 refund-no-items = Choose at least one item or shipping, or enter an amount.
@@ -182,34 +177,31 @@ refund-confirm-title = Refund { $amount }?
 refund-of-which-shipping = Shipping included
 refund-total = Refund total
 refund-remaining = Still paid after this refund
-refund-restock =
-    { $count ->
-        [one] Restock { $count } item
-       *[other] Restock { $count } items
-    }
-refund-restock-hint = Restocked items can be bought again while the drop is on sale. Anybody on their waitlist is offered them first.
-refund-no-restock = Some or all of these items have been shipped, so they are not restocked. If they come back, add them to the stock of a drop that has not ended, or to a new one.
-refund-confirm-note = The money goes back to the customer’s original payment method.
-refund-not-shipped = The order is removed from your orders to ship.
+refund-no-restock = What has left you is not restocked. If it comes back, add it on your Shelf.
 refund-final = This can’t be undone.
 refund-confirm = Refund { $amount }
 refund-change = Change
+refund-item = Refund for all
+refund-item-shipping = Unshipped orders with nothing else also get their shipping back.
+refund-item-restock-hint = Unless shipped or collected
+refund-item-waiting = Still waiting for it
+refund-item-older = Older orders are refunded on the next page
+refund-item-rest = These orders are new or have changed, and are not refunded yet.
+refund-item-none = Nothing is left to refund.
+refund-item-done = Refunds started.
 
 ## The list of orders to ship
 
 shipping-more = More actions
-shipping-back = Back to shipping
-shipping-select = Select
 shipping-select-all =
     { $count ->
         [one] Select { $count } order
        *[other] Select all { $count }
     }
 shipping-ship-selected = Ship selected
-shipping-country = Country
-shipping-tracking = Tracking
+shipping-selected-elsewhere = { $count } more on other pages
+shipping-first-page = First page
 shipping-none = Nothing to ship
-shipping-none-note = Paid orders that need shipping appear here.
 shipping-none-selected = Select at least one order.
 shipping-too-many = select at most { $count } orders at a time
 shipping-done =
@@ -226,8 +218,7 @@ shipping-bulk-title =
        *[other] Ship { $count } orders
     }
 shipping-numbers = Tracking numbers (optional)
-shipping-numbers-hint = Scan them one after another, or paste a column of numbers in this order.
-shipping-bulk-note = Each customer is notified.
+shipping-bulk-note = Buyers are told.
 shipping-bulk-submit =
     { $count ->
         [one] Mark { $count } order as shipped
@@ -250,7 +241,6 @@ shipping-wrong-carrier = Enter a carrier, in one line of up to 200 characters.
 shipping-wrong-number = Enter one tracking number of up to 200 characters.
 shipping-wrong-link = Enter a link that starts with https:// and has up to 200 characters.
 shipping-mark = Mark as shipped
-shipping-shipped-on = Shipped on { $date }
 shipping-add = Add another shipment
 shipping-add-title = Add shipment
 shipping-edit = Edit
@@ -268,12 +258,8 @@ shipping-no-corrections = This order has reached its limit of corrections.
 shipping-slip = Packing slip
 shipping-slips = Packing slips
 shipping-all-slips = Print all packing slips
-shipping-slips-note =
-    { $count ->
-        [one] { $count } slip, ready to print.
-       *[other] { $count } slips, ready to print. Each gets its own page.
-    }
 shipping-print = Print
+shipping-ship-printed = Ship these orders
 shipping-slips-next = Next slips
 shipping-slips-run = Show up to 500
 

@@ -3,14 +3,11 @@
 swap-start = Swap
 swap-title = Swap an item
 swap-for = The buyer gets instead
-swap-choose = Choose an item
-swap-sold-out = { $item } (sold out)
-swap-moved = { $item } (moved to a later drop)
-swap-moved-note = Unsold units have moved to <a href="/studio/drops/{ $drop }">a later drop</a>, and a swap cannot take them from there. To give the buyer one of them, refund this item and let them order there.
+swap-sold-out = Sold out
+swap-free = { $count } left
 swap-units = How many
 swap-units-needed = Enter how many to swap.
-swap-restock = Put <bdi>{ $item }</bdi> back on sale
-swap-note = The total stays the same, and the buyer is told.
+swap-note = Same total. The buyer is told.
 swap-note-shipped = If you swap something that you have shipped, the new item goes on your list to ship.
 swap-nothing = No other item of this drop has the same price. Refund this one, and let the buyer order again.
 swap-done = The item was swapped.

@@ -10,7 +10,6 @@ sales-status-partly-shipped = Enviado en parte
 sales-done-partly-shipped = Envío guardado. El resto del pedido sigue por enviar.
 shipping-some-items = Enviar solo algunos artículos
 shipping-units = En este paquete
-shipping-units-hint = El resto sigue en tus pedidos por enviar.
 shipping-units-open = { $count } por enviar
 shipping-wrong-units = Indica cuántas unidades de cada artículo van en este paquete: al menos una en total, y no más de las que quedan por enviar.
 shipping-number-used = Un paquete anterior de este pedido ya tiene este número de seguimiento.

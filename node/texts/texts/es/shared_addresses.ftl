@@ -1,7 +1,7 @@
 ## Orders to the same address
 
 shared-title = Pedidos a la misma dirección
-shared-note = Estos pedidos pagados tienen el mismo código postal, calle y número. Puede ser una persona con varias cuentas, pero también una familia, vecinos o un punto de recogida. Compruébalo antes de reembolsar.
+shared-note = ¿Una persona con varias cuentas, o una familia o vecinos? Compruébalo antes de reembolsar.
 shared-group =
     { $accounts ->
         [one] { $orders } pedidos de una cuenta
@@ -14,14 +14,8 @@ shared-review = Reembolsar los seleccionados…
 shared-ship = Marcar todos como enviados…
 shared-the-selection = La selección
 shared-none = No se han encontrado direcciones compartidas
-shared-none-note = Ningún pedido pendiente de envío coincide con la dirección de otro.
-shared-confirm-title = Reembolsar y reponer
-shared-confirm-units = Unidades repuestas
-shared-confirm-amount = Reembolso, envío incluido
-shared-confirm-note = Estos pedidos se reembolsan por completo. No se puede deshacer.
-shared-confirm = Reembolsar { $amount }
-shared-back = Volver
-shared-refunding = Se han iniciado reembolsos por { $amount }. Las unidades se reponen al completarse cada reembolso.
+shared-confirm-title = Reembolsar por completo
+shared-refunding = Se han iniciado reembolsos por { $amount }.
 shared-skipped = Pedidos omitidos
 
 ## Errors of the API

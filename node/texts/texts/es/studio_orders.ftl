@@ -5,8 +5,8 @@
 sales-export = Exportar
 sales-search = Buscar
 sales-search-label = Buscar pedidos
-sales-search-hint = Nombre, correo, n.º de pedido o de seguimiento
-sales-filters = Filtrar por drop o fecha
+sales-search-hint = Nombre, artículo, número
+sales-filters = Filtrar
 # As in English
 sales-drop = Drop
 sales-all-drops = Todos los drops
@@ -23,24 +23,21 @@ sales-tab-refunded = Reembolsados
 sales-tab-disputed = Reclamados
 sales-tab-withdrawn = Desistidos
 sales-tab-unpaid = Sin pagar
-sales-column-order = Pedido
-sales-column-date = Fecha
 sales-column-status = Estado
 sales-buyer = Cliente
 sales-items = Artículos
 sales-none = Aún no hay pedidos
-sales-none-note = Los pedidos aparecen aquí en cuanto se pagan.
 sales-none-found = No se han encontrado pedidos
-sales-none-found-note = Prueba solo con el nombre, el apellido, el correo o el número de pedido.
 sales-none-so-far = Ninguno entre estos pedidos. Los anteriores están en la página siguiente.
 sales-no-unpaid = No hay pedidos sin pagar
-sales-no-unpaid-note = Los pedidos aparecen aquí mientras sus artículos están reservados para el pago.
 sales-more-unpaid = Puede haber más. Elige un drop para ver todos sus pedidos sin pagar.
 sales-upgrading = La tienda se está actualizando. Mientras tanto, los pedidos se muestran por drop y sin búsqueda.
 sales-recent = Pedidos recientes
 sales-view-all = Ver todos los pedidos
 sales-view-unpaid = Ver pedidos sin pagar
 sales-view-drops = Ver drops
+sales-still-on-sale = Aún a la venta
+sales-sell-again = Se puede volver a vender
 
 ## The status of an order
 
@@ -91,7 +88,6 @@ sales-mail-subject = Tu pedido { $reference }
 sales-buyer-no-email = El correo electrónico del cliente no está disponible.
 sales-email-after-refund = Un reembolso completo oculta el correo electrónico del cliente.
 sales-buyer-unpaid = Los datos de contacto solo se muestran en los pedidos pagados.
-sales-address = Dirección de envío
 sales-address-deleted = La dirección ya no está guardada.
 sales-address-edit = Editar dirección
 sales-address-note = Se avisa al cliente del cambio. El país no se puede cambiar, y el estado solo por otro con los mismos gastos de envío e impuestos.
@@ -141,7 +137,6 @@ sales-refund-record = Registrar como pagado de otra forma
 sales-refund-mail-subject = Un reembolso ha fallado (pedido { $reference })
 sales-refund-mail-open = Abrir el pedido
 sales-timeline = Historial
-sales-details = Detalles
 sales-id = ID del pedido:
 sales-event-placed = Pedido realizado
 sales-event-confirmed = Pedido confirmado
@@ -166,7 +161,7 @@ refund-all-up-to = Todo (hasta { $amount })
 refund-units-hint = { $amount } por unidad, hasta { $count }
 refund-shipping = Reembolsar el envío ({ $amount })
 refund-amount = Importe en { $currency }
-refund-amount-hint = Hasta { $amount }. Déjalo vacío para reembolsar el precio de los artículos, o escribe 0 para quitarlos sin devolver dinero.
+refund-amount-hint = En vez del precio de los artículos: de 0 a { $amount }
 refund-review = Revisar reembolso
 refund-no-choice = Elige qué reembolsar.
 refund-no-items = Elige al menos un artículo o el envío, o escribe un importe.
@@ -188,34 +183,31 @@ refund-confirm-title = ¿Reembolsar { $amount }?
 refund-of-which-shipping = Envío incluido
 refund-total = Total del reembolso
 refund-remaining = Queda pagado tras el reembolso
-refund-restock =
-    { $count ->
-        [one] Reponer { $count } unidad
-       *[other] Reponer { $count } unidades
-    }
-refund-restock-hint = Las unidades repuestas se pueden volver a comprar mientras el drop esté a la venta. Se ofrecen primero a quien esté en su lista de espera.
-refund-no-restock = Este reembolso incluye artículos enviados, así que no se repone nada. Si te los devuelven, añádelos a un drop que no haya terminado o a uno nuevo.
-refund-confirm-note = El dinero vuelve al método de pago original del cliente.
-refund-not-shipped = El pedido deja de estar entre los pedidos por enviar.
+refund-no-restock = Lo que ya salió no se repone. Si vuelve, añádelo a tu estante.
 refund-final = No se puede deshacer.
 refund-confirm = Reembolsar { $amount }
 refund-change = Cambiar
+refund-item = Reembolsar a todos
+refund-item-shipping = Los pedidos sin enviar y sin otros artículos recuperan también el envío.
+refund-item-restock-hint = Salvo si se envió o recogió
+refund-item-waiting = Aún lo esperan
+refund-item-older = Los pedidos anteriores se reembolsan en la página siguiente
+refund-item-rest = Estos pedidos son nuevos o han cambiado, y aún no se han reembolsado.
+refund-item-none = No queda nada que reembolsar.
+refund-item-done = Reembolsos iniciados.
 
 ## The list of orders to ship
 
 shipping-more = Más acciones
-shipping-back = Volver a envíos
-shipping-select = Seleccionar
 shipping-select-all =
     { $count ->
         [one] Seleccionar { $count } pedido
        *[other] Seleccionar los { $count }
     }
 shipping-ship-selected = Enviar
-shipping-country = País
-shipping-tracking = Seguimiento
+shipping-selected-elsewhere = { $count } más en otras páginas
+shipping-first-page = Primera página
 shipping-none = Nada por enviar
-shipping-none-note = Aquí aparecen los pedidos pagados que hay que enviar.
 shipping-none-selected = Selecciona al menos un pedido.
 shipping-too-many = selecciona { $count } pedidos como máximo cada vez
 shipping-done =
@@ -232,8 +224,7 @@ shipping-bulk-title =
        *[other] Enviar { $count } pedidos
     }
 shipping-numbers = Números de seguimiento (opcional)
-shipping-numbers-hint = Escanéalos uno tras otro o pega una columna de números en este orden.
-shipping-bulk-note = Se avisa a cada cliente.
+shipping-bulk-note = Se les avisa.
 shipping-bulk-submit =
     { $count ->
         [one] Marcar { $count } como enviado
@@ -256,7 +247,6 @@ shipping-wrong-carrier = Escribe un transportista, en una línea de hasta 200 ca
 shipping-wrong-number = Escribe un solo número de seguimiento de hasta 200 caracteres.
 shipping-wrong-link = Escribe un enlace que empiece por https:// y tenga hasta 200 caracteres.
 shipping-mark = Marcar como enviado
-shipping-shipped-on = Enviado el { $date }
 shipping-add = Añadir otro envío
 shipping-add-title = Añadir envío
 shipping-edit = Editar
@@ -274,12 +264,8 @@ shipping-no-corrections = Este pedido ha alcanzado su límite de correcciones.
 shipping-slip = Albarán
 shipping-slips = Albaranes
 shipping-all-slips = Imprimir todos los albaranes
-shipping-slips-note =
-    { $count ->
-        [one] { $count } albarán listo para imprimir.
-       *[other] { $count } albaranes listos para imprimir. Cada uno sale en su propia página.
-    }
 shipping-print = Imprimir
+shipping-ship-printed = Enviar estos pedidos
 shipping-slips-next = Albaranes siguientes
 shipping-slips-run = Mostrar hasta 500
 

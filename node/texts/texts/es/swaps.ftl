@@ -3,14 +3,11 @@
 swap-start = Cambiar
 swap-title = Cambiar un artículo
 swap-for = El comprador recibe a cambio
-swap-choose = Elige un artículo
-swap-sold-out = { $item } (agotado)
-swap-moved = { $item } (en un drop posterior)
-swap-moved-note = Las unidades sin vender han pasado a <a href="/studio/drops/{ $drop }">un drop posterior</a> y no sirven para un cambio. Para que el comprador reciba una, reembolsa este artículo y deja que pida allí.
+swap-sold-out = Agotado
+swap-free = Disponibles: { $count }
 swap-units = Cuántos
 swap-units-needed = Indica cuántos quieres cambiar.
-swap-restock = Volver a poner <bdi>{ $item }</bdi> a la venta
-swap-note = El total no cambia, y se avisa al comprador.
+swap-note = Mismo total. Se avisa al comprador.
 swap-note-shipped = Si cambias algo que ya has enviado, el artículo nuevo pasa a tu lista de envíos.
 swap-nothing = Ningún otro artículo de este drop tiene el mismo precio. Reembolsa este y deja que el comprador vuelva a pedir.
 swap-done = El artículo se ha cambiado.

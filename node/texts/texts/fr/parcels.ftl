@@ -10,7 +10,6 @@ sales-status-partly-shipped = Expédiée en partie
 sales-done-partly-shipped = Envoi enregistré. Le reste de la commande est encore à expédier.
 shipping-some-items = N'expédier qu'une partie des articles
 shipping-units = Dans ce colis
-shipping-units-hint = Le reste demeure dans vos commandes à expédier.
 shipping-units-open = { $count } à expédier
 shipping-wrong-units = Indiquez la quantité de chaque article dans ce colis : au moins une unité en tout, et pas plus qu'il n'en reste à expédier.
 shipping-number-used = Un colis précédent de cette commande a déjà ce numéro de suivi.

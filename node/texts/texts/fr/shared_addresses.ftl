@@ -1,7 +1,7 @@
 ## Orders to the same address
 
 shared-title = Commandes à la même adresse
-shared-note = Ces commandes payées ont le même code postal, la même rue et le même numéro. Il peut s’agir d’une personne avec plusieurs comptes, mais aussi d’une famille, de voisins ou d’un point relais. Vérifiez avant de rembourser.
+shared-note = Une personne avec plusieurs comptes, ou une famille, des voisins ? Vérifiez avant de rembourser.
 shared-group =
     { $accounts ->
         [one] { $orders } commandes d’un seul compte
@@ -14,14 +14,8 @@ shared-review = Rembourser la sélection…
 shared-ship = Tout marquer comme expédié…
 shared-the-selection = La sélection
 shared-none = Aucune adresse partagée trouvée
-shared-none-note = Aucune commande à expédier ne correspond à l’adresse d’une autre.
-shared-confirm-title = Rembourser et remettre en stock
-shared-confirm-units = Unités remises en stock
-shared-confirm-amount = Remboursement, livraison incluse
-shared-confirm-note = Ces commandes seront intégralement remboursées. Cette action est irréversible.
-shared-confirm = Rembourser { $amount }
-shared-back = Retour
-shared-refunding = Des remboursements de { $amount } ont été lancés. Les unités sont remises en stock dès que chaque remboursement est effectué.
+shared-confirm-title = Rembourser en totalité
+shared-refunding = Des remboursements de { $amount } ont été lancés.
 shared-skipped = Commandes ignorées
 
 ## Errors of the API

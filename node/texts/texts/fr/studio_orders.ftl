@@ -5,8 +5,8 @@
 sales-export = Exporter
 sales-search = Rechercher
 sales-search-label = Rechercher des commandes
-sales-search-hint = Nom, e-mail, n° de commande ou de suivi
-sales-filters = Filtrer par drop ou par date
+sales-search-hint = Nom, article, numéro
+sales-filters = Filtrer
 # As in English
 sales-drop = Drop
 sales-all-drops = Tous les drops
@@ -23,25 +23,22 @@ sales-tab-refunded = Remboursées
 sales-tab-disputed = Contestées
 sales-tab-withdrawn = Rétractations
 sales-tab-unpaid = Non payées
-sales-column-order = Commande
 # As in English
-sales-column-date = Date
 sales-column-status = Statut
 sales-buyer = Client
 sales-items = Articles
 sales-none = Pas encore de commandes
-sales-none-note = Les commandes apparaissent ici dès qu’elles sont payées.
 sales-none-found = Aucune commande trouvée
-sales-none-found-note = Essayez seulement le prénom, le nom, l’adresse e-mail ou le numéro de commande.
 sales-none-so-far = Aucune parmi ces commandes. Les plus anciennes sont à la page suivante.
 sales-no-unpaid = Aucune commande non payée
-sales-no-unpaid-note = Les commandes figurent ici tant que leurs articles sont réservés pour le paiement.
 sales-more-unpaid = Il peut y en avoir d’autres. Choisissez un drop pour voir toutes ses commandes non payées.
 sales-upgrading = La boutique est en cours de mise à jour. En attendant, les commandes sont listées par drop, sans recherche.
 sales-recent = Commandes récentes
 sales-view-all = Voir toutes les commandes
 sales-view-unpaid = Voir les commandes non payées
 sales-view-drops = Voir les drops
+sales-still-on-sale = Encore en vente
+sales-sell-again = Peut être remis en vente
 
 ## The status of an order
 
@@ -93,7 +90,6 @@ sales-mail-subject = Votre commande { $reference }
 sales-buyer-no-email = L’adresse e-mail du client n’est pas disponible.
 sales-email-after-refund = Un remboursement total masque l’adresse e-mail du client.
 sales-buyer-unpaid = Les coordonnées ne sont affichées que pour les commandes payées.
-sales-address = Adresse de livraison
 sales-address-deleted = L’adresse n’est plus conservée.
 sales-address-edit = Modifier l’adresse
 sales-address-note = Le client est informé de la modification. Le pays ne peut pas changer, et l’État seulement si les frais de port et la taxe restent les mêmes.
@@ -143,7 +139,6 @@ sales-refund-record = Enregistrer comme payé autrement
 sales-refund-mail-subject = Un remboursement a échoué (commande { $reference })
 sales-refund-mail-open = Ouvrir la commande
 sales-timeline = Historique
-sales-details = Détails
 sales-id = Identifiant de la commande :
 sales-event-placed = Commande passée
 sales-event-confirmed = Commande confirmée
@@ -168,7 +163,7 @@ refund-all-up-to = Tout (jusqu’à { $amount })
 refund-units-hint = { $amount } l’unité, jusqu’à { $count }
 refund-shipping = Rembourser la livraison ({ $amount })
 refund-amount = Montant en { $currency }
-refund-amount-hint = Jusqu’à { $amount }. Laissez vide pour rembourser le prix des articles, ou saisissez 0 pour les retirer sans remboursement.
+refund-amount-hint = Au lieu du prix des articles : de 0 à { $amount }
 refund-review = Vérifier le remboursement
 refund-no-choice = Choisissez ce qui est remboursé.
 refund-no-items = Choisissez au moins un article ou la livraison, ou saisissez un montant.
@@ -190,34 +185,31 @@ refund-confirm-title = Rembourser { $amount } ?
 refund-of-which-shipping = Livraison incluse
 refund-total = Total du remboursement
 refund-remaining = Reste payé après ce remboursement
-refund-restock =
-    { $count ->
-        [one] Remettre { $count } article en stock
-       *[other] Remettre { $count } articles en stock
-    }
-refund-restock-hint = Les articles remis en stock peuvent être rachetés tant que le drop est en vente. Ils sont d’abord proposés aux personnes sur leur liste d’attente.
-refund-no-restock = Ce remboursement comprend des articles expédiés : rien n’est remis en stock. S’ils vous reviennent, ajoutez-les à un drop qui n’est pas terminé ou à un nouveau drop.
-refund-confirm-note = L’argent est reversé sur le moyen de paiement d’origine du client.
-refund-not-shipped = La commande est retirée de vos commandes à expédier.
+refund-no-restock = Ce qui est parti n’est pas remis en stock. En cas de retour, ajoutez-le sur votre étagère.
 refund-final = Cette action est irréversible.
 refund-confirm = Rembourser { $amount }
 refund-change = Modifier
+refund-item = Rembourser à tous
+refund-item-shipping = Les commandes non expédiées sans autre article récupèrent aussi leurs frais de port.
+refund-item-restock-hint = Sauf si expédié ou retiré
+refund-item-waiting = L’attendent encore
+refund-item-older = Les commandes plus anciennes se remboursent à la page suivante
+refund-item-rest = Ces commandes sont nouvelles ou modifiées, et pas encore remboursées.
+refund-item-none = Il ne reste rien à rembourser.
+refund-item-done = Remboursements lancés.
 
 ## The list of orders to ship
 
 shipping-more = Autres actions
-shipping-back = Retour aux expéditions
-shipping-select = Sélectionner
 shipping-select-all =
     { $count ->
         [one] Sélectionner { $count } commande
        *[other] Sélectionner les { $count }
     }
 shipping-ship-selected = Expédier
-shipping-country = Pays
-shipping-tracking = Suivi
+shipping-selected-elsewhere = { $count } de plus sur d’autres pages
+shipping-first-page = Première page
 shipping-none = Rien à expédier
-shipping-none-note = Les commandes payées à expédier apparaissent ici.
 shipping-none-selected = Sélectionnez au moins une commande.
 shipping-too-many = sélectionnez au plus { $count } commandes à la fois
 shipping-done =
@@ -234,8 +226,7 @@ shipping-bulk-title =
        *[other] Expédier { $count } commandes
     }
 shipping-numbers = Numéros de suivi (facultatif)
-shipping-numbers-hint = Scannez-les l’un après l’autre, ou collez une colonne de numéros dans cet ordre.
-shipping-bulk-note = Chaque client est informé.
+shipping-bulk-note = Clients prévenus.
 shipping-bulk-submit =
     { $count ->
         [one] Marquer { $count } comme expédiée
@@ -258,7 +249,6 @@ shipping-wrong-carrier = Saisissez un transporteur, sur une ligne de 200 caract�
 shipping-wrong-number = Saisissez un seul numéro de suivi, de 200 caractères au plus.
 shipping-wrong-link = Saisissez un lien qui commence par https://, de 200 caractères au plus.
 shipping-mark = Marquer comme expédiée
-shipping-shipped-on = Expédiée le { $date }
 shipping-add = Ajouter une expédition
 shipping-add-title = Ajouter une expédition
 shipping-edit = Modifier
@@ -276,12 +266,8 @@ shipping-no-corrections = Cette commande a atteint sa limite de corrections.
 shipping-slip = Bon de livraison
 shipping-slips = Bons de livraison
 shipping-all-slips = Imprimer tous les bons
-shipping-slips-note =
-    { $count ->
-        [one] { $count } bon prêt à imprimer.
-       *[other] { $count } bons prêts à imprimer. Chacun a sa propre page.
-    }
 shipping-print = Imprimer
+shipping-ship-printed = Expédier ces commandes
 shipping-slips-next = Bons suivants
 shipping-slips-run = Afficher jusqu’à 500
 

@@ -3,14 +3,11 @@
 swap-start = Échanger
 swap-title = Échanger un article
 swap-for = L'acheteur reçoit à la place
-swap-choose = Choisir un article
-swap-sold-out = { $item } (épuisé)
-swap-moved = { $item } (passé dans un drop ultérieur)
-swap-moved-note = Les invendus sont passés dans <a href="/studio/drops/{ $drop }">un drop ultérieur</a> et ne peuvent pas servir à un échange. Pour que l'acheteur en reçoive un, remboursez cet article et laissez-le commander là-bas.
+swap-sold-out = Épuisé
+swap-free = Encore { $count }
 swap-units = Combien
 swap-units-needed = Indiquez la quantité à échanger.
-swap-restock = Remettre <bdi>{ $item }</bdi> en vente
-swap-note = Le total reste le même, et l'acheteur est prévenu.
+swap-note = Même total. L’acheteur est prévenu.
 swap-note-shipped = Si vous échangez un article déjà expédié, le nouveau rejoint votre liste à expédier.
 swap-nothing = Aucun autre article de ce drop n'est au même prix. Remboursez celui-ci, et laissez l'acheteur commander à nouveau.
 swap-done = L'article a été échangé.

@@ -5,12 +5,13 @@ use livedrop_texts::{t, text};
 
 use crate::render::format;
 use crate::serving::request_context::RequestContext;
+use crate::studio::orders::item::FollowedItem;
+use crate::studio::orders::scope::Scope;
 use crate::views::product_lookup::ProductLookup;
 
 pub struct MessageView {
     pub message: CreatorMessage,
-    /// Whom it is for, with markup.
-    pub audience: String,
+    pub audience: AudienceView,
     pub ago: String,
     pub label: &'static str,
     pub tone: &'static str,
@@ -26,7 +27,7 @@ pub struct MessageView {
 }
 
 impl MessageView {
-    pub fn new(context: &RequestContext, message: CreatorMessage, drops: &ProductLookup) -> Self {
+    pub fn new(context: &RequestContext, message: CreatorMessage, audience: AudienceView) -> Self {
         let status = message.status.as_str();
         let has_started = message.recipients.is_some();
         let has_missed_some = message.emails.failed > 0 || message.left_out.is_some();
@@ -52,7 +53,7 @@ impl MessageView {
             _ => None,
         };
         MessageView {
-            audience: describe_audience(&message.to, drops),
+            audience,
             ago: format::ago(context.now(), &message.created_at),
             label: t(label),
             tone,
@@ -88,17 +89,46 @@ fn counts(context: &RequestContext, message: &CreatorMessage) -> Option<String> 
     Some(parts.iter().map(ToString::to_string).collect::<Vec<_>>().join(" · "))
 }
 
-/// Whom a message is for, with markup.
-pub fn describe_audience(to: &MessageAudience, drops: &ProductLookup) -> String {
-    // The time may come from the URL, and `near` does not escape it.
-    let pickup_at = to.pickup_at.as_deref().and_then(format::parse_time).map(|at| at.to_string());
-    let sentence = match (pickup_at, &to.drop_id) {
-        (Some(at), _) => match &to.place {
-            Some(place) => text("message-to-place").with("time", format::near(&at)).with("place", place),
-            None => text("message-to-pickup").with("time", format::near(&at)),
-        },
-        (None, Some(id)) => text("message-to-drop").with("product", drops.get(id).name),
-        (None, None) => text("message-to-followers"),
+/// Whom a message is for.
+pub struct AudienceView {
+    /// With markup.
+    pub sentence: String,
+    /// The thumbnail of what they have bought.
+    pub picture: Option<String>,
+}
+
+pub fn item_scope(to: &MessageAudience) -> Scope {
+    Scope {
+        drop: to.drop_id.clone().unwrap_or_default(),
+        sku: to.sku.clone().unwrap_or_default(),
+        product: to.product_id.clone().unwrap_or_default(),
+        ..Scope::default()
+    }
+}
+
+pub async fn describe_audience(context: &RequestContext, to: &MessageAudience, drops: &ProductLookup) -> AudienceView {
+    let buyers_of = |name: String, picture: Option<String>| AudienceView {
+        sentence: text("message-to-drop").with("product", name).html(),
+        picture,
     };
-    sentence.html()
+
+    let scope = item_scope(to);
+    match FollowedItem::load(context, &scope).await {
+        Ok(Some(item)) => return buyers_of(item.name, Some(item.picture)),
+        // An item that cannot be read any more must not hide the messages.
+        Err(_) => return buyers_of(to.sku.clone().unwrap_or_else(|| t("product-unknown").to_owned()), None),
+        Ok(None) => {}
+    }
+
+    if let Some(at) = &to.pickup_at {
+        let sentence = match &to.place {
+            Some(place) => text("message-to-place").with("place", place),
+            None => text("message-to-pickup"),
+        };
+        return AudienceView { sentence: sentence.with("time", context.clock().time(at)).html(), picture: None };
+    }
+    match to.drop_id.as_deref().map(|id| drops.get(id)) {
+        Some(drop) => buyers_of(drop.name, Some(drop.picture)),
+        None => AudienceView { sentence: text("message-to-followers").html(), picture: None },
+    }
 }

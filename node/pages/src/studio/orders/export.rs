@@ -4,15 +4,21 @@ use axum::extract::{Path, Query};
 use axum::response::Response;
 use livedrop_proto::rest::operations as op;
 
-use super::list::Filters;
+use super::list::ListParams;
+use super::scope::Scope;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::spreadsheet::{Spreadsheet, download};
 
 /// The paid orders that the list shows with the same filters.
-pub async fn filtered(context: RequestContext, Query(filters): Query<Filters>) -> Result<Response, PageError> {
+pub async fn filtered(
+    context: RequestContext,
+    Query(scope): Query<Scope>,
+    Query(params): Query<ListParams>,
+) -> Result<Response, PageError> {
     context.require_creator()?;
-    let csv = context.api().request(op::ExportSales::new().with_query(filters.to_query())).stream().await?;
+    let csv =
+        context.api().request(op::ExportSales::new().with_query(scope.to_query(params.filter()))).stream().await?;
     download(csv, &format!("orders-{}", context.now().strftime("%Y-%m-%d")), Spreadsheet::default())
 }
 

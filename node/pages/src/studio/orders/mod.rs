@@ -4,6 +4,8 @@ mod address;
 mod cancel;
 pub mod drop_picker;
 mod export;
+pub mod item;
+mod item_refund;
 pub mod list;
 pub mod order;
 mod outside_refund;
@@ -12,9 +14,11 @@ pub mod recent;
 mod refund;
 mod refund_form;
 pub mod row;
+pub mod scope;
 mod show;
 mod status;
 mod swap;
+mod tabs;
 mod timeline;
 mod unpaid;
 
@@ -24,6 +28,7 @@ pub fn routes() -> Routes {
     Routes::new()
         .route("/studio/orders", get(list::show))
         .route("/studio/orders/export", get(export::filtered))
+        .route("/studio/orders/refund", get(item_refund::show).post(item_refund::submit))
         .route("/studio/orders/{id}", get(show::show))
         .route("/studio/orders/{id}/address", get(address::show).post(address::save))
         .route("/studio/orders/{id}/swap", get(swap::show).post(swap::submit))

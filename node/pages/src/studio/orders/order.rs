@@ -57,6 +57,16 @@ impl SellerOrder {
         text("sales-order-title").with("reference", &self.sale.reference).to_string()
     }
 
+    /// The buyer's name, or else the title.
+    pub fn buyer_or_title(&self) -> String {
+        self.sale.buyer_label().map_or_else(|| self.title(), str::to_owned)
+    }
+
+    /// The page with all orders of a line's item.
+    pub fn item_url(&self, line: &OrderLine) -> String {
+        super::query::url("/studio/orders", &[("drop", &self.sale.drop_id), ("sku", &line.sku)])
+    }
+
     pub fn is_paid(&self) -> bool {
         is_paid(self.sale.status)
     }

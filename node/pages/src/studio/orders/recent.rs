@@ -15,7 +15,7 @@ use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 
-const ROWS: u32 = 10;
+const ROWS: u32 = 6;
 
 #[derive(Template)]
 #[template(path = "studio/orders/recent.html")]
@@ -42,7 +42,7 @@ impl RecentOrders {
         };
         let has_unpaid = held_units(context, drop).await? > 0;
         Ok(RecentOrders {
-            rows: rows(context, &sales),
+            rows: OrderRow::all(context, &sales).await,
             all_url: url("/studio/orders", &[("drop", &drop.id)]),
             unpaid_url: has_unpaid.then(|| url("/studio/orders", &[("status", "unpaid"), ("drop", &drop.id)])),
             is_upgrading: false,
@@ -53,7 +53,7 @@ impl RecentOrders {
         let sales = newest(context, SalesQuery::default()).await?;
         Ok(RecentOrders {
             is_upgrading: sales.is_none(),
-            rows: rows(context, &sales.unwrap_or_default()),
+            rows: OrderRow::all(context, &sales.unwrap_or_default()).await,
             all_url: "/studio/orders".to_owned(),
             unpaid_url: None,
         })
@@ -67,10 +67,6 @@ impl RecentOrders {
 async fn newest(context: &RequestContext, query: SalesQuery) -> Result<Option<Vec<Sale>>, PageError> {
     let list = op::ListSales::new().with_query(ListPage::first(ROWS)).with_extra_query(query);
     Ok(unless_upgrading(context.api().get(list).await)?.map(|list| list.items))
-}
-
-fn rows(context: &RequestContext, sales: &[Sale]) -> Vec<OrderRow> {
-    sales.iter().map(|sale| OrderRow::new(sale, context.current_time())).collect()
 }
 
 /// The parameters of a drop's page from when it listed all orders. Bookmarks and sent mails have them.

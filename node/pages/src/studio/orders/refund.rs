@@ -12,7 +12,7 @@ use super::order::SellerOrder;
 use super::refund_form::{Choice, RefundForm, Refusal};
 use super::row::{Item, items, items_left, product_with_variant};
 use crate::forms::form::{UploadForm, field_error_text};
-use crate::orders::lines::distinct_names;
+use crate::orders::lines::{Pictures, distinct_names};
 use crate::render::format;
 use crate::render::html::{self, HtmlText};
 use crate::render::layout::{Frame, Page};
@@ -38,13 +38,14 @@ struct RefundPage {
     order: SellerOrder,
     typed: RefundForm,
     refusal: Refusal,
-    items: Vec<Item>,
+    pictures: Pictures,
 }
 
 /// The field for the units of a line.
 struct LineField<'a> {
     id: String,
-    label: HtmlText,
+    name: String,
+    picture: String,
     hint: String,
     typed: &'a str,
     error: Option<&'a str>,
@@ -75,7 +76,8 @@ impl RefundPage {
             }
             fields.push(LineField {
                 id: if position == 0 { "units".to_owned() } else { format!("units-{position}") },
-                label: html::t("refund-units-of").with("item", product_with_variant(&product, &variant)),
+                name: product_with_variant(&product, &variant),
+                picture: self.pictures.thumbnail(&self.order.sale.drop_id, &line.sku),
                 hint,
                 typed: self.typed.units.get(position).map_or("", String::as_str),
                 error: self.refusal.at_line(position),
@@ -108,6 +110,7 @@ struct ReviewPage {
     typed: RefundForm,
     quote: RefundQuote,
     amount: String,
+    pictures: Pictures,
     /// The units that are refunded, and what remains of the order.
     items: Vec<Item>,
     remaining: String,
@@ -138,11 +141,9 @@ impl ReviewPage {
         let has_no_share =
             !self.typed.shipping_share.is_empty() && self.typed.what == "part" && quote.shipping.amount == 0;
         let notes = [
-            (quote.amount.amount > 0, "refund-confirm-note"),
             (quote.amount.amount == 0, "refund-no-money"),
             (has_no_share && quote.kept_shipping.is_none(), "refund-no-share"),
             (quote.kept_shipping.is_some(), "refund-kept-shipping-note"),
-            (quote.units == order.units_left() && order.is_unshipped(), "refund-not-shipped"),
             (quote.units < order.units_left() && order.units_to_deliver() > quote.units, "refund-rest-owed"),
             (quote.is_full && order.sale.buyer_email.is_some(), "sales-email-after-refund"),
             (true, "refund-final"),
@@ -159,18 +160,18 @@ pub async fn show(
     let order = SellerOrder::load(&context, &id).await?;
     let mut typed = RefundForm::new(&fields)?;
     typed.suggest(&order);
-    render_form(&context, StatusCode::OK, order, typed, Refusal::default())
+    render_form(&context, StatusCode::OK, order, typed, Refusal::default()).await
 }
 
-fn render_form(
+async fn render_form(
     context: &RequestContext,
     status: StatusCode,
     order: SellerOrder,
     typed: RefundForm,
     refusal: Refusal,
 ) -> Result<Page, PageError> {
-    let items = items(&order.sale.lines, order.sale.lines.iter().map(|line| line.quantity));
-    Page::render_with_status(status, &RefundPage { frame: context.frame(), order, typed, refusal, items })
+    let pictures = Pictures::load(context, [order.sale.drop_id.as_str()].into()).await;
+    Page::render_with_status(status, &RefundPage { frame: context.frame(), order, typed, refusal, pictures })
 }
 
 /// Shows the sum, and changes nothing.
@@ -183,11 +184,11 @@ pub async fn review(
     let typed = RefundForm::new(&fields)?;
     // The back button leads here after a refund, and must not offer the same one again.
     if !order.can_refund() || typed.is_outdated(&order) {
-        return render_form(&context, StatusCode::CONFLICT, order, typed, Refusal::new("", t("refund-changed")));
+        return render_form(&context, StatusCode::CONFLICT, order, typed, Refusal::new("", t("refund-changed"))).await;
     }
     let choice = match typed.choice(&order.sale.amount.currency).and_then(|choice| choice.check(&order)) {
         Ok(choice) => choice,
-        Err(refusal) => return render_form(&context, StatusCode::UNPROCESSABLE_ENTITY, order, typed, refusal),
+        Err(refusal) => return render_form(&context, StatusCode::UNPROCESSABLE_ENTITY, order, typed, refusal).await,
     };
     let quote = match order.is_sale {
         true => context.api().get(op::QuoteRefund::new(&id).with_query(choice.to_query(&order))).await,
@@ -197,7 +198,10 @@ pub async fn review(
         Ok(quote) => quote,
         Err(error) => return render_refusal(&context, &id, typed, error).await,
     };
+
+    let pictures = Pictures::load(&context, [order.sale.drop_id.as_str()].into()).await;
     Page::render(&ReviewPage {
+        pictures,
         frame: context.frame(),
         amount: format::money(&quote.amount),
         items: match choice.units(&order) {
@@ -229,13 +233,15 @@ pub async fn submit(context: RequestContext, Path(id): Path<String>, form: Uploa
     let typed = RefundForm::new(&form.fields)?;
     // Without money, the API cannot tell that another window has removed the same units already.
     if typed.total == Some(0) && order.can_refund() && typed.is_outdated(&order) {
-        return render_form(&context, StatusCode::CONFLICT, order, typed, Refusal::new("", t("refund-changed")));
+        return render_form(&context, StatusCode::CONFLICT, order, typed, Refusal::new("", t("refund-changed"))).await;
     }
     let sent = match typed.seen {
         Some(seen) => {
             let choice = match typed.choice(&order.sale.amount.currency) {
                 Ok(choice) => choice,
-                Err(refusal) => return render_form(&context, StatusCode::UNPROCESSABLE_ENTITY, order, typed, refusal),
+                Err(refusal) => {
+                    return render_form(&context, StatusCode::UNPROCESSABLE_ENTITY, order, typed, refusal).await;
+                }
             };
             let (api, restock) = (context.api(), !typed.restock.is_empty());
             let call = match order.is_sale {
@@ -274,7 +280,7 @@ async fn render_refusal(
         Some("amount") if !typed.amount.is_empty() => Refusal::new("amount", field_error_text(&problem, &LABELS)),
         Some(_) => Refusal::new("", field_error_text(&problem, &LABELS)),
     };
-    render_form(context, status, SellerOrder::load(context, id).await?, typed, refusal)
+    render_form(context, status, SellerOrder::load(context, id).await?, typed, refusal).await
 }
 
 /// The form that a drop's page had for each order.

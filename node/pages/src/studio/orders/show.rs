@@ -170,7 +170,7 @@ fn subtotal(order: &SellerOrder) -> u64 {
     order.sale.lines.iter().map(|line| line.amount().amount).sum()
 }
 
-/// The lines below the items. Down to the net amount they add up as in the earnings and exports.
+/// The lines below the total. Down to the net amount they add up as in the earnings and exports.
 fn sums(order: &SellerOrder) -> Vec<Sum> {
     let (sale, totals) = (&order.sale, &order.sale.totals);
     let line = |label: &str, amount: i128, is_total| {
@@ -178,14 +178,13 @@ fn sums(order: &SellerOrder) -> Vec<Sum> {
         let money = order.money(u64::try_from(amount.unsigned_abs()).unwrap_or(u64::MAX));
         Sum { label: label.to_owned(), amount: format!("{sign}{}", format::money(&money)), is_total }
     };
-    let mut sums = Vec::new();
+    let mut sums = vec![line(t("sales-items"), subtotal(order).into(), false)];
     let added_tax = sale.added_tax.as_ref().map_or(0, |tax| tax.amount.amount);
     if sale.country.is_some() {
         let postage = sale.amount.amount.saturating_sub(subtotal(order) + added_tax);
         sums.push(line(t("sales-sum-shipping"), postage.into(), false));
     }
     sums.extend(sale.added_tax.iter().map(|tax| line(&crate::views::tax::label(tax), added_tax.into(), false)));
-    sums.push(line(t("sales-sum-total"), sale.amount.amount.into(), true));
     let deductions =
         [("sales-sum-refunded", totals.refunds), ("sales-sum-dispute", totals.disputes), ("sales-sum-fee", totals.fee)];
     let deductions: Vec<_> = deductions.into_iter().filter(|(_, amount)| *amount != 0).collect();

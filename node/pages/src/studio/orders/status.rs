@@ -18,6 +18,11 @@ impl Badge {
         Badge { label: t(id), tone }
     }
 
+    /// Nearly every order is paid, so lists do not say it.
+    pub fn is_notable(&self) -> bool {
+        self.label != t("sales-status-paid")
+    }
+
     fn test_payment() -> Self {
         Badge::new("sales-status-test", "bad")
     }

@@ -3,16 +3,18 @@
 use askama::Template;
 use axum::extract::{Path, Query};
 use http::StatusCode;
-use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::shelf::{ShelfQuery, Shelves};
 use livedrop_proto::rest::swaps::NewSwap;
 use serde::Deserialize;
 
+use super::item::item_name;
 use super::order::SellerOrder;
 use super::row::product_with_variant;
 use crate::forms::form::Form;
+use crate::orders::lines::Pictures;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -26,8 +28,7 @@ struct SwapPage {
     line: OrderLine,
     name: String,
     choices: Vec<Choice>,
-    /// A later drop that has taken the units of one of the choices.
-    later_drop_id: Option<String>,
+    pictures: Pictures,
     /// Whether some of the line's units can be swapped without the others.
     asks_for_units: bool,
     typed: SwapForm,
@@ -37,9 +38,11 @@ struct SwapPage {
 /// An item that costs the same.
 struct Choice {
     sku: String,
-    label: String,
-    /// The drop that has taken its units, if none are left here.
-    moved_to: Option<String>,
+    name: String,
+    /// How many units are free, in words. Empty if they are made to order.
+    supply: String,
+    is_sold_out: bool,
+    is_other_product: bool,
 }
 
 #[derive(Default, Deserialize)]
@@ -96,21 +99,26 @@ async fn render(
         Some(main_id) => context.api().get_optional(op::ReadDrop::new(main_id)).await?,
         None => None,
     };
+    let shelves = context.api().get(op::ListShelves::new().with_query(ShelfQuery::of_drop(&drop.id))).await?;
+
     let asks_for_units = drop.has_cart() && line.units_left() > 1;
     if typed.units.is_empty() || !asks_for_units {
         typed.units = if asks_for_units { 1 } else { line.units_left() }.to_string();
     }
-    // Units that have never left the seller would otherwise vanish from the stock.
-    if refusal.is_none() && line.owed_units == Some(line.units_left()) {
-        "on".clone_into(&mut typed.restock);
+
+    let choices = choices(&drop, main_drop.as_ref(), &shelves, &line);
+    if let Some(first) = choices.first()
+        && typed.new_sku.is_empty()
+    {
+        typed.new_sku.clone_from(&first.sku);
     }
-    let choices = choices(&drop, main_drop.as_ref(), &line);
+
     let status = if refusal.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     let product = line.product.as_deref().unwrap_or(&line.sku);
     let page = SwapPage {
         frame: context.frame(),
         name: product_with_variant(product, line.variant.as_deref().unwrap_or_default()),
-        later_drop_id: choices.iter().find_map(|choice| choice.moved_to.clone()),
+        pictures: Pictures::of([&drop]),
         choices,
         order,
         line,
@@ -121,8 +129,8 @@ async fn render(
     Page::render_with_status(status, &page)
 }
 
-/// Sold-out items are listed and marked, so that the seller does not look for them.
-fn choices(drop: &Drop, main_drop: Option<&Drop>, line: &OrderLine) -> Vec<Choice> {
+/// Other sizes come first. Sold-out items are listed last and marked, so that the seller does not look for them.
+fn choices(drop: &Drop, main_drop: Option<&Drop>, shelves: &Shelves, line: &OrderLine) -> Vec<Choice> {
     let price = |index: usize| drop.item_details.get(index).map_or(&drop.product.price, |details| &details.price);
     let current_price = drop.items.iter().position(|item| item.sku == line.sku).map(price);
     let mut choices = Vec::new();
@@ -132,24 +140,29 @@ fn choices(drop: &Drop, main_drop: Option<&Drop>, line: &OrderLine) -> Vec<Choic
         if item.sku == line.sku || !costs_the_same || details.is_some_and(|details| details.taken_down) {
             continue;
         }
-        let name = match details {
-            Some(details) => product_with_variant(&details.name, details.variant.as_deref().unwrap_or_default()),
-            None if item.sku == DEFAULT_SKU => drop.product.name.clone(),
-            None => product_with_variant(&drop.product.name, &item.sku),
-        };
-        // What early access has not sold is in its main drop by now.
-        let mut in_main_drop = main_drop.into_iter().flat_map(|main| &main.items).filter(|other| other.sku == item.sku);
-        let has_units = drop.is_timed_edition() || item.available > 0 || in_main_drop.any(|other| other.available > 0);
-        let mut moves = drop.moved_items.iter().chain(main_drop.into_iter().flat_map(|main| &main.moved_items));
-        let moved_to = moves.find(|moved| !has_units && moved.sku == item.sku).map(|moved| moved.drop_id.clone());
-        let label = if has_units {
-            name
-        } else if moved_to.is_some() {
-            text("swap-moved").with("item", name).to_string()
+
+        // Until an upgrade has counted the shelves, a swap finds units only in the drop, or in its main drop.
+        let in_main_drop = main_drop.and_then(|main| main.items.iter().find(|other| other.sku == item.sku));
+        let in_drop = item.available.max(in_main_drop.map_or(0, |other| other.available));
+        let free = shelves.of_item(&item.sku).map_or(0, |count| count.on_shelf + count.available).max(in_drop);
+
+        let is_sold_out = free == 0 && !drop.is_timed_edition();
+        let supply = if is_sold_out {
+            t("swap-sold-out").to_owned()
+        } else if drop.is_timed_edition() {
+            String::new()
         } else {
-            text("swap-sold-out").with("item", name).to_string()
+            text("swap-free").with("count", free).to_string()
         };
-        choices.push(Choice { sku: item.sku.clone(), label, moved_to });
+        let is_other_product = details.is_some_and(|details| details.product_id != line.product_id);
+        choices.push(Choice {
+            sku: item.sku.clone(),
+            name: item_name(drop, &item.sku),
+            supply,
+            is_sold_out,
+            is_other_product,
+        });
     }
+    choices.sort_by_key(|choice| (choice.is_sold_out, choice.is_other_product));
     choices
 }

@@ -13,13 +13,14 @@ use livedrop_proto::rest::sales::Sale;
 use super::carrier::{LastCarrier, is_one_line};
 use super::list::PATH;
 use super::parcels::{self, Parcel};
-use super::queue::{OrderToShip, Scope, Selected, Selection};
+use super::queue::{OrderToShip, Selected, Selection, selection_url};
 use crate::forms::form::UploadForm;
 use crate::forms::form_errors::FormErrors;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::studio::orders::row::OrderRow;
+use crate::studio::orders::row::{OrderRow, add_pictures};
+use crate::studio::orders::scope::Scope;
 use crate::{t, text};
 
 /// The field that names an order in the parcel of a row.
@@ -113,6 +114,7 @@ async fn render(
     mut refused: Refused,
 ) -> Result<Page, PageError> {
     let unselected = parcels::missing(context, &selected.to_ship).await?;
+    let list_url = selection_url(PATH, &scope, selected.to_ship.iter());
     let parcels = parcels::group(selected.to_ship);
     // Another order of a parcel may be its first one now.
     for Parcel { first, others } in &parcels {
@@ -122,10 +124,12 @@ async fn render(
             refused.rows.entry(first.id.clone()).or_insert(why);
         }
     }
-    let rows: Vec<OrderRow> = parcels.iter().map(|parcel| parcel.to_row(context.now())).collect();
+
+    let mut rows: Vec<OrderRow> = parcels.iter().map(|parcel| parcel.to_row(context.now())).collect();
+    add_pictures(context, &mut rows).await;
     let page = BulkPage {
         frame: context.frame().with_linked_styles(),
-        list_url: scope.url(PATH, &[]),
+        list_url,
         unselected: unselected.iter().map(|order| order.to_row(context.now())).collect(),
         left_out: selected.others.into_iter().map(|sale| sale.reference).collect(),
         joined: parcels.into_iter().flat_map(|parcel| parcel.others).map(|order| order.id).collect(),

@@ -9,12 +9,12 @@ use livedrop_proto::rest::delivery::{ParcelsShipped, ShipParcels};
 use livedrop_proto::rest::operations as op;
 
 use super::list::PATH;
-use super::queue::Scope;
 use crate::forms::form::{UploadForm, refusal};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::list_preview::{ListForm, ListPreview, Remarks};
+use crate::studio::orders::scope::Scope;
 use crate::studio::spreadsheet::{Spreadsheet, download};
 use crate::studio::wording::translated;
 

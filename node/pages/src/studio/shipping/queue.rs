@@ -7,48 +7,20 @@ use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::{Parcel, ShippingAddress};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_proto::rest::sales::{Sale, SaleFilter, SalesQuery};
-use serde::Deserialize;
+use livedrop_proto::rest::sales::{Sale, SaleFilter};
 
 use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::orders::order::SellerOrder;
-use crate::studio::orders::query::{Found, given, read_up_to, unless_upgrading, url};
+use crate::studio::orders::query::{Found, read_up_to, unless_upgrading};
 use crate::studio::orders::row::{OrderRow, items_to_deliver};
+use crate::studio::orders::scope::Scope;
 
-/// The orders on a page of the list, and so the most that are selected at once.
+/// The orders on a page of the list.
 pub const BATCH: usize = 50;
-
-/// A page of the list.
-#[derive(Clone, Default, Deserialize)]
-#[serde(default)]
-pub struct Scope {
-    pub drop: String,
-    pub q: String,
-    pub cursor: String,
-}
-
-impl Scope {
-    /// The URL of this page at `path`, with more parameters.
-    pub fn url(&self, path: &str, more: &[(&str, &str)]) -> String {
-        url(path, &[&self.parameters(), more].concat())
-    }
-
-    /// Those that are set, for the hidden fields of a form.
-    pub fn parameters(&self) -> Vec<(&str, &str)> {
-        let all = [("drop", self.drop.as_str()), ("q", &self.q), ("cursor", &self.cursor)];
-        all.into_iter().filter(|(_, value)| !value.is_empty()).collect()
-    }
-
-    pub fn at(&self, cursor: &str) -> Self {
-        Scope { cursor: cursor.to_owned(), ..self.clone() }
-    }
-
-    pub fn to_query(&self, status: SaleFilter) -> SalesQuery {
-        SalesQuery::builder().status(status).maybe_drop_id(given(&self.drop)).maybe_q(given(&self.q)).build()
-    }
-}
+/// The most orders that are selected at once. Their ids are in the URL, of which proxies commonly take 8 KiB.
+pub const SELECTED_MAX: usize = 3 * BATCH;
 
 pub struct OrderToShip {
     pub id: String,
@@ -101,6 +73,7 @@ impl OrderToShip {
         OrderRow {
             id: self.id.clone(),
             reference: order_reference(&self.id),
+            drop_id: self.drop_id.clone(),
             buyer: self.buyer.clone(),
             items: items_to_deliver(&self.lines),
             country: self.address.as_ref().map(|address| address.country.clone()).unwrap_or_default(),
@@ -115,7 +88,7 @@ pub async fn read(context: &RequestContext, scope: &Scope, limit: usize) -> Resu
     // An order must not be shipped twice, nor after a refund, because this node lags.
     let list = |page| {
         let latest = Page { consistency: Some(Consistency::Linearizable), ..page };
-        op::ListSales::new().with_query(latest).with_extra_query(scope.to_query(SaleFilter::ToShip))
+        op::ListSales::new().with_query(latest).with_extra_query(scope.to_query(Some(SaleFilter::ToShip)))
     };
     if let Some(found) = unless_upgrading(read_up_to(context, list, &scope.cursor, limit).await)? {
         let items = found.items.into_iter().map(OrderToShip::of_sale).collect();
@@ -128,6 +101,15 @@ pub async fn read(context: &RequestContext, scope: &Scope, limit: usize) -> Resu
     let found = found.await?;
     let items = found.items.into_iter().map(|parcel| OrderToShip::of_parcel(parcel, &scope.drop)).collect();
     Ok(Found { items, next_cursor: found.next_cursor })
+}
+
+/// The URL of a page at `path` on which these orders are selected. None are if they are too many.
+pub fn selection_url<'a>(path: &str, scope: &Scope, orders: impl Iterator<Item = &'a OrderToShip>) -> String {
+    let mut ticked: Vec<(&str, &str)> = orders.map(|order| ("order", order.id.as_str())).collect();
+    if ticked.len() > SELECTED_MAX {
+        ticked.clear();
+    }
+    scope.url(path, &ticked)
 }
 
 /// The orders that were ticked in the list.
@@ -148,20 +130,21 @@ pub struct Selected {
 impl Selection {
     pub fn new(fields: &[(String, String)]) -> Result<Self, PageError> {
         let values = |name: &'static str| fields.iter().filter(move |(other, _)| other == name).map(|(_, value)| value);
-        let value = |name| values(name).next().cloned().unwrap_or_default();
         let mut ids: Vec<String> = Vec::new();
-        // Without a script the box above all rows does not tick the others, so it has their ids.
+        // Without a script the box above all rows does not tick the others, so it has their ids. So has the box that
+        // stands for the orders that were ticked on other pages.
         let listed = values("all").flat_map(|all| all.split(' ')).filter(|id| id.starts_with("ord_"));
         for id in values("order").map(String::as_str).chain(listed) {
             if !ids.iter().any(|known| known == id) {
                 ids.push(id.to_owned());
             }
-            if ids.len() > BATCH {
-                return Err(PageError::InvalidForm(crate::text("shipping-too-many").with("count", BATCH).to_string()));
+            if ids.len() > SELECTED_MAX {
+                return Err(PageError::InvalidForm(
+                    crate::text("shipping-too-many").with("count", SELECTED_MAX).to_string(),
+                ));
             }
         }
-        let scope = Scope { drop: value("drop"), q: value("q"), cursor: value("cursor") };
-        Ok(Selection { scope, ids, is_all: value("all") == "on" })
+        Ok(Selection { scope: Scope::of_fields(fields), ids, is_all: values("all").any(|all| all == "on") })
     }
 
     pub fn is_empty(&self) -> bool {
@@ -170,7 +153,7 @@ impl Selection {
 
     pub async fn load(&self, context: &RequestContext) -> Result<Selected, PageError> {
         // New orders push the selected ones down the list.
-        let limit = if self.is_all { BATCH } else { 2 * BATCH };
+        let limit = if self.is_all { BATCH } else { self.ids.len().clamp(BATCH, SELECTED_MAX) + BATCH };
         let mut to_ship = read(context, &self.scope, limit).await?.items;
         to_ship.retain(|order| self.is_all || self.ids.contains(&order.id));
         let mut selected = Selected { to_ship, others: Vec::new() };

@@ -123,6 +123,7 @@ struct ConfirmPage {
 struct Confirmation {
     amount: Option<u64>,
     currency: Option<String>,
+    restock: Option<String>,
 }
 
 /// An empty id stands for all drops.
@@ -208,10 +209,12 @@ pub async fn refund_of_drop(
     form: UploadForm,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    let Confirmation { amount, currency } = form.parse()?;
+    let Confirmation { amount, currency, restock } = form.parse()?;
     let orders = form.fields.into_iter().filter(|(name, _)| name == "order").map(|(_, id)| id).collect();
     let request = match amount.zip(currency) {
-        Some((amount, currency)) => BulkRefundRequest::new(orders, Money { amount, currency }),
+        Some((amount, currency)) => {
+            BulkRefundRequest::new(orders, Money { amount, currency }).with_restock(restock.is_some())
+        }
         None => BulkRefundRequest::dry_run(orders),
     };
     let is_dry_run = request.dry_run;

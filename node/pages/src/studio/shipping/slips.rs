@@ -8,7 +8,7 @@ use livedrop_proto::rest::order_reference::order_reference;
 
 use super::list::PATH;
 use super::parcels::{self, Parcel};
-use super::queue::{self, BATCH, OrderToShip, Scope, Selection};
+use super::queue::{self, BATCH, OrderToShip, SELECTED_MAX, Selection, selection_url};
 use crate::forms::address;
 use crate::orders::lines::{LineView, Pictures, is_partly_delivered, units_in};
 use crate::orders::names::NameLookup;
@@ -18,6 +18,7 @@ use crate::render::pagination::PageParams;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::orders::row::product_with_variant;
+use crate::studio::orders::scope::Scope;
 
 /// The slips of one print job, for a seller who asks for more than a page of the list.
 const PRINT_RUN: usize = 500;
@@ -26,7 +27,9 @@ const PRINT_RUN: usize = 500;
 #[template(path = "studio/shipping/slips.html")]
 struct SlipsPage {
     frame: Frame,
+    /// The list, and the form that ships orders. On both, the orders of these slips are selected.
     list_url: String,
+    ship_url: Option<String>,
     slips: Vec<Slip>,
     more: Option<String>,
     /// The same slips and those after them, for one print job.
@@ -107,7 +110,7 @@ async fn show_all(context: &RequestContext, scope: &Scope, is_print_run: bool) -
     let listed: BTreeSet<String> = found.items.iter().map(|order| order.id.clone()).collect();
     let mut parcels = whole_parcels(context, found.items).await?;
     // The orders of a parcel can be on several pages. It is printed once, with the greatest of their ids.
-    if scope.q.is_empty() {
+    if !scope.is_narrowed() {
         parcels.retain(|parcel| parcel.orders().map(|order| &order.id).max().is_some_and(|id| listed.contains(id)));
     }
     Page::render(&SlipsPage { more, print_run, ..page(context, scope, parcels).await? })
@@ -137,9 +140,13 @@ async fn page(context: &RequestContext, scope: &Scope, parcels: Vec<Parcel>) -> 
             orders,
         }
     };
+
+    let printed: Vec<&OrderToShip> = parcels.iter().flat_map(Parcel::orders).collect();
+    let can_ship = (1..=SELECTED_MAX).contains(&printed.len());
     Ok(SlipsPage {
         frame: context.frame().with_linked_styles(),
-        list_url: scope.at("").url(PATH, &[]),
+        list_url: selection_url(PATH, scope, printed.iter().copied()),
+        ship_url: can_ship.then(|| selection_url("/studio/shipping/ship", scope, printed.iter().copied())),
         slips: parcels.iter().map(slip).collect(),
         more: None,
         print_run: None,
