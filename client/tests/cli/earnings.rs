@@ -61,3 +61,20 @@ async fn orders_to_one_address_are_listed_and_refunded_after_the_amount_is_shown
     let again = shell.run_with(refund, &["--yes"]).await;
     assert!(again.code == 1 && again.stderr.contains("ord_2 is skipped"), "{again:?}");
 }
+
+#[tokio::test]
+async fn a_creator_refunds_an_item_for_all_its_buyers_once() {
+    let cluster = shop_with_sales().await;
+    let shell = cluster.shell();
+    let refund = "sales refund-orders --drop drp_1 --sku default --token ada";
+    let asked = shell.run(refund).await;
+    assert!(asked.code == 2 && asked.stderr.contains("Refund 109.78 EUR (orders: 2,"), "{asked:?}");
+    assert_eq!(shell.run_with(refund, &["--yes"]).await.code, 0);
+    let again = shell.run_with(refund, &["--yes"]).await;
+    assert!(again.code == 0 && again.stderr.contains("no order has any"), "{again:?}");
+
+    for (sku, count) in [("default", 2), ("another", 0)] {
+        let listed = shell.run_with("sales list -o json --token ada --sku", &[sku]).await;
+        assert_eq!(listed.stdout.matches("\"paid_at\"").count(), count, "{listed:?}");
+    }
+}

@@ -223,3 +223,19 @@ async fn a_buyer_who_picks_up_hears_of_a_delay() {
     shop.expect_mail(&["No flour.", "may not be ready at your pickup time", &email("kim")]).await;
     assert!(shop.get("kim", "/v1/me/notifications").await.to_string().contains("drop.delayed"));
 }
+
+#[tokio::test]
+async fn the_buyers_of_an_item_are_told_also_after_its_refund() {
+    let (shop, mut mira) = start(Options::default()).await;
+    let _worker = shop.run_mail_worker().await;
+    buy(&shop, "kim", "ord_kim", SLOTS[0]).await;
+    shop.call("mira", "POST /v1/orders/ord_kim/refunds", json!({})).await;
+    shop.finish_payments().await;
+
+    for (query, subject) in [("drop=drp_bread&sku=default", "Burnt"), ("product=prd_loaf", "Recall")] {
+        let page = format!("{URL}?{query}");
+        assert_has(&mira.get(&page).await, &["To the buyers of <bdi>Loaf</bdi>", "Send to 1 person"]);
+        write(&mut mira, &page, "send", subject).await;
+        assert_eq!(delivered(&shop, subject).await, [email("kim")]);
+    }
+}

@@ -77,7 +77,15 @@ async fn the_studio_shows_both_parts_as_one_drop() {
     }
     assert!(mira.get("/studio/orders/ord_ada").await.text.contains("/studio/orders/ord_ada/refund"));
     assert!(mira.get("/studio/drops/drp_early").await.text.contains("href=\"/studio/drops/drp_main\""));
-    for list in ["shipping?drop=drp_main", "drops/drp_main/slips", "drops/drp_main/shared-addresses"] {
+    let of_item = "orders?drop=drp_main&sku=default";
+    assert_eq!(mira.get("/studio/orders?drop=drp_early&sku=default").await.location(), format!("/studio/{of_item}"));
+    for list in [
+        of_item,
+        "orders/refund?drop=drp_main&sku=default",
+        "shipping?drop=drp_main",
+        "drops/drp_main/slips",
+        "drops/drp_main/shared-addresses",
+    ] {
         let page = mira.get(&format!("/studio/{list}")).await.text;
         assert!(page.contains("Buyer ada") && page.contains("Buyer ben"), "{list}: {page}");
     }

@@ -35,7 +35,9 @@ async fn a_creator_refunds_one_of_two_orders_to_an_address_after_seeing_the_amou
         (&json!("confirmed"), order["amount"]["amount"].to_string())
     );
     let form = review.form(PAGE);
-    let fields: Vec<_> = form.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+    let mut fields: Vec<_> = form.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+    assert!(review.text.contains("name=\"restock\" value=\"on\">"), "{}", review.text);
+    fields.push(("restock", "on"));
     let done = mira.post(PAGE, &fields).await.text;
     assert!(done.contains("have been started") && done.contains("No shared addresses found"), "{done}");
     assert!(mira.post(PAGE, &fields).await.text.contains("Skipped orders"));

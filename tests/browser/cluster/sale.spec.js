@@ -91,7 +91,7 @@ test("a new buyer pays by card and tracks the shipment", async ({ newVisitor }) 
   await seller.locator("#table-words").selectOption("windows-1250");
   await expect(seller.locator("#table")).toHaveValue(/ord_1;Dvořák/);
   await seller.goBack();
-  await seller.locator("tbody").getByRole("link").first().click();
+  await seller.locator(".orders li").getByRole("link").first().click();
   await seller.getByLabel("Carrier").fill("DHL");
   await seller.getByLabel("Tracking number").fill("JD014600");
   await seller.getByText("Use your own tracking link").click();

@@ -51,8 +51,8 @@ async function buy(buyer, items, total) {
 }
 
 async function swapFor(label, size) {
-  const list = label.getByLabel("The buyer gets instead");
-  await list.selectOption(await list.locator("option", { hasText: `· ${size}` }).getAttribute("value"));
+  await label.getByRole("radio", { name: `· ${size}` }).check();
+  await label.getByLabel("Can be sold again").check();
   await label.getByRole("button", { name: "Swap" }).click();
 }
 
@@ -86,8 +86,8 @@ test("the capsule opens and sells sizes and a download", async ({ newVisitor }) 
 test("the label swaps a size and ships the first parcel", async ({ newVisitor }) => {
   const buyer = await kimsOrder(newVisitor);
   const label = await phoneOf(newVisitor, "label", "/studio/shipping");
-  await label.locator("tbody tr", { hasText: "Heron Cap" }).getByRole("link").click();
-  await label.locator(".item", { hasText: "Heron Tee" }).getByRole("link", { name: "Swap" }).click();
+  await label.locator(".orders li", { hasText: "Heron Cap" }).getByRole("link").click();
+  await label.locator(".list-row", { hasText: "Heron Tee" }).getByRole("link", { name: "Swap" }).click();
   await swapFor(label, "S");
   await expect(label.getByRole("alert")).toContainText("sold out");
   await swapFor(label, "L");
@@ -114,13 +114,13 @@ test("the label ships the second parcel after the drop has ended", async ({ newV
   await label.getByRole("link", { name: "Spring capsule" }).first().click();
   await expect(label.locator("#heading")).toContainText("Ended");
   await label.goto("/studio/shipping");
-  const rest = label.locator("tbody tr", { hasText: "Heron Cap" });
+  const rest = label.locator(".orders li", { hasText: "Heron Cap" });
   await expect(rest).not.toContainText("Heron Tee");
   await rest.getByRole("checkbox").check();
   await capture(label, "streetwear-list", { fullPage: true });
   await label.getByRole("button", { name: "Ship selected" }).click();
   await label.getByRole("button", { name: "Mark 1 order as shipped" }).click();
-  await expect(label.locator("tbody tr"), "the other buyer's order").toHaveCount(1);
+  await expect(label.locator(".orders li"), "the other buyer's order").toHaveCount(1);
   await expect(buyer.getByRole("heading", { level: 1 })).toHaveText("Your order has shipped");
   await expect(buyer.locator("#order")).toContainText("1 × Heron Tee, L");
 });

@@ -61,9 +61,9 @@ test("a seller's first drop", async ({ newVisitor, nora, ben }) => {
   const { items } = await nora("GET", `/v1/drops/${dropId}`);
   const orderId = await buyShipped(nora, dropId, "Nora Lind", 2, items[0].sku);
   await buyShipped(ben, dropId, "Ben Okafor", 1, items[1].sku);
-  await expect.poll(() => page.goto("/studio/shipping").then(() => page.locator("tbody tr").count())).toBe(2);
+  await expect.poll(() => page.goto("/studio/shipping").then(() => page.locator(".orders li").count())).toBe(2);
   await page.getByLabel("Select all 2").check();
-  await capture(page, "shipping", heading(page, "Shipping"));
+  await capture(page, "shipping", heading(page, "Orders"));
   await page.getByRole("button", { name: "Ship selected" }).click();
   await page.getByLabel("Carrier").fill("DHL");
   await capture(page, "tracking", page.locator(".heading"));

@@ -114,8 +114,8 @@ export async function payTotal(page, total) {
 
 /** Ships the seller's only order. */
 export async function shipOrder(page) {
-  await expect.poll(() => page.goto("/studio/shipping").then(() => page.locator("tbody tr").count())).toBe(1);
-  await page.locator("tbody").getByRole("checkbox").check();
+  await expect.poll(() => page.goto("/studio/shipping").then(() => page.locator(".orders li").count())).toBe(1);
+  await page.locator(".orders li").getByRole("checkbox").check();
   await page.getByRole("button", { name: "Ship selected" }).click();
   await page.getByLabel("Carrier").fill("DHL");
   await page.getByRole("button", { name: "Mark 1 order as shipped" }).click();

@@ -2,6 +2,7 @@
 
 mod finding;
 mod imports;
+mod items;
 mod refunds;
 mod shipping;
 mod swaps;

@@ -104,7 +104,10 @@ async fn full_lists_with_long_names_are_paged_and_cut_no_name() {
     shop.call("mira", "PATCH /v1/me", json!({"language": "en"})).await;
     let first = mira.get("/studio/shipping").await;
     assert_eq!(listed(&first).len(), 50);
-    assert_eq!(listed(&mira.get(&link(&first, "Next page")).await), ["ord_1", "ord_0"]);
+    let cursor = first.text.split("name=\"cursor\" value=\"").nth(1).unwrap().split('"').next().unwrap();
+    let second = mira.get(&format!("/studio/orders?status=to_ship&order=ord_51&cursor={cursor}")).await;
+    assert_eq!(listed(&second), ["ord_1", "ord_0"]);
+    assert_page(&second, 200, &["name=\"all\" value=\"ord_51\" checked", "1 more on other pages"]);
     let first = mira.get("/studio/orders?drop=drp_long0").await;
     assert_eq!(listed(&mira.get(&link(&first, "Next page")).await)[0], "ord_1");
     let slips = mira.get("/studio/drops/drp_long0/slips").await;
@@ -114,7 +117,9 @@ async fn full_lists_with_long_names_are_paged_and_cut_no_name() {
     let group = link(&mira.get(shared).await, "More orders to this address");
     let rest = link(&mira.get(&group).await, "More orders to this address");
     assert_eq!(mira.get(&rest).await.text.matches("name=\"order\"").count(), 2);
-    assert_eq!(mira.get(&format!("{selection}&order=ord_0")).await.status, 400);
+    assert_page(&mira.get(&format!("{selection}&order=ord_0")).await, 200, &["Mark 51 orders as shipped"]);
+    let too_many: String = (0..=100).map(|index| format!("&order=ord_more{index}")).collect();
+    assert_eq!(mira.get(&format!("{selection}{too_many}")).await.status, 400);
 
     let form = mira.get(&selection).await;
     let number = "0".repeat(200);
@@ -220,6 +225,8 @@ async fn orders_to_one_address_are_found_and_refunded_across_drops() {
     let fields: Vec<_> = form.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
     let done = mira.post(PAGE, &fields).await.text;
     assert!(done.contains("have been started") && done.contains("No shared addresses found"), "{done}");
+    shop.finish_payments().await;
+    assert_eq!(shop.get("", "/v1/drops/drp_tee").await["items"][0]["available"], 99, "the box was not ticked");
 }
 
 #[tokio::test]
@@ -227,4 +234,18 @@ async fn during_an_upgrade_shared_addresses_are_those_of_the_newest_drop() {
     let (_shop, mut mira) = super::upgraded_shop_that_ships().await;
     let page = mira.get("/studio/shipping/shared-addresses").await;
     assert!(page.status == 200 && !page.text.contains("All drops"), "{}", page.text);
+}
+
+#[tokio::test]
+async fn a_selection_survives_printing() {
+    let (shop, mut mira) = shop_that_ships().await;
+    for (order, name) in [("ord_1", "Kim"), ("ord_2", "Lea"), ("ord_3", "Bo")] {
+        buy(&shop, "ada", order, "drp_mug", 1, address(name)).await;
+    }
+    let slips = mira.get("/studio/shipping/slips?all=ord_3&order=ord_1").await;
+    assert_page(&mira.get(&link(&slips, "Ship these orders")).await, 200, &["Mark 2 orders as shipped"]);
+
+    let back = slips.text.split("class=\"back\" href=\"").nth(1).unwrap().split('"').next().unwrap();
+    let list = mira.get(&back.replace("&#38;", "&")).await;
+    assert_page(&list, 200, &["value=\"ord_1\" checked", "value=\"ord_2\">", "value=\"ord_3\" checked"]);
 }

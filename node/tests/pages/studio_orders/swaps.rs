@@ -4,10 +4,10 @@ use serde_json::json;
 
 use super::super::browser::Browser;
 use super::super::sample_shop::{add_drop, sample_shop};
-use super::{address, shipping_terms};
+use super::{address, assert_page, shipping_terms, submit};
 
 #[tokio::test]
-async fn an_item_that_has_not_left_goes_back_on_sale_by_default() {
+async fn a_swapped_unit_is_sold_again_only_if_the_seller_says_so() {
     let shop = sample_shop().await;
     let mut terms = shipping_terms();
     terms["stock"] = json!(null);
@@ -18,12 +18,17 @@ async fn an_item_that_has_not_left_goes_back_on_sale_by_default() {
     shop.call("ada", "PUT /v1/orders/ord_tee/address", address("Ada")).await;
     shop.pay("ada", "ord_tee").await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let url = "/studio/orders/ord_tee/swap?sku=S";
-    let ticked = "name=\"restock\" value=\"on\" checked";
-    let page = mira.get(url).await.text;
-    assert!(page.contains(ticked), "{page}");
+    let action = "/studio/orders/ord_tee/swap";
 
-    shop.call("mira", "POST /v1/orders/ord_tee/shipments", json!({"carrier": "DHL"})).await;
-    let page = mira.get(url).await.text;
-    assert!(page.contains("back on sale") && !page.contains(ticked), "{page}");
+    for (sku, new_sku, restock, available) in [("S", "M", "", [4, 4]), ("M", "S", "on", [3, 5]), ("S", "S", "", [2, 5])]
+    {
+        let page = mira.get(&format!("{action}?sku={sku}")).await;
+        assert_page(&page, 200, &["Can be sold again", "name=\"restock\" value=\"on\">", "Replacement"]);
+        let swapped = submit(&mut mira, &page, action, &[("new_sku", new_sku), ("restock", restock)]).await;
+        assert_page(&swapped, 303, &[]);
+
+        let drop = shop.get("mira", "/v1/drops/drp_tee").await;
+        let found = [0_usize, 1].map(|index| drop["items"][index]["available"].as_u64().unwrap());
+        assert_eq!(found, available, "{sku} for {new_sku}");
+    }
 }

@@ -4,6 +4,7 @@ swap-start = Umtauschen
 swap-title = Artikel umtauschen
 swap-for = Stattdessen gibt es
 swap-sold-out = Ausverkauft
+swap-replacement = Ersatz
 swap-free = Noch { $count }
 swap-units = Wie viele
 swap-units-needed = Gib an, wie viele du umtauschst.

@@ -4,6 +4,7 @@ swap-start = Swap
 swap-title = Swap an item
 swap-for = The buyer gets instead
 swap-sold-out = Sold out
+swap-replacement = Replacement
 swap-free = { $count } left
 swap-units = How many
 swap-units-needed = Enter how many to swap.

@@ -4,6 +4,7 @@ swap-start = Cambiar
 swap-title = Cambiar un artículo
 swap-for = El comprador recibe a cambio
 swap-sold-out = Agotado
+swap-replacement = Reemplazo
 swap-free = Disponibles: { $count }
 swap-units = Cuántos
 swap-units-needed = Indica cuántos quieres cambiar.

@@ -4,6 +4,7 @@ swap-start = Échanger
 swap-title = Échanger un article
 swap-for = L'acheteur reçoit à la place
 swap-sold-out = Épuisé
+swap-replacement = Remplacement
 swap-free = Encore { $count }
 swap-units = Combien
 swap-units-needed = Indiquez la quantité à échanger.

@@ -157,6 +157,12 @@ pub async fn show(
     }
 
     let mut picker = DropPicker::load(&context, &scope.drop).await?;
+    // An item's orders are those of the main drop too, also if the link comes from early access.
+    if let Some(main_id) = picker.selected().and_then(|drop| drop.main_drop_id.clone())
+        && scope.has_item()
+    {
+        return Ok(Page::redirect(&tabs::list_url(&Scope { drop: main_id, ..scope }, &params.status)));
+    }
     if params.is_to_ship() {
         picker.keep_those_that_ship();
     }

@@ -1,7 +1,6 @@
 //! One order as its seller sees it, whether it is paid or not.
 
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::models::{Order, ShippingAddress};
 use livedrop_proto::rest::operations as op;
@@ -170,9 +169,9 @@ impl SellerOrder {
         self.is_sale && self.sale.status == OrderStatus::Confirmed && self.sale.corrections_left > 0
     }
 
-    /// The page on which the units of a line are swapped. The only item of a drop has none.
+    /// The page on which the units of a line are swapped or replaced.
     pub fn swap_url(&self, line: &OrderLine) -> Option<String> {
-        let can_swap = self.can_correct() && line.units_left() > 0 && line.sku != DEFAULT_SKU;
+        let can_swap = self.can_correct() && line.units_left() > 0;
         can_swap.then(|| format!("{}/swap?sku={}", self.url(), crate::render::format::percent_encode(&line.sku)))
     }
 

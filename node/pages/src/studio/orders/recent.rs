@@ -15,7 +15,9 @@ use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 
-const ROWS: u32 = 6;
+const ROWS: u32 = 10;
+/// The overview has more to show on its first screens.
+const OVERVIEW_ROWS: u32 = 4;
 
 #[derive(Template)]
 #[template(path = "studio/orders/recent.html")]
@@ -33,7 +35,7 @@ impl askama::filters::HtmlSafe for RecentOrders {}
 impl RecentOrders {
     /// The orders of a drop and its early access.
     pub async fn load(context: &RequestContext, drop: &Drop) -> Result<Self, PageError> {
-        let sales = match newest(context, SalesQuery::builder().drop_id(&drop.id).build()).await? {
+        let sales = match newest(context, SalesQuery::builder().drop_id(&drop.id).build(), ROWS).await? {
             Some(sales) => sales,
             None => {
                 let list = op::ListDropOrders::new(&drop.id).with_query(ListPage::first(ROWS));
@@ -50,7 +52,7 @@ impl RecentOrders {
     }
 
     pub async fn of_all_drops(context: &RequestContext) -> Result<Self, PageError> {
-        let sales = newest(context, SalesQuery::default()).await?;
+        let sales = newest(context, SalesQuery::default(), OVERVIEW_ROWS).await?;
         Ok(RecentOrders {
             is_upgrading: sales.is_none(),
             rows: OrderRow::all(context, &sales.unwrap_or_default()).await,
@@ -64,8 +66,8 @@ impl RecentOrders {
     }
 }
 
-async fn newest(context: &RequestContext, query: SalesQuery) -> Result<Option<Vec<Sale>>, PageError> {
-    let list = op::ListSales::new().with_query(ListPage::first(ROWS)).with_extra_query(query);
+async fn newest(context: &RequestContext, query: SalesQuery, limit: u32) -> Result<Option<Vec<Sale>>, PageError> {
+    let list = op::ListSales::new().with_query(ListPage::first(limit)).with_extra_query(query);
     Ok(unless_upgrading(context.api().get(list).await)?.map(|list| list.items))
 }
 

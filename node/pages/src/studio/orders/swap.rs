@@ -1,4 +1,4 @@
-//! Swaps units of a paid order for another item of the same price.
+//! Swaps units of a paid order for another item of the same price, or replaces them.
 
 use askama::Template;
 use axum::extract::{Path, Query};
@@ -43,6 +43,8 @@ struct Choice {
     supply: String,
     is_sold_out: bool,
     is_other_product: bool,
+    /// Whether it is another unit of the same item.
+    is_replacement: bool,
 }
 
 #[derive(Default, Deserialize)]
@@ -137,14 +139,18 @@ fn choices(drop: &Drop, main_drop: Option<&Drop>, shelves: &Shelves, line: &Orde
     for (index, item) in drop.items.iter().enumerate() {
         let details = drop.item_details.get(index);
         let costs_the_same = *price(index) == line.unit_price || Some(price(index)) == current_price;
-        if item.sku == line.sku || !costs_the_same || details.is_some_and(|details| details.taken_down) {
+        let is_replacement = item.sku == line.sku;
+        if is_replacement && !shelves.counted {
+            continue;
+        }
+        if !costs_the_same || details.is_some_and(|details| details.taken_down) {
             continue;
         }
 
-        // Until an upgrade has counted the shelves, a swap finds units only in the drop, or in its main drop.
+        // What early access has not sold is in its main drop by now.
         let in_main_drop = main_drop.and_then(|main| main.items.iter().find(|other| other.sku == item.sku));
         let in_drop = item.available.max(in_main_drop.map_or(0, |other| other.available));
-        let free = shelves.of_item(&item.sku).map_or(0, |count| count.on_shelf + count.available).max(in_drop);
+        let free = in_drop + shelves.drop_items.get(index).map_or(0, |found| found.free_elsewhere);
 
         let is_sold_out = free == 0 && !drop.is_timed_edition();
         let supply = if is_sold_out {
@@ -161,8 +167,9 @@ fn choices(drop: &Drop, main_drop: Option<&Drop>, shelves: &Shelves, line: &Orde
             supply,
             is_sold_out,
             is_other_product,
+            is_replacement,
         });
     }
-    choices.sort_by_key(|choice| (choice.is_sold_out, choice.is_other_product));
+    choices.sort_by_key(|choice| (choice.is_sold_out, choice.is_other_product, choice.is_replacement));
     choices
 }
