@@ -78,8 +78,8 @@ async fn the_refund_of_a_lost_shipment_does_not_put_it_on_sale_again() {
     assert_page(&submit(&mut mira, &before_shipping, ACTION, &[("restock", "on")]).await, 422, &["Restocking "]);
 
     let page = review(&mut mira, "what=all").await;
-    assert_page(&page, 200, &["add it on your Shelf"]);
-    assert!(page.text.contains("not restocked") && !page.text.contains("name=\"restock\""), "{}", page.text);
+    assert_page(&page, 200, &["Only if all of it is back"]);
+    assert!(!page.text.contains("name=\"restock\""), "{}", page.text);
     submit(&mut mira, &page, ACTION, &[]).await;
     shop.finish_payments().await;
     assert_eq!(shop.get("ada", "/v1/orders/ord_1").await["status"], "refunded");
@@ -233,4 +233,22 @@ async fn the_form_begins_with_everything_after_a_withdrawal_from_the_whole_order
     let notice = json!({"name": "Ada", "order_id": "ord_1", "email": email("ada")});
     shop.call("", "POST /v1/withdrawal_notices", notice).await;
     assert_page(&mira.get(ACTION).await, 200, &["value=\"all\" required checked"]);
+}
+
+#[tokio::test]
+async fn shipped_units_that_can_be_sold_again_reach_the_shelf_once() {
+    let (shop, mut mira) = shop_that_ships().await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 2, address("Kim Vogel")).await;
+    buy(&shop, "ben", "ord_2", "drp_mug", 2, address("Bo Vogel")).await;
+    ship(&shop, "ord_1", "001").await;
+    let page = review(&mut mira, "what=all").await;
+    assert_page(&page, 200, &["Can be sold again", "name=\"returned\" value=\"default=2\">"]);
+
+    for _ in 0..2 {
+        let done = submit(&mut mira, &page, ACTION, &[("returned", "default=2")]).await;
+        assert_eq!(done.location(), "/studio/orders/ord_1?done=refund");
+        shop.finish_payments().await;
+    }
+    let shelves = shop.get("mira", "/v1/me/shelves?product_ids=prd_mug").await;
+    assert_eq!(shelves["items"][0]["counts"][0]["on_shelf"], 2);
 }

@@ -13,6 +13,7 @@ pub mod query;
 pub mod recent;
 mod refund;
 mod refund_form;
+mod returns;
 pub mod row;
 pub mod scope;
 mod show;

@@ -10,6 +10,7 @@ use serde::Deserialize;
 
 use super::order::SellerOrder;
 use super::refund_form::{Choice, RefundForm, Refusal};
+use super::returns;
 use super::row::{Item, items, items_left, product_with_variant};
 use crate::forms::form::{UploadForm, field_error_text};
 use crate::orders::lines::{Pictures, distinct_names};
@@ -116,6 +117,8 @@ struct ReviewPage {
     remaining: String,
     /// The refunded units that were still owed, if others were delivered.
     undelivered: Vec<Item>,
+    /// The value of the checkbox for units that the refund itself cannot restock.
+    returnable: Option<String>,
 }
 
 impl ReviewPage {
@@ -199,16 +202,19 @@ pub async fn review(
         Err(error) => return render_refusal(&context, &id, typed, error).await,
     };
 
+    let items = match choice.units(&order) {
+        Some(units) => items(&order.sale.lines, units.into_iter()),
+        None if quote.units > 0 => items_left(&order.sale.lines),
+        None => Vec::new(),
+    };
+    let returnable = if quote.can_restock { None } else { returns::offer(&context, &order.sale, &items).await? };
     let pictures = Pictures::load(&context, [order.sale.drop_id.as_str()].into()).await;
     Page::render(&ReviewPage {
         pictures,
         frame: context.frame(),
         amount: format::money(&quote.amount),
-        items: match choice.units(&order) {
-            Some(units) => items(&order.sale.lines, units.into_iter()),
-            None if quote.units > 0 => items_left(&order.sale.lines),
-            None => Vec::new(),
-        },
+        items,
+        returnable,
         undelivered: undelivered(&order, &choice, &quote),
         remaining: format::money(&order.money(quote.refundable.amount.saturating_sub(quote.amount.amount))),
         order,
@@ -252,10 +258,14 @@ pub async fn submit(context: RequestContext, Path(id): Path<String>, form: Uploa
         }
         None => return submit_old_form(&context, &order, form.parse()?).await,
     };
-    match sent {
-        Ok(()) => Ok(refunded(&order)),
-        Err(error) => render_refusal(&context, &id, typed, error).await,
+    if let Err(error) = sent {
+        return render_refusal(&context, &id, typed, error).await;
     }
+
+    if !returns::shelve(&context, &order.sale, &typed.returned).await? {
+        return Ok(Page::redirect(&format!("{}?done=refund-only", order.url())));
+    }
+    Ok(refunded(&order))
 }
 
 fn refunded(order: &SellerOrder) -> Page {

@@ -23,6 +23,8 @@ pub struct RefundForm {
     pub shipping_share: String,
     pub amount: String,
     pub restock: String,
+    /// In its place if some units have left the seller: those that can be sold again, by sku.
+    pub returned: Vec<(String, u64)>,
     /// What was left of the order when the form was shown, in minor units.
     pub seen: Option<u64>,
     /// The units that were left then, which a refund without money changes too.
@@ -96,6 +98,7 @@ impl RefundForm {
             shipping_share: value("shipping_share"),
             amount: value("amount"),
             restock: value("restock"),
+            returned: super::returns::parse(&value("returned"))?,
             seen: number("seen")?,
             seen_units: number("seen_units")?,
             total: number("total")?,
