@@ -228,6 +228,7 @@ fn routes() -> Router<Pages> {
         .route("/studio/products/{id}/shelf", post(studio::shelf::change::submit))
         .route("/studio/pictures", post(studio::pictures::upload))
         .route("/studio/tables/{list}", post(studio::table_file::encodings))
+        .route("/studio/shop", get(studio::shop::show))
         .route("/studio/profile", get(studio::profile::show).post(studio::profile::save))
         .route("/studio/profile/handle", post(studio::profile::save_handle))
         .route("/studio/look", get(studio::look::show).post(studio::look::save))

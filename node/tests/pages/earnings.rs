@@ -14,7 +14,7 @@ async fn a_creator_sees_the_month_and_the_balance_marked_as_test_money() {
     let earnings = shop.get("mira", "/v1/me/earnings").await;
     let net = earnings["totals"][0]["net"].as_u64().expect("the sample shop has sales");
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    assert!(mira.get("/studio").await.text.contains("href=\"/studio/earnings\""));
+    assert!(mira.get("/studio/shop").await.text.contains("href=\"/studio/earnings\""));
     let page = mira.get("/studio/earnings").await.text;
     let shown = format!("€{},{:03}.{:02}", net / 100_000, net / 100 % 1_000, net % 100);
     assert!(page.contains("November 2026") && page.contains("EUR (test money)") && page.contains(&shown), "{page}");

@@ -66,7 +66,7 @@ async fn the_checklist_follows_a_new_creator_to_the_first_order() {
     let shop = new_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let page = mira.get("/studio").await.text;
-    assert_has(&page, &["0 of 5 steps", "href=\"/studio/products/new\">Add your first product"]);
+    assert_has(&page, &["0 of 6 steps", "href=\"/studio/products/new\">Add your first product"]);
     assert!(!page.contains("Set up payouts"), "without Connect the shop cannot know: {page}");
     assert!(!page.contains("Revenue"), "a new creator sees no zeros: {page}");
 
@@ -74,14 +74,16 @@ async fn the_checklist_follows_a_new_creator_to_the_first_order() {
     let details = json!({"kind": "private", "legal_name": "Mira", "email": "mira@example.com"});
     shop.call("mira", "PUT /v1/me/seller_details", details).await;
     shop.add_product("mira", "prd_lamp", json!({"name": "Lamp", "price": euros(4_900), "draft": true})).await;
-    assert_has(&mira.get("/studio").await.text, &["3 of 5 steps"]);
+    assert_has(&mira.get("/studio").await.text, &["3 of 6 steps", "href=\"/studio/look\">Choose your look"]);
     add_drop_of(&shop, "lamp", "prd_lamp", json!({})).await;
-    assert_has(&mira.get("/studio").await.text, &["4 of 5 steps", "/studio/drops/drp_lamp/share", "0 of 100 sold"]);
+    assert_has(&mira.get("/studio").await.text, &["4 of 6 steps", "/studio/drops/drp_lamp/share", "<dd>0 of 100<"]);
+    shop.call("mira", "PATCH /v1/me/look", json!({"style": "market"})).await;
+    assert_has(&mira.get("/studio").await.text, &["5 of 6 steps"]);
 
     shop.buy("ada", "ord_1", "drp_lamp", 1).await;
     let page = mira.get("/studio").await.text;
-    assert_has(&page, &["€49.00", "1 of 100 sold", "/studio/orders/ord_1"]);
-    assert!(!page.contains("steps completed"), "{page}");
+    assert_has(&page, &["<dd>€49<", "<dd>1 of 100<", "/studio/orders/ord_1"]);
+    assert!(!page.contains("of 6 steps"), "{page}");
 }
 
 #[tokio::test]
@@ -101,13 +103,43 @@ async fn revenue_is_by_period_without_shipping_and_tax_and_after_refunds() {
 
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let week = mira.get("/studio?period=7").await.text;
-    assert_has(&week, &["<dd>€200.00<small>+100% vs. previous period", "<dd>€123.90</dd>", "3 orders to ship"]);
-    assert_has(&week, &["Highest: €200.00 (1 Dec)", "<span>€200</span>", ">25 Nov</text>"]);
+    assert_has(&week, &["<dd>€200</dd>", "+100% vs. previous period", "<dd>€123.90</dd>", "3 orders to ship"]);
+    assert_has(&week, &["Highest: €200 (1 Dec)", "<span>€200</span>", ">25 Nov</text>"]);
     for url in ["/studio", "/studio?period=12m", "/studio?period=nonsense&funds=ZZZ"] {
-        assert_has(&mira.get(url).await.text, &["<dd>€300.00</dd>"]);
+        assert_has(&mira.get(url).await.text, &["<dd>€300</dd>"]);
     }
     for url in ["/studio/drops", "/studio/drops/drp_lamp"] {
-        assert_has(&mira.get(url).await.text, &["€300.00"]);
+        assert_has(&mira.get(url).await.text, &[">€300<"]);
+    }
+}
+
+#[tokio::test]
+async fn today_leads_to_packing_and_to_the_next_run() {
+    let shop = new_shop().await;
+    add_drop(&shop, "lamp", "Lamp", shipping_terms()).await;
+    buy_with_shipping(&shop, "ada", "ord_1", "drp_lamp").await;
+    wait_days(&shop, 1, &["mira", "ben"]).await;
+    buy_with_shipping(&shop, "ben", "ord_2", "drp_lamp").await;
+    change_status(&shop, "drp_lamp", "end").await;
+
+    let page = Browser::signed_in(&shop, "mira").await.get("/studio").await.text;
+    assert_has(&page, &["2 orders to ship", "The oldest is from yesterday", "/studio/shipping\">Start packing"]);
+    assert_has(&page, &["<dd>2 of 100<", "/studio/drops/new?from=drp_lamp\">Run again"]);
+}
+
+#[tokio::test]
+async fn a_time_zone_is_named_only_to_a_reader_in_another() {
+    let shop = new_shop().await;
+    add_drop(&shop, "lamp", "Lamp", json!({"starts_at": "2026-11-26T20:00[America/Chicago]", "ends_at": null})).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+
+    for (zone, opening) in [
+        ("America/Chicago", "Opens Thu 8 pm<"),
+        ("Europe/Berlin", "Opens Thu 8 pm (Chicago)<"),
+        ("Mars/Olympus", "Opens Thu 8 pm<"),
+    ] {
+        mira.cookies.insert("livedrop_zone".to_owned(), zone.to_owned());
+        assert_has(&mira.get("/studio").await.text, &[opening]);
     }
 }
 
@@ -216,7 +248,7 @@ async fn the_studio_works_while_older_orders_are_indexed() {
     shop.call("ada", "PUT /v1/me/following/usr_mira", Value::Null).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     for (url, part) in [
-        ("/studio", "97 of 100 sold"),
+        ("/studio", "97 of 100"),
         ("/studio/drops?q=ferry", "97 of 100 sold"),
         ("/studio/drops?status=ended", "100 of 100 sold"),
         ("/studio/drops/drp_low", "incl. shipping and tax</dt>\n<dd>€4,753"),

@@ -60,7 +60,7 @@ const BUYER_PAGES: [&str; 13] = [
     "/drops/drp_gone",
     "/connect?drop=drp_live&origin=https://mira.example",
 ];
-const CREATOR_PAGES: [&str; 49] = [
+const CREATOR_PAGES: [&str; 50] = [
     "/studio",
     "/studio/products/new",
     "/studio/products/prd_live",
@@ -93,6 +93,7 @@ const CREATOR_PAGES: [&str; 49] = [
     "/studio/earnings",
     "/studio/customers",
     "/studio/followers",
+    "/studio/shop",
     "/studio/profile",
     "/studio/look",
     "/studio/payments",

@@ -31,6 +31,7 @@ async function downloadExample(studio, origin) {
   const tab = await studio.context().newPage();
   await tab.goto("/studio/site");
   const link = tab.locator(`a[href$="/studio/drops/${DROP}/site.html"]`);
+  await tab.locator("details", { has: link }).locator("summary").click();
   const [download] = await Promise.all([tab.waitForEvent("download"), link.click()]);
   return readFileSync(await download.path(), "utf8");
 }

@@ -49,7 +49,7 @@ async function serveAndShip({ newVisitor, nora, ada }, device) {
   await signInAs(page, "seller");
 
   // "It's Kim, my mug is broken."
-  await steps.open(main.getByRole("navigation", { name: "Studio" }).getByRole("link", { name: "Orders" }));
+  await steps.open(page.getByRole("navigation", { name: "Studio" }).getByRole("link", { name: "Orders" }));
   await steps.type(page.getByLabel("Search orders"), "kim");
   await steps.open(button("Search"));
   await steps.open(page.locator("tbody tr", { hasText: "Kim Quandt" }).getByRole("link"));

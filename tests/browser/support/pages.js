@@ -123,6 +123,7 @@ export async function pagesByRole({ nora, ada }) {
       "/studio/customers",
       "/studio/followers",
       "/studio/messages",
+      "/studio/shop",
       "/studio/profile",
       "/studio/look",
       "/studio/earnings",

@@ -41,6 +41,23 @@ export async function signOut(page) {
   await expect(signInLink(page)).toBeVisible();
 }
 
+/** The paths of the studio's pages that are one step below a place. */
+const BELOW_PLACES = {
+  Shipping: { place: "Orders", path: "/studio/shipping" },
+  Earnings: { place: "Shop", path: "/studio/earnings" },
+  Followers: { place: "Shop", path: "/studio/followers" },
+  Customers: { place: "Shop", path: "/studio/customers" },
+};
+
+/** Goes to one of the studio's five places, or to a page below one. */
+export async function openInStudio(page, name) {
+  const { place = name, path } = BELOW_PLACES[name] ?? {};
+  const follow = (link) => Promise.all([page.waitForEvent("load"), link.click()]);
+  await page.waitForLoadState();
+  await follow(page.getByRole("navigation", { name: "Studio" }).getByRole("link", { name: place }));
+  if (path) await follow(page.locator(`main a[href="${path}"]`).first());
+}
+
 /** Submits the sign-up form that the page shows. */
 export async function submitSignUp(page, email, password) {
   await page.getByLabel("Name").fill("Mara");

@@ -1,11 +1,13 @@
-//! A creator's earnings of a month, what the shop owes, and its payouts.
+//! A creator's earnings of a month, what the shop owes, its payouts, and how the creator is paid.
 
 use askama::Template;
 use axum::extract::Query;
 use axum::response::Response;
+use http::StatusCode;
 use livedrop_proto::rest::earnings::OfMonth;
 use livedrop_proto::rest::operations as op;
 
+use super::payments::PaymentsSection;
 use super::spreadsheet::download_earnings;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
@@ -19,15 +21,44 @@ const PATH: &str = "/studio/earnings";
 struct EarningsPage {
     frame: Frame,
     report: Report,
+    payments: PaymentsSection,
+    begins_with_payments: bool,
+}
+
+impl EarningsPage {
+    async fn load(
+        context: &RequestContext,
+        params: &MonthParams,
+        payments: PaymentsSection,
+    ) -> Result<Self, PageError> {
+        let month = OfMonth::new(params.month.as_deref());
+        let earnings = context.api().get(op::ReadOwnEarnings::new().with_query(month)).await?;
+        let list = |page| op::ListOwnPayouts::new().with_query(page);
+        let payouts = params.page().fetch(context, list, PAYOUTS, &params.url(PATH)).await?;
+
+        Ok(EarningsPage {
+            frame: context.frame(),
+            report: Report { path: PATH.to_owned(), earnings, payouts },
+            begins_with_payments: payments.needs_attention(),
+            payments,
+        })
+    }
 }
 
 pub async fn show(context: RequestContext, Query(params): Query<MonthParams>) -> Result<Page, PageError> {
     context.require_creator()?;
-    let earnings =
-        context.api().get(op::ReadOwnEarnings::new().with_query(OfMonth::new(params.month.as_deref()))).await?;
-    let list = |page| op::ListOwnPayouts::new().with_query(page);
-    let payouts = params.page().fetch(&context, list, PAYOUTS, &params.url(PATH)).await?;
-    Page::render(&EarningsPage { frame: context.frame(), report: Report { path: PATH.to_owned(), earnings, payouts } })
+    let payments = PaymentsSection::load(&context).await?;
+    Page::render(&EarningsPage::load(&context, &params, payments).await?)
+}
+
+/// The same page for a request about how the creator is paid.
+pub async fn show_payments(
+    context: &RequestContext,
+    status: StatusCode,
+    payments: PaymentsSection,
+) -> Result<Page, PageError> {
+    let page = EarningsPage::load(context, &MonthParams::default(), payments).await?;
+    Page::render_with_status(status, &EarningsPage { begins_with_payments: true, ..page })
 }
 
 pub async fn export(context: RequestContext, Query(params): Query<MonthParams>) -> Result<Response, PageError> {

@@ -33,6 +33,7 @@ mod revenue;
 pub mod seller_details;
 pub mod shelf;
 pub mod shipping;
+pub mod shop;
 pub mod site;
 pub mod spreadsheet;
 pub mod standing;

@@ -7,39 +7,54 @@ use livedrop_proto::rest::studio::SellerAlerts;
 
 use super::field_errors::FieldErrors;
 use super::navigation::SavedParams;
+use super::shop::{self, Opened};
 use crate::forms::form::Form;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 
-/// The name of each alert in the API, and the ids of its label and explanation.
-const ALERTS: [(&str, &str, &str); 3] = [
-    ("first_sale", "alerts-first-sale", "alerts-first-sale-note"),
-    ("all_sold", "alerts-all-sold", "alerts-all-sold-note"),
-    ("shipments_due", "alerts-shipments-due", "alerts-shipments-due-note"),
-];
+/// The name of each alert in the API, and the id of its label.
+const ALERTS: [(&str, &str); 3] =
+    [("first_sale", "alerts-first-sale"), ("all_sold", "alerts-all-sold"), ("shipments_due", "alerts-shipments-due")];
 
 #[derive(Template)]
 #[template(path = "studio/notifications.html")]
-struct NotificationsPage {
+pub struct NotificationsSection {
     frame: Frame,
     alerts: Vec<Alert>,
-    was_saved: bool,
-    errors: FieldErrors,
+    pub errors: FieldErrors,
 }
 
 struct Alert {
     name: &'static str,
     label: &'static str,
-    note: &'static str,
     by_mail: bool,
     by_push: bool,
 }
 
+impl askama::filters::HtmlSafe for NotificationsSection {}
+
+impl NotificationsSection {
+    pub async fn load(context: &RequestContext) -> Result<Self, PageError> {
+        let chosen = context.api().get(op::ReadSellerAlerts::new()).await?;
+        Ok(NotificationsSection::new(context, &chosen, FieldErrors::default()))
+    }
+
+    fn new(context: &RequestContext, chosen: &SellerAlerts, errors: FieldErrors) -> Self {
+        let alerts = ALERTS.map(|(name, label)| Alert {
+            name,
+            label: livedrop_texts::t(label),
+            by_mail: chosen.mail.iter().any(|other| other == name),
+            by_push: chosen.push.iter().any(|other| other == name),
+        });
+        NotificationsSection { frame: context.frame(), alerts: alerts.into(), errors }
+    }
+}
+
 pub async fn show(context: RequestContext, Query(params): Query<SavedParams>) -> Result<Page, PageError> {
     context.require_creator()?;
-    let chosen = context.api().get(op::ReadSellerAlerts::new()).await?;
-    render(&context, &chosen, params.saved.is_some(), FieldErrors::default())
+    let notifications = Some(NotificationsSection::load(&context).await?);
+    shop::render(&context, Opened { notifications, was_saved: params.saved.is_some(), ..Opened::default() }).await
 }
 
 pub async fn save(context: RequestContext, Form(fields): Form<Vec<(String, String)>>) -> Result<Page, PageError> {
@@ -53,23 +68,9 @@ pub async fn save(context: RequestContext, Form(fields): Form<Vec<(String, Strin
     let chosen = SellerAlerts::new(mail, checked("push"));
     match context.api().request(op::SetSellerAlerts::new(chosen.clone())).execute().await {
         Ok(()) => Ok(Page::redirect("/studio/notifications?saved=1")),
-        Err(error) => render(&context, &chosen, false, FieldErrors::of_refusal(error, &[])?),
+        Err(error) => {
+            let section = NotificationsSection::new(&context, &chosen, FieldErrors::of_refusal(error, &[])?);
+            shop::render(&context, Opened { notifications: Some(section), ..Opened::default() }).await
+        }
     }
-}
-
-fn render(
-    context: &RequestContext,
-    chosen: &SellerAlerts,
-    was_saved: bool,
-    errors: FieldErrors,
-) -> Result<Page, PageError> {
-    let alert = |(name, label, note): (&'static str, _, _)| Alert {
-        name,
-        label: livedrop_texts::t(label),
-        note: livedrop_texts::t(note),
-        by_mail: chosen.mail.iter().any(|other| other == name),
-        by_push: chosen.push.iter().any(|other| other == name),
-    };
-    let alerts = ALERTS.map(alert).into();
-    Page::render_with_status(errors.status(), &NotificationsPage { frame: context.frame(), alerts, was_saved, errors })
 }

@@ -1,25 +1,30 @@
-//! The studio's start page: what to set up, what needs doing, revenue, and the drops that are live or scheduled.
+//! "Today", the studio's start page: what needs doing, the drops that are live or scheduled, and revenue.
 
+mod featured;
 mod figures;
+mod packing;
 mod tasks;
 
 use askama::Template;
 use axum::extract::Query;
-use livedrop_proto::rest::drops::DropStage;
+use livedrop_proto::rest::drops::{DropStage, DropStatus};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::OwnDrops;
+use livedrop_texts::t;
 use serde::Deserialize;
 
 use super::drop_row::DropRow;
 use super::orders::recent::RecentOrders;
 use super::period::Period;
-use super::revenue;
-use super::shipping::pickups::{self, SlotView};
+use super::shipping::pickups;
 use super::standing::SellerNotices;
+use super::{revenue, shelf};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use featured::Featured;
 use figures::Figures;
+use packing::Packing;
 use tasks::{Progress, Step, Task};
 
 /// How many live drops are shown, and how many scheduled ones.
@@ -40,17 +45,24 @@ struct OverviewPage {
     standing: SellerNotices,
     /// Empty once the creator has got started.
     checklist: Vec<Step>,
+    packing: Option<Packing>,
     tasks: Vec<Task>,
-    /// Today's slots that still wait for buyers.
-    pickups: Vec<SlotView>,
+    featured: Option<Featured>,
+    /// What can wait, and so follows the drops.
+    suggestions: Vec<Task>,
     /// Absent until the first order.
     figures: Option<Figures>,
-    has_drops: bool,
+    /// The other drops that are live or scheduled.
     rows: Vec<DropRow>,
     orders: Option<RecentOrders>,
 }
 
 impl OverviewPage {
+    /// The steps that are done make room for the first drop.
+    fn shown_steps(&self) -> Vec<&Step> {
+        self.checklist.iter().filter(|step| !step.is_done || self.featured.is_none()).collect()
+    }
+
     fn steps_done(&self) -> usize {
         self.checklist.iter().filter(|step| step.is_done).count()
     }
@@ -73,25 +85,65 @@ pub async fn show(context: RequestContext, Query(params): Query<OverviewParams>)
     // While the cluster is being upgraded there are no counts, and a creator with a drop may have orders.
     let has_orders = summary.as_ref().map_or(progress.has_drops(), |summary| summary.counts.all > 0);
     let checklist = if has_orders { Vec::new() } else { progress.checklist() };
+
     let mut tasks = summary.as_ref().map(|summary| tasks::about_orders(&summary.counts)).unwrap_or_default();
-    tasks.extend(progress.tasks(!checklist.is_empty()));
-    let figures = match summary.filter(|_| has_orders) {
-        Some(summary) => Some(Figures::load(&context, &summary, &period, &params.funds, progress.followers).await?),
+    if has_orders {
+        let due = pickups::to_do(&context).await?;
+        tasks.extend(due.into_iter().map(Task::of_pickup));
+    }
+    tasks.extend(pickups::fully_booked(&live.items, context.now()).into_iter().map(Task::of_pickup));
+    if checklist.is_empty() {
+        tasks.extend(progress.tasks());
+    }
+    if shelf::has_counts_to_check(&context).await? {
+        tasks.push(Task::new("shelf", t("shelf-check-counts"), "/studio/products?place=check"));
+    }
+
+    let mut suggestions = Vec::new();
+    if let Some(newest) = &progress.newest_drop {
+        let url = format!("/studio/drops/new?from={}", newest.id);
+        let repeat = Task { detail: Some(newest.name().to_owned()), ..Task::new("calendar", t("rerun-action"), &url) };
+        match newest.status {
+            DropStatus::Ended => tasks.push(repeat),
+            DropStatus::Upcoming | DropStatus::Cancelled => {}
+            // Its next run would open at once, beside it.
+            DropStatus::Live | DropStatus::Paused if newest.ends_at.is_none() => {}
+            _ => suggestions.push(repeat),
+        }
+    }
+    if context.has_unread() {
+        suggestions.push(Task::new("bell", t("task-unread"), "/inbox"));
+    }
+    if !progress.has_second_factor {
+        suggestions.push(Task::new("lock", t("task-second-factor"), "/settings/sign-in"));
+    }
+
+    let mut open = [live.items, scheduled.items].concat();
+    open.retain(|drop| drop.main_drop_id.is_none());
+    let featured = match open.first().or(progress.newest_drop.as_ref()) {
+        Some(drop) => Some(Featured::load(&context, drop, &progress.look).await?),
         None => None,
     };
-    let rows = DropRow::load_all(&context, &[live.items, scheduled.items].concat()).await?;
-    let orders = if figures.is_some() { Some(RecentOrders::of_all_drops(&context).await?) } else { None };
-    let pickups = if has_orders { pickups::to_do(&context).await? } else { Vec::new() };
-    let has_drops = progress.has_drops();
-    Page::render(&OverviewPage {
+    let rows = DropRow::load_all(&context, open.get(1..).unwrap_or_default()).await?;
+
+    let mut page = OverviewPage {
         frame: context.frame(),
         standing,
         checklist,
+        packing: None,
         tasks,
-        pickups,
-        figures,
-        has_drops,
+        featured,
+        suggestions,
+        figures: None,
         rows,
-        orders,
-    })
+        orders: None,
+    };
+    if let Some(summary) = &summary
+        && has_orders
+    {
+        page.packing = Packing::load(&context, summary.counts.to_ship).await?;
+        page.figures = Some(Figures::load(&context, summary, &period, &params.funds).await?);
+        page.orders = Some(RecentOrders::of_all_drops(&context).await?);
+    }
+    Page::render(&page)
 }

@@ -10,6 +10,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
+use super::earnings;
 use super::field_errors::FieldErrors;
 use crate::forms::form::{EmptyForm, Form};
 use crate::orders::countries;
@@ -34,7 +35,7 @@ pub struct SandboxForm {
 
 #[derive(Template)]
 #[template(path = "studio/payments.html")]
-struct PaymentsPage {
+pub struct PaymentsSection {
     frame: Frame,
     payments: SellerPayments,
     /// The country of a form that was refused.
@@ -142,14 +143,28 @@ async fn render(
     errors: FieldErrors,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    let payments = context.api().get(op::ReadSellerPayments::new()).await?;
-    Page::render_with_status(
-        status,
-        &PaymentsPage { frame: context.frame(), payments, typed_country: country.to_owned(), errors },
-    )
+    let section =
+        PaymentsSection { typed_country: country.to_owned(), errors, ..PaymentsSection::load(context).await? };
+    earnings::show_payments(context, status, section).await
 }
 
-impl PaymentsPage {
+impl askama::filters::HtmlSafe for PaymentsSection {}
+
+impl PaymentsSection {
+    pub async fn load(context: &RequestContext) -> Result<Self, PageError> {
+        let payments = context.api().get(op::ReadSellerPayments::new()).await?;
+        Ok(PaymentsSection {
+            frame: context.frame(),
+            payments,
+            typed_country: String::new(),
+            errors: FieldErrors::default(),
+        })
+    }
+
+    pub fn needs_attention(&self) -> bool {
+        obstacle(&self.payments).is_some()
+    }
+
     fn is_direct(&self) -> bool {
         self.payments.payment == PaymentRoute::Connect
     }

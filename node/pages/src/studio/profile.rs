@@ -12,12 +12,12 @@ use serde::Deserialize;
 use super::field_errors::FieldErrors;
 use super::navigation::SavedParams;
 use super::pictures::{self, PictureField};
+use super::shop::{self, Opened};
 use super::wording::translated;
 use crate::forms::form::{Form, UploadForm};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::views::links;
 
 const SAVED: &str = "/studio/profile?saved=1";
 
@@ -38,39 +38,38 @@ pub struct HandleForm {
 
 #[derive(Template)]
 #[template(path = "studio/profile.html")]
-struct ProfilePage {
+pub struct ProfileSection {
     frame: Frame,
     typed: ProfileForm,
     portrait: PictureField,
     /// With the number of changes that are left. Absent while the creator cannot have one.
     handle: Option<(String, u32)>,
-    public_url: String,
-    was_saved: bool,
-    errors: FieldErrors,
+    pub errors: FieldErrors,
 }
 
-impl ProfilePage {
-    async fn load(context: &RequestContext, typed: Option<ProfileForm>) -> Result<Self, PageError> {
-        let account = context.require_creator()?;
+impl askama::filters::HtmlSafe for ProfileSection {}
+
+impl ProfileSection {
+    pub async fn load(context: &RequestContext, typed: Option<ProfileForm>) -> Result<Self, PageError> {
+        context.require_creator()?;
         let typed = match typed {
             Some(typed) => typed,
             None => ProfileForm::of(context.api().get(op::ReadProfile::new()).await?),
         };
         let handle = context.api().get(op::ReadHandle::new()).await?;
-        Ok(ProfilePage {
+        Ok(ProfileSection {
             frame: context.frame(),
             portrait: PictureField::for_portrait(context, &typed.keep),
             typed,
             handle: handle.handle.map(|name| (name, handle.changes_left)),
-            public_url: links::url(context, &account.id).await,
-            was_saved: false,
             errors: FieldErrors::default(),
         })
     }
 }
 
 pub async fn show(context: RequestContext, Query(params): Query<SavedParams>) -> Result<Page, PageError> {
-    Page::render(&ProfilePage { was_saved: params.saved.is_some(), ..ProfilePage::load(&context, None).await? })
+    let profile = Some(ProfileSection::load(&context, None).await?);
+    shop::render(&context, Opened { profile, was_saved: params.saved.is_some(), ..Opened::default() }).await
 }
 
 pub async fn save(context: RequestContext, form: UploadForm) -> Result<Page, PageError> {
@@ -87,8 +86,8 @@ pub async fn save(context: RequestContext, form: UploadForm) -> Result<Page, Pag
         },
         Err(errors) => errors,
     };
-    let page = ProfilePage { errors, ..ProfilePage::load(&context, Some(typed)).await? };
-    Page::render_with_status(page.errors.status(), &page)
+    let section = ProfileSection { errors, ..ProfileSection::load(&context, Some(typed)).await? };
+    shop::render(&context, Opened { profile: Some(section), ..Opened::default() }).await
 }
 
 pub async fn save_handle(context: RequestContext, Form(form): Form<HandleForm>) -> Result<Page, PageError> {
@@ -97,9 +96,9 @@ pub async fn save_handle(context: RequestContext, Form(form): Form<HandleForm>) 
         Ok(()) => return Ok(Page::redirect(SAVED)),
         Err(error) => FieldErrors::of_refusal(error, &["handle"])?,
     };
-    let mut page = ProfilePage { errors, ..ProfilePage::load(&context, None).await? };
-    page.handle = page.handle.map(|(_, changes_left)| (form.handle, changes_left));
-    Page::render_with_status(page.errors.status(), &page)
+    let mut section = ProfileSection { errors, ..ProfileSection::load(&context, None).await? };
+    section.handle = section.handle.map(|(_, changes_left)| (form.handle, changes_left));
+    shop::render(&context, Opened { profile: Some(section), ..Opened::default() }).await
 }
 
 impl ProfileForm {

@@ -10,7 +10,6 @@ use super::chart::{Chart, Series};
 use super::period::Period;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::views::earnings::money;
 
 /// The sums of all drops in a period. `None` while the cluster is being upgraded.
 pub async fn of_period(context: &RequestContext, period: &Period) -> Result<Option<SalesSummary>, PageError> {
@@ -37,7 +36,13 @@ pub fn main_funds(summary: &SalesSummary) -> Option<&SalesPeriod> {
 
 /// The revenue of a drop, which has one currency. Test orders do not count once there are real ones.
 pub fn total_of_drop(summary: &SalesSummary, currency: &str) -> String {
-    money(&main_funds(summary).map_or(0, |funds| funds.totals.revenue), currency)
+    short_amount(main_funds(summary).map_or(0, |funds| funds.totals.revenue), currency)
+}
+
+/// `€437`, `€437.50` or `−€12`. Only the columns of the earnings need cents that are zero.
+pub fn short_amount(amount: i64, currency: &str) -> String {
+    let sign = if amount < 0 { "−" } else { "" };
+    format!("{sign}{}", livedrop_texts::money(amount.unsigned_abs(), minor_digits(currency), currency))
 }
 
 pub fn chart(funds: &SalesPeriod, period: &Period) -> Chart {
@@ -48,12 +53,9 @@ pub fn chart(funds: &SalesPeriod, period: &Period) -> Chart {
         }
     }
     let (best, most) = values.iter().copied().enumerate().max_by_key(|(_, value)| *value).unwrap_or_default();
-    let summary = text("chart-revenue").with("most", money(&most, &funds.currency));
+    let summary = text("chart-revenue").with("most", short_amount(most, &funds.currency));
     let digits = minor_digits(&funds.currency);
-    let value_label = |value: i64| {
-        let sign = if value < 0 { "−" } else { "" };
-        format!("{sign}{}", livedrop_texts::money(value.unsigned_abs(), digits, &funds.currency))
-    };
+    let value_label = |value: i64| short_amount(value, &funds.currency);
     Chart::bars(Series {
         values: &values,
         unit: 10_i64.pow(digits),

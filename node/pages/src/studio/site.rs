@@ -1,4 +1,4 @@
-//! Selling on a creator's own site: which pages may, and what to copy into them.
+//! Selling on a creator's own site: which pages may, and what to copy into them. Its page also has the webhooks.
 
 use askama::Template;
 use axum::extract::{Path, Query};
@@ -13,6 +13,7 @@ use livedrop_proto::rest::studio::OwnDrops;
 
 use super::field_errors::FieldErrors;
 use super::navigation::SavedParams;
+use super::webhooks::WebhooksSection;
 use crate::forms::form::Form;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
@@ -32,6 +33,8 @@ struct SitePage {
     errors: FieldErrors,
     /// The newest that are live or scheduled.
     drops: Vec<Drop>,
+    webhooks: WebhooksSection,
+    begins_with_webhooks: bool,
 }
 
 /// A whole page for the creator's own server.
@@ -44,6 +47,36 @@ struct ExamplePage<'a> {
 }
 
 impl SitePage {
+    async fn load(
+        context: &RequestContext,
+        typed: Option<Vec<String>>,
+        webhooks: WebhooksSection,
+    ) -> Result<Self, PageError> {
+        let mut origins = match typed {
+            Some(typed) => typed,
+            None => context.api().get(op::ReadSites::new()).await?.origins,
+        };
+        if origins.len() < SITES {
+            origins.push(String::new());
+        }
+
+        let list = |stage| {
+            let query = OwnDrops::builder().status(stage).limit(DROPS_PER_STAGE).build();
+            context.api().get(op::ListOwnDrops::new().with_query(query))
+        };
+        let (scheduled, live) = tokio::try_join!(list(DropStage::Upcoming), list(DropStage::Live))?;
+
+        Ok(SitePage {
+            frame: context.frame(),
+            origins,
+            was_saved: false,
+            errors: FieldErrors::default(),
+            drops: [scheduled.items, live.items].concat(),
+            webhooks,
+            begins_with_webhooks: false,
+        })
+    }
+
     /// Each origin with the id of its field and its error. An error of the whole list stands at the first.
     fn fields(&self) -> Vec<(&str, String, Option<&str>)> {
         let of_list = self.errors.of("origins");
@@ -55,26 +88,14 @@ impl SitePage {
 
 pub async fn show(context: RequestContext, Query(params): Query<SavedParams>) -> Result<Page, PageError> {
     context.require_creator()?;
-    let sites = context.api().get(op::ReadSites::new()).await?;
-    render(&context, sites.origins, params.saved.is_some(), FieldErrors::default()).await
+    let page = SitePage::load(&context, None, WebhooksSection::load(&context).await?).await?;
+    Page::render(&SitePage { was_saved: params.saved.is_some(), ..page })
 }
 
-async fn render(
-    context: &RequestContext,
-    mut origins: Vec<String>,
-    was_saved: bool,
-    errors: FieldErrors,
-) -> Result<Page, PageError> {
-    let list = |stage| {
-        let query = OwnDrops::builder().status(stage).limit(DROPS_PER_STAGE).build();
-        context.api().get(op::ListOwnDrops::new().with_query(query))
-    };
-    let (scheduled, live) = tokio::try_join!(list(DropStage::Upcoming), list(DropStage::Live))?;
-    if origins.len() < SITES {
-        origins.push(String::new());
-    }
-    let drops = [scheduled.items, live.items].concat();
-    Page::render_with_status(errors.status(), &SitePage { frame: context.frame(), origins, was_saved, errors, drops })
+/// The same page for a request about webhooks.
+pub async fn show_webhooks(context: &RequestContext, webhooks: WebhooksSection) -> Result<Page, PageError> {
+    let page = SitePage { begins_with_webhooks: true, ..SitePage::load(context, None, webhooks).await? };
+    Page::render_with_status(page.webhooks.errors.status(), &page)
 }
 
 pub async fn save(context: RequestContext, Form(fields): Form<Vec<(String, String)>>) -> Result<Page, PageError> {
@@ -87,7 +108,8 @@ pub async fn save(context: RequestContext, Form(fields): Form<Vec<(String, Strin
         Err(error) => {
             let mut errors = FieldErrors::default();
             errors.add_refusal(error, |pointer| Some(pointer.join("/")))?;
-            render(&context, typed, false, errors).await
+            let page = SitePage::load(&context, Some(typed), WebhooksSection::load(&context).await?).await?;
+            Page::render_with_status(errors.status(), &SitePage { errors, ..page })
         }
     }
 }

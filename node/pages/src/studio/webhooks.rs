@@ -12,6 +12,7 @@ use livedrop_texts::{t, text};
 use serde::Deserialize;
 
 use super::field_errors::FieldErrors;
+use super::site;
 use crate::forms::form::{EmptyForm, Form};
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
@@ -32,11 +33,25 @@ pub struct NewEndpointForm {
 
 #[derive(Template)]
 #[template(path = "studio/webhooks.html")]
-struct WebhooksPage {
+pub struct WebhooksSection {
     frame: Frame,
     endpoints: Vec<WebhookEndpoint>,
     typed: NewEndpointForm,
-    errors: FieldErrors,
+    pub errors: FieldErrors,
+}
+
+impl askama::filters::HtmlSafe for WebhooksSection {}
+
+impl WebhooksSection {
+    pub async fn load(context: &RequestContext) -> Result<Self, PageError> {
+        let endpoints = context.api().get(op::ListWebhookEndpoints::new()).await?.items;
+        Ok(WebhooksSection {
+            frame: context.frame(),
+            endpoints,
+            typed: NewEndpointForm::default(),
+            errors: FieldErrors::default(),
+        })
+    }
 }
 
 #[derive(Template)]
@@ -75,8 +90,8 @@ pub async fn show(context: RequestContext) -> Result<Page, PageError> {
 
 async fn render_list(context: &RequestContext, typed: NewEndpointForm, errors: FieldErrors) -> Result<Page, PageError> {
     context.require_creator()?;
-    let endpoints = context.api().get(op::ListWebhookEndpoints::new()).await?.items;
-    Page::render_with_status(errors.status(), &WebhooksPage { frame: context.frame(), endpoints, typed, errors })
+    let section = WebhooksSection { typed, errors, ..WebhooksSection::load(context).await? };
+    site::show_webhooks(context, section).await
 }
 
 pub async fn show_endpoint(

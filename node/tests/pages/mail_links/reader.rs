@@ -41,7 +41,7 @@ fn promise(label: &str, path: &str) -> Promise {
         "Open the order" => Promise::Page("/studio/orders/ord_"),
         "View drop" | "Add a pickup time" => Promise::Page("/studio/drops/drp_"),
         "Ship orders" => Promise::Page("/studio/shipping"),
-        "Open Payouts" => Promise::Page("/studio/payments"),
+        "Check your account" => Promise::Page("/studio/payments"),
         "View earnings" => Promise::Page("/studio/earnings"),
         "Open the dashboard" => Promise::Page("/ops"),
         "Reset password" => Promise::Button("name=\"password\""),

@@ -25,7 +25,8 @@ audience-no-name = Ohne Namen
 detail-no-follower = Dieses Konto folgt dir nicht.
 followers-export-note = Follower können ihre Zustimmung widerrufen. Exportiere deshalb neu, bevor du ihnen schreibst.
 studio-nav-customers = Kunden
-customers-note = Die Summen enthalten Versand und Steuer, Erstattungen sind abgezogen. Die E-Mail-Adressen hast du für die Bestellungen bekommen: Schicke Neuigkeiten nur an Kunden mit „Möchte Neuigkeiten“.
+customers-note = Schicke Neuigkeiten nur an Kunden mit „Möchte Neuigkeiten“.
+customers-totals = Die Summen enthalten Versand und Steuer, Erstattungen sind abgezogen.
 customers-accepts = Möchte Neuigkeiten
 customers-closed = Geschlossenes Konto
 customers-orders =
@@ -34,7 +35,5 @@ customers-orders =
        *[other] { $count } Bestellungen
     }
 customers-refunded = Ganz erstattet: { $count }
-customers-last = Letzte Bestellung: { $time }
 customers-empty = Noch keine Kunden
-customers-empty-note = Hier stehen alle, die in einem deiner Drops eine Bestellung abgeschlossen haben.
 customers-upgrading = Der Shop wird gerade aktualisiert. Danach stehen hier deine Kunden.

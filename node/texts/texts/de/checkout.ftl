@@ -12,7 +12,7 @@ checkout-withdrawal = So widerrufst du
 ## The studio.
 
 seller-form-title = Verkäuferangaben
-seller-form-lead = Diese Angaben sind öffentlich. Alle können sie bei deinen Drops lesen, Käufer auch auf Belegen.
+seller-form-lead = Für alle sichtbar bei deinen Drops, außerdem auf Belegen.
 seller-form-saved = Gespeichert. Neue Drops zeigen diese Angaben, geplante Drops, sobald du sie bearbeitest. Gestartete Drops behalten ihre Angaben.
 seller-form-kind = Ich verkaufe
 seller-form-trader = Gewerblich

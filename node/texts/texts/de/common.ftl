@@ -113,12 +113,8 @@ studio-nav-products = Regal
 studio-nav-orders = Bestellungen
 studio-nav-shop = Laden
 studio-nav-followers = Follower
-studio-nav-earnings = Einnahmen
-studio-nav-settings = Einstellungen
-studio-nav-profile = Profil
-studio-nav-seller-details = Verkäuferangaben
-studio-nav-payouts = Auszahlungen
+studio-nav-payouts = Wie du bezahlt wirst
 studio-nav-defaults = Versand und Steuern
-studio-nav-site = Deine Website
+studio-nav-site = Website und Webhooks
 # As in English
 studio-nav-webhooks = Webhooks

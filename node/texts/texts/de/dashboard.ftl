@@ -20,27 +20,21 @@ chart-minutes-ago = −{ $count } Min.
 
 ## Übersicht
 
-overview-add-product = Produkt anlegen
 overview-currency = Währung
 overview-change = { $change } % zum Vorzeitraum
-overview-chart = Umsatzverlauf
 overview-no-sales = Keine Verkäufe oder Erstattungen in diesem Zeitraum.
-overview-drops = Laufende und geplante Drops
-overview-no-drops = Kein Drop läuft oder ist geplant.
 checklist-title = Bereit für den Verkauf
-checklist-progress = { $done } von { $steps } Schritten erledigt
+checklist-progress = { $done } von { $steps } Schritten
 checklist-done = Erledigt
+checklist-look = Wähle dein Design
 checklist-profile = Richte dein Profil ein
-checklist-profile-note = Füge ein Foto und ein paar Worte über dich hinzu.
 checklist-seller = Trage deine Verkäuferangaben ein
-checklist-seller-note = So sehen Kunden, wer verkauft und wie sie dich erreichen.
 checklist-payouts = Richte Auszahlungen ein
 checklist-product = Lege dein erstes Produkt an
-checklist-product-note = Gib ihm einen Namen, einen Preis und Fotos.
 checklist-drop = Erstelle deinen ersten Drop
 checklist-drop-note = Ein Drop verkauft eine begrenzte Menge eines Produkts, ab einem Zeitpunkt deiner Wahl.
 checklist-share = Teile deinen Drop
-checklist-share-note = Poste den Link oder den QR-Code. Mit dem ersten Follower oder der ersten Bestellung ist dieser Schritt erledigt.
+checklist-share-note = Erledigt mit dem ersten Follower oder Kauf
 task-title = Zu erledigen
 task-to-ship =
     { $count ->
@@ -59,6 +53,12 @@ task-withdrawals =
     }
 task-payouts = Prüfe dein Stripe-Konto
 task-second-factor = Zwei-Faktor-Authentifizierung einschalten
+task-oldest = Offen seit { $day }
+task-start-packing = Jetzt packen
+task-unread = Neue Benachrichtigungen
+today-sold = Verkauft
+today-of = { $sold } von { $stock }
+today-in-carts = In Warenkörben
 
 ## Die Liste der Drops
 
@@ -72,8 +72,7 @@ drops-scheduled = Geplant
 drops-ended = Beendet
 drops-empty = Noch keine Drops
 drops-none-found = Keine Drops gefunden
-drops-view-all = Alle Drops ansehen
-drops-opens = Startet am { $day }
+drops-opens = Start: { $day }
 drops-sold-of = { $sold } von { $stock } verkauft
 state-scheduled = Geplant
 state-live = Läuft
@@ -221,15 +220,11 @@ cancel-drop-submit = Drop absagen und { $amount } erstatten
 
 followers-gained = Neu
 followers-lost = Entfolgt
-followers-chart = Follower im Verlauf
-followers-list = Wer dir folgt
-followers-public = Diese Namen sind öffentlich. Eine E-Mail-Adresse siehst du nur, wenn sie mit dir geteilt wurde.
-followers-private = Nur du und der Shop sehen diese Namen. Eine E-Mail-Adresse siehst du nur, wenn sie mit dir geteilt wurde.
+followers-public = Diese Namen sind öffentlich.
 followers-empty = Noch keine Follower
-followers-empty-note = Follower erfahren, wenn deine Drops starten. Teile einen Drop, um die ersten zu gewinnen.
 invite-title = Follower einladen
 invite-results = Einladungen
-invite-note = Du hast einen Newsletter oder Kunden aus einem anderen Shop? Wir fragen jede Person einmal per E-Mail, ob sie dir hier folgen möchte.
+invite-note = Wir fragen jede Person einmal per E-Mail, ob sie dir folgen möchte.
 invite-asked = Eingeladen
 invite-accepted = Angenommen
 invite-bounced = Unzustellbar
@@ -249,19 +244,13 @@ invite-failed = Diese Zeilen wurden übersprungen. Korrigiere sie unten und send
 
 profile-title = Öffentliches Profil
 profile-links-hint = Bis zu 6, einer pro Zeile.
-profile-link = Dein Link
 profile-change-link = Link ändern
 payouts-all-refunds = Alle Erstattungen ansehen
-takedowns-note = Wenn der Shop einen Drop oder ein Produkt von dir sperrt, steht die Begründung hier.
 site-title = Auf deiner Website verkaufen
-site-note = Besucher sehen deinen Drop auf deiner Website und bezahlen hier. Trage jede Website ein, die deine Drops zeigen darf. Zum Entfernen leerst du ihr Feld.
+site-note = Nur diese Websites dürfen deine Drops zeigen.
 site-url = URL der Website
 site-code = Code zum Einbetten
-site-no-drops = Der Code erscheint hier, sobald ein Drop läuft oder geplant ist.
-site-code-note = Füge den Code dort ein, wo der Drop erscheinen soll. Das sind deine neuesten Drops; jeder Drop hat seinen Code unter „Teilen“.
-site-try = Um eine Beispielseite auf deinem Computer zu testen, trage oben <code>http://localhost:8000</code> ein, führe in ihrem Ordner <code>python3 -m http.server 8000</code> aus und öffne diese URL.
-webhooks-note = Dein Server erhält zu jeder Bestellung und jeder Änderung eines Drops eine signierte Anfrage, mit Wiederholungen. Ein Discord-Kanal erhält nur Nachrichten zu Drops.
-webhooks-endpoints = Endpunkte
+webhooks-note = Dein Server erfährt von Bestellungen und Drops, Discord nur von Drops.
 webhooks-endpoint = Endpunkt
 webhooks-url = URL des Endpunkts
 webhooks-destination = Ziel
@@ -280,15 +269,12 @@ earnings-revenue = Umsatz ohne Versand und Steuern
 ## Hinweise für Creators: Einstellungen, Neues, E-Mail und Push
 
 alerts-title = Benachrichtigungen
-alerts-note = Sie erscheinen auch unter „Neues“. Push-Benachrichtigungen schaltest du pro Gerät in deinen <a href="/settings">Kontoeinstellungen</a> ein.
+alerts-note = Push schaltest du für jedes Gerät in den <a href="/settings">Kontoeinstellungen</a> ein.
 alerts-by-email = E-Mail
 alerts-by-push = Push-Benachrichtigung
 alerts-first-sale = Erster Verkauf
-alerts-first-sale-note = Wenn ein Drop seine erste bezahlte Bestellung hat.
 alerts-all-sold = Ausverkauft
-alerts-all-sold-note = Wenn alle Stücke eines Drops bezahlt sind, höchstens einmal am Tag.
 alerts-shipments-due = Fällige Sendungen
-alerts-shipments-due-note = Zwei Tage vor dem zugesagten Versanddatum, sonst drei Tage nach einer Bestellung. Danach wöchentlich, solange Bestellungen warten.
 inbox-seller-first-sale = <b dir="auto">{ $product }</b> wurde zum ersten Mal verkauft
 inbox-seller-all-sold = Du hast <b dir="auto">{ $product }</b> ausverkauft
 inbox-seller-shipments-due = Für <b dir="auto">{ $product }</b> ist der Versand fällig
@@ -319,4 +305,4 @@ blocked-keep-selling = Weiter verkaufen
 blocked-close = Warteliste schließen
 blocked-open = Warteliste öffnen
 alert-view-drop = Drop ansehen
-alert-reason = Du bekommst diese E-Mail, weil du in diesem Shop verkaufst. Deine Benachrichtigungen wählst du im Studio unter „Einstellungen“.
+alert-reason = Du bekommst diese E-Mail, weil du in diesem Shop verkaufst. Deine Benachrichtigungen wählst du im Studio unter „Laden“.

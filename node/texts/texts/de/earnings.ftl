@@ -1,7 +1,6 @@
 ## Earnings of a month, and the balance
 
 earnings-title = Einnahmen
-earnings-owed-to-you = Der Shop nimmt die Zahlungen deiner Kunden entgegen und zahlt dich per Überweisung aus. Dein Guthaben ist der Betrag, den er dir gerade schuldet.
 earnings-balance-in = Guthaben in { $currency }
 earnings-earned = Insgesamt eingenommen
 earnings-paid-out = Ausgezahlt

@@ -1,4 +1,3 @@
-studio-nav-look = Design
 look-title = Dein Design
 look-where = Gilt für deine Seiten, die Kasse und E-Mails.
 look-see-page = Deine Seite ansehen

@@ -25,7 +25,8 @@ audience-no-name = No name given
 detail-no-follower = This account does not follow you.
 followers-export-note = People can stop sharing their address, so export again before you write to them.
 studio-nav-customers = Customers
-customers-note = Totals include shipping and tax, less refunds. Customers gave their email address for their orders: send news only to those marked “Accepts news”.
+customers-note = Send news only to those marked “Accepts news”.
+customers-totals = Totals include shipping and tax, less refunds.
 customers-accepts = Accepts news
 customers-closed = Closed account
 customers-orders =
@@ -34,7 +35,5 @@ customers-orders =
        *[other] { $count } orders
     }
 customers-refunded = Fully refunded: { $count }
-customers-last = Last order: { $time }
 customers-empty = No customers yet
-customers-empty-note = Everyone who completes an order in one of your drops appears here.
 customers-upgrading = The shop is being upgraded. Your customers appear here afterwards.

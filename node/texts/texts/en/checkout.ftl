@@ -12,7 +12,7 @@ checkout-withdrawal = How to withdraw
 ## The studio.
 
 seller-form-title = Seller details
-seller-form-lead = These details are public. Anyone can read them on your drops, and buyers also on receipts.
+seller-form-lead = Shown to everyone on your drops, and on receipts.
 seller-form-saved = Saved. New drops show these details, and upcoming drops do once you edit them. Drops that have opened keep theirs.
 seller-form-kind = I sell as
 seller-form-trader = A business (trader)

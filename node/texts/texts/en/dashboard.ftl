@@ -20,27 +20,21 @@ chart-minutes-ago = −{ $count } min
 
 ## Overview
 
-overview-add-product = Add product
 overview-currency = Currency
 overview-change = { $change }% vs. previous period
-overview-chart = Revenue over time
 overview-no-sales = No sales or refunds in this period.
-overview-drops = Live and scheduled drops
-overview-no-drops = No drop is live or scheduled.
 checklist-title = Get ready to sell
-checklist-progress = { $done } of { $steps } steps completed
+checklist-progress = { $done } of { $steps } steps
 checklist-done = Done
+checklist-look = Choose your look
 checklist-profile = Set up your profile
-checklist-profile-note = Add a photo and a few words about yourself.
 checklist-seller = Add your seller details
-checklist-seller-note = Customers see who sells and how to reach you.
 checklist-payouts = Set up payouts
 checklist-product = Add your first product
-checklist-product-note = Give it a name, a price and photos.
 checklist-drop = Create your first drop
 checklist-drop-note = A drop sells a limited quantity of a product, starting when you choose.
 checklist-share = Share your drop
-checklist-share-note = Post its link or QR code. This step is done with your first follower or order.
+checklist-share-note = Done with your first follower or order
 task-title = To do
 task-to-ship =
     { $count ->
@@ -59,6 +53,12 @@ task-withdrawals =
     }
 task-payouts = Check your Stripe account
 task-second-factor = Turn on two-factor authentication
+task-oldest = The oldest is from { $day }
+task-start-packing = Start packing
+task-unread = New notifications
+today-sold = Sold
+today-of = { $sold } of { $stock }
+today-in-carts = In carts
 
 ## The list of drops
 
@@ -71,7 +71,6 @@ drops-scheduled = Scheduled
 drops-ended = Ended
 drops-empty = No drops yet
 drops-none-found = No drops found
-drops-view-all = View all drops
 drops-opens = Opens { $day }
 drops-sold-of = { $sold } of { $stock } sold
 state-scheduled = Scheduled
@@ -218,15 +217,11 @@ cancel-drop-submit = Cancel drop and refund { $amount }
 
 followers-gained = New
 followers-lost = Unfollowed
-followers-chart = Followers over time
-followers-list = Who follows you
-followers-public = These names are public. You see an email address only if its owner shares it with you.
-followers-private = Only you and the shop see these names. You see an email address only if its owner shares it with you.
+followers-public = These names are public.
 followers-empty = No followers yet
-followers-empty-note = Followers are notified when your drops open. Share a drop to get your first.
 invite-title = Invite followers
 invite-results = Invitations
-invite-note = Have a mailing list, or customers from another shop? We email each person once and ask if they want to follow you here.
+invite-note = We email each person once and ask if they want to follow you.
 invite-asked = Invited
 invite-accepted = Accepted
 invite-bounced = Not delivered
@@ -246,19 +241,13 @@ invite-failed = These rows were skipped. Correct them below and send the list ag
 
 profile-title = Public profile
 profile-links-hint = Up to 6, one per line.
-profile-link = Your link
 profile-change-link = Change link
 payouts-all-refunds = View all refunds
-takedowns-note = If the shop takes down a drop or a product of yours, its reasons appear here.
 site-title = Sell on your website
-site-note = Visitors see your drop on your website and pay here. Add each website that may show your drops. To remove one, clear its field.
+site-note = Only these websites may show your drops.
 site-url = Website URL
 site-code = Embed code
-site-no-drops = The code appears here once a drop is live or scheduled.
-site-code-note = Paste the code where the drop should appear. These are your newest drops; each drop has its code under Share.
-site-try = To try an example page on your computer, add <code>http://localhost:8000</code> above, run <code>python3 -m http.server 8000</code> in its folder, and open that URL.
-webhooks-note = Your server receives a signed request for every order and every change of a drop, with retries. A Discord channel gets messages about drops only.
-webhooks-endpoints = Endpoints
+webhooks-note = Your server hears about orders and drops, Discord only about drops.
 webhooks-endpoint = Endpoint
 webhooks-url = Endpoint URL
 webhooks-destination = Destination
@@ -277,15 +266,12 @@ earnings-revenue = Revenue excl. shipping and tax
 ## Alerts for creators: settings, inbox, email and push notifications
 
 alerts-title = Notifications
-alerts-note = These also appear in your inbox. For push notifications, turn them on for each device in your <a href="/settings">account settings</a>.
+alerts-note = Turn push on for each device in your <a href="/settings">account settings</a>.
 alerts-by-email = Email
 alerts-by-push = Push notification
 alerts-first-sale = First sale
-alerts-first-sale-note = When a drop gets its first paid order.
 alerts-all-sold = Sold out
-alerts-all-sold-note = When all units of a drop are paid for, at most once a day.
 alerts-shipments-due = Orders due to ship
-alerts-shipments-due-note = Two days before the shipping date you promised, or else three days after an order. Then weekly while orders are waiting.
 inbox-seller-first-sale = <b dir="auto">{ $product }</b> has its first sale
 inbox-seller-all-sold = You sold out of <b dir="auto">{ $product }</b>
 inbox-seller-shipments-due = Orders of <b dir="auto">{ $product }</b> are due to ship
@@ -316,4 +302,4 @@ blocked-keep-selling = Keep selling it
 blocked-close = Close the waitlist
 blocked-open = Open the waitlist
 alert-view-drop = View drop
-alert-reason = You are receiving this email because you sell in this shop. Choose your notifications in the studio, under Settings.
+alert-reason = You are receiving this email because you sell in this shop. Choose your notifications in the studio, under Shop.

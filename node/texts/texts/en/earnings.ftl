@@ -1,7 +1,6 @@
 ## Earnings of a month, and the balance
 
 earnings-title = Earnings
-earnings-owed-to-you = The shop collects your customers’ payments and pays you by bank transfer. Your balance is what it owes you now.
 earnings-balance-in = Balance in { $currency }
 earnings-earned = Earned in total
 earnings-paid-out = Paid out

@@ -1,6 +1,5 @@
 ## The studio's page for a creator's style, colour and banner.
 
-studio-nav-look = Look
 look-title = Your look
 look-where = Used on your pages, checkout and emails.
 look-see-page = See your page

@@ -25,7 +25,8 @@ audience-no-name = Sin nombre
 detail-no-follower = Esta cuenta no te sigue.
 followers-export-note = Pueden dejar de compartir su correo, así que exporta de nuevo antes de escribirles.
 studio-nav-customers = Clientes
-customers-note = Los totales incluyen envío e impuestos, menos los reembolsos. Los clientes dieron su correo para sus pedidos: envía novedades solo a los marcados con «Acepta novedades».
+customers-note = Envía novedades solo a los marcados con «Acepta novedades».
+customers-totals = Los totales incluyen envío e impuestos, menos los reembolsos.
 customers-accepts = Acepta novedades
 customers-closed = Cuenta cerrada
 customers-orders =
@@ -34,7 +35,5 @@ customers-orders =
        *[other] { $count } pedidos
     }
 customers-refunded = Reembolsados por completo: { $count }
-customers-last = Último pedido: { $time }
 customers-empty = Aún no hay clientes
-customers-empty-note = Aquí aparece quien complete un pedido en uno de tus drops.
 customers-upgrading = La tienda se está actualizando. Después verás aquí a tus clientes.

@@ -12,7 +12,7 @@ checkout-withdrawal = Cómo desistir
 ## The studio.
 
 seller-form-title = Datos del vendedor
-seller-form-lead = Estos datos son públicos. Cualquiera puede leerlos en tus drops, y los compradores también en los recibos.
+seller-form-lead = Visibles para todos en tus drops, y en los recibos.
 seller-form-saved = Guardado. Los drops nuevos muestran estos datos, y los programados, en cuanto los edites. Los que ya han empezado conservan los suyos.
 seller-form-kind = Vendo como
 seller-form-trader = Profesional o empresa

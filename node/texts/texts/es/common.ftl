@@ -107,12 +107,8 @@ studio-nav-products = Estante
 studio-nav-orders = Pedidos
 studio-nav-shop = Tienda
 studio-nav-followers = Seguidores
-studio-nav-earnings = Ingresos
-studio-nav-settings = Ajustes
-studio-nav-profile = Perfil
-studio-nav-seller-details = Datos del vendedor
-studio-nav-payouts = Cobros
+studio-nav-payouts = Cómo cobras
 studio-nav-defaults = Envío e impuestos
-studio-nav-site = Tu sitio web
+studio-nav-site = Sitio web y webhooks
 # As in English
 studio-nav-webhooks = Webhooks

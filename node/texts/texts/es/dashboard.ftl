@@ -21,27 +21,21 @@ chart-minutes-ago = −{ $count } min
 
 ## Resumen
 
-overview-add-product = Añadir producto
 overview-currency = Moneda
 overview-change = { $change } % frente al periodo anterior
-overview-chart = Evolución de los ingresos
 overview-no-sales = No hay ventas ni reembolsos en este periodo.
-overview-drops = Drops a la venta y programados
-overview-no-drops = No hay ningún drop a la venta ni programado.
 checklist-title = Prepárate para vender
-checklist-progress = { $done } de { $steps } pasos completados
+checklist-progress = { $done } de { $steps } pasos
 checklist-done = Hecho
+checklist-look = Elige tu aspecto
 checklist-profile = Configura tu perfil
-checklist-profile-note = Añade una foto y unas palabras sobre ti.
 checklist-seller = Añade tus datos de vendedor
-checklist-seller-note = Los clientes ven quién vende y cómo contactarte.
 checklist-payouts = Configura tus cobros
 checklist-product = Añade tu primer producto
-checklist-product-note = Ponle un nombre, un precio y fotos.
 checklist-drop = Crea tu primer drop
 checklist-drop-note = Un drop vende una cantidad limitada de un producto a partir del momento que elijas.
 checklist-share = Comparte tu drop
-checklist-share-note = Publica su enlace o código QR. Este paso se completa con tu primer seguidor o pedido.
+checklist-share-note = Listo con tu primer seguidor o pedido
 task-title = Pendiente
 task-to-ship =
     { $count ->
@@ -60,6 +54,12 @@ task-withdrawals =
     }
 task-payouts = Revisa tu cuenta de Stripe
 task-second-factor = Activar la autenticación en dos pasos
+task-oldest = El más antiguo: { $day }
+task-start-packing = Empezar a empaquetar
+task-unread = Notificaciones nuevas
+today-sold = Vendidos
+today-of = { $sold } de { $stock }
+today-in-carts = En carritos
 
 ## La lista de drops
 
@@ -72,8 +72,7 @@ drops-scheduled = Programados
 drops-ended = Terminados
 drops-empty = Aún no hay drops
 drops-none-found = No se han encontrado drops
-drops-view-all = Ver todos los drops
-drops-opens = Empieza el { $day }
+drops-opens = Abre: { $day }
 drops-sold-of = Vendido: { $sold } de { $stock }
 state-scheduled = Programado
 state-live = A la venta
@@ -219,15 +218,11 @@ cancel-drop-submit = Cancelar drop y reembolsar { $amount }
 
 followers-gained = Nuevos
 followers-lost = Bajas
-followers-chart = Evolución de los seguidores
-followers-list = Quién te sigue
-followers-public = Estos nombres son públicos. Solo ves un correo si su titular lo comparte contigo.
-followers-private = Solo tú y la tienda podéis ver estos nombres. Solo ves un correo si su titular lo comparte contigo.
+followers-public = Estos nombres son públicos.
 followers-empty = Aún no tienes seguidores
-followers-empty-note = Tus seguidores reciben un aviso cuando empiezan tus drops. Comparte uno para conseguir los primeros.
 invite-title = Invitar a seguidores
 invite-results = Invitaciones
-invite-note = ¿Tienes una lista de correo o clientes de otra tienda? Escribimos una vez a cada persona para preguntarle si quiere seguirte aquí.
+invite-note = Escribimos una sola vez a cada persona para preguntarle si quiere seguirte.
 invite-asked = Invitados
 invite-accepted = Aceptadas
 invite-bounced = Rebotadas
@@ -247,19 +242,13 @@ invite-failed = Se han omitido estas filas. Corrígelas abajo y vuelve a enviar 
 
 profile-title = Perfil público
 profile-links-hint = Hasta 6, uno por línea.
-profile-link = Tu enlace
 profile-change-link = Cambiar enlace
 payouts-all-refunds = Ver todos los reembolsos
-takedowns-note = Si la tienda retira un drop o un producto tuyo, los motivos aparecen aquí.
 site-title = Vende en tu sitio web
-site-note = Los visitantes ven tu drop en tu sitio web y pagan aquí. Añade cada sitio que pueda mostrar tus drops. Para quitar uno, vacía su campo.
+site-note = Solo estos sitios pueden mostrar tus drops.
 site-url = URL del sitio web
 site-code = Código para insertar
-site-no-drops = El código aparece aquí cuando hay un drop a la venta o programado.
-site-code-note = Pega el código donde deba aparecer el drop. Estos son tus drops más recientes; cada drop tiene su código en Compartir.
-site-try = Para probar una página de ejemplo en tu ordenador, añade <code>http://localhost:8000</code> arriba, ejecuta <code>python3 -m http.server 8000</code> en su carpeta y abre esa URL.
-webhooks-note = Tu servidor recibe una solicitud firmada por cada pedido y cada cambio de un drop, con reintentos. Un canal de Discord solo recibe mensajes sobre drops.
-webhooks-endpoints = Destinos
+webhooks-note = Tu servidor recibe avisos de pedidos y drops; Discord, solo de drops.
 webhooks-endpoint = Destino
 webhooks-url = URL del destino
 webhooks-destination = Tipo de destino
@@ -278,15 +267,12 @@ earnings-revenue = Ingresos sin envío ni impuestos
 ## Avisos para creadores: ajustes, bandeja, correo y notificaciones
 
 alerts-title = Notificaciones
-alerts-note = También aparecen en tus avisos. Activa las notificaciones push en cada dispositivo desde los <a href="/settings">ajustes de tu cuenta</a>.
+alerts-note = Activa el push en cada dispositivo en los <a href="/settings">ajustes de la cuenta</a>.
 alerts-by-email = Correo
 alerts-by-push = Notificación push
 alerts-first-sale = Primera venta
-alerts-first-sale-note = Cuando un drop recibe su primer pedido pagado.
 alerts-all-sold = Agotado
-alerts-all-sold-note = Cuando se han pagado todas las unidades de un drop, como máximo una vez al día.
 alerts-shipments-due = Envíos pendientes
-alerts-shipments-due-note = Dos días antes de la fecha de envío prometida o, si no hay, tres días después de un pedido. Luego, cada semana mientras haya pedidos pendientes.
 inbox-seller-first-sale = <b dir="auto">{ $product }</b> tiene su primera venta
 inbox-seller-all-sold = Has agotado <b dir="auto">{ $product }</b>
 inbox-seller-shipments-due = Hay pedidos de <b dir="auto">{ $product }</b> por enviar
@@ -317,4 +303,4 @@ blocked-keep-selling = Seguir vendiéndolo
 blocked-close = Cerrar la lista de espera
 blocked-open = Abrir la lista de espera
 alert-view-drop = Ver drop
-alert-reason = Recibes este correo porque vendes en esta tienda. Elige tus notificaciones en los ajustes del estudio.
+alert-reason = Recibes este correo porque vendes en esta tienda. Elige tus notificaciones en el estudio, en «Tienda».

@@ -1,7 +1,6 @@
 ## Earnings of a month, and the balance
 
 earnings-title = Ganancias
-earnings-owed-to-you = La tienda cobra los pagos de tus clientes y te paga por transferencia. Tu saldo es lo que te debe ahora.
 earnings-balance-in = Saldo en { $currency }
 earnings-earned = Total ganado
 earnings-paid-out = Transferido

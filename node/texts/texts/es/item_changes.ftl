@@ -13,7 +13,7 @@ inbox-place-price-changed = Algo de tu selección en <b dir="auto">{ $product }<
 drop-price-changed = El precio ha cambiado: { $item } cuesta ahora { $price } en vez de { $before }. Vuelve a pulsar si aceptas el nuevo precio.
 again-new-price = { $item } cuesta ahora { $price } en vez de { $before }.
 drop-ends-at = fin: { $time }
-drops-ends = Fin: { $day }
+drops-ends = Termina: { $day }
 mail-news-ends = Fin de la venta: { $time }.
 table-title = Artículos y precios
 table-sales = Ventas por artículo

@@ -1,4 +1,3 @@
-studio-nav-look = Aspecto
 look-title = Tu aspecto
 look-where = Se usa en tus páginas, el pago y los correos.
 look-see-page = Ver tu página

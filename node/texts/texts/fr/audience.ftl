@@ -25,7 +25,8 @@ audience-no-name = Sans nom
 detail-no-follower = Ce compte ne vous suit pas.
 followers-export-note = Chacun peut retirer son accord : refaites un export avant de leur écrire.
 studio-nav-customers = Clients
-customers-note = Les totaux comprennent les frais de port et la taxe, moins les remboursements. Les clients ont donné leur adresse e-mail pour leurs commandes : n’envoyez des nouvelles qu’à ceux marqués « Accepte les nouvelles ».
+customers-note = N'envoyez d'actualités qu'aux clients marqués « Accepte les nouvelles ».
+customers-totals = Les totaux comprennent les frais de port et la taxe, moins les remboursements.
 customers-accepts = Accepte les nouvelles
 customers-closed = Compte fermé
 customers-orders =
@@ -34,7 +35,5 @@ customers-orders =
        *[other] { $count } commandes
     }
 customers-refunded = Remboursées en totalité : { $count }
-customers-last = Dernière commande : { $time }
 customers-empty = Pas encore de clients
-customers-empty-note = Toute personne qui finalise une commande dans l’un de vos drops apparaît ici.
 customers-upgrading = La boutique est en cours de mise à jour. Vos clients apparaîtront ici ensuite.

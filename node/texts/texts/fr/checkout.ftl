@@ -12,7 +12,7 @@ checkout-withdrawal = Comment se rétracter
 ## The studio.
 
 seller-form-title = Coordonnées du vendeur
-seller-form-lead = Ces informations sont publiques. Tout le monde peut les lire sur vos drops, et les acheteurs aussi sur les reçus.
+seller-form-lead = Visibles par tous sur vos drops, et sur les reçus.
 seller-form-saved = Enregistré. Les nouveaux drops affichent ces informations, et les drops à venir dès que vous les modifiez. Les drops déjà ouverts conservent les leurs.
 seller-form-kind = Je vends en tant que
 seller-form-trader = Professionnel

@@ -139,12 +139,8 @@ studio-nav-products = Étagère
 studio-nav-orders = Commandes
 studio-nav-shop = Boutique
 studio-nav-followers = Abonnés
-studio-nav-earnings = Revenus
-studio-nav-settings = Paramètres
-studio-nav-profile = Profil
-studio-nav-seller-details = Informations vendeur
-studio-nav-payouts = Versements
+studio-nav-payouts = Comment recevoir votre argent
 studio-nav-defaults = Livraison et taxes
-studio-nav-site = Votre site
+studio-nav-site = Site et webhooks
 # As in English
 studio-nav-webhooks = Webhooks

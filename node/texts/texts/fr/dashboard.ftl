@@ -21,27 +21,21 @@ chart-minutes-ago = −{ $count } min
 
 ## Aperçu
 
-overview-add-product = Ajouter un produit
 overview-currency = Devise
 overview-change = { $change } % par rapport à la période précédente
-overview-chart = Évolution du chiffre d’affaires
 overview-no-sales = Aucune vente ni aucun remboursement sur cette période.
-overview-drops = Drops en vente et programmés
-overview-no-drops = Aucun drop n’est en vente ni programmé.
 checklist-title = Préparez-vous à vendre
-checklist-progress = Étapes terminées : { $done } sur { $steps }
+checklist-progress = Étapes : { $done } sur { $steps }
 checklist-done = Terminé
+checklist-look = Choisissez votre apparence
 checklist-profile = Complétez votre profil
-checklist-profile-note = Ajoutez une photo et quelques mots sur vous.
 checklist-seller = Ajoutez vos informations vendeur
-checklist-seller-note = Les clients voient qui vend et comment vous joindre.
 checklist-payouts = Configurez vos versements
 checklist-product = Ajoutez votre premier produit
-checklist-product-note = Donnez-lui un nom, un prix et des photos.
 checklist-drop = Créez votre premier drop
 checklist-drop-note = Un drop met en vente une quantité limitée d’un produit, à partir du moment que vous choisissez.
 checklist-share = Partagez votre drop
-checklist-share-note = Publiez son lien ou son code QR. Cette étape se termine avec votre premier abonné ou votre première commande.
+checklist-share-note = Fait dès le premier abonné ou achat
 task-title = À faire
 task-to-ship =
     { $count ->
@@ -60,6 +54,12 @@ task-withdrawals =
     }
 task-payouts = Vérifiez votre compte Stripe
 task-second-factor = Activer l’authentification à deux facteurs
+task-oldest = La plus ancienne : { $day }
+task-start-packing = Préparer les colis
+task-unread = Nouvelles notifications
+today-sold = Vendus
+today-of = { $sold } sur { $stock }
+today-in-carts = Dans des paniers
 
 ## La liste des drops
 
@@ -72,8 +72,7 @@ drops-scheduled = Programmés
 drops-ended = Terminés
 drops-empty = Pas encore de drop
 drops-none-found = Aucun drop trouvé
-drops-view-all = Voir tous les drops
-drops-opens = Ouvre le { $day }
+drops-opens = Ouverture : { $day }
 drops-sold-of = Vendu : { $sold } sur { $stock }
 state-scheduled = Programmé
 state-live = En vente
@@ -219,16 +218,12 @@ cancel-drop-submit = Annuler le drop et rembourser { $amount }
 
 followers-gained = Nouveaux
 followers-lost = Désabonnements
-followers-chart = Évolution des abonnés
-followers-list = Qui vous suit
-followers-public = Ces noms sont publics. Vous ne voyez une adresse e-mail que si elle est partagée avec vous.
-followers-private = Seuls vous et la boutique voyez ces noms. Vous ne voyez une adresse e-mail que si elle est partagée avec vous.
+followers-public = Ces noms sont publics.
 followers-empty = Pas encore d’abonnés
-followers-empty-note = Vos abonnés sont prévenus à l’ouverture de vos drops. Partagez-en un pour trouver les premiers.
 invite-title = Inviter des abonnés
 # As in English
 invite-results = Invitations
-invite-note = Vous avez une liste de diffusion ou des clients d’une autre boutique ? Nous écrivons une fois à chaque personne pour lui proposer de vous suivre ici.
+invite-note = Nous écrivons une seule fois à chaque personne pour lui proposer de vous suivre.
 invite-asked = Invités
 invite-accepted = Acceptées
 invite-bounced = Non distribuées
@@ -248,19 +243,13 @@ invite-failed = Ces lignes ont été ignorées. Corrigez-les ci-dessous et renvo
 
 profile-title = Profil public
 profile-links-hint = Jusqu’à 6, un par ligne.
-profile-link = Votre lien
 profile-change-link = Modifier le lien
 payouts-all-refunds = Voir tous les remboursements
-takedowns-note = Si la boutique retire l’un de vos drops ou produits, les motifs s’affichent ici.
 site-title = Vendre sur votre site
-site-note = Les visiteurs voient votre drop sur votre site et paient ici. Ajoutez chaque site autorisé à afficher vos drops. Pour en retirer un, videz son champ.
+site-note = Seuls ces sites peuvent afficher vos drops.
 site-url = URL du site
 site-code = Code d’intégration
-site-no-drops = Le code s’affiche ici dès qu’un drop est en vente ou programmé.
-site-code-note = Collez le code là où le drop doit s’afficher. Voici vos derniers drops ; chacun a son code sous Partager.
-site-try = Pour essayer une page d’exemple sur votre ordinateur, ajoutez <code>http://localhost:8000</code> ci-dessus, lancez <code>python3 -m http.server 8000</code> dans son dossier et ouvrez cette URL.
-webhooks-note = Votre serveur reçoit une requête signée pour chaque commande et chaque changement d’un drop, avec de nouvelles tentatives. Un salon Discord ne reçoit que les messages sur les drops.
-webhooks-endpoints = Points de terminaison
+webhooks-note = Votre serveur est informé des commandes et des drops, Discord seulement des drops.
 webhooks-endpoint = Point de terminaison
 webhooks-url = URL du point de terminaison
 # As in English
@@ -281,15 +270,12 @@ earnings-revenue = Chiffre d’affaires hors livraison et taxes
 
 # As in English
 alerts-title = Notifications
-alerts-note = Elles s’affichent aussi dans votre boîte de réception. Activez les notifications push sur chaque appareil dans les <a href="/settings">paramètres du compte</a>.
+alerts-note = Activez le push sur chaque appareil dans les <a href="/settings">paramètres du compte</a>.
 alerts-by-email = E-mail
 alerts-by-push = Notification push
 alerts-first-sale = Première vente
-alerts-first-sale-note = Quand un drop reçoit sa première commande payée.
 alerts-all-sold = Épuisé
-alerts-all-sold-note = Quand tous les exemplaires d’un drop sont payés, au plus une fois par jour.
 alerts-shipments-due = Commandes à expédier
-alerts-shipments-due-note = Deux jours avant la date d’expédition promise, sinon trois jours après une commande. Puis chaque semaine tant que des commandes attendent.
 inbox-seller-first-sale = Première vente pour <b dir="auto">{ $product }</b>
 inbox-seller-all-sold = Vous avez tout vendu : <b dir="auto">{ $product }</b>
 inbox-seller-shipments-due = Des commandes de <b dir="auto">{ $product }</b> sont à expédier
@@ -320,4 +306,4 @@ blocked-keep-selling = Continuer à le vendre
 blocked-close = Fermer la liste d’attente
 blocked-open = Ouvrir la liste d’attente
 alert-view-drop = Voir le drop
-alert-reason = Vous recevez cet e-mail parce que vous vendez dans cette boutique. Choisissez vos notifications dans les paramètres du studio.
+alert-reason = Vous recevez cet e-mail parce que vous vendez dans cette boutique. Choisissez vos notifications dans le studio, sous « Boutique ».

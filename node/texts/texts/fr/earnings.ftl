@@ -1,7 +1,6 @@
 ## Earnings of a month, and the balance
 
 earnings-title = Revenus
-earnings-owed-to-you = La boutique encaisse les paiements de vos clients et vous paie par virement. Votre solde est ce qu’elle vous doit actuellement.
 earnings-balance-in = Solde en { $currency }
 earnings-earned = Total gagné
 earnings-paid-out = Déjà versé

@@ -1,4 +1,3 @@
-studio-nav-look = Apparence
 look-title = Votre apparence
 look-where = Pour vos pages, le paiement et les e-mails.
 look-see-page = Voir votre page

@@ -9,13 +9,12 @@ use crate::studio::chart::Chart;
 use crate::studio::navigation::Tab;
 use crate::studio::period::Period;
 use crate::studio::revenue;
-use crate::views::earnings::{self, money};
+use crate::views::earnings;
 
 pub struct Figures {
     pub periods: Vec<Tab>,
     /// Empty unless there are several.
     pub currencies: Vec<Tab>,
-    pub followers: u64,
     /// Absent if no money has moved in the period.
     pub sales: Option<Sales>,
 }
@@ -36,13 +35,12 @@ impl Figures {
         summary: &SalesSummary,
         period: &Period,
         wanted_funds: &str,
-        followers: u64,
     ) -> Result<Self, PageError> {
         let wanted = summary.periods.iter().find(|funds| name_of(funds) == wanted_funds);
         let url = wanted.map_or("/studio?".to_owned(), |funds| format!("/studio?funds={}&", name_of(funds)));
         let periods = period.tabs(&url);
         let Some(shown) = wanted.or_else(|| revenue::main_funds(summary)) else {
-            return Ok(Figures { periods, currencies: Vec::new(), followers, sales: None });
+            return Ok(Figures { periods, currencies: Vec::new(), sales: None });
         };
         let tab = |funds: &SalesPeriod| {
             let url = format!("/studio?funds={}&period={}", name_of(funds), period.name);
@@ -53,14 +51,14 @@ impl Figures {
         let before = before.iter().flat_map(|summary| &summary.periods).find(|funds| name_of(funds) == name_of(shown));
         let change = before.and_then(|before| change_in_percent(before.totals.revenue, shown.totals.revenue));
         let sales = Sales {
-            revenue: money(&shown.totals.revenue, &shown.currency),
+            revenue: revenue::short_amount(shown.totals.revenue, &shown.currency),
             change: change.map(|change| text("overview-change").with("change", change).to_string()),
             orders: shown.totals.orders,
-            refunds: money(&shown.totals.refunds, &shown.currency),
+            refunds: revenue::short_amount(shown.totals.refunds, &shown.currency),
             is_test_money: !shown.livemode,
             chart: revenue::chart(shown, period),
         };
-        Ok(Figures { periods, currencies, followers, sales: Some(sales) })
+        Ok(Figures { periods, currencies, sales: Some(sales) })
     }
 }
 

@@ -1,6 +1,8 @@
-//! What the overview asks a creator to do: the steps of getting started, and what waits afterwards.
+//! What "Today" asks a creator to do: the steps of getting started, and what waits afterwards.
 
 use livedrop_proto::rest::connect::PaymentRoute;
+use livedrop_proto::rest::look::Look;
+use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::sales::SalesCounts;
@@ -10,19 +12,38 @@ use livedrop_texts::{t, text};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::payments;
+use crate::studio::shipping::pickups::PickupTask;
 
 /// A step of the checklist.
 pub struct Step {
     pub title: &'static str,
-    pub note: &'static str,
+    pub note: Option<&'static str>,
     pub url: String,
     pub is_done: bool,
 }
 
+impl Step {
+    fn new(title: &'static str, url: &str, is_done: bool) -> Self {
+        Step { title: t(title), note: None, url: url.to_owned(), is_done }
+    }
+}
+
 /// Something that waits for the creator.
 pub struct Task {
+    pub icon: &'static str,
     pub label: String,
-    pub url: &'static str,
+    pub detail: Option<String>,
+    pub url: String,
+}
+
+impl Task {
+    pub fn new(icon: &'static str, label: &str, url: &str) -> Self {
+        Task { icon, label: label.to_owned(), detail: None, url: url.to_owned() }
+    }
+
+    pub fn of_pickup(task: PickupTask) -> Self {
+        Task { icon: "pin", label: task.title, detail: Some(task.detail), url: task.url }
+    }
 }
 
 /// What a creator has set up.
@@ -34,9 +55,11 @@ pub struct Progress {
     /// The id of the text that says why paid drops cannot sell.
     payment_obstacle: Option<&'static str>,
     has_products: bool,
-    newest_drop: Option<String>,
-    pub followers: u64,
-    has_second_factor: bool,
+    /// Early access counts as its main drop.
+    pub newest_drop: Option<Drop>,
+    followers: u64,
+    pub look: Look,
+    pub has_second_factor: bool,
 }
 
 impl Progress {
@@ -51,6 +74,12 @@ impl Progress {
             api.get(op::ReadCreatorWithLook::new(creator_id)),
             api.get(op::ReadSignInMethods::new()),
         );
+
+        let mut newest_drop = drops?.items.pop();
+        if let Some(main_id) = newest_drop.as_ref().and_then(|drop| drop.main_drop_id.clone()) {
+            newest_drop = Some(api.get(op::ReadDrop::new(&main_id)).await?);
+        }
+
         // What cannot be read is not asked for.
         Ok(Progress {
             has_profile: profile.ok().is_none_or(|profile| !profile.text.is_empty() || profile.picture.is_some()),
@@ -58,8 +87,9 @@ impl Progress {
             uses_connect: payments.as_ref().is_ok_and(|payments| payments.payment == PaymentRoute::Connect),
             payment_obstacle: payments.ok().as_ref().and_then(payments::obstacle),
             has_products: !products?.items.is_empty(),
-            newest_drop: drops?.items.pop().map(|drop| drop.main_drop_id.unwrap_or(drop.id)),
-            followers: creator.map(|creator| creator.follower_count).unwrap_or_default(),
+            newest_drop,
+            followers: creator.as_ref().map_or(0, |creator| creator.follower_count),
+            look: creator.map(|creator| creator.look).unwrap_or_default(),
             has_second_factor: methods.ok().is_none_or(|methods| methods.second_factor),
         })
     }
@@ -70,48 +100,54 @@ impl Progress {
 
     /// Empty when all steps are done. Sharing has worked once somebody follows.
     pub fn checklist(&self) -> Vec<Step> {
-        let step =
-            |title, note, url: &str, is_done| Step { title: t(title), note: t(note), url: url.to_owned(), is_done };
-        let share_url = self.newest_drop.as_ref().map(|id| format!("/studio/drops/{id}/share"));
-        let payouts_note = self.payment_obstacle.unwrap_or("connect-lead");
         let mut steps = vec![
-            step("checklist-profile", "checklist-profile-note", "/studio/profile", self.has_profile),
-            step("checklist-seller", "checklist-seller-note", "/studio/seller-details", self.has_seller_details),
-            step("checklist-product", "checklist-product-note", "/studio/products/new", self.has_products),
-            step("checklist-drop", "checklist-drop-note", "/studio/drops/new", self.has_drops()),
-            step(
-                "checklist-share",
-                "checklist-share-note",
-                share_url.as_deref().unwrap_or("/studio/drops/new"),
-                self.has_drops() && self.followers > 0,
-            ),
+            Step::new("checklist-profile", "/studio/profile", self.has_profile),
+            Step::new("checklist-seller", "/studio/seller-details", self.has_seller_details),
         ];
         if self.uses_connect {
-            steps.insert(
-                2,
-                step("checklist-payouts", payouts_note, "/studio/payments", self.payment_obstacle.is_none()),
-            );
+            let step = Step::new("checklist-payouts", "/studio/payments", self.payment_obstacle.is_none());
+            steps.push(Step { note: self.payment_obstacle.map(t), ..step });
         }
-        if steps.iter().all(|step| step.is_done) { Vec::new() } else { steps }
+
+        let share_url = match &self.newest_drop {
+            Some(drop) => format!("/studio/drops/{}/share", drop.id),
+            None => "/studio/drops/new".to_owned(),
+        };
+        let share = Step::new("checklist-share", &share_url, self.has_drops() && self.followers > 0);
+        steps.push(Step::new("checklist-product", "/studio/products/new", self.has_products));
+        steps.push(Step::new("checklist-drop", "/studio/drops/new", self.has_drops()));
+        steps.push(Step { note: Some(t("checklist-share-note")), ..share });
+
+        // The default look is a fine choice, so that step alone does not keep the checklist.
+        if steps.iter().all(|step| step.is_done) {
+            return Vec::new();
+        }
+        steps.insert(0, Step::new("checklist-look", "/studio/look", self.look != Look::default()));
+        steps
     }
 
-    /// What is missing in the creator's settings, except what the checklist asks for.
-    pub fn tasks(&self, has_checklist: bool) -> Vec<Task> {
-        let tasks = [
-            ((self.payment_obstacle.is_some() && !has_checklist).then_some("task-payouts"), "/studio/payments"),
-            ((!self.has_seller_details && !has_checklist).then_some("checklist-seller"), "/studio/seller-details"),
-            ((!self.has_second_factor).then_some("task-second-factor"), "/settings/sign-in"),
-        ];
-        tasks.into_iter().filter_map(|(id, url)| Some(Task { label: t(id?).to_owned(), url })).collect()
+    /// What is missing for selling, once no checklist asks for it.
+    pub fn tasks(&self) -> Vec<Task> {
+        let mut tasks = Vec::new();
+        if self.payment_obstacle.is_some() {
+            tasks.push(Task::new("alert", t("task-payouts"), "/studio/payments"));
+        }
+        if !self.has_seller_details {
+            tasks.push(Task::new("card", t("checklist-seller"), "/studio/seller-details"));
+        }
+        tasks
     }
 }
 
 pub fn about_orders(counts: &SalesCounts) -> Vec<Task> {
-    let tasks = [
-        ("task-disputes", counts.open_disputes, "/studio/orders?status=disputed"),
-        ("task-withdrawals", counts.open_withdrawals, "/studio/orders?status=withdrawn"),
-        ("task-to-ship", counts.to_ship, "/studio/shipping"),
-    ];
-    let task = |(id, count, url)| Task { label: text(id).with("count", count).to_string(), url };
-    tasks.into_iter().filter(|(_, count, _)| *count > 0).map(task).collect()
+    let mut tasks = Vec::new();
+    if counts.open_disputes > 0 {
+        let label = text("task-disputes").with("count", counts.open_disputes).to_string();
+        tasks.push(Task::new("alert", &label, "/studio/orders?status=disputed"));
+    }
+    if counts.open_withdrawals > 0 {
+        let label = text("task-withdrawals").with("count", counts.open_withdrawals).to_string();
+        tasks.push(Task::new("money", &label, "/studio/orders?status=withdrawn"));
+    }
+    tasks
 }
