@@ -60,7 +60,7 @@ const BUYER_PAGES: [&str; 13] = [
     "/drops/drp_gone",
     "/connect?drop=drp_live&origin=https://mira.example",
 ];
-const CREATOR_PAGES: [&str; 50] = [
+const CREATOR_PAGES: [&str; 53] = [
     "/studio",
     "/studio/products/new",
     "/studio/products/prd_live",
@@ -78,6 +78,9 @@ const CREATOR_PAGES: [&str; 50] = [
     "/studio/drops/drp_soon",
     "/studio/orders",
     "/studio/orders?status=unpaid",
+    "/studio/orders?drop=drp_live&sku=default",
+    "/studio/orders/refund?drop=drp_live&sku=default",
+    "/studio/orders/ord_2/swap?sku=default",
     "/studio/orders/ord_1",
     "/studio/orders/ord_2",
     "/studio/orders/ord_2/address",

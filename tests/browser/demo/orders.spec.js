@@ -52,7 +52,7 @@ async function serveAndShip({ newVisitor, nora, ada }, device) {
   await steps.open(page.getByRole("navigation", { name: "Studio" }).getByRole("link", { name: "Orders" }));
   await steps.type(page.getByLabel("Search orders"), "kim");
   await steps.open(button("Search"));
-  await steps.open(page.locator("tbody tr", { hasText: "Kim Quandt" }).getByRole("link"));
+  await steps.open(page.locator(".orders li", { hasText: "Kim Quandt" }).getByRole("link"));
   expect(page.url()).toContain(kimsOrder);
   expect(steps.finish(), "finding the order").toEqual({ screens: 3, fields: 1, presses: 3 });
 
