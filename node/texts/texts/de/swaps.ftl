@@ -14,6 +14,7 @@ swap-nothing = Kein anderer Artikel dieses Drops kostet dasselbe. Erstatte diese
 swap-done = Der Artikel wurde umgetauscht.
 swap-event = Umgetauscht
 swap-made = { $count } × { $new } statt { $old }
+swap-replaced = { $count } × { $new } als Ersatz
 swap-refused-cancelled = Der Drop wurde abgesagt. Seine Bestellungen werden erstattet und lassen sich nicht ändern.
 swap-refused-line = Die Bestellung enthält diesen Artikel nicht.
 swap-refused-units = Tausche mindestens einen um, und höchstens so viele, wie die Bestellung noch hat: { $count }.

@@ -14,6 +14,7 @@ swap-nothing = No other item of this drop has the same price. Refund this one, a
 swap-done = The item was swapped.
 swap-event = Swapped
 swap-made = { $count } × { $new } instead of { $old }
+swap-replaced = { $count } × { $new } as a replacement
 swap-refused-cancelled = The drop was cancelled, so its orders are refunded and cannot be changed.
 swap-refused-line = The order does not have this item.
 swap-refused-units = Swap at least one, and no more than the order has left: { $count }.

@@ -14,6 +14,7 @@ swap-nothing = Ningún otro artículo de este drop tiene el mismo precio. Reembo
 swap-done = El artículo se ha cambiado.
 swap-event = Cambiado
 swap-made = { $count } × { $new } en lugar de { $old }
+swap-replaced = { $count } × { $new } como reemplazo
 swap-refused-cancelled = El drop se ha cancelado, así que sus pedidos se reembolsan y no se pueden modificar.
 swap-refused-line = El pedido no contiene este artículo.
 swap-refused-units = Cambia al menos uno, y no más de los que quedan en el pedido: { $count }.

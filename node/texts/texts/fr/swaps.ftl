@@ -14,6 +14,7 @@ swap-nothing = Aucun autre article de ce drop n'est au même prix. Remboursez ce
 swap-done = L'article a été échangé.
 swap-event = Échangé
 swap-made = { $count } × { $new } au lieu de { $old }
+swap-replaced = { $count } × { $new } en remplacement
 swap-refused-cancelled = Le drop a été annulé. Ses commandes sont remboursées et ne peuvent pas être modifiées.
 swap-refused-line = La commande ne contient pas cet article.
 swap-refused-units = Échangez-en au moins un, et pas plus qu'il n'en reste dans la commande : { $count }.

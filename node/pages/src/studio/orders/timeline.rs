@@ -21,7 +21,8 @@ pub fn entries(sale: &Sale) -> Vec<Entry> {
 }
 
 fn swap(swap: &Swap) -> Entry {
-    let items = crate::text("swap-made").with("count", swap.units).with("old", &swap.name).with("new", &swap.new_name);
+    let words = if swap.sku == swap.new_sku { "swap-replaced" } else { "swap-made" };
+    let items = crate::text(words).with("count", swap.units).with("old", &swap.name).with("new", &swap.new_name);
     Entry { title: t("swap-event"), detail: items.to_string(), at: swap.at.clone() }
 }
 

@@ -21,7 +21,8 @@ pub(super) fn swap(occasion: &Occasion, order: &Order) -> Written {
     let content = correction(view, order, "mail-swapped-subject", "mail-swapped-text")?;
     let Some((mut content, drop)) = content.zip(drops::get(view, order.drop_id)?) else { return Ok(None) };
     for swap in named_swaps(view, order, &drop, &shipping::corrections(view, order.id)?)? {
-        let items = text("swap-made").with("count", swap.units).with("old", name(&swap.name));
+        let words = if swap.sku == swap.new_sku { "swap-replaced" } else { "swap-made" };
+        let items = text(words).with("count", swap.units).with("old", name(&swap.name));
         content.rows.push((t("swap-event").to_owned(), items.with("new", name(&swap.new_name)).to_string()));
     }
     Ok(Some(content))
