@@ -195,5 +195,6 @@ async fn the_closing_of_a_draw_moves_with_its_round_and_keeps_the_entrants() {
 
     shop.draw("drp_knife").await;
     assert_eq!(stored().await["status"], "drawn");
-    assert_eq!(stored().await["entrants"], 1);
+    let proof = serde_json::from_value(shop.get("", "/v1/drops/drp_knife/draw").await).expect("it is a proof");
+    assert_eq!(livedrop_proto::proof::check_draw(&proof).expect("it is valid").len(), 1);
 }
