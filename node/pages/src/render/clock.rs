@@ -40,14 +40,6 @@ impl Clock {
         self.day_and_hour(&at) + &self.zone_suffix(&at)
     }
 
-    /// As [`time`](Clock::time), without the word for today.
-    pub fn hour(&self, at: impl AsRef<str>) -> String {
-        match self.locate(at.as_ref(), "") {
-            Some(today) if self.days_until(&today) == 0 => hour_of(&today) + &self.zone_suffix(&today),
-            _ => self.time(at),
-        }
-    }
-
     /// `today`, `Thu`, `16 Jan`
     pub fn day(&self, at: impl AsRef<str>) -> String {
         self.day_in(at, "")
@@ -181,7 +173,6 @@ mod tests {
         ] {
             assert_eq!(reader_in(CHICAGO).time(at), written);
         }
-        assert_eq!(reader_in(CHICAGO).hour("2027-01-04T21:05:00Z"), "3:05 pm");
         assert_eq!(reader_in(CHICAGO).today().as_deref(), Some("Monday 4 January"));
     }
 

@@ -41,20 +41,10 @@ pub struct PaymentsSection {
     /// The country of a form that was refused.
     typed_country: String,
     errors: FieldErrors,
-}
-
-/// The content security policy lets forms redirect only within the shop, so a page leads on to Stripe.
-#[derive(Template)]
-#[template(path = "studio/payments_leave.html")]
-struct LeavePage {
-    frame: Frame,
-    url: String,
-}
-
-#[derive(Template)]
-#[template(path = "studio/payments_sandbox.html")]
-struct SandboxPage {
-    frame: Frame,
+    /// The content security policy lets forms redirect only within the shop, so the page leads on to Stripe.
+    pub onboarding_url: Option<String>,
+    /// Whether the creator has come to decide in Stripe's place.
+    opens_sandbox: bool,
 }
 
 pub async fn show(context: RequestContext) -> Result<Page, PageError> {
@@ -65,7 +55,10 @@ pub async fn onboard(context: RequestContext, Form(form): Form<OnboardingForm>) 
     context.require_creator()?;
     match context.api().request(op::StartOnboarding::new(StartOnboarding::new(form.country.clone()))).send().await {
         Ok(link) if link.url.ends_with(SANDBOX_PAGE) => Ok(Page::redirect(SANDBOX_PAGE)),
-        Ok(link) => Page::render(&LeavePage { frame: context.frame(), url: link.url }),
+        Ok(link) => {
+            let section = PaymentsSection { onboarding_url: Some(link.url), ..PaymentsSection::load(&context).await? };
+            earnings::show_payments(&context, StatusCode::OK, section).await
+        }
         Err(error) => render_error(&context, &form.country, error).await,
     }
 }
@@ -92,11 +85,11 @@ pub async fn link_expired(context: RequestContext) -> Result<Page, PageError> {
 
 pub async fn show_sandbox(context: RequestContext) -> Result<Page, PageError> {
     context.require_creator()?;
-    let payments = context.api().get(op::ReadSellerPayments::new()).await?;
-    match payments.account.is_some_and(|account| account.sandbox_books.is_some()) {
-        true => Page::render(&SandboxPage { frame: context.frame() }),
-        false => Ok(Page::redirect(PAGE)),
+    let section = PaymentsSection { opens_sandbox: true, ..PaymentsSection::load(&context).await? };
+    if !section.has_sandbox_account() {
+        return Ok(Page::redirect(PAGE));
     }
+    earnings::show_payments(&context, StatusCode::OK, section).await
 }
 
 pub async fn review_sandbox(context: RequestContext, Form(form): Form<SandboxForm>) -> Result<Page, PageError> {
@@ -157,12 +150,18 @@ impl PaymentsSection {
             frame: context.frame(),
             payments,
             typed_country: String::new(),
+            onboarding_url: None,
+            opens_sandbox: false,
             errors: FieldErrors::default(),
         })
     }
 
     pub fn needs_attention(&self) -> bool {
         obstacle(&self.payments).is_some()
+    }
+
+    fn has_sandbox_account(&self) -> bool {
+        self.payments.account.as_ref().is_some_and(|account| account.sandbox_books.is_some())
     }
 
     fn is_direct(&self) -> bool {

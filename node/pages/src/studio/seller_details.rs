@@ -7,6 +7,8 @@ use livedrop_proto::rest::seller_details::{NewSellerDetails, SellerDetails, Sell
 use serde::Deserialize;
 
 use super::field_errors::FieldErrors;
+use super::navigation::SavedParams;
+use super::shop::{self, Opened};
 use crate::forms::form::Form;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
@@ -26,26 +28,29 @@ pub struct SellerForm {
     registration: String,
 }
 
-#[derive(Deserialize)]
-pub struct Params {
-    saved: Option<String>,
-}
-
 #[derive(Template)]
 #[template(path = "studio/seller_details.html")]
-struct SellerDetailsPage {
+pub struct SellerSection {
     frame: Frame,
     form: SellerForm,
-    was_saved: bool,
-    errors: FieldErrors,
+    pub errors: FieldErrors,
 }
 
-pub async fn show(context: RequestContext, Query(params): Query<Params>) -> Result<Page, PageError> {
+impl askama::filters::HtmlSafe for SellerSection {}
+
+impl SellerSection {
+    pub async fn load(context: &RequestContext) -> Result<Self, PageError> {
+        let details = context.api().get_optional(op::ReadSellerDetails::new()).await?;
+        let form = details.map(SellerForm::of).unwrap_or_default();
+        Ok(SellerSection { frame: context.frame(), form, errors: FieldErrors::default() })
+    }
+}
+
+pub async fn show(context: RequestContext, Query(params): Query<SavedParams>) -> Result<Page, PageError> {
     context.require_creator()?;
-    let details = context.api().get_optional(op::ReadSellerDetails::new()).await?;
-    let was_saved = params.saved.is_some() && details.is_some();
-    let form = details.map(SellerForm::of).unwrap_or_default();
-    Page::render(&SellerDetailsPage { frame: context.frame(), form, was_saved, errors: FieldErrors::default() })
+    let section = SellerSection::load(&context).await?;
+    let was_saved = params.saved.is_some() && section.form.kind.is_some();
+    shop::render(&context, Opened { seller: Some(section), was_saved, ..Opened::default() }).await
 }
 
 pub async fn save(context: RequestContext, Form(form): Form<SellerForm>) -> Result<Page, PageError> {
@@ -57,10 +62,8 @@ pub async fn save(context: RequestContext, Form(form): Form<SellerForm>) -> Resu
             Err(error) => FieldErrors::of_refusal(error, &FIELDS)?,
         },
     };
-    Page::render_with_status(
-        errors.status(),
-        &SellerDetailsPage { frame: context.frame(), form, was_saved: false, errors },
-    )
+    let section = SellerSection { frame: context.frame(), form, errors };
+    shop::render(&context, Opened { seller: Some(section), ..Opened::default() }).await
 }
 
 impl SellerForm {

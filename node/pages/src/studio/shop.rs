@@ -1,4 +1,4 @@
-//! The fifth place of the studio: a creator's profile and notifications, and the way to everything else about their shop.
+//! The fifth place of the studio: a creator's profile, seller details and notifications, and the way to the rest.
 
 use askama::Template;
 use livedrop_proto::rest::models::Creator;
@@ -7,6 +7,7 @@ use livedrop_proto::rest::operations as op;
 use super::field_errors::FieldErrors;
 use super::notifications::NotificationsSection;
 use super::profile::ProfileSection;
+use super::seller_details::SellerSection;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -16,6 +17,7 @@ use crate::views::links;
 #[derive(Default)]
 pub struct Opened {
     pub profile: Option<ProfileSection>,
+    pub seller: Option<SellerSection>,
     pub notifications: Option<NotificationsSection>,
     pub was_saved: bool,
 }
@@ -29,6 +31,8 @@ struct ShopPage {
     public_url: String,
     profile: ProfileSection,
     opens_profile: bool,
+    seller: SellerSection,
+    opens_seller: bool,
     notifications: NotificationsSection,
     opens_notifications: bool,
     was_saved: bool,
@@ -36,7 +40,13 @@ struct ShopPage {
 
 impl ShopPage {
     fn errors(&self) -> &FieldErrors {
-        if self.opens_profile { &self.profile.errors } else { &self.notifications.errors }
+        if self.opens_profile {
+            &self.profile.errors
+        } else if self.opens_seller {
+            &self.seller.errors
+        } else {
+            &self.notifications.errors
+        }
     }
 
     fn short_url(&self) -> &str {
@@ -51,11 +61,16 @@ pub async fn show(context: RequestContext) -> Result<Page, PageError> {
 pub async fn render(context: &RequestContext, opened: Opened) -> Result<Page, PageError> {
     let account = context.require_creator()?;
     let opens_profile = opened.profile.is_some();
+    let opens_seller = opened.seller.is_some();
     let opens_notifications = opened.notifications.is_some();
 
     let profile = match opened.profile {
         Some(section) => section,
         None => ProfileSection::load(context, None).await?,
+    };
+    let seller = match opened.seller {
+        Some(section) => section,
+        None => SellerSection::load(context).await?,
     };
     let notifications = match opened.notifications {
         Some(section) => section,
@@ -68,6 +83,8 @@ pub async fn render(context: &RequestContext, opened: Opened) -> Result<Page, Pa
         frame: context.frame(),
         profile,
         opens_profile,
+        seller,
+        opens_seller,
         notifications,
         opens_notifications,
         was_saved: opened.was_saved,

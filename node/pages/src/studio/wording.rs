@@ -1,15 +1,13 @@
-//! Refused input, times, drops and their items in words, for all forms of the studio.
+//! Refused input, durations, drops and their items in words, for all forms of the studio.
 
 use std::borrow::Cow;
 
-use jiff::Timestamp;
-use jiff::tz::TimeZone;
-use livedrop_proto::input::{InputError, find_time_zone};
+use livedrop_proto::input::InputError;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::drops::{DEFAULT_SKU, Item};
 use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::Drop;
-use livedrop_texts::{Text, TimeStyle, t, text, time, weekday};
+use livedrop_texts::{Text, t, text};
 
 use crate::render::format;
 
@@ -93,27 +91,9 @@ pub fn drop_price(drop: &Drop) -> String {
     price_range(prices).unwrap_or_else(|| format::money(&drop.product.price))
 }
 
-/// A time as its creator has planned it: `Tue 15 Jun 2027, 18:00 in Europe/Berlin (UTC+02:00)`.
-pub fn local_time(at: Timestamp, zone: &str) -> String {
-    let at = at.to_zoned(find_time_zone(zone).unwrap_or(TimeZone::UTC));
-    let written = text("studio-time")
-        .with("weekday", weekday(at.weekday(), true))
-        .with("day", time(&at, TimeStyle::ShortDay))
-        .with("year", at.year().to_string())
-        .with("time", at.strftime("%H:%M").to_string())
-        .to_string();
-    match at.time_zone().iana_name().filter(|name| *name != "UTC") {
-        Some(place) => {
-            let offset = at.strftime("%:z").to_string();
-            text("studio-time-in").with("time", written).with("place", place).with("offset", offset).to_string()
-        }
-        None => format!("{written} UTC"),
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use livedrop_proto::input::{format_timestamp, parse_sizes};
+    use livedrop_proto::input::parse_sizes;
     use livedrop_texts::Language;
 
     use super::*;
@@ -122,23 +102,6 @@ mod tests {
     fn durations_are_exact() {
         let written = [86_400, 3_600, 5_400, 90, 10].map(duration);
         assert_eq!(written, ["24 hours", "1 hour", "90 minutes", "90 seconds", "10 seconds"]);
-    }
-
-    #[test]
-    fn times_name_their_zone() {
-        let at: Timestamp = "2027-06-15T16:00:00Z".parse().expect("a time");
-        assert_eq!(
-            Language::ALL.map(|language| language.within(|| local_time(at, "Europe/Berlin"))),
-            [
-                "Tue 15 Jun 2027, 18:00 in Europe/Berlin (UTC+02:00)",
-                "Di., 15. Juni 2027, 18:00 (Europe/Berlin, UTC+02:00)",
-                "mar. 15 juin 2027, 18:00 (Europe/Berlin, UTC+02:00)",
-                "mar, 15 jun 2027, 18:00 (Europe/Berlin, UTC+02:00)",
-            ]
-        );
-        for zone in ["europe/berlin", "Asia/Calcutta", "Etc/UTC", "UTC", "", "Mars/Olympus"] {
-            assert_eq!(local_time(at, zone), format_timestamp(at, zone));
-        }
     }
 
     #[test]

@@ -42,7 +42,6 @@ connect-refunded = Erstattet
 connect-fees = Gebühr des Shops
 connect-balance = Guthaben
 connect-sandbox-open = Entscheidung von Stripe simulieren
-connect-sandbox-title = Einrichtung in der Sandbox
 connect-sandbox-lead = In einem echten Shop fragt Stripe hier nach deiner Identität und deinem Bankkonto. In diesem Shop fließt kein Geld, also wählst du das Ergebnis.
 connect-sandbox-active = Konto freigeben
 connect-sandbox-pending = In Prüfung setzen

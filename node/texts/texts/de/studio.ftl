@@ -8,10 +8,8 @@ studio-save = Speichern
 studio-your-drops = Deine Drops
 studio-refused = { $field }: { $why }.
 
-## Zeiten in der Zeitzone des Creators, wie Di., 15. Juni 2027, 18:00 (Europe/Berlin, UTC+02:00)
+## Short times
 
-studio-time = { $weekday }, { $day } { $year }, { $time }
-studio-time-in = { $time } ({ $place }, UTC{ $offset })
 clock-today = heute
 clock-date = { $weekday }, { $date }
 

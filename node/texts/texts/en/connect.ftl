@@ -42,7 +42,6 @@ connect-refunded = Refunded
 connect-fees = Shop's fee
 connect-balance = Balance
 connect-sandbox-open = Simulate a decision by Stripe
-connect-sandbox-title = Sandbox onboarding
 connect-sandbox-lead = In a real shop, Stripe asks for your identity and bank account here. This shop moves no money, so you choose the result.
 connect-sandbox-active = Approve the account
 connect-sandbox-pending = Put it in review

@@ -7,10 +7,8 @@ studio-save = Save
 studio-your-drops = Your drops
 studio-refused = { $field }: { $why }.
 
-## Times in the creator's time zone, as Tue 15 Jun 2027, 18:00 in Europe/Berlin (UTC+02:00)
+## Short times
 
-studio-time = { $weekday } { $day } { $year }, { $time }
-studio-time-in = { $time } in { $place } (UTC{ $offset })
 clock-today = today
 clock-date = { $weekday } { $date }
 

@@ -42,7 +42,6 @@ connect-refunded = Reembolsado
 connect-fees = Comisión
 connect-balance = Saldo
 connect-sandbox-open = Simular una decisión de Stripe
-connect-sandbox-title = Alta de prueba
 connect-sandbox-lead = En una tienda real, Stripe te pide aquí tu identidad y tu cuenta bancaria. En esta tienda no se mueve dinero, así que tú eliges el resultado.
 connect-sandbox-active = Aprobar la cuenta
 connect-sandbox-pending = Ponerla en revisión

@@ -7,10 +7,8 @@ studio-save = Guardar
 studio-your-drops = Tus drops
 studio-refused = { $field }: { $why }.
 
-## Horas en la zona del creador, como mar, 15 jun 2027, 18:00 (Europe/Berlin, UTC+02:00)
+## Short times
 
-studio-time = { $weekday }, { $day } { $year }, { $time }
-studio-time-in = { $time } ({ $place }, UTC{ $offset })
 clock-today = hoy
 clock-date = { $weekday }, { $date }
 

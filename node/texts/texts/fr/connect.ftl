@@ -42,7 +42,6 @@ connect-refunded = Remboursé
 connect-fees = Commission de la boutique
 connect-balance = Solde
 connect-sandbox-open = Simuler une décision de Stripe
-connect-sandbox-title = Inscription de test
 connect-sandbox-lead = Dans une vraie boutique, Stripe demande ici votre identité et votre compte bancaire. Aucun argent ne circule dans celle-ci, c'est donc vous qui choisissez le résultat.
 connect-sandbox-active = Approuver le compte
 connect-sandbox-pending = Le mettre en vérification

@@ -8,10 +8,8 @@ studio-save = Enregistrer
 studio-your-drops = Vos drops
 studio-refused = { $field } : { $why }.
 
-## Heures dans le fuseau du créateur, comme mar. 15 juin 2027, 18:00 (Europe/Berlin, UTC+02:00)
+## Short times
 
-studio-time = { $weekday } { $day } { $year }, { $time }
-studio-time-in = { $time } ({ $place }, UTC{ $offset })
 clock-today = aujourd'hui
 clock-date = { $weekday } { $date }
 

@@ -101,8 +101,8 @@ impl Progress {
     /// Empty when all steps are done. Sharing has worked once somebody follows.
     pub fn checklist(&self) -> Vec<Step> {
         let mut steps = vec![
-            Step::new("checklist-profile", "/studio/profile", self.has_profile),
-            Step::new("checklist-seller", "/studio/seller-details", self.has_seller_details),
+            Step::new("checklist-profile", "/studio/profile#profile", self.has_profile),
+            Step::new("checklist-seller", "/studio/seller-details#seller", self.has_seller_details),
         ];
         if self.uses_connect {
             let step = Step::new("checklist-payouts", "/studio/payments", self.payment_obstacle.is_none());
@@ -133,7 +133,7 @@ impl Progress {
             tasks.push(Task::new("alert", t("task-payouts"), "/studio/payments"));
         }
         if !self.has_seller_details {
-            tasks.push(Task::new("card", t("checklist-seller"), "/studio/seller-details"));
+            tasks.push(Task::new("card", t("checklist-seller"), "/studio/seller-details#seller"));
         }
         tasks
     }
