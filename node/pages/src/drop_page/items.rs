@@ -107,6 +107,7 @@ impl Availability {
         let counted = |id| text(id).with("count", item.available).to_string();
         let awaits_draw =
             drop.draw.as_ref().is_some_and(|draw| matches!(draw.status, DrawStatus::Open | DrawStatus::Closed));
+        let is_only_picked_up = drop.ships_to.is_empty() || details.is_some_and(|details| details.no_shipping);
         let text = match drop.status {
             _ if drop.is_timed_edition() && item.available == 0 => return said(ItemState::Sold, "item-unavailable"),
             _ if item.available == 0 => {
@@ -127,6 +128,8 @@ impl Availability {
             _ if details.is_some_and(|details| details.waitlisted) => {
                 return said(ItemState::Held, "item-for-waitlist");
             }
+            // Somebody who has a pickup time can still buy it.
+            _ if is_only_picked_up && sale_terms::is_fully_booked(drop, now) => t("pickup-fully-booked").to_owned(),
             _ if item.stock > 1 && item.available <= LOW_STOCK_MAX => counted("drop-left"),
             _ if item.stock == 1 => t("grid-only-one").to_owned(),
             _ => t("item-available").to_owned(),

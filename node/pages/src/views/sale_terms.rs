@@ -77,8 +77,13 @@ pub fn slot_label(zone: &str, slot: &PickupSlot) -> String {
 
 /// Whether the drop has pickup times that are not over, and all of them are full.
 pub fn is_fully_booked(drop: &Drop, now: Timestamp) -> bool {
-    let slots = open_slots(drop, now);
-    !slots.is_empty() && slots.iter().all(|slot| slot.full == Some(true))
+    let Some(pickup) = &drop.pickup else { return false };
+    // A grid asks for each of its items, so as few times as possible are parsed.
+    let has_open_slot = |is_full: bool| {
+        let mut slots = pickup.slots.iter().filter(|slot| slot.full.unwrap_or(false) == is_full);
+        slots.any(|slot| format::parse_time(&slot.ends_at).is_some_and(|end| end > now))
+    };
+    has_open_slot(true) && !has_open_slot(false)
 }
 
 /// Whether the item at this index can only be picked up, and all slots are over.
