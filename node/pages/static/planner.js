@@ -25,7 +25,7 @@
       /** @type {HTMLElement | null} */ (list.querySelector("[name=intent]"))?.focus();
       changed();
     });
-    cells.at(-1)?.after(button);
+    cells.at(-1)?.parentElement?.after(button);
   };
 
   /** @param {HTMLElement} list */
@@ -35,12 +35,13 @@
     list.dataset.total = String(index + 1);
     const row = document.createElement("div");
     for (const model of last.querySelectorAll("input")) {
-      const cell = /** @type {HTMLInputElement} */ (model.cloneNode());
+      const label = /** @type {Element} */ (model.parentElement?.cloneNode(true));
+      const cell = /** @type {HTMLInputElement} */ (label.querySelector("input"));
       for (const name of ["aria-invalid", "aria-describedby", "autofocus"]) cell.removeAttribute(name);
       cell.name = model.name.replace(/\d+$/, String(index));
       cell.ariaLabel = model.ariaLabel?.replace(/\d+$/, String(index + 1)) ?? null;
       cell.value = "";
-      row.append(cell);
+      row.append(label);
     }
     last.after(row);
     addRemoveButton(row);
@@ -48,7 +49,7 @@
   };
 
   for (const list of /** @type {NodeListOf<HTMLElement>} */ (form.querySelectorAll(".rows"))) {
-    list.querySelectorAll(":scope > div:not([aria-hidden])").forEach(addRemoveButton);
+    list.querySelectorAll(":scope > div").forEach(addRemoveButton);
     list.querySelector("[data-add]")?.addEventListener("click", (event) => {
       // At the limit the server counts the rows that are left.
       if (Number(list.dataset.total) >= Number(list.dataset.max)) return;

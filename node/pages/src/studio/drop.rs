@@ -23,7 +23,8 @@ use serde::Deserialize;
 
 use super::open_drops::OpenDrop;
 use super::orders::recent::{OldOrderParams, RecentOrders};
-use super::wording::{drop_name, drop_price, duration};
+use super::wording::{drop_name, drop_price, duration, item_details};
+use crate::drop_page::TileShape;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
@@ -61,6 +62,7 @@ struct DropPage {
     blocked: Vec<blocked::Row>,
     numbers: Numbers,
     board: Board,
+    photo_shape: TileShape,
     board_filter: &'static str,
     chart: SalesChart,
     orders: RecentOrders,
@@ -112,6 +114,7 @@ pub async fn show(
         blocked: if view.is_open() { blocked::rows(&drop) } else { Vec::new() },
         numbers,
         board,
+        photo_shape: photo_shape(&context, &drop),
         board_filter: filter.name(),
         chart,
         orders: orders?,
@@ -125,6 +128,11 @@ pub async fn show(
         is_open: view.is_open(),
         id: drop.id,
     })
+}
+
+fn photo_shape(context: &RequestContext, drop: &Drop) -> TileShape {
+    let items = item_details(drop);
+    TileShape::of_pictures(context, items.iter().filter_map(|item| item.picture_id.as_deref()))
 }
 
 /// A drop of the visitor.

@@ -48,6 +48,10 @@ impl Found {
             parts.push(t("items-listed").to_owned());
         } else if on_shelf(product) > 0 {
             parts.push(text("script-units-on-shelf").with("count", on_shelf(product)).to_string());
+        } else if let Some(shelf) = &product.shelf
+            && let Some(place) = shelf.counts.iter().find_map(|count| count.drops.first())
+        {
+            parts.push(place.name.clone());
         }
         Found {
             id: product.id.clone(),

@@ -115,10 +115,8 @@ impl<const N: usize> Rows<N> {
             let reasons: Vec<&str> = (0..N).filter_map(|column| error_of(row, column)).collect();
             RowView { index: row, cells: layout.order.map(cell).into(), error: reasons.join(" "), note: String::new() }
         };
-        let columns = layout.order.map(|column| &layout.columns[column]);
         RowsView {
             id: layout.id,
-            labels: columns.iter().filter(|column| column.is_shown()).map(|column| column.label).collect(),
             add_label: layout.add_label,
             rows_max: layout.rows_max,
             rows: (0..rows.len()).map(row_view).collect(),
@@ -131,7 +129,6 @@ impl<const N: usize> Rows<N> {
 #[template(path = "studio/planner/rows.html")]
 pub struct RowsView {
     id: &'static str,
-    labels: Vec<&'static str>,
     add_label: &'static str,
     rows_max: usize,
     rows: Vec<RowView>,

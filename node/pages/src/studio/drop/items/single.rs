@@ -5,6 +5,7 @@ use livedrop_proto::rest::models::Drop;
 
 use super::table::{ItemTable, ListedItem};
 use super::{BackLink, is_open, item_url};
+use crate::drop_page::TileShape;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -18,6 +19,7 @@ struct ItemPage<'a> {
     back: BackLink,
     name: String,
     image: String,
+    photo_shape: TileShape,
     product_url: String,
     shelf_variant: &'a str,
     can_be_sold_elsewhere: bool,
@@ -48,6 +50,7 @@ pub fn render(
         back: BackLink::to(drop),
         name: item.name(),
         image: item.image_url(480),
+        photo_shape: TileShape::of_pictures(context, item.details.picture_id.as_deref().into_iter()),
         product_url: format!("/studio/products/{}", item.details.product_id),
         shelf_variant: count.and_then(|count| count.variant.as_deref()).unwrap_or_default(),
         can_be_sold_elsewhere: count.is_some_and(|count| count.on_shelf + count.in_drops() > 0),
