@@ -21,7 +21,7 @@ pub enum Command {
     SoldElsewhere {
         #[command(flatten)]
         units: UnitsArgs,
-        /// If none is free, take one out of a buyer's unpaid cart
+        /// If none is free, cancel the unpaid order that holds one
         #[arg(long)]
         cancel_hold: bool,
     },

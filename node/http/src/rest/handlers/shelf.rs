@@ -11,8 +11,9 @@ use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::drops::{self, SKU_MAX, STOCK_MAX};
 use livedrop_domain::shelf::{self, Adjust, Change, Good, Rejection};
-use livedrop_domain::{Feature, ProductId, View, products};
+use livedrop_domain::{Feature, OrderId, ProductId, View, products};
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::shelf::{PRODUCTS_MAX, Shelf, ShelfChange, ShelfChangeKind, ShelfQuery, Shelves};
 use livedrop_texts::text;
 
@@ -134,6 +135,7 @@ fn checked_change(body: &ShelfChange) -> Result<Change, Problem> {
 
 pub fn problem(rejection: Rejection) -> Problem {
     use Rejection::*;
+    let about_order = |id, order: OrderId| text(id).with("reference", order_reference(&order.to_string()));
     match rejection {
         NotReady => Problem::new(&error_codes::WRONG_STATUS, text("detail-upgrade-first")),
         // The handler has found the product.
@@ -141,8 +143,10 @@ pub fn problem(rejection: Rejection) -> Problem {
         BadUnits => Problem::field("/units", text("field-is-out-of-range")),
         NoneFree { free: 0 } => Problem::new(&error_codes::SOLD_OUT, text("detail-shelf-none-free")),
         NoneFree { free } => Problem::new(&error_codes::SOLD_OUT, text("detail-shelf-few-free").with("count", free)),
-        InCart { .. } => Problem::new(&error_codes::UNIT_HELD, text("detail-shelf-held")),
-        BeingPaid { .. } => Problem::new(&error_codes::UNIT_BEING_PAID, text("detail-shelf-being-paid")),
+        InCart { order_id } => Problem::new(&error_codes::UNIT_HELD, about_order("detail-shelf-held", order_id)),
+        BeingPaid { order_id } => {
+            Problem::new(&error_codes::UNIT_BEING_PAID, about_order("detail-shelf-being-paid", order_id))
+        }
         NoneAway { away } => {
             Problem::new(&error_codes::WRONG_STATUS, text("detail-shelf-none-away").with("count", away))
         }
