@@ -85,6 +85,7 @@ shelf-saved = Gespeichert.
 shelf-check = Bitte nachzählen
 shelf-check-counts = Zähl in deinem Regal nach
 shelf-how-many = Wie viele sind im Regal?
+shelf-besides-drops = Zusätzlich zu { $count } im Drop
 shelf-set-count = Übernehmen
 shelf-not-counted = Die Bestände erscheinen, sobald das Update des Shops fertig ist.
 shelf-cancel-hold = Reservierung aufheben

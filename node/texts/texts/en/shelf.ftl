@@ -82,6 +82,7 @@ shelf-saved = Saved.
 shelf-check = Check this count
 shelf-check-counts = Check the counts on your shelf
 shelf-how-many = How many are on your shelf?
+shelf-besides-drops = Besides { $count } in a drop
 shelf-set-count = Set count
 shelf-not-counted = Counts appear once the shop's update is finished.
 shelf-cancel-hold = Cancel the hold

@@ -86,6 +86,7 @@ shelf-saved = Guardado.
 shelf-check = Revisa la cantidad
 shelf-check-counts = Revisa las cantidades de tu estante
 shelf-how-many = ¿Cuántos hay en tu estante?
+shelf-besides-drops = Aparte de { $count } en un drop
 shelf-set-count = Confirmar
 shelf-not-counted = Las cantidades aparecerán cuando termine la actualización de la tienda.
 shelf-cancel-hold = Cancelar la reserva

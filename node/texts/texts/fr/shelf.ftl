@@ -89,6 +89,7 @@ shelf-saved = Enregistré.
 shelf-check = À recompter
 shelf-check-counts = Recomptez votre étagère
 shelf-how-many = Combien sur votre étagère ?
+shelf-besides-drops = En plus de { $count } dans un drop
 shelf-set-count = Valider
 shelf-not-counted = Les quantités apparaîtront à la fin de la mise à jour de la boutique.
 shelf-cancel-hold = Annuler la réservation

@@ -81,7 +81,7 @@ impl VariantRow {
 #[derive(Default)]
 pub struct Units {
     pub on_shelf: u64,
-    in_drops: u64,
+    pub in_drops: u64,
     sold: u64,
     pub gone: u64,
 }
@@ -126,14 +126,17 @@ impl Units {
         ]
     }
 
-    /// Such as "4 on the shelf · 11 sold".
+    /// Such as "4 on the shelf · 1 in a drop". To fit one line, it names what is sold or gone only if nothing is left.
     pub fn summary(&self) -> String {
-        let mut columns = self.columns();
-        if !self.has_unsold() && !self.can_come_back() {
-            return columns.swap_remove(0).words;
-        }
+        let on_shelf = Column::new("shelf-units-on-shelf", self.on_shelf);
+        let mut columns = if self.has_unsold() {
+            vec![on_shelf, Column::new("shelf-units-in-drop", self.in_drops)]
+        } else if self.can_come_back() {
+            vec![Column::new("catalog-sold-units", self.sold), Column::new("shelf-units-gone", self.gone)]
+        } else {
+            return on_shelf.words;
+        };
 
-        columns.push(Column::new("shelf-units-gone", self.gone));
         columns.retain(|column| column.units > 0);
         let parts: Vec<String> = columns.into_iter().map(|column| column.words).collect();
         parts.join(" · ")
