@@ -94,7 +94,7 @@ async function serveAndShip({ newVisitor, nora, ada }, device) {
   const tracked = Object.fromEntries(items.map((sale) => [sale.id, sale.shipments.map((sent) => sent.number)]));
   expect(orders.flatMap((id) => tracked[id])).toEqual(numbers);
 
-  await steps.open(link("Shipped (50)"));
+  await steps.open(link("Shipped 50"));
   const edit = link("Edit").nth(3);
   const corrected = (await edit.getAttribute("href")).split("/")[3];
   await steps.open(edit);

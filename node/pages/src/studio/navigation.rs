@@ -73,7 +73,9 @@ pub fn guide(url: &str) -> &'static str {
 
 /// The shop has every page that belongs to no other place.
 fn place_of(url: &str) -> &'static str {
-    if belongs_to(url, "/studio/shipping") {
+    let query = url.strip_prefix("/studio/messages?").unwrap_or_default();
+    let writes_to_buyers = ["drop=", "product=", "at="].iter().any(|audience| query.starts_with(*audience));
+    if writes_to_buyers || belongs_to(url, "/studio/shipping") {
         return ORDERS;
     }
     if belongs_to(url, "/studio/takedowns") {
@@ -103,6 +105,8 @@ mod tests {
             ("/studio/drops/drp_1/edit", "/studio/drops"),
             ("/studio/orders?q=kim", "/studio/orders"),
             ("/studio/payments/return", "/studio/shop"),
+            ("/studio/messages", "/studio/shop"),
+            ("/studio/messages?drop=drp_1&sku=M", "/studio/orders"),
             ("/studio/webhooks", "/studio/shop"),
             ("/studio/shipping/pickups", "/studio/orders"),
         ] {

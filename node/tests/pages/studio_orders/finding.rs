@@ -9,7 +9,7 @@ async fn an_order_is_found_by_name_email_address_reference_or_id() {
     buy(&shop, "ben", "ord_lea", "drp_tee", 1, address("Lea <b>Kern")).await;
     let all = mira.get("/studio/orders").await;
     assert_eq!(listed(&all)[..2], ["ord_lea", "ord_kim"]);
-    assert_page(&all, 200, &["Lea &#60;b&#62;Kern", "2 × Heron Mug", "€102.90", "To ship (2)"]);
+    assert_page(&all, 200, &["Lea &#60;b&#62;Kern", "2 × Heron Mug", "€102.90", "To ship 2"]);
     let email = livedrop_test_shop::email("ada");
     for typed in ["kim", "Vogel+Kim", &email, &reference(&shop, "ord_kim").to_lowercase()] {
         assert_eq!(listed(&mira.get(&format!("/studio/orders?q={typed}")).await), ["ord_kim"], "{typed}");

@@ -165,7 +165,7 @@ async fn every_list_file_and_count_has_the_same_orders_to_ship() {
 
     assert_page(&mira.get("/studio").await, 200, &["7 orders to ship", "2 open disputes", "3 withdrawals"]);
     let list = mira.get("/studio/shipping").await;
-    assert_page(&list, 200, &["To ship (7)"]);
+    assert_page(&list, 200, &["To ship 7"]);
     let on_hold = link(&list, "6 orders are on hold because of disputes, withdrawals or test payments");
     assert_eq!(named_in(&shop, &mira.get(&on_hold).await.text), HELD.into());
 

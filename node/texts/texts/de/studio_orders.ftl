@@ -182,8 +182,8 @@ refund-final = Das lässt sich nicht rückgängig machen.
 refund-confirm = { $amount } erstatten
 refund-change = Ändern
 refund-item = Allen erstatten
-refund-item-shipping = Nicht verschickte Bestellungen ohne weitere Artikel bekommen auch den Versand zurück.
-refund-item-restock-hint = Außer wenn verschickt oder abgeholt
+refund-item-shipping = Nicht versendete Bestellungen ohne weitere Artikel bekommen auch den Versand zurück.
+refund-item-restock-hint = Außer wenn versendet oder abgeholt
 refund-item-waiting = Warten noch darauf
 refund-item-older = Ältere Bestellungen erstattest du auf der nächsten Seite
 refund-item-rest = Diese Bestellungen sind neu oder geändert und noch nicht erstattet.
@@ -218,7 +218,7 @@ shipping-bulk-title =
        *[other] { $count } Bestellungen versenden
     }
 shipping-numbers = Sendungsnummern (optional)
-shipping-bulk-note = Käufer erfahren es.
+shipping-bulk-note = Alle Käufer werden benachrichtigt.
 shipping-bulk-submit = { $count } als versendet markieren
 shipping-left-out = Ausgelassen, weil zurückgestellt oder nicht mehr zu versenden: { $orders }
 shipping-none-left = Keine dieser Bestellungen ist zu versenden
@@ -255,7 +255,7 @@ shipping-slip = Packzettel
 shipping-slips = Packzettel
 shipping-all-slips = Alle Packzettel drucken
 shipping-print = Drucken
-shipping-ship-printed = Diese Bestellungen verschicken
+shipping-ship-printed = Diese Bestellungen versenden
 shipping-slips-next = Nächste Packzettel
 shipping-slips-run = Bis zu 500 anzeigen
 
@@ -263,9 +263,9 @@ shipping-slips-run = Bis zu 500 anzeigen
 
 shipping-export = Zu versendende exportieren
 shipping-import = Sendungsnummern importieren
-shipping-import-note = Exportiere die zu versendenden Bestellungen, fülle in einer Tabellenkalkulation die Spalten <code>carrier</code> und <code>tracking_number</code> aus und importiere die Zeilen hier.
+shipping-import-note = Fülle im Export <code>carrier</code> und <code>tracking_number</code> aus.
 shipping-import-rows-hint = Füge bis zu 2.000 Zeilen samt Kopfzeile ein.
-shipping-import-correction = Eine neue Nummer für eine versendete Bestellung fügt eine zweite Sendung hinzu. Zum Korrigieren bearbeite die Sendung in der Bestellung.
+shipping-import-correction = Eine neue Nummer für eine versendete Bestellung ergibt eine zweite Sendung.
 shipping-import-submit = Importieren und als versendet markieren
 shipping-imported =
     { $count ->

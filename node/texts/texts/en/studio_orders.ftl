@@ -219,7 +219,7 @@ shipping-bulk-title =
        *[other] Ship { $count } orders
     }
 shipping-numbers = Tracking numbers (optional)
-shipping-bulk-note = Buyers are told.
+shipping-bulk-note = Each customer is notified.
 shipping-bulk-submit =
     { $count ->
         [one] Mark { $count } order as shipped
@@ -268,9 +268,9 @@ shipping-slips-run = Show up to 500
 
 shipping-export = Export orders to ship
 shipping-import = Import tracking numbers
-shipping-import-note = Export your orders to ship, fill in the columns <code>carrier</code> and <code>tracking_number</code> in a spreadsheet, and import the rows here.
+shipping-import-note = Fill in <code>carrier</code> and <code>tracking_number</code> in the export.
 shipping-import-rows-hint = Paste up to 2,000 rows, including the header row.
-shipping-import-correction = A new number for a shipped order adds a second shipment. To correct a number, edit the shipment on its order.
+shipping-import-correction = A new number for a shipped order adds a second shipment.
 shipping-import-submit = Import and mark as shipped
 shipping-imported =
     { $count ->

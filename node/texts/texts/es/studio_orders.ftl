@@ -225,7 +225,7 @@ shipping-bulk-title =
        *[other] Enviar { $count } pedidos
     }
 shipping-numbers = Números de seguimiento (opcional)
-shipping-bulk-note = Se les avisa.
+shipping-bulk-note = Se avisa a cada cliente.
 shipping-bulk-submit =
     { $count ->
         [one] Marcar { $count } como enviado
@@ -274,9 +274,9 @@ shipping-slips-run = Mostrar hasta 500
 
 shipping-export = Exportar pedidos por enviar
 shipping-import = Importar números de seguimiento
-shipping-import-note = Exporta los pedidos por enviar, rellena las columnas <code>carrier</code> y <code>tracking_number</code> en una hoja de cálculo e importa aquí las filas.
+shipping-import-note = Rellena <code>carrier</code> y <code>tracking_number</code> en la exportación.
 shipping-import-rows-hint = Pega hasta 2000 filas, con la de encabezado.
-shipping-import-correction = Un número nuevo en un pedido enviado añade un segundo envío. Para corregirlo, edita el envío en su pedido.
+shipping-import-correction = Un número nuevo para un pedido enviado añade un segundo envío.
 shipping-import-submit = Importar y marcar como enviados
 shipping-imported =
     { $count ->

@@ -227,7 +227,7 @@ shipping-bulk-title =
        *[other] Expédier { $count } commandes
     }
 shipping-numbers = Numéros de suivi (facultatif)
-shipping-bulk-note = Clients prévenus.
+shipping-bulk-note = Chaque client est prévenu.
 shipping-bulk-submit =
     { $count ->
         [one] Marquer { $count } comme expédiée
@@ -276,9 +276,9 @@ shipping-slips-run = Afficher jusqu’à 500
 
 shipping-export = Exporter les commandes à expédier
 shipping-import = Importer les numéros de suivi
-shipping-import-note = Exportez vos commandes à expédier, remplissez les colonnes <code>carrier</code> et <code>tracking_number</code> dans un tableur, puis importez les lignes ici.
+shipping-import-note = Remplissez <code>carrier</code> et <code>tracking_number</code> dans l’export.
 shipping-import-rows-hint = Collez jusqu’à 2 000 lignes, avec la ligne d’en-tête.
-shipping-import-correction = Un nouveau numéro pour une commande expédiée ajoute une seconde expédition. Pour le corriger, modifiez l’expédition dans la commande.
+shipping-import-correction = Un nouveau numéro pour une commande expédiée ajoute un second envoi.
 shipping-import-submit = Importer et marquer comme expédiées
 shipping-imported =
     { $count ->

@@ -30,7 +30,7 @@ pub fn tabs(scope: &Scope, current: &str, counts: Option<SalesCounts>) -> Vec<Ta
     let tab = |status: &'static str, label: &'static str, count: u64| {
         let mut label = t(label).to_owned();
         if count > 0 && !scope.is_narrowed() {
-            label = format!("{label} ({})", format::number(count));
+            label = format!("{label} {}", format::number(count));
         }
         let is_everyday = ["", SaleFilter::ToShip.name(), SaleFilter::Shipped.name()].contains(&status);
         Tab { status, url: list_url(&scope.at(""), status), label, is_current: status == current, is_everyday }

@@ -17,6 +17,7 @@ use serde::Deserialize;
 use super::queue::BATCH;
 use crate::forms::address;
 use crate::forms::form::{UploadForm, refusal};
+use crate::orders::lines::Pictures;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
@@ -79,6 +80,7 @@ impl Group {
 struct Row {
     id: String,
     name: String,
+    picture: String,
     /// The address without its name, in one line.
     place: String,
     /// All its products. Empty in the list of a drop without items of their own.
@@ -88,7 +90,7 @@ struct Row {
 }
 
 impl Row {
-    fn new(order: &SharedAddressOrder, names_product: bool, now: Timestamp) -> Self {
+    fn new(order: &SharedAddressOrder, pictures: &Pictures, names_product: bool, now: Timestamp) -> Self {
         let units: u32 = order.lines.iter().map(|line| line.units_left()).sum();
         let units = text("sales-units").with("count", units).to_string();
         let mut seen = BTreeSet::new();
@@ -102,6 +104,7 @@ impl Row {
         Row {
             id: order.order_id.clone(),
             name: order.address.name.clone(),
+            picture: pictures.thumbnail(order.drop_id.as_deref().unwrap_or_default(), &order.sku),
             place: lines.join(", "),
             product: if names_product { products.join(", ") } else { String::new() },
             detail: details.join(" · "),
@@ -172,6 +175,10 @@ async fn groups_page(context: &RequestContext, params: GroupsParams) -> Result<G
         more = None;
     }
 
+    let drop_ids: BTreeSet<&str> =
+        found.iter().flat_map(|shared| &shared.orders).filter_map(|order| order.drop_id.as_deref()).collect();
+    let pictures = Pictures::load(context, drop_ids).await;
+
     let names_products = picker.selected().is_none_or(|drop| drop.item_summary.is_some());
     let (skip, shown) = if is_single { (params.skip, BATCH) } else { (0, ORDERS_PER_GROUP) };
     let group = |shared: SharedAddress| {
@@ -186,7 +193,7 @@ async fn groups_page(context: &RequestContext, params: GroupsParams) -> Result<G
                 .iter()
                 .skip(skip)
                 .take(shown)
-                .map(|order| Row::new(order, names_products, context.now()))
+                .map(|order| Row::new(order, &pictures, names_products, context.now()))
                 .collect(),
             more: next
                 .map(|next| url(&path, &[("cursor", &params.cursor), ("group", &next.order_id), ("skip", &next_skip)])),
