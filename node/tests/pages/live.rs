@@ -85,11 +85,11 @@ async fn a_creator_sees_the_opening_and_the_first_buyer() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let page = mira.get("/studio/drops/drp_soon").await.text;
-    assert!(page.contains("Orders appear here") && !page.contains("/drp_soon/pause"), "{page}");
+    assert!(page.contains("No orders yet") && !page.contains("/drp_soon/pause"), "{page}");
     let (_, address) = page.split_once("hx-sse:connect=\"").expect("the page is live");
     let address = address.split('"').next().unwrap_or_default().replace("&amp;", "&");
     let mut updates = mira.connect(&address).await;
-    let unchanged = updates.read_until("Orders appear here").await;
+    let unchanged = updates.read_until("No orders yet").await;
     assert!(!unchanged.contains("#heading"), "an open menu stays open: {unchanged}");
 
     shop.advance_to("2026-11-23T13:22:12Z");
@@ -107,7 +107,7 @@ async fn buyers_are_read_when_an_order_has_changed_and_once_a_second() {
     let mira = Browser::signed_in(&shop, "mira").await;
     let began = Instant::now();
     let mut updates = mira.connect("/live?numbers=drp_live").await;
-    updates.read_until("Orders appear here").await;
+    updates.read_until("No orders yet").await;
     change_status(&shop, "drp_live", "pause").await;
     updates.read_until("#numbers").await;
     let count_reads = || shop.count_requests("GET /v1/me/sales?");

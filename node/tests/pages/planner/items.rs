@@ -293,7 +293,7 @@ async fn a_drop_runs_again_with_what_is_unsold_or_with_everything() {
     add_clothes(&shop).await;
     let items = json!([
         {"sku": "cap", "stock": 1, "product_id": "prd_cap"},
-        {"sku": "tee", "stock": 3, "product_id": "prd_tee", "price": euros(2_500)},
+        {"sku": "tee", "stock": 3, "product_id": "prd_tee", "price": euros(2_500), "corrects_price": true},
     ]);
     add_drop_of(&shop, "club", "prd_cap", json!({"stock": null, "items": items, "per_customer_limit": 0})).await;
     for (order, sku) in [("ord_cap", "cap"), ("ord_tee", "tee")] {

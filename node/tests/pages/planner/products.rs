@@ -37,7 +37,7 @@ async fn a_draft_is_on_no_public_page_until_its_drop_is_published() {
         // The creator's page and the home page list only drops.
         assert_eq!(shows_it().await, [is_public, is_public, false, is_public, is_public, false], "{status}");
     }
-    assert!(mira.get(planner.location()).await.text.contains("makes the drop and its products public"));
+    assert!(mira.get(planner.location()).await.text.contains("Makes its products public"));
     created_drop(&shop, &submit(&mut mira, planner.location(), &SIMPLE).await).await;
     assert_eq!(shows_it().await, [true; 6]);
     let page = mira.get(&form).await.text;

@@ -103,7 +103,7 @@ async fn early_access_takes_no_second_share_of_the_shelf() {
     assert_eq!(made_and_on_shelf(&shop).await, json!([6, 4]));
 
     shop.name("drp_kiln", main["id"].as_str().unwrap());
-    assert_eq!(submit(&mut mira, EDITOR, &[("item_units0", "1")]).await.location(), SAVED);
+    assert_eq!(submit(&mut mira, EDITOR, &[("item_units0", "1"), ("to_shelf", "on")]).await.location(), SAVED);
     assert_eq!(made_and_on_shelf(&shop).await, json!([6, 5]));
 }
 

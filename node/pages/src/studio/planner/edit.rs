@@ -99,7 +99,8 @@ pub async fn save(
     if errors.is_empty() && !has_stale_stock {
         let has_table = submitted(&fields, TABLE).is_some();
         let removed = if has_table { removed_early_skus(&drop, &change) } else { Vec::new() };
-        early_quantities::lower(&context, &drop, &stock.lowered, &removed, false, &mut errors).await?;
+        let to_shelf = form.has(Field::ToShelf);
+        early_quantities::lower(&context, &drop, &stock.lowered, &removed, to_shelf, &mut errors).await?;
     }
     if !errors.is_empty() {
         return render(&context, &drop, &form, &errors).await;

@@ -102,6 +102,8 @@ fields! {
     Cart = "cart" { stored: unusual_cart }
     /// `on` if the products keep their prices, whatever is typed in the table.
     ThisDropOnly = "this_drop_only" {}
+    /// `on` if the units that an edit takes out of early access can be sold again.
+    ToShelf = "to_shelf" {}
     /// `on` for a timed edition.
     Edition = "edition" { stored: |drop| drop.is_timed_edition().then(|| "on".to_owned()) }
     /// Empty while it follows the stock.
