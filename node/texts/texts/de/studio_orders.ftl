@@ -129,7 +129,6 @@ sales-refund-record = Als anders gezahlt eintragen
 sales-refund-mail-subject = Eine Erstattung ist fehlgeschlagen (Bestellung { $reference })
 sales-refund-mail-open = Bestellung öffnen
 sales-timeline = Verlauf
-# As in English
 sales-id = Bestell-ID:
 sales-event-placed = Bestellung aufgegeben
 sales-event-confirmed = Bestellung bestätigt

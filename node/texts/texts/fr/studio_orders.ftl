@@ -23,7 +23,6 @@ sales-tab-refunded = Remboursées
 sales-tab-disputed = Contestées
 sales-tab-withdrawn = Rétractations
 sales-tab-unpaid = Non payées
-# As in English
 sales-column-status = Statut
 sales-buyer = Client
 sales-items = Articles
