@@ -49,6 +49,7 @@ test("nothing is wider than the screen", async ({ newVisitor, nora, ada }) => {
       `/studio/products/${drop.product.id}`,
       `/studio/drops/${drop.id}`,
       `/studio/drops/new?from=${drop.id}&ships=yes`,
+      `/studio/drops/new?from=${drop.id}&ships=yes&intent=more`,
       "/studio/products",
       "/studio/webhooks",
       "/studio/customers",
