@@ -256,7 +256,8 @@ async fn the_room_is_fixed_at_the_opening_and_the_share_is_not() {
 #[tokio::test]
 async fn a_duplicate_has_a_room_of_its_own_unless_it_opens_at_once() {
     let shop = Shop::with_mail().await;
-    let original = shop.create(room(&["cup"])).await.expect(201);
+    let cups = json!({"stock": 2, "waiting_room": true, "starts_at": after(START_MS)});
+    let original = shop.create(cups).await.expect(201);
     let path = format!("/v1/drops/{}/duplicate", original.text_at("id"));
     let duplicate = async |body| shop.node.post(&path, body).token(&shop.creator).send().await.expect(201).json();
     let later = duplicate(json!({"starts_at": after(2 * START_MS)})).await;
