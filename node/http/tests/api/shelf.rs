@@ -154,6 +154,16 @@ async fn a_copy_has_a_piece_only_while_it_is_on_the_shelf() {
 }
 
 #[tokio::test]
+async fn a_single_unit_that_has_moved_on_is_not_copied_again() {
+    let mut potter = Potter::with_vases(2).await;
+    potter.open_drop(1, 1).await;
+    potter.post_to_drop("end", json!({})).await.expect(200);
+    potter.post_to_drop("duplicate", json!({})).await.expect(201);
+    potter.post_to_drop("duplicate", json!({})).await.expect_problem(409, "wrong_status");
+    assert_eq!(potter.places().await, json!({"on_shelf": 1, "available": 1}));
+}
+
+#[tokio::test]
 async fn mistaken_changes_are_refused_and_a_count_undoes_others() {
     let potter = Potter::with_vases(2).await;
     for (change, field) in [
@@ -199,6 +209,9 @@ async fn a_copy_of_an_older_drop_has_the_price_that_was_corrected_in_a_later_one
     let first = json!({"product_id": potter.vase, "items": [{"sku": "vase", "stock": 1, "product_id": potter.vase}]});
     let first = potter.post("/v1/drops", first).await.expect(201).text_at("id");
     potter.post(&format!("/v1/drops/{first}/end"), json!({})).await.expect(200);
+    for kind in ["sold_elsewhere", "came_back"] {
+        potter.change(json!({"kind": kind})).await.expect(200);
+    }
 
     potter.open_drop(1, 1).await;
     potter.post_to_drop("items", json!({"changes": [{"sku": "default", "price": euros(34_000)}]})).await.expect(200);

@@ -55,6 +55,7 @@ pub async fn create(
         for item in &mut items {
             item.left = item.offered.max(1);
             item.on_shelf = item.left;
+            item.moved = 0;
         }
     }
     let given = body.take_items();
@@ -206,8 +207,16 @@ fn copy(
 
 /// The items of the new drop. One that had no units in the original is listed too, so that a menu keeps what it has skipped.
 fn totals(items: &[ItemUnits], is_unsold_only: bool) -> Vec<NewDropItem> {
+    let in_batches: BTreeSet<ProductId> =
+        items.iter().filter(|item| item.offered > 1).map(|item| item.good.product_id).collect();
+
     let mut totals = Vec::new();
     for item in items {
+        // Released clients rely on this: once an item's only unit has moved on, a second copy does not offer it.
+        if item.moved > 0 && !in_batches.contains(&item.good.product_id) {
+            continue;
+        }
+
         let stock = if is_unsold_only { item.left } else { item.quantity() };
         if stock == 0 && (is_unsold_only || item.is_one_off) {
             continue;

@@ -17,6 +17,8 @@ pub struct ItemUnits {
     pub is_one_off: bool,
     /// All that it had, also those that later drops have taken.
     pub offered: u64,
+    /// What later drops have taken.
+    pub moved: u64,
     pub held: u64,
     pub sold: u64,
     /// What it has not sold and is still on the shelf. It is 0 until the drop is over.
@@ -38,11 +40,13 @@ impl ItemUnits {
             let early = early_items.get(item.sku.as_str()).copied();
             let sum = |units: fn(&Item) -> u64| units(item) + early.map_or(0, units);
             let left = leftovers.get(index).copied().unwrap_or_default();
+            let moved = drop.moved_item(index).map_or(0, |moved| moved.units);
             items.push(ItemUnits {
                 sku: item.sku.clone(),
                 good,
                 is_one_off: false,
-                offered: sum(|part| part.stock) + drop.moved_item(index).map_or(0, |moved| moved.units),
+                offered: sum(|part| part.stock) + moved,
+                moved,
                 held: sum(|part| part.held),
                 sold: sum(|part| part.sold),
                 left,
