@@ -177,6 +177,13 @@ async function orderBread({ arrive, killLeader }, bakery) {
 
   killLeader();
   await addButton(page, "Cinnamon bun").click();
+
+  // A press that reaches the dying leader has an unknown outcome. The buyer then does what the page says.
+  const advice = page.getByText("Check your cart and try again.");
+  const both = page.locator("#cart summary").getByText("2 items");
+  await expect(advice.or(both).first()).toBeVisible();
+  await expect(page.locator("#cart")).not.toHaveAttribute("aria-busy");
+  if (!(await both.isVisible())) await addButton(page, "Cinnamon bun").click();
   await expectInCart(page, 2);
   await buyer.sees("cart", buyer.link("Checkout"));
 
