@@ -354,6 +354,14 @@ features! {
     Shelf = 7,
     /// Every node serves the links in emails that show a buyer where they stand.
     StandingLinks = 7,
+    /// An order stores its bill and its terms, so a drop's postage, tax and seller details can be corrected.
+    Bills = 7,
+    /// A parcel is stored with its orders, and an order pays what it adds to the whole parcel.
+    Parcels = 7,
+    /// Each payment, refund, dispute and correction adds a numbered row to the seller's journal.
+    Journal = 7,
+    /// A drop can offer payment methods that the buyer approves at a bank or in an app.
+    PaymentMethods = 7,
 }
 
 impl Feature {
