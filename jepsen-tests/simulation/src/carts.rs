@@ -32,6 +32,7 @@ pub fn add_to(sale: &mut Schedule, random: &mut SeededRng) {
         taken_down: None,
         postage: None,
         no_shipping: None,
+        tax_class: livedrop_domain::drops::TaxClass::Standard,
     });
     sale.items = ITEMS.map(|(sku, ..)| NewItem { sku: sku.into(), stock: random.in_range(2..20) }).into();
     (sale.options.cart, sale.options.item_terms) = (Some(true), Some(terms.into()));

@@ -250,6 +250,9 @@ mod tests {
             additional_postage: None,
             region: None,
             not_shipped: None,
+            reduced_tax_rate: None,
+            shipping_untaxed: None,
+            free_from: None,
         }]);
         let terms = Some(NewTerms { ships_to, ..NewTerms::default() });
         backend.execute(drops::Command::Schedule(Schedule { terms, ..livedrop_testing::drop(1) }));

@@ -26,10 +26,10 @@ pub fn product(view: &dyn View, order: &Order, product_id: ProductId) -> Result<
     }
 }
 
-/// The seller of an order of `drop`: its seller details and seller text, or else the name of its creator when the
-/// order was placed.
+/// The seller of an order of `drop` when it was placed: the seller details and seller text, or else the name of the
+/// creator.
 pub fn seller(view: &dyn View, order: &Order, drop: &Drop) -> Result<String, FatalError> {
-    if let Some(seller) = stated_seller(drop) {
+    if let Some(seller) = drops::stated_seller_at(view, drop, order.placed_index)? {
         return Ok(seller);
     }
     let prefix = keys::of_id(keys::FORMER_CREATOR_NAME, drop.creator_id.bytes());
@@ -62,7 +62,10 @@ pub(crate) fn keep_creator_name(tx: &mut Tx, entry: &Entry, command: &accounts::
     let Some(account) = account else { return Ok(()) };
     let prefix = keys::of_id(keys::FORMER_CREATOR_NAME, account.id.bytes());
     let filter = Filter { creator: Some(account.id), ..Filter::default() };
-    keep(tx, entry, prefix, &account.display_name, filter, |drop| stated_seller(drop).is_none())
+    // A drop that was corrected may have stated no seller before.
+    keep(tx, entry, prefix, &account.display_name, filter, |drop| {
+        drop.stated_seller().is_none() || drop.terms_at_opening.is_some()
+    })
 }
 
 /// Stores `name` if a drop of `filter` that shows it was ordered from since the last name was stored.
@@ -102,13 +105,6 @@ fn former_name(view: &dyn View, prefix: Prefix, index: u64) -> Result<Option<Str
 
 fn name_key(prefix: Prefix, index: u64) -> Vec<u8> {
     [&prefix[..], &index.to_be_bytes()].concat()
-}
-
-/// The seller text follows the details, so that it cannot hide the seller whom the buyer saw before paying.
-fn stated_seller(drop: &Drop) -> Option<String> {
-    let text = drop.terms.as_ref().and_then(|terms| terms.seller.as_deref());
-    let parts: Vec<&str> = drop.seller_details.iter().flat_map(|details| details.parts()).chain(text).collect();
-    (!parts.is_empty()).then(|| parts.join("\n"))
 }
 
 #[cfg(test)]

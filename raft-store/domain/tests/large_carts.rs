@@ -154,6 +154,7 @@ fn large_drop(stock: u64) -> Schedule {
         taken_down: None,
         postage: None,
         no_shipping: None,
+        tax_class: livedrop_domain::drops::TaxClass::Standard,
     };
     let items = (0..ITEMS_MAX).map(|item| NewItem { sku: sku(item), stock }).collect();
     let options = drop(1).options.cart(Some(true)).item_terms(Some((0..ITEMS_MAX).map(terms).collect()));

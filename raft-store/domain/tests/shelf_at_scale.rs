@@ -105,6 +105,7 @@ fn add_ended_drop(machine: &mut Machine, n: u128) {
             taken_down: None,
             postage: None,
             no_shipping: None,
+            tax_class: livedrop_domain::drops::TaxClass::Standard,
         });
         machine.run_unchecked(create).unwrap();
     }

@@ -29,6 +29,9 @@ pub struct DropDefaults {
     /// Whether the tax is added to prices. Absent for `false`. Since state version 6.
     #[n(4)]
     pub tax_added: Option<bool>,
+    /// Since state version 7.
+    #[n(5)]
+    pub reduced_tax_rate: Option<u32>,
 }
 
 fn key(creator: AccountId) -> [u8; 17] {
@@ -46,9 +49,13 @@ pub(crate) fn apply(tx: &mut Tx, command: Command) -> Result<Reply, ApplyError> 
     defaults.ships_to = drops::storable_destinations(tx, defaults.ships_to)?;
     let can_add_tax = Feature::AddedTax.is_active(tx)?;
     defaults.tax_added = defaults.tax_added.filter(|is_added| can_add_tax && *is_added);
-    let DropDefaults { ships_to, currency, tax_rate, seller, .. } = defaults.clone();
+    if !tx.has(Feature::Bills) {
+        defaults.reduced_tax_rate = None;
+    }
+
+    let DropDefaults { ships_to, currency, tax_rate, reduced_tax_rate, seller, .. } = defaults.clone();
     let has_currency = currency.is_some() != ships_to.is_empty();
-    let terms = SaleTerms { ships_to, tax_rate, seller, ..SaleTerms::default() };
+    let terms = SaleTerms { ships_to, tax_rate, reduced_tax_rate, seller, ..SaleTerms::default() };
     let is_valid = has_currency && drops::terms_are_well_formed(tx, &terms)?;
     ensure(is_valid && Feature::DropDefaults.is_active(tx)?, Rejection::BadField)?;
     if defaults == DropDefaults::default() {
@@ -85,6 +92,9 @@ mod tests {
             additional_postage: None,
             region: None,
             not_shipped: None,
+            reduced_tax_rate: None,
+            shipping_untaxed: None,
+            free_from: None,
         };
         let ships_to = countries.iter().map(to).collect();
         DropDefaults {
@@ -93,6 +103,7 @@ mod tests {
             tax_rate: Some(19_000),
             seller: Some("Ada".into()),
             tax_added: None,
+            reduced_tax_rate: None,
         }
     }
 

@@ -28,6 +28,10 @@ pub(super) fn add_items(tx: &mut Tx, entry: &Entry, command: AddItems) -> Result
         && item_terms::are_for(&terms, items.iter().map(|item| item.sku.as_str()))
         && terms.iter().all(ItemTerms::is_valid);
     ensure(is_well_formed, Rejection::BadField)?;
+    if !tx.has(Feature::Bills) {
+        item_terms::forget_tax_classes(&mut terms);
+    }
+
     let mut stock = table::stock(tx, drop_id)?;
     let first = stock.0.len();
     ensure(first + items.len() <= ITEMS_MAX, Rejection::TooManyItems)?;

@@ -1,4 +1,4 @@
-//! Correcting the prices and quantities of a drop's items, all or none. Since state version 6.
+//! Correcting the prices, quantities, tax and postage of a drop's items, all or none. Since state version 6.
 //!
 //! A change names what the item is to have, so purchases in between do not disturb it, and repeating it does nothing. A
 //! corrected price becomes the item's own. Orders keep the price that they were placed with.
@@ -9,8 +9,9 @@ use minicbor::{Decode, Encode};
 
 use super::hold::{event_items, raise_stock_alerts, reset_stock_alerts};
 use super::{
-    AddItems, ChangeKind, Drop, Edit, Event, ITEMS_MAX, Item, Phase, Rejection, Reply, STOCK_MAX, Settlement, Stage,
-    Stock, add_items, announcements, early, edit, ledger, of_creator, table, waitlist_link,
+    AddItems, ChangeKind, Drop, Edit, Event, ITEMS_MAX, Item, ItemTerms, NewValue, Phase, Rejection, Reply, STOCK_MAX,
+    Settlement, Stage, Stock, TaxClass, add_items, announcements, early, edit, ledger, of_creator, table,
+    waitlist_link,
 };
 use crate::connect::{self, SellerTerms};
 use crate::error::ensure;
@@ -38,12 +39,22 @@ pub struct ItemChange {
     /// Before state version 7 only for a timed edition.
     #[n(5)]
     pub on_sale: Option<bool>,
-    /// Since state version 7.
+    /// Since state version 7, like the next ones.
     #[n(6)]
     pub waitlist_open: Option<bool>,
+    #[n(7)]
+    pub tax_class: Option<TaxClass>,
+    /// Its own postage. An item that needs no shipping gets none.
+    #[n(8)]
+    pub postage: Option<NewValue<u64>>,
 }
 
 impl ItemChange {
+    /// Whether it needs [`Feature::Bills`].
+    pub fn corrects_rates(&self) -> bool {
+        self.tax_class.is_some() || self.postage.is_some()
+    }
+
     /// Whether it needs [`Feature::BlockedItems`].
     pub fn is_for_blocked_item(&self, drop: &Drop) -> bool {
         self.waitlist_open.is_some() || (self.on_sale.is_some() && !drop.is_timed_edition())
@@ -133,6 +144,8 @@ struct Target {
     stock: Option<u64>,
     is_off_sale: Option<bool>,
     is_waitlist_closed: Option<bool>,
+    tax_class: Option<TaxClass>,
+    postage: Option<NewValue<u64>>,
 }
 
 /// Checks the changes of a command. Returns `None` if it has none, or the state version ignores them.
@@ -157,6 +170,7 @@ fn check(
     let drop = of_creator(tx, drop_id, creator_id)?;
     ensure(!drop.is_over_at(entry.now), Rejection::WrongStatus { status: drop.status() })?;
     ensure(are_well_formed(&drop, &changes), Rejection::BadField)?;
+    ensure(tx.has(Feature::Bills) || !changes.iter().any(ItemChange::corrects_rates), Rejection::BadField)?;
     if changes.iter().any(|change| change.is_for_blocked_item(&drop)) {
         ensure(tx.has(Feature::BlockedItems), Rejection::BadField)?;
         // Until then no unit is held, and an edit may give the items other indices.
@@ -178,7 +192,15 @@ fn check(
         {
             let price = change.price.filter(|_| linked.price(linked_item) == items.price(item));
             let on_sale = if items.drop.is_timed_edition() { change.on_sale } else { None };
-            let same = ItemChange { sku: change.sku.clone(), price, on_sale, ..ItemChange::default() };
+            let mut same = ItemChange { sku: change.sku.clone(), price, on_sale, ..ItemChange::default() };
+            let terms = items.terms(item);
+            let linked_terms = linked.terms(linked_item);
+            if linked_terms.tax_class == terms.tax_class {
+                same.tax_class = change.tax_class;
+            }
+            if linked_terms.postage == terms.postage {
+                same.postage = change.postage;
+            }
             following.extend(linked.target(tx, linked_item, &same)?);
         }
     }
@@ -195,6 +217,7 @@ fn are_well_formed(drop: &Drop, changes: &[ItemChange]) -> bool {
         && changes.iter().all(|change| {
             skus.insert(change.sku.as_str())
                 && change.price.is_none_or(|price| price <= PRICE_MAX)
+                && change.postage.is_none_or(|postage| postage.0 <= Some(PRICE_MAX))
                 && change.stock.is_none_or(|stock| stock <= STOCK_MAX)
                 && (change.on_sale.is_none() || change.stock.is_none() || drop.is_timed_edition())
         })
@@ -224,6 +247,10 @@ impl Items {
 
     fn price(&self, item: usize) -> u64 {
         self.drop.product_and_price(item).1.amount
+    }
+
+    fn terms(&self, item: usize) -> ItemTerms {
+        self.drop.terms_at(item, &self.stock.0[item].sku)
     }
 
     /// `None` if the item is as the change wants it. Rejects: `ItemChange`.
@@ -260,12 +287,23 @@ impl Items {
         let is_waitlist_closed =
             change.waitlist_open.map(|is_open| !is_open).filter(|is_closed| *is_closed != was_closed);
 
-        let differs = price.is_some() || stock.is_some() || is_off_sale.is_some() || is_waitlist_closed.is_some();
-        Ok(differs.then_some(Target { item, price, stock, is_off_sale, is_waitlist_closed }))
+        let terms = self.terms(item);
+        let tax_class = change.tax_class.filter(|class| *class != terms.tax_class);
+        let is_shipped = self.drop.ships() && terms.needs_shipping();
+        let postage = change.postage.filter(|postage| is_shipped && postage.0 != terms.postage);
+
+        let differs = price.is_some()
+            || stock.is_some()
+            || is_off_sale.is_some()
+            || is_waitlist_closed.is_some()
+            || tax_class.is_some()
+            || postage.is_some();
+        Ok(differs.then_some(Target { item, price, stock, is_off_sale, is_waitlist_closed, tax_class, postage }))
     }
 
     fn begins_to_charge(&self, targets: &[Target]) -> bool {
-        !self.drop.is_paid() && targets.iter().any(|target| target.price > Some(0))
+        let charges = |target: &Target| target.price > Some(0) || target.postage.is_some_and(|new| new.0 > Some(0));
+        !self.drop.is_paid() && targets.iter().any(charges)
     }
 }
 
@@ -297,6 +335,12 @@ impl CheckedChanges {
                 drop.item_terms_mut(&stock)[target.item].price = price;
                 repriced.push(target.item as u16);
             }
+            if let Some(class) = target.tax_class {
+                drop.item_terms_mut(&stock)[target.item].tax_class = class;
+            }
+            if let Some(NewValue(postage)) = target.postage {
+                drop.item_terms_mut(&stock)[target.item].postage = postage;
+            }
             if let Some(units) = target.stock {
                 moved.set_stock(tx, entry, &mut drop, target.item as u16, &mut stock.0[target.item], units);
             }
@@ -311,8 +355,13 @@ impl CheckedChanges {
             waitlist_link::review_all_places(tx, id)?;
         }
 
-        if drop.is_paid() != before.is_paid() {
-            drop.settlement = self.settlement.clone().filter(|_| drop.is_paid());
+        // An order that is held may still owe the postage from before a correction.
+        let keeps_settlement =
+            tx.has(Feature::Bills) && before.is_paid() && drop.ships() && drop.phase != Phase::Scheduled;
+        if drop.is_paid() != before.is_paid() && !keeps_settlement {
+            // The same command may have made the drop free a moment ago, and then it still has its settlement.
+            let kept = if tx.has(Feature::Bills) { before.settlement.clone() } else { None };
+            drop.settlement = if drop.is_paid() { self.settlement.clone().or(kept) } else { None };
         }
         drop.sold_out |= drop.stage() != Stage::Live && !moved.lowered.is_empty() && drop.for_sale(&stock) == 0;
         table::put(tx, &drop, Some(&before));

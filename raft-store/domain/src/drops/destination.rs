@@ -24,13 +24,32 @@ pub struct Destination {
     /// Whether nothing is shipped there. Such a destination has no rates. Absent for `false`.
     #[n(5)]
     pub not_shipped: Option<bool>,
+    /// Read it through [`Drop::tax_rates`]. Since state version 7, like the next ones.
+    #[n(6)]
+    pub reduced_tax_rate: Option<u32>,
+    /// Absent for `false`.
+    #[n(7)]
+    pub shipping_untaxed: Option<bool>,
+    /// The value of goods from which a parcel is shipped for nothing, in minor units. Never 0.
+    #[n(8)]
+    pub free_from: Option<u64>,
 }
 
 impl Destination {
     /// A destination with the drop's tax rate, and the same postage for any number of units.
     pub fn new(location: impl Into<Location>, postage: u64) -> Self {
         let Location { country, region } = location.into();
-        Destination { country, postage, tax_rate: None, additional_postage: None, region, not_shipped: None }
+        Destination {
+            country,
+            postage,
+            tax_rate: None,
+            additional_postage: None,
+            region,
+            not_shipped: None,
+            reduced_tax_rate: None,
+            shipping_untaxed: None,
+            free_from: None,
+        }
     }
 
     /// A destination to which nothing is shipped.
@@ -68,7 +87,20 @@ impl SaleTerms {
         Some(Location { country, region }).filter(|location| self.destination(*location).is_some())
     }
 
-    /// The tax rate for a location, or for what needs no parcel.
+    /// What an item with its own postage costs more to ship to this destination.
+    pub fn surcharge(&self, destination: &Destination) -> u64 {
+        destination.postage.saturating_sub(self.postage_without_surcharge())
+    }
+
+    fn postage_without_surcharge(&self) -> u64 {
+        self.base_postage.or_else(|| self.shipped().map(|to| to.postage).min()).unwrap_or_default()
+    }
+
+    fn shipped(&self) -> impl Iterator<Item = &Destination> {
+        self.ships_to.iter().filter(|to| to.is_shipped())
+    }
+
+    /// The standard tax rate for a location, or for what needs no parcel.
     pub fn tax_rate(&self, location: Option<Location>) -> Option<u32> {
         let destination = location.and_then(|location| self.destination(location));
         destination.and_then(|destination| destination.tax_rate).or(self.tax_rate)
@@ -94,33 +126,55 @@ impl Drop {
         self.terms.as_ref().filter(|_| self.adds_tax())?.tax_rate(location).filter(|rate| *rate > 0)
     }
 
-    /// Gives early access that has not opened the new shipping and tax rates of its main drop, unless it has its own.
-    pub(super) fn follow_rates(&mut self, unedited: &Drop, main: &Drop) {
-        if self.phase != Phase::Scheduled || !self.has_rates_of(unedited) || self.has_rates_of(main) {
+    /// Goes on measuring surcharges from the destinations that `earlier` measured them from. Otherwise a new and cheaper
+    /// destination would raise the postage of all others.
+    pub(super) fn keep_base_postage(&mut self, earlier: &Drop) {
+        let Some(terms) = self.terms.as_deref_mut() else { return };
+        terms.base_postage = None;
+
+        let Some(old) = earlier.terms.as_deref() else { return };
+        if earlier.item_terms().iter().all(|item| item.postage.is_none()) {
             return;
         }
-        let was_paid = self.is_paid();
-        let terms = self.terms.get_or_insert_default();
-        terms.ships_to = main.destinations().to_vec();
-        terms.tax_rate = main.general_tax_rate();
-        self.options.tax_added = main.options.tax_added;
-        if self.is_paid() && !was_paid {
-            self.settlement.clone_from(&main.settlement);
+
+        let old_base = old.postage_without_surcharge();
+        let measured = old.shipped().filter(|to| to.postage >= old_base);
+        let base = measured.filter_map(|to| terms.destination(to.location())).map(|to| to.postage).min();
+        if base != Some(terms.postage_without_surcharge()) {
+            terms.base_postage = base;
         }
     }
 
-    fn has_rates_of(&self, other: &Drop) -> bool {
+    /// Takes the new shipping and tax rates of its linked drop, unless it has its own.
+    pub(super) fn follow_rates(&mut self, unedited: &Drop, linked: &Drop) {
+        if !self.has_rates_of(unedited) || self.has_rates_of(linked) {
+            return;
+        }
+        // Its orders so far have a parcel, or have none.
+        if self.phase != Phase::Scheduled && self.ships() != linked.ships() {
+            return;
+        }
+
+        let was_paid = self.is_paid();
+        let terms = self.terms.get_or_insert_default();
+        terms.ships_to = linked.destinations().to_vec();
+        terms.tax_rate = linked.tax_rates(None).standard;
+        terms.reduced_tax_rate = linked.tax_rates(None).reduced;
+        terms.base_postage = linked.terms.as_ref().and_then(|terms| terms.base_postage);
+        self.options.tax_added = linked.options.tax_added;
+        if self.is_paid() && !was_paid {
+            self.settlement.clone_from(&linked.settlement);
+        }
+    }
+
+    pub(super) fn has_rates_of(&self, other: &Drop) -> bool {
         self.destinations() == other.destinations()
-            && self.general_tax_rate() == other.general_tax_rate()
+            && self.tax_rates(None) == other.tax_rates(None)
             && self.adds_tax() == other.adds_tax()
     }
 
     fn destinations(&self) -> &[Destination] {
         self.terms.as_ref().map_or(&[], |terms| &terms.ships_to)
-    }
-
-    fn general_tax_rate(&self) -> Option<u32> {
-        self.terms.as_ref()?.tax_rate
     }
 }
 

@@ -17,8 +17,8 @@ use super::early_offer::MainEdit;
 use super::hold::{raise_stock_alerts, reset_stock_alerts};
 use super::schedule::items_max;
 use super::{
-    ChangeKind, Drop, Event, Item, ItemTerms, Phase, Rejection, STOCK_MAX, Stage, Stock, item_terms, ledger, table,
-    transitions, waitlist_link,
+    ChangeKind, Drop, Event, Item, ItemTerms, Phase, Rejection, STOCK_MAX, Stage, Stock, corrections, item_terms,
+    ledger, table, transitions, waitlist_link,
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -111,6 +111,11 @@ pub(super) fn follow_edit(
         ensure(fits(edited, &linked), Rejection::BadEarlyAccess)?;
         ensure(edited.pickup() == linked.pickup(), Rejection::PickupFixed)?;
         ensure(edited.options.limit_per_card == linked.options.limit_per_card, Rejection::BadEarlyAccess)?;
+        if tx.has(Feature::Bills) && edited.phase != Phase::Scheduled {
+            let mut main = linked.clone();
+            main.follow_corrections(entry, unedited, edited);
+            return Ok(corrections::store(tx, entry, &linked, main)?);
+        }
         return extend_main(tx, entry, &linked, (edited, stock), 0);
     }
 
@@ -134,7 +139,11 @@ fn follow_main_edit(
 
     let mut early = Drop { per_customer_limit: main.per_customer_limit, ..before.clone() };
     early.follow_price(unedited, main);
-    early.follow_rates(unedited, main);
+    if tx.has(Feature::Bills) {
+        early.follow_corrections(entry, unedited, main);
+    } else if early.phase == Phase::Scheduled {
+        early.follow_rates(unedited, main);
+    }
     if early.stage() != Stage::Ended {
         early.follow_product_limits(&early_stock, unedited, main)?;
     }
@@ -203,6 +212,7 @@ fn store_followed(
     }
 
     early.version = entry.index;
+    corrections::remember(tx, entry, before, early)?;
     table::put(tx, early, Some(before));
     tx.emit(Event::Edited {
         drop_id: early.id,
@@ -256,7 +266,7 @@ fn add_missing_variants(
     }
     for (index, item) in early_stock.0.iter().enumerate().filter(|(_, item)| !known.contains_key(&item.sku)) {
         if has_terms {
-            let terms = early.item_terms().get(index).cloned().unwrap_or_else(|| early.implied_terms(&item.sku));
+            let terms = early.terms_at(index, &item.sku);
             let is_implied = (terms.product_id, terms.price) == (early.product_id, early.unit_price);
             let price = if is_implied { main.unit_price } else { terms.price };
             let product_limit = limits.get(&terms.product_id).copied().unwrap_or(terms.product_limit);

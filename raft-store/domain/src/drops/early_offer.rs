@@ -1,13 +1,13 @@
 //! What an edit of a main drop changes in the offer of its early access. Since state version 6.
 //!
 //! Early access takes a change wherever it had the same value as the main drop, and as far as an edit of its own could
-//! make it. So once it sells, it takes prices, removals, its presentation and its times to pay, but no terms that its
-//! buyers were promised. If it cannot take a price or a removal, the whole edit is rejected.
+//! make it. So once it sells, it takes prices, removals, corrections, its presentation and its times to pay, but no other
+//! terms. If it cannot take a price or a removal, the whole edit is rejected.
 
 use std::collections::BTreeMap;
 
-use super::{Drop, Item, ItemChange, ItemTerms, Phase, Stock, early, table};
-use crate::{Entry, FatalError, View};
+use super::{Drop, Item, ItemChange, ItemTerms, NewValue, Phase, Stock, early, table};
+use crate::{Entry, FatalError, Feature, View};
 
 /// A main drop before and after an edit.
 pub(super) struct MainEdit<'a> {
@@ -17,6 +17,7 @@ pub(super) struct MainEdit<'a> {
     after: &'a Drop,
     /// The index of each item that the edit lists. The others are there only because early access has them.
     listed: BTreeMap<String, usize>,
+    has_corrections: bool,
 }
 
 impl<'a> MainEdit<'a> {
@@ -32,7 +33,14 @@ impl<'a> MainEdit<'a> {
         let indices_before = early::indices(&stock_before);
         let mut indices = early::indices(stock);
         indices.retain(|_, index| *index < listed);
-        Ok(MainEdit { before, stock_before, indices_before, after, listed: indices })
+        Ok(MainEdit {
+            before,
+            stock_before,
+            indices_before,
+            after,
+            listed: indices,
+            has_corrections: Feature::Bills.is_active(view)?,
+        })
     }
 
     /// Whether the edit leaves out an item that the main drop offered. One whose units were made for early access alone
@@ -58,13 +66,23 @@ impl<'a> MainEdit<'a> {
         for (index, item) in stock.0.iter().enumerate() {
             let mut change = ItemChange { sku: item.sku.clone(), ..ItemChange::default() };
             if let Some(new) = self.listed.get(&item.sku) {
-                let price = early.product_and_price(index).1;
-                let old = self.indices_before.get(&item.sku);
-                let was_same = old.is_some_and(|old| self.before.product_and_price(*old).1 == price);
-                if !was_same || early.is_over_at(entry.now) {
+                let Some(old) = self.indices_before.get(&item.sku) else { continue };
+                if early.is_over_at(entry.now) {
                     continue;
                 }
-                change.price = Some(self.after.product_and_price(*new).1.amount);
+
+                let own = early.terms_at(index, &item.sku);
+                let old = self.before.terms_at(*old, &item.sku);
+                let new = self.after.terms_at(*new, &item.sku);
+                if own.price == old.price {
+                    change.price = Some(new.price.amount);
+                }
+                if own.tax_class == old.tax_class {
+                    change.tax_class = Some(new.tax_class);
+                }
+                if self.has_corrections && own.postage == old.postage && new.needs_shipping() && self.after.ships() {
+                    change.postage = Some(NewValue(new.postage));
+                }
             } else if !self.removes(early, &item.sku) {
                 continue;
             } else if early.is_timed_edition() {
@@ -110,9 +128,9 @@ impl<'a> MainEdit<'a> {
         for (index, item) in stock.0.iter().enumerate() {
             let Some(old) = self.indices_before.get(&item.sku) else { continue };
             let Some(new) = self.listed.get(&item.sku) else { continue };
-            let old = terms_at(self.before, *old, &item.sku);
-            let new = terms_at(self.after, *new, &item.sku);
-            let own = terms_at(early, index, &item.sku);
+            let old = self.before.terms_at(*old, &item.sku);
+            let new = self.after.terms_at(*new, &item.sku);
+            let own = early.terms_at(index, &item.sku);
             let mut terms = own.clone();
             follow(&mut terms.variant, &old.variant, &new.variant);
             follow(&mut terms.picture_id, &old.picture_id, &new.picture_id);
@@ -136,8 +154,4 @@ fn follow<T: Clone + PartialEq>(own: &mut T, old: &T, new: &T) {
     if *own == *old {
         own.clone_from(new);
     }
-}
-
-fn terms_at(drop: &Drop, index: usize, sku: &str) -> ItemTerms {
-    drop.item_terms().get(index).cloned().unwrap_or_else(|| drop.implied_terms(sku))
 }

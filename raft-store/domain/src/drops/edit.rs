@@ -1,7 +1,9 @@
-use super::schedule::{has_units, items_are_well_formed, storable_destinations, storable_terms, storable_time_zone};
+mod version_6;
+
+use super::schedule::{has_units, items_are_well_formed, storable_terms, storable_time_zone};
 use super::types::HOLD_MS_RANGE;
 use super::{
-    Drop, DropOptions, Edit, Event, NewItem, NewTerms, Phase, Rejection, Reply, Stock, after_payment, edition,
+    Drop, DropOptions, Edit, Event, NewItem, Phase, Rejection, Reply, Stock, after_payment, corrections, edition,
     item_terms, ledger, of_creator, table,
 };
 use crate::error::ensure;
@@ -14,6 +16,7 @@ use crate::{ApplyError, Entry, FatalError, Feature, View, seller_details, state_
 /// does its time zone, in which receipts are dated. A drop that has not started copies the seller details again.
 /// Since state version 5 countries can be added while it sells, and the message after payment be changed after the end.
 /// Since state version 6 so can the pickup times, and since state version 7 the closing of a draw whose entries are open.
+/// That version also allows [`corrections`] of its rates and its seller.
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `WrongCurrency`, those of
 /// [`item_terms::check`], `BadTerms`, `PickupFixed`, `BadPickup`, `NoSlotLeft`, `DrawFixed`, `DrawTooSoon`,
@@ -63,6 +66,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
     if tx.has(Feature::ShortenedHolds) {
         drop.note_shorter_hold(entry, before.hold_ms);
     }
+    corrections::remember(tx, entry, &before, &mut drop)?;
     table::put(tx, &drop, Some(&before));
     table::put_stock(tx, drop.id, &stock);
     if has_new_stock {
@@ -96,11 +100,17 @@ fn can_change_while_selling(
     options: &DropOptions,
 ) -> Result<bool, FatalError> {
     let is_selling = matches!(drop.phase, Phase::Live | Phase::Paused) && drop.ends_at > entry.now;
+    let can_change_terms = if Feature::Bills.is_active(view)? {
+        command.terms.as_ref().is_none_or(|terms| terms.only_correct(drop))
+    } else {
+        version_6::can_change_terms(view, drop, command, options)?
+    };
+
     Ok(is_selling
         && Feature::DropChanges.is_active(view)?
         && command.starts_at.is_none()
         && command.items.is_none()
-        && command.terms.as_ref().map_or(Ok(true), |terms| only_adds_countries(view, drop, terms))?
+        && can_change_terms
         && options.can_change_while_selling())
 }
 
@@ -169,6 +179,9 @@ fn edit_item_terms(
 /// Merges the sale terms, and fits the end to the pickup. Rejects, in this order: `BadTerms`, `PickupFixed`, `BadPickup`.
 fn edit_sale_terms(tx: &Tx, entry: &Entry, before: &Drop, drop: &mut Drop, command: &Edit) -> Result<(), ApplyError> {
     drop.terms = storable_terms(tx, entry, before.terms.as_deref(), command.terms.clone())?;
+    if tx.has(Feature::Bills) {
+        drop.keep_base_postage(before);
+    }
     super::pickup::ensure_same_place(drop, before)?;
     super::pickup::fit_end(drop, command.ends_at.is_none().then_some(before))
 }
@@ -187,7 +200,7 @@ fn edit_seller(
     } else if has_new_prices && !drop.is_paid() {
         drop.settlement = None;
     }
-    if !has_started(before) {
+    if !has_started(before) || tx.has(Feature::Bills) {
         drop.seller_details = seller_details::for_drop(tx, drop.creator_id)?;
     }
     Ok(())
@@ -237,24 +250,10 @@ fn edited_event(before: &Drop, drop: &Drop, state_version: u32) -> Event {
     }
 }
 
-/// Whether the terms only add countries or regions that could not be shipped to. The others keep their rates, also those that the
-/// rate for all other countries covers: receipts read the tax rate from the drop.
-fn only_adds_countries(view: &dyn View, drop: &Drop, new: &NewTerms) -> Result<bool, FatalError> {
-    let (Some(old), Some(ships_to)) = (drop.terms.as_deref().filter(|_| drop.ships()), &new.ships_to) else {
-        return Ok(false);
-    };
-    let sets_nothing_else = NewTerms { ships_to: None, ..new.clone() } == NewTerms::default();
-    let ships_to = storable_destinations(view, ships_to.clone())?;
-    Ok(sets_nothing_else
-        && Feature::Carts.is_active(view)?
-        && old.ships_to.iter().all(|destination| !destination.is_shipped() || ships_to.contains(destination))
-        && ships_to.iter().all(|to| old.destination(to.location()).is_none_or(|known| known == to)))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::drops::{Command, Schedule, Status, get};
+    use crate::drops::{Command, NewTerms, Schedule, Status, get};
     use crate::orders;
     use crate::state_machine::testing::{Machine, change_status, draw_terms, drop, empty_edit, terms};
 

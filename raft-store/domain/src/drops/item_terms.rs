@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use minicbor::{Decode, Encode};
 
-use super::{Drop, Rejection, Stock};
+use super::{Drop, Rejection, Stock, TaxClass};
 use crate::error::ensure;
 use crate::products::{self, Product};
 use crate::transaction::Tx;
@@ -44,6 +44,9 @@ pub struct ItemTerms {
     /// Whether it is neither shipped nor picked up, like a download. Absent for `false`.
     #[n(8)]
     pub no_shipping: Option<bool>,
+    /// Since state version 7.
+    #[n(9)]
+    pub tax_class: TaxClass,
 }
 
 impl ItemTerms {
@@ -112,7 +115,13 @@ impl Drop {
             taken_down: None,
             postage: None,
             no_shipping: None,
+            tax_class: TaxClass::Standard,
         }
+    }
+
+    /// The stated or implied terms of the item with this index and sku.
+    pub(super) fn terms_at(&self, index: usize, sku: &str) -> ItemTerms {
+        self.item_terms().get(index).cloned().unwrap_or_else(|| self.implied_terms(sku))
     }
 
     /// Its item terms, to add to them. A drop without any gets the implied ones for the items of `stock`.
@@ -121,6 +130,13 @@ impl Drop {
             self.options.item_terms = Some(stock.0.iter().map(|item| self.implied_terms(&item.sku)).collect());
         }
         self.options.item_terms.get_or_insert_default()
+    }
+}
+
+/// Removes what programs before state version 7 do not read of a command.
+pub(super) fn forget_tax_classes(terms: &mut [ItemTerms]) {
+    for item in terms {
+        item.tax_class = TaxClass::Standard;
     }
 }
 

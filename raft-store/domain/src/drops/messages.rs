@@ -110,7 +110,14 @@ pub struct NewTerms {
     /// `false` removes it. Since state version 4.
     #[n(7)]
     pub per_card: Option<bool>,
+    /// Since state version 7.
+    #[n(8)]
+    pub reduced_tax_rate: Option<NewValue<u32>>,
 }
+
+/// Sets or removes a value for which 0 has a meaning of its own.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct NewValue<T>(#[n(0)] pub Option<T>);
 
 /// A variant and its initial stock.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -32,6 +32,7 @@ mod cache;
 mod cancellation;
 mod change_items;
 mod change_status;
+mod corrections;
 mod creator_index;
 mod destination;
 mod direct;
@@ -62,6 +63,7 @@ mod slot_changes;
 mod swap;
 mod table;
 mod takedown;
+mod tax_rates;
 mod transitions;
 mod types;
 mod version_6;
@@ -75,6 +77,7 @@ pub(crate) use cache::{DecodedDropCache, get as get_cached, write_stock};
 pub(crate) use cancellation::{pending_cancellations, save_cancellation_progress};
 pub use change_items::{ChangeRefusal, ItemChange};
 pub(crate) use change_status::cancel_any;
+pub(crate) use corrections::{follow_seller_details, stated_seller_at};
 pub(crate) use creator_index::creator_stage_key;
 pub use creator_index::list_of_creator;
 pub use destination::Destination;
@@ -93,8 +96,8 @@ pub use item_terms::{ItemTerms, TITLE_MAX};
 pub(crate) use ledger::stock_changes_before;
 pub use ledger::{ChangeKind, StockChange, stock_changes};
 pub use messages::{
-    AddItems, Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, Pause, Rejection, Reply,
-    Restock, Resume, Schedule, Withdraw,
+    AddItems, Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, NewValue, Pause, Rejection,
+    Reply, Restock, Resume, Schedule, Withdraw,
 };
 pub(crate) use moves::take as move_units;
 pub use moves::{MovedItem, UnitsFrom, early_units, expected_stock};
@@ -121,6 +124,7 @@ pub use takedown::is_taken_down;
 pub(crate) use takedown::{
     Fence, any_fence, is_stopped, next_with_payments, save_payments_progress, set_fence, set_taken_down, stop_if_fenced,
 };
+pub use tax_rates::{TaxClass, TaxRates};
 pub(crate) use transitions::apply_schedule;
 pub use types::{
     DESTINATIONS_MAX, DESTINATIONS_MAX_WITHOUT_REGIONS, DRAW_GAP_MAX_MS, DrawTerms, Drop, EVENT_ITEMS_MAX,

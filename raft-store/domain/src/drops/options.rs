@@ -108,7 +108,10 @@ macro_rules! drop_options {
             }
 
             /// Without the options that this state version ignores.
-            pub(super) fn known_in(self, version: u32) -> Self {
+            pub(super) fn known_in(mut self, version: u32) -> Self {
+                if !Feature::Bills.is_in(version) {
+                    super::item_terms::forget_tax_classes(self.item_terms.as_deref_mut().unwrap_or_default());
+                }
                 DropOptions { $($name: self.$name.filter(|_| $feature.is_in(version)),)+ }.with_pickup_of(version)
             }
 
@@ -224,7 +227,7 @@ drop_options! {
     #[n(13)]
     tax_added: bool {
         feature: Feature::AddedTax,
-        changes_while_selling: false,
+        changes_while_selling: true,
         is_valid: |_| true,
     }
     /// Whether followers get no email about its publication.

@@ -83,6 +83,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         run: None,
         settlement: None,
         draw,
+        terms_at_opening: None,
     };
     let drafts = item_terms::check(tx, &drop, drop.item_terms(), BTreeSet::from([product.id]))?;
     if drop.is_paid() {
@@ -95,6 +96,12 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     let repeats = if tx.has(Feature::Series) { command.repeats } else { None };
     if let Some(repeat) = &repeats {
         super::series::check(tx, entry, repeat, &mut drop)?;
+    }
+    if tx.has(Feature::Bills)
+        && let Some(original_id) = main_drop_id.or(repeats.as_ref().map(|repeat| repeat.drop_id))
+        && let Some(original) = table::get(tx, original_id)?
+    {
+        drop.keep_base_postage(&original);
     }
     let stock = drop.new_stock(command.items.into_iter().map(|item| (item.sku, item.stock)));
     let units_from = command.units_from.filter(|_| Feature::MovedUnits.is_in(state_version));
@@ -162,8 +169,17 @@ pub(super) fn storable_terms(
     new: Option<NewTerms>,
 ) -> Result<Option<Box<SaleTerms>>, ApplyError> {
     let mut terms = before.cloned().unwrap_or_default();
-    if let Some(NewTerms { ships_to, ships_by, tax_rate, seller, verified_email, code, followers_since, per_card }) =
-        new
+    if let Some(NewTerms {
+        ships_to,
+        ships_by,
+        tax_rate,
+        seller,
+        verified_email,
+        code,
+        followers_since,
+        per_card,
+        reduced_tax_rate,
+    }) = new
         && Feature::SaleTerms.is_active(view)?
     {
         if let Some(ships_to) = ships_to {
@@ -178,6 +194,11 @@ pub(super) fn storable_terms(
         }
         if let Some(rate) = tax_rate {
             terms.tax_rate = Some(rate).filter(|rate| *rate > 0);
+        }
+        if let Some(rate) = reduced_tax_rate
+            && Feature::Bills.is_active(view)?
+        {
+            terms.reduced_tax_rate = rate.0;
         }
         if let Some(seller) = seller {
             terms.seller = Some(seller).filter(|seller| !seller.is_empty());
@@ -202,13 +223,14 @@ pub(super) fn storable_terms(
 }
 
 /// Ordered by location. Older programs do not know `additional_postage`, so it counts only since state version 5, and
-/// `region` and `not_shipped` since state version 6.
+/// `region` and `not_shipped` since state version 6, and the fields after them since state version 7.
 pub(crate) fn storable_destinations(
     view: &dyn View,
     mut ships_to: Vec<Destination>,
 ) -> Result<Vec<Destination>, FatalError> {
     let is_known = Feature::Carts.is_active(view)?;
     let has_regions = Feature::Regions.is_active(view)?;
+    let has_bills = Feature::Bills.is_active(view)?;
     for destination in &mut ships_to {
         destination.region = destination.region.filter(|_| has_regions);
         destination.not_shipped = destination.not_shipped.filter(|is_excluded| has_regions && *is_excluded);
@@ -216,6 +238,11 @@ pub(crate) fn storable_destinations(
             *destination = Destination::excluded(destination.location());
         }
         destination.additional_postage = destination.additional_postage.filter(|postage| is_known && *postage > 0);
+        destination.shipping_untaxed = destination.shipping_untaxed.filter(|is_untaxed| has_bills && *is_untaxed);
+        destination.free_from = destination.free_from.filter(|sum| has_bills && *sum > 0);
+        if !has_bills {
+            destination.reduced_tax_rate = None;
+        }
     }
     ships_to.sort_by_key(Destination::location);
     Ok(ships_to)
@@ -229,13 +256,15 @@ pub(super) fn is_foreseeable(entry: &Entry, day: u32) -> bool {
 /// Few enough destinations, each location once and not all excluded, with amounts, rates and texts in range.
 pub(crate) fn terms_are_well_formed(view: &dyn View, terms: &SaleTerms) -> Result<bool, FatalError> {
     let ships_to = &terms.ships_to;
-    let mut tax_rates = ships_to.iter().filter_map(|destination| destination.tax_rate).chain(terms.tax_rate);
+    let own_rates = ships_to.iter().flat_map(|to| [to.tax_rate, to.reduced_tax_rate]);
+    let mut tax_rates = own_rates.chain([terms.tax_rate, terms.reduced_tax_rate]).flatten();
     let most = if Feature::Regions.is_active(view)? { DESTINATIONS_MAX } else { DESTINATIONS_MAX_WITHOUT_REGIONS };
     let is_valid = ships_to.len() <= most
         && ships_to.is_sorted_by(|one, other| one.location() < other.location())
         && (ships_to.is_empty() || ships_to.iter().any(Destination::is_shipped))
         && ships_to.iter().all(|to| to.region.is_none() || to.country != crate::Country::OTHER)
         && ships_to.iter().all(|to| to.postage.max(to.additional_postage.unwrap_or_default()) <= PRICE_MAX)
+        && ships_to.iter().all(|to| to.free_from.is_none_or(|sum| sum <= PRICE_MAX))
         && tax_rates.all(|rate| rate <= TAX_RATE_MAX);
     Ok(is_valid && length::each_at_most(view, TERMS_TEXT_MAX, terms.seller.as_deref())?)
 }
@@ -350,6 +379,7 @@ mod tests {
             code: Some([0; 16]),
             followers_since: Some(Timestamp(0)),
             per_card: Some(false),
+            reduced_tax_rate: None,
         };
         let without_terms = Schedule { terms: Some(empty), ..drop(3) };
         machine.run(Command::Schedule(without_terms)).expect("the creator is allowed");

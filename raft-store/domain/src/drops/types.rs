@@ -138,7 +138,7 @@ pub struct Drop {
     /// The account and fee rate when it was scheduled. Since state version 4.
     #[n(21)]
     pub settlement: Option<Box<super::Settlement>>,
-    /// A copy of the creator's details from before the drop opened. Since state version 4.
+    /// A copy of the creator's details, which follows them until the drop is over. Since state version 4.
     #[n(22)]
     pub seller_details: Option<Box<SellerDetails>>,
     /// Present while it is taken down: itself, or with its product or its creator. Since state version 4.
@@ -185,6 +185,9 @@ pub struct Drop {
     /// Read it through [`Drop::as_run`]. Since state version 7.
     #[n(38)]
     pub run: Option<Box<super::Run>>,
+    /// Present once its rates or its seller were corrected: see [`Drop::uncorrected_terms`]. Since state version 7.
+    #[n(39)]
+    pub terms_at_opening: Option<Box<SaleTerms>>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
@@ -266,6 +269,12 @@ pub struct SaleTerms {
     /// Whether the limit also applies per card: see [`Drop::is_protected`]. Absent for `false`. Since state version 4.
     #[n(8)]
     pub per_card: Option<bool>,
+    /// For reduced items, where `tax_rate` applies to the others. Since state version 7, like the next one.
+    #[n(9)]
+    pub reduced_tax_rate: Option<u32>,
+    /// The postage from which [surcharges](SaleTerms::surcharge) are measured. Absent for that of the cheapest destination.
+    #[n(10)]
+    pub base_postage: Option<u64>,
 }
 
 impl Drop {

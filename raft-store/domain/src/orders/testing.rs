@@ -18,6 +18,7 @@ pub fn cart(stock: u64) -> Schedule {
         taken_down: None,
         postage: None,
         no_shipping: None,
+        tax_class: crate::drops::TaxClass::Standard,
     };
     let skus = ["a", "b", "c"];
     let mut schedule = Schedule { items: skus.map(|sku| NewItem { sku: sku.into(), stock }).into(), ..drop(1) };

@@ -1,6 +1,6 @@
 //! Who a creator is as a seller: legal name, address and contact. Since state version 4.
 //!
-//! A drop copies the details when it is scheduled, like its price, so that later changes do not alter who sold an order.
+//! Drops have a copy. A change reaches those that are not over, and does not alter who sold an order: see `drops::corrections`.
 
 mod messages;
 #[cfg(test)]

@@ -31,7 +31,7 @@ fn stored_drop(machine: &Machine) -> drops::Drop {
 }
 
 #[test]
-fn an_open_drop_keeps_its_seller_and_stays_plain() {
+fn an_order_keeps_its_seller_and_the_drop_stays_plain() {
     let mut machine = machine_with_details();
     machine.run(drops::Command::Schedule(drop(1))).expect("the creator has a product");
     let order = machine.place(1, 1, 1).expect("it is live");
@@ -43,15 +43,20 @@ fn an_open_drop_keeps_its_seller_and_stays_plain() {
         names::seller(&machine.view, &order, &drop).expect("in-memory reads do not fail"),
         "Ada Ltd\nHauptstraße 5\n01067 Dresden\nshop@ada.example\nDE123456789"
     );
+
+    let later = machine.place(2, 1, 1).expect("it is live");
+    machine.run(set(details("A Third"))).expect("the details are valid");
+    let seller = names::seller(&machine.view, &later, &stored_drop(&machine)).expect("in-memory reads do not fail");
+    assert!(seller.starts_with("Somebody Else\n"), "{seller}");
 }
 
 #[test]
-fn editing_an_upcoming_drop_copies_the_current_details() {
+fn an_upcoming_drop_has_the_current_details() {
     let mut machine = machine_with_details();
     let upcoming = drops::Schedule { starts_at: Some(machine.now.after_ms(60_000)), ..drop(1) };
     machine.run(drops::Command::Schedule(upcoming)).expect("the creator has a product");
     machine.run(set(details("Ada GmbH"))).expect("the details are valid");
-    assert_eq!(stored_drop(&machine).seller_details.as_deref(), Some(&details("Ada Ltd")));
+    assert_eq!(stored_drop(&machine).seller_details.as_deref(), Some(&details("Ada GmbH")));
     machine.run(drops::Command::Edit(empty_edit())).expect("it has not started");
     assert_eq!(stored_drop(&machine).seller_details.as_deref(), Some(&details("Ada GmbH")));
 }

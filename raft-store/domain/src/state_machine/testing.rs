@@ -81,6 +81,9 @@ pub fn terms() -> NewTerms {
             additional_postage: None,
             region: None,
             not_shipped: None,
+            reduced_tax_rate: None,
+            shipping_untaxed: None,
+            free_from: None,
         }
     };
     let (ships_to, seller) = (vec![to("ZZ", 1_490), to("DE", 490)], "Ada, 1 Lamp Street".to_owned());

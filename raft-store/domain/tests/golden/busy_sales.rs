@@ -164,6 +164,7 @@ impl Sale {
             taken_down: None,
             postage: None,
             no_shipping: None,
+            tax_class: livedrop_domain::drops::TaxClass::Standard,
         };
         let item_terms = SKUS.into_iter().zip([1, 2, 2]).map(terms).collect();
         let shares = self.dice.one_in(2).then_some(Shares::Everybody);

@@ -76,6 +76,7 @@ fn item_terms() -> ItemTerms {
         taken_down: None,
         postage: None,
         no_shipping: None,
+        tax_class: livedrop_domain::drops::TaxClass::Standard,
     }
 }
 

@@ -20,6 +20,8 @@ fn changes_of_items_keep_their_bytes() {
         expected_stock: Some(3),
         on_sale: Some(true),
         waitlist_open: None,
+        tax_class: None,
+        postage: None,
     };
     let changes = Some(vec![change]);
     let alone = drops::AddItems {

@@ -32,11 +32,15 @@ fn defaults() -> DropDefaults {
             additional_postage: None,
             region: None,
             not_shipped: None,
+            reduced_tax_rate: None,
+            shipping_untaxed: None,
+            free_from: None,
         }],
         currency: Some(Currency::EUR),
         tax_rate: Some(19_000),
         seller: Some("Small business".into()),
         tax_added: None,
+        reduced_tax_rate: None,
     }
 }
 

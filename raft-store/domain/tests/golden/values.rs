@@ -373,6 +373,7 @@ pub fn new_terms() -> NewTerms {
         code: None,
         followers_since: None,
         per_card: None,
+        reduced_tax_rate: None,
     }
 }
 
@@ -633,6 +634,7 @@ pub fn drop() -> Drop {
         awaits_early_check: None,
         has_main_units: None,
         run: None,
+        terms_at_opening: None,
     }
 }
 
@@ -670,6 +672,9 @@ pub fn sale_terms() -> SaleTerms {
                 additional_postage: None,
                 region: None,
                 not_shipped: None,
+                reduced_tax_rate: None,
+                shipping_untaxed: None,
+                free_from: None,
             },
         ],
         ships_by: Some(20_720),
@@ -680,6 +685,8 @@ pub fn sale_terms() -> SaleTerms {
         code: None,
         followers_since: None,
         per_card: None,
+        reduced_tax_rate: None,
+        base_postage: None,
     }
 }
 
@@ -700,6 +707,9 @@ pub fn destination() -> Destination {
         additional_postage: None,
         region: None,
         not_shipped: None,
+        reduced_tax_rate: None,
+        shipping_untaxed: None,
+        free_from: None,
     }
 }
 

@@ -76,7 +76,7 @@ pub fn rows(view: &MemView) -> BTreeMap<Vec<u8>, Vec<u8>> {
         let name = match key[0] {
             keys::EVENT_LOG | keys::SALE_CHANGE => continue,
             // An entry stores one former name, however often it renames.
-            keys::FORMER_CREATOR_NAME => continue,
+            keys::FORMER_CREATOR_NAME | keys::FORMER_SELLER => continue,
             keys::HOLD_DUE | keys::IDEMPOTENCY_EXPIRY | keys::WEBHOOK_EXPIRY => &key[..9],
             keys::SESSION_EXPIRY | keys::NOTIFICATION_EXPIRY | keys::MAIL_EXPIRY => &key[..9],
             keys::SANDBOX_LEDGER => &key[..1],

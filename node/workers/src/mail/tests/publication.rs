@@ -103,6 +103,7 @@ fn a_takedown_reaches_the_very_next_follower() {
         taken_down: None,
         postage: None,
         no_shipping: None,
+        tax_class: livedrop_domain::drops::TaxClass::Standard,
     });
     let items = terms.iter().map(|terms| drops::NewItem { sku: terms.sku.clone(), stock: 5 }).collect();
     let options = DropOptions { item_terms: Some(terms.into()), ..DropOptions::default() };

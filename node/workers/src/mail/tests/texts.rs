@@ -35,6 +35,9 @@ pub(super) fn shop() -> FakeBackend {
                 additional_postage: None,
                 region: None,
                 not_shipped: None,
+                reduced_tax_rate: None,
+                shipping_untaxed: None,
+                free_from: None,
             }]),
             tax_rate: Some(19_000),
             seller: Some("Ada's Lamps\nHauptstraße 5".into()),
@@ -679,6 +682,7 @@ fn add_collection(backend: &FakeBackend) -> DropId {
             taken_down: None,
             postage: None,
             no_shipping: None,
+            tax_class: livedrop_domain::drops::TaxClass::Standard,
         });
     let items = item_terms.iter().map(|terms| NewItem { sku: terms.sku.clone(), stock: 5 }).collect();
     let (title, item_terms) = (Some("Winter lights".to_owned()), Some(item_terms.into()));

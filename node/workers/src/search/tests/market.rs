@@ -164,6 +164,7 @@ impl MarketProduct {
             taken_down: None,
             postage: None,
             no_shipping: None,
+            tax_class: livedrop_domain::drops::TaxClass::Standard,
         };
         self.variants.iter().enumerate().map(terms).collect()
     }

@@ -23,6 +23,7 @@ fn item(sku: &str, product: u128, amount: u64) -> ItemTerms {
         taken_down: None,
         postage: None,
         no_shipping: None,
+        tax_class: crate::drops::TaxClass::Standard,
     }
 }
 
@@ -193,6 +194,9 @@ fn only_new_countries_can_be_added_while_it_sells() {
         additional_postage: None,
         region: None,
         not_shipped: None,
+        reduced_tax_rate: None,
+        shipping_untaxed: None,
+        free_from: None,
     };
     let shipping =
         |ships_to: &[Destination]| Some(NewTerms { ships_to: Some(ships_to.to_vec()), ..NewTerms::default() });

@@ -13,6 +13,9 @@ fn with_paid_order(has_cart: bool) -> Machine {
         additional_postage: Some(200),
         region: None,
         not_shipped: None,
+        reduced_tax_rate: None,
+        shipping_untaxed: None,
+        free_from: None,
     };
     let mut schedule = Schedule { terms: Some(NewTerms { ships_to: Some(vec![rate]), ..terms() }), ..cart(9) };
     schedule.options.cart = has_cart.then_some(true);

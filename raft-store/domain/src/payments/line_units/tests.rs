@@ -27,6 +27,7 @@ fn paid_cart() -> Machine {
         taken_down: None,
         postage: None,
         no_shipping: None,
+        tax_class: crate::drops::TaxClass::Standard,
     });
     let options = DropOptions { cart: Some(true), item_terms: Some(item_terms.into()), ..DropOptions::default() };
     let items = prices.map(|(sku, _)| NewItem { sku: sku.into(), stock: 5 }).into();

@@ -23,6 +23,9 @@ fn schedule() -> Schedule {
         additional_postage: Some(200),
         region: None,
         not_shipped: None,
+        reduced_tax_rate: None,
+        shipping_untaxed: None,
+        free_from: None,
     };
     let terms = Some(NewTerms { ships_to: Some(vec![rate]), ..terms() });
     let mut schedule = Schedule { terms, per_customer_limit: 0, ..cart(9) };

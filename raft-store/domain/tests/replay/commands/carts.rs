@@ -36,6 +36,7 @@ fn terms(sku: &str, product: u128, price: Money, product_limit: Option<u32>) -> 
         taken_down: None,
         postage: None,
         no_shipping: None,
+        tax_class: livedrop_domain::drops::TaxClass::Standard,
     }
 }
 
@@ -58,7 +59,17 @@ pub fn with_cart(drop: Schedule) -> Schedule {
 pub fn rates(countries: usize) -> Vec<Destination> {
     let to = |(country, postage): (&str, u64)| {
         let country = country.parse().expect("two letters");
-        Destination { country, postage, tax_rate: None, additional_postage: Some(150), region: None, not_shipped: None }
+        Destination {
+            country,
+            postage,
+            tax_rate: None,
+            additional_postage: Some(150),
+            region: None,
+            not_shipped: None,
+            reduced_tax_rate: None,
+            shipping_untaxed: None,
+            free_from: None,
+        }
     };
     [("DE", 490), ("FR", 1_490), ("ZZ", 90)].into_iter().take(countries).map(to).collect()
 }
@@ -167,6 +178,8 @@ fn change_items() -> impl Strategy<Value = Command> {
         expected_stock,
         on_sale,
         waitlist_open,
+        tax_class: None,
+        postage: None,
     });
     (drop_id(), creator(), vec(change, 1..3), any::<bool>()).prop_map(|(drop_id, creator_id, changes, is_edit)| {
         let changes = Some(changes);

@@ -17,6 +17,9 @@ pub fn drop_defaults_commands() -> BoxedStrategy<AnyCommand> {
             additional_postage: Some(postage / 2),
             region: None,
             not_shipped: None,
+            reduced_tax_rate: None,
+            shipping_untaxed: None,
+            free_from: None,
         });
         let currency = postage.map(|_| Currency::EUR);
         let defaults = DropDefaults {
@@ -25,6 +28,7 @@ pub fn drop_defaults_commands() -> BoxedStrategy<AnyCommand> {
             tax_rate,
             seller: None,
             tax_added: None,
+            reduced_tax_rate: None,
         };
         AnyCommand::from(Command::Set(Set { creator_id, defaults }))
     };

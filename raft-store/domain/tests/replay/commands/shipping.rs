@@ -76,6 +76,9 @@ pub fn terms() -> impl Strategy<Value = NewTerms> {
         additional_postage: Some(postage / 10),
         region: None,
         not_shipped: None,
+        reduced_tax_rate: None,
+        shipping_untaxed: None,
+        free_from: None,
     };
     let all = vec![to(parse("DE"), 490), to(parse("FR"), 1_490), to(Country::OTHER, 0)];
     let repeated = vec![to(parse("DE"), 490), to(parse("DE"), 500)];
@@ -102,6 +105,7 @@ pub fn terms() -> impl Strategy<Value = NewTerms> {
             code,
             followers_since,
             per_card: verified_email,
+            reduced_tax_rate: None,
         },
     )
 }

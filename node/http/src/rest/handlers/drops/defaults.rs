@@ -50,7 +50,14 @@ pub async fn set(
     validator.finish()?;
     let tax_added = body.tax_added.filter(|is_added| *is_added);
     let seller = Some(seller.to_owned()).filter(|seller| !seller.is_empty());
-    let defaults = DropDefaults { ships_to, currency, tax_rate: tax_rate.filter(|rate| *rate > 0), seller, tax_added };
+    let defaults = DropDefaults {
+        ships_to,
+        currency,
+        tax_rate: tax_rate.filter(|rate| *rate > 0),
+        seller,
+        tax_added,
+        reduced_tax_rate: None,
+    };
     let (defaults, index) = state.propose(&context.request_id, Set { creator_id, defaults }).await?;
     Ok(ApiResponse::ok(&shape(defaults)).at(index))
 }
@@ -78,7 +85,9 @@ pub(super) async fn fill_in(
     Ok(())
 }
 
-fn shape(DropDefaults { ships_to, currency, tax_rate, seller, tax_added }: DropDefaults) -> api::DropDefaults {
+fn shape(
+    DropDefaults { ships_to, currency, tax_rate, seller, tax_added, reduced_tax_rate: None }: DropDefaults,
+) -> api::DropDefaults {
     let rates = currency.map(|currency| rate_shapes(&ships_to, currency));
     let RateFields { ships_to, additional_postage, destinations } = RateFields::new(rates.unwrap_or_default(), false);
     api::DropDefaults::builder()

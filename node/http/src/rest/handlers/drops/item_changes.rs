@@ -42,6 +42,8 @@ pub fn checked(state: &AppState, drop: &Drop, given: &[api::ItemChange]) -> Resu
             expected_stock: change.expected_stock,
             on_sale: change.on_sale,
             waitlist_open: change.waitlist_open,
+            tax_class: None,
+            postage: None,
         });
     }
     validator.finish()?;

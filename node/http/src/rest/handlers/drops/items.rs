@@ -188,6 +188,7 @@ fn resolve(
                 taken_down: None,
                 postage: checked_postage(state, &mut validator, (index, item), cover),
                 no_shipping: item.no_shipping.then_some(true),
+                tax_class: livedrop_domain::drops::TaxClass::Standard,
             },
         };
         if let Some(limit) = terms.product_limit {

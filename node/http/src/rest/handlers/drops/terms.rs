@@ -87,7 +87,17 @@ impl RequestedTerms {
         let verified_email = self.verified_email.or(self.protected);
         // Giving up confirmed addresses ends the protection.
         let per_card = self.protected.or(verified_email.filter(|is_needed| !is_needed));
-        Ok(Some(NewTerms { ships_to, ships_by, tax_rate, seller, verified_email, code, followers_since, per_card }))
+        Ok(Some(NewTerms {
+            ships_to,
+            ships_by,
+            tax_rate,
+            seller,
+            verified_email,
+            code,
+            followers_since,
+            per_card,
+            reduced_tax_rate: None,
+        }))
     }
 }
 

@@ -19,6 +19,9 @@ fn with_early_order(version: u32) -> Machine {
         additional_postage: Some(200),
         region: None,
         not_shipped: None,
+        reduced_tax_rate: None,
+        shipping_untaxed: None,
+        free_from: None,
     };
     let shipped = NewTerms { ships_to: Some(vec![rate]), ..terms() };
     let mut machine = Machine::with_product();

@@ -1,0 +1,121 @@
+//! Correcting the postage, the tax and the seller of a drop that sells. Since state version 7.
+//!
+//! No order changes with a correction. An order has its rates in its bill, and one from before there were bills has the
+//! [uncorrected terms](Drop::uncorrected_terms). A purchase stores no seller. Instead a correction stores the one that it
+//! replaces, with its log index.
+
+use super::{Drop, NewTerms, Phase, SaleTerms, Stage, early, list_of_creator, table};
+use crate::transaction::{self, Tx};
+use crate::view::ScanOrder;
+use crate::{AccountId, DropId, Entry, FatalError, Feature, View, codec, keys, seller_details};
+
+/// How many of a creator's live drops get new seller details at once, and how many upcoming ones. It bounds the work of
+/// a log entry. Older drops get them with their next edit.
+const FOLLOWING_DROPS_MAX: usize = 200;
+
+impl NewTerms {
+    /// Whether they set nothing but rates and the seller text, and leave it as it is whether the drop ships.
+    pub fn only_correct(&self, drop: &Drop) -> bool {
+        let others = NewTerms { ships_to: None, tax_rate: None, reduced_tax_rate: None, seller: None, ..self.clone() };
+        others == NewTerms::default() && self.ships_to.as_ref().is_none_or(|rates| rates.is_empty() != drop.ships())
+    }
+}
+
+impl Drop {
+    /// The terms before the first correction, whose rates apply to the orders that have no bill.
+    pub fn uncorrected_terms(&self) -> Option<&SaleTerms> {
+        self.terms_at_opening.as_deref().or(self.terms.as_deref())
+    }
+
+    /// The seller text follows the details, so that it cannot hide the seller whom the buyer saw before paying.
+    pub(crate) fn stated_seller(&self) -> Option<String> {
+        let details = self.seller_details.iter().flat_map(|details| details.parts());
+        let parts: Vec<&str> = details.chain(self.seller_text()).collect();
+        (!parts.is_empty()).then(|| parts.join("\n"))
+    }
+
+    fn seller_text(&self) -> Option<&str> {
+        self.terms.as_ref()?.seller.as_deref()
+    }
+
+    /// Takes the new rates and seller text of its main drop or its early access, where both had the same.
+    pub(super) fn follow_corrections(&mut self, entry: &Entry, unedited: &Drop, linked: &Drop) {
+        if self.is_over_at(entry.now) {
+            return;
+        }
+
+        self.follow_rates(unedited, linked);
+        if self.seller_text() == unedited.seller_text() && self.seller_text() != linked.seller_text() {
+            self.terms.get_or_insert_default().seller = linked.seller_text().map(str::to_owned);
+        }
+        self.terms.take_if(|terms| **terms == SaleTerms::default());
+    }
+}
+
+/// Keeps what the orders so far need of `before`. The caller stores `drop`.
+pub(super) fn remember(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &mut Drop) -> Result<(), FatalError> {
+    if !tx.has(Feature::Bills) || before.phase == Phase::Scheduled {
+        return Ok(());
+    }
+
+    let former_seller = before.stated_seller();
+    let has_new_seller = drop.stated_seller() != former_seller;
+    if drop.terms_at_opening.is_none() && (has_new_seller || !drop.has_rates_of(before)) {
+        drop.terms_at_opening = Some(before.terms.clone().unwrap_or_default());
+    }
+
+    if has_new_seller {
+        // All orders of an entry have the seller that was stored first in it.
+        let key = former_seller_key(drop.id, entry.index);
+        let stored: Option<String> = transaction::read_row(tx, &key, "a former seller")?;
+        if stored.is_none() {
+            tx.put(key, &former_seller.unwrap_or_default());
+        }
+    }
+    Ok(())
+}
+
+/// Stores a drop that follows a correction made elsewhere. Emits `Edited` if it has changed.
+pub(super) fn store(tx: &mut Tx, entry: &Entry, before: &Drop, mut drop: Drop) -> Result<(), FatalError> {
+    if drop == *before {
+        return Ok(());
+    }
+
+    drop.version = entry.index;
+    remember(tx, entry, before, &mut drop)?;
+    table::put(tx, &drop, Some(before));
+    early::emit_edited(tx, &drop, None);
+    Ok(())
+}
+
+/// Gives a creator's present seller details to the drops that are not over. Emits `Edited` for each that changes.
+pub(crate) fn follow_seller_details(tx: &mut Tx, entry: &Entry, creator: AccountId) -> Result<(), FatalError> {
+    if !tx.has(Feature::Bills) {
+        return Ok(());
+    }
+
+    let details = seller_details::for_drop(tx, creator)?;
+    for stage in [Stage::Upcoming, Stage::Live] {
+        for before in list_of_creator(tx, creator, Some(stage), None, FOLLOWING_DROPS_MAX)? {
+            store(tx, entry, &before, Drop { seller_details: details.clone(), ..before.clone() })?;
+        }
+    }
+    Ok(())
+}
+
+/// The seller details and the seller text that a drop had at a log index, if any.
+pub(crate) fn stated_seller_at(view: &dyn View, drop: &Drop, index: u64) -> Result<Option<String>, FatalError> {
+    if drop.terms_at_opening.is_none() {
+        return Ok(drop.stated_seller());
+    }
+
+    let rows =
+        view.scan(&former_seller_key(drop.id, index), &former_seller_key(drop.id, u64::MAX), ScanOrder::Forward, 1)?;
+    let Some((_, bytes)) = rows.first() else { return Ok(drop.stated_seller()) };
+    let seller: String = codec::decode(bytes, "a former seller")?;
+    Ok(Some(seller).filter(|seller| !seller.is_empty()))
+}
+
+fn former_seller_key(drop: DropId, index: u64) -> Vec<u8> {
+    keys::key(keys::FORMER_SELLER, &[&drop.bytes(), &index.to_be_bytes()])
+}

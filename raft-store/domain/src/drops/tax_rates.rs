@@ -1,0 +1,87 @@
+//! Which tax rate applies to an item at a place.
+
+use minicbor::decode::{self, Decoder};
+use minicbor::encode::{self, Encoder};
+use minicbor::{Decode, Encode};
+
+use super::Drop;
+use crate::Location;
+
+/// Which of a place's rates applies to an item. Since state version 7.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TaxClass {
+    #[default]
+    Standard = 0,
+    Reduced = 1,
+    Untaxed = 2,
+}
+
+/// The rates of one place, in thousandths of a percent.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct TaxRates {
+    pub standard: Option<u32>,
+    pub reduced: Option<u32>,
+    pub is_shipping_taxed: bool,
+}
+
+impl TaxRates {
+    /// `None` if the seller states no tax. A place without a reduced rate taxes such items at its standard rate.
+    pub fn of(self, class: TaxClass) -> Option<u32> {
+        let reduced = self.reduced.or(self.standard);
+        match class {
+            TaxClass::Standard => self.standard,
+            TaxClass::Reduced => reduced,
+            TaxClass::Untaxed => reduced.and(Some(0)),
+        }
+    }
+}
+
+impl Drop {
+    pub fn tax_class(&self, sku: &str) -> TaxClass {
+        self.terms_of(sku).map_or(TaxClass::Standard, |terms| terms.tax_class)
+    }
+
+    /// The rates for a location, or for an order without a parcel.
+    pub fn tax_rates(&self, location: Option<Location>) -> TaxRates {
+        let Some(terms) = self.terms.as_deref() else {
+            return TaxRates { standard: None, reduced: None, is_shipping_taxed: true };
+        };
+        let Some(destination) = location.and_then(|location| terms.destination(location)) else {
+            return TaxRates { standard: terms.tax_rate, reduced: terms.reduced_tax_rate, is_shipping_taxed: true };
+        };
+
+        // A destination with a tax of its own never gets the reduced rate of the seller's country.
+        let general_reduced = if destination.tax_rate.is_none() { terms.reduced_tax_rate } else { None };
+        TaxRates {
+            standard: destination.tax_rate.or(terms.tax_rate),
+            reduced: destination.reduced_tax_rate.or(general_reduced),
+            is_shipping_taxed: destination.shipping_untaxed.is_none(),
+        }
+    }
+}
+
+/// A last field with the standard class is left out, so older rows keep their bytes.
+impl<C> Encode<C> for TaxClass {
+    fn encode<W: encode::Write>(&self, encoder: &mut Encoder<W>, _: &mut C) -> Result<(), encode::Error<W::Error>> {
+        encoder.u8(*self as u8)?.ok()
+    }
+
+    fn is_nil(&self) -> bool {
+        *self == TaxClass::Standard
+    }
+}
+
+impl<'b, C> Decode<'b, C> for TaxClass {
+    fn decode(decoder: &mut Decoder<'b>, _: &mut C) -> Result<Self, decode::Error> {
+        match decoder.u8()? {
+            0 => Ok(TaxClass::Standard),
+            1 => Ok(TaxClass::Reduced),
+            2 => Ok(TaxClass::Untaxed),
+            _ => Err(decode::Error::message("unknown tax class")),
+        }
+    }
+
+    fn nil() -> Option<Self> {
+        Some(TaxClass::Standard)
+    }
+}
