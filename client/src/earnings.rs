@@ -2,10 +2,10 @@
 
 use livedrop_proto::rest::earnings::{Earnings, NewPayout, OfMonth, OfQuarter, Payout};
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::operations::{self as op, Raw};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::{List, Wide};
 
-use crate::draws::{FILE_MAX, FILE_TIMEOUT};
+use crate::draws::FILE_TIMEOUT;
 use crate::request::Call;
 use crate::{Client, Error, IdempotencyKey};
 
@@ -75,10 +75,5 @@ impl Client {
     /// Voids a payout that was recorded by mistake, so that its amount is owed again.
     pub async fn void_payout(&self, creator: &str, number: u64) -> Result<Payout, Error> {
         Ok(self.execute(Call::new(op::VoidPayout::new(creator, &number.to_string())).idempotent()).await?.body)
-    }
-
-    pub(crate) async fn download(&self, mut call: Call<'_, Raw>) -> Result<Vec<u8>, Error> {
-        call.request.answer_max = FILE_MAX;
-        Ok(self.with_longer_timeout(FILE_TIMEOUT).send(call.request).await?.0.body)
     }
 }

@@ -4,17 +4,19 @@ use std::path::PathBuf;
 
 use clap::Args;
 use livedrop_proto::rest::audience::{Customer, CustomerTotal, EmailShare, Follower};
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
+use super::download::{self, CsvStyle};
 use super::error::CommandError;
 use super::money;
 use super::product::{PageFlags, print_next_cursor};
-use super::sales::{latest, write_table};
+use super::sales::latest;
 
 #[derive(Debug, Args)]
 pub struct PeopleArgs {
-    /// Write all of them to this file as CSV; - is standard output
-    #[arg(long, value_name = "FILE", conflicts_with = "cursor")]
+    /// Write all of them to this file as CSV, or as a workbook if it ends in .xlsx; - is standard output
+    #[arg(long, visible_alias = "file", value_name = "FILE", conflicts_with = "cursor")]
     csv: Option<PathBuf>,
     #[command(flatten)]
     page: PageFlags,
@@ -23,8 +25,7 @@ pub struct PeopleArgs {
 pub async fn customers(context: &Context, PeopleArgs { csv, page }: PeopleArgs) -> Result<(), CommandError> {
     let what = "your customers cannot be listed";
     if let Some(file) = csv {
-        let table = context.signed_in(what, async |client| client.customers_csv().await).await?;
-        return write_table(context, &file, &table);
+        return download::save(context, what, &file, CsvStyle::ForExcel, op::ExportCustomers::new).await;
     }
     let page = latest(page);
     let list = context.signed_in(what, async |client| client.customers(&page).await).await?;
@@ -54,8 +55,7 @@ pub async fn customers(context: &Context, PeopleArgs { csv, page }: PeopleArgs) 
 pub async fn followers(context: &Context, PeopleArgs { csv, page }: PeopleArgs) -> Result<(), CommandError> {
     let what = "your followers cannot be listed";
     if let Some(file) = csv {
-        let table = context.signed_in(what, async |client| client.followers_csv().await).await?;
-        return write_table(context, &file, &table);
+        return download::save(context, what, &file, CsvStyle::ForExcel, op::ExportFollowers::new).await;
     }
     let page = latest(page);
     let list = context.signed_in(what, async |client| client.follower_details(&page).await).await?;

@@ -3,21 +3,23 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use livedrop_proto::input::file::{Defaults, Entry, ListKind, excel_rows};
+use livedrop_proto::input::file::{Defaults, Entry, ListKind};
 use livedrop_proto::input::{format_timestamp, parse_timestamp};
 use livedrop_proto::rest::delivery::{Address, ParcelError, ParcelsShipped, ShipParcels};
 use livedrop_proto::rest::lines::{LineUnits, OrderLine};
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::{NewOrderShipment, Parcel, Shipment, ShippingAddress};
+use livedrop_proto::rest::operations as op;
 
 use super::batches::place_in_file;
 use super::context::Context;
+use super::download::{self, CsvStyle};
 use super::error::{CommandError, Exit};
 use super::list_file::{self, ListArgs};
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
 use super::sales::parse_line;
-use super::{catalog, money, order};
+use super::{money, order};
 
 /// The most parcels in one request.
 const PARCELS_MAX: usize = 1_000;
@@ -240,11 +242,7 @@ async fn list(context: &Context, drop: &str, page: PageFlags) -> Result<Exit, Co
 
 async fn export(context: &Context, drop: &str, file: &Path) -> Result<Exit, CommandError> {
     let what = format!("the unshipped orders of {drop} cannot be exported");
-    let table = context.signed_in(&what, async |client| client.parcels_csv(drop).await).await?;
-    match file.as_os_str() == "-" {
-        true => context.output.bytes(&table)?,
-        false => catalog::write(context, file, &excel_rows(&table, true))?,
-    }
+    download::save(context, &what, file, CsvStyle::ForExcel, || op::ExportParcels::new(drop)).await?;
     Ok(Exit::Ok)
 }
 

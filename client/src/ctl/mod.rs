@@ -20,6 +20,7 @@ mod context;
 mod defaults;
 mod delivery;
 mod doctor;
+mod download;
 mod drain;
 mod draw;
 mod drop;

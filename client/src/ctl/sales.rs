@@ -4,26 +4,27 @@ pub(super) mod bulk_refund;
 mod print;
 mod swap;
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Subcommand};
-use livedrop_proto::input::file::excel_rows;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery::NewShipment;
 use livedrop_proto::rest::lines::{LineUnits, OrderLine};
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::parse_reference;
 use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund};
 use livedrop_proto::rest::sales::{SaleFilter, SalesQuery, SummaryQuery};
 
 use super::context::Context;
 use super::delivery::{self, NewAddressArgs};
+use super::download::{self, CsvStyle};
 use super::error::{CommandError, Exit};
 use super::list_file::ListArgs;
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
-use super::{catalog, money, order, prompt, shared_addresses};
+use super::{money, order, prompt, shared_addresses};
 use crate::IdempotencyKey;
 
 #[derive(Debug, Subcommand)]
@@ -43,16 +44,16 @@ pub enum Command {
     Summary(PeriodArgs),
     /// List your customers with their orders and totals, the newest first
     Customers(super::audience::PeopleArgs),
-    /// Write orders with their refunds, shipping, tax and fee to a CSV file
+    /// Write orders with their refunds, shipping, tax and fee to a file
     Export {
-        /// The CSV file; - writes to standard output
+        /// The file: a workbook if it ends in .xlsx, otherwise CSV; - writes to standard output
         file: PathBuf,
         #[command(flatten)]
         filters: FilterArgs,
     },
-    /// Write unshipped orders to a CSV file, to be filled in for `sales ship`
+    /// Write unshipped orders to a file, to be filled in for `sales ship`
     ToShip {
-        /// The CSV file; - writes to standard output
+        /// The file: a workbook if it ends in .xlsx, otherwise CSV; - writes to standard output
         file: PathBuf,
     },
     /// Record the shipments in a file. Safe to repeat; exit code 1 if one of them is refused
@@ -259,20 +260,13 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
         Command::Customers(args) => super::audience::customers(context, args).await?,
         Command::Export { file, filters } => {
-            let (query, what) = (filters.into_query(), "the orders cannot be exported");
-            write_table(
-                context,
-                &file,
-                &context.signed_in(what, async |client| client.sales_csv(&query).await).await?,
-            )?;
+            let query = filters.into_query();
+            let export = || op::ExportSales::new().with_query(query.clone());
+            download::save(context, "the orders cannot be exported", &file, CsvStyle::ForExcel, export).await?;
         }
         Command::ToShip { file } => {
             let what = "the orders to ship cannot be exported";
-            write_table(
-                context,
-                &file,
-                &context.signed_in(what, async |client| client.orders_to_ship_csv().await).await?,
-            )?;
+            download::save(context, what, &file, CsvStyle::ForExcel, op::ExportOrdersToShip::new).await?;
         }
         Command::Ship { file, reading } => return delivery::import(context, None, &file, &reading).await,
         Command::CorrectShipment(CorrectShipmentArgs { which, carrier, number, link }) => {
@@ -323,13 +317,6 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 
 pub(super) fn latest(PageFlags { limit, cursor }: PageFlags) -> Page {
     Page { limit: Some(limit), cursor, consistency: Some(Consistency::Linearizable) }
-}
-
-pub(super) fn write_table(context: &Context, file: &Path, table: &[u8]) -> Result<(), CommandError> {
-    match file.as_os_str() == "-" {
-        true => Ok(context.output.bytes(table)?),
-        false => catalog::write(context, file, &excel_rows(table, true)),
-    }
 }
 
 impl OrderArg {

@@ -1,6 +1,7 @@
 //! What the API and the pages hand to each other. Both depend on this crate, so neither is compiled again when the other
 //! changes. `livedrop-server` joins them.
 
+pub mod columns;
 pub mod engine;
 mod extensions;
 mod request_head;

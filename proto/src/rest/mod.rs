@@ -94,6 +94,9 @@ pub const IDEMPOTENCY_KEY_HEADER: &str = "idempotency-key";
 /// `true` on an answer that was given before to the same key.
 pub const REPLAYED_HEADER: &str = "idempotent-replayed";
 
+/// In `Accept`, it asks any operation that responds with CSV for an `.xlsx` file instead.
+pub const WORKBOOK_MEDIA_TYPE: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
 /// An amount of money in the currency's minor unit, as ISO 4217 has it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

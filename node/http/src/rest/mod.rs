@@ -14,6 +14,7 @@ mod body_cache;
 mod caching;
 mod consistency;
 mod context;
+mod downloads;
 mod drop_caches;
 mod error_codes;
 mod handlers;
@@ -99,6 +100,7 @@ struct Inner {
     /// Held while a part of a public file is made. Anybody can ask for these files, so they get one processor at most.
     file_part: Mutex<()>,
     long_reads: long_reads::LongReads,
+    downloads: downloads::Downloads,
     buyer_indexes: handlers::sales::BuyerIndexes,
 }
 
@@ -177,6 +179,7 @@ impl AppState {
             statement_key: std::sync::Mutex::default(),
             file_part: Mutex::default(),
             long_reads: long_reads::LongReads::default(),
+            downloads: downloads::Downloads::default(),
             buyer_indexes: handlers::sales::BuyerIndexes::default(),
         }))
     }

@@ -18,7 +18,7 @@ use crate::render::layout::{Frame, Page};
 use crate::render::pagination::{ListPage, PageParams};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::studio::spreadsheet::download_earnings;
+use crate::studio::spreadsheet::Download;
 use crate::views::earnings::{MonthParams, PAYOUTS, Report, money};
 
 const SECTION: &str = "/ops/earnings";
@@ -131,10 +131,14 @@ pub async fn show_all(context: RequestContext, Query(params): Query<QuarterParam
     Page::render(&QuarterPage { frame: context.frame(), section: SECTION, quarter, quarters, creators })
 }
 
-pub async fn export_all(context: RequestContext, Query(params): Query<QuarterParams>) -> Result<Response, PageError> {
+pub async fn export_all(
+    context: RequestContext,
+    Query(params): Query<QuarterParams>,
+    Query(download): Query<Download>,
+) -> Result<Response, PageError> {
     context.require_account()?;
     let operation = op::ExportEarnings::new().with_query(OfQuarter::new(params.quarter.as_deref()));
-    download_earnings(context.api().request(operation).stream().await?)
+    download.send(context.api().request(operation)).await
 }
 
 pub async fn show(
@@ -150,10 +154,11 @@ pub async fn export(
     context: RequestContext,
     Path(id): Path<String>,
     Query(params): Query<MonthParams>,
+    Query(download): Query<Download>,
 ) -> Result<Response, PageError> {
     context.require_account()?;
     let operation = op::ExportCreatorEarnings::new(&id).with_query(params.exported_period());
-    download_earnings(context.api().request(operation).stream().await?)
+    download.send(context.api().request(operation)).await
 }
 
 async fn creator_page(context: &RequestContext, id: &str, params: MonthParams) -> Result<CreatorPage, PageError> {

@@ -7,7 +7,7 @@ use livedrop_proto::rest::audience::Customer;
 use livedrop_proto::rest::operations as op;
 
 use super::orders::query::unless_upgrading;
-use super::spreadsheet::{Spreadsheet, download};
+use super::spreadsheet::Download;
 use crate::render::format::percent_encode;
 use crate::render::layout::{Frame, Page};
 use crate::render::pagination::{ListPage, PageParams};
@@ -41,8 +41,7 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
     Page::render(&CustomersPage { frame: context.frame(), list })
 }
 
-pub async fn export(context: RequestContext) -> Result<Response, PageError> {
+pub async fn export(context: RequestContext, Query(download): Query<Download>) -> Result<Response, PageError> {
     context.require_creator()?;
-    let csv = context.api().request(op::ExportCustomers::new()).stream().await?;
-    download(csv, &format!("customers-{}", context.now().strftime("%Y-%m-%d")), Spreadsheet::default())
+    download.send_dated(&context, "customers", context.api().request(op::ExportCustomers::new())).await
 }

@@ -8,7 +8,7 @@ use livedrop_proto::rest::earnings::OfMonth;
 use livedrop_proto::rest::operations as op;
 
 use super::payments::PaymentsSection;
-use super::spreadsheet::download_earnings;
+use super::spreadsheet::Download;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -61,8 +61,12 @@ pub async fn show_payments(
     Page::render_with_status(status, &EarningsPage { begins_with_payments: true, ..page })
 }
 
-pub async fn export(context: RequestContext, Query(params): Query<MonthParams>) -> Result<Response, PageError> {
+pub async fn export(
+    context: RequestContext,
+    Query(params): Query<MonthParams>,
+    Query(download): Query<Download>,
+) -> Result<Response, PageError> {
     context.require_creator()?;
     let operation = op::ExportOwnEarnings::new().with_query(params.exported_period());
-    download_earnings(context.api().request(operation).stream().await?)
+    download.send(context.api().request(operation)).await
 }

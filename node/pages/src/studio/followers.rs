@@ -14,7 +14,7 @@ use serde::Deserialize;
 use super::chart::{Chart, Series};
 use super::navigation::Tab;
 use super::period::Period;
-use super::spreadsheet::{Spreadsheet, download};
+use super::spreadsheet::Download;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::render::pagination::{ListPage, PageParams};
@@ -74,10 +74,9 @@ pub async fn show(context: RequestContext, Query(params): Query<FollowersParams>
     })
 }
 
-pub async fn export(context: RequestContext) -> Result<Response, PageError> {
+pub async fn export(context: RequestContext, Query(download): Query<Download>) -> Result<Response, PageError> {
     context.require_creator()?;
-    let csv = context.api().request(op::ExportFollowers::new()).stream().await?;
-    download(csv, &format!("followers-{}", context.now().strftime("%Y-%m-%d")), Spreadsheet::default())
+    download.send_dated(&context, "followers", context.api().request(op::ExportFollowers::new())).await
 }
 
 fn chart(history: &FollowerHistory, period: &Period) -> Chart {

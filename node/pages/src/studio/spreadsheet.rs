@@ -1,4 +1,4 @@
-//! Converts the API's CSV for spreadsheet programs.
+//! The API's tables as files for spreadsheet programs: its workbooks as they are, and its CSV converted.
 
 use axum::body::Body;
 use axum::response::Response;
@@ -6,59 +6,68 @@ use csv::{ReaderBuilder, StringRecord, WriterBuilder};
 use futures_util::stream::StreamExt;
 use http::HeaderValue;
 use http::header::{CONTENT_DISPOSITION, CONTENT_LENGTH, CONTENT_TYPE};
+use livedrop_bridge::columns::{Column, ColumnKind, columns};
 use livedrop_proto::input::file::excel_rows;
+use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
+use livedrop_proto::rest::operations::Raw;
+use serde::Deserialize;
 
+use crate::api::RequestBuilder;
 use crate::render::format;
 use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
 
-/// The columns of decimal numbers, in any export.
-const DECIMALS: [&str; 15] = [
-    "unit_price",
-    "line_amount",
-    "line_refunds",
-    "total",
-    "sales",
-    "shipping",
-    "refunds",
-    "disputes",
-    "fee",
-    "net",
-    "tax",
-    "added_tax",
-    "tax_percent",
-    "revenue",
-    "paid_directly",
-];
-
-/// A CSV response of the API as a file that browsers save as `NAME.csv`.
-pub fn download(response: Response, name: &str, mut sheet: Spreadsheet) -> Result<Response, PageError> {
-    let file = HeaderValue::try_from(format!("attachment; filename=\"{name}.csv\""));
-    let (mut head, body) = response.into_parts();
-    head.headers.remove(CONTENT_LENGTH);
-    head.headers.insert(CONTENT_DISPOSITION, file.map_err(|_| PageError::not_found())?);
-    head.headers.insert(CONTENT_TYPE, HeaderValue::from_static("text/csv; charset=utf-16le"));
-    let chunks = body.into_data_stream().map(move |chunk| chunk.map(|chunk| sheet.rewrite(&chunk)));
-    Ok(Response::from_parts(head, Body::from_stream(chunks)))
+/// The query of the links of `ui::download`.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Download {
+    format: String,
 }
 
-/// As [`download`], for earnings. The file keeps the name that the API gave it, which has the period.
-pub fn download_earnings(response: Response) -> Result<Response, PageError> {
-    let disposition = response.headers().get(CONTENT_DISPOSITION).and_then(|value| value.to_str().ok());
-    let name = disposition.and_then(|value| value.split('"').nth(1)?.strip_suffix(".csv")).unwrap_or("earnings");
-    let name = name.to_owned();
-    download(response, &name, Spreadsheet::default())
+impl Download {
+    fn is_workbook(&self) -> bool {
+        self.format == "xlsx"
+    }
+
+    /// The table that the request asks for, under the name that the API gives it.
+    pub async fn send(&self, request: RequestBuilder<'_, Raw>) -> Result<Response, PageError> {
+        if self.is_workbook() {
+            return request.header("accept", WORKBOOK_MEDIA_TYPE).stream().await;
+        }
+
+        let (mut head, body) = request.stream().await?.into_parts();
+        head.headers.remove(CONTENT_LENGTH);
+        head.headers.insert(CONTENT_TYPE, HeaderValue::from_static("text/csv; charset=utf-16le"));
+
+        let mut sheet = Spreadsheet::default();
+        let chunks = body.into_data_stream().map(move |chunk| chunk.map(|chunk| sheet.rewrite(&chunk)));
+        Ok(Response::from_parts(head, Body::from_stream(chunks)))
+    }
+
+    /// The same for a list that changes, under a name with today's date.
+    pub async fn send_dated(
+        &self,
+        context: &RequestContext,
+        name: &'static str,
+        request: RequestBuilder<'_, Raw>,
+    ) -> Result<Response, PageError> {
+        let mut response = self.send(request).await?;
+
+        let extension = if self.is_workbook() { "xlsx" } else { "csv" };
+        let disposition = format!("attachment; filename=\"{name}-{}.{extension}\"", context.now().strftime("%Y-%m-%d"));
+        let disposition = HeaderValue::try_from(disposition).expect("the name is visible ASCII");
+        response.headers_mut().insert(CONTENT_DISPOSITION, disposition);
+        Ok(response)
+    }
 }
 
 /// Rewrites CSV as a stream of arbitrary chunks: amounts become decimal numbers as the reader's language writes them, and
 /// the rows are those of [`excel_rows`].
-pub struct Spreadsheet {
+struct Spreadsheet {
     /// An incomplete row.
     rest: Vec<u8>,
-    /// The columns of the amount in minor units and of the decimal amount.
-    amounts: Option<(usize, usize)>,
-    /// The columns of decimal numbers.
-    decimals: Vec<usize>,
-    has_header: bool,
+    /// Empty until the header is read.
+    columns: Vec<Column>,
     /// Between whole and decimal digits: the response is written when the reader's language is no longer known.
     point: String,
 }
@@ -66,23 +75,24 @@ pub struct Spreadsheet {
 impl Default for Spreadsheet {
     fn default() -> Self {
         let point = format::decimal(".");
-        Spreadsheet { rest: Vec::new(), amounts: None, decimals: Vec::new(), has_header: false, point }
+        Spreadsheet { rest: Vec::new(), columns: Vec::new(), point }
     }
 }
 
 impl Spreadsheet {
-    pub fn rewrite(&mut self, chunk: &[u8]) -> Vec<u8> {
+    fn rewrite(&mut self, chunk: &[u8]) -> Vec<u8> {
         self.rest.extend_from_slice(chunk);
         let whole = complete_rows_length(&self.rest);
         if whole == 0 {
             return Vec::new();
         }
         let rows: Vec<u8> = self.rest.drain(..whole).collect();
-        let (is_first, mut written) = (!self.has_header, Vec::new());
+        let is_first = self.columns.is_empty();
+        let mut written = Vec::new();
         let mut reader = ReaderBuilder::new().has_headers(false).flexible(true).from_reader(&rows[..]);
         let mut writer = WriterBuilder::new().flexible(true).from_writer(&mut written);
         for row in reader.records().filter_map(Result::ok) {
-            let row = if self.has_header { self.with_decimal(&row) } else { self.header(row) };
+            let row = if self.columns.is_empty() { self.header(row) } else { self.with_decimal(&row) };
             writer.write_record(&row).expect("writing to memory cannot fail");
         }
         drop(writer);
@@ -90,22 +100,19 @@ impl Spreadsheet {
     }
 
     fn header(&mut self, row: StringRecord) -> StringRecord {
-        let place = |name: &str| row.iter().position(|column| column == name);
-        self.amounts = place("amount").zip(place("total"));
-        self.decimals = DECIMALS.iter().filter_map(|name| place(name)).collect();
-        self.has_header = true;
+        self.columns = columns(&row.iter().collect::<Vec<&str>>());
         row
     }
 
     fn with_decimal(&self, row: &StringRecord) -> StringRecord {
-        let shown = |(at, value): (usize, &str)| match self.amounts {
-            Some((amount, total)) if at == amount || at == total => {
-                row.get(total).unwrap_or(value).replace('.', &self.point)
+        let shown = |column: &Column| {
+            let value = row.get(column.source).unwrap_or_default();
+            match column.kind {
+                ColumnKind::Money | ColumnKind::Number => value.replace('.', &self.point),
+                _ => value.to_owned(),
             }
-            _ if self.decimals.contains(&at) => value.replace('.', &self.point),
-            _ => value.to_owned(),
         };
-        row.iter().enumerate().map(shown).collect()
+        self.columns.iter().map(shown).collect()
     }
 }
 

@@ -44,7 +44,7 @@ async fn tabs_filters_and_the_export_select_the_same_orders() {
     ] {
         let page = mira.get(&format!("/studio/orders?{query}")).await;
         assert_eq!(listed(&page), expected, "{query}");
-        let file = mira.get(&link(&page, "Export")).await.text;
+        let file = mira.get(&link(&page, "CSV")).await.text;
         let exported: Vec<_> = file.split(['\t', '\n']).filter(|cell| cell.starts_with("ord_")).collect();
         assert_eq!(exported, expected, "{query}");
     }
@@ -97,7 +97,7 @@ async fn filters_and_exports_have_the_date_of_the_receipt() {
         assert_page(&mira.get(&format!("/orders/ord_{drop}/receipt")).await, 200, &[on_receipt]);
         let page = mira.get(&format!("/studio/orders?from={day}&to={day}")).await;
         assert_eq!(listed(&page), [format!("ord_{drop}")]);
-        for file in [link(&page, "Export"), format!("/studio/drops/drp_{drop}/buyers.csv")] {
+        for file in [link(&page, "CSV"), format!("/studio/drops/drp_{drop}/buyers.csv")] {
             let file = mira.get(&file).await.text;
             assert!(file.split(['\t', '\r']).any(|cell| cell == day), "{day} in {file}");
         }

@@ -35,6 +35,10 @@ earnings-mail-amount-test = Betrag (Testgeld)
 earnings-mail-reference = Verwendungszweck
 earnings-mail-open = Einnahmen ansehen
 time-month = { $month } { $year }
+# As in English
+download-workbook = Excel
+# As in English
+download-csv = CSV
 
 ## All creators, for operators
 

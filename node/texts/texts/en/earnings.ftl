@@ -35,6 +35,8 @@ earnings-mail-amount-test = Amount (test money)
 earnings-mail-reference = Transfer reference
 earnings-mail-open = View earnings
 time-month = { $month } { $year }
+download-workbook = Excel
+download-csv = CSV
 
 ## All creators, for operators
 

@@ -35,6 +35,10 @@ earnings-mail-amount-test = Importe (dinero de prueba)
 earnings-mail-reference = Referencia de la transferencia
 earnings-mail-open = Ver los ingresos
 time-month = { $month } de { $year }
+# As in English
+download-workbook = Excel
+# As in English
+download-csv = CSV
 
 ## All creators, for operators
 

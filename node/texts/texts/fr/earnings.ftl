@@ -35,6 +35,10 @@ earnings-mail-amount-test = Montant (argent de test)
 earnings-mail-reference = Référence du virement
 earnings-mail-open = Voir les revenus
 time-month = { $month } { $year }
+# As in English
+download-workbook = Excel
+# As in English
+download-csv = CSV
 
 ## All creators, for operators
 

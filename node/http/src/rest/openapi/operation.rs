@@ -15,6 +15,7 @@ use utoipa::openapi::{
 };
 
 use super::{Header, groups};
+use crate::rest::downloads;
 use crate::rest::middleware::rights;
 use crate::rest::response::JSON;
 
@@ -59,6 +60,10 @@ fn text(signature: &Signature, docs: &RouteDocs) -> String {
     if let Some(Signature { definition, .. }) = groups::successor(signature) {
         text +=
             &format!("\n\nDeprecated: use `{} {}`. This operation keeps working.", definition.method, definition.path);
+    }
+    // As a second content type of the response, it would change what generated clients ask for and return.
+    if matches!(signature.response_content, Content::Raw(downloads::CSV)) {
+        text += &format!("\n\nWith `Accept: {}`, the response is a workbook.", rest::WORKBOOK_MEDIA_TYPE);
     }
     if !docs.needs_token {
         return text;

@@ -9,11 +9,12 @@ use axum::extract::{FromRequestParts, Request};
 use axum::response::{IntoResponse, Response};
 use futures_util::future::BoxFuture;
 use http::request::Parts;
+use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
 
 use super::arguments::{Argument, Requirement};
-use crate::rest::AppState;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
+use crate::rest::{AppState, downloads};
 
 /// An async function with the arguments `A`, which is a tuple.
 pub trait Handler<A>: Copy + Send + Sync + 'static {
@@ -103,6 +104,19 @@ pub fn erase<A: Extractors>(handler: impl Handler<A>) -> ErasedHandler {
                 Err(rejection) => return rejection,
             };
             handler.call(arguments).await.into_response()
+        })
+    })
+}
+
+/// Passes the CSV of a handler through [`downloads`].
+pub fn as_download(handler: ErasedHandler) -> ErasedHandler {
+    Box::new(move |call: Call| {
+        let as_workbook = downloads::accepts(&call.parts.headers, WORKBOOK_MEDIA_TYPE);
+        let state = call.state.clone();
+        let response = handler(call);
+        Box::pin(async move {
+            let response = response.await;
+            downloads::send(&state, response, as_workbook).into_response()
         })
     })
 }

@@ -6,13 +6,13 @@ use axum::Router;
 use axum::routing::{MethodFilter, on};
 use bytes::Bytes;
 use http::Method;
-use livedrop_proto::rest::operations::signature::{Described, Signature};
+use livedrop_proto::rest::operations::signature::{Content, Described, Signature};
 
 use super::RouteTable;
 use super::arguments::Requirement;
 use super::declaration::Declaration;
-use super::handler::{Arguments, Endpoint, ErasedHandler, Handler, Responds, erase};
-use crate::rest::{AppState, openapi};
+use super::handler::{Arguments, Endpoint, ErasedHandler, Handler, Responds, as_download, erase};
+use crate::rest::{AppState, downloads, openapi};
 
 /// The routes with what is generated from them.
 pub struct Routes {
@@ -66,7 +66,10 @@ impl Registry {
         let mut documented = Vec::new();
         for (target, Declaration { policy, docs }) in self.routes {
             match target {
-                Target::Operation(signature, handler) => {
+                Target::Operation(signature, mut handler) => {
+                    if matches!(signature.response_content, Content::Raw(downloads::CSV)) {
+                        handler = as_download(handler);
+                    }
                     let definition = &signature.definition;
                     let method = MethodFilter::try_from(definition.method.clone()).expect("a standard method");
                     let endpoint = Endpoint { handler: Arc::new(handler) };

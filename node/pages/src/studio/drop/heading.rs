@@ -144,7 +144,7 @@ impl Action {
             Action::RunAgain => ("rerun-action", format!("/studio/drops/new?from={drop_id}")),
             Action::Items => (items::title(drop), items::url(drop_id)),
             Action::Delay => ("delay-title", below("delay")),
-            Action::Export => ("watch-export", below("buyers.csv")),
+            Action::Export => ("watch-export", below("buyers.csv?format=xlsx")),
             Action::Pause => ("watch-pause", below("pause")),
             Action::Resume => ("watch-resume", below("resume")),
             Action::End => ("end-drop", below("end")),

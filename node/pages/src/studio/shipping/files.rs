@@ -15,7 +15,7 @@ use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::list_preview::{ListForm, ListPreview, Remarks};
 use crate::studio::orders::scope::Scope;
-use crate::studio::spreadsheet::{Spreadsheet, download};
+use crate::studio::spreadsheet::Download;
 use crate::studio::wording::translated;
 
 const PARCELS_PER_REQUEST: usize = 1_000;
@@ -56,19 +56,25 @@ impl ImportPage {
     }
 }
 
-pub async fn export(context: RequestContext, Query(scope): Query<Scope>) -> Result<Response, PageError> {
+pub async fn export(
+    context: RequestContext,
+    Query(scope): Query<Scope>,
+    Query(download): Query<Download>,
+) -> Result<Response, PageError> {
     context.require_creator()?;
     if !scope.drop.is_empty() {
-        return export_of_drop(context, Path(scope.drop)).await;
+        return export_of_drop(context, Path(scope.drop), Query(download)).await;
     }
-    let csv = context.api().request(op::ExportOrdersToShip::new()).stream().await?;
-    download(csv, &format!("to-ship-{}", context.now().strftime("%Y-%m-%d")), Spreadsheet::default())
+    download.send_dated(&context, "to-ship", context.api().request(op::ExportOrdersToShip::new())).await
 }
 
-pub async fn export_of_drop(context: RequestContext, Path(id): Path<String>) -> Result<Response, PageError> {
+pub async fn export_of_drop(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Query(download): Query<Download>,
+) -> Result<Response, PageError> {
     context.require_creator()?;
-    let call = context.api().request(op::ListParcels::new(&id)).header("accept", "text/csv");
-    download(call.stream().await?, &format!("{id}-parcels"), Spreadsheet::default())
+    download.send(context.api().request(op::ExportParcels::new(&id))).await
 }
 
 pub async fn show_import(context: RequestContext, Query(scope): Query<Scope>) -> Result<Page, PageError> {

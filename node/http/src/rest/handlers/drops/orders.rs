@@ -4,7 +4,7 @@ use std::fmt::Write;
 use std::future::ready;
 
 use axum::extract::{Path, State};
-use http::{HeaderMap, header};
+use http::HeaderMap;
 use livedrop_domain::earnings::Totals;
 use livedrop_domain::orders::{Line, Order, Position, Status};
 use livedrop_domain::payments::{self, Payment, StripeModes};
@@ -21,6 +21,7 @@ use super::early::all_orders;
 use super::parse_id;
 use crate::rest::AppState;
 use crate::rest::consistency;
+use crate::rest::downloads;
 use crate::rest::handlers::orders::buyer_email;
 use crate::rest::handlers::sales::csv::money_cells;
 use crate::rest::handlers::sales::drop_cache::DropCache;
@@ -92,8 +93,7 @@ pub fn is_for_creator(order: &Order, payment: &Payment) -> bool {
 }
 
 pub fn wants_csv(headers: &HeaderMap) -> bool {
-    let accepted = headers.get(header::ACCEPT).and_then(|accepted| accepted.to_str().ok());
-    accepted.is_some_and(|accepted| accepted.split([',', ';']).any(|kind| kind.trim().eq_ignore_ascii_case("text/csv")))
+    downloads::accepts(headers, downloads::CSV)
 }
 
 /// `amount` is in minor units, `total` is the same as a decimal number. Clients rely on the position of columns, so new

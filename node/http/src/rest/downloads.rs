@@ -1,0 +1,117 @@
+//! Sends the table of every operation that responds with CSV, as it is or as a workbook.
+//!
+//! A table is made chunk by chunk, when its reader asks for more. Each chunk is read and converted on a blocking thread,
+//! and all downloads take turns, so a slow reader holds no thread and a large table delays no purchase.
+
+mod workbook;
+
+use std::io;
+use std::sync::Arc;
+
+use axum::body::{Body, BodyDataStream};
+use axum::response::Response;
+use bytes::Bytes;
+use futures_util::stream::{self, StreamExt};
+use http::header::{ACCEPT, CONTENT_DISPOSITION, CONTENT_TYPE};
+use http::{HeaderMap, HeaderValue};
+use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
+use tokio::runtime::Handle;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
+
+use super::AppState;
+use super::problem::Problem;
+use crate::auth::Overloaded;
+use workbook::WorkbookWriter;
+
+pub const CSV: &str = "text/csv";
+/// Chunks that are made at once on a node.
+const THREADS_MAX: usize = 2;
+/// Workbooks that are being sent at once. Each keeps the state of its compression, which is under a megabyte.
+const WORKBOOKS_MAX: usize = 64;
+
+pub struct Downloads {
+    threads: Arc<Semaphore>,
+    workbooks: Arc<Semaphore>,
+}
+
+impl Default for Downloads {
+    fn default() -> Self {
+        Downloads { threads: Arc::new(Semaphore::new(THREADS_MAX)), workbooks: Arc::new(Semaphore::new(WORKBOOKS_MAX)) }
+    }
+}
+
+/// Whether the `Accept` header names this media type.
+pub fn accepts(headers: &HeaderMap, media_type: &str) -> bool {
+    let accepted = headers.get(ACCEPT).and_then(|accepted| accepted.to_str().ok()).unwrap_or_default();
+    accepted.split([',', ';']).any(|kind| kind.trim().eq_ignore_ascii_case(media_type))
+}
+
+/// Takes the response of a handler, in which each chunk must consist of whole rows.
+pub fn send(state: &AppState, response: Response, as_workbook: bool) -> Result<Response, Problem> {
+    if !response.status().is_success() {
+        return Ok(response);
+    }
+
+    let limits = &state.0.downloads;
+    let (mut head, body) = response.into_parts();
+    let mut download = Download { rows: body.into_data_stream(), workbook: None, threads: Arc::clone(&limits.threads) };
+
+    if as_workbook {
+        let permit = Arc::clone(&limits.workbooks).try_acquire_owned().map_err(|_| Overloaded)?;
+        download.workbook = Some((WorkbookWriter::default(), permit));
+        head.headers.insert(CONTENT_TYPE, HeaderValue::from_static(WORKBOOK_MEDIA_TYPE));
+        if let Some(disposition) = head.headers.get_mut(CONTENT_DISPOSITION) {
+            let renamed = disposition.to_str().unwrap_or_default().replace(".csv\"", ".xlsx\"");
+            *disposition = HeaderValue::try_from(renamed).expect("the value is visible ASCII");
+        }
+    }
+
+    let chunks = stream::try_unfold(Some(Box::new(download)), |download: Option<Box<Download>>| async move {
+        match download {
+            Some(download) => download.next_chunk().await.map(Some),
+            None => Ok(None),
+        }
+    });
+    Ok(Response::from_parts(head, Body::from_stream(chunks)))
+}
+
+struct Download {
+    rows: BodyDataStream,
+    workbook: Option<(WorkbookWriter, OwnedSemaphorePermit)>,
+    threads: Arc<Semaphore>,
+}
+
+/// Bytes to send and, unless they are the last, the rest of the download.
+type Chunk = (Bytes, Option<Box<Download>>);
+
+impl Download {
+    async fn next_chunk(mut self: Box<Self>) -> io::Result<Chunk> {
+        let turn = Arc::clone(&self.threads).acquire_owned().await.map_err(io::Error::other)?;
+        // Dropping the sender frees the thread when the reader leaves or the node stops.
+        let (_is_wanted, abandoned) = oneshot::channel::<()>();
+
+        let work = tokio::task::spawn_blocking(move || {
+            let _turn = turn;
+            let rows = Handle::current().block_on(async {
+                tokio::select! {
+                    biased;
+                    _ = abandoned => Err(io::Error::other("the download was abandoned")),
+                    rows = self.rows.next() => rows.transpose().map_err(io::Error::other),
+                }
+            })?;
+            self.convert(rows).inspect_err(|error| tracing::error!(%error, "a workbook cannot be written"))
+        });
+        work.await.map_err(io::Error::other)?
+    }
+
+    /// `rows` is `None` at the end of the table.
+    fn convert(mut self: Box<Self>, rows: Option<Bytes>) -> io::Result<Chunk> {
+        let has_more = rows.is_some();
+        let bytes = match (&mut self.workbook, rows) {
+            (Some((workbook, _)), Some(rows)) => workbook.add(&rows)?,
+            (Some((workbook, _)), None) => workbook.finish()?,
+            (None, rows) => rows.unwrap_or_default(),
+        };
+        Ok((bytes, has_more.then_some(self)))
+    }
+}
