@@ -121,6 +121,8 @@ pub const ADDRESS: u8 = 0x48;
 pub const ADDRESS_BY_DAY: u8 = 0x49;
 /// `order` → its shipments.
 pub const SHIPMENTS: u8 = 0x4a;
+/// `first order` → a parcel that was joined, moved or partly refunded.
+pub const PARCEL: u8 = 0xbe;
 /// The first day whose address keys still exist: one row.
 pub const FIRST_ADDRESS_KEY_DAY: u8 = 0x4b;
 /// `drop, account` → the digest of the code that the account has given.

@@ -1,10 +1,13 @@
-//! Where the parcel of an order goes, and orders that share a parcel.
+//! The parcel of an order: where it goes, and which orders share it.
 //!
-//! In a drop with a cart, a reserved order can join the parcel of a confirmed one, and then pays the rate for further units
-//! only. Both orders store the link, from the address on, and lose it if the later one is never paid. Since state version 5.
-//!
-//! A parcel has one address: orders that do not get a new one are split off. Since state version 6, from which
-//! on the orders of a drop and of its early access share parcels too.
+//! In a drop with a cart, a reserved order can join a parcel that its buyer has paid for, also one of the drop's early
+//! access. It pays what it adds to the whole parcel, and leaves again if it is never paid. A parcel has one address:
+//! orders that do not get a new one are split off.
+
+mod stored;
+mod version_6;
+
+pub use stored::{Parcel, ParcelOrder};
 
 use super::{LeaveParcel, Order, Rejection, Shipping, Status, postage, table};
 use crate::drops::Drop;
@@ -41,18 +44,22 @@ pub(crate) fn set_destination(
         if let Some(shipping) = &mut order.shipping {
             shipping.region = region;
         }
-        split_parcel(tx, entry, &mut order, |_| false)?;
+        move_parcel(tx, entry, &mut order)?;
     }
     order.version = entry.index;
     table::put(tx, &order);
     Ok(order)
 }
 
-/// Computes the postage of a reserved order that has an address, and the rate of added tax. The caller stores the order.
+/// Bills a reserved order again after its lines or its parcel have changed. The caller stores the order.
 pub(super) fn update_postage(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Result<(), FatalError> {
     if has_closed_parcel(tx, order)? {
         leave(tx, entry, order)?;
     }
+    reprice(tx, order)
+}
+
+fn reprice(tx: &mut Tx, order: &mut Order) -> Result<(), FatalError> {
     let Some(drop) = drops::get_cached(tx, order.drop_id)? else { return Ok(()) };
     let first = order.ships_with().map(|id| linked(tx, id)).transpose()?;
     if let Some(postage) = postage::of(&drop, order, first.as_ref())
@@ -78,43 +85,112 @@ pub(super) fn fit_delivery(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Res
     Ok(())
 }
 
-/// Makes two parcels of that of an order whose address changes: one for it and the orders that `follow` it there, and one
-/// for the others. All keep their postage. The caller stores the order.
-pub(crate) fn split_parcel(
-    tx: &mut Tx,
-    entry: &Entry,
-    order: &mut Order,
-    follow: fn(&Order) -> bool,
-) -> Result<(), FatalError> {
-    let others = same_parcel(tx, order)?;
-    if others.iter().all(follow) || !tx.has(Feature::ShipmentLines) {
+/// What the bill of an order takes from its parcel.
+#[derive(Debug, Clone, Default)]
+pub struct ParcelShare {
+    /// The other paid orders that wait for the parcel.
+    pub others: Vec<Order>,
+    /// What the other orders have paid for it, in minor units and without added tax.
+    pub postage_paid: u64,
+}
+
+/// The share of the other orders in the parcel that this one has joined.
+pub fn share(view: &dyn View, order: &Order) -> Result<ParcelShare, FatalError> {
+    match order.ships_with() {
+        Some(first) => share_if_joined(view, order, first),
+        None => Ok(ParcelShare::default()),
+    }
+}
+
+/// The same, if the order were in the parcel of `first`.
+pub fn share_if_joined(view: &dyn View, order: &Order, first: OrderId) -> Result<ParcelShare, FatalError> {
+    let first = linked(view, first)?;
+    if !Feature::Parcels.is_active(view)? {
+        return Ok(ParcelShare { others: vec![first], postage_paid: 0 });
+    }
+
+    let Some(parcel) = Parcel::of(view, &first)? else { return Ok(ParcelShare::default()) };
+    let mut others = parcel.others(view, order.id)?;
+    others.retain(|other| other.status == Status::Confirmed);
+    // A shipment has used up the postage, so none is left for the rest or for an exchange.
+    let postage_paid = if others.iter().any(Order::is_shipped) {
+        0
+    } else {
+        others.iter().map(|other| parcel.postage_paid_by(other.id)).sum()
+    };
+    others.retain(Order::awaits_parcel);
+    Ok(ParcelShare { others, postage_paid })
+}
+
+/// Counts the postage of an order that was just paid.
+pub(super) fn count_payment(tx: &mut Tx, order: &Order) -> Result<(), FatalError> {
+    if order.ships_with().is_none() {
         return Ok(());
     }
-    let (mut moving, mut staying): (Vec<Order>, Vec<Order>) = others.into_iter().partition(follow);
-    link(moving.iter_mut().chain([order]).collect());
-    link(staying.iter_mut().collect());
+    set_postage_paid(tx, order, postage_of(order))
+}
+
+/// Records what a confirmed order has paid for its parcel, less refunds.
+pub(crate) fn set_postage_paid(tx: &mut Tx, order: &Order, postage: u64) -> Result<(), FatalError> {
+    if !tx.has(Feature::Parcels) || order.status != Status::Confirmed {
+        return Ok(());
+    }
+
+    let Some(mut parcel) = Parcel::of(tx, order)? else { return Ok(()) };
+    for member in parcel.orders.iter_mut().filter(|member| member.id == order.id) {
+        member.postage_paid = postage;
+    }
+    parcel.put(tx);
+    Ok(())
+}
+
+/// Sends a parcel to the new location of one of its orders. Shipped orders stay behind, and so do unpaid ones, which keep
+/// the address that their buyer sees. The caller stores the order.
+pub(crate) fn move_parcel(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Result<(), FatalError> {
+    if !tx.has(Feature::Parcels) {
+        return version_6::split(tx, entry, order);
+    }
+
+    let Some(location) = order.location() else { return Ok(()) };
+    let Some(parcel) = Parcel::of(tx, order)? else { return Ok(()) };
+    let follows = |other: &Order| other.status.is_paid() && !other.is_fully_shipped();
+    let (mut moving, mut staying): (Vec<Order>, Vec<Order>) =
+        parcel.others(tx, order.id)?.into_iter().partition(follows);
+    if staying.is_empty() && order.status.is_paid() {
+        Parcel { location, ..parcel }.put(tx);
+        return Ok(());
+    }
+
+    parcel.delete(tx);
+    split_off(tx, &parcel, location, moving.iter_mut().chain([order]).collect());
+    split_off(tx, &parcel, parcel.location, staying.iter_mut().collect());
     for other in moving.into_iter().chain(staying) {
         table::put(tx, &Order { version: entry.index, ..other });
     }
     Ok(())
 }
 
-/// Lets these orders join the oldest of them that was paid. Without one, each gets a parcel of its own.
-fn link(orders: Vec<&mut Order>) {
-    let paid = orders.iter().filter(|order| order.status.is_paid());
-    let first = paid.map(|order| order.id).min();
-    let later: Vec<OrderId> = orders.iter().map(|order| order.id).filter(|id| Some(*id) != first).collect();
+/// Makes a parcel of some orders of another one. If none of them is paid, each is shipped alone.
+fn split_off(tx: &mut Tx, whole: &Parcel, location: Location, orders: Vec<&mut Order>) {
+    let mut members = whole.orders.clone();
+    members.retain(|member| orders.iter().any(|order| order.id == member.id));
+    let is_paid = |id: &OrderId| orders.iter().any(|order| order.id == *id && order.status.is_paid());
+    let first = members.iter().map(|member| member.id).find(is_paid);
+
     for order in orders {
-        let is_first = first == Some(order.id);
+        let ships_with = if first == Some(order.id) { None } else { first };
         if let Some(shipping) = &mut order.shipping {
-            shipping.ships_with = first.filter(|_| !is_first);
-            shipping.joined_by = (is_first && !later.is_empty()).then(|| later.clone());
+            shipping.ships_with = ships_with;
+            shipping.joined_by = None;
         }
+    }
+    if let Some(id) = first {
+        Parcel { id, location, orders: members }.put(tx);
     }
 }
 
-/// The buyer's orders whose parcel a reserved order could join, oldest first. Addresses are encrypted, so the caller
-/// compares them.
+/// The buyer's waiting orders whose parcel a reserved order could join, oldest first. Addresses are encrypted, so the
+/// caller compares them.
 pub fn joinable_orders(view: &dyn View, order: &Order, country: Country) -> Result<Vec<Order>, FatalError> {
     if order.status != Status::Reserved {
         return Ok(Vec::new());
@@ -122,7 +198,19 @@ pub fn joinable_orders(view: &dyn View, order: &Order, country: Country) -> Resu
     let Some(drop) = drops::get(view, order.drop_id)?.filter(Drop::has_cart) else { return Ok(Vec::new()) };
     let drop_ids = drops_shipped_with(view, &drop)?;
     let newest = table::of_buyer(view, order.buyer_id, None, ORDERS_SEARCHED)?;
-    Ok(newest.into_iter().rev().filter(|first| can_join(order, &drop_ids, country, first)).collect())
+    let has_stored_parcels = Feature::Parcels.is_active(view)?;
+
+    let mut joinable = Vec::new();
+    for other in newest.into_iter().rev() {
+        if !is_wanted(&other) || other.ships_with().is_some() && !has_stored_parcels {
+            continue;
+        }
+        let first = other.ships_with().map(|id| linked(view, id)).transpose()?;
+        if can_join(view, order, &drop_ids, country, first.as_ref().unwrap_or(&other))? {
+            joinable.push(other);
+        }
+    }
+    Ok(joinable)
 }
 
 /// The drops whose parcels an order of this one can join. To buyers, a drop and its early access are one sale.
@@ -133,12 +221,12 @@ fn drops_shipped_with(view: &dyn View, drop: &Drop) -> Result<Vec<DropId>, Fatal
     }
 }
 
-/// The other orders that are linked to the parcel of this one, in any status. The one that they join is first.
+/// The other orders in the parcel of this one, in any status, as they have joined.
 pub fn same_parcel(view: &dyn View, order: &Order) -> Result<Vec<Order>, FatalError> {
-    let first = order.ships_with().map(|id| linked(view, id)).transpose()?;
-    let later = first.as_ref().unwrap_or(order).joined_by().iter().filter(|id| **id != order.id);
-    let later: Vec<Order> = later.map(|id| linked(view, *id)).collect::<Result<_, _>>()?;
-    Ok(first.into_iter().chain(later).collect())
+    match Parcel::of(view, order)? {
+        Some(parcel) => parcel.others(view, order.id),
+        None => Ok(Vec::new()),
+    }
 }
 
 /// Rejects with `ParcelClosed` if the postage of the order is for a parcel that it can no longer join.
@@ -159,12 +247,17 @@ pub(super) fn leave_closed(tx: &mut Tx, entry: &Entry, command: LeaveParcel) -> 
     Ok(order)
 }
 
-/// Removes the link of an unpaid order, and leaves its postage as it is. The caller stores the order.
+/// Takes an unpaid order out of the parcel that it has joined, and leaves its postage as it is. The caller stores the
+/// order.
 pub(super) fn leave(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Result<(), FatalError> {
-    if let Some(first) = order.shipping.as_mut().and_then(|shipping| shipping.ships_with.take()) {
-        let first = linked(tx, first)?;
-        let others = first.joined_by().iter().copied().filter(|id| *id != order.id).collect();
-        set_joined_by(tx, entry, first, others);
+    let Some(first) = order.shipping.as_mut().and_then(|shipping| shipping.ships_with.take()) else { return Ok(()) };
+    if !tx.has(Feature::Parcels) {
+        return version_6::leave(tx, entry, order.id, first);
+    }
+
+    if let Some(mut parcel) = Parcel::of(tx, &linked(tx, first)?)? {
+        parcel.orders.retain(|member| member.id != order.id);
+        parcel.put(tx);
     }
     Ok(())
 }
@@ -179,37 +272,66 @@ fn join(
 ) -> Result<Option<OrderId>, FatalError> {
     let Some(drop) = drops::get_cached(tx, order.drop_id)?.filter(|drop| drop.has_cart()) else { return Ok(None) };
     let drop_ids = drops_shipped_with(tx, &drop)?;
-    let Some(found) = table::get(tx, first)?.filter(|found| can_join(order, &drop_ids, country, found)) else {
+    let Some(found) = table::get(tx, first)? else { return Ok(None) };
+    if !can_join(tx, order, &drop_ids, country, &found)? {
         return Ok(None);
-    };
-    let joined_by = found.joined_by().iter().copied().chain([order.id]).collect();
-    set_joined_by(tx, entry, found, joined_by);
+    }
+
+    if !tx.has(Feature::Parcels) {
+        version_6::join(tx, entry, order.id, found);
+    } else if let Some(mut parcel) = Parcel::of(tx, &found)? {
+        parcel.orders.push(ParcelOrder { id: order.id, postage_paid: 0 });
+        parcel.put(tx);
+    }
     Ok(Some(first))
 }
 
-fn set_joined_by(tx: &mut Tx, entry: &Entry, mut first: Order, joined_by: Vec<OrderId>) {
-    if let Some(shipping) = &mut first.shipping {
-        shipping.joined_by = Some(joined_by).filter(|ids| !ids.is_empty());
+fn can_join(
+    view: &dyn View,
+    order: &Order,
+    drop_ids: &[DropId],
+    country: Country,
+    first: &Order,
+) -> Result<bool, FatalError> {
+    if first.buyer_id != order.buyer_id || !drop_ids.contains(&first.drop_id) || first.ships_with().is_some() {
+        return Ok(false);
     }
-    table::put(tx, &Order { version: entry.index, ..first });
+    if !Feature::Parcels.is_active(view)? {
+        return Ok(version_6::takes(first, order, country));
+    }
+
+    let Some(parcel) = Parcel::of(view, first)? else { return Ok(false) };
+    let has_room = parcel.orders.iter().filter(|member| member.id != order.id).count() <= JOINED_MAX;
+    Ok(has_room && parcel.location.country == country && is_open(view, first)?)
 }
 
-fn can_join(order: &Order, drop_ids: &[DropId], country: Country, first: &Order) -> bool {
-    first.buyer_id == order.buyer_id
-        && drop_ids.contains(&first.drop_id)
-        && is_open(first)
-        && first.shipping.as_ref().is_some_and(|shipping| shipping.country == Some(country))
-        && first.ships_with().is_none()
-        && first.joined_by().iter().filter(|id| **id != order.id).count() < JOINED_MAX
+/// Whether the parcel that is named for this order has yet to leave, with any paid order in it.
+fn is_open(view: &dyn View, first: &Order) -> Result<bool, FatalError> {
+    if !Feature::Parcels.is_active(view)? {
+        return Ok(version_6::is_open(first));
+    }
+    if first.is_fully_shipped() {
+        return Ok(false);
+    }
+    Ok(is_wanted(first) || same_parcel(view, first)?.iter().any(is_wanted))
 }
 
-/// Whether the parcel of an order is paid for and will still be sent.
-fn is_open(first: &Order) -> bool {
-    first.status == Status::Confirmed && first.awaits_parcel() && first.withdrawn_at.is_none()
+/// Whether an order is paid, and has units to ship from which its buyer has not withdrawn.
+fn is_wanted(order: &Order) -> bool {
+    let is_wholly_withdrawn = order.withdrawn_at.is_some() && order.lines().all(|line| line.withdrawn_units == 0);
+    if order.status != Status::Confirmed || order.shipping.is_none() || is_wholly_withdrawn {
+        return false;
+    }
+    order.lines().any(|line| line.units_to_deliver() > line.withdrawn_units.saturating_sub(line.refunded_units))
 }
 
 fn has_closed_parcel(view: &dyn View, order: &Order) -> Result<bool, FatalError> {
-    order.ships_with().map_or(Ok(false), |first| Ok(!is_open(&linked(view, first)?)))
+    let Some(first) = order.ships_with() else { return Ok(false) };
+    Ok(!is_open(view, &linked(view, first)?)?)
+}
+
+fn postage_of(order: &Order) -> u64 {
+    order.shipping.as_ref().map_or(0, |shipping| shipping.postage)
 }
 
 fn linked(view: &dyn View, id: OrderId) -> Result<Order, FatalError> {

@@ -130,6 +130,7 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
 
     let mut order = Order { status: Status::Confirmed, version: entry.index, ..order };
     unpaid::end(tx, &mut order, HoldChange::Paid)?;
+    parcel::count_payment(tx, &order)?;
     table::put(tx, &order);
 
     bookings::schedule_reminder(tx, entry, &order);

@@ -153,7 +153,8 @@ pub struct Shipping {
     /// The buyer's earlier order whose parcel this one joins, at the rate for further units. Since state version 5.
     #[n(3)]
     pub ships_with: Option<OrderId>,
-    /// The orders whose `ships_with` is this one, also unpaid ones; absent without any. Since state version 5.
+    /// The orders whose `ships_with` is this one, also unpaid ones; absent without any. Only state versions 5 and 6
+    /// keep it up to date: read [`Parcel`](super::Parcel).
     #[n(4)]
     pub joined_by: Option<Vec<OrderId>>,
     /// Present if the drop's rates depend on it. Since state version 6.
@@ -183,7 +184,7 @@ impl Order {
         self.shipping.as_ref()?.ships_with
     }
 
-    /// The orders that join its parcel, also unpaid ones.
+    /// The orders that have joined its parcel before state version 7, also unpaid ones.
     pub fn joined_by(&self) -> &[OrderId] {
         self.shipping.as_ref().and_then(|shipping| shipping.joined_by.as_deref()).unwrap_or_default()
     }

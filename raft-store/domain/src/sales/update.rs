@@ -99,7 +99,7 @@ fn in_changed_parcels(view: &dyn View, ids: &BTreeSet<OrderId>) -> Result<Vec<Or
     let mut others = Vec::new();
     for id in ids {
         let Some(order) = orders::get(view, *id)? else { continue };
-        if order.ships_with().is_none() && order.joined_by().is_empty() {
+        if order.shipping.is_none() {
             continue;
         }
         let was_confirmed = table::get(view, *id)?.is_some_and(|sale| sale.is_in(Filter::Confirmed));

@@ -161,7 +161,7 @@ pub(super) fn correct_address(tx: &mut Tx, entry: &Entry, command: CorrectAddres
         shipping.region = location.region;
     }
     // The node corrects the other paid orders that wait for this parcel. An unpaid one has the address that its buyer sees.
-    orders::split_parcel(tx, entry, &mut order, |other| other.status == Status::Confirmed && other.awaits_parcel())?;
+    orders::move_parcel(tx, entry, &mut order)?;
     orders::record_correction(tx, entry, order, Event::AddressCorrected);
     Ok(Reply::Corrected)
 }

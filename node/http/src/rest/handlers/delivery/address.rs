@@ -7,7 +7,7 @@ use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::orders;
 use livedrop_domain::payments::Rehearsals;
-use livedrop_domain::sales::Dispatch;
+use livedrop_domain::sales::{Dispatch, Hold};
 use livedrop_domain::shipping::{self, SealedAddress, SetAddress, StoredAddress};
 use livedrop_domain::{AccountId, Country, FatalError, Location, OrderId, Outcome, Rejection, Request, View, payments};
 use livedrop_proto::input::address::parse_phone;
@@ -116,7 +116,7 @@ async fn propose_address(
     Ok(state.backend.proposer().propose_traced(request, context.request_id.span).await?)
 }
 
-/// The buyer's oldest order to the same address whose parcel this one can join.
+/// The first order of the buyer's oldest parcel to the same address that this one can join.
 async fn parcel_to_join(
     state: &AppState,
     (order_id, buyer_id): (OrderId, AccountId),
@@ -128,17 +128,19 @@ async fn parcel_to_join(
         let joinable =
             if order.buyer_id == buyer_id { orders::joinable_orders(view, &order, country)? } else { vec![] };
         let mut due = Vec::new();
-        for first in joinable {
-            // The seller may never send a parcel that is on hold.
-            if Dispatch::read(view, &first, &Rehearsals::read(view)?)? == Dispatch::Due {
-                due.push((first.id, shipping::address(view, &first)?));
+        for other in joinable {
+            // The seller may never send a parcel that is on hold. A withdrawal from a joinable order leaves units to ship.
+            let dispatch = Dispatch::read(view, &other, &Rehearsals::read(view)?)?;
+            if matches!(dispatch, Dispatch::Due | Dispatch::Held(Hold::Withdrawal)) {
+                let stored = shipping::address(view, &other)?;
+                due.push((other, stored));
             }
         }
         Ok::<_, FatalError>(Some(due))
     };
-    for (id, stored) in consistency::read_existing(state, candidates).await?.unwrap_or_default() {
-        if decrypt_with_phone(state, id, stored).await?.is_some_and(|other| is_same_recipient(&other, address)) {
-            return Ok(Some(id));
+    for (other, stored) in consistency::read_existing(state, candidates).await?.unwrap_or_default() {
+        if decrypt_with_phone(state, other.id, stored).await?.is_some_and(|known| is_same_recipient(&known, address)) {
+            return Ok(Some(other.ships_with().unwrap_or(other.id)));
         }
     }
     Ok(None)
