@@ -19,6 +19,7 @@ mod messaging;
 mod pictures;
 mod purchases;
 mod recovery;
+mod redirects;
 mod releases;
 mod reseller;
 mod stall;

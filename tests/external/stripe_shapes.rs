@@ -36,6 +36,7 @@ async fn check_shapes() -> Result<()> {
         .set_text("payments", "stripe_return_url", "https://shop.example/orders")
         .set("payments", "hold_seconds", 600)
         .set("sellers", "fee_percent", 5);
+    gateway.set_methods(None, &["ideal", "paypal"]);
     gateway.record();
     Cluster::with(options, async |cluster: &mut Cluster| make_every_call(cluster, &gateway).await).await?;
     let recording = gateway.recording();
@@ -57,6 +58,7 @@ async fn make_every_call(cluster: &mut Cluster, gateway: &Gateway) -> Result<()>
     // The self-test creates its account with the other API.
     gateway.set_platform(Platform { has_v1: true, has_v2: false, is_in_france: false });
     sell(gateway, &shop, &account).await?;
+    sell_with_redirects(gateway, &shop, &account).await?;
 
     let operator = cluster.operator(1)?;
     let charges = format!("{}/v1/admin/payments/charges?account={account}&limit=1", cluster.url(1));
@@ -115,6 +117,36 @@ async fn sell(gateway: &Gateway, shop: &Shop, account: &str) -> Result<()> {
     ensure!(shop.refund(&refunded, "part", Some(200), false).await?, "{refunded} cannot be refunded");
     gateway.open_dispute(&disputed)?;
     gateway.close_dispute(&disputed, false)
+}
+
+/// Gives up once and then approves, with each kind of `next_action`.
+async fn sell_with_redirects(gateway: &Gateway, shop: &Shop, account: &str) -> Result<()> {
+    gateway.set_methods(Some(account), &["ideal", "swish", "cashapp"]);
+    shop.refresh_seller_payments().await?;
+
+    for (method, currency) in [("ideal", "EUR"), ("swish", "SEK"), ("cashapp", "USD")] {
+        let product_id = shop.api.product_at(&shop.urls[0], &shop.creator, 4_999, currency).await?;
+        let fields = json!({ "product_id": product_id, "stock": 1, "payment_methods": ["all"] });
+        let drop_id = shop.open_drop_with(fields).await?;
+        let order_id = shop.order(&drop_id, 0, method, None).await?.context("the drop sells")?;
+
+        for (approves, status) in [(false, "reserved"), (true, "confirmed")] {
+            let token = gateway.method_token(Some(account), method)?;
+            ensure!(shop.pay(&order_id, 0, &token, &token).await?, "{method} was refused");
+            let payment = wait::until(&format!("the bank of {method}"), STATE_TIMEOUT, async || {
+                gateway.confirmed_payments().into_iter().find(|payment| payment.requires_action).context("nobody waits")
+            })
+            .await?;
+            gateway.authenticate(&payment.intent_id, approves)?;
+            wait::until(&format!("the order to be {status}"), STATE_TIMEOUT, async || {
+                let order = shop.order_status(&order_id, 0).await?;
+                ensure!(order["status"] == status, "{order}");
+                Ok(())
+            })
+            .await?;
+        }
+    }
+    Ok(())
 }
 
 async fn wait_for_request(gateway: &Gateway, what: &str, matches: impl Fn(&Exchange) -> bool) -> Result<()> {

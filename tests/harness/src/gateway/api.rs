@@ -15,10 +15,10 @@ use super::idempotency::Claim;
 use super::recording::Exchange;
 use super::request::{Call, header, text};
 use super::response::GatewayResponse;
-use super::{Inner, State as Known, browser, onboarding, test_helpers};
+use super::{Inner, State as Known, bank, browser, onboarding, test_helpers};
 
 pub(super) fn router(inner: Arc<Inner>) -> Router {
-    browser::routes().merge(onboarding::routes()).fallback(handle).with_state(inner)
+    browser::routes().merge(bank::routes()).merge(onboarding::routes()).fallback(handle).with_state(inner)
 }
 
 async fn handle(
@@ -113,7 +113,7 @@ fn claim(state: &mut Known, call: &Call) -> Result<(), GatewayResponse> {
 }
 
 fn execute(state: &mut Known, call: &Call, fault: Option<&Fault>) -> (GatewayResponse, Vec<Event>) {
-    let Known { intents, accounts, account_apis, own_account, domains, events, .. } = state;
+    let Known { intents, accounts, account_apis, own_account, active_types, domains, events, .. } = state;
     let (account, id, parameters) = (call.account.as_deref(), call.id.as_str(), call.parameters.as_slice());
     if matches!(call.operation, Operation::Create | Operation::Confirm)
         && let Err(response) = accounts.check_charge(account, parameters)
@@ -121,7 +121,10 @@ fn execute(state: &mut Known, call: &Call, fault: Option<&Fault>) -> (GatewayRes
         return (response, Vec::new());
     }
     let response = match call.operation {
-        Operation::Create => return intents.create(account, parameters),
+        Operation::Create => match active_types.check_payment(account, parameters) {
+            Ok(()) => return intents.create(account, parameters),
+            Err(response) => response,
+        },
         Operation::Confirm => {
             let of_the_card = fault.filter(|fault| matches!(fault, Fault::Decline(_) | Fault::ThreeDSecure));
             let result = intents.confirm(account, id, parameters, of_the_card);
@@ -134,15 +137,19 @@ fn execute(state: &mut Known, call: &Call, fault: Option<&Fault>) -> (GatewayRes
         Operation::ListRefunds => intents.list_refunds(account, parameters),
         Operation::ListDisputes => intents.list_disputes(account, parameters),
         Operation::ListEvents => events.list(account, parameters),
-        Operation::RetrieveMethod => intents.cards.retrieve_method(account, id),
-        Operation::RetrieveToken => intents.cards.retrieve_token(account, id),
+        Operation::RetrieveMethod => intents.methods.retrieve_method(account, id),
+        Operation::RetrieveToken => intents.methods.retrieve_token(account, id),
         Operation::CreateDomain => domains.create(account, parameters),
-        Operation::RetrieveOwnAccount => own_account.retrieve(),
+        Operation::RetrieveOwnAccount => active_types.with_capabilities(None, own_account.retrieve()),
+        Operation::ListMethodConfigurations => active_types.list_configurations(account, parameters),
+        Operation::CreateMethod => {
+            intents.methods.create_method_of_type(account, text(parameters, "type").unwrap_or_default())
+        }
         Operation::ListWebhookEndpoints => own_account.list_endpoints(parameters),
         Operation::CreateAccount => account_apis.create_v1(accounts, parameters),
         Operation::CreateAccountV2 => account_apis.create_v2(accounts, parameters),
         Operation::CreateAccountToken => account_apis.create_token(parameters),
-        Operation::RetrieveAccount => accounts.retrieve(id),
+        Operation::RetrieveAccount => active_types.with_capabilities(Some(id), accounts.retrieve(id)),
         Operation::ListAccounts => accounts.list(parameters),
         Operation::CreateAccountLink => accounts.create_link(parameters, &call.origin),
         Operation::ListDomains => domains.list(account, parameters),

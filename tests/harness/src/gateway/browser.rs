@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 
 use super::Inner;
 use super::api::to_response;
+use super::method_types::CARD;
 use super::request::{self, text};
 use super::response::GatewayResponse;
 
@@ -42,8 +43,11 @@ async fn create_token(
     let answer = if key.is_some_and(|key| key.starts_with("Bearer pk_")) {
         let (mut state, account) = (inner.state(), request::header(&headers, "stripe-account"));
         let number = text(&parameters, "card[number]").unwrap_or_default();
+        let name = text(&parameters, "payment_method_data[type]").unwrap_or(CARD);
+        let return_url = text(&parameters, "return_url").filter(|url| !url.is_empty());
         match state.accounts.check_access(account.as_deref()) {
-            Ok(()) => state.intents.cards.create_token(account.as_deref(), number),
+            Ok(()) if name != CARD => state.intents.methods.create_token_of_type(account.as_deref(), name, return_url),
+            Ok(()) => state.intents.methods.create_token(account.as_deref(), number),
             Err(response) => response,
         }
     } else {

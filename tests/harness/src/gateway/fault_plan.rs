@@ -34,10 +34,12 @@ pub enum Operation {
     ListWebhookEndpoints,
     ListDomains,
     CreateTestToken,
+    CreateMethod,
+    ListMethodConfigurations,
 }
 
 impl Operation {
-    pub const ALL: [Operation; 22] = [
+    pub const ALL: [Operation; 24] = [
         Self::Create,
         Self::Confirm,
         Self::Cancel,
@@ -60,6 +62,8 @@ impl Operation {
         Self::ListWebhookEndpoints,
         Self::ListDomains,
         Self::CreateTestToken,
+        Self::CreateMethod,
+        Self::ListMethodConfigurations,
     ];
 
     pub fn is_v2(self) -> bool {
@@ -73,7 +77,11 @@ impl Operation {
             && !self.is_v2()
             && !matches!(
                 self,
-                Self::CreateDomain | Self::CreateAccount | Self::CreateAccountLink | Self::CreateTestToken
+                Self::CreateDomain
+                    | Self::CreateAccount
+                    | Self::CreateAccountLink
+                    | Self::CreateTestToken
+                    | Self::CreateMethod
             )
     }
 }

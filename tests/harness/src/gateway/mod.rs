@@ -13,8 +13,8 @@
 mod accounts;
 mod accounts_v2;
 mod api;
+mod bank;
 mod browser;
-mod cards;
 mod clock;
 mod connect;
 mod currencies;
@@ -24,9 +24,11 @@ pub mod fault_plan;
 mod idempotency;
 pub mod ledger;
 mod limit;
+mod method_types;
 mod onboarding;
 mod own_account;
 mod payment_intents;
+mod payment_methods;
 pub mod recording;
 mod request;
 mod response;
@@ -45,7 +47,6 @@ use tokio::task::JoinHandle;
 use accounts::Accounts;
 use accounts_v2::AccountApis;
 pub use accounts_v2::Platform;
-pub use cards::{CARD_WITHOUT_FINGERPRINT, card_number};
 pub use clock::{now_s, since_epoch};
 use domains::Domains;
 use events::{Event, EventLog};
@@ -53,10 +54,12 @@ use fault_plan::FaultPlan;
 use idempotency::IdempotencyKeys;
 use ledger::PaymentLedger;
 use limit::Limit;
+use method_types::ActiveTypes;
 pub use own_account::KeyAccess;
 use own_account::OwnAccount;
 use payment_intents::PaymentIntents;
 pub use payment_intents::{Balance, Books, Charge, ConfirmedPayment};
+pub use payment_methods::{CARD_WITHOUT_FINGERPRINT, card_number};
 use recording::{Recorder, Recording};
 pub use server::Connectivity;
 use server::ListenerControl;
@@ -89,6 +92,7 @@ struct State {
     accounts: Accounts,
     account_apis: AccountApis,
     own_account: OwnAccount,
+    active_types: ActiveTypes,
     domains: Domains,
     events: EventLog,
     recording: Recorder,
@@ -112,6 +116,7 @@ impl Gateway {
         let (webhooks, connect_webhooks) = (WebhookSender::new()?, WebhookSender::new()?);
         let inner = Arc::new(Inner { state: Mutex::default(), webhooks, connect_webhooks });
         let (address, listener_control, server) = server::listen(host, api::router(inner.clone())).await?;
+        inner.state().intents.origin = format!("http://{address}");
         Ok(Gateway { address, inner, listener: listener_control, server })
     }
 
@@ -158,7 +163,7 @@ impl Gateway {
 
     /// The same for a payment on a connected account, if one is given.
     pub fn confirmation_token_on(&self, account: Option<&str>, card: &str) -> Result<String> {
-        let response = self.inner.state().intents.cards.create_token(account, card);
+        let response = self.inner.state().intents.methods.create_token(account, card);
         response.body["id"].as_str().map(str::to_owned).with_context(|| format!("{card}: {}", response.body))
     }
 
@@ -169,7 +174,7 @@ impl Gateway {
 
     /// The same for payments on a connected account, if one is given.
     pub fn payment_method_on(&self, account: Option<&str>, card: &str) -> String {
-        self.inner.state().intents.cards.create_method(account, card)
+        self.inner.state().intents.methods.create_method(account, card)
     }
 
     /// Refunds `amount` of an order, or all that is left, without the shop. Fails if so much is not left.

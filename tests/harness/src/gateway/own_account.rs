@@ -59,6 +59,7 @@ impl OwnAccount {
         let charges_enabled = !self.has_charges_disabled;
         GatewayResponse::ok(json!({
             "id": "acct_double_own", "object": "account", "charges_enabled": charges_enabled, "default_currency": "eur",
+            "country": "DE", "capabilities": { "card_payments": "active" },
         }))
     }
 

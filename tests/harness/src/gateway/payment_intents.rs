@@ -9,13 +9,14 @@
 //! ```
 //!
 //! An intent can be confirmed only once: a second confirmation is an error, with any key. One that was created without a
-//! payment method begins at `requires_payment_method`, and is confirmed with a [token](super::cards). Each belongs
+//! payment method begins at `requires_payment_method`, and is confirmed with a [token](super::payment_methods). Each belongs
 //! to one account, and does not exist for any other.
 
 mod books;
 mod client_secrets;
 mod disputes;
 mod list;
+mod redirects;
 mod refunds;
 #[cfg(test)]
 mod tests;
@@ -26,22 +27,26 @@ use std::time::Instant;
 use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 
-use super::cards::Cards;
 use super::clock;
 use super::currencies::{self, is_even};
 use super::events::Event;
 use super::fault_plan::Fault;
 use super::ledger::{Movement, MovementKind, PaymentLedger};
-use super::request::{Account, Parameters, metadata, number, text};
+use super::method_types::CARD;
+use super::payment_methods::PaymentMethods;
+use super::request::{Account, Parameters, array, metadata, number, text};
 use super::response::GatewayResponse;
 pub use books::{Balance, Books, Charge};
 use disputes::Dispute;
+use redirects::BankVisit;
 use refunds::Refund;
 
 /// The payment intents of all accounts by id. Ids are numbered, so they sort by age.
 pub struct PaymentIntents {
     all: BTreeMap<String, PaymentIntent>,
-    pub cards: Cards,
+    pub methods: PaymentMethods,
+    /// The URL of the gateway, which also serves the page of the bank.
+    pub origin: String,
     /// The connected accounts that cannot pay for refunds.
     without_balance: BTreeSet<String>,
     pub ledger: PaymentLedger,
@@ -58,6 +63,8 @@ struct PaymentIntent {
     fee: Option<u64>,
     fee_refunded: u64,
     method: Option<String>,
+    method_types: Vec<String>,
+    bank_visit: Option<BankVisit>,
     metadata: BTreeMap<String, String>,
     status: &'static str,
     last_error: Option<Value>,
@@ -81,7 +88,8 @@ impl Default for PaymentIntents {
     fn default() -> Self {
         PaymentIntents {
             all: BTreeMap::new(),
-            cards: Cards::default(),
+            methods: PaymentMethods::default(),
+            origin: String::new(),
             without_balance: BTreeSet::new(),
             ledger: PaymentLedger::default(),
             started_at: Instant::now(),
@@ -100,7 +108,7 @@ impl PaymentIntents {
         if amount == 0 || fee == Some(0) || currency.len() != 3 || !is_good {
             return (GatewayResponse::parameter_missing(), Vec::new());
         }
-        if method.is_some_and(|method| self.cards.is_foreign(account, method)) {
+        if method.is_some_and(|method| self.methods.is_foreign(account, method)) {
             return (GatewayResponse::bad_request("resource_missing", "No such PaymentMethod"), Vec::new());
         }
         let currency = currency.to_ascii_lowercase();
@@ -110,6 +118,14 @@ impl PaymentIntents {
         if !is_even(amount, &currency) || !is_even(fee.unwrap_or(0), &currency) {
             return (uneven(), Vec::new());
         }
+        let mut method_types = array(parameters, "payment_method_types");
+        if method_types.is_empty() {
+            method_types.push(CARD);
+        }
+        if method.is_some_and(|method| !method_types.contains(&self.methods.type_of(method))) {
+            return (incompatible_method(), Vec::new());
+        }
+
         let id = self.fresh_id("pi_double");
         let secret = getrandom::u64().expect("the system has random numbers");
         let intent = PaymentIntent {
@@ -121,6 +137,8 @@ impl PaymentIntents {
             fee: fee.map(|fee| fee.min(amount)),
             fee_refunded: 0,
             method: method.map(str::to_owned),
+            method_types: method_types.into_iter().map(str::to_owned).collect(),
+            bank_visit: None,
             metadata: metadata(parameters),
             status: if method.is_some() { "requires_confirmation" } else { "requires_payment_method" },
             last_error: None,
@@ -157,13 +175,33 @@ impl PaymentIntents {
         if intent.status != awaited || intent.last_error.is_some() {
             return (intent.unexpected_state(), Vec::new());
         }
+
+        let source = token.or(intent.method.as_deref()).unwrap_or_default();
+        let name = self.methods.type_of(source);
+        if !intent.method_types.iter().any(|listed| listed == name) {
+            return (incompatible_method(), Vec::new());
+        }
+        let has_redirect = ![CARD, "link"].contains(&name);
+        let return_url =
+            text(parameters, "return_url").or(self.methods.return_url(source)).unwrap_or_default().to_owned();
+        if has_redirect && reqwest::Url::parse(&return_url).is_err() {
+            return (
+                GatewayResponse::bad_request("url_invalid", "This payment method needs a return_url."),
+                Vec::new(),
+            );
+        }
+
         if let Some(token) = token {
-            match self.cards.redeem(account, token, id) {
+            match self.methods.redeem(account, token, id) {
                 Ok(method) => intent.method = Some(method),
                 Err(response) => return (response, Vec::new()),
             }
         }
-        match fault.cloned().or_else(|| self.cards.fault(intent.method.as_deref().unwrap_or_default())) {
+        if has_redirect {
+            return intent.send_to_bank(&self.origin, name, return_url);
+        }
+
+        match fault.cloned().or_else(|| self.methods.fault(intent.method.as_deref().unwrap_or_default())) {
             // These have an error code of their own.
             Some(Fault::Decline(code @ ("incorrect_cvc" | "incorrect_zip" | "expired_card"))) => {
                 intent.decline(code, None)
@@ -183,6 +221,7 @@ impl PaymentIntents {
     /// The buyer passes or fails the authentication.
     pub fn authenticate(&mut self, id: &str, success: bool) -> Result<Vec<Event>> {
         match self.all.get_mut(id) {
+            Some(intent) if intent.bank_visit.is_some() => self.decide_at_bank(id, success),
             Some(intent) if intent.status == "requires_action" && success => Ok(self.charge(id).1),
             Some(intent) if intent.status == "requires_action" => {
                 Ok(intent.decline("payment_intent_authentication_failure", None).1)
@@ -278,7 +317,8 @@ impl PaymentIntent {
             "id": self.id, "object": "payment_intent", "amount": self.amount, "amount_capturable": 0,
             "amount_received": if is_charged { self.amount } else { 0 }, "application_fee_amount": self.fee,
             "currency": self.currency, "status": self.status, "payment_method": self.method,
-            "payment_method_types": ["card"], "capture_method": "automatic", "confirmation_method": "automatic",
+            "payment_method_types": self.method_types,
+            "capture_method": "automatic", "confirmation_method": "automatic",
             "metadata": self.metadata, "last_payment_error": self.last_error, "next_action": self.next_action,
             "latest_charge": is_charged.then(|| self.charge_id()), "client_secret": self.client_secret,
             "created": self.created, "livemode": false,
@@ -338,6 +378,11 @@ fn next_action(id: &str, return_url: Option<&str>) -> Value {
         }),
         None => json!({ "type": "use_stripe_sdk", "use_stripe_sdk": { "type": "three_d_secure_redirect" } }),
     }
+}
+
+fn incompatible_method() -> GatewayResponse {
+    let message = "The type of the payment method is not among payment_method_types.";
+    GatewayResponse::bad_request("payment_intent_incompatible_payment_method", message)
 }
 
 fn uneven() -> GatewayResponse {

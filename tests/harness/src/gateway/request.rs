@@ -72,6 +72,8 @@ pub fn route<'a>(method: &Method, path: &'a str) -> Option<(Operation, &'a str)>
         (&Method::GET, ["v1", "refunds"]) => (Operation::ListRefunds, ""),
         (&Method::GET, ["v1", "disputes"]) => (Operation::ListDisputes, ""),
         (&Method::GET, ["v1", "events"]) => (Operation::ListEvents, ""),
+        (&Method::POST, ["v1", "payment_methods"]) => (Operation::CreateMethod, ""),
+        (&Method::GET, ["v1", "payment_method_configurations"]) => (Operation::ListMethodConfigurations, ""),
         (&Method::GET, ["v1", "payment_methods", id]) => (Operation::RetrieveMethod, *id),
         (&Method::GET, ["v1", "confirmation_tokens", id]) => (Operation::RetrieveToken, *id),
         (&Method::POST, ["v1", "payment_method_domains"]) => (Operation::CreateDomain, ""),

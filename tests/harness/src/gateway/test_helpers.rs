@@ -8,7 +8,7 @@ use super::response::GatewayResponse;
 /// <https://docs.stripe.com/api/confirmation_tokens/test_create>, for the one card that the shop asks for.
 pub fn create_token(intents: &mut PaymentIntents, account: Account, parameters: &Parameters) -> GatewayResponse {
     match text(parameters, "payment_method") {
-        Some("pm_card_visa") => intents.cards.create_token(account, "4242424242424242"),
+        Some("pm_card_visa") => intents.methods.create_token(account, "4242424242424242"),
         _ => GatewayResponse::parameter_missing(),
     }
 }

@@ -8,7 +8,7 @@ fn payment_and_token(intents: &mut PaymentIntents, card: &str) -> (String, Vec<(
     let (created, _) = intents.create(None, &form(&[("amount", "2450"), ("currency", "eur")]));
     assert_eq!(created.body["status"], "requires_payment_method");
     assert_eq!(created.body["last_payment_error"], Value::Null, "nothing was declined yet");
-    let token = intents.cards.create_token(None, card);
+    let token = intents.methods.create_token(None, card);
     let token = form(&[("confirmation_token", token.body["id"].as_str().unwrap())]);
     (created.body["id"].as_str().unwrap().to_owned(), token)
 }
@@ -52,7 +52,7 @@ fn the_card_of_a_token_decides() {
     assert!(intents.authenticate_in_browser("pi_secret_of_another", true).is_err());
     intents.authenticate_in_browser(secret, true).unwrap();
     assert_eq!(intents.for_browser(secret).unwrap()["status"], "succeeded");
-    assert_eq!(intents.cards.create_token(None, "1234").status, 402);
+    assert_eq!(intents.methods.create_token(None, "1234").status, 402);
 }
 
 #[test]

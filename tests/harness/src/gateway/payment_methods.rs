@@ -1,4 +1,4 @@
-//! Cards, as payment methods and as confirmation tokens (<https://docs.stripe.com/api/confirmation_tokens>). Both belong
+//! Payment methods of all types, and confirmation tokens (<https://docs.stripe.com/api/confirmation_tokens>). Both belong
 //! to the account for which they were made. Only test methods such as `pm_card_visa` exist in every account.
 
 use std::collections::BTreeMap;
@@ -9,6 +9,7 @@ use sha2::{Digest, Sha256};
 
 use super::clock;
 use super::fault_plan::Fault;
+use super::method_types::{self, CARD};
 use super::request::Account;
 use super::response::GatewayResponse;
 
@@ -37,30 +38,43 @@ pub fn card_number(n: u32) -> String {
 
 /// The payment methods and tokens of all accounts, by id.
 #[derive(Default)]
-pub struct Cards {
-    methods: BTreeMap<String, Card>,
+pub struct PaymentMethods {
+    methods: BTreeMap<String, Method>,
     tokens: BTreeMap<String, Token>,
 }
 
 #[derive(Clone)]
-struct Card {
+struct Method {
     account: Option<String>,
-    /// The number, or the name of a test method that has none here.
+    /// Its type, such as `card` or `ideal`.
+    kind: &'static str,
+    /// The number of a card, or the name of a test method that has none here.
     number: String,
     created: u64,
 }
 
 struct Token {
-    card: Card,
+    method: Method,
     /// The payment that it has confirmed.
     intent_id: Option<String>,
+    return_url: Option<String>,
 }
 
-impl Cards {
-    /// Returns the id of a new payment method.
+impl PaymentMethods {
+    /// Returns the id of a new payment method for a card.
     pub fn create_method(&mut self, account: Account, number: &str) -> String {
+        self.add_method(Method::new(account, number))
+    }
+
+    pub fn create_method_of_type(&mut self, account: Account, name: &str) -> GatewayResponse {
+        let Some(method) = Method::of_type(account, name) else { return GatewayResponse::parameter_missing() };
+        let id = self.add_method(method);
+        self.retrieve_method(account, &id)
+    }
+
+    fn add_method(&mut self, method: Method) -> String {
         let id = format!("pm_double_{:08}", self.methods.len() + 1);
-        self.methods.insert(id.clone(), Card::new(account, number));
+        self.methods.insert(id.clone(), method);
         id
     }
 
@@ -72,28 +86,49 @@ impl Cards {
         if !is_known {
             return GatewayResponse::invalid(402, "card_error", "incorrect_number", "Your card number is incorrect.");
         }
+        self.add_token(account, Token { method: Method::new(account, &number), intent_id: None, return_url: None })
+    }
+
+    pub fn create_token_of_type(&mut self, account: Account, name: &str, return_url: Option<&str>) -> GatewayResponse {
+        let Some(method) = Method::of_type(account, name) else { return GatewayResponse::parameter_missing() };
+        self.add_token(account, Token { method, intent_id: None, return_url: return_url.map(str::to_owned) })
+    }
+
+    fn add_token(&mut self, account: Account, token: Token) -> GatewayResponse {
         let id = format!("ctoken_double_{:08}", self.tokens.len() + 1);
-        self.tokens.insert(id.clone(), Token { card: Card::new(account, &number), intent_id: None });
+        self.tokens.insert(id.clone(), token);
         self.retrieve_token(account, &id)
     }
 
     pub fn retrieve_method(&self, account: Account, id: &str) -> GatewayResponse {
-        let Some(card) = self.method(account, id) else { return GatewayResponse::not_found("payment_method") };
+        let Some(method) = self.method(account, id) else { return GatewayResponse::not_found("payment_method") };
         GatewayResponse::ok(json!({
-            "id": id, "object": "payment_method", "type": "card", "card": card.to_json(), "billing_details": {},
-            "created": card.created, "livemode": false,
+            "id": id, "object": "payment_method", "type": method.kind, (method.kind): method.to_json(),
+            "billing_details": {}, "created": method.created, "livemode": false,
         }))
     }
 
     pub fn retrieve_token(&self, account: Account, id: &str) -> GatewayResponse {
-        let Some(Token { card, intent_id }) = self.tokens.get(id).filter(|token| token.card.is_of(account)) else {
+        let Some(token) = self.tokens.get(id).filter(|token| token.method.is_of(account)) else {
             return GatewayResponse::not_found("confirmation_token");
         };
+        let method = &token.method;
         GatewayResponse::ok(json!({
-            "id": id, "object": "confirmation_token", "created": card.created, "livemode": false,
-            "payment_intent": intent_id, "use_stripe_sdk": true,
-            "payment_method_preview": { "type": "card", "card": card.to_json(), "billing_details": {} },
+            "id": id, "object": "confirmation_token", "created": method.created, "livemode": false,
+            "payment_intent": token.intent_id, "return_url": token.return_url, "use_stripe_sdk": true,
+            "payment_method_preview": { "type": method.kind, (method.kind): method.to_json(), "billing_details": {} },
         }))
+    }
+
+    /// The type of a payment method or of a token.
+    pub fn type_of(&self, id: &str) -> &'static str {
+        let of_token = self.tokens.get(id).map(|token| &token.method);
+        of_token.or(self.methods.get(id)).map_or(CARD, |method| method.kind)
+    }
+
+    /// The return URL that a token was created with.
+    pub fn return_url(&self, id: &str) -> Option<&str> {
+        self.tokens.get(id)?.return_url.as_deref()
     }
 
     /// Whether a payment method was made for another account.
@@ -103,7 +138,7 @@ impl Cards {
 
     /// Turns a token into a payment method for one payment. Fails if it was used before.
     pub fn redeem(&mut self, account: Account, id: &str, intent_id: &str) -> Result<String, GatewayResponse> {
-        let token = self.tokens.get_mut(id).filter(|token| token.card.is_of(account));
+        let token = self.tokens.get_mut(id).filter(|token| token.method.is_of(account));
         let token = token.ok_or_else(|| GatewayResponse::not_found("confirmation_token"))?;
         if token.intent_id.is_some() {
             let message = "This ConfirmationToken was used before.";
@@ -111,13 +146,13 @@ impl Cards {
             return Err(GatewayResponse::refused(400, error));
         }
         token.intent_id = Some(intent_id.to_owned());
-        let number = token.card.number.clone();
-        Ok(self.create_method(account, &number))
+        let method = token.method.clone();
+        Ok(self.add_method(method))
     }
 
     /// What happens instead of a charge with this payment method.
     pub fn fault(&self, method: &str) -> Option<Fault> {
-        let number = self.methods.get(method).map(|card| card.number.as_str());
+        let number = self.methods.get(method).map(|method| method.number.as_str());
         let test_card = TEST_CARDS.iter().find(|(known, _)| Some(*known) == number);
         match test_card.map_or(method, |(_, name)| name) {
             "pm_card_chargeCustomerFail" | "pm_card_visa_chargeDeclined" => Some(Fault::Decline("generic_decline")),
@@ -128,18 +163,22 @@ impl Cards {
         }
     }
 
-    fn method(&self, account: Account, id: &str) -> Option<Card> {
+    fn method(&self, account: Account, id: &str) -> Option<Method> {
         if id.starts_with("pm_card_") {
             let number = TEST_CARDS.iter().find(|(_, name)| *name == id).map_or(id, |(number, _)| number);
-            return Some(Card::new(account, number));
+            return Some(Method::new(account, number));
         }
-        self.methods.get(id).filter(|card| card.is_of(account)).cloned()
+        self.methods.get(id).filter(|method| method.is_of(account)).cloned()
     }
 }
 
-impl Card {
+impl Method {
     fn new(account: Account, number: &str) -> Self {
-        Card { account: account.map(str::to_owned), number: number.to_owned(), created: clock::now_s() }
+        Method { account: account.map(str::to_owned), kind: CARD, number: number.to_owned(), created: clock::now_s() }
+    }
+
+    fn of_type(account: Account, name: &str) -> Option<Self> {
+        Some(Method { kind: method_types::find(name)?, ..Method::new(account, "") })
     }
 
     fn is_of(&self, account: Account) -> bool {
@@ -147,6 +186,10 @@ impl Card {
     }
 
     fn to_json(&self) -> Value {
+        if self.kind != CARD {
+            return json!({});
+        }
+
         let fingerprint = HEXLOWER.encode(&Sha256::digest(self.number.as_bytes())[..8]);
         let last4 = self.number.get(12..).filter(|digits| digits.parse::<u16>().is_ok()).unwrap_or("0000");
         json!({
@@ -163,7 +206,7 @@ mod tests {
 
     #[test]
     fn a_card_has_one_fingerprint_as_a_method_and_as_a_token() {
-        let mut cards = Cards::default();
+        let mut cards = PaymentMethods::default();
         let mut fingerprints = |number: &str| {
             let (method, token) = (cards.create_method(None, number), cards.create_token(None, number));
             let of_method = cards.retrieve_method(None, &method).body["card"]["fingerprint"].clone();
@@ -179,7 +222,7 @@ mod tests {
 
     #[test]
     fn methods_and_tokens_exist_in_one_account_only() {
-        let mut cards = Cards::default();
+        let mut cards = PaymentMethods::default();
         let method = cards.create_method(Some("acct_1"), &card_number(1));
         let token = cards.create_token(Some("acct_1"), &card_number(1)).body["id"].as_str().unwrap().to_owned();
         for (account, status) in [(Some("acct_1"), 200), (Some("acct_2"), 404), (None, 404)] {
