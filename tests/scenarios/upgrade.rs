@@ -6,6 +6,7 @@
 
 mod all_at_once;
 mod carts;
+mod checkouts;
 mod places;
 
 use std::path::Path;
@@ -22,6 +23,7 @@ use serde_json::json;
 
 use super::rolling_restart::{versions, wait_version_activated};
 use super::{Report, conclude, payments};
+use checkouts::Checkouts;
 use places::Places;
 
 /// The state version of the last release.
@@ -80,23 +82,26 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, rel
         ensure!(state_version == before.0, "state version {state_version} is active beside an older node");
         report.add_line(format!("{phase}: {builds:?}, state version {state_version}, equal hashes"));
     }
+    let checkouts = Checkouts::open(&shop, gateway, &pieces).await?;
     nodes.replace_binary(last, releases.newer).await?;
     wait_version_activated(nodes.cluster, &shop, &mut report, before).await?;
     nodes.exercise().await?;
     places.add_buyers().await.context("after the upgrade")?;
     let served = places.serve().await?;
     report.add_line(format!("{served} buyers kept their carts, entries and waitlist places, and were served in order"));
+    let mut orders = checkouts.finish(&shop, gateway).await?;
+    report.add_line("a shared parcel and a payment under way kept their amounts");
     nodes.require_refusal(last, releases.older).await?;
     report.add_line("the older release refuses the data now");
 
     let undecided = probe.finish().await?;
     ensure!(undecided == 0, "{undecided} purchases were never decided");
-    let mut orders = payers.finish(&shop).await?;
+    orders.extend(payers.finish(&shop).await?);
     let last_cart = carts::sell(&shop, &pieces).await?;
     let commands = carts::read_with(&older_livedropctl, &shop, &last_cart.drop_id, &last_cart.order.order_id)?;
     report.add_line(format!("a cart was sold, and {commands} commands of the older livedropctl show it and its drop"));
     sold_carts.push(last_cart);
-    let mut drops = vec![paid.as_str()];
+    let mut drops = vec![paid.as_str(), checkouts.drop_id.as_str()];
     for cart in &sold_carts {
         drops.push(&cart.drop_id);
         orders.push(cart.order.clone());
