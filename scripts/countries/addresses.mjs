@@ -32,6 +32,20 @@ function formatRow(code) {
   return `    ("${code}", format([${quoted(cells)}], [${quoted(kinds)}])),\n`;
 }
 
+/** The literal beginnings of postal codes that a pattern such as `9[0-5]|969(39|40)` stands for. */
+function prefixes(pattern) {
+  const branches = pattern.split(/\|(?![^(]*\))/);
+  if (branches.length > 1) return branches.flatMap(prefixes);
+
+  const choice = /\(([^)]*)\)|\[[^\]]*\]|\\d/.exec(pattern);
+  if (!choice) {
+    if (!/^[0-9A-Z]+$/.test(pattern)) throw new Error(`the postal prefix "${pattern}" is not understood`);
+    return [pattern];
+  }
+  const options = choice[1]?.split("|") ?? [..."0123456789"].filter((digit) => new RegExp(choice[0]).test(digit));
+  return options.flatMap((option) => prefixes(pattern.replace(choice[0], option)));
+}
+
 function regionRows(code) {
   const entry = data[code];
   const translations = list(entry, "languages").flatMap((language) => data[`${code}--${language}`] ?? []);
@@ -43,7 +57,8 @@ function regionRows(code) {
     // Numeric codes are not used in addresses.
     const iso = list(entry, "sub_isoids")[index]?.replace(/\d+/, "");
     const others = new Set([key, iso, ...translated].filter((text) => text && ![written, name, latin].includes(text)));
-    return `    region(${quoted([code, written, name, latin])}, &[${quoted([...others])}]),\n`;
+    const postal = prefixes(list(entry, "sub_zips")[index]).join(" ");
+    return `    region(${quoted([code, written, name, latin, postal])}, &[${quoted([...others])}]),\n`;
   });
 }
 

@@ -19,7 +19,7 @@ pub enum Command {
 }
 
 #[derive(Debug, Args)]
-#[command(group = ArgGroup::new("change").required(true).multiple(true))]
+#[command(group = ArgGroup::new("change").required(true).multiple(true).args(shipping_rates::RateFlags::IDS))]
 pub struct SetArgs {
     /// The countries and states with their shipping rates, such as "DE 4.90, EU 14.90, other 24.90" or "US 8, US-HI
     /// none"; replaces all, and "" removes them
@@ -37,6 +37,8 @@ pub struct SetArgs {
     /// The tax rate of pickups and all other destinations, such as 19; 0 removes it
     #[arg(long, value_name = "PERCENT", group = "change")]
     tax: Option<String>,
+    #[command(flatten)]
+    rates: shipping_rates::RateFlags,
     /// Add the tax to prices and shipping
     #[arg(long, group = "change")]
     tax_added: bool,
@@ -66,25 +68,17 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 impl SetArgs {
     fn applied_to(self, current: DropDefaults) -> Result<NewDropDefaults, CommandError> {
         let currency = self.currency.or_else(|| Some(current.ships_to.first()?.postage.currency.clone()));
-        let (currency, known_rates) = (currency.as_deref().unwrap_or("EUR").to_uppercase(), current.shipping_rates());
-        let mut ships_to = match &self.ships_to {
-            Some(typed) => shipping_rates::parse("--ships-to", typed, &currency)?,
-            None => known_rates.clone(),
-        };
-        // New prices change neither the tax of a country nor, in the same currency, its rate for further units.
-        for to in ships_to.iter_mut().filter(|to| !to.not_shipped) {
-            let known = known_rates.iter().find(|known| known.code() == to.code());
-            to.tax_percent = known.and_then(|known| known.tax_percent.clone());
-            let additional = known.and_then(|known| known.additional_postage.clone());
-            to.additional_postage = additional.filter(|rate| rate.currency == currency);
-        }
+        let currency = currency.as_deref().unwrap_or("EUR").to_uppercase();
+        let mut ships_to = shipping_rates::replace(&current.shipping_rates(), self.ships_to.as_deref(), &currency)?;
         if let Some(typed) = &self.additional_shipping {
             shipping_rates::set_additional(&mut ships_to, typed, &currency)?;
         }
         shipping_rates::set_taxes(&mut ships_to, &self.country_tax)?;
+        self.rates.apply(&mut ships_to)?;
         Ok(NewDropDefaults::builder()
             .shipping_rates(ships_to)
             .maybe_tax_percent(self.tax.or(current.tax_percent))
+            .maybe_reduced_tax_percent(self.rates.reduced_tax.or(current.reduced_tax_percent))
             .maybe_tax_added(self.tax_added.then_some(true).or(current.tax_added).filter(|_| !self.tax_included))
             .maybe_seller(self.seller.or(current.seller))
             .build())
@@ -94,6 +88,7 @@ impl SetArgs {
 fn show(context: &Context, defaults: &DropDefaults) -> Result<Exit, CommandError> {
     let mut fields = shipping_rates::fields(&defaults.shipping_rates());
     fields.extend(shipping_rates::tax_field(defaults.tax_percent.as_deref(), defaults.tax_added == Some(true)));
+    fields.extend(defaults.reduced_tax_percent.iter().map(|percent| ("reduced tax", format!("{percent} %"))));
     fields.extend(defaults.seller.iter().map(|seller| ("seller", seller.clone())));
     if fields.is_empty() && context.output.is_table() {
         print_note("you have no defaults: see `defaults set --help`");

@@ -159,6 +159,8 @@ pub struct CreateDropArgs {
     /// The tax rate of price and shipping in percent, such as 19, for pickups and destinations without their own
     #[arg(long, value_name = "PERCENT")]
     tax: Option<String>,
+    #[command(flatten)]
+    rates: shipping_rates::RateFlags,
     /// The seller's name, address and tax number, for receipts and the drop's public page [default: your display name]
     #[arg(long, value_name = "TEXT")]
     seller: Option<String>,
@@ -226,9 +228,23 @@ pub struct EditDropArgs {
     /// More countries to ship to, with their rates, such as "CH 12.00, NO 14.00"; the others keep theirs
     #[arg(long, value_name = "LIST")]
     add_ships_to: Option<String>,
-    /// What each unit after the first adds to the rates of --add-ships-to, such as "CH 2.00"
-    #[arg(long, value_name = "LIST", requires = "add_ships_to")]
+    /// Correct the shipping rates, such as "DE 3.95, EU 14.90"; replaces all places, and those that stay keep their tax
+    #[arg(long, value_name = "LIST", conflicts_with = "add_ships_to")]
+    ships_to: Option<String>,
+    /// What each unit after the first adds, such as "CH 2.00": to the rates of --add-ships-to, or else replaces all
+    #[arg(long, value_name = "LIST")]
     additional_shipping: Option<String>,
+    /// The tax rate of one destination, such as CH=0, US-CA=7.25, EU=21 or other=0; can be repeated
+    #[arg(long, value_name = "COUNTRY=PERCENT")]
+    country_tax: Vec<String>,
+    /// The tax rate of pickups and all other destinations, such as 19; 0 removes it
+    #[arg(long, value_name = "PERCENT")]
+    tax: Option<String>,
+    #[command(flatten)]
+    rates: shipping_rates::RateFlags,
+    /// A text for receipts, after your seller details; "" removes it
+    #[arg(long, value_name = "TEXT")]
+    seller: Option<String>,
 }
 
 /// `drop edit` needs at least one of its flags.
@@ -266,7 +282,7 @@ struct OptionFlags {
     /// Undo --limit-per-card
     #[arg(long, conflicts_with = "limit_per_card")]
     no_limit_per_card: bool,
-    /// Add the tax to prices and shipping; fixed once the drop opens
+    /// Add the tax to prices and shipping
     #[arg(long)]
     tax_added: bool,
     /// Undo --tax-added: prices and shipping include the tax
@@ -504,18 +520,28 @@ async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandErro
         confirm_start(context, starts_at)?;
     }
     let mut options = args.options.into_options(currency, zone)?;
+
+    let mut ships_to = shipping_rates::replace(&drop.shipping_rates(), args.ships_to.as_deref(), currency)?;
     if let Some(typed) = &args.add_ships_to {
-        let mut known = drop.shipping_rates();
         let mut added = shipping_rates::parse("--add-ships-to", typed, currency)?;
-        known.retain(|to| !to.not_shipped || added.iter().all(|new| new.code() != to.code()));
+        ships_to.retain(|to| !to.not_shipped || added.iter().all(|new| new.code() != to.code()));
         shipping_rates::set_additional(&mut added, args.additional_shipping.as_deref().unwrap_or_default(), currency)?;
-        added.retain(|new| known.iter().all(|to| to.code() != new.code()));
+        added.retain(|new| ships_to.iter().all(|to| to.code() != new.code()));
         if added.is_empty() {
             let why = "--add-ships-to names no new country";
             return Err(CommandError::new(Exit::Usage, what, why, "see its countries with `drop show`"));
         }
-        options.ships_to = Some([known, added].concat());
+        ships_to.extend(added);
+    } else if let Some(typed) = &args.additional_shipping {
+        shipping_rates::set_additional(&mut ships_to, typed, currency)?;
     }
+    shipping_rates::set_taxes(&mut ships_to, &args.country_tax)?;
+    args.rates.apply(&mut ships_to)?;
+    options.ships_to = Some(ships_to).filter(|rates| *rates != drop.shipping_rates());
+    options.tax_percent = args.tax;
+    options.reduced_tax_percent = args.rates.reduced_tax;
+    options.seller = args.seller;
+
     let is_own_price = args.item_changes.this_drop_only && options.price.is_some();
     let change = ChangeDrop::builder()
         .maybe_this_drop_only(is_own_price.then_some(true))
@@ -651,6 +677,7 @@ pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     fields.extend(drop.ships_by.iter().map(|day| ("ships by", day.clone())));
     fields.extend(drop.delay_reason.iter().map(|reason| ("delayed", reason.clone())));
     fields.extend(shipping_rates::tax_field(drop.general_tax_percent(), drop.adds_tax()));
+    fields.extend(drop.reduced_tax_percent.iter().map(|percent| ("reduced tax", format!("{percent} %"))));
     fields.extend(drop.seller_details.iter().flat_map(super::seller_details::fields));
     fields.extend(drop.seller.iter().map(|seller| ("seller", seller.clone())));
     let message = drop.message_after_payment.iter().flat_map(|message| message.lines());
@@ -709,7 +736,7 @@ impl CreateDropArgs {
         } else {
             String::new()
         };
-        let ships_to = match &self.ships_to {
+        let mut ships_to = match &self.ships_to {
             Some(typed) => {
                 let mut rates = shipping_rates::parse("--ships-to", typed, &currency)?;
                 shipping_rates::set_additional(
@@ -722,6 +749,7 @@ impl CreateDropArgs {
             }
             None => None,
         };
+        self.rates.apply(ships_to.as_deref_mut().unwrap_or_default())?;
         let zone =
             [&self.starts_at, &self.ends_at].into_iter().flatten().find_map(|time| livedrop_proto::input::zone(time));
         Ok(NewDrop::builder()
@@ -737,6 +765,7 @@ impl CreateDropArgs {
             .maybe_shipping_rates(ships_to)
             .maybe_ships_by(self.ships_by)
             .maybe_tax_percent(self.tax)
+            .maybe_reduced_tax_percent(self.rates.reduced_tax)
             .maybe_seller(self.seller)
             .maybe_verified_email(self.verified_email.then_some(true))
             .maybe_protected(self.protected.then_some(true))

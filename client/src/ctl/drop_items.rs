@@ -6,7 +6,7 @@ use clap::Args;
 use livedrop_proto::input::file::{Defaults, ListKind};
 use livedrop_proto::input::parse_count;
 use livedrop_proto::rest::drops::NewItem;
-use livedrop_proto::rest::items::{ItemDetails, NewDropItem};
+use livedrop_proto::rest::items::{ItemDetails, NewDropItem, TaxClass};
 
 use super::context::Context;
 use super::drop::parse_item;
@@ -22,7 +22,7 @@ pub struct ItemFlags {
     #[arg(long = "item", value_name = "SKU=UNITS", value_parser = parse_item)]
     items: Vec<NewItem>,
     /// A CSV or JSON file of items, with the columns sku and stock, and optionally product_id, price, variant, picture_id,
-    /// product_limit and postage
+    /// product_limit, postage and tax_class
     #[arg(long, value_name = "FILE", conflicts_with = "items")]
     items_file: Option<PathBuf>,
     /// How many units of one item come from your shelf, such as L=6; the others are new; can be repeated
@@ -38,6 +38,9 @@ pub struct ItemFlags {
     /// [default: the drop's rates]
     #[arg(long, value_name = "SKU=AMOUNT")]
     item_postage: Vec<String>,
+    /// The tax of one item: standard, reduced or untaxed, such as honey=reduced; can be repeated [default: its product's]
+    #[arg(long, value_name = "SKU=CLASS")]
+    item_tax: Vec<String>,
     #[command(flatten)]
     reading: ListArgs,
 }
@@ -89,18 +92,31 @@ impl ItemFlags {
             item.no_shipping = amount.eq_ignore_ascii_case("none");
             item.postage = if item.no_shipping { None } else { Some(money::read(amount, currency).map_err(invalid)?) };
         }
+        for typed in &self.item_tax {
+            let invalid = |why: String| invalid("--item-tax", "honey=reduced", why);
+            let (item, class) = named(&mut items, typed).map_err(invalid)?;
+            item.tax_class = Some(tax_class(class).map_err(invalid)?);
+        }
         Ok(Some(items).filter(|items| !items.is_empty()))
     }
 }
 
 /// The item that `SKU=VALUE` names, and the value.
 fn named<'a>(items: &'a mut [NewDropItem], typed: &'a str) -> Result<(&'a mut NewDropItem, &'a str), String> {
-    let (sku, value) = typed.rsplit_once('=').ok_or_else(|| format!("`{typed}` has no `=`"))?;
+    let (sku, value) = sku_and_value(typed)?;
     let item = items.iter_mut().find(|item| item.sku == sku).ok_or_else(|| format!("there is no item `{sku}`"))?;
     Ok((item, value))
 }
 
-fn invalid(flag: &str, example: &str, why: String) -> CommandError {
+pub fn sku_and_value(typed: &str) -> Result<(&str, &str), String> {
+    typed.rsplit_once('=').ok_or_else(|| format!("`{typed}` has no `=`"))
+}
+
+pub fn tax_class(typed: &str) -> Result<TaxClass, String> {
+    TaxClass::named(typed).ok_or_else(|| format!("`{typed}` is not standard, reduced or untaxed"))
+}
+
+pub fn invalid(flag: &str, example: &str, why: String) -> CommandError {
     let advice = format!("use the format {flag} {example}, with the SKU of one of the items");
     CommandError::new(Exit::Usage, format!("{flag} is invalid"), why, advice)
 }
@@ -168,6 +184,13 @@ pub fn describe(item: &ItemDetails) -> String {
         None if item.no_shipping => ", no shipping".to_owned(),
         None => String::new(),
     };
+    let tax =
+        if item.tax_class.is_standard() { String::new() } else { format!(", tax class {}", item.tax_class.as_str()) };
     let state = if item.taken_down { ", taken down" } else { "" };
-    format!("; {}{variant} ({}) for {}{shipping}{limit}{state}", item.name, item.product_id, money::show(&item.price))
+    format!(
+        "; {}{variant} ({}) for {}{shipping}{tax}{limit}{state}",
+        item.name,
+        item.product_id,
+        money::show(&item.price)
+    )
 }

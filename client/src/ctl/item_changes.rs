@@ -7,6 +7,7 @@ use livedrop_proto::rest::models::{ChangeDrop, Drop};
 
 use super::context::Context;
 use super::drop::parse_item;
+use super::drop_items::{invalid, sku_and_value, tax_class};
 use super::error::{CommandError, Exit};
 use super::money;
 
@@ -16,6 +17,12 @@ pub struct ChangeFlags {
     /// The new price of one item, such as vase=340, while none of its units is held; can be repeated
     #[arg(long, value_name = "SKU=AMOUNT")]
     item_price: Vec<String>,
+    /// The tax of one item: standard, reduced or untaxed, such as honey=reduced; can be repeated
+    #[arg(long, value_name = "SKU=CLASS")]
+    item_tax: Vec<String>,
+    /// What shipping each unit of one item costs, such as vase=15, or vase= for the drop's rates; can be repeated
+    #[arg(long, value_name = "SKU=AMOUNT")]
+    item_postage: Vec<String>,
     /// All units of one item, including those that are held or sold, such as L=120; can be repeated
     #[arg(long, value_name = "SKU=UNITS", value_parser = parse_item)]
     item_stock: Vec<NewItem>,
@@ -44,6 +51,20 @@ impl ChangeFlags {
         let mut changes = prices(&self.item_price, currency)?;
         for change in &mut changes {
             change.this_drop_only = self.this_drop_only;
+        }
+
+        for typed in &self.item_tax {
+            let invalid = |why: String| invalid("--item-tax", "honey=reduced", why);
+            let (sku, class) = sku_and_value(typed).map_err(invalid)?;
+            change_of(&mut changes, sku.to_owned()).tax_class = Some(tax_class(class).map_err(invalid)?);
+        }
+        for typed in &self.item_postage {
+            let invalid = |why: String| invalid("--item-postage", "vase=15", why);
+            let (sku, amount) = sku_and_value(typed).map_err(invalid)?;
+            let change = change_of(&mut changes, sku.to_owned());
+            change.usual_postage = amount.is_empty();
+            change.postage =
+                if amount.is_empty() { None } else { Some(money::read(amount, currency).map_err(invalid)?) };
         }
 
         for NewItem { sku, stock } in self.item_from_shelf {
@@ -80,7 +101,7 @@ fn change_of(changes: &mut Vec<ItemChange>, sku: String) -> &mut ItemChange {
 /// Reads the values of `--item-price`.
 fn prices(typed: &[String], currency: &str) -> Result<Vec<ItemChange>, CommandError> {
     let read = |typed: &String| -> Result<ItemChange, String> {
-        let (sku, amount) = typed.rsplit_once('=').ok_or_else(|| format!("`{typed}` has no `=`"))?;
+        let (sku, amount) = sku_and_value(typed)?;
         Ok(ItemChange::builder().sku(sku).price(money::read(amount, currency)?).build())
     };
     let advice = "use the format --item-price vase=340, with the SKU of one of the items";
@@ -111,15 +132,27 @@ pub async fn edit(
             let why = "--close-waitlist and --open-waitlist can only be combined with flags for single items";
             return Err(CommandError::new(Exit::Usage, what, why, "run the command once for each"));
         }
+        if items.iter().any(|item| item.usual_postage) {
+            let why = "removing the postage of an item can only be combined with flags for single items";
+            return Err(CommandError::new(Exit::Usage, what, why, "run the command once for each"));
+        }
         // Until then, the items of an edit replace those that the drop has.
         if drop.status == DropStatus::Upcoming {
-            let why = "before the start, --item-price cannot be combined with other flags";
+            let why =
+                "before the start, --item-tax, --item-postage and --item-price cannot be combined with other flags";
             return Err(CommandError::new(Exit::Usage, what, why, "run the command once for each"));
         }
         if items.iter().any(|item| item.this_drop_only) {
             change.this_drop_only = Some(true);
         }
-        let item = |change: ItemChange| NewDropItem::builder().sku(change.sku).maybe_price(change.price).build();
+        let item = |change: ItemChange| {
+            NewDropItem::builder()
+                .sku(change.sku)
+                .maybe_price(change.price)
+                .maybe_postage(change.postage)
+                .maybe_tax_class(change.tax_class)
+                .build()
+        };
         change.drop_items = Some(items.into_iter().map(item).collect());
     }
     context.signed_in(what, async |client| client.sales().edit_drop(id, &change).await).await

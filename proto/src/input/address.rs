@@ -2,13 +2,14 @@
 
 mod data;
 mod label;
+mod postal_code;
 mod spellings;
 mod territory;
 
 use icu_normalizer::DecomposingNormalizerBorrowed;
 pub use label::{lines, place};
 pub(super) use territory::territory_of_state;
-pub use territory::{remote_state, shares_postal_codes, territory};
+pub use territory::{shares_postal_codes, territory};
 
 use super::{country, is_invisible, normalize_char};
 
@@ -51,6 +52,8 @@ pub struct Region {
     pub latin_name: &'static str,
     /// Other codes, and names in other languages of the country.
     pub aliases: &'static [&'static str],
+    /// The beginnings of its postal codes, separated by spaces.
+    postal_prefixes: &'static str,
 }
 
 const fn format(parts: [&'static str; 5], kinds: [&'static str; 4]) -> Format {
@@ -74,9 +77,10 @@ const fn region(
     written: &'static str,
     name: &'static str,
     latin_name: &'static str,
+    postal_prefixes: &'static str,
     aliases: &'static [&'static str],
 ) -> Region {
-    Region { country, written, name, latin_name, aliases }
+    Region { country, written, name, latin_name, aliases, postal_prefixes }
 }
 
 impl Format {

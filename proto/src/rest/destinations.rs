@@ -34,6 +34,15 @@ pub struct DestinationRate {
     pub additional_postage: Option<Money>,
     /// The tax rate of price and shipping there, in percent; the drop's rate when absent.
     pub tax_percent: Option<String>,
+    /// The rate of items whose `tax_class` is `reduced`. When absent, they have `tax_percent`, or without that the drop's rates.
+    #[schema(example = "7")]
+    pub reduced_tax_percent: Option<String>,
+    /// Whether shipping is free of tax there. Otherwise it has the rates of the items, in proportion to their value.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub shipping_untaxed: bool,
+    /// Shipping is free if the prices of the items add up to this or more. At least 1.
+    pub free_from: Option<Money>,
 }
 
 /// The tax that was added to the lines and the shipping cost of an order. It is rounded once, half up.
@@ -47,6 +56,22 @@ pub struct AddedTax {
 }
 
 impl ShippingRate {
+    /// Whether it has a reduced rate, untaxed shipping or free shipping from a sum.
+    #[doc(hidden)]
+    pub fn has_special_rates(&self) -> bool {
+        self.reduced_tax_percent.is_some() || self.shipping_untaxed || self.free_from.is_some()
+    }
+
+    /// The same with the drop's tax rates written out, if it has those.
+    #[doc(hidden)]
+    pub fn with_general_tax(mut self, standard: Option<&str>, reduced: Option<&str>) -> ShippingRate {
+        if self.tax_percent.is_none() && !self.not_shipped {
+            self.tax_percent = standard.map(str::to_owned);
+            self.reduced_tax_percent = self.reduced_tax_percent.or(reduced.map(str::to_owned));
+        }
+        self
+    }
+
     /// Its place by ISO 3166: `DE` or `US-CA`.
     #[doc(hidden)]
     pub fn code(&self) -> String {
@@ -76,8 +101,28 @@ pub(super) fn shipping_rates(
     additional: &[AdditionalPostage],
 ) -> Vec<ShippingRate> {
     let exact = |destination: DestinationRate| {
-        let DestinationRate { country, region, not_shipped, postage, additional_postage, tax_percent } = destination;
-        ShippingRate { country, region, not_shipped, postage, additional_postage, tax_percent }
+        let DestinationRate {
+            country,
+            region,
+            not_shipped,
+            postage,
+            additional_postage,
+            tax_percent,
+            reduced_tax_percent,
+            shipping_untaxed,
+            free_from,
+        } = destination;
+        ShippingRate {
+            country,
+            region,
+            not_shipped,
+            postage,
+            additional_postage,
+            tax_percent,
+            reduced_tax_percent,
+            shipping_untaxed,
+            free_from,
+        }
     };
     let of_country = |destination: &Destination| {
         let additional = additional.iter().find(|additional| additional.country == destination.country);

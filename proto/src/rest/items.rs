@@ -14,6 +14,42 @@ pub const ITEMS_MAX: usize = 500;
 /// The longest title of a drop, in characters.
 pub const TITLE_MAX: usize = 200;
 
+/// Which of a place's tax rates applies to an item.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum TaxClass {
+    #[default]
+    Standard,
+    Reduced,
+    Untaxed,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
+}
+
+impl TaxClass {
+    pub fn is_standard(&self) -> bool {
+        *self == TaxClass::Standard
+    }
+
+    /// Its name in JSON.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            TaxClass::Standard => "standard",
+            TaxClass::Reduced => "reduced",
+            TaxClass::Untaxed => "untaxed",
+            TaxClass::Unknown => "unknown",
+        }
+    }
+
+    /// The class with this name, in upper or lower case.
+    pub fn named(name: &str) -> Option<Self> {
+        let all = [TaxClass::Standard, TaxClass::Reduced, TaxClass::Untaxed];
+        all.into_iter().find(|class| class.as_str().eq_ignore_ascii_case(name))
+    }
+}
+
 /// An item of a drop, and how many units of it are for sale.
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
@@ -58,6 +94,8 @@ pub struct NewDropItem {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub no_shipping: bool,
+    /// When absent, that of its product. The product takes it over if all its items have the same.
+    pub tax_class: Option<TaxClass>,
 }
 
 impl NewDropItem {
@@ -75,6 +113,7 @@ impl NewDropItem {
             product_limit,
             postage,
             no_shipping,
+            tax_class,
         } = self;
         product_id.is_some()
             || price.is_some()
@@ -83,6 +122,7 @@ impl NewDropItem {
             || product_limit.is_some()
             || postage.is_some()
             || *no_shipping
+            || tax_class.is_some()
     }
 }
 
@@ -155,6 +195,14 @@ pub struct ItemChange {
     /// `false` ends the wait of all who wait for the item, tells them, and lets nobody join. Open offers stay. Only once the
     /// drop sells.
     pub waitlist_open: Option<bool>,
+    /// Orders keep their tax. The product takes it over if all its items have the same.
+    pub tax_class: Option<TaxClass>,
+    /// What shipping each unit costs in place of the drop's rate. Orders that have an address keep their shipping cost.
+    pub postage: Option<Money>,
+    /// `true` removes its own `postage`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub usual_postage: bool,
 }
 
 /// An item whose offers keep ending unpaid, or that its seller has restricted.
@@ -191,12 +239,17 @@ pub struct ItemDetails {
     /// The maximum number of units of its product that one customer may hold and buy.
     pub product_limit: Option<u32>,
     /// What shipping each unit costs in place of the drop's rate. A destination that is dearer than the drop's cheapest
-    /// adds the difference, once per parcel.
+    /// (or than its `base_postage`) adds the difference, once per parcel.
     pub postage: Option<Money>,
     /// Whether it is never shipped, like a download. In a drop with `pickup`, an order that has it must be picked up.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub no_shipping: bool,
+    /// Absent for `standard`.
+    #[serde(default, deserialize_with = "crate::rest::fallback::or_unknown")]
+    #[serde(skip_serializing_if = "TaxClass::is_standard")]
+    #[builder(default)]
+    pub tax_class: TaxClass,
     /// Whether people wait for it, so that its available units are not for sale.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
@@ -247,11 +300,20 @@ pub struct ShippingRate {
     /// The tax rate of price and shipping there, in percent, such as `19` or `8.875`; the drop's rate when absent.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
+    /// The rate of items whose `tax_class` is `reduced`. When absent, they have `tax_percent`, or without that the drop's rates.
+    #[schema(example = "7")]
+    pub reduced_tax_percent: Option<String>,
+    /// Whether shipping is free of tax there. Otherwise it has the rates of the items, in proportion to their value.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub shipping_untaxed: bool,
+    /// Shipping is free if the prices of the items add up to this or more. At least 1.
+    pub free_from: Option<Money>,
 }
 
 impl From<Destination> for ShippingRate {
     fn from(Destination { country, postage, tax_percent }: Destination) -> Self {
-        ShippingRate { country, region: None, not_shipped: false, postage, additional_postage: None, tax_percent }
+        ShippingRate::builder().country(country).postage(postage).maybe_tax_percent(tax_percent).build()
     }
 }
 

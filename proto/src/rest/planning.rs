@@ -69,6 +69,8 @@ pub struct NewDropDefaults {
     /// The tax rate in percent, for pickups and for destinations without a rate of their own.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
+    /// Takes the place of `tax_percent` for items whose `tax_class` is `reduced`.
+    pub reduced_tax_percent: Option<String>,
     /// `true` if the tax is added to prices and shipping. Otherwise they include it.
     pub tax_added: Option<bool>,
     /// A public text about the seller, for drop pages and receipts, after the creator's seller details.
@@ -114,13 +116,15 @@ pub struct DropDefaults {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub additional_postage: Vec<AdditionalPostage>,
-    /// All destinations, if one is a region or is not shipped to. `ships_to` is then only a summary by
+    /// All destinations, if one has more than `ships_to` can say. `ships_to` is then only a summary by
     /// country: it leaves out exclusions, and has the highest rate of a country that is served only in some regions.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub destinations: Vec<DestinationRate>,
     /// The tax rate in percent, for pickups and for destinations without a rate of their own.
     pub tax_percent: Option<String>,
+    /// Takes the place of `tax_percent` for items whose `tax_class` is `reduced`.
+    pub reduced_tax_percent: Option<String>,
     /// `true` if the tax is added to prices and shipping. Otherwise they include it.
     pub tax_added: Option<bool>,
     /// A text about the seller for receipts, after the creator's seller details.

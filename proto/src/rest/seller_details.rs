@@ -17,7 +17,7 @@ pub enum SellerKind {
     Unknown,
 }
 
-/// `PUT /v1/me/seller_details`. All fields become public with the creator's next drop.
+/// `PUT /v1/me/seller_details`. All fields are public on the creator's drops that are not over. Orders keep their seller.
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]

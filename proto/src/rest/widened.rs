@@ -30,8 +30,8 @@ impl Widened for ShippingRate {
     type Plain = Destination;
 
     fn to_plain(&self) -> Option<Destination> {
-        let ShippingRate { country, region, not_shipped, postage, additional_postage, tax_percent } = self.clone();
-        let is_plain = additional_postage.is_none() && region.is_none() && !not_shipped;
+        let ShippingRate { country, region, not_shipped, postage, additional_postage, tax_percent, .. } = self.clone();
+        let is_plain = additional_postage.is_none() && region.is_none() && !not_shipped && !self.has_special_rates();
         is_plain.then_some(Destination { country, postage, tax_percent })
     }
 }

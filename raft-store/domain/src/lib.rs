@@ -64,6 +64,7 @@ pub mod shelf;
 pub mod shipping;
 pub mod state_machine;
 pub mod state_version;
+mod tax_class;
 mod time;
 mod transaction;
 mod typed;
@@ -86,6 +87,7 @@ pub use messages::{Command, Event, Idempotency, OperatorIdentity, Outcome, Rejec
 pub use money::{Money, PRICE_MAX};
 pub use state_machine::{Applied, Entry, apply};
 pub use state_version::Feature;
+pub use tax_class::TaxClass;
 pub use time::{DAY_MS, HOUR_MS, MINUTE_MS, Timestamp};
 pub use typed::{TypedCommand, UnexpectedReply};
 pub use view::{MemView, View};

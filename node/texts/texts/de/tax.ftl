@@ -9,6 +9,8 @@ field-region-not-served = ist { $region }, wohin der Drop nicht versendet
 field-region-of-postal-code = muss { $region } sein, denn dort liegt die Postleitzahl
 field-destination-twice = nennt denselben Ort wie { $other }: { $place }
 field-destinations-all-excluded = muss ein Ziel enthalten, an das versendet wird
+field-free-from = muss größer als 0 sein
+field-not-with-postage = kann nicht mit postage kombiniert werden
 field-postage-required = ist erforderlich, außer wenn not_shipped true ist
 
 ## What buyers read

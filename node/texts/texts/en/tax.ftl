@@ -9,6 +9,8 @@ field-region-not-served = is { $region }, which the drop does not ship to
 field-region-of-postal-code = must be { $region }, where the postal code is
 field-destination-twice = names the same place as { $other }: { $place }
 field-destinations-all-excluded = must have a destination that is shipped to
+field-free-from = must be more than 0
+field-not-with-postage = cannot be combined with postage
 field-postage-required = is required unless not_shipped is true
 
 ## What buyers read
@@ -25,7 +27,7 @@ receipt-tax-after-refunds = Tax after refunds
 address-update-total = Update the total
 address-region-not-served = This order cannot be shipped to { $region }.
 address-region-other-rates = This order cannot be shipped to { $region }: its shipping and tax were charged for another place.
-address-region-of-postal-code = This ZIP code is in { $region }.
+address-region-of-postal-code = This postal code is in { $region }.
 
 ## The planner
 

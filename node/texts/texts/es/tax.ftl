@@ -9,6 +9,8 @@ field-region-not-served = es { $region }, adonde el drop no se envía
 field-region-of-postal-code = debe ser { $region }, a donde pertenece el código postal
 field-destination-twice = indica el mismo lugar que { $other }: { $place }
 field-destinations-all-excluded = debe incluir un destino al que se envíe
+field-free-from = debe ser mayor que 0
+field-not-with-postage = no se puede combinar con postage
 field-postage-required = es obligatorio, salvo que not_shipped sea true
 
 ## What buyers read

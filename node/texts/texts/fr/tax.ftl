@@ -9,6 +9,8 @@ field-region-not-served = est { $region }, où le drop n'est pas expédié
 field-region-of-postal-code = doit être { $region }, dont relève le code postal
 field-destination-twice = désigne le même lieu que { $other } : { $place }
 field-destinations-all-excluded = doit contenir une destination desservie
+field-free-from = doit être supérieur à 0
+field-not-with-postage = ne peut pas être combiné avec postage
 field-postage-required = est obligatoire, sauf si not_shipped vaut true
 
 ## What buyers read
@@ -25,7 +27,7 @@ receipt-tax-after-refunds = Taxe après remboursements
 address-update-total = Mettre à jour le total
 address-region-not-served = Cette commande ne peut pas être expédiée à cette destination : { $region }.
 address-region-other-rates = Cette commande ne peut pas être expédiée à cette destination ({ $region }) : les frais de port et la taxe ont été facturés pour une autre.
-address-region-of-postal-code = Ce code postal relève de cet État : { $region }.
+address-region-of-postal-code = Ce code postal relève de cette région : { $region }.
 
 ## The planner
 

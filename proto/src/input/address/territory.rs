@@ -45,17 +45,6 @@ pub(in crate::input) fn territory_of_state(region: &Region) -> Option<&'static s
     beginnings.iter().map(|(_, territory)| *territory).find(|territory| *territory == region.written)
 }
 
-/// The state that a postal code is in, if that is Alaska or Hawaii. Sellers often exclude these two or charge more for
-/// them, and carriers deliver by the postal code, whatever state an address names.
-#[doc(hidden)]
-pub fn remote_state(country: &str, postal_code: &str) -> Option<&'static str> {
-    match to_ascii_forms(postal_code).trim().get(..3).filter(|_| country == "US")? {
-        "967" | "968" => Some("HI"),
-        "995" | "996" | "997" | "998" | "999" => Some("AK"),
-        _ => None,
-    }
-}
-
 /// The territory that a postal code is in, such as `RE` for 97400 in France or in Réunion. `None` for the mainland. The
 /// first part of a code, which is all that a wallet reveals before the payment, is enough.
 pub fn territory(country: &str, postal_code: &str) -> Option<&'static str> {

@@ -6,7 +6,7 @@ use super::columns::Field;
 use super::words::is_total;
 use super::{Entry, ImportFile, InputError, ListKind, Record, total_row, whole};
 use crate::input::{parse_amount, parse_count, single_line, twice};
-use crate::rest::items::NewDropItem;
+use crate::rest::items::{NewDropItem, TaxClass};
 
 const SKU: &[&str] = &["sku", "artikelnummer", "ugs", "référence", "referencia"];
 const STOCK: &[&str] =
@@ -18,6 +18,7 @@ const VARIANT: &[&str] = &["variant", "variante"];
 const PICTURE_ID: &[&str] = &["pictureid"];
 const PRODUCT_LIMIT: &[&str] = &["productlimit"];
 const POSTAGE: &[&str] = &["postage", "shipping", "versand", "porto", "livraison", "envío"];
+const TAX_CLASS: &[&str] = &["taxclass", "steuerklasse"];
 
 /// They are named as in the API.
 pub(super) const FIELDS: &[Field] = &[
@@ -30,6 +31,7 @@ pub(super) const FIELDS: &[Field] = &[
     ("picture_id", PICTURE_ID),
     ("product_limit", PRODUCT_LIMIT),
     ("postage", POSTAGE),
+    ("tax_class", TAX_CLASS),
 ];
 
 impl ImportFile {
@@ -106,7 +108,13 @@ fn item(record: &Record, currency: &str) -> Result<NewDropItem, InputError> {
         .maybe_product_limit(limit.map_err(|_| InputError::new("its product_limit is too large"))?)
         .maybe_postage(postage.transpose()?)
         .no_shipping(no_shipping)
+        .maybe_tax_class(record.get(TAX_CLASS).map(tax_class).transpose()?)
         .build())
+}
+
+fn tax_class(typed: &str) -> Result<TaxClass, InputError> {
+    TaxClass::named(typed)
+        .ok_or_else(|| InputError::new(format!("`{typed}` is not a tax class; write standard, reduced or untaxed")))
 }
 
 /// What a preview shows of an item.
@@ -121,6 +129,7 @@ pub(super) fn describe(item: NewDropItem) -> Vec<String> {
         item.product_limit.map(|limit| format!("limit {limit}")),
         item.postage.map(|postage| format!("shipping {} {}", postage.decimal(), postage.currency)),
         item.no_shipping.then(|| "no shipping".to_owned()),
+        item.tax_class.map(|class| format!("tax class {}", class.as_str())),
     ];
     values.into_iter().flatten().collect()
 }
@@ -147,6 +156,12 @@ mod tests {
     fn an_item_has_its_own_shipping_or_none() {
         let rows = read("sku,Shipping\nvase,15\npattern,None\nmug,\n");
         assert_eq!(rows, ["vase|shipping 15.00 EUR", "pattern|no shipping", "mug"]);
+    }
+
+    #[test]
+    fn an_item_can_have_a_tax_class() {
+        assert_eq!(read("sku,Tax class\nhoney,Reduced\nsoap,\n"), ["honey|tax class reduced", "soap"]);
+        assert!(read("sku,tax_class\nhoney,7\n")[0].contains("`7` is not a tax class"));
     }
 
     #[test]

@@ -106,6 +106,9 @@ pub struct NewDrop {
     /// of their own.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
+    /// Takes the place of `tax_percent` for items whose `tax_class` is `reduced`.
+    #[schema(example = "7")]
+    pub reduced_tax_percent: Option<String>,
     /// `true` adds the tax to prices and shipping, once an order's address or pickup is known. Otherwise they include it.
     pub tax_added: Option<bool>,
     /// A public text about the seller, for the drop's page and receipts, after the creator's seller details. Without
@@ -163,8 +166,8 @@ pub struct NewDrop {
 /// `PATCH /v1/drops/{id}`: what is given changes, the rest stays. Bounds as in [`NewDrop`].
 ///
 /// While the drop sells, `title`, `description`, `cover_sku`, `ends_at`, `hold_seconds`, `offer_seconds`,
-/// `low_stock_threshold` and `share_per_source` can change, `per_customer_limit` can be raised, and `ships_to` can gain
-/// countries.
+/// `low_stock_threshold` and `share_per_source` can change, and `per_customer_limit` can be raised. `ships_to`, the tax and
+/// `seller` can be corrected. An order keeps the rates at which its address or pickup was last set.
 /// `message_after_payment` can change then, and on its own also after the end.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
@@ -198,8 +201,9 @@ pub struct ChangeDrop {
     #[serde(skip)]
     pub items: Option<Vec<NewItem>>,
     /// Replaces all items. If all have only a `sku` and a `stock`, those of other products than the drop's keep their
-    /// product and price. Once the drop has opened, it corrects the prices of the items that it names, and must leave all
-    /// else of them as it is. To add items or change their stock, use `POST /v1/drops/{id}/items`. A `stock` does not
+    /// product and price. Once the drop has opened, it corrects `price`, `postage` and `tax_class` of the items that it names,
+    /// and must leave all else of them as it is. To add items or change their stock, use `POST /v1/drops/{id}/items`.
+    /// A `stock` does not
     /// include `early_units`. Early access gets the new prices too, and stops selling an item that is left out, unless
     /// that was only ever its own.
     #[serde(rename = "items")]
@@ -228,7 +232,7 @@ pub struct ChangeDrop {
     /// `shipping_rates` without further-unit rates.
     #[serde(skip)]
     pub ships_to: Option<Vec<Destination>>,
-    /// The countries that it ships to. Empty: no shipping. While the drop sells, it must repeat all its rates.
+    /// Replaces all destinations. Empty: no shipping. Whether a drop ships at all is fixed once it opens.
     #[serde(rename = "ships_to")]
     #[schema(max_items = 120)]
     pub shipping_rates: Option<Vec<ShippingRate>>,
@@ -241,7 +245,10 @@ pub struct ChangeDrop {
     /// `0` removes it.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
-    /// Whether the tax is added to prices and shipping. Fixed once the drop opens.
+    /// An empty text removes it.
+    #[schema(example = "7")]
+    pub reduced_tax_percent: Option<String>,
+    /// Whether the tax is added to prices and shipping.
     pub tax_added: Option<bool>,
     /// Public. An empty text removes it.
     #[schema(max_length = 500)]
@@ -341,7 +348,7 @@ pub struct Drop {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub additional_postage: Vec<AdditionalPostage>,
-    /// All destinations, if one is a region or is not shipped to, or if tax is added. `ships_to` is then only a summary by
+    /// All destinations, if one has more than `ships_to` can say, or if tax is added. `ships_to` is then only a summary by
     /// country: it leaves out exclusions, and has the highest rate of a country that is served only in some regions.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
@@ -361,9 +368,14 @@ pub struct Drop {
     pub tax_added: Option<bool>,
     /// The rate that is added for pickups, for orders without shipping, and for destinations without a rate of their own.
     pub added_tax_percent: Option<String>,
+    /// Takes the place of `tax_percent` or `added_tax_percent` for items whose `tax_class` is `reduced`.
+    pub reduced_tax_percent: Option<String>,
+    /// An item with its own `postage` costs more by what a destination's exceeds this. Absent for that of the cheapest
+    /// destination; one that was added later does not count.
+    pub base_postage: Option<Money>,
     /// The seller text on receipts, after `seller_details`. Without both, receipts name the creator.
     pub seller: Option<String>,
-    /// The creator's seller details, copied when the drop was scheduled or last edited before it opened.
+    /// The creator's seller details, as they were last set before the drop was over.
     pub seller_details: Option<SellerDetails>,
     /// How long an offer of the waitlist lasts, in seconds; absent: `hold_seconds`, at least 600.
     pub offer_seconds: Option<u32>,
@@ -515,6 +527,7 @@ drop_options! {
         offer_seconds: u32,
         ships_by: String,
         tax_percent: String,
+        reduced_tax_percent: String,
         tax_added: bool,
         seller: String,
         verified_email: bool,

@@ -6,6 +6,7 @@ use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 use crate::rest::Money;
+use crate::rest::items::TaxClass;
 
 /// `POST /v1/products`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
@@ -182,6 +183,11 @@ pub struct Product {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub more_image_urls: Vec<String>,
+    /// What its items were last given in a drop, and get in the next one. Absent for `standard`.
+    #[serde(default, deserialize_with = "crate::rest::fallback::or_unknown")]
+    #[serde(skip_serializing_if = "TaxClass::is_standard")]
+    #[builder(default)]
+    pub tax_class: TaxClass,
     /// Only in `GET /v1/me/products` with `units=true`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub units: Option<crate::rest::moves::ProductUnits>,

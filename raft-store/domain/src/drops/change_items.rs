@@ -364,6 +364,8 @@ impl CheckedChanges {
             drop.settlement = if drop.is_paid() { self.settlement.clone().or(kept) } else { None };
         }
         drop.sold_out |= drop.stage() != Stage::Live && !moved.lowered.is_empty() && drop.for_sale(&stock) == 0;
+        super::corrections::remember(tx, entry, &before, &mut drop)?;
+        super::item_terms::remember_tax_classes(tx, entry, Some(&before), &drop)?;
         table::put(tx, &drop, Some(&before));
         table::put_stock(tx, id, &stock);
         tx.emit(Event::Edited {

@@ -4,6 +4,10 @@
 //! [uncorrected terms](Drop::uncorrected_terms). A purchase stores no seller. Instead a correction stores the one that it
 //! replaces, with its log index.
 
+use std::collections::BTreeMap;
+
+use minicbor::{Decode, Encode};
+
 use super::{Drop, NewTerms, Phase, SaleTerms, Stage, early, list_of_creator, table};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
@@ -12,6 +16,16 @@ use crate::{AccountId, DropId, Entry, FatalError, Feature, View, codec, keys, se
 /// How many of a creator's live drops get new seller details at once, and how many upcoming ones. It bounds the work of
 /// a log entry. Older drops get them with their next edit.
 const FOLLOWING_DROPS_MAX: usize = 200;
+
+/// What a drop had before its first correction.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct OpeningTerms {
+    #[n(0)]
+    pub terms: Option<Box<SaleTerms>>,
+    /// By sku, of the items that had their own.
+    #[n(1)]
+    pub postage: BTreeMap<String, u64>,
+}
 
 impl NewTerms {
     /// Whether they set nothing but rates and the seller text, and leave it as it is whether the drop ships.
@@ -24,7 +38,22 @@ impl NewTerms {
 impl Drop {
     /// The terms before the first correction, whose rates apply to the orders that have no bill.
     pub fn uncorrected_terms(&self) -> Option<&SaleTerms> {
-        self.terms_at_opening.as_deref().or(self.terms.as_deref())
+        match &self.terms_at_opening {
+            Some(opening) => opening.terms.as_deref(),
+            None => self.terms.as_deref(),
+        }
+    }
+
+    /// An item's own postage before the first correction.
+    pub fn uncorrected_postage(&self, sku: &str) -> Option<u64> {
+        match &self.terms_at_opening {
+            Some(opening) => opening.postage.get(sku).copied(),
+            None => self.terms_of(sku)?.postage,
+        }
+    }
+
+    fn own_postage(&self) -> BTreeMap<String, u64> {
+        self.item_terms().iter().filter_map(|item| Some((item.sku.clone(), item.postage?))).collect()
     }
 
     /// The seller text follows the details, so that it cannot hide the seller whom the buyer saw before paying.
@@ -60,8 +89,10 @@ pub(super) fn remember(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &mut Dro
 
     let former_seller = before.stated_seller();
     let has_new_seller = drop.stated_seller() != former_seller;
-    if drop.terms_at_opening.is_none() && (has_new_seller || !drop.has_rates_of(before)) {
-        drop.terms_at_opening = Some(before.terms.clone().unwrap_or_default());
+    let has_new_rates = !drop.has_rates_of(before) || drop.own_postage() != before.own_postage();
+    if drop.terms_at_opening.is_none() && (has_new_seller || has_new_rates) {
+        drop.terms_at_opening =
+            Some(Box::new(OpeningTerms { terms: before.terms.clone(), postage: before.own_postage() }));
     }
 
     if has_new_seller {

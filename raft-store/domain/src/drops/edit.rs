@@ -59,6 +59,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
     super::room::ensure_entrants_stay(tx, &before, &drop, &stock)?;
     // No rejections from here on.
     item_terms::publish(tx, entry, &drafts)?;
+    item_terms::remember_tax_classes(tx, entry, Some(&before), &drop)?;
     drop.low_stock_notified &= drop.for_sale(&stock) <= drop.low_stock_threshold;
     drop.sold_out &= drop.for_sale(&stock) == 0;
     // A new stock begins a new ledger.

@@ -10,7 +10,7 @@ use super::{Drop, Rejection, Stock, TaxClass};
 use crate::error::ensure;
 use crate::products::{self, Product};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, Money, PRICE_MAX, PictureId, ProductId, View};
+use crate::{ApplyError, Entry, FatalError, Feature, Money, PRICE_MAX, PictureId, ProductId, View};
 
 /// The longest title of a drop, in characters.
 pub const TITLE_MAX: usize = 200;
@@ -103,6 +103,22 @@ impl Drop {
         self.item_terms().iter().map(|terms| terms.product_id).chain([self.product_id]).collect()
     }
 
+    /// The tax class of each product whose items all have the same.
+    pub fn tax_classes(&self) -> BTreeMap<ProductId, TaxClass> {
+        if self.item_terms().is_empty() {
+            return BTreeMap::from([(self.product_id, TaxClass::Standard)]);
+        }
+
+        let mut classes: BTreeMap<_, _> =
+            self.item_terms().iter().map(|item| (item.product_id, item.tax_class)).collect();
+        for item in self.item_terms() {
+            if classes.get(&item.product_id) != Some(&item.tax_class) {
+                classes.remove(&item.product_id);
+            }
+        }
+        classes
+    }
+
     /// The terms that an item has in a drop without item terms.
     pub(super) fn implied_terms(&self, sku: &str) -> ItemTerms {
         ItemTerms {
@@ -181,6 +197,32 @@ pub(super) fn check(
 pub(super) fn publish(tx: &mut Tx, entry: &Entry, drafts: &[Product]) -> Result<(), FatalError> {
     for draft in drafts {
         products::publish(tx, entry, draft)?;
+    }
+    Ok(())
+}
+
+/// Gives a product the tax class that a command has given all its items, so that its next drop starts with that.
+///
+/// Emits `products::Edited`.
+pub(super) fn remember_tax_classes(
+    tx: &mut Tx,
+    entry: &Entry,
+    before: Option<&Drop>,
+    drop: &Drop,
+) -> Result<(), FatalError> {
+    if !tx.has(Feature::Bills) || drop.main_drop_id.is_some() {
+        return Ok(());
+    }
+
+    let former = before.map(Drop::tax_classes).unwrap_or_default();
+    for (id, tax_class) in drop.tax_classes() {
+        if former.get(&id) != Some(&tax_class)
+            && let Some(product) = products::get(tx, id)?
+            && product.tax_class != tax_class
+            && !product.retired
+        {
+            products::store_correction(tx, entry, &product, Product { tax_class, ..product.clone() })?;
+        }
     }
     Ok(())
 }

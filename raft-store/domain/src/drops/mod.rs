@@ -77,6 +77,7 @@ pub(crate) use cache::{DecodedDropCache, get as get_cached, write_stock};
 pub(crate) use cancellation::{pending_cancellations, save_cancellation_progress};
 pub use change_items::{ChangeRefusal, ItemChange};
 pub(crate) use change_status::cancel_any;
+pub use corrections::OpeningTerms;
 pub(crate) use corrections::{follow_seller_details, stated_seller_at};
 pub(crate) use creator_index::creator_stage_key;
 pub use creator_index::list_of_creator;
@@ -124,7 +125,7 @@ pub use takedown::is_taken_down;
 pub(crate) use takedown::{
     Fence, any_fence, is_stopped, next_with_payments, save_payments_progress, set_fence, set_taken_down, stop_if_fenced,
 };
-pub use tax_rates::{TaxClass, TaxRates};
+pub use tax_rates::TaxRates;
 pub(crate) use transitions::apply_schedule;
 pub use types::{
     DESTINATIONS_MAX, DESTINATIONS_MAX_WITHOUT_REGIONS, DRAW_GAP_MAX_MS, DrawTerms, Drop, EVENT_ITEMS_MAX,
@@ -138,6 +139,7 @@ pub(crate) use waitlist_link::{
     set_waitlist_demand, take_queued_waitlists,
 };
 
+pub use crate::TaxClass;
 pub use crate::connect::Settlement;
 use crate::transaction::Tx;
 use crate::{AccountId, ApplyError, DropId, Entry};

@@ -116,6 +116,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     }
     products::publish(tx, entry, &product)?;
     item_terms::publish(tx, entry, &drafts)?;
+    item_terms::remember_tax_classes(tx, entry, None, &drop)?;
     if starts_at == entry.now {
         transitions::open(tx, entry, &mut drop);
     } else {

@@ -1,20 +1,7 @@
 //! Which tax rate applies to an item at a place.
 
-use minicbor::decode::{self, Decoder};
-use minicbor::encode::{self, Encoder};
-use minicbor::{Decode, Encode};
-
 use super::Drop;
-use crate::Location;
-
-/// Which of a place's rates applies to an item. Since state version 7.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum TaxClass {
-    #[default]
-    Standard = 0,
-    Reduced = 1,
-    Untaxed = 2,
-}
+use crate::{Location, TaxClass};
 
 /// The rates of one place, in thousandths of a percent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,31 +44,5 @@ impl Drop {
             reduced: destination.reduced_tax_rate.or(general_reduced),
             is_shipping_taxed: destination.shipping_untaxed.is_none(),
         }
-    }
-}
-
-/// A last field with the standard class is left out, so older rows keep their bytes.
-impl<C> Encode<C> for TaxClass {
-    fn encode<W: encode::Write>(&self, encoder: &mut Encoder<W>, _: &mut C) -> Result<(), encode::Error<W::Error>> {
-        encoder.u8(*self as u8)?.ok()
-    }
-
-    fn is_nil(&self) -> bool {
-        *self == TaxClass::Standard
-    }
-}
-
-impl<'b, C> Decode<'b, C> for TaxClass {
-    fn decode(decoder: &mut Decoder<'b>, _: &mut C) -> Result<Self, decode::Error> {
-        match decoder.u8()? {
-            0 => Ok(TaxClass::Standard),
-            1 => Ok(TaxClass::Reduced),
-            2 => Ok(TaxClass::Untaxed),
-            _ => Err(decode::Error::message("unknown tax class")),
-        }
-    }
-
-    fn nil() -> Option<Self> {
-        Some(TaxClass::Standard)
     }
 }

@@ -187,7 +187,7 @@ pub struct Drop {
     pub run: Option<Box<super::Run>>,
     /// Present once its rates or its seller were corrected: see [`Drop::uncorrected_terms`]. Since state version 7.
     #[n(39)]
-    pub terms_at_opening: Option<Box<SaleTerms>>,
+    pub terms_at_opening: Option<Box<super::OpeningTerms>>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]

@@ -29,6 +29,7 @@ pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Repl
         draft: super::draft::storable(tx, command.draft, None)?,
         variants: storable_list(tx, super::given_variants(tx, command.variants)?, None)?,
         more_image_urls: storable_list(tx, command.more_image_urls, None)?,
+        tax_class: crate::TaxClass::Standard,
     };
     ensure(product.is_well_formed(tx)?, Rejection::BadField)?;
     ensure(table::get(tx, product.id)?.is_none(), Rejection::IdTaken)?;

@@ -49,8 +49,13 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit, was_in_drop: WasIn
     Ok(Reply::Edited(product))
 }
 
-/// Stores a product whose prices were corrected in a drop. Emits `Edited` if they differ.
-pub(crate) fn store_prices(tx: &mut Tx, entry: &Entry, before: &Product, corrected: Product) -> Result<(), FatalError> {
+/// Stores a product whose prices or tax class were corrected in a drop. Emits `Edited` if they differ.
+pub(crate) fn store_correction(
+    tx: &mut Tx,
+    entry: &Entry,
+    before: &Product,
+    corrected: Product,
+) -> Result<(), FatalError> {
     if corrected != *before {
         table::put(tx, &Product { version: entry.index, ..corrected }, Some(before))?;
         tx.emit(Event::Edited { product_id: before.id });

@@ -21,7 +21,7 @@ mod words;
 
 pub use catalog::{CatalogPosition, CatalogQuery, catalog};
 pub(crate) use draft::publish;
-pub(crate) use edit::store_prices;
+pub(crate) use edit::store_correction;
 pub use messages::{Command, Create, Edit, Event, Rejection, Reply, Retire, StartingCount};
 pub(crate) use retire::forget;
 pub(crate) use table::all;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use minicbor::{Decode, Encode};
 
-use crate::{AccountId, FatalError, Money, PRICE_MAX, PictureId, ProductId, Timestamp, View, length};
+use crate::{AccountId, FatalError, Money, PRICE_MAX, PictureId, ProductId, TaxClass, Timestamp, View, length};
 
 /// The longest name, in characters.
 pub const NAME_MAX: usize = 200;
@@ -82,6 +82,9 @@ pub struct Product {
     /// The images after `image_url`. Absent for none. Since state version 5.
     #[n(14)]
     pub more_image_urls: Option<Vec<String>>,
+    /// What its items were last given in a drop. Since state version 7.
+    #[n(15)]
+    pub tax_class: TaxClass,
 }
 
 impl Product {

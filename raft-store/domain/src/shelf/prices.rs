@@ -63,7 +63,7 @@ pub(super) fn correct(
             && !product.retired
             && product.price.currency == main.unit_price.currency
         {
-            products::store_prices(tx, entry, &product, corrected(&product, &items))?;
+            products::store_correction(tx, entry, &product, corrected(&product, &items))?;
         }
     }
     Ok(())

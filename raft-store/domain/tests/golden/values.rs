@@ -582,6 +582,7 @@ pub fn product() -> Product {
         safety_information: None,
         draft: None,
         variants: None,
+        tax_class: livedrop_domain::TaxClass::Standard,
         more_image_urls: None,
     }
 }

@@ -31,6 +31,7 @@ mod shifted_dates;
 pub mod stats;
 pub mod status;
 pub mod storefront;
+pub(super) mod tax_class;
 pub mod terms;
 mod waiting_room;
 mod warnings;

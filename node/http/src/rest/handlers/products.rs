@@ -395,5 +395,6 @@ pub(super) fn product_shape(product: &Product) -> models::Product {
         .draft(product.is_draft())
         .variants(product.variants().iter().map(variant).collect())
         .more_image_urls(product.more_image_urls().to_vec())
+        .tax_class(super::drops::tax_class::shape(product.tax_class))
         .build()
 }

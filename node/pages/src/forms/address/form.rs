@@ -1,7 +1,7 @@
 //! The fields of an address form, with the labels and the order of the chosen country.
 
 use askama::Template;
-use livedrop_proto::input::address::{Format, Region, remote_state, shares_postal_codes};
+use livedrop_proto::input::address::{Format, Region, shares_postal_codes};
 use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::ShippingAddress;
 
@@ -111,8 +111,12 @@ impl AddressForm {
 
     /// The state that the postal code is in, if that is known to be another than the selected one.
     fn state_of_postal_code(&self) -> Option<&'static Region> {
-        let actual = Region::find(self.country(), remote_state(self.country(), self.value("postal_code"))?)?;
-        self.region().is_some_and(|selected| selected.written != actual.written).then_some(actual)
+        let selected = self.region()?;
+        let actual = selected.other_by_postal_code(self.value("postal_code"))?;
+        let rate_of = |region: &Region| ShippingRate::find(&self.rates, self.country(), Some(region.code().as_str()));
+        let matters =
+            selected.has_exact_postal_codes() || self.is_wrong("region") || rate_of(actual) != rate_of(selected);
+        matters.then_some(actual)
     }
 
     /// Fills in a field, unless it has a value.

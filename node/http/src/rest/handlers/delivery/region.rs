@@ -1,7 +1,7 @@
 //! The state or province of an address, where the rates of its drop depend on it.
 
 use livedrop_domain::orders;
-use livedrop_domain::{AccountId, Country, Location, OrderId, Region, View, drops};
+use livedrop_domain::{AccountId, Country, Feature, Location, OrderId, Region, View, drops};
 use livedrop_proto::input::address;
 use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_texts::text;
@@ -27,15 +27,14 @@ pub async fn location_of(
         order.map_or(Ok(None), |order| drops::get(view, order.drop_id))
     };
     let drop = consistency::read_existing(state, read).await?.ok_or_else(|| Problem::not_found("order"))?;
+    ensure_postal_code_fits(state, &drop, address, country)?;
+
     let Some(terms) = drop.terms.filter(|terms| terms.depends_on_region(country)) else {
         return Ok(country.into());
     };
     let typed = address.region.as_deref().unwrap_or_default();
     let named = address::Region::find(code, typed);
     let named = named.ok_or_else(|| Problem::field("/region", text("field-region").with("country", code)))?;
-    if let Some(actual) = address::remote_state(code, &address.postal_code).filter(|actual| *actual != named.written) {
-        return Err(Problem::field("/region", text("field-region-of-postal-code").with("region", actual)));
-    }
     let region: Region = named.code().parse().expect("regions have codes");
     let location = Location { country, region: Some(region) };
     if terms.destination(location).is_none() {
@@ -45,4 +44,25 @@ pub async fn location_of(
     let is_latin = !named.latin_name.is_empty() && address::is_latin(&address.line1);
     address.region = Some(if is_latin { named.latin_name } else { named.written }.to_owned());
     Ok(location)
+}
+
+/// Rejects a postal code of another state. Where the data on postal codes has gaps, it does so only if the rates differ.
+fn ensure_postal_code_fits(
+    state: &AppState,
+    drop: &drops::Drop,
+    address: &ShippingAddress,
+    country: Country,
+) -> Result<(), Problem> {
+    let named = address::Region::find(country.as_str(), address.region.as_deref().unwrap_or_default());
+    let Some(named) = named else { return Ok(()) };
+    let Some(actual) = named.other_by_postal_code(&address.postal_code) else { return Ok(()) };
+
+    let rates_of = |region: &address::Region| {
+        drop.terms.as_ref()?.destination(Location { country, region: region.code().parse().ok() })
+    };
+    let is_sure = named.has_exact_postal_codes() && state.is_active(Feature::Bills);
+    if is_sure || rates_of(named) != rates_of(actual) {
+        return Err(Problem::field("/region", text("field-region-of-postal-code").with("region", actual.written)));
+    }
+    Ok(())
 }

@@ -4,13 +4,13 @@ use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::drop_defaults::{self, DropDefaults, Set};
 use livedrop_domain::drops::{DropOptions, TERMS_TEXT_MAX};
-use livedrop_domain::{AccountId, Currency, View};
+use livedrop_domain::{AccountId, Currency, Feature, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::{Consistency, planning as api};
 use livedrop_texts::text;
 
 use super::destinations::{RateFields, checked_destinations, rate_shapes};
-use super::terms::{RequestedTerms, checked_rate};
+use super::terms::{RequestedTerms, checked_rate, checked_reduced_rate};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Seller;
@@ -45,9 +45,14 @@ pub async fn set(
         validator.shipping_rate(rate, pointer, currency, &state.payments)
     });
     let tax_rate = body.tax_percent.and_then(|typed| checked_rate(&mut validator, &typed, "/tax_percent"));
+    let reduced_tax_rate = body.reduced_tax_percent.and_then(|typed| checked_reduced_rate(&mut validator, &typed));
     let seller = input::trim_invisible(body.seller.as_deref().unwrap_or_default());
     validator.length(seller, 0..=TERMS_TEXT_MAX, "/seller");
     validator.finish()?;
+    if reduced_tax_rate.is_some() || rates.iter().any(|rate| rate.has_special_rates()) {
+        state.require(Feature::Bills)?;
+    }
+
     let tax_added = body.tax_added.filter(|is_added| *is_added);
     let seller = Some(seller.to_owned()).filter(|seller| !seller.is_empty());
     let defaults = DropDefaults {
@@ -56,7 +61,7 @@ pub async fn set(
         tax_rate: tax_rate.filter(|rate| *rate > 0),
         seller,
         tax_added,
-        reduced_tax_rate: None,
+        reduced_tax_rate,
     };
     let (defaults, index) = state.propose(&context.request_id, Set { creator_id, defaults }).await?;
     Ok(ApiResponse::ok(&shape(defaults)).at(index))
@@ -78,15 +83,19 @@ pub(super) async fn fill_in(
     }
     let defaults = shape(defaults);
     terms.ships_to = terms.ships_to.take().or(Some(defaults.shipping_rates()).filter(|rates| !rates.is_empty()));
-    let api::DropDefaults { tax_percent, tax_added, seller, .. } = defaults;
+    let api::DropDefaults { tax_percent, reduced_tax_percent, tax_added, seller, .. } = defaults;
     options.tax_added = options.tax_added.or(tax_added);
-    terms.tax_percent = terms.tax_percent.take().or(tax_percent);
+    // The reduced rate of the defaults belongs to their standard rate.
+    if terms.tax_percent.is_none() {
+        terms.tax_percent = tax_percent;
+        terms.reduced_tax_percent = terms.reduced_tax_percent.take().or(reduced_tax_percent);
+    }
     terms.seller = terms.seller.take().or(seller);
     Ok(())
 }
 
 fn shape(
-    DropDefaults { ships_to, currency, tax_rate, seller, tax_added, reduced_tax_rate: None }: DropDefaults,
+    DropDefaults { ships_to, currency, tax_rate, seller, tax_added, reduced_tax_rate }: DropDefaults,
 ) -> api::DropDefaults {
     let rates = currency.map(|currency| rate_shapes(&ships_to, currency));
     let RateFields { ships_to, additional_postage, destinations } = RateFields::new(rates.unwrap_or_default(), false);
@@ -94,6 +103,7 @@ fn shape(
         .ships_to(ships_to)
         .additional_postage(additional_postage)
         .maybe_tax_percent(tax_rate.map(input::format_percent))
+        .maybe_reduced_tax_percent(reduced_tax_rate.map(input::format_percent))
         .destinations(destinations)
         .maybe_tax_added(tax_added)
         .maybe_seller(seller)

@@ -56,8 +56,24 @@ pub(super) fn checked_destinations(
         let postage = check_postage(validator, &rate.postage, &format!("{pointer}/postage"));
         let tax_rate = rate.tax_percent.as_deref();
         let tax_rate = tax_rate.and_then(|typed| checked_rate(validator, typed, &format!("{pointer}/tax_percent")));
+        let reduced_tax_rate = rate
+            .reduced_tax_percent
+            .as_deref()
+            .and_then(|typed| checked_rate(validator, typed, &format!("{pointer}/reduced_tax_percent")));
+        let shipping_untaxed = rate.shipping_untaxed.then_some(true);
+        let free_from = rate.free_from.as_ref().and_then(|sum| {
+            validator.ensure(sum.amount > 0, &format!("{pointer}/free_from"), text("field-free-from"));
+            validator.shipping_rate(sum, &format!("{pointer}/free_from"), currency, &state.payments)
+        });
         if let (Some(location), Some(postage)) = (location, postage) {
-            checked.push(Destination { tax_rate, additional_postage, ..Destination::new(location, postage) });
+            checked.push(Destination {
+                tax_rate,
+                reduced_tax_rate,
+                shipping_untaxed,
+                free_from,
+                additional_postage,
+                ..Destination::new(location, postage)
+            });
         }
     }
     checked
@@ -87,6 +103,9 @@ pub(super) fn rate_shapes(ships_to: &[Destination], currency: Currency) -> Vec<S
             .postage(money(to.postage))
             .maybe_additional_postage(to.additional_postage.map(money))
             .maybe_tax_percent(to.tax_rate.map(input::format_percent))
+            .maybe_reduced_tax_percent(to.reduced_tax_rate.map(input::format_percent))
+            .shipping_untaxed(to.shipping_untaxed.is_some())
+            .maybe_free_from(to.free_from.map(money))
             .build()
     };
     ships_to.iter().map(rate).collect()
@@ -112,7 +131,9 @@ impl RateFields {
             let tax_percent = rate.tax_percent.clone().filter(|_| !is_tax_added);
             fields.ships_to.push(rest::delivery::Destination { country, postage: rate.postage.clone(), tax_percent });
         }
-        if is_tax_added || rates.iter().any(|rate| rate.region.is_some() || rate.not_shipped) {
+        if is_tax_added
+            || rates.iter().any(|rate| rate.region.is_some() || rate.not_shipped || rate.has_special_rates())
+        {
             fields.destinations = rates.into_iter().map(destination_shape).collect();
         }
         fields
@@ -133,5 +154,8 @@ fn destination_shape(rate: ShippingRate) -> DestinationRate {
         .postage(rate.postage)
         .maybe_additional_postage(rate.additional_postage)
         .maybe_tax_percent(rate.tax_percent)
+        .maybe_reduced_tax_percent(rate.reduced_tax_percent)
+        .shipping_untaxed(rate.shipping_untaxed)
+        .maybe_free_from(rate.free_from)
         .build()
 }

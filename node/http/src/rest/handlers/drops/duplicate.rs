@@ -91,9 +91,16 @@ pub async fn create(
 }
 
 /// Items keep their terms. But a piece that has been elsewhere since has its product's price, which may have been
-/// corrected there.
+/// corrected there. So may the tax class of any product.
 fn copied_terms(view: &dyn View, original: &Drop, items: &[ItemUnits]) -> Result<Vec<ItemTerms>, FatalError> {
     let mut all = original.item_terms().to_vec();
+    let with_one_class = load_products(view, original.tax_classes().into_keys())?;
+    for terms in &mut all {
+        if let Some(product) = with_one_class.get(&terms.product_id) {
+            terms.tax_class = product.tax_class;
+        }
+    }
+
     for item in items.iter().filter(|item| item.is_returned_piece()) {
         if let Some(terms) = all.iter_mut().find(|terms| terms.sku == item.sku)
             && let Some(product) = products::get(view, terms.product_id)?

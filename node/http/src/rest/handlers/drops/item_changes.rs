@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::drops::{self, Drop, ITEMS_MAX, Item, ItemChange, SKU_MAX, STOCK_MAX, Stage, Stock};
-use livedrop_domain::{AccountId, DropId, Feature, View};
+use livedrop_domain::drops::{self, Drop, ITEMS_MAX, Item, ItemChange, NewValue, SKU_MAX, STOCK_MAX, Stage, Stock};
+use livedrop_domain::{AccountId, DropId, Feature, PRICE_MAX, View};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::items::{self as api, NewDropItem};
 use livedrop_texts::text;
 
-use super::{items, price};
+use super::{items, price, tax_class};
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, error_codes};
@@ -33,6 +33,15 @@ pub fn checked(state: &AppState, drop: &Drop, given: &[api::ItemChange]) -> Resu
         validator.ensure(change.stock.is_none() || !is_edition, &pointer("stock"), text("field-not-in-edition"));
         let names_both = change.on_sale.is_some() && change.stock.is_some();
         validator.ensure(!names_both || is_edition, &pointer("on_sale"), text("field-not-with-stock"));
+        validator.ensure(
+            !change.usual_postage || change.postage.is_none(),
+            &pointer("usual_postage"),
+            text("field-not-with-postage"),
+        );
+        let postage = match &change.postage {
+            Some(given) => checked_postage(state, &mut validator, drop, &change.sku, given, &pointer("postage")),
+            None => change.usual_postage.then_some(NewValue(None)),
+        };
         let price = change.price.as_ref();
         changes.push(ItemChange {
             sku: change.sku.clone(),
@@ -42,14 +51,17 @@ pub fn checked(state: &AppState, drop: &Drop, given: &[api::ItemChange]) -> Resu
             expected_stock: change.expected_stock,
             on_sale: change.on_sale,
             waitlist_open: change.waitlist_open,
-            tax_class: None,
-            postage: None,
+            tax_class: change.tax_class.map(tax_class::from_api),
+            postage,
         });
     }
     validator.finish()?;
 
     if changes.iter().any(|change| change.is_for_blocked_item(drop)) {
         state.require(Feature::BlockedItems)?;
+    }
+    if changes.iter().any(ItemChange::corrects_rates) {
+        state.require(Feature::Bills)?;
     }
     Ok(Some(changes))
 }
@@ -70,7 +82,7 @@ pub fn blocked_items(drop: &Drop, stock: &Stock) -> Vec<api::BlockedItem> {
     items
 }
 
-/// Takes `price` and `items` out of an edit of a drop that has opened, and returns the prices that they correct. For any
+/// Takes `price` and `items` out of an edit of a drop that has opened, and returns what they correct. For any
 /// other drop they stay, and replace what it has.
 pub async fn take_corrections(
     state: &AppState,
@@ -79,8 +91,8 @@ pub async fn take_corrections(
     price: &mut Option<Money>,
     given: &mut Option<Vec<NewDropItem>>,
 ) -> Result<Option<Vec<ItemChange>>, Problem> {
-    let names_price = price.is_some() || given.iter().flatten().any(|item| item.price.is_some());
-    if !names_price {
+    let is_correction = |item: &NewDropItem| item.price.is_some() || item.postage.is_some() || item.tax_class.is_some();
+    if price.is_none() && !given.iter().flatten().any(is_correction) {
         return Ok(None);
     }
     state.backend.linearizable().await?;
@@ -98,38 +110,57 @@ pub async fn take_corrections(
         for (index, item) in items.iter().enumerate().take(ITEMS_MAX) {
             ensure_rest_stays(&drop, &stock, item)?;
             validator.ensure(skus.insert(&item.sku), &format!("/items/{index}/sku"), text("field-unique"));
+
+            let mut change = ItemChange { sku: item.sku.clone(), ..ItemChange::default() };
+            change.tax_class = item.tax_class.map(tax_class::from_api);
             if let Some(price) = &item.price {
-                let price = checked_price(state, &mut validator, &drop, price, &format!("/items/{index}/price"));
-                changes.push(ItemChange { sku: item.sku.clone(), price, ..ItemChange::default() });
+                change.price = checked_price(state, &mut validator, &drop, price, &format!("/items/{index}/price"));
+            }
+            if let Some(postage) = &item.postage
+                && Some(postage.amount) != drop.terms_of(&item.sku).and_then(|terms| terms.postage)
+            {
+                change.postage = checked_postage(
+                    state,
+                    &mut validator,
+                    &drop,
+                    &item.sku,
+                    postage,
+                    &format!("/items/{index}/postage"),
+                );
+            }
+            if is_correction(item) {
+                changes.push(change);
             }
         }
     }
     if let Some(price) = price.take() {
         let price = checked_price(state, &mut validator, &drop, &price, "/price");
         for item in items_at_drop_price(&drop, &stock) {
-            if changes.iter().all(|change| change.sku != item.sku) {
-                changes.push(ItemChange { sku: item.sku.clone(), price, ..ItemChange::default() });
+            match changes.iter_mut().find(|change| change.sku == item.sku) {
+                Some(change) => change.price = change.price.or(price),
+                None => changes.push(ItemChange { sku: item.sku.clone(), price, ..ItemChange::default() }),
             }
         }
         validator.ensure(!changes.is_empty(), "/price", text("field-price-of-no-item"));
     }
     validator.finish()?;
+    if changes.iter().any(ItemChange::corrects_rates) {
+        state.require(Feature::Bills)?;
+    }
     Ok(Some(changes))
 }
 
-/// Rejects an item that the drop does not have, or of which more than the price would change.
+/// Rejects an item that the drop does not have, or of which more than the price, the postage and the tax class would change.
 fn ensure_rest_stays(drop: &Drop, stock: &Stock, given: &NewDropItem) -> Result<(), Problem> {
     let stays = stock.index_of(Some(&given.sku)).is_some_and(|index| {
         let terms = drop.item_terms().get(index);
         let picture = terms.and_then(|terms| terms.picture_id).map(|id| id.to_string());
-        let postage = given.postage.as_ref().map(|postage| postage.amount);
         given.stock.is_none_or(|units| units == stock.0[index].stock)
             && given.product_id.as_ref().is_none_or(|id| *id == drop.product_and_price(index).0.to_string())
             && (given.variant.is_none() || given.variant.as_deref() == drop.variant_name(&given.sku))
             // Responses name the product's first picture for an item without its own.
             && (given.picture_id.is_none() || picture.is_none() || given.picture_id == picture)
             && (given.product_limit.is_none() || given.product_limit == terms.and_then(|terms| terms.product_limit))
-            && (postage.is_none() || postage == terms.and_then(|terms| terms.postage))
             && (!given.no_shipping || terms.is_some_and(|terms| !terms.needs_shipping()))
     });
     if stays {
@@ -173,5 +204,26 @@ fn checked_price(
     match price::unfit_total(state, price, price::rates_of(drop), None) {
         Some(detail) => validator.require(None, pointer, detail),
         None => Some(price.amount),
+    }
+}
+
+/// The own postage of an item that is shipped, if the gateway can charge it together with the item's price.
+fn checked_postage(
+    state: &AppState,
+    validator: &mut Validator,
+    drop: &Drop,
+    sku: &str,
+    given: &Money,
+    pointer: &str,
+) -> Option<NewValue<u64>> {
+    let terms = drop.terms_of(sku);
+    let is_shipped = drop.ships() && terms.is_none_or(|terms| terms.needs_shipping());
+    validator.ensure(is_shipped, pointer, text("field-postage-without-shipping"));
+
+    let postage = validator.shipping_rate(given, pointer, Some(drop.unit_price.currency), &state.payments)?;
+    let price = terms.map_or(drop.unit_price, |terms| terms.price);
+    match price::unfit_total(state, price, price::rates_of(drop), Some(postage.min(PRICE_MAX))) {
+        Some(detail) => validator.require(None, pointer, detail),
+        None => Some(NewValue(Some(postage))),
     }
 }

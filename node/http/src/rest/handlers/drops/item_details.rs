@@ -80,6 +80,7 @@ pub fn shape(terms: &ItemTerms, product: Option<&Product>, is_down: bool) -> Ite
         .maybe_product_limit(terms.product_limit)
         .maybe_postage(terms.postage.map(|amount| format::money(Money { amount, ..terms.price })))
         .no_shipping(!terms.needs_shipping())
+        .tax_class(super::tax_class::shape(terms.tax_class))
         .taken_down(is_down)
         .build()
 }

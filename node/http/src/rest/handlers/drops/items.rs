@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use axum::extract::{Path, State};
 use livedrop_domain::drops::{self, AddItems, Drop, ITEMS_MAX, ItemTerms, NewItem, SKU_MAX, STOCK_MAX};
 use livedrop_domain::products::{self, Product};
-use livedrop_domain::{AccountId, FatalError, Money, PictureId, ProductId, View};
+use livedrop_domain::{AccountId, FatalError, Feature, Money, PictureId, ProductId, TaxClass, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{NewDropItem, NewDropItems};
@@ -13,7 +13,7 @@ use livedrop_proto::rest::models;
 use livedrop_texts::text;
 
 use super::status::{drop_response, ensure_owner};
-use super::{parse_id, price, shelf_use};
+use super::{parse_id, price, shelf_use, tax_class};
 use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
@@ -121,7 +121,7 @@ pub async fn terms(
     let kept: BTreeMap<&str, &ItemTerms> =
         known.iter().filter(|_| given.is_none()).map(|terms| (terms.sku.as_str(), terms)).collect();
     let is_plain = given.is_none() && items.iter().all(|item| !kept.contains_key(item.sku.as_str()));
-    if is_plain && !has_variant_images(state, cover.product_id, items)? {
+    if is_plain && !product_needs_terms(state, cover.product_id, items)? {
         return Ok(None);
     }
     let plain = |item: &NewItem| NewDropItem::builder().sku(item.sku.as_str()).build();
@@ -131,12 +131,13 @@ pub async fn terms(
     resolve(state, cover, &given, &kept, &[]).map(Some)
 }
 
-/// Whether the items are variants of a product whose variants have their own images. Only items with terms show those.
-fn has_variant_images(state: &AppState, product_id: ProductId, items: &[NewItem]) -> Result<bool, FatalError> {
-    let product = read_state(&*state.backend, |view| products::get(view, product_id))?.value;
-    Ok(product.filter(Product::has_variant_images).is_some_and(|product| {
-        product.variants().iter().any(|variant| items.iter().any(|item| item.sku == variant.name))
-    }))
+/// Whether the product has a tax class, or images for these variants. Only items with terms have those.
+fn product_needs_terms(state: &AppState, product_id: ProductId, items: &[NewItem]) -> Result<bool, FatalError> {
+    let Some(product) = read_state(&*state.backend, |view| products::get(view, product_id))?.value else {
+        return Ok(false);
+    };
+    let sells_variant = product.variants().iter().any(|variant| items.iter().any(|item| item.sku == variant.name));
+    Ok(product.tax_class != TaxClass::Standard || product.has_variant_images() && sells_variant)
 }
 
 /// The item terms of a main drop, in which the items at its own price have `price`, that of its early access.
@@ -156,6 +157,10 @@ fn resolve(
     kept: &BTreeMap<&str, &ItemTerms>,
     sold: &[ProductId],
 ) -> Result<Vec<ItemTerms>, Problem> {
+    if items.iter().filter_map(|item| item.tax_class).any(|class| !class.is_standard()) {
+        state.require(Feature::Bills)?;
+    }
+
     let product_of = |item: &NewDropItem| match (kept.get(item.sku.as_str()), &item.product_id) {
         (Some(terms), _) => Some(terms.product_id),
         (None, Some(id)) => id.parse().ok(),
@@ -188,7 +193,7 @@ fn resolve(
                 taken_down: None,
                 postage: checked_postage(state, &mut validator, (index, item), cover),
                 no_shipping: item.no_shipping.then_some(true),
-                tax_class: livedrop_domain::drops::TaxClass::Standard,
+                tax_class: item.tax_class.map_or(product.tax_class, tax_class::from_api),
             },
         };
         if let Some(limit) = terms.product_limit {

@@ -4,6 +4,7 @@
 
 use std::ops::RangeInclusive;
 
+use livedrop_domain::Money;
 use livedrop_domain::drops::{Drop, DropOptions, ShareRule, Shares, TITLE_MAX};
 use livedrop_proto::input::{format_day, format_percent, is_control, trim_invisible};
 use livedrop_proto::rest::models::{self, DropOptions as ApiOptions};
@@ -33,6 +34,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         ships_to,
         ships_by,
         tax_percent,
+        reduced_tax_percent,
         tax_added,
         seller,
         verified_email,
@@ -79,6 +81,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         ships_to,
         ships_by,
         tax_percent,
+        reduced_tax_percent,
         seller,
         verified_email,
         protected,
@@ -114,6 +117,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         ships_to: terms.filter(|_| drop.ships()).map(|terms| rate_shapes(&terms.ships_to, drop.unit_price.currency)),
         ships_by: terms.and_then(|terms| terms.ships_by).map(format_day),
         tax_percent: terms.and_then(|terms| terms.tax_rate).map(format_percent),
+        reduced_tax_percent: terms.and_then(|terms| terms.reduced_tax_rate).map(format_percent),
         tax_added: *tax_added,
         seller: terms.and_then(|terms| terms.seller.clone()),
         verified_email: drop.needs_verified_email().then_some(true),
@@ -153,6 +157,7 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
         ships_to,
         ships_by,
         tax_percent,
+        reduced_tax_percent,
         tax_added,
         seller,
         verified_email,
@@ -197,6 +202,9 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
     } else {
         response.tax_percent = tax_percent;
     }
+    response.reduced_tax_percent = reduced_tax_percent;
+    let base_postage = drop.terms.as_ref().and_then(|terms| terms.base_postage);
+    response.base_postage = base_postage.map(|amount| format::money(Money { amount, ..drop.unit_price }));
     response.seller = seller;
     response.verified_email = verified_email;
     response.protected = protected;

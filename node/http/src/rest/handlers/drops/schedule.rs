@@ -205,6 +205,7 @@ pub async fn edit(
     waiting_room::ensure_fits(&state, (drop_id, creator_id), &options).await?;
     let has_new_charges = !terms.is_empty() || options.price.is_some();
     let mut is_upcoming = false;
+    let mut corrects_rates = options.tax_added.is_some();
     let terms = if has_new_charges || items.is_some() {
         // The checks depend on the kind, the price and the rates, which may just have been changed on another node.
         state.backend.linearizable().await?;
@@ -229,6 +230,7 @@ pub async fn edit(
         checks::ensure_limit(terms.protected, body.per_customer_limit.unwrap_or(drop.per_customer_limit))?;
         let cover = Cover { price: options.price.unwrap_or(drop.unit_price), ..Cover::of(&drop) };
         let terms = terms.checked(&state, cover.price)?;
+        corrects_rates |= terms.as_ref().is_some_and(|terms| terms.only_correct(&drop));
         let new_rates = terms.as_ref().and_then(|terms| terms.ships_to.as_deref());
         if let Some(items) = &items {
             let of_others = drop.item_terms().iter().filter(|terms| terms.product_id != drop.product_id);
@@ -273,6 +275,9 @@ pub async fn edit(
     command.shelf = shelf_use::for_edit(&state, &command, shelf, body.this_drop_only)?;
     let changed = super::status::propose_change(&state, &context.request_id, command).await;
     changed.map_err(|problem| match problem.code().name {
+        code::WRONG_STATUS if corrects_rates && !is_upcoming && !state.is_active(Feature::Bills) => {
+            problem.add_detail(text("detail-upgrade-first"))
+        }
         // An upcoming drop gets this code for units that are held in its early access.
         code::WRONG_STATUS if is_other_offer && !is_upcoming => problem.add_detail(text("detail-drop-before-start")),
         _ => problem,

@@ -1,9 +1,9 @@
 //! The sale terms of a drop: where it is sent, by which day, who may buy, and what buyers read on receipts.
 
 use axum::extract::{Path, State};
-use livedrop_domain::drops::{NewTerms, SHIPS_BY_DAYS_MAX, SaleTerms, TERMS_TEXT_MAX};
+use livedrop_domain::drops::{NewTerms, NewValue, SHIPS_BY_DAYS_MAX, SaleTerms, TERMS_TEXT_MAX};
 use livedrop_domain::orders::Unlock;
-use livedrop_domain::{Money, Timestamp};
+use livedrop_domain::{Feature, Money, Timestamp};
 use livedrop_proto::input;
 use livedrop_proto::rest::draws;
 use livedrop_proto::rest::drops::DropAccess;
@@ -29,6 +29,7 @@ pub struct RequestedTerms {
     pub ships_to: Option<Vec<ShippingRate>>,
     pub ships_by: Option<String>,
     pub tax_percent: Option<String>,
+    pub reduced_tax_percent: Option<String>,
     pub seller: Option<String>,
     pub verified_email: Option<bool>,
     pub protected: Option<bool>,
@@ -42,13 +43,14 @@ impl RequestedTerms {
             ships_to,
             ships_by,
             tax_percent,
+            reduced_tax_percent,
             seller,
             verified_email,
             protected,
             access_code,
             followers_since,
         } = self;
-        let texts = [ships_by, tax_percent, seller, access_code, followers_since];
+        let texts = [ships_by, tax_percent, reduced_tax_percent, seller, access_code, followers_since];
         ships_to.is_none() && verified_email.or(*protected).is_none() && texts.into_iter().all(Option::is_none)
     }
 
@@ -57,6 +59,10 @@ impl RequestedTerms {
         if self.is_empty() {
             return Ok(None);
         }
+        if self.reduced_tax_percent.is_some() || self.ships_to.iter().flatten().any(ShippingRate::has_special_rates) {
+            state.require(Feature::Bills)?;
+        }
+
         let mut validator = Validator::default();
         let is_contradictory = (self.protected, self.verified_email) == (Some(true), Some(false));
         validator.ensure(!is_contradictory, "/verified_email", text("field-protected-needs-email"));
@@ -71,6 +77,8 @@ impl RequestedTerms {
             false => checked_day(&mut validator, &text, state.now()),
         });
         let tax_rate = self.tax_percent.and_then(|text| checked_rate(&mut validator, &text, "/tax_percent"));
+        let reduced_tax_rate =
+            self.reduced_tax_percent.map(|typed| NewValue(checked_reduced_rate(&mut validator, &typed)));
         let seller = self.seller.map(|text| input::trim_invisible(&text).to_owned());
         validator.length(seller.as_deref().unwrap_or_default(), 0..=TERMS_TEXT_MAX, "/seller");
         let code = self.access_code.map(|text| match text.is_empty() {
@@ -96,7 +104,7 @@ impl RequestedTerms {
             code,
             followers_since,
             per_card,
-            reduced_tax_rate: None,
+            reduced_tax_rate,
         }))
     }
 }
@@ -111,6 +119,11 @@ pub fn checked_day(validator: &mut Validator, typed: &str, now: Timestamp) -> Op
 
 pub(super) fn checked_rate(validator: &mut Validator, typed: &str, pointer: &str) -> Option<u32> {
     validator.require(input::parse_percent(typed).ok(), pointer, text("field-percent"))
+}
+
+/// An empty text stands for none, since 0 is a reduced rate in some countries.
+pub(super) fn checked_reduced_rate(validator: &mut Validator, typed: &str) -> Option<u32> {
+    if typed.is_empty() { None } else { checked_rate(validator, typed, "/reduced_tax_percent") }
 }
 
 fn checked_code(validator: &mut Validator, text: &str) -> [u8; 16] {
