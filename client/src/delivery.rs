@@ -99,6 +99,20 @@ impl Client {
         Ok(self.with_longer_timeout(FILE_TIMEOUT).send(request).await?.0.body)
     }
 
+    /// Records up to 1,000 shipments, each with its own result. With `drop`, that must be one of this account's.
+    pub async fn record_shipments(
+        &self,
+        drop: Option<&str>,
+        parcels: &models::ShipParcels,
+    ) -> Result<ParcelsShipped, Error> {
+        Ok(match drop {
+            Some(drop) => {
+                self.execute(Call::new(op::RecordDropShipments::new(drop, parcels.clone())).idempotent()).await?.body
+            }
+            None => self.execute(Call::new(op::RecordShipments::new(parcels.clone())).idempotent()).await?.body,
+        })
+    }
+
     /// As [`Client::ship_order`], for many orders of this account's drop. Each parcel has its own result.
     pub async fn ship_parcels(&self, drop: &str, parcels: &ShipParcels) -> Result<ParcelsShipped, Error> {
         let call = Call::new(op::ShipParcels::new(drop, parcels.clone())).idempotent();

@@ -21,7 +21,7 @@ pub const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("payments", &["claims", "connect", "drops", "orders", "members"]),
     ("sellers", &["accounts", "drops", "handles", "orders", "payments", "pictures", "products"]),
     ("shelf", &["drops", "orders", "payments", "products"]),
-    ("shipping", &["drops", "orders", "payments", "shelf"]),
+    ("shipping", &["accounts", "drops", "orders", "payments", "shelf"]),
     ("earnings", &["drops", "orders", "payments"]),
     ("sales", &["drops", "earnings", "orders", "payments"]),
     ("sandbox", &["connect"]),

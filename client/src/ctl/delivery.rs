@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use livedrop_proto::input::file::{Defaults, Entry, ListKind};
 use livedrop_proto::input::{format_timestamp, parse_timestamp};
-use livedrop_proto::rest::delivery::{Address, ParcelError, ParcelsShipped, ShipParcels};
+use livedrop_proto::rest::delivery::{Address, ParcelError, ParcelsShipped};
 use livedrop_proto::rest::lines::{LineUnits, OrderLine};
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::models::{NewOrderShipment, Parcel, Shipment, ShippingAddress};
+use livedrop_proto::rest::models::{NewOrderShipment, Parcel, ShipParcels, Shipment, ShippingAddress};
 use livedrop_proto::rest::operations as op;
 
 use super::batches::place_in_file;
@@ -258,7 +258,7 @@ pub async fn import(
     if reading.dry_run {
         return list_file::dry_run(context, &list, ListKind::Shipments, Defaults::default());
     }
-    let (mut sum, mut rows) = (ParcelsShipped::default(), list.parcels().peekable());
+    let (mut sum, mut rows) = (ParcelsShipped::default(), list.shipments().peekable());
     while rows.peek().is_some() {
         let (mut places, mut parcels) = (Vec::new(), Vec::new());
         for Entry { location, result, .. } in rows.by_ref().take(PARCELS_MAX) {
@@ -277,12 +277,8 @@ pub async fn import(
         if parcels.is_empty() {
             continue;
         }
-        let body = ShipParcels { parcels };
-        let ship = async |client: crate::Client| match drop {
-            Some(drop) => client.ship_parcels(drop, &body).await,
-            None => client.ship_orders(&body).await,
-        };
-        let done = context.signed_in(&what, ship).await?;
+        let body = ShipParcels::new(parcels);
+        let done = context.signed_in(&what, async |client| client.record_shipments(drop, &body).await).await?;
         sum.shipped += done.shipped;
         sum.known += done.known;
         let in_file = |error: ParcelError| ParcelError { place: place_in_file(error.place, &places), ..error };

@@ -118,6 +118,10 @@ pub struct Sale {
     pub metadata: BTreeMap<String, String>,
     /// How many more times a shipment or the address can be corrected, a shipment be undone, or an item be swapped.
     pub corrections_left: u32,
+    /// The number of corrections and swaps that the order has had. Send it back in a list of shipments.
+    #[serde(default)]
+    #[builder(default)]
+    pub revision: u32,
     /// Oldest first.
     pub timeline: Vec<SaleEvent>,
 }

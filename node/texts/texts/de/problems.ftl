@@ -323,6 +323,7 @@ detail-parcel-refused =
     { $why ->
         [order] Diese Bestellung gibt es nicht
         [status] Die Bestellung ist nicht bezahlt oder wurde erstattet
+        [outdated] Die Bestellung wurde umgetauscht oder korrigiert, nachdem diese Zeile entstand, deshalb wurde die Zeile ausgelassen. Lade zum Verschicken die Liste neu herunter oder öffne die Bestellung
         [needless] Für diese Bestellung wird kein Paket verschickt
        *[full] Die Bestellung hat schon { $most } Pakete
     }

@@ -324,6 +324,7 @@ detail-parcel-refused =
     { $why ->
         [order] cette commande n'existe pas
         [status] la commande n'est pas payée, ou a été remboursée
+        [outdated] la commande a été échangée ou corrigée depuis cette ligne, qui a donc été ignorée ; pour l'expédier, il faut une nouvelle liste ou la page de la commande
         [needless] cette commande n'a pas besoin de colis
        *[full] la commande a déjà { $most } colis
     }

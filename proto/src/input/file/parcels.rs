@@ -8,7 +8,8 @@ use crate::input::number::parse_digits;
 use crate::input::{address, country};
 use crate::rest::delivery::{self, Address, NewParcel};
 use crate::rest::lines::OrderLine;
-use crate::rest::models::Parcel;
+use crate::rest::models::{self, Parcel};
+use crate::rest::order_reference::{find_references, order_reference, parse_reference};
 
 const ORDER_ID: &[&str] = &[
     "orderid",
@@ -59,6 +60,8 @@ const LINK: &[&str] =
 const SAME_PARCEL: &[&str] = &["sameparcel"];
 /// No more orders join one parcel. Without a limit, one long cell could be copied into millions of entries.
 const SAME_PARCEL_MAX: usize = 20;
+/// What was to ship when a row was exported: each of its orders with its revision, as in `K7M2-9QXD/0 M5GA-84QW/1`.
+const PACKING_LIST: &[&str] = &["packinglist"];
 /// Parts of the names of other columns that may have a tracking number.
 const TRACKING: [&str; 5] = ["track", "sendung", "suivi", "seguimiento", "barcode"];
 
@@ -71,12 +74,18 @@ pub(super) const FIELDS: &[Field] =
 /// postal code, city and region in one cell and in the country's order, because spreadsheets drop the leading zeros of a
 /// column of numbers.
 const HEADER: &str = "order_id,name,line1,line2,postal_code,city,region,country,country_name,place,product,sku,quantity,\
-                      ordered_at,carrier,tracking_number,tracking_link,withdrawn_at,phone,same_parcel,note\r\n";
+                      ordered_at,carrier,tracking_number,tracking_link,withdrawn_at,phone,same_parcel,note,\
+                      packing_list\r\n";
 
 impl ImportFile {
+    /// [`shipments`](Self::shipments) without their revisions.
+    pub fn parcels(&self) -> impl Iterator<Item = Entry<Option<NewParcel>>> + '_ {
+        self.shipments().map(|entry| entry.and_then(|parcel| Ok(parcel.map(NewParcel::from))))
+    }
+
     /// The parcels of a list; `None` for a row without carrier and number, which is not sent yet. A row of several
     /// orders has an entry for each. A table without the needed columns has a single entry, which says so.
-    pub fn parcels(&self) -> impl Iterator<Item = Entry<Option<NewParcel>>> + '_ {
+    pub fn shipments(&self) -> impl Iterator<Item = Entry<Option<models::NewParcel>>> + '_ {
         let needed = [("order_id", ORDER_ID), ("carrier", CARRIER)];
         let missing = needed.into_iter().find(|(_, names)| !self.has_column(names)).map(|(name, _)| name);
         let read = move |record: Record| match missing {
@@ -97,12 +106,30 @@ impl ImportFile {
 }
 
 /// The shipment of a row, for each order that the row names. One that has joined the parcel since the export was not packed.
-fn with_same_parcel(record: &Record, parcel: Option<NewParcel>) -> Vec<Option<NewParcel>> {
+fn with_same_parcel(record: &Record, parcel: Option<NewParcel>) -> Vec<Option<models::NewParcel>> {
     let Some(parcel) = parcel else { return vec![None] };
     let others = record.get(SAME_PARCEL).unwrap_or_default().split_whitespace().take(SAME_PARCEL_MAX);
     // The slip of a shared parcel has `K7M2-9QXD + M5GA-84QW`.
     let ids = parcel.order_id.splitn(SAME_PARCEL_MAX + 1, " + ").chain(others);
-    ids.map(|id| Some(NewParcel { order_id: id.to_owned(), ..parcel.clone() })).collect()
+    let of_order = |id: &str| models::NewParcel {
+        order_id: id.to_owned(),
+        carrier: parcel.carrier.clone(),
+        number: parcel.number.clone(),
+        link: parcel.link.clone(),
+        revision: record.get(PACKING_LIST).and_then(|cell| revision_in(cell, id)),
+    };
+    ids.map(of_order).map(Some).collect()
+}
+
+/// The revision that a cell of `packing_list` has for an order, which is named by its id or its reference.
+fn revision_in(cell: &str, order: &str) -> Option<u32> {
+    let references =
+        if order.starts_with("ord_") { find_references(&order_reference(order)) } else { find_references(order) };
+    let mut listed = cell.split_whitespace().take(SAME_PARCEL_MAX + 1).filter_map(|word| word.split_once('/'));
+    let (_, revision) = listed.find(|(reference, _)| {
+        parse_reference(reference.trim_start_matches('\'')).is_some_and(|reference| references.contains(&reference))
+    })?;
+    revision.parse().ok()
 }
 
 fn parcel(record: &Record) -> Result<Option<NewParcel>, InputError> {
@@ -213,7 +240,10 @@ fn row(product: &str, orders: &[Parcel]) -> String {
     let mut notes: Vec<&str> = orders.iter().filter_map(|order| order.note.as_deref()).collect();
     notes.dedup();
     let note = optional(Some(&notes.join(" / ")));
-    format!("{cells},{quantity},{ordered_at},,,,{withdrawn_at},{phone},{others},{note}\r\n")
+    let listed =
+        |order: &Parcel| format!("{}/{}", order_reference(&order.order_id), order.revision.unwrap_or_default());
+    let packing_list = quoted_cell(&orders.iter().map(listed).collect::<Vec<_>>().join(" "));
+    format!("{cells},{quantity},{ordered_at},,,,{withdrawn_at},{phone},{others},{note},{packing_list}\r\n")
 }
 
 /// The cells `product`, `sku` and `quantity`. Several lines are listed in the first two, and the last is their sum.
@@ -311,16 +341,16 @@ mod tests {
         let lines: Vec<&str> = rows.split("\r\n").collect();
         assert!(
             lines[0].starts_with("\u{feff}order_id,name,")
-                && lines[0].ends_with(",withdrawn_at,phone,same_parcel,note"),
+                && lines[0].ends_with(",withdrawn_at,phone,same_parcel,note,packing_list"),
             "{}",
             lines[0]
         );
         let expected = format!(
             "\"{ORDER}\",\"'=Ada\",\"Hauptstraße 5\",\"\",\"01067\",\"Dresden\",\"\",\"DE\",\"Germany\",\"01067 Dresden\",\
-             \"Lantern\",\"L \"\"large\"\"\",2,\"2027-03-01T18:00:00.000Z\",,,,,,,"
+             \"Lantern\",\"L \"\"large\"\"\",2,\"2027-03-01T18:00:00.000Z\",,,,,,,,\"D3F5-H7KA/0\""
         );
         assert_eq!(lines[1], expected);
-        assert_eq!(lines[0].split(',').count(), 21);
+        assert_eq!(lines[0].split(',').count(), 22);
         assert!(lines[2].contains(",\"\",\"\",\"Lantern\","), "the address was deleted: {}", lines[2]);
         assert_eq!((lines.len(), shipments_csv("Lantern", &[], false).as_str()), (4, ""));
     }
@@ -328,7 +358,7 @@ mod tests {
     #[test]
     fn the_export_is_imported_when_it_was_filled_in() {
         let export = shipments_csv("Lantern", &[to_send(), to_send()], true);
-        let filled = export.replacen(",,,,,,,\r\n", ",DHL,00340434161094013461,https://dhl.example/1,,,,\r\n", 1);
+        let filled = export.replacen(",,,,,,,", ",DHL,00340434161094013461,https://dhl.example/1,,,,", 1);
         let parcel = sent("DHL", Some("00340434161094013461"), Some("https://dhl.example/1"));
         assert_eq!(read(&filled), [("line 2".to_owned(), parcel), ("line 3".to_owned(), Ok(None))]);
     }
@@ -347,6 +377,16 @@ mod tests {
         let filled = shipments_csv("", &[], true) + &row.replace(",,,,,,", ",DHL,1,,,,");
         let ids = read(&filled).into_iter().map(|(_, parcel)| parcel.ok().flatten().map(|parcel| parcel.order_id));
         assert_eq!(ids.collect::<Vec<_>>(), [Some(ORDER.to_owned()), Some("ord_2".to_owned())]);
+    }
+
+    #[test]
+    fn each_order_of_a_row_has_its_own_revision() {
+        let table = format!(
+            "order_id,carrier,same_parcel,Packing list\n{ORDER},Post,M5GA-84QW K7M2-9QXD,m5ga-84qw/2 D3F5-H7KA/0\n"
+        );
+        let file = ImportFile::read(table.into(), PARCEL_COLUMNS).expect("there is something in it");
+        let parcels = file.shipments().filter_map(|entry| entry.result.ok().flatten());
+        assert_eq!(parcels.map(|parcel| parcel.revision).collect::<Vec<_>>(), [Some(0), Some(2), None]);
     }
 
     #[test]

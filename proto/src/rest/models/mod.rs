@@ -34,5 +34,7 @@ pub use product::{
     ProductBuilder, Variant, VariantBuilder,
 };
 pub use receipt::{Receipt, ReceiptBuilder};
-pub use shipment::{NewOrderShipment, NewOrderShipmentBuilder, Shipment, ShipmentBuilder};
+pub use shipment::{
+    NewOrderShipment, NewOrderShipmentBuilder, NewParcel, NewParcelBuilder, ShipParcels, Shipment, ShipmentBuilder,
+};
 pub use shipping_address::{ShippingAddress, ShippingAddressBuilder};

@@ -40,4 +40,6 @@ pub struct Parcel {
     /// When a withdrawal notice was received. Such an order is usually refunded instead of shipped.
     #[schema(format = DateTime)]
     pub withdrawn_at: Option<String>,
+    /// The number of corrections and swaps that the order has had; absent for 0. Send it back in a list of shipments.
+    pub revision: Option<u32>,
 }

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use crate::rest::delivery;
 use crate::rest::lines::LineUnits;
 
 /// `POST /v1/orders/{id}/shipments`: a parcel that was sent.
@@ -48,4 +49,49 @@ pub struct Shipment {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub lines: Vec<LineUnits>,
+}
+
+/// `POST /v1/me/shipments` and `POST /v1/drops/{id}/shipments`.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ShipParcels {
+    /// At most 1,000.
+    #[schema(max_items = 1_000)]
+    pub parcels: Vec<NewParcel>,
+}
+
+impl ShipParcels {
+    pub fn new(parcels: Vec<NewParcel>) -> Self {
+        ShipParcels { parcels }
+    }
+}
+
+/// A parcel with all that is still to be shipped of an order, in a list.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewParcel {
+    /// `ord_…`, or the reference on its packing slip, such as `K7M2-9QXD`.
+    pub order_id: String,
+    #[schema(min_length = 1, max_length = 200, example = "DHL")]
+    pub carrier: String,
+    /// The tracking number.
+    #[schema(min_length = 1, max_length = 200)]
+    pub number: Option<String>,
+    /// The tracking URL.
+    #[schema(min_length = 1, max_length = 200)]
+    pub link: Option<String>,
+    /// The order's `revision` when it was packed. The entry fails if an item was swapped, a shipment undone or the address
+    /// corrected since. Without it, an entry fails if it repeats a shipment from before a swap or a correction.
+    pub revision: Option<u32>,
+}
+
+impl From<NewParcel> for delivery::NewParcel {
+    fn from(parcel: NewParcel) -> Self {
+        let NewParcel { order_id, carrier, number, link, .. } = parcel;
+        delivery::NewParcel { order_id, carrier, number, link }
+    }
 }

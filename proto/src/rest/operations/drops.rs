@@ -168,11 +168,13 @@ operations! {
     /// carriers filled in. Columns may be in any order; `order_id` and `carrier` are needed, `tracking_number` and
     /// `tracking_link` are optional. The same shipment is recorded once, so the request can be repeated; a new link
     /// replaces the recorded one. The orders must be of drops of the caller. If a table is not in Unicode, the media type
-    /// should name its encoding (`charset`).
-    ShipParcels(id: "`drp_…`") {
+    /// should name its encoding (`charset`). The column `packing_list` has the `revision` of each order, so that a row from
+    /// before a swap or a correction fails.
+    RecordDropShipments(id: "`drp_…`") {
         POST "/v1/drops/{id}/shipments",
         tag: "drops",
-        body: delivery::ShipParcels,
+        released_id: "ship_parcels",
+        body: models::ShipParcels,
         response: delivery::ParcelsShipped,
         200: "The result of the import.",
     }

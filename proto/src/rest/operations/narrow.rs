@@ -78,6 +78,24 @@ operations! {
         200: "All shipments of the order.",
     }
 
+    /// [`RecordShipments`](super::RecordShipments) without `revision`.
+    ShipOrders {
+        POST "/v1/me/shipments",
+        tag: "orders",
+        body: delivery::ShipParcels,
+        response: delivery::ParcelsShipped,
+        200: "The result of each shipment.",
+    }
+
+    /// [`RecordDropShipments`](super::RecordDropShipments) without `revision`.
+    ShipParcels(id: "`drp_…`") {
+        POST "/v1/drops/{id}/shipments",
+        tag: "drops",
+        body: delivery::ShipParcels,
+        response: delivery::ParcelsShipped,
+        200: "The result of the import.",
+    }
+
     /// [`ListOrderShipments`](super::ListOrderShipments) without `lines`.
     ListShipments(id: "`ord_…`") {
         GET "/v1/orders/{id}/shipments",

@@ -114,10 +114,11 @@ operations! {
     ///
     /// The body is a list or a table, as for `POST /v1/drops/{id}/shipments`. The same shipment is recorded once, so the
     /// request can be repeated.
-    ShipOrders {
+    RecordShipments {
         POST "/v1/me/shipments",
         tag: "orders",
-        body: delivery::ShipParcels,
+        released_id: "ship_orders",
+        body: models::ShipParcels,
         response: delivery::ParcelsShipped,
         200: "The result of each shipment.",
     }

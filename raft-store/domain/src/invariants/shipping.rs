@@ -39,7 +39,7 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
         if order.lines().any(|line| line.delivered_units > line.quantity) {
             return Err(Violation::Shipping { order: order.id, what: "has more units delivered than ordered" });
         }
-        let named = shipments.iter().flat_map(|shipment| shipment.lines.iter().flatten());
+        let named = shipments.iter().flat_map(shipping::Shipment::delivered_lines);
         let in_shipments: u32 = named.map(|line| line.units).sum();
         let delivered: u32 = order.lines().map(|line| line.delivered_units).sum();
         // A swap takes delivered units back, and their shipment stays. A swapped order has its placed line.

@@ -7,7 +7,7 @@ use minicbor::{Decode, Encode};
 use super::ship::is_well_formed;
 use super::{
     CorrectAddress, CorrectShipment, NewParcel, Rejection, Reply, SEALED_MAX, Shipment, StoredAddress, UndoShipment,
-    table,
+    closed_buyers, table,
 };
 use crate::error::ensure;
 use crate::orders::{self, Event, Order, Status};
@@ -31,6 +31,9 @@ pub enum CorrectionKind {
     Shipment {
         #[n(0)]
         id: u32,
+        /// The shipment as it was. Since state version 7.
+        #[n(1)]
+        former: Option<Shipment>,
     },
     #[n(1)]
     Undone {
@@ -83,14 +86,16 @@ pub(super) fn correct_shipment(tx: &mut Tx, entry: &Entry, command: CorrectShipm
     ensure(is_well_formed(tx, &parcel)?, Rejection::BadField)?;
     let NewParcel { carrier, number, link, .. } = parcel;
     let corrected = Shipment { carrier, number, link, ..shipments[at].clone() };
-    if shipments.remove(at) == corrected {
+    let former = shipments.remove(at);
+    if former == corrected {
         return Ok(Reply::Corrected);
     }
     ensure(order.status == Status::Confirmed, Rejection::WrongStatus { status: order.status })?;
     let is_same = |other: &Shipment| other.carrier == corrected.carrier && other.number == corrected.number;
     let differs_by_units = corrected.number.is_none() && corrected.lines.is_some();
     ensure(differs_by_units || !shipments.iter().any(is_same), Rejection::DuplicateShipment)?;
-    record(tx, entry, order.id, earlier, CorrectionKind::Shipment { id: shipment_id })?;
+    let former = tx.has(Feature::Parcels).then_some(former);
+    record(tx, entry, order.id, earlier, CorrectionKind::Shipment { id: shipment_id, former })?;
     // No rejections from here on.
     shipments.insert(at, corrected);
     table::put_shipments(tx, order.id, shipments);
@@ -112,14 +117,17 @@ pub(super) fn undo_shipment(tx: &mut Tx, entry: &Entry, command: UndoShipment) -
     }
     let at = position(&earlier, &shipments, shipment_id)?;
     let shipment = shipments.remove(at);
-    let lines = shipment.lines.clone();
     ensure(order.status == Status::Confirmed, Rejection::WrongStatus { status: order.status })?;
     ensure(order.units_left() > 0, Rejection::WrongStatus { status: Status::Refunded })?;
-    record(tx, entry, order_id, earlier, CorrectionKind::Undone { id: shipment_id, shipment })?;
+    record(tx, entry, order_id, earlier, CorrectionKind::Undone { id: shipment_id, shipment: shipment.clone() })?;
     // No rejections from here on.
+    closed_buyers::forget_recipient(tx, entry, &order)?;
     match shipments.get_mut(at).filter(|next| next.lines.as_ref().is_some_and(Vec::is_empty)) {
-        Some(next) => next.lines = lines,
-        None => order.remove_delivered(&lines.unwrap_or_default()),
+        Some(next) => {
+            next.lines = shipment.lines;
+            next.kept_lines = shipment.kept_lines;
+        }
+        None => order.remove_delivered(shipment.delivered_lines()),
     }
     if shipments.is_empty() {
         order.clear_delivered();

@@ -138,12 +138,23 @@ pub struct NewParcel {
     /// The number of shipments that the order had. Without a tracking number, this parcel is none of those.
     #[n(5)]
     pub after: Option<u32>,
+    /// Present if it comes from a list, which may be older than a swap or a correction. Since state version 7.
+    #[n(6)]
+    pub row: Option<LabelRow>,
+}
+
+/// What a row of a label file knows about its order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct LabelRow {
+    /// The number of corrections that the order had when the row was exported, if the row says so.
+    #[n(0)]
+    pub revision: Option<u32>,
 }
 
 impl NewParcel {
     /// A parcel without a link that has all that is still to be shipped.
     pub fn new(order_id: OrderId, carrier: impl Into<String>, number: Option<String>) -> Self {
-        NewParcel { order_id, carrier: carrier.into(), number, link: None, lines: None, after: None }
+        NewParcel { order_id, carrier: carrier.into(), number, link: None, lines: None, after: None, row: None }
     }
 }
 
@@ -270,6 +281,9 @@ pub enum ShipResult {
     /// A shipment with other units has the same carrier and number.
     #[n(7)]
     NumberTaken,
+    /// The row is older than a swap or a correction of its order. Since state version 7.
+    #[n(8)]
+    Outdated,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

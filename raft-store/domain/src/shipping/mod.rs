@@ -11,7 +11,9 @@
 //! which it ends. Addresses that are needed for longer are sealed again with a later key, and then every node destroys
 //! the old keys: [`first_key_day`].
 
+mod closed_buyers;
 mod corrections;
+mod label_rows;
 mod messages;
 mod pickup;
 mod retain;
@@ -24,8 +26,8 @@ mod types;
 
 pub use corrections::{CORRECTIONS_MAX, Correction, CorrectionKind, corrections, shipment_ids};
 pub use messages::{
-    AddressChange, Command, CorrectAddress, CorrectPickup, CorrectShipment, NewParcel, Rejection, Reply, Retain,
-    SetAddress, SetCollected, SetNoShow, SetPickup, Ship, ShipResult, UndoShipment,
+    AddressChange, Command, CorrectAddress, CorrectPickup, CorrectShipment, LabelRow, NewParcel, Rejection, Reply,
+    Retain, SetAddress, SetCollected, SetNoShow, SetPickup, Ship, ShipResult, UndoShipment,
 };
 pub(crate) use pickup::follow_slot_changes;
 pub use slot_room::full_slots;

@@ -3,7 +3,7 @@
 use super::corrections::own_order;
 use super::{
     CorrectPickup, Rejection, Reply, SEALED_MAX, SealedAddress, SetCollected, SetNoShow, SetPickup, StoredAddress,
-    slot_room, table,
+    closed_buyers, slot_room, table,
 };
 use crate::drops::{Drop, Slot, SlotChange, Stage};
 use crate::error::ensure;
@@ -168,6 +168,7 @@ pub(super) fn set_no_show(tx: &mut Tx, entry: &Entry, command: SetNoShow) -> Res
     let slot = uncollected_slot(&order)?;
     if order.no_show_at().is_some() != is_no_show {
         ensure(!is_no_show || slot.starts_at <= entry.now, Rejection::SlotNotBegun)?;
+        closed_buyers::forget_recipient(tx, entry, &order)?;
         orders::set_no_show(tx, entry, order, is_no_show);
         leave_removed_slot(tx, entry, order_id)?;
     }
@@ -185,6 +186,7 @@ pub(super) fn set_collected(tx: &mut Tx, entry: &Entry, command: SetCollected) -
     ensure(order.status == Status::Confirmed, Rejection::WrongStatus { status: order.status })?;
     if order.collected_at().is_some() != is_collected {
         ensure(order.units_left() > 0, Rejection::WrongStatus { status: Status::Refunded })?;
+        closed_buyers::forget_recipient(tx, entry, &order)?;
         if !is_collected {
             order.clear_delivered();
         } else if Feature::ShipmentLines.is_active(tx)? {

@@ -1,6 +1,9 @@
 use std::collections::BTreeMap;
 
-use super::{NewParcel, PARCELS_MAX, Rejection, Reply, SHIPMENTS_MAX, Ship, ShipResult, Shipment, TRACKING_MAX, table};
+use super::{
+    NewParcel, PARCELS_MAX, Rejection, Reply, SHIPMENTS_MAX, Ship, ShipResult, Shipment, TRACKING_MAX, corrections,
+    label_rows, table,
+};
 use crate::error::ensure;
 use crate::orders::{self, LINES_MAX, LineUnits, Order, Status};
 use crate::transaction::Tx;
@@ -42,6 +45,12 @@ fn record(tx: &mut Tx, entry: &Entry, creator: AccountId, mut parcel: NewParcel)
         parcel.after = None;
     }
     let mut shipments = table::shipments(tx, order.id)?;
+    if let Some(row) = parcel.row
+        && tx.has(Feature::Parcels)
+        && label_rows::is_outdated(&parcel, row, &order, &shipments, &corrections(tx, order.id)?)
+    {
+        return Ok(ShipResult::Outdated);
+    }
     if let Some(known) = find_known(&mut shipments, &order, &parcel) {
         if !has_same_lines(known, &parcel) {
             return Ok(ShipResult::NumberTaken);
@@ -59,7 +68,7 @@ fn record(tx: &mut Tx, entry: &Entry, creator: AccountId, mut parcel: NewParcel)
     let NewParcel { carrier, number, link, lines, .. } = parcel;
     let lines = has_lines.then(|| lines.unwrap_or_else(|| order.lines_to_deliver()));
     order.add_delivered(lines.as_deref().unwrap_or_default());
-    shipments.push(Shipment { carrier, number, link, sent_at: entry.now, lines });
+    shipments.push(Shipment { carrier, number, link, sent_at: entry.now, lines, kept_lines: None });
     table::put_shipments(tx, order.id, shipments);
     orders::mark_shipped(tx, entry, order);
     Ok(ShipResult::Recorded)

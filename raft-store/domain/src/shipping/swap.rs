@@ -4,7 +4,7 @@
 use minicbor::{Decode, Encode};
 
 use super::corrections::{self, own_order};
-use super::{CorrectionKind, Rejection, Reply, table};
+use super::{CorrectionKind, Rejection, Reply, closed_buyers, table};
 use crate::drops::{self, Drop, ItemSwap, Phase};
 use crate::error::ensure;
 use crate::orders::{self, Event, LINES_MAX, Line, LineSwap, LineUnits, Order, Status};
@@ -69,7 +69,7 @@ pub enum SwapRefusal {
         #[n(0)]
         available: u64,
     },
-    /// The new units would have to be shipped, but the address was deleted after its retention.
+    /// The new units would have to be shipped, but the address was deleted, or its buyer has closed their account.
     #[n(11)]
     AddressDeleted,
 }
@@ -115,6 +115,7 @@ pub(super) fn swap(tx: &mut Tx, entry: &Entry, command: Swap) -> Result<Reply, A
     }
     let available = shelf::provide_for_swap(tx, entry, &drop, new_item, units.into())?;
     require(available >= units.into(), SwapRefusal::SoldOut { available })?;
+    closed_buyers::forget_recipient(tx, entry, &order)?;
     let is_sent_again = returned_units > 0 && order.shipping.is_some();
     require(!is_sent_again || table::address(tx, &order)?.is_some(), SwapRefusal::AddressDeleted)?;
 
@@ -154,8 +155,8 @@ fn has_same_price(drop: &Drop, swap: &ItemSwap, line: &Line, joined: Option<Line
         && joined.is_none_or(|joined| joined.unit_price == line.unit_price)
 }
 
-/// Removes units that have come back from the shipments of an order, newest first, so that these keep adding up to its
-/// delivered units.
+/// Notes which shipments of an order the units have come back from, newest first, so that undoing one of them does not
+/// count those again.
 fn take_back(tx: &mut Tx, order: &Order, mut returned: [LineUnits; 2]) -> Result<(), FatalError> {
     let mut shipments = table::shipments(tx, order.id)?;
     if !order.counts_delivered_units() {
@@ -166,8 +167,11 @@ fn take_back(tx: &mut Tx, order: &Order, mut returned: [LineUnits; 2]) -> Result
             shipment.lines = Some(std::mem::take(&mut lines));
         }
     }
-    for lines in shipments.iter_mut().rev().filter_map(|shipment| shipment.lines.as_mut()) {
-        for line in lines.iter_mut() {
+
+    let keeps_history = tx.has(Feature::Parcels);
+    for shipment in shipments.iter_mut().rev() {
+        let mut lines = shipment.delivered_lines().to_vec();
+        for line in &mut lines {
             for left in returned.iter_mut().filter(|left| left.sku == line.sku) {
                 let taken = left.units.min(line.units);
                 line.units -= taken;
@@ -175,6 +179,15 @@ fn take_back(tx: &mut Tx, order: &Order, mut returned: [LineUnits; 2]) -> Result
             }
         }
         lines.retain(|line| line.units > 0);
+
+        if lines == shipment.delivered_lines() {
+            continue;
+        }
+        if keeps_history {
+            shipment.kept_lines = Some(lines);
+        } else {
+            shipment.lines = Some(lines);
+        }
     }
     table::put_shipments(tx, order.id, shipments);
     Ok(())

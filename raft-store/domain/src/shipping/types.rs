@@ -53,6 +53,17 @@ pub struct Shipment {
     /// 6; an earlier shipment stands for the whole order.
     #[n(4)]
     pub lines: Option<Vec<LineUnits>>,
+    /// Those of them that still count as delivered, once others have come back in a swap. Since state version 7; earlier
+    /// ones removed such units from `lines`.
+    #[n(5)]
+    pub kept_lines: Option<Vec<LineUnits>>,
+}
+
+impl Shipment {
+    /// Its part of the delivered units of its order.
+    pub(crate) fn delivered_lines(&self) -> &[LineUnits] {
+        self.kept_lines.as_deref().or(self.lines.as_deref()).unwrap_or_default()
+    }
 }
 
 /// The stored row once a key was destroyed.

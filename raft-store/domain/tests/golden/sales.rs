@@ -160,7 +160,7 @@ fn rows_of_sales_keep_their_keys_and_bytes() {
     let own = earnings::shop().0.into_iter().filter(|(key, _)| (keys::SALE..=keys::SALE_BACKFILL).contains(&key[0]));
     check_bytes("rows-of-sales.txt", own.map(|(key, value)| (hex(&key), value)).collect());
     let undone = CorrectionKind::Undone { id: 2, shipment: shipment() };
-    let kinds = [CorrectionKind::Shipment { id: 1 }, undone, CorrectionKind::Address];
+    let kinds = [CorrectionKind::Shipment { id: 1, former: None }, undone, CorrectionKind::Address];
     check("corrections.txt", vec![("corrections", Vec::from(kinds.map(|kind| Correction { at: NOW, kind })))]);
     let kind = CorrectionKind::Swap { sku: "m".into(), new_sku: "l".into(), units: 2 };
     check("swaps.txt", vec![("swap", Correction { at: NOW, kind })]);

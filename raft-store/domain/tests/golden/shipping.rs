@@ -49,7 +49,7 @@ pub fn rejections() -> Vec<domain::Rejection> {
 
 pub fn ship_results() -> Vec<ShipResult> {
     use ShipResult::*;
-    vec![Recorded, Known, NotFound, WrongStatus, NeedsNoParcel, TooMany, BadLines, NumberTaken]
+    vec![Recorded, Known, NotFound, WrongStatus, NeedsNoParcel, TooMany, BadLines, NumberTaken, Outdated]
 }
 
 fn country() -> Country {
@@ -82,7 +82,7 @@ pub fn stored_address() -> StoredAddress {
 
 pub fn shipment() -> Shipment {
     let (number, link) = (Some("00340434".into()), Some("https://example.com/00340434".into()));
-    Shipment { carrier: "DHL".into(), number, link, sent_at: NOW, lines: None }
+    Shipment { carrier: "DHL".into(), number, link, sent_at: NOW, lines: None, kept_lines: None }
 }
 
 /// Two shipments, one of them without optional fields.

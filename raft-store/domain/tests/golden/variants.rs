@@ -713,6 +713,7 @@ variants! { ship_results of shipping::ShipResult:
     shipping::ShipResult::TooMany => "too many",
     shipping::ShipResult::BadLines => "bad lines",
     shipping::ShipResult::NumberTaken => "number taken",
+    shipping::ShipResult::Outdated => "outdated",
 }
 
 variants! { sandbox_statuses of sandbox::Status:

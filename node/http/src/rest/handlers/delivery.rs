@@ -12,7 +12,7 @@ use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::orders::{self, LINES_MAX, Order, Status};
 use livedrop_domain::shipping::{self, NewParcel, Ship, ShipResult, TRACKING_MAX};
-use livedrop_domain::{AccountId, FatalError, OrderId, View, drops, payments};
+use livedrop_domain::{AccountId, FatalError, Feature, OrderId, View, drops, payments};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::lines::LineUnits;
@@ -168,8 +168,13 @@ pub async fn propose_parcels(
     state: &AppState,
     context: &Context,
     creator_id: AccountId,
-    parcels: Vec<NewParcel>,
+    mut parcels: Vec<NewParcel>,
 ) -> Result<(Vec<ShipResult>, u64), Problem> {
+    if !state.is_active(Feature::Parcels) {
+        for parcel in &mut parcels {
+            parcel.row = None;
+        }
+    }
     state.propose(&context.request_id, Ship { creator_id, parcels }).await
 }
 
@@ -179,6 +184,7 @@ pub fn refused_parcel(detail: &'static str, result: ShipResult) -> Text {
         ShipResult::NotFound => "order",
         ShipResult::WrongStatus => "status",
         ShipResult::NeedsNoParcel => "needless",
+        ShipResult::Outdated => "outdated",
         // Only parcels that name their lines get the last two, and these have errors of their own.
         ShipResult::TooMany
         | ShipResult::Recorded

@@ -6,7 +6,7 @@ use askama::Template;
 use axum::extract::Query;
 use http::StatusCode;
 use livedrop_proto::input::trim_invisible;
-use livedrop_proto::rest::delivery::{NewParcel, ShipParcels};
+use livedrop_proto::rest::models::{NewParcel, ShipParcels};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sales::Sale;
 
@@ -171,14 +171,17 @@ pub async fn submit(context: RequestContext, last_carrier: LastCarrier, form: Up
         let refused = Refused { summary: Some(t("shipping-changed").to_owned()), ..Refused::default() };
         return render(&context, StatusCode::CONFLICT, scope, selected, typed, refused).await;
     }
-    let parcel = |order: &OrderToShip| NewParcel {
-        order_id: order.id.clone(),
-        carrier: typed.carrier.clone(),
-        number: typed.number_in_parcel(&order.id, &order.same_parcel).map(str::to_owned),
-        link: None,
+    let parcel = |order: &OrderToShip| {
+        let number = typed.number_in_parcel(&order.id, &order.same_parcel);
+        NewParcel::builder()
+            .order_id(order.id.as_str())
+            .carrier(typed.carrier.as_str())
+            .maybe_number(number)
+            .revision(order.revision)
+            .build()
     };
     let parcels = selected.to_ship.iter().map(parcel).collect();
-    let done = match context.api().request(op::ShipOrders::new(ShipParcels { parcels })).send().await {
+    let done = match context.api().request(op::RecordShipments::new(ShipParcels::new(parcels))).send().await {
         Ok(done) => done,
         Err(error) => {
             let (status, errors) = FormErrors::of_refusal(error, &[])?;

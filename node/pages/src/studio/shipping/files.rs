@@ -5,7 +5,8 @@ use axum::extract::{Path, Query};
 use axum::response::Response;
 use http::StatusCode;
 use livedrop_proto::input::file::{Defaults, ListKind};
-use livedrop_proto::rest::delivery::{ParcelsShipped, ShipParcels};
+use livedrop_proto::rest::delivery::ParcelsShipped;
+use livedrop_proto::rest::models::ShipParcels;
 use livedrop_proto::rest::operations as op;
 
 use super::list::PATH;
@@ -100,7 +101,7 @@ pub async fn import(
         return Page::render(&page);
     }
     let (mut imported, mut locations, mut parcels) = (ParcelsShipped::default(), Vec::new(), Vec::new());
-    for entry in file.parcels() {
+    for entry in file.shipments() {
         match entry.result {
             Ok(Some(parcel)) => {
                 locations.push(entry.location);
@@ -111,7 +112,7 @@ pub async fn import(
         }
     }
     for (parcels, locations) in parcels.chunks(PARCELS_PER_REQUEST).zip(locations.chunks(PARCELS_PER_REQUEST)) {
-        let request = op::ShipOrders::new(ShipParcels { parcels: parcels.to_vec() });
+        let request = op::RecordShipments::new(ShipParcels::new(parcels.to_vec()));
         let done = match context.api().request(request).send().await {
             Ok(done) => done,
             Err(error) => return page.refuse(refusal(error, &[("parcels", "shipping-the-table")])?),

@@ -36,6 +36,7 @@ pub struct OrderToShip {
     pub withdrawn_lines: Vec<LineUnits>,
     /// The tracking numbers of its earlier parcels.
     pub used_numbers: Vec<String>,
+    pub revision: u32,
 }
 
 impl OrderToShip {
@@ -51,6 +52,7 @@ impl OrderToShip {
             ordered_at: sale.paid_at,
             withdrawn_lines: sale.withdrawn_lines.unwrap_or_default(),
             used_numbers: sale.shipments.into_iter().filter_map(|shipment| shipment.number).collect(),
+            revision: sale.revision,
         }
     }
 
@@ -66,6 +68,7 @@ impl OrderToShip {
             ordered_at: parcel.ordered_at,
             withdrawn_lines: Vec::new(),
             used_numbers: Vec::new(),
+            revision: parcel.revision.unwrap_or_default(),
         }
     }
 

@@ -47,12 +47,19 @@ impl ShipmentView {
     pub fn new(sale: &Sale, shipment: &SaleShipment) -> Self {
         let label = format!("{} {}", shipment.carrier, shipment.number.as_deref().unwrap_or_default());
         let contents = items(&sale.lines, sale.lines.iter().map(|line| units_in(&shipment.lines, line)));
+        let mut contents: Vec<String> = contents.iter().map(Item::label).collect();
+        // A swap may have removed the line of an item that was in this parcel.
+        for sent in shipment.lines.iter().filter(|sent| sale.lines.iter().all(|line| line.sku != sent.sku)) {
+            let name = sale.swaps.iter().find(|swap| swap.sku == sent.sku).map_or(&sent.sku, |swap| &swap.name);
+            contents.push(format!("{} × {name}", sent.units));
+        }
+
         ShipmentView {
             label: label.trim_end().to_owned(),
             link: shipment.link.clone(),
             sent_at: shipment.sent_at.clone(),
             edit_url: format!("{}/shipments/{}", order_url(&sale.id), shipment.id),
-            contents: contents.iter().map(Item::label).collect::<Vec<_>>().join(", "),
+            contents: contents.join(", "),
         }
     }
 }

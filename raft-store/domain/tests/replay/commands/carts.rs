@@ -123,6 +123,11 @@ pub fn cart_commands() -> BoxedStrategy<Command> {
             let parcel = shipping::NewParcel { lines, after, ..shipping::NewParcel::new(PAID, "DHL", None) };
             shipping::Ship { creator_id, parcels: vec![parcel] }.into()
         }),
+        2 => (creator(), option::of(0..2_u32)).prop_map(|(creator_id, revision)| {
+            let row = Some(shipping::LabelRow { revision });
+            let parcel = shipping::NewParcel { row, ..shipping::NewParcel::new(PAID, "DHL", None) };
+            shipping::Ship { creator_id, parcels: vec![parcel] }.into()
+        }),
         4 => refund.prop_map(|(order_id, creator_id, lines, shipping, restock)| {
             let (items, creator_id) = (RefundItems { units: None, shipping, amount: None, shipping_share: None }, Some(creator_id));
             ItemizedRefund { order_id, creator_id, items, restock, expected_refundable: None, lines: Some(lines), expected_amount: None }.into()

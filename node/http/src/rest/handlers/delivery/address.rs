@@ -117,7 +117,7 @@ async fn propose_address(
 }
 
 /// The first order of the buyer's oldest parcel to the same address that this one can join.
-async fn parcel_to_join(
+pub async fn parcel_to_join(
     state: &AppState,
     (order_id, buyer_id): (OrderId, AccountId),
     country: Country,

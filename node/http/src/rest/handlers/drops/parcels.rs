@@ -6,7 +6,7 @@ use livedrop_domain::drops::Drop;
 use livedrop_domain::orders::{self, Order, Position};
 use livedrop_domain::payments::{self, Rehearsals};
 use livedrop_domain::sales::{Dispatch, Hold};
-use livedrop_domain::shipping::{NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
+use livedrop_domain::shipping::{self, LabelRow, NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
 use livedrop_domain::{AccountId, DropId, FatalError, View, drops};
 use livedrop_proto::input::InputError;
 use livedrop_proto::input::file::{EntryLocation, PARCEL_COLUMNS, shipment_row, shipments_csv};
@@ -95,6 +95,7 @@ pub struct OrderToSend {
     address: Option<StoredAddress>,
     /// Whether a withdrawal notice is for units that were not refunded yet.
     is_withdrawn: bool,
+    revision: u32,
 }
 
 impl OrderToSend {
@@ -105,7 +106,8 @@ impl OrderToSend {
                 payments::unrefunded_withdrawal(&order, payment.as_ref()).is_none_or(|open| !open.is_empty());
             let lines = drops.named_lines(view, &order)?;
             let address = disclosure::recipient(view, &order)?;
-            Ok(OrderToSend { order, lines, address, is_withdrawn })
+            let revision = shipping::corrections(view, order.id)?.len() as u32;
+            Ok(OrderToSend { order, lines, address, is_withdrawn, revision })
         };
         orders.into_iter().map(read).collect()
     }
@@ -166,7 +168,7 @@ pub async fn has_parcels_to_send(state: &AppState, drop: &Drop) -> Result<bool, 
 /// Decrypts the addresses. Not done while the state is read, because a key may be on other nodes.
 async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec<models::Parcel>, Problem> {
     let mut parcels = Vec::with_capacity(orders.len());
-    for OrderToSend { order, lines, address, is_withdrawn } in orders {
+    for OrderToSend { order, lines, address, is_withdrawn, revision } in orders {
         let address = decrypt_with_phone(state, order.id, address).await?;
         parcels.push(
             models::Parcel::builder()
@@ -179,6 +181,7 @@ async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec
                 .maybe_address(address.as_ref().map(models::ShippingAddress::postal))
                 .maybe_note(address.as_ref().and_then(|address| address.note.clone()))
                 .maybe_phone(address.and_then(|address| address.phone))
+                .maybe_revision((revision > 0).then_some(revision))
                 .sku(order.sku)
                 .build(),
         );
@@ -298,11 +301,11 @@ impl SentParcels {
         let find = |typed: &str| own_order(state, creator_id, typed);
         if body::is_csv(headers) {
             let file = body::parse_table(headers, &context.body, PARCEL_COLUMNS)?;
-            file.parcels().try_for_each(|row| read.add(row.location, row.result, find))?;
+            file.shipments().try_for_each(|row| read.add(row.location, row.result, find))?;
             read.summary.encoding = file.guessed_encoding().map(str::to_owned);
             return Ok(read);
         }
-        let api::ShipParcels { parcels } = body::parse(headers, &context.body)?;
+        let models::ShipParcels { parcels, .. } = body::parse(headers, &context.body)?;
         if parcels.len() > LIST_MAX {
             return Err(Problem::field("/parcels", list_of(LIST_MAX)));
         }
@@ -316,7 +319,7 @@ impl SentParcels {
     fn add(
         &mut self,
         place: EntryLocation,
-        row: Result<Option<api::NewParcel>, InputError>,
+        row: Result<Option<models::NewParcel>, InputError>,
         find: impl Fn(&str) -> Result<Option<String>, Problem>,
     ) -> Result<(), Problem> {
         match row {
@@ -327,8 +330,9 @@ impl SentParcels {
                     self.invalid.add(place, Some(order_id), || text("detail-parcel-reference").to_string());
                     return Ok(());
                 };
-                match checked_parcel(api::NewParcel { order_id: found, ..parcel }) {
-                    Ok(parcel) => self.valid.push((parcel, (place, order_id))),
+                let row = Some(LabelRow { revision: parcel.revision });
+                match checked_parcel(api::NewParcel { order_id: found, ..api::NewParcel::from(parcel) }) {
+                    Ok(parcel) => self.valid.push((NewParcel { row, ..parcel }, (place, order_id))),
                     Err(why) => self.invalid.add(place, Some(order_id), || why.summary()),
                 }
             }

@@ -235,6 +235,7 @@ impl Rows {
             .shipments(shipment_shapes(&order, self.shipments))
             .swaps(self.swaps)
             .maybe_metadata(order.metadata.as_ref().map(|metadata| metadata.0.clone()))
+            .revision(self.corrections.len() as u32)
             .corrections_left(CORRECTIONS_MAX.saturating_sub(self.corrections.len()) as u32)
             .timeline(timeline)
             .build()
@@ -262,7 +263,7 @@ impl Rows {
         }
         for Correction { at, kind } in &self.corrections {
             match kind {
-                CorrectionKind::Shipment { id } => {
+                CorrectionKind::Shipment { id, .. } => {
                     let shipment = self.shipments.iter().find(|(other, _)| other == id).map(|(_, shipment)| shipment);
                     add(*at, Kind::ShipmentCorrected, None, None, shipment);
                 }

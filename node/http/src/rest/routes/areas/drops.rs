@@ -96,7 +96,7 @@ pub fn register(routes: &mut Registry) {
         .cors_any_origin()
         .rejects(&[&NOT_FOUND]);
     routes
-        .add::<op::ShipParcels, _>(drops::parcels::ship)
+        .add::<op::RecordDropShipments, _>(drops::parcels::ship)
         .scope(Right::Fulfil)
         .body_limit(BodyLimit::Table)
         .accepts_csv()

@@ -260,7 +260,7 @@ pub fn register(routes: &mut Registry) {
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "all units were refunded, or the order has too many corrections.");
     routes
-        .add::<op::ShipOrders, _>(drops::parcels::ship_any)
+        .add::<op::RecordShipments, _>(drops::parcels::ship_any)
         .scope(Right::Fulfil)
         .body_limit(BodyLimit::Table)
         .accepts_csv()
