@@ -185,6 +185,7 @@ mod tests {
             placed_line: None,
             unpaid: None,
             added_tax_rate: None,
+            stored_bill: None,
             metadata: None,
         }
     }

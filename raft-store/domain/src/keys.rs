@@ -123,6 +123,8 @@ pub const ADDRESS_BY_DAY: u8 = 0x49;
 pub const SHIPMENTS: u8 = 0x4a;
 /// `first order` → a parcel that was joined, moved or partly refunded.
 pub const PARCEL: u8 = 0xbe;
+/// `order`: its lines, place and bill before its first move or swap.
+pub const ORDER_AS_PAID: u8 = 0xbf;
 /// The first day whose address keys still exist: one row.
 pub const FIRST_ADDRESS_KEY_DAY: u8 = 0x4b;
 /// `drop, account` → the digest of the code that the account has given.

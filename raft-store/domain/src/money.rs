@@ -41,6 +41,32 @@ impl Money {
     }
 }
 
+/// `amount * part / whole`, rounded half up. A `part` above `whole` counts as all of it, and a `whole` of 0 gives 0.
+pub(crate) fn rounded_share(amount: u64, part: u64, whole: u64) -> u64 {
+    let doubled = 2 * u128::from(amount) * u128::from(part.min(whole));
+    (doubled + u128::from(whole)).checked_div(2 * u128::from(whole)).unwrap_or(0) as u64
+}
+
+/// Divides `total` in proportion to `weights`. The parts with the largest remainders are rounded up, earlier ones first, so
+/// that they add up exactly. All parts are 0 if all weights are.
+pub(crate) fn apportion(total: u64, weights: &[u64]) -> Vec<u64> {
+    let whole: u128 = weights.iter().copied().map(u128::from).sum();
+    if whole == 0 {
+        return vec![0; weights.len()];
+    }
+
+    let scaled = |index: usize| u128::from(total) * u128::from(weights[index]);
+    let mut parts: Vec<u64> = (0..weights.len()).map(|index| (scaled(index) / whole) as u64).collect();
+    let missing = total - parts.iter().sum::<u64>();
+
+    let mut by_remainder: Vec<usize> = (0..weights.len()).collect();
+    by_remainder.sort_by_key(|index| std::cmp::Reverse(scaled(*index) % whole));
+    for index in by_remainder.into_iter().take(missing as usize) {
+        parts[index] += 1;
+    }
+    parts
+}
+
 /// Stripe moves only multiples of this many minor units.
 pub fn amount_step(currency: Currency) -> u64 {
     match currency.as_str() {

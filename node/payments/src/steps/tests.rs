@@ -139,6 +139,9 @@ fn payment_with_refund(attempt: u32) -> Payment {
         shipping: None,
         undeliverable: None,
         given_up_for: None,
+        rates: None,
+        overpaid: None,
+        units_cost: None,
         lines: None,
     };
     Payment { refunds: vec![refund], ..payment(Stage::Charged) }

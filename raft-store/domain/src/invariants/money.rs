@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::Violation;
-use crate::orders::{DropStats, Line, Order, Status};
+use crate::orders::{Bill, DropStats, Line, Order, RateSum, Status};
 use crate::payments::{Payment, Stage};
 use crate::{DropId, OrderId, View, orders, payments};
 
@@ -61,6 +61,9 @@ pub(super) fn check(view: &dyn View, orders: &[Order], payments: &BTreeMap<Order
         if order.lines().any(|line| line.restocked_units > line.refunded_units || line.refunded_units > line.quantity) {
             return violation("no more units are refunded than ordered, and no more restocked than refunded");
         }
+        if order.stored_bill.as_ref().is_some_and(|bill| !is_bill_of(bill, order)) {
+            return violation("its bill has its lines");
+        }
         let Some(payment) = payment else { continue };
         if payment.refunds.iter().filter_map(|refund| refund.units).sum::<u32>() != order.units() - order.units_left() {
             return violation("its refunds are of as many units as the order counts");
@@ -78,6 +81,9 @@ pub(super) fn check(view: &dyn View, orders: &[Order], payments: &BTreeMap<Order
         }
         if payment.refund_requested() > payment.charged() {
             return violation("the refunds do not exceed the charge");
+        }
+        if order.stored_bill.as_ref().is_some_and(|bill| !are_refunds_within(bill, payment)) {
+            return violation("its refunds and what they leave add up to the net and the tax of its bill");
         }
         let is_all_requested = payment.refund_requested() == payment.charged() && !payment.refunds.is_empty();
         let has_ended = matches!(order.status, Status::Refunding | Status::Refunded);
@@ -119,6 +125,25 @@ pub(super) fn check(view: &dyn View, orders: &[Order], payments: &BTreeMap<Order
         return Err(Violation::OpenPayments { marked: owed.iter().map(|payment| payment.order_id).collect() });
     }
     check_stats(view, orders, payments)
+}
+
+fn is_bill_of(bill: &Bill, order: &Order) -> bool {
+    bill.lines.iter().map(|line| line.charge.amount).eq(order.lines().map(|line| line.amount().amount))
+}
+
+fn are_refunds_within(bill: &Bill, payment: &Payment) -> bool {
+    let mut parts = payments::kept_rates(bill, &payment.refunds);
+    for refund in &payment.refunds {
+        let rates = payments::refund_rates(bill, payment, refund);
+        if rates.iter().map(RateSum::gross).sum::<u64>() != refund.amount {
+            return false;
+        }
+        parts.extend(rates);
+    }
+
+    let gross: u64 = parts.iter().map(RateSum::gross).sum();
+    let tax: u64 = parts.iter().map(|part| part.tax).sum();
+    gross == bill.total() && tax == bill.tax()
 }
 
 /// Whether an order with this status may have this payment, or none.
@@ -223,6 +248,9 @@ mod tests {
             shipping: None,
             undeliverable: None,
             given_up_for: None,
+            rates: None,
+            overpaid: None,
+            units_cost: None,
             lines: None,
         };
         assert!(matches!(check_with_payment(|payment| payment.refunds.push(refund)), Err(Violation::Payment { .. })));

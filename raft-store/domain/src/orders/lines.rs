@@ -34,6 +34,11 @@ impl Line<'_> {
         self.unit_price.checked_mul(self.quantity).expect("a price and a quantity within their limits have a product")
     }
 
+    /// How many of its units are named in a list.
+    pub(crate) fn units_in(&self, lines: &[LineUnits]) -> u32 {
+        lines.iter().find(|named| named.sku == self.sku).map_or(0, |named| named.units)
+    }
+
     /// The units that were not refunded.
     pub fn units_left(&self) -> u32 {
         self.quantity - self.refunded_units

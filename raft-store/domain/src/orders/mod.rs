@@ -22,6 +22,10 @@
 
 mod access;
 mod admission;
+mod amounts;
+mod as_paid;
+mod bill;
+mod billing;
 mod bookings;
 mod conduct;
 mod id_filter;
@@ -34,13 +38,13 @@ mod movements;
 mod offers;
 mod parcel;
 mod postage;
+mod preview;
 mod rewind;
 mod set_line;
 mod stats;
 mod swap;
 mod sweep;
 mod table;
-mod tax;
 #[cfg(test)]
 pub(crate) mod testing;
 mod transitions;
@@ -50,6 +54,12 @@ mod unpaid;
 pub(crate) use access::ensure_access;
 pub use access::has_access;
 pub(crate) use admission::{Admitted, Request, RequestKind, admit};
+pub use as_paid::as_paid;
+pub(crate) use as_paid::keep_as_paid;
+pub(crate) use bill::Goods;
+pub use bill::{Bill, BillLine, BillTerms, Charge, RateSum};
+pub(crate) use billing::version_6::DropRates;
+pub(crate) use billing::with_final_bill;
 pub(crate) use bookings::{expected_booking, first_due_reminder, reminder_key, update_booking};
 pub use conduct::{DECLINES_PER_HOUR, had_recent_decline, wait_after_declines};
 pub(crate) use conduct::{excuse, forget, may_be_of_stranger, record_decline, record_hand_over, rewind_conduct};
@@ -66,7 +76,8 @@ pub use movements::{LatePurchase, Movement, MovementKind, late_purchase, movemen
 pub(crate) use offers::{WaitlistOffer, admit_offer, hold_offer};
 pub use parcel::{JOINED_MAX, Parcel, ParcelOrder, ParcelShare, joinable_orders, same_parcel, share as parcel_share};
 pub(crate) use parcel::{ensure_parcel_open, move_parcel, set_destination, set_postage_paid};
-pub(crate) use postage::Rates as PostageRates;
+pub use postage::PostageRates;
+pub use preview::{Delivery, Preview, preview};
 pub(crate) use rewind::rewind_holds;
 pub use stats::{DropStats, MinuteBucket, minute_buckets, stats};
 pub(crate) use swap::LineSwap;
@@ -222,8 +233,9 @@ fn reserve(
         unpaid,
         added_tax_rate: None,
         metadata,
+        stored_bill: None,
     };
-    order.update_tax(request.drop);
+    order.set_rate_of_hold(request.drop);
 
     table::insert(tx, entry, &order);
     tx.emit(Event::Reserved(summary(&order)));

@@ -9,7 +9,8 @@ mod version_6;
 
 pub use stored::{Parcel, ParcelOrder};
 
-use super::{LeaveParcel, Order, Rejection, Shipping, Status, postage, table};
+use super::billing::{self, Terms};
+use super::{LeaveParcel, Order, Rejection, Shipping, Status, table};
 use crate::drops::Drop;
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -39,7 +40,7 @@ pub(crate) fn set_destination(
         order.shipping = Some(Box::new(Shipping { country: Some(country), region, ships_with, ..Shipping::default() }));
         super::bookings::leave_slot(tx, &order);
         order.pickup = None;
-        update_postage(tx, entry, &mut order)?;
+        billing::update(tx, &mut order, Terms::Current)?;
     } else {
         if let Some(shipping) = &mut order.shipping {
             shipping.region = region;
@@ -56,19 +57,7 @@ pub(super) fn update_postage(tx: &mut Tx, entry: &Entry, order: &mut Order) -> R
     if has_closed_parcel(tx, order)? {
         leave(tx, entry, order)?;
     }
-    reprice(tx, order)
-}
-
-fn reprice(tx: &mut Tx, order: &mut Order) -> Result<(), FatalError> {
-    let Some(drop) = drops::get_cached(tx, order.drop_id)? else { return Ok(()) };
-    let first = order.ships_with().map(|id| linked(tx, id)).transpose()?;
-    if let Some(postage) = postage::of(&drop, order, first.as_ref())
-        && let Some(shipping) = &mut order.shipping
-    {
-        shipping.postage = postage;
-    }
-    order.update_tax(&drop);
-    Ok(())
+    billing::update(tx, order, Terms::Kept)
 }
 
 /// Gives a reserved order the delivery that its changed lines need. A chosen slot suits any lines. The caller stores the

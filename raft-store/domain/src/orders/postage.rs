@@ -5,31 +5,30 @@
 //! | Item | In full | As a further unit |
 //! |---|---|---|
 //! | with the drop's rates | the destination's `postage` | its `additional_postage` |
-//! | with its own amount | that, plus what the destination costs more than the cheapest one | its own amount |
+//! | with its own amount | that, plus the destination's surcharge | its own amount |
 //! | without shipping | nothing | nothing |
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
-use super::Order;
+use minicbor::{Decode, Encode};
+
+use super::{Goods, ParcelShare};
 use crate::Location;
-use crate::drops::{Drop, ItemUnits};
+use crate::drops::{Drop, SaleTerms};
 
-/// The postage of a reserved order, in minor units; `None` without an address that the drop ships to. An order that joins
-/// the parcel of `first` pays what its units add, and never more than for a parcel of its own.
-pub(super) fn of(drop: &Drop, order: &Order, first: Option<&Order>) -> Option<u64> {
-    let rates = Rates::new(drop, order.location()?)?;
-    let alone = rates.parcel(&[order]);
-    let added = first.map(|first| rates.parcel(&[first, order]).saturating_sub(rates.parcel(&[first])));
-    Some(added.map_or(alone, |added| added.min(alone)))
-}
-
-/// The rates of a drop for one destination.
-pub(crate) struct Rates<'a> {
-    usual: UnitRate,
-    /// What the destination costs more than the cheapest one.
-    surcharge: u64,
-    own_amounts: BTreeMap<&'a str, u64>,
+/// The shipping rates of a drop for one destination, in minor units.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct PostageRates {
+    #[n(0)]
+    pub first_unit: u64,
+    #[n(1)]
+    pub further_unit: u64,
+    /// What an item with its own amount costs more there.
+    #[n(2)]
+    pub surcharge: u64,
+    /// The sum of prices from which shipping is free.
+    #[n(3)]
+    pub free_from: Option<u64>,
 }
 
 #[derive(Clone, Copy)]
@@ -38,41 +37,53 @@ struct UnitRate {
     further: u64,
 }
 
-impl<'a> Rates<'a> {
-    /// `None` unless the drop ships there.
-    pub fn new(drop: &'a Drop, location: Location) -> Option<Self> {
-        let terms = drop.terms.as_ref()?;
-        let destination = terms.destination(location)?;
-        let cheapest = terms.ships_to.iter().filter(|to| to.is_shipped()).map(|to| to.postage).min()?;
-        let own_amounts = drop.item_terms().iter().filter_map(|item| Some((item.sku.as_str(), item.postage?)));
-        Some(Rates {
-            usual: UnitRate {
-                in_full: destination.postage,
-                further: destination.additional_postage.unwrap_or_default(),
-            },
-            surcharge: destination.postage - cheapest,
-            own_amounts: own_amounts.collect(),
+impl PostageRates {
+    /// `None` unless there is a location to which these terms ship.
+    pub(super) fn of(terms: Option<&SaleTerms>, location: Option<Location>) -> Option<PostageRates> {
+        let terms = terms?;
+        let destination = terms.destination(location?)?;
+        Some(PostageRates {
+            first_unit: destination.postage,
+            further_unit: destination.additional_postage.unwrap_or_default(),
+            surcharge: terms.surcharge(destination),
+            free_from: destination.free_from,
         })
     }
 
-    fn of(&self, sku: &str) -> UnitRate {
-        self.own_amounts.get(sku).map_or(self.usual, |own| UnitRate { in_full: own + self.surcharge, further: *own })
-    }
+    /// The postage of a parcel with these goods.
+    pub(crate) fn of_parcel(&self, goods: &[Goods]) -> u64 {
+        if self.missing_for_free_shipping(goods) == Some(0) {
+            return 0;
+        }
 
-    fn parcel(&self, orders: &[&Order]) -> u64 {
-        let lines = orders.iter().flat_map(|order| order.lines());
-        self.for_units(
-            &lines.map(|line| ItemUnits { sku: line.sku, quantity: line.units_to_deliver() }).collect::<Vec<_>>(),
-        )
-    }
-
-    /// The postage of a parcel with these units.
-    pub fn for_units(&self, units: &[ItemUnits]) -> u64 {
-        let lines = || units.iter().filter(|line| line.quantity > 0);
-        let as_further: u64 = lines().map(|line| self.of(line.sku).further * u64::from(line.quantity)).sum();
+        let packed = || goods.iter().filter(|goods| goods.parcel_units > 0);
+        let as_further: u64 = packed().map(|goods| self.of_unit(goods).further * u64::from(goods.parcel_units)).sum();
         // Among equally dear units, the choice must not depend on the order of the lines.
-        let dearest = lines().map(|line| self.of(line.sku)).max_by_key(|rate| (rate.in_full, Reverse(rate.further)));
+        let dearest =
+            packed().map(|goods| self.of_unit(goods)).max_by_key(|rate| (rate.in_full, Reverse(rate.further)));
         dearest.map_or(0, |dearest| as_further - dearest.further + dearest.in_full)
+    }
+
+    /// What these goods add to a parcel, and never more than for a parcel of their own. Postage that the other orders have
+    /// paid too much is credited. What they have paid too little, as after a rise of the rates, is not asked for.
+    pub(crate) fn in_parcel(&self, goods: &[Goods], drop: &Drop, parcel: &ParcelShare) -> u64 {
+        let mut together: Vec<Goods> = parcel.others.iter().flat_map(|other| other.goods_left(drop)).collect();
+        let covered = self.of_parcel(&together).max(parcel.postage_paid);
+
+        together.extend_from_slice(goods);
+        self.of_parcel(&together).saturating_sub(covered).min(self.of_parcel(goods))
+    }
+
+    /// `None` if shipping is never free.
+    pub(super) fn missing_for_free_shipping(&self, goods: &[Goods]) -> Option<u64> {
+        Some(self.free_from?.saturating_sub(goods.iter().map(Goods::value).sum()))
+    }
+
+    fn of_unit(&self, goods: &Goods) -> UnitRate {
+        match goods.own_postage {
+            Some(own) => UnitRate { in_full: own + self.surcharge, further: own },
+            None => UnitRate { in_full: self.first_unit, further: self.further_unit },
+        }
     }
 }
 

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use super::{
     Event, LINES_MAX, Order, QUANTITY_MAX, Rejection, Request, RequestKind, SetLine, Status, StoredLine, admit,
-    conduct, item_on_sale, parcel, release_units, summary, table, unpaid,
+    billing, conduct, item_on_sale, parcel, release_units, summary, table, unpaid,
 };
 use crate::claims::{HoldChange, Mailbox};
 use crate::drops::{self, Drop, HeldUnits, Hold, ItemUnits, ReturnFrom};
@@ -60,7 +60,7 @@ fn store_line(
     }
     lines.retain(|line| line.quantity > 0);
     let had_item_without_shipping = order.has_item_without_shipping();
-    order.set_lines(lines);
+    billing::set_lines(tx, &mut order, lines)?;
     order.version = entry.index;
     if had_item_without_shipping || order.has_item_without_shipping() {
         parcel::fit_delivery(tx, entry, &mut order)?;

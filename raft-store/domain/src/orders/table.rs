@@ -49,11 +49,13 @@ pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalErro
         get(view, id)?.ok_or_else(|| FatalError::new("reading a placed order", format!("{id} does not exist")))?;
     let has_physical_items = order.has_physical_items();
     let is_delivered = order.shipping.is_some() || order.pickup.is_some();
+    let held_rate = rate_of_first_hold(&order);
     if let Some(placed) = order.placed_line.take() {
         order.set_lines(vec![*placed]);
     }
     // Since then the buyer may have chosen pickup instead of shipping, or removed all that needed either.
-    let needs_drop = order.pickup.is_some() || !has_physical_items || order.no_shipping.is_some();
+    let has_lost_rate = held_rate.is_none() && !is_delivered;
+    let needs_drop = has_lost_rate || order.pickup.is_some() || !has_physical_items || order.no_shipping.is_some();
     let drop = if needs_drop { crate::drops::get(view, order.drop_id)? } else { None };
     let is_pickup_only = drop.as_ref().is_some_and(|drop| drop.requires_pickup(order.no_shipping.is_some()));
     let ships = !is_pickup_only
@@ -61,8 +63,11 @@ pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalErro
         && (is_delivered || drop.as_ref().is_some_and(|drop| drop.ships()));
     if ships {
         order.added_tax_rate = None;
+    } else if let Some(rate) = held_rate {
+        order.added_tax_rate = if rate > 0 { Some(rate) } else { None };
     } else if let Some(drop) = &drop {
-        order.added_tax_rate = drop.added_tax_rate(None);
+        order.shipping = None;
+        order.set_rate_of_hold(drop);
     }
     Ok(Order {
         status: Status::Reserved,
@@ -79,8 +84,24 @@ pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalErro
         withdrawn_units: None,
         delivered_units: None,
         metadata: None,
+        stored_bill: None,
         ..order
     })
+}
+
+/// The rate that is added to the item with which an order was placed, if the order still shows it. The drop's rate may have
+/// been corrected since.
+fn rate_of_first_hold(order: &Order) -> Option<u32> {
+    if order.shipping.is_some() {
+        return None;
+    }
+    let Some(bill) = order.stored_bill.as_ref().filter(|bill| bill.terms.adds_tax) else {
+        return Some(order.added_tax_rate.unwrap_or(0));
+    };
+
+    let sku = order.as_first_held().sku;
+    let (_, billed) = order.lines().zip(&bill.lines).find(|(line, _)| line.sku == sku)?;
+    Some(billed.charge.rate)
 }
 
 /// At most `limit` orders of a buyer, newest first, older than `before`.

@@ -1,5 +1,6 @@
 //! Changes of orders, made by payments, parcels and ticks.
 
+use super::billing::{self, Terms};
 use super::{
     Event, LINES_MAX, LineUnits, Order, OrderSummary, Pickup, Status, bookings, conduct, parcel, stats, summary, table,
     unpaid,
@@ -20,7 +21,7 @@ pub(crate) fn set_slot(tx: &mut Tx, entry: &Entry, mut order: Order, slot: drops
     let pickup = Box::new(Pickup { slot: Some(slot), ..Pickup::default() });
     let mut order = Order { shipping: None, pickup: Some(pickup), version: entry.index, ..order };
     bookings::schedule_reminder(tx, entry, &order);
-    parcel::update_postage(tx, entry, &mut order)?;
+    billing::update(tx, &mut order, Terms::Current)?;
     table::put(tx, &order);
 
     if tx.has(Feature::PickupChanges) && order.status != Status::Reserved {

@@ -2,10 +2,10 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Metadata, StoredLine};
+use super::{Bill, Metadata, StoredLine};
 use crate::claims::Claims;
 use crate::drops::Slot;
-use crate::{AccountId, Country, DropId, Money, OrderId, ProductId, Region, Timestamp};
+use crate::{AccountId, Country, DropId, Location, Money, OrderId, ProductId, Region, Timestamp};
 
 /// The maximum number of units of an order, in all its lines.
 pub const QUANTITY_MAX: u32 = 1_000;
@@ -117,12 +117,16 @@ pub struct Order {
     #[n(24)]
     pub no_shipping: Option<bool>,
     /// The rate of the tax that is added to its units and its postage, in thousandths of a percent. Absent if prices include
-    /// the tax, if the rate is 0, and while the address is missing. Since state version 6.
+    /// the tax, if the rate is 0, and while the address is missing. Since state version 6. Beside a stored bill it is the
+    /// highest rate that was charged.
     #[n(25)]
     pub added_tax_rate: Option<u32>,
     /// Absent without any key. Since state version 6.
     #[n(26)]
     pub metadata: Option<Box<Metadata>>,
+    /// Read it through [`Order::bill`]. Since state version 7.
+    #[n(27)]
+    pub stored_bill: Option<Box<Bill>>,
 }
 
 /// The pickup of an order. The buyer's name is stored in place of an address.
@@ -168,10 +172,10 @@ impl Order {
         self.extended_to.unwrap_or(self.hold_expires_at)
     }
 
-    /// The total price: all units, postage and added tax.
-    pub fn amount(&self) -> Money {
-        let net = self.amount_before_tax();
-        Money { amount: self.with_added_tax(net.amount), ..net }
+    /// Where its parcel goes, once the buyer has given an address.
+    pub fn location(&self) -> Option<Location> {
+        let shipping = self.shipping.as_ref()?;
+        Some(Location { country: shipping.country?, region: shipping.region })
     }
 
     /// Whether it cannot be paid before the buyer gives an address.

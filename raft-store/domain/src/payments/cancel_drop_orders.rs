@@ -93,7 +93,7 @@ mod tests {
         let without_money = ItemizedRefund {
             order_id: order.id,
             creator_id: None,
-            items: RefundItems { units: Some(1), shipping: false, amount: Some(0), shipping_share: None },
+            items: RefundItems { units: Some(1), shipping: false, amount: Some(0), ..RefundItems::default() },
             restock: true,
             expected_refundable: None,
             lines: None,

@@ -1,6 +1,7 @@
 //! Disputes of charged payments: what the buyer's bank has decided about the money.
 
 use super::refund::{complete_refund, is_fully_refunded, next_refund, refundable};
+use super::refund_rates::record_rates;
 use super::types::BY_BANK;
 use super::{Dispute, Event, Payment, Refund, Rejection, Reply, ReportDispute, Stage, table};
 use crate::orders::Order;
@@ -54,7 +55,11 @@ fn record_lost(
     if returned == 0 {
         return Ok((order, payment));
     }
+
+    let known = payment.refunds.len();
     add_bank_refund(entry, &mut payment, returned);
+    record_rates(tx, &order, &mut payment, known)?;
+
     // A late charge was never counted as a sale.
     if payment.cancel_reason.is_none() {
         orders::record_refund(tx, &order, returned)?;

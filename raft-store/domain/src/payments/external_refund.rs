@@ -2,6 +2,7 @@
 
 use super::line_units::keeps_only_free_units;
 use super::refund::{next_refund, refundable, report_refund};
+use super::refund_rates::record_rates;
 use super::{Event, Payment, Refund, Rejection, Reply, ReportExternalRefunds, ReportRefund, Stage, table, version_5};
 use crate::error::ensure;
 use crate::orders::Order;
@@ -35,6 +36,7 @@ pub(super) fn report_external_refunds(
         let (number, attempt) = (refund.number, refund.attempt);
         let before = payment.clone();
         payment.refunds.push(refund);
+        record_rates(tx, &order, &mut payment, before.refunds.len())?;
         payment = table::put(tx, entry, payment, Some(&before));
         if ends_order(tx, &order, &payment) {
             order = orders::begin_refund(tx, entry, order);

@@ -1,6 +1,6 @@
 //! Which units the money of refunds was for. Amounts are in minor units.
 
-use super::line_units::{is_withdrawal_open, price, unrefunded_withdrawal};
+use super::line_units::{is_withdrawal_open, unrefunded_withdrawal};
 use super::refund::refundable;
 use super::{Payment, Refund, Stage, refundable_shipping, table};
 use crate::orders::{LineUnits, Order, Status};
@@ -8,23 +8,29 @@ use crate::transaction::Tx;
 use crate::{Entry, FatalError, Feature};
 
 impl Refund {
-    /// The part that is not shipping cost.
+    /// The part that returns an overpayment. A lost dispute can have reduced the amount since it was requested.
+    pub fn overpaid_part(&self) -> u64 {
+        self.overpaid.unwrap_or_default().min(self.amount)
+    }
+
+    /// The part that is neither shipping cost nor an overpayment.
     pub(super) fn units_part(&self) -> u64 {
-        self.amount - self.shipping_part()
+        self.amount.saturating_sub(self.shipping_part() + self.overpaid_part())
+    }
+
+    /// The units for which it was requested. There are none if it is of an amount, or of all that was left.
+    pub(super) fn named_units(&self, order: &Order) -> Vec<LineUnits> {
+        match (&self.lines, self.units) {
+            (Some(lines), _) => lines.clone(),
+            (None, Some(units)) => vec![LineUnits { sku: order.sku.clone(), units }],
+            (None, None) => Vec::new(),
+        }
     }
 
     /// What the buyer has paid for the units that it names.
-    fn cost(&self, order: &Order) -> u64 {
-        match &self.lines {
-            Some(lines) => cost_of(order, lines),
-            None => order.with_added_tax(order.unit_price.amount * u64::from(self.units.unwrap_or_default())),
-        }
+    pub(super) fn cost(&self, order: &Order) -> u64 {
+        self.units_cost.unwrap_or_else(|| order.cost_of(&self.named_units(order)))
     }
-}
-
-/// What the buyer has paid for these units.
-pub(super) fn cost_of(order: &Order, lines: &[LineUnits]) -> u64 {
-    order.with_added_tax(price(order, lines))
 }
 
 fn paid_back_for_units(payment: &Payment) -> u64 {
@@ -79,13 +85,13 @@ pub(super) fn already_refunded(order: &Order, payment: &Payment, lines: &[LineUn
         };
     }
     let Some(withdrawn) = unrefunded_withdrawal(order, Some(payment)) else {
-        return unused.min(cost_of(order, lines));
+        return unused.min(order.cost_of(lines));
     };
     let in_both = |named: &LineUnits| {
         let open = withdrawn.iter().find(|open| open.sku == named.sku)?;
         Some(LineUnits { sku: named.sku.clone(), units: named.units.min(open.units) })
     };
-    unused.min(cost_of(order, &lines.iter().filter_map(in_both).collect::<Vec<_>>()))
+    unused.min(order.cost_of(&lines.iter().filter_map(in_both).collect::<Vec<_>>()))
 }
 
 /// Whether money has gone back for withdrawn units that the order still has.
@@ -111,7 +117,7 @@ pub fn kept_by_line(order: &Order, payment: &Payment) -> Vec<u64> {
         return remaining;
     }
     let with_tax = paid_back.abs_diff(cost);
-    let difference = with_tax - order.tax_in(with_tax, 0);
+    let difference = with_tax - order.added_tax_in(with_tax);
     if paid_back > cost {
         return shares(remaining.iter().sum::<u64>().saturating_sub(difference), &remaining);
     }

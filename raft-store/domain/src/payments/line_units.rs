@@ -20,12 +20,6 @@ pub(crate) fn check_lines(order: &Order, lines: &[LineUnits]) -> Result<(), BadL
     Ok(())
 }
 
-/// The price of these units, in minor units.
-pub(super) fn price(order: &Order, lines: &[LineUnits]) -> u64 {
-    let price = |named: &LineUnits| Some(order.line(&named.sku)?.unit_price.amount * u64::from(named.units));
-    lines.iter().filter_map(price).sum()
-}
-
 impl Refund {
     /// The units of a line of its order for which it was requested. 0 if it is of an amount, or of all that was left.
     pub fn units_of(&self, order: &Order, sku: &str) -> u32 {
@@ -58,7 +52,7 @@ pub fn unrefunded_withdrawal(order: &Order, payment: Option<&Payment>) -> Option
 pub fn is_withdrawal_open(order: &Order, payment: &Payment) -> bool {
     order.status == Status::Confirmed
         && order.withdrawn_at.is_some()
-        && unrefunded_withdrawal(order, Some(payment)).is_none_or(|open| price(order, &open) > 0)
+        && unrefunded_withdrawal(order, Some(payment)).is_none_or(|open| order.price_of(&open) > 0)
 }
 
 /// Whether the buyer still waits for some units, and all that they have not withdrawn from cost nothing. The money was

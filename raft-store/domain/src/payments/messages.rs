@@ -254,6 +254,10 @@ pub struct RefundItems {
     /// Whether the units take with them what shipping costs less without them. Since state version 6.
     #[n(3)]
     pub shipping_share: Option<bool>,
+    /// A part of the shipping cost with its tax, in minor units, in place of `shipping` and `shipping_share`. Since state
+    /// version 7.
+    #[n(4)]
+    pub shipping_amount: Option<u64>,
 }
 
 /// Reports a result of the gateway for the current attempt of a refund.

@@ -77,6 +77,7 @@ pub(super) fn begin_payment(
     terms: PaymentTerms,
     settlement: Option<Box<Settlement>>,
 ) -> Result<(Order, Payment), FatalError> {
+    let order = orders::with_final_bill(tx, order)?;
     let before = match order.extended_to {
         Some(_) => table::get(tx, order.id)?,
         None => None,

@@ -1,15 +1,17 @@
 //! What a refund would be: the units that are given up, and the money that goes back.
 
-use super::line_amounts::{already_refunded, cost_of, has_kept_money};
+use super::line_amounts::{already_refunded, has_kept_money};
 use super::line_units::{check_lines, keeps_only_free_units};
 use super::refund::{refundable, units_as_lines};
 use super::{Dispute, Payment, REFUNDS_MAX, RefundItems, Rejection, version_5};
-use crate::drops::{self, Drop, ItemUnits};
-use crate::orders::{self, Line, LineUnits, Order, PostageRates, Status};
+use crate::money::rounded_share;
+use crate::orders::{Line, LineUnits, Order, Status};
 use crate::{FatalError, Feature, OrderId, View};
 
+mod parcel;
 #[cfg(test)]
 mod tests;
+mod version_6;
 
 /// What a refund would be. Amounts are in minor units, with added tax.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -35,11 +37,12 @@ pub struct RefundQuote {
 /// The part of an order's shipping cost that can still be refunded.
 pub fn refundable_shipping(order: &Order, payment: &Payment) -> u64 {
     let refunded = payment.refunds.iter().map(|refund| refund.shipping_part()).sum();
-    order.with_added_tax(postage_of(order)).saturating_sub(refunded).min(refundable(payment))
+    order.shipping_cost().saturating_sub(refunded).min(refundable(payment))
 }
 
-fn postage_of(order: &Order) -> u64 {
-    order.shipping.as_ref().map_or(0, |shipping| shipping.postage)
+/// The postage of a paid order for which no refund was requested, without added tax.
+pub fn kept_postage(order: &Order, payment: &Payment) -> u64 {
+    rounded_share(order.billed_postage(), refundable_shipping(order, payment), order.shipping_cost())
 }
 
 /// An order with all that the amounts of its refunds depend on.
@@ -47,33 +50,58 @@ fn postage_of(order: &Order) -> u64 {
 pub struct Refundable {
     pub order: Order,
     pub payment: Payment,
-    /// Whether [`Feature::GivenUpUnits`] is active.
-    gives_up_units: bool,
-    /// Present if the order is shipped, since only the shipping rates are needed.
-    drop: Option<Drop>,
-    /// The other orders that wait for the same parcel.
-    same_parcel: Vec<Order>,
+    rules: Rules,
+}
+
+/// The rules of the active state version, with what they need to know of the order's parcel.
+#[derive(Debug, Clone)]
+enum Rules {
+    Version5,
+    Version6(version_6::Parcel),
+    Current(parcel::Parcel),
+}
+
+/// What a request asks to refund.
+enum Request {
+    /// Units for what they have cost, with some shipping cost.
+    Units(Vec<LineUnits>, ShippingPart),
+    /// Units for an amount that the seller has chosen.
+    UnitsForAmount(Vec<LineUnits>, u64),
+    Amount(u64),
+    Shipping(ShippingPart),
+    Everything,
+}
+
+/// How much of the shipping cost a request names.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ShippingPart {
+    /// None, unless no parcel will be sent any more.
+    Unnamed,
+    /// What shipping costs less without the units.
+    ShareOfUnits,
+    Amount(u64),
+    All,
 }
 
 impl Refundable {
     pub fn read(view: &dyn View, order: Order, payment: Payment) -> Result<Self, FatalError> {
-        let gives_up_units = Feature::GivenUpUnits.is_active(view)?;
-        let needs_rates = order.awaits_parcel();
-        let mut drop = if needs_rates { drops::get(view, order.drop_id)? } else { None };
-        let mut same_parcel = if needs_rates { orders::same_parcel(view, &order)? } else { Vec::new() };
-        same_parcel.retain(needs_parcel);
-        // Orders of the main drop have joined at its rates, and may have items that its early access does not know.
-        if let Some(main_id) = drop.as_ref().and_then(|drop| drop.main_drop_id)
-            && same_parcel.iter().any(|other| other.drop_id == main_id)
-        {
-            drop = drops::get(view, main_id)?;
-        }
-        Ok(Refundable { order, payment, gives_up_units, drop, same_parcel })
+        let rules = if Feature::Bills.is_active(view)? {
+            Rules::Current(parcel::Parcel::read(view, &order)?)
+        } else if Feature::GivenUpUnits.is_active(view)? {
+            Rules::Version6(version_6::Parcel::read(view, &order)?)
+        } else {
+            Rules::Version5
+        };
+        Ok(Refundable { order, payment, rules })
     }
 
     /// Keeps no shipping cost for orders that are refunded together with this one.
     pub fn together_with(mut self, is_refunded: impl Fn(OrderId) -> bool) -> Self {
-        self.same_parcel.retain(|other| !is_refunded(other.id));
+        match &mut self.rules {
+            Rules::Version5 => {}
+            Rules::Version6(parcel) => parcel.others.retain(|other| !is_refunded(other.id)),
+            Rules::Current(parcel) => parcel.others.retain(|other| !is_refunded(other.id)),
+        }
         self
     }
 
@@ -84,49 +112,82 @@ impl Refundable {
     /// `BadAmount`, `TooManyRefunds`. After a lost dispute, only a refund with money is `Disputed`.
     pub fn quote(&self, items: RefundItems, lines: &[LineUnits]) -> Result<RefundQuote, Rejection> {
         let Refundable { order, payment, .. } = self;
-        if !self.gives_up_units {
+        if matches!(self.rules, Rules::Version5) {
             return version_5::quote(order, payment, items, lines);
         }
 
         require(order.status == Status::Confirmed, Rejection::WrongStatus { status: order.status })?;
         require(payment.dispute != Some(Dispute::Open), Rejection::Disputed)?;
-        let bad_units = Rejection::BadUnits { left: order.units_left() };
-        let has_shipping = items.shipping || items.shipping_share == Some(true);
-        require(items.units.is_none() || lines.is_empty(), bad_units.clone())?;
-        require(items.amount.is_none() || !has_shipping, bad_units)?;
-        check_lines(order, lines).map_err(Rejection::BadLine)?;
-        let lines = items.units.map_or_else(|| Ok(lines.to_vec()), |units| units_as_lines(order, units))?;
-        let left = refundable(payment);
-        let mut quote = match items.amount {
-            _ if !lines.is_empty() => self.of_units(items, lines),
-            Some(amount) if self.leaves_free_units(amount) => {
-                RefundQuote { amount, shipping: refundable_shipping(order, payment), ..RefundQuote::default() }
+
+        let mut quote = match self.parse(items, lines)? {
+            Request::Units(lines, shipping) => self.of_units(lines, shipping),
+            Request::UnitsForAmount(lines, amount) => {
+                RefundQuote { amount, units: total_units(&lines), lines, ..RefundQuote::default() }
             }
-            Some(amount) if amount == left => self.of_everything(),
-            Some(amount) => {
-                require(amount > 0, Rejection::BadAmount { left })?;
-                RefundQuote { amount, ..RefundQuote::default() }
+            Request::Amount(amount) => self.of_amount(amount)?,
+            Request::Shipping(part) => self.of_shipping(part)?,
+            Request::Everything if self.needed_shipping() > 0 => {
+                self.of_units(units_as_lines(order, order.units_left())?, ShippingPart::Unnamed)
             }
-            None if has_shipping => {
-                let shipping = if items.shipping { refundable_shipping(order, payment) } else { 0 };
-                require(shipping > 0, Rejection::NoShippingLeft)?;
-                RefundQuote { amount: shipping, shipping, ..RefundQuote::default() }
-            }
-            None if self.needed_shipping() > 0 => self.of_units(items, units_as_lines(order, order.units_left())?),
-            None => self.of_everything(),
+            Request::Everything => self.of_everything(),
         };
+
+        let left = refundable(payment);
         require(quote.amount == 0 || !payment.is_disputed(), Rejection::Disputed)?;
         require(quote.amount <= left, Rejection::BadAmount { left })?;
         require(payment.refunds.len() < REFUNDS_MAX, Rejection::TooManyRefunds)?;
+
         quote.refundable = left;
         quote.ends_order = quote.amount == left && quote.units == order.units_left();
         if quote.ends_order {
             quote.shipping = refundable_shipping(order, payment);
             quote.lines.clear();
         }
-        let given_up = |line: &Line| if quote.ends_order { line.units_left() } else { units_in(&quote.lines, line) };
+        let given_up = |line: &Line| if quote.ends_order { line.units_left() } else { line.units_in(&quote.lines) };
         quote.can_restock = quote.units > 0 && order.lines().all(|line| given_up(&line) <= line.undelivered_units());
         Ok(quote)
+    }
+
+    /// Rejects, in this order: `BadUnits` or `BadLine`, `LinesRequired`, and for a part of the shipping cost
+    /// `NoShippingLeft` and `BadAmount`.
+    fn parse(&self, items: RefundItems, lines: &[LineUnits]) -> Result<Request, Rejection> {
+        let Refundable { order, payment, rules } = self;
+        let bad_units = Rejection::BadUnits { left: order.units_left() };
+
+        let mut shipping = ShippingPart::Unnamed;
+        if items.shipping {
+            shipping = ShippingPart::All;
+        } else if items.shipping_share == Some(true) {
+            shipping = ShippingPart::ShareOfUnits;
+        }
+        // Older programs do not know the field.
+        if let (Some(amount), Rules::Current(_)) = (items.shipping_amount, rules) {
+            require(shipping == ShippingPart::Unnamed, bad_units.clone())?;
+            shipping = ShippingPart::Amount(amount);
+        }
+
+        require(items.units.is_none() || lines.is_empty(), bad_units.clone())?;
+        require(items.amount.is_none() || shipping == ShippingPart::Unnamed, bad_units)?;
+        check_lines(order, lines).map_err(Rejection::BadLine)?;
+        let lines = match items.units {
+            Some(units) => units_as_lines(order, units)?,
+            None => lines.to_vec(),
+        };
+
+        if let ShippingPart::Amount(amount) = shipping {
+            let left = refundable_shipping(order, payment);
+            require(left > 0, Rejection::NoShippingLeft)?;
+            require((1..=left).contains(&amount), Rejection::BadAmount { left })?;
+        }
+
+        let has_units = !lines.is_empty();
+        Ok(match (items.amount, has_units) {
+            (Some(amount), true) => Request::UnitsForAmount(lines, amount),
+            (Some(amount), false) => Request::Amount(amount),
+            (None, true) => Request::Units(lines, shipping),
+            (None, false) if shipping == ShippingPart::Unnamed => Request::Everything,
+            (None, false) => Request::Shipping(shipping),
+        })
     }
 
     /// The items of a refund that restocks. All the money then stands for everything, also for free units.
@@ -144,32 +205,59 @@ impl Refundable {
         RefundQuote { amount: refundable(&self.payment), units: self.order.units_left(), ..RefundQuote::default() }
     }
 
+    fn of_amount(&self, amount: u64) -> Result<RefundQuote, Rejection> {
+        let left = refundable(&self.payment);
+        if self.leaves_free_units(amount) {
+            let shipping = refundable_shipping(&self.order, &self.payment);
+            return Ok(RefundQuote { amount, shipping, ..RefundQuote::default() });
+        }
+        if amount == left {
+            return Ok(self.of_everything());
+        }
+
+        require(amount > 0, Rejection::BadAmount { left })?;
+        Ok(RefundQuote { amount, ..RefundQuote::default() })
+    }
+
+    fn of_shipping(&self, part: ShippingPart) -> Result<RefundQuote, Rejection> {
+        let shipping = match part {
+            ShippingPart::All => refundable_shipping(&self.order, &self.payment),
+            ShippingPart::Amount(amount) => amount,
+            ShippingPart::Unnamed | ShippingPart::ShareOfUnits => 0,
+        };
+        require(shipping > 0, Rejection::NoShippingLeft)?;
+        Ok(RefundQuote { amount: shipping, shipping, ..RefundQuote::default() })
+    }
+
     /// Units return their price, less what has gone back for them as an amount, and at most what is left beside the
     /// shipping cost. The last ones return all of that, so that rounding loses nothing.
-    fn of_units(&self, items: RefundItems, lines: Vec<LineUnits>) -> RefundQuote {
+    fn of_units(&self, lines: Vec<LineUnits>, part: ShippingPart) -> RefundQuote {
         let Refundable { order, payment, .. } = self;
-        let units = lines.iter().map(|named| named.units).sum();
-        if let Some(amount) = items.amount {
-            return RefundQuote { amount, units, lines, ..RefundQuote::default() };
-        }
+        let units = total_units(&lines);
         let shipping_left = refundable_shipping(order, payment);
         let left_for_units = refundable(payment) - shipping_left;
-        let cost = cost_of(order, &lines);
+        let cost = order.cost_of(&lines);
         let is_last = units == order.units_left();
         let for_units = if is_last && !has_kept_money(order, payment) {
             left_for_units
         } else {
             left_for_units.min(cost - already_refunded(order, payment, &lines))
         };
-        let unused_shipping = if is_last && !order.is_shipped() {
+
+        let unused_shipping = if !order.is_shipped() && (is_last || self.empties_parcel(&lines)) {
             shipping_left
-        } else if items.shipping_share == Some(true) {
+        } else if part == ShippingPart::ShareOfUnits {
             self.shipping_share(&lines).min(shipping_left)
         } else {
             0
         };
         let spare_shipping = shipping_left - self.needed_shipping();
-        let shipping = if items.shipping { shipping_left } else { unused_shipping.min(spare_shipping) };
+        let shipping = match part {
+            ShippingPart::All => shipping_left,
+            ShippingPart::Amount(amount) => amount,
+            ShippingPart::Unnamed | ShippingPart::ShareOfUnits => unused_shipping.min(spare_shipping),
+        };
+
         // Without a refund of a mere amount, a difference is the rounding of added tax.
         let has_amounts = payment.refunds.iter().any(|refund| refund.units.is_none() && refund.units_part() > 0);
         RefundQuote {
@@ -178,45 +266,32 @@ impl Refundable {
             lines,
             shipping,
             already_refunded: if has_amounts { cost.saturating_sub(for_units) } else { 0 },
-            kept_shipping: unused_shipping.saturating_sub(shipping),
+            kept_shipping: unused_shipping.saturating_sub(shipping.max(spare_shipping)),
             ..RefundQuote::default()
         }
     }
 
-    /// What shipping costs less without those of these units that were not shipped.
+    fn empties_parcel(&self, lines: &[LineUnits]) -> bool {
+        matches!(self.rules, Rules::Current(_)) && parcel::empties_parcel(&self.order, lines)
+    }
+
     fn shipping_share(&self, lines: &[LineUnits]) -> u64 {
-        let order = &self.order;
-        let Some(rates) = self.rates() else { return 0 };
-        let postage_without = |lines: &[LineUnits]| {
-            let own = order.lines().map(|line| {
-                let owed = line.units_to_deliver().saturating_sub(units_in(lines, &line));
-                ItemUnits { sku: line.sku, quantity: line.delivered_units + owed }
-            });
-            rates.for_units(&own.chain(self.same_parcel.iter().flat_map(units_to_deliver)).collect::<Vec<_>>())
-        };
-        order.with_added_tax(postage_without(&[]).saturating_sub(postage_without(lines)))
+        match &self.rules {
+            Rules::Version5 => 0,
+            Rules::Version6(parcel) => parcel.share_of(&self.order, lines),
+            Rules::Current(parcel) => parcel.share_of(&self.order, lines),
+        }
     }
 
-    /// The part of the refundable shipping cost that the other orders have saved by joining the parcel of this one. A
-    /// parcel that was sent has used it up.
+    /// The part of the refundable shipping cost that other orders in the parcel need.
     fn needed_shipping(&self) -> u64 {
-        let order = &self.order;
-        let has_paid_for_others = !self.same_parcel.is_empty() && order.ships_with().is_none() && !order.is_shipped();
-        let Some(rates) = self.rates().filter(|_| has_paid_for_others) else { return 0 };
-        let own = || units_to_deliver(order);
-        let others = || self.same_parcel.iter().flat_map(units_to_deliver);
-        let apart = rates.for_units(&own().collect::<Vec<_>>()) + rates.for_units(&others().collect::<Vec<_>>());
-        let together = rates.for_units(&own().chain(others()).collect::<Vec<_>>());
-        order.with_added_tax(apart.saturating_sub(together)).min(refundable_shipping(order, &self.payment))
+        let needed = match &self.rules {
+            Rules::Version5 => 0,
+            Rules::Version6(parcel) => parcel.needed_by_others(&self.order),
+            Rules::Current(parcel) => parcel.needed_by_others(&self.order),
+        };
+        needed.min(refundable_shipping(&self.order, &self.payment))
     }
-
-    fn rates(&self) -> Option<PostageRates<'_>> {
-        PostageRates::new(self.drop.as_ref()?, self.order.location()?)
-    }
-}
-
-fn units_to_deliver(order: &Order) -> impl Iterator<Item = ItemUnits<'_>> {
-    order.lines().map(|line| ItemUnits { sku: line.sku, quantity: line.units_to_deliver() })
 }
 
 /// Whether an order is paid or being paid, and its buyer still wants some of its units shipped.
@@ -225,8 +300,8 @@ fn needs_parcel(order: &Order) -> bool {
     order.status != Status::Reserved && order.awaits_parcel() && !is_wholly_withdrawn
 }
 
-fn units_in(lines: &[LineUnits], line: &Line) -> u32 {
-    lines.iter().find(|named| named.sku == line.sku).map_or(0, |named| named.units)
+fn total_units(lines: &[LineUnits]) -> u32 {
+    lines.iter().map(|named| named.units).sum()
 }
 
 pub(super) fn require(holds: bool, rejection: Rejection) -> Result<(), Rejection> {

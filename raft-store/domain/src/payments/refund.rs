@@ -1,5 +1,6 @@
 //! Refunds of charged payments.
 
+use super::refund_rates::record_rates;
 use super::{
     Event, Obstacle, Payment, REFUNDS_MAX, Refund, RefundItems, RefundOutcome, RefundQuote, Refundable, Rejection,
     Reply, ReportRefund, RequestRefund, history, stall, table, undeliverable, version_4, version_5,
@@ -108,7 +109,10 @@ fn begin_refund(
     let lines = Some(lines).filter(|lines| !lines.is_empty() && order.has_several_lines());
     let shipping = Some(shipping).filter(|shipping| *shipping > 0);
     let refund = Refund { restock, units, lines, shipping, done_at, ..next_refund(entry, &payment, amount) };
+    let known = payment.refunds.len();
     payment.refunds.push(refund);
+    record_rates(tx, &order, &mut payment, known)?;
+
     if ends_order && is_fully_refunded(&payment) {
         order = complete_refund(tx, entry, order, &payment)?;
     } else if ends_order {
@@ -138,6 +142,9 @@ pub(super) fn next_refund(entry: &Entry, payment: &Payment, amount: u64) -> Refu
         shipping: None,
         undeliverable: None,
         given_up_for: None,
+        rates: None,
+        overpaid: None,
+        units_cost: None,
         lines: None,
     }
 }

@@ -271,6 +271,16 @@ pub struct Refund {
     /// Why it is undeliverable, unless the card is the reason. Since state version 7.
     #[n(13)]
     pub given_up_for: Option<Obstacle>,
+    /// Its net amount and tax at each rate: read them through [`refund_rates`](super::refund_rates()). Since state version
+    /// 7, like the next two.
+    #[n(14)]
+    pub rates: Option<Vec<crate::orders::RateSum>>,
+    /// The part that returns an [overpayment](crate::orders::Bill::overpaid).
+    #[n(15)]
+    pub overpaid: Option<u64>,
+    /// What its units had cost, once their order has another bill.
+    #[n(16)]
+    pub units_cost: Option<u64>,
 }
 
 impl Refund {

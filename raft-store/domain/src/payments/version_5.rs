@@ -2,7 +2,7 @@
 //!
 //! Released logs are replayed with these rules, so they never change.
 
-use super::line_units::{check_lines, price};
+use super::line_units::check_lines;
 use super::quote::require;
 use super::refund::{refundable, request_refund, units_as_lines};
 use super::{
@@ -29,7 +29,7 @@ pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: RequestRefund) -> Resu
 
     let left = refundable(&payment);
     let lines = units_of_part(tx, &order, &command)?;
-    let amount = if lines.is_empty() { command.amount.unwrap_or(left) } else { price(&order, &lines) };
+    let amount = if lines.is_empty() { command.amount.unwrap_or(left) } else { order.price_of(&lines) };
     let is_free = payment.amount.amount == 0;
     ensure(amount <= left && (amount > 0 || is_free), Rejection::BadAmount { left })?;
 
@@ -57,7 +57,7 @@ fn units_of_part(tx: &Tx, order: &Order, command: &RequestRefund) -> Result<Vec<
     if units == left {
         return Ok(Vec::new());
     }
-    ensure(price(order, &lines) > 0, Rejection::BadUnits { left })?;
+    ensure(order.price_of(&lines) > 0, Rejection::BadUnits { left })?;
     Ok(lines)
 }
 
@@ -115,7 +115,7 @@ pub(super) fn quote(
             (left - shipping_left + shipping, units, shipping)
         }
         (units, RefundItems { shipping, .. }) => {
-            let price = price(order, &lines);
+            let price = order.price_of(&lines);
             require(price > 0, if items.units.is_some() { bad_units() } else { Rejection::FreeUnits })?;
             let shipping = if shipping { shipping_left } else { 0 };
             (price + shipping, units, shipping)

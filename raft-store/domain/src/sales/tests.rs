@@ -38,7 +38,8 @@ fn ship(machine: &mut Machine, order: u128) {
 }
 
 fn request(order: u128, units: Option<u32>, shipping: bool, amount: Option<u64>) -> ItemizedRefund {
-    let (order_id, items) = (OrderId::from_u128(order), RefundItems { units, shipping, amount, shipping_share: None });
+    let (order_id, items) =
+        (OrderId::from_u128(order), RefundItems { units, shipping, amount, ..RefundItems::default() });
     ItemizedRefund {
         order_id,
         creator_id: Some(CREATOR),

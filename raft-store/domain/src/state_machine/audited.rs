@@ -408,7 +408,11 @@ fn payment_event(
             let named = it.lines.iter().flatten().fold(0, |sum: u32, line| sum.saturating_add(line.units));
             let has_lines = named > 0 && Feature::Carts.is_active(view)?;
             let units = if has_lines { Some(named) } else { it.items.units };
+            let has_bills = Feature::Bills.is_active(view)?;
             let what = match it.items {
+                payments::RefundItems { shipping_amount: Some(amount), .. } if has_bills => {
+                    format!("units={} shipping={amount}", units.unwrap_or_default())
+                }
                 payments::RefundItems { amount: Some(amount), .. } if units.is_some() => {
                     format!("units={} amount={amount}", units.unwrap_or_default())
                 }

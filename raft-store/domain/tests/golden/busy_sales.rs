@@ -325,7 +325,7 @@ impl Sale {
         let refund = ItemizedRefund {
             order_id,
             creator_id: Some(CREATOR),
-            items: RefundItems { units: None, shipping: false, amount: None, shipping_share: None },
+            items: RefundItems { units: None, shipping: false, amount: None, ..RefundItems::default() },
             restock: true,
             expected_refundable: None,
             lines: Some(order.lines().map(|line| LineUnits { sku: line.sku.into(), units: 1 }).collect()),

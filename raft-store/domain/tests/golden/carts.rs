@@ -141,7 +141,8 @@ fn lines_keep_their_bytes() {
         "refunds-of-lines.txt",
         vec![("refund", Refund { lines: lines(), ..money::refunded_payment().refunds.remove(0) })],
     );
-    let (order_id, items) = (ORDER, RefundItems { units: None, shipping: true, amount: None, shipping_share: None });
+    let (order_id, items) =
+        (ORDER, RefundItems { units: None, shipping: true, amount: None, ..RefundItems::default() });
     let refund = ItemizedRefund {
         order_id,
         creator_id: None,

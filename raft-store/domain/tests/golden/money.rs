@@ -214,6 +214,9 @@ pub fn refunded_payment() -> Payment {
         shipping: None,
         undeliverable: None,
         given_up_for: None,
+        rates: None,
+        overpaid: None,
+        units_cost: None,
         lines: None,
     };
     let left = Refund {
@@ -230,6 +233,9 @@ pub fn refunded_payment() -> Payment {
         shipping: None,
         undeliverable: None,
         given_up_for: None,
+        rates: None,
+        overpaid: None,
+        units_cost: None,
         lines: None,
     };
     let (intent_id, refunds) = (Some("pi_1".into()), vec![first, left]);

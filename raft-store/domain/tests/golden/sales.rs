@@ -19,7 +19,7 @@ use livedrop_domain::state_machine::testing::{Machine, empty_edit};
 pub fn commands() -> Vec<Command> {
     let (creator_id, order_id, Shipment { carrier, number, link, .. }) = (CREATOR, ORDER, shipment());
     let (country, address) = ("CH".parse().expect("two letters"), stored_address().address);
-    let items = RefundItems { units: Some(2), shipping: true, amount: Some(3), shipping_share: None };
+    let items = RefundItems { units: Some(2), shipping: true, amount: Some(3), ..RefundItems::default() };
     vec![
         CorrectShipment {
             creator_id,
@@ -175,7 +175,13 @@ fn given_up_units_and_sales_by_item_keep_their_bytes() {
     let refund = ItemizedRefund {
         order_id: ORDER,
         creator_id: None,
-        items: RefundItems { units: Some(1), shipping: false, amount: None, shipping_share: Some(true) },
+        items: RefundItems {
+            units: Some(1),
+            shipping: false,
+            amount: None,
+            shipping_share: Some(true),
+            shipping_amount: None,
+        },
         restock: false,
         expected_refundable: None,
         lines: None,

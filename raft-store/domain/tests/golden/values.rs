@@ -749,6 +749,7 @@ pub fn order() -> Order {
         placed_line: None,
         unpaid: None,
         added_tax_rate: None,
+        stored_bill: None,
         metadata: None,
     }
 }

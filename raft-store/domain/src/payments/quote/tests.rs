@@ -1,5 +1,5 @@
 use super::*;
-use crate::drops::{Destination, NewTerms, Schedule};
+use crate::drops::{self, Destination, NewTerms, Schedule};
 use crate::orders::testing::{cart, charge, counts, fill, set, shop};
 use crate::payments::{
     ExternalRefund, ItemizedRefund, Outcome, Pay, PaymentTerms, RefundOutcome, Rehearsals, ReportDispute,

@@ -142,7 +142,7 @@ fn collected_order_is_not_restocked_until_that_is_undone() {
     let refund = || {
         let (creator_id, items) = (
             Some(drop(1).creator_id),
-            RefundItems { units: Some(1), shipping: false, amount: None, shipping_share: None },
+            RefundItems { units: Some(1), shipping: false, amount: None, ..RefundItems::default() },
         );
         ItemizedRefund {
             order_id,

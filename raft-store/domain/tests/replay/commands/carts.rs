@@ -129,7 +129,7 @@ pub fn cart_commands() -> BoxedStrategy<Command> {
             shipping::Ship { creator_id, parcels: vec![parcel] }.into()
         }),
         4 => refund.prop_map(|(order_id, creator_id, lines, shipping, restock)| {
-            let (items, creator_id) = (RefundItems { units: None, shipping, amount: None, shipping_share: None }, Some(creator_id));
+            let (items, creator_id) = (RefundItems { units: None, shipping, amount: None, ..RefundItems::default() }, Some(creator_id));
             ItemizedRefund { order_id, creator_id, items, restock, expected_refundable: None, lines: Some(lines), expected_amount: None }.into()
         }),
         1 => (notices::content(), lines()).prop_map(|(content, lines)| {
