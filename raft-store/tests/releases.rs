@@ -2,17 +2,21 @@
 //!
 //! `tests/releases/add` adds one for each release.
 
+mod journal;
 mod shelves;
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::common::{apply, directory, log_ends, options};
+use livedrop_domain::members::ActivateVersion;
+use livedrop_domain::scheduler::{self, Tick};
 use livedrop_domain::sellers::{Subject, Takedown};
+use livedrop_domain::state_machine::testing::Machine;
 use livedrop_domain::view::{Row, ScanOrder};
 use livedrop_domain::{
-    View, accounts, claims, codec, connect, creator_messages, draws, drops, https, invariants, keys, orders, payments,
-    state_version,
+    View, accounts, claims, codec, connect, creator_messages, draws, drops, event_log, https, invariants, keys, orders,
+    payments, state_version,
 };
 use livedrop_store::types::EntryPayload;
 use livedrop_store::{Identity, Store};
@@ -36,6 +40,33 @@ fn unpack(archive: &Path, into: &Path) {
 
 fn open(directory: &Path, whose: &Identity) -> Store {
     livedrop_store::open(directory, whose, options()).expect("a newer program reads what an older one wrote")
+}
+
+/// The state of a release in memory. Its clock stands still, so that no drop ends.
+fn copy_of(release: &Path) -> Machine {
+    let written = directory();
+    unpack(release, written.path());
+    let whose = livedrop_store::read_identity(written.path()).expect("it is readable").expect("it has an owner");
+    let store = open(written.path(), &whose);
+
+    let copied = store.reader.read(|view| {
+        let meta = event_log::meta(view).expect("no fault");
+        let mut machine = Machine { now: meta.clock, index: meta.index, ..Machine::default() };
+        for table in 1..u8::MAX {
+            machine.view.0.extend(rows(view, table));
+        }
+        machine
+    });
+    copied.expect("no fault")
+}
+
+/// Activates the latest state version, and runs the backfills.
+fn upgrade(machine: &mut Machine) {
+    machine.run_unchecked(ActivateVersion { version: state_version::LATEST }).expect("it is supported");
+    while scheduler::needs_backfill(&machine.view).expect("no fault") {
+        machine.run_unchecked(Tick::new(50).with_backfill()).expect("a tick is never rejected");
+    }
+    invariants::check(&machine.view).expect("every invariant holds");
 }
 
 #[tokio::test]

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use livedrop_domain::accounts::{self, Register, Role, VerifyEmail};
 use livedrop_domain::connect::{self, BeginOnboarding, Mode, RecordAccount, ReportStatus, SellerTerms, SetFee};
 use livedrop_domain::drops::{self, NewTerms, Schedule};
-use livedrop_domain::earnings::Books;
 use livedrop_domain::orders::{self, Status};
+use livedrop_domain::sales::monthly_books;
 use livedrop_domain::{AccountId, Command, DropId, FatalError, ProductId, View, payments};
 use livedrop_payments::gateway::IntentState;
 
@@ -159,7 +159,7 @@ fn check_books(view: &dyn View, ledger: &GatewayLedger) -> Result<(), Violation>
         *sums = [sums[0] + net, sums[1] + fee_kept as i64, sums[2] + seller.account.map_or(0, |_| net)];
     }
     for (creator, expected) in expected {
-        let totals = Books::of_creator(view, creator).map_err(unreadable)?.totals(0..u32::MAX);
+        let totals = monthly_books(view, creator).map_err(unreadable)?.totals(0..u32::MAX);
         let shown = totals
             .values()
             .fold([0; 3], |[net, fee, direct], it| [net + it.net(), fee + it.fee, direct + it.paid_directly]);

@@ -7,6 +7,7 @@ mod agreement;
 mod entry_clock;
 mod node_clock;
 mod ticker;
+mod zones;
 
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
@@ -16,6 +17,7 @@ pub(crate) use entry_clock::EntryClock;
 pub(crate) use node_clock::watch;
 pub use node_clock::{ClockSettings, NodeClock};
 pub use ticker::{RetentionLimits, RetentionSettings, run_ticker};
+pub use zones::zone_update;
 
 /// The time of the system clock.
 pub fn now() -> Timestamp {

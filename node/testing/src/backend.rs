@@ -161,12 +161,14 @@ impl FakeBackend {
             }
         }
 
-        // Likewise, a shop without drops has no shelves to count.
+        // Likewise, a shop without drops has no shelves to count, and nothing to enter in the journal.
         let has_drops = rows.range(vec![keys::DROP]..vec![keys::DROP + 1]).next().is_some();
-        if !Feature::Shelf.is_in(rules.into()) {
-            rows.retain(|key, _| key[0] != keys::SHELF_BACKFILL[0]);
-        } else if !has_drops {
-            rows.insert(keys::SHELF_BACKFILL.to_vec(), vec![0x82, 0xf6, 0xf5]);
+        for (feature, marker) in [(Feature::Shelf, keys::SHELF_BACKFILL), (Feature::Journal, keys::JOURNAL_BACKFILL)] {
+            if !feature.is_in(rules.into()) {
+                rows.retain(|key, _| key[0] != marker[0]);
+            } else if !has_drops {
+                rows.insert(marker.to_vec(), vec![0x82, 0xf6, 0xf5]);
+            }
         }
     }
 

@@ -122,6 +122,8 @@ pub enum Violation {
     CreatorIndex { key: Vec<u8>, what: &'static str },
     #[error("the row {key:02x?} of paid orders is missing or wrong")]
     Sales { key: Vec<u8> },
+    #[error("the journal is wrong: {what}")]
+    Journal { what: String },
     #[error("the shelf is wrong: {what}")]
     Shelf { what: String },
     #[error(transparent)]
@@ -151,6 +153,9 @@ pub fn check(view: &dyn View) -> Result<(), Violation> {
     early::check(view)?;
     moves::check(view)?;
     earnings::check(view)?;
+    if let Some(what) = crate::journal::check(view)? {
+        return Err(Violation::Journal { what });
+    }
     sales::check(view)?;
     sellers::check(view)?;
     if let Some((account, what)) = crate::handles::check(view)? {

@@ -260,6 +260,21 @@ pub const SANDBOX_ACCOUNT: u8 = 0xac;
 /// `creator` → its seller details.
 pub const SELLER_DETAILS: u8 = 0xbc;
 
+/// `creator, day (4 bytes), sequence` → a row of the journal.
+pub const JOURNAL_ROW: [u8; 2] = [0xbd, 0];
+/// `creator` → the last numbers and the time zone of its journal.
+pub const JOURNAL_HEAD: [u8; 2] = [0xbd, 1];
+/// `order` → the positions of its rows.
+pub const JOURNAL_ORDER: [u8; 2] = [0xbd, 2];
+/// `creator, first day of a month (4 bytes), currency, mode, place and rate (CBOR)` → the sums of net amounts and tax.
+pub const JOURNAL_TAX: [u8; 2] = [0xbd, 3];
+/// `name` → the offsets of a time zone.
+pub const JOURNAL_ZONE: [u8; 2] = [0xbd, 4];
+/// The progress of the journal's backfill.
+pub const JOURNAL_BACKFILL: [u8; 2] = [0xbd, 5];
+/// The time that the state had reached when it was set back.
+pub const JOURNAL_LATEST_TIME: [u8; 2] = [0xbd, 6];
+
 /// `drop, kind (1 byte), digest` → the units that a mailbox or a card holds or has bought.
 pub const CLAIM: u8 = 0xc0;
 /// `drop` → the key of its digests, and how far their retention has come.
@@ -384,7 +399,8 @@ pub const SALE_LIST: u8 = 0xe1;
 pub const SALE_CHANGE: u8 = 0xe2;
 /// `scope` → the lengths of its lists.
 pub const SALE_COUNTS: u8 = 0xe3;
-/// `scope, day (4 bytes), currency (3 bytes), mode (1 byte)` → the money of that day.
+/// `scope, day (4 bytes), currency (3 bytes), mode (1 byte)` → the money of that day. The scope `2, creator` has the
+/// money of each month, under its first day.
 pub const SALE_DAY: u8 = 0xe4;
 /// How far the orders from before state version 4 have these rows: one row.
 pub const SALE_BACKFILL: u8 = 0xe5;

@@ -36,6 +36,7 @@ mod idempotency;
 mod index_progress;
 pub mod invariants;
 mod iso_code;
+pub mod journal;
 pub mod keys;
 mod length;
 mod location;

@@ -64,9 +64,11 @@ impl<'b, C> Decode<'b, C> for Region {
 }
 
 /// A country, or a region of it. A country sorts before its regions.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Encode, Decode)]
 pub struct Location {
+    #[n(0)]
     pub country: Country,
+    #[n(1)]
     pub region: Option<Region>,
 }
 

@@ -5,8 +5,8 @@ use minicbor::{Decode, Encode};
 
 use crate::{
     AccountId, accounts, backups, cdn, connect, creator_messages, draws, drop_defaults, drops, earnings, follows,
-    handles, https, members, messaging, notifications, orders, payments, pictures, products, profiles, reports,
-    sandbox, scheduler, seller_details, sellers, shelf, shipping, waitlist, webhooks, withdrawals,
+    handles, https, journal, members, messaging, notifications, orders, payments, pictures, products, profiles,
+    reports, sandbox, scheduler, seller_details, sellers, shelf, shipping, waitlist, webhooks, withdrawals,
 };
 
 /// A request: a command with its context. Encoded once, by the node that took it.
@@ -174,6 +174,9 @@ pub enum Command {
     /// Since state version 6.
     #[n(72)]
     CreatorMessages(#[n(0)] creator_messages::Command),
+    /// Since state version 7.
+    #[n(74)]
+    Journal(#[n(0)] journal::Command),
 }
 
 /// The reply to a successful command.
@@ -250,6 +253,9 @@ pub enum Reply {
     /// Since state version 6.
     #[n(72)]
     CreatorMessages(#[n(0)] creator_messages::Reply),
+    /// Since state version 7.
+    #[n(74)]
+    Journal(#[n(0)] journal::Reply),
 }
 
 /// The reason why a command was rejected. It wrote nothing.
@@ -419,6 +425,7 @@ impl_from!(
     reports => Reports: Command Reply Rejection,
     withdrawals => Withdrawals: Command Reply Rejection,
     drop_defaults => DropDefaults: Command Reply Rejection,
+    journal => Journal: Command Reply,
     shelf => Shelf: Command Reply Rejection,
     backups => Backups: Command Reply Rejection,
     https => Https: Command Reply Rejection,

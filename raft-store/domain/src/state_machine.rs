@@ -118,6 +118,7 @@ fn apply_request(tx: &mut Tx, entry: &Entry, request: BorrowedRequest) -> Result
     }
 
     let result = execute(tx, entry, command, request_id, operator.as_ref())?;
+    sales::enter_in_journal(tx, entry)?;
     let outcome = Outcome { index: entry.index, replayed: false, result };
 
     // A request that came too early may be sent again with the same key.
@@ -250,6 +251,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Reports(command) => reports::apply(tx, entry, command)?.into(),
         Command::Withdrawals(command) => withdrawals::apply(tx, entry, command)?.into(),
         Command::Earnings(command) => earnings::apply(tx, entry, command)?.into(),
+        Command::Journal(command) => crate::journal::apply(tx, command).into(),
         Command::Draws(command) => draws::apply(tx, entry, command)?.into(),
         Command::Sellers(command) => sellers::apply(tx, entry, command)?.into(),
     };

@@ -427,6 +427,7 @@ pub(crate) fn activate(tx: &mut Tx, version: u32) -> Result<u32, FatalError> {
         tx.state_version = version;
     }
     crate::sales::skip_backfill_if_empty(tx, before, version)?;
+    crate::journal::skip_backfill_if_empty(tx)?;
     crate::shelf::skip_backfill_if_empty(tx)?;
     Ok(version.max(before))
 }

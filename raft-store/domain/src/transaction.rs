@@ -43,6 +43,10 @@ pub struct Tx<'a> {
     pub(crate) drops_to_count: Vec<DropId>,
     /// The sold units that these drops have got back. Their counts do not show that, since purchases may have evened it out.
     pub(crate) undone_sales: Vec<(DropId, drops::NewItem)>,
+    /// The orders that the journal looks at after the command.
+    pub(crate) orders_to_enter: Vec<OrderId>,
+    /// Those of them that the command has charged.
+    pub(crate) new_charges: Vec<OrderId>,
     /// The greatest order ids, to avoid lookups of new ones.
     pub(crate) newest_order_ids: orders::NewestOrderIds,
     /// The accounts that were disabled lately, once they were read.
@@ -104,6 +108,8 @@ impl<'a> Tx<'a> {
             reviews: Vec::new(),
             drops_to_count: Vec::new(),
             undone_sales: Vec::new(),
+            orders_to_enter: Vec::new(),
+            new_charges: Vec::new(),
             newest_order_ids,
             recently_disabled: None,
             savepoint: (start, 0),
@@ -242,6 +248,16 @@ impl<'a> Tx<'a> {
     /// Notes that a paid order, its payment, its address or its shipments have changed.
     pub(crate) fn sale_changed(&mut self, order: OrderId) {
         self.sale_changes.push(Changed::Order(order));
+        if self.has(Feature::Journal) {
+            self.orders_to_enter.push(order);
+        }
+    }
+
+    /// Notes that an order was charged just now, so that it gets a numbered receipt.
+    pub(crate) fn order_charged(&mut self, order: OrderId) {
+        if self.has(Feature::Journal) {
+            self.new_charges.push(order);
+        }
     }
 
     /// Notes that the name or the email address of an existing account has changed.
@@ -305,6 +321,8 @@ impl<'a> Tx<'a> {
         self.reviews.clear();
         self.drops_to_count.clear();
         self.undone_sales.clear();
+        self.orders_to_enter.clear();
+        self.new_charges.clear();
         self.writes.arena_mut().truncate(self.savepoint.0);
         self.events.truncate(self.savepoint.1);
         self.sale_changes.truncate(self.committed_sale_changes);

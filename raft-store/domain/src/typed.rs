@@ -129,6 +129,7 @@ impl Command {
             Command::Backups(command) => command.check_reply(reply),
             Command::Https(command) => command.check_reply(reply),
             Command::Draws(command) => command.check_reply(reply),
+            Command::Journal(command) => command.check_reply(reply),
             Command::Earnings(command) => command.check_reply(reply),
             Command::Sellers(command) => command.check_reply(reply),
         }

@@ -5,15 +5,10 @@
 use std::collections::BTreeMap;
 
 use expect_test::expect_file;
-use livedrop_domain::members::ActivateVersion;
-use livedrop_domain::scheduler::{self, Tick};
 use livedrop_domain::shelf::{self, Counts, Good};
-use livedrop_domain::state_machine::testing::Machine;
-use livedrop_domain::view::ScanOrder;
-use livedrop_domain::{Command, MemView, View, drops, event_log, invariants, keys, products, state_version};
+use livedrop_domain::{MemView, drops, keys, products};
 
-use super::{open, release_archives, unpack, values};
-use crate::common::directory;
+use super::{copy_of, release_archives, upgrade, values};
 
 #[tokio::test]
 async fn data_of_every_release_gets_the_right_shelves() {
@@ -22,30 +17,11 @@ async fn data_of_every_release_gets_the_right_shelves() {
 
     let mut text = String::new();
     for release in releases {
-        let written = directory();
-        unpack(&release, written.path());
-        let whose = livedrop_store::read_identity(written.path()).expect("it is readable").expect("it has an owner");
-        let store = open(written.path(), &whose);
-        let upgraded = store.reader.read(|view| upgrade(view)).expect("no fault");
-        text += &format!("# {}\n{}\n", release.display(), describe(&upgraded));
+        let mut machine = copy_of(&release);
+        upgrade(&mut machine);
+        text += &format!("# {}\n{}\n", release.display(), describe(&machine.view));
     }
     expect_file!["shelves.txt"].assert_eq(&text);
-}
-
-/// Activates the latest state version in a copy, and runs the backfills. The clock stands still, so that no drop ends.
-fn upgrade(view: &dyn View) -> MemView {
-    let meta = event_log::meta(view).expect("no fault");
-    let mut machine = Machine { now: meta.clock, index: meta.index, ..Machine::default() };
-    for table in 1..u8::MAX {
-        machine.view.0.extend(view.scan(&[table], &[table + 1], ScanOrder::Forward, usize::MAX).expect("no fault"));
-    }
-
-    machine.run_unchecked(ActivateVersion { version: state_version::LATEST }).expect("it is supported");
-    while scheduler::needs_backfill(&machine.view).expect("no fault") {
-        machine.run_unchecked(Command::Scheduler(Tick::new(50).with_backfill())).expect("a tick is never rejected");
-    }
-    invariants::check(&machine.view).expect("every invariant holds");
-    machine.view
 }
 
 /// One line for the goods that have the same items and counts.

@@ -11,7 +11,7 @@ use livedrop_domain::{Command, FatalError, Request, Timestamp, drops, event_log,
 use livedrop_store::{ReadView, Reader};
 use tokio_util::sync::CancellationToken;
 
-use super::interval;
+use super::{interval, zones};
 use crate::propose::Proposer;
 use crate::raft::{Consensus, run_leader_term};
 use crate::{retention, upgrade};
@@ -83,6 +83,7 @@ async fn propose_due_ticks(consensus: &Consensus, reader: &Reader, proposer: &Pr
     // No task becomes due after this entry before the next look-ahead.
     let mut quiet_since = None;
     let mut has_caught_up = false;
+    let mut has_zones = false;
     for poll in 0_u64.. {
         every.tick().await;
         let (applied, trims) = (reader.applied_index(), poll.is_multiple_of(TRIM_EVERY_POLLS));
@@ -113,12 +114,17 @@ async fn propose_due_ticks(consensus: &Consensus, reader: &Reader, proposer: &Pr
         let trimming = trims.then_some(limits);
         // A tick that used up its budget leaves work behind, which the next check finds immediately.
         while is_tick_due(reader, trimming, times_in(0)) {
+            if !has_zones {
+                has_zones = zones::prepare_journal(reader, proposer, clock.now()).await;
+            }
+
             let began = tokio::time::Instant::now();
             let leader = times_in(0).leader;
             let tick = Tick::with_event_log_retention(TICK_BUDGET, limits.event_log)
                 .with_audit_retention(limits.audit_ms)
                 .with_backfill()
                 .with_clock(leader);
+            let tick = Tick { lacks_zones: (!has_zones).then_some(true), ..tick };
             let request = Request::new(format!("clock-{}", leader.now.0), Command::Scheduler(tick));
             if proposer.propose(request).await.is_err() {
                 break;

@@ -201,6 +201,21 @@ fn dashboard_refunds_and_lost_disputes_return_no_fee() {
 }
 
 #[test]
+fn a_refund_that_is_paid_in_another_way_returns_no_fee() {
+    let mut machine = selling();
+    let (order, payment) = machine.paid(1, 1, 1);
+    refund(&mut machine, None);
+    let result = RefundOutcome::Failed { code: "lost_or_stolen_card".to_owned() };
+    machine.run(payments::ReportRefund { order_id: order.id, number: 1, attempt: 1, result }).unwrap();
+    let amount = payment.charged();
+    machine.run(payments::RecordOutsideRefund { order_id: order.id, creator_id: None, amount }).unwrap();
+
+    let books = crate::sales::monthly_books(&machine.view, creator()).unwrap();
+    let (_, _, totals) = books.by_day().next().unwrap();
+    assert_eq!((totals.refunds, totals.fee, totals.paid_directly), (4_999, 249, -249));
+}
+
+#[test]
 fn creators_are_reminded_of_refunds_every_three_days_at_most() {
     let mut machine = selling();
     for (later_ms, mails) in [(0, 1), (3 * 86_400_000 - 1, 1), (1, 2)] {

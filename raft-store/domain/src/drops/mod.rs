@@ -118,9 +118,9 @@ pub(crate) use slot_changes::SlotChange;
 pub use slot_changes::{booked_orders, is_fully_booked, is_slot_full};
 pub(crate) use swap::{ItemSwap, swap_items, units_for_swap};
 pub use table::{
-    Filter, get, ids_of_product, list, next_to_open, of_product, starting, stock, units_of, visit_encoded,
+    Filter, get, ids_of_product, list, list_after, next_to_open, of_product, starting, stock, units_of, visit_encoded,
 };
-pub(crate) use table::{all, due, ensure_product_index, list_after, was_in_drop};
+pub(crate) use table::{all, due, ensure_product_index, was_in_drop};
 pub use takedown::is_taken_down;
 pub(crate) use takedown::{
     Fence, any_fence, is_stopped, next_with_payments, save_payments_progress, set_fence, set_taken_down, stop_if_fenced,

@@ -318,7 +318,7 @@ pub(crate) fn was_in_drop(view: &dyn View, product: ProductId) -> Result<bool, F
 }
 
 /// At most `limit` drops with ids after `after`, lowest first.
-pub(crate) fn list_after(view: &dyn View, after: Option<DropId>, limit: usize) -> Result<Vec<Drop>, FatalError> {
+pub fn list_after(view: &dyn View, after: Option<DropId>, limit: usize) -> Result<Vec<Drop>, FatalError> {
     let from = match after {
         Some(id) => next_key(&drop_key(id)),
         None => vec![keys::DROP],

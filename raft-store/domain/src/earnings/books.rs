@@ -1,16 +1,11 @@
-//! The earnings of a creator, from the sums of each day or from all of the creator's orders.
+//! The earnings of a creator, from the sums of each day or month.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use super::totals::signed;
-use super::{DayFigures, Funds, PayoutSummary, Totals, figures_by_day};
-use crate::drops::{self, Drop, Filter};
-use crate::orders::{self, Order, Position};
-use crate::payments::{self, StripeModes};
-use crate::{AccountId, FatalError, View};
+use super::{DayFigures, Funds, PayoutSummary, Totals, signed};
 
-/// The earnings of a creator by UTC day. Its size does not depend on the number of orders.
+/// The earnings of a creator by day. Its size does not depend on the number of orders.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Books {
     days: BTreeMap<(u32, Funds), Totals>,
@@ -47,13 +42,6 @@ impl Balance {
 }
 
 impl Books {
-    /// Reads all orders of a creator at once. A server uses [`OrderScan`], since applying entries waits for a read.
-    pub fn of_creator(view: &dyn View, creator: AccountId) -> Result<Books, FatalError> {
-        let mut scan = OrderScan::new(creator);
-        while scan.read_more(view, 1_000)? {}
-        Ok(scan.books)
-    }
-
     /// The totals of a range of days. Funds without a movement in it are left out.
     pub fn totals(&self, days: Range<u32>) -> BTreeMap<Funds, Totals> {
         let mut sums: BTreeMap<Funds, Totals> = BTreeMap::new();
@@ -95,64 +83,5 @@ impl Books {
             add(&mut balance.open_disputes, figures.open_disputes);
             add(&mut balance.at_risk, figures.at_risk);
         }
-    }
-
-    fn add_order(
-        &mut self,
-        view: &dyn View,
-        modes: &StripeModes,
-        drop: &Drop,
-        order: &Order,
-    ) -> Result<(), FatalError> {
-        let payment = if order.status.is_paid() { payments::get(view, order.id)? } else { None };
-        let Some(payment) = payment else { return Ok(()) };
-        let funds = Funds { currency: payment.amount.currency, livemode: modes.is_live(&payment) };
-        for (day, figures) in figures_by_day(drop, order, &payment, &payments::history(view, order.id)?) {
-            self.add(day, funds, modes.is_assumed(&payment), &figures);
-        }
-        Ok(())
-    }
-}
-
-/// Reads the orders of a creator in steps, each of which may see a newer state. An order is read together with its
-/// payment, once.
-#[derive(Debug)]
-pub struct OrderScan {
-    creator: AccountId,
-    /// The drop that was read last, with the position of its last order unless it is finished.
-    progress: Option<(Drop, Option<Position>)>,
-    pub books: Books,
-}
-
-impl OrderScan {
-    pub fn new(creator: AccountId) -> Self {
-        OrderScan { creator, progress: None, books: Books::default() }
-    }
-
-    /// Adds at most `limit` orders and drops to the books. Returns whether there may be more.
-    pub fn read_more(&mut self, view: &dyn View, mut limit: usize) -> Result<bool, FatalError> {
-        let modes = StripeModes::read(view)?;
-        while limit > 0 {
-            match &mut self.progress {
-                Some((drop, position @ Some(_))) => {
-                    let found = orders::of_drop(view, drop.id, *position, limit)?;
-                    for (_, order) in &found {
-                        self.books.add_order(view, &modes, drop, order)?;
-                    }
-                    *position = found.last().filter(|_| found.len() == limit).map(|(last, _)| *last);
-                    limit -= found.len();
-                }
-                finished => {
-                    let filter = Filter { creator: Some(self.creator), ..Filter::default() };
-                    let before = finished.as_ref().map(|(drop, _)| drop.id);
-                    let Some(drop) = drops::list(view, filter, before, 1)?.pop() else { return Ok(false) };
-                    // A giveaway can have a million orders, and none of them matters here.
-                    let has_revenue = orders::stats(view, drop.id)?.revenue > 0;
-                    *finished = Some((drop, has_revenue.then_some((u64::MAX, u32::MAX))));
-                    limit -= 1;
-                }
-            }
-        }
-        Ok(true)
     }
 }

@@ -17,6 +17,24 @@ fn shop() -> Machine {
     machine
 }
 
+impl Books {
+    /// Works the books out from all orders, by UTC days, without the journal or any stored sum.
+    pub(crate) fn of_creator(view: &dyn crate::View, creator: AccountId) -> Result<Books, crate::FatalError> {
+        let modes = payments::StripeModes::read(view)?;
+        let mut books = Books::default();
+        for (payment, order) in payments::list(view, None, usize::MAX)? {
+            let Some(drop) = drops::get(view, order.drop_id)?.filter(|drop| drop.creator_id == creator) else {
+                continue;
+            };
+            let funds = Funds { currency: payment.amount.currency, livemode: modes.is_live(&payment) };
+            for (day, figures) in figures_by_day(&drop, &order, &payment, &payments::history(view, order.id)?) {
+                books.add(day, funds, modes.is_assumed(&payment), &figures);
+            }
+        }
+        Ok(books)
+    }
+}
+
 fn books(machine: &Machine) -> Books {
     let summed = Books::of_creator(&machine.view, CREATOR).expect("in-memory reads do not fail");
     let stored = crate::sales::books(&machine.view, crate::sales::Scope::Creator(CREATOR), 0..u32::MAX);
@@ -183,21 +201,29 @@ fn test_money_stays_apart_after_the_shop_goes_live() {
     let books = books(&machine);
     let totals = books.totals(0..1);
     assert_eq!((totals[&TEST_EUROS].orders, totals[&EUROS], books.orders_of_assumed_mode), (3, SALE, 1));
+
+    let receipt = |order| crate::journal::of_order(&machine.view, OrderId::from_u128(order)).unwrap()[0].document;
+    let receipts = [1, 2, 3, 4].map(|order| receipt(order).expect("it is a sale").to_string());
+    assert_eq!(receipts, ["TEST-R-1", "R-1", "TEST-R-2", "R-2"], "money of an unknown mode may be real");
 }
 
 #[test]
-fn steps_of_any_size_give_the_same_books() {
+fn months_and_days_give_the_same_books() {
     let mut machine = shop();
     machine.run(crate::sample_shop::drop(2)).expect("a drop without orders");
     for order in 1..=4 {
+        machine.now = machine.now.after_ms(10 * DAY_MS);
         machine.paid_parcel(order, 1, 1);
     }
-    for limit in 1..8 {
-        let mut scan = OrderScan::new(CREATOR);
-        while scan.read_more(&machine.view, limit).expect("in-memory reads do not fail") {}
-        assert_eq!(scan.books.totals(0..1)[&TEST_EUROS].orders, 4, "{limit}");
-        assert_eq!(scan.books, books(&machine), "{limit}");
+    request_refund(&mut machine, 1, Some(1_000));
+
+    let months = crate::sales::monthly_books(&machine.view, CREATOR).expect("in-memory reads do not fail");
+    for (days, orders) in [(0..31, 3), (31..59, 1)] {
+        assert_eq!(months.totals(days.clone())[&TEST_EUROS].orders, orders);
+        assert_eq!(months.totals(days.clone()), books(&machine).totals(days));
     }
+    assert_eq!(months.balances(&PayoutSummary::default())[&TEST_EUROS], balance(&machine));
+
     let creators = |after| creators_with_drops(&machine.view, after, 10).expect("in-memory reads do not fail");
     assert_eq!((creators(None), creators(Some(CREATOR))), (vec![CREATOR], vec![]));
 }

@@ -31,6 +31,9 @@ pub(super) fn put(tx: &mut Tx, entry: &Entry, payment: Payment, before: Option<&
     super::direct::index(tx, &payment, before);
     if payment.stage == Stage::Charged {
         tx.sale_changed(payment.order_id);
+        if before.is_none_or(|before| before.stage != Stage::Charged) {
+            tx.order_charged(payment.order_id);
+        }
     }
     match (before.is_some_and(Payment::needs_gateway), payment.needs_gateway()) {
         (false, true) => tx.put_empty(open_key(payment.order_id)),

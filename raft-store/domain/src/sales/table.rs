@@ -7,7 +7,7 @@ use crate::earnings::{Books, DayFigures, Funds};
 use crate::keys::{self, key};
 use crate::payments::StripeModes;
 use crate::view::{Row, ScanOrder};
-use crate::{AccountId, Currency, FatalError, OrderId, Timestamp, View, codec, transaction};
+use crate::{AccountId, Currency, FatalError, OrderId, Timestamp, View, codec, journal, transaction};
 
 /// The bytes at the end of an order's id that are its reference.
 const REFERENCE_BYTES: usize = 5;
@@ -48,6 +48,16 @@ pub(super) fn counts_key(scope: Scope) -> Vec<u8> {
 
 pub(super) fn day_key(scope: Scope, day: u32, currency: Currency, mode: Mode) -> Vec<u8> {
     scoped(keys::SALE_DAY, scope, &[&day.to_be_bytes()[..], currency.as_str().as_bytes(), &[mode as u8]].concat())
+}
+
+/// A creator's months are stored like the days of a third kind of scope.
+fn months_prefix(creator: AccountId) -> Vec<u8> {
+    key(keys::SALE_DAY, &[&[2], &creator.bytes()])
+}
+
+pub(super) fn month_key(sale: &Sale, day: u32) -> Vec<u8> {
+    let month = journal::first_of_month(day).to_be_bytes();
+    [&months_prefix(sale.creator_id)[..], &month, sale.currency.as_str().as_bytes(), &[sale.mode as u8]].concat()
 }
 
 /// The row of an order, if it was paid.
@@ -128,26 +138,35 @@ pub fn changes(
     view.scan(&from, &to, ScanOrder::Forward, limit)?.iter().map(|(row, _)| number_and_id(row, 17)).collect()
 }
 
-/// The earnings of a scope on these days, from a row for each day and currency. Balances need all days.
+/// The earnings of a scope on these days, from a row for each day and currency.
 pub fn books(view: &dyn View, scope: Scope, days: Range<u32>) -> Result<Books, FatalError> {
-    let mut books = Books::default();
     if days.is_empty() {
-        return Ok(books);
+        return Ok(Books::default());
     }
-    let modes = StripeModes::read(view)?;
+
     let [from, to] = [days.start, days.end].map(|day| scoped(keys::SALE_DAY, scope, &day.to_be_bytes()));
-    for (row, value) in view.scan(&from, &to, ScanOrder::Forward, usize::MAX)? {
+    read_books(view, &from, &to)
+}
+
+/// All earnings of a creator, for balances and the totals of whole months. Each month counts on its first day.
+pub fn monthly_books(view: &dyn View, creator: AccountId) -> Result<Books, FatalError> {
+    if !journal::is_complete(view)? {
+        return books(view, Scope::Creator(creator), 0..u32::MAX);
+    }
+
+    let prefix = months_prefix(creator);
+    read_books(view, &prefix, &keys::prefix_end(&prefix))
+}
+
+fn read_books(view: &dyn View, from: &[u8], to: &[u8]) -> Result<Books, FatalError> {
+    let modes = StripeModes::read(view)?;
+    let mut books = Books::default();
+    for (row, value) in view.scan(from, to, ScanOrder::Forward, usize::MAX)? {
         let (day, currency, mode) = parse_day_key(&row).ok_or_else(malformed_key)?;
         let figures: DayFigures = codec::decode(&value, "the sales of a day")?;
         books.add(day, Funds { currency, livemode: mode.is_live(&modes) }, mode == Mode::Assumed, &figures);
     }
     Ok(books)
-}
-
-impl Mode {
-    pub fn is_live(self, modes: &StripeModes) -> bool {
-        self == Mode::Live || (self == Mode::Assumed && modes.is_first_live())
-    }
 }
 
 fn parse_day_key(row: &[u8]) -> Option<(u32, Currency, Mode)> {

@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::earnings::DayFigures;
+use crate::earnings::{DayFigures, Mode};
 use crate::orders::{Order, Status};
 use crate::payments::Payment;
 use crate::{AccountId, Currency, DropId, OrderId, Timestamp};
@@ -71,19 +71,6 @@ impl Filter {
     }
 }
 
-/// Whether an order was paid with real money. The numbers are stored.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Encode, Decode)]
-#[cbor(index_only)]
-pub enum Mode {
-    #[n(0)]
-    Test = 0,
-    #[n(1)]
-    Live = 1,
-    /// Paid at Stripe before the shop recorded its mode. It counts under the first recorded one.
-    #[n(2)]
-    Assumed = 2,
-}
-
 /// Where a paid order is listed, and what it adds to the sums.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Sale {
@@ -117,6 +104,10 @@ pub struct Sale {
     /// Since state version 6.
     #[n(10)]
     pub items: Option<Vec<super::ItemSales>>,
+    /// Present once `days` are the sums of its rows in the journal, and count in the sums of months. Before that they are
+    /// UTC days. Since state version 7.
+    #[n(11)]
+    pub is_in_journal: Option<bool>,
 }
 
 impl Sale {

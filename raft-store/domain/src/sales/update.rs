@@ -6,12 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::customers::{Customer, CustomerKey};
 use super::{Counts, Filter, ItemSales, Mode, Sale, backfill, buyers, items, renamed, table};
 use crate::drops::{self, Drop};
-use crate::earnings::{self, DayFigures};
+use crate::earnings::{self, DayFigures, Proceeds, Totals};
 use crate::orders::{self, Order, Status};
-use crate::payments::{self, Gateway, Payment, StripeModes};
+use crate::payments::{self, Payment};
 use crate::transaction::{self, Tx};
 use crate::view::Row;
-use crate::{AccountId, DropId, Entry, FatalError, Feature, OrderId, View, backups, codec};
+use crate::{AccountId, DropId, Entry, FatalError, Feature, OrderId, View, backups, codec, journal};
 
 /// What a command has changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -27,6 +27,9 @@ pub(crate) enum Changed {
 /// Writes the rows of what the commands of an entry have changed, after the last of them. Reads nothing if they have
 /// changed no paid order.
 pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
+    // A tick also calls this between its tasks, and the sums need the rows of what it has changed until then.
+    super::enter_in_journal(tx, entry)?;
+
     let changes = tx.take_sale_changes();
     if changes.is_empty() || !Feature::SalesIndex.is_active(tx)? {
         return Ok(());
@@ -49,19 +52,20 @@ pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
         let Some((order, payment)) = paid_order(tx, id)? else { continue };
         let drop = drops::get_cached(tx, order.drop_id)?.ok_or_else(|| without_drop(id))?;
         let before = table::get(tx, id)?;
+        let derived = derive(tx, &drop, &order, &payment)?;
         let (mode, main_drop_id) = match &before {
             Some(before) => (before.mode, before.main_drop_id),
-            None => (mode_of(tx, &mut modes, &payment)?, drop.main_drop_id),
+            None if derived.is_in_journal.is_some() => (derived.mode, drop.main_drop_id),
+            None => (Mode::of(tx, &mut modes, &payment)?, drop.main_drop_id),
         };
         let items = counts_items.then(|| items::of_order(&order, &payment));
-        let sale =
-            Sale { changed_index: entry.index, mode, main_drop_id, items, ..derive(tx, &drop, &order, &payment)? };
+        let sale = Sale { changed_index: entry.index, mode, main_drop_id, items, ..derived };
         let old_keys = before.as_ref().map(|before| index_keys(id, before)).unwrap_or_default();
         let new_keys = index_keys(id, &sale);
         old_keys.difference(&new_keys).for_each(|key| tx.delete(key));
         new_keys.difference(&old_keys).for_each(|key| tx.put_empty(key));
         tx.put(table::sale_key(id), &sale);
-        if before.as_ref().is_none_or(|before| (before.lists, &before.days) != (sale.lists, &sale.days)) {
+        if before.as_ref().is_none_or(|before| !counts_alike(before, &sale)) {
             if let Some(before) = &before {
                 sums.add(Some(&*tx), before, -1)?;
             }
@@ -120,6 +124,18 @@ fn paid_order(view: &dyn View, id: OrderId) -> Result<Option<(Order, Payment)>, 
 fn derive(view: &dyn View, drop: &Drop, order: &Order, payment: &Payment) -> Result<Sale, FatalError> {
     let history = payments::history(view, order.id)?;
     let lists = Filter::ALL.into_iter().filter(|filter| filter.accepts(order, payment)).map(Filter::bit).sum();
+
+    let rows = if payment.charged() > 0 { journal::of_order(view, order.id)? } else { Vec::new() };
+    let days = if rows.is_empty() {
+        earnings::figures_by_day(drop, order, payment, &history)
+    } else {
+        let mut totals: BTreeMap<u32, Totals> = BTreeMap::new();
+        for row in &rows {
+            *totals.entry(row.day).or_default() += row.totals;
+        }
+        Proceeds::new(drop, order, payment).figures(totals)
+    };
+
     Ok(Sale {
         creator_id: drop.creator_id,
         drop_id: drop.id,
@@ -127,28 +143,18 @@ fn derive(view: &dyn View, drop: &Drop, order: &Order, payment: &Payment) -> Res
         changed_index: 0,
         lists,
         currency: payment.amount.currency,
-        mode: Mode::Test,
-        days: earnings::figures_by_day(drop, order, payment, &history),
+        mode: rows.first().map_or(Mode::Test, |row| row.mode),
+        days,
+        is_in_journal: (!rows.is_empty()).then_some(true),
         main_drop_id: None,
         items: None,
         pickup_at: order.slot().filter(|_| Filter::Confirmed.accepts(order, payment)).map(|slot| slot.starts_at),
     })
 }
 
-/// `modes` caches them for the entry.
-fn mode_of(view: &dyn View, modes: &mut Option<StripeModes>, payment: &Payment) -> Result<Mode, FatalError> {
-    if payment.gateway != Gateway::Stripe {
-        return Ok(Mode::Test);
-    }
-    let modes = match modes {
-        Some(modes) => modes,
-        None => modes.insert(StripeModes::read(view)?),
-    };
-    Ok(match (modes.is_assumed(payment), modes.is_live(payment)) {
-        (true, _) => Mode::Assumed,
-        (false, true) => Mode::Live,
-        (false, false) => Mode::Test,
-    })
+/// Whether both add the same to the lengths of lists and to earnings.
+fn counts_alike(one: &Sale, other: &Sale) -> bool {
+    one.lists == other.lists && one.days == other.days && one.is_in_journal == other.is_in_journal
 }
 
 /// The keys of an order in all lists and among the changes.
@@ -203,6 +209,12 @@ impl Sums {
             for (day, figures) in &sale.days {
                 let key = table::day_key(scope, *day, sale.currency, sale.mode);
                 cached(&mut self.days, stored, key)?.add(figures, sign);
+            }
+        }
+
+        if sale.is_in_journal.is_some() {
+            for (day, figures) in &sale.days {
+                cached(&mut self.days, stored, table::month_key(sale, *day))?.add(figures, sign);
             }
         }
         Ok(())

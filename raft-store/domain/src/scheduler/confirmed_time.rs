@@ -41,6 +41,7 @@ fn set_back(tx: &mut Tx, entry: &Entry, rewind: Rewind) -> Result<(), FatalError
     }
     orders::rewind_conduct(tx, rewind)?;
     payments::rewind_modes(tx, rewind)?;
+    crate::journal::rewind(tx, rewind)?;
     accounts::rewind(tx, entry, rewind)?;
     messaging::rewind(tx, rewind)?;
     crate::creator_messages::rewind(tx, rewind)?;

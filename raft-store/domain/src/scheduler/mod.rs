@@ -58,6 +58,10 @@ pub struct Tick {
     /// has stopped stamping entries with the time that the state has reached. Since state version 5.
     #[n(6)]
     pub follows_confirmation: Option<bool>,
+    /// Present while the leader has not stored the time zones of all drops, for which the journal's backfill waits. Since
+    /// state version 7.
+    #[n(7)]
+    pub lacks_zones: Option<bool>,
 }
 
 /// Audit records are trimmed when the oldest exceeds the retention by this much, to avoid a tick for each record.
@@ -74,6 +78,7 @@ impl Tick {
             backfill: None,
             clock: None,
             follows_confirmation: None,
+            lacks_zones: None,
         }
     }
 
@@ -190,6 +195,7 @@ pub fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
         || sales::needs_backfill(view)?
         || crate::handles::needs_backfill(view)?
         || crate::products::needs_backfill(view)?
+        || crate::journal::needs_backfill(view)?
         || crate::shelf::needs_backfill(view)?
         || creator_indexes::needs_backfill(view)?)
 }

@@ -44,7 +44,7 @@ const TASKS: [Task; 20] = [
     |sweep, _| sweep.claims(),
     |sweep, tick| sweep.audit(tick.audit_retention_ms),
     |sweep, tick| sweep.event_log(tick.event_log_retention()),
-    |sweep, tick| if tick.backfill == Some(true) { sweep.backfill() } else { Ok(()) },
+    |sweep, tick| if tick.backfill == Some(true) { sweep.backfill(tick) } else { Ok(()) },
 ];
 
 /// Does a bounded amount of due work. Each task first gets a share of the budget, so that none starves, and then the
@@ -457,7 +457,7 @@ impl Sweep<'_, '_> {
         Ok(())
     }
 
-    fn backfill(&mut self) -> Result<(), FatalError> {
+    fn backfill(&mut self, tick: &Tick) -> Result<(), FatalError> {
         let mut progress = self.progress.backfill.unwrap_or_default();
         while self.budget > 0 && !progress.is_done() {
             let processed;
@@ -487,6 +487,10 @@ impl Sweep<'_, '_> {
         }
         while self.budget > 0 && shelf::needs_backfill(self.tx)? {
             let done = shelf::backfill(self.tx, self.entry)?;
+            self.spend(done);
+        }
+        while self.budget > 0 && tick.lacks_zones.is_none() && crate::journal::needs_backfill(self.tx)? {
+            let done = crate::journal::backfill(self.tx, self.budget)?;
             self.spend(done);
         }
         Ok(())

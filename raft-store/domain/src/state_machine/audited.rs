@@ -43,6 +43,7 @@ pub(super) fn event_for(
         | Command::Handles(_)
         | Command::SellerDetails(_)
         | Command::DropDefaults(_)
+        | Command::Journal(_)
         | Command::Shelf(_)
         | Command::Draws(_) => None,
         Command::Https(https::Command::Renew(_)) => {

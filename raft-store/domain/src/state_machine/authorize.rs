@@ -110,6 +110,7 @@ fn actor(command: &Command) -> Option<AccountId> {
         | Command::Backups(_)
         | Command::Https(_)
         | Command::Earnings(_)
+        | Command::Journal(_)
         | Command::Connect(_)
         | Command::Pictures(_)
         | Command::Draws(_) => None,

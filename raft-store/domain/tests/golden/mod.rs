@@ -25,6 +25,7 @@ mod guests;
 mod handles;
 mod https;
 mod item_changes;
+mod journal;
 mod looks;
 mod members;
 mod messaging;
@@ -88,6 +89,7 @@ fn commands_keep_their_bytes() {
         emergencies::commands(),
         looks::commands(),
         shelf::commands(),
+        journal::commands(),
     ];
     let all = [values::commands(), modules.concat()].concat();
     check("commands.txt", variants::commands(all));
@@ -114,6 +116,7 @@ fn replies_keep_their_bytes() {
         notices::replies(),
         planning::replies(),
         shelf::replies(),
+        journal::replies(),
         sales::replies(),
         backups::replies(),
         clock::replies(),

@@ -14,7 +14,7 @@ use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::shipping::{shipment, stored_address};
 use crate::golden::values::{BUYER, CREATOR, NOW, ORDER};
 use crate::golden::{earnings, money};
-use livedrop_domain::state_machine::testing::{Machine, empty_edit};
+use livedrop_domain::state_machine::testing::{Machine, empty_edit, terms};
 
 pub fn commands() -> Vec<Command> {
     let (creator_id, order_id, Shipment { carrier, number, link, .. }) = (CREATOR, ORDER, shipment());
@@ -93,8 +93,7 @@ pub fn events() -> Vec<Event> {
 
 /// A shop with a corrected shipment, whose buyer was renamed and has more orders than one entry marks as changed.
 pub fn shop() -> MemView {
-    let mut machine = Machine::with_parcels(60);
-    machine.run(members::ActivateVersion { version: 4 }).expect("the version is supported");
+    let mut machine = parcels_of_version_6(60);
     let (account_id, creator_id) = (machine.buyer(1), AccountId::from_u128(1));
     machine.run(accounts::Register { account_id, ..sample_shop::account(7, Role::Buyer) }).expect("the id is free");
     let order_id = machine.paid_parcel(1, 1, 1).0.id;
@@ -107,6 +106,15 @@ pub fn shop() -> MemView {
     machine.run(CorrectShipment { creator_id, shipment_id: 1, parcel: parcel("UPS") }).expect("it exists");
     machine.run(accounts::Edit { account_id, display_name: Some("Kim".into()), language: None }).expect("it exists");
     machine.view
+}
+
+/// A shop that ships, and writes its rows as 0.5.0 did.
+fn parcels_of_version_6(stock: u64) -> Machine {
+    let mut machine = Machine::with_product();
+    machine.run(members::ActivateVersion { version: 6 }).expect("the version is supported");
+    let items = vec![drops::NewItem { sku: "default".into(), stock }];
+    machine.run(drops::Schedule { items, terms: Some(terms()), ..sample_shop::drop(1) }).expect("it is valid");
+    machine
 }
 
 /// A shop whose drop got a title, and has more orders than one entry marks as changed.
@@ -190,7 +198,7 @@ fn given_up_units_and_sales_by_item_keep_their_bytes() {
     check("refunds-of-shares.txt", vec![("refund", refund)]);
     let payment = payments::Payment { refunds_before_withdrawal: Some(1), ..money::refunded_payment() };
     check("payments-with-withdrawals.txt", vec![("payment", payment)]);
-    let mut machine = Machine::with_parcels(5);
+    let mut machine = parcels_of_version_6(5);
     machine.paid_parcel(1, 1, 2);
     let prefixes = [keys::SALE, keys::SALE_ITEM, keys::SALE_ITEM_BACKFILL];
     let own = machine.view.0.into_iter().filter(|(key, _)| prefixes.contains(&key[0]));

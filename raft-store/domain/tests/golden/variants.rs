@@ -3,8 +3,8 @@
 use livedrop_domain::accounts::Role;
 use livedrop_domain::{
     Command, Event, Rejection, Reply, accounts, cdn, connect, creator_messages, draws, drops, earnings, follows,
-    handles, https, members, messaging, notifications, orders, payments, pictures, products, profiles, reports,
-    sandbox, seller_details, sellers, shelf, shipping, waitlist, webhooks, withdrawals,
+    handles, https, journal, members, messaging, notifications, orders, payments, pictures, products, profiles,
+    reports, sandbox, seller_details, sellers, shelf, shipping, waitlist, webhooks, withdrawals,
 };
 
 macro_rules! variants {
@@ -183,6 +183,7 @@ variants! { commands of Command:
     Command::Messaging(messaging::Command::ReplaceSecret(_)) => "messaging::ReplaceSecret",
     Command::Profiles(profiles::Command::EditLook(_)) => "profiles::EditLook",
     Command::Shelf(shelf::Command::Adjust(_)) => "shelf::Adjust",
+    Command::Journal(journal::Command::SetZone(_)) => "journal::SetZone",
 }
 
 variants! { replies of Reply:
@@ -269,6 +270,7 @@ variants! { replies of Reply:
     Reply::Withdrawals(withdrawals::Reply::Revoked) => "withdrawals::Revoked",
     Reply::DropDefaults(livedrop_domain::drop_defaults::Reply::Set(_)) => "drop_defaults::Set",
     Reply::Shelf(shelf::Reply::Adjusted(_)) => "shelf::Adjusted",
+    Reply::Journal(journal::Reply::ZoneSet(_)) => "journal::ZoneSet",
     Reply::Shipping(shipping::Reply::Corrected) => "shipping::Corrected",
     Reply::Backups(livedrop_domain::backups::Reply::Recorded) => "backups::Recorded",
     Reply::Members(members::Reply::TimeConfirmed(_)) => "members::TimeConfirmed",

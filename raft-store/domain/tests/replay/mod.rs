@@ -6,6 +6,7 @@
 mod commands;
 mod history;
 mod indexes;
+mod journals;
 mod ledgers;
 mod log;
 mod normalize;
@@ -69,12 +70,14 @@ proptest! {
     #[test]
     fn invariants_hold_after_every_entry(history in history()) {
         let (mut leader, mut ledgers) = (Leader::default(), Ledgers::default());
+        let mut journals = journals::Journals::default();
         for proposal in history {
             leader.propose(proposal);
             let view = &leader.replica.view;
             invariants::check(view).map_err(|violation| TestCaseError::fail(violation.to_string()))?;
             indexes::check(view)?;
             ledgers.check(view)?;
+            journals.check(view)?;
         }
     }
 

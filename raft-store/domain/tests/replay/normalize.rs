@@ -265,7 +265,7 @@ fn reply(reply: Reply) -> Reply {
         Reply::Messaging(_) | Reply::Pictures(_) | Reply::SellerDetails(_) => reply,
         Reply::Profiles(profiles::Reply::Set(row)) => profiles::Reply::Set(profile(row)).into(),
         Reply::Draws(draws::Reply::Entered(row)) => draws::Reply::Entered(entrant(row)).into(),
-        Reply::Draws(_) | Reply::Earnings(_) => reply,
+        Reply::Draws(_) | Reply::Earnings(_) | Reply::Journal(_) => reply,
         Reply::Reports(_) | Reply::Withdrawals(_) => reply,
         Reply::Sellers(sellers::Reply::Account(row)) => sellers::Reply::Account(account(row)).into(),
         Reply::Sellers(sellers::Reply::Application(row, state)) => {

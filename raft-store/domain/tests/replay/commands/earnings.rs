@@ -1,7 +1,8 @@
-//! Random commands of payouts.
+//! Random commands of payouts and the journal.
 
 use livedrop_domain::earnings::{RecordPayout, VoidPayout};
-use livedrop_domain::{Command, Currency, Money};
+use livedrop_domain::journal::{Offset, SetZone};
+use livedrop_domain::{Command, Currency, Money, Timestamp};
 use proptest::prelude::*;
 
 use super::creator;
@@ -16,6 +17,10 @@ pub fn payout_commands() -> BoxedStrategy<Command> {
             }
         ),
         1 => (creator(), 1..3_u64).prop_map(|(creator_id, number)| VoidPayout { creator_id, number }.into()),
+        1 => (-12..=14_i32).prop_map(|hours| {
+            let offsets = vec![Offset { since: Timestamp(0), seconds: hours * 3_600 }];
+            SetZone { name: "Europe/Berlin".into(), offsets }.into()
+        }),
     ]
     .boxed()
 }

@@ -29,6 +29,7 @@ use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::{Validator, amount_detail};
 use livedrop_consensus::backend::read_state;
+use livedrop_consensus::clock::zone_update;
 use livedrop_schema::format;
 
 /// Schedule a drop of one of the caller's products.
@@ -155,6 +156,7 @@ pub(super) async fn schedule(
         units_from,
         shelf: shelf_use::for_command(state, shelf)?,
     };
+    store_zone(state, context, command.time_zone.as_deref()).await?;
     let (scheduled, index) = idempotency.propose(state, context, creator_id, command).await?;
     let details = details_after_change(state, scheduled, product)?;
     let mut shape = details.shape_for_manager(state.now());
@@ -273,6 +275,7 @@ pub async fn edit(
         shelf: None,
     };
     command.shelf = shelf_use::for_edit(&state, &command, shelf, body.this_drop_only)?;
+    store_zone(&state, &context, command.time_zone.as_deref()).await?;
     let changed = super::status::propose_change(&state, &context.request_id, command).await;
     changed.map_err(|problem| match problem.code().name {
         code::WRONG_STATUS if corrects_rates && !is_upcoming && !state.is_active(Feature::Bills) => {
@@ -282,6 +285,17 @@ pub async fn edit(
         code::WRONG_STATUS if is_other_offer && !is_upcoming => problem.add_detail(text("detail-drop-before-start")),
         _ => problem,
     })
+}
+
+/// Stores the offsets of a drop's zone before it can sell, since the journal dates its sales by them.
+async fn store_zone(state: &AppState, context: &Context, zone: Option<&str>) -> Result<(), Problem> {
+    let Some(name) = zone else { return Ok(()) };
+    let now = state.now();
+    let update = read_state(&*state.backend, |view| zone_update(view, name, now))?.value;
+    if let Some(command) = update {
+        state.propose(&context.request_id, command).await?;
+    }
+    Ok(())
 }
 
 /// The first time zone named in the times of a drop.

@@ -162,6 +162,7 @@ mod tests {
             days: Vec::new(),
             main_drop_id: None,
             pickup_at: None,
+            is_in_journal: None,
             items: None,
         };
         index.update(id, &sale, &terms.iter().map(|term| term.to_string()).collect::<Vec<_>>());

@@ -1,0 +1,40 @@
+//! Hands the orders that a command has changed to the journal.
+
+use std::collections::BTreeSet;
+
+use super::{Mode, table};
+use crate::journal::{self, Charged};
+use crate::transaction::Tx;
+use crate::{Entry, FatalError, drops, orders, payments};
+
+/// Runs after each command, so that numbers do not depend on how commands are grouped into entries.
+pub(crate) fn enter_in_journal(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
+    if tx.orders_to_enter.is_empty() {
+        return Ok(());
+    }
+
+    let ids = BTreeSet::from_iter(tx.orders_to_enter.drain(..));
+    let new_charges = std::mem::take(&mut tx.new_charges);
+    if !journal::has_begun(tx)? {
+        return Ok(());
+    }
+
+    // Reads search all pending writes.
+    tx.flush();
+    let mut modes = None;
+    for id in ids {
+        let Some(payment) = payments::get(tx, id)?.filter(|payment| payment.charged() > 0) else { continue };
+        let missing = || FatalError::new("entering a payment", format!("{id} or its drop does not exist"));
+        let order = orders::get(tx, id)?.ok_or_else(missing)?;
+        let drop = drops::get_cached(tx, order.drop_id)?.ok_or_else(missing)?;
+
+        let is_new = new_charges.contains(&id);
+        let sale = if is_new { None } else { table::get(tx, id)? };
+        let mode = match sale {
+            Some(sale) => sale.mode,
+            None => Mode::of(tx, &mut modes, &payment)?,
+        };
+        journal::enter(tx, entry.now, Charged { drop: &drop, order: &order, payment: &payment, mode }, is_new)?;
+    }
+    Ok(())
+}
