@@ -1,6 +1,7 @@
-//! Earnings and payouts.
+//! Earnings, the journal and payouts.
 
 use livedrop_proto::rest::earnings::{Earnings, NewPayout, OfMonth, OfQuarter, Payout};
+use livedrop_proto::rest::journal::JournalEntry;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::{List, Wide};
@@ -9,17 +10,28 @@ use crate::draws::FILE_TIMEOUT;
 use crate::request::Call;
 use crate::{Client, Error, IdempotencyKey};
 
-/// Right after an upgrade, nodes sum earnings from all orders of a creator, so these requests get the timeout of files.
+/// Nodes of earlier releases may sum earnings from all orders of a creator, so these requests get the timeout of files.
 impl Client {
     /// This account's earnings of a month such as `2026-11`, by default the current one, and what the operator owes.
     pub async fn earnings(&self, month: Option<&str>) -> Result<Earnings, Error> {
-        let call = Call::new(op::ReadOwnEarnings::new().with_query(OfMonth::new(month)));
+        self.earnings_in(&OfMonth::new(month)).await
+    }
+
+    /// The same for a month, a quarter or a year.
+    pub async fn earnings_in(&self, period: &OfMonth) -> Result<Earnings, Error> {
+        let call = Call::new(op::ReadOwnEarnings::new().with_query(period.clone()));
         Ok(self.with_longer_timeout(FILE_TIMEOUT).execute(call).await?.body)
     }
 
     /// The totals of [`Client::earnings`] as CSV.
     pub async fn earnings_csv(&self, month: Option<&str>) -> Result<Vec<u8>, Error> {
         self.download(Call::new(op::ExportOwnEarnings::new().with_query(OfMonth::new(month)))).await
+    }
+
+    /// One page of this account's journal, oldest first. [`Client::csv`] and [`Client::workbook`] download all of it.
+    pub async fn journal(&self, period: &OfMonth, page: &Page) -> Result<List<JournalEntry>, Error> {
+        let operation = op::ListOwnJournal::new().with_query(page.clone()).with_extra_query(period.clone());
+        Ok(self.execute(Call::new(operation)).await?.body)
     }
 
     /// One page of the payouts to this account, newest first.
@@ -29,7 +41,12 @@ impl Client {
 
     /// As [`Client::earnings`], of any creator. Operators only, like all that follows.
     pub async fn creator_earnings(&self, creator: &str, month: Option<&str>) -> Result<Earnings, Error> {
-        let call = Call::new(op::ReadCreatorEarnings::new(creator).with_query(OfMonth::new(month)));
+        self.creator_earnings_in(creator, &OfMonth::new(month)).await
+    }
+
+    /// As [`Client::earnings_in`], of any creator.
+    pub async fn creator_earnings_in(&self, creator: &str, period: &OfMonth) -> Result<Earnings, Error> {
+        let call = Call::new(op::ReadCreatorEarnings::new(creator).with_query(period.clone()));
         Ok(self.with_longer_timeout(FILE_TIMEOUT).execute(call).await?.body)
     }
 
@@ -37,6 +54,17 @@ impl Client {
     pub async fn creator_earnings_csv(&self, creator: &str, month: Option<&str>) -> Result<Vec<u8>, Error> {
         let operation = op::ExportCreatorEarnings::new(creator).with_query(OfMonth::new(month));
         self.download(Call::new(operation)).await
+    }
+
+    /// As [`Client::journal`], of any creator.
+    pub async fn creator_journal(
+        &self,
+        creator: &str,
+        period: &OfMonth,
+        page: &Page,
+    ) -> Result<List<JournalEntry>, Error> {
+        let operation = op::ListCreatorJournal::new(creator).with_query(page.clone()).with_extra_query(period.clone());
+        Ok(self.execute(Call::new(operation)).await?.body)
     }
 
     /// One page of the earnings of all creators in a quarter such as `2026-Q4`, by default the current one.

@@ -2,6 +2,7 @@
 //! reached by paging, and no page or search of the studio takes more than twice as long for the larger one.
 
 mod business;
+mod downloads;
 
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
@@ -36,7 +37,19 @@ pub async fn check(cluster: &mut Cluster, size: Parameters) -> Result<()> {
     for (_, path) in studio.pages() {
         studio.get(&path).await?;
     }
-    check_lists(&studio, &mut Report::new("the lists of a large studio")).await
+    let mut report = Report::new("the lists of a large studio");
+    downloads::check(cluster, &studio, &mut report).await?;
+    check_lists(&studio, &mut report).await
+}
+
+/// Downloads a year of one creator's orders and journal.
+pub async fn measure_downloads(cluster: &mut Cluster, orders: usize) -> Result<Report> {
+    let size = Parameters { products: 50, drops: 50, orders, rounds: 0 };
+    let studio = Studio::open(Business::set_up(cluster, size).await?).await?;
+
+    let mut report = Report::new(&format!("the downloads of a year with {orders} orders"));
+    downloads::check(cluster, &studio, &mut report).await?;
+    Ok(report)
 }
 
 pub async fn measure(options: Options, size: Parameters) -> Result<Report> {
@@ -158,11 +171,15 @@ impl Studio {
         ]
     }
 
-    async fn get(&self, path: &str) -> Result<String> {
+    async fn request(&self, path: &str) -> Result<reqwest::Response> {
         let url = format!("{}{path}", self.business.shop.urls[0]);
         let response = self.client.get(url).header("cookie", &self.cookie).send().await?;
         ensure!(response.status() == 200, "{path}: {}", response.status());
-        Ok(response.text().await?)
+        Ok(response)
+    }
+
+    async fn get(&self, path: &str) -> Result<String> {
+        Ok(self.request(path).await?.text().await?)
     }
 
     async fn time(&self, path: &str) -> Result<Duration> {

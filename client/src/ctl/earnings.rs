@@ -1,16 +1,20 @@
 //! `earnings`
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
-use livedrop_proto::rest::earnings::{Balance, Earnings, EarningsTotals, NewPayout, Payout, signed_decimal};
+use livedrop_proto::rest::earnings::{
+    Balance, Earnings, EarningsTotals, NewPayout, OfMonth, OfQuarter, Payout, signed_decimal,
+};
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
+use super::download::{self, CsvStyle};
 use super::error::{CommandError, Exit};
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
-use super::{catalog, money, prompt};
+use super::{journal, money, prompt};
 use crate::{Client, IdempotencyKey};
 
 const TOTALS_COLUMNS: [&str; 10] =
@@ -21,8 +25,17 @@ const PAYOUT_COLUMNS: [&str; 6] = ["NUMBER", "AMOUNT", "CURRENCY", "RECORDED AT"
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Show the earnings of a month, and what the operator owes
-    Show(ShowArgs),
+    /// Show the earnings of a month, quarter or year, and what the operator owes
+    Show(ReportArgs),
+    /// Show the tax of a period by country, state and rate
+    Taxes(ReportArgs),
+    /// List the payments, refunds, lost disputes and corrections of a period, oldest first
+    Journal {
+        #[command(flatten)]
+        report: ReportArgs,
+        #[command(flatten)]
+        page: PageFlags,
+    },
     /// List the earnings of all creators in a quarter, and what each is owed now (operators)
     List(ListArgs),
     /// List recorded payouts, newest first
@@ -45,25 +58,50 @@ pub enum Command {
 }
 
 #[derive(Debug, Args)]
-pub struct ShowArgs {
-    /// Show the earnings of this creator instead of your own (operators)
+pub struct ReportArgs {
+    /// Of this creator instead of your own (operators)
     #[arg(long, value_name = "ID")]
-    creator: Option<String>,
-    /// The month in UTC, such as 2026-11 [default: the current one]
+    pub(super) creator: Option<String>,
+    /// The month in the creator's time zone, such as 2026-11 [default: the current one]
     #[arg(long)]
     month: Option<String>,
-    /// Write the totals to this file as CSV; - is standard output
-    #[arg(long, value_name = "FILE")]
-    csv: Option<PathBuf>,
+    /// A quarter instead, such as 2026-Q4
+    #[arg(long, conflicts_with = "month")]
+    quarter: Option<String>,
+    /// A year instead, such as 2026
+    #[arg(long, conflicts_with_all = ["month", "quarter"])]
+    year: Option<String>,
+    /// Write the whole table to this file as CSV, or as a workbook if it ends in .xlsx; - is standard output
+    #[arg(long, visible_alias = "file", value_name = "FILE")]
+    pub(super) csv: Option<PathBuf>,
+}
+
+impl ReportArgs {
+    pub(super) fn period(&self) -> OfMonth {
+        match (&self.quarter, &self.year) {
+            (Some(quarter), _) => OfMonth::whole_quarter(quarter),
+            (None, Some(year)) => OfMonth::whole_year(year),
+            (None, None) => OfMonth::new(self.month.as_deref()),
+        }
+    }
+
+    pub(super) async fn read(&self, context: &Context, what: &str) -> Result<Earnings, CommandError> {
+        let period = self.period();
+        let read = async |client: Client| match &self.creator {
+            Some(creator) => client.creator_earnings_in(creator, &period).await,
+            None => client.earnings_in(&period).await,
+        };
+        context.signed_in(what, read).await
+    }
 }
 
 #[derive(Debug, Args)]
 pub struct ListArgs {
-    /// The quarter in UTC, such as 2026-Q4 [default: the current one]
+    /// The quarter, such as 2026-Q4 [default: the current one]
     #[arg(long)]
     quarter: Option<String>,
-    /// Write the totals of all creators to this file as CSV; - is standard output
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["limit", "cursor"])]
+    /// Write the totals of all creators to this file as CSV, or as a workbook if it ends in .xlsx; - is standard output
+    #[arg(long, visible_alias = "file", value_name = "FILE", conflicts_with_all = ["limit", "cursor"])]
     csv: Option<PathBuf>,
     #[command(flatten)]
     page: PageFlags,
@@ -96,6 +134,8 @@ pub struct RecordArgs {
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     match command {
         Command::Show(args) => show(context, args).await?,
+        Command::Taxes(args) => journal::taxes(context, args).await?,
+        Command::Journal { report, page } => journal::list(context, report, page).await?,
         Command::List(args) => list(context, args).await?,
         Command::Payouts { creator, page } => list_payouts(context, creator.as_deref(), page).await?,
         Command::RecordPayout(args) => record_payout(context, args).await?,
@@ -109,24 +149,22 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     Ok(Exit::Ok)
 }
 
-async fn show(context: &Context, ShowArgs { creator, month, csv }: ShowArgs) -> Result<(), CommandError> {
-    let (what, month) = ("the earnings cannot be read", month.as_deref());
-    if let Some(file) = csv {
-        let download = async |client: Client| match &creator {
-            Some(creator) => client.creator_earnings_csv(creator, month).await,
-            None => client.earnings_csv(month).await,
+async fn show(context: &Context, args: ReportArgs) -> Result<(), CommandError> {
+    let what = "the earnings cannot be read";
+    if let Some(file) = &args.csv {
+        let Some(creator) = &args.creator else {
+            let export = || op::ExportOwnEarnings::new().with_query(args.period());
+            return download::save(context, what, file, CsvStyle::Plain, export).await;
         };
-        return write_csv(context, &file, &context.signed_in(what, download).await?);
+        let export = || op::ExportCreatorEarnings::new(creator).with_query(args.period());
+        return download::save(context, what, file, CsvStyle::Plain, export).await;
     }
-    let read = async |client: Client| match &creator {
-        Some(creator) => client.creator_earnings(creator, month).await,
-        None => client.earnings(month).await,
-    };
-    let earnings = context.signed_in(what, read).await?;
+
+    let earnings = args.read(context, what).await?;
     if !context.output.is_table() {
         return Ok(context.output.json(&earnings)?);
     }
-    print_note(&format!("Earnings of {} in {} (UTC):", earnings.creator_name, earnings.period));
+    print_period("Earnings", &earnings);
     context.output.list(&earnings, &TOTALS_COLUMNS, earnings.totals.iter().map(totals_row).collect())?;
     if !earnings.balances.is_empty() {
         print_note(&format!("\nBalance with the operator (payouts version {}):", earnings.payouts_version));
@@ -139,8 +177,8 @@ async fn show(context: &Context, ShowArgs { creator, month, csv }: ShowArgs) -> 
 async fn list(context: &Context, ListArgs { quarter, csv, page }: ListArgs) -> Result<(), CommandError> {
     let (what, quarter) = ("the earnings cannot be listed", quarter.as_deref());
     if let Some(file) = csv {
-        let table = context.signed_in(what, async |client| client.all_earnings_csv(quarter).await).await?;
-        return write_csv(context, &file, &table);
+        let export = || op::ExportEarnings::new().with_query(OfQuarter::new(quarter));
+        return download::save(context, what, &file, CsvStyle::Plain, export).await;
     }
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
     let list = context.signed_in(what, async |client| client.all_earnings(quarter, &page).await).await?;
@@ -182,8 +220,10 @@ async fn record_payout(context: &Context, args: RecordArgs) -> Result<(), Comman
     Ok(context.output.list(&payout, &PAYOUT_COLUMNS, vec![payout_row(&payout)])?)
 }
 
-fn write_csv(context: &Context, file: &Path, table: &[u8]) -> Result<(), CommandError> {
-    if file.as_os_str() == "-" { Ok(context.output.bytes(table)?) } else { catalog::write(context, file, table) }
+pub(super) fn print_period(title: &str, earnings: &Earnings) {
+    let zone = earnings.time_zone.as_deref().unwrap_or("UTC");
+    let state = if earnings.period_closed { ", final" } else { "" };
+    print_note(&format!("{title} of {} in {} ({zone}{state}):", earnings.creator_name, earnings.period));
 }
 
 fn warn_of_assumed_mode(orders: u64) {
@@ -195,7 +235,7 @@ fn warn_of_assumed_mode(orders: u64) {
 }
 
 /// `EUR`, or `EUR (test)`.
-fn funds(currency: &str, livemode: bool) -> String {
+pub(super) fn funds(currency: &str, livemode: bool) -> String {
     if livemode { currency.to_owned() } else { format!("{currency} (test)") }
 }
 

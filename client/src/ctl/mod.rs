@@ -35,6 +35,7 @@ mod handle;
 mod hash;
 mod inbox;
 mod item_changes;
+mod journal;
 mod key;
 mod list_file;
 mod local_node;

@@ -116,10 +116,10 @@ pub struct PeriodArgs {
     /// Only this drop, with its early access
     #[arg(long, value_name = "ID")]
     drop: Option<String>,
-    /// The first day, in UTC, such as 2026-11-01
+    /// The first day, such as 2026-11-01: in UTC, but for a summary in your time zone
     #[arg(long, value_name = "DAY")]
     from: Option<String>,
-    /// The last day, in UTC
+    /// The last day
     #[arg(long, value_name = "DAY")]
     to: Option<String>,
 }

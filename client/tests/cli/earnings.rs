@@ -44,6 +44,25 @@ async fn an_operator_records_and_voids_a_payout_that_the_creator_sees() {
 }
 
 #[tokio::test]
+async fn the_journal_and_the_taxes_are_printed_and_saved() {
+    let cluster = shop_with_sales().await;
+    let shell = cluster.shell();
+    for (line, words) in [
+        ("journal --token ada", "TEST-R-2"),
+        ("journal --creator usr_ada --csv - --token operator", ",payment,TEST-R-1,"),
+        ("taxes --quarter 2026-Q4 --token ada", "109.78"),
+        ("taxes --year 2026 --csv - --token ada", "2026,EUR,false,DE,,0,109.78,0.00,109.78"),
+    ] {
+        let ended = shell.run(&format!("earnings {line}")).await;
+        assert!(ended.code == 0 && ended.stdout.contains(words), "{line}: {ended:?}");
+    }
+
+    let file = shell.file("journal.xlsx", "");
+    let saved = shell.run(&format!("earnings journal --file {} --yes --token ada", file.display())).await;
+    assert!(saved.code == 0 && std::fs::read(file).unwrap().starts_with(b"PK"), "{saved:?}");
+}
+
+#[tokio::test]
 async fn orders_to_one_address_are_listed_and_refunded_after_the_amount_is_shown() {
     let cluster = shop_with_sales().await;
     let shell = cluster.shell();

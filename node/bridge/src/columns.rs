@@ -1,4 +1,4 @@
-//! What the columns of downloads hold. A name means the same in all of them.
+//! What the columns of downloads hold. A name stands for the same kind of value in all of them.
 
 /// Also all names that end in one of these, such as `line_refunds`.
 const MONEY: [&str; 14] = [
@@ -17,7 +17,7 @@ const MONEY: [&str; 14] = [
     "tax",
     "total",
 ];
-const NUMBERS: [&str; 6] = ["entry", "line", "orders", "percent", "quantity", "units"];
+const NUMBERS: [&str; 5] = ["line", "orders", "percent", "quantity", "units"];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ColumnKind {

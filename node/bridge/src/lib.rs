@@ -4,6 +4,7 @@
 pub mod columns;
 pub mod engine;
 mod extensions;
+pub mod periods;
 mod request_head;
 pub mod reruns;
 mod settings;

@@ -24,6 +24,23 @@ async fn a_creator_sees_the_month_and_the_balance_marked_as_test_money() {
 }
 
 #[tokio::test]
+async fn a_quarter_has_its_downloads_for_the_creator_and_for_operators() {
+    let shop = sample_shop().await;
+    for (name, path) in [("mira", "/studio/earnings"), ("ops", MIRA)] {
+        let mut browser = Browser::signed_in(&shop, name).await;
+        assert!(browser.get(path).await.text.contains("?quarter=2026-Q4"));
+        let page = browser.get(&format!("{path}?quarter=2026-Q4")).await.text;
+        assert!(page.contains("Q4 2026") && page.contains("So far") && !page.contains("2027-Q1"), "{page}");
+
+        for (table, cells) in [("journal", "\tpayment\t"), ("taxes", "2026-Q4\tEUR"), ("totals", "2026-Q4\tusr_mira")] {
+            let url = format!("{path}/export?quarter=2026-Q4&table={table}");
+            assert!(browser.get(&url).await.text.contains(cells), "{url}");
+            assert!(browser.get(&format!("{url}&format=xlsx")).await.text.starts_with("PK"), "{url}");
+        }
+    }
+}
+
+#[tokio::test]
 async fn a_double_submit_and_a_second_operator_record_one_payout() {
     let shop = sample_shop().await;
     let _worker = shop.run_mail_worker().await;

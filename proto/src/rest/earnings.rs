@@ -1,14 +1,15 @@
 //! What creators have earned, what the operator owes them, and recorded payouts.
 //!
-//! Amounts are in minor units, and can be negative. Months and quarters are in UTC.
+//! Amounts are in minor units, and can be negative. Months, quarters and years are in the creator's time zone.
 
 use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
+use super::journal::TaxReport;
 use super::{Money, Wide};
 
-/// The earnings of a creator in a month or a quarter, and the current balances.
+/// The earnings of a creator in a month, a quarter or a year, and the current balances.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
 #[non_exhaustive]
 pub struct Earnings {
@@ -16,7 +17,7 @@ pub struct Earnings {
     pub creator_name: String,
     /// Balances and payouts remain when an account is closed.
     pub account_closed: bool,
-    /// The month or the quarter of `totals`.
+    /// The month, quarter or year of `totals` and `taxes`.
     #[schema(example = "2026-11")]
     pub period: String,
     /// All months that have totals, newest first.
@@ -30,6 +31,18 @@ pub struct Earnings {
     /// The number of orders, of all time, that were paid at Stripe before the shop began to record whether it uses live
     /// or test mode. They count under the first recorded mode.
     pub orders_of_assumed_mode: u64,
+    /// The period's tax by place and rate, for each currency. Null after an upgrade, until the journal has all orders.
+    pub taxes: Option<Vec<TaxReport>>,
+    /// Whether the period has ended, so that its totals, taxes and journal are final.
+    #[serde(default)]
+    #[builder(default)]
+    pub period_closed: bool,
+    /// The creator's current time zone, which comes from their drops. A change does not move earlier entries.
+    #[schema(example = "Europe/Berlin")]
+    pub time_zone: Option<String>,
+    /// The creator's current date.
+    #[schema(example = "2026-11-23")]
+    pub today: Option<String>,
 }
 
 impl Earnings {
@@ -70,7 +83,7 @@ pub struct EarningsTotals {
     pub fee: i64,
     /// `sales + shipping - refunds - disputes - fee`.
     pub net: i64,
-    /// The tax that is included in sales and shipping, less the tax in refunds and disputes.
+    /// The tax that is included in sales and shipping, less the tax in refunds and disputes. The sum of all rates.
     pub tax: i64,
     /// The part of `net` that went to the creator's own Stripe account.
     pub paid_directly: i64,
@@ -103,28 +116,35 @@ pub struct Balance {
     pub available: i64,
 }
 
-/// Which month is wanted.
+/// Which month, quarter or year is wanted.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct OfMonth {
-    /// In UTC; the current one when absent.
+    /// In the creator's time zone; the current one when no period is named.
     #[param(example = "2026-11")]
     pub month: Option<String>,
-    /// A whole year in UTC, instead of a month.
+    /// A whole year, instead of a month.
     #[param(example = "2026")]
     pub year: Option<String>,
+    /// A quarter, instead of a month.
+    #[param(example = "2026-Q4")]
+    pub quarter: Option<String>,
 }
 
 impl OfMonth {
     pub fn new(month: Option<&str>) -> Self {
-        OfMonth { month: month.map(str::to_owned), year: None }
+        OfMonth { month: month.map(str::to_owned), ..OfMonth::default() }
     }
 
     pub fn whole_year(year: &str) -> Self {
-        OfMonth { month: None, year: Some(year.to_owned()) }
+        OfMonth { year: Some(year.to_owned()), ..OfMonth::default() }
+    }
+
+    pub fn whole_quarter(quarter: &str) -> Self {
+        OfMonth { quarter: Some(quarter.to_owned()), ..OfMonth::default() }
     }
 }
 
@@ -135,7 +155,7 @@ impl OfMonth {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct OfQuarter {
-    /// In UTC; the current one when absent.
+    /// In each creator's time zone. When absent, the one that it is now in UTC.
     #[param(example = "2026-Q4")]
     pub quarter: Option<String>,
 }

@@ -34,6 +34,7 @@ pub mod follows;
 pub mod guests;
 pub mod health;
 pub mod items;
+pub mod journal;
 pub mod lines;
 pub mod links;
 pub mod list;

@@ -1,4 +1,4 @@
-//! A creator's paid orders across all drops, and their sums. Days are in UTC, and amounts in minor units.
+//! A creator's paid orders across all drops, and their sums. Amounts are in minor units.
 
 use std::collections::BTreeMap;
 
@@ -351,10 +351,10 @@ pub struct SaleChanges {
 pub struct SummaryQuery {
     /// A drop, with its early access; all drops when absent.
     pub drop_id: Option<String>,
-    /// The first day, in UTC; since the first order when absent.
+    /// The first day, in the creator's time zone; since the first order when absent.
     #[param(example = "2026-11-01")]
     pub from: Option<String>,
-    /// The last day, in UTC; until now when absent.
+    /// The last day, in the creator's time zone; until now when absent.
     #[param(example = "2026-11-30")]
     pub to: Option<String>,
     /// `local` when absent.
@@ -374,6 +374,9 @@ pub struct SalesSummary {
     /// With `drop_id`: the items that have sales, ordered by sku. Of all time, whatever the period. Absent while the orders
     /// of an older version are being counted.
     pub items: Option<Vec<ItemSales>>,
+    /// The current date in the creator's time zone.
+    #[schema(example = "2026-11-23")]
+    pub today: Option<String>,
 }
 
 /// What a drop and its early access have sold of an item, less completed and pending refunds.

@@ -111,6 +111,11 @@ enum Scenario {
         #[arg(long, default_value_t = 2_000, value_parser = clap::value_parser!(u32).range(1..=10_000))]
         calls_per_second: u32,
     },
+    /// Downloads a year of orders and its journal as CSV and as workbooks, and measures the node's memory.
+    LargeDownloads {
+        #[arg(long, default_value_t = 100_000)]
+        orders: usize,
+    },
     /// Times each page and search of the studio for a large creator and for one with a tenth of the data.
     LargeStudio {
         #[arg(long, default_value_t = 5_000)]

@@ -152,6 +152,10 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let run = async |cluster: &mut Cluster| many_items::cancellation::measure(cluster, seed, size).await;
             reports.push(Cluster::with(options, run).await?);
         }
+        Scenario::LargeDownloads { orders } => {
+            let run = async |cluster: &mut Cluster| large_studio::measure_downloads(cluster, orders).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
         Scenario::LargeStudio { products, drops, orders, rounds } => {
             reports.push(
                 large_studio::measure(options, large_studio::Parameters { products, drops, orders, rounds }).await?,

@@ -161,7 +161,9 @@ fn is_json(media_type: &HeaderValue) -> bool {
 
 /// Whether the body is a table.
 pub fn is_csv(headers: &HeaderMap) -> bool {
-    headers.get(CONTENT_TYPE).is_some_and(|media_type| is_of_type(media_type, "text/csv"))
+    let Some(media_type) = headers.get(CONTENT_TYPE) else { return false };
+    // The reader of tables recognizes a workbook, and says how to save it as CSV.
+    is_of_type(media_type, "text/csv") || is_of_type(media_type, livedrop_proto::rest::WORKBOOK_MEDIA_TYPE)
 }
 
 /// Parses a table of at most [`UPLOAD_ROWS_MAX`](livedrop_proto::input::file::UPLOAD_ROWS_MAX) rows, of which `columns`

@@ -58,6 +58,8 @@ async fn released_export_columns_keep_their_position() {
         ("orders of a creator", "/v1/me/sales.csv", shop.creator.as_str()),
         ("shipments of a creator", "/v1/me/shipments.csv", shop.creator.as_str()),
         ("earnings of a creator", "/v1/me/earnings.csv", shop.creator.as_str()),
+        ("journal", "/v1/me/journal.csv", shop.creator.as_str()),
+        ("taxes", "/v1/me/taxes.csv", shop.creator.as_str()),
         ("earnings of all creators", "/v1/admin/earnings.csv", OPERATOR_TOKEN),
     ] {
         lines.extend(columns(name, &shop.node.get(path).token(token).send().await.expect(200).text));

@@ -29,6 +29,7 @@ mod idempotency;
 mod inbox;
 mod invitations;
 mod item_changes;
+mod journal;
 mod keys;
 mod late_backend;
 mod lines;

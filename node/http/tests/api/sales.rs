@@ -255,7 +255,30 @@ async fn no_list_is_shown_before_older_orders_are_indexed() {
     let order = seller.sell(&drop, buyer, 1, Some(address("Kim", "DE"))).await;
     seller.node.backend.activate_latest_version();
     seller.send("GET", "/v1/me/sales", Value::Null).await.expect_problem(409, "wrong_status");
-    let before = seller.get("/v1/me/earnings").await;
+    seller.send("GET", "/v1/me/earnings", Value::Null).await.expect_problem(409, "wrong_status");
     seller.node.backend.execute(livedrop_domain::scheduler::Tick::new(1_000).with_backfill());
-    assert_eq!((seller.ids("status=to_ship").await, seller.get("/v1/me/earnings").await), (vec![order], before));
+    assert_eq!(seller.ids("status=to_ship").await, vec![order]);
+    let earned = seller.get("/v1/me/earnings").await["totals"][0]["net"].take();
+    assert_eq!(earned, seller.list("status=to_ship").await[0]["amount"]["amount"]);
+}
+
+#[tokio::test]
+async fn earnings_are_shown_while_the_journal_lacks_older_orders() {
+    let mut seller = Seller::new().await;
+    seller.node.backend.activate_version(6);
+    let drop = seller.shipping_drop().await;
+    let buyer = seller.buyer(7, "Kim", "kim@example.com");
+    seller.sell(&drop, buyer, 1, Some(address("Kim", "DE"))).await;
+    let before = seller.get("/v1/me/earnings").await;
+    assert_eq!((&before["totals"][0]["orders"], &before["taxes"]), (&json!(1), &Value::Null));
+
+    seller.node.backend.activate_latest_version();
+    assert_eq!(seller.get("/v1/me/earnings").await, before);
+    for path in ["/v1/me/journal", "/v1/me/journal.csv", "/v1/me/taxes.csv"] {
+        seller.send("GET", path, Value::Null).await.expect_problem(409, "wrong_status");
+    }
+
+    seller.node.backend.execute(livedrop_domain::scheduler::Tick::new(1_000).with_backfill());
+    let after = seller.get("/v1/me/earnings").await;
+    assert_eq!((&after["totals"], &after["taxes"][0]["tax"]), (&before["totals"], &before["totals"][0]["tax"]));
 }

@@ -5,8 +5,9 @@ use axum::extract::{Path, Query};
 use axum::response::Response;
 use http::StatusCode;
 use jiff::tz::TimeZone;
+use livedrop_bridge::periods::{Length, Period};
 use livedrop_proto::input::parse_amount;
-use livedrop_proto::rest::earnings::{Balance, Earnings, EarningsTotals, NewPayout, OfMonth, OfQuarter};
+use livedrop_proto::rest::earnings::{Balance, Earnings, EarningsTotals, NewPayout, OfQuarter};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::{Text, t, text};
@@ -19,13 +20,13 @@ use crate::render::pagination::{ListPage, PageParams};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::spreadsheet::Download;
-use crate::views::earnings::{MonthParams, PAYOUTS, Report, money};
+use crate::views::earnings::{PAYOUTS, PeriodParams, Report, Table, money};
 
 const SECTION: &str = "/ops/earnings";
 /// Creators on one page.
 const CREATORS: usize = 50;
 /// How many quarters can be chosen.
-const QUARTERS: i16 = 12;
+const QUARTERS: usize = 12;
 /// What the form calls the API's fields.
 const LABELS: [(&str, &str); 2] = [("amount", "payout-the-amount"), ("reference", "payout-the-reference")];
 
@@ -117,11 +118,10 @@ impl CreatorPage {
 
 pub async fn show_all(context: RequestContext, Query(params): Query<QuarterParams>) -> Result<Page, PageError> {
     context.require_account()?;
-    let today = context.now().to_zoned(TimeZone::UTC);
-    let current = today.year() * 4 + i16::from(today.month() - 1) / 3;
-    let name = |number: i16| format!("{}-Q{}", number / 4, number % 4 + 1);
-    let mut quarters: Vec<String> = (0..QUARTERS).map(|back| name(current - back)).collect();
-    let quarter = params.quarter.unwrap_or_else(|| name(current));
+    let current = Period::containing(context.now().to_zoned(TimeZone::UTC).date(), Length::Quarter);
+    let recent = std::iter::successors(Some(current), |quarter| Some(quarter.preceding())).take(QUARTERS);
+    let mut quarters: Vec<String> = recent.map(|quarter| quarter.to_string()).collect();
+    let quarter = params.quarter.unwrap_or_else(|| current.to_string());
     if !quarters.contains(&quarter) {
         quarters.push(quarter.clone());
     }
@@ -144,7 +144,7 @@ pub async fn export_all(
 pub async fn show(
     context: RequestContext,
     Path(id): Path<String>,
-    Query(params): Query<MonthParams>,
+    Query(params): Query<PeriodParams>,
 ) -> Result<Page, PageError> {
     context.require_account()?;
     Page::render(&creator_page(&context, &id, params).await?)
@@ -153,21 +153,25 @@ pub async fn show(
 pub async fn export(
     context: RequestContext,
     Path(id): Path<String>,
-    Query(params): Query<MonthParams>,
+    Query(params): Query<PeriodParams>,
     Query(download): Query<Download>,
 ) -> Result<Response, PageError> {
     context.require_account()?;
-    let operation = op::ExportCreatorEarnings::new(&id).with_query(params.exported_period());
-    download.send(context.api().request(operation)).await
+    let period = params.period();
+    let request = match params.table {
+        Table::Totals => context.api().request(op::ExportCreatorEarnings::new(&id).with_query(period)),
+        Table::Journal => context.api().request(op::ExportCreatorJournal::new(&id).with_query(period)),
+        Table::Taxes => context.api().request(op::ExportCreatorTaxes::new(&id).with_query(period)),
+    };
+    download.send(request).await
 }
 
-async fn creator_page(context: &RequestContext, id: &str, params: MonthParams) -> Result<CreatorPage, PageError> {
-    let month = OfMonth::new(params.month.as_deref());
-    let earnings = context.api().get(op::ReadCreatorEarnings::new(id).with_query(month)).await?;
+async fn creator_page(context: &RequestContext, id: &str, params: PeriodParams) -> Result<CreatorPage, PageError> {
+    let earnings = context.api().get(op::ReadCreatorEarnings::new(id).with_query(params.period())).await?;
     let (path, list) = (creator_path(id), |page| op::ListCreatorPayouts::new(id).with_query(page));
     let payouts = params.page().fetch(context, list, PAYOUTS, &params.url(&path)).await?;
     let typed = PayoutForm { version: earnings.payouts_version.0, ..PayoutForm::default() };
-    let report = Report { path, earnings, payouts };
+    let report = Report::new(path, earnings, payouts)?;
     Ok(CreatorPage { frame: context.frame(), section: SECTION, report, typed, error: None })
 }
 
@@ -203,7 +207,7 @@ pub async fn record_payout(
             }
         }
     };
-    let page = creator_page(&context, &id, MonthParams::default()).await?;
+    let page = creator_page(&context, &id, PeriodParams::default()).await?;
     // A corrected form keeps its version: its transfer was based on the balance of then.
     let typed = typed.unwrap_or(page.typed);
     Page::render_with_status(status, &CreatorPage { typed, error: Some(error), ..page })

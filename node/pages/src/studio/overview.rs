@@ -15,7 +15,6 @@ use serde::Deserialize;
 
 use super::drop_row::DropRow;
 use super::orders::recent::RecentOrders;
-use super::period::Period;
 use super::shipping::pickups;
 use super::standing::SellerNotices;
 use super::{revenue, shelf};
@@ -70,14 +69,13 @@ impl OverviewPage {
 
 pub async fn show(context: RequestContext, Query(params): Query<OverviewParams>) -> Result<Page, PageError> {
     let account = context.require_creator()?;
-    let period = Period::named(&params.period, context.now());
     let drops = |stage| {
         let query = OwnDrops::builder().status(stage).limit(DROPS_PER_STAGE).build();
         context.api().get(op::ListOwnDrops::new().with_query(query))
     };
-    let (standing, summary, progress, live, scheduled) = tokio::try_join!(
+    let (standing, (period, summary), progress, live, scheduled) = tokio::try_join!(
         SellerNotices::load(&context),
-        revenue::of_period(&context, &period),
+        revenue::until_today(&context, &params.period),
         Progress::load(&context, &account.id),
         drops(DropStage::Live),
         drops(DropStage::Upcoming),

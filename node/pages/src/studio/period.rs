@@ -1,4 +1,4 @@
-//! The periods that figures and charts cover. Days are in UTC, as in the earnings.
+//! The periods that figures and charts cover.
 
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -21,10 +21,14 @@ pub struct Period {
 }
 
 impl Period {
-    /// The period of this name that ends today, or the default one.
+    /// The period of this name that ends today in UTC, or the default one.
     pub fn named(name: &str, now: Timestamp) -> Self {
+        Period::until(name, now.to_zoned(TimeZone::UTC).date())
+    }
+
+    /// The same with another last day.
+    pub fn until(name: &str, last: Date) -> Self {
         let name = CHOICES.iter().find(|(known, _)| *known == name).map_or(DEFAULT, |(known, _)| known);
-        let last = now.to_zoned(TimeZone::UTC).date();
         let first = match name.parse::<i32>() {
             Ok(days) => last.saturating_sub((days - 1).days()),
             Err(_) => last.first_of_month().saturating_sub(11.months()),

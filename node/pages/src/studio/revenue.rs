@@ -1,5 +1,6 @@
 //! Revenue, which is without shipping and tax, in figures and charts.
 
+use jiff::civil::Date;
 use livedrop_proto::rest::money::minor_digits;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
@@ -10,6 +11,22 @@ use super::chart::{Chart, Series};
 use super::period::Period;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+
+/// The period of this name that ends on the creator's current day, and its sums.
+pub async fn until_today(context: &RequestContext, name: &str) -> Result<(Period, Option<SalesSummary>), PageError> {
+    let mut period = Period::named(name, context.now());
+    let mut summary = of_period(context, &period).await?;
+
+    // Only the response says what day it is for the creator.
+    let today: Option<Date> = summary.as_ref().and_then(|summary| summary.today.as_deref()?.parse().ok());
+    if let Some(today) = today
+        && today != period.last
+    {
+        period = Period::until(name, today);
+        summary = of_period(context, &period).await?;
+    }
+    Ok((period, summary))
+}
 
 /// The sums of all drops in a period. `None` while the cluster is being upgraded.
 pub async fn of_period(context: &RequestContext, period: &Period) -> Result<Option<SalesSummary>, PageError> {

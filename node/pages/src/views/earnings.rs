@@ -1,39 +1,61 @@
 //! The parts of the earnings page that creators and operators both see.
 
+use jiff::civil::Date;
+use livedrop_bridge::periods::{Length, Period};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::earnings::{Balance, Earnings, EarningsTotals, OfMonth, Payout};
+use livedrop_proto::rest::journal::{JournalTax, TaxReport};
 use livedrop_proto::rest::money::minor_digits;
-use livedrop_texts::{Language, text};
+use livedrop_texts::{Language, t, text};
 use serde::Deserialize;
 
 use crate::render::format;
 use crate::render::pagination::{ListPage, PageParams};
+use crate::serving::error_page::PageError;
+use crate::studio::navigation::Tab;
+use crate::studio::planner::places;
 
 /// Payouts on one page.
 pub const PAYOUTS: usize = 25;
 
 #[derive(Default, Deserialize)]
-pub struct MonthParams {
-    pub month: Option<String>,
-    /// For an export, instead of a month.
+#[serde(default)]
+pub struct PeriodParams {
+    month: Option<String>,
+    quarter: Option<String>,
     year: Option<String>,
+    /// What a download has.
+    pub table: Table,
     /// Of the payouts.
-    #[serde(default)]
     cursor: String,
 }
 
-impl MonthParams {
-    pub fn exported_period(&self) -> OfMonth {
-        self.year.as_deref().map_or_else(|| OfMonth::new(self.month.as_deref()), OfMonth::whole_year)
+#[derive(Clone, Copy, Default, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Table {
+    #[default]
+    Totals,
+    Journal,
+    Taxes,
+}
+
+impl PeriodParams {
+    pub fn period(&self) -> OfMonth {
+        match (&self.year, &self.quarter) {
+            (Some(year), _) => OfMonth::whole_year(year),
+            (None, Some(quarter)) => OfMonth::whole_quarter(quarter),
+            (None, None) => OfMonth::new(self.month.as_deref()),
+        }
     }
 
     pub fn page(&self) -> PageParams {
         PageParams { cursor: self.cursor.clone() }
     }
 
-    /// The URL of this month's page at `path`.
+    /// The URL of this period's page at `path`.
     pub fn url(&self, path: &str) -> String {
-        self.month.as_ref().map_or(path.to_owned(), |month| format!("{path}?month={}", format::percent_encode(month)))
+        let query = serde_urlencoded::to_string(self.period()).unwrap_or_default();
+        if query.is_empty() { path.to_owned() } else { format!("{path}?{query}") }
     }
 }
 
@@ -43,60 +65,176 @@ pub struct Report {
     pub path: String,
     pub earnings: Earnings,
     pub payouts: ListPage<Payout>,
+    period: Period,
+    /// In the creator's time zone.
+    today: Date,
 }
 
-/// A row of the table of a month, which has a column for each currency.
+/// The period before or after the one that is shown.
+pub struct Step {
+    pub label: String,
+    /// Absent before the first sale and after today.
+    pub url: Option<String>,
+}
+
+/// The totals in one currency.
+pub struct Sums {
+    pub net: String,
+    pub is_test: bool,
+    /// What adds up to `net`, and then the other figures.
+    pub groups: [Vec<Line>; 2],
+}
+
 pub struct Line {
-    /// The id of a text.
     pub label: &'static str,
-    pub amounts: Vec<String>,
-    pub is_sum: bool,
+    pub value: String,
+}
+
+impl Sums {
+    fn new(totals: &EarningsTotals) -> Self {
+        let line = |(id, amount): (&'static str, i64)| Line { label: t(id), value: money(&amount, &totals.currency) };
+
+        let mut parts = vec![line(("earnings-sales", totals.sales))];
+        let further_parts = [
+            ("earnings-shipping", totals.shipping),
+            ("earnings-refunds", totals.refunds.saturating_neg()),
+            ("earnings-disputes", totals.disputes.saturating_neg()),
+            ("earnings-fee", totals.fee.saturating_neg()),
+        ];
+        parts.extend(further_parts.into_iter().filter(|(_, amount)| *amount != 0).map(line));
+
+        let mut others = vec![Line { label: t("earnings-orders"), value: format::number(totals.orders) }];
+        if totals.tax != 0 {
+            others.push(line(("earnings-tax", totals.tax)));
+        }
+        if totals.revenue != totals.net {
+            others.push(line(("earnings-revenue", totals.revenue)));
+        }
+        if totals.paid_directly != 0 {
+            others.push(line(("earnings-paid-directly", totals.paid_directly)));
+        }
+
+        Sums { net: money(&totals.net, &totals.currency), is_test: !totals.livemode, groups: [parts, others] }
+    }
+}
+
+/// The tax in one currency.
+pub struct TaxTable {
+    pub title: String,
+    pub rows: Vec<TaxRow>,
+    pub net: String,
+    pub tax: String,
+}
+
+pub struct TaxRow {
+    pub place: String,
+    pub rate: String,
+    pub net: String,
+    pub tax: String,
+}
+
+impl TaxTable {
+    fn new(report: &TaxReport, names_currency: bool) -> Self {
+        let mut title = t("taxes-title").to_owned();
+        if names_currency {
+            title = format!("{title} · {}", funds(&report.currency, &report.livemode));
+        }
+
+        let row = |rate: &JournalTax| TaxRow {
+            place: match &rate.country {
+                Some(country) => places::name(country, rate.region.as_deref()),
+                None => t("taxes-no-parcel").to_owned(),
+            },
+            rate: text("taxes-rate").with("rate", format::decimal(&rate.percent)).to_string(),
+            net: money(&rate.net, &report.currency),
+            tax: money(&rate.tax, &report.currency),
+        };
+        TaxTable {
+            title,
+            rows: report.rates.iter().map(row).collect(),
+            net: money(&report.net, &report.currency),
+            tax: money(&report.tax, &report.currency),
+        }
+    }
 }
 
 impl Report {
-    /// The months to choose from, newest first: those with totals, and the one that is shown.
-    pub fn months(&self) -> Vec<&str> {
-        let mut months: Vec<&str> = self.earnings.months.iter().map(String::as_str).collect();
-        months.push(&self.earnings.period);
-        months.sort_unstable_by(|one, other| other.cmp(one));
-        months.dedup();
-        months
-    }
-
-    /// The year of the month that is shown.
-    pub fn year(&self) -> &str {
-        self.earnings.period.split('-').next().unwrap_or_default()
-    }
-
-    /// Whether any month of that year has totals.
-    pub fn has_year(&self) -> bool {
-        self.earnings.months.iter().any(|month| month.starts_with(self.year()))
-    }
-
-    pub fn is_shown(&self, month: &str) -> bool {
-        self.earnings.period == month
-    }
-
-    pub fn lines(&self) -> Vec<Line> {
-        let totals = &self.earnings.totals;
-        let line = |label, amount: fn(&EarningsTotals) -> i64| {
-            let amounts = totals.iter().map(|totals| money(&amount(totals), &totals.currency)).collect();
-            Line { label, amounts, is_sum: false }
+    pub fn new(path: String, earnings: Earnings, payouts: ListPage<Payout>) -> Result<Self, PageError> {
+        let today: Option<Date> = earnings.today.as_deref().and_then(|today| today.parse().ok());
+        let Some((period, today)) = Period::parse(&earnings.period).zip(today) else {
+            return Err(PageError::Internal("the dates of the earnings cannot be read".to_owned()));
         };
-        let mut lines = vec![
-            line("earnings-sales", |totals| totals.sales),
-            line("earnings-shipping", |totals| totals.shipping),
-            line("earnings-refunds", |totals| totals.refunds.saturating_neg()),
-            line("earnings-disputes", |totals| totals.disputes.saturating_neg()),
-            line("earnings-fee", |totals| totals.fee.saturating_neg()),
-            Line { is_sum: true, ..line("earnings-net", |totals| totals.net) },
-            line("earnings-tax", |totals| totals.tax),
-            line("earnings-revenue", |totals| totals.revenue),
-        ];
-        if self.has_direct_payments() {
-            lines.push(line("earnings-paid-directly", |totals| totals.paid_directly));
+        Ok(Report { path, earnings, payouts, period, today })
+    }
+
+    pub fn title(&self) -> String {
+        period_name(self.period)
+    }
+
+    /// Whether the figures can still change, and by whose clocks the period ends: `Final · Berlin time`.
+    pub fn status(&self) -> String {
+        let state = t(if self.earnings.period_closed { "earnings-final" } else { "earnings-so-far" });
+        let zone = self.earnings.time_zone.as_deref().unwrap_or("UTC");
+        match zone.rsplit_once('/') {
+            Some((area, city)) if area != "Etc" => {
+                format!("{state} · {}", text("earnings-zone").with("city", city.replace('_', " ")))
+            }
+            _ => format!("{state} · {zone}"),
         }
-        lines
+    }
+
+    /// The month, the quarter and the year of the latest day that is shown.
+    pub fn tabs(&self) -> Vec<Tab> {
+        let day = self.today.clamp(self.period.first_day(), self.period.last_day());
+        let tab = |length: Length| {
+            let label = match length {
+                Length::Month => t("earnings-month"),
+                Length::Quarter => t("earnings-quarter"),
+                Length::Year => t("earnings-year"),
+            };
+            Tab::new(period_url(&self.path, Period::containing(day, length)), label, length == self.period.length())
+        };
+        Length::ALL.map(tab).into()
+    }
+
+    pub fn steps(&self) -> Vec<Step> {
+        let first_month = self.earnings.months.last().and_then(|month| Period::parse(month));
+        let has_earlier = first_month.is_some_and(|month| month.first_day() < self.period.first_day());
+        let has_later = self.period.last_day() < self.today;
+
+        let step = |period: Period, exists: bool| Step {
+            label: period_name(period),
+            url: exists.then(|| period_url(&self.path, period)),
+        };
+        vec![step(self.period.preceding(), has_earlier), step(self.period.following(), has_later)]
+    }
+
+    pub fn empty_note(&self) -> &'static str {
+        t(if self.period.length() == Length::Month { "earnings-none" } else { "earnings-none-in-period" })
+    }
+
+    /// Real money first.
+    pub fn sums(&self) -> Vec<Sums> {
+        let mut sums: Vec<Sums> = self.earnings.totals.iter().map(Sums::new).collect();
+        sums.sort_by_key(|sums| sums.is_test);
+        sums
+    }
+
+    /// Real money first. A creator who charges no tax gets no table.
+    pub fn tax_tables(&self) -> Vec<TaxTable> {
+        let mut reports: Vec<&TaxReport> = self.earnings.taxes.iter().flatten().collect();
+        reports.retain(|report| report.rates.iter().any(|rate| rate.tax != 0));
+        reports.sort_by_key(|report| !report.livemode);
+        reports.into_iter().map(|report| TaxTable::new(report, self.earnings.totals.len() > 1)).collect()
+    }
+
+    /// `table` names a [`Table`].
+    pub fn download_url(&self, table: &str) -> String {
+        format!("{}&table={table}", period_url(&format!("{}/export", self.path), self.period))
+    }
+
+    pub fn orders_url(&self) -> String {
+        format!("/studio/orders/export?from={}&to={}", self.period.first_day(), self.period.last_day())
     }
 
     pub fn has_direct_payments(&self) -> bool {
@@ -133,9 +271,20 @@ pub fn funds(currency: &str, livemode: &bool) -> String {
     if *livemode { currency.to_owned() } else { text("earnings-test-currency").with("currency", currency).to_string() }
 }
 
-/// `November 2026`, of `2026-11`.
-pub fn month_name(month: &str) -> String {
-    format!("{month}-01").parse().map_or_else(|_| month.to_owned(), livedrop_texts::month)
+/// `November 2026`, `Q4 2026` or `2026`.
+fn period_name(period: Period) -> String {
+    let year = period.first_day().year().to_string();
+    match period.length() {
+        Length::Month => livedrop_texts::month(period.first_day()),
+        Length::Quarter => {
+            text("earnings-quarter-of").with("quarter", period.quarter().to_string()).with("year", year).to_string()
+        }
+        Length::Year => year,
+    }
+}
+
+fn period_url(path: &str, period: Period) -> String {
+    format!("{path}?{}={period}", period.length().parameter())
 }
 
 #[cfg(test)]

@@ -81,10 +81,12 @@ async fn an_order_is_found_by_what_people_paste() {
 async fn filters_and_exports_have_the_date_of_the_receipt() {
     let (shop, _) = shop_that_ships().await;
     for (drop, zone) in [("east", "Pacific/Auckland"), ("west", "Pacific/Honolulu")] {
-        let terms = json!({"starts_at": format!("2026-11-01T00:00[{zone}]"), "ends_at": null});
+        let terms = json!({"starts_at": format!("2026-11-01T00:00[{zone}]"), "ends_at": null, "per_customer_limit": 2});
         add_drop(&shop, drop, "Print", terms).await;
     }
-    for (time, drop) in [("2026-12-31T12:00:00Z", "east"), ("2027-01-01T05:00:00Z", "west")] {
+    // This puts her books on the clocks of Honolulu. Otherwise her December would be closed by the next sale.
+    shop.buy("ada", "ord_november", "drp_west", 1).await;
+    for (time, drop) in [("2027-01-01T05:00:00Z", "west"), ("2027-01-01T12:00:00Z", "east")] {
         shop.advance_to(time);
         shop.sign_in("ada").await;
         shop.buy("ada", &format!("ord_{drop}"), &format!("drp_{drop}"), 1).await;
@@ -92,7 +94,7 @@ async fn filters_and_exports_have_the_date_of_the_receipt() {
     shop.sign_in("mira").await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     for (drop, day, on_receipt) in
-        [("east", "2027-01-01", "1 January 2027"), ("west", "2026-12-31", "31 December 2026")]
+        [("east", "2027-01-02", "2 January 2027"), ("west", "2026-12-31", "31 December 2026")]
     {
         assert_page(&mira.get(&format!("/orders/ord_{drop}/receipt")).await, 200, &[on_receipt]);
         let page = mira.get(&format!("/studio/orders?from={day}&to={day}")).await;
@@ -103,17 +105,18 @@ async fn filters_and_exports_have_the_date_of_the_receipt() {
         }
     }
     let in_utc = shop.get("mira", "/v1/me/sales?from=2027-01-01").await;
-    assert_eq!(in_utc["items"][0]["id"], shop.with_ids("ord_west"), "the released parameters stay in UTC");
+    assert_eq!(in_utc["items"][1]["id"], shop.with_ids("ord_west"), "the released parameters stay in UTC");
 
-    let earnings = mira.get("/studio/earnings?month=2026-12").await;
+    let earnings = mira.get("/studio/earnings?year=2026").await;
     let file = async |browser: &mut Browser, words: &str| {
         let links = earnings.text.split("href=\"").filter_map(|rest| rest.split('"').next());
-        let url = links.into_iter().find(|url| url.contains(words)).expect("the page has the link");
-        browser.get(&url.replace("&amp;", "&")).await.text
+        let url =
+            links.into_iter().find(|url| url.contains(words) && !url.contains("xlsx")).expect("the page has the link");
+        browser.get(&url.replace("&#38;", "&")).await.text
     };
     let orders = file(&mut mira, "/orders/export").await;
     assert!(orders.contains("ord_west") && orders.contains("ord_low") && !orders.contains("ord_east"), "{orders}");
-    assert!(file(&mut mira, "export?year=").await.contains("\n2026\tusr_mira"));
+    assert!(file(&mut mira, "table=totals").await.contains("\n2026\tusr_mira"));
 }
 
 #[tokio::test]

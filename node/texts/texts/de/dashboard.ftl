@@ -11,7 +11,6 @@ period-7-days = 7 Tage
 period-30-days = 30 Tage
 period-90-days = 90 Tage
 period-12-months = 12 Monate
-period-utc = Tage in UTC.
 chart-revenue = Diagramm des Umsatzes. Höchstwert: { $most } ({ $when }).
 chart-units = Diagramm der Verkäufe: { $sold } in der letzten Stunde, höchstens { $most } in einer Minute.
 chart-followers = Diagramm der Follower: von { $first } auf { $last }.

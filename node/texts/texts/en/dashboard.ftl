@@ -11,7 +11,6 @@ period-7-days = 7 days
 period-30-days = 30 days
 period-90-days = 90 days
 period-12-months = 12 months
-period-utc = Days are in UTC.
 chart-revenue = Chart of revenue. Highest: { $most } ({ $when }).
 chart-units = Chart of sales: { $sold } in the last hour, at most { $most } in one minute.
 chart-followers = Chart of followers: from { $first } to { $last }.

@@ -11,7 +11,6 @@ period-7-days = 7 días
 period-30-days = 30 días
 period-90-days = 90 días
 period-12-months = 12 meses
-period-utc = Días en UTC.
 chart-revenue = Gráfico de ingresos. Máximo: { $most } ({ $when }).
 chart-units = Gráfico de ventas: { $sold } en la última hora, como máximo { $most } en un minuto.
 chart-followers = Gráfico de seguidores: de { $first } a { $last }.

@@ -11,7 +11,6 @@ period-7-days = 7 jours
 period-30-days = 30 jours
 period-90-days = 90 jours
 period-12-months = 12 mois
-period-utc = Jours en UTC.
 chart-revenue = Graphique du chiffre d’affaires. Maximum : { $most } ({ $when }).
 chart-units = Graphique des ventes : { $sold } au cours de la dernière heure, au plus { $most } en une minute.
 chart-followers = Graphique des abonnés : de { $first } à { $last }.

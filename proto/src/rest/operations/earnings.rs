@@ -1,11 +1,11 @@
-//! Earnings and payouts.
+//! Earnings, the journal and payouts.
 
 use super::Raw;
 use crate::rest::list::Page;
-use crate::rest::{List, earnings};
+use crate::rest::{List, earnings, journal};
 
 operations! {
-    /// Read the caller's earnings of a month, and what the operator owes.
+    /// Read the caller's earnings of a period, and what the operator owes.
     ///
     /// With `Accept: text/csv`, the response is the same as for `GET /v1/me/earnings.csv`.
     ReadOwnEarnings {
@@ -16,13 +16,46 @@ operations! {
         200: "The earnings.",
     }
 
-    /// Download the caller's earnings of a month as CSV.
+    /// Download the caller's earnings of a period as CSV.
     ExportOwnEarnings {
         GET "/v1/me/earnings.csv",
         tag: "earnings",
         query: earnings::OfMonth,
         response: Raw as "text/csv",
         200: "A header row, and a row for each entry of `totals`, with decimal amounts.",
+    }
+
+    /// List the caller's journal of a period, oldest first.
+    ///
+    /// Earnings and taxes are sums of these entries. Linearizable, unless `consistency` is `local`.
+    ListOwnJournal {
+        GET "/v1/me/journal",
+        tag: "earnings",
+        query: Page,
+        extra_query: earnings::OfMonth,
+        response: List<journal::JournalEntry>,
+        200: "A page.",
+    }
+
+    /// Download the caller's journal of a period as CSV.
+    ///
+    /// An entry has a row for each of its `taxes`. Its `fee`, `earnings` and `paid_directly` are in the first, so that every
+    /// column adds up.
+    ExportOwnJournal {
+        GET "/v1/me/journal.csv",
+        tag: "earnings",
+        query: earnings::OfMonth,
+        response: Raw as "text/csv",
+        200: "A header row and the entries, oldest first, with decimal amounts.",
+    }
+
+    /// Download the caller's tax of a period by place and rate as CSV.
+    ExportOwnTaxes {
+        GET "/v1/me/taxes.csv",
+        tag: "earnings",
+        query: earnings::OfMonth,
+        response: Raw as "text/csv",
+        200: "A header row, and a row for each rate in `taxes` of the earnings, with decimal amounts.",
     }
 
     /// List the payouts to the caller, newest first.
@@ -58,7 +91,7 @@ operations! {
         200: "A header row, and a row for each entry of each creator's `totals`, with decimal amounts.",
     }
 
-    /// Read a creator's earnings of a month, and what the operator owes.
+    /// Read a creator's earnings of a period, and what the operator owes.
     ///
     /// Also for closed accounts and former creators. With `Accept: text/csv`, the response is CSV.
     ReadCreatorEarnings(id: "`usr_…`") {
@@ -69,13 +102,46 @@ operations! {
         200: "The earnings.",
     }
 
-    /// Download a creator's earnings of a month as CSV.
+    /// Download a creator's earnings of a period as CSV.
     ExportCreatorEarnings(id: "`usr_…`") {
         GET "/v1/admin/creators/{id}/earnings.csv",
         tag: "operations",
         query: earnings::OfMonth,
         response: Raw as "text/csv",
         200: "A header row, and a row for each entry of `totals`, with decimal amounts.",
+    }
+
+    /// List a creator's journal of a period, oldest first.
+    ///
+    /// Earnings and taxes are sums of these entries. Linearizable, unless `consistency` is `local`.
+    ListCreatorJournal(id: "`usr_…`") {
+        GET "/v1/admin/creators/{id}/journal",
+        tag: "operations",
+        query: Page,
+        extra_query: earnings::OfMonth,
+        response: List<journal::JournalEntry>,
+        200: "A page.",
+    }
+
+    /// Download a creator's journal of a period as CSV.
+    ///
+    /// An entry has a row for each of its `taxes`. Its `fee`, `earnings` and `paid_directly` are in the first, so that every
+    /// column adds up.
+    ExportCreatorJournal(id: "`usr_…`") {
+        GET "/v1/admin/creators/{id}/journal.csv",
+        tag: "operations",
+        query: earnings::OfMonth,
+        response: Raw as "text/csv",
+        200: "A header row and the entries, oldest first, with decimal amounts.",
+    }
+
+    /// Download a creator's tax of a period by place and rate as CSV.
+    ExportCreatorTaxes(id: "`usr_…`") {
+        GET "/v1/admin/creators/{id}/taxes.csv",
+        tag: "operations",
+        query: earnings::OfMonth,
+        response: Raw as "text/csv",
+        200: "A header row, and a row for each rate in `taxes` of the earnings, with decimal amounts.",
     }
 
     /// List the payouts to a creator, newest first.

@@ -1,15 +1,20 @@
 //! Earnings, for their creator and for operators.
 
 mod csv;
+pub mod journal;
 pub mod payouts;
 mod period;
+pub mod taxes;
 
 use axum::extract::{OriginalUri, Path, State};
 use http::HeaderMap;
+use livedrop_bridge::periods::{Length, Period};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::earnings::{self, Balance, Books, Funds, OrderScan, Totals};
-use livedrop_domain::{AccountId, FatalError, View, sales};
+use livedrop_domain::earnings::{self, Balance, Books, Funds, Totals};
+use livedrop_domain::journal::{is_complete, time_zone, today};
+use livedrop_domain::{AccountId, DAY_MS, FatalError, Timestamp, View, sales};
+use livedrop_proto::input::format_day;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::earnings as api;
@@ -18,37 +23,39 @@ use livedrop_proto::rest::operations::Raw;
 use livedrop_texts::text;
 
 use super::drops::orders::wants_csv;
+use super::sales::ensure_complete;
 use crate::rest::body::{Params, split_params};
-use crate::rest::long_reads::STEP_ORDERS;
 use crate::rest::middleware::identity::{Operator, Seller};
 use crate::rest::pagination::PageRequest;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, consistency, error_codes};
-use period::Period;
 
-/// Read the caller's earnings of a month, and what the operator owes.
+/// A payment from just before midnight may still be on its way into the log, so a period is final a little later.
+const CLOSING_DELAY_MS: u64 = 60_000;
+
+/// Read the caller's earnings of a period, and what the operator owes.
 pub async fn read_own(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Params(query): Params<api::OfMonth>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<api::Earnings>, Problem> {
-    respond_with_month(&state, &headers, creator_id, query).await
+    respond_with_period(&state, &headers, creator_id, query).await
 }
 
-/// Download the caller's earnings of a month as CSV.
+/// Download the caller's earnings of a period as CSV.
 pub async fn export_own(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Params(query): Params<api::OfMonth>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<Raw>, Problem> {
-    let (earnings, index) = read_month(&state, &headers, creator_id, query).await?;
+    let (earnings, index) = read_period(&state, &headers, creator_id, query).await?;
     Ok(csv::of_creator(&earnings).at(index))
 }
 
-/// Read a creator's earnings of a month, and what the operator owes.
+/// Read a creator's earnings of a period, and what the operator owes.
 pub async fn read(
     State(state): State<AppState>,
     _: Operator,
@@ -56,10 +63,10 @@ pub async fn read(
     Params(query): Params<api::OfMonth>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<api::Earnings>, Problem> {
-    respond_with_month(&state, &headers, find_creator(&state, &id).await?, query).await
+    respond_with_period(&state, &headers, find_creator(&state, &id).await?, query).await
 }
 
-/// Download a creator's earnings of a month as CSV.
+/// Download a creator's earnings of a period as CSV.
 pub async fn export(
     State(state): State<AppState>,
     _: Operator,
@@ -67,7 +74,7 @@ pub async fn export(
     Params(query): Params<api::OfMonth>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<Raw>, Problem> {
-    let (earnings, index) = read_month(&state, &headers, find_creator(&state, &id).await?, query).await?;
+    let (earnings, index) = read_period(&state, &headers, find_creator(&state, &id).await?, query).await?;
     Ok(csv::of_creator(&earnings).at(index))
 }
 
@@ -80,7 +87,7 @@ pub async fn list(
 ) -> Result<ApiResponse<rest::List<api::Earnings>>, Problem> {
     let (page, query): (Page, api::OfQuarter) = split_params(&uri, "quarter")?;
     let request = PageRequest::<AccountId>::new(page.limit, page.cursor.as_deref())?;
-    let quarter = Period::quarter(query.quarter.as_deref(), state.now())?;
+    let quarter = period::quarter(&query, state.now())?;
     let index = catch_up(&state, &headers, page.consistency).await?;
     if wants_csv(&headers) {
         return Ok(csv::of_all_creators(&state, quarter).declared_as().at(index));
@@ -90,7 +97,7 @@ pub async fn list(
     let next = (creators.len() > request.limit).then(|| creators[request.limit - 1]);
     let mut items = Vec::new();
     for creator_id in creators.into_iter().take(request.limit) {
-        items.push(earnings_of(&state, creator_id, quarter).await?);
+        items.push(earnings_of(&state, creator_id, quarter)?);
     }
     Ok(request.respond_until(&uri, items, next).at(index))
 }
@@ -102,18 +109,18 @@ pub async fn export_all(
     Params(query): Params<api::OfQuarter>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<Raw>, Problem> {
-    let quarter = Period::quarter(query.quarter.as_deref(), state.now())?;
+    let quarter = period::quarter(&query, state.now())?;
     let index = catch_up(&state, &headers, None).await?;
     Ok(csv::of_all_creators(&state, quarter).at(index))
 }
 
 /// Rejects with `wrong_status` while the operator and a creator owe each other real money. Closing the account deletes
 /// the email address by which the operator could settle that.
-pub async fn ensure_settled(state: &AppState, account_id: AccountId) -> Result<(), Problem> {
+pub fn ensure_settled(state: &AppState, account_id: AccountId) -> Result<(), Problem> {
     if !read_state(&*state.backend, |view| earnings::has_drops(view, account_id))?.value {
         return Ok(());
     }
-    let books = read_books(state, account_id).await?;
+    let books = read_books(state, account_id)?;
     let payouts = read_state(&*state.backend, |view| earnings::summary(view, account_id))?.value;
     let is_open =
         |(funds, balance): &(Funds, Balance)| funds.livemode && (balance.owed(), balance.available()) != (0, 0);
@@ -144,61 +151,80 @@ async fn find_creator(state: &AppState, id: &str) -> Result<AccountId, Problem> 
 /// Operators pay by these figures, so a lagging node must not leave out a payout. Returns the applied log index.
 async fn catch_up(state: &AppState, headers: &HeaderMap, requested: Option<Consistency>) -> Result<u64, Problem> {
     consistency::wait_until_fresh(state, headers, requested, Consistency::Linearizable).await?;
+    ensure_complete(read_state(&*state.backend, sales::is_complete)?.value)?;
     Ok(state.backend.applied())
 }
 
-async fn respond_with_month(
+async fn respond_with_period(
     state: &AppState,
     headers: &HeaderMap,
     creator_id: AccountId,
     query: api::OfMonth,
 ) -> Result<ApiResponse<api::Earnings>, Problem> {
-    let (earnings, index) = read_month(state, headers, creator_id, query).await?;
+    let (earnings, index) = read_period(state, headers, creator_id, query).await?;
     let response =
         if wants_csv(headers) { csv::of_creator(&earnings).declared_as() } else { ApiResponse::ok(&earnings) };
     Ok(response.at(index))
 }
 
-/// The earnings of a month, and the log index that they reflect.
-async fn read_month(
+/// The earnings of a period, and the log index that they reflect.
+async fn read_period(
     state: &AppState,
     headers: &HeaderMap,
     creator_id: AccountId,
     query: api::OfMonth,
 ) -> Result<(api::Earnings, u64), Problem> {
-    let month = match (&query.month, &query.year) {
-        (None, Some(year)) => Period::year(year)?,
-        (Some(_), Some(_)) => return Err(Problem::field("year", text("field-year"))),
-        (month, None) => Period::month(month.as_deref(), state.now())?,
-    };
-    let index = catch_up(state, headers, None).await?;
-    Ok((earnings_of(state, creator_id, month).await?, index))
+    let (period, index) = find_period(state, headers, None, creator_id, &query).await?;
+    Ok((earnings_of(state, creator_id, period)?, index))
 }
 
-/// From the sums of each day. While those are still being made after an upgrade, from all orders.
-async fn read_books(state: &AppState, creator_id: AccountId) -> Result<Books, Problem> {
-    let stored = |view: &dyn View| {
-        let read = || sales::books(view, sales::Scope::Creator(creator_id), 0..u32::MAX);
-        sales::is_complete(view)?.then(read).transpose()
-    };
-    if let Some(books) = read_state(&*state.backend, stored)?.value {
-        return Ok(books);
-    }
-    let read = state.begin_long_read().await?;
-    let (mut has_more, mut scan) = (true, OrderScan::new(creator_id));
-    while has_more {
-        (has_more, scan) = read.step(move |view| Ok((scan.read_more(view, STEP_ORDERS)?, scan))).await?;
-    }
-    Ok(scan.books)
+/// Catches up, and returns the period of a query with the applied log index. The default is the creator's current month.
+async fn find_period(
+    state: &AppState,
+    headers: &HeaderMap,
+    requested: Option<Consistency>,
+    creator_id: AccountId,
+    query: &api::OfMonth,
+) -> Result<(Period, u64), Problem> {
+    let named = period::named(query)?;
+    let index = catch_up(state, headers, requested).await?;
+
+    let now = state.now();
+    let day = read_state(&*state.backend, |view| today(view, creator_id, now))?.value;
+    Ok((named.unwrap_or(Period::of_day(day, Length::Month)), index))
 }
 
-async fn earnings_of(state: &AppState, creator_id: AccountId, period: Period) -> Result<api::Earnings, Problem> {
-    let books = read_books(state, creator_id).await?;
-    let read = |view: &dyn View| Ok((accounts::get(view, creator_id)?, earnings::summary(view, creator_id)?));
-    let (account, payouts) = read_state(&*state.backend, read)?.value;
+fn read_books(state: &AppState, creator_id: AccountId) -> Result<Books, Problem> {
+    ensure_complete(read_state(&*state.backend, sales::is_complete)?.value)?;
+    Ok(read_state(&*state.backend, |view| sales::monthly_books(view, creator_id))?.value)
+}
+
+/// Totals and taxes come from one read, so they agree.
+fn earnings_of(state: &AppState, creator_id: AccountId, period: Period) -> Result<api::Earnings, Problem> {
+    let now = state.now();
+    Ok(read_state(&*state.backend, |view| earnings_shape(view, creator_id, period, now))?.value)
+}
+
+fn earnings_shape(
+    view: &dyn View,
+    creator_id: AccountId,
+    period: Period,
+    now: Timestamp,
+) -> Result<api::Earnings, FatalError> {
+    let account = accounts::get(view, creator_id)?;
     let account = account.ok_or_else(|| FatalError::new("reading earnings", format!("{creator_id} does not exist")))?;
-    let mut months: Vec<Period> = books.days().rev().map(Period::month_of).collect();
+    let books = sales::monthly_books(view, creator_id)?;
+    let payouts = earnings::summary(view, creator_id)?;
+
+    let mut months: Vec<Period> = books.days().rev().map(|day| Period::of_day(day, Length::Month)).collect();
     months.dedup();
+
+    // The first sale sets the time zone, in which it may still be the day before.
+    let delay_ms = if months.is_empty() { DAY_MS } else { CLOSING_DELAY_MS };
+    let first_open_day = today(view, creator_id, Timestamp(now.0.saturating_sub(delay_ms)))?;
+    let has_journal = is_complete(view)?;
+    let taxes = if has_journal { Some(taxes::reports(view, creator_id, period)?) } else { None };
+
     Ok(api::Earnings::builder()
         .creator_id(creator_id.to_string())
         .creator_name(account.display_name)
@@ -209,6 +235,10 @@ async fn earnings_of(state: &AppState, creator_id: AccountId, period: Period) ->
         .balances(books.balances(&payouts).into_iter().map(balance_shape).collect())
         .payouts_version(payouts.version.into())
         .orders_of_assumed_mode(books.orders_of_assumed_mode)
+        .maybe_taxes(taxes)
+        .period_closed(has_journal && period.days().end <= first_open_day)
+        .time_zone(time_zone(view, creator_id)?.unwrap_or_else(|| "UTC".to_owned()))
+        .today(format_day(today(view, creator_id, now)?))
         .build())
 }
 

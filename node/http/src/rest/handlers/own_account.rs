@@ -216,7 +216,7 @@ async fn ensure_no_open_business(state: &AppState, creator: AccountId, by_operat
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-finish-pickups-first")));
     }
     if !by_operator {
-        super::earnings::ensure_settled(state, creator).await?;
+        super::earnings::ensure_settled(state, creator)?;
     }
     // The search takes long where there are many orders. Meanwhile a program may have scheduled a drop.
     state.backend.linearizable().await?;

@@ -155,7 +155,7 @@ pub async fn catch_up(
     Ok(read.index)
 }
 
-fn ensure_complete(is_complete: bool) -> Result<(), Problem> {
+pub fn ensure_complete(is_complete: bool) -> Result<(), Problem> {
     if is_complete {
         return Ok(());
     }

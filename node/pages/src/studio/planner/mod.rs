@@ -27,7 +27,7 @@ mod message;
 mod opened;
 mod page;
 mod pickup;
-mod places;
+pub mod places;
 mod preview;
 mod rates;
 mod repeat;

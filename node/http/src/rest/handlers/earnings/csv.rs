@@ -2,6 +2,7 @@
 
 use std::future::ready;
 
+use livedrop_bridge::periods::Period;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::{AccountId, earnings};
 use livedrop_proto::input::file::quoted_cell;
@@ -9,12 +10,11 @@ use livedrop_proto::rest::earnings::{Earnings, EarningsTotals, signed_decimal};
 use livedrop_proto::rest::operations::Raw;
 
 use super::earnings_of;
-use super::period::Period;
 use crate::rest::AppState;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 
-const MEDIA_TYPE: &str = "text/csv; charset=utf-8";
+pub const MEDIA_TYPE: &str = "text/csv; charset=utf-8";
 /// Clients rely on the position of columns, so new ones are appended.
 const HEADER: &str = "period,creator_id,creator_name,currency,livemode,orders,sales,shipping,refunds,disputes,fee,net,\
                       tax,paid_directly,revenue\r\n";
@@ -33,7 +33,7 @@ pub fn of_all_creators(state: &AppState, period: Period) -> ApiResponse<Raw> {
             let mut chunk = if after.is_none() { HEADER.to_owned() } else { String::new() };
             let next = read_state(&*state.backend, |view| earnings::creators_with_drops(view, after, 1))?.value.pop();
             if let Some(creator_id) = next {
-                chunk += &rows(&earnings_of(&state, creator_id, period).await?);
+                chunk += &rows(&earnings_of(&state, creator_id, period)?);
             }
             Ok::<_, Problem>((chunk, next.map(Some)))
         }

@@ -91,7 +91,7 @@ pub async fn record(
     // With another version it is a retry, which gets its first response, or the state machine rejects it.
     if expected_version == payouts.version && !body.allow_overpayment {
         let funds = earnings::Funds { currency: amount.currency, livemode };
-        let balances = read_books(&state, creator_id).await?.balances(&payouts);
+        let balances = read_books(&state, creator_id)?.balances(&payouts);
         let owed = balances.get(&funds).map_or(0, earnings::Balance::owed);
         if i128::from(amount.amount) > i128::from(owed) {
             let detail = text(if livemode { "field-payout-owed" } else { "field-payout-owed-test" });

@@ -5,7 +5,7 @@ use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::earnings::{Funds, Totals};
 use livedrop_domain::sales::{self, Filter, ItemSales, Scope};
-use livedrop_domain::{FatalError, Money, View, drops};
+use livedrop_domain::{FatalError, Money, View, drops, journal};
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::sales as api;
@@ -65,7 +65,10 @@ pub async fn read(
             .build()
     };
     let periods = books.totals(days).into_iter().map(period).collect();
-    let summary = api::SalesSummary::builder().counts(counts).periods(periods).maybe_items(items);
+    let now = state.now();
+    let today = read_state(&*state.backend, |view| journal::today(view, creator_id, now))?.value;
+    let summary =
+        api::SalesSummary::builder().counts(counts).periods(periods).maybe_items(items).today(format_day(today));
     Ok(ApiResponse::ok(&summary.build()).at(read.index))
 }
 

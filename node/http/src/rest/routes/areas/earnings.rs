@@ -1,4 +1,4 @@
-//! Routes for earnings and payouts.
+//! Routes for earnings, the journal and payouts.
 
 use livedrop_domain::accounts::Right;
 use livedrop_proto::rest::operations as op;
@@ -8,9 +8,35 @@ use crate::rest::handlers::earnings;
 use crate::rest::openapi::Header;
 use crate::rest::routes::Registry;
 
+const INCOMPLETE: &str = "after an upgrade, the journal does not have all orders yet.";
+
 pub fn register(routes: &mut Registry) {
     routes.add::<op::ReadOwnEarnings, _>(earnings::read_own).scope(Right::Read);
     routes.add::<op::ExportOwnEarnings, _>(earnings::export_own).scope(Right::Read);
+    routes
+        .add::<op::ListOwnJournal, _>(earnings::journal::list_own)
+        .scope(Right::Read)
+        .rejects_if(&WRONG_STATUS, INCOMPLETE);
+    routes
+        .add::<op::ListCreatorJournal, _>(earnings::journal::list)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, INCOMPLETE);
+    routes
+        .add::<op::ExportOwnJournal, _>(earnings::journal::export_own)
+        .scope(Right::Read)
+        .rejects_if(&WRONG_STATUS, INCOMPLETE);
+    routes
+        .add::<op::ExportCreatorJournal, _>(earnings::journal::export)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, INCOMPLETE);
+    routes
+        .add::<op::ExportOwnTaxes, _>(earnings::taxes::export_own)
+        .scope(Right::Read)
+        .rejects_if(&WRONG_STATUS, INCOMPLETE);
+    routes
+        .add::<op::ExportCreatorTaxes, _>(earnings::taxes::export)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, INCOMPLETE);
     routes.add::<op::ListOwnPayouts, _>(earnings::payouts::list_own).scope(Right::Read);
     routes.add::<op::ListEarnings, _>(earnings::list);
     routes.add::<op::ExportEarnings, _>(earnings::export_all);
