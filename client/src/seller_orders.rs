@@ -1,6 +1,7 @@
 //! A creator's paid orders across all drops: lists, sums, shipping and refunds.
 
 use livedrop_proto::rest::List;
+use livedrop_proto::rest::address_changes::{AcceptDifference, AddressQuote};
 use livedrop_proto::rest::delivery::{NewShipment, ParcelsShipped, ShipParcels};
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::{Order, ShippingAddress};
@@ -44,6 +45,23 @@ impl Client {
     /// once the order is shipped.
     pub async fn correct_address(&self, order: &str, address: &ShippingAddress) -> Result<Sale, Error> {
         Ok(self.execute(Call::new(op::CorrectAddress::new(order, address.clone()))).await?.body)
+    }
+
+    /// What an unshipped order and the others in its parcel cost at another address.
+    pub async fn quote_address(&self, order: &str, address: &ShippingAddress) -> Result<AddressQuote, Error> {
+        Ok(self.execute(Call::new(op::QuoteAddress::new(order, address.clone())).idempotent()).await?.body)
+    }
+
+    /// As [`Client::correct_address`], to any place. Refused with `amount_changed` unless the difference is that of
+    /// [`Client::quote_address`].
+    pub async fn change_address(
+        &self,
+        order: &str,
+        address: &ShippingAddress,
+        accepted: &AcceptDifference,
+    ) -> Result<Sale, Error> {
+        let operation = op::CorrectAddress::new(order, address.clone()).with_query(accepted.clone());
+        Ok(self.execute(Call::new(operation)).await?.body)
     }
 
     /// Swaps units of a paid order for another item of the same price, and tells the buyer.

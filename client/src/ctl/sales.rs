@@ -1,5 +1,6 @@
 //! `sales`
 
+mod address;
 pub(super) mod bulk_refund;
 mod print;
 mod swap;
@@ -18,7 +19,7 @@ use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund};
 use livedrop_proto::rest::sales::{SaleFilter, SalesQuery, SummaryQuery};
 
 use super::context::Context;
-use super::delivery::{self, NewAddressArgs};
+use super::delivery;
 use super::download::{self, CsvStyle};
 use super::error::{CommandError, Exit};
 use super::list_file::ListArgs;
@@ -67,14 +68,9 @@ pub enum Command {
     CorrectShipment(CorrectShipmentArgs),
     /// Remove a shipment that was recorded by mistake, and tell the buyer
     UndoShipment(ShipmentArgs),
-    /// Replace the address of an order that is not shipped, within its country, and tell the buyer
+    /// Replace the address of an order that is not shipped, and tell the buyer
     #[command(arg_required_else_help = true)]
-    CorrectAddress {
-        #[command(flatten)]
-        order: OrderArg,
-        #[command(flatten)]
-        address: NewAddressArgs,
-    },
+    CorrectAddress(address::CorrectArgs),
     /// Swap units for another item of the same price, such as another size, and tell the buyer
     Swap(swap::SwapArgs),
     /// List your pickup slots with their totals per item; `sales list --pickup-at` lists the orders of one
@@ -283,12 +279,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let sale = context.signed_in(&what, async |client| client.undo_shipment(&id, shipment).await);
             print::sale(context, &sale.await?)?;
         }
-        Command::CorrectAddress { order, address } => {
-            let (id, address) = (order.id(context).await?, address.into_address());
-            let what = format!("the address of {id} cannot be corrected");
-            let sale = context.signed_in(&what, async |client| client.correct_address(&id, &address).await);
-            print::sale(context, &sale.await?)?;
-        }
+        Command::CorrectAddress(args) => address::run(context, args).await?,
         Command::Pickups(args) => return super::pickup::list(context, args).await,
         Command::Collect { order, undo } => {
             let id = order.id(context).await?;

@@ -8,6 +8,7 @@
 
 pub mod abuse_reports;
 pub mod accounts;
+pub mod address_changes;
 pub mod admin;
 pub mod api_keys;
 pub mod audience;

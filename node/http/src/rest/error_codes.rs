@@ -277,7 +277,7 @@ pub static SHARED_PARCEL: ErrorCode = code(
     409,
     named::SHARED_PARCEL,
     "problem-shared_parcel",
-    "The order is shipped together with another one. Ask the seller to change the address.",
+    "The order is shipped together with another one. Only the seller can change its address, and its payment may have to wait for the other's.",
 );
 pub static SLOT_FULL: ErrorCode = code(
     409,

@@ -586,6 +586,7 @@ fn order(rejection: orders::Rejection) -> Problem {
             Problem::new(&error_codes::CART_FULL, detail.with("units", orders::QUANTITY_MAX))
         }
         AmountRequired => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-line-own-price")),
+        ParcelBusy => Problem::new(&error_codes::SHARED_PARCEL, text("detail-parcel-busy")),
         ParcelClosed => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-parcel-closed")),
         BadMetadata => bad_metadata(),
         BuyerDeleted => Problem::new(&error_codes::WRONG_STATUS, text("detail-metadata-buyer-deleted")),
@@ -726,6 +727,7 @@ fn parcel(rejection: shipping::Rejection) -> Problem {
         NeedsNoParcel => Problem::new(&error_codes::WRONG_STATUS, text("detail-order-no-parcel")),
         ShipmentNotFound => Problem::missing("detail-no-shipment"),
         SharedParcel => Problem::new(&error_codes::SHARED_PARCEL, text("detail-shared-parcel")),
+        DifferenceChanged => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-difference-changed")),
         OtherRates => Problem::field("/region", text("field-region-stays")),
         DuplicateShipment => Problem::field("/number", text("field-shipment-exists")),
         TooManyCorrections => {

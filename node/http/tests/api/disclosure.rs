@@ -48,6 +48,19 @@ async fn the_address_of_a_closed_account_is_shown_until_its_parcel_is_sent() {
 }
 
 #[tokio::test]
+async fn undoing_a_shipment_does_not_show_the_address_of_a_closed_account_again() {
+    let shop = lanterns().await;
+    let order = shop.paid_parcel("first").await;
+    ship(&shop, &order).await;
+    close_buyer(&shop).await;
+
+    let undo = shop.node.call("DELETE", &format!("/v1/me/sales/{order}/shipments/1")).token(&shop.creator);
+    assert!(!undo.send().await.expect(200).text.contains("Eve Adams"));
+    let paths = [format!("/v1/orders/{order}/address"), "/v1/me/shipments.csv".to_owned()];
+    assert_eq!(shows_name(&shop, &paths).await, [false; 2]);
+}
+
+#[tokio::test]
 async fn the_name_of_a_closed_account_is_shown_until_its_order_is_collected() {
     let slot = json!({"starts_at": "2040-01-07T08:00:00Z", "ends_at": "2040-01-07T11:00:00Z"});
     let terms = json!({"stock": 5, "price": euros(0), "pickup": {"place": "Market", "slots": [slot]}});

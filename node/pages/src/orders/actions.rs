@@ -88,7 +88,9 @@ pub async fn pay(
         Err(error) if error.code() == Some(code::AMOUNT_CHANGED) => {
             show_again(&context, &id, typed, Some(Refusal::NewTotal)).await
         }
-        Err(PageError::Refused(problem)) if problem.code == code::ITEM_UNAVAILABLE => {
+        Err(PageError::Refused(problem))
+            if problem.code == code::ITEM_UNAVAILABLE || problem.code == code::SHARED_PARCEL =>
+        {
             show_again(&context, &id, typed, Some(Refusal::Other(problem.detail))).await
         }
         result => back_to_checkout(&context, &id, typed, result).await,

@@ -12,5 +12,5 @@ detail-line-long-hold = Este pedido está reservado más tiempo que un carrito, 
 detail-line-while-paying = El pedido se está pagando, así que sus artículos no se pueden cambiar ahora.
 detail-line-cart-full = Un pedido puede tener como máximo { $lines } artículos distintos y { $units } unidades.
 detail-line-own-price = El total no es el precio del drop por la cantidad, porque el artículo tiene su propio precio o se añaden impuestos. Envía el total como expected_amount, con una nueva clave de idempotencia. No se ha cobrado nada.
-detail-parcel-closed = Este pedido ya no se puede enviar con el anterior, así que se aplican los gastos de envío completos. No se ha cobrado nada.
+detail-parcel-closed = El paquete de tu pedido anterior ha salido o ha cambiado, así que también cambia el envío. No se ha cobrado nada.
 detail-shared-parcel = Este pedido se envía junto con otro. Pide al vendedor que cambie la dirección.

@@ -2,7 +2,7 @@
 
 use super::Raw;
 use crate::rest::list::Page;
-use crate::rest::{List, delivery, models, refunds, sales, swaps};
+use crate::rest::{List, address_changes, delivery, models, refunds, sales, swaps};
 
 operations! {
     /// List or search the paid orders of all the caller's drops, newest first.
@@ -62,13 +62,27 @@ operations! {
         200: "The order.",
     }
 
+    /// Compute what an order costs at another address, without changing it.
+    ///
+    /// Any place is possible, also one that the drop does not ship to. The amounts include the other unshipped orders of
+    /// its parcel.
+    QuoteAddress(id: "`ord_…`") {
+        POST "/v1/me/sales/{id}/address_quote",
+        tag: "orders",
+        body: models::ShippingAddress,
+        response: address_changes::AddressQuote,
+        200: "The difference.",
+    }
+
     /// Correct the shipping address of an order, as its seller.
     ///
-    /// Until it is shipped. The buyer is told, and the same address again changes nothing. The country cannot change, since
-    /// shipping cost and tax were charged for it: refund the order, and have the buyer order again.
+    /// Until it is shipped. The buyer is told, and the same address again changes nothing. The other orders of its
+    /// parcel follow. A place in another country or with other rates needs the `difference` of
+    /// `POST /v1/me/sales/{id}/address_quote`, and is only possible while no part is shipped.
     CorrectAddress(id: "`ord_…`") {
         PUT "/v1/me/sales/{id}/address",
         tag: "orders",
+        query: address_changes::AcceptDifference,
         body: models::ShippingAddress,
         response: sales::Sale,
         200: "The order.",

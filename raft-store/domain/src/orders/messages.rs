@@ -205,7 +205,7 @@ pub enum Rejection {
     /// The order is to be paid at once, without an amount, and its item has another price than the drop.
     #[n(29)]
     AmountRequired,
-    /// The parcel that the order joins was shipped or refunded, so the order costs more than it says.
+    /// The parcel that the order joins was shipped or has other contents now, so the order does not cost what it says.
     #[n(30)]
     ParcelClosed,
     /// The buyer's network or email domain holds its share of the drop unpaid.
@@ -232,6 +232,9 @@ pub enum Rejection {
     /// The item can only be picked up, and the drop's last pickup time is over.
     #[n(36)]
     NoPickupTime,
+    /// The postage depends on whether the running payment of another order in the parcel succeeds. Since state version 7.
+    #[n(45)]
+    ParcelBusy,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -152,7 +152,9 @@ pub(crate) fn move_parcel(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Resu
 
     parcel.delete(tx);
     split_off(tx, &parcel, location, moving.iter_mut().chain([order]).collect());
-    split_off(tx, &parcel, parcel.location, staying.iter_mut().collect());
+    if let Some(former) = staying.first().and_then(Order::location) {
+        split_off(tx, &parcel, former, staying.iter_mut().collect());
+    }
     for other in moving.into_iter().chain(staying) {
         table::put(tx, &Order { version: entry.index, ..other });
     }
@@ -218,17 +220,51 @@ pub fn same_parcel(view: &dyn View, order: &Order) -> Result<Vec<Order>, FatalEr
     }
 }
 
-/// Rejects with `ParcelClosed` if the postage of the order is for a parcel that it can no longer join.
+/// Checks before a payment that the order's postage is what it adds to its parcel now, and will still be when it is paid.
+///
+/// Rejects, in this order: `ParcelClosed`, `ParcelBusy`.
 pub(crate) fn ensure_parcel_open(view: &dyn View, order: &Order) -> Result<(), ApplyError> {
-    ensure(!has_closed_parcel(view, order)?, Rejection::ParcelClosed)?;
+    ensure(!has_outdated_postage(view, order)?, Rejection::ParcelClosed)?;
+    if order.ships_with().is_none() || !Feature::Parcels.is_active(view)? {
+        return Ok(());
+    }
+
+    // Counting on a payment that then fails would charge too little, and ignoring one that succeeds too much.
+    let mut once_paid = share(view, order)?;
+    for other in same_parcel(view, order)? {
+        if other.status == Status::Paying {
+            once_paid.postage_paid += postage_of(&other);
+            once_paid.others.push(other);
+            ensure(postage_with(view, order, &once_paid)? == postage_of(order), Rejection::ParcelBusy)?;
+        }
+    }
     Ok(())
+}
+
+/// Whether a reserved order was billed for a parcel that has left or changed since.
+fn has_outdated_postage(view: &dyn View, order: &Order) -> Result<bool, FatalError> {
+    if has_closed_parcel(view, order)? {
+        return Ok(true);
+    }
+    if order.ships_with().is_none() || !Feature::Parcels.is_active(view)? {
+        return Ok(false);
+    }
+    Ok(postage_with(view, order, &share(view, order)?)? != postage_of(order))
+}
+
+fn postage_with(view: &dyn View, order: &Order, share: &ParcelShare) -> Result<u64, FatalError> {
+    let mut billed = order.clone();
+    if let Some(drop) = drops::get(view, order.drop_id)? {
+        billed.update_bill(&drop, Terms::Kept, share);
+    }
+    Ok(postage_of(&billed))
 }
 
 /// Rejects: `NotFound` (also for other buyers). Emits nothing.
 pub(super) fn leave_closed(tx: &mut Tx, entry: &Entry, command: LeaveParcel) -> Result<Order, ApplyError> {
     let order = table::get(tx, command.order_id)?.filter(|order| order.buyer_id == command.buyer_id);
     let mut order = order.ok_or(Rejection::NotFound)?;
-    if order.status == Status::Reserved && has_closed_parcel(tx, &order)? {
+    if order.status == Status::Reserved && has_outdated_postage(tx, &order)? {
         update_postage(tx, entry, &mut order)?;
         order.version = entry.index;
         table::put(tx, &order);

@@ -14,15 +14,12 @@ pub(super) fn forget_recipient(tx: &mut Tx, entry: &Entry, order: &Order) -> Res
         return Ok(());
     }
 
-    let closed_at = match accounts::get(tx, order.buyer_id)? {
-        Some(buyer) if buyer.closed_at.is_none() => return Ok(()),
-        buyer => buyer.and_then(|buyer| buyer.closed_at),
-    };
+    let Some(closed_at) = accounts::get(tx, order.buyer_id)?.and_then(|buyer| buyer.closed_at) else { return Ok(()) };
     let shipments = table::shipments(tx, order.id)?;
     // A further tracking number can be added at any time, so it must not count.
     let last_sent = shipments.iter().rfind(|sent| sent.lines.as_ref().is_some_and(|lines| !lines.is_empty()));
     let hidden_at = last_sent.map(|sent| sent.sent_at).or(order.collected_at()).or(order.no_show_at());
-    if let (Some(closed_at), Some(hidden_at)) = (closed_at, hidden_at)
+    if let Some(hidden_at) = hidden_at
         && closed_at < hidden_at
         && entry.now < hidden_at.after_ms(MISTAKE_MS)
     {

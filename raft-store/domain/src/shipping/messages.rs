@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{SealedAddress, Swap, SwapRefusal};
+use super::{MoveParcel, SealedAddress, Swap, SwapRefusal};
 use crate::orders::{LineUnits, Order, Status};
 use crate::typed::replies;
 use crate::{AccountId, Country, OrderId, Region, Timestamp};
@@ -37,6 +37,9 @@ pub enum Command {
     CorrectPickup(#[n(0)] CorrectPickup),
     #[n(14)]
     SetNoShow(#[n(0)] SetNoShow),
+    /// Since state version 7, in place of `CorrectAddress`.
+    #[n(15)]
+    MoveParcel(#[n(0)] MoveParcel),
 }
 
 /// Sets the address of an order, or replaces it until all its units are shipped.
@@ -249,6 +252,7 @@ replies! {
     UndoShipment(UndoShipment) -> () { Reply::Corrected => () }
     Swap(Swap) -> () { Reply::Corrected => () }
     CorrectAddress(CorrectAddress) -> () { Reply::Corrected => () }
+    MoveParcel(MoveParcel) -> () { Reply::Corrected => () }
     SetPickup(SetPickup) -> Order { Reply::AddressSet(order) => order }
     SetCollected(SetCollected) -> () { Reply::Corrected => () }
     CorrectPickup(CorrectPickup) -> Order { Reply::AddressSet(order) => order }
@@ -353,4 +357,7 @@ pub enum Rejection {
     /// The buyer can still come in time.
     #[n(23)]
     SlotNotBegun,
+    /// The new address makes another difference than the seller has seen. Since state version 7.
+    #[n(25)]
+    DifferenceChanged,
 }

@@ -15,6 +15,7 @@ mod closed_buyers;
 mod corrections;
 mod label_rows;
 mod messages;
+mod move_parcel;
 mod pickup;
 mod retain;
 mod set_address;
@@ -29,6 +30,7 @@ pub use messages::{
     AddressChange, Command, CorrectAddress, CorrectPickup, CorrectShipment, LabelRow, NewParcel, Rejection, Reply,
     Retain, SetAddress, SetCollected, SetNoShow, SetPickup, Ship, ShipResult, UndoShipment,
 };
+pub use move_parcel::{MoveParcel, MoveQuote, NewAddress, waiting_orders};
 pub(crate) use pickup::follow_slot_changes;
 pub use slot_room::full_slots;
 pub use swap::{Swap, SwapRefusal};
@@ -46,6 +48,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::CorrectShipment(command) => corrections::correct_shipment(tx, entry, command),
         Command::UndoShipment(command) => corrections::undo_shipment(tx, entry, command),
         Command::CorrectAddress(command) => corrections::correct_address(tx, entry, command),
+        Command::MoveParcel(command) => move_parcel::move_parcel(tx, entry, command),
         Command::SetPickup(command) => pickup::set_pickup(tx, entry, command),
         Command::SetCollected(command) => pickup::set_collected(tx, entry, command),
         Command::Swap(command) => swap::swap(tx, entry, command),

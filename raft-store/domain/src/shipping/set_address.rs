@@ -2,7 +2,7 @@ use super::{Rejection, Reply, SEALED_MAX, SetAddress, StoredAddress, table};
 use crate::error::ensure;
 use crate::orders::{self, Order, Status};
 use crate::transaction::Tx;
-use crate::{ApplyError, Country, Entry, drops};
+use crate::{ApplyError, Country, Entry, Feature, drops};
 
 /// Sets or replaces the address of an order. While it is reserved, its location decides postage and tax; once its
 /// payment was started, they and the country stay. A reserved order that was to be picked up is shipped instead, if
@@ -25,7 +25,12 @@ pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Re
     let location = terms.served_location(country, region).ok_or(Rejection::NotServed)?;
     if let Some(charged) = order.location().filter(|_| order.status != Status::Reserved) {
         ensure(country == charged.country, Rejection::OtherCountry { country: charged.country })?;
-        ensure(terms.charges_alike(charged, location), Rejection::OtherRates)?;
+        let is_alike = if tx.has(Feature::Bills) {
+            drop.as_ref().is_some_and(|drop| order.costs_the_same_at(drop, location))
+        } else {
+            terms.charges_alike(charged, location)
+        };
+        ensure(is_alike, Rejection::OtherRates)?;
         ensure(!orders::same_parcel(tx, &order)?.iter().any(Order::awaits_parcel), Rejection::SharedParcel)?;
     }
     ensure(address.day >= table::first_key_day(tx)?, Rejection::KeyDestroyed)?;

@@ -103,6 +103,8 @@ pub(super) fn swap(tx: &mut Tx, entry: &Entry, command: Swap) -> Result<Reply, A
         order.line(&new_sku).map_or(0, |line| line.delivered_units.saturating_sub(line.units_left()));
     let line_swap = LineSwap { sku: &sku, new_sku: &new_sku, new_product_id, units, returned_units, returned_earlier };
     let swapped = order.with_swap(&line_swap);
+    let swapped = payments::swap_bill(tx, entry, &drop, &order, swapped)?;
+    let swapped = swapped.ok_or(Rejection::Swap(SwapRefusal::OtherPrice))?;
     let returned = [
         LineUnits { sku: sku.clone(), units: returned_units },
         LineUnits { sku: new_sku.clone(), units: returned_earlier },

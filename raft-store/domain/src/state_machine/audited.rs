@@ -94,6 +94,15 @@ pub(super) fn event_for(
         Command::Shipping(shipping::Command::CorrectAddress(it)) => {
             Some(event(Actor::Account(it.creator_id), Action::AddressCorrected, it.order_id, ""))
         }
+        Command::Shipping(shipping::Command::MoveParcel(it)) => {
+            let detail = it.difference.map(|difference| format!("difference={difference} refund={}", it.refunds));
+            Some(event(
+                Actor::Account(it.creator_id),
+                Action::AddressCorrected,
+                it.order_id,
+                detail.unwrap_or_default(),
+            ))
+        }
         Command::Shipping(_) => None,
         Command::Reports(reports::Command::Decide(command)) => Some(report_event(command, operator)),
         Command::Withdrawals(withdrawals::Command::Revoke(it)) => {

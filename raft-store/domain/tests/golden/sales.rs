@@ -29,6 +29,19 @@ pub fn commands() -> Vec<Command> {
         .into(),
         UndoShipment { creator_id, order_id, shipment_id: 2 }.into(),
         CorrectAddress { creator_id, order_id, country, replaces: Some(address.clone()), address, region: None }.into(),
+        shipping::MoveParcel {
+            creator_id,
+            order_id,
+            location: livedrop_domain::Location { country, region: None },
+            addresses: vec![shipping::NewAddress {
+                order_id,
+                replaces: Some(7),
+                address: Some(stored_address().address),
+            }],
+            difference: Some(-420),
+            refunds: true,
+        }
+        .into(),
         shipping::Swap { creator_id, order_id, sku: "m".into(), new_sku: "l".into(), units: 2, restock: true }.into(),
         ItemizedRefund {
             order_id,
@@ -161,6 +174,32 @@ fn rows_of_changes_keep_their_keys() {
     let own =
         shop().0.into_iter().filter(|(key, _)| [keys::CHANGED_BUYER, keys::SHIPPING_CORRECTIONS].contains(&key[0]));
     check_bytes("rows-of-corrections.txt", own.map(|(key, value)| (hex(&key), value)).collect());
+}
+
+/// A shop in which a parcel has got another address, and so a row.
+pub fn shop_with_parcel() -> Machine {
+    let mut machine = Machine::with_parcels(5);
+    machine.activate_latest_version();
+    machine.paid_parcel(1, 1, 1);
+    machine.set_address(1, 1, "DE").expect("it is not shipped");
+    machine
+}
+
+#[test]
+fn parcels_and_their_history_keep_their_bytes() {
+    use livedrop_domain::orders::{LineUnits, Parcel, ParcelOrder};
+
+    let location = livedrop_domain::Location { country: "CH".parse().expect("two letters"), region: None };
+    let parcel = Parcel { id: ORDER, location, orders: vec![ParcelOrder { id: ORDER, postage_paid: 490 }] };
+    check("shared-parcels.txt", vec![("parcel", parcel)]);
+    let rows = shop_with_parcel().view.0.into_iter().filter(|(key, _)| key[0] == keys::PARCEL);
+    check_bytes("rows-of-shared-parcels.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
+
+    let former = Shipment { kept_lines: Some(vec![LineUnits { sku: "m".into(), units: 1 }]), ..shipment() };
+    check("former-shipments.txt", vec![("correction", CorrectionKind::Shipment { id: 1, former: Some(former) })]);
+
+    let row = Some(shipping::LabelRow { revision: Some(2) });
+    check("label-rows.txt", vec![("row", NewParcel { row, ..NewParcel::new(ORDER, "DHL", None) })]);
 }
 
 #[test]

@@ -158,6 +158,27 @@ pub fn resolve_shipping_target(replica: &Replica, command: &mut shipping::Comman
             let stored = order.and_then(|order| shipping::address(&replica.view, &order).expect("readable"));
             it.replaces = it.replaces.take().or(stored.map(|stored| stored.address));
         }
+        shipping::Command::MoveParcel(it) => {
+            if let Some(order) = resolve_order(replica, &mut it.order_id, |order, _| order.status == Status::Confirmed)
+            {
+                let address = it.addresses.pop().and_then(|new| new.address);
+                for waiting in shipping::waiting_orders(&replica.view, &order).expect("readable") {
+                    let stored = shipping::address(&replica.view, &waiting).expect("readable");
+                    let replaces = stored.map(|stored| stored.version);
+                    it.addresses.push(shipping::NewAddress {
+                        order_id: waiting.id,
+                        replaces,
+                        address: address.clone(),
+                    });
+                }
+                // A generated difference of 1 stays, and is nearly always wrong.
+                if it.difference.is_some_and(|difference| difference != 1)
+                    && let Ok(quote) = shipping::MoveQuote::new(&replica.view, &order, it.location, it.refunds)
+                {
+                    it.difference = Some(quote.difference());
+                }
+            }
+        }
         shipping::Command::SetPickup(it) => {
             let order =
                 resolve_order(replica, &mut it.order_id, |order, _| order.pickup.is_some() || order.shipping.is_some());

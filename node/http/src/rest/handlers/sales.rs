@@ -1,5 +1,6 @@
 //! A creator's paid orders across all drops: lists, changes and single orders.
 
+pub mod address;
 pub mod corrections;
 pub mod csv;
 pub mod drop_cache;

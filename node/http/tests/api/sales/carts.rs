@@ -181,3 +181,31 @@ async fn orders_with_different_notes_share_a_parcel_and_keep_them() {
     let parcels = shop.get_as_creator(&format!("/v1/drops/{}/shipments.csv", shop.drop)).await.expect(200).text;
     assert_eq!(parcels.matches("Leave it next door").count(), 1, "{parcels}");
 }
+
+#[tokio::test]
+async fn a_parcel_goes_to_any_place_once_the_difference_is_accepted_and_its_old_label_is_refused() {
+    let shop = Shop::winter_kiln().await;
+    let first = shop.sell_cart(1).await;
+    let later = shop.sell_cart(2).await;
+    let old_labels = shop.get_as_creator("/v1/me/shipments.csv").await.expect(200).text;
+
+    let path = format!("/v1/me/sales/{later}/address");
+    let quote = shop.node.post(&format!("{path}_quote"), address("Eve", "NZ")).token(&shop.creator);
+    let quote = quote.send().await.expect(200).json();
+    assert_eq!(quote["changes_bill"], true);
+    let accepted = format!("?difference={}&refund=true", quote["difference"]);
+    for (query, status) in [("", 422), ("?difference=7", 409), (accepted.as_str(), 200), (accepted.as_str(), 200)] {
+        let change = shop.node.call("PUT", &format!("{path}{query}")).token(&shop.creator);
+        change.json(address("Eve", "NZ")).send().await.expect(status);
+    }
+    let sale = shop.json(&format!("/v1/me/sales/{first}")).await;
+    assert_eq!((&sale["country"], &sale["revision"]), (&json!("NZ"), &json!(1)));
+
+    let new_labels = shop.get_as_creator("/v1/me/shipments.csv").await.expect(200).text;
+    for (labels, shipped) in [(old_labels, 0), (new_labels, 2)] {
+        let import = shop.node.call("POST", "/v1/me/shipments").token(&shop.creator).header("content-type", "text/csv");
+        let result = import.body(labels.replace(",,,,,,", ",DHL,123,,,,")).send().await.expect(200);
+        assert_eq!(result.text.contains("download the list again"), shipped == 0);
+        assert_eq!(result.json()["shipped"], shipped);
+    }
+}

@@ -3,14 +3,17 @@
 use askama::Template;
 use axum::extract::Path;
 use http::StatusCode;
+use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_proto::rest::operations as op;
 
+use super::address_difference;
 use super::order::SellerOrder;
 use crate::forms::address::{self, AddressForm, TypedAddress};
 use crate::forms::form::Form;
 use crate::forms::form_errors::FormErrors;
 use crate::forms::note::NoteField;
 use crate::forms::pickup::{self, PickupFields};
+use crate::orders::countries;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -69,10 +72,19 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     if let Some(fields) = pickup_fields(&context, &order).await? {
         return Page::render(&AddressPage::new(&context, order, Fields::Pickup(fields), None));
     }
-    let Some(known) = order.sale.address.clone().filter(|_| order.can_correct_address()) else {
+    if !order.can_correct_address() {
         return Ok(Page::redirect(&order.url()));
-    };
-    Page::render(&AddressPage::new(&context, order, Fields::Address(AddressForm::fixed(known)), None))
+    }
+    let fields = Fields::Address(address_form(&order));
+    Page::render(&AddressPage::new(&context, order, fields, None))
+}
+
+/// Once a part is shipped, the rest stays in its country.
+fn address_form(order: &SellerOrder) -> AddressForm {
+    match order.sale.address.clone() {
+        Some(known) if !order.sale.shipments.is_empty() => AddressForm::fixed(known),
+        known => AddressForm::new(known, countries::all()),
+    }
 }
 
 pub async fn save(
@@ -84,25 +96,56 @@ pub async fn save(
     if pickup::is_submitted(&typed) {
         return save_pickup(&context, order, &typed).await;
     }
-    let Some(known) = order.sale.address.clone() else { return Ok(Page::redirect(&order.url())) };
-    let (status, wrong, summary) = match address::parse(&typed) {
-        Err(wrong) => (StatusCode::UNPROCESSABLE_ENTITY, wrong, None),
-        Ok(corrected) => match context.api().request(op::CorrectAddress::new(&id, corrected)).execute().await {
-            Ok(()) => return Ok(Page::redirect(&format!("{}?done=address", order.url()))),
-            Err(error) => {
-                let wrong = match &error {
-                    PageError::Refused(problem) => address::refused_fields(problem),
-                    _ => Vec::new(),
-                };
-                let (status, errors) = FormErrors::of_refusal(error, &[])?;
-                let summary = errors.summary.filter(|_| wrong.is_empty());
-                (status, wrong, summary)
-            }
-        },
+    if typed.contains_key("update") {
+        return show_again(&context, order, &typed, StatusCode::OK, Vec::new(), None);
+    }
+    match address::parse(&typed) {
+        Ok(corrected) => save_address(&context, order, &typed, corrected).await,
+        Err(wrong) => show_again(&context, order, &typed, StatusCode::UNPROCESSABLE_ENTITY, wrong, None),
+    }
+}
+
+async fn save_address(
+    context: &RequestContext,
+    order: SellerOrder,
+    typed: &TypedAddress,
+    corrected: ShippingAddress,
+) -> Result<Page, PageError> {
+    let accepted = address_difference::accepted(typed);
+    let was_shown = accepted.difference.is_some();
+    let correction = op::CorrectAddress::new(&order.sale.id, corrected.clone()).with_query(accepted);
+    let Err(error) = context.api().request(correction).execute().await else {
+        return Ok(Page::redirect(&format!("{}?done=address", order.url())));
     };
-    let mut fields = AddressForm::fixed(known);
+    let wrong = match &error {
+        PageError::Refused(problem) => address::refused_fields(problem),
+        _ => Vec::new(),
+    };
+    let (status, errors) = FormErrors::of_refusal(error, &[])?;
+
+    // A place with other rates is refused until the seller has seen the difference.
+    let quote = context.api().request(op::QuoteAddress::new(&order.sale.id, corrected.clone())).send().await;
+    match quote {
+        Ok(quote) if quote.changes_bill => {
+            let refusal = if was_shown { errors.summary } else { None };
+            address_difference::render(context, order, typed, &corrected, quote, refusal)
+        }
+        Ok(_) | Err(PageError::Refused(_)) => show_again(context, order, typed, status, wrong, errors.summary),
+        Err(error) => Err(error),
+    }
+}
+
+fn show_again(
+    context: &RequestContext,
+    order: SellerOrder,
+    typed: &TypedAddress,
+    status: StatusCode,
+    wrong: Vec<String>,
+    refusal: Option<String>,
+) -> Result<Page, PageError> {
+    let summary = if wrong.is_empty() { refusal } else { Some(t("notice-check-fields").to_owned()) };
+    let mut fields = address_form(&order);
     fields.refuse(typed.clone(), wrong);
-    let summary = summary.or_else(|| Some(t("notice-check-fields").to_owned()));
-    let page = AddressPage { summary, ..AddressPage::new(&context, order, Fields::Address(fields), Some(&typed)) };
+    let page = AddressPage { summary, ..AddressPage::new(context, order, Fields::Address(fields), Some(typed)) };
     Page::render_with_status(status, &page)
 }

@@ -1,6 +1,7 @@
 //! A creator's orders across all drops: the list, the page of an order, refunds and corrections.
 
 mod address;
+mod address_difference;
 mod cancel;
 pub mod drop_picker;
 mod export;

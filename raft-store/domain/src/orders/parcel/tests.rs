@@ -1,3 +1,5 @@
+mod sums;
+
 use super::*;
 use crate::drops::{Destination, NewTerms, Schedule};
 use crate::orders::testing::{cart, charge, fill, set, shop};
@@ -38,6 +40,10 @@ fn try_to_join(machine: &mut Machine, order: u128, country: &str, first: u128) -
 fn parcel_of(machine: &Machine, order: u128) -> (u64, Option<OrderId>) {
     let shipping = machine.order(order).shipping.expect("it ships");
     (shipping.postage, shipping.ships_with)
+}
+
+fn others_of_first(machine: &Machine) -> Vec<Order> {
+    same_parcel(&machine.view, &machine.order(1)).expect("in-memory reads do not fail")
 }
 
 fn ship_first(machine: &mut Machine) {
@@ -119,9 +125,9 @@ fn order_that_is_sent_elsewhere_or_never_paid_leaves_the_parcel() {
         try_to_join(&mut machine, order, "DE", 1);
     }
     machine.set_address(2, 1, "DE").expect("it is reserved");
-    assert_eq!((parcel_of(&machine, 2), machine.order(1).joined_by().len()), ((900, None), 1));
+    assert_eq!((parcel_of(&machine, 2), others_of_first(&machine).len()), ((900, None), 1));
     machine.cancel(3, 1).expect("it is reserved");
-    assert!(machine.order(1).joined_by().is_empty());
+    assert!(others_of_first(&machine).is_empty());
     machine.set_address(1, 1, "DE").expect("it shares its parcel with none");
 }
 
@@ -160,7 +166,7 @@ fn unpaid_order_leaves_a_parcel_whose_address_is_corrected_and_keeps_its_total()
     try_to_join(&mut machine, 2, "DE", 1);
     correct_address(&mut machine, 1);
     assert_eq!(parcel_of(&machine, 2), (200, None));
-    assert!(machine.order(1).joined_by().is_empty());
+    assert!(others_of_first(&machine).is_empty());
 }
 
 #[test]
@@ -173,7 +179,7 @@ fn shipped_order_leaves_a_parcel_whose_address_is_corrected_and_the_others_stay_
     }
     ship_first(&mut machine);
     correct_address(&mut machine, 3);
-    assert!(machine.order(1).joined_by().is_empty());
+    assert!(others_of_first(&machine).is_empty());
     assert_eq!(parcel_of(&machine, 2), (200, None));
     assert_eq!(parcel_of(&machine, 3), (200, Some(OrderId::from_u128(2))));
 }
@@ -185,5 +191,5 @@ fn cancelling_the_drop_removes_an_unpaid_order_from_its_parcel() {
     assert_eq!(try_to_join(&mut machine, 2, "DE", 1).1, Some(FIRST));
     machine.run(drops::Command::Cancel(crate::state_machine::testing::change_status())).expect("it is live");
     machine.tick();
-    assert!(machine.order(1).joined_by().is_empty());
+    assert!(others_of_first(&machine).is_empty());
 }

@@ -3,7 +3,8 @@
 use livedrop_domain::drops::{PickupTerms, Slot};
 use livedrop_domain::payments::{ItemizedRefund, RefundItems};
 use livedrop_domain::shipping::{
-    CorrectAddress, CorrectPickup, CorrectShipment, SetCollected, SetNoShow, SetPickup, Swap, UndoShipment,
+    CorrectAddress, CorrectPickup, CorrectShipment, MoveParcel, NewAddress, SetCollected, SetNoShow, SetPickup, Swap,
+    UndoShipment,
 };
 use livedrop_domain::{Command, Timestamp};
 use proptest::option;
@@ -43,6 +44,12 @@ pub fn sales_commands() -> BoxedStrategy<Command> {
         2 => (creator(), order_id(), country(), address(), option::weighted(0.2, address())).prop_map(
             |(creator_id, order_id, country, address, replaces)| {
                 CorrectAddress { creator_id, order_id, country, address, replaces, region: None }.into()
+            }
+        ),
+        3 => (creator(), order_id(), country(), address(), option::weighted(0.8, 0..5_i64), any::<bool>()).prop_map(
+            |(creator_id, order_id, country, address, difference, refunds)| {
+                let addresses = vec![NewAddress { order_id, replaces: None, address: Some(address) }];
+                MoveParcel { creator_id, order_id, location: country.into(), addresses, difference, refunds }.into()
             }
         ),
         2 => (order_id(), buyer(), 1..4_u64, address()).prop_map(|(order_id, buyer_id, at, name)| {

@@ -10,7 +10,7 @@ use crate::rest::problem::Problem;
 use crate::rest::{AppState, consistency};
 
 /// The location of an address in `country`. If the rates depend on its region, it must name a valid one that is shipped
-/// to, and gets the spelling of labels for it. `buyer` is absent if the caller is known to have access to the order.
+/// to, and gets the spelling of labels for it. `buyer` is absent for the order's seller, who may ship anywhere.
 pub async fn location_of(
     state: &AppState,
     order_id: OrderId,
@@ -37,7 +37,8 @@ pub async fn location_of(
     let named = named.ok_or_else(|| Problem::field("/region", text("field-region").with("country", code)))?;
     let region: Region = named.code().parse().expect("regions have codes");
     let location = Location { country, region: Some(region) };
-    if terms.destination(location).is_none() {
+    let may_go_anywhere = buyer.is_none() && state.is_active(Feature::Parcels);
+    if terms.destination(location).is_none() && !may_go_anywhere {
         return Err(Problem::field("/region", text("field-region-not-served").with("region", named.latin())));
     }
     // A name in Latin script stays so.

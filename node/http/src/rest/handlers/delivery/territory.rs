@@ -50,3 +50,10 @@ pub async fn locate(
     address.country = code.to_owned();
     Ok((address, country))
 }
+
+/// The same for a seller who accepts the rates of any place.
+pub fn locate_anywhere((mut address, named): (ShippingAddress, Country)) -> (ShippingAddress, Country) {
+    let Some(code) = territory(&address.country, &address.postal_code) else { return (address, named) };
+    address.country = code.to_owned();
+    (address, code.parse().expect("territories have country codes"))
+}

@@ -104,7 +104,7 @@ pub async fn pay(
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
 }
 
-/// Lets an order show the full shipping cost if the parcel that it joins has left. Returns the log index of that, unless
+/// Lets an order show its new shipping cost if the parcel that it joins has changed. Returns the log index of that, unless
 /// it joins none.
 async fn leave_closed_parcel(
     state: &AppState,

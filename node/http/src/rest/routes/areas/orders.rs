@@ -100,6 +100,7 @@ pub fn register(routes: &mut Registry) {
         &TOO_MANY_DECLINES,
         &ADDRESS_REQUIRED,
         &AMOUNT_CHANGED,
+        &SHARED_PARCEL,
         &ITEM_UNAVAILABLE,
         &INVALID_REQUEST,
         &IDEMPOTENCY_KEY_REUSED,
@@ -238,8 +239,14 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&NOT_FOUND, "the caller has no such drop.");
     routes.add::<op::ExportOrdersToShip, _>(sales::csv::export_to_ship).scope(Right::Fulfil);
     routes
-        .add::<op::CorrectAddress, _>(sales::corrections::correct_address)
+        .add::<op::QuoteAddress, _>(sales::address::quote)
         .scope(Right::Fulfil)
+        .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "the order was shipped or refunded, or ships nothing.");
+    routes
+        .add::<op::CorrectAddress, _>(sales::address::correct)
+        .scope(Right::Fulfil)
+        .rejects(&[&AMOUNT_CHANGED, &TOO_MANY_REFUNDS])
         .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the order was shipped or refunded, ships nothing, or has too many corrections.");
     routes

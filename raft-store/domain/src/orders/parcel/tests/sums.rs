@@ -1,0 +1,164 @@
+//! What the orders of a parcel pay together.
+
+use super::{FIRST, parcel_of, try_to_join};
+use crate::drops::{Destination, NewTerms, Schedule};
+use crate::orders::testing::{cart, charge, fill, shop};
+use crate::orders::{LeaveParcel, LineUnits, Rejection};
+use crate::payments::{self, ItemizedRefund, Outcome, RefundItems};
+use crate::shipping::{self, MoveParcel, NewAddress, SealedAddress};
+use crate::state_machine::testing::{Machine, drop, terms};
+use crate::withdrawals::Submit;
+use crate::{Country, OrderId, codec, keys};
+
+fn country(code: &str) -> Country {
+    code.parse().expect("two letters")
+}
+
+/// Shipping costs 6 euros to Germany and 16 to France, and 1 for each further unit. Item `a` ships for 1 euro. Buyer 1 has
+/// paid order 1.
+fn with_paid(skus: &[&str], to: &str, free_from: Option<u64>) -> Machine {
+    let rate = |code, postage| Destination {
+        additional_postage: Some(100),
+        free_from,
+        ..Destination::new(country(code), postage)
+    };
+    let ships_to = Some(vec![rate("DE", 600), rate("FR", 1_600)]);
+    let mut schedule = Schedule { terms: Some(NewTerms { ships_to, ..terms() }), ..cart(9) };
+    schedule.options.item_terms.as_mut().expect("the cart has item terms")[0].postage = Some(100);
+
+    let mut machine = shop(schedule);
+    fill(&mut machine, 1, 1, skus);
+    machine.set_address(1, 1, to).expect("it is reserved");
+    charge(&mut machine, 1, 1);
+    machine
+}
+
+/// Reserves a unit of `b` in the parcel of order 1, and returns its postage.
+fn join(machine: &mut Machine, order: u128, to: &str) -> u64 {
+    fill(machine, order, 1, &["b"]);
+    let (postage, joined) = try_to_join(machine, order, to, 1);
+    assert_eq!(joined, Some(FIRST));
+    postage
+}
+
+fn one(sku: &str) -> Option<Vec<LineUnits>> {
+    Some(vec![LineUnits { sku: sku.into(), units: 1 }])
+}
+
+fn refund_first(machine: &mut Machine, items: RefundItems, lines: Option<Vec<LineUnits>>) {
+    let creator_id = Some(drop(1).creator_id);
+    let refund = ItemizedRefund {
+        order_id: FIRST,
+        creator_id,
+        items,
+        restock: false,
+        expected_refundable: None,
+        lines,
+        expected_amount: None,
+    };
+    machine.run(refund).expect("it is paid");
+}
+
+fn sealed(machine: &Machine) -> SealedAddress {
+    SealedAddress { day: machine.now.day() + 30, key_id: [3; 8], sealed: vec![5; 60] }
+}
+
+#[test]
+fn third_order_pays_what_it_adds_to_both_others_also_if_they_were_only_linked() {
+    for is_of_version_6 in [false, true] {
+        let mut machine = with_paid(&["a"], "DE", None);
+        assert_eq!(join(&mut machine, 2, "DE"), 600);
+        charge(&mut machine, 2, 1);
+        if is_of_version_6 {
+            let mut first = machine.order(1);
+            first.shipping.as_mut().expect("it ships").joined_by = Some(vec![OrderId::from_u128(2)]);
+            machine.view.0.insert(keys::of_id(keys::ORDER, FIRST.bytes()).to_vec(), codec::encode(&first));
+            machine.view.0.retain(|key, _| key[0] != keys::PARCEL);
+        }
+        assert_eq!(join(&mut machine, 3, "DE"), 100);
+    }
+}
+
+#[test]
+fn refund_of_the_first_order_leaves_the_parcel_open() {
+    for shipping in [false, true] {
+        let mut machine = with_paid(&["c"], "DE", None);
+        join(&mut machine, 2, "DE");
+        charge(&mut machine, 2, 1);
+        refund_first(&mut machine, RefundItems { shipping, ..RefundItems::default() }, one("c"));
+        assert_eq!(join(&mut machine, 3, "DE"), 100);
+    }
+}
+
+#[test]
+fn postage_of_a_withdrawn_unit_pays_for_the_next_one_unless_it_went_back() {
+    for (went_back, postage) in [(false, 0), (true, 100)] {
+        let mut machine = with_paid(&["b", "c"], "DE", None);
+        let content = sealed(&machine);
+        let notice = Submit {
+            order_id: FIRST,
+            content,
+            buyer_mail_id: None,
+            creator_mail_id: None,
+            lines: one("c"),
+            sender_id: None,
+        };
+        machine.run(notice).expect("it is paid");
+        refund_first(&mut machine, RefundItems { shipping_share: Some(went_back), ..RefundItems::default() }, one("c"));
+        assert_eq!(join(&mut machine, 2, "DE"), postage);
+    }
+}
+
+#[test]
+fn order_that_lifts_the_parcel_to_the_free_sum_pays_no_postage() {
+    let mut machine = with_paid(&["c"], "DE", Some(5_000));
+    assert_eq!(join(&mut machine, 2, "DE"), 0);
+    charge(&mut machine, 2, 1);
+    assert_eq!(parcel_of(&machine, 1).0, 600, "a paid order does not change");
+}
+
+#[test]
+fn two_unpaid_orders_do_not_both_pay_for_the_larger_parcel() {
+    let mut machine = with_paid(&["a"], "DE", None);
+    assert_eq!([2, 3].map(|order| join(&mut machine, order, "DE")), [600, 600]);
+    machine.pay(2, 1).expect("it is reserved");
+    assert_eq!(machine.pay(3, 1), Err(Rejection::ParcelBusy.into()));
+
+    machine.report(2, Outcome::Created { intent_id: "pi_2".into() }).expect("the attempt is current");
+    machine.report(2, Outcome::Succeeded).expect("the attempt is current");
+    assert_eq!(machine.pay(3, 1), Err(Rejection::ParcelClosed.into()));
+    machine.run(LeaveParcel { order_id: OrderId::from_u128(3), buyer_id: machine.buyer(1) }).expect("it exists");
+    charge(&mut machine, 3, 1);
+    assert_eq!(parcel_of(&machine, 3), (100, Some(FIRST)));
+}
+
+fn move_to(machine: &mut Machine, to: &str, difference: Option<i64>) -> Result<(), crate::Rejection> {
+    let mut addresses = Vec::new();
+    for order in shipping::waiting_orders(&machine.view, &machine.order(1)).expect("readable") {
+        let replaces = shipping::address(&machine.view, &order).expect("readable").map(|stored| stored.version);
+        addresses.push(NewAddress { order_id: order.id, replaces, address: Some(sealed(machine)) });
+    }
+    let creator_id = drop(1).creator_id;
+    let command =
+        MoveParcel { creator_id, order_id: FIRST, location: country(to).into(), addresses, difference, refunds: true };
+    machine.run(command).map(|_| ())
+}
+
+#[test]
+fn whole_parcel_moves_once_the_seller_has_seen_the_difference() {
+    for (from, to, difference, refunded) in [("FR", "DE", -1_000, 1_000), ("DE", "FR", 1_000, 0), ("DE", "CH", 0, 0)] {
+        let mut machine = with_paid(&["c"], from, None);
+        join(&mut machine, 2, from);
+        charge(&mut machine, 2, 1);
+
+        let unseen = shipping::Rejection::OtherCountry { country: country(from) };
+        assert_eq!(move_to(&mut machine, to, None), Err(unseen.into()));
+        assert_eq!(move_to(&mut machine, to, Some(7)), Err(shipping::Rejection::DifferenceChanged.into()));
+        move_to(&mut machine, to, Some(difference)).expect("nothing is shipped");
+
+        assert_eq!([1, 2].map(|order| machine.order(order).location()), [Some(country(to).into()); 2]);
+        assert_eq!(machine.order(2).ships_with(), Some(FIRST));
+        let payment = payments::get(&machine.view, FIRST).expect("readable").expect("it is paid");
+        assert_eq!(payment.refund_requested(), refunded);
+    }
+}
