@@ -71,7 +71,7 @@
   const renumber = () => {
     const seen = new Set();
     rows().forEach((row, index) => {
-      for (const input of /** @type {HTMLInputElement[]} */ (all(row, "input, textarea"))) {
+      for (const input of /** @type {HTMLInputElement[]} */ (all(row, "input, textarea, select"))) {
         if (input.type === "radio") input.value = String(index);
         else input.name = input.name.replace(/\d*$/, String(index));
         input.ariaLabel &&= input.ariaLabel.replace(/\d*$/, String(index + 1));
@@ -214,7 +214,7 @@
         carry(added, { ...carried(row), sku: "", onShelf: "" });
         one(added, "a").replaceWith(one(row, "a").cloneNode(true));
         // Some columns exist only on request.
-        const columns = [...SHARED, "price", "units", "shipping"].filter((column) => cell(row, column));
+        const columns = [...SHARED, "price", "units", "shipping", "tax"].filter((column) => cell(row, column));
         for (const column of columns) cell(added, column).value = cell(row, column).value;
         cell(added, "description").placeholder = cell(row, "description").placeholder;
         cell(added, "name").readOnly = cell(row, "name").readOnly;
@@ -334,6 +334,7 @@
   });
   list.addEventListener("keydown", (event) => {
     if (event.key !== "Enter" || event.isComposing || !isCell(event.target)) return;
+    if (event.target.type === "select-one") return;
     // Shift and Enter begin a new line of a description.
     if (event.shiftKey && event.target.type === "textarea") return;
     event.preventDefault();

@@ -11,6 +11,12 @@
   const field = (name) => /** @type {HTMLInputElement | null} */ (form.elements.namedItem(name));
   const changed = () => form.dispatchEvent(new Event("input"));
 
+  /** @param {HTMLInputElement} cell */
+  const clear = (cell) => {
+    if (cell.type === "checkbox") cell.checked = false;
+    else cell.value = "";
+  };
+
   /** @param {Element} row */
   const addRemoveButton = (row) => {
     const cells = [...row.querySelectorAll("input")];
@@ -21,7 +27,7 @@
       const list = /** @type {HTMLElement} */ (row.parentElement);
       // The last row stays as the model for new ones.
       if (list.querySelectorAll(":scope > div:has(input)").length > 1) row.remove();
-      else for (const cell of cells) cell.value = "";
+      else cells.forEach(clear);
       /** @type {HTMLElement | null} */ (list.querySelector("[name=intent]"))?.focus();
       changed();
     });
@@ -40,7 +46,7 @@
       for (const name of ["aria-invalid", "aria-describedby", "autofocus"]) cell.removeAttribute(name);
       cell.name = model.name.replace(/\d+$/, String(index));
       cell.ariaLabel = model.ariaLabel?.replace(/\d+$/, String(index + 1)) ?? null;
-      cell.value = "";
+      clear(cell);
       row.append(label);
     }
     last.after(row);

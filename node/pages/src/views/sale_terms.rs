@@ -39,7 +39,7 @@ pub fn summary(drop: &Drop, sku: Option<&str>, now: Timestamp) -> String {
             Some(pickup) => text("terms-pickup-only").with("place", &pickup.place).to_string(),
             None => t("item-needs-no-shipping").to_owned(),
         };
-        return [delivery].into_iter().chain(tax::of_drop(drop)).collect::<Vec<_>>().join(" · ");
+        return [delivery].into_iter().chain(tax::of_item(drop, sku)).collect::<Vec<_>>().join(" · ");
     }
     let ships_by = drop.ships_by.as_ref();
     let ships_by = ships_by.map(|day| text("terms-ships-by").with("day", format::day(now, day)).to_string());
@@ -59,7 +59,7 @@ pub fn summary(drop: &Drop, sku: Option<&str>, now: Timestamp) -> String {
         Some(postage) => (Some(postage), None),
         None => (lowest_postage(&rates), further),
     };
-    let parts = [postage, further, excluded, ships_by, pickup, tax::of_drop(drop)];
+    let parts = [postage, further, free_shipping(&rates), excluded, ships_by, pickup, tax::of_item(drop, sku)];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
@@ -122,10 +122,35 @@ pub fn shipping_rates(drop: &Drop) -> String {
     if let Some(items) = own_postage_list(drop).filter(|_| !list.is_empty()) {
         list = text("terms-rates-of-items").with("rates", list).with("items", items).to_string();
     }
+    if let Some(sums) = free_shipping(&rates) {
+        list = format!("{list}{}{sums}", t("list-separator"));
+    }
     match exclusions(&rates) {
         Some(places) => text("terms-rates-except").with("rates", list).with("places", places).to_string(),
         None => list,
     }
+}
+
+pub fn free_shipping_of(drop: &Drop) -> Option<String> {
+    free_shipping(&drop.shipping_rates())
+}
+
+/// `free shipping from €50 (Germany)`. The places are left out if all have the same sum.
+fn free_shipping(rates: &[ShippingRate]) -> Option<String> {
+    let mut groups: BTreeMap<u64, Vec<&ShippingRate>> = BTreeMap::new();
+    for rate in rates {
+        if let Some(sum) = &rate.free_from {
+            groups.entry(sum.amount).or_default().push(rate);
+        }
+    }
+
+    let served = rates.iter().filter(|rate| !rate.not_shipped).count();
+    let mut sums = Vec::new();
+    for group in groups.into_values() {
+        let sum = format::money(group[0].free_from.as_ref()?);
+        sums.push(if group.len() == served { sum } else { format!("{sum} ({})", place_names(&group, rates)) });
+    }
+    (!sums.is_empty()).then(|| text("terms-free-from-sum").with("sums", sums.join(", ")).to_string())
 }
 
 /// The name of a country or of a region, such as `Hawaii`.
@@ -260,6 +285,15 @@ mod tests {
             assert_eq!(postage_list(&ships_to), list, "{typed}");
         }
         assert_eq!(lowest_postage(&[]), None);
+    }
+
+    #[test]
+    fn free_shipping_names_its_places_unless_all_have_it() {
+        let mut rates = ships_to("DE 4.90, other 24.90");
+        assert_eq!(free_shipping(&rates), None);
+        rates[0].free_from = Some(Money { amount: 5_000, currency: "EUR".to_owned() });
+        assert_eq!(free_shipping(&rates).as_deref(), Some("free shipping from €50 (Germany)"));
+        assert_eq!(free_shipping(&rates[..1]).as_deref(), Some("free shipping from €50"));
     }
 
     #[test]

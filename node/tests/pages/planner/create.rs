@@ -16,7 +16,8 @@ async fn sizes_and_rates_are_rows_that_are_added_without_a_script() {
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let page =
         submit(&mut mira, NEW_DROP, &[("item_variant0", "S"), ("item_units0", "40"), ("intent", "variant")]).await;
-    let germany = [("ships", "yes"), ("country0", "germany"), ("postage0", "4,90"), ("intent", "rates-add")];
+    let germany =
+        [("ships", "yes"), ("country0", "germany"), ("postage0", "4,90"), ("tax0", "19"), ("intent", "rates-add")];
     let size = [("item_variant1", "Kids 8"), ("item_units1", "5")];
     let page = fill(&mut mira, &page, PLANNER, &[&germany[..], &size].concat()).await;
     assert_eq!((page.status, value_of(&page, PLANNER, "country1")), (StatusCode::OK, String::new()));
@@ -32,7 +33,7 @@ async fn sizes_and_rates_are_rows_that_are_added_without_a_script() {
     assert!(drop["item_details"].is_null(), "the sizes of one product at one price need no terms of their own");
     let ships_to = drop["ships_to"].as_array().expect("it is shipped");
     assert_eq!(ships_to.len(), 27);
-    assert!(ships_to.contains(&json!({"country": "DE", "postage": euros(490)})));
+    assert!(ships_to.contains(&json!({"country": "DE", "postage": euros(490), "tax_percent": "19"})));
     assert!(ships_to.contains(&json!({"country": "FR", "postage": euros(900), "tax_percent": "21"})));
     let terms = ["starts_at", "time_zone", "per_customer_limit", "tax_percent", "cart"];
     let expected = json!(["2026-11-24T17:00:00.000Z", "Europe/Berlin", 2, "19", true]);

@@ -269,8 +269,8 @@ async fn items_and_countries_are_added_while_it_sells() {
     let shop = sample_shop().await;
     add_kiln(&shop, None).await;
     let (mut mira, add) = (Browser::signed_in(&shop, "mira").await, "/studio/drops/drp_kiln/items");
-    assert_error(&submit(&mut mira, EDITOR, &[("country0", "DE"), ("postage0", "9")]).await, "country0", "is fixed");
-    let saved = submit(&mut mira, EDITOR, &[("country0", "European Union"), ("postage0", "9")]).await;
+    assert_error(&submit(&mut mira, EDITOR, &[("country1", "DE"), ("postage1", "9")]).await, "country1", "same place");
+    let saved = submit(&mut mira, EDITOR, &[("country1", "European Union"), ("postage1", "9")]).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
 
     let page = submit(&mut mira, add, &[("pick", "prd_cup")]).await;

@@ -9,6 +9,7 @@ mod offers;
 mod on_request;
 mod pickup;
 mod products;
+mod rates;
 mod reruns;
 mod rooms;
 mod series;
@@ -45,7 +46,9 @@ fn fields_of(page: &PageResponse, action: &str) -> Vec<(String, String)> {
             }
             Some("textarea") if !tag.ends_with(" disabled") => fields.push((name, unescape(text))),
             Some("select") => select = name,
-            Some("option") if tag.contains("selected") => fields.push((select.clone(), text.to_owned())),
+            Some("option") if tag.contains("selected") => {
+                fields.push((select.clone(), attribute("value").unwrap_or_else(|| text.to_owned())))
+            }
             _ => {}
         }
     }

@@ -3,7 +3,7 @@
 use askama::Template;
 use askama::filters::HtmlSafe;
 use bytes::Bytes;
-use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem};
+use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem, TaxClass};
 use livedrop_proto::rest::models::Drop;
 use livedrop_texts::{t, text};
 
@@ -14,7 +14,7 @@ use super::form::{PlanForm, submitted};
 use super::items::{Cell, ItemsView, Origin, TABLE};
 use super::rates::Rates;
 use super::stock::Stock;
-use super::{drafts, shelf, sources};
+use super::{drafts, shelf, sources, tax};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
@@ -53,6 +53,11 @@ impl<'a> NewRows<'a> {
         form.set(Field::Edition, if drop.is_timed_edition() { "on" } else { "" });
         form.set(Field::Ships, if drop.ships_to.is_empty() { "no" } else { "yes" });
         form.set(Field::Pickup, if drop.pickup.is_some() { "on" } else { "" });
+        let has_reduced_rate =
+            drop.reduced_tax_percent.is_some() || drop.destinations.iter().any(|to| to.reduced_tax_percent.is_some());
+        if has_reduced_rate || drop.item_details.iter().any(|item| !item.tax_class.is_standard()) {
+            form.set(Field::MoreTax, "on");
+        }
         let known = submitted(fields, KNOWN).and_then(|count| count.parse().ok()).unwrap_or(drop.items.len());
         NewRows { drop, form, known, stock: Stock::default() }
     }
@@ -87,6 +92,9 @@ impl<'a> NewRows<'a> {
         let details = item_details(drop);
         for item in std::mem::take(&mut stock.main) {
             let row = stock.rows[&item.sku];
+            if item.tax_class == Some(TaxClass::Reduced) && tax::lacks_reduced_rate(drop) {
+                checker.errors.add(&Cell::Tax.field(row), t("items-error-reduced-tax"));
+            }
             let present = details
                 .iter()
                 .position(|other| item.product_id.as_ref() == Some(&other.product_id) && item.variant == other.variant);

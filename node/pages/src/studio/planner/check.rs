@@ -111,6 +111,10 @@ impl<'a> Checker<'a> {
         self.percent(Field::Tax.name(), self.form.get(Field::Tax))
     }
 
+    pub fn reduced_tax(&mut self) -> Option<String> {
+        self.percent(Field::ReducedTax.name(), self.form.get(Field::ReducedTax))
+    }
+
     pub fn ships_by(&mut self) -> Option<String> {
         let typed = self.given(Field::ShipsBy).filter(|_| self.form.is(Field::Ships, "yes"))?;
         let day = self.errors.parsed(Field::ShipsBy.name(), input::parse_day(typed))?;

@@ -347,6 +347,7 @@ async fn save_defaults(context: &RequestContext, drop: NewDrop, rates: Rates) {
     let defaults = NewDropDefaults::builder()
         .maybe_shipping_rates(Some(rates.ships_to).filter(|ships_to| !ships_to.is_empty()))
         .maybe_tax_percent(drop.tax_percent)
+        .maybe_reduced_tax_percent(drop.reduced_tax_percent)
         .maybe_tax_added(drop.tax_added.filter(|_| has_rates))
         .maybe_seller(drop.seller)
         .build();

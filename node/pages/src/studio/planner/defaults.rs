@@ -66,6 +66,7 @@ pub async fn save(context: RequestContext, UploadForm { fields, .. }: UploadForm
     let defaults = NewDropDefaults::builder()
         .shipping_rates(rates.ships_to.clone())
         .maybe_tax_percent(checker.tax())
+        .maybe_reduced_tax_percent(checker.reduced_tax())
         .maybe_tax_added(form.has(Field::TaxAdded).then_some(true))
         .maybe_seller(checker.given(Field::Seller))
         .build();
@@ -92,7 +93,7 @@ async fn render(
         form,
         errors,
         currencies: currencies(currency),
-        rates: form.rates.view(errors),
+        rates: form.rates_view(errors),
         places: place_names(),
         legal_name: details.map(|details| details.legal_name),
         is_saved,

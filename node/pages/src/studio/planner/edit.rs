@@ -1,4 +1,4 @@
-//! Editing a drop: everything before it opens, its rules and more countries while it sells, and then its message.
+//! Editing a drop: everything before it opens, its rules and rates while it sells, and then its message.
 //!
 //! Only what was changed is sent, because the fields cannot express every value that a drop may have. A form that is
 //! submitted twice therefore changes nothing the second time.
@@ -9,6 +9,7 @@ use axum::extract::Path;
 use jiff::Timestamp;
 use livedrop_proto::rest::drop_warnings;
 use livedrop_proto::rest::drops::DropStatus;
+use livedrop_proto::rest::items::{ItemChange, NewDropItems};
 use livedrop_proto::rest::models::{ChangeDrop, Drop};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
@@ -22,7 +23,7 @@ use super::rates::Rates;
 use super::shelf;
 use super::sources;
 use super::stock::{Stock, units};
-use super::{drafts, opened, page, turns, variants};
+use super::{drafts, item_rates, opened, page, turns, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -58,6 +59,11 @@ pub async fn save(
     form.receive(&fields, currency, &drop.shipping_rates());
     let mut errors = FieldErrors::default();
     let is_upcoming = drop.status == DropStatus::Upcoming;
+    item_rates::receive(&mut form.item_rates, &fields);
+    // In the released form of a drop that sells, the rows were only the places to add.
+    if !is_upcoming && submitted(&fields, "other_rates").is_some() && submitted(&fields, Field::Tax.name()).is_none() {
+        form.rates.rows = [current.rates.rows.as_slice(), form.rates.rows.as_slice()].concat();
+    }
     let has_new_rows =
         is_upcoming && sources::update(&context, &mut form, (&fields, files), currency, &mut errors).await?;
     shelf::note_units_in_drop(&mut form.items, &current.items);
@@ -66,6 +72,7 @@ pub async fn save(
     }
     let mut checker = Checker::new(&form, currency, context.now());
     let (mut change, mut stock, rates) = changes(&mut checker, &current, &drop, context.sends_mail());
+    let item_changes = item_rates::changes(&mut checker, &current);
     turns::change(&mut change, &form, &current, &drop);
     // Another time zone must not move an end that the form did not show.
     let ends = submitted(&fields, Field::Ends.name()).and_then(|_| new_end(&mut checker, &current));
@@ -81,7 +88,6 @@ pub async fn save(
         drafts::complete(&context, &mut checker, &stock).await?;
     }
     let mut errors = checker.errors;
-    let saved = Page::redirect(&format!("/studio/drops/{id}?saved=1"));
     // The form was loaded before the drop opened, and has fields that the page no longer shows.
     let is_outdated = !is_upcoming && submitted(&fields, Field::Start.name()).is_some();
     let mut after_the_end = ChangeDrop::default();
@@ -95,8 +101,8 @@ pub async fn save(
         errors.add_general(t("planner-error-opened"));
         form.set(Field::Version, current.get(Field::Version));
     }
-    let has_stale_stock = change.drop_items.is_some() && is_stale;
-    if errors.is_empty() && !has_stale_stock {
+    let has_stale_items = (change.drop_items.is_some() || !item_changes.is_empty()) && is_stale;
+    if errors.is_empty() && !has_stale_items {
         let has_table = submitted(&fields, TABLE).is_some();
         let removed = if has_table { removed_early_skus(&drop, &change) } else { Vec::new() };
         let to_shelf = form.has(Field::ToShelf);
@@ -105,13 +111,13 @@ pub async fn save(
     if !errors.is_empty() {
         return render(&context, &drop, &form, &errors).await;
     }
-    if change == ChangeDrop::default() {
-        return Ok(saved);
+    if change == ChangeDrop::default() && !has_stale_items {
+        return save_items(&context, &id, form, item_changes).await;
     }
     // A value that the drop had when the form was filled in would look like a change.
     let version = form.get(Field::Version);
     let edit = |change| context.api().request(op::EditDrop::new(&id, change)).header("if-match", version).execute();
-    let mut result = if has_stale_stock { None } else { Some(edit(change.clone()).await) };
+    let mut result = if has_stale_items { None } else { Some(edit(change.clone()).await) };
     // The drop's count of entrants does not tell: those who have left keep their choices as well.
     let has_entrants = matches!(&result, Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS));
     if has_entrants && change.drop_items.as_mut().is_some_and(|items| turns::append_new_items(items, &drop)) {
@@ -120,7 +126,7 @@ pub async fn save(
         result = Some(edit(change).await);
     }
     match result {
-        Some(Ok(())) => return Ok(saved),
+        Some(Ok(())) => return save_items(&context, &id, form, item_changes).await,
         Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS) => errors.add_general(t("planner-error-entrants")),
         // The API blames the closing, although it is the start or the end that has moved.
         Some(Err(PageError::Refused(problem)))
@@ -139,6 +145,28 @@ pub async fn save(
     render(&context, &drop, &form, &errors).await
 }
 
+/// The last step of saving, after the drop has got the rates that its items need.
+async fn save_items(
+    context: &RequestContext,
+    id: &str,
+    mut form: PlanForm,
+    changes: Vec<ItemChange>,
+) -> Result<Page, PageError> {
+    let saved = Page::redirect(&format!("/studio/drops/{id}?saved=1"));
+    if changes.is_empty() {
+        return Ok(saved);
+    }
+
+    let body = NewDropItems::new(Vec::new()).with_changes(changes.clone());
+    let Err(error) = context.api().request(op::AddDropItems::new(id, body)).execute().await else { return Ok(saved) };
+    let mut errors = FieldErrors::default();
+    errors.add_refusal(error, |pointer| item_rates::field_of(&form, &changes, pointer))?;
+
+    let (drop, current) = load(context, id).await?;
+    form.set(Field::Version, current.get(Field::Version));
+    render(context, &drop, &form, &errors).await
+}
+
 /// A drop of this creator, and the form with its values.
 async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), PageError> {
     context.require_creator()?;
@@ -150,13 +178,16 @@ async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), Pa
     form.set(Field::Version, version);
     form.lacks_mail = !context.sends_mail();
     if drop.status != DropStatus::Upcoming {
-        // The rows are for further countries.
-        form.rates.rows.clear();
+        form.item_rates = item_rates::of(&drop);
     } else {
         form.items = sources::rows_of(context, &drop).await?.into_iter().map(|found| found.row).collect();
         add_early_units(context, &drop, &mut form.items).await?;
         let stored = form.items.clone();
         shelf::note_units_in_drop(&mut form.items, &stored);
+    }
+    // A rate of 0 is not stored, and must not be asked for with each edit.
+    if form.lacks_general_tax(&drop.shipping_rates()) {
+        form.set(Field::Tax, 0);
     }
     Ok((drop, form))
 }
@@ -225,17 +256,9 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
         let has_cart = form.has_cart(change.drop_items.as_ref().map_or(drop.items.len(), Vec::len));
         change.cart = Some(has_cart).filter(|has_cart| *has_cart != drop.has_cart());
     }
-    let (mut known, mut rates) = (drop.shipping_rates(), Rates::default());
-    known.sort_by(|one, other| one.country.cmp(&other.country));
-    if is_new(Field::Ships) || form.rates.rows != current.rates.rows {
-        rates = if is_upcoming || is_new(Field::Ships) { checker.shipping() } else { checker.rates_beside(&known) };
-        change.shipping_rates = Some(rates.ships_to.clone()).filter(|ships_to| *ships_to != known);
-    }
+    let rates = change_rates(checker, &mut change, current, drop);
     let has_new_times = form.slots.rows != current.slots.rows || is_upcoming && is_new(Field::Zone);
     let has_new_pickup = is_new(Field::Pickup) || form.has(Field::Pickup) && (is_new(Field::Place) || has_new_times);
-    if is_upcoming && (is_new(Field::Pickup) || is_new(Field::Tax)) {
-        checker.check_pickup_tax(change.shipping_rates.as_deref().unwrap_or(&known));
-    }
     if has_new_pickup && drop.main_drop_id.is_none() {
         change.pickup = Some(checker.pickup(&current.slots.rows).unwrap_or_default());
     }
@@ -257,6 +280,31 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
         }
     }
     (change, stock, rates)
+}
+
+/// Checks the rates if anything that they depend on was edited, and puts them into `change` if they differ.
+fn change_rates(checker: &mut Checker, change: &mut ChangeDrop, current: &PlanForm, drop: &Drop) -> Rates {
+    let form = checker.form;
+    let is_edited =
+        [Field::Ships, Field::Tax, Field::ReducedTax].into_iter().any(|field| !form.is(field, current.get(field)))
+            || form.rates.rows != current.rates.rows
+            || form.sells_without_parcel() != current.sells_without_parcel()
+            || form.has_reduced_items() != current.has_reduced_items();
+    if !is_edited {
+        return Rates::default();
+    }
+
+    let known = drop.shipping_rates();
+    let mut rates = checker.shipping();
+    // A row that only writes out the general tax rate is no change.
+    for stored in &known {
+        let shown = form.with_general_tax(stored.clone());
+        if let Some(rate) = rates.ships_to.iter_mut().find(|rate| **rate == shown) {
+            rate.clone_from(stored);
+        }
+    }
+    change.shipping_rates = Some(rates.ships_to.clone()).filter(|ships_to| *ships_to != known);
+    rates
 }
 
 fn new_end(checker: &mut Checker, current: &PlanForm) -> Option<Timestamp> {

@@ -127,6 +127,16 @@ fields! {
         send: |checker, options| options.tax_percent = checker.tax(),
         remove: Some(|options| options.tax_percent = Some("0".to_owned())),
     }
+    ReducedTax = "reduced_tax" {
+        api_name: Some("reduced_tax_percent"),
+        stored: |drop| drop.reduced_tax_percent.clone(),
+        send: |checker, options| options.reduced_tax_percent = checker.reduced_tax(),
+        remove: Some(|options| options.reduced_tax_percent = Some(String::new())),
+    }
+    /// `on` once the seller has asked for reduced rates and untaxed shipping.
+    MoreTax = "more_tax" {}
+    /// `on` once the seller has asked for free shipping from a sum.
+    FreeShipping = "free_shipping" {}
     /// `on` if the tax is added to the prices.
     TaxAdded = "tax_added" {
         api_name: Some("tax_added"),

@@ -8,6 +8,7 @@ use livedrop_proto::rest::planning::DropDefaults;
 
 use super::demand::DEMAND;
 use super::field::Field;
+use super::item_rates::ItemRate;
 use super::items::{self, ItemRow, TABLE};
 use super::rerun::Original;
 use super::rows::Rows;
@@ -23,7 +24,8 @@ pub struct PlanForm {
     pub ignores_shelf: bool,
     /// Whether the seller has asked for the table's optional columns.
     pub wants_all_columns: bool,
-    pub rates: Rows<4>,
+    pub item_rates: Vec<ItemRate>,
+    pub rates: Rows<7>,
     pub slots: Rows<5>,
 }
 
@@ -35,6 +37,7 @@ impl PlanForm {
             items: Vec::new(),
             ignores_shelf: false,
             wants_all_columns: false,
+            item_rates: Vec::new(),
             rates: Rows::new(&rates::RATES, Vec::new()),
             slots: Rows::new(&pickup::SLOTS, Vec::new()),
         }
@@ -59,7 +62,7 @@ impl PlanForm {
         for &field in Field::ALL {
             form.set(field, (field.spec().stored)(drop).unwrap_or_default());
         }
-        form.rates.rows = rates::rows_of(&drop.shipping_rates(), currency);
+        form.set_rates(drop.shipping_rates(), currency);
         form.slots.rows = pickup::rows_of(drop);
         form
     }
@@ -120,6 +123,11 @@ impl PlanForm {
         match intent {
             "variant" => items::add_variant(&mut self.items),
             "columns" => self.wants_all_columns = true,
+            "more-tax" => self.set(Field::MoreTax, "on"),
+            "free-shipping" => {
+                self.set(Field::FreeShipping, "on");
+                self.rates.focus = Some((0, rates::FREE_COLUMN));
+            }
             "pickup-add" => self.set(Field::Pickup, "on"),
             "pickup-remove" => self.set(Field::Pickup, ""),
             "access-add" => self.set(Field::Access, "early"),
@@ -152,8 +160,9 @@ impl PlanForm {
     }
 
     pub fn set_terms(&mut self, defaults: &DropDefaults, currency: &str) {
-        self.rates.rows = rates::rows_of(&defaults.shipping_rates(), currency);
         self.set(Field::Tax, defaults.tax_percent.as_deref().unwrap_or_default());
+        self.set(Field::ReducedTax, defaults.reduced_tax_percent.as_deref().unwrap_or_default());
+        self.set_rates(defaults.shipping_rates(), currency);
         self.set(Field::TaxAdded, if defaults.tax_added == Some(true) { "on" } else { "" });
         self.set(Field::Seller, defaults.seller.as_deref().unwrap_or_default());
     }

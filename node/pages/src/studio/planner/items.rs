@@ -7,14 +7,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use askama::Template;
 use askama::filters::HtmlSafe;
 use livedrop_proto::input::is_displayable;
-use livedrop_proto::rest::items::{ITEMS_MAX, ItemDetails};
+use livedrop_proto::rest::items::{ITEMS_MAX, ItemDetails, TaxClass};
 use livedrop_proto::rest::models::Product;
-use livedrop_texts::t;
+use livedrop_texts::{Language, t};
 
 use super::descriptions;
 use super::field::Field;
 use super::form::PlanForm;
 use super::shelf::RowShelf;
+use super::tax::{self, ClassChoice};
 use crate::render::format::plain_amount;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::products;
@@ -54,11 +55,13 @@ pub enum Cell {
     Early,
     /// An amount in place of the drop's rate, or the word for an item that needs no shipping.
     Shipping,
+    /// The name of its tax class. Empty if both it and its product have the standard one.
+    Tax,
     Limit,
 }
 
 impl Cell {
-    pub const ALL: [Cell; 8] = [
+    pub const ALL: [Cell; 9] = [
         Cell::Name,
         Cell::Variant,
         Cell::Description,
@@ -66,6 +69,7 @@ impl Cell {
         Cell::Units,
         Cell::Early,
         Cell::Shipping,
+        Cell::Tax,
         Cell::Limit,
     ];
 
@@ -82,6 +86,7 @@ impl Cell {
             Cell::Units => ("units", "planner-quantity", ("inputmode", "numeric")),
             Cell::Early => ("early", "planner-early-part", ("inputmode", "numeric")),
             Cell::Shipping => ("shipping", "items-shipping", ("list", "no-shipping")),
+            Cell::Tax => ("tax", "items-tax", ("autocomplete", "off")),
             Cell::Limit => ("limit", "items-limit", ("inputmode", "numeric")),
         }
     }
@@ -121,7 +126,7 @@ impl ItemRow {
     pub fn of(product: &Product) -> Self {
         let is_unfinished = products::is_unfinished(product);
         let image = Some(ProductImage::of(product).url(160));
-        let row = ItemRow {
+        let mut row = ItemRow {
             product: product.id.clone(),
             origin: if is_unfinished { Origin::Draft } else { Origin::Catalog },
             pictures: product.pictures.clone(),
@@ -130,6 +135,9 @@ impl ItemRow {
             has_description: true,
             ..ItemRow::default()
         };
+        if !product.tax_class.is_standard() {
+            row.set(Cell::Tax, product.tax_class.as_str());
+        }
         let price = if is_unfinished { String::new() } else { plain_amount(&product.price) };
         row.with(Cell::Name, &product.name).with(Cell::Description, &product.description).with(Cell::Price, price)
     }
@@ -200,9 +208,17 @@ impl ItemRow {
 
     /// Whether both give the drop the same item. The description and the cover are no part of that.
     pub fn sells_same(&self, other: &ItemRow) -> bool {
-        let has_same_cell = |cell: Cell| cell == Cell::Description || self.get(cell) == other.get(cell);
+        let has_same_cell = |cell: Cell| match cell {
+            Cell::Description => true,
+            Cell::Tax => self.tax_class().unwrap_or_default() == other.tax_class().unwrap_or_default(),
+            _ => self.get(cell) == other.get(cell),
+        };
         let is_same = self.product == other.product && self.sku == other.sku && self.picture == other.picture;
         is_same && Cell::ALL.into_iter().all(has_same_cell)
+    }
+
+    pub fn tax_class(&self) -> Option<TaxClass> {
+        TaxClass::named(self.get(Cell::Tax))
     }
 
     pub fn image_url(&self, width: u32) -> String {
@@ -255,6 +271,12 @@ pub fn shipping_of(item: &ItemDetails) -> String {
         return t("items-no-shipping").to_owned();
     }
     item.postage.as_ref().map(plain_amount).unwrap_or_default()
+}
+
+/// Whether the cell for shipping has the word for none. The language can change while a form is open.
+pub fn means_no_shipping(typed: &str) -> bool {
+    let is_word = |language: Language| language.within(|| t("items-no-shipping")).eq_ignore_ascii_case(typed);
+    !typed.is_empty() && Language::ALL.into_iter().any(is_word)
 }
 
 /// Whether the seller has chosen that no row is the cover.
@@ -352,6 +374,8 @@ struct CellView {
     label: &'static str,
     attribute: (&'static str, &'static str),
     value: String,
+    /// Empty for a cell that is typed in.
+    choices: Vec<ClassChoice>,
     has_lines: bool,
     is_fixed: bool,
     is_invalid: bool,
@@ -369,9 +393,11 @@ impl ItemsView {
         let has_all_columns = form.wants_all_columns || has_cover || Cell::OPTIONAL.into_iter().any(is_used);
         let is_shown = |cell: &Cell| match cell {
             Cell::Early => is_used(Cell::Early),
+            Cell::Tax => form.shows_tax_classes(),
             _ => has_all_columns || !Cell::OPTIONAL.contains(cell),
         };
         let cells: Vec<Cell> = Cell::ALL.into_iter().filter(is_shown).collect();
+        let names_standard = is_used(Cell::Tax);
         let undescribed = descriptions::left_out(rows);
         let model = ItemRow::piece(String::new(), Vec::new());
         let mut seen = BTreeSet::new();
@@ -394,6 +420,11 @@ impl ItemsView {
                     label: t(label),
                     attribute,
                     value: if is_blank { String::new() } else { row.cells[cell as usize].clone() },
+                    choices: if cell == Cell::Tax {
+                        tax::class_choices(row.get(cell), names_standard)
+                    } else {
+                        Vec::new()
+                    },
                     has_lines,
                     is_fixed: is_left_out || cell == Cell::Name && row.origin == Origin::Catalog,
                     is_invalid: error_of(cell).is_some(),

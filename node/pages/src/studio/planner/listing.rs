@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use livedrop_proto::input::parse_amount;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::NewDropItem;
-use livedrop_texts::{Language, t, text};
+use livedrop_texts::{t, text};
 
 use super::check::Checker;
 use super::field::Field;
-use super::items::{Cell, ItemRow, Origin, TABLE};
+use super::items::{Cell, ItemRow, Origin, TABLE, means_no_shipping};
 use super::stock::Stock;
 
 /// What a derived sku takes of a name and of a variant, in characters. That leaves room for a number within 64.
@@ -54,6 +54,7 @@ impl Checker<'_> {
                 .sku(skus.of(row, name))
                 .product_id(row.product.as_str())
                 .maybe_price(price)
+                .maybe_tax_class(row.tax_class())
                 .maybe_variant(Some(variant).filter(|variant| !variant.is_empty()))
                 .maybe_picture_id(Some(row.picture.as_str()).filter(|id| !id.is_empty()))
                 .maybe_product_limit(limit.and_then(|limit| u32::try_from(limit).ok()))
@@ -96,12 +97,10 @@ impl Checker<'_> {
     fn set_shipping(&mut self, item: &mut NewDropItem, index: usize) {
         let form = self.form;
         let typed = form.items[index].get(Cell::Shipping);
-        // The language can change while a form is open.
-        let is_word = |language: Language| language.within(|| t("items-no-shipping")).eq_ignore_ascii_case(typed);
         if typed.is_empty() {
             return;
         }
-        if Language::ALL.into_iter().any(is_word) {
+        if means_no_shipping(typed) {
             item.no_shipping = !form.is(Field::Ships, "no") || form.has(Field::Pickup);
         } else if !form.is(Field::Ships, "no") {
             item.postage = parse_amount(typed, self.currency).ok();

@@ -10,7 +10,6 @@ use super::field::Field;
 use super::form::PlanForm;
 use super::kept::{self, KeptOption};
 use super::places::place_names;
-use super::rates::fixed_places;
 use super::rows::RowsView;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
@@ -32,8 +31,6 @@ struct OpenedPage<'a> {
     effects: Effects,
     /// Whether the reader's clocks may differ from those of the drop.
     names_zone: bool,
-    /// The countries that it ships to. Empty if none can be added.
-    fixed_countries: String,
     rates: RowsView,
     places: Vec<String>,
     slots: RowsView,
@@ -51,9 +48,13 @@ impl OpenedPage<'_> {
         Some(format!("/studio/drops/{id}/edit"))
     }
 
-    /// A fold must hide neither an error nor a row that was just added.
+    /// A fold must not hide an error.
     fn opens_folds(&self) -> bool {
-        self.has_ended || !self.errors.is_empty() || self.form.has(Field::Intent)
+        self.has_ended || !self.errors.is_empty()
+    }
+
+    fn opens_rates(&self) -> bool {
+        self.opens_folds() || self.form.has(Field::Intent)
     }
 }
 
@@ -65,6 +66,11 @@ pub async fn render(
 ) -> Result<Page, PageError> {
     let slot_notes = effects::of_slots(context, drop, form).await?;
     let clock = context.clock();
+    let mut kept = kept::options(form, Some(drop));
+    if drop.seller.is_some() {
+        kept.retain(|option| option.name != Field::Seller.name());
+    }
+
     let page = OpenedPage {
         frame: context.frame().with_linked_styles().without_live_updates(),
         drop,
@@ -75,12 +81,11 @@ pub async fn render(
         errors,
         effects: Effects::of(Some(drop)),
         names_zone: clock.time_in(&drop.server_time, form.zone()) != clock.time(&drop.server_time),
-        fixed_countries: fixed_places(drop),
-        rates: form.rates.view(errors),
+        rates: form.rates_view(errors),
         places: place_names(),
         slots: form.slots.view(errors).with_notes(slot_notes),
         covers: cover::choices(form, drop),
-        kept: kept::options(form, Some(drop)),
+        kept,
         has_ended: drop.status == DropStatus::Ended,
         is_early: drop.main_drop_id.is_some(),
     };

@@ -101,7 +101,7 @@ pub async fn render(
         preview,
         rerun: RerunNotice::load(context, form).await?,
         warns_of_lines,
-        rates: form.rates.view(errors),
+        rates: form.rates_view(errors),
         slots: form.slots.view(errors),
         places: place_names(),
         draw_delay: duration(context.draw_delay_s()),

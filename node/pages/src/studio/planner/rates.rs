@@ -3,12 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::input::country::{EU, OTHER};
+use livedrop_proto::input::parse_amount;
 use livedrop_proto::input::place::{Place, folded};
-use livedrop_proto::input::{parse_amount, parse_percent};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::destinations::DESTINATIONS_MAX;
 use livedrop_proto::rest::items::ShippingRate;
-use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::planning::DropDefaults;
 use livedrop_texts::{Language, t, text};
 
@@ -16,24 +15,63 @@ use super::check::Checker;
 use super::field::Field;
 use super::form::PlanForm;
 use super::places::{self, PlaceFinder, UNION, find_country};
-use super::rows::{Column, Layout, Row};
+use super::rows::{Column, Layout, Row, RowsView};
+use super::tax;
 use crate::render::format::plain_amount;
+use crate::studio::field_errors::FieldErrors;
 use crate::studio::home_country;
 
-pub static RATES: Layout<4> = Layout {
+pub static RATES: Layout<7> = Layout {
     id: "rates",
     columns: [
         Column { name: "country", label: "planner-destination", attribute: ("list", "countries") },
         Column { name: "postage", label: "planner-rate", attribute: ("list", "not-shipped") },
         Column { name: "tax", label: "planner-rate-tax", attribute: ("inputmode", "decimal") },
         Column { name: FURTHER, label: "planner-rate-further", attribute: ("inputmode", "decimal") },
+        Column { name: "free", label: "planner-rate-free", attribute: ("inputmode", "decimal") },
+        Column { name: "reduced", label: "planner-rate-reduced", attribute: ("inputmode", "decimal") },
+        Column { name: "untaxed", label: "planner-rate-untaxed", attribute: ("type", "checkbox") },
     ],
-    order: [0, 1, 3, 2],
+    order: [0, 1, 3, FREE_COLUMN, TAX_COLUMN, REDUCED_COLUMN, UNTAXED_COLUMN],
     add_label: "planner-add-rate",
     rows_max: DESTINATIONS_MAX,
 };
 
 const FURTHER: &str = "further";
+pub const TAX_COLUMN: usize = 2;
+pub const FREE_COLUMN: usize = 4;
+pub const REDUCED_COLUMN: usize = 5;
+const UNTAXED_COLUMN: usize = 6;
+
+impl PlanForm {
+    pub fn shows_free_shipping(&self) -> bool {
+        self.has(Field::FreeShipping) || self.rates.uses(FREE_COLUMN)
+    }
+
+    /// The rows, without the columns that the seller neither uses nor has asked for.
+    pub fn rates_view(&self, errors: &FieldErrors) -> RowsView {
+        self.rates.view_of_columns(errors, |column| match column {
+            FREE_COLUMN => self.shows_free_shipping(),
+            REDUCED_COLUMN => self.shows_tax_classes(),
+            UNTAXED_COLUMN => self.has(Field::MoreTax) || self.rates.uses(UNTAXED_COLUMN),
+            _ => true,
+        })
+    }
+
+    /// Fills in the rows, after the general tax rates. Where a row must state its tax, it shows the one that it has.
+    pub fn set_rates(&mut self, mut ships_to: Vec<ShippingRate>, currency: &str) {
+        let rows = rows_of(&ships_to, currency).into_iter().filter(|[_, rate, ..]| !means_not_shipped(rate));
+        if tax::must_be_stated(&ships_to, rows.count()) {
+            ships_to = ships_to.into_iter().map(|rate| self.with_general_tax(rate)).collect();
+        }
+        self.rates.rows = rows_of(&ships_to, currency);
+    }
+}
+
+/// A row whose other cells are empty.
+fn row_with(cells: &[&str]) -> Row<7> {
+    std::array::from_fn(|column| cells.get(column).copied().unwrap_or_default().to_owned())
+}
 
 /// Whether a rate says that nothing is shipped, in any language.
 fn means_not_shipped(typed: &str) -> bool {
@@ -44,11 +82,12 @@ fn means_not_shipped(typed: &str) -> bool {
 
 /// The rows for these destinations. If they include the whole EU, one row stands for the members with the most frequent
 /// terms. Prices in another currency than `currency` are left blank.
-pub fn rows_of(ships_to: &[ShippingRate], currency: &str) -> Vec<Row<4>> {
+fn rows_of(ships_to: &[ShippingRate], currency: &str) -> Vec<Row<7>> {
     let is_member = |to: &ShippingRate| to.region.is_none() && EU.contains(&to.country.as_str());
     let is_alike = |one: &ShippingRate, other: &ShippingRate| {
-        (one.not_shipped, &one.postage, &one.additional_postage, &one.tax_percent)
-            == (other.not_shipped, &other.postage, &other.additional_postage, &other.tax_percent)
+        let mut moved = one.clone();
+        moved.country.clone_from(&other.country);
+        moved == *other
     };
     let members: Vec<&ShippingRate> = ships_to.iter().filter(|to| is_member(to)).collect();
     let frequency = |to: &ShippingRate| members.iter().filter(|other| is_alike(to, other)).count();
@@ -62,28 +101,25 @@ pub fn rows_of(ships_to: &[ShippingRate], currency: &str) -> Vec<Row<4>> {
         let typed = |price: &Money| if price.currency == currency { plain_amount(price) } else { String::new() };
         let further = to.additional_postage.as_ref().map(typed).unwrap_or_default();
         let rate = if to.not_shipped { t("planner-not-shipped").to_owned() } else { typed(&to.postage) };
-        [places::name(code, to.region.as_deref()), rate, to.tax_percent.clone().unwrap_or_default(), further]
+        [
+            places::name(code, to.region.as_deref()),
+            rate,
+            to.tax_percent.clone().unwrap_or_default(),
+            further,
+            to.free_from.as_ref().map(typed).unwrap_or_default(),
+            to.reduced_tax_percent.clone().unwrap_or_default(),
+            if to.shipping_untaxed { "on".to_owned() } else { String::new() },
+        ]
     };
     rows.into_iter().map(row).collect()
 }
 
 /// Lets the form of a seller without default rates begin with their country, and with tax as shops there state it.
 pub fn start_from_home(form: &mut PlanForm, country: &str, defaults: &DropDefaults) {
-    form.rates.rows = vec![[places::name(country, None), String::new(), String::new(), String::new()]];
+    form.rates.rows = vec![row_with(&[places::name(country, None).as_str()])];
     if defaults.tax_percent.is_none() && home_country::adds_tax(country) {
         form.set(Field::TaxAdded, "on");
     }
-}
-
-/// The names of the places that a drop which has opened ships to. Empty if no place can be added.
-pub fn fixed_places(drop: &Drop) -> String {
-    let mut rates = drop.shipping_rates();
-    if rates.iter().any(|to| to.country == OTHER) && rates.iter().all(|to| !to.not_shipped) {
-        return String::new();
-    }
-    rates.retain(|to| !to.not_shipped);
-    let names: Vec<String> = rows_of(&rates, "").into_iter().map(|[place, ..]| place).collect();
-    names.join(t("list-separator"))
 }
 
 /// A form of an earlier version lacks the rate for further units. Its rows get those of `known`.
@@ -100,17 +136,17 @@ pub fn keep_further(form: &mut PlanForm, fields: &[(String, String)], currency: 
         form.rates.filled().take(DESTINATIONS_MAX).filter_map(|(_, [place, ..])| find_country(place)).collect();
     // That form's row of the Union may stand for members whose rates for further units differ.
     let union = form.rates.filled().take(DESTINATIONS_MAX).find(|(_, [place, ..])| find_country(place) == Some(UNION));
-    if let Some([price, tax]) = union.map(|(_, [_, price, tax, _])| [price.to_owned(), tax.to_owned()]) {
+    if let Some([price, tax]) = union.map(|(_, [_, price, tax, ..])| [price.to_owned(), tax.to_owned()]) {
         let usual = rows_of(known, currency).into_iter().find(|[place, ..]| find_country(place) == Some(UNION));
-        let usual = usual.map(|[.., further]| further).unwrap_or_default();
+        let usual = usual.map(|[_, _, _, further, ..]| further).unwrap_or_default();
         for member in EU.into_iter().filter(|member| !has_row.contains(member)) {
             if by_place.get(member).map_or("", String::as_str) != usual && known.iter().any(|to| to.country == member) {
-                form.rates.rows.push([member.to_owned(), price.clone(), tax.clone(), String::new()]);
+                form.rates.rows.push(row_with(&[member, price.as_str(), tax.as_str()]));
             }
         }
         by_place.insert(UNION, usual);
     }
-    for [place, .., further] in form.rates.rows.iter_mut().take(DESTINATIONS_MAX) {
+    for [place, _, _, further, ..] in form.rates.rows.iter_mut().take(DESTINATIONS_MAX) {
         *further = find_country(place.trim()).and_then(|code| by_place.get(code)).cloned().unwrap_or_default();
     }
 }
@@ -120,74 +156,45 @@ pub fn keep_further(form: &mut PlanForm, fields: &[(String, String)], currency: 
 pub struct Rates {
     /// Ordered by country and region.
     pub ships_to: Vec<ShippingRate>,
-    /// The row of each destination that has one.
-    rows: Vec<Option<usize>>,
+    /// The row of each destination.
+    pub rows: Vec<usize>,
 }
 
 impl Checker<'_> {
     /// The rates of a drop, which must say whether it is shipped.
     pub fn shipping(&mut self) -> Rates {
+        let mut rates = Rates::default();
         match self.form.get(Field::Ships) {
-            "yes" if self.form.rates.filled().next().is_some() => {
-                let rates = self.rates();
-                self.check_pickup_tax(&rates.ships_to);
-                return rates;
-            }
+            "yes" if self.form.rates.filled().next().is_some() => rates = self.rates(),
             "yes" => self.errors.add(&self.form.rates.field(0, 0), t("planner-error-no-rates")),
             "no" => {}
             _ => self.errors.add(Field::Ships.name(), t("planner-error-ships")),
         }
-        Rates::default()
-    }
-
-    /// The general rate is also that of pickups. It is easily forgotten if the rows have their own.
-    pub fn check_pickup_tax(&mut self, ships_to: &[ShippingRate]) {
-        if self.form.has(Field::Pickup) && !self.form.has(Field::Tax) && ships_to.iter().any(has_own_tax) {
-            self.errors.add(Field::Tax.name(), t("planner-error-pickup-tax"));
-        }
-    }
-
-    pub fn rates(&mut self) -> Rates {
-        let rates = self.rates_beside(&[]);
-        let form = self.form;
-        if !rates.ships_to.is_empty() && rates.ships_to.iter().all(|rate| rate.not_shipped) && self.errors.is_empty() {
-            self.errors.add(RATES.id, t("planner-error-all-excluded"));
-        }
-        // Sales tax is usually due in one state only. The general rate must not reach the others by an oversight.
-        if has_general_tax(form) && rates.ships_to.iter().any(|rate| rate.region.is_some() && has_own_tax(rate)) {
-            let without_tax = rates
-                .ships_to
-                .iter()
-                .zip(&rates.rows)
-                .filter(|(rate, _)| !rate.not_shipped && rate.tax_percent.is_none());
-            for row in without_tax.filter_map(|(_, row)| *row).collect::<BTreeSet<usize>>() {
-                self.errors.add(&form.rates.field(row, 2), t("planner-error-row-tax"));
-            }
-        }
+        self.check_general_tax(&rates.ships_to);
         rates
     }
 
-    /// The rows together with the rates of a drop that has opened. Rows can only add places that it does not ship to.
-    pub fn rates_beside(&mut self, fixed: &[ShippingRate]) -> Rates {
+    pub fn rates(&mut self) -> Rates {
+        let rates = self.read_rows();
+        if !rates.ships_to.is_empty() && rates.ships_to.iter().all(|rate| rate.not_shipped) && self.errors.is_empty() {
+            self.errors.add(RATES.id, t("planner-error-all-excluded"));
+        }
+        self.check_tax_of_rows(&rates);
+        rates
+    }
+
+    fn read_rows(&mut self) -> Rates {
         let form = self.form;
-        let rows: Vec<(usize, [&str; 4])> = form.rates.filled().take(DESTINATIONS_MAX + 1).collect();
+        let rows: Vec<(usize, [&str; 7])> = form.rates.filled().take(DESTINATIONS_MAX + 1).collect();
         let typed_places = rows.iter().map(|(_, [place, ..])| *place);
-        let fixed_countries = fixed.iter().map(|rate| rate.country.as_str());
-        let named = typed_places.chain(fixed_countries).chain(home_country::of_currency(self.currency));
+        let named = typed_places.chain(home_country::of_currency(self.currency));
         let finder = PlaceFinder::new(named, form.has(Field::TaxAdded));
         let mut by_place: BTreeMap<String, PlacedRate> = BTreeMap::new();
-        for rate in fixed {
-            by_place.insert(rate.code(), PlacedRate { row: None, rate: rate.clone() });
-        }
         let mut seen: BTreeMap<Place, usize> = BTreeMap::new();
         for &(row, cells) in &rows {
             let place = self.place_of_row(&finder, row, &mut seen);
             let Some(rate) = self.rate_of_row(row, cells, place) else { continue };
-            let served = ShippingRate::find(fixed, &rate.country, rate.region.as_deref());
-            if rate.country != UNION && served.is_some_and(|served| *served != rate) {
-                self.errors.add(&form.rates.field(row, 0), t("planner-error-rate-fixed"));
-            }
-            by_place.insert(rate.code(), PlacedRate { row: Some(row), rate });
+            by_place.insert(rate.code(), PlacedRate { row, rate });
         }
         if let Some(union) = by_place.remove(UNION) {
             for member in EU {
@@ -229,9 +236,10 @@ impl Checker<'_> {
     }
 
     /// Checks the amounts of a row, also if its place is invalid.
-    fn rate_of_row(&mut self, row: usize, cells: [&str; 4], place: Option<Place>) -> Option<ShippingRate> {
-        let [_, price, tax, further] = cells;
-        let [price_field, tax_field, further_field] = [1, 2, 3].map(|column| self.form.rates.field(row, column));
+    fn rate_of_row(&mut self, row: usize, cells: [&str; 7], place: Option<Place>) -> Option<ShippingRate> {
+        let [_, price, tax, further, free, reduced, untaxed] = cells;
+        let [price_field, tax_field, further_field, free_field, reduced_field] =
+            [1, TAX_COLUMN, 3, FREE_COLUMN, REDUCED_COLUMN].map(|column| self.form.rates.field(row, column));
         let at = |place: Place| ShippingRate::builder().country(place.country).maybe_region(place.region);
         if means_not_shipped(price) {
             let nothing = Money { amount: 0, currency: self.currency.to_owned() };
@@ -245,14 +253,22 @@ impl Checker<'_> {
         let tax_percent = self.percent(&tax_field, tax);
         let further = Some(further).filter(|typed| !typed.is_empty());
         let further = further.and_then(|typed| self.errors.parsed(&further_field, parse_amount(typed, self.currency)));
-        let rate = at(place?).postage(postage?).maybe_tax_percent(tax_percent);
+        let free_from =
+            if free.is_empty() { None } else { self.errors.parsed(&free_field, parse_amount(free, self.currency)) };
+        let reduced_percent = self.percent(&reduced_field, reduced);
+
+        let rate = at(place?)
+            .postage(postage?)
+            .maybe_free_from(free_from)
+            .maybe_tax_percent(tax_percent)
+            .maybe_reduced_tax_percent(reduced_percent)
+            .shipping_untaxed(!untaxed.is_empty());
         Some(rate.maybe_additional_postage(further.filter(|further| further.amount > 0)).build())
     }
 }
 
 struct PlacedRate {
-    /// Absent for a rate that the drop has already.
-    row: Option<usize>,
+    row: usize,
     rate: ShippingRate,
 }
 
@@ -264,24 +280,11 @@ pub fn excluded_places(ships_to: &[ShippingRate]) -> Option<String> {
         .then(|| text("planner-summary-not-shipped").with("places", names.join(t("list-separator"))).to_string())
 }
 
-/// Whether the form has any tax rate above 0.
-pub fn has_tax(form: &PlanForm, ships_to: &[ShippingRate]) -> bool {
-    has_general_tax(form) || ships_to.iter().any(has_own_tax)
-}
-
-fn has_general_tax(form: &PlanForm) -> bool {
-    parse_percent(form.get(Field::Tax)).is_ok_and(|rate| rate > 0)
-}
-
-fn has_own_tax(rate: &ShippingRate) -> bool {
-    rate.tax_percent.as_deref().is_some_and(|percent| percent != "0")
-}
-
 impl Rates {
     /// The field for the rest of a pointer into `/ships_to`.
     pub fn field_of(&self, form: &PlanForm, pointer: &[&str]) -> String {
-        let row = pointer.first().and_then(|index| *self.rows.get(index.parse::<usize>().ok()?)?);
-        let column = ["country", "postage", "tax_percent", "additional_postage"]
+        let row = pointer.first().and_then(|index| self.rows.get(index.parse::<usize>().ok()?).copied());
+        let column = ["country", "postage", "tax_percent", "additional_postage", "free_from", "reduced_tax_percent"]
             .iter()
             .position(|name| pointer.get(1) == Some(name));
         row.map_or_else(|| RATES.id.to_owned(), |row| form.rates.field(row, column.unwrap_or(0)))

@@ -74,6 +74,9 @@ impl Original {
             }
 
             let mut row = found.row;
+            if let Some(class) = found.product_class {
+                row.set(Cell::Tax, class);
+            }
             if !self.drop.is_timed_edition() {
                 row.set(Cell::Units, quantity);
             }

@@ -23,6 +23,10 @@ pub struct Column {
 }
 
 impl Column {
+    fn is_checkbox(&self) -> bool {
+        self.attribute == ("type", "checkbox")
+    }
+
     fn is_shown(&self) -> bool {
         self.attribute != ("type", "hidden")
     }
@@ -43,8 +47,8 @@ pub struct Layout<const N: usize = 3> {
 pub struct Rows<const N: usize = 3> {
     layout: &'static Layout<N>,
     pub rows: Vec<Row<N>>,
-    /// The row that was just added.
-    focus: Option<usize>,
+    /// The row and the column of a cell that was just added.
+    pub focus: Option<(usize, usize)>,
 }
 
 impl<const N: usize> Rows<N> {
@@ -95,12 +99,22 @@ impl<const N: usize> Rows<N> {
     /// Carries out the button with this value, if it belongs to this list.
     pub fn press(&mut self, intent: &str) {
         if intent.strip_prefix(self.layout.id) == Some("-add") && self.rows.len() < self.layout.rows_max {
-            self.focus = Some(self.rows.len());
+            self.focus = Some((self.rows.len(), 0));
             self.rows.push(blank());
         }
     }
 
+    /// Whether any row has a value in this column.
+    pub fn uses(&self, column: usize) -> bool {
+        self.rows.iter().any(|row| !row[column].trim().is_empty())
+    }
+
     pub fn view(&self, errors: &FieldErrors) -> RowsView {
+        self.view_of_columns(errors, |_| true)
+    }
+
+    pub fn view_of_columns(&self, errors: &FieldErrors, has_column: impl Fn(usize) -> bool) -> RowsView {
+        let columns: Vec<usize> = self.layout.order.into_iter().filter(|column| has_column(*column)).collect();
         let layout = self.layout;
         let only = [blank()];
         let rows = if self.rows.is_empty() { &only[..] } else { &self.rows };
@@ -110,10 +124,15 @@ impl<const N: usize> Rows<N> {
                 column: &layout.columns[column],
                 value: rows[row][column].clone(),
                 is_invalid: error_of(row, column).is_some(),
-                has_focus: self.focus == Some(row) && column == 0,
+                has_focus: self.focus == Some((row, column)),
             };
             let reasons: Vec<&str> = (0..N).filter_map(|column| error_of(row, column)).collect();
-            RowView { index: row, cells: layout.order.map(cell).into(), error: reasons.join(" "), note: String::new() }
+            RowView {
+                index: row,
+                cells: columns.iter().copied().map(cell).collect(),
+                error: reasons.join(" "),
+                note: String::new(),
+            }
         };
         RowsView {
             id: layout.id,

@@ -158,6 +158,8 @@ pub struct DropRow {
     pub can_be_sold: bool,
     /// What its product costs now. Absent for a variant whose price only the drop knows.
     pub product_price: Option<Money>,
+    /// The cell for the tax class that its product has now. Absent if the variants differ in that.
+    pub product_class: Option<String>,
 }
 
 /// A row for each item of a drop, with its stock.
@@ -177,6 +179,13 @@ pub async fn rows_of(context: &RequestContext, drop: &Drop) -> Result<Vec<DropRo
             row.show_link(details.image_url.as_deref());
         }
         row.picture = details.picture_id.clone().filter(|id| row.pictures.first() != Some(id)).unwrap_or_default();
+        let has_one_class = all_details
+            .iter()
+            .all(|other| other.product_id != details.product_id || other.tax_class == details.tax_class);
+        let product_class = has_one_class.then(|| row.get(Cell::Tax).to_owned());
+        if row.tax_class().unwrap_or_default() != details.tax_class {
+            row.set(Cell::Tax, details.tax_class.as_str());
+        }
         let row = row
             .with(Cell::Name, &details.name)
             .with(Cell::Variant, details.variant.as_deref().unwrap_or_default())
@@ -185,7 +194,7 @@ pub async fn rows_of(context: &RequestContext, drop: &Drop) -> Result<Vec<DropRo
             .with(Cell::Shipping, super::items::shipping_of(details))
             .with(Cell::Limit, details.product_limit.map(|limit| limit.to_string()).unwrap_or_default());
         let product_price = product.and_then(|product| present_price(product, details, &all_details));
-        rows.push(DropRow { row, can_be_sold, product_price });
+        rows.push(DropRow { row, can_be_sold, product_price, product_class });
     }
     Ok(rows)
 }

@@ -63,10 +63,7 @@ impl Summary {
             when(is_worldwide, "planner-summary-worldwide")
                 .or_else(|| counted("planner-summary-countries", countries.len() as u64)),
             super::rates::excluded_places(&rates.ships_to),
-            when(
-                form.has(Field::TaxAdded) && super::rates::has_tax(form, &rates.ships_to),
-                "planner-summary-tax-added",
-            ),
+            when(form.has(Field::TaxAdded) && form.has_tax(&rates.ships_to), "planner-summary-tax-added"),
             counted("planner-summary-slots", slots as u64),
             when(form.opens_now(), "planner-summary-now"),
             at("planner-summary-opens", times.starts),
