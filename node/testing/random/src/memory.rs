@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use livedrop_proto::rest::look::Style;
 use livedrop_proto::rest::orders::OrderStatus;
 
+use crate::bill::Terms;
 use crate::changes::Changes;
 use crate::people::Person;
 use crate::site::seconds_of;
@@ -19,6 +20,8 @@ pub struct Memory {
     pub drops: BTreeMap<Label, Published>,
     pub workshop: Workshop,
     pub wishes: Wishes,
+    /// The terms by which each order was last billed before its payment.
+    pub terms: BTreeMap<String, Terms>,
     /// The followers of each seller, and whether they share their email address.
     pub followers: BTreeMap<Person, BTreeMap<Person, bool>>,
     /// The style of each seller who has chosen one.

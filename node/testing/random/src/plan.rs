@@ -33,6 +33,11 @@ pub struct Plan {
     pub adds_tax: bool,
     /// Whether it also ships to the United States, with rates by state.
     pub has_states: bool,
+    /// Whether every other item has the reduced rate, the fourth has no tax, and California does not tax shipping.
+    pub has_mixed_rates: bool,
+    /// Whether shipping at home is free from a sum.
+    pub has_free_shipping: bool,
+    pub time_zone: Option<&'static str>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -76,6 +81,9 @@ impl Default for Plan {
             has_tax: false,
             adds_tax: false,
             has_states: false,
+            has_mixed_rates: false,
+            has_free_shipping: false,
+            time_zone: None,
         }
     }
 }
@@ -103,6 +111,9 @@ impl fmt::Display for Plan {
         mention(self.has_tax, "tax");
         mention(self.adds_tax, "tax added to prices");
         mention(self.ships && self.has_states, "rates by state");
+        mention(self.has_mixed_rates, "mixed tax rates");
+        mention(self.ships && self.has_free_shipping, "free shipping from a sum");
+        mention(self.time_zone.is_some(), &format!("in {}", self.time_zone.unwrap_or_default()));
         f.write_str(&terms.join(", "))
     }
 }

@@ -10,6 +10,7 @@ use livedrop_proto::rest::orders::OrderStatus;
 use serde_json::json;
 
 use crate::actors::{Act, Actor};
+use crate::bill;
 use crate::changes::Changes;
 use crate::generator::{self, Generator};
 use crate::known_faults;
@@ -63,11 +64,11 @@ pub fn play_seed(seed: u64) -> Run {
         if remaining.next().is_some() {
             return Some(generator.next_step(view, memory));
         }
-        last_steps.get_or_insert_with(|| generator::last_steps(view).into_iter()).next()
+        last_steps.get_or_insert_with(|| generator::last_steps(view, seed).into_iter()).next()
     })
 }
 
-/// Plays these steps. The seed determines the shop's ids and secrets, and whether it has Connect.
+/// Plays these steps. The seed determines the shop's ids and secrets, whether it has Connect, and when it opens.
 pub fn play_steps(seed: u64, steps: &[Step]) -> Run {
     let mut steps = steps.iter().cloned();
     play(seed, move |_, _| steps.next())
@@ -119,6 +120,7 @@ impl Player {
         let after = View::read(site, memory, before, step);
         let changes = Changes::between(before, &after, step, &act);
         memory.workshop.follow(before, &after, step, &act);
+        bill::follow(&mut memory.terms, before, &after, step, &act);
         memory.learn(before, &after, step, &changes);
 
         let moment = Moment { site, memory, step, act: &act, before, after: &after, changes: &changes, mails: &mails };

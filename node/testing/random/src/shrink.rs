@@ -153,5 +153,8 @@ fn simpler_plans(plan: &Plan) -> Vec<Plan> {
         Plan { has_tax: false, ..plan.clone() },
         Plan { adds_tax: false, ..plan.clone() },
         Plan { has_states: false, ..plan.clone() },
+        Plan { has_mixed_rates: false, ..plan.clone() },
+        Plan { has_free_shipping: false, ..plan.clone() },
+        Plan { time_zone: None, ..plan.clone() },
     ]
 }

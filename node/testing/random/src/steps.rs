@@ -159,6 +159,7 @@ pub enum Manage {
         counted: Sku,
         units: i32,
     },
+    CorrectTerms(Correction),
     Postpone,
     /// Gives the drop a new title, and its seller another look.
     Rebrand,
@@ -186,6 +187,20 @@ pub enum Manage {
     Resume,
     End,
     Cancel,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Correction {
+    /// The cents of shipping at home.
+    Postage(u64),
+    /// The cents from which shipping at home is free.
+    FreeFrom(u64),
+    /// Adds a country to which shipping costs less than to any other.
+    CheaperCountry,
+    /// The general standard rate, in percent.
+    Tax(&'static str),
+    ToggleAddedTax,
+    NextTaxClass(Sku),
 }
 
 /// Each is about one unit, unless it says otherwise.
@@ -381,6 +396,8 @@ pub enum Refund {
     /// The unit is given up, and no money goes back.
     UnitWithoutMoney(Sku),
     Shipping,
+    /// Of what is left of it, rounded up.
+    ThirdOfShipping,
     /// A small amount, for no unit.
     Goodwill,
     /// The units of a withdrawal notice, as the studio fills them in.

@@ -7,6 +7,7 @@
 //! ```
 
 mod actors;
+mod bill;
 mod changes;
 mod generator;
 mod known_faults;

@@ -6,17 +6,24 @@ use std::ops::Deref;
 
 use livedrop_proto::rest::draws::DrawStatus;
 use livedrop_proto::rest::drops::{DropStatus, Item};
+use livedrop_proto::rest::earnings::Earnings;
 use livedrop_proto::rest::entries::{DropEntry, Pick, WaitlistEntry};
 use livedrop_proto::rest::items::ItemDetails;
+use livedrop_proto::rest::journal::JournalEntry;
 use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::sales::{Sale, SaleChanges};
 use livedrop_proto::rest::shelf::{Shelf, ShelfCount, Shelves};
 
+use crate::bill;
 use crate::memory::{Memory, Published};
 use crate::people::{Person, SELLERS};
 use crate::site::{Site, html, seconds_of};
 use crate::steps::{Label, SKUS, Sku, Step, Which};
+
+/// Every story begins in this month, and ends in this year.
+pub const FIRST_MONTH: &str = "2026-11";
+pub const YEAR: &str = "2026";
 
 #[derive(Debug, Default, PartialEq)]
 pub struct View {
@@ -28,6 +35,8 @@ pub struct View {
     pub sales: BTreeMap<Person, Vec<Sale>>,
     /// What the step has added to the feeds of those sellers.
     pub feeds: BTreeMap<Person, FeedView>,
+    /// The journals of those sellers.
+    pub journals: BTreeMap<Person, JournalView>,
     /// The buyers who can see nothing.
     pub disabled: BTreeSet<Person>,
     /// Those of all products in drops.
@@ -65,6 +74,12 @@ pub struct FeedView {
     next_cursor: String,
 }
 
+#[derive(Debug, PartialEq)]
+pub struct JournalView {
+    pub entries: Vec<JournalEntry>,
+    pub first_month: Earnings,
+}
+
 /// The picks of a buyer that still wait.
 #[derive(Debug, PartialEq)]
 pub struct ListView {
@@ -97,6 +112,7 @@ impl View {
             let mut own = view.drops.values().filter(|drop| drop.seller == seller);
             if own.any(|drop| drop.orders.iter().any(OrderView::was_paid)) {
                 view.sales.insert(seller, site.list(seller, "/v1/me/sales"));
+                view.journals.insert(seller, JournalView::read(site, seller));
                 view.feeds.insert(seller, FeedView::read(site, seller, before.feeds.get(&seller)));
             }
         }
@@ -155,6 +171,11 @@ impl View {
         self.sales.values().flatten().find(|sale| sale.id == order_id)
     }
 
+    /// The entries of an order in its seller's journal.
+    pub fn entries_of(&self, order_id: &str) -> Vec<&JournalEntry> {
+        self.journals.values().flat_map(|journal| &journal.entries).filter(|entry| entry.order_id == order_id).collect()
+    }
+
     /// A main drop and its early access.
     pub fn family(&self, member: &DropView) -> impl Iterator<Item = &DropView> {
         let family = member.family;
@@ -178,6 +199,21 @@ impl View {
         }
         times.extend(self.orders().filter(|order| order.is_held()).map(|order| &order.hold_expires_at));
         times.into_iter().map(|time| seconds_of(time)).filter(|time| *time > self.now).min()
+    }
+}
+
+impl JournalView {
+    fn read(site: &Site, seller: Person) -> JournalView {
+        JournalView {
+            entries: site.list(seller, &format!("/v1/me/journal?year={YEAR}")),
+            first_month: site.get(seller, &format!("/v1/me/earnings?month={FIRST_MONTH}")),
+        }
+    }
+
+    /// A seller has no time zone before her first entry, and so no month to close.
+    pub fn is_first_month_closed(&self) -> bool {
+        let has_ended = self.first_month.today.as_ref().is_some_and(|today| !today.starts_with(FIRST_MONTH));
+        has_ended && !self.entries.is_empty()
     }
 }
 
@@ -374,9 +410,42 @@ impl OrderView {
         self.lines.iter().filter(|line| line.sku == sku).map(|line| line.units_left()).sum()
     }
 
-    /// What this much of its prices has cost the buyer.
-    pub fn with_added_tax(&self, cents: u64) -> u64 {
-        cents + tax_at(self.added_tax.as_ref().map(|tax| tax.percent.as_str()), cents)
+    /// Whether it has an address or a pickup time.
+    pub fn has_destination(&self) -> bool {
+        self.place()[0].is_some() || self.pickup.as_ref().is_some_and(|pickup| pickup.slot.is_some())
+    }
+
+    /// The country and the state that it is shipped to.
+    pub fn place(&self) -> [Option<&str>; 2] {
+        [self.shipping.as_ref().and_then(|shipping| shipping.country.as_deref()), self.shipping_region.as_deref()]
+    }
+
+    pub fn priced_lines(&self) -> Vec<bill::Line<'_>> {
+        self.lines.iter().map(|line| (line.sku.as_str(), line.quantity, line.unit_price.amount)).collect()
+    }
+
+    /// The tax rate of an item on its bill.
+    pub fn rate_of(&self, sku: &str) -> u64 {
+        let charges = self.bill.iter().flat_map(|bill| &bill.lines);
+        let own = self.lines.iter().zip(charges).find(|(line, _)| line.sku == sku);
+        bill::rate(own.and_then(|(_, charge)| charge.tax_percent.as_deref()))
+    }
+
+    /// What these units have cost the buyer, with added tax.
+    pub fn cost_of<'a>(&self, units: impl IntoIterator<Item = (&'a str, u32)>) -> u64 {
+        let adds_tax = self.bill.as_ref().is_some_and(|bill| bill.tax_added);
+        let mut prices: BTreeMap<u64, u64> = BTreeMap::new();
+        for (sku, units) in units {
+            let rate = if adds_tax { self.rate_of(sku) } else { 0 };
+            *prices.entry(rate).or_default() += u64::from(units) * self.unit_cents(sku);
+        }
+        prices.into_iter().map(|(rate, cents)| cents + bill::added_tax(rate, cents)).sum()
+    }
+
+    /// What the seller bears, and what the buyer has paid too much, since the order was moved to another place.
+    pub fn moved_cents(&self) -> [u64; 2] {
+        let Some(bill) = &self.bill else { return [0, 0] };
+        [&bill.reduction, &bill.overpaid].map(|money| money.as_ref().map_or(0, |money| money.amount))
     }
 
     /// The price at which an item was ordered.
@@ -413,10 +482,4 @@ impl fmt::Display for OrderView {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}'s order {}", self.buyer, self.number)
     }
-}
-
-/// The tax that a rate adds to an amount, rounded half up.
-pub fn tax_at(percent: Option<&str>, cents: u64) -> u64 {
-    let rate = percent.map_or(0, |percent| livedrop_proto::input::parse_percent(percent).expect("it is a rate"));
-    (cents * u64::from(rate) + 50_000) / 100_000
 }

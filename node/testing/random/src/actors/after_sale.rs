@@ -111,13 +111,14 @@ impl Actor<'_> {
                 json!({"lines": [{"sku": sku, "units": 1}], "amount": 0, "restock": restock})
             }
             Refund::OneUnit(sku) => json!({"lines": [{"sku": sku, "units": 1}], "restock": restock}),
-            Refund::Shipping if sale.refundable_shipping.amount == 0 => return None,
+            Refund::Shipping | Refund::ThirdOfShipping if sale.refundable_shipping.amount == 0 => return None,
             Refund::Shipping => json!({"shipping": true}),
+            Refund::ThirdOfShipping => json!({"shipping_amount": sale.refundable_shipping.amount.div_ceil(3)}),
             Refund::Goodwill => json!({"amount": GOODWILL_CENTS}),
             Refund::WithdrawnUnits => json!({"lines": withdrawn?, "restock": restock}),
             Refund::WithdrawnAmount => {
-                let prices = withdrawn?.iter().map(|line| u64::from(line.units) * order.unit_cents(&line.sku));
-                json!({"amount": Some(order.with_added_tax(prices.sum())).filter(|cents| *cents > 0)?})
+                let units = withdrawn?.iter().map(|line| (line.sku.as_str(), line.units));
+                json!({"amount": Some(order.cost_of(units)).filter(|cents| *cents > 0)?})
             }
         };
         let part = match what {
@@ -126,6 +127,7 @@ impl Actor<'_> {
             Refund::UnitAndShare(sku) => format!("1 {sku} and its share of shipping"),
             Refund::UnitWithoutMoney(sku) => format!("1 {sku}, without money,"),
             Refund::Shipping => "the shipping cost".to_owned(),
+            Refund::ThirdOfShipping => "a third of the shipping cost".to_owned(),
             Refund::Goodwill => format!("{GOODWILL_CENTS} cents"),
             Refund::WithdrawnUnits => "the withdrawn units".to_owned(),
             Refund::WithdrawnAmount => "the price of the withdrawn units, as an amount,".to_owned(),

@@ -1,6 +1,7 @@
 //! Sellers change their drops.
 
 use livedrop_proto::rest::drops::DropStatus;
+use livedrop_proto::rest::items::TaxClass;
 use livedrop_proto::rest::look::Style;
 use livedrop_test_shop::{euros, text_at};
 use serde_json::{Value, json};
@@ -9,7 +10,7 @@ use super::publish::{Quantities, pickup};
 use super::{Act, Actor};
 use crate::plan::{LEAD_SECONDS, PlannedItem};
 use crate::site::{seconds_of, time_text};
-use crate::steps::{Manage, Sku};
+use crate::steps::{Correction, Manage, Sku};
 use crate::view::DropView;
 
 impl Actor<'_> {
@@ -60,6 +61,7 @@ impl Actor<'_> {
             Manage::AddItem { sku } => self.add_item(drop, sku)?,
             Manage::Reprice { sku } => self.reprice(drop, sku)?,
             Manage::SaveTable { repriced, counted, units } => self.save_table(drop, repriced, counted, *units)?,
+            Manage::CorrectTerms(correction) => self.correct_terms(drop, *correction)?,
             Manage::Postpone => {
                 let later = time_text(seconds_of(&drop.starts_at) + LEAD_SECONDS);
                 self.edit(drop, json!({"starts_at": later}), "postpones")
@@ -102,6 +104,46 @@ impl Actor<'_> {
             Manage::Resume => self.post(drop, "resume", Value::Null, "resumes"),
             Manage::End => self.post(drop, "end", Value::Null, "ends"),
             Manage::Cancel => self.post(drop, "cancel", Value::Null, "cancels"),
+        })
+    }
+
+    fn correct_terms(&self, drop: &DropView, correction: Correction) -> Option<Act> {
+        let mut rates: Vec<Value> = drop.shipping_rates().iter().map(|rate| json!(rate)).collect();
+        let home = rates.iter().position(|rate| rate["country"] == "DE");
+
+        Some(match correction {
+            Correction::Postage(cents) => {
+                rates[home?]["postage"] = euros(cents);
+                self.edit(drop, json!({"ships_to": rates}), &format!("sets shipping at home to {cents} in"))
+            }
+            Correction::FreeFrom(cents) => {
+                rates[home?]["free_from"] = euros(cents);
+                self.edit(drop, json!({"ships_to": rates}), &format!("ships for free from {cents} in"))
+            }
+            Correction::CheaperCountry => {
+                if rates.is_empty() || rates.iter().any(|rate| rate["country"] == "AT") {
+                    return None;
+                }
+                rates.push(json!({"country": "AT", "postage": euros(190), "tax_percent": "20"}));
+                self.edit(drop, json!({"ships_to": rates}), "adds a cheaper country to")
+            }
+            Correction::Tax(percent) => {
+                self.edit(drop, json!({"tax_percent": percent}), &format!("sets a tax of {percent} % in"))
+            }
+            Correction::ToggleAddedTax => {
+                let does = if drop.adds_tax() { "includes tax in the prices of" } else { "adds tax to the prices of" };
+                self.edit(drop, json!({"tax_added": !drop.adds_tax()}), does)
+            }
+            Correction::NextTaxClass(sku) => {
+                drop.item(sku)?;
+                let class = match drop.details(sku).map(|details| details.tax_class) {
+                    Some(TaxClass::Reduced) => "untaxed",
+                    Some(TaxClass::Untaxed) => "standard",
+                    _ => "reduced",
+                };
+                let changes = json!({"changes": [{"sku": sku, "tax_class": class}]});
+                self.post(drop, "items", changes, &format!("sets the tax of the {sku} to {class} in"))
+            }
         })
     }
 

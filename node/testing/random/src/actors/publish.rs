@@ -18,6 +18,9 @@ const DAY_SECONDS: i64 = 86_400;
 /// How long a timed edition sells.
 const EDITION_SECONDS: i64 = 7_200;
 
+/// Those of the items in a drop with mixed rates.
+const TAX_CLASSES: [&str; SKUS.len()] = ["reduced", "standard", "reduced", "untaxed", "reduced"];
+
 /// Which units a copy sells. Those that are not left of its original are newly made.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Quantities {
@@ -51,6 +54,9 @@ impl Actor<'_> {
                     2 => new["no_shipping"] = json!(true),
                     _ => {}
                 }
+            }
+            if plan.has_mixed_rates {
+                new["tax_class"] = json!(TAX_CLASSES[items.len()]);
             }
             items.push(new);
         }
@@ -104,6 +110,26 @@ impl Actor<'_> {
         }
         if plan.has_tax {
             terms["tax_percent"] = json!("19");
+        }
+
+        if plan.has_tax && plan.has_mixed_rates {
+            terms["reduced_tax_percent"] = json!("7");
+        }
+        for rate in terms.get_mut("ships_to").and_then(Value::as_array_mut).into_iter().flatten() {
+            if plan.has_free_shipping && rate["country"] == "DE" {
+                rate["free_from"] = euros(4_000);
+            }
+            if plan.has_mixed_rates && rate["country"] == "FR" {
+                rate["reduced_tax_percent"] = json!("5.5");
+            }
+            if plan.has_mixed_rates && rate["region"] == "CA" {
+                rate["shipping_untaxed"] = json!(true);
+            }
+        }
+
+        if let Some(zone) = plan.time_zone {
+            let start = terms["starts_at"].as_str().map_or(time_text(self.view.now), str::to_owned);
+            terms["starts_at"] = json!(format!("{start}[{zone}]"));
         }
         terms
     }

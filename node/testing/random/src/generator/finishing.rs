@@ -1,11 +1,13 @@
-//! The last steps of a story. They end its waiting rooms and draws, since only then can their offers be verified.
+//! The last steps of a story. They end its waiting rooms and draws, since only then can their offers be verified,
+//! and refund an order part by part.
 
 use livedrop_proto::rest::orders::OrderStatus;
 
-use crate::steps::{AfterSale, Checkout, Manage, Operate, Step, Which};
+use crate::rng::Rng;
+use crate::steps::{AfterSale, Checkout, Manage, Operate, Refund, Step, Which};
 use crate::view::{DropView, View};
 
-pub fn last_steps(view: &View) -> Vec<Step> {
+pub fn last_steps(view: &View, seed: u64) -> Vec<Step> {
     let mut steps = Vec::new();
     for drop in view.drops.values() {
         let has_entrants = drop.waiting_room.is_some() || drop.draw.is_some();
@@ -20,7 +22,31 @@ pub fn last_steps(view: &View) -> Vec<Step> {
             steps.push(Step::Operate(Operate::CancelDrop(drop.label)));
         }
     }
+
+    steps.extend(refund_in_parts(view, &mut Rng::new(seed)));
     steps
+}
+
+/// Refunds the parts of the order with the most lines in a random sequence, and then whatever is left of it.
+fn refund_in_parts(view: &View, rng: &mut Rng) -> Vec<Step> {
+    let orders = view.drops.values().flat_map(|drop| drop.orders.iter().map(move |order| (drop, order)));
+    let paid = orders.filter(|(_, order)| order.status == OrderStatus::Confirmed && order.amount.amount > 0);
+    let Some((drop, order)) = paid.max_by_key(|(_, order)| order.lines.len()) else { return Vec::new() };
+
+    let mut parts = vec![Refund::ThirdOfShipping, Refund::Shipping, Refund::Goodwill];
+    for sku in drop.skus() {
+        parts.extend(vec![Refund::OneUnit(sku); order.units_left_of(sku).min(2) as usize]);
+    }
+    let mut parts = rng.shuffled(parts);
+    parts.push(Refund::Everything);
+
+    let own = drop.orders_of(order.buyer).filter(|other| other.status == OrderStatus::Confirmed);
+    let which =
+        Which { buyer: order.buyer, drop: drop.label, older: own.take_while(|other| other.id != order.id).count() };
+    parts
+        .into_iter()
+        .map(|what| Step::AfterSale { order: which, action: AfterSale::Refund { what, restock: false } })
+        .collect()
 }
 
 /// Frees a held item, which entrants may have waited for, and swaps a sold one for it.

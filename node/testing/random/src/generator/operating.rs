@@ -1,12 +1,10 @@
 //! The moves of the operator, the payment gateway and the clock.
 
-use livedrop_test_shop::START;
-
 use super::{Move, Scene};
 use crate::site::seconds_of;
 use crate::steps::{Operate, Step, Subject};
 
-/// A story stays in the month in which it begins, because earnings are read for the current one.
+/// A story stays in the year in which it begins, because earnings are read for that one.
 const STORY_SECONDS_MAX: i64 = 10 * 86_400;
 
 pub(super) const MOVES: &[Move] = &[
@@ -23,11 +21,9 @@ fn wait(scene: &mut Scene) -> Option<Step> {
     if scene.view.drops.values().any(|drop| drop.is_selling()) && scene.rng().chance(50) {
         return None;
     }
-    let seconds = if deadline - seconds_of(START) > STORY_SECONDS_MAX {
-        20
-    } else {
-        scene.rng().one_of(&[20, 400, 86_400, 86_400])
-    };
+    let first_start = scene.view.drops.values().map(|drop| seconds_of(&drop.starts_at)).min()?;
+    let seconds =
+        if deadline - first_start > STORY_SECONDS_MAX { 20 } else { scene.rng().one_of(&[20, 400, 86_400, 86_400]) };
     Some(Step::Wait { seconds })
 }
 

@@ -5,7 +5,7 @@ use livedrop_proto::rest::drops::DropStatus;
 use super::{Move, Scene};
 use crate::people::Person;
 use crate::plan::{Plan, PlannedItem, Turn};
-use crate::steps::{Manage, Readers, SKUS, ShelfAction, Sight, Step};
+use crate::steps::{Correction, Manage, Readers, SKUS, ShelfAction, Sight, Step};
 use crate::view::DropView;
 
 /// Few drops are open at a time, so that buyers meet in them.
@@ -23,6 +23,7 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 1, make: refund_item },
     Move { weight: 2, make: move_draw },
     Move { weight: 4, make: edit },
+    Move { weight: 4, make: correct_terms },
     Move { weight: 3, make: watch_queue },
     Move { weight: 2, make: write },
     Move { weight: 1, make: pause },
@@ -78,6 +79,9 @@ fn publish(scene: &mut Scene) -> Option<Step> {
         has_tax: rng.chance(50),
         adds_tax: rng.chance(40),
         has_states: rng.chance(50),
+        has_mixed_rates: rng.chance(50),
+        has_free_shipping: rng.chance(30),
+        time_zone: rng.one_of(&[None, None, Some("Europe/Berlin"), Some("America/New_York")]),
     };
     Some(Step::Publish { drop: scene.new_label(), plan })
 }
@@ -197,6 +201,19 @@ fn edit(scene: &mut Scene) -> Option<Step> {
         ]);
     }
     manage(drop, scene.rng().one_of(&actions))
+}
+
+fn correct_terms(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(|drop| !drop.is_over() && !drop.orders.is_empty())?;
+    let corrections = [
+        Correction::Postage(scene.rng().one_of(&[290, 690, 1_490])),
+        Correction::FreeFrom(scene.rng().one_of(&[2_000, 6_000])),
+        Correction::CheaperCountry,
+        Correction::Tax(scene.rng().one_of(&["16", "21"])),
+        Correction::ToggleAddedTax,
+        Correction::NextTaxClass(scene.rng().any(drop.skus())?),
+    ];
+    manage(drop, Manage::CorrectTerms(scene.rng().one_of(&corrections)))
 }
 
 fn watch_queue(scene: &mut Scene) -> Option<Step> {

@@ -63,6 +63,7 @@ fn refund(scene: &mut Scene) -> Option<Step> {
         Refund::UnitAndShare(sku),
         Refund::UnitWithoutMoney(sku),
         Refund::Shipping,
+        Refund::ThirdOfShipping,
         Refund::Goodwill,
     ]);
     Some(Step::AfterSale { order, action: AfterSale::Refund { what, restock: scene.rng().chance(50) } })

@@ -3,18 +3,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::rest::earnings::Earnings;
-use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::Receipt;
 use livedrop_proto::rest::payments::{Movement, MovementKind};
 use livedrop_proto::rest::sales::{Sale, SalesSummary};
 use serde_json::json;
 
 use super::{Expectation, Finding, Moment, Rule};
+use crate::bill::destination;
 use crate::people::Person;
 use crate::site::Row;
-use crate::view::{DropView, OrderView, View, tax_at};
+use crate::view::{View, YEAR};
 
-pub const TOTAL_IS_RIGHT: Expectation = Expectation("An order costs its lines, the drop's shipping rate and added tax");
 pub const EXCLUSIONS_HOLD: Expectation = Expectation("No order goes to a place that its drop does not ship to");
 pub const SUMS_AGREE: Expectation =
     Expectation("Sales, their summary, their export and the earnings have the same sums");
@@ -23,39 +22,10 @@ pub const EXPORT_HAS_LINES: Expectation = Expectation("The export has a row for 
 pub const EXPORT_HAS_LINE_AMOUNTS: Expectation = Expectation("A column of the export has what each line sold for");
 pub const GATEWAY_AGREES: Expectation = Expectation("The gateway has kept what the books say, and nothing else");
 
-pub const RULES: &[Rule] = &[totals_are_right, exclusions_hold, sums_agree, receipts_agree, gateway_agrees];
+pub const RULES: &[Rule] = &[exclusions_hold, sums_agree, receipts_agree, gateway_agrees];
 
 /// The sums that sales, summaries, exports and earnings have under the same names.
 const SUMS: [&str; 6] = ["sales", "shipping", "refunds", "fee", "net", "tax"];
-
-fn totals_are_right(moment: &Moment, findings: &mut Vec<Finding>) {
-    for drop in moment.after.drops.values() {
-        for order in drop.orders.iter().filter(|order| order.is_held()) {
-            let lines: u64 = order.lines.iter().map(|line| u64::from(line.quantity) * drop.price_of(&line.sku)).sum();
-            let net = lines + postage(moment, drop, order);
-            let due = net + tax_at(added_percent(drop, order).as_deref(), net);
-            if order.amount.amount != due {
-                findings
-                    .push(TOTAL_IS_RIGHT.broken_in(drop, format!("{order} costs {}, not {due}", order.amount.amount)));
-            }
-        }
-    }
-}
-
-/// The row of the order's state, or else of its country.
-fn destination(drop: &DropView, order: &OrderView) -> Option<ShippingRate> {
-    let country = order.shipping.as_ref()?.country.as_ref()?;
-    let of = |region: Option<&String>| {
-        drop.shipping_rates().into_iter().find(|rate| rate.country == *country && rate.region.as_ref() == region)
-    };
-    of(order.shipping_region.as_ref()).or_else(|| of(None))
-}
-
-/// The rate that the drop adds to an order. There is none while the address is missing.
-fn added_percent(drop: &DropView, order: &OrderView) -> Option<String> {
-    let own = if order.shipping.is_some() { destination(drop, order)?.tax_percent } else { None };
-    own.or_else(|| drop.added_tax_percent.clone()).filter(|_| drop.adds_tax())
-}
 
 fn exclusions_hold(moment: &Moment, findings: &mut Vec<Finding>) {
     for drop in moment.after.drops.values() {
@@ -65,29 +35,9 @@ fn exclusions_hold(moment: &Moment, findings: &mut Vec<Finding>) {
     }
 }
 
-fn postage(moment: &Moment, drop: &DropView, order: &OrderView) -> u64 {
-    let Some(rate) = destination(drop, order) else { return 0 };
-    let further = rate.additional_postage.map_or(0, |postage| postage.amount);
-    let cheapest = drop.ships_to.iter().map(|to| to.postage.amount).min().unwrap_or_default();
-    let own = |sku: &str| Some(drop.details(sku)?.postage.as_ref()?.amount);
-    let lines = || order.lines.iter().filter(|line| !line.no_shipping);
-    let as_further: u64 = lines().map(|line| own(&line.sku).unwrap_or(further) * u64::from(line.quantity)).sum();
-    let in_full = |sku: &str| own(sku).map_or(rate.postage.amount, |own| own + rate.postage.amount - cheapest);
-    let Some(dearest) = lines().max_by_key(|line| in_full(&line.sku)) else { return 0 };
-    let alone = as_further - own(&dearest.sku).unwrap_or(further) + in_full(&dearest.sku);
-    // What joining saves depends on the parcel as it was then, and stays if a correction splits that.
-    let has_own_amounts = drop.item_details.iter().any(|item| item.postage.is_some());
-    let mut own_orders = moment.after.family(drop).flat_map(|part| part.orders_of(order.buyer));
-    let may_be_split = own_orders.any(|other| moment.memory.corrected.contains(&other.id));
-    if may_be_split || has_own_amounts && order.ships_with.is_some() {
-        return order.shipping.as_ref().map_or(0, |shipping| shipping.postage.amount).min(alone);
-    }
-    if order.ships_with.is_some() { as_further } else { alone }
-}
-
 fn sums_agree(moment: &Moment, findings: &mut Vec<Finding>) {
     for (seller, sales) in moment.changed_sales() {
-        let earnings: Earnings = moment.site.get(seller, "/v1/me/earnings");
+        let earnings: Earnings = moment.site.get(seller, &format!("/v1/me/earnings?year={YEAR}"));
         let summary: SalesSummary = moment.site.get(seller, "/v1/me/sales/summary");
         let export = moment.site.table(seller, "/v1/me/sales.csv");
         let earned = json!(earnings.totals.first());
@@ -137,10 +87,16 @@ fn receipts_agree(moment: &Moment, findings: &mut Vec<Finding>) {
             let postage = receipt.postage.map_or(0, |postage| postage.amount);
             let tax = receipt.tax.map_or(0, |tax| tax.amount);
             // The books have added tax in their sales and their shipping.
-            let added = receipt.added_tax.as_ref();
-            let on_postage = tax_at(added.map(|tax| tax.percent.as_str()), postage);
-            let lines = lines + added.map_or(0, |tax| tax.amount.amount) - on_postage;
-            let postage = postage + on_postage;
+            let added = receipt.added_tax.as_ref().map_or(0, |tax| tax.amount.amount);
+            let shipping_parts =
+                receipt.bill.iter().filter(|bill| bill.tax_added).flat_map(|bill| &bill.shipping_parts);
+            let on_postage: u64 = shipping_parts.map(|part| part.tax.amount).sum();
+            let charged = lines + added + postage;
+
+            // The receipt stays as it was paid, while a correction can move money between items and shipping.
+            let is_corrected = moment.after.entries_of(&sale.id).iter().any(|entry| entry.kind == "correction");
+            let postage = if is_corrected { sale.totals.shipping as u64 } else { postage + on_postage };
+            let lines = charged - postage;
             let printed =
                 [lines, postage, receipt.amount.amount, receipt.refunded.amount, tax].map(|cents| cents as i64);
             let totals = &sale.totals;

@@ -4,11 +4,13 @@
 //! exception for a fault of today's shop: those are in [`known_faults`](crate::known_faults).
 
 mod audience;
+mod bills;
 pub mod books;
 pub mod copies;
 pub mod delivery;
 pub mod fairness;
 mod integrations;
+mod journal;
 mod lists;
 mod messages;
 pub mod news;
@@ -38,7 +40,7 @@ use crate::view::{DropView, OrderView, View};
 
 type Rule = fn(&Moment, &mut Vec<Finding>);
 
-const SUBJECTS: [&[Rule]; 20] = [
+const SUBJECTS: [&[Rule]; 22] = [
     stock::RULES,
     shelf::RULES,
     copies::RULES,
@@ -51,7 +53,9 @@ const SUBJECTS: [&[Rule]; 20] = [
     news::RULES,
     messages::RULES,
     audience::RULES,
+    bills::RULES,
     books::RULES,
+    journal::RULES,
     integrations::RULES,
     prices::RULES,
     refunds::RULES,

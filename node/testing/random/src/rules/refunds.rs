@@ -8,6 +8,7 @@ use livedrop_proto::rest::sales::{Fulfillment, Sale, SalesSummary};
 
 use super::{Expectation, Finding, Moment, Rule};
 use crate::actors::GOODWILL_CENTS;
+use crate::bill;
 use crate::steps::{AfterSale, Manage, Refund, Step};
 use crate::view::OrderView;
 
@@ -47,13 +48,19 @@ impl<'a> Accepted<'a> {
             Refund::Everything => self.order.units_left(),
             Refund::OneUnit(_) | Refund::UnitAndShare(_) | Refund::UnitWithoutMoney(_) => 1,
             Refund::WithdrawnUnits => self.before.withdrawn_lines.iter().flatten().map(|line| line.units).sum(),
-            Refund::Shipping | Refund::Goodwill | Refund::WithdrawnAmount => 0,
+            Refund::Shipping | Refund::ThirdOfShipping | Refund::Goodwill | Refund::WithdrawnAmount => 0,
         }
+    }
+
+    /// Whether it has the last units of the order, or the last ones that need shipping.
+    fn has_last_units(&self) -> bool {
+        let needs_parcel = |sale: &Sale| sale.lines.iter().any(|line| !line.no_shipping && line.units_left() > 0);
+        self.units() == self.order.units_left() || needs_parcel(self.before) && !needs_parcel(self.after)
     }
 
     fn withdrawn_cents(&self) -> u64 {
         let lines = self.before.withdrawn_lines.iter().flatten();
-        self.order.with_added_tax(lines.map(|line| u64::from(line.units) * self.order.unit_cents(&line.sku)).sum())
+        self.order.cost_of(lines.map(|line| (line.sku.as_str(), line.units)))
     }
 }
 
@@ -65,17 +72,21 @@ fn amount_is_as_meant(moment: &Moment, findings: &mut Vec<Finding>) {
     let refunded = left - after.refundable.amount;
     let shipping = before.refundable_shipping.amount;
     // Each refund rounds the tax anew.
-    let rounding = if order.added_tax.is_some() { before.timeline.len() as u64 } else { 0 };
+    let adds_tax = order.bill.as_ref().is_some_and(|bill| bill.tax_added && bill.tax.amount > 0);
+    let rounding = if adds_tax { before.timeline.len() as u64 } else { 0 };
+    // After a move, units have cost less by what the seller bears, and the last ones return what was paid too much.
+    let [reduction, overpaid] = order.moved_cents();
+    let highest_rate = order.lines.iter().map(|line| order.rate_of(&line.sku)).max().unwrap_or(0);
+    let borne = reduction + bill::added_tax(highest_rate, reduction);
     // The last units take the shipping cost with them, unless they were shipped or another order needs it.
-    let with_last_units =
-        if refund.units() == order.units_left() && before.shipments.is_empty() { shipping } else { 0 };
+    let with_last_units = if refund.has_last_units() && before.shipments.is_empty() { shipping } else { 0 };
     // A sale lists only the paid orders of its parcel, but one that is being paid has its shipping cost fixed too.
     let is_joining =
         |other: &OrderView| other.status == OrderStatus::Paying && other.ships_with.as_ref() == Some(&order.id);
     let shares_parcel = !before.same_parcel.is_empty() || moment.before.orders().any(is_joining);
     let others_may_need = if shares_parcel { with_last_units } else { 0 };
     if refund.what == Refund::WithdrawnUnits && moment.memory.paid_back.contains(&order.id) {
-        if refunded > with_last_units + rounding {
+        if refunded > with_last_units + overpaid + rounding {
             findings.push(NOT_REFUNDED_TWICE.broken(format!("{order} gets another {refunded}")));
         }
         return;
@@ -83,10 +94,11 @@ fn amount_is_as_meant(moment: &Moment, findings: &mut Vec<Finding>) {
     // Earlier refunds by amount may have left less than the units cost, or may count towards withdrawn ones.
     let of_units = |price: u64, most_shipping: u64| {
         let may_be_paid = moment.memory.refunded_since_withdrawal.contains(&order.id);
-        let least = if may_be_paid { 0 } else { price.min(left - shipping) };
-        (least + with_last_units - others_may_need).saturating_sub(rounding)..=price + most_shipping + rounding
+        let least = if may_be_paid { 0 } else { price.saturating_sub(borne).min(left - shipping) };
+        (least + with_last_units - others_may_need).saturating_sub(rounding)
+            ..=price + most_shipping + overpaid + rounding
     };
-    let unit = |sku| order.with_added_tax(order.unit_cents(sku));
+    let unit = |sku| order.cost_of([(sku, 1)]);
     let exactly = |cents: u64| cents..=cents;
     let meant = match refund.what {
         Refund::Everything => left - others_may_need..=left,
@@ -94,6 +106,7 @@ fn amount_is_as_meant(moment: &Moment, findings: &mut Vec<Finding>) {
         Refund::UnitAndShare(sku) => of_units(unit(sku), shipping),
         Refund::UnitWithoutMoney(_) => exactly(0),
         Refund::Shipping => exactly(shipping),
+        Refund::ThirdOfShipping => exactly(shipping.div_ceil(3)),
         Refund::Goodwill => exactly(GOODWILL_CENTS),
         Refund::WithdrawnUnits => of_units(refund.withdrawn_cents(), with_last_units),
         Refund::WithdrawnAmount => exactly(refund.withdrawn_cents()),

@@ -27,6 +27,9 @@ use mail_worker::MailWorker;
 /// A row of a CSV file, by the names of its columns.
 pub type Row = BTreeMap<String, String>;
 
+/// When a third of the shops open, so that the month ends in their stories.
+const END_OF_MONTH: &str = "2026-11-30T23:59:15Z";
+
 pub struct Site {
     shop: Shop,
     runtime: Runtime,
@@ -56,6 +59,9 @@ impl Site {
         let options = Options { connect: has_connect, ..Options::default() };
         let shop = runtime.block_on(async { Shop::with_fixed_secrets(options) });
         shop.hold_payments();
+        if seed % 3 == 2 {
+            shop.advance_to(END_OF_MONTH);
+        }
         let mail_worker = MailWorker::start(&shop);
         let site = Site {
             shop,
