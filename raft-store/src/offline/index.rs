@@ -2,7 +2,8 @@
 //!
 //! Clients keep log indices in cursors and event ids, also those of entries that are lost. The same data may be restored
 //! several times, and nothing in it tells how far the earlier attempts went. So the index comes from the clock, and runs
-//! faster than any log: it is above all that the shop has used before.
+//! faster than any log: it is above all that the shop has used before. It is also the suffix that keeps the numbers of
+//! receipts unique.
 
 use livedrop_domain::Timestamp;
 

@@ -134,6 +134,7 @@ fn print_plan(config: &NodeConfig, status: &RaftStatus, to: &mut impl Write) -> 
         "  - If the latest backup in `livedrop-backup list` has an index above {last}, restore it instead: it has more."
     )?;
     writeln!(to, "  - Drops are paused until their creators resume them.")?;
+    writeln!(to, "  - Receipts get a new suffix, so that no number is given twice.")?;
     let others = other_nodes(config, status);
     if !others.is_empty() {
         writeln!(to, "  - {others} must never be started again with the existing data. Two clusters would")?;

@@ -197,6 +197,7 @@ fn print_summary(
         writeln!(to, "  log          continues where that of node {} does", plan.first_member())?;
     }
     writeln!(to, "  removed      {members_removed} nodes of the old cluster")?;
+    writeln!(to, "  receipts     get a new suffix, so that no number is given twice")?;
     writeln!(to, "  members      {}", ids.join(", "))?;
     writeln!(to, "  drops paused {} live, {} scheduled", paused.live, paused.scheduled)
 }
