@@ -46,8 +46,8 @@ pub fn compare(view: &dyn View, account: Option<&str>, charge: &ListedCharge) ->
 }
 
 fn compare_payment(payment: &Payment, charge: &ListedCharge) -> ChargeFinding {
-    let is_same = payment.intent_id.as_ref() == Some(&charge.intent_id);
-    if !is_same || matches!(payment.stage, Stage::Closed | Stage::Declined) {
+    let Some(payment) = payment.of_intent(&charge.intent_id) else { return ChargeFinding::NotRecorded };
+    if matches!(payment.stage, Stage::Closed | Stage::Declined) {
         return ChargeFinding::NotRecorded;
     }
     // If the gateway has also paid one of these, the buyer has got it twice.

@@ -4,6 +4,7 @@ use std::future::ready;
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
+use livedrop_domain::payments::{Capabilities, Method, Methods};
 use livedrop_domain::{DropId, Money, OrderId, Timestamp, payments};
 
 use super::audit::ChargePage;
@@ -22,9 +23,14 @@ pub trait Gateway: Send + Sync + 'static {
         None
     }
 
-    /// What identifies the card of a charge across payment methods; `None` if the gateway cannot tell.
-    fn card_fingerprint<'a>(&'a self, _charge: &'a Charge) -> BoxFuture<'a, Result<Option<String>, GatewayError>> {
+    /// What the shop's own account can charge; `None` if the gateway has no such setting.
+    fn capabilities(&self) -> BoxFuture<'_, Result<Option<Capabilities>, GatewayError>> {
         Box::pin(ready(Ok(None)))
+    }
+
+    /// What the payment method of a charge is.
+    fn instrument<'a>(&'a self, _charge: &'a Charge) -> BoxFuture<'a, Result<Instrument, GatewayError>> {
+        Box::pin(ready(Ok(Instrument::Card { fingerprint: None })))
     }
 
     /// Creates a payment without confirming it: no money moves.
@@ -135,6 +141,39 @@ pub struct Charge {
     pub method: String,
     /// The platform's fee in minor units, which may be 0, for a charge on a creator's account; otherwise `None`.
     pub application_fee: Option<u64>,
+    /// The types of methods that may pay it. The buyer's payment form has the same list.
+    pub methods: Methods,
+    /// The type of `method`, once the payment was created.
+    pub method_type: Method,
+    /// Where the buyer returns to, if that is not a card.
+    pub return_url: Option<String>,
+}
+
+impl Charge {
+    /// A charge on the shop's own account that only a card can pay.
+    pub fn by_card(order_id: OrderId, amount: Money, method: &str) -> Self {
+        Charge {
+            order_id,
+            amount,
+            method: method.to_owned(),
+            application_fee: None,
+            methods: Methods::CARDS,
+            method_type: Method::Card,
+            return_url: None,
+        }
+    }
+}
+
+/// What a payment method is, according to the gateway.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Instrument {
+    /// The fingerprint identifies the card across payment methods; `None` if the gateway cannot tell.
+    Card {
+        fingerprint: Option<String>,
+    },
+    Other(Method),
+    /// A type that the shop never offers.
+    Unsupported,
 }
 
 /// What a payment is for. After a restore, the gateway may have the only record of it.

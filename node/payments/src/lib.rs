@@ -9,13 +9,14 @@
 //! continues where the last one stopped. The state machine of a payment is in the domain (module `payments`).
 
 pub mod audit;
-pub mod card;
 mod config;
 pub mod connect;
 pub mod gateway;
 mod gateway_setting;
+mod instrument;
 mod metrics;
 mod queue;
+pub mod redirect;
 mod sandbox;
 pub mod signature;
 pub mod steps;
@@ -25,6 +26,7 @@ pub mod worker;
 
 pub use config::PaymentConfig;
 pub use gateway_setting::GatewaySetting;
+pub use sandbox::SANDBOX_BANK_PATH;
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -38,7 +38,7 @@ pub fn set_waiting_for_seller(count: usize) {
 pub fn count_report(command: &Command) {
     let result = match command {
         Command::Report(report) => match report.result {
-            Outcome::Created { .. } | Outcome::CreatedWithCard { .. } => "created",
+            Outcome::Created { .. } | Outcome::CreatedWithCard { .. } | Outcome::CreatedWithMethod { .. } => "created",
             Outcome::Succeeded => "succeeded",
             Outcome::Declined { .. } => "declined",
             Outcome::ActionRequired { .. } => "action_required",
@@ -54,7 +54,11 @@ pub fn count_report(command: &Command) {
         },
         Command::ReportDispute(_) => "disputed",
         Command::ReportExternalRefunds(_) => "refunded_at_gateway",
+        Command::ReportLeft(report) if report.is_charged => "approved_late",
         Command::ReportGateway(_)
+        | Command::ReportLeft(_)
+        | Command::ReportCapabilities(_)
+        | Command::PayAnotherWay(_)
         | Command::Pay(_)
         | Command::PayAmount(_)
         | Command::PlaceAndPay(_)

@@ -4,21 +4,28 @@
 //! The payment method determines the result: `pm_card_ok`, `pm_card_declined`, `pm_card_insufficient_funds`,
 //! `pm_card_slow` (the response takes 5 seconds), `pm_card_timeout` (the charge succeeds, and the response is lost).
 //! For a limit per card they count as a different card for each account; `pm_card_shared` is the same card for all.
+//! `pm_bank_ideal` and the like lead to a pretend bank.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
+use livedrop_domain::payments::METHOD_NOT_OFFERED;
 use livedrop_domain::sandbox::{self, IntentId, RefundId, Rejection, Status};
 use livedrop_domain::{self as domain, Money, TypedCommand, connect};
 
 use super::connect::{AccountGateway, NewAccount, SANDBOX_PATH};
-use super::gateway::{Charge, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest, RefundState};
+use super::gateway::{
+    Charge, Gateway, GatewayError, Instrument, Intent, IntentState, Refund, RefundRequest, RefundState,
+};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::propose::ProposeError;
 
 /// The delay of `pm_card_slow`.
 const SLOW_CARD_DELAY: Duration = Duration::from_secs(5);
+
+/// The page of the pretend bank, before a slash and the id of the intent.
+pub const SANDBOX_BANK_PATH: &str = "/sandbox/bank";
 
 pub struct Sandbox {
     backend: Arc<dyn Backend>,
@@ -90,19 +97,27 @@ impl Gateway for Sandbox {
         Some(self)
     }
 
-    fn card_fingerprint<'a>(&'a self, charge: &'a Charge) -> BoxFuture<'a, Result<Option<String>, GatewayError>> {
+    fn instrument<'a>(&'a self, charge: &'a Charge) -> BoxFuture<'a, Result<Instrument, GatewayError>> {
         Box::pin(async {
+            let method = sandbox::method_of(&charge.method);
+            if method.has_redirect() {
+                return Ok(Instrument::Other(method));
+            }
             if charge.method == sandbox::SHARED_CARD {
-                return Ok(Some(charge.method.clone()));
+                return Ok(Instrument::Card { fingerprint: Some(charge.method.clone()) });
             }
             let seen = read_state(&*self.backend, |view| domain::orders::get(view, charge.order_id));
             let order = seen.map_err(|fault| GatewayError::Unavailable(fault.to_string()))?.value;
-            Ok(order.map(|order| order.buyer_id.to_string()))
+            Ok(Instrument::Card { fingerprint: order.map(|order| order.buyer_id.to_string()) })
         })
     }
 
     fn create<'a>(&'a self, key: &'a str, charge: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
-        let Charge { order_id, amount, method, application_fee } = charge.clone();
+        let Charge { order_id, amount, method, application_fee, methods, .. } = charge.clone();
+        if !methods.contains(sandbox::method_of(&method)) {
+            return Box::pin(async { Err(GatewayError::Refused { code: METHOD_NOT_OFFERED.to_owned() }) });
+        }
+
         let fee = application_fee.unwrap_or(0);
         let direct = self.account.clone().map(|account_id| Box::new(sandbox::Direct { account_id, fee }));
         let command = sandbox::Create { id: IntentId::from_bytes(id_of_key(key)), order_id, amount, method, direct };
@@ -184,7 +199,8 @@ fn to_intent(intent: sandbox::Intent) -> Intent {
         Status::RequiresConfirmation => IntentState::NotConfirmed,
         Status::Succeeded => IntentState::Succeeded,
         Status::Declined => IntentState::Declined { code: intent.declined.unwrap_or_else(|| "declined".to_owned()) },
-        Status::Canceled => IntentState::Canceled,
+        Status::AtBank => IntentState::ActionRequired { url: format!("{SANDBOX_BANK_PATH}/{}", intent.id) },
+        Status::Canceled | Status::CanceledAtBank => IntentState::Canceled,
     };
     Intent { id: intent.id.to_string(), order_id: Some(intent.order_id), state }
 }

@@ -121,7 +121,7 @@ async fn confirm(gateway: &dyn Gateway, payment: &Payment) -> Step {
 /// The decline code of a request that the gateway has refused. Stripe reports what is wrong with a card as a state of the
 /// payment, so a refusal is the shop's problem unless the buyer can avoid it.
 pub(super) fn refusal_code(payment: &Payment, code: String) -> String {
-    let is_for_buyer = matches!(code.as_str(), "amount_too_large" | "card_required" | "card_declined");
+    let is_for_buyer = matches!(code.as_str(), "amount_too_large" | payments::METHOD_NOT_OFFERED | "card_declined");
     if is_for_buyer || payment.gateway == payments::Gateway::Sandbox {
         return code;
     }
@@ -393,7 +393,10 @@ fn is_live(seen: &gateway::Refund) -> bool {
 /// An earlier one had another reason. When a refund was returned by the bank, it is unknown what followed,
 /// unless the seller was then asked to pay it.
 fn find_manual<'a>(listed: &'a [gateway::Refund], payment: &Payment, refund: &Refund) -> Option<&'a gateway::Refund> {
-    let is_later = |seen: &gateway::Refund| seen.created_at.is_some_and(|at| at >= refund.requested_at);
+    // The gateway may return a late approval by itself, before the shop knows of it.
+    let is_late_approval = payment.has_redirect() && payment.cancel_reason.is_some();
+    let is_later =
+        |seen: &gateway::Refund| seen.created_at.is_some_and(|at| is_late_approval || at >= refund.requested_at);
     let mut manual = listed.iter().filter(|seen| is_live(seen) && is_manual(seen, payment));
     let is_replaceable = refund.was_returned.is_none() || refund.is_undeliverable();
     manual.find(|seen| seen.amount == refund.amount && is_later(seen) && is_replaceable)
@@ -538,6 +541,9 @@ pub fn charge(payment: &Payment) -> Charge {
         amount: payment.amount,
         method: payment.method.clone(),
         application_fee: payment.account().map(|_| payment.fee()),
+        methods: payment.offered().for_amount(payment.amount),
+        method_type: payment.method_type(),
+        return_url: payment.return_url().map(str::to_owned),
     }
 }
 

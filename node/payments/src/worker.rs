@@ -11,6 +11,8 @@
 //! no local state to recover: a new leader reads the open payments from the replicated state.
 
 mod accounts;
+mod capabilities;
+mod left;
 mod reconcile;
 mod stalls;
 
@@ -26,7 +28,7 @@ use livedrop_domain::{Event, OrderId, Rejection, Reply, Request, Timestamp, View
 use livedrop_schema::order_json::named_lines;
 use livedrop_store::{EventGroup, EventReceiver, Reader};
 use tokio::sync::broadcast::error::RecvError;
-use tokio::sync::{Semaphore, SemaphorePermit, watch};
+use tokio::sync::{Notify, Semaphore, SemaphorePermit, watch};
 use tokio::task::{Id, JoinSet, yield_now};
 use tokio::time::{Instant, sleep_until, timeout};
 use tokio_util::sync::CancellationToken;
@@ -35,7 +37,7 @@ use tracing::{Instrument, Span};
 use super::gateway::{Gateway, Goods};
 use super::queue::{PaymentQueue, Retry, WorkKind};
 use super::steps::{self, Step};
-use super::{Gateways, card, metrics};
+use super::{Gateways, instrument, metrics};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::backoff::Backoff;
 use livedrop_consensus::clock::sleep_until_due;
@@ -90,6 +92,8 @@ pub struct PaymentWorker {
     suspects: Mutex<BTreeSet<String>>,
     /// The stalled payments that were polled early, which is done once.
     hurried: Mutex<HashSet<OrderId>>,
+    /// Notified when the shop's own account has refused a payment that lists more than cards.
+    list_refused: Notify,
     started: Instant,
 }
 
@@ -126,6 +130,7 @@ impl PaymentWorker {
             waiting_for_seller: Mutex::default(),
             suspects: Mutex::default(),
             hurried: Mutex::default(),
+            list_refused: Notify::new(),
             started: Instant::now(),
         })
     }
@@ -144,6 +149,8 @@ impl PaymentWorker {
                     () = self.run_reconciler() => {}
                     () = self.reconcile_accounts() => {}
                     () = self.watch_accounts() => {}
+                    () = self.watch_capabilities() => {}
+                    () = self.watch_left() => {}
                 }
             };
             while run_leader_term(&mut leadership, &stop, work()).await {
@@ -385,10 +392,19 @@ impl PaymentWorker {
             // Another task stops the node when the state cannot be read.
             payments::Gateway::Stripe => read_state(&*self.backend, read).ok().and_then(|seen| seen.value),
         };
-        match card::is_due(payment) {
-            true => card::create(&*self.backend, gateway, payment, goods.as_ref()).await,
-            false => steps::create(gateway, payment, goods.as_ref()).await,
+        if !instrument::is_due(payment) {
+            return steps::create(gateway, payment, goods.as_ref()).await;
         }
+
+        let step = instrument::create(&*self.backend, gateway, payment, goods.as_ref()).await;
+        if let Step::Report(Command::Report(report)) = &step
+            && matches!(report.result, payments::Outcome::Refused { .. })
+            && payment.offered() != payments::Methods::CARDS
+            && payment.account().is_none()
+        {
+            self.list_refused.notify_one();
+        }
+        step
     }
 
     /// Whether a charge by this node would accept test cards for real goods. True if the state cannot be read.
@@ -439,6 +455,18 @@ impl PaymentWorker {
         }
     }
 
+    /// The same, but only until its buyer has to act.
+    pub async fn process_until_waiting(&self, order_id: OrderId) {
+        let mut rest = Retry { kind: WorkKind::Charge, delay: Duration::ZERO, backoff: Backoff::new(self.backoff_max) };
+        while let Some(next) = self.process(order_id, rest).await {
+            if self.read_payment(order_id).is_some_and(|payment| payment.stage == Stage::RequiresAction) {
+                return;
+            }
+            tokio::time::sleep(next.delay).await;
+            rest = next;
+        }
+    }
+
     /// Proposes the result and returns the updated payment; `None` when the proposal failed or was stale.
     async fn report(&self, order_id: OrderId, command: Command) -> Option<Payment> {
         metrics::count_report(&command);
@@ -469,11 +497,13 @@ impl PaymentWorker {
     }
 }
 
-/// Since when an open payment waits for the gateway. `None` while a bank decides, which takes weeks.
+/// Since when an open payment waits for the gateway. `None` while a bank decides, which takes weeks, and while
+/// the buyer is at the bank.
 pub fn waits_since(payment: &Payment) -> Option<Timestamp> {
     match payment.stage {
         Stage::Charged if payment.dispute == Some(payments::Dispute::Open) => None,
         Stage::Charged => payment.due_refunds().map(|refund| refund.requested_at).min(),
+        Stage::RequiresAction if payment.has_redirect() => None,
         _ => Some(payment.started_at),
     }
 }

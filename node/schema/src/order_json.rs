@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use bytes::Bytes;
 use livedrop_domain::drops::Drop;
 use livedrop_domain::orders::{Line, LineUnits, Order, Pickup, Shipping, Status};
-use livedrop_domain::payments::{CardCheck, Dispute, Payment, Refund, Stage};
+use livedrop_domain::payments::{Action, CardCheck, Dispute, Payment, Refund, Stage};
 use livedrop_domain::shipping::Shipment;
 use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names};
 use livedrop_proto::input::format_percent;
@@ -293,17 +293,12 @@ fn payment_shape(payment: &Payment) -> api::Payment {
         done_at: refund.done_at.map(format::time),
     };
 
-    // The next action is a URL, or else a secret with which Stripe's script continues.
     let mut redirect_url = None;
     let mut client_secret = None;
-    if payment.stage == Stage::RequiresAction
-        && let Some(action) = &payment.next_action
-    {
-        if action.starts_with("http") {
-            redirect_url = Some(action.clone());
-        } else if !action.is_empty() {
-            client_secret = Some(action.clone());
-        }
+    match payment.action() {
+        Some(Action::Redirect(url)) => redirect_url = Some(url.to_owned()),
+        Some(Action::Script(secret)) => client_secret = Some(secret.to_owned()),
+        None => {}
     }
 
     api::Payment {
@@ -462,6 +457,7 @@ mod tests {
             added_tax: None,
             refunds_before_withdrawal: None,
             stall: None,
+            choice: None,
             declines: None,
             hold_on_decline: None,
             settlement: None,

@@ -274,7 +274,14 @@ mod tests {
             backend.execute(shipping::Command::SetAddress(set));
         }
         let (gateway, method) = (Gateway::Sandbox, "pm_card_ok".to_owned());
-        let terms = PaymentTerms { gateway, method, hold_ms: 60_000, give_up_ms: 60_000, hold_on_decline: None };
+        let terms = PaymentTerms {
+            gateway,
+            method,
+            hold_ms: 60_000,
+            give_up_ms: 60_000,
+            hold_on_decline: None,
+            return_url: None,
+        };
         backend.execute(payments::Command::Pay(Pay { order_id: PAID, buyer_id: BUYER, terms }));
         for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".into() }), (2, Outcome::Succeeded)] {
             backend.execute(payments::Command::Report(Report { order_id: PAID, attempt, result }));

@@ -41,6 +41,8 @@ bugs! {
     ChargedAgain,
     /// A late charge, after the units were released, is not refunded.
     LateChargeKept,
+    /// A redirect that the bank approves after its cancellation is not refunded.
+    LateApprovalKept,
     /// A refund is reported as done without calling the gateway.
     RefundNotAsked,
     /// A payment that belongs on a creator's account is made on the shop's.

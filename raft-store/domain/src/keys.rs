@@ -147,6 +147,13 @@ pub const SANDBOX_INTENT: u8 = 0x60;
 /// `index` → the ledger entries of the sandbox that the log entry wrote, concatenated.
 pub const SANDBOX_LEDGER: u8 = 0x61;
 
+/// `the gateway's id of a creator's account`, or nothing for the shop's own → the methods that it can charge.
+pub const CAPABILITIES: u8 = 0x62;
+/// `order` → nothing, while a redirect that it has left is watched or being refunded.
+pub const PAYMENT_WATCHED: u8 = 0x63;
+/// `order` → nothing, only while such a redirect is being refunded.
+pub const LATE_REFUND_OPEN: u8 = 0x64;
+
 /// `creator, endpoint`.
 pub const WEBHOOK_ENDPOINT: u8 = 0x68;
 /// `endpoint, event index, event ordinal`.

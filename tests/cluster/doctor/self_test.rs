@@ -57,6 +57,9 @@ async fn the_self_test_names_each_mistake_and_passes_without_them() {
         println!("{text}");
         ensure!(code == Some(0) && text.matches("[req_").count() == 11 && text.contains("signature matches"), "{text}");
         ensure!(gateway.own_domains() == ["shop.example"]);
+        gateway.set_methods(None, &["ideal", "klarna"]);
+        let (text, code) = run(cluster, "table", &[]).await?;
+        ensure!(code == Some(0) && text.contains("iDEAL sends the buyer"), "{text}");
         let audit = cluster.operate(&["payments", "audit"])?;
         ensure!(!audit.contains("no_order"), "the test's payments are no lost orders: {audit}");
 

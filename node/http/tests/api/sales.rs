@@ -76,7 +76,14 @@ impl Seller {
             });
         }
         let (gateway, method) = (Gateway::Sandbox, "pm_card_ok".to_owned());
-        let terms = PaymentTerms { gateway, method, hold_ms: 1_000, give_up_ms: 1_000, hold_on_decline: None };
+        let terms = PaymentTerms {
+            gateway,
+            method,
+            hold_ms: 1_000,
+            give_up_ms: 1_000,
+            hold_on_decline: None,
+            return_url: None,
+        };
         backend.execute(domain_payments::Pay { order_id, buyer_id, terms });
         for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".into() }), (2, Outcome::Succeeded)] {
             backend.execute(domain_payments::Report { order_id, attempt, result });

@@ -17,7 +17,7 @@ use livedrop_config::{NodeConfig, PaymentGateway, SellerPayment};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::propose::ProposeError;
 use livedrop_domain::connect::{self, Account, BeginOnboarding, Mode, RecordAccount, SellerTerms, Status};
-use livedrop_domain::payments::{self, GatewayMode};
+use livedrop_domain::payments::{self, Capabilities, GatewayMode};
 use livedrop_domain::{AccountId, Country, FatalError, Rejection, TypedCommand};
 
 use super::Gateways;
@@ -42,8 +42,20 @@ pub trait AccountGateway: Send + Sync {
     /// Whether the account can take card payments now.
     fn status<'a>(&'a self, id: &'a str) -> BoxFuture<'a, Result<Status, GatewayError>>;
 
+    /// Its status, and from the same call the methods that it can charge, if the gateway tells them.
+    fn review<'a>(&'a self, id: &'a str) -> BoxFuture<'a, Result<AccountReview, GatewayError>> {
+        Box::pin(async move { Ok(AccountReview { status: self.status(id).await?, capabilities: None }) })
+    }
+
     /// Enables wallets on the shop's domain for the account. Idempotent.
     fn register_domain<'a>(&'a self, id: &'a str, domain: &'a str) -> BoxFuture<'a, Result<(), GatewayError>>;
+}
+
+/// What the gateway says about a creator's account.
+#[derive(Debug, Clone, Copy)]
+pub struct AccountReview {
+    pub status: Status,
+    pub capabilities: Option<Capabilities>,
 }
 
 /// What the gateway is told about a creator.
@@ -97,6 +109,10 @@ impl Connect {
         };
         let secrets = super::read_connect_webhook_secrets(&config.payments)?;
         Ok(Connect { terms, countries: countries(&sellers.countries)?, backend, gateways, secrets })
+    }
+
+    pub fn gateways(&self) -> &Gateways {
+        &self.gateways
     }
 
     /// The terms for a command; `None` for the defaults.

@@ -2,9 +2,10 @@
 
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::connect::{self, Account, Rejection, ReportStatus, Status};
-use livedrop_domain::{Timestamp, View, drops, payments};
+use livedrop_domain::payments::{Capabilities, ReportCapabilities};
+use livedrop_domain::{Feature, Timestamp, View, drops, payments};
 
-use super::{ConnectError, gateway_mode, propose};
+use super::{AccountReview, ConnectError, gateway_mode, propose};
 use crate::Gateways;
 use crate::gateway::GatewayError;
 
@@ -35,7 +36,7 @@ pub(crate) async fn refresh(backend: &dyn Backend, gateways: &Gateways, id: &str
         // A test account ends when the shop goes live.
         let (status, wallet_domain) = match shop.is_some_and(|shop| shop.mode > gateway_mode(account.mode)) {
             true => (Status::Disconnected, None),
-            false => ask_gateway(gateways, &account).await?,
+            false => ask_gateway(backend, gateways, &account).await?,
         };
         let has_live_drops = |account: &Account| {
             let live = read_state(backend, |view| drops::live_on_account(view, id, 1));
@@ -65,15 +66,38 @@ pub(crate) async fn refresh(backend: &dyn Backend, gateways: &Gateways, id: &str
 }
 
 /// The status, and the domain if it was registered now. Cards work without it, so that waits for the next read on failure.
-async fn ask_gateway(gateways: &Gateways, account: &Account) -> Result<(Status, Option<String>), GatewayError> {
+async fn ask_gateway(
+    backend: &dyn Backend,
+    gateways: &Gateways,
+    account: &Account,
+) -> Result<(Status, Option<String>), ConnectError> {
     let gateway = gateways.account_gateway(account.mode)?;
-    let status = gateway.status(&account.id).await?;
+    let AccountReview { status, capabilities } = gateway.review(&account.id).await?;
+    if let Some(capabilities) = capabilities {
+        record_capabilities(backend, Some(&account.id), capabilities).await?;
+    }
+
     let is_missing = |domain: &&String| status == Status::Active && account.wallet_domain.as_ref() != Some(domain);
     let Some(domain) = gateways.wallet_domain.as_ref().filter(is_missing) else { return Ok((status, None)) };
     let registered = gateway.register_domain(&account.id, domain).await.inspect_err(|error| {
         tracing::warn!(%error, account_id = account.id, "the shop's domain could not be registered for wallets");
     });
     Ok((status, registered.ok().map(|()| domain.clone())))
+}
+
+/// Records what a creator's account or the shop's own can charge, if that has changed.
+pub(crate) async fn record_capabilities(
+    backend: &dyn Backend,
+    account_id: Option<&str>,
+    capabilities: Capabilities,
+) -> Result<(), ConnectError> {
+    let is_news = |view: &dyn View| {
+        Ok(Feature::PaymentMethods.is_active(view)? && payments::capabilities(view, account_id)? != Some(capabilities))
+    };
+    if read_state(backend, is_news)?.value {
+        propose(backend, ReportCapabilities { account_id: account_id.map(str::to_owned), capabilities }).await?;
+    }
+    Ok(())
 }
 
 #[cfg(test)]

@@ -118,6 +118,7 @@ fn payment(stage: Stage) -> Payment {
         added_tax: None,
         refunds_before_withdrawal: None,
         stall: None,
+        choice: None,
         declines: None,
         hold_on_decline: None,
         settlement: None,

@@ -9,8 +9,8 @@ use serde_json::Value;
 
 use super::client::ApiResponse;
 use super::rate_limit::Endpoint;
-use super::{Stripe, parse, types};
-use crate::connect::{AccountGateway, NewAccount, REFRESH_PATH, RETURN_PATH};
+use super::{Stripe, capabilities, parse, types};
+use crate::connect::{AccountGateway, AccountReview, NewAccount, REFRESH_PATH, RETURN_PATH};
 use crate::gateway::GatewayError;
 
 /// Reasons for a restriction that need nothing from the creator.
@@ -40,12 +40,20 @@ impl AccountGateway for Stripe {
     }
 
     fn status<'a>(&'a self, id: &'a str) -> BoxFuture<'a, Result<Status, GatewayError>> {
+        Box::pin(async move { Ok(self.review(id).await?.status) })
+    }
+
+    fn review<'a>(&'a self, id: &'a str) -> BoxFuture<'a, Result<AccountReview, GatewayError>> {
         Box::pin(async move {
             let path = format!("/v1/accounts/{}", parse::validate_id(id)?);
             match self.client.get(Endpoint::Accounts, &path).await {
                 Ok(ApiResponse::Error(error)) if error.status == 404 => self.status_without_access().await,
                 Err(GatewayError::AccountRefused) => self.status_without_access().await,
-                response => to_status(id, &to_json(response?)?),
+                response => {
+                    let account = to_json(response?)?;
+                    let capabilities = Some(capabilities::of_account(&account));
+                    Ok(AccountReview { status: to_status(id, &account)?, capabilities })
+                }
             }
         })
     }
@@ -68,9 +76,9 @@ impl Stripe {
     }
 
     /// A key without the permission for accounts is refused in the same way, and must not disconnect every creator.
-    async fn status_without_access(&self) -> Result<Status, GatewayError> {
+    async fn status_without_access(&self) -> Result<AccountReview, GatewayError> {
         match self.client.get(Endpoint::Accounts, "/v1/accounts?limit=1").await {
-            Ok(_) => Ok(Status::Disconnected),
+            Ok(_) => Ok(AccountReview { status: Status::Disconnected, capabilities: None }),
             Err(GatewayError::AccountRefused) => {
                 Err(GatewayError::Unavailable("the shop's key may not read connected accounts".to_owned()))
             }

@@ -48,7 +48,7 @@ impl Stripe {
         if list.has_more && (next.is_none() || next.as_deref() == after) {
             return Err(GatewayError::Unavailable("the list of payments does not advance".to_owned()));
         }
-        let charged = list.data.into_iter().filter(|listed| listed.intent.status == "succeeded");
+        let charged = list.data.into_iter().filter(|listed| listed.intent.is_charged());
         Ok(ChargePage { charges: charged.map(to_charge).collect::<Result<_, _>>()?, next })
     }
 }

@@ -198,6 +198,9 @@ impl HttpClient {
 
     async fn interpret(&self, endpoint: Endpoint, response: Response) -> Result<ApiResponse, GatewayError> {
         let status = response.status();
+        if status == StatusCode::FORBIDDEN && endpoint == Endpoint::Settings {
+            return Ok(ApiResponse::Error(Box::new(ErrorBody { status: 403, ..ErrorBody::default() })));
+        }
         if status == StatusCode::FORBIDDEN && (self.account.is_some() || matches!(endpoint, Endpoint::Accounts)) {
             // Only the response shows whether the account or a permission of the shop's key is the cause.
             let reason = excerpt(&read_body(response).await.unwrap_or_default());

@@ -7,10 +7,11 @@
 mod accounts;
 pub mod amounts;
 pub mod budget;
-mod cards;
+mod capabilities;
 mod charges;
 mod client;
 mod goods;
+mod instruments;
 mod new_account;
 mod parse;
 mod rate_limit;
@@ -26,13 +27,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
+use livedrop_domain::payments::{Capabilities, Method};
 use livedrop_domain::{Money, OrderId, Timestamp};
 use serde::de::DeserializeOwned;
 
 use super::audit::ChargePage;
 use super::connect::AccountGateway;
 use super::gateway::{
-    ChangedIntent, Charge, Dispute, Gateway, GatewayError, Goods, Intent, IntentState, Part, Refund, RefundRequest,
+    ChangedIntent, Charge, Dispute, Gateway, GatewayError, Goods, Instrument, Intent, IntentState, Part, Refund,
+    RefundRequest,
 };
 use amounts::Scale;
 use budget::Budget;
@@ -139,11 +142,11 @@ impl Stripe {
         // The card field's token is sent with the confirmation only.
         let method = (!is_card_token(&charge.method)).then(|| ("payment_method", charge.method.clone()));
         let form = [("amount", amount.to_string()), ("currency", charge.amount.currency.as_str().to_ascii_lowercase())];
-        let form = form.into_iter().chain(method).chain(fee).chain([
-            // Otherwise redirect-based payment methods would be enabled, and each of them requires a return URL.
-            ("payment_method_types[]", "card".to_owned()),
-            ("metadata[order_id]", charge.order_id.to_string()),
-        ]);
+        // Without a list, Stripe would take the dashboard's methods, which include debits that take days.
+        let types: Vec<_> =
+            charge.methods.iter().map(|method| ("payment_method_types[]", method.name().to_owned())).collect();
+        let order = [("metadata[order_id]", charge.order_id.to_string())];
+        let form = form.into_iter().chain(method).chain(fee).chain(types).chain(order);
         let form =
             Vec::from_iter(form.chain(goods.into_iter().flat_map(|goods| goods::metadata(charge.order_id, goods))));
         // A key belongs to its parameters, and during an upgrade an older leader sends the same attempt without the goods.
@@ -160,11 +163,20 @@ impl Stripe {
 
     async fn confirm(&self, key: &str, id: &str, charge: &Charge) -> Result<Intent, GatewayError> {
         let path = format!("/v1/payment_intents/{}/confirm", parse::validate_id(id)?);
-        let form: Vec<_> = match is_card_token(&charge.method) {
-            // It has the URL to return to.
-            true => vec![("confirmation_token", charge.method.clone())],
-            false => self.return_url.iter().map(|url| ("return_url", url.clone())).collect(),
-        };
+        let mut form = Vec::new();
+        let mut return_url = self.return_url.as_ref();
+        if is_card_token(&charge.method) {
+            form.push(("confirmation_token", charge.method.clone()));
+            // The token has its own URL to return to.
+            return_url = None;
+        }
+        if charge.method_type != Method::Card {
+            return_url = charge.return_url.as_ref().or(return_url);
+        }
+        if let Some(url) = return_url {
+            form.push(("return_url", url.clone()));
+        }
+
         let error = match self.client.post(Endpoint::Confirm, &path, key, &form).await? {
             ApiResponse::Success(body) => return parse::parse_intent(&body, Some(id), Some(charge)),
             ApiResponse::Error(error) => error,
@@ -336,8 +348,12 @@ impl Gateway for Stripe {
         Some(self)
     }
 
-    fn card_fingerprint<'a>(&'a self, charge: &'a Charge) -> BoxFuture<'a, Result<Option<String>, GatewayError>> {
-        Box::pin(self.read_fingerprint(charge))
+    fn capabilities(&self) -> BoxFuture<'_, Result<Option<Capabilities>, GatewayError>> {
+        Box::pin(async move { self.own_capabilities().await.map(Some) })
+    }
+
+    fn instrument<'a>(&'a self, charge: &'a Charge) -> BoxFuture<'a, Result<Instrument, GatewayError>> {
+        Box::pin(self.read_instrument(charge))
     }
 
     fn create<'a>(&'a self, key: &'a str, charge: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_domain::payments::{Dispute, GATEWAY_ERROR};
+use livedrop_domain::payments::{Dispute, GATEWAY_ERROR, METHOD_NOT_OFFERED, NOT_APPROVED};
 use livedrop_domain::{Money, OrderId, Timestamp};
 use reqwest::Url;
 
@@ -74,7 +74,7 @@ fn check_intent(seen: PaymentIntent, id: Option<&str>, charge: Option<&Charge>) 
         );
         return Err(GatewayError::Unknown(format!("the response is about {what}")));
     }
-    let state = match intent_state(&seen)? {
+    let state = match intent_state(&seen, charge)? {
         // An older version created it with another amount. It is cancelled, never confirmed.
         IntentState::NotConfirmed | IntentState::ActionRequired { .. }
             if charge.is_some_and(|charge| scale(&seen, charge.amount) != Scale::of(charge.amount.currency)) =>
@@ -164,10 +164,18 @@ fn matches_charge(seen: &PaymentIntent, charge: &Charge) -> bool {
         && took.is_none_or(|took| took == seen.amount)
 }
 
-fn intent_state(seen: &PaymentIntent) -> Result<IntentState, GatewayError> {
+fn intent_state(seen: &PaymentIntent, charge: Option<&Charge>) -> Result<IntentState, GatewayError> {
+    let has_redirect = charge.is_some_and(|charge| charge.method_type.has_redirect());
+    let has_script = charge.is_some_and(|charge| is_card_token(&charge.method));
+
     Ok(match seen.status.as_str() {
         // This status means either no payment method yet, or a declined one.
         "requires_payment_method" => match &seen.last_payment_error {
+            // Each method has its own codes, and few of them tell a buyer who gave up from one who was refused.
+            Some(DeclineReason { kind, code, .. }) if has_redirect => {
+                tracing::info!(intent_id = seen.id, kind, code, "a redirect was not approved");
+                IntentState::Declined { code: NOT_APPROVED.to_owned() }
+            }
             Some(reason) if reason.kind.is_none() || is_decline(reason) => {
                 IntentState::Declined { code: decline_code(reason) }
             }
@@ -178,10 +186,11 @@ fn intent_state(seen: &PaymentIntent) -> Result<IntentState, GatewayError> {
             None => IntentState::NotConfirmed,
         },
         "requires_confirmation" => IntentState::NotConfirmed,
-        "requires_action" => IntentState::ActionRequired { url: action_url(seen.next_action.as_ref()) },
+        "requires_action" => IntentState::ActionRequired { url: action_url(seen.next_action.as_ref(), has_script) },
         // An uncaptured authorization: never requested here, and it can still be cancelled.
         "processing" | "requires_capture" => IntentState::Processing,
         "succeeded" => IntentState::Succeeded,
+        "canceled" if has_redirect && seen.is_charged() => IntentState::Succeeded,
         "canceled" => IntentState::Canceled,
         other => return Err(GatewayError::Unknown(format!("a payment is `{}`", normalize_code(other)))),
     })
@@ -189,8 +198,17 @@ fn intent_state(seen: &PaymentIntent) -> Result<IntentState, GatewayError> {
 
 /// The URL to which the buyer is redirected; empty when Stripe expects its own script in the browser, or the URL is
 /// invalid.
-fn action_url(action: Option<&NextAction>) -> String {
-    let url = action.and_then(|action| action.redirect_to_url.as_ref()).and_then(|redirect| redirect.url.as_ref());
+fn action_url(action: Option<&NextAction>, has_script: bool) -> String {
+    let Some(action) = action else { return String::new() };
+    let mut url = action.redirect_to_url.as_ref().and_then(|redirect| redirect.url.as_ref());
+
+    // Stripe's script serves apps better than its page, since it opens the app on a phone.
+    if url.is_none() && !has_script {
+        let swish = action.swish_handle_redirect_or_display_qr_code.as_ref();
+        let app = swish.or(action.cashapp_handle_redirect_or_display_qr_code.as_ref());
+        url = app.and_then(|app| app.hosted_instructions_url.as_ref());
+    }
+
     let is_good = |url: &&String| {
         url.len() <= URL_MAX && Url::parse(url).is_ok_and(|url| matches!(url.scheme(), "https" | "http"))
     };
@@ -228,8 +246,15 @@ pub(super) fn to_gateway_error(error: &ErrorBody) -> GatewayError {
 pub(super) fn to_charge_error(error: &ErrorBody) -> GatewayError {
     match error.kind.as_deref() {
         Some("idempotency_error") => GatewayError::KeySpent("the key was used with other parameters".to_owned()),
+        _ if is_unlisted_method(error) => GatewayError::Refused { code: METHOD_NOT_OFFERED.to_owned() },
         _ => to_gateway_error(error),
     }
+}
+
+/// Whether the payment method is of a type that the intent does not list. That error is not known to have its code always.
+fn is_unlisted_method(error: &ErrorBody) -> bool {
+    error.code.as_deref() == Some("payment_intent_incompatible_payment_method")
+        || error.message.as_deref().is_some_and(|message| message.contains("is not allowed for this PaymentIntent"))
 }
 
 /// Converts the error response to a request that names a payment, and nothing else that could be missing.

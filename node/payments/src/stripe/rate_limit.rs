@@ -41,6 +41,8 @@ pub(super) enum Endpoint {
     Disputes,
     Accounts,
     Domains,
+    /// Reads settings of an account, which a restricted key need not be allowed to.
+    Settings,
     Events,
 }
 
@@ -61,7 +63,7 @@ impl Endpoint {
             Endpoint::Refund => 5,
             Endpoint::Refunds => 6,
             Endpoint::Disputes => 7,
-            Endpoint::Accounts => 8,
+            Endpoint::Accounts | Endpoint::Settings => 8,
             Endpoint::Domains => 9,
             Endpoint::Events => 10,
         }
@@ -77,6 +79,7 @@ impl Endpoint {
             | Endpoint::Refund
             | Endpoint::Refunds
             | Endpoint::Disputes
+            | Endpoint::Settings
             | Endpoint::Events => Priority::Background,
         }
     }

@@ -1,6 +1,7 @@
 //! The client against a stub server.
 
 mod failures;
+mod redirects;
 
 use axum::response::IntoResponse;
 use http::StatusCode;
@@ -33,7 +34,7 @@ fn stripe_at(stub: &StubServer) -> Stripe {
 
 fn charge() -> Charge {
     let amount = Money { amount: 4_999, currency: Currency::EUR };
-    Charge { order_id: ORDER, amount, method: "pm_card_visa".to_owned(), application_fee: None }
+    Charge::by_card(ORDER, amount, "pm_card_visa")
 }
 
 /// A payment for [`charge`], as Stripe returns it.

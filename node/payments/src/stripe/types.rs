@@ -25,12 +25,27 @@ pub(super) struct PaymentIntent {
     pub client_secret: Option<String>,
 }
 
+impl PaymentIntent {
+    /// Stripe documents a cancellation as final. If money arrives nevertheless, it must not go unnoticed.
+    pub fn is_charged(&self) -> bool {
+        self.status == "succeeded" || (self.status == "canceled" && self.amount_received == Some(self.amount))
+    }
+}
+
 /// Values should be strings; others are ignored.
 pub(super) type Metadata = HashMap<String, Value>;
 
 #[derive(Debug, Clone, Deserialize)]
 pub(super) struct NextAction {
     pub redirect_to_url: Option<Redirect>,
+    pub swish_handle_redirect_or_display_qr_code: Option<AppAction>,
+    pub cashapp_handle_redirect_or_display_qr_code: Option<AppAction>,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+pub(super) struct AppAction {
+    /// A page of Stripe with the QR code for the app.
+    pub hosted_instructions_url: Option<String>,
 }
 
 #[derive(Debug, Clone, Deserialize)]

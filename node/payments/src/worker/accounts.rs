@@ -122,7 +122,8 @@ impl PaymentWorker {
         let account_id = payment.account()?;
         let (is_refused, lacks_funds) = match step {
             Step::AccountRefused => (true, false),
-            Step::RefundPending => (false, true),
+            // Refunds of redirects are pending as a rule, and fail if funds are lacking.
+            Step::RefundPending => (false, !payment.has_redirect()),
             Step::Report(Command::Report(Report { result: Outcome::Refused { .. }, .. })) => (true, false),
             Step::Report(Command::Report(Report { result: Outcome::Declined { code }, .. })) => {
                 (code == SELLER_UNAVAILABLE || code == GATEWAY_ERROR, false)

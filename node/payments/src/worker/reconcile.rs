@@ -122,13 +122,16 @@ impl PaymentWorker {
     ) -> Result<(), GatewayError> {
         let read = |order_id| {
             let payment = self.read_payment(order_id).filter(|payment| payment.account() == account);
-            payment.filter(|payment| payment.intent_id.as_deref() == Some(changed.id.as_str()))
+            payment.filter(|payment| payment.of_intent(&changed.id).is_some())
         };
         let payment = match changed.order_id.and_then(read) {
             Some(payment) => Some(payment),
             None => gateway.order_of(&changed.id).await?.and_then(read),
         };
         let Some(payment) = payment else { return Ok(()) };
+        let left = payment.left_with(&changed.id).cloned();
+        let is_left = left.is_some();
+        let payment = left.unwrap_or(payment);
         if payment.stage != Stage::Charged && payment.needs_gateway() {
             return Err(GatewayError::Unavailable("the charge is not recorded yet".to_owned()));
         }
@@ -138,7 +141,7 @@ impl PaymentWorker {
             return Ok(());
         }
         let mut updates = steps::refund_updates(gateway, &payment).await?;
-        if !changed.is_only_refunded {
+        if !changed.is_only_refunded && !is_left {
             updates.extend(steps::dispute_update(gateway, &payment).await?);
         }
         for command in updates {

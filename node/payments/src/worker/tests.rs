@@ -27,7 +27,14 @@ fn buy(backend: &FakeBackend, n: u128) {
         metadata: None,
     };
     let (gateway, method) = (payments::Gateway::Stripe, "pm_card".to_owned());
-    let terms = PaymentTerms { gateway, method, hold_ms: 300_000, give_up_ms: 900_000, hold_on_decline: None };
+    let terms = PaymentTerms {
+        gateway,
+        method,
+        hold_ms: 300_000,
+        give_up_ms: 900_000,
+        hold_on_decline: None,
+        return_url: None,
+    };
     backend.execute(Command::PlaceAndPay(PlaceAndPay { place, terms }));
 }
 

@@ -17,7 +17,7 @@ const WEBHOOK_SECRET: &str = "whsec_of_this_test";
 
 fn charge(method: &str) -> Charge {
     let amount = Money { amount: 4_999, currency: Currency::EUR };
-    Charge { order_id: ORDER, amount, method: method.to_owned(), application_fee: None }
+    Charge::by_card(ORDER, amount, method)
 }
 
 /// Creates a payment and returns its id.

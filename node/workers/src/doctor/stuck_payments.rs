@@ -23,7 +23,8 @@ pub(super) fn check(backend: &dyn Backend) -> Vec<Finding> {
 
 fn findings(view: &dyn View, now: Timestamp) -> Result<Vec<Finding>, FatalError> {
     let undeliverable = payments::with_undeliverable_refund(view, None, READ_MAX)?;
-    let mut pending = Vec::new();
+    let mut pending = payments::with_late_refund(view, None, READ_MAX)?;
+    pending.retain(|payment| payment.overdue() > 0 && !payment.needs_gateway());
     let mut unknown = Vec::new();
     for payment in payments::open(view, None, READ_MAX)? {
         let is_lost = payments::is_disconnected(view, &payment)?;
@@ -31,7 +32,7 @@ fn findings(view: &dyn View, now: Timestamp) -> Result<Vec<Finding>, FatalError>
         let has_unknown_charge = payment.stage == Stage::Abandoned && (is_lost || is_old);
         let has_unknown_dispute = payment.dispute == Some(Dispute::Open) && is_lost;
 
-        if payment.stall.is_some_and(|stall| stall.is_overdue) {
+        if payment.overdue() > 0 {
             pending.push(payment);
         } else if has_unknown_charge || has_unknown_dispute {
             unknown.push(payment);
@@ -95,7 +96,14 @@ mod tests {
 
         let place = PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None, metadata: None };
         let method = "pm_card".to_owned();
-        let terms = PaymentTerms { gateway: Gateway::Stripe, method, hold_ms: 1, give_up_ms: 1, hold_on_decline: None };
+        let terms = PaymentTerms {
+            gateway: Gateway::Stripe,
+            method,
+            hold_ms: 1,
+            give_up_ms: 1,
+            hold_on_decline: None,
+            return_url: None,
+        };
         backend.execute(PlaceAndPay { place, terms });
         backend.execute(Report { order_id, attempt: 1, result: Outcome::Created { intent_id: "pi_1".to_owned() } });
         backend.execute(Report { order_id, attempt: 2, result: Outcome::Succeeded });

@@ -9,6 +9,7 @@ use minicbor::{Decode, Encode};
 
 use crate::drops::{self, Destination, SaleTerms};
 use crate::error::ensure;
+use crate::payment_method::Methods;
 use crate::transaction::{self, Tx};
 use crate::{AccountId, ApplyError, Currency, Entry, FatalError, Feature, View, keys};
 
@@ -32,6 +33,9 @@ pub struct DropDefaults {
     /// Since state version 7.
     #[n(5)]
     pub reduced_tax_rate: Option<u32>,
+    /// The ways to pay; absent if the creator has not chosen any. Since state version 7.
+    #[n(6)]
+    pub payment_methods: Option<Methods>,
 }
 
 fn key(creator: AccountId) -> [u8; 17] {
@@ -51,6 +55,9 @@ pub(crate) fn apply(tx: &mut Tx, command: Command) -> Result<Reply, ApplyError> 
     defaults.tax_added = defaults.tax_added.filter(|is_added| can_add_tax && *is_added);
     if !tx.has(Feature::Bills) {
         defaults.reduced_tax_rate = None;
+    }
+    if !tx.has(Feature::PaymentMethods) {
+        defaults.payment_methods = None;
     }
 
     let DropDefaults { ships_to, currency, tax_rate, reduced_tax_rate, seller, .. } = defaults.clone();
@@ -103,6 +110,7 @@ mod tests {
             tax_rate: Some(19_000),
             seller: Some("Ada".into()),
             tax_added: None,
+            payment_methods: None,
             reduced_tax_rate: None,
         }
     }

@@ -9,6 +9,7 @@ use std::ops::RangeInclusive;
 use minicbor::{Decode, Encode};
 
 use super::{ItemTerms, PickupTerms, SKU_MAX, Shares, TITLE_MAX};
+use crate::payment_method::Methods;
 use crate::{DAY_MS, Feature, MINUTE_MS, Money, PRICE_MAX};
 
 /// The allowed range of `offer_ms`.
@@ -48,6 +49,12 @@ impl Value for Money {
     /// Zero is the price of a free drop.
     fn removes(&self) -> bool {
         false
+    }
+}
+
+impl Value for Methods {
+    fn removes(&self) -> bool {
+        *self == Methods::CARDS
     }
 }
 
@@ -234,6 +241,21 @@ drop_options! {
     #[n(14)]
     unannounced: bool {
         feature: Feature::PublicationNews,
+        changes_while_selling: true,
+        is_valid: |_| true,
+    }
+    /// The ways to pay that the seller accepts; cards if absent. The drop offers those that its account and its currency
+    /// allow. Early access uses those of its main drop, as it does with the next option.
+    #[n(15)]
+    payment_methods: Methods {
+        feature: Feature::PaymentMethods,
+        changes_while_selling: true,
+        is_valid: |_| true,
+    }
+    /// Whether they are offered although the limit also counts per card. That count then misses whoever pays without one.
+    #[n(16)]
+    methods_despite_card_limit: bool {
+        feature: Feature::PaymentMethods,
         changes_while_selling: true,
         is_valid: |_| true,
     }

@@ -102,6 +102,9 @@ pub(super) fn check(view: &dyn View, orders: &[Order], payments: &BTreeMap<Order
         if payment.stall.is_some() && payment.due_refunds().next().is_none() {
             return violation("only refunds that are due are stalled");
         }
+        if payment.late_charges().any(|late| late.refund_requested() != late.charged()) {
+            return violation("a redirect that was approved too late is refunded in full");
+        }
         let cancelled = matches!(payment.stage, Stage::Cancelling | Stage::Closed | Stage::Abandoned);
         if cancelled && payment.cancel_reason.is_none() {
             return violation("a cancelled payment has a reason");
@@ -123,6 +126,10 @@ pub(super) fn check(view: &dyn View, orders: &[Order], payments: &BTreeMap<Order
     let owed = payments::with_undeliverable_refund(view, None, usize::MAX)?;
     if !owed.iter().eq(payments.values().filter(|payment| payment.undeliverable() > 0)) {
         return Err(Violation::OpenPayments { marked: owed.iter().map(|payment| payment.order_id).collect() });
+    }
+    let watched = payments::watched(view, None, usize::MAX)?;
+    if !watched.iter().eq(payments.values().filter(|payment| payment.is_watched())) {
+        return Err(Violation::OpenPayments { marked: watched.iter().map(|payment| payment.order_id).collect() });
     }
     check_stats(view, orders, payments)
 }

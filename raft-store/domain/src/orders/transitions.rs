@@ -115,6 +115,18 @@ pub(crate) fn begin_payment(tx: &mut Tx, entry: &Entry, order: Order, hold_ms: u
     order
 }
 
+/// Extends the hold of an order that is being paid, unless it lasts that long already.
+pub(crate) fn extend_hold(tx: &mut Tx, entry: &Entry, order: &mut Order, until: crate::Timestamp) {
+    if until <= order.held_until() {
+        return;
+    }
+
+    order.extended_to = Some(until);
+    order.version = entry.index;
+    table::schedule_hold_check(tx, entry, order.id, until);
+    table::put(tx, order);
+}
+
 /// Reserves an order again after its payment was declined, until the hold expires.
 pub(crate) fn reserve_again(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order, FatalError> {
     let mut order = Order { status: Status::Reserved, version: entry.index, ..order };

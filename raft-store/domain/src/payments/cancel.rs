@@ -1,16 +1,16 @@
 //! Cancels payments for any reason: the buyer, a timeout, a decline, or a cancelled drop.
 
 use super::{
-    Cancel, CancelHold, CancelReason, DECLINES_PER_ORDER, Event, GATEWAY_ERROR, Payment, Rejection, Reply, Stage,
-    table, version_4,
+    Cancel, CancelHold, CancelReason, DECLINES_PER_ORDER, Event, GATEWAY_ERROR, Payment, Rejection, Reply, Stage, left,
+    redirect, table, version_4,
 };
 use crate::drops::Phase;
 use crate::orders::{Order, Status};
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Feature, drops, orders};
 
-/// After this many calls of the gateway for one order, its errors count as declines of that order. An invented payment
-/// method causes them too, and each call uses up a part of the gateway's rate limit.
+/// After this many calls of the gateway for one order, its errors and abandoned redirects count as declines of that
+/// order. A buyer can cause both, and each call uses up a part of the gateway's rate limit.
 const FREE_ATTEMPTS: u32 = 60;
 
 /// Cancels an order and releases its units, at once or when the gateway can no longer charge for it. Idempotent.
@@ -90,7 +90,7 @@ pub(super) fn request_cancellation(
         }
         Stage::Cancelling => Ok((order, before)),
         _ => {
-            let payment = begin_cancelling(tx, entry, before.clone(), reason);
+            let payment = begin_cancelling(tx, entry, &order, before.clone(), reason);
             tx.emit(Event::Due { order_id: order.id });
             Ok((order, table::put(tx, entry, payment, Some(&before))))
         }
@@ -98,9 +98,20 @@ pub(super) fn request_cancellation(
 }
 
 /// The payment while the gateway is asked to cancel it. Schedules a check for when the units have waited long enough.
-pub(super) fn begin_cancelling(tx: &mut Tx, entry: &Entry, payment: Payment, reason: CancelReason) -> Payment {
+pub(super) fn begin_cancelling(
+    tx: &mut Tx,
+    entry: &Entry,
+    order: &Order,
+    payment: Payment,
+    reason: CancelReason,
+) -> Payment {
+    let mut wait_ms = payment.give_up_ms;
+    if let Some(latest) = redirect::latest_release(order, &payment) {
+        wait_ms = wait_ms.min(latest.0.saturating_sub(entry.now.0));
+    }
+
     // At least one millisecond later, so that the current tick does not process it again.
-    let give_up_at = entry.now.after_ms(payment.give_up_ms.max(1));
+    let give_up_at = entry.now.after_ms(wait_ms.max(1));
     orders::schedule_hold_check(tx, entry, payment.order_id, give_up_at);
     Payment {
         stage: Stage::Cancelling,
@@ -121,7 +132,12 @@ pub(super) fn close(
     mut before: Payment,
     reason: CancelReason,
 ) -> Result<(Order, Payment), FatalError> {
-    let reason = before.cancel_reason.unwrap_or(reason);
+    let mut reason = before.cancel_reason.unwrap_or(reason);
+    let is_hold_over = before.stage != Stage::Abandoned && order.held_until() <= entry.now;
+    if reason == CancelReason::Declined && is_hold_over && is_blameless(tx, &before) {
+        reason = CancelReason::Expired;
+    }
+
     // It is not the buyer's doing if the seller cannot be paid.
     let is_card_declined =
         reason == CancelReason::Declined && before.decline_code.as_deref() != Some("seller_unavailable");
@@ -137,7 +153,7 @@ pub(super) fn close(
             ..before.clone()
         };
         let order = orders::reserve_again(tx, entry, order)?;
-        return Ok((order, table::put(tx, entry, payment, Some(&before))));
+        return Ok((order, table::put(tx, entry, left::with_watch(entry, payment), Some(&before))));
     }
     let order = match before.stage {
         // The units were released when it was abandoned.
@@ -151,7 +167,11 @@ pub(super) fn close(
         next_action: None,
         ..before.clone()
     };
-    Ok((order, table::put(tx, entry, payment, Some(&before))))
+    Ok((order, table::put(tx, entry, left::with_watch(entry, payment), Some(&before))))
+}
+
+fn is_blameless(tx: &Tx, payment: &Payment) -> bool {
+    tx.has(Feature::PaymentMethods) && payment.decline_code.as_deref().is_some_and(redirect::is_blameless)
 }
 
 /// Counts a declined payment against its order and its buyer. An error of the gateway is not the buyer's doing.
@@ -160,11 +180,11 @@ fn count_decline(tx: &mut Tx, entry: &Entry, order: &Order, payment: &mut Paymen
         return version_4::count_decline(tx, entry, order, payment);
     }
 
-    let is_gateway_error = payment.decline_code.as_deref() == Some(GATEWAY_ERROR);
-    if !is_gateway_error || payment.attempt > FREE_ATTEMPTS {
+    let is_about_card = payment.decline_code.as_deref() != Some(GATEWAY_ERROR) && !is_blameless(tx, payment);
+    if is_about_card || payment.attempt > FREE_ATTEMPTS {
         *payment.declines.get_or_insert_default() += 1;
     }
-    if !is_gateway_error {
+    if is_about_card {
         orders::record_decline(tx, entry, order.buyer_id)?;
     }
     Ok(())

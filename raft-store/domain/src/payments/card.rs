@@ -7,6 +7,8 @@ use crate::{Entry, FatalError, claims, drops, orders};
 
 /// The decline code of a card that has reached the drop's limit.
 pub const CARD_LIMIT_REACHED: &str = "card_limit_reached";
+/// The decline code of another method than a card, where that limit allows only cards.
+pub const CARD_REQUIRED: &str = "card_required";
 
 /// The check of a new payment, if its drop has a limit per card.
 pub(super) fn initial_check(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<Option<CardCheck>, FatalError> {

@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::types::{Dispute, Gateway, GatewayMode, Obstacle, Payment, SettingSource, Verdict};
+use super::{Capabilities, Method};
 use crate::claims::Digest;
 use crate::orders::{LineUnits, Order, PlaceOrder, Status};
 use crate::typed::replies;
@@ -46,13 +47,19 @@ pub enum Command {
     /// Since state version 5.
     #[n(13)]
     PlaceAndPayAmount(#[n(0)] PlaceAndPayAmount),
-    /// Since state version 7, like the next two.
+    /// Since state version 7, like the next five.
     #[n(14)]
     ReportStall(#[n(0)] ReportStall),
     #[n(15)]
     RetryRefunds(#[n(0)] RetryRefunds),
     #[n(16)]
     Settle(#[n(0)] Settle),
+    #[n(17)]
+    PayAnotherWay(#[n(0)] PayAnotherWay),
+    #[n(18)]
+    ReportLeft(#[n(0)] ReportLeft),
+    #[n(19)]
+    ReportCapabilities(#[n(0)] ReportCapabilities),
 }
 
 /// How an order is paid.
@@ -72,6 +79,9 @@ pub struct PaymentTerms {
     /// Whether the units stay held after a decline, so that another method may be tried. Since state version 3.
     #[n(4)]
     pub hold_on_decline: Option<bool>,
+    /// Where a bank sends the buyer after a redirect. Since state version 7.
+    #[n(5)]
+    pub return_url: Option<String>,
 }
 
 /// Starts the payment of an order.
@@ -131,6 +141,37 @@ pub struct CancelHold {
     /// Absent for an operator.
     #[n(1)]
     pub creator_id: Option<AccountId>,
+}
+
+/// Cancels a redirect, so that the buyer can use another method within the hold.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct PayAnotherWay {
+    #[n(0)]
+    pub order_id: OrderId,
+    #[n(1)]
+    pub buyer_id: AccountId,
+}
+
+/// Reports whether a cancelled redirect was charged nevertheless.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ReportLeft {
+    #[n(0)]
+    pub order_id: OrderId,
+    /// The attempt with which it was cancelled.
+    #[n(1)]
+    pub attempt: u32,
+    #[n(2)]
+    pub is_charged: bool,
+}
+
+/// Reports what Stripe lets an account charge.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ReportCapabilities {
+    /// Absent for the shop's own account.
+    #[n(0)]
+    pub account_id: Option<String>,
+    #[n(1)]
+    pub capabilities: Capabilities,
 }
 
 /// Reports a result of the gateway for the current attempt.
@@ -193,6 +234,14 @@ pub enum Outcome {
         intent_id: String,
         #[n(1)]
         card: Digest,
+    },
+    /// `Created`, with another method than a card. Since state version 7.
+    #[n(10)]
+    CreatedWithMethod {
+        #[n(0)]
+        intent_id: String,
+        #[n(1)]
+        method: Method,
     },
 }
 
@@ -415,6 +464,9 @@ pub enum Reply {
     /// The gateway of the shop, after a node has reported its own. Since state version 4.
     #[n(4)]
     Gateway(#[n(0)] GatewayMode),
+    /// Since state version 7.
+    #[n(5)]
+    Capabilities(#[n(0)] Capabilities),
 }
 
 replies! {
@@ -439,6 +491,9 @@ replies! {
     ReportStall(ReportStall) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
     RetryRefunds(RetryRefunds) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
     Settle(Settle) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
+    PayAnotherWay(PayAnotherWay) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
+    ReportLeft(ReportLeft) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
+    ReportCapabilities(ReportCapabilities) -> Capabilities { Reply::Capabilities(capabilities) => capabilities }
     ReportGateway(ReportGateway) -> GatewayMode { Reply::Gateway(mode) => mode }
 }
 
@@ -456,7 +511,7 @@ pub enum Rejection {
     /// The hold has expired, though no tick has processed it yet.
     #[n(2)]
     HoldOver,
-    /// Empty, too long, or with other characters than letters, digits, `_` and `-`.
+    /// Empty, too long, or with other characters than letters, digits, `_` and `-`. Also for a return URL that is too long.
     #[n(3)]
     BadMethod,
     /// The result is not of the current attempt, or the payment has changed since the gateway was asked.
@@ -571,5 +626,13 @@ pub enum Event {
         order_id: OrderId,
         #[n(1)]
         creator_id: AccountId,
+    },
+    /// One of the [late charges](Payment::late_charges) of an order was refunded. Since state version 7.
+    #[n(6)]
+    LateChargeRefunded {
+        #[n(0)]
+        order_id: OrderId,
+        #[n(1)]
+        buyer_id: AccountId,
     },
 }

@@ -19,7 +19,8 @@
 //! `Closed`, the units stay held, and the next payment starts at `Creating`.
 //!
 //! The first final result counts; later ones change nothing. Units are released when the gateway can no longer charge,
-//! or when it did not answer in time: a later charge is refunded.
+//! or when it did not answer in time: a later charge is refunded. A [redirect] is even watched after the gateway has
+//! cancelled it: see [`left`].
 //!
 //! A completed refund may fail days later, when the buyer's bank returns the money: then it is retried. A refund that
 //! was made at the gateway is recorded, and is then like any other.
@@ -38,13 +39,16 @@ mod expire_hold;
 mod external_refund;
 mod history;
 mod itemized_refund;
+mod left;
 mod line_amounts;
 mod line_units;
 mod messages;
+mod offer;
 mod pay;
 mod purchase;
 mod quote;
 mod rebill;
+mod redirect;
 mod refund;
 mod refund_rates;
 mod report;
@@ -59,37 +63,41 @@ mod version_5;
 
 pub(crate) use cancel::cancel_unpaid;
 pub(crate) use cancel_drop_orders::cancel_drop_order;
-pub use card::CARD_LIMIT_REACHED;
+pub use card::{CARD_LIMIT_REACHED, CARD_REQUIRED};
 pub(crate) use direct::on_account_problem;
 pub use direct::refunding_on_account;
 pub(crate) use expire_hold::{expire_hold, rewind_payment};
 pub(crate) use history::rewind_modes;
 pub use history::{FailedRefund, PaymentHistory, Rehearsals, StripeModes, history};
+pub use left::LeftPayment;
 pub use line_amounts::kept_by_line;
 pub(crate) use line_amounts::{has_paid_back_withdrawal, record_withdrawal};
 pub(crate) use line_units::check_lines;
 pub use line_units::{is_withdrawal_open, unrefunded_withdrawal};
 pub use messages::{
-    BadLine, Cancel, CancelHold, Command, Event, ExternalRefund, ItemizedRefund, Outcome, Pay, PayAmount, PaymentTerms,
-    PlaceAndPay, PlaceAndPayAmount, RecordOutsideRefund, RefundItems, RefundOutcome, Rejection, Reply, Report,
-    ReportDispute, ReportExternalRefunds, ReportGateway, ReportRefund, ReportStall, RequestRefund, RetryRefunds,
-    Settle,
+    BadLine, Cancel, CancelHold, Command, Event, ExternalRefund, ItemizedRefund, Outcome, Pay, PayAmount,
+    PayAnotherWay, PaymentTerms, PlaceAndPay, PlaceAndPayAmount, RecordOutsideRefund, RefundItems, RefundOutcome,
+    Rejection, Reply, Report, ReportCapabilities, ReportDispute, ReportExternalRefunds, ReportGateway, ReportLeft,
+    ReportRefund, ReportStall, RequestRefund, RetryRefunds, Settle,
 };
+pub use offer::{Capabilities, available_methods, capabilities, offered_methods};
 pub(crate) use pay::confirm_free;
 pub use purchase::Purchase;
 pub use quote::{RefundQuote, Refundable, kept_postage, refundable_shipping};
 pub use rebill::Move;
 pub(crate) use rebill::swap_bill;
+pub use redirect::{Action, METHOD_CHANGED, MethodChoice, NOT_APPROVED, REDIRECT_MS, RETURN_URL_MAX};
 pub use refund_rates::{kept_rates, kept_revenue, refund_rates};
 pub use shop_gateway::{NodeGateway, ShopGateway, presumed_mode, shop_gateway, shop_gateway_after};
 pub use stall::{Stall, is_disconnected, is_stall_news};
 pub(crate) use table::all;
-pub use table::{get, list, open, with_undeliverable_refund};
+pub use table::{get, list, open, watched, with_late_refund, with_undeliverable_refund};
 pub use types::{
     CancelReason, CardCheck, DECLINES_PER_ORDER, Dispute, FREE_METHOD, GATEWAY_ERROR, Gateway, GatewayMode, METHOD_MAX,
     Obstacle, Payment, REFUNDS_MAX, Refund, SettingSource, Stage, Verdict,
 };
 
+pub use crate::payment_method::{AMOUNT_OUT_OF_RANGE, METHOD_NOT_OFFERED, Method, Methods, Unfit};
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry};
 
@@ -106,7 +114,10 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::Report(command) => report::report(tx, entry, command),
         Command::Refund(command) => refund::refund(tx, entry, command),
         Command::ItemizedRefund(command) => itemized_refund::refund(tx, entry, command),
-        Command::ReportRefund(command) => refund::report_refund(tx, entry, command),
+        Command::ReportRefund(command) => report_refund(tx, entry, command),
+        Command::PayAnotherWay(command) => redirect::pay_another_way(tx, entry, command),
+        Command::ReportLeft(command) => left::report_left(tx, entry, command),
+        Command::ReportCapabilities(command) => offer::report_capabilities(tx, command),
         Command::RecordOutsideRefund(command) => undeliverable::record(tx, entry, command),
         Command::ReportStall(command) => stall::report(tx, entry, command),
         Command::RetryRefunds(command) => undeliverable::retry(tx, entry, command),
@@ -115,4 +126,11 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::ReportExternalRefunds(command) => external_refund::report_external_refunds(tx, entry, command),
         Command::ReportGateway(command) => shop_gateway::report_gateway(tx, entry, command),
     }
+}
+
+fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -> Result<Reply, ApplyError> {
+    if left::is_late_refund(command.number) {
+        return left::report_refund(tx, entry, command);
+    }
+    refund::report_refund(tx, entry, command)
 }

@@ -2,7 +2,10 @@
 
 use super::shop_gateway::ensure_accepted;
 use super::types::{FREE_METHOD, METHOD_MAX};
-use super::{Event, Gateway, Pay, Payment, PaymentTerms, PlaceAndPay, Rejection, Reply, Stage, card, report, table};
+use super::{
+    Event, Gateway, Pay, Payment, PaymentTerms, PlaceAndPay, RETURN_URL_MAX, Rejection, Reply, Stage, card, redirect,
+    report, table,
+};
 use crate::connect::Settlement;
 use crate::error::ensure;
 use crate::orders::{Order, Status};
@@ -17,7 +20,7 @@ use crate::{ApplyError, Entry, FatalError, Feature, orders};
 /// `AmountChanged` (if it does not cost `expected`), `WrongGateway`. Emits `Paying`, then `Due`; for a free order `Confirmed`.
 pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64>) -> Result<Reply, ApplyError> {
     let Pay { order_id, buyer_id, terms } = command;
-    ensure(is_valid_method(&terms.method), Rejection::BadMethod)?;
+    ensure(are_valid(&terms), Rejection::BadMethod)?;
     let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
     if order.status == Status::Confirmed
         && order.amount().amount == 0
@@ -59,8 +62,12 @@ fn has_open_slot(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<bool, Fata
 pub(crate) fn confirm_free(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order, FatalError> {
     debug_assert_eq!(order.amount().amount, 0);
     let (gateway, method) = (Gateway::Sandbox, FREE_METHOD.to_owned());
-    let terms = PaymentTerms { gateway, method, hold_ms: 0, give_up_ms: 0, hold_on_decline: None };
+    let terms = PaymentTerms { gateway, method, hold_ms: 0, give_up_ms: 0, hold_on_decline: None, return_url: None };
     Ok(begin_payment(tx, entry, order, terms, None)?.0)
+}
+
+fn are_valid(terms: &PaymentTerms) -> bool {
+    is_valid_method(&terms.method) && terms.return_url.as_ref().is_none_or(|url| url.len() <= RETURN_URL_MAX)
 }
 
 pub(super) fn is_valid_method(method: &str) -> bool {
@@ -83,6 +90,7 @@ pub(super) fn begin_payment(
         None => None,
     };
     let hold_on_decline = terms.hold_on_decline == Some(true) && tx.has(Feature::HoldOnDecline);
+    let choice = redirect::new_choice(tx, &order, &terms, before.as_ref())?;
     let payment = Payment {
         order_id: order.id,
         gateway: terms.gateway,
@@ -106,6 +114,7 @@ pub(super) fn begin_payment(
         added_tax: Some(order.added_tax()).filter(|tax| *tax > 0),
         refunds_before_withdrawal: None,
         stall: None,
+        choice,
         settlement,
         hold_on_decline: hold_on_decline.then_some(true),
     };
@@ -131,7 +140,7 @@ pub(super) fn place_and_pay(
     expected: Option<u64>,
 ) -> Result<Reply, ApplyError> {
     let PlaceAndPay { place, terms } = command;
-    ensure(is_valid_method(&terms.method), Rejection::BadMethod)?;
+    ensure(are_valid(&terms), Rejection::BadMethod)?;
     let order = orders::place(tx, entry, place)?;
     // The rejection rolls back the hold.
     ensure(!order.needs_address(), Rejection::AddressRequired)?;

@@ -62,6 +62,7 @@ mod tests {
             hold_ms: 60_000,
             give_up_ms: 30_000,
             hold_on_decline: None,
+            return_url: None,
         });
         let reply =
             machine.run_keyed(1, "key", "body", Purchase { place, terms, amount: None }.into()).expect("there are two");

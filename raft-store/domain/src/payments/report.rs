@@ -1,7 +1,7 @@
 //! Results of the gateway, and what follows from them.
 
 use super::cancel::{begin_cancelling, close};
-use super::{CancelReason, Outcome, Payment, Rejection, Reply, Report, Stage, card, history, refund, table};
+use super::{CancelReason, Outcome, Payment, Rejection, Reply, Report, Stage, card, history, redirect, refund, table};
 use crate::drops::Phase;
 use crate::error::ensure;
 use crate::fault_injection::Bug;
@@ -17,6 +17,7 @@ use crate::{ApplyError, Entry, FatalError, drops, fault_injection, orders};
 /// | | Unknown | Creating again: an intent that was created anyway is never confirmed and charges nothing |
 /// | | Refused | Closed, the order failed |
 /// | | CreatedWithCard | as Created, or as Refused if the card has reached the limit |
+/// | | CreatedWithMethod | as Created, or as Refused if the method is not offered for the amount |
 /// | Confirming, RequiresAction, Unknown | Succeeded | Charged, the order confirmed |
 /// | | Declined | Cancelling: the intent could still be confirmed |
 /// | | ActionRequired | RequiresAction |
@@ -37,7 +38,8 @@ pub(super) fn report(tx: &mut Tx, entry: &Entry, command: Report) -> Result<Repl
     let mut before = table::get(tx, order.id)?.ok_or(Rejection::NotFound)?;
     ensure(before.attempt == command.attempt, Rejection::Stale { attempt: before.attempt })?;
     // No rejections from here on.
-    let result = card::check(tx, entry, &mut order, &mut before, command.result)?;
+    let result = redirect::interpret(tx, entry, &mut order, &mut before, command.result);
+    let result = card::check(tx, entry, &mut order, &mut before, result)?;
     use Outcome::*;
     let payment = match (before.stage, result) {
         (Stage::Creating, Created { intent_id }) => {
@@ -50,7 +52,7 @@ pub(super) fn report(tx: &mut Tx, entry: &Entry, command: Report) -> Result<Repl
             return Ok(Reply::Changed(order, payment.into()));
         }
         (Stage::Confirming | Stage::RequiresAction | Stage::Unknown, Declined { code }) => {
-            let payment = begin_cancelling(tx, entry, before.clone(), CancelReason::Declined);
+            let payment = begin_cancelling(tx, entry, &order, before.clone(), CancelReason::Declined);
             Payment { decline_code: Some(code), ..payment }
         }
         (Stage::RequiresAction, ActionRequired { url }) if before.next_action.as_ref() == Some(&url) => before.clone(),

@@ -59,6 +59,15 @@ fn is_a_day_ago(since: Timestamp, now: Timestamp) -> bool {
     now.0.abs_diff(since.0) >= DAY_MS
 }
 
+impl Payment {
+    /// The sum of the refunds that have been pending for over a day, in minor units. Those of late charges count too.
+    pub fn overdue(&self) -> u64 {
+        let charges = self.late_charges().chain([self]);
+        let overdue = charges.filter(|charge| charge.stall.is_some_and(|stall| stall.is_overdue));
+        overdue.map(|charge| charge.refund_requested() - charge.refunded()).sum()
+    }
+}
+
 /// Whether the payment is on a creator's account to which the shop has lost access.
 pub fn is_disconnected(view: &dyn View, payment: &Payment) -> Result<bool, FatalError> {
     let Some(account_id) = payment.account() else { return Ok(false) };
@@ -99,7 +108,8 @@ pub(super) fn report(tx: &mut Tx, entry: &Entry, command: ReportStall) -> Result
     let order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
     let before = table::get(tx, order.id)?.ok_or(Rejection::NotFound)?;
     let mut payment = before.clone();
-    let refund = payment.refunds.iter_mut().find(|refund| refund.number == command.number);
+    let owner = payment.owner_of_refund(command.number).ok_or(Rejection::NotFound)?;
+    let refund = owner.refunds.iter_mut().find(|refund| refund.number == command.number);
     let refund = refund.ok_or(Rejection::NotFound)?;
     let is_current = refund.attempt == command.attempt && refund.done_at.is_none();
     ensure(is_current, Rejection::Stale { attempt: refund.attempt })?;
@@ -108,7 +118,10 @@ pub(super) fn report(tx: &mut Tx, entry: &Entry, command: ReportStall) -> Result
     if command.obstacle == Obstacle::Pending {
         refund.resume();
     }
-    note(tx, entry, &order, &mut payment, command.number, command.obstacle)?;
+    note(tx, entry, &order, owner, command.number, command.obstacle)?;
+    if !owner.needs_gateway() {
+        owner.stall = None;
+    }
 
     let payment = table::put(tx, entry, payment, Some(&before));
     Ok(Reply::Changed(order, payment.into()))
@@ -139,10 +152,10 @@ pub(super) fn note(
     let stall = Stall::after(payment.stall, obstacle, entry.now);
     payment.stall = Some(stall);
 
-    // A creator with an account of their own is reminded of all its pending refunds together.
+    // A creator with an account of their own is reminded of all its pending refunds to cards together.
     if stall.is_overdue
         && !was_overdue
-        && payment.account().is_none()
+        && (payment.account().is_none() || payment.has_redirect())
         && let Some(drop) = drops::get(tx, order.drop_id)?
     {
         tx.emit(Event::RefundOverdue { order_id: order.id, creator_id: drop.creator_id });

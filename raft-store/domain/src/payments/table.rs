@@ -11,10 +11,6 @@ fn payment_key(id: OrderId) -> [u8; 17] {
     keys::of_id(keys::PAYMENT, id.bytes())
 }
 
-fn open_key(id: OrderId) -> [u8; 17] {
-    keys::of_id(keys::PAYMENT_OPEN, id.bytes())
-}
-
 /// Stores a payment and its entries in the indexes of payments; `before` is the stored version. Writes nothing if it
 /// did not change.
 pub(super) fn put(tx: &mut Tx, entry: &Entry, payment: Payment, before: Option<&Payment>) -> Payment {
@@ -35,17 +31,19 @@ pub(super) fn put(tx: &mut Tx, entry: &Entry, payment: Payment, before: Option<&
             tx.order_charged(payment.order_id);
         }
     }
-    match (before.is_some_and(Payment::needs_gateway), payment.needs_gateway()) {
-        (false, true) => tx.put_empty(open_key(payment.order_id)),
-        (true, false) => tx.delete(open_key(payment.order_id)),
-        _ => {}
-    }
-    let undeliverable_key = keys::of_id(keys::REFUND_UNDELIVERABLE, payment.order_id.bytes());
-    match (before.is_some_and(|before| before.undeliverable() > 0), payment.undeliverable() > 0) {
-        (false, true) => tx.put_empty(undeliverable_key),
-        (true, false) => tx.delete(undeliverable_key),
-        _ => {}
-    }
+
+    let mut index = |prefix: u8, is_listed: fn(&Payment) -> bool| {
+        let key = keys::of_id(prefix, payment.order_id.bytes());
+        match (before.is_some_and(is_listed), is_listed(&payment)) {
+            (false, true) => tx.put_empty(key),
+            (true, false) => tx.delete(key),
+            _ => {}
+        }
+    };
+    index(keys::PAYMENT_OPEN, Payment::needs_gateway);
+    index(keys::REFUND_UNDELIVERABLE, |payment| payment.undeliverable() > 0);
+    index(keys::PAYMENT_WATCHED, Payment::is_watched);
+    index(keys::LATE_REFUND_OPEN, Payment::has_late_refund);
     payment
 }
 
@@ -71,6 +69,16 @@ pub fn with_undeliverable_refund(
     limit: usize,
 ) -> Result<Vec<Payment>, FatalError> {
     indexed(view, keys::REFUND_UNDELIVERABLE, after, limit)
+}
+
+/// The same for payments with a cancelled redirect that is watched or being refunded.
+pub fn watched(view: &dyn View, after: Option<OrderId>, limit: usize) -> Result<Vec<Payment>, FatalError> {
+    indexed(view, keys::PAYMENT_WATCHED, after, limit)
+}
+
+/// Only those of them with such a refund.
+pub fn with_late_refund(view: &dyn View, after: Option<OrderId>, limit: usize) -> Result<Vec<Payment>, FatalError> {
+    indexed(view, keys::LATE_REFUND_OPEN, after, limit)
 }
 
 fn indexed(view: &dyn View, index: u8, after: Option<OrderId>, limit: usize) -> Result<Vec<Payment>, FatalError> {

@@ -224,6 +224,9 @@ pub struct Payment {
     /// Present while its due refunds make no progress. Since state version 7.
     #[n(23)]
     pub stall: Option<super::Stall>,
+    /// Absent if only cards were offered. Since state version 7.
+    #[n(24)]
+    pub choice: Option<Box<super::MethodChoice>>,
 }
 
 /// A refund of a part of the charge.
@@ -342,9 +345,9 @@ impl Payment {
         self.open_refunds().filter(|refund| !refund.is_undeliverable())
     }
 
-    /// The sum of the refunds that have to be paid in another way, in minor units.
+    /// The sum of the refunds that have to be paid in another way, in minor units. Those of late charges count too.
     pub fn undeliverable(&self) -> u64 {
-        self.refunds.iter().filter(|refund| refund.is_undeliverable()).map(|refund| refund.amount).sum()
+        self.all_refunds().filter(|refund| refund.is_undeliverable()).map(|refund| refund.amount).sum()
     }
 
     /// Whether a dispute is open or lost. No more refunds can be requested then, since the gateway may refuse them.

@@ -1,11 +1,10 @@
 //! Refunds that were given up, because the buyer's card cannot receive them or because they have stalled. They stay owed,
 //! and are not sent again until somebody asks for that or records them as paid in another way. Since state version 5.
 
-use super::refund::report_refund;
 use super::types::OUTSIDE;
 use super::{
     Dispute, Event, Payment, RecordOutsideRefund, Refund, RefundOutcome, Rejection, Reply, ReportRefund, RetryRefunds,
-    table,
+    report_refund, table,
 };
 use crate::error::ensure;
 use crate::orders::Order;
@@ -50,7 +49,7 @@ pub(super) fn record(tx: &mut Tx, entry: &Entry, command: RecordOutsideRefund) -
     ensure(amount > 0 && amount == payment.undeliverable(), Rejection::RefundableChanged)?;
     // No rejections from here on.
     let mut reply = Reply::Changed(order, payment.clone().into());
-    for &Refund { number, attempt, .. } in payment.refunds.iter().filter(|refund| refund.is_undeliverable()) {
+    for &Refund { number, attempt, .. } in payment.all_refunds().filter(|refund| refund.is_undeliverable()) {
         let result = RefundOutcome::Done { refund_id: OUTSIDE.to_owned() };
         reply = report_refund(tx, entry, ReportRefund { order_id, number, attempt, result })?;
     }
@@ -72,7 +71,9 @@ pub(super) fn retry(tx: &mut Tx, entry: &Entry, command: RetryRefunds) -> Result
 
     // No rejections from here on.
     let mut payment = Payment { stall: None, ..before.clone() };
-    for refund in payment.refunds.iter_mut().filter(|refund| refund.is_undeliverable()) {
+    let left = payment.choice.iter_mut().flat_map(|choice| &mut choice.left);
+    let refunds = payment.refunds.iter_mut().chain(left.flat_map(|left| &mut left.payment.refunds));
+    for refund in refunds.filter(|refund| refund.is_undeliverable()) {
         refund.resume();
     }
     tx.emit(Event::Due { order_id });

@@ -12,7 +12,8 @@ use crate::{ApplyError, Entry, Feature};
 pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Reply, ApplyError> {
     let Create { id, order_id, amount, method, direct } = command;
     let is_known = METHODS.contains(&method.as_str()) || method == SHARED_CARD && Feature::Claims.is_active(tx)?;
-    ensure(is_known, Rejection::UnknownMethod)?;
+    let is_bank = super::method_of(&method).has_redirect() && tx.has(Feature::PaymentMethods);
+    ensure(is_known || is_bank, Rejection::UnknownMethod)?;
     if let Some(existing) = table::get(tx, id)? {
         let is_same = (existing.order_id, existing.amount, &existing.method) == (order_id, amount, &method);
         ensure(is_same && existing.direct == direct, Rejection::KeyReused)?;
@@ -39,7 +40,7 @@ pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Repl
     Ok(Reply::Intent(intent))
 }
 
-/// Confirms an intent: it is charged or declined, depending on its method. Idempotent.
+/// Confirms an intent: it is charged, declined or sent to the bank, depending on its method. Idempotent.
 ///
 /// Rejects, in this order: `NotFound`, `Canceled`.
 pub(super) fn confirm(tx: &mut Tx, entry: &Entry, command: Confirm) -> Result<Reply, ApplyError> {
@@ -49,13 +50,26 @@ pub(super) fn confirm(tx: &mut Tx, entry: &Entry, command: Confirm) -> Result<Re
         return Ok(Reply::Intent(intent));
     }
     // No rejections from here on.
+    if super::method_of(&intent.method).has_redirect() {
+        return advance(tx, entry, intent, Status::AtBank, None);
+    }
     let declined = match intent.method.as_str() {
         CARD_DECLINED => Some("card_declined".to_owned()),
         CARD_INSUFFICIENT_FUNDS => Some("insufficient_funds".to_owned()),
         _ => None,
     };
     let status = if declined.is_some() { Status::Declined } else { Status::Succeeded };
-    let before = intent;
+    advance(tx, entry, intent, status, declined)
+}
+
+/// Gives an uncharged intent its next status, and books its charge if it has succeeded.
+pub(super) fn advance(
+    tx: &mut Tx,
+    entry: &Entry,
+    before: Intent,
+    status: Status,
+    declined: Option<String>,
+) -> Result<Reply, ApplyError> {
     let intent = Intent { status, declined, changed_at: entry.now, ..before.clone() };
     table::put(tx, &intent);
     if status == Status::Succeeded {
@@ -71,11 +85,12 @@ pub(super) fn confirm(tx: &mut Tx, entry: &Entry, command: Confirm) -> Result<Re
 pub(super) fn cancel(tx: &mut Tx, entry: &Entry, command: Cancel) -> Result<Reply, ApplyError> {
     let intent = table::get(tx, command.id)?.ok_or(Rejection::NotFound)?;
     ensure(intent.status != Status::Succeeded, Rejection::WrongStatus { status: intent.status })?;
-    if intent.status == Status::Canceled {
+    if matches!(intent.status, Status::Canceled | Status::CanceledAtBank) {
         return Ok(Reply::Intent(intent));
     }
     // No rejections from here on.
-    let intent = Intent { status: Status::Canceled, changed_at: entry.now, ..intent };
+    let status = if intent.is_at_bank() { Status::CanceledAtBank } else { Status::Canceled };
+    let intent = Intent { status, changed_at: entry.now, ..intent };
     table::put(tx, &intent);
     Ok(Reply::Intent(intent))
 }

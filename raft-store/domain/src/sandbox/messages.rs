@@ -19,6 +19,9 @@ pub enum Command {
     /// Since state version 4.
     #[n(4)]
     SetAccountStatus(#[n(0)] SetAccountStatus),
+    /// Since state version 7.
+    #[n(5)]
+    Decide(#[n(0)] Decide),
 }
 
 /// Creates a payment intent, without confirming it.
@@ -49,6 +52,15 @@ pub struct Confirm {
 pub struct Cancel {
     #[n(0)]
     pub id: IntentId,
+}
+
+/// What the buyer does at the pretend bank.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Decide {
+    #[n(0)]
+    pub id: IntentId,
+    #[n(1)]
+    pub approves: bool,
 }
 
 /// Sets the status of a creator's account, as a real gateway's review does.
@@ -87,6 +99,7 @@ replies! {
     Create(Create) -> Intent { Reply::Intent(intent) => intent }
     Confirm(Confirm) -> Intent { Reply::Intent(intent) => intent }
     Cancel(Cancel) -> Intent { Reply::Intent(intent) => intent }
+    Decide(Decide) -> Intent { Reply::Intent(intent) => intent }
     Refund(RequestRefund) -> Intent { Reply::Intent(intent) => intent }
     SetAccountStatus(SetAccountStatus) -> Account { Reply::Account(account) => account }
 }

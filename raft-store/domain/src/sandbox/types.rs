@@ -90,6 +90,12 @@ pub enum Status {
     Declined,
     #[n(3)]
     Canceled,
+    /// The buyer was sent to the bank. Since state version 7, like the next one.
+    #[n(4)]
+    AtBank,
+    /// Canceled while the buyer was at the bank, which can still charge it.
+    #[n(5)]
+    CanceledAtBank,
 }
 
 /// A payment intent with its refunds.

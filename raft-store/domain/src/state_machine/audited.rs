@@ -389,6 +389,9 @@ fn payment_event(
         | Report(_)
         | ReportRefund(_)
         | ReportStall(_)
+        | PayAnotherWay(_)
+        | ReportLeft(_)
+        | ReportCapabilities(_)
         | ReportDispute(_)
         | ReportExternalRefunds(_)
         | ReportGateway(_) => None,

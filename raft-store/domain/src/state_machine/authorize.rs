@@ -131,7 +131,8 @@ fn payment_actor(command: &payments::Command) -> Option<AccountId> {
         ItemizedRefund(it) => it.creator_id,
         RecordOutsideRefund(it) => it.creator_id,
         RetryRefunds(it) => it.creator_id,
-        ReportStall(_) | Settle(_) => None,
+        PayAnotherWay(it) => Some(it.buyer_id),
+        ReportLeft(_) | ReportCapabilities(_) | ReportStall(_) | Settle(_) => None,
         Report(_) | ReportRefund(_) | ReportDispute(_) | ReportExternalRefunds(_) | ReportGateway(_) => None,
     }
 }

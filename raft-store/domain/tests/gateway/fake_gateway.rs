@@ -1,10 +1,11 @@
 //! A fake payment gateway with the guarantees of a real one: it charges an intent at most once, cancels no charged one,
-//! and refunds once per key. It does not deduplicate creations: unconfirmed intents charge nothing.
+//! and refunds once per key. It does not deduplicate creations: unconfirmed intents charge nothing. Its
+//! banks can approve a redirect after it was cancelled.
 
 use std::collections::BTreeMap;
 
 use livedrop_domain::OrderId;
-use livedrop_domain::payments::{Outcome, RefundOutcome};
+use livedrop_domain::payments::{Method, Outcome, RefundOutcome};
 
 /// The behaviour of a card.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -13,6 +14,8 @@ pub enum Card {
     Declines,
     RequiresAction,
     StaysProcessing,
+    /// Not a card, if the intent is created with it.
+    Redirects,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -23,6 +26,7 @@ enum State {
     Processing,
     Succeeded,
     Canceled,
+    CanceledAtBank,
 }
 
 #[derive(Debug)]
@@ -30,6 +34,7 @@ struct Intent {
     order: OrderId,
     amount: u64,
     state: State,
+    has_redirect: bool,
 }
 
 /// Identifies a refund: its order, its number, and the attempt.
@@ -40,6 +45,7 @@ pub struct Gateway {
     intents: Vec<Intent>,
     /// By key: whether it succeeded, and the amount.
     refunds: BTreeMap<RefundKey, (bool, u64)>,
+    /// Without those that followed a cancellation.
     charges: Vec<OrderId>,
 }
 
@@ -48,15 +54,23 @@ impl Gateway {
         if card == Card::Declines {
             return Outcome::Refused { code: "no_such_method".into() };
         }
-        self.intents.push(Intent { order, amount, state: State::NotConfirmed });
-        Outcome::Created { intent_id: format!("pi_{}", self.intents.len() - 1) }
+
+        let intent_id = format!("pi_{}", self.intents.len());
+        let has_redirect = card == Card::Redirects;
+        self.intents.push(Intent { order, amount, state: State::NotConfirmed, has_redirect });
+        if has_redirect {
+            Outcome::CreatedWithMethod { intent_id, method: Method::Ideal }
+        } else {
+            Outcome::Created { intent_id }
+        }
     }
 
     pub fn confirm(&mut self, id: &str, card: Card) -> Outcome {
         let intent = &mut self.intents[index(id)];
         if matches!(intent.state, State::NotConfirmed | State::Declined) {
             intent.state = match card {
-                Card::Approves => State::Succeeded,
+                _ if intent.has_redirect => State::RequiresAction,
+                Card::Approves | Card::Redirects => State::Succeeded,
                 Card::Declines => State::Declined,
                 Card::RequiresAction => State::RequiresAction,
                 Card::StaysProcessing => State::Processing,
@@ -70,7 +84,9 @@ impl Gateway {
 
     pub fn cancel(&mut self, id: &str) -> Outcome {
         let intent = &mut self.intents[index(id)];
-        if !matches!(intent.state, State::Processing | State::Succeeded) {
+        if intent.has_redirect && intent.state == State::RequiresAction {
+            intent.state = State::CanceledAtBank;
+        } else if !matches!(intent.state, State::Processing | State::Succeeded | State::CanceledAtBank) {
             intent.state = State::Canceled;
         }
         self.get(id)
@@ -83,7 +99,7 @@ impl Gateway {
             State::RequiresAction => Outcome::ActionRequired { url: format!("https://example.com/{id}") },
             State::Processing => Outcome::Processing,
             State::Succeeded => Outcome::Succeeded,
-            State::Canceled => Outcome::Canceled,
+            State::Canceled | State::CanceledAtBank => Outcome::Canceled,
         }
     }
 
@@ -100,8 +116,14 @@ impl Gateway {
             if matches!(intent.state, State::RequiresAction | State::Processing) {
                 intent.state = if succeeds { State::Succeeded } else { State::Declined };
                 self.charges.extend(succeeds.then_some(intent.order));
+            } else if intent.state == State::CanceledAtBank {
+                intent.state = if succeeds { State::Succeeded } else { State::Canceled };
             }
         }
+    }
+
+    pub fn may_approve_late(&self) -> bool {
+        self.intents.iter().any(|intent| intent.state == State::CanceledAtBank)
     }
 
     pub fn charges(&self, order: OrderId) -> usize {

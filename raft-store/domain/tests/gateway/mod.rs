@@ -30,6 +30,7 @@ const ORDERS: u128 = 8;
 enum Step {
     Place(OrderId),
     Pay(OrderId),
+    PayAnotherWay(OrderId),
     CancelOrder(OrderId),
     Refund(OrderId, Option<u64>),
     CancelDrop,
@@ -52,6 +53,7 @@ fn step() -> impl Strategy<Value = Step> {
     prop_oneof![
         8 => order().prop_map(Step::Place),
         8 => order().prop_map(Step::Pay),
+        4 => order().prop_map(Step::PayAnotherWay),
         2 => order().prop_map(Step::CancelOrder),
         2 => (order(), prop_oneof![Just(None), (1..3_000_u64).prop_map(Some)]).prop_map(|(id, part)| Step::Refund(id, part)),
         1 => prop_oneof![9 => Just(Step::AdvanceTime(0)), 1 => Just(Step::CancelDrop)],
@@ -66,7 +68,13 @@ fn step() -> impl Strategy<Value = Step> {
 }
 
 fn card() -> impl Strategy<Value = Card> {
-    prop_oneof![4 => Just(Card::Approves), 1 => Just(Card::Declines), 1 => Just(Card::RequiresAction), 1 => Just(Card::StaysProcessing)]
+    prop_oneof![
+        2 => Just(Card::Approves),
+        2 => Just(Card::Redirects),
+        1 => Just(Card::Declines),
+        1 => Just(Card::RequiresAction),
+        1 => Just(Card::StaysProcessing),
+    ]
 }
 
 struct Simulation {
@@ -89,11 +97,12 @@ impl Simulation {
         match step {
             Step::Place(order) => self.shop.place(order),
             Step::Pay(order) => self.shop.pay(order),
+            Step::PayAnotherWay(order) => self.shop.pay_another_way(order),
             Step::CancelOrder(order) => self.shop.cancel(order),
             Step::Refund(order, amount) => self.shop.refund(order, amount),
             Step::CancelDrop => self.shop.cancel_drop(),
             Step::Call(n) => {
-                let open = self.shop.open_payments();
+                let open = self.shop.payments_with_calls();
                 let calls = pick(&open, n).map_or(vec![], worker::next_calls);
                 self.all_calls.extend(calls.clone());
                 self.in_flight.extend(calls);
@@ -121,16 +130,18 @@ impl Simulation {
         for _ in 0..20 {
             self.shop.advance_time(HOLD_MS);
             self.gateway.settle(card == Card::Approves);
-            for payment in self.shop.open_payments() {
+            for payment in self.shop.payments_with_calls() {
                 for call in worker::next_calls(&payment) {
                     // A refund that is always refused would be retried forever.
-                    let card = if payment.open_refunds().next().is_some() { Card::Approves } else { card };
+                    let is_refunding = payment.open_refunds().next().is_some() || payment.has_late_refund();
+                    let card = if is_refunding { Card::Approves } else { card };
                     let report = worker::execute(&call, &mut self.gateway, card);
                     self.all_calls.push(call);
                     worker::report(&mut self.shop, report);
                 }
             }
-            if self.shop.open_payments().is_empty() {
+            let is_busy = self.shop.payments_with_calls().iter().any(|it| it.needs_gateway() || it.has_late_refund());
+            if !is_busy && !self.gateway.may_approve_late() {
                 return true;
             }
         }
@@ -156,16 +167,18 @@ fn take_one<T: Clone>(items: &mut Vec<T>, n: usize, again: bool) -> Option<T> {
 #[test]
 fn generated_schedules_cover_every_final_state() {
     let statuses = ["Cancelled", "Confirmed", "Expired", "Failed", "Refunded"];
-    let money = ["charged too late", "refunded after a failed refund", "refunded in parts"];
+    let money =
+        ["approved after it was left", "charged too late", "refunded after a failed refund", "refunded in parts"];
     let expected = [&statuses[..], &money].concat();
     let mut runner = TestRunner::deterministic();
     let mut outcomes = BTreeSet::new();
-    for _ in 0..1_000 {
+    for round in 0..1_000 {
         let steps = vec(step(), 200).new_tree(&mut runner).expect("no schedule is rejected").current();
         let mut sim = Simulation::new();
         for step in steps {
             sim.execute(step);
         }
+        sim.gateway.settle(round % 2 == 1);
         sim.settle_everything(Card::Declines);
         let payments = payments::list(&sim.shop.machine.view, None, usize::MAX);
         for (payment, order) in payments.expect("in-memory reads do not fail") {
@@ -174,6 +187,7 @@ fn generated_schedules_cover_every_final_state() {
             let in_attempts = payment.refunds.iter().any(|refund| refund.attempt > 1);
             outcomes.extend([format!("{:?}", order.status)]);
             outcomes.extend(charged_late.then(|| "charged too late".to_string()));
+            outcomes.extend(payment.late_charges().map(|_| "approved after it was left".to_string()));
             outcomes.extend(in_parts.then(|| "refunded in parts".to_string()));
             outcomes.extend(in_attempts.then(|| "refunded after a failed refund".to_string()));
         }
@@ -200,16 +214,17 @@ proptest! {
             worker::report(&mut sim.shop, report);
         }
         sim.gateway.settle(true);
-        sim.shop.advance_time(HOLD_MS);
+        sim.shop.advance_time(HOLD_MS + payments::REDIRECT_MS);
         prop_assert_eq!(sim.shop.open_payments(), vec![]);
         for id in (1..=ORDERS).map(OrderId::from_u128) {
             let Some(order) = sim.shop.order(id) else { continue };
             prop_assert!(order.status.is_final(), "{} is {:?}", id, order.status);
             let payment = sim.shop.payment(id);
             let (charged, refunded) = (sim.gateway.charged(id), sim.gateway.refunded(id));
+            let late: u64 = payment.iter().flat_map(|it| it.late_charges()).map(|late| late.charged()).sum();
             prop_assert!(sim.gateway.charges(id) <= 1, "{} was charged twice", id);
-            prop_assert_eq!(charged, payment.as_ref().map_or(0, |payment| payment.charged()));
-            prop_assert_eq!(refunded, payment.as_ref().map_or(0, |payment| payment.refunded()));
+            prop_assert_eq!(charged, late + payment.as_ref().map_or(0, |payment| payment.charged()));
+            prop_assert_eq!(refunded, late + payment.as_ref().map_or(0, |payment| payment.refunded()));
             let confirmed = match order.status {
                 Status::Confirmed => order.amount().amount - payment.map_or(0, |payment| payment.refunded()),
                 _ => 0,

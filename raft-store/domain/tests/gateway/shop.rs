@@ -26,7 +26,8 @@ impl Shop {
         machine.run(accounts::Command::Register(account(1, Role::Creator))).expect("the address is free");
         machine.run(products::Command::Create(product(1, 1))).expect("the creator is allowed");
         let items = vec![NewItem { sku: "default".into(), stock: UNITS }];
-        let drop = Schedule { items, hold_ms: HOLD_MS, ..drop(1) };
+        let options = drops::DropOptions::default().payment_methods(Some(payments::Methods::ALL));
+        let drop = Schedule { items, options, hold_ms: HOLD_MS, ..drop(1) };
         machine.run(drops::Command::Schedule(drop)).expect("the creator is allowed");
         Shop { machine }
     }
@@ -45,8 +46,12 @@ impl Shop {
         // Every other buyer wants to try another method after a decline.
         let hold_on_decline = (order_id.bytes()[15].is_multiple_of(2)).then_some(true);
         let (method, give_up_ms) = ("pm_card".into(), HOLD_MS / 2);
-        let terms = PaymentTerms { gateway, method, hold_ms: HOLD_MS, give_up_ms, hold_on_decline };
+        let terms = PaymentTerms { gateway, method, hold_ms: HOLD_MS, give_up_ms, hold_on_decline, return_url: None };
         self.machine.run(payments::Command::Pay(Pay { order_id, buyer_id: BUYER, terms })).ok();
+    }
+
+    pub fn pay_another_way(&mut self, order_id: OrderId) {
+        self.machine.run(payments::PayAnotherWay { order_id, buyer_id: BUYER }).ok();
     }
 
     pub fn cancel(&mut self, order_id: OrderId) {
@@ -76,6 +81,13 @@ impl Shop {
 
     pub fn open_payments(&self) -> Vec<Payment> {
         payments::open(&self.machine.view, None, usize::MAX).expect("in-memory reads do not fail")
+    }
+
+    /// The open payments, and those with a cancelled redirect that needs a call.
+    pub fn payments_with_calls(&self) -> Vec<Payment> {
+        let watched = payments::watched(&self.machine.view, None, usize::MAX).expect("in-memory reads do not fail");
+        let only_watched = watched.into_iter().filter(|payment| !payment.needs_gateway());
+        self.open_payments().into_iter().chain(only_watched).collect()
     }
 
     pub fn order(&self, id: OrderId) -> Option<Order> {

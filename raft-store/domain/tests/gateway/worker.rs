@@ -4,7 +4,7 @@
 //! without knowing.
 
 use livedrop_domain::OrderId;
-use livedrop_domain::payments::{Command, Outcome, Payment, RefundOutcome, Report, ReportRefund, Stage};
+use livedrop_domain::payments::{Command, Outcome, Payment, RefundOutcome, Report, ReportLeft, ReportRefund, Stage};
 
 use crate::gateway::fake_gateway::{Card, Gateway};
 use crate::gateway::shop::Shop;
@@ -23,11 +23,25 @@ enum Operation {
     Confirm { intent: String },
     Get { intent: String },
     Cancel { intent: String },
+    Watch { intent: String },
     Refund { number: u32, amount: u64 },
 }
 
-/// The calls that a payment requires: one for its stage, or one per open refund.
+/// The calls that a payment and its cancelled redirects require.
 pub fn next_calls(payment: &Payment) -> Vec<Call> {
+    let mut calls = calls_of_intent(payment);
+    for left in payment.left() {
+        calls.extend(calls_of_intent(&left.payment));
+        if left.is_watched {
+            let operation = Operation::Watch { intent: left.payment.intent_id.clone().expect("it was created") };
+            calls.push(Call { order: payment.order_id, attempt: left.payment.attempt, operation });
+        }
+    }
+    calls
+}
+
+/// One call for its stage, or one per open refund.
+fn calls_of_intent(payment: &Payment) -> Vec<Call> {
     let (order, attempt) = (payment.order_id, payment.attempt);
     let intent = || payment.intent_id.clone().expect("it is stored before the intent is confirmed");
     let operation = match payment.stage {
@@ -53,6 +67,10 @@ pub fn execute(call: &Call, gateway: &mut Gateway, card: Card) -> Command {
         Operation::Confirm { intent } => gateway.confirm(intent, card),
         Operation::Get { intent } => gateway.get(intent),
         Operation::Cancel { intent } => gateway.cancel(intent),
+        Operation::Watch { intent } => {
+            let is_charged = gateway.get(intent) == Outcome::Succeeded;
+            return Command::ReportLeft(ReportLeft { order_id: call.order, attempt: call.attempt, is_charged });
+        }
         Operation::Refund { number, amount } => {
             let result = gateway.refund((call.order, *number, call.attempt), *amount, card);
             return refund_report(call, *number, result);
@@ -61,10 +79,10 @@ pub fn execute(call: &Call, gateway: &mut Gateway, card: Card) -> Command {
     intent_report(call, result)
 }
 
-/// The report of a timeout. `None` for a refund, which is retried.
+/// The report of a timeout. `None` for a refund or a watch, which is retried.
 pub fn timed_out(call: &Call) -> Option<Command> {
-    let is_refund = matches!(call.operation, Operation::Refund { .. });
-    (!is_refund).then(|| intent_report(call, Outcome::Unknown))
+    let is_retried = matches!(call.operation, Operation::Watch { .. } | Operation::Refund { .. });
+    (!is_retried).then(|| intent_report(call, Outcome::Unknown))
 }
 
 /// Commits a report; it may be stale.

@@ -35,6 +35,7 @@ mod notices;
 mod picks;
 mod pictures;
 mod planning;
+mod redirects;
 mod rooms;
 mod sales;
 mod sandbox;
@@ -80,6 +81,7 @@ fn commands_keep_their_bytes() {
         bounces::commands(),
         planning::commands(),
         sales::commands(),
+        redirects::commands(),
         backups::commands(),
         clock::commands(),
         carts::commands(),

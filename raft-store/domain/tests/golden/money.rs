@@ -47,6 +47,7 @@ pub fn replies() -> Vec<Reply> {
         Reply::Cancelled(paying(), Some(cancelled_payment().into())),
         Reply::Refunding(Order { status: orders::Status::Refunding, ..paying() }, refunded_payment().into(), 2),
         Reply::Gateway(GatewayMode::StripeLive),
+        Reply::Capabilities(super::redirects::capabilities()),
     ]
 }
 
@@ -80,6 +81,7 @@ pub fn outcomes() -> Vec<Outcome> {
         Outcome::NotConfirmed,
         Outcome::Refused { code: "invalid_request".into() },
         Outcome::CreatedWithCard { intent_id: "pi_1".into(), card: livedrop_domain::claims::Digest([0xca; 16]) },
+        Outcome::CreatedWithMethod { intent_id: "pi_1".into(), method: livedrop_domain::payments::Method::Ideal },
     ]
 }
 
@@ -131,7 +133,7 @@ pub fn pay() -> Pay {
 
 pub fn payment_terms() -> PaymentTerms {
     let (gateway, method) = (Gateway::Stripe, "pm_card_visa".into());
-    PaymentTerms { gateway, method, hold_ms: 90_000, give_up_ms: 30_000, hold_on_decline: None }
+    PaymentTerms { gateway, method, hold_ms: 90_000, give_up_ms: 30_000, hold_on_decline: None, return_url: None }
 }
 
 /// With all optional fields.
@@ -171,6 +173,7 @@ pub fn payment() -> Payment {
         added_tax: None,
         refunds_before_withdrawal: None,
         stall: None,
+        choice: None,
         declines: None,
         hold_on_decline: None,
         settlement: None,

@@ -40,6 +40,7 @@ fn defaults() -> DropDefaults {
         tax_rate: Some(19_000),
         seller: Some("Small business".into()),
         tax_added: None,
+        payment_methods: None,
         reduced_tax_rate: None,
     }
 }

@@ -37,7 +37,14 @@ pub fn rejections() -> Vec<domain::Rejection> {
 }
 
 pub fn statuses() -> Vec<Status> {
-    vec![Status::RequiresConfirmation, Status::Succeeded, Status::Declined, Status::Canceled]
+    vec![
+        Status::RequiresConfirmation,
+        Status::Succeeded,
+        Status::Declined,
+        Status::Canceled,
+        Status::AtBank,
+        Status::CanceledAtBank,
+    ]
 }
 
 pub fn kinds() -> Vec<Kind> {

@@ -318,6 +318,7 @@ fn every_prefix_has_a_row_in_the_file() {
     let covered = &covered | &golden::backups::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::sales::shop_with_undeliverable_refund().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::journal::shop().view.0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::redirects::shop().view.0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::rooms::shop().view.0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::picks::shop().view.0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::updates::shop().view.0.into_keys().map(|key| key[0]).collect();

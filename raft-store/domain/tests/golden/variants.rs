@@ -165,6 +165,10 @@ variants! { commands of Command:
     Command::Payments(payments::Command::ReportStall(_)) => "payments::ReportStall",
     Command::Payments(payments::Command::RetryRefunds(_)) => "payments::RetryRefunds",
     Command::Payments(payments::Command::Settle(_)) => "payments::Settle",
+    Command::Payments(payments::Command::PayAnotherWay(_)) => "payments::PayAnotherWay",
+    Command::Payments(payments::Command::ReportLeft(_)) => "payments::ReportLeft",
+    Command::Payments(payments::Command::ReportCapabilities(_)) => "payments::ReportCapabilities",
+    Command::Sandbox(sandbox::Command::Decide(_)) => "sandbox::Decide",
     Command::Backups(livedrop_domain::backups::Command::Record(_)) => "backups::Record",
     Command::Members(members::Command::ConfirmTime(_)) => "members::ConfirmTime",
     Command::Drops(drops::Command::AddItems(_)) => "drops::AddItems",
@@ -213,6 +217,7 @@ variants! { replies of Reply:
     Reply::Payments(payments::Reply::Cancelled(..)) => "payments::Cancelled",
     Reply::Payments(payments::Reply::Refunding(..)) => "payments::Refunding",
     Reply::Payments(payments::Reply::Gateway(_)) => "payments::Gateway",
+    Reply::Payments(payments::Reply::Capabilities(_)) => "payments::Capabilities",
     Reply::Sandbox(sandbox::Reply::Intent(_)) => "sandbox::Intent",
     Reply::Webhooks(webhooks::Reply::Created(_)) => "webhooks::Created",
     Reply::Webhooks(webhooks::Reply::Edited(_)) => "webhooks::Edited",
@@ -614,6 +619,7 @@ variants! { events of Event:
     Event::Payments(payments::Event::DisputeChanged { .. }) => "payments::DisputeChanged",
     Event::Payments(payments::Event::PaidOut { .. }) => "payments::PaidOut",
     Event::Payments(payments::Event::RefundOverdue { .. }) => "payments::RefundOverdue",
+    Event::Payments(payments::Event::LateChargeRefunded { .. }) => "payments::LateChargeRefunded",
     Event::Orders(orders::Event::Changed(_)) => "orders::Changed",
     Event::Notifications(notifications::Event::ForBuyer { .. }) => "notifications::ForBuyer",
     Event::Notifications(notifications::Event::MessageToFollowers { .. }) => "notifications::MessageToFollowers",
@@ -671,6 +677,7 @@ variants! { payment_outcomes of payments::Outcome:
     payments::Outcome::NotConfirmed => "not confirmed",
     payments::Outcome::Refused { .. } => "refused",
     payments::Outcome::CreatedWithCard { .. } => "created with card",
+    payments::Outcome::CreatedWithMethod { .. } => "created with method",
 }
 
 variants! { refund_outcomes of payments::RefundOutcome:
@@ -726,6 +733,8 @@ variants! { sandbox_statuses of sandbox::Status:
     sandbox::Status::Succeeded => "succeeded",
     sandbox::Status::Declined => "declined",
     sandbox::Status::Canceled => "canceled",
+    sandbox::Status::AtBank => "at bank",
+    sandbox::Status::CanceledAtBank => "canceled at bank",
 }
 
 variants! { sandbox_kinds of sandbox::Kind:

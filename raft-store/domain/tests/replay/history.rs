@@ -99,6 +99,10 @@ fn setup_requests() -> impl Strategy<Value = Vec<TestRequest>> {
             (other.options.timed_edition, other.low_stock_threshold) = (Some(true), 0);
             other.ends_at = Some(livedrop_domain::Timestamp(600_000));
         }
+        for drop in [&mut one, &mut other] {
+            drop.options.payment_methods = Some(livedrop_domain::payments::Methods::ALL);
+            drop.options.methods_despite_card_limit = Some(drop.hold_ms.is_multiple_of(2));
+        }
         let one = drops::Schedule { starts_at: None, ends_at: None, ..one };
         opening.extend(commands::connected_creator());
         let other = commands::direct(drops::Schedule { starts_at: None, ..other });

@@ -255,7 +255,9 @@ fn reply(reply: Reply) -> Reply {
             payments::Reply::Refunding(order(row), payment(*paid).into(), number).into()
         }
         Reply::Shipping(shipping::Reply::AddressSet(row)) => shipping::Reply::AddressSet(order(row)).into(),
-        Reply::Payments(payments::Reply::Gateway(_)) | Reply::Shipping(_) | Reply::Sandbox(_) => reply,
+        Reply::Payments(payments::Reply::Gateway(_) | payments::Reply::Capabilities(_))
+        | Reply::Shipping(_)
+        | Reply::Sandbox(_) => reply,
         Reply::Webhooks(webhooks::Reply::Created(row)) => webhooks::Reply::Created(endpoint(row)).into(),
         Reply::Webhooks(webhooks::Reply::Edited(row)) => webhooks::Reply::Edited(endpoint(row)).into(),
         Reply::Webhooks(webhooks::Reply::Rotated(row)) => webhooks::Reply::Rotated(endpoint(row)).into(),

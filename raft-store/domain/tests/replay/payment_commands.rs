@@ -3,9 +3,10 @@
 use livedrop_domain::OrderId;
 use livedrop_domain::claims::Digest;
 use livedrop_domain::payments::{
-    Cancel, Command, Dispute, ExternalRefund, Gateway, Obstacle, Outcome, Pay, PaymentTerms, PlaceAndPay,
-    PlaceAndPayAmount, RefundOutcome, Report, ReportDispute, ReportExternalRefunds, ReportRefund, ReportStall,
-    RequestRefund, RetryRefunds, Settle, Verdict,
+    Cancel, Capabilities, Command, Dispute, ExternalRefund, Gateway, Method, Methods, Obstacle, Outcome, Pay,
+    PayAnotherWay, PaymentTerms, PlaceAndPay, PlaceAndPayAmount, RefundOutcome, Report, ReportCapabilities,
+    ReportDispute, ReportExternalRefunds, ReportLeft, ReportRefund, ReportStall, RequestRefund, RetryRefunds, Settle,
+    Verdict,
 };
 use proptest::option;
 use proptest::prelude::*;
@@ -33,6 +34,7 @@ pub fn command() -> BoxedStrategy<Command> {
         50 => (order_id(), attempt(), outcome())
             .prop_map(|(order_id, attempt, result)| Command::Report(Report { order_id, attempt, result })),
         9 => refund(),
+        9 => redirect(),
         3 => (order_id(), option::of(creator())).prop_map(|(order_id, creator_id)| {
             Command::RecordOutsideRefund(livedrop_domain::payments::RecordOutsideRefund { order_id, creator_id, amount: 0 })
         }),
@@ -74,6 +76,7 @@ fn payment_terms() -> impl Strategy<Value = PaymentTerms> {
             hold_ms,
             give_up_ms,
             hold_on_decline,
+            return_url: None,
         },
     )
 }
@@ -87,6 +90,8 @@ fn outcome() -> impl Strategy<Value = Outcome> {
     prop_oneof![
         8 => (1..3_u8).prop_map(|n| Outcome::Created { intent_id: format!("pi_{n}") }),
         6 => (1..3_u8).prop_map(|n| Outcome::CreatedWithCard { intent_id: format!("pi_{n}"), card: Digest([n; 16]) }),
+        8 => prop_oneof![5 => Just(Method::Ideal), 1 => Just(Method::Twint)]
+            .prop_map(|method| Outcome::CreatedWithMethod { intent_id: "pi_3".into(), method }),
         8 => Just(Outcome::Succeeded),
         5 => Just(Outcome::Declined { code: "card_declined".into() }),
         3 => (1..3_u8).prop_map(|n| Outcome::ActionRequired { url: format!("https://example.com/{n}") }),
@@ -95,6 +100,17 @@ fn outcome() -> impl Strategy<Value = Outcome> {
         4 => Just(Outcome::Canceled),
         2 => Just(Outcome::NotConfirmed),
         4 => Just(Outcome::Refused { code: "bad_request".into() }),
+    ]
+}
+
+fn redirect() -> impl Strategy<Value = Command> {
+    let another_way = |(order_id, buyer_id)| Command::PayAnotherWay(PayAnotherWay { order_id, buyer_id });
+    let left = |(order_id, is_charged)| Command::ReportLeft(ReportLeft { order_id, attempt: 1, is_charged });
+    let capabilities = Capabilities { methods: Methods::ALL, country: None };
+    prop_oneof![
+        3 => (order_id(), buyer()).prop_map(another_way),
+        4 => (order_id(), prop::bool::weighted(0.8)).prop_map(left),
+        2 => Just(Command::ReportCapabilities(ReportCapabilities { account_id: None, capabilities })),
     ]
 }
 

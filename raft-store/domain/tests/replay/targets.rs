@@ -39,7 +39,9 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
         Command::Report(report) => {
             // Most results mean something either before the gateway knows the payment, or afterwards.
             let fits = |stage: Stage| match report.result {
-                Outcome::Created { .. } | Outcome::CreatedWithCard { .. } => stage == Stage::Creating,
+                Outcome::Created { .. } | Outcome::CreatedWithCard { .. } | Outcome::CreatedWithMethod { .. } => {
+                    stage == Stage::Creating
+                }
                 Outcome::Unknown | Outcome::Refused { .. } => true,
                 _ => stage != Stage::Creating,
             };
@@ -61,14 +63,14 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
             // A completed refund may fail later.
             let also_done = matches!(report.result, RefundOutcome::Failed { .. });
             let refunds = |_: &Order, payment: Option<&Payment>| {
-                payment.is_some_and(|it| it.open_refunds().next().is_some() || also_done && !it.refunds.is_empty())
+                payment.is_some_and(|it| open_refund(it).is_some() || also_done && !it.refunds.is_empty())
             };
             let order = resolve_order(replica, &mut report.order_id, refunds);
             let payment = payment(replica, report.order_id);
-            if let Some(open) = payment.as_ref().filter(|_| order.is_some()).and_then(|it| it.open_refunds().next()) {
+            if let Some(open) = payment.as_ref().filter(|_| order.is_some()).and_then(open_refund) {
                 report.number = open.number;
             }
-            let refunds = payment.map_or(vec![], |payment| payment.refunds);
+            let refunds = payment.map_or(vec![], |payment| payment.all_refunds().cloned().collect());
             let refund = refunds.into_iter().find(|refund| refund.number == report.number);
             if report.attempt == LATEST_ATTEMPT {
                 report.attempt = refund.map_or(LATEST_ATTEMPT, |refund| refund.attempt);
@@ -80,9 +82,9 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
         }
         Command::ReportStall(report) => {
             resolve_order(replica, &mut report.order_id, |_, payment| {
-                payment.is_some_and(|it| it.open_refunds().next().is_some())
+                payment.is_some_and(|it| open_refund(it).is_some())
             });
-            if let Some(open) = payment(replica, report.order_id).as_ref().and_then(|it| it.open_refunds().next()) {
+            if let Some(open) = payment(replica, report.order_id).as_ref().and_then(open_refund) {
                 report.number = open.number;
                 report.attempt = open.attempt;
             }
@@ -106,7 +108,21 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
                 (report.version, report.known) = (payment.version, payment.refunds.len() as u32);
             }
         }
-        Command::PlaceAndPay(_) | Command::PlaceAndPayAmount(_) | Command::ReportGateway(_) => {}
+        Command::PayAnotherWay(change) => {
+            let order =
+                resolve_order(replica, &mut change.order_id, |_, payment| payment.is_some_and(Payment::has_redirect));
+            change.buyer_id = order.map_or(change.buyer_id, |order| order.buyer_id);
+        }
+        Command::ReportLeft(report) => {
+            resolve_order(replica, &mut report.order_id, |_, payment| payment.is_some_and(Payment::is_watched));
+            if let Some(left) = payment(replica, report.order_id).as_ref().and_then(|it| it.left().last()) {
+                report.attempt = left.payment.attempt;
+            }
+        }
+        Command::ReportCapabilities(_)
+        | Command::PlaceAndPay(_)
+        | Command::PlaceAndPayAmount(_)
+        | Command::ReportGateway(_) => {}
     }
 }
 
@@ -262,4 +278,8 @@ fn resolve_order(
 
 fn payment(replica: &Replica, order: OrderId) -> Option<Payment> {
     payments::get(&replica.view, order).expect("in-memory reads do not fail")
+}
+
+fn open_refund(payment: &Payment) -> Option<&payments::Refund> {
+    payment.all_refunds().find(|refund| refund.done_at.is_none())
 }

@@ -49,6 +49,7 @@ pub async fn open(
         let (after, limit) = (paged.request.after, paged.request.fetch_limit());
         let mut found = payments::open(view, after, limit)?;
         found.extend(payments::with_undeliverable_refund(view, after, limit)?);
+        found.extend(payments::with_late_refund(view, after, limit)?);
         found.sort_by_key(|payment| payment.order_id);
         found.dedup_by_key(|payment| payment.order_id);
         found.truncate(limit);
@@ -186,8 +187,11 @@ fn gateway_charge(
 fn payment_line(view: &dyn View, payment: &Payment, order: &Order) -> Result<(OrderId, api::PaymentLine), FatalError> {
     let money = |amount| format::money(Money { amount, currency: payment.amount.currency });
     let id = payment.intent_id.as_deref().and_then(|id| id.parse::<IntentId>().ok());
+    // The money of a late approval is not the order's, even while it has no other intent.
+    let is_late = payment.late_charges().any(|late| late.intent_id == payment.intent_id);
+    let open = payment.late_charges().chain([payment]).find(|charge| charge.needs_gateway());
     let ledger = match (payment.gateway, id) {
-        (payments::Gateway::Sandbox, Some(id)) => sandbox::get(view, id)?
+        (payments::Gateway::Sandbox, Some(id)) if !is_late => sandbox::get(view, id)?
             .map(|intent| api::LedgerSums { charged: money(intent.charged()), refunded: money(intent.refunded()) }),
         _ => None,
     };
@@ -204,8 +208,8 @@ fn payment_line(view: &dyn View, payment: &Payment, order: &Order) -> Result<(Or
         charged: money(payment.charged()),
         refunded: money(payment.refunded()),
         ledger,
-        open: payment.needs_gateway(),
-        waits_since: Some(payment).filter(|payment| payment.needs_gateway()).and_then(waits_since).map(format::time),
+        open: open.is_some(),
+        waits_since: open.and_then(waits_since).map(format::time),
     };
     Ok((order.id, line))
 }

@@ -14,7 +14,7 @@ use crate::rest::{AppState, consistency, error_codes};
 use livedrop_consensus::backend::read_state;
 use livedrop_payments::gateway::{Gateway, GatewayError, IntentState, Part};
 use livedrop_payments::signature::{SignatureError, StripeEvent};
-use livedrop_payments::steps;
+use livedrop_payments::{redirect, steps};
 use livedrop_workers::doctor::WebhookKind;
 
 const SIGNATURE: HeaderName = HeaderName::from_static("stripe-signature");
@@ -97,8 +97,9 @@ async fn refresh_payment(
     for _ in 0..REFRESHES_MAX {
         state.backend.linearizable().await?;
         let payment = read_state(&*state.backend, |view| payments::get(view, order_id))?.value;
-        let is_at_stripe =
-            |payment: &Payment| payment.gateway == payments::Gateway::Stripe && payment.intent_id.is_some();
+        let is_at_stripe = |payment: &Payment| {
+            payment.gateway == payments::Gateway::Stripe && (payment.intent_id.is_some() || !payment.left().is_empty())
+        };
         let Some(payment) = payment.filter(is_at_stripe) else { return Ok(false) };
         // Creators can write any order id into the metadata of their own payments.
         if payment.account() != account {
@@ -164,7 +165,10 @@ async fn find_order(state: &AppState, gateway: &dyn Gateway, event: &StripeEvent
         // Only an open payment needs its result. Most of these events echo the shop's own calls, and must cost no read.
         state.backend.linearizable().await?;
         let open = read_state(&*state.backend, |view| payments::open(view, None, OPEN_SEARCHED_MAX))?.value;
-        match open.iter().find(|payment| payment.intent_id.as_ref() == Some(&event.object_id)) {
+        // Cancelled redirects beyond these are left to the leader's polls.
+        let watched = read_state(&*state.backend, |view| payments::watched(view, None, OPEN_SEARCHED_MAX))?.value;
+        let known = open.iter().chain(&watched).find(|payment| payment.of_intent(&event.object_id).is_some());
+        match known {
             Some(payment) => Ok(Some(payment.order_id)),
             None if open.len() < OPEN_SEARCHED_MAX => Ok(None),
             None => gateway.order_of(&event.object_id).await,
@@ -197,6 +201,24 @@ async fn order_of_part(gateway: &dyn Gateway, event: &StripeEvent) -> Result<Opt
 
 /// The updates that the state machine does not have yet.
 async fn missing_updates(
+    gateway: &dyn Gateway,
+    payment: &Payment,
+    event: &StripeEvent,
+) -> Result<Vec<Command>, GatewayError> {
+    if event.kind == "payment_intent.succeeded"
+        && let Some(left) = payment.left_with(&event.object_id)
+    {
+        return Ok(redirect::late_approval(gateway, left).await?.into_iter().collect());
+    }
+
+    let mut updates = updates_of_current_intent(gateway, payment, event).await?;
+    if is_refund(&event.kind) {
+        updates.extend(redirect::late_refund_updates(gateway, payment).await?);
+    }
+    Ok(updates)
+}
+
+async fn updates_of_current_intent(
     gateway: &dyn Gateway,
     payment: &Payment,
     event: &StripeEvent,

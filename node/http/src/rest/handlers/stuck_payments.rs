@@ -8,7 +8,7 @@ use http::StatusCode;
 use livedrop_domain::payments::{self, Command, Payment, Stage, Verdict};
 use livedrop_domain::{AccountId, Feature, OrderId, Request, View, drops, orders};
 use livedrop_payments::gateway::Gateway;
-use livedrop_payments::steps;
+use livedrop_payments::{redirect, steps};
 use livedrop_proto::rest::payments::{PaymentOutcome, PaymentSettlement};
 use livedrop_proto::rest::{models, refunds};
 use livedrop_texts::text;
@@ -45,8 +45,8 @@ pub async fn record_outside_refund(
     }
     if let Some(payment) = read_payment(&state, order_id, creator_id).await?
         && payment.undeliverable() == 0
-        && !payment.refunds.is_empty()
-        && !payment.refunds.iter().any(payments::Refund::is_paid_outside)
+        && payment.all_refunds().next().is_some()
+        && !payment.all_refunds().any(payments::Refund::is_paid_outside)
     {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-refund-under-way")));
     }
@@ -148,11 +148,13 @@ async fn catch_up(
     gateway: &dyn Gateway,
     payment: &Payment,
 ) -> Result<(), Problem> {
-    let (refunds, dispute) = tokio::join!(
+    let (refunds, late_refunds, dispute) = tokio::join!(
         timeout(GATEWAY_TIMEOUT, steps::refund_updates(gateway, payment)),
+        timeout(GATEWAY_TIMEOUT, redirect::late_refund_updates(gateway, payment)),
         timeout(GATEWAY_TIMEOUT, steps::dispute_update(gateway, payment)),
     );
     let mut updates: Vec<Command> = refunds.ok().and_then(Result::ok).unwrap_or_default();
+    updates.extend(late_refunds.ok().and_then(Result::ok).unwrap_or_default());
     if let Ok(Ok(Some(update))) = dispute {
         updates.push(update);
     }

@@ -4,14 +4,16 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 use livedrop_consensus::clock;
+use livedrop_domain::payments::{Capabilities, Method};
 use livedrop_domain::{Currency, HOUR_MS, Money, Timestamp};
+use livedrop_proto::rest::doctor::FindingStatus;
 use serde_json::Value;
 
 use super::{Report, new_order};
-use crate::gateway::{Charge, Intent, IntentState, RefundRequest, RefundState};
+use crate::gateway::{Charge, Instrument, Intent, IntentState, RefundRequest, RefundState};
 use crate::stripe::client::ApiResponse;
 use crate::stripe::rate_limit::Endpoint;
-use crate::stripe::{Stripe, parse, types};
+use crate::stripe::{Stripe, capabilities, parse, types};
 
 /// In minor units. They exceed Stripe's minimum in the currencies of its accounts, and all of those can divide them.
 const AMOUNT: u64 = 100_000;
@@ -23,6 +25,18 @@ const POLLS_MAX: u32 = 20;
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const ADVICE: &str = "A restricted key needs write access to payment intents, charges and refunds, and read access to \
                       disputes and events. Stripe's dashboard shows the request under Logs.";
+
+const REDIRECT_ADVICE: &str = "Check the method under Settings, Payment methods in Stripe's dashboard. For this step, a \
+                               restricted key also needs write access to payment methods.";
+/// The methods that need no address, each with a currency that it takes.
+const REDIRECTS: [(Method, &str); 6] = [
+    (Method::Ideal, "EUR"),
+    (Method::Bancontact, "EUR"),
+    (Method::Twint, "CHF"),
+    (Method::Swish, "SEK"),
+    (Method::CashApp, "USD"),
+    (Method::PayPal, "EUR"),
+];
 
 /// Payments on one account.
 struct Till<'a> {
@@ -52,12 +66,33 @@ impl Report {
             let is_refunded = self.step(("refunds", "Refunds"), ADVICE, till.refunds(paid)).await.is_some();
             self.step(("dispute", "Dispute"), ADVICE, till.dispute()).await;
             self.step(("lists", "Lists"), ADVICE, till.lists(paid, is_refunded)).await;
+            self.redirect(&till).await;
         }
         for step in self.steps[first..].iter_mut().filter(|_| is_direct) {
             step.check.insert_str(0, "connect_");
             step.title = format!("Connect {}", step.title.to_lowercase().replace("3-d secure", "3-D Secure"));
         }
         paid.is_some()
+    }
+
+    /// Tries the first method with a redirect that the account has.
+    async fn redirect(&mut self, till: &Till<'_>) {
+        let names = ("redirect", "Redirect");
+        let capabilities = match till.capabilities().await {
+            Ok(capabilities) => capabilities,
+            Err(error) => {
+                let message = format!("The account's payment methods were not read: {error}.");
+                return self.add(names, FindingStatus::Unknown, message, Some("Run this again."));
+            }
+        };
+
+        let found = REDIRECTS.into_iter().find(|(method, _)| capabilities.methods.contains(*method));
+        let Some((method, currency)) = found else {
+            let message = "The key shows no active method that this step can try, such as iDEAL.".to_owned();
+            let advice = "Turn one on in Stripe's dashboard, and let a restricted key read the account.";
+            return self.add(names, FindingStatus::Skipped, message, Some(advice));
+        };
+        self.step(names, REDIRECT_ADVICE, till.redirect(capabilities, method, currency)).await;
     }
 }
 
@@ -68,7 +103,7 @@ fn key(charge: &Charge, call: &str) -> String {
 impl Till<'_> {
     fn charge(&self, method: &str) -> Charge {
         let amount = Money { amount: AMOUNT, currency: self.currency };
-        Charge { order_id: new_order(), amount, method: method.to_owned(), application_fee: self.fee }
+        Charge { application_fee: self.fee, ..Charge::by_card(new_order(), amount, method) }
     }
 
     async fn create_and_confirm(&self, charge: &Charge) -> Result<Intent> {
@@ -87,8 +122,9 @@ impl Till<'_> {
             ApiResponse::Error(_) => bail!("creating a confirmation token"),
         };
         let id = parse::validate_id(token["id"].as_str().unwrap_or_default())?;
-        let fingerprint = self.stripe.read_fingerprint(&self.charge(id)).await.context("reading the token")?;
-        ensure!(fingerprint.is_some(), "the token's card has no fingerprint, so limits per card would not work");
+        let instrument = self.stripe.read_instrument(&self.charge(id)).await.context("reading the token")?;
+        let has_fingerprint = matches!(instrument, Instrument::Card { fingerprint: Some(_) });
+        ensure!(has_fingerprint, "the token's card has no fingerprint, so limits per card would not work");
         Ok((id.to_owned(), "A confirmation token was created, and its card has a fingerprint.".to_owned()))
     }
 
@@ -129,6 +165,48 @@ impl Till<'_> {
         let cancelled = self.stripe.cancel(&key(&charge, "cancel"), &id, &charge).await.context("cancelling")?;
         ensure!(cancelled.state == IntentState::Canceled, "cancelling led to {}", name(&cancelled.state));
         Ok(((), "The payment waits for the buyer's bank, and can be cancelled meanwhile.".to_owned()))
+    }
+
+    async fn capabilities(&self) -> Result<Capabilities> {
+        if self.fee.is_none() {
+            return Ok(self.stripe.own_capabilities().await?);
+        }
+        // On behalf of a creator, this path names the creator's account.
+        Ok(capabilities::of_account(&self.stripe.read_setting("/v1/account").await?))
+    }
+
+    /// Only a person can approve a redirect, so it is cancelled.
+    async fn redirect(&self, capabilities: Capabilities, method: Method, currency: &str) -> Result<((), String)> {
+        let form = [
+            ("type", method.name().to_owned()),
+            ("billing_details[name]", "Self Test".to_owned()),
+            ("billing_details[email]", "self-test@example.com".to_owned()),
+        ];
+        let method_key = format!("ld:{}:method", new_order());
+        let response = self.stripe.client.post(Endpoint::Card, "/v1/payment_methods", &method_key, &form).await;
+        let created: Value = match response.context("creating a payment method")? {
+            ApiResponse::Success(body) => types::parse(&body)?,
+            ApiResponse::Error(_) => bail!("creating a payment method"),
+        };
+
+        let amount = Money { amount: AMOUNT, currency: currency.parse()? };
+        let charge = Charge {
+            amount,
+            methods: capabilities.methods_for(amount.currency).for_amount(amount),
+            method_type: method,
+            return_url: Some("https://example.com/return".to_owned()),
+            ..self.charge(created["id"].as_str().unwrap_or_default())
+        };
+        let label = method.label();
+        let instrument = self.stripe.read_instrument(&charge).await.context("reading the payment method")?;
+        ensure!(instrument == Instrument::Other(method), "{label} reads as another method");
+
+        let Intent { id, state, .. } = self.create_and_confirm(&charge).await?;
+        let has_url = matches!(&state, IntentState::ActionRequired { url } if !url.is_empty());
+        ensure!(has_url, "{label} led to {}, and to no page of a bank", name(&state));
+        let cancelled = self.stripe.cancel(&key(&charge, "cancel"), &id, &charge).await.context("cancelling")?;
+        ensure!(cancelled.state == IntentState::Canceled, "cancelling led to {}", name(&cancelled.state));
+        Ok(((), format!("{label} sends the buyer to a page for approval, and can be cancelled meanwhile.")))
     }
 
     async fn refunds(&self, Paid { charge, intent }: &Paid) -> Result<((), String)> {

@@ -60,7 +60,14 @@ fn refunding(backend: &FakeBackend) -> OrderId {
     let place =
         orders::PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 1, sources: None, metadata: None };
     let (gateway, method) = (payments::Gateway::Stripe, "pm_card".to_owned());
-    let terms = PaymentTerms { gateway, method, hold_ms: 300_000, give_up_ms: 900_000, hold_on_decline: None };
+    let terms = PaymentTerms {
+        gateway,
+        method,
+        hold_ms: 300_000,
+        give_up_ms: 900_000,
+        hold_on_decline: None,
+        return_url: None,
+    };
     backend.execute(PlaceAndPay { place, terms });
     for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".to_owned() }), (2, Outcome::Succeeded)] {
         backend.execute(Report { order_id, attempt, result });

@@ -42,15 +42,15 @@ fn stuck_refund(view: &dyn View, order_id: OrderId) -> Written {
     let Some(payment) = payments::get(view, order_id)? else { return Ok(None) };
     let (subject, lead, amount) = if payment.undeliverable() > 0 {
         ("sales-refund-mail-subject", "sales-refund-undeliverable", payment.undeliverable())
-    } else if payment.stall.is_some_and(|stall| stall.is_overdue) {
-        ("sales-refund-overdue-subject", "sales-refund-overdue", payment.refund_requested() - payment.refunded())
+    } else if payment.overdue() > 0 {
+        ("sales-refund-overdue-subject", "sales-refund-overdue", payment.overdue())
     } else {
         return Ok(None);
     };
 
     let owed = livedrop_schema::format::money(Money { amount, ..payment.amount });
     let mut paragraphs = vec![text(lead).with("amount", money(&owed)).to_string()];
-    if payment.refunds.iter().any(payments::Refund::is_in_doubt) {
+    if payment.all_refunds().any(payments::Refund::is_in_doubt) {
         paragraphs.push(t("sales-refund-in-doubt").to_owned());
     }
 

@@ -28,6 +28,7 @@ pub fn drop_defaults_commands() -> BoxedStrategy<AnyCommand> {
             tax_rate,
             seller: None,
             tax_added: None,
+            payment_methods: None,
             reduced_tax_rate: None,
         };
         AnyCommand::from(Command::Set(Set { creator_id, defaults }))

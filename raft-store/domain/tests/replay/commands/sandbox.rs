@@ -1,6 +1,6 @@
 //! Random commands of the sandbox.
 
-use livedrop_domain::sandbox::{Cancel, Command, Confirm, Create, IntentId, METHODS, RefundId, RequestRefund};
+use livedrop_domain::sandbox::{Cancel, Command, Confirm, Create, Decide, IntentId, METHODS, RefundId, RequestRefund};
 use livedrop_domain::{Command as AnyCommand, OrderId};
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -13,6 +13,7 @@ pub fn sandbox_commands() -> BoxedStrategy<AnyCommand> {
         3 => create().prop_map(|create| Command::Create(create).into()),
         4 => intent_id().prop_map(|id| Command::Confirm(Confirm { id }).into()),
         1 => intent_id().prop_map(|id| Command::Cancel(Cancel { id }).into()),
+        2 => (intent_id(), any::<bool>()).prop_map(|(id, approves)| Command::Decide(Decide { id, approves }).into()),
         5 => refund.prop_map(|(id, n, amount)| {
             let refund_id = RefundId::from_bytes([n; 16]);
             Command::Refund(RequestRefund { id, refund_id, amount }).into()
@@ -33,6 +34,7 @@ fn create() -> impl Strategy<Value = Create> {
         0 => Create { order_id, ..intent(n) },
         1 => Create { amount: euro_cents(71), ..intent(n) },
         2 => Create { method: method.to_owned(), ..intent(n) },
+        3 | 4 => Create { method: "pm_bank_ideal".to_owned(), ..intent(n) },
         _ => intent(n),
     })
 }

@@ -62,6 +62,7 @@ pub async fn set(
         seller,
         tax_added,
         reduced_tax_rate,
+        payment_methods: None,
     };
     let (defaults, index) = state.propose(&context.request_id, Set { creator_id, defaults }).await?;
     Ok(ApiResponse::ok(&shape(defaults)).at(index))
@@ -95,7 +96,7 @@ pub(super) async fn fill_in(
 }
 
 fn shape(
-    DropDefaults { ships_to, currency, tax_rate, seller, tax_added, reduced_tax_rate }: DropDefaults,
+    DropDefaults { ships_to, currency, tax_rate, seller, tax_added, reduced_tax_rate, payment_methods: _ }: DropDefaults,
 ) -> api::DropDefaults {
     let rates = currency.map(|currency| rate_shapes(&ships_to, currency));
     let RateFields { ships_to, additional_postage, destinations } = RateFields::new(rates.unwrap_or_default(), false);

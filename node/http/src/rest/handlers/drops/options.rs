@@ -76,6 +76,8 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         limit_per_card,
         tax_added,
         unannounced: announce.map(|announces| !announces),
+        payment_methods: None,
+        methods_despite_card_limit: None,
     };
     let terms = RequestedTerms {
         ships_to,
@@ -109,6 +111,8 @@ fn to_api(drop: &Drop) -> ApiOptions {
         limit_per_card,
         tax_added,
         unannounced,
+        payment_methods: _,
+        methods_despite_card_limit: _,
     } = &drop.options;
     let terms = drop.terms.as_deref();
     ApiOptions {

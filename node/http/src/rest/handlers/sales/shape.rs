@@ -228,7 +228,7 @@ impl Rows {
             .maybe_tax_percent(self.tax_rate.map(format_percent))
             .totals(totals_shape(sum(&sale.days)))
             .pending_refunds(money(payment.refund_requested() - payment.refunded()))
-            .maybe_refund_in_doubt(payment.refunds.iter().any(|refund| refund.is_in_doubt()).then_some(true))
+            .maybe_refund_in_doubt(payment.all_refunds().any(|refund| refund.is_in_doubt()).then_some(true))
             .maybe_undeliverable_refund(Some(payment.undeliverable()).filter(|amount| *amount > 0).map(money))
             .refundable(money(payment.charged() - payment.refund_requested()))
             .refundable_shipping(money(payments::refundable_shipping(&order, &payment)))

@@ -1,0 +1,85 @@
+//! Creates a payment whose method the state machine has to know: its type if the drop offers several, and the card's
+//! fingerprint if cards are limited. Both are read from the gateway first, so a method can be refused before the payment
+//! is confirmed. The fingerprint is reported as a keyed digest, and never stored.
+
+use livedrop_consensus::backend::{Backend, read_state};
+use livedrop_domain::claims::{self, Digest};
+use livedrop_domain::payments::{
+    CARD_REQUIRED, CardCheck, Command, METHOD_NOT_OFFERED, Methods, Outcome, Payment, Report, Stage,
+};
+use livedrop_domain::{FatalError, orders};
+
+use super::gateway::{Gateway, GatewayError, Goods, Instrument};
+use super::steps::{self, Step};
+
+/// Whether the next step of a payment is [`create`].
+pub fn is_due(payment: &Payment) -> bool {
+    payment.stage == Stage::Creating && (is_card_limited(payment) || payment.offered() != Methods::CARDS)
+}
+
+fn is_card_limited(payment: &Payment) -> bool {
+    payment.card_check == Some(CardCheck::Pending)
+}
+
+/// Reads the method and creates the payment. An error never lets a method pass unchecked.
+pub async fn create(backend: &dyn Backend, gateway: &dyn Gateway, payment: &Payment, goods: Option<&Goods>) -> Step {
+    let instrument = match gateway.instrument(&steps::charge(payment)).await {
+        Ok(instrument) => instrument,
+        Err(GatewayError::Refused { code }) => return refuse(payment, &steps::refusal_code(payment, code)),
+        Err(GatewayError::AccountRefused) => return refuse(payment, steps::SELLER_UNAVAILABLE),
+        Err(error) => {
+            steps::log_no_result(payment, "read the payment method", &error);
+            return Step::Retry;
+        }
+    };
+    if let Some(code) = refusal(payment, &instrument) {
+        return refuse(payment, code);
+    }
+
+    let mut card = None;
+    if is_card_limited(payment)
+        && let Instrument::Card { fingerprint: Some(fingerprint) } = &instrument
+    {
+        match digest(backend, payment, fingerprint) {
+            Ok(digest) => card = digest,
+            Err(fault) => {
+                tracing::error!(%fault, order_id = %payment.order_id, "the digest of a card could not be computed");
+                return Step::Retry;
+            }
+        }
+    }
+
+    let intent_id = match steps::create(gateway, payment, goods).await {
+        Step::Report(Command::Report(Report { result: Outcome::Created { intent_id }, .. })) => intent_id,
+        step => return step,
+    };
+    let created = match (instrument, card) {
+        (Instrument::Other(method), _) => Outcome::CreatedWithMethod { intent_id, method },
+        (_, Some(card)) => Outcome::CreatedWithCard { intent_id, card },
+        (_, None) => Outcome::Created { intent_id },
+    };
+    Step::Report(steps::report(payment, created))
+}
+
+/// The decline code of a method that cannot pay this payment.
+fn refusal(payment: &Payment, instrument: &Instrument) -> Option<&'static str> {
+    match instrument {
+        Instrument::Card { .. } => None,
+        _ if payment.offered() == Methods::CARDS => Some(CARD_REQUIRED),
+        Instrument::Other(method) => payment.offered().check(*method, payment.amount).err().map(|unfit| unfit.code()),
+        Instrument::Unsupported => Some(METHOD_NOT_OFFERED),
+    }
+}
+
+fn refuse(payment: &Payment, code: &str) -> Step {
+    Step::Report(steps::report(payment, Outcome::Refused { code: code.to_owned() }))
+}
+
+fn digest(backend: &dyn Backend, payment: &Payment, fingerprint: &str) -> Result<Option<Digest>, FatalError> {
+    let read = read_state(backend, |view| {
+        let order = orders::get(view, payment.order_id)?;
+        let order = order.ok_or_else(|| FatalError::new("reading an order", "it does not exist"))?;
+        claims::card_digest(view, order.drop_id, fingerprint)
+    });
+    Ok(read?.value)
+}
