@@ -16,6 +16,7 @@ use crate::carts;
 use crate::draw;
 use crate::marketplace;
 use crate::node::Node;
+use crate::redirects;
 use crate::request::{DecidedRequest, PendingRead, PendingRequest, RequestResult};
 use crate::rng::SeededRng;
 use crate::room::{self, ROOM};
@@ -180,12 +181,20 @@ impl Clients {
         self.shop_is_open |= opens_shop;
     }
 
-    /// What the draw and the room wait for, also after the faults: the beacon, and answers to offers.
+    /// What the draw and the room wait for, also after the faults: the beacon, and answers to offers. After the
+    /// faults, the long holds of redirects are ended too.
     fn pending_duty(&mut self, at: usize, now: u64, nodes: &[Node]) -> Option<Command> {
         let buyer_id = self.people[at].id;
         if room::is_in_crowd(buyer_id) {
             let order_id = room::offer_to(self.random.choose(nodes), buyer_id)?;
             return self.pay_or_cancel(order_id, buyer_id);
+        }
+        if at == 0
+            && self.closing
+            && self.is_marketplace
+            && let Some(end) = redirects::end_hold(self.random.choose(nodes))
+        {
+            return Some(end);
         }
         let terms = self.draw.as_ref()?;
         if !self.has_beacon && draw::is_beacon_out(terms, now) {
@@ -269,6 +278,11 @@ impl Clients {
                 self.people[at].planned.push(carts::change_line(order, &mut self.random));
             }
         }
+        if self.is_marketplace && order.drop_id != ROOM && self.random.chance(300) {
+            let by_card = self.payment_terms();
+            self.people[at].planned.extend(redirects::plan(order, by_card, &mut self.random));
+            return;
+        }
         let Some(next) = self.pay_or_cancel(order_id, buyer_id) else { return };
         self.people[at].planned.push(next);
         if self.has_cart(order.drop_id) && self.random.chance(500) {
@@ -332,7 +346,7 @@ fn payment_terms(random: &mut SeededRng) -> PaymentTerms {
     let is_impatient = random.chance(400);
     let hold_ms = if is_impatient { 0 } else { 3_000 };
     let give_up_ms = if is_impatient { 20 } else { 5_000 };
-    PaymentTerms { gateway, method: "pm_card_ok".into(), hold_ms, give_up_ms, hold_on_decline }
+    PaymentTerms { gateway, method: "pm_card_ok".into(), hold_ms, give_up_ms, hold_on_decline, return_url: None }
 }
 
 pub const fn drop_id(number: u64) -> DropId {

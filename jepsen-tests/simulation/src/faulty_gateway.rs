@@ -6,17 +6,20 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
+use livedrop_domain::payments::{METHOD_NOT_OFFERED, Method, NOT_APPROVED};
 use livedrop_domain::{Money, OrderId};
 use livedrop_payments::gateway::{
-    Charge, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest, RefundState,
+    Charge, Gateway, GatewayError, Instrument, Intent, IntentState, Refund, RefundRequest, RefundState,
 };
 
 use crate::marketplace::SHARED_CARD;
+use crate::redirects::BANK;
 use crate::rng::SeededRng;
 
 /// The state of one payment.
 #[derive(Debug, Clone)]
 pub struct Payment {
+    pub id: String,
     pub order_id: OrderId,
     /// The shop's own account if absent.
     pub account: Option<String>,
@@ -26,6 +29,15 @@ pub struct Payment {
     pub refunded_with_fee: u64,
     pub state: IntentState,
     pub refunds: Vec<Refund>,
+    /// Whether a bank has approved it after it was cancelled.
+    pub is_approved_late: bool,
+}
+
+/// A buyer at a bank.
+struct BankVisit {
+    intent_id: String,
+    ends_at_ms: u64,
+    approves: bool,
 }
 
 /// The gateway's ledger, by payment intent.
@@ -36,6 +48,9 @@ pub struct GatewayLedger {
     keys: BTreeMap<(Option<String>, String), String>,
     /// Calls per thousand that fail, for each kind of failure.
     pub faults_per_mille: u64,
+    visits: Vec<BankVisit>,
+    now_ms: u64,
+    last_decision_ms: u64,
 }
 
 #[derive(Clone)]
@@ -110,6 +125,27 @@ impl GatewayLedger {
         self.entries.values()
     }
 
+    /// Lets the banks decide whose time has come.
+    pub fn advance_to(&mut self, now_ms: u64) {
+        self.now_ms = now_ms;
+        for visit in self.visits.extract_if(.., |visit| visit.ends_at_ms <= now_ms) {
+            let Some(entry) = self.entries.get_mut(&visit.intent_id) else { continue };
+            let is_cancelled = entry.state == IntentState::Canceled;
+            if visit.approves {
+                entry.is_approved_late = is_cancelled;
+                entry.state = IntentState::Succeeded;
+            } else if !is_cancelled {
+                entry.state = IntentState::Declined { code: NOT_APPROVED.to_owned() };
+            }
+            self.last_decision_ms = now_ms;
+        }
+    }
+
+    /// The time since the last decision of a bank; `None` while a buyer is at one.
+    pub fn banks_quiet_ms(&self) -> Option<u64> {
+        self.visits.is_empty().then_some(self.now_ms - self.last_decision_ms)
+    }
+
     fn find(&mut self, account: Option<&str>, id: &str) -> Result<&mut Payment, GatewayError> {
         self.entries.get_mut(id).filter(|entry| entry.account.as_deref() == account).ok_or_else(|| refused("not_found"))
     }
@@ -125,8 +161,12 @@ impl Gateway for FaultyGateway {
         Some(Arc::new(FaultyGateway { account: Some(account_id.to_owned()), ..self.clone() }))
     }
 
-    fn card_fingerprint<'a>(&'a self, charge: &'a Charge) -> BoxFuture<'a, Result<Option<String>, GatewayError>> {
-        Box::pin(self.call(move |_| Ok((charge.method == SHARED_CARD).then(|| "shared".to_owned()))))
+    fn instrument<'a>(&'a self, charge: &'a Charge) -> BoxFuture<'a, Result<Instrument, GatewayError>> {
+        Box::pin(self.call(move |_| match charge.method.as_str() {
+            BANK => Ok(Instrument::Other(Method::Ideal)),
+            SHARED_CARD => Ok(Instrument::Card { fingerprint: Some("shared".to_owned()) }),
+            _ => Ok(Instrument::Card { fingerprint: None }),
+        }))
     }
 
     fn create<'a>(&'a self, key: &'a str, charge: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
@@ -135,9 +175,13 @@ impl Gateway for FaultyGateway {
             if fee > 0 && self.account.is_none() {
                 return Err(refused("fee_without_connected_account"));
             }
+            if charge.method == BANK && !charge.methods.contains(Method::Ideal) {
+                return Err(refused(METHOD_NOT_OFFERED));
+            }
             let next = format!("pi_{}", ledger.entries.len());
             let id = ledger.keys.entry((self.account.clone(), key.to_owned())).or_insert(next).clone();
             ledger.entries.entry(id.clone()).or_insert_with(|| Payment {
+                id: id.clone(),
                 order_id: charge.order_id,
                 account: self.account.clone(),
                 amount: charge.amount,
@@ -145,19 +189,33 @@ impl Gateway for FaultyGateway {
                 refunded_with_fee: 0,
                 state: IntentState::NotConfirmed,
                 refunds: Vec::new(),
+                is_approved_late: false,
             });
             ledger.intent(self.account.as_deref(), &id)
         }))
     }
 
-    fn confirm<'a>(&'a self, _: &'a str, id: &'a str, _: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
+    fn confirm<'a>(
+        &'a self,
+        _: &'a str,
+        id: &'a str,
+        charge: &'a Charge,
+    ) -> BoxFuture<'a, Result<Intent, GatewayError>> {
         let fate = self.random_part();
         Box::pin(self.call(move |ledger| {
             let entry = ledger.find(self.account.as_deref(), id)?;
             if entry.state == IntentState::Canceled {
                 return Err(refused("canceled"));
             }
-            if entry.state == IntentState::NotConfirmed {
+            if entry.state == IntentState::NotConfirmed && charge.method == BANK {
+                entry.state = IntentState::ActionRequired { url: format!("https://bank.example/{id}") };
+                let ends_at_ms = ledger.now_ms + 30 * fate;
+                ledger.visits.push(BankVisit {
+                    intent_id: id.to_owned(),
+                    ends_at_ms,
+                    approves: !fate.is_multiple_of(4),
+                });
+            } else if entry.state == IntentState::NotConfirmed {
                 entry.state = match fate {
                     0..15 => IntentState::Declined { code: "card_declined".to_owned() },
                     _ => IntentState::Succeeded,

@@ -14,6 +14,7 @@ use crate::draw;
 use crate::faulty_gateway::GatewayLedger;
 use crate::marketplace;
 use crate::node::{Node, wall_clock_ms};
+use crate::redirects;
 use crate::request::DecidedRequest;
 use crate::room;
 
@@ -173,12 +174,19 @@ fn check_decided(view: &ReadView<'_>, decided: &[DecidedRequest]) -> Result<(), 
 
 /// Every paid order exists exactly once, and all other payments are refunded.
 fn check_payments(view: &ReadView<'_>, ledger: &GatewayLedger) -> Result<(), Violation> {
+    let fault = |fault| Violation { invariant: "the state can be read", details: format!("{fault}") };
+    if let Some(entry) = redirects::unrefunded(view, ledger).map_err(fault)? {
+        return violation("a late approval is refunded", format_args!("{entry:?}"));
+    }
+
     let mut charged: BTreeMap<OrderId, Vec<(u64, u64)>> = BTreeMap::new();
     for entry in ledger.entries().filter(|entry| entry.state == IntentState::Succeeded) {
+        if redirects::is_stray(view, entry).map_err(fault)? {
+            continue;
+        }
         let back = entry.refunds.iter().map(|refund| refund.amount).sum();
         charged.entry(entry.order_id).or_default().push((entry.amount.amount, back));
     }
-    let fault = |fault| Violation { invariant: "the state can be read", details: format!("{fault}") };
     for (id, charges) in &charged {
         let order = orders::get(view, *id).map_err(fault)?;
         let Some(order) = order else { return violation("every charge has an order", id) };

@@ -17,6 +17,7 @@ mod libc_overrides;
 mod marketplace;
 mod network;
 mod node;
+mod redirects;
 mod regressions;
 mod request;
 mod rng;

@@ -7,6 +7,7 @@ use livedrop_domain::accounts::{self, Register, Role, VerifyEmail};
 use livedrop_domain::connect::{self, BeginOnboarding, Mode, RecordAccount, ReportStatus, SellerTerms, SetFee};
 use livedrop_domain::drops::{self, NewTerms, Schedule};
 use livedrop_domain::orders::{self, Status};
+use livedrop_domain::payments::{Capabilities, Methods, ReportCapabilities};
 use livedrop_domain::sales::monthly_books;
 use livedrop_domain::{AccountId, Command, DropId, FatalError, ProductId, View, payments};
 use livedrop_payments::gateway::IntentState;
@@ -70,6 +71,10 @@ pub fn setup_commands(buyers: impl Iterator<Item = AccountId>, random: &mut Seed
     for seller in &SELLERS[..2] {
         commands.extend(onboarding(seller));
     }
+    for seller in &SELLERS[..3] {
+        let capabilities = Capabilities { methods: Methods::ALL, country: None };
+        commands.push(ReportCapabilities { account_id: seller.account.map(str::to_owned), capabilities }.into());
+    }
     commands.push(clients::product(carts::SECOND_PRODUCT, seller_of(carts::DROPS[0]).id));
     for (number, Seller { id, product, account, .. }) in (1..).zip(SELLERS) {
         let direct = account.map(|_| Mode::Live);
@@ -87,6 +92,7 @@ pub fn setup_commands(buyers: impl Iterator<Item = AccountId>, random: &mut Seed
             let terms = NewTerms { verified_email: Some(true), per_card: Some(true), ..NewTerms::default() };
             (sale.terms, sale.per_customer_limit) = (Some(terms), PROTECTED_LIMIT);
         }
+        sale.options.payment_methods = Some(Methods::ALL);
         commands.push(drops::Command::Schedule(sale).into());
     }
     for account_id in buyers {

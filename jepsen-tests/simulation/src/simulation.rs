@@ -13,6 +13,7 @@ use crate::invariants::{self, Invariants, Violation};
 use crate::marketplace;
 use crate::network::Network;
 use crate::node::{self, CrashPoint, Node, NodeOptions};
+use crate::redirects;
 use crate::rng::SeededRng;
 use crate::room;
 
@@ -165,6 +166,7 @@ impl Simulation {
         }
         self.faults.restart(*now, &mut self.nodes, &self.crash_points)?;
         self.network.advance(*now);
+        self.gateway.ledger().advance_to(*now / MS);
         for node in &mut self.nodes {
             node.run_until(*now, &mut self.random);
         }
@@ -204,6 +206,7 @@ impl Simulation {
         let held = reader.try_read(|view| self.clients.held_units(view))?;
         let is_settled = open.is_empty() && held == 0 && reader.try_read(|view| draw::is_over(view))?;
         let is_settled = is_settled && reader.try_read(|view| room::is_over(view))?;
+        let is_settled = is_settled && reader.try_read(|view| redirects::are_over(view, &self.gateway.ledger()))?;
         Ok(is_settled && reader.try_read(|view| clients::closed_are_forgotten(view))?)
     }
 
