@@ -9,7 +9,7 @@ use livedrop_harness::gateway::{self, Balance, Gateway};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
 use livedrop_harness::workload::shop::Shop;
-use livedrop_scenarios::earnings::{self, Mode, after_sales, carts};
+use livedrop_scenarios::earnings::{self, Mode, after_sales, bills, carts};
 use serde_json::{Value, json};
 
 use crate::seed;
@@ -47,6 +47,18 @@ async fn tax_swaps_parcels_and_refunds_agree_with_the_books() {
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
     let options = earnings::options(Options::three(), mode, &gateway, folder.path()).unwrap();
     let run = async |cluster: &mut Cluster| after_sales::run(cluster, &gateway, &seed, size).await;
+    Cluster::with(options, run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn bills_with_several_rates_agree_with_the_journal_and_the_books() {
+    let seed = seed("bills_with_several_rates_agree_with_the_journal_and_the_books");
+    let mode = Mode::Connect;
+    let size = bills::Parameters { mode, orders: 80, concurrency: 8, drops: 2, leader_kills: 1 };
+    let gateway = Gateway::start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let options = earnings::options(Options::three(), mode, &gateway, folder.path()).unwrap();
+    let run = async |cluster: &mut Cluster| bills::run(cluster, &gateway, &seed, size).await;
     Cluster::with(options, run).await.unwrap();
 }
 

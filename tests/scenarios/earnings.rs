@@ -2,6 +2,7 @@
 //! cent is with a buyer, a creator or the operator, and the earnings in all formats agree with the gateway's books.
 
 pub mod after_sales;
+pub mod bills;
 mod books;
 pub mod carts;
 mod orders;

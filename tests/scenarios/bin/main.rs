@@ -177,6 +177,21 @@ enum Scenario {
         #[arg(long, default_value_t = 2)]
         kills: usize,
     },
+    /// Orders with several tax rates are corrected, refunded and disputed while leaders crash, and the journal is audited.
+    Bills {
+        /// Whose account buyers pay into; each in turn by default.
+        #[arg(long, value_enum)]
+        mode: Option<earnings::Mode>,
+        #[arg(long, default_value_t = 2_000)]
+        orders: usize,
+        #[arg(long, default_value_t = 32, value_parser = clap::value_parser!(u16).range(1..))]
+        at_once: u16,
+        #[arg(long, default_value_t = 6, value_parser = clap::value_parser!(u16).range(1..))]
+        drops: u16,
+        /// How often the leader is killed during each drop.
+        #[arg(long, default_value_t = 2)]
+        kills: usize,
+    },
     /// Compares the cost of a purchase, a read, a page view and a live update in two drops with a cart. Then measures the
     /// memory that cancelling the larger one takes.
     ManyItems {
@@ -608,6 +623,7 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::Sale { orders: 5_000, at_once: 32, kills: 5 },
         Scenario::Carts { mode: None, buyers: 500, pieces: 60, at_once: 32, drops: 3, kills: 2 },
         Scenario::AfterSales { mode: None, orders: 2_000, at_once: 32, drops: 6, kills: 2 },
+        Scenario::Bills { mode: None, orders: 2_000, at_once: 32, drops: 6, kills: 2 },
         Scenario::ManyItems { few: 50, many: 500, rounds: 3, seconds: 2, carts: 1_000 },
         Scenario::Addresses,
         Scenario::RestoreMidSale { units: 3_000 },

@@ -12,7 +12,7 @@ use livedrop_harness::prometheus::Prometheus;
 use livedrop_harness::push_service::PushService;
 use livedrop_harness::relay::{OpenSmtpd, Relay, Upstream};
 use livedrop_harness::rng::SeededRng;
-use livedrop_scenarios::earnings::{Mode, after_sales, carts};
+use livedrop_scenarios::earnings::{Mode, after_sales, bills, carts};
 use livedrop_scenarios::load_balancer::Balancer;
 use livedrop_scenarios::membership_change::Victim;
 use livedrop_scenarios::reseller::room::{Common, one_network};
@@ -139,6 +139,16 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
                 let size =
                     after_sales::Parameters { mode, orders, concurrency, drops: drops.into(), leader_kills: kills };
                 let run = async |cluster: &mut Cluster| after_sales::run(cluster, &gateway, seed, size).await;
+                reports.push(Cluster::with(options, run).await?);
+            }
+        }
+        Scenario::Bills { mode, orders, at_once, drops, kills } => {
+            for mode in mode.map_or(vec![Mode::Shop, Mode::Connect], |mode| vec![mode]) {
+                let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
+                let options = earnings::options(options.clone(), mode, &gateway, folder.path())?;
+                let concurrency = at_once.into();
+                let size = bills::Parameters { mode, orders, concurrency, drops: drops.into(), leader_kills: kills };
+                let run = async |cluster: &mut Cluster| bills::run(cluster, &gateway, seed, size).await;
                 reports.push(Cluster::with(options, run).await?);
             }
         }

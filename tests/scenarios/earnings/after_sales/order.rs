@@ -177,8 +177,8 @@ impl Order {
         Some(json!({ "sku": old.sku, "new_sku": new.sku, "units": units, "restock": rng.below(2) == 0 }))
     }
 
-    /// Units return their price, as far as money is left beside the shipping. The last ones return all of that, and the
-    /// shipping too if nothing was shipped.
+    /// Units return their price, as far as money is left beside the shipping. The last ones return all of that. If nothing
+    /// was shipped, the shipping goes back with the last ones that needed it.
     fn refund_line(&mut self, rng: &mut SeededRng) -> Option<Value> {
         let index = self.choose_line(rng, |line| line.left() > 0)?;
         let item = self.lines[index].item;
@@ -188,7 +188,9 @@ impl Order {
         let price = if is_last { for_all_units } else { self.with_added_tax(item.price * units).min(for_all_units) };
         // Whether a parcel that came back counts as shipped is left to the seller.
         let names_shipping = self.shipping_left() > 0 && (rng.below(5) == 0 || is_last && self.has_returns);
-        let has_shipping = names_shipping || is_last && !self.steps.contains(&Step::ShipSome);
+        let empties_parcel =
+            self.lines[index].to_ship() > 0 && units == self.lines.iter().map(Line::to_ship).sum::<u64>();
+        let has_shipping = names_shipping || (is_last || empties_parcel) && !self.steps.contains(&Step::ShipSome);
         let shipping = if has_shipping { self.shipping_left() } else { 0 };
         self.refunded_shipping += shipping;
         self.lines[index].take(units);
