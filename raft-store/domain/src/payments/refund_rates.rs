@@ -209,3 +209,6 @@ fn take(open: &mut u64, available: &[u64], part: &[u64]) -> Vec<u64> {
 fn minus(amounts: &[u64], less: &[u64]) -> Vec<u64> {
     amounts.iter().zip(less).map(|(amount, less)| amount.saturating_sub(*less)).collect()
 }
+
+#[cfg(test)]
+mod tests;

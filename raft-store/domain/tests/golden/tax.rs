@@ -1,9 +1,9 @@
 //! Regions, exclusions and added tax.
 
 use livedrop_domain::drop_defaults::DropDefaults;
-use livedrop_domain::drops::{Destination, DropOptions};
-use livedrop_domain::orders::{Order, Shipping};
-use livedrop_domain::payments::Payment;
+use livedrop_domain::drops::{Destination, DropOptions, TaxClass};
+use livedrop_domain::orders::{Bill, BillLine, BillTerms, Charge, Order, PostageRates, RateSum, Shipping};
+use livedrop_domain::payments::{Payment, Refund, RefundItems};
 use livedrop_domain::shipping::{CorrectAddress, SetAddress};
 
 use crate::golden::file::check;
@@ -29,4 +29,27 @@ fn regions_and_added_tax_keep_their_bytes() {
     let order = Order { shipping, added_tax_rate: Some(7_250), ..values::order() };
     check("orders-with-added-tax.txt", vec![("to a region", order)]);
     check("payments-with-added-tax.txt", vec![("payment", Payment { added_tax: Some(420), ..money::payment() })]);
+}
+
+#[test]
+fn bills_keep_their_bytes() {
+    let terms = BillTerms {
+        adds_tax: true,
+        standard_rate: Some(19_000),
+        reduced_rate: Some(7_000),
+        is_shipping_taxed: true,
+        postage: Some(PostageRates { first_unit: 490, further_unit: 100, surcharge: 50, free_from: Some(20_000) }),
+    };
+    let charge = Charge { amount: 9_998, reduction: 98, rate: 7_000, tax: 693 };
+    let lines = vec![BillLine { charge, tax_class: TaxClass::Reduced, own_postage: Some(200) }];
+    let shipping = vec![Charge { amount: 450, reduction: 0, rate: 7_000, tax: 32 }];
+    let stored_bill = Some(Box::new(Bill { terms, lines, shipping, overpaid: 5 }));
+    check("orders-with-a-bill.txt", vec![("every field", Order { stored_bill, ..values::order() })]);
+
+    let rates = Some(vec![RateSum { rate: 7_000, net: 100, tax: 7 }]);
+    let refund =
+        Refund { rates, overpaid: Some(5), units_cost: Some(107), ..money::refunded_payment().refunds.remove(0) };
+    check("refunds-with-rates.txt", vec![("every field", refund)]);
+    let items = RefundItems { shipping_amount: Some(200), ..RefundItems::default() };
+    check("refunds-of-some-shipping.txt", vec![("alone", items)]);
 }

@@ -70,8 +70,11 @@ fn order_without_an_address_has_its_tax_at_once_and_no_fee_on_it() {
 }
 
 #[test]
-fn open_drop_can_only_gain_places() {
-    let mut machine = nursery();
+fn open_drop_can_only_gain_places_at_state_version_6() {
+    let mut machine = Machine::with_product();
+    machine.run(crate::members::ActivateVersion { version: 6 }).expect("it is supported");
+    let terms = Some(NewTerms { ships_to: Some(destinations()), ..NewTerms::default() });
+    machine.run(Schedule { terms, ..drop(1) }).expect("the creator is allowed");
     machine.tick();
     let mut edit = |change: fn(&mut Vec<Destination>)| {
         let mut ships_to = destinations();
@@ -106,4 +109,18 @@ fn early_access_gets_the_corrected_rates_of_its_main_drop() {
     let early = drops::get(&machine.view, drop(2).drop_id).expect("in-memory reads do not fail").expect("it exists");
     assert_eq!(early.added_tax_rate(Some(location("US-CA"))), Some(7_250));
     assert_eq!(early.terms.map(|terms| terms.ships_to), Some(destinations()));
+}
+
+#[test]
+fn hold_without_a_parcel_is_charged_the_total_that_it_has_shown() {
+    let mut machine = shop(NewTerms { tax_rate: Some(10_000), ..NewTerms::default() });
+    let held = machine.place_keyed(1, 1, "key").expect("there are nine");
+    assert_eq!(held.stored_bill, None);
+
+    let terms = Some(NewTerms { tax_rate: Some(20_000), ..NewTerms::default() });
+    machine.run(Edit { terms, ..empty_edit() }).expect("rates can be corrected");
+    let bill = charge(&mut machine, 1, 1).stored_bill.expect("it is paid");
+    assert_eq!((bill.total(), bill.main_rate()), (PRICE + 500, Some(10_000)));
+    assert_eq!(machine.place_keyed(2, 1, "key"), Ok(held));
+    assert_eq!(machine.place(3, 2, 1).expect("there are eight").added_tax(), 1_000);
 }

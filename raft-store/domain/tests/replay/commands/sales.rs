@@ -30,6 +30,8 @@ pub fn sales_commands() -> BoxedStrategy<Command> {
         4 => (option::weighted(0.7, 0..3_u32), any::<bool>())
             .prop_map(|(units, shipping)| RefundItems { units, shipping, amount: None, ..RefundItems::default() }),
         2 => (0..9_000_u64).prop_map(|amount| RefundItems { units: None, shipping: false, amount: Some(amount), ..RefundItems::default() }),
+        1 => (option::of(1..3_u32), 0..600_u64)
+            .prop_map(|(units, amount)| RefundItems { units, shipping_amount: Some(amount), ..RefundItems::default() }),
         1 => (1..3_u32, prop_oneof![Just(None), Just(Some(0_u64)), Just(Some(700))]).prop_map(|(units, amount)| {
             RefundItems { units: Some(units), shipping: false, amount, shipping_share: amount.is_none().then_some(true), shipping_amount: None }
         }),
