@@ -5,6 +5,7 @@ pub mod event_schema;
 pub mod format;
 pub mod look;
 pub mod order_json;
+pub mod payment_methods;
 pub mod seller_contact;
 pub mod swaps;
 pub mod text;

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use bytes::Bytes;
 use livedrop_domain::drops::Drop;
 use livedrop_domain::orders::{Line, LineUnits, Order, Pickup, Shipping, Status};
-use livedrop_domain::payments::{Action, CardCheck, Dispute, Payment, Refund, Stage};
+use livedrop_domain::payments::{Action, CardCheck, Dispute, Method, Payment, Refund, Stage};
 use livedrop_domain::shipping::Shipment;
 use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names};
 use livedrop_proto::input::format_percent;
@@ -18,6 +18,7 @@ use livedrop_proto::rest::pickup::OrderPickup;
 use serde_json::value::RawValue;
 
 use crate::format;
+use crate::payment_methods::{is_paid_late, late_charge_shape, method_shape};
 use crate::text::Text;
 
 /// Enough for an order with a long SKU.
@@ -80,6 +81,17 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
 
 fn write_payment(json: &mut Text, payment: &Payment) {
     json.raw(r#","payment":"#).value(&payment_shape(payment));
+
+    if payment.method_type() != Method::Card {
+        json.raw(r#","payment_method":"#).value(&method_shape(payment.method_type()));
+    }
+    if is_paid_late(payment) {
+        json.raw(r#","paid_late":true"#);
+    }
+    let late_charges: Vec<_> = payment.late_charges().map(late_charge_shape).collect();
+    if !late_charges.is_empty() {
+        json.raw(r#","late_charges":"#).value(&late_charges);
+    }
 
     if payment.card_check == Some(CardCheck::NoFingerprint) {
         json.raw(r#","card_unchecked":true"#);

@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use serde::de::value::StrDeserializer;
 use serde::{Deserialize, Deserializer};
 
-use super::{abuse_reports, connect, doctor, items, payments, sales, seller_details, sellers};
+use super::{abuse_reports, connect, doctor, items, payment_methods, payments, sales, seller_details, sellers};
 
 /// An enum with a variant for the values that this version does not know.
 pub(super) trait Fallback: DeserializeOwned {
@@ -31,6 +31,7 @@ fall_back_to_unknown![
     doctor::FindingStatus,
     doctor::Forwarding,
     items::TaxClass,
+    payment_methods::ReturnResult,
     payments::ChargeFinding,
     sales::Fulfillment,
     sales::SaleEventKind,

@@ -49,6 +49,7 @@ pub mod operations;
 pub mod order_reference;
 pub mod orders;
 pub mod passkeys;
+pub mod payment_methods;
 pub mod payments;
 pub mod pickup;
 pub mod pictures;

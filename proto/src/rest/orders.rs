@@ -168,7 +168,8 @@ pub struct Payment {
     /// The gateway's decline code, such as `card_declined`; null if it did not decline.
     #[schema(required)]
     pub declined: Option<String>,
-    /// Where the buyer confirms the payment with their bank; null when no confirmation is needed.
+    /// Where the buyer confirms the payment with their bank; null when no confirmation is needed. With the sandbox
+    /// gateway it is a path in the shop.
     #[schema(required)]
     pub redirect_url: Option<String>,
     /// The sum of all completed refunds.

@@ -242,6 +242,6 @@ test("a card field that cannot load says so", async ({ newVisitor }) => {
     window.testLoadError = true;
   });
   await checkOut(page);
-  await expect(page.locator("#card-message")).toContainText("The card field did not load");
+  await expect(page.locator("#card-message")).toContainText("The payment form did not load");
   await expect(page.locator("#pay")).toBeHidden();
 });

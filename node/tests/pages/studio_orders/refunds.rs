@@ -146,7 +146,7 @@ async fn a_refund_that_the_card_cannot_receive_is_explained_and_recorded_when_it
     shop.backend().execute(ReportRefund { order_id, number: 1, attempt: 1, result });
     shop.expect_mail(&["A refund failed", "53.90"]).await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
-    assert_page(&ada.get("/orders/ord_1").await, 200, &["The refund to your card could not be completed."]);
+    assert_page(&ada.get("/orders/ord_1").await, 200, &["The refund to your payment method could not be completed."]);
 
     let page = mira.get("/studio/orders/ord_1").await;
     assert_page(&page, 200, &["Refund failed", "A refund of €53.90", "could not be completed"]);
@@ -182,7 +182,7 @@ async fn a_seller_hears_of_a_stalled_refund_and_tries_it_again() {
 
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let page = mira.get("/studio/orders/ord_1").await;
-    assert_page(&page, 200, &["whether this refund was paid", "Try the card again", "ada@demo.example"]);
+    assert_page(&page, 200, &["whether this refund was paid", "Try the refund again", "ada@demo.example"]);
     let action = "/studio/orders/ord_1/outside-refund";
     assert_eq!(submit(&mut mira, &page, action, &[("retry", "yes")]).await.location(), "/studio/orders/ord_1");
     assert_page(&submit(&mut mira, &page, action, &[]).await, 409, &[]);

@@ -49,7 +49,7 @@ order-shipping = Versand
 checkout-ships-by = Versand bis
 checkout-or-card = oder mit Karte bezahlen
 checkout-new-total = Mit dem Versand an diese Adresse beträgt der Gesamtbetrag { $total }. Es wurde noch nichts abgebucht. Prüfe den Betrag und bezahle dann.
-checkout-card-unloaded = Das Kartenfeld wurde nicht geladen. Prüfe deine Verbindung oder deinen Werbeblocker und lade die Seite dann neu.
+checkout-card-unloaded = Das Zahlungsformular wurde nicht geladen. Prüfe deine Verbindung oder deinen Werbeblocker und lade die Seite dann neu.
 checkout-offline = Die Zahlung wurde nicht gestartet. Prüfe deine Verbindung und versuche es erneut.
 
 ## Confirmation

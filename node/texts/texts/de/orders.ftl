@@ -56,7 +56,7 @@ card-succeeds-later = Klappt nach fünf Sekunden
 card-is-declined = Wird abgelehnt
 card-has-no-funds = Ist nicht gedeckt
 card-response-lost = Klappt, aber die Antwort geht verloren
-card-test-shop = Das ist ein Testshop mit Testkarten: Es wird kein Geld abgebucht.
+card-test-shop = Das ist ein Testshop: Es wird kein Geld abgebucht.
 
 ## Die Schritte einer Bestellung
 
@@ -73,8 +73,8 @@ order-charge-checked = Wir fragen nach, ob etwas abgebucht wurde
 order-refund = Erstattung
 order-refund-processed = Dein Geld kommt bald zurück
 order-refunded-in-full = Du hast alles zurückbekommen
-order-refund-undeliverable = Die Erstattung auf deine Karte konnte nicht abgeschlossen werden. Wende dich an den Verkäufer, um das Geld auf anderem Weg zu bekommen.
-order-refunded-outside = Eine Erstattung auf deine Karte konnte nicht abgeschlossen werden, und der Verkäufer hat eingetragen, dass sie auf anderem Weg gezahlt wurde. Wenn du sie nicht bekommen hast, wende dich an den Shop.
+order-refund-undeliverable = Die Erstattung über deine Zahlungsart konnte nicht abgeschlossen werden. Wende dich an den Verkäufer, um das Geld auf anderem Weg zu bekommen.
+order-refunded-outside = Eine Erstattung über deine Zahlungsart konnte nicht abgeschlossen werden, und der Verkäufer hat eingetragen, dass sie auf anderem Weg gezahlt wurde. Wenn du sie nicht bekommen hast, wende dich an den Shop.
 order-partly-refunded = Teilweise erstattet
 order-disputed = Zahlung angefochten
 order-dispute-open = Deine Bank prüft den Fall

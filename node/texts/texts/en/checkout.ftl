@@ -49,7 +49,7 @@ order-shipping = Shipping
 checkout-ships-by = Ships by
 checkout-or-card = or pay by card
 checkout-new-total = With shipping to this address, your total is { $total }. You have not been charged. Check the total, then pay.
-checkout-card-unloaded = The card field did not load. Check your connection or your ad blocker, then reload this page.
+checkout-card-unloaded = The payment form did not load. Check your connection or your ad blocker, then reload this page.
 checkout-offline = The payment was not started. Check your connection and try again.
 
 ## Confirmation

@@ -31,7 +31,7 @@ detail-network-declines = Many payments from your network were declined. You can
         [one] one minute
        *[other] { $minutes } minutes
     }.
-detail-declines = Several of your payments were declined. Check your card with your bank. You can pay again in { $minutes ->
+detail-declines = Several of your payments were declined. Check with your bank. You can pay again in { $minutes ->
         [one] one minute
        *[other] { $minutes } minutes
     }.

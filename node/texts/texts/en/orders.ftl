@@ -56,7 +56,7 @@ card-succeeds-later = Succeeds after five seconds
 card-is-declined = Is declined
 card-has-no-funds = Has insufficient funds
 card-response-lost = Succeeds, but the response is lost
-card-test-shop = This is a test shop: these are test cards, and no money is charged.
+card-test-shop = This is a test shop: no money is charged.
 
 ## The steps of an order
 
@@ -73,8 +73,8 @@ order-charge-checked = We are checking whether you were charged
 order-refund = Refund
 order-refund-processed = Your refund is being processed
 order-refunded-in-full = You were refunded in full
-order-refund-undeliverable = The refund to your card could not be completed. Contact the seller to be paid in another way.
-order-refunded-outside = A refund to your card could not be completed, and the seller has recorded paying it in another way. If you have not received it, contact the shop.
+order-refund-undeliverable = The refund to your payment method could not be completed. Contact the seller to be paid in another way.
+order-refunded-outside = A refund to your payment method could not be completed, and the seller has recorded paying it in another way. If you have not received it, contact the shop.
 order-partly-refunded = Partly refunded
 order-disputed = Disputed
 order-dispute-open = Your bank is reviewing the dispute

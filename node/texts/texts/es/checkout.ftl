@@ -49,7 +49,7 @@ order-shipping = Envío
 checkout-ships-by = Se envía antes del
 checkout-or-card = o paga con tarjeta
 checkout-new-total = Con el envío a esta dirección, el total es { $total }. Aún no se te ha cobrado nada. Revisa el total y paga.
-checkout-card-unloaded = El campo de la tarjeta no se ha cargado. Revisa tu conexión o tu bloqueador de anuncios y recarga la página.
+checkout-card-unloaded = El formulario de pago no se ha cargado. Revisa tu conexión o tu bloqueador de anuncios y recarga la página.
 checkout-offline = El pago no se ha iniciado. Revisa tu conexión e inténtalo de nuevo.
 
 ## Confirmation

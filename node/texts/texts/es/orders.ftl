@@ -56,7 +56,7 @@ card-succeeds-later = Se acepta a los cinco segundos
 card-is-declined = Se rechaza
 card-has-no-funds = No tiene fondos suficientes
 card-response-lost = Se acepta, pero se pierde la respuesta
-card-test-shop = Esta es una tienda de prueba con tarjetas de prueba: no se cobra dinero.
+card-test-shop = Esta es una tienda de prueba: no se cobra dinero.
 
 ## Los pasos de un pedido
 
@@ -73,8 +73,8 @@ order-charge-checked = Estamos comprobando si se te ha cobrado algo
 order-refund = Reembolso
 order-refund-processed = Tu reembolso está en curso
 order-refunded-in-full = Te hemos reembolsado todo
-order-refund-undeliverable = No se ha podido completar el reembolso a tu tarjeta. Contacta con el vendedor para recibirlo de otra forma.
-order-refunded-outside = No se ha podido completar un reembolso a tu tarjeta, y el vendedor ha registrado que lo ha pagado de otra forma. Si no lo has recibido, contacta con la tienda.
+order-refund-undeliverable = No se ha podido completar el reembolso a tu medio de pago. Contacta con el vendedor para recibirlo de otra forma.
+order-refunded-outside = No se ha podido completar un reembolso a tu medio de pago, y el vendedor ha registrado que lo ha pagado de otra forma. Si no lo has recibido, contacta con la tienda.
 order-partly-refunded = Reembolsado en parte
 order-disputed = Pago reclamado
 order-dispute-open = Tu banco está revisando la reclamación

@@ -49,7 +49,7 @@ order-shipping = Livraison
 checkout-ships-by = Expédition d'ici au
 checkout-or-card = ou payez par carte
 checkout-new-total = Avec la livraison à cette adresse, le total est de { $total }. Rien n'a encore été débité. Vérifiez le total, puis payez.
-checkout-card-unloaded = Le champ de la carte ne s'est pas chargé. Vérifiez votre connexion ou votre bloqueur de publicité, puis rechargez la page.
+checkout-card-unloaded = Le formulaire de paiement ne s'est pas chargé. Vérifiez votre connexion ou votre bloqueur de publicité, puis rechargez la page.
 checkout-offline = Le paiement n'a pas été lancé. Vérifiez votre connexion et réessayez.
 
 ## Confirmation

@@ -56,7 +56,7 @@ card-succeeds-later = Acceptée après cinq secondes
 card-is-declined = Refusée
 card-has-no-funds = Fonds insuffisants
 card-response-lost = Acceptée, mais la réponse se perd
-card-test-shop = C'est une boutique de test, avec des cartes de test : rien n'est débité.
+card-test-shop = C'est une boutique de test : rien n'est débité.
 
 ## Les étapes d'une commande
 
@@ -73,8 +73,8 @@ order-charge-checked = Nous vérifions si quelque chose a été débité
 order-refund = Remboursement
 order-refund-processed = Votre remboursement est en cours
 order-refunded-in-full = Nous vous avons tout remboursé
-order-refund-undeliverable = Le remboursement sur votre carte n'a pas pu être mené à terme. Contactez le vendeur pour être remboursé autrement.
-order-refunded-outside = Un remboursement sur votre carte n'a pas pu être mené à terme, et le vendeur a indiqué l'avoir versé autrement. Si vous ne l'avez pas reçu, contactez la boutique.
+order-refund-undeliverable = Le remboursement sur votre moyen de paiement n'a pas pu être mené à terme. Contactez le vendeur pour être remboursé autrement.
+order-refunded-outside = Un remboursement sur votre moyen de paiement n'a pas pu être mené à terme, et le vendeur a indiqué l'avoir versé autrement. Si vous ne l'avez pas reçu, contactez la boutique.
 order-partly-refunded = Remboursée en partie
 order-disputed = Paiement contesté
 order-dispute-open = Votre banque examine le litige

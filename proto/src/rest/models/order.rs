@@ -10,6 +10,7 @@ use utoipa::ToSchema;
 use crate::rest::destinations::AddedTax;
 use crate::rest::lines::OrderLine;
 use crate::rest::orders::{OrderShipping, OrderStatus, Payment};
+use crate::rest::payment_methods::{LateCharge, PaymentMethod};
 use crate::rest::pickup::OrderPickup;
 use crate::rest::{Money, Wide};
 
@@ -53,6 +54,16 @@ pub struct Order {
     /// Absent before a payment began, and in lists. In the list of a drop's orders it is present if a part was refunded
     /// or the charge is disputed.
     pub payment: Option<Payment>,
+    /// The method of `payment`, once the gateway has named it. Absent for cards, and wherever `payment` is.
+    pub payment_method: Option<PaymentMethod>,
+    /// `true` if the order is `refunding` or `refunded` because its charge came after it had ended. Absent otherwise, and
+    /// wherever `payment` is.
+    pub paid_late: Option<bool>,
+    /// Earlier attempts that the buyer approved after they were cancelled. They do not change the order's status. Absent
+    /// if there are none, and wherever `payment` is.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub late_charges: Vec<LateCharge>,
     /// `true` if the drop has a limit per card and the gateway has no fingerprint for the card, so that the limit was
     /// not checked. Absent otherwise, and wherever `payment` is.
     pub card_unchecked: Option<bool>,
